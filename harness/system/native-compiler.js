@@ -89,7 +89,7 @@ function compileNatively(
   }
 }
 
-/** Copies have names and a package of their own: where a file lies must not change what it means. */
+/** Copies have names and a package of their own, so the place of a file changes nothing. */
 function compileIn(folder, program, {sources, isBare, isBrief}) {
   const files = [...sources.keys()];
   const {sourceMap: _beside, rootDir: _root, ...options} = compilerOptions;

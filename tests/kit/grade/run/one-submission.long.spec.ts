@@ -111,7 +111,7 @@ describe('the grade of a submission', () => {
     expect(grade.total).to.equal(0);
   });
 
-  it('loses nothing in lab 11 for a mistake of the Raft below it, and all for its own', async () => {
+  it('loses points in lab 11 for its own mistakes, and none for the Raft below it', async () => {
     const ofRaft = {
       file: 'commit.ts', find: 'Math.floor(servers.length / 2)]', replace: '0]',
     };
