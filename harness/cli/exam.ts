@@ -7,20 +7,18 @@ import crypto from 'node:crypto';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {stringify} from 'csv-stringify/sync';
 import {ListMistake} from '../grade/lists/list-mistake';
 import {readAnswers} from '../grade/questions/answer-lists';
 import {askClass} from '../grade/questions/ask-class';
 import {KEY_FILE, writeExam} from '../grade/questions/exam';
 import {marksOf} from '../grade/questions/marks';
-import {plainCell} from '../grade/reports/formats/plain-text';
-import {writeWhole} from '../grade/run/reports';
 import {counted} from '../world/text-layout';
 import {submissionsNamed} from './class-named';
 import {leave} from './leave';
 import {wholeNumber} from './options';
 import {quizCommand} from './quiz';
 import type {QuizOptions} from './quiz';
+import {writeCount} from './write-count';
 import {WrongUse} from './wrong-use';
 
 export interface ExamOptions extends QuizOptions {
@@ -84,23 +82,11 @@ function refuseFilledIn(file: string): void {
 }
 
 async function countAnswers(out: string, answers: string): Promise<void> {
-  let marks: ReturnType<typeof marksOf>;
-  try {
-    marks = marksOf(out, answers);
-  } catch (error) {
-    if (error instanceof ListMistake) throw new WrongUse(error.message);
-    throw error;
-  }
-  const points = path.join(out, 'points.csv');
-  writeWhole(points, stringify([
-    ['submission', 'right', 'questions'],
-    ...marks.filter(({isThere}) => isThere)
-      .map(({submission, right, questions}) => [plainCell(submission), right, questions]),
-  ]));
+  const marks = marksOf(out, answers);
   for (const {submission, right, questions, isThere} of marks) {
     print(`${submission}: ${isThere ? `${right} of ${questions}` : 'no answers yet'}`);
   }
-  print(`\nThe list is in ${points}`);
+  writeCount('quiz', out, marks);
   await leave(0);
 }
 

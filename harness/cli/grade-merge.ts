@@ -19,7 +19,7 @@ import {linesOfRoster} from '../grade/run/roster-correction';
 import {tidy} from '../report/look';
 import {counted} from '../world/text-layout';
 import {FolderInUse} from '../system/folder-lock';
-import {refuseLostPoints} from './exam-points';
+import {refuseLostPoints} from './extra-notes';
 import {policyAsked} from './grade-options';
 import {report, sayWhatIsNext} from './grade-report';
 import {setUpReporting} from './grade-reporting';

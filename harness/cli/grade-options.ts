@@ -11,7 +11,7 @@ import {lastPolicyIn} from '../grade/run/last-policy';
 import type {PolicyFrom} from '../grade/run/last-policy';
 import {allLabs, findNamed} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
-import {refuseLostPoints} from './exam-points';
+import {refuseLostPoints} from './extra-notes';
 import {POLICY_PAGE} from './policy-page';
 import {WrongUse} from './wrong-use';
 

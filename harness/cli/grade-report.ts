@@ -18,7 +18,7 @@ import {paintFor, tidy} from '../report/look';
 import {counted} from '../world/text-layout';
 import {allLabs} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
-import {notesOnQuiz} from './exam-points';
+import {notesOnExtras} from './extra-notes';
 import {OPEN_SEEDS} from './grade-options';
 import {troubleOf} from './grade-progress';
 import type {Reporting} from './grade-reporting';
@@ -128,7 +128,7 @@ function remarksOn(
         '--only to update them.',
     ],
     ...absent.length === 0 ? [] : [`Not graded yet: ${nameList(absent)}`],
-    ...notesOnLost(grades), ...notesOnDoubts(grades), ...notesOnQuiz(classGrades),
+    ...notesOnLost(grades), ...notesOnDoubts(grades), ...notesOnExtras(classGrades),
     ...notGraded.length === 0 ? [] : [
       `The grader itself failed on ${counted(notGraded.length, 'submission')}. Nobody should ` +
         'lose points for that. Run `grade` again to try again:',

@@ -5,11 +5,8 @@
  * Read next: hunt.ts; handout/hunt/hunted-builds.ts; grade/hunts/caught-in.ts.
  */
 import path from 'node:path';
-import {stringify} from 'csv-stringify/sync';
 import {caughtIn} from '../grade/hunts/caught-in';
 import type {Caught, GradedHunt} from '../grade/hunts/caught-in';
-import {plainCell} from '../grade/reports/formats/plain-text';
-import {writeWhole} from '../grade/run/reports';
 import {huntedLab} from '../handout/hunt/hunted-builds';
 import {InProcessHost} from '../host/in-process-host';
 import {Watchdog} from '../host/watchdog';
@@ -19,6 +16,7 @@ import {submissionsNamed} from './class-named';
 import {huntAmong, labToHunt} from './hunt';
 import type {HuntCommandOptions} from './hunt';
 import {leave} from './leave';
+import {writeCount} from './write-count';
 
 export interface HuntInKitOptions extends HuntCommandOptions {
   readonly grade?: string;
@@ -53,13 +51,7 @@ async function gradeHunts(
       `${caught.submission}: ${isThere ? `${right} of ${questions}` : 'no stories yet'}`, ...notes,
     ].join('; '));
   }
-  const points = path.join(out, 'points.csv');
-  writeWhole(path.resolve(points), stringify([
-    ['submission', 'right', 'questions'],
-    ...all.filter(({isThere}) => isThere)
-      .map(({submission, right, questions}) => [plainCell(submission), right, questions]),
-  ]));
-  print(`\nThe list is in ${points}`);
+  writeCount('hunt', out, all);
   await leave(0);
 }
 

@@ -8,6 +8,8 @@
  */
 import type {Verdict} from '../scenario/outcome';
 import type {SafetyProperty} from '../world/lab-failure';
+import {gradedExtras} from './extras';
+import type {ExtraGrade} from './extras';
 import type {Reveal, Visibility} from './policy';
 
 /** Why a scenario did not pass. */
@@ -160,14 +162,6 @@ export interface OwnDueDate {
   readonly because: 'extension' | 'tutor group';
 }
 
-/** Questions about the student's own code, which were asked in an exam. */
-export interface QuizGrade {
-  readonly points: number;
-  readonly pointsMost: number;
-  /** Absent if none of this student are known. */
-  readonly answers?: {readonly right: number; readonly questions: number};
-}
-
 export interface Grade {
   /** The version of this shape. */
   readonly schema: 1;
@@ -205,11 +199,13 @@ export interface Grade {
   readonly notGraded?: readonly number[];
   /** Numbers of labs from which the student is excused: neither in `labs` nor in the sums. */
   readonly excused?: readonly number[];
-  /** The sum over the labs, and the quiz if there is one. */
+  /** The sum over the labs, the quiz and the hunt. */
   readonly points: number;
   readonly pointsMost: number;
   /** Absent unless the policy gives points for it, and some students have answers. */
-  readonly quiz?: QuizGrade;
+  readonly quiz?: ExtraGrade;
+  /** Absent unless the policy gives points for it, and some students have stories. */
+  readonly hunt?: ExtraGrade;
   readonly typeErrors: readonly string[];
   /** What type errors cost. */
   readonly typePenalty: number;
@@ -258,16 +254,12 @@ export function gradebookPoints(grade: Grade, lab?: number): number | undefined 
   return grade.held === undefined ? settledPoints(grade, lab) : undefined;
 }
 
-/** Points for a faultless quiz; undefined if it counts for nobody in this class. */
-export function quizMostIn(grades: readonly Pick<Grade, 'quiz'>[]): number | undefined {
-  return grades.find(({quiz}) => quiz !== undefined)?.quiz?.pointsMost;
-}
-
 /** Points for the instructor, who also sees grades that are held back. */
 export function settledPoints(grade: Grade, lab?: number): number | undefined {
-  const {labs, late, override, total, quiz, refused} = grade;
+  const {labs, late, override, total, refused} = grade;
   if (lab === undefined) {
-    const hasAnswers = quiz?.answers !== undefined && refused === undefined;
+    const hasAnswers =
+      gradedExtras(grade).some(({answers}) => answers !== undefined) && refused === undefined;
     return labs.length > 0 || override !== undefined || hasAnswers ? total : undefined;
   }
   const found = labs.find(one => one.lab === lab);

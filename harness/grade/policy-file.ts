@@ -10,12 +10,13 @@ import fs from 'node:fs';
 import path from 'node:path';
 import type {Lab} from '../scenario/labs';
 import {registry} from '../scenario/registry';
+import {EXTRAS} from './extras';
 import {roundPoints} from './grade';
 import {isTimeZone} from './lists/calendar';
 import {JsonMistake, readJson} from './lists/json-text';
-import {readQuizPoints} from './lists/quiz-points';
+import {readExtraPoints} from './lists/extra-points';
 import {DEFAULT_POLICY} from './policy';
-import type {Policy, QuizPolicy} from './policy';
+import type {Policy, ExtraPolicy} from './policy';
 
 /** The file is not what it should be: a line each. */
 export class PolicyMistakes extends Error {
@@ -35,19 +36,23 @@ const LAB_NUMBER = /^(?:0|[1-9][0-9]?)$/;
 const VALUE_SHOWN = 60;
 
 /**
- * With the points of an exam, if the policy names a file of them that is there.
+ * Reads a policy, with the lists of points that it names and that are there.
  *
  * @param labs all there are. @throws PolicyMistakes, ListMistake
  */
 export function readPolicy(file: string, labs: readonly Lab[]): Policy {
-  const policy = readRules(file, labs);
-  return policy.quiz === undefined ? policy : {...policy, quiz: withLines(policy.quiz, file)};
+  return EXTRAS.reduce((policy, {kind, file: usualList}) => {
+    const extra = policy[kind];
+    if (extra === undefined) return policy;
+    const {points, file: list = usualList} = extra;
+    return {...policy, [kind]: withLines({points, file: list}, file)};
+  }, readRules(file, labs));
 }
 
 /** @param policyFile the points are beside it. @throws ListMistake */
-export function withLines({points, file}: QuizPolicy, policyFile: string): QuizPolicy {
+export function withLines({points, file}: ExtraPolicy, policyFile: string): ExtraPolicy {
   const place = path.resolve(path.dirname(policyFile), file);
-  return {points, file, ...fs.existsSync(place) ? {lines: readQuizPoints(place)} : {}};
+  return {points, file, ...fs.existsSync(place) ? {lines: readExtraPoints(place)} : {}};
 }
 
 /** The policy file alone. @throws PolicyMistakes */

@@ -55,16 +55,16 @@ export interface StudentPolicy {
   readonly override?: {readonly points: number; readonly why: string};
 }
 
-/** Points for answers to questions about the student's own code. */
-export interface QuizPolicy {
+/** Points for an exam or a hunt. */
+export interface ExtraPolicy {
   readonly points: number;
   /** Where the answers are counted, as the policy names it: 'exam/points.csv'. */
   readonly file: string;
   /** Lines of that file; absent if it was not there. */
-  readonly lines?: readonly QuizLine[];
+  readonly lines?: readonly ExtraLine[];
 }
 
-export interface QuizLine {
+export interface ExtraLine {
   /** All that a line says of who it is: a submission, an id, an email, a name. */
   readonly names: readonly string[];
   readonly right: number;
@@ -104,7 +104,8 @@ export interface Policy {
   readonly sections?: Readonly<Record<string, SectionPolicy>>;
   /** Points for each type error, and the most that all cost together. */
   readonly typeErrors: {readonly each: number; readonly most: number};
-  readonly quiz?: QuizPolicy;
+  readonly quiz?: ExtraPolicy;
+  readonly hunt?: ExtraPolicy;
 }
 
 export const DEFAULT_POLICY: Policy = {

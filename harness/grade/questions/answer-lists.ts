@@ -7,6 +7,7 @@
  * Read next: marks.ts, which counts them; ../lists/table.ts.
  */
 import fs from 'node:fs';
+import {withoutFormulaMark} from '../lists/extra-points';
 import {ListMistake} from '../lists/list-mistake';
 import {Table} from '../lists/table';
 import type {Row} from '../lists/table';
@@ -40,7 +41,7 @@ export function readAnswers(file: string): readonly AnswerRow[] {
   const cellOf = ({cells}: Row, title: string): string => cells[titles.indexOf(title)] ?? '';
   return table.rows.flatMap(row => {
     const place = `${file}:${row.line}`;
-    const submission = nameIn(row.cells[submissionAt] ?? '');
+    const submission = withoutFormulaMark(row.cells[submissionAt] ?? '');
     const letters = lettersIn(row, titles, `${place}: ${submission}`);
     if (submission === '' && letters.size === 0) return [];
     if (submission === '') throw new ListMistake(`${place}: these answers are nobody's`);
@@ -54,11 +55,6 @@ export function readAnswers(file: string): readonly AnswerRow[] {
 
 function keyOf(title: string): string {
   return title.trim().toLowerCase();
-}
-
-/** Spreadsheets keep the mark that stops a cell from being a formula. */
-function nameIn(cell: string): string {
-  return cell.replace(/^'(?=[=+\-@])/, '');
 }
 
 /** Other columns may say what they like, if they have a title. */

@@ -7,6 +7,7 @@
  * Read next: docs/policy.md, "What students see".
  */
 import {SAFETY_PROPERTIES} from '../../world/lab-failure';
+import {gradedExtras} from '../extras';
 import {exactPoints, roundPoints} from '../grade';
 import type {Grade, LabGrade, ScenarioGrade} from '../grade';
 import type {Visibility} from '../policy';
@@ -33,7 +34,7 @@ export function feedbackOf(grade: Grade, seen: ReadonlySet<Visibility> = IN_THE_
   const late = whole.late.map(one => ({
     ...one, points: Math.min(one.points, labs.find(lab => lab.lab === one.lab)?.points ?? 0),
   }));
-  const parts = [...labs, ...whole.quiz === undefined ? [] : [whole.quiz]];
+  const parts = [...labs, ...gradedExtras(whole)];
   const points = roundPoints(sum(parts.map(part => part.points)));
   const lost = sum(late.map(one => one.points)) + whole.typePenalty;
   return {

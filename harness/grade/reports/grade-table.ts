@@ -6,7 +6,8 @@
  */
 import {alignColumns, cut} from '../../world/text-layout';
 import type {Lab} from '../../scenario/labs';
-import {quizMostIn, settledPoints, roundPoints} from '../grade';
+import {extrasOfClass, worthOfExtras} from '../extras';
+import {settledPoints, roundPoints} from '../grade';
 import type {Grade, LabGrade} from '../grade';
 import {labsInWords, unsafeLabs} from './remarks';
 
@@ -17,26 +18,25 @@ const NEVER = '-';
 export function gradeTable(grades: readonly Grade[], all: readonly Lab[]): readonly string[] {
   const isElective = ({elective}: Lab): boolean => elective !== undefined;
   const labs = [...all.filter(lab => !isElective(lab)), ...all.filter(isElective)];
-  const quizMost = quizMostIn(grades);
-  const most = roundPoints(labs.reduce((sum, lab) => sum + lab.points, quizMost ?? 0));
+  const extras = extrasOfClass(grades);
+  const most = roundPoints(labs.reduce((sum, lab) => sum + lab.points, worthOfExtras(grades)));
   const isUnsafe = grades.some(grade => unsafeLabs(grade).length > 0);
   const nameOf = (lab: Lab): string =>
     `${lab.number} ${lab.name}${isElective(lab) ? ' (elective)' : ''} /${lab.points}`;
   const header = [
-    'submission', ...labs.map(nameOf), ...quizMost === undefined ? [] : [`quiz /${quizMost}`],
+    'submission', ...labs.map(nameOf), ...extras.map(one => `${one.kind} /${one.pointsMost}`),
     `total /${most}`,
     ...isUnsafe ? ['safety broken'] : [],
   ];
   const rows = grades.map(grade => [
     grade.submission, ...labs.map(lab => showLab(grade, lab.number)),
-    ...quizMost === undefined ? [] : [String(grade.quiz?.points ?? NEVER)],
+    ...extras.map(({kind}) => String(grade[kind]?.points ?? NEVER)),
     String(settledPoints(grade) ?? NEVER),
     ...isUnsafe ? [labsInWords(unsafeLabs(grade))] : [], noteOn(grade),
   ]);
   return [
     ...alignColumns([header, ...rows],
-      ['left', ...labs.map(() => 'right' as const),
-        ...quizMost === undefined ? [] : ['right' as const], 'right', 'left', 'left']),
+      ['left', ...[...labs, ...extras].map(() => 'right' as const), 'right', 'left', 'left']),
     ...grades.some(grade => grade.labs.some(isWithStandIns))
       ? ['* with stand-ins for earlier labs, which gave more points'] : [],
     ...grades.some(grade => grade.labs.length > 0 && grade.notGraded !== undefined)

@@ -6,7 +6,8 @@
  * Read next: formats/summary.ts and html/submission-page.ts, which tell them.
  */
 import {counted} from '../../world/text-layout';
-import type {Grade, LabGrade, OwnDueDate, QuizGrade, ScenarioGrade} from '../grade';
+import {gradedExtras} from '../extras';
+import type {Grade, LabGrade, OwnDueDate, ScenarioGrade} from '../grade';
 import {momentInWords} from '../lateness';
 
 /** Numbers of labs whose tests saw a safety property broken. */
@@ -17,12 +18,6 @@ export function unsafeLabs({labs}: Grade): readonly number[] {
 /** 'lab 5, lab 7'; '' for none. */
 export function labsInWords(labs: readonly number[] = []): string {
   return labs.map(lab => `lab ${lab}`).join(', ');
-}
-
-/** '7 of 8 answers right'. */
-export function answersInWords({answers}: QuizGrade): string {
-  return answers === undefined ? 'no answers'
-    : `${answers.right} of ${counted(answers.questions, 'answer')} right`;
 }
 
 export interface CostlyFunction {
@@ -56,7 +51,7 @@ export function costlyFunctionOf(
 }
 
 export function remarksOn(grade: Grade): readonly string[] {
-  const {labs, newestRefused, handedInNothing, daysLeft, quiz} = grade;
+  const {labs, newestRefused, handedInNothing, daysLeft} = grade;
   const {notGraded = [], excused = [], ownDueDates = []} = grade;
   const {renamedFiles = [], unclearFiles = []} = grade;
   return [
@@ -72,10 +67,8 @@ export function remarksOn(grade: Grade): readonly string[] {
     ...labs.length === 0 || notGraded.length === 0 ? [] : [
       `Never graded, and not in the total: ${labsInWords(notGraded)}.`,
     ],
-    ...quiz === undefined || quiz.answers !== undefined ? [] : [
-      `Quiz: 0 of ${quiz.pointsMost} points, because there are no answers to the questions about ` +
-        'the code.',
-    ],
+    ...gradedExtras(grade).filter(({answers}) => answers === undefined)
+      .map(one => `${one.heading}: 0 of ${one.pointsMost} points, because ${one.whyNothing}.`),
     ...daysLeft === undefined || labs.length === 0 ? [] : [
       `${counted(daysLeft, 'late day')} left that cost nothing.`,
     ],

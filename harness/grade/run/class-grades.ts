@@ -19,7 +19,7 @@ import {journalFile} from './journal';
 import type {Member, RunLine} from './journal';
 import {rowsOf} from './people';
 import type {Row} from './people';
-import {QuizResults} from './quiz-results';
+import {ExtraResults} from './extra-results';
 import {gradeOf, gradeOfNobody, wholeGradeOf} from './row-grade';
 import type {ClassLab} from './row-grade';
 import {shareOf} from './shards';
@@ -37,8 +37,8 @@ export interface ClassGrades {
   readonly absent: readonly string[];
   /** In one of their labs graded by another kit, or on other seeds, than its newest run asked. */
   readonly others: readonly string[];
-  /** In the points of an exam, but not in the class, or not clear whose they are. */
-  readonly quizStrangers: readonly string[];
+  /** Names in the lists of an exam or a hunt that fit nobody, or several students. */
+  readonly extraStrangers: ExtraResults['strangers'];
   /** One of the grades with all there is to know, read from its journal. */
   whole(grade: Grade): Grade;
   /** All names under which the student of a grade has handed in, the newest first. */
@@ -68,7 +68,7 @@ export function classGradesOf(runs: readonly RunLine[], handIns: HandIns): Class
   const rows = rowsOf(runs, handIns).filter(({names}) => names.some(name => members.has(name)));
   const of = {
     run, labs, excused: excusedByStudent([...runs, ...handIns.lists], rows),
-    rules: new StudentRules(run.policy, rows), quiz: new QuizResults(run.policy, rows),
+    rules: new StudentRules(run.policy, rows), extras: new ExtraResults(run.policy, rows),
   };
   const known = new Map(rows.filter(hasHandIns).map(row => [row.name, row]));
   const rowOf = new Map(rows.map(row => [row.name, row]));
@@ -86,7 +86,7 @@ export function classGradesOf(runs: readonly RunLine[], handIns: HandIns): Class
     absent: unknown.filter(row => !isNobody(row)).map(({name}) => name)
       .filter(name => run.shard === undefined || mine.has(name)),
     others: [...known.values()].filter(row => isByOthers(row, runs)).map(({name}) => name),
-    quizStrangers: of.quiz.strangers,
+    extraStrangers: of.extras.strangers,
     whole: grade => {
       const row = known.get(grade.submission);
       return row === undefined ? grade : wholeGradeOf(row, of);

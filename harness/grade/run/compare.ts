@@ -4,6 +4,7 @@
  * Promises: only who changed is named; everybody is counted.
  * Read next: class-grades.ts.
  */
+import {EXTRAS} from '../extras';
 import {roundPoints} from '../grade';
 import type {Grade, LabGrade} from '../grade';
 import type {ClassGrades} from './class-grades';
@@ -139,8 +140,10 @@ function settledChanges(old: Grade, fresh: Grade): readonly string[] {
     roundPoints(late.reduce((sum, one) => sum + one.points, 0));
   const lines: string[] = [];
   if (lost(old) !== lost(fresh)) lines.push(`lateness costs ${lost(fresh)}, was ${lost(old)}`);
-  const [was, is] = [old, fresh].map(({quiz}) => quiz?.points ?? 0);
-  if (was !== is) lines.push(`the quiz has ${is} points, was ${was}`);
+  for (const {kind} of EXTRAS) {
+    const [was, is] = [old, fresh].map(grade => grade[kind]?.points ?? 0);
+    if (was !== is) lines.push(`the ${kind} has ${is} points, was ${was}`);
+  }
   if (old.typePenalty !== fresh.typePenalty) {
     lines.push(`type errors cost ${fresh.typePenalty}, was ${old.typePenalty}`);
   }

@@ -5,12 +5,13 @@
  */
 import type {Lab} from '../../scenario/labs';
 import type {SubmissionFound} from '../found';
+import {worthOfExtras} from '../extras';
 import {roundPoints, studentsOf} from '../grade';
 import type {Grade} from '../grade';
 import type {Submission} from '../intake/submission';
 import {digestOf, worthOf} from '../policy';
 import type {Policy} from '../policy';
-import {QuizResults} from './quiz-results';
+import {ExtraResults} from './extra-results';
 import {settle} from './settle';
 import {StudentRules} from './student-rules';
 
@@ -31,7 +32,7 @@ export function gradeAlone(
   const sections = named.students.flatMap(({section}) => section ?? []);
   const settled = settle({
     entries: new StudentRules(policy, [named]).entriesFor(named), sectionsFor: () => sections,
-    answers: new QuizResults(policy, [named]).of(named), typeErrors: found.typeErrors,
+    answers: new ExtraResults(policy, [named]).of(named), typeErrors: found.typeErrors,
     ...excused === undefined ? {} : {excused},
     labs: labs.map(lab => {
       const stated = submittedAtByLab?.[lab.lab] ?? submittedAt;
@@ -48,6 +49,6 @@ export function gradeAlone(
     slips: [...slips, ...labs.flatMap(lab => lab.slips ?? [])], ...settled,
     pointsMost: labs.length > 0 ? settled.pointsMost
       : roundPoints(asked.reduce(
-        (sum, lab) => sum + worthOf(policy, lab), settled.quiz?.pointsMost ?? 0)),
+        (sum, lab) => sum + worthOf(policy, lab), worthOfExtras([settled]))),
   };
 }

@@ -8,6 +8,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {allLabs} from '../../scenario/labs';
+import type {ExtraKind} from '../extras';
 import {DEFAULT_POLICY, digestOf, withoutSecret} from '../policy';
 import type {Policy} from '../policy';
 import {readRules} from '../policy-file';
@@ -44,9 +45,9 @@ export function lastPolicyIn(folder: string): PolicyFrom | undefined {
   return {policy: withItsSecret(last), ...policyFile === undefined ? {} : {policyFile}};
 }
 
-/** Whether the results in a folder have points of an exam. */
-export function quizCountedIn(folder: string): boolean {
-  return (lastLineIn(folder)?.policy.quiz?.lines ?? []).length > 0;
+/** Whether the results in a folder have points of this kind. */
+export function hasCountedExtra(folder: string, kind: ExtraKind): boolean {
+  return (lastLineIn(folder)?.policy[kind]?.lines ?? []).length > 0;
 }
 
 function lastLineIn(folder: string): PolicyLine | undefined {

@@ -4,6 +4,7 @@
  * Promises: a refusal and an error of the grader change no grade that stands, and both are said.
  * Read next: versions.ts, for what was handed in when; settle.ts, for points.
  */
+import {worthOfExtras} from '../extras';
 import type {LabFound} from '../found';
 import {roundPoints} from '../grade';
 import type {Grade} from '../grade';
@@ -13,7 +14,7 @@ import type {RunLine} from './journal';
 import {lineAt} from './journal-lines';
 import type {Place} from './journal-lines';
 import type {Row} from './people';
-import type {QuizResults} from './quiz-results';
+import type {ExtraResults} from './extra-results';
 import {sectionsIn} from './sections';
 import {settle} from './settle';
 import type {Settled, Unsettled} from './settle';
@@ -35,7 +36,7 @@ export interface Class {
   readonly excused: ReadonlyMap<string, readonly number[]>;
   /** The rules of the run's policy for single students. */
   readonly rules: StudentRules;
-  readonly quiz: QuizResults;
+  readonly extras: ExtraResults;
 }
 
 /** Of a row with hand-ins, without long texts and pictures, and sharing what others have, too. */
@@ -120,12 +121,12 @@ function describedBy(handIns: readonly HandIn[]): Grading {
 function settledFor(
   row: Row, {labs, typeErrors = []}: Partial<Unsettled> & Pick<Unsettled, 'labs'>, of: Class,
 ): Settled & Pick<Grade, 'notGraded'> {
-  const {run: {policy}, labs: ofClass, excused, rules, quiz} = of;
+  const {run: {policy}, labs: ofClass, excused, rules, extras} = of;
   const settled = settle({
     entries: rules.entriesFor(row), sectionsFor: lab => sectionsIn(row, lab), typeErrors,
     excused: row.names.map(name => excused.get(name)).find(one => one !== undefined) ?? [],
     labs: labs.filter(([first]) => ofClass.some(({lab}) => lab === first?.found.lab)),
-    answers: quiz.of(row),
+    answers: extras.of(row),
   }, policy);
   const expected = ofClass.filter(({lab}) => settled.excused?.includes(lab) !== true);
   const missing = expected.filter(({lab}) => settled.labs.every(one => one.lab !== lab));
@@ -134,7 +135,7 @@ function settledFor(
     // Where nothing was graded, only the class says what there was to earn.
     ...settled.labs.length > 0 ? {} : {
       pointsMost: roundPoints(expected.reduce(
-        (sum, {pointsMost}) => sum + pointsMost, settled.quiz?.pointsMost ?? 0)),
+        (sum, {pointsMost}) => sum + pointsMost, worthOfExtras([settled]))),
     },
   };
 }

@@ -6,14 +6,16 @@
  * is settled is kept, so a policy may change at any time without a regrade.
  * Read next: settle-lab.ts, late-days.ts; docs/policy.md, which says the same to instructors.
  */
+import {EXTRAS, gradedExtras} from '../extras';
+import type {ExtraGrades, ExtraKind} from '../extras';
 import type {LabFound} from '../found';
 import {roundPoints} from '../grade';
-import type {Grade, LabGrade, QuizGrade} from '../grade';
+import type {Grade, LabGrade} from '../grade';
 import type {Policy, StudentPolicy} from '../policy';
 import {ownDueDates, withDueDates} from './due-dates';
+import type {AnswersByKind} from './extra-results';
 import {countLateDays} from './late-days';
 import type {HandedIn} from './late-days';
-import type {QuizAnswers} from './quiz-results';
 import {labGrade} from './settle-lab';
 
 /** What one hand-in of a lab came to. */
@@ -31,16 +33,16 @@ export interface Unsettled {
   readonly typeErrors: readonly string[];
   /** Numbers of labs from which the roster excuses the student; the policy may name others. */
   readonly excused?: readonly number[];
-  /** In the exam that the policy gives points for. */
-  readonly answers?: QuizAnswers | undefined;
+  /** The student's lines in the lists of an exam and a hunt. */
+  readonly answers?: AnswersByKind;
 }
 
 export type Settled = Pick<Grade,
-  'labs' | 'excused' | 'points' | 'pointsMost' | 'quiz' | 'typePenalty' | 'late' | 'daysLeft' |
+  'labs' | 'excused' | 'points' | 'pointsMost' | ExtraKind | 'typePenalty' | 'late' | 'daysLeft' |
   'ownDueDates' | 'held' | 'override' | 'total'>;
 
 export function settle(
-  {entries, sectionsFor, labs, typeErrors, excused: byRoster = [], answers}: Unsettled,
+  {entries, sectionsFor, labs, typeErrors, excused: byRoster = [], answers = {}}: Unsettled,
   policy: Policy,
 ): Settled {
   const {excused: byPolicy = [], excusedDays = 0, override, held} = together(entries);
@@ -53,8 +55,8 @@ export function settle(
     graded.filter(([first]) => first !== undefined && !excused.includes(first.grade.lab)),
     withDueDates(policy, own), excusedDays);
   const settled = counted.map(one => withHistory(one, graded));
-  const quiz = quizGrade(answers, policy);
-  const parts = [...settled, ...quiz === undefined ? [] : [quiz]];
+  const extras = settleExtras(answers, policy);
+  const parts = [...settled, ...gradedExtras(extras)];
   const points = roundPoints(sum(parts.map(part => part.points)));
   const {each, most} = policy.typeErrors;
   const typePenalty = roundPoints(Math.min(typeErrors.length * each, most));
@@ -62,7 +64,7 @@ export function settle(
   return {
     labs: settled, ...excused.length === 0 ? {} : {excused},
     points, pointsMost: roundPoints(sum(parts.map(part => part.pointsMost))),
-    ...quiz === undefined ? {} : {quiz}, typePenalty, late,
+    ...extras, typePenalty, late,
     ...daysLeft === undefined ? {} : {daysLeft},
     ...own.length === 0 ? {} : {ownDueDates: own}, ...held === undefined ? {} : {held},
     ...override === undefined ? {} : {override},
@@ -70,13 +72,16 @@ export function settle(
   };
 }
 
-/** Nothing counts until somebody has answers: then the exam has taken place. */
-function quizGrade(answers: QuizAnswers | undefined, {quiz}: Policy): QuizGrade | undefined {
-  if (quiz?.lines === undefined || quiz.lines.length === 0) return undefined;
-  const {points: pointsMost} = quiz;
-  return answers === undefined ? {points: 0, pointsMost} : {
-    points: roundPoints(pointsMost * answers.right / answers.questions), pointsMost, answers,
-  };
+/** An extra counts once somebody is in its list: then it has taken place. */
+function settleExtras(answersByKind: AnswersByKind, policy: Policy): ExtraGrades {
+  return Object.fromEntries(EXTRAS.flatMap(({kind}) => {
+    const {points: pointsMost = 0, lines = []} = policy[kind] ?? {};
+    if (lines.length === 0) return [];
+    const answers = answersByKind[kind];
+    return [[kind, answers === undefined ? {points: 0, pointsMost} : {
+      points: roundPoints(pointsMost * answers.right / answers.questions), pointsMost, answers,
+    }]];
+  }));
 }
 
 /** Several entries for one grade: the more generous counts. The override is the first one's. */

@@ -91,7 +91,8 @@ describe('a hunt', () => {
       'hugo-commits-by-counting: 0 of 5; hunt-5-1.ts holds no story; hunt-5-2.ts breaks no rule; ' +
       'hunt-5-3.ts cannot be played: in a story of a hunt at most 20000 ms pass\n');
     expect(fs.readFileSync(path.join(folder, 'out/points.csv'), 'utf8')).to.equal(
-      'submission,right,questions\nada-complete,2,5\nhugo-commits-by-counting,0,5\n');
+      'submission,right,questions,counted\nada-complete,2,5,2 of 5\n' +
+      'hugo-commits-by-counting,0,5,0 of 5\n');
     expect([status, fs.existsSync(ran)]).to.deep.equal([0, false]);
   });
 });

@@ -58,7 +58,7 @@ describe('an exam', () => {
   it('gives nobody 0 points whose row is as it was', () => {
     expect(run('--answers', 'one/answers.csv', '--out', 'one'))
       .to.match(/^ada-complete: no answers yet$/m);
-    expect(read('one/points.csv')).to.equal('submission,right,questions\n');
+    expect(read('one/points.csv')).to.equal('submission,right,questions,counted\n');
   });
 
   it('counts answers that a spreadsheet has saved in its own way', () => {
@@ -70,7 +70,7 @@ describe('an exam', () => {
         .replace('ADA-COMPLETE', 'ada-complete')};\r\n${wrong.join(' ; ')};\r\n`);
     expect(run('--answers', 'answers.csv', '--out', 'one')).to.match(/ada-complete: 3 of 3/);
     expect(read('one/points.csv')).to.equal(
-      `submission,right,questions\nada-complete,3,3\n${hugo[0]},2,3\n`);
+      `submission,right,questions,counted\nada-complete,3,3,3 of 3\n${hugo[0]},2,3,2 of 3\n`);
   });
 
   it('says in one line what is wrong with a list of answers', () => {

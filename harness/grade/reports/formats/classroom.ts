@@ -9,9 +9,10 @@
  * Takes: feedback, not the whole grade (../feedback.ts).
  * Read next: ../../../../docs/examples/classroom/README.md.
  */
-import type {Grade, QuizGrade} from '../../grade';
+import {gradedExtras} from '../../extras';
+import type {GradedExtra} from '../../extras';
+import type {Grade} from '../../grade';
 import {roundPoints} from '../../grade';
-import {answersInWords} from '../remarks';
 import {groupText, groupsOf, reasonOf} from './groups';
 import type {ScenarioGroup} from './groups';
 import {oneLine, plainText, TEXT_MOST, withoutCommands} from './plain-text';
@@ -86,7 +87,7 @@ function resultOf(
       message: `Nothing was graded: ${oneLine(refused)}`,
     })],
     ...groups.map(group => testOf(group, textMost)),
-    ...feedback.quiz === undefined ? [] : [quizTest(feedback.quiz)],
+    ...gradedExtras(feedback).map(extraTest),
   ];
   const all = [...tests, ...adjustments(feedback, groups)];
   const isPassed = all.every(({status}) => status === 'pass');
@@ -98,11 +99,10 @@ function resultOf(
   };
 }
 
-function quizTest(quiz: QuizGrade): ClassroomTest {
-  const {points, pointsMost} = quiz;
+function extraTest({title, points, pointsMost, result}: GradedExtra): ClassroomTest {
   return test({
-    name: `Questions about your code: ${points} of ${pointsMost} points`, score: points,
-    status: points >= pointsMost ? 'pass' : 'fail', message: answersInWords(quiz),
+    name: `${title}: ${points} of ${pointsMost} points`, score: points,
+    status: points >= pointsMost ? 'pass' : 'fail', message: result,
   });
 }
 
@@ -135,11 +135,11 @@ function adjustments(feedback: Grade, groups: readonly ScenarioGroup[]): readonl
   })];
 }
 
-type Part = Pick<QuizGrade, 'points' | 'pointsMost'>;
+type Part = Pick<GradedExtra, 'points' | 'pointsMost'>;
 
 /** All that has points. */
-function partsOf({quiz}: Grade, groups: readonly ScenarioGroup[]): readonly Part[] {
-  return quiz === undefined ? groups : [...groups, quiz];
+function partsOf(grade: Grade, groups: readonly ScenarioGroup[]): readonly Part[] {
+  return [...groups, ...gradedExtras(grade)];
 }
 
 function sum(parts: readonly Part[], key: keyof Part): number {

@@ -7,7 +7,8 @@
  * Read next: canvas.ts, moodle.ts, for gradebooks.
  */
 import {stringify} from 'csv-stringify/sync';
-import {quizMostIn} from '../../grade';
+import {extrasOfClass} from '../../extras';
+import type {ExtraGrade} from '../../extras';
 import type {Grade, LabGrade, Student} from '../../grade';
 import {fileNamesOf} from '../html/file-names';
 import {labsInWords, unsafeLabs} from '../remarks';
@@ -30,7 +31,7 @@ export const gradesCsv: ReportMaker = {
 
 function csvOf(grades: readonly Grade[]): string {
   const labs = labsOf(grades);
-  const hasQuiz = quizMostIn(grades) !== undefined;
+  const extras = extrasOfClass(grades);
   const header = [
     'submission', 'student id', 'student name', 'student email',
     ...labs.map(({lab, name, pointsMost}) => `lab ${lab} ${name} (of ${pointsMost})`),
@@ -40,16 +41,17 @@ function csvOf(grades: readonly Grade[]): string {
     // Scripts may read columns by their position, so newer ones stand last.
     'safety broken', 'never graded', 'excused', 'handed in', 'newest refused',
     'tutor group', 'feedback page', 'held back',
-    ...hasQuiz ? ['quiz', 'quiz most', 'quiz right', 'quiz questions'] : [],
+    ...extras.flatMap(({kind, countTitles}) =>
+      [kind, ...['most', ...countTitles].map(title => `${kind} ${title}`)]),
   ];
   const pages = fileNamesOf(grades.map(({submission}) => submission));
   return stringify([header.map(cell => plainCell(cell)), ...grades.flatMap((grade, n) =>
     membersOf(grade).map(student => {
       const cells = row(grade, student, labs);
-      const quiz = hasQuiz ? quizCells(grade) : [];
-      return grade.held === undefined ? [...cells, `${pages[n]}.html`, '', ...quiz]
+      const last = extras.flatMap(({kind}) => extraCells(grade[kind]));
+      return grade.held === undefined ? [...cells, `${pages[n]}.html`, '', ...last]
         : [...cells.map((cell, column) => (
-          KEPT_WHEN_HELD.has(header[column] ?? '') ? cell : '')), '', 'yes', ...quiz.map(() => '')];
+          KEPT_WHEN_HELD.has(header[column] ?? '') ? cell : '')), '', 'yes', ...last.map(() => '')];
     }))]);
 }
 
@@ -82,8 +84,8 @@ function row(
   ];
 }
 
-function quizCells({quiz}: Grade): readonly Cell[] {
-  const {points = '', pointsMost = '', answers} = quiz ?? {};
+function extraCells(extra: ExtraGrade | undefined): readonly Cell[] {
+  const {points = '', pointsMost = '', answers} = extra ?? {};
   return [points, pointsMost, answers?.right ?? '', answers?.questions ?? ''];
 }
 

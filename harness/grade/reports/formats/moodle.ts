@@ -8,7 +8,8 @@
  */
 import {stringify} from 'csv-stringify/sync';
 import {counted} from '../../../world/text-layout';
-import {gradebookPoints, quizMostIn} from '../../grade';
+import {extrasOfClass} from '../../extras';
+import {gradebookPoints} from '../../grade';
 import type {Grade, Student} from '../../grade';
 import type {Table} from '../../lists/table';
 import {readGradebook} from './gradebook-table';
@@ -69,15 +70,15 @@ function importFile(grades: readonly Grade[], {tell}: ReportContext): string {
     tell('moodle.csv: "-" marks a lab that was not graded. Importing it deletes the grade that ' +
       `Moodle has: see ${listed(lacking.map(({lab}) => `lab ${lab}`))}`);
   }
-  const hasQuiz = quizMostIn(graded) !== undefined;
+  const extras = extrasOfClass(graded);
   return stringify([
     ['Email address', 'ID number', 'Full name',
       ...labs.map(({lab, title}) => plainCell(`Lab ${lab} ${title}`)), 'Total',
-      ...hasQuiz ? ['Quiz'] : []],
+      ...extras.map(({heading}) => heading)],
     ...sure!.map(({grade, student}) => [
       plainCell(student.email ?? ''), plainCell(student.id ?? ''), plainCell(student.name ?? ''),
       ...labs.map(({lab}) => gradebookPoints(grade, lab) ?? '-'), gradebookPoints(grade),
-      ...hasQuiz ? [grade.quiz?.points ?? '-'] : [],
+      ...extras.map(({kind}) => grade[kind]?.points ?? '-'),
     ]),
   ]);
 }

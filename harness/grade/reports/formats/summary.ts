@@ -5,10 +5,11 @@
  * Read next: groups.ts.
  */
 import {alignColumns, counted} from '../../../world/text-layout';
+import {gradedExtras} from '../../extras';
 import {roundPoints} from '../../grade';
 import type {Grade, LabGrade, Lateness} from '../../grade';
 import {datesInWords, daysInWords} from '../../lateness';
-import {answersInWords, costlyFunctionOf, remarksOn} from '../remarks';
+import {costlyFunctionOf, remarksOn} from '../remarks';
 import {oneLine} from './plain-text';
 
 const LISTED_MOST = 20;
@@ -47,13 +48,10 @@ function withOverride(
 }
 
 function pointsByLab(grade: Grade): readonly string[] {
-  const {quiz} = grade;
   const rows = [...grade.labs.map(lab => [
     `Lab ${lab.lab}`, oneLine(lab.title, 60), `${lab.points} of ${lab.pointsMost}`, countedRun(lab),
-  ]), ...quiz === undefined ? [] : [
-    ['Quiz', 'questions about your code', `${quiz.points} of ${quiz.pointsMost}`,
-      answersInWords(quiz)],
-  ]];
+  ]), ...gradedExtras(grade).map(({heading, title, points, pointsMost, result}) =>
+    [heading, title.toLowerCase(), `${points} of ${pointsMost}`, result])];
   return [
     `${grade.total} of ${grade.pointsMost} points`, '',
     ...alignColumns(rows, ['left', 'left', 'right', 'left']),

@@ -4,6 +4,7 @@
  * Promises: a line a fact: who it is, what needs a look, and the first failure last.
  * Read next: class-table.ts.
  */
+import {gradedExtras} from '../../extras';
 import type {Grade, LabGrade} from '../../grade';
 import {momentInWords} from '../../lateness';
 import {sectionsOf} from './class-filters';
@@ -14,7 +15,7 @@ import {brief, countOf, html, joined, pointsText} from './markup';
 
 export function notesOn(entry: Entry): Content {
   const {grade, flags, first} = entry;
-  const {typePenalty, override, quiz} = grade;
+  const {typePenalty, override} = grade;
   const who = [grade.student?.id ?? '', ...sectionsOf(grade)].filter(word => word !== '');
   const lines: Content[] = who.length === 0 ? [] : [who.map(word => brief(word, 40)).join(' · ')];
   lines.push(...flags.map(({kind, text}) => html`<span class="flag"
@@ -23,7 +24,9 @@ export function notesOn(entry: Entry): Content {
   if (grade.handedInNothing === true) lines.push('nothing was handed in');
   lines.push(...unsafe(grade), ...lateness(grade), ...again(grade));
   if (typePenalty > 0) lines.push(`type errors: −${pointsText(typePenalty)}`);
-  if (quiz !== undefined && quiz.answers === undefined) lines.push('quiz: no answers');
+  for (const {kind, answers, result} of gradedExtras(grade)) {
+    if (answers === undefined) lines.push(`${kind}: ${result}`);
+  }
   if (override !== undefined) lines.push('overridden by the instructor');
   if (first !== undefined) {
     const {lab, scenario} = first;

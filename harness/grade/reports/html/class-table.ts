@@ -6,7 +6,8 @@
  * dash, and no 0.
  * Read next: class-page.ts.
  */
-import {quizMostIn, settledPoints} from '../../grade';
+import {extrasOfClass} from '../../extras';
+import {settledPoints} from '../../grade';
 import {shareOf} from './class-figures';
 import {filterMarks, filters} from './class-filters';
 import {notesOn} from './class-notes';
@@ -79,7 +80,6 @@ ${classTable(view, sorted(view.entries, order), {up: '../', order})}</section>`,
 
 function columnsOf({labs, entries}: ClassView): readonly Column[] {
   const most = Math.max(0, ...entries.map(({grade}) => grade.pointsMost));
-  const quizMost = quizMostIn(entries.map(({grade}) => grade));
   return [
     {id: 'name', heading: 'Submission', spoken: 'name', valueOf: ({grade}) => grade.submission},
     {
@@ -91,11 +91,11 @@ function columnsOf({labs, entries}: ClassView): readonly Column[] {
       spoken: `lab ${lab}, ${brief(title, 60)}`, pointsOf: entry => pointsIn(entry, lab),
       valueOf: entry => pointsIn(entry, lab) ?? -1,
     })),
-    ...quizMost === undefined ? [] : [{
-      id: 'quiz', heading: 'Quiz', most: quizMost, spoken: 'points of the quiz',
-      pointsOf: ({grade}: Entry) => grade.quiz?.points,
-      valueOf: ({grade}: Entry) => grade.quiz?.points ?? -1,
-    }],
+    ...extrasOfClass(entries.map(({grade}) => grade)).map(({kind, heading, pointsMost}) => ({
+      id: kind, heading, most: pointsMost, spoken: `points of the ${kind}`,
+      pointsOf: ({grade}: Entry) => grade[kind]?.points,
+      valueOf: ({grade}: Entry) => grade[kind]?.points ?? -1,
+    })),
   ];
 }
 

@@ -5,11 +5,13 @@
  * from the grade that feedback.ts lets them see, and adds nothing to it.
  * Read next: lab-part.ts.
  */
-import type {Grade, LabGrade, Lateness, QuizGrade} from '../../grade';
+import {gradedExtras} from '../../extras';
+import type {GradedExtra} from '../../extras';
+import type {Grade, LabGrade, Lateness} from '../../grade';
 import {datesInWords, daysInWords, momentInWords} from '../../lateness';
 import type {AskedAbout} from '../../questions/ask-submission';
 import {feedbackOf} from '../feedback';
-import {answersInWords, costlyFunctionOf, remarksOn} from '../remarks';
+import {costlyFunctionOf, remarksOn} from '../remarks';
 import {handInsInWords} from './class-notes';
 import type {Entry} from './class-view';
 import {nameOf} from './class-view';
@@ -144,16 +146,15 @@ function sumsSection(grade: Grade): Content {
     deductions.push(sumRow("Set by the instructor instead",
       pointsText(grade.override.points)));
   }
-  const {quiz} = grade;
+  const extras = gradedExtras(grade);
   const sum = deductions.length === 0 ? NOTHING
-    : sumRow(quiz === undefined ? 'Sum of the labs' : 'Sum', pointsText(grade.points));
+    : sumRow(extras.length === 0 ? 'Sum of the labs' : 'Sum', pointsText(grade.points));
   return html`<section aria-labelledby="points"><h2 id="points">Points</h2>
 ${scrolling('Points by lab', html`<table class="sums"><thead><tr><th scope="col">Lab</th>
 <th scope="col" class="number">counts</th><th scope="col">verdicts</th>
 <th scope="col" class="number">own earlier labs</th>
 <th scope="col" class="number">with stand-ins</th></tr></thead>
-<tbody>${grade.labs.map(lab => labRow(lab, late.get(lab.lab)))}${
-  quiz === undefined ? NOTHING : quizRow(quiz)}</tbody>
+<tbody>${grade.labs.map(lab => labRow(lab, late.get(lab.lab)))}${extras.map(extraRow)}</tbody>
 <tfoot>${sum}${deductions}<tr><th scope="row" class="total">Total</th><td class="number total">${
   pointsText(grade.total)} of ${pointsText(grade.pointsMost)}</td><td colspan="3"></td></tr></tfoot>
 </table>`)}
@@ -169,11 +170,10 @@ function sumRow(name: string, points: string): Content {
 <td colspan="3"></td></tr>`;
 }
 
-function quizRow(quiz: QuizGrade): Content {
-  const {points, pointsMost} = quiz;
-  return html`<tr><th scope="row">Quiz · questions about the code</th>
+function extraRow({heading, subject, points, pointsMost, result}: GradedExtra): Content {
+  return html`<tr><th scope="row">${heading} · ${subject}</th>
 <td class="number">${pointsText(points)} of ${pointsText(pointsMost)}${
-  gauge(points / pointsMost)}</td><td colspan="3">${answersInWords(quiz)}</td></tr>`;
+  gauge(points / pointsMost)}</td><td colspan="3">${result}</td></tr>`;
 }
 
 function labRow(lab: LabGrade, late: Lateness | undefined): Content {

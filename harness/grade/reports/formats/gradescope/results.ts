@@ -9,8 +9,9 @@
  * Takes: what a student may be told of each test (../../feedback.ts), not the whole grade.
  * Read next: ../summary.ts; autograder-zip.ts, which makes this run on Gradescope.
  */
-import type {Grade, QuizGrade} from '../../../grade';
-import {answersInWords} from '../../remarks';
+import {gradedExtras} from '../../../extras';
+import type {GradedExtra} from '../../../extras';
+import type {Grade} from '../../../grade';
 import {groupText, groupsOf} from '../groups';
 import type {ScenarioGroup} from '../groups';
 import {plainText, TEXT_MOST} from '../plain-text';
@@ -57,7 +58,7 @@ export function gradescopeResults(feedback: Grade): GradescopeResults {
     stdout_visibility: 'hidden',
     tests: [
       ...testsThatFit(feedback.labs.flatMap(groupsOf)),
-      ...feedback.quiz === undefined ? [] : [quizTest(feedback.quiz)],
+      ...gradedExtras(feedback).map(extraTest),
     ],
     extra_data: {
       kit, policy, digest, sandboxTier: sandbox.tier, isSecure: sandbox.isSecure,
@@ -99,12 +100,11 @@ function testsThatFit(groups: readonly ScenarioGroup[]): readonly GradescopeTest
 }
 
 /** No test, but Gradescope shows points only beside one. */
-function quizTest(quiz: QuizGrade): GradescopeTest {
-  const {points, pointsMost} = quiz;
+function extraTest({kind, title, points, pointsMost, result}: GradedExtra): GradescopeTest {
   return {
-    name: 'Questions about your code', score: points, max_score: pointsMost,
-    status: points >= pointsMost ? 'passed' : 'failed', output: answersInWords(quiz),
-    visibility: 'visible', tags: ['quiz'],
+    name: title, score: points, max_score: pointsMost,
+    status: points >= pointsMost ? 'passed' : 'failed', output: result,
+    visibility: 'visible', tags: [kind],
   };
 }
 

@@ -1,44 +1,48 @@
 /**
- * The answers of each row of a class, found by the names in an exam's list of points.
+ * The answers of each row of a class, found by the names in the lists of an exam and a hunt.
  *
  * A line may name a submission, also one of an earlier download, or else a student by id, email or
  * full name. A group has one row, so its members share what any of them has.
  * Promises: pure. A name that may be two students is nobody's, and `strangers` has it.
- * Read next: settle.ts, which makes points of it; ../lists/quiz-points.ts, which reads a file.
+ * Read next: settle.ts, which makes points of it; ../lists/extra-points.ts, which reads a file.
  */
-import type {QuizGrade} from '../grade';
+import {EXTRAS} from '../extras';
+import type {ExtraAnswers, ExtraKind} from '../extras';
 import {stemOf} from '../intake/open-file-tree';
-import type {Policy, QuizLine} from '../policy';
+import type {Policy, ExtraLine} from '../policy';
 import {plainKey} from '../reports/formats/name-keys';
 import {oneLine} from '../reports/formats/plain-text';
 import {fullNameKey, isFullName, platformNameIn} from './identity-keys';
 import type {Named} from './student-rules';
 
-export type QuizAnswers = NonNullable<QuizGrade['answers']>;
+export type AnswersByKind = {readonly [kind in ExtraKind]?: ExtraAnswers};
 
-export class QuizResults {
+export class ExtraResults {
   /** Names that fit nobody, or several students. */
-  readonly strangers: readonly string[];
-  private readonly answers = new Map<Named, QuizAnswers>();
+  readonly strangers: {[kind in ExtraKind]?: readonly string[]} = {};
+  private readonly answers = new Map<Named, AnswersByKind>();
 
   /** @param all everybody in the class: only they show whether a name is one student's. */
-  constructor({quiz}: Pick<Policy, 'quiz'>, all: readonly Named[]) {
-    const lines = quiz?.lines ?? [];
-    const rows = lines.length === 0 ? undefined : new RowsByName(all);
-    this.strangers = lines.filter(line => !this.give(line, rows?.called(line.names) ?? []))
-      .map(({names}) => names[0] ?? '');
+  constructor(policy: Pick<Policy, ExtraKind>, all: readonly Named[]) {
+    for (const {kind} of EXTRAS) {
+      const lines = policy[kind]?.lines ?? [];
+      if (lines.length === 0) continue;
+      const rows = new RowsByName(all);
+      this.strangers[kind] = lines.filter(line => !this.give(kind, line, rows.called(line.names)))
+        .map(({names}) => names[0] ?? '');
+    }
   }
 
-  of(row: Named): QuizAnswers | undefined {
-    return this.answers.get(row);
+  of(row: Named): AnswersByKind {
+    return this.answers.get(row) ?? {};
   }
 
   /** The best of several lines for one row counts. */
-  private give({right, questions}: QuizLine, rows: readonly Named[]): boolean {
+  private give(kind: ExtraKind, {right, questions}: ExtraLine, rows: readonly Named[]): boolean {
     for (const row of rows) {
-      const former = this.answers.get(row);
+      const former = this.of(row)[kind];
       if (former === undefined || former.right / former.questions < right / questions) {
-        this.answers.set(row, {right, questions});
+        this.answers.set(row, {...this.of(row), [kind]: {right, questions}});
       }
     }
     return rows.length > 0;

@@ -1,4 +1,4 @@
-/** Points for answers to questions about the code, in every report that people read. */
+/** Points of an exam and of a hunt, in every report that people read. */
 import {expect} from 'chai';
 import {settledPoints} from '../../../../harness/grade/grade';
 import type {Grade} from '../../../../harness/grade/grade';
@@ -115,8 +115,44 @@ describe('points of an exam', () => {
     const plain = [madeGrade('ada', {student: {id: '1'}})];
     for (const maker of REPORT_MAKERS.filter(({name}) => name !== 'canvas')) {
       for (const [name, content] of (maker.files ?? maker.write)(plain, context())) {
-        expect(String(content), name).to.not.match(/quiz/i);
+        expect(String(content), name).to.not.match(/quiz|hunt/i);
       }
     }
+  });
+});
+
+describe('points of a hunt', () => {
+  const hunt = {points: 4, pointsMost: 5, answers: {right: 12, questions: 15}};
+  const ada = {...ADA, hunt, points: 21.5, pointsMost: 25, total: 21.5};
+  const ben = {...BEN, hunt: {points: 0, pointsMost: 5}, pointsMost: 25};
+
+  it('stand in every file that has those of an exam', () => {
+    const files = REPORT_MAKERS.filter(({name}) => name !== 'canvas')
+      .flatMap(maker => [...(maker.files ?? maker.write)([ada, ben], context())]);
+    const namesWith = (word: RegExp): readonly string[] => files
+      .filter(([name, content]) => !name.endsWith('.zip') && word.test(String(content)))
+      .map(([name]) => name);
+    expect(namesWith(/hunt/i)).to.have.lengthOf.above(8).and.deep.equal(namesWith(/quiz/i));
+  });
+
+  it('have columns of their own', () => {
+    const lab = {...allLabs().find(({number}) => number === 1)!, points: 10};
+    expect(gradeTable([ada], [lab]).join('\n'))
+      .to.match(/quiz \/10 +hunt \/5 +total \/25\nada +10 +7\.5 +4 +21\.5$/);
+    expect(columnsOf(String(gradesCsv.write([ada], context()).get('grades.csv')))[0])
+      .to.include({'hunt': '4', 'hunt most': '5', 'hunt caught': '12', 'hunt mistakes': '15'});
+    expect(columnsOf(String(moodle.write([ada], context()).get('moodle.csv')))[0])
+      .to.include({Total: '21.5', Quiz: '7.5', Hunt: '4'});
+    expect(problemsOf({...PLAIN, hunt})).to.deep.equal([]);
+  });
+
+  it('add up on Gradescope and GitHub, and are told as mistakes', () => {
+    const {score, tests} = gradescopeResults(ada);
+    expect([score, tests.reduce((sum, test) => sum + test.score, 0)]).to.deep.equal([21.5, 21.5]);
+    expect(classroomResult(ada).max_score).to.equal(25);
+    expect(textOf(studentPage(ada, '0.1.0')))
+      .to.match(/Hunt · planted mistakes 4 of 5 .*12 of 15 mistakes caught/);
+    expect(textOf(studentPage(ben, '0.1.0')))
+      .to.include('Hunt: 0 of 5 points, because there are no stories');
   });
 });

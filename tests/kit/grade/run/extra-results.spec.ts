@@ -1,26 +1,27 @@
-/** Points for an exam: whose they are, and what they do to a total. */
+/** Points for an exam and a hunt: whose they are, and what they do to a total. */
 import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {notesOnQuiz, refuseLostPoints} from '../../../../harness/cli/exam-points';
+import {notesOnExtras, refuseLostPoints} from '../../../../harness/cli/extra-notes';
+import {EXTRAS} from '../../../../harness/grade/extras';
 import type {Grade} from '../../../../harness/grade/grade';
 import {DEFAULT_POLICY, runDigestOf} from '../../../../harness/grade/policy';
-import type {Policy, QuizLine} from '../../../../harness/grade/policy';
+import type {Policy, ExtraLine} from '../../../../harness/grade/policy';
 import {readPolicy} from '../../../../harness/grade/policy-file';
-import {QuizResults} from '../../../../harness/grade/run/quiz-results';
+import {ExtraResults} from '../../../../harness/grade/run/extra-results';
 import type {Named} from '../../../../harness/grade/run/student-rules';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {foundLab, foundLine, runBy, standingFrom, writtenJournal} from './made-grades';
 
-function policyWith(lines?: readonly QuizLine[]): Policy {
+function policyWith(lines?: readonly ExtraLine[]): Policy {
   return {...DEFAULT_POLICY, quiz: {
     points: 10, file: 'exam/points.csv', ...lines === undefined ? {} : {lines},
   }};
 }
 
-function line(name: string, right = 3, questions = 4): QuizLine {
+function line(name: string, right = 3, questions = 4): ExtraLine {
   return {names: [name], right, questions};
 }
 
@@ -42,23 +43,23 @@ describe('answers in an exam', () => {
   ];
   for (const [name, row] of NAMES) {
     it(`of "${name}" are ${row === undefined ? 'nobody\'s' : `those of ${row.names[0]}`}`, () => {
-      const results = new QuizResults(policyWith([line(name)]), ALL);
-      expect(ALL.filter(one => results.of(one) !== undefined))
+      const results = new ExtraResults(policyWith([line(name)]), ALL);
+      expect(ALL.filter(one => results.of(one).quiz !== undefined))
         .to.deep.equal(row === undefined ? [] : [row]);
-      expect(results.strangers).to.deep.equal(row === undefined ? [name] : []);
+      expect(results.strangers.quiz).to.deep.equal(row === undefined ? [name] : []);
     });
   }
 
   it('count once for a group: the best of its members', () => {
     const lines = [line('s2', 1), line('s3', 3), line('team', 2)];
-    const results = new QuizResults(policyWith(lines), ALL);
-    expect(results.of(TEAM)).to.deep.equal({right: 3, questions: 4});
+    const results = new ExtraResults(policyWith(lines), ALL);
+    expect(results.of(TEAM).quiz).to.deep.equal({right: 3, questions: 4});
   });
 
   it('are those of a former group for each member who has a row now', () => {
     const rows = ['ada', 'ben'].map((name): Named => ({names: [name, 'team 7'], students: []}));
-    const results = new QuizResults(policyWith([line('team 7')]), rows);
-    expect(rows.map(row => results.of(row)?.right)).to.deep.equal([3, 3]);
+    const results = new ExtraResults(policyWith([line('team 7')]), rows);
+    expect(rows.map(row => results.of(row).quiz?.right)).to.deep.equal([3, 3]);
   });
 });
 
@@ -79,6 +80,15 @@ describe('a total with an exam', () => {
       {points: 6.67, pointsMost: 10, answers: {right: 2, questions: 3}});
     expect(sumsOf(ben!)).to.deep.equal([5, 20, 5]);
     expect(ben!.quiz).to.deep.equal({points: 0, pointsMost: 10});
+  });
+
+  it('has the points of a hunt beside them, each from its own list', () => {
+    const hunt = {points: 5, file: 'hunt/points.csv', lines: [line('ben', 3, 15)]};
+    const [ada, ben] = gradesBy({...policyWith([line('ada')]), hunt});
+    expect([ada!.quiz?.points, ada!.hunt?.points, ...sumsOf(ada!)])
+      .to.deep.equal([7.5, 0, 15.5, 25, 15.5]);
+    expect([ben!.quiz?.points, ben!.hunt?.points, ...sumsOf(ben!)])
+      .to.deep.equal([0, 1, 6, 25, 6]);
   });
 
   it('is as it was until somebody has answers', () => {
@@ -107,7 +117,7 @@ describe('a file with points of an exam', () => {
   };
   const read = (): Policy => readPolicy(write('policy.json',
     '{"quiz": {"points": 10, "file": "exam/points.csv"}}'), allLabs());
-  const notesBy = (policy: Policy): readonly string[] => notesOnQuiz(standingFrom(
+  const notesBy = (policy: Policy): readonly string[] => notesOnExtras(standingFrom(
     {...runBy(policy, ['ada']), policyFile: path.join(folder, 'policy.json')},
     foundLine('ada', [foundLab(1)])));
 
@@ -127,6 +137,23 @@ describe('a file with points of an exam', () => {
     expect(notesBy(read())).to.deep.equal(
       ['Quiz: exam/points.csv has no answers yet, so it counts nothing.']);
   });
+
+  for (const {kind, file, heading} of EXTRAS) {
+    it(`is ${file} if "${kind}" names none, and may not go once it has counted`, () => {
+      const readBare = (): Policy =>
+        readPolicy(write('policy.json', JSON.stringify({[kind]: {points: 10}})), allLabs());
+      const before = readBare();
+      expect(notesBy(before))
+        .to.deep.equal([`${heading}: there is no ${file} yet, so it counts nothing.`]);
+
+      write(file, 'submission,right,questions\nada,3,4\n');
+      expect(readBare()[kind]).to.deep.equal({points: 10, file, lines: [line('ada')]});
+      const results = path.dirname(writtenJournal(
+        [runBy(readBare(), ['ada']), foundLine('ada', [foundLab(1)])]));
+      expect(() => refuseLostPoints(before, 'policy.json', results))
+        .to.throw(`${kind}.file: there is no "${file}"`);
+    });
+  }
 
   it('that is broken is refused with its line', () => {
     write('exam/points.csv', 'submission,right,questions\nada,9,4\n');

@@ -1,12 +1,12 @@
 /**
- * The points of an exam as `flotilla quiz --answers` writes them, or as a person has typed them.
+ * Reads the list of an exam or a hunt, as the kit writes it or as a person has typed it.
  *
  * Columns: `submission` or another one that says who it is, as in a roster; `right`; `questions`.
  * Promises: a mistake is told with its line. A line without right answers says that there are none.
- * Read next: table.ts; ../run/quiz-results.ts, which finds the students.
+ * Read next: table.ts; ../run/extra-results.ts, which finds the students.
  */
 import fs from 'node:fs';
-import type {QuizLine} from '../policy';
+import type {ExtraLine} from '../policy';
 import {ListMistake} from './list-mistake';
 import {Table} from './table';
 import type {Row} from './table';
@@ -27,13 +27,23 @@ interface Columns {
 }
 
 /** @throws ListMistake */
-export function readQuizPoints(file: string): readonly QuizLine[] {
+export function readExtraTable(file: string): {readonly table: Table; readonly columns: Columns} {
   const table = Table.read(bytesOf(file), {
     what: file, isHeader: titles => titles.some(title => titleOf(title) !== undefined) &&
       titles.some(title => RIGHT.includes(title.trim().toLowerCase())),
   });
-  const columns = columnsOf(table, file);
-  const lines = new Map<string, {readonly line: number; readonly read: QuizLine}>();
+  return {table, columns: columnsOf(table, file)};
+}
+
+/** Spreadsheets keep the mark that stops a cell from being a formula. */
+export function withoutFormulaMark(cell: string): string {
+  return cell.replace(/^'(?=[=+\-@])/, '');
+}
+
+/** @throws ListMistake */
+export function readExtraPoints(file: string): readonly ExtraLine[] {
+  const {table, columns} = readExtraTable(file);
+  const lines = new Map<string, {readonly line: number; readonly read: ExtraLine}>();
   for (const row of table.rows) {
     const read = lineFrom(row, columns, file);
     if (read === undefined) continue;
@@ -56,7 +66,7 @@ function columnsOf(table: Table, file: string): Columns {
   const [right, questions] = [table.columnOf(...RIGHT), table.columnOf(...QUESTIONS)];
   if (who.length > 0 && right >= 0 && questions >= 0) return {who, right, questions};
   throw new ListMistake(`${file}: the columns should be submission, right and questions, as ` +
-    `flotilla quiz --answers writes them, not ${table.header.join(', ') || 'none'}`);
+    `the kit writes them, not ${table.header.join(', ') || 'none'}`);
 }
 
 function titleOf(title: string): RosterColumn | undefined {
@@ -64,9 +74,8 @@ function titleOf(title: string): RosterColumn | undefined {
 }
 
 /** Undefined where nobody is named, or no answers have come back. */
-function lineFrom({cells, line}: Row, columns: Columns, file: string): QuizLine | undefined {
-  // Spreadsheets keep the mark that stops a cell from being a formula.
-  const names = columns.who.map(at => (cells[at] ?? '').replace(/^'(?=[=+\-@])/, ''))
+function lineFrom({cells, line}: Row, columns: Columns, file: string): ExtraLine | undefined {
+  const names = columns.who.map(at => withoutFormulaMark(cells[at] ?? ''))
     .filter(name => name !== '');
   const [right = '', questions = ''] = [cells[columns.right], cells[columns.questions]];
   if (right === '') return undefined;

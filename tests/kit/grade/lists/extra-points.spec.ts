@@ -3,8 +3,8 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {readQuizPoints} from '../../../../harness/grade/lists/quiz-points';
-import type {QuizLine} from '../../../../harness/grade/policy';
+import {readExtraPoints} from '../../../../harness/grade/lists/extra-points';
+import type {ExtraLine} from '../../../../harness/grade/policy';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 
 describe('points of an exam', () => {
@@ -12,10 +12,10 @@ describe('points of an exam', () => {
   before(() => { folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-points-')); });
   after(() => removeFolder(folder));
 
-  function read(content: string | Buffer): readonly QuizLine[] {
+  function read(content: string | Buffer): readonly ExtraLine[] {
     const file = path.join(folder, 'points.csv');
     fs.writeFileSync(file, content);
-    return readQuizPoints(file);
+    return readExtraPoints(file);
   }
 
   const ADA = {names: ['ada'], right: 3, questions: 4};

@@ -1,0 +1,28 @@
+/**
+ * The end of `quiz --answers` and `hunt --grade`: the count goes into the list of points.
+ *
+ * Read next: grade/lists/counted-points.ts.
+ */
+import path from 'node:path';
+import {EXTRAS} from '../grade/extras';
+import type {ExtraKind} from '../grade/extras';
+import {listWithCount} from '../grade/lists/counted-points';
+import type {CountedPoints} from '../grade/lists/counted-points';
+import {writeWhole} from '../grade/run/reports';
+
+/** @param out the folder as the instructor has named it. @throws ListMistake, CannotWrite */
+export function writeCount(kind: ExtraKind, out: string, count: readonly CountedPoints[]): void {
+  const file = path.join(out, 'points.csv');
+  const {text, keptBySubmission} = listWithCount(file, count);
+  writeWhole(file, text);
+  const setting = file === path.normalize(EXTRAS.find(one => one.kind === kind)!.file) ? ''
+    : `, "file": ${JSON.stringify(file.split(path.sep).join('/'))}`;
+  process.stdout.write([
+    '',
+    ...[...keptBySubmission].map(([submission, points]) =>
+      `${submission} keeps ${points}, as the list had it.`),
+    `The list is in ${file}. A policy in this folder counts it with "${kind}": {"points": 10${
+      setting}}`,
+    '',
+  ].join('\n'));
+}
