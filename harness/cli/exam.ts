@@ -9,9 +9,9 @@ import os from 'node:os';
 import path from 'node:path';
 import {ListMistake} from '../grade/lists/list-mistake';
 import {readAnswers} from '../grade/questions/answer-lists';
-import {askClass} from '../grade/questions/ask-class';
 import {KEY_FILE, writeExam} from '../grade/questions/exam';
 import {marksOf} from '../grade/questions/marks';
+import {askEachAnother} from '../grade/questions/unshared-questions';
 import {counted} from '../world/text-layout';
 import {submissionsNamed} from './class-named';
 import {leave} from './leave';
@@ -50,13 +50,16 @@ export async function examCommand(word: string | undefined, options: ExamOptions
       '--out, or give the --secret of that exam to make it again');
   }
   print(`Subject: ${counted(submissions.length, 'submission')} in ${exam}`);
-  const asked = await askClass(submissions, {
+  const {asked, sharing} = await askEachAnother(submissions, {
     // While one waits for the kit, another one runs.
     count, secret, jobs: os.availableParallelism() + 1,
     onAsked: ({submission, questions, why}) => print(
       `${submission}: ${counted(questions.length, 'question')}${
         why === undefined ? '' : `, since ${why}`}`),
   });
+  for (const pair of sharing) {
+    print(`Seat ${pair.join(' and ')} apart: they share a question, since no other was found.`);
+  }
   writeExam(outFolder, {secret, submissions, asked});
   print(`
 To print: ${out}/sheets.html. To fill in: a page for each student in ${out}/pages/.

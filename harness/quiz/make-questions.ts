@@ -22,6 +22,8 @@ export interface Wanted {
   readonly seed: number;
   /** Topics of questions that are made already; those of new ones are added. */
   readonly topics?: Set<string>;
+  /** Whether somebody else has this question. */
+  readonly isTaken?: ((question: Question) => boolean) | undefined;
 }
 
 export interface Runs {
@@ -43,7 +45,7 @@ const PATIENCE = 3;
  * Fewer than wanted, if no more can be made.
  */
 export async function makeQuestions(
-  {lab, count, seed, topics = new Set()}: Wanted, {code, again, own}: Runs,
+  {lab, count, seed, topics = new Set(), isTaken}: Wanted, {code, again, own}: Runs,
 ): Promise<readonly Question[]> {
   const chance = new Chance(seed, 'quiz');
   const made: Question[] = [];
@@ -60,7 +62,7 @@ export async function makeQuestions(
     for (const [kind, times] of kinds) {
       if (times > least + vain / PATIENCE) break;
       const one = await drawn.ask(kind, {lab, chance, code, worlds, own});
-      if (one === undefined || topics.has(one.topic)) continue;
+      if (one === undefined || topics.has(one.topic) || isTaken?.(one.tell(new Set()))) continue;
       const ran = await runAgain([...drawn.past, ...one.evidence], again.host);
       if (ran === undefined) continue;
       made.push(one.tell(new Set([...ran].map(number => own.functions.get(number) ?? ''))));

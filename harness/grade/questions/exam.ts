@@ -1,9 +1,9 @@
 /**
  * An exam about each student's own code: sheets to print, pages to fill in, and a key.
  *
- * Promises: the same secret, names and code give the same files. No two sheets share a question,
- * and only the key says which choices are right. Answers name the exam that they are of.
- * Read next: sheet.ts; ask-submission.ts; marks.ts, which reads the answers.
+ * Promises: the same secret, names and code give the same files. Only the key says which choices
+ * are right. Answers name the exam that they are of.
+ * Read next: sheet.ts; unshared-questions.ts; marks.ts, which reads the answers.
  */
 import crypto from 'node:crypto';
 import path from 'node:path';

@@ -3,7 +3,7 @@
  *
  * Promises: it does not say which choice is right. It loads nothing, and needs no network. Printed,
  * four questions take two sides of A4.
- * Read next: exam.ts.
+ * Read next: sides.ts; exam.ts.
  */
 import {constant, html} from '../../report/markup';
 import type {Content, Markup} from '../../report/markup';
@@ -11,6 +11,8 @@ import {pictureOf} from '../../quiz/picture';
 import type {Question} from '../../quiz/question';
 import {legendFor, letterOf} from '../../quiz/question-text';
 import type {AskedAbout} from './ask-submission';
+import {spreadOverSides} from './sides';
+import type {Side} from './sides';
 
 const STYLE = `
 @page { size: A4; margin: 13mm 14mm; }
@@ -18,21 +20,26 @@ const STYLE = `
 body { font: 10.5pt/1.35 'Helvetica Neue', Arial, sans-serif; color: #111; background: #fff;
   max-width: 184mm; margin: 0 auto; padding: 0 1rem; }
 h1 { font-size: 14pt; margin: 0 0 2mm; }
-.sheet { break-after: page; }
-.sheet:last-child { break-after: auto; }
+.sheet + .sheet, .side + .side { break-before: page; }
+.paper { display: none; }
 .legend, .exam { font-size: 8.5pt; margin: 1mm 0 0; }
 .exam { float: right; }
 .who { display: flex; justify-content: space-between; border-bottom: .4pt solid #555; }
-fieldset { border: 0; padding: 0; margin: 4mm 0 0; break-inside: avoid; }
-fieldset:nth-of-type(3) { break-before: page; }
+fieldset { border: 0; padding: 0; margin: 1.1em 0 0; min-width: 0; }
 legend { font-weight: 700; padding: 0; }
-pre { font: 8.2pt/1.3 Menlo, Consolas, 'DejaVu Sans Mono', monospace; margin: 1.5mm 0;
+pre { font: .78em/1.3 Menlo, Consolas, 'DejaVu Sans Mono', monospace; margin: .5em 0;
   white-space: pre-wrap; overflow-wrap: anywhere; }
 .about { border-left: 2pt solid #555; padding-left: 2mm; }
-label { display: flex; gap: 2mm; align-items: baseline; margin: 1mm 0; }
+label { display: flex; gap: 2mm; align-items: baseline; margin: .27em 0; }
+input { font: inherit; width: .9em; height: .9em; margin: 0 .3em; flex: none; }
 label pre { margin: 0; }
 button { font: inherit; padding: 2mm 4mm; margin: 4mm 0; }
-@media print { button, .screen { display: none; } body { padding: 0; } }
+@media print {
+  button, .screen { display: none; }
+  body { padding: 0; }
+  .side { font-size: var(--printed); }
+  .paper { display: block; }
+}
 `;
 
 /** Puts the answers into a file, for the instructor. */
@@ -79,9 +86,16 @@ data-exam="${exam}"><h1 class="who"><span>${who}</span><span>Questions about you
 <p class="exam">Exam ${exam}</p>
 <p class="legend">${legendFor(questions)} What is left out of your code is missing on all
 servers.</p>
-${questions.map(questionPart)}
+${spreadOverSides(questions).map(side => sidePart(side, who))}
 ${isToFillIn ? html`<p class="screen"><button>Save my answers</button> as a file, and hand that
 in.</p>` : ''}</form>`;
+}
+
+function sidePart({first, questions, fontPt}: Side, who: string): Markup {
+  return html`<div class="side" style="--printed: ${String(fontPt)}pt">${
+    first === 0 ? '' : html`<p class="legend paper">${who}${
+      questions.length === 0 ? ': there are no more questions.' : ''}</p>`}${
+    questions.map((question, n) => questionPart(question, first + n))}</div>`;
 }
 
 function questionPart(question: Question, place: number): Markup {

@@ -1,0 +1,41 @@
+/** Sheets of an exam as a browser prints them: each student begins on the front of a leaf. */
+import {expect} from 'chai';
+import type {Browser} from 'playwright-core';
+import {sheetsPage} from '../../../harness/grade/questions/sheet';
+import type {Question} from '../../../harness/quiz/question';
+import {Chance} from '../../../harness/world/chance';
+import {isThere, launch} from '../grade/reports/html/browser';
+import {madeQuestion} from './made-question';
+
+function drawQuestion(chance: Chance): Question {
+  const words = (most: number): string => 'AppendEntries WM '.repeat(chance.between(1, most));
+  const lines = (most: number): readonly string[] =>
+    Array.from({length: chance.between(1, most)}, () => words(8));
+  return madeQuestion(words(20), {
+    picture: lines(30), about: {place: 'log.ts:1', code: lines(3).join('\n')},
+    choices: [1, 2, 3, 4].map(() => ({text: lines(4).join('\n'), because: ''})),
+  });
+}
+
+describe('printed sheets', () => {
+  let browser: Browser;
+  before(async function () {
+    if (!isThere) return this.skip();
+    browser = await launch();
+  });
+  after(() => browser?.close());
+
+  const STUDENTS = 8;
+  for (const [count, sides] of [[1, 2], [2, 2], [3, 2], [4, 2], [5, 4], [9, 6]] as const) {
+    it(`with ${count} questions of any size have ${sides} sides each`, async () => {
+      const chance = new Chance(count, 'sheets');
+      const page = await browser.newPage();
+      await page.setContent(sheetsPage(Array.from({length: STUDENTS}, (_, n) => ({
+        submission: `s${n}`, file: `s${n}`, exam: 'BCDFGH', who: 'Ada Lovelace '.repeat(n + 1),
+        questions: Array.from({length: count}, () => drawQuestion(chance)),
+      })), false));
+      const pdf = (await page.pdf({preferCSSPageSize: true})).toString('latin1');
+      expect(pdf.match(/\/Type \/Page\b/g)).to.have.lengthOf(STUDENTS * sides);
+    });
+  }
+});

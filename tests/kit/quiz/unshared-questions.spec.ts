@@ -1,0 +1,48 @@
+/** No two sheets of an exam have the same question, or the instructor is told. */
+import {expect} from 'chai';
+import fc from 'fast-check';
+import type {Submission} from '../../../harness/grade/intake/submission';
+import type {askClass} from '../../../harness/grade/questions/ask-class';
+import {askEachAnother, situationIn} from '../../../harness/grade/questions/unshared-questions';
+import {madeQuestion} from './made-question';
+
+/** Each student draws the first two questions of their own list that are not taken. */
+function examOf(lists: readonly (readonly number[])[]): ReturnType<typeof askEachAnother> {
+  const ask: typeof askClass = (submissions, {isTaken, onAsked}) =>
+    Promise.resolve(submissions.map(({name}) => {
+      const questions = lists[Number(name)]!.map(number => madeQuestion(`${number}?`))
+        .filter(question => isTaken?.(question) !== true).slice(0, 2);
+      onAsked?.({submission: name, questions});
+      return {submission: name, questions};
+    }));
+  const submissions = lists.map((_, n) => ({name: String(n)}) as Submission);
+  return askEachAnother(submissions, {count: 2, secret: '', jobs: 2}, ask);
+}
+
+describe('sheets of one exam', () => {
+  it('get other questions where two have drawn the same', async () => {
+    const {asked, sharing} = await examOf([[1, 2, 3], [2, 3, 4, 5, 6], [3, 4]]);
+    expect(asked.map(({questions}) => questions.map(({asks}) => asks).join('')))
+      .to.deep.equal(['1?2?', '5?6?', '3?4?']);
+    expect(sharing).to.deep.equal([]);
+  });
+
+  it('keep their length, and all students who share a question are named', async () => {
+    const list = fc.uniqueArray(fc.nat(9), {maxLength: 6});
+    await fc.assert(fc.asyncProperty(fc.array(list, {maxLength: 6}), async lists => {
+      const {asked, sharing} = await examOf(lists);
+      expect(asked.map(({questions}) => questions.length))
+        .to.deep.equal(lists.map(({length}) => Math.min(2, length)));
+      const pairs = asked.flatMap((one, n) => asked.slice(n + 1).filter(other =>
+        one.questions.some(({asks}) => other.questions.some(same => same.asks === asks)))
+        .map(other => [one.submission, other.submission].join()));
+      expect(sharing.map(pair => pair.toSorted().join())).to.have.members(pairs);
+    }), {seed: 1, numRuns: 200});
+  });
+
+  it('have the same question if only the number of its line differs', () => {
+    const [one, other] = ['log.ts:3', 'log.ts:9'].map(place =>
+      situationIn(madeQuestion(`It lacks this line (${place}).`, {about: {place, code: 'f();'}})));
+    expect(one).to.equal(other);
+  });
+});
