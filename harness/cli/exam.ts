@@ -52,7 +52,7 @@ export async function examCommand(word: string | undefined, options: ExamOptions
   print(`Subject: ${counted(submissions.length, 'submission')} in ${exam}`);
   const {asked, sharing} = await askEachAnother(submissions, {
     // While one waits for the kit, another one runs.
-    count, secret, jobs: os.availableParallelism() + 1,
+    count, secret, isBrief: true, jobs: os.availableParallelism() + 1,
     onAsked: ({submission, questions, why}) => print(
       `${submission}: ${counted(questions.length, 'question')}${
         why === undefined ? '' : `, since ${why}`}`),

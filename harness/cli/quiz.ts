@@ -4,13 +4,15 @@
  * Read next: quiz/make-questions.ts; quiz/quiz-in-terminal.ts.
  */
 import crypto from 'node:crypto';
-import {PLAIN} from '../report/look';
+import {PLAIN, tidy} from '../report/look';
 import {makeQuestions, whyNoQuestions} from '../quiz/make-questions';
+import {WIDTH} from '../quiz/picture';
 import {isAsked} from '../quiz/question-sources';
 import {openCode} from '../quiz/quiz-code';
 import {quizInTerminal} from '../quiz/quiz-in-terminal';
 import {QuizServer} from '../quiz/quiz-server';
 import {findSubject} from '../scenario/subject';
+import {wrap} from '../world/text-layout';
 import {leave} from './leave';
 import {labOfCommand} from './lab-of-command';
 import {wholeNumber} from './options';
@@ -36,14 +38,25 @@ export async function quizCommand(
   const seed = options.seed === undefined ? crypto.randomInt(1, SEED_MOST + 1)
     : wholeNumber(options.seed, '--seed', 1, SEED_MOST);
   const code = openCode(subject, lab.number);
-  const questions = await makeQuestions({lab: lab.number, count, seed}, code);
-  if (questions.length === 0) throw new WrongUse(await whyNoQuestions(lab.number, code));
+  let failure: string | undefined;
+  const questions = await makeQuestions(
+    {lab: lab.number, count, seed, onFailure: claim => { failure ??= claim; }}, code);
+  if (questions.length === 0) {
+    const why = await whyNoQuestions(lab.number, code);
+    await code.close();
+    throw new WrongUse(why);
+  }
   const again = `The same questions again: npx flotilla quiz ${word} --seed ${seed}${
     options.questions === undefined ? '' : ` --questions ${count}`}${
-    options.subject === undefined ? '' : ` --subject ${options.subject}`}\n`;
-  if (questions.length < count) {
-    process.stdout.write(`There are only ${questions.length} questions with this seed.\n`);
-  }
+    options.subject === undefined ? '' : ` --subject ${options.subject}`}${
+    options.plain === true ? ' --plain' : ''}\n`;
+  process.stdout.write([
+    'An answer is right if your code does so, whether Raft does or not. ' +
+      `"npm test -- ${lab.number}" checks the code.`,
+    ...failure === undefined ? [] : [`It failed while the questions were made: ${failure}`],
+    ...questions.length < count ? [`There are only ${questions.length} questions with this seed.`]
+      : [],
+  ].flatMap(line => wrap(tidy(line, PLAIN), WIDTH)).join('\n') + '\n');
   if (options.plain === true) {
     await quizInTerminal({
       questions, look: PLAIN, input: process.stdin,

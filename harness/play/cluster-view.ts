@@ -35,9 +35,10 @@ ${about.isFixed === true ? '' : html`<div class="acts">${
 ${links(server, moment)}</div>`}</li>`;
 }
 
-function fieldsOf({row, bookkeeping}: SeenServer): readonly (readonly [string, Content])[] {
+function fieldsOf(server: SeenServer): readonly (readonly [string, Content])[] {
+  const {row, bookkeeping, snapshot} = server;
   const {id: _, role: _role, log: _log, cells = {}, ...fields} = row;
-  return Object.entries({...fields, ...cells, ...bookkeeping})
+  return Object.entries({...fields, ...cells, ...bookkeeping, ...snapshot && {snapshot}})
     .map(([name, value]) => [name, value === null || value === undefined ? '–' : String(value)]);
 }
 

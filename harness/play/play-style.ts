@@ -29,7 +29,6 @@ ul.servers { display: grid; grid-template-columns: repeat(auto-fit, minmax(15rem
   list-style: none; padding: 0; margin: 0; }
 ul.servers.long { grid-template-columns: minmax(0, 1fr); }
 .cut { color: var(--bad); font-size: 13px; }
-@media (max-width: 40rem) { .large { position: static; padding-left: 1.2rem; } }
 li.server { border: 1px solid var(--line); border-left-width: 6px; border-radius: 8px;
   padding: .6rem .8rem; }
 li.server.leading { border-left-color: var(--leader); border-left-width: 12px; }
@@ -59,6 +58,7 @@ nav summary { margin: 0; font-weight: 400; }
 nav code { overflow-wrap: anywhere; user-select: all; }
 .remark { font-size: 1.15rem; border-left: 4px solid var(--act); padding-left: .8rem; }
 .large { position: fixed; right: 1rem; top: .5rem; z-index: 3; font-size: 13px; }
+@media (max-width: 40rem) { .large { position: static; padding-left: 1.2rem; } }
 .large input { width: auto; min-height: 0; }
 body:has(#large:checked) main { zoom: 1.6; }
 select { font: inherit; font-size: 13px; color: var(--text); background: var(--ground);

@@ -28,10 +28,12 @@ function showLatest() {
   if (diagram !== null) diagram.scrollTop = diagram.scrollHeight;
 }
 
-function send(form) {
-  return show(fetch(form.action, {
+async function send(form) {
+  const opensNewScene = 'newScene' in form.dataset;
+  await show(fetch(form.action, {
     method: form.method, body: new URLSearchParams(new FormData(form)),
   }));
+  if (opensNewScene) scrollTo(0, 0);
 }
 
 addEventListener('submit', event => {

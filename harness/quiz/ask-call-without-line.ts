@@ -1,5 +1,5 @@
 /**
- * "From now on your code lacks this line. Which of these requests has another result then?"
+ * "From now on your code lacks this line. Which of these requests has a different result then?"
  *
  * Read next: which-one.ts; ask-line.ts, the same for servers.
  */

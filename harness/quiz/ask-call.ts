@@ -32,13 +32,14 @@ async function askAbout(
   const {arrival, asks, near} = call;
   const balanced = await balancedAnswers({
     event: {server, arrival},
-    near: chance.shuffle(near).slice(0, NEAR_TRIED).map(other => ({server, arrival: other})),
+    near: chance.shuffle(near).slice(0, NEAR_TRIED).map(other => ({server, ...other})),
     told: reactions => Promise.resolve(reactions.map(one => one && answerTo(call, one))),
   }, asking);
   if (balanced === undefined) return undefined;
-  const {right, wrong, deciding, reaction: {evidence}} = balanced;
+  const {right, wrong, deciding, reasons, reaction: {evidence}} = balanced;
   return questionWith({
-    asks, right, wrong, deciding, happens: [right], evidence: [evidence], shown: {picture},
+    asks, right, wrong, deciding, reasons, happens: [right], evidence: [evidence],
+    shown: {picture},
   }, asking);
 }
 

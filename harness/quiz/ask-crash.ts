@@ -39,18 +39,23 @@ async function askAbout(message: UnderWay, asking: Asking): Promise<MadeQuestion
   const others = underWay.filter(other => other.to === to && other !== message);
   const balanced = await balancedAnswers({
     event: {server, arrival: message},
-    near: chance.shuffle(others).slice(0, OTHERS_TRIED).map(arrival => ({server, arrival})),
+    near: chance.shuffle(others).slice(0, OTHERS_TRIED).map(arrival => ({
+      server, arrival, because: `Your choice fits another message: ${arrival.text}.`,
+    })),
     told: reactions => knownAgain(reactions, asking),
-    mistaken: ({evidence}) => knownThen(evidence),
+    mistaken: {
+      answerTo: ({evidence}) => knownThen(evidence),
+      because: `Your choice is what ${to} knew before the crash. Not all of it is on its disk.`,
+    },
   }, asking);
   if (balanced === undefined) return undefined;
-  const {right, wrong, deciding, reaction: {evidence}} = balanced;
+  const {right, wrong, deciding, reasons, reaction: {evidence}} = balanced;
   const [again] = await startAgain([evidence], host);
   return questionWith({
     asks: `This message of ${from} reaches ${to} now: ${text}. ${to} crashes as soon as it has ` +
       'done everything that it does then, and loses what it has not synced. It starts again. ' +
       'What does it know?',
-    right, wrong, deciding,
+    right, wrong, deciding, reasons,
     happens: [
       `${to} begins again with nothing but its disk.`,
       ...deedsOf({id: to, effects: again!.effects}, 0),

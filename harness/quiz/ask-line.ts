@@ -1,5 +1,5 @@
 /**
- * "From now on your code lacks this line. Which of these messages has another effect then?"
+ * "From now on your code lacks this line. Which of these messages has a different effect then?"
  *
  * Neither the paper nor somebody else's solution has the answer.
  * Read next: which-message.ts; lone-server.ts.
@@ -19,7 +19,7 @@ type Reactions = ReadonlyMap<UnderWay, WholeReaction>;
 
 /** A comparison of messages with the line and without it. */
 export interface Compared {
-  /** 'Which of these messages has another effect then, …?' */
+  /** 'Which of these messages has a different effect then, …?' */
   readonly asks: string;
   told(reactions: readonly Reaction[]): Promise<readonly (string | undefined)[]>;
   /** Whether servers look at clocks, which no picture shows. */
@@ -30,7 +30,7 @@ export interface Compared {
 const LATER_MS = 10_000;
 
 export const DEEDS: Compared = {
-  asks: 'Which of these messages has another effect then, if it is the next to arrive?',
+  asks: 'Which of these messages has a different effect then, if it is the next to arrive?',
   told: reactions => Promise.resolve(reactions.map(({deeds}) => deeds.join('; ') || 'nothing')),
 };
 
@@ -44,7 +44,7 @@ export async function askLine(
     if (reaction !== undefined) reactions.set(message, reaction);
   }
   const isRunBy = ({inside}: OwnLine, message: UnderWay): boolean =>
-    [...reactions.get(message)!.ran].some(number => own.functions.get(number) === inside);
+    [...reactions.get(message)!.ran].some(number => own.functions.get(number)?.name === inside);
   const lines = own.lines.filter(line =>
     [...reactions.values()].some(({ran}) => ran.has(line.number)) &&
     [...reactions.keys()].filter(message => isRunBy(line, message)).length > 1);
@@ -62,10 +62,9 @@ export async function askLine(
 }
 
 /** 'From now on your code lacks this line (skeleton/log.ts:31).' */
-export function leftOut({within, otherSide, place}: OwnLine): string {
+export function leftOut({within, place}: OwnLine): string {
   return within === undefined ? `From now on your code lacks this line (${place}).`
-    : `From now on your code lacks this side of a condition: of "${within}" only ` +
-      `"${otherSide}" is left (${place}).`;
+    : `From now on this condition of your code is shorter (${place}).`;
 }
 
 /** Whether the line would make another difference if the messages came later. */

@@ -41,5 +41,5 @@ export async function askLoss(asking: Asking): Promise<MadeQuestion | undefined>
     });
     if (areEnough(effects)) break;
   }
-  return whichOf(effects, {asks}, asking);
+  return whichOf(effects, {asks, needsMail: true}, asking);
 }

@@ -9,6 +9,7 @@ import type {SeenMessage} from '../play/moment';
 import type {AnyAct} from '../stories/story';
 import {questionWith} from './choices';
 import type {UnderWay} from './draw-moment';
+import {drawLinesThatRan, isInLab} from './lines-of-lab';
 import type {Reaction, WholeReaction} from './lone-server';
 import type {OwnLine} from './own-lines';
 import type {Asking, MadeQuestion} from './question';
@@ -41,21 +42,24 @@ async function askAbout(message: UnderWay, asking: Asking): Promise<MadeQuestion
   if (reaction === undefined) return undefined;
   const right = choiceFor(reaction);
   if (right === undefined) return undefined;
+  const wrong = await wrongAnswers(message, reaction, asking);
+  const isAboutLab = [...wrong.values()].some(line => isInLab(line, asking.lab));
+  if (!isAboutLab && !asking.allowsEarlierLabs) return undefined;
   return questionWith({
     asks: `This message of ${from} reaches ${to} now: ${text}. What does ${to} do?`,
-    right, wrong: await wrongAnswers(message, reaction, asking),
+    right, wrong,
     happens: reaction.deeds, evidence: [reaction.evidence],
     shown: {story, moment, then: [deliver(message)]},
   }, asking);
 }
 
 async function wrongAnswers(
-  message: UnderWay, reaction: WholeReaction, {servers, chance, own, code}: Asking,
+  message: UnderWay, reaction: WholeReaction, asking: Asking,
 ): Promise<ReadonlyMap<string, OwnLine>> {
+  const {servers, code} = asking;
   const server = servers.get(message.to)!;
   const right = choiceFor(reaction);
-  const lines = chance.shuffle(own.lines.filter(({number}) => reaction.ran.has(number)))
-    .slice(0, LINES_TRIED);
+  const lines = drawLinesThatRan(reaction.ran, asking).slice(0, LINES_TRIED);
   const wrong = new Map<string, OwnLine>();
   for (let first = 0; first < lines.length && wrong.size < WRONG_MOST; first += LINES_TOGETHER) {
     const together = lines.slice(first, first + LINES_TOGETHER);

@@ -9,7 +9,7 @@ import type {Input} from '../host/box';
 import {usual} from '../protocols';
 import {choiceFor} from './ask-reaction';
 import {balancedAnswers} from './balanced-answers';
-import type {Occurrence} from './balanced-answers';
+import type {NearOccurrence} from './balanced-answers';
 import {questionWith} from './choices';
 import {LoneServer} from './lone-server';
 import type {Asking, MadeQuestion} from './question';
@@ -42,8 +42,6 @@ async function askAbout(id: string, asking: Asking): Promise<MadeQuestion | unde
     return undefined;
   }
   const near = await afterMessages(id, asking);
-  // Without them, whoever knows the rules would need no picture.
-  if (near.length === 0) return undefined;
   const balanced = await balancedAnswers({
     event: {server, arrival: arrival!}, near,
     told: reactions => Promise.resolve(reactions.map(one => one && choiceFor(one))),
@@ -51,7 +49,7 @@ async function askAbout(id: string, asking: Asking): Promise<MadeQuestion | unde
   return balanced && questionWith({
     asks: `No message reaches ${id} any more. What does it do when its next timer rings?`,
     right: balanced.right, wrong: balanced.wrong, deciding: balanced.deciding,
-    happens: reaction.deeds,
+    reasons: balanced.reasons, happens: reaction.deeds,
     evidence: [reaction.evidence],
     shown: {story, moment, then: [{kind: 'ring', server: id}]},
   }, asking);
@@ -60,8 +58,8 @@ async function askAbout(id: string, asking: Asking): Promise<MadeQuestion | unde
 /** Timers of the server if a message that is under way had arrived before. */
 async function afterMessages(
   id: string, {underWay, servers, chance, code}: Asking,
-): Promise<readonly Occurrence[]> {
-  const events: Occurrence[] = [];
+): Promise<readonly NearOccurrence[]> {
+  const events: NearOccurrence[] = [];
   const messages = chance.shuffle(underWay.filter(({to}) => to === id)).slice(0, MESSAGES_TRIED);
   for (const message of messages) {
     const reaction = await servers.get(id)!.reactTo(message, code);
@@ -69,7 +67,10 @@ async function afterMessages(
     if (arrival === undefined) continue;
     const {spec, inputs, effects} = reaction!.evidence;
     const record = {spec, inputs: [...inputs], effects: [...effects]};
-    events.push({server: new LoneServer(record), arrival});
+    events.push({
+      server: new LoneServer(record), arrival,
+      because: `Your choice assumes that this message has arrived: ${message.text}.`,
+    });
   }
   return events;
 }

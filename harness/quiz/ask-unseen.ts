@@ -7,6 +7,7 @@
 import {usual} from '../protocols';
 import {fieldsOf} from '../world/notation';
 import {deliver} from './ask-reaction';
+import {linesThatDecide} from './deciding-lines';
 import type {UnderWay} from './draw-moment';
 import type {Reaction} from './lone-server';
 import type {Asking, MadeQuestion} from './question';
@@ -24,8 +25,10 @@ export async function askUnseen(asking: Asking): Promise<MadeQuestion | undefine
     const reaction = await servers.get(to)?.reactTo(message, code);
     if (reaction === undefined) continue;
     const isDifferent = hasChanged(field, reaction);
+    const deciding = !isDifferent ? [] : await linesThatDecide(
+      {server: servers.get(to)!, arrival: message}, one => hasChanged(field, one), asking);
     effects.set(message, {
-      isDifferent, then: [deliver(message)], evidence: [reaction.evidence],
+      isDifferent, deciding, then: [deliver(message)], evidence: [reaction.evidence],
       happens: [...reaction.deeds, ...isDifferent ? [`${to}  ${does}`] : []],
       because: `Your choice does not: ${reaction.deeds.join('; ') || 'nothing comes of it'}.`,
     });

@@ -7,6 +7,7 @@
  * right one, and whoever compares the choices would need no picture.
  * Read next: ask-call.ts, ask-timer.ts, ask-crash.ts; lone-server.ts.
  */
+import {drawLinesThatRan} from './lines-of-lab';
 import type {Arrival, LoneServer, Reaction, WholeReaction} from './lone-server';
 import type {OwnLine} from './own-lines';
 import type {AskingCode} from './question';
@@ -20,15 +21,20 @@ export interface Occurrence {
   readonly arrival: Arrival;
 }
 
+export interface NearOccurrence extends Occurrence {
+  /** A sentence for a person who takes its answer for the right one. */
+  readonly because: string;
+}
+
 export interface Balancing {
   /** The event that is asked about. */
   readonly event: Occurrence;
   /** Other events, whose answers a person could take for the right one. */
-  readonly near: readonly Occurrence[];
+  readonly near: readonly NearOccurrence[];
   /** Reactions as choices; undefined where one cannot be a choice. */
   told(reactions: readonly (Reaction | undefined)[]): Promise<readonly (string | undefined)[]>;
   /** Another mistake that a person could make, beside a line that is overlooked. */
-  mistaken?(reaction: Reaction): string | undefined;
+  readonly mistaken?: {answerTo(reaction: Reaction): string | undefined; readonly because: string};
 }
 
 export interface Balanced {
@@ -38,6 +44,8 @@ export interface Balanced {
   readonly wrong: ReadonlyMap<string, OwnLine | undefined>;
   /** Lines without which the right answer would be another one. */
   readonly deciding: readonly OwnLine[];
+  /** Sentences for wrong answers that no missing line leads to. */
+  readonly reasons: ReadonlyMap<string, string>;
 }
 
 /** An answer as it is, and once more for each change. */
@@ -49,12 +57,13 @@ interface Answers {
 export async function balancedAnswers(
   balancing: Balancing, asking: AskingCode,
 ): Promise<Balanced | undefined> {
-  const {event: {server, arrival}, near, mistaken} = balancing;
-  const {own, chance, code} = asking;
+  const {event: {server, arrival}, mistaken} = balancing;
+  const {code} = asking;
   const reaction = await server.reactTo(arrival, code);
-  if (reaction === undefined) return undefined;
-  const lines = chance.shuffle(own.lines.filter(({number}) => reaction.ran.has(number)))
-    .slice(0, LINES_TRIED);
+  const near = reaction === undefined ? [] : await eventsThatDiffer(reaction, balancing, asking);
+  // Without one, the rules alone would tell the answer.
+  if (reaction === undefined || near.length === 0) return undefined;
+  const lines = drawLinesThatRan(reaction.ran, asking).slice(0, LINES_TRIED);
   const right = await answersTo(balancing.event, lines, {...balancing, asking});
   if (right.whole === undefined) return undefined;
   // A mistake of its own comes first, so that it is not lost among the lines.
@@ -62,12 +71,19 @@ export async function balancedAnswers(
   const deciding = changes.filter((line, n) => line !== undefined &&
     right.changed[n] !== undefined && right.changed[n] !== right.whole) as readonly OwnLine[];
   const others: Answers[] = [];
+  const reasons = new Map<string, string>();
+  const explain = (answer: string | undefined, because: string | undefined): void => {
+    if (answer && because && !reasons.has(answer)) reasons.set(answer, because);
+  };
+  explain(right.changed[0], mistaken?.because);
+  const found = {right: right.whole, reaction, deciding, reasons};
   for (const event of near) {
     const other = await answersTo(event, lines, {...balancing, asking});
+    for (const answer of [other.whole, ...other.changed]) explain(answer, event.because);
     const square = squareOf(right, other);
     if (square !== undefined) {
       const [change, ...wrong] = square;
-      return {right: right.whole, reaction, deciding, wrong: new Map(wrong.map((answer, n) =>
+      return {...found, wrong: new Map(wrong.map((answer, n) =>
         [answer, n === 0 ? changes[change] : undefined]))};
     }
     others.push(other);
@@ -79,7 +95,18 @@ export async function balancedAnswers(
   };
   for (const {whole} of others.slice(0, WRONG_MOST - 1)) add(whole);
   for (const [n, answer] of right.changed.entries()) add(answer, changes[n]);
-  return {right: right.whole, reaction, wrong, deciding};
+  return {...found, wrong};
+}
+
+/** Other events that have another answer. */
+async function eventsThatDiffer(
+  reaction: Reaction, {near, told}: Balancing, {code}: AskingCode,
+): Promise<readonly NearOccurrence[]> {
+  const reactions: (Reaction | undefined)[] = [];
+  for (const {server, arrival} of near) reactions.push(await server.reactTo(arrival, code));
+  const [right, ...others] = await told([reaction, ...reactions]);
+  return right === undefined ? []
+    : near.filter((_, n) => others[n] !== undefined && others[n] !== right);
 }
 
 async function answersTo(
@@ -90,7 +117,9 @@ async function answersTo(
   if (reaction === undefined) return {whole: undefined, changed: []};
   const [whole, ...changed] = await told(
     [reaction, ...await server.reactWithout(lines, arrival, code)]);
-  return {whole, changed: mistaken === undefined ? changed : [mistaken(reaction), ...changed]};
+  return {
+    whole, changed: mistaken === undefined ? changed : [mistaken.answerTo(reaction), ...changed],
+  };
 }
 
 /** The number of a change, the right answer with it, the other one, and that with it. */

@@ -35,8 +35,16 @@ export function deedsOf({id, effects}: Life, since: number): readonly string[] {
   ];
   return [
     ...changes.length === 0 ? [] : [`${id}  ${changes.join(', ')}`],
-    ...[...sent].map(([text, to]) => `${id} → ${to.join(' ')}  ${text}`),
+    ...[...sent].map(([text, to]) => `${id} → ${receiversInWords(to)}  ${text}`),
   ];
+}
+
+/** 'S2 S3'; 'S2 (2 times) S3' if one of them gets the message more than once. */
+function receiversInWords(receivers: readonly string[]): string {
+  return [...new Set(receivers)].map(one => {
+    const {length} = receivers.filter(other => other === one);
+    return length === 1 ? one : `${one} (${length} times)`;
+  }).join(' ');
 }
 
 /** All that a server knows which could survive a crash: 'currentTerm 3, votedFor S2, log 1 3'. */
@@ -45,6 +53,10 @@ export function knownBy(life: Life): string {
   const {lasting, drawLog} = usual.stories.questions();
   return [...lasting.map(name => `${name} ${said(view.state[name])}`), `log ${drawLog(view)}`]
     .join(', ');
+}
+
+export function stateAfter(life: Life): Fields {
+  return viewOf(life).state;
 }
 
 function viewOf({id, effects}: Life): BoxView {

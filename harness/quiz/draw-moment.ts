@@ -42,7 +42,9 @@ const UNDER_WAY_LEAST = 3;
 /** Moments at which a leader has just been given a command. */
 const WITH_NEWS = 0.6;
 /** New messages are under way then, or have arrived already. */
-const NEWS_ACTS = 4;
+const NEWS_ACTS = 2;
+/** Rounds in which new messages arrive, and the probability of that for each. */
+const [ROUNDS_MOST, ARRIVES] = [3, 0.6] as const;
 
 export async function drawRun(
   begin: BeginStory, chance: Chance, {subject, host}: PlayedCode,
@@ -62,8 +64,10 @@ export async function drawRun(
     }
     await beginNewTerm(scene, player, lab);
     await scene.ownActs?.goOn(player, chance, chance.between(ACTS_LEAST, ACTS_MOST));
+    const sentBefore = player.sent.length;
     if (chance.happens(WITH_NEWS)) await giveNews(scene, player, lab);
     else await beginElection(scene, player, lab, chance);
+    await deliverSome(player, sentBefore, chance);
     await scene.ownActs?.goOn(player, chance, chance.between(0, NEWS_ACTS));
     const moment = momentOf(scene, player, scene.world.trace);
     drawn = {
@@ -78,6 +82,16 @@ export async function drawRun(
   const {outcome} = await runSeed({...scenarioOf({...story, acts: []}, 'drawn'), body},
     {subject, host: recording, seed: 1});
   return {outcome, drawn: (drawn?.underWay.length ?? 0) < UNDER_WAY_LEAST ? undefined : drawn};
+}
+
+/** Lets new requests arrive, so that results are under way: they commit entries and win votes. */
+async function deliverSome(player: StoryPlayer, first: number, chance: Chance): Promise<void> {
+  for (let round = chance.between(0, ROUNDS_MOST); round > 0; round--) {
+    const fresh = player.underWay.filter(one => player.sent.indexOf(one) >= first);
+    for (const {from, to, message} of fresh.filter(() => chance.happens(ARRIVES))) {
+      await player.play({kind: 'deliver', from, server: to, message: nameOfMessage(message)});
+    }
+  }
 }
 
 /** Each leader does all that a person could make it do. */

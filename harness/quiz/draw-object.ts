@@ -9,8 +9,9 @@ import type {AskedCall, AskedObject} from '../scenario/asked-object';
 import {findLab} from '../scenario/labs';
 import type {DrawObject} from '../scenario/own-questions';
 import {runSeed} from '../scenario/run';
-import type {Operation} from '../guests/scripted/script';
+import type {Answer, Operation} from '../guests/scripted/script';
 import type {Chance} from '../world/chance';
+import type {NearOccurrence} from './balanced-answers';
 import {LoneServer} from './lone-server';
 import type {Arrival} from './lone-server';
 import type {DrawnRun, WithPast} from './question-source';
@@ -19,7 +20,7 @@ import type {PlayedCode} from './what-happens';
 /** A call with all that a box needs to perform it. */
 export interface ReadyCall extends Omit<AskedCall, 'operations' | 'near'> {
   readonly arrival: Arrival;
-  readonly near: readonly Arrival[];
+  readonly near: readonly Omit<NearOccurrence, 'server'>[];
 }
 
 export interface DrawnObject extends WithPast, Pick<AskedObject, 'picture' | 'asksWhich'> {
@@ -39,15 +40,20 @@ export interface ObjectToDraw {
 export async function drawObject(
   {lab, asked}: ObjectToDraw, chance: Chance, {subject, host}: PlayedCode,
 ): Promise<DrawnRun<DrawnObject>> {
-  const {module, before, calls, picture, asksWhich} = asked(chance);
+  const {module, before, calls, picture, asksWhich, fitsPicture} = asked(chance);
+  let answers: readonly Answer[] = [];
   const recording = new RecordingHost(host);
   const {outcome} = await runSeed({
     lab, labName: findLab(String(lab)).name, section: '§5', group: 'quiz', title: 'a call',
     name: 'asked', points: 0, seeds: [1], options: {module, points: 0},
-    body: async ({object}) => { await object.run(before); },
+    body: async ({object}) => { answers = await object.run(before); },
   }, {subject, host: recording, seed: 1});
   const [record] = recording.records;
-  if (record === undefined) return {outcome, drawn: undefined};
+  const threw = answers.flatMap(answer => 'threw' in answer ? [answer.threw] : [])[0];
+  if (threw !== undefined) {
+    return {outcome, drawn: undefined, fault: `The code throws ${threw.name}: ${threw.message}`};
+  }
+  if (record === undefined || fitsPicture?.(answers) === false) return {outcome, drawn: undefined};
   const ready = (operations: readonly Operation[]): Arrival =>
     ({input: callWith(operations, record.inputs.at(-1)!.nowMs)});
   return {
@@ -55,7 +61,8 @@ export async function drawObject(
     drawn: {
       picture, asksWhich, box: new LoneServer(record), past: [],
       calls: calls.map(({operations, near, ...call}) =>
-        ({...call, arrival: ready(operations), near: near.map(ready)})),
+        ({...call, arrival: ready(operations), near: near.map(one =>
+          ({arrival: ready(one.operations), because: one.because}))})),
     },
   };
 }

@@ -10,13 +10,23 @@ import type {AskingCode} from './question';
 /** The file in 'skeleton/timing.ts:31'. */
 const FILE = /([^/]+):\d+$/;
 
-export function linesOfLab({lab, own}: Pick<AskingCode, 'lab' | 'own'>): readonly OwnLine[] {
-  const files = allLabs().filter(({number}) => number === lab)
-    .flatMap(one => one.files.map(({file}) => file));
-  return own.lines.filter(({place}) => files.includes(FILE.exec(place)?.[1] ?? ''));
+export function isInLab({place}: Pick<OwnLine, 'place'>, lab: number): boolean {
+  const name = FILE.exec(place)?.[1];
+  return allLabs()
+    .some(({number, files}) => number === lab && files.some(({file}) => file === name));
 }
 
 /** Leaves out the lines of earlier labs. */
 export function withLinesOfLab<A extends AskingCode>(asking: A): A {
-  return {...asking, own: {...asking.own, lines: linesOfLab(asking)}};
+  const {own, lab} = asking;
+  return {...asking, own: {...own, lines: own.lines.filter(line => isInLab(line, lab))}};
+}
+
+/** Lines that ran, in a drawn order in which those of the lab come first. */
+export function drawLinesThatRan(
+  ran: ReadonlySet<number>, {own, lab, chance}: AskingCode,
+): readonly OwnLine[] {
+  const lines = chance.shuffle(own.lines.filter(({number}) => ran.has(number)));
+  const ofLab = lines.filter(line => isInLab(line, lab));
+  return [...ofLab, ...lines.filter(line => !ofLab.includes(line))];
 }

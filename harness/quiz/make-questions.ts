@@ -11,6 +11,7 @@ import {Chance} from '../world/chance';
 import type {OwnCode} from './own-code';
 import type {Question} from './question';
 import {anyOf} from './question-source';
+import type {DrawnRun} from './question-source';
 import {sourcesOf} from './question-sources';
 import {RememberingHost} from './remembering-host';
 import {runAgain} from './second-run';
@@ -22,6 +23,10 @@ export interface Wanted {
   readonly seed: number;
   /** Topics of questions that are made already; those of new ones are added. */
   readonly topics?: Set<string>;
+  /** Whether some answers may name a function in place of a line, which takes fewer runs. */
+  readonly isBrief?: boolean | undefined;
+  /** Hears of each story in which the code fails, with the claim of the failure. */
+  onFailure?(claim: string): void;
   /** Whether somebody else has this question. */
   readonly isTaken?: ((question: Question) => boolean) | undefined;
 }
@@ -37,6 +42,10 @@ export interface Runs {
 const VAIN_MOST = 60;
 /** Stories that one which needs a missing function counts for. */
 const NOT_WRITTEN = 15;
+/** Stories that one counts for in which the code throws, hangs or cannot be loaded. */
+const STOPPED = 5;
+/** Moments after which earlier labs are asked about: a short solution has few lines to ask. */
+const OWN_LAB_TRIED = 15;
 /** Moments after which a kind that is always possible takes the place of one that is not. */
 const PATIENCE = 3;
 
@@ -45,7 +54,8 @@ const PATIENCE = 3;
  * Fewer than wanted, if no more can be made.
  */
 export async function makeQuestions(
-  {lab, count, seed, topics = new Set(), isTaken}: Wanted, {code, again, own}: Runs,
+  {lab, count, seed, topics = new Set(), isBrief = false, isTaken, onFailure}: Wanted,
+  {code, again, own}: Runs,
 ): Promise<readonly Question[]> {
   const chance = new Chance(seed, 'quiz');
   const made: Question[] = [];
@@ -53,19 +63,25 @@ export async function makeQuestions(
   const asked = new Map(chance.shuffle(source.kinds).map(kind => [kind, 0]));
   const worlds = {subject: code.subject, host: new RememberingHost(code.host)};
   for (let vain = 0; made.length < count && vain < VAIN_MOST; vain++) {
-    const {drawn, outcome} = await source.draw(chance, worlds);
+    const run = await source.draw(chance, worlds);
+    const {drawn, outcome} = run;
     if (outcome.verdict === 'not written') vain += NOT_WRITTEN;
+    if (hasStopped(run)) vain += STOPPED;
+    const failure = failureIn(run);
+    if (failure !== undefined) onFailure?.(failure);
     if (drawn === undefined || outcome.verdict !== 'passed') continue;
     const kinds = [...asked].filter(([kind]) => source.kinds.includes(kind))
       .sort(([, a], [, b]) => a - b);
     const least = kinds[0]?.[1] ?? 0;
     for (const [kind, times] of kinds) {
       if (times > least + vain / PATIENCE) break;
-      const one = await drawn.ask(kind, {lab, chance, code, worlds, own});
+      const one = await drawn.ask(kind, {
+        lab, chance, code, worlds, own, isBrief, allowsEarlierLabs: vain >= OWN_LAB_TRIED,
+      });
       if (one === undefined || topics.has(one.topic) || isTaken?.(one.tell(new Set()))) continue;
       const ran = await runAgain([...drawn.past, ...one.evidence], again.host);
       if (ran === undefined) continue;
-      made.push(one.tell(new Set([...ran].map(number => own.functions.get(number) ?? ''))));
+      made.push(one.tell(ran));
       topics.add(one.topic);
       asked.set(kind, times + 1);
       vain = 0;
@@ -82,9 +98,18 @@ export async function whyNoQuestions(lab: number, {code}: Pick<Runs, 'code'>): P
   const source = anyOf(sourcesOf(lab));
   let claim: string | undefined;
   for (let n = 0; n < VAIN_MOST; n++) {
-    const {outcome} = await source.draw(chance, code);
-    if (outcome.notWritten !== undefined) return notWrittenYet(outcome.notWritten);
-    claim ??= outcome.failure?.parts.claim;
+    const run = await source.draw(chance, code);
+    if (run.outcome.notWritten !== undefined) return notWrittenYet(run.outcome.notWritten);
+    claim ??= failureIn(run);
+    if (hasStopped(run)) break;
   }
   return claim ?? 'no story was found that leaves something to ask';
+}
+
+function failureIn({outcome, fault}: DrawnRun<unknown>): string | undefined {
+  return outcome.failure?.parts.claim ?? fault;
+}
+
+function hasStopped({outcome, fault}: DrawnRun<unknown>): boolean {
+  return fault !== undefined || outcome.failure?.parts.cause !== undefined;
 }

@@ -9,7 +9,7 @@ import {allLabs, needsOf} from '../scenario/labs';
 import {sourceOf} from '../scenario/subject';
 import type {Subject} from '../scenario/subject';
 import {withSwitches} from './own-lines';
-import type {OwnLine, SwitchedFile} from './own-lines';
+import type {OwnFunction, OwnLine, SwitchedFile} from './own-lines';
 
 export interface OwnCode extends Pick<SwitchedFile, 'lines' | 'functions'> {
   /** The files as the student wrote them. */
@@ -49,7 +49,7 @@ export function switchedFiles(
 ): SwitchedFiles {
   const numbers = [...needsOf(lab).labs, lab];
   const lines: OwnLine[] = [];
-  const functions = new Map<number, string>();
+  const functions = new Map<number, OwnFunction>();
   const texts: Record<string, string> = {};
   let isTooDeep = false;
   const files = allLabs().filter(({number}) => numbers.includes(number))

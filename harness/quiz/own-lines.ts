@@ -23,10 +23,16 @@ export interface OwnLine {
   readonly otherSide?: string;
 }
 
+export interface OwnFunction {
+  readonly name: string;
+  /** Its first line: 'skeleton/election.ts:75'. */
+  readonly place: string;
+}
+
 export interface SwitchedFile {
   readonly lines: readonly OwnLine[];
   /** The function of each number that is noted: those of lines, and one for each call. */
-  readonly functions: ReadonlyMap<number, string>;
+  readonly functions: ReadonlyMap<number, OwnFunction>;
   readonly text: string;
 }
 
@@ -49,7 +55,7 @@ export function withSwitches(text: string, shownAs: string, first: number): Swit
 
 class SwitchingFile {
   readonly lines: OwnLine[] = [];
-  readonly functions = new Map<number, string>();
+  readonly functions = new Map<number, OwnFunction>();
   private readonly inserts: Insert[] = [];
   private readonly source: ts.SourceFile;
 
@@ -57,7 +63,7 @@ class SwitchingFile {
     private readonly text: string, private readonly shownAs: string, private next: number,
   ) {
     this.source = ts.createSourceFile('own.ts', text, ts.ScriptTarget.Latest, true);
-    this.visit(this.source, '');
+    this.visit(this.source, undefined);
   }
 
   /** Inserts at one place stay in their order. */
@@ -71,13 +77,14 @@ class SwitchingFile {
     return made + this.text.slice(from);
   }
 
-  /** @param inside the function at the top of the file, or the method; '' for none. */
-  private visit(node: ts.Node, inside: string): void {
+  /** @param inside the function at the top of the file, or the method. */
+  private visit(node: ts.Node, inside: OwnFunction | undefined): void {
     if (this.next >= NUMBERS_MOST) return;
-    if (inside === '') {
+    if (inside === undefined) {
       const name = nameOf(node);
-      if (name !== '') this.noteCalls(node, name);
-      return ts.forEachChild(node, child => this.visit(child, name));
+      const begun = name === '' ? undefined : {name, place: this.placeOf(node)};
+      if (begun !== undefined) this.noteCalls(node, begun);
+      return ts.forEachChild(node, child => this.visit(child, begun));
     }
     if (isSwitched(node) && this.isShort(node)) return this.put(node, inside);
     if (ts.isBinaryExpression(node) && isAndOr(node) && this.isShort(node)) {
@@ -88,7 +95,7 @@ class SwitchingFile {
     if (!isOpenLoop(node)) ts.forEachChild(node, child => this.visit(child, inside));
   }
 
-  private put(node: ts.Node, inside: string, within?: ts.BinaryExpression): void {
+  private put(node: ts.Node, inside: OwnFunction, within?: ts.BinaryExpression): void {
     const number = this.next++;
     this.functions.set(number, inside);
     const at = node.getStart(this.source);
@@ -98,8 +105,7 @@ class SwitchingFile {
       : [isAnd ? `((${noted}===${number})||(` : `((${noted}!==${number})&&(`, '))'];
     this.inserts.push({at, text: before});
     this.lines.push({
-      number, inside, code: this.inOneLine(node),
-      place: `${this.shownAs}:${this.source.getLineAndCharacterOfPosition(at).line + 1}`,
+      number, inside: inside.name, code: this.inOneLine(node), place: this.placeOf(node),
       ...within === undefined ? {} : {
         within: this.inOneLine(within),
         otherSide: this.inOneLine(node === within.left ? within.right : within.left),
@@ -109,12 +115,17 @@ class SwitchingFile {
     this.inserts.push({at: node.end, text: after});
   }
 
-  private noteCalls(node: ts.Node, name: string): void {
+  private noteCalls(node: ts.Node, called: OwnFunction): void {
     const body = bodyOf(node);
     if (body === undefined || !ts.isBlock(body)) return;
-    this.functions.set(this.next, name);
+    this.functions.set(this.next, called);
     const text = `${MARKS}[${this.next++}]=${MARKS}[0];`;
     this.inserts.push({at: body.getStart(this.source) + 1, text});
+  }
+
+  private placeOf(node: ts.Node): string {
+    const {line} = this.source.getLineAndCharacterOfPosition(node.getStart(this.source));
+    return `${this.shownAs}:${line + 1}`;
   }
 
   private isShort(node: ts.Node): boolean {

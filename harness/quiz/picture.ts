@@ -18,6 +18,8 @@ export function pictureOf(shown: Shown): string {
   });
   const underWay = mail.filter(({fate}) => fate === 'under way')
     .map(({from, to, text}) => `  ${from} → ${to}  ${text}`);
-  return [...serverTable(servers.map(({row}) => row), WIDTH), ...notes, 'Under way:', ...underWay]
-    .join('\n');
+  return [
+    ...serverTable(servers.map(({row}) => row), WIDTH), ...notes,
+    ...shown.needsMail === true ? ['Under way:', ...underWay] : [],
+  ].join('\n');
 }

@@ -19,6 +19,8 @@ export interface WithPast {
 export interface DrawnRun<D> {
   readonly outcome: Outcome;
   readonly drawn: D | undefined;
+  /** An exception of the code that did not end the run, as a sentence. */
+  readonly fault?: string;
 }
 
 export interface DrawnScene extends WithPast {
@@ -40,9 +42,9 @@ export function sourceWith<D extends WithPast>(draw: Draw<D>, kinds: Kinds<D>): 
   return {
     kinds: Object.keys(kinds),
     draw: async (chance, code) => {
-      const {outcome, drawn} = await draw(chance, code);
+      const {drawn, ...run} = await draw(chance, code);
       return {
-        outcome, drawn: drawn && {
+        ...run, drawn: drawn && {
           past: drawn.past,
           ask: async (kind, asking) => kinds[kind]?.({...asking, ...drawn}),
         },

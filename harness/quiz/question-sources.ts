@@ -48,7 +48,8 @@ type Kinds = Parameters<typeof sourceWith<DrawnMoment>>[1];
 
 /** Kinds of questions about servers, by what is special about their lab. */
 const TOLD: Kinds = {
-  askLine: asking => askLine(asking), askLoss, askOutcome, askReaction,
+  askLine: asking => askLine(asking.allowsEarlierLabs ? asking : withLinesOfLab(asking)),
+  askLoss, askOutcome, askReaction,
 };
 const WITH_TIMERS: Kinds = {
   askLine: asking => askLine(withLinesOfLab(asking), {...DEEDS, isTimed: true}),

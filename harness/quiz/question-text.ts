@@ -24,7 +24,7 @@ export function questionText(question: Question): string {
   const {asks, about, choices} = question;
   return [
     pictureOf(question), '',
-    ...about === undefined ? [] : [`  ${about.code}`, ''],
+    ...about === undefined ? [] : [about.code.replace(/^/gm, '  '), ''],
     ...wrap(asks, WIDTH), '', ...choices.flatMap(choiceLines),
   ].join('\n');
 }

@@ -23,6 +23,7 @@ export interface Choice {
 export interface AskedCode {
   /** 'skeleton/election.ts:31'. */
   readonly place: string;
+  /** A statement; or a condition in two lines, as it is and as it becomes. */
   readonly code: string;
 }
 
@@ -33,6 +34,8 @@ export interface ShownServers {
   readonly moment: Moment;
   /** Acts that show the answer. */
   readonly then: readonly AnyAct[];
+  /** Whether the answer depends on messages under way that the question does not name. */
+  readonly needsMail?: boolean;
 }
 
 /** Where there are no servers: lines that say all that is needed. */
@@ -64,8 +67,8 @@ export interface MadeQuestion {
   readonly topic: string;
   /** Beside that of the moment, which all questions about it share. */
   readonly evidence: readonly Evidence[];
-  /** @param ran functions of the student's that ran since the moment. */
-  tell(ran: ReadonlySet<string>): Question;
+  /** @param ran numbers of the student's lines and calls that ran since the moment. */
+  tell(ran: ReadonlySet<number>): Question;
 }
 
 /** All that a question can be made with, whatever it is about. */
@@ -77,6 +80,10 @@ export interface AskingCode {
   /** Runs whole stories. */
   readonly worlds: PlayedCode;
   readonly own: OwnCode;
+  /** Whether a question may be about lines of earlier labs alone. */
+  readonly allowsEarlierLabs: boolean;
+  /** Whether to save the runs that only find the line behind an answer. */
+  readonly isBrief: boolean;
 }
 
 /** A moment of a story that is asked about. */

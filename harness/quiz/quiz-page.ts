@@ -12,7 +12,7 @@ import type {Content, Markup} from '../report/markup';
 import type {Trace} from '../world/trace';
 import {pictureOf} from './picture';
 import type {Choice, Question} from './question';
-import {letterOf} from './question-text';
+import {legendFor, letterOf} from './question-text';
 
 export interface AskedPage {
   /** 'Lab 5 · election'. */
@@ -64,7 +64,7 @@ function questionPart(question: Question, choice: number | undefined): Markup {
 <p role="status">${choice === undefined ? '' : choice === right ? 'Right.' : 'No.'}</p>
 ${about === undefined ? ''
   : html`<p class="quiet">${about.place}</p><pre>${about.code}</pre>`}
-<p class="remark">${asks}</p>
+<p class="remark">${asks}</p><p class="quiet">${legendFor([question])}</p>
 <ol class="choices" type="a">${choices.map((one, n) => html`<li class="${
   choice === undefined ? '' : n === right ? 'right' : n === choice ? 'wrong' : ''}">${
   choice === undefined ? choiceForm(one, n) : html`<pre>${one.text}</pre>`}</li>`)}</ol>
@@ -83,7 +83,7 @@ ${decidedIn.length === 0 ? '' : html`<p>Decided in ${decidedIn.join(', ')}.</p>`
 <h3>What happens</h3><pre class="happens">${
   happens.length === 0 ? 'Nothing else.' : happens.join('\n')}</pre>
 ${'story' in question ? html`<p>The picture below goes on until then.</p>` : ''}
-<form method="post" action="next"><button id="on">Go on</button></form>`;
+<form method="post" action="next" data-new-scene><button id="on">Go on</button></form>`;
 }
 
 function ending(
@@ -94,5 +94,6 @@ function ending(
 <p class="remark" role="status">${rights} of ${questions.length} right.</p>
 <ol>${questions.map(({asks, right}, n) => html`<li>${
   constant(chosen[n] === right ? '✔' : '✘')} ${asks}</li>`)}</ol>
-<p>Other questions: start <code>npx flotilla quiz</code> again in the terminal.</p>`;
+<p>For other questions, end this quiz in the terminal with Ctrl-C and start
+<code>npx flotilla quiz ${String(questions[0]?.lab)}</code>.</p>`;
 }

@@ -7,7 +7,7 @@ import type {SeenMessage} from '../play/moment';
 import type {AnyAct} from '../stories/story';
 import type {UnderWay} from './draw-moment';
 import type {OwnLine} from './own-lines';
-import type {Asking, MadeQuestion} from './question';
+import type {Asking, MadeQuestion, ShownServers} from './question';
 import {CHOICES, byDifference, whichOne} from './which-one';
 import type {ChoiceEffect, Effects} from './which-one';
 
@@ -19,7 +19,7 @@ export interface MessageEffect extends ChoiceEffect {
   readonly then: readonly AnyAct[];
 }
 
-export interface AskedMessage {
+export interface AskedMessage extends Pick<ShownServers, 'needsMail'> {
   readonly asks: string;
   readonly about?: OwnLine;
   /** Whether a person could take the message for the right one, if its type is the same. */
@@ -41,13 +41,13 @@ export function areEnough(effects: Effects<UnderWay>): boolean {
 
 export function whichOf(
   effects: ReadonlyMap<UnderWay, MessageEffect>,
-  {isLikely = () => true, ...asked}: AskedMessage, asking: Asking,
+  {isLikely = () => true, needsMail = false, ...asked}: AskedMessage, asking: Asking,
 ): MadeQuestion | undefined {
   const {story, moment} = asking;
   return whichOne<UnderWay>(effects, {
     ...asked, textOf: lineOf,
     isRival: (right, other) => typeOf(right) === typeOf(other) && isLikely(other),
-    shown: right => ({story, moment, then: effects.get(right)!.then}),
+    shown: right => ({story, moment, needsMail, then: effects.get(right)!.then}),
   }, asking);
 }
 

@@ -3,6 +3,7 @@
  *
  * Read next: which-message.ts; ask-call-without-line.ts.
  */
+import {isTooEasyToGuess, shapeOf} from './blind-guesses';
 import {decidedIn} from './decided-in';
 import type {OwnLine} from './own-lines';
 import type {AskingCode, Choice, MadeQuestion, Shown} from './question';
@@ -17,6 +18,8 @@ export interface ChoiceEffect {
   readonly because: string;
   readonly happens: readonly string[];
   readonly evidence: readonly Evidence[];
+  /** Lines without which it would make no difference. */
+  readonly deciding?: readonly OwnLine[];
 }
 
 /** @typeParam C what is chosen from. */
@@ -38,7 +41,7 @@ export function byDifference<C>(effects: Effects<C>): readonly [readonly C[], re
   return [all.filter(isDifferent), all.filter(one => !isDifferent(one))];
 }
 
-/** Undefined if nothing makes a difference, or too little makes none. */
+/** Undefined if nothing makes a difference, too little makes none, or the right one stands out. */
 export function whichOne<C>(
   effects: Effects<C>, {asks, about, textOf, isRival, shown}: AskedWhich<C>,
   {lab, own, chance}: AskingCode,
@@ -47,20 +50,27 @@ export function whichOne<C>(
   // Else the looks of the right one give the answer away.
   const right = different!.find(one => same!.some(other => isRival(one, other)));
   if (right === undefined || same!.length < CHOICES - 1) return undefined;
-  const rival = same!.find(other => isRival(right, other))!;
-  const others = same!.filter(other => other !== rival).slice(0, CHOICES - 2);
-  const choices = chance.shuffle([right, rival, ...others]);
+  const likeness = (other: C): number => 2 * Number(isRival(right, other)) +
+    Number(shapeOf(textOf(other)) === shapeOf(textOf(right)));
+  const wrong = same!.toSorted((one, other) => likeness(other) - likeness(one));
+  const choices = chance.shuffle([right, ...wrong.slice(0, CHOICES - 1)]);
+  if (isTooEasyToGuess(choices.map(textOf), choices.indexOf(right), chance)) return undefined;
+  const deciding = about === undefined ? effects.get(right)!.deciding ?? [] : [about];
   return {
     topic: about?.place ?? textOf(right),
     evidence: choices.flatMap(choice => effects.get(choice)!.evidence),
     tell: ran => ({
       lab, asks, right: choices.indexOf(right), happens: effects.get(right)!.happens,
       ...shown(right),
-      ...about === undefined ? {} : {about: {place: about.place, code: about.code}},
+      ...about === undefined ? {} : {about: {place: about.place, code: shownCode(about)}},
       choices: choices.map((choice): Choice => ({
         text: textOf(choice), because: choice === right ? '' : effects.get(choice)!.because,
       })),
-      decidedIn: decidedIn({ran, deciding: about === undefined ? [] : [about]}, own, lab),
+      decidedIn: decidedIn({ran, deciding}, own, lab),
     }),
   };
+}
+
+function shownCode({code, within, otherSide}: OwnLine): string {
+  return within === undefined ? code : `so far:       ${within}\nfrom now on:  ${otherSide}`;
 }

@@ -58,5 +58,6 @@ function handoutFor(
 
 /** 'becomeLeader() is not written yet: skeleton/election.ts:31'. */
 export function notWrittenYet({functionName, file, line}: NotWrittenYet): string {
-  return `${functionName}() is not written yet: ${file}:${line}`;
+  const place = file === null ? '' : line === null ? `: ${file}` : `: ${file}:${line}`;
+  return `${functionName}() is not written yet${place}`;
 }

@@ -15,7 +15,13 @@ export interface AskedCall {
   /** The answers in words; undefined if nobody could know them. */
   told(answers: readonly Answer[]): string | undefined;
   /** Other things that could happen: a person could take their answers for the right one. */
-  readonly near: readonly (readonly Operation[])[];
+  readonly near: readonly NearCall[];
+}
+
+export interface NearCall {
+  readonly operations: readonly Operation[];
+  /** A sentence for a person who takes its answer for the right one. */
+  readonly because: string;
 }
 
 export interface AskedObject {
@@ -23,6 +29,8 @@ export interface AskedObject {
   readonly module: string;
   /** Has led to the moment. */
   readonly before: readonly Operation[];
+  /** Whether the answers to `before` show the object as the picture does. Default: yes. */
+  fitsPicture?(answers: readonly Answer[]): boolean;
   /** All that a person needs to answer. */
   readonly picture: readonly string[];
   /** 'Which of these requests has another result then?' */

@@ -5,7 +5,7 @@
  */
 import type {AnyAct, Story} from '../stories/story';
 import type {Chance} from '../world/chance';
-import type {BoxView} from '../world/notation';
+import type {BoxView, Fields} from '../world/notation';
 import type {AskedObject} from './asked-object';
 import type {ServerRow} from './outcome';
 
@@ -18,6 +18,8 @@ export interface AskedOutcome {
   readonly arrive: {readonly from: string; readonly type: string};
   /** The answer, from the servers as they stand then: 'S2 and S4'. */
   answerFrom(rows: readonly ServerRow[]): string;
+  /** Whether the answer names a server that has this state when its message has arrived. */
+  isNamed(state: Fields): boolean;
   /** Further answers that a person could believe. */
   readonly others: readonly string[];
 }

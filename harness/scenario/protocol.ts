@@ -45,6 +45,8 @@ export interface Ground {
 export interface ServerDetails {
   /** Notes about others that its role keeps: 'nextIndex', 'S2 3, S3 1'. */
   readonly bookkeeping?: Readonly<Record<string, string>>;
+  /** The part of the log that a snapshot has replaced: '[3/1]'. */
+  readonly snapshot?: string;
   /** With the commands as JSON. */
   readonly log?: readonly {readonly term: number; readonly command: string}[];
 }

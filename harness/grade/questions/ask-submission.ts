@@ -20,7 +20,7 @@ import type {Stage} from '../sandbox/stage';
 import type {MarkedCode} from './marked-code';
 import {ASKED_LABS} from './marked-class';
 
-export interface WantedQuestions extends Pick<Wanted, 'isTaken'> {
+export interface WantedQuestions extends Pick<Wanted, 'isTaken' | 'isBrief'> {
   readonly count: number;
   /** Decides which questions are drawn, together with the submission's name. */
   readonly secret: string;
@@ -41,11 +41,11 @@ const STUCK_MS = 200;
 const UNGUARDED_MS = 5_000;
 
 export async function questionsAbout(
-  submission: Submission, sandbox: Sandbox, {count, secret, marked, isTaken}: WantedQuestions,
+  submission: Submission, sandbox: Sandbox, {secret, marked, ...asked}: WantedQuestions,
 ): Promise<AskedAbout> {
   const {name} = submission;
   const digest = crypto.createHash('sha256').update(JSON.stringify([secret, name])).digest();
-  const wanted = {count, seed: digest.readUInt32BE(), isTaken};
+  const wanted = {...asked, seed: digest.readUInt32BE()};
   try {
     const code = await marked();
     const stage = sandbox.openCompiled(code.files);
@@ -79,7 +79,7 @@ async function askedFrom(
 
 /** @throws HostDied */
 async function askedOn(
-  runs: TwoRuns, {count, seed, isTaken}: Omit<Wanted, 'lab'>,
+  runs: TwoRuns, {count, ...wanted}: Omit<Wanted, 'lab'>,
 ): Promise<Omit<AskedAbout, 'submission'>> {
   const questions: Question[] = [];
   const topics = new Set<string>();
@@ -88,7 +88,7 @@ async function askedOn(
     if (left === 0) break;
     // Half of them are about the last lab, and the first lab has all that are left.
     const share = lab === ASKED_LABS.at(-1) ? left : Math.ceil(left / 2);
-    questions.push(...await makeQuestions({lab, count: share, seed, topics, isTaken}, runs));
+    questions.push(...await makeQuestions({...wanted, lab, count: share, topics}, runs));
     // A world in which servers die only says that it failed.
     await runs.code.host.whatRan();
   }

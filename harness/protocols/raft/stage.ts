@@ -95,7 +95,9 @@ function rowOf(view: ServerView, playedByTest: ReadonlySet<string>): ServerRow {
 
 function detailsOf(view: ServerView): ServerDetails {
   const log = view.log.map(({term, command}) => ({term, command: JSON.stringify(command)}));
-  return {bookkeeping: bookkeepingOf(view), log};
+  const {lastIncludedIndex: index, lastIncludedTerm: term} = view.state;
+  const snapshot = index === 0 ? {} : {snapshot: `[${index}/${term}]`};
+  return {bookkeeping: bookkeepingOf(view), log, ...snapshot};
 }
 
 /** A leader's knowledge of its followers, and a candidate's votes. */

@@ -7,6 +7,7 @@
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Reach} from '../../../harness/host/reach';
+import {GUESSES, isGuessed} from '../../../harness/quiz/blind-guesses';
 import {makeQuestions} from '../../../harness/quiz/make-questions';
 import type {Question} from '../../../harness/quiz/question';
 import {isAsked} from '../../../harness/quiz/question-sources';
@@ -79,7 +80,11 @@ describe('questions about different solutions', () => {
 
   if (COUNT >= TO_JUDGE) {
     it('have right answers that look like the wrong ones', () => {
-      expect(asked.filter(isInTheMiddle).length / asked.length).to.be.below(0.6);
+      for (const [name, guess] of Object.entries(GUESSES)) {
+        const won = asked.filter(({choices, right}) =>
+          isGuessed(guess, choices.map(({text}) => text), right));
+        expect(won.length / asked.length, name).to.be.below(0.4);
+      }
     });
 
     it('have no answer that is often right', () => {
@@ -89,11 +94,3 @@ describe('questions about different solutions', () => {
     });
   }
 });
-
-/** Whether the right choice has more words in common with the others than any of them. */
-function isInTheMiddle({choices, right}: Question): boolean {
-  const words = choices.map(({text}) => new Set(text.split(/[\s,]+/)));
-  const shared = words.map(own => words.reduce((sum, other) =>
-    sum + [...own].filter(word => other.has(word)).length / new Set([...own, ...other]).size, 0));
-  return shared.every((sum, n) => n === right || sum < shared[right]!);
-}

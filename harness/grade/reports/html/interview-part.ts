@@ -27,7 +27,8 @@ function whyIn({length}: readonly Question[], why: string): string {
 
 function questionPart({asks, about, choices, right, decidedIn, ...question}: Question): Content {
   return html`<li><p><strong>${brief(asks, 600)}</strong></p>
-${about === undefined ? NOTHING : html`<pre>${brief(about.code, 200)}</pre>`}
+${about === undefined ? NOTHING : html`<pre>${inLines(about.code)}</pre>
+<p>The state before the change:</p>`}
 <pre>${inLines(pictureOf(question))}</pre>
 <ul>${choices.map(({text}, n) =>
   html`<li>${letterOf(n)}) <pre>${inLines(text)}</pre></li>`)}</ul>

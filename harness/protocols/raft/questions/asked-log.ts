@@ -17,6 +17,8 @@ const ENTRIES_MOST = 3;
 /** Shorter ones leave little to ask. */
 const HELD_LEAST = 2;
 
+const READ_LOG: Operation = {call: 'entriesFrom', on: 'log', arguments: [1]};
+
 interface Request {
   readonly prev: number;
   /** The terms of the leader's log up to the last entry that it sends. */
@@ -32,13 +34,16 @@ export function askedLog(chance: Chance): AskedObject {
   return {
     module: 'log', picture: [`The log holds ${held.join(' ')}`],
     before: [{construct: 'RaftLog', as: 'log'}, ...held.map((term, n): Operation =>
-      ({call: 'append', on: 'log', arguments: [entry(n + 1, term)]}))],
-    asksWhich: 'Which of these requests has another result then, if it is the next to come?',
+      ({call: 'append', on: 'log', arguments: [entry(n + 1, term)]})), READ_LOG],
+    fitsPicture: answers => termsIn(answers.at(-1)) === held.join(' '),
+    asksWhich: 'Which of these requests has a different result then, if it is the next to come?',
     calls: drawn.map(([text, request]): AskedCall => ({
       text, told, operations: operationsOf(request),
       asks: `The next request is ${text}. What does appendEntries return, and what does the log ` +
         'hold then?',
-      near: drawn.filter(([other]) => other !== text).map(([, other]) => operationsOf(other)),
+      near: drawn.filter(([other]) => other !== text).map(([otherText, other]) => ({
+        operations: operationsOf(other), because: `Your choice fits another request: ${otherText}.`,
+      })),
     })),
   };
 }
@@ -58,7 +63,7 @@ function operationsOf({prev, terms}: Request): readonly Operation[] {
   const entries = terms.slice(prev).map((term, n) => entry(prev + n + 1, term));
   return [
     {call: 'appendEntries', on: 'log', arguments: [prev, terms[prev - 1] ?? 0, entries]},
-    {call: 'entriesFrom', on: 'log', arguments: [1]},
+    READ_LOG,
   ];
 }
 
@@ -67,9 +72,13 @@ function entry(index: number, term: number): {readonly term: number; readonly co
 }
 
 function told([returned, held]: readonly Answer[]): string | undefined {
-  if (returned === undefined || !('value' in returned)) return undefined;
+  const terms = termsIn(held);
+  if (returned === undefined || !('value' in returned) || terms === undefined) return undefined;
+  return `${JSON.stringify(returned.value)}, and the log holds ${terms || 'nothing'}`;
+}
+
+/** '1 1 2'; undefined if the answer is no list of entries. */
+function termsIn(held: Answer | undefined): string | undefined {
   if (held === undefined || !('value' in held) || !Array.isArray(held.value)) return undefined;
-  const terms = held.value.map(one => Object(one) as {readonly term?: unknown})
-    .map(({term}) => String(term));
-  return `${JSON.stringify(returned.value)}, and the log holds ${terms.join(' ') || 'nothing'}`;
+  return held.value.map(one => String((Object(one) as {readonly term?: unknown}).term)).join(' ');
 }

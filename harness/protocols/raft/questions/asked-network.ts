@@ -54,7 +54,11 @@ export function askedNetwork(chance: Chance): AskedObject {
     calls: SERVERS.map((server): AskedCall => ({
       text: server, told, operations: [...history(), ...receiveAll(server)],
       asks: `At t=${endMs}ms ${server} receives all that waits for it. What is it?`,
-      near: overlooked.map(step => [...history(step), ...receiveAll(server)]),
+      near: overlooked.map(step => ({
+        operations: [...history(step), ...receiveAll(server)],
+        because: `Your choice misjudges the step at t=${times[steps.indexOf(step)]}ms: ${
+          step.text}.`,
+      })),
     })),
   };
 }

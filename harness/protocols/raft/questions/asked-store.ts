@@ -8,7 +8,7 @@
  */
 import type {Answer, Operation} from '../../../guests/scripted/script';
 import type {KvCommand, KvOperation} from '../../../raft/kv-messages';
-import type {AskedCall, AskedObject} from '../../../scenario/asked-object';
+import type {AskedCall, AskedObject, NearCall} from '../../../scenario/asked-object';
 import type {Chance} from '../../../world/chance';
 import {kvCommand} from '../describe-kv';
 
@@ -40,26 +40,29 @@ export function askedStore(chance: Chance): AskedObject {
       'The store has applied:', ...applied.map(command => `  ${textOf(command)}`),
       ...isRestored ? ['A new store goes on from its snapshot.'] : [],
     ],
-    asksWhich: 'Which of these commands changes the store in another way then, if it is applied ' +
+    asksWhich: 'Which of these commands changes the store differently then, if it is applied ' +
       'next?',
     calls: calls.map(([text, {command}]): AskedCall => {
-      const {key} = command.operation;
       return {
         text, operations: [apply(command), ...READ_ALL],
         told: answers => told(answers.slice(1)),
         asks: `${isRestored ? 'The new store' : 'It'} applies ${text} next. What do x and y hold ` +
           'then?',
-        near: [
-          // The store forgets that it has applied it, or takes it for a copy, or for another key.
-          [apply({...command, session: null}), ...READ_ALL],
-          [{make: null, as: 'nothing'}, ...READ_ALL],
-          ...KEYS.filter(other => other !== key).map(other => [
-            apply({session: null, operation: {...command.operation, key: other}}), ...READ_ALL,
-          ]),
-        ],
+        near: mistakenCalls(command),
       };
     }),
   };
+}
+
+function mistakenCalls(command: KvCommand): readonly NearCall[] {
+  const instead = (operation: Operation, because: string): NearCall =>
+    ({operations: [operation, ...READ_ALL], because: `Your choice assumes that ${because}.`});
+  return [
+    instead(apply({...command, session: null}), 'the store takes the command for a new one'),
+    instead({make: null, as: 'nothing'}, 'the store takes the command for a copy'),
+    ...KEYS.filter(key => key !== command.operation.key).map(key => instead(
+      apply({session: null, operation: {...command.operation, key}}), `the command is for ${key}`)),
+  ];
 }
 
 /** Clients number their commands, and a letter stands for each. */

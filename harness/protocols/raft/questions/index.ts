@@ -49,7 +49,7 @@ function drawLog({state, log}: BoxView): string {
 }
 
 function votesFor(
-  {id, role}: ServerRow, rows: readonly ServerRow[],
+  {id, role, currentTerm = 0}: ServerRow, rows: readonly ServerRow[],
 ): readonly AskedOutcome[] {
   if (role !== 'follower' && role !== 'candidate') return [];
   const others = rows.filter(row => row.id !== id).map(row => row.id);
@@ -62,6 +62,7 @@ function votesFor(
       return namesOf(after.filter(row => row.id !== id && row.votedFor === id &&
         row.currentTerm === term).map(row => row.id));
     },
+    isNamed: state => state['votedFor'] === id && state['currentTerm'] === currentTerm + 1,
     others: [namesOf(others), namesOf([]), ...others.map(one => namesOf([one])),
       ...others.map(one => namesOf(others.filter(other => other !== one)))],
   }];

@@ -1,0 +1,114 @@
+/** Questions are about their lab, need their picture, and lead to the code that decides. */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import path from 'node:path';
+import {root} from '../../../harness/host/register.js';
+import {GUESSES, isGuessed} from '../../../harness/quiz/blind-guesses';
+import {keepFiles} from '../../../harness/quiz/kept-files';
+import {makeQuestions, whyNoQuestions} from '../../../harness/quiz/make-questions';
+import {pictureOf} from '../../../harness/quiz/picture';
+import type {Question} from '../../../harness/quiz/question';
+import {isAsked} from '../../../harness/quiz/question-sources';
+import {openCode} from '../../../harness/quiz/quiz-code';
+import {quizPart} from '../../../harness/quiz/quiz-page';
+import {allLabs, findLab} from '../../../harness/scenario/labs';
+import {findSubject} from '../../../harness/scenario/subject';
+
+const QUIZZES = Number(process.env['QUIZZES'] ?? 3);
+
+describe('questions about the reference', () => {
+  const asked: Question[] = [];
+  const askedLike = (words: RegExp): readonly Question[] => {
+    const found = asked.filter(({asks}) => words.test(asks));
+    expect(found, String(words)).to.not.be.empty;
+    return found;
+  };
+
+  before(async () => {
+    for (const {number: lab} of allLabs().filter(isAsked)) {
+      const code = openCode(findSubject('reference'), lab);
+      for (let seed = 1; seed <= QUIZZES; seed++) {
+        asked.push(...await makeQuestions({lab, count: 5, seed}, code));
+      }
+      await code.close();
+    }
+  });
+
+  for (const [name, guess] of Object.entries(GUESSES)) {
+    it(`are not won by the choice with ${name} more often than by chance`, () => {
+      const won = asked.filter(({choices, right}) =>
+        isGuessed(guess, choices.map(({text}) => text), right));
+      expect(won.length / asked.length).to.be.below(1 / 3);
+    });
+  }
+
+  for (const lab of [1, 2, 3, 4, 5]) {
+    it(`of lab ${lab} are decided in its own files, four of five at least`, () => {
+      const files = findLab(String(lab)).files.map(({file}) => `/${file}:`);
+      const all = asked.filter(one => one.lab === lab);
+      const own = all.filter(({decidedIn}) => files.some(file => decidedIn.join().includes(file)));
+      expect(own.length / all.length).to.be.at.least(0.8);
+    });
+  }
+
+  it('name no code that only shares a name with a function that ran', () => {
+    expect(asked.flatMap(({decidedIn}) => decidedIn).join())
+      .to.not.match(/driver\.ts|kv-client\.ts|followers \(reference\/reads/);
+  });
+
+  it('name the line that decides a vote, or restarts a timer', () => {
+    const reasons = askedLike(/Who votes/)
+      .flatMap(({choices}) => choices.map(({because}) => because));
+    expect(reasons.join()).to.include('It depends on "isUpToDate" in');
+    for (const {decidedIn} of askedLike(/restart its election timer/)) {
+      expect(decidedIn.join()).to.match(/handleRequestVote|handleAppendEntries|electionTimerReset/);
+    }
+  });
+
+  it('list the messages under way only where the answer depends on all of them', () => {
+    for (const question of asked) {
+      expect(pictureOf(question).includes('Under way'), question.asks)
+        .to.equal(question.asks.startsWith('One message is lost'));
+    }
+  });
+
+  it('show in a browser each snapshot that the terminal shows', () => {
+    const snapshots = asked.flatMap(question =>
+      [...pictureOf(question).matchAll(/^S\d .*(\[\d+\/\d+\])/gm)]
+        .map(([, snapshot]) => ({question, snapshot})));
+    expect(snapshots).to.not.be.empty;
+    for (const {question, snapshot} of snapshots) {
+      expect(String(quizPart({title: '', questions: [question], place: 0, chosen: []})))
+        .to.include(`<dt>snapshot</dt><dd>${snapshot}</dd>`);
+    }
+  });
+});
+
+describe('a quiz about a log whose append', () => {
+  async function askWith(line: string): Promise<readonly [readonly string[], string]> {
+    const text = fs.readFileSync(path.join(root, 'reference/log.ts'), 'utf8')
+      .replace(/\n {2}append\(.*\{\n/, `$&${line}\n`);
+    const code = openCode({...findSubject('reference'), overlay: keepFiles({'log.ts': text})}, 1);
+    const claims: string[] = [];
+    const onFailure = (claim: string): void => { claims.push(claim); };
+    const questions = await makeQuestions({lab: 1, count: 5, seed: 1, onFailure}, code);
+    const why = await whyNoQuestions(1, code);
+    await code.close();
+    expect(questions.map(pictureOf)).to.deep.equal([]);
+    return [claims, why];
+  }
+
+  for (const [does, line, why] of [
+    ['throws', 'throw new Error("no room");', /no room/], ['does not compile', '(;', /log\.ts/],
+  ] as const) {
+    it(`${does} gives up after a dozen stories, and says why`, async () => {
+      const [claims, said] = await askWith(line);
+      expect(claims).to.have.lengthOf.within(1, 12);
+      expect(said).to.match(why);
+    });
+  }
+
+  it('keeps nothing shows no entries that are not there', async () => {
+    await askWith('return 1;');
+  });
+});
