@@ -4,7 +4,6 @@
  * Exit 0 if a story catches a mistake, and 1 if it does not.
  * Read next: hunt/hunt.ts; hunt/hunted.ts.
  */
-import fs from 'node:fs';
 import path from 'node:path';
 import {InProcessHost} from '../host/in-process-host';
 import {userFolder} from '../host/folders.js';
@@ -31,7 +30,7 @@ import {labOfCommand} from './lab-of-command';
 import {leave} from './leave';
 import {wholeNumber} from './options';
 import {servedUntilStopped} from './served-page';
-import {isStoryFile, storyIn} from './story-file';
+import {isStoryFile, readSavedFile, storyIn} from './story-file';
 import {WrongUse} from './wrong-use';
 
 export interface HuntCommandOptions {
@@ -92,20 +91,37 @@ async function tryStory(
   const all = about.hunted.mistakes.map((_, n) => new Hunt(about, n + 1));
   const hunts = number === undefined ? all : [all[number - 1]!];
   let isCaught = false;
+  const mistakesByPassedOver = new Map<string, readonly number[]>();
   for (const hunt of hunts) {
     const judged = await judgedBy(hunt, story);
+    const {passedOver} = judged;
+    for (const line of judged.verdict === 'kept' ? passedOver : []) {
+      mistakesByPassedOver.set(line, [...mistakesByPassedOver.get(line) ?? [], hunt.number]);
+    }
     if (judged.verdict === 'kept') continue;
     isCaught ||= judged.verdict === 'caught';
     print([
-      `Lab ${folderOf(about.lab)}, ${hunt.title}`, ...endingOf(judged.result), '', ...hunt.told,
-      '', '',
+      `Lab ${folderOf(about.lab)}, ${hunt.title}`, ...endingOf(judged.result), '',
+      ...passedOver, ...hunt.told, '', '',
     ].map(line => tidy(line, PLAIN)).join('\n'));
     if (judged.verdict === 'impossible') break;
   }
   const [only, ...others] = hunts;
   const hint = only === undefined || others.length > 0 ? '' : ` ${tidy(only.hint, PLAIN)}`;
-  if (!isCaught) print(`No mistake is caught.${hint}\n`);
-  return isCaught;
+  if (isCaught) return true;
+  printPassedOver(mistakesByPassedOver, hunts.length);
+  print(`No mistake is caught.${hint}\n`);
+  return false;
+}
+
+/** Servers with different mistakes send different messages, so an act may fit only some of them. */
+function printPassedOver(
+  mistakesByLine: ReadonlyMap<string, readonly number[]>, triedCount: number,
+): void {
+  for (const [line, mistakes] of mistakesByLine) {
+    const which = `${mistakes.length === 1 ? 'Mistake' : 'Mistakes'} ${mistakes.join(', ')}: `;
+    print(`${mistakes.length === triedCount ? '' : which}${tidy(line, PLAIN)}\n`);
+  }
 }
 
 /** @throws WrongUse if the story is too long */
@@ -119,7 +135,7 @@ async function judgedBy(hunt: Hunt, story: Story<AnyAct>): ReturnType<Hunt['sawS
 
 /** @throws WrongUse */
 function storyFor(lab: Lab, file: string): Story<AnyAct> {
-  const story = isCaughtFile(file) ? storyInCaught(file) : storyIn(file);
+  const story = isCaughtFile(file) ? storyInCaught(file, lab) : storyIn(file, lab.number);
   if (story.lab === lab.number && story.scenario === undefined) return story;
   throw new WrongUse(`${file} is about lab ${story.lab}: in this hunt a story begins with "lab ${
     lab.number}, 3 servers"`);
@@ -131,10 +147,9 @@ function isCaughtFile(word: string): boolean {
 }
 
 /** @throws WrongUse */
-function storyInCaught(file: string): Story<AnyAct> {
+function storyInCaught(file: string, lab: Lab): Story<AnyAct> {
   try {
-    const text = fs.readFileSync(path.resolve(userFolder, file), 'utf8');
-    return readStory(readCaught(text) ?? '');
+    return readStory(readCaught(readSavedFile(file)) ?? '', lab.number);
   } catch (error) {
     throw new WrongUse(error instanceof UnreadableStory ? `${file}: ${error.message}`
       : `there is no ${file} that could be read`);

@@ -7,7 +7,7 @@
  */
 import {InProcessHost} from '../host/in-process-host';
 import {Watchdog} from '../host/watchdog';
-import {chooseLook} from '../report/look';
+import {chooseLook, tidy} from '../report/look';
 import {renderFailure} from '../report/render-failure';
 import {renderTrace} from '../report/trace-columns';
 import {findLab} from '../scenario/labs';
@@ -19,6 +19,7 @@ import {runSeed} from '../scenario/run';
 import {findSubject} from '../scenario/subject';
 import {kitVersion, readToken} from '../scenario/token';
 import type {Token} from '../scenario/token';
+import {passedOverLines} from '../stories/passed-over-acts';
 import type {AnyAct, Story} from '../stories/story';
 import {refuseAbsentLabs} from './absent-labs';
 import {shortLines} from './first-random-failure';
@@ -55,6 +56,8 @@ export async function replayCommand(
   });
   // Tests of the student's own tests happen in no world: there are no steps to show.
   print('', ...trace.steps.length === 0 ? [] : [...renderTrace(trace, look), '']);
+  const passedOver = story === undefined ? [] : passedOverLines(story.acts, trace);
+  if (passedOver.length > 0) print(...passedOver.map(line => tidy(line, look)), '');
   if (outcome.verdict === 'passed') {
     print(`${definition.title}: passed, t=${outcome.virtualMs}ms, ${outcome.messages} messages`);
   } else if (outcome.notWritten !== undefined) {

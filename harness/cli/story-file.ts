@@ -9,6 +9,7 @@ import {userFolder} from '../host/folders.js';
 import {readStory} from '../protocols';
 import {UnreadableStory, writeStory} from '../stories/story';
 import type {AnyAct, Story} from '../stories/story';
+import {decodeSavedText} from '../system/saved-text';
 import {keepTrace} from './trace-writer';
 import {WrongUse} from './wrong-use';
 
@@ -19,17 +20,26 @@ export function keepStory(name: string, story: Story<AnyAct>): string | undefine
   return keepTrace(`${story.lab}-${name}${ENDING}`, writeStory(story)) ?? undefined;
 }
 
+/** Notepad adds `.txt` to the name that it is given. */
 export function isStoryFile(word: string): boolean {
-  return word.endsWith(ENDING);
+  return /\.(story|txt)$/i.test(word);
 }
 
-/** @throws WrongUse if it is not there, or says what no story says. */
-export function storyIn(file: string): Story<AnyAct> {
+/**
+ * @param exampleLab the lab that the error shows if the first line is wrong.
+ * @throws WrongUse if it is not there, or says what no story says.
+ */
+export function storyIn(file: string, exampleLab?: number): Story<AnyAct> {
   try {
-    const text = fs.readFileSync(path.resolve(userFolder, file), 'utf8').replace(/^\uFEFF/, '');
-    return readStory(text);
+    return readStory(readSavedFile(file), exampleLab);
   } catch (error) {
     if (error instanceof UnreadableStory) throw new WrongUse(`${file}: ${error.message}`);
     throw new WrongUse(`there is no story ${file} that could be read`);
   }
+}
+
+/** Windows hides the ending `.txt`, so `my.story` may stand for `my.story.txt`. */
+export function readSavedFile(file: string): string {
+  const named = path.resolve(userFolder, file);
+  return decodeSavedText(fs.readFileSync(fs.existsSync(named) ? named : `${named}.txt`));
 }

@@ -90,7 +90,9 @@ export class Hunt {
 
   private async judge(story: Story<AnyAct>): Promise<Judged> {
     const judged = await judgeStory(story, this.servers, this.options.host);
-    if (judged.verdict === 'caught') this.keep(story);
+    if (judged.verdict === 'caught') {
+      this.keep({...story, acts: story.acts.slice(0, judged.actCount)});
+    }
     if (judged.verdict === 'impossible') {
       this.why = 'This does not count: servers without a mistake break a rule here, too.';
     }

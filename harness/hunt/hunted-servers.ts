@@ -8,12 +8,15 @@ import path from 'node:path';
 import {usual} from '../protocols';
 import {keepFiles} from '../quiz/kept-files';
 import type {Host} from '../host/box';
+import type {ScenarioDefinition} from '../scenario/definition';
 import type {Lab} from '../scenario/labs';
 import type {Outcome, ScenarioResult} from '../scenario/outcome';
 import {scenarioOf} from '../scenario/played-story';
 import {resultOfRun} from '../scenario/results';
 import {runSeed} from '../scenario/run';
 import type {Subject} from '../scenario/subject';
+import {passedOverLines} from '../stories/passed-over-acts';
+import {StoryPlayer} from '../stories/play-story';
 import {UnreadableStory} from '../stories/story';
 import type {AnyAct, Story} from '../stories/story';
 import type {Builds, HuntedLab} from './hunted';
@@ -23,11 +26,19 @@ export interface HuntedServers {
   readonly right: Subject;
 }
 
-export type Judged =
+export type Judged = PlayedActs & (
   | {readonly verdict: 'caught'; readonly result: ScenarioResult}
   | {readonly verdict: 'kept'}
   /** The right servers break a rule, too: no server could have kept it. */
-  | {readonly verdict: 'impossible'; readonly result: ScenarioResult};
+  | {readonly verdict: 'impossible'; readonly result: ScenarioResult}
+);
+
+interface PlayedActs {
+  /** The count includes the act that broke a rule, and none after it. */
+  readonly actCount: number;
+  /** Each line names an act that did not happen, and says why. */
+  readonly passedOver: readonly string[];
+}
 
 const SERVERS = 3;
 /** A person plays fewer. Stories of strangers are played, too, when a class is graded. */
@@ -49,7 +60,7 @@ export function serversWith({right, mistakes}: HuntedLab, number: number): Hunte
 
 function subjectOf(builds: Builds): Subject {
   const [file = ''] = Object.values(keepFiles(builds));
-  return {name: 'hunted', folder: path.dirname(file)};
+  return {name: 'hunted', folder: path.dirname(file), isUnreadable: true};
 }
 
 export async function judgeStory(
@@ -57,14 +68,25 @@ export async function judgeStory(
 ): Promise<Judged> {
   expectPlayable(story);
   const definition = scenarioOf(story, 'hunt');
-  const play = async (subject: Subject): Promise<Outcome> =>
-    (await runSeed(definition, {subject, host, seed: 1})).outcome;
-  const outcome = await play(broken);
-  if (outcome.verdict === 'passed') return {verdict: 'kept'};
-  const other = await play(right);
+  const play = async (subject: Subject): Promise<PlayedActs & {readonly outcome: Outcome}> => {
+    let actCount = 0;
+    const body: ScenarioDefinition['body'] = async scene => {
+      const player = new StoryPlayer(scene);
+      for (const act of story.acts) {
+        actCount++;
+        await player.play(act);
+      }
+    };
+    const {outcome, trace} =
+      await runSeed({...definition, body}, {subject, host, seed: 1, wholeTrace: true});
+    return {outcome, actCount, passedOver: passedOverLines(story.acts, trace)};
+  };
+  const {outcome, ...played} = await play(broken);
+  if (outcome.verdict === 'passed') return {verdict: 'kept', ...played};
+  const {outcome: other, ...playedOnRight} = await play(right);
   return other.verdict === 'passed'
-    ? {verdict: 'caught', result: resultOfRun(definition, outcome)}
-    : {verdict: 'impossible', result: resultOfRun(definition, other)};
+    ? {verdict: 'caught', result: resultOfRun(definition, outcome), ...played}
+    : {verdict: 'impossible', result: resultOfRun(definition, other), ...playedOnRight};
 }
 
 /** @throws UnreadableStory if it would take too long. */

@@ -103,6 +103,11 @@ export class Game {
     if (act !== undefined) await this.play(act);
   }
 
+  /** Says why an act would be passed over here: 'as S1 is down'. Asking changes nothing. */
+  whyImpossible(act: AnyAct): string | undefined {
+    return this.run?.whyImpossible(act);
+  }
+
   async play(act: AnyAct): Promise<void> {
     if (this.now.ended !== undefined) return;
     const place = this.placeBehind(this.here, act);

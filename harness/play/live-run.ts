@@ -82,6 +82,10 @@ export class LiveRun {
     return this.last;
   }
 
+  whyImpossible(act: AnyAct): string | undefined {
+    return this.now.ended === undefined ? this.player?.whyImpossible(act) : undefined;
+  }
+
   async play(act: AnyAct): Promise<Played> {
     if (this.now.ended !== undefined) throw new Error('nothing follows what has ended');
     this.acts.push(act);

@@ -10,7 +10,7 @@ import type {ServerDetails} from '../scenario/protocol';
 import type {SentMessage} from '../cluster/message-pattern';
 import {PASSED_OVER} from '../stories/play-story';
 import type {StoryPlayer} from '../stories/play-story';
-import {nameOfMessage} from '../stories/message-names';
+import {nameOfMessage, screenText} from '../stories/message-names';
 import type {Trace} from '../world/trace';
 
 export interface SeenServer extends ServerDetails {
@@ -59,7 +59,9 @@ export function momentOf(
   const hasSteadyLinks = world.network.conditions.isInOrder === true;
   const mail = player?.sent.map(one => seenMessage(one, player, trace)) ?? [];
   const lastAct = trace.steps.findLast(({kind}) => kind === 'act');
-  const isPassedOver = lastAct?.kind === 'act' && lastAct.act?.kind === PASSED_OVER;
+  // A delivery adds no act to the trace, so the last act there may be an earlier one.
+  const isPassedOver = lastAct?.kind === 'act' && lastAct.act?.kind === PASSED_OVER &&
+    lastAct.atMs === world.nowMs;
   return {
     atMs: world.nowMs, servers, ...isPassedOver ? {passedOver: lastAct.text} : {},
     hasSteadyLinks, mail: hasSteadyLinks ? inOrder(mail) : mail,
@@ -93,7 +95,7 @@ function seenMessage(
   const fields = {...message};
   return {
     from, to, name: nameOfMessage(message),
-    text: notation.message(fields, from) ?? JSON.stringify(message),
+    text: screenText(sent, notation),
     isRoutine: notation.isRoutine(fields),
     fate: arrived.has(sent) ? 'arrived' : lost.has(sent) ? 'lost' : 'under way',
   };

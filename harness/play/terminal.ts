@@ -1,19 +1,21 @@
 /**
  * A game line by line, for those who live in a terminal: an act a line, and what came of it.
  *
- * Read next: game.ts; cli/play.ts.
+ * Read next: terminal-mail.ts; game.ts; cli/play.ts.
  */
 import readline from 'node:readline';
+import {readActs} from '../protocols';
 import type {Look} from '../report/look';
 import {tidy} from '../report/look';
 import {serverTable} from '../report/server-table';
-import {UnreadableStory, writeStory} from '../stories/story';
+import {UnreadableStory, writeAct, writeStory} from '../stories/story';
+import type {AnyAct} from '../stories/story';
 import {asTest} from './as-test';
 import {brokenOf, endingOf} from './ending';
 import type {Game} from './game';
-import type {SeenMessage} from './moment';
 import type {About} from './offers';
 import {WRITTEN, offersFor} from './offers';
+import {mailLines, readMailLine} from './terminal-mail';
 
 /** A task for the person who plays. */
 export interface Task {
@@ -37,6 +39,8 @@ export interface TerminalGame extends About {
 const WIDTH = 95;
 const HELP = `A number delivers that message. Other lines are acts, as offered or in stories:
   lose 1            its number, or S1 → S2 and the message
+  again             lists the messages that have arrived or were lost
+  again 1           lets one of them come again
   100 ms pass       timers ring, messages arrive
   cut S1 and S2     heal S1 and S2
   back · on         along the way that was taken
@@ -80,28 +84,25 @@ async function answer(said: string, terminal: TerminalGame): Promise<string> {
       return shown(terminal);
     }
   }
+  const mailLine = readMailLine(said, game.now.moment);
+  if (mailLine !== undefined && 'reply' in mailLine) return tidyLines(`${mailLine.reply}\n`, look);
   try {
-    await game.playLine(withMessage(said, underWay(game)));
-    const news = await task?.sawAct(game) ?? '';
-    return `${shown(terminal)}${tidyLines(news, look)}`;
+    const act = mailLine?.act ?? readActs(said, game.told.servers)[0];
+    return act === undefined ? shown(terminal) : await playIfPossible(act, terminal);
   } catch (error) {
     if (!(error instanceof UnreadableStory)) throw error;
     return `"${said}" cannot happen here: help\n`;
   }
 }
 
-/** '3' and 'lose 3' name a message by its number. */
-function withMessage(said: string, mail: readonly SeenMessage[]): string {
-  const named = said.replace(/^deliver /, '');
-  return named.replace(/^(lose )?(\d+)$/, (whole, lose: string | undefined, number: string) => {
-    const message = mail[Number(number) - 1];
-    if (message === undefined) return whole;
-    return `${lose ?? ''}${message.from} → ${message.to}  ${message.name}`;
-  });
-}
-
-function underWay({now: {moment}}: Game): readonly SeenMessage[] {
-  return moment.mail.filter(({fate}) => fate === 'under way');
+/** An impossible act changes nothing: no time passes, and the story does not get it. */
+async function playIfPossible(act: AnyAct, terminal: TerminalGame): Promise<string> {
+  const {game, task, look} = terminal;
+  const why = game.whyImpossible(act);
+  if (why !== undefined) return tidyLines(`passed over, ${why}: ${writeAct(act)}\n`, look);
+  await game.play(act);
+  const news = await task?.sawAct(game) ?? '';
+  return `${shown(terminal)}${tidyLines(news, look)}`;
 }
 
 function shown(terminal: TerminalGame): string {
@@ -112,8 +113,7 @@ function shown(terminal: TerminalGame): string {
   const lines = [
     ...moment.servers.length === 0 ? []
       : [`t=${moment.atMs}ms`, ...serverTable(moment.servers.map(({row}) => row), WIDTH)],
-    ...underWay(game).map(({from, to, text}, n) =>
-      `${String(n + 1).padStart(3)}  ${from} → ${to}  ${text}`),
+    ...mailLines(moment),
     ...moment.passedOver === undefined ? [] : [moment.passedOver],
     ...game.here.remark === undefined ? []
       : [game.here.remark.replace('Go on with the right arrow key.', 'Type "on" to go on.')],

@@ -15,8 +15,8 @@ export const USUAL_NAME = 'Raft';
 const reader = new StoryReader(raft.stories.lines);
 
 /** @throws UnreadableStory */
-export function readStory(text: string): Story<AnyAct> {
-  return reader.readStory(text);
+export function readStory(text: string, exampleLab?: number): Story<AnyAct> {
+  return reader.readStory(text, exampleLab);
 }
 
 /** @param servers how many there are; 0 if nobody knows. @throws UnreadableStory */

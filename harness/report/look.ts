@@ -6,6 +6,7 @@
  * Read next: world/text-layout.ts.
  */
 import {createColors} from 'picocolors';
+import {escapeControls, toAscii} from '../world/printable-text';
 
 export interface Look {
   /** ASCII only, and words instead of marks: 'ok' and 'FAIL'. */
@@ -34,23 +35,8 @@ export function paintFor(look: Look): Paint {
   return createColors(look.colour);
 }
 
-const ASCII: Readonly<Record<string, string>> = {
-  '→': '->', '←': '<-', '…': '...', '·': '-', '–': '-', '—': '-', '×': 'x', '≤': '<=', '≥': '>=',
-  '‘': "'", '’': "'", '“': '"', '”': '"', '✔': 'ok', '✘': 'FAIL', '│': '|', '─': '-',
-  '┼': '+', '▶': '>', '◀': '<', '●': 'o', '▼': 'v', '✕': 'x', '≠': '!=', '\u00a0': ' ',
-};
-
 /** One line of text that is safe to print: no control characters, and ASCII where that is asked. */
 export function tidy(text: string, look: Look): string {
-  const safe = text.replace(/\n/g, '\\n').replace(/\t/g, ' ')
-    .replace(/[\u0000-\u001f\u007f-\u009f\u200b-\u200f\u2028-\u202e\u2066-\u2069]/g, escapeOf);
-  if (!look.plain) return safe;
-  return safe.replace(/§§?(?=[\d ])/g, 'section ').replace(/[^\x20-\x7e]/gu, character => (
-    ASCII[character] ?? escapeOf(character)
-  ));
-}
-
-function escapeOf(character: string): string {
-  const code = character.codePointAt(0) ?? 0;
-  return code > 0xffff ? `\\u{${code.toString(16)}}` : `\\u${code.toString(16).padStart(4, '0')}`;
+  const safe = escapeControls(text);
+  return look.plain ? toAscii(safe) : safe;
 }

@@ -69,6 +69,11 @@ export function withCode(parts: FailureParts, code: CodeOfRun): FailureParts {
   return places.length === 0 ? parts : {...parts, places};
 }
 
+/** Removes the stack, and the file and line that the claim of a thrown error names. */
+export function withoutPlaces(parts: FailureParts): FailureParts {
+  return {...parts, stack: [], claim: parts.claim.replace(/ \([^()]+\.ts(?::\d+)?\)/g, '')};
+}
+
 /** 'commit.advanceCommitIndex' for each function that ran in the last input. */
 function functionsThatRan({trace, isSubjects}: CodeOfRun): readonly string[] {
   const last = trace.steps.findLast(step => step.kind === 'input');

@@ -13,7 +13,7 @@ import type {FailureParts} from '../world/lab-failure';
 import type {Trace} from '../world/trace';
 import type {World} from '../world/world';
 import {hostFailure} from '../world/world-failures';
-import {withCode} from './code-that-ran';
+import {withCode, withoutPlaces} from './code-that-ran';
 import {protocolOf} from './definition';
 import type {ScenarioDefinition, Scene} from './definition';
 import type {ScheduleSearch} from './every-schedule';
@@ -136,7 +136,7 @@ function failed(
   return outcomeOf(run, rig, {
     verdict: 'failed',
     failure: {
-      parts: withCode(parts, {
+      parts: subject.isUnreadable === true ? withoutPlaces(parts) : withCode(parts, {
         behind: blame?.labs.includes(lab) === true
           ? blame.functionsBehind(parts)?.functions : undefined,
         trace, modules: modulesOf(subject, lab),

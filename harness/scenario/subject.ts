@@ -21,6 +21,8 @@ export interface Subject {
   readonly named?: string;
   /** Files that replace those of the folder: how a mutant is laid over the reference. */
   readonly overlay?: Readonly<Record<string, string>>;
+  /** True for the builds of a hunt. Nobody can open them, so failures name no place in them. */
+  readonly isUnreadable?: boolean;
 }
 
 /** The folder named is not there. One line, for exit code 2. */

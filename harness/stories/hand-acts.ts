@@ -37,7 +37,7 @@ export const HAND_ACTS = [
 
 export const HAND_FORMS: readonly Form[] = [
   {
-    pattern: /^lose ([A-Z]\d*) *(?:→|->) *([A-Z]\d*) +(\S.*)$/,
+    pattern: /^lose +(?:\d+ +)?([A-Z]\d*) *(?:→|->) *([A-Z]\d*) +(\S.*)$/,
     read: ([from = '', server = '', message = '']) => ({kind: 'lose', from, server, message}),
   },
   {pattern: /^crash ([A-Z]\d*)$/, read: ([server = '']) => ({kind: 'crash', server})},

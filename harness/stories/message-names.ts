@@ -7,10 +7,26 @@
  * Read next: play-story.ts.
  */
 import type {RaftMessage} from '../raft/messages';
+import type {Notation} from '../world/notation';
+import {escapeControls, toAscii} from '../world/printable-text';
 import {digestOf} from './story';
 
 export function nameOfMessage(message: RaftMessage): string {
   return `${describe(message)} #${digestOf(JSON.stringify(message))}`;
+}
+
+/** Describes a message as the page and the terminal list it. */
+export function screenText(
+  {from, message}: {readonly from: string; readonly message: RaftMessage},
+  notation: Notation | undefined,
+): string {
+  return notation?.message({...message}, from) ?? JSON.stringify(message);
+}
+
+/** Compares two descriptions. Spaces and the terminal's ASCII spellings make no difference. */
+export function isSameScreenText(one: string, other: string): boolean {
+  const comparable = (text: string): string => toAscii(escapeControls(text)).replaceAll(' ', '');
+  return comparable(one) === comparable(other);
 }
 
 /** How well a message fits a name: 2 exactly, 1 but for its digest, 0 not at all. */

@@ -15,7 +15,7 @@ import type {RaftMessage} from '../raft/messages';
 import type {HandAct} from './hand-acts';
 import {isHandAct} from './hand-acts';
 import {HandClocks} from './hand-clocks';
-import {fits, likeness, nameOfMessage} from './message-names';
+import {fits, isSameScreenText, likeness, nameOfMessage, screenText} from './message-names';
 import type {AnyAct, OwnAct, StoryAct} from './story';
 import {serversIn, writeAct} from './story';
 
@@ -103,8 +103,8 @@ export class StoryPlayer {
     const {boxes, ground: {ownActs}, manner: {happened}} = this;
     // Each act has a time of its own, by which people and pictures can name it.
     await boxes.runFor(1);
-    const stranger = serversIn(act).find(id => !this.ground.world.boxes.includes(id));
-    if (stranger !== undefined) return this.passOver(act, `as there is no ${stranger} here`);
+    const why = this.whyImpossible(act);
+    if (why !== undefined) return this.passOver(act, why);
     if (isHandAct(act)) return this.byHand(act);
     if (act.kind === 'deliver') return this.deliver(act);
     if (act.kind === 'restart') {
@@ -112,11 +112,21 @@ export class StoryPlayer {
       boxes.crash(act.server);
       return boxes.restart(act.server);
     }
-    const why = ownActs === undefined ? 'as these servers know no such thing'
-      : ownActs.hindrance(act);
-    if (why !== undefined) return this.passOver(act, why);
     happened?.(act);
     return ownActs?.perform(act, this);
+  }
+
+  /** Says why an act would be passed over now: 'as S1 is down'. Asking changes nothing. */
+  whyImpossible(act: AnyAct): string | undefined {
+    const {world, ownActs} = this.ground;
+    const stranger = serversIn(act).find(id => !world.boxes.includes(id));
+    if (stranger !== undefined) return `as there is no ${stranger} here`;
+    if (act.kind === 'deliver' || act.kind === 'lose') {
+      return this.find(act) === undefined ? 'as it was never sent' : undefined;
+    }
+    if (isHandAct(act)) return this.hindrance(act);
+    if (act.kind === 'restart') return undefined;
+    return ownActs === undefined ? 'as these servers know no such thing' : ownActs.hindrance(act);
   }
 
   /** A message that arrives with the act that sent it. */
@@ -127,8 +137,7 @@ export class StoryPlayer {
 
   private async deliver(act: Extract<StoryAct, {readonly kind: 'deliver'}>): Promise<void> {
     const {boxes, manner: {happened}} = this;
-    const found = this.find(act);
-    if (found === undefined) return this.passOver(act, 'as it was never sent');
+    const found = this.find(act)!;
     const place = this.sent.filter(one => isOnLink(one, act)).indexOf(found);
     happened?.({...act, message: nameOfMessage(found.message), place});
     this.arrive(found);
@@ -142,8 +151,27 @@ export class StoryPlayer {
     world.deliver(sent.from, sent.to, JSON.stringify(sent.message));
   }
 
-  /** The message that an act names, or the one that is most like it. */
+  /** Finds the message that an act names, by its name in stories or by its text on the screen. */
   private find(act: Named): SentMessage | undefined {
+    const named = this.findByName(act);
+    if (named === undefined) return this.findByScreenText(act);
+    // The shortener tells identical messages apart by their place on the link.
+    if (this.manner.happened !== undefined) return named;
+    // Identical messages share a name. A copy that is still under way goes first.
+    const content = JSON.stringify(named.message);
+    return this.underWay.find(one => isOnLink(one, act) && JSON.stringify(one.message) === content)
+      ?? named;
+  }
+
+  private findByScreenText(act: Named): SentMessage | undefined {
+    const {notation} = this.ground.world.trace;
+    const isMeant = (one: SentMessage): boolean =>
+      isOnLink(one, act) && isSameScreenText(screenText(one, notation), act.message);
+    return this.underWay.find(isMeant) ?? this.sent.findLast(isMeant);
+  }
+
+  /** The message that an act names, or the one that is most like it. */
+  private findByName(act: Named): SentMessage | undefined {
     const {happened, byPlace} = this.manner;
     const {message: name, place} = act;
     const likely = this.sent.filter(one => isOnLink(one, act));
@@ -157,8 +185,6 @@ export class StoryPlayer {
 
   private async byHand(act: HandAct): Promise<void> {
     const {boxes, ground: {world}} = this;
-    const why = this.hindrance(act);
-    if (why !== undefined) return this.passOver(act, why);
     world.act(writeAct(act), {...act, boxes: serversIn(act)});
     switch (act.kind) {
       case 'call': world.call(act.server, act.method, JSON.parse(act.arguments) as object); break;
@@ -182,7 +208,6 @@ export class StoryPlayer {
   private hindrance(act: HandAct): string | undefined {
     const {world, calls} = this.ground;
     switch (act.kind) {
-      case 'lose': return this.find(act) === undefined ? 'as it was never sent' : undefined;
       case 'call':
         if (calls?.includes(act.method) === false) {
           return `as servers know only ${calls.join(', ')}`;

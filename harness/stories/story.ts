@@ -75,6 +75,8 @@ export class UnreadableStory extends Error {
   override readonly name = 'UnreadableStory';
 }
 
+const FIRST_LINE = /^lab (\d+) ?, ?(?:([1-9]) servers?|([a-z][a-z\d-]*))$/;
+const LINE_END = /\r\n?|\n/;
 const LOG = /^(S\d+) begins with the log ([\d ]+)$/;
 
 interface Form {
@@ -88,7 +90,8 @@ const FORMS: readonly Form[] = [
     read: ([server = '']) => ({kind: 'restart', server}),
   },
   {
-    pattern: /^([A-Z]\d*) *(?:→|->) *([A-Z]\d*) +(\S.*)$/,
+    // A line that was copied from the terminal may begin with its number in the list.
+    pattern: /^(?:again +)?(?:\d+ +)?([A-Z]\d*) *(?:→|->) *([A-Z]\d*) +(\S.*)$/,
     read: ([from = '', server = '', message = '']) => ({kind: 'deliver', from, server, message}),
   },
 ];
@@ -123,20 +126,22 @@ export class StoryReader {
 
   /**
    * Empty lines are passed over. One that begins with '#' is said of the act before it.
+   * @param exampleLab the lab that the error shows if the first line is wrong.
    * @throws UnreadableStory
    */
-  readStory(text: string): Story<AnyAct> {
+  readStory(text: string, exampleLab = 5): Story<AnyAct> {
     const [first, ...rest] = linesIn(text);
-    const found = /^lab (\d+), (?:([1-9]) servers?|([a-z][a-z\d-]*))$/.exec(first?.line ?? '');
+    const found = FIRST_LINE.exec(singleSpaced(first?.line ?? '').toLowerCase());
     if (found === null) {
-      throw new UnreadableStory('a story begins with its lab and its servers: "lab 5, 3 servers"');
+      throw new UnreadableStory(
+        `a story begins with its lab and its servers: "lab ${exampleLab}, 3 servers"`);
     }
     const [, lab, count = 0, scenario] = found;
     const servers = Number(count);
     const logs: Record<string, string> = {};
     const acts: AnyAct[] = [];
     for (const {line, number} of rest) {
-      const [, server, log] = LOG.exec(line) ?? [];
+      const [, server, log] = LOG.exec(singleSpaced(line)) ?? [];
       if (server !== undefined && log !== undefined) {
         expectThere([server], servers, number);
         logs[server] = log;
@@ -162,7 +167,10 @@ export class StoryReader {
   }
 
   private readAct(line: string, number: number, servers: number): AnyAct {
-    const act = this.own.read(line) ?? sharedAct(line, number);
+    const read = (text: string): AnyAct | undefined =>
+      this.own.read(text) ?? sharedAct(text, number);
+    // The line is first read as it stands, because spaces within a command are part of it.
+    const act = read(line) ?? read(singleSpaced(line));
     if (act === undefined) {
       throw new UnreadableStory(
         `line ${number} of the story is no act: "${line}". Acts are: ` + [
@@ -174,14 +182,19 @@ export class StoryReader {
   }
 }
 
+/** Editors and web pages leave tabs, no-break spaces and runs of spaces. */
+function singleSpaced(line: string): string {
+  return line.replace(/\s+/g, ' ');
+}
+
 /** What stands before the first line is said of nothing. */
 function remarksIn(text: string): Remarks {
   const remarks: Record<number, string> = {};
   let act = -1;
   let isBegun = false;
-  for (const line of text.split(/\r?\n/).map(one => one.trim()).filter(one => one !== '')) {
+  for (const line of text.split(LINE_END).map(one => one.trim()).filter(one => one !== '')) {
     if (!line.startsWith('#')) {
-      if (isBegun && !LOG.test(line)) act++;
+      if (isBegun && !LOG.test(singleSpaced(line))) act++;
       isBegun = true;
     } else if (isBegun) {
       remarks[act] = [remarks[act] ?? '', line.replace(/^#+ */, '')].join(' ').trim();
@@ -191,7 +204,7 @@ function remarksIn(text: string): Remarks {
 }
 
 function linesIn(text: string): readonly {readonly line: string; readonly number: number}[] {
-  return text.split(/\r?\n/).map((line, n) => ({line: line.trim(), number: n + 1}))
+  return text.split(LINE_END).map((line, n) => ({line: line.trim(), number: n + 1}))
     .filter(({line}) => line !== '' && !line.startsWith('#'));
 }
 

@@ -9,6 +9,7 @@
  * Read next: play-files.ts.
  */
 import type {BoxId} from '../../host/box';
+import {decodeSavedText} from '../../system/saved-text';
 import {outOfReachOf} from './topology';
 import type {Link, Topology} from './topology';
 
@@ -159,15 +160,9 @@ function refuseIn({name}: StoryFile): Refuse {
 
 /** Without comments and empty lines. */
 function linesIn({bytes}: StoryFile): readonly Line[] {
-  return textOf(bytes).split(/\r\n?|\n/)
+  return decodeSavedText(bytes).split(/\r\n?|\n/)
     .map((text, n) => ({words: text.replace(/#.*/, '').split(/\s+/).filter(Boolean), line: n + 1}))
     .filter(({words}) => words.length > 0);
-}
-
-/** Some editors save two bytes for a character, and say so in the first two. */
-function textOf(bytes: Buffer): string {
-  const isWide = bytes[0] === 0xff && bytes[1] === 0xfe;
-  return bytes.toString(isWide ? 'utf16le' : 'utf8').replace(/^\uFEFF/, '');
 }
 
 function said({words}: Line): string {

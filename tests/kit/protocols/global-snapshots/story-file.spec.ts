@@ -39,6 +39,7 @@ describe('a story in files', () => {
     'with ends of lines of Windows': text => text.replaceAll('\n', '\r\n'),
     'with ends of lines of old Macs': text => text.replaceAll('\n', '\r'),
     'with two bytes for a character': text => Buffer.from(`\uFEFF${text}`, 'utf16le'),
+    'as big-endian UTF-16': text => Buffer.from(`\uFEFF${text}`, 'utf16le').swap16(),
     'with tabs, and blanks behind lines': text =>
       text.replaceAll(' ', '\t ').replaceAll('\n', ' \t\n'),
     'without a last end of line': text => text.trimEnd(),
