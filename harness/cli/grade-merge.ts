@@ -8,6 +8,7 @@
  */
 import path from 'node:path';
 import {studentsOf} from '../grade/grade';
+import {addAbsentMembers} from '../grade/run/absent-members';
 import {journalFile, journalsIn, lockResults} from '../grade/run/journal';
 import type {JournalLine} from '../grade/run/journal';
 import {settleBy} from '../grade/run/last-policy';
@@ -25,7 +26,7 @@ import {report, sayWhatIsNext} from './grade-report';
 import {setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {leave} from './leave';
-import {notesOnStudents} from './who-is-who';
+import {naming, notesOnStudents} from './who-is-who';
 import {WrongUse} from './wrong-use';
 
 export interface MergeCommandOptions extends ReportingOptions {
@@ -54,7 +55,9 @@ export async function gradeMergeCommand(
     const strangers = from === undefined ? []
       : notesOnStudents(from.policy, merged.grades.map(grade =>
         ({names: merged.namesOf(grade), students: studentsOf(grade)})));
-    await leave(tell(merged, reporting, strangers));
+    const idle = lines.length === 0 ? [] : naming('In the roster, but nothing was handed in',
+      merged.grades.filter(one => one.handedInNothing === true).map(one => one.submission));
+    await leave(tell(merged, reporting, [...idle, ...strangers]));
   } catch (error) {
     if (error instanceof FolderInUse) {
       throw new WrongUse(`another run is writing to ${reporting.outShown}/ (${error.message})`);
@@ -72,6 +75,8 @@ function keep(
   const unlock = lockResults(file);
   try {
     gatherInto(file, sources, lines);
+    addAbsentMembers(file, lines.flatMap(line => (line.kind === 'people' ? line.members : []))
+      .filter(({handedInNothing}) => handedInNothing === true));
   } finally {
     unlock();
   }
@@ -79,11 +84,11 @@ function keep(
 }
 
 /** The exit code. */
-function tell(merged: Merged, reporting: Reporting, strangers: readonly string[]): number {
+function tell(merged: Merged, reporting: Reporting, rosterNotes: readonly string[]): number {
   const {grades, absent, notes, missingShards} = merged;
   const {length} = grades.filter(grade => grade.handedInNothing !== true);
   print(`Merged: ${counted(length, 'submission')} of ${length + absent.length}`);
-  for (const note of [...notes, ...strangers]) print(tidy(note, reporting.look));
+  for (const note of [...notes, ...rosterNotes]) print(tidy(note, reporting.look));
   if (missingShards.length > 0) print(`Missing shards: ${missingShards.join(', ')}`);
   const code = report(merged, reporting);
   sayWhatIsNext(merged, reporting);

@@ -103,7 +103,7 @@ function* listsBeside(
 }
 
 /** Times stand with what was handed in, as later journals have them. */
-function withoutTimes(run: RunLine): RunLine {
+export function withoutTimes(run: RunLine): RunLine {
   return {
     ...run, schema: 2, members: run.members.map(({submittedAt: _former, ...member}) => member),
   };

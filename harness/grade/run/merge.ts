@@ -8,7 +8,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {classGradesOf} from './class-grades';
+import {classGradesOf, handedIn} from './class-grades';
 import type {ClassGrades} from './class-grades';
 import {HandIns} from './hand-ins';
 import {journalsIn} from './journal';
@@ -128,7 +128,7 @@ function missingOf(split: readonly Part[]): readonly string[] {
 }
 
 function noteUnseen(split: readonly Part[]): readonly string[] {
-  const all = new Set(split.flatMap(({run}) => run.members.map(({name}) => name)));
+  const all = new Set(split.flatMap(({run}) => handedIn(run.members)));
   return split.flatMap(({file, run}) => {
     const seen = new Set(run.members.map(({name}) => name));
     const unseen = [...all].filter(name => !seen.has(name));

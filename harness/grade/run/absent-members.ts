@@ -1,0 +1,25 @@
+/**
+ * Adds students who handed in nothing to the class, when a roster is given to a merge.
+ *
+ * Runs say who is in the class, so the newest run is written again with these members. It keeps its
+ * time, so that it outranks no correction and no policy.
+ * Read next: roster-correction.ts; telling-runs.ts.
+ */
+import {withoutTimes} from './compact';
+import {HandIns} from './hand-ins';
+import type {Member} from './journal';
+import {gatherInto} from './one-journal';
+import {newestOfEachLab} from './telling-runs';
+
+/** The caller has locked the journal. @throws CannotWrite */
+export function addAbsentMembers(file: string, absent: readonly Member[]): void {
+  if (absent.length === 0) return;
+  const handIns = new HandIns();
+  handIns.read(file);
+  const runs = newestOfEachLab(handIns.runs);
+  const known = new Set(runs.flatMap(({members}) => members.map(({name}) => name)));
+  const added = absent.filter(({name}) => !known.has(name));
+  const run = runs.at(-1);
+  if (run === undefined || added.length === 0) return;
+  gatherInto(file, [], [withoutTimes({...run, members: [...run.members, ...added]})]);
+}
