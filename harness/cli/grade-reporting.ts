@@ -5,11 +5,12 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {EXTRAS} from '../grade/extras';
 import {checkCanvas} from '../grade/reports/formats/canvas';
 import {checkMoodle} from '../grade/reports/formats/moodle';
 import {UnusableFile} from '../grade/reports/formats/report-maker';
 import type {
-  CanvasColumn, CanvasGradebook, MoodleWorksheet, ReportContext, ReportMaker,
+  CanvasColumn, CanvasGradebook, GradePart, MoodleWorksheet, ReportContext, ReportMaker,
 } from '../grade/reports/formats/report-maker';
 import type {ClassGrades} from '../grade/run/class-grades';
 import {CannotMerge, merge} from '../grade/run/merge';
@@ -91,9 +92,8 @@ function filesFrom(options: ReportingOptions): Reporting['files'] {
       text: bytesOf(canvas), columns: canvasColumn.map(columnFrom),
     })},
     ...moodle === undefined ? {} : {moodle: checked(checkMoodle, {
-      text: bytesOf(moodle), ...moodleLab === undefined ? {} : {
-        lab: wholeLab(moodleLab, '--moodle-lab').number,
-      },
+      text: bytesOf(moodle),
+      ...moodleLab === undefined ? {} : partFrom(moodleLab, '--moodle-lab'),
     })},
   };
 }
@@ -101,7 +101,12 @@ function filesFrom(options: ReportingOptions): Reporting['files'] {
 function columnFrom(text: string): CanvasColumn {
   const [, lab, title] = /^(\w+)=(.+)$/.exec(text) ?? [];
   return lab === undefined || title === undefined
-    ? {title: text} : {title, lab: wholeLab(lab, '--canvas-column').number};
+    ? {title: text} : {title, ...partFrom(lab, '--canvas-column')};
+}
+
+function partFrom(word: string, option: string): GradePart {
+  const extra = EXTRAS.find(({kind}) => kind === word)?.kind;
+  return extra === undefined ? {lab: wholeLab(word, option).number} : {extra};
 }
 
 function checked<File extends CanvasGradebook | MoodleWorksheet>(

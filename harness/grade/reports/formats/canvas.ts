@@ -13,8 +13,8 @@ import type {Table} from '../../lists/table';
 import {titleKey} from '../../lists/titles';
 import {readGradebook} from './gradebook-table';
 import {
-  listed, matchStudents, membersOf, mostOf, surePoints, tellDoubts, tellExcused, tellKept,
-  tellUnmatched,
+  isTotal, listed, matchStudents, membersOf, mostOf, surePoints, tellDoubts, tellExcused, tellKept,
+  tellUnmatched, whyUncounted,
 } from './match-students';
 import type {RowsOfDownload, StudentRow} from './match-students';
 import {UnusableFile} from './report-maker';
@@ -45,19 +45,24 @@ function filledIn(
   const matched = matchStudents(grades, students, rowsOfDownload(students));
   for (const column of columns) {
     const position = columnNamed(table, column);
+    const why = whyUncounted(grades, column);
+    if (why !== undefined) {
+      tell(`canvas.csv: ${why}`);
+      continue;
+    }
     const excused: string[] = [];
     for (const [row, grade] of matched.grades) {
-      const points = surePoints(grade, column.lab);
+      const points = surePoints(grade, column);
       if (points === undefined) continue;
       if (table.cell(row, position).trim().toUpperCase() === 'EX') excused.push(grade.submission);
       else table.set(row, position, String(points));
     }
-    if (column.lab === undefined) {
+    if (isTotal(column)) {
       tellExcused(matched, 'canvas.csv', tell);
       tellDoubts([...matched.grades.values()], 'canvas.csv', tell);
     }
     if (excused.length > 0) tell(`canvas.csv: left excused (EX): ${listed(excused)}`);
-    const most = mostOf(grades, column.lab);
+    const most = mostOf(grades, column);
     const possible = table.cell(possibleRow(table), position);
     // Canvas takes what it is given; that 8 of 10 became 8 of 100 is seen too late.
     if (possible !== '' && Number(possible.replace(',', '.')) !== most) {

@@ -7,11 +7,13 @@
  * Read next: id-columns.ts, for numbers that may stand in several columns; canvas.ts, moodle.ts.
  */
 import {counted} from '../../../world/text-layout';
+import {extrasOfClass} from '../../extras';
 import {gradebookPoints} from '../../grade';
 import type {Grade, Student} from '../../grade';
 import {IdColumns} from './id-columns';
 import {haveNoNameInCommon, nameKey, plainKey} from './name-keys';
 import {oneLine} from './plain-text';
+import type {GradePart} from './report-maker';
 
 /** What is known of a submission's students, graded or not. */
 export type HandedIn = Pick<Grade, 'submission' | 'student' | 'students' | 'handedInNothing'>;
@@ -70,7 +72,13 @@ export function matchStudents<One extends HandedIn>(
  * The points of a grade for a gradebook. It keeps its total where further submissions may be the
  * same student's: the total would be too low.
  */
-export function surePoints(grade: Grade, lab?: number): number | undefined {
+export function surePoints(grade: Grade, {lab, extra}: GradePart): number | undefined {
+  if (extra !== undefined) {
+    const {points, answers} = grade[extra] ?? {};
+    // Missing answers are 0 points only if no other submission may have them.
+    const isSure = answers !== undefined || grade.maybeAlso === undefined;
+    return isSure && gradebookPoints(grade) !== undefined ? points : undefined;
+  }
   return lab === undefined && grade.maybeAlso !== undefined
     ? undefined : gradebookPoints(grade, lab);
 }
@@ -180,8 +188,21 @@ export function tellHeld(
     listed(held.map(({submission}) => submission)));
 }
 
-/** What the total, or a lab, is out of for who was graded in everything; 0 if nobody was. */
-export function mostOf(grades: readonly Grade[], lab: number | undefined): number {
+export function isTotal({lab, extra}: GradePart): boolean {
+  return lab === undefined && extra === undefined;
+}
+
+/** @returns undefined unless the part is an exam or a hunt that counts for nobody. */
+export function whyUncounted(grades: readonly Grade[], {extra}: GradePart): string | undefined {
+  return extra === undefined || extrasOfClass(grades).some(({kind}) => kind === extra) ? undefined
+    : `no points for the ${extra} are filled in, because the policy counts none`;
+}
+
+/** The maximum of a part for a student who was graded in everything; 0 if nobody was. */
+export function mostOf(grades: readonly Grade[], {lab, extra}: GradePart): number {
+  if (extra !== undefined) {
+    return extrasOfClass(grades).find(({kind}) => kind === extra)?.pointsMost ?? 0;
+  }
   return grades.reduce((most, grade) => Math.max(most, lab === undefined
     ? grade.pointsMost : grade.labs.find(one => one.lab === lab)?.pointsMost ?? 0), 0);
 }

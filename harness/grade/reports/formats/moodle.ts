@@ -15,8 +15,8 @@ import type {Table} from '../../lists/table';
 import {readGradebook} from './gradebook-table';
 import {labsOf} from './grades-csv';
 import {
-  listed, matchStudents, membersOf, mostOf, surePoints, tellDoubts, tellExcused, tellHeld,
-  tellKept, tellUnmatched,
+  isTotal, listed, matchStudents, membersOf, mostOf, surePoints, tellDoubts, tellExcused, tellHeld,
+  tellKept, tellUnmatched, whyUncounted,
 } from './match-students';
 import {moodleRows, rowsOfDownload, WORKSHEET} from './moodle-rows';
 import {haveNoNameInCommon} from './name-keys';
@@ -95,7 +95,7 @@ function mayBeOf({name = ''}: Student, {submission, student}: Grade): boolean {
 }
 
 function filledIn(
-  grades: readonly Grade[], {text, lab}: MoodleWorksheet, {tell}: ReportContext,
+  grades: readonly Grade[], {text, ...part}: MoodleWorksheet, {tell}: ReportContext,
 ): Buffer {
   const table = readGradebook(text, WORKSHEET);
   for (const note of table.notes) tell(note);
@@ -105,9 +105,11 @@ function filledIn(
     ({submission}) => rowsOfDownload(students, submission));
   const locked: string[] = [];
   const otherScale = new Set<string>();
-  const pointsMost = mostOf(grades, lab);
+  const pointsMost = mostOf(grades, part);
+  const why = whyUncounted(grades, part);
+  if (why !== undefined) tell(`moodle-worksheet.csv: ${why}`);
   for (const [row, grade] of matched.grades) {
-    const points = surePoints(grade, lab);
+    const points = surePoints(grade, part);
     if (points === undefined) continue;
     if (changeable >= 0 && /^no$/i.test(table.cell(row, changeable).trim())) {
       locked.push(grade.submission);
@@ -125,7 +127,7 @@ function filledIn(
     tell(`moodle-worksheet.csv: the maximum grade in Moodle is ${shown}, but the points are out ` +
       `of ${pointsMost}`);
   }
-  if (lab === undefined) {
+  if (isTotal(part)) {
     tellExcused(matched, 'moodle-worksheet.csv', tell);
     tellDoubts([...matched.grades.values()], 'moodle-worksheet.csv', tell);
   }

@@ -5,6 +5,7 @@
  * of shards write the same bytes. It opens no file and knows no clock.
  * Read next: formats.ts, the list of them; README.md.
  */
+import type {ExtraKind} from '../../extras';
 import type {Grade} from '../../grade';
 import type {Policy} from '../../policy';
 import type {AskedAbout} from '../../questions/ask-submission';
@@ -55,19 +56,21 @@ export interface CanvasGradebook {
   readonly columns: readonly CanvasColumn[];
 }
 
-export interface CanvasColumn {
+/** The points that a gradebook takes: those of a lab, of an exam or a hunt, or else the total. */
+export interface GradePart {
+  readonly lab?: number;
+  readonly extra?: ExtraKind;
+}
+
+export interface CanvasColumn extends GradePart {
   /** Its title in the header, 'Raft (12345)', or the number alone. */
   readonly title: string;
-  /** The lab whose points it takes; absent: the total. */
-  readonly lab?: number;
 }
 
 /** Moodle's offline grading worksheet. */
-export interface MoodleWorksheet {
+export interface MoodleWorksheet extends GradePart {
   /** As a gradebook's. */
   readonly text: string | Uint8Array;
-  /** The lab whose points it takes; absent: the total. */
-  readonly lab?: number;
 }
 
 /** An instructor's file is not what it should be. One line says why; wrong use, not a bug. */
