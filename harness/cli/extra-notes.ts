@@ -5,8 +5,11 @@
  * policy was read is told.
  * Read next: grade/lists/extra-points.ts; grade/run/extra-results.ts.
  */
+import path from 'node:path';
 import {EXTRAS} from '../grade/extras';
 import type {Extra} from '../grade/extras';
+import {namesWithoutPoints} from '../grade/lists/extra-points';
+import {ListMistake} from '../grade/lists/list-mistake';
 import type {Policy, ExtraPolicy} from '../grade/policy';
 import {withLines} from '../grade/policy-file';
 import type {ClassGrades} from '../grade/run/class-grades';
@@ -38,6 +41,7 @@ function notesOnList(
   if (list === undefined) return [];
   const {file, lines} = list;
   const strangers = extraStrangers[kind] ?? [];
+  const unfilled = unfilledNames(list, policyFile);
   const whyEmpty =
     lines === undefined ? `there is no ${file} yet` : `${file} has no ${handedIn} yet`;
   return [
@@ -48,7 +52,21 @@ function notesOnList(
     ...strangers.length === 0 ? [] : [
       `In ${file}, but nobody in the class, or several students: ${nameList(strangers)}`,
     ],
+    ...unfilled.length === 0 ? [] : [
+      `In ${file}, but without points, because "right" is empty: ${nameList(unfilled)}`,
+    ],
   ];
+}
+
+/** Results do not keep such lines, so they are looked up in the file while it can be read. */
+function unfilledNames({file}: ExtraPolicy, policyFile: string | undefined): readonly string[] {
+  if (policyFile === undefined) return [];
+  try {
+    return namesWithoutPoints(path.resolve(path.dirname(policyFile), file));
+  } catch (error) {
+    if (error instanceof ListMistake) return [];
+    throw error;
+  }
 }
 
 /** A file that is gone or broken has no news: the results have what it said. */

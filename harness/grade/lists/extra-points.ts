@@ -58,6 +58,19 @@ export function readExtraPoints(file: string): readonly ExtraLine[] {
   return [...lines.values()].map(({read}) => read);
 }
 
+/** Names on lines with an empty `right`, unless another line has their points. */
+export function namesWithoutPoints(file: string): readonly string[] {
+  const {table: {rows}, columns} = readExtraTable(file);
+  const isFilled = ({cells}: Row): boolean => (cells[columns.right] ?? '') !== '';
+  const withPoints = new Set(rows.filter(isFilled).flatMap(row => namesIn(row, columns)));
+  return rows.map(row => namesIn(row, columns))
+    .filter(names => !names.some(name => withPoints.has(name))).flatMap(names => names[0] ?? []);
+}
+
+function namesIn({cells}: Row, {who}: Columns): readonly string[] {
+  return who.map(at => withoutFormulaMark(cells[at] ?? '')).filter(name => name !== '');
+}
+
 function columnsOf(table: Table, file: string): Columns {
   const who = WHO.flatMap(column => {
     const at = table.header.findIndex(title => titleOf(title) === column);
@@ -74,9 +87,9 @@ function titleOf(title: string): RosterColumn | undefined {
 }
 
 /** Undefined where nobody is named, or no answers have come back. */
-function lineFrom({cells, line}: Row, columns: Columns, file: string): ExtraLine | undefined {
-  const names = columns.who.map(at => withoutFormulaMark(cells[at] ?? ''))
-    .filter(name => name !== '');
+function lineFrom(row: Row, columns: Columns, file: string): ExtraLine | undefined {
+  const {cells, line} = row;
+  const names = namesIn(row, columns);
   const [right = '', questions = ''] = [cells[columns.right], cells[columns.questions]];
   if (right === '') return undefined;
   const fail = (why: string): never => {

@@ -138,6 +138,13 @@ describe('a file with points of an exam', () => {
       ['Quiz: exam/points.csv has no answers yet, so it counts nothing.']);
   });
 
+  it('has its lines without a number of right answers reported', () => {
+    write('exam/points.csv', 'submission,right,questions\nada,,4\nada,3,4\nkim,,4\nlee\n,,4\n');
+    expect(notesBy(read())).to.deep.equal(
+      ['In exam/points.csv, but without points, because "right" is empty: kim, lee']);
+    fs.rmSync(path.join(folder, 'exam/points.csv'));
+  });
+
   for (const {kind, file, heading} of EXTRAS) {
     it(`is ${file} if "${kind}" names none, and may not go once it has counted`, () => {
       const readBare = (): Policy =>
