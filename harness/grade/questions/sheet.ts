@@ -42,8 +42,27 @@ button { font: inherit; padding: 2mm 4mm; margin: 4mm 0; }
 }
 `;
 
+/**
+ * Keeps the ticks of each exam and student. A browser may deny storage to a file:// page, so the
+ * entry in its history has them too: that one survives a reload, but not a closed tab.
+ */
+const KEEP_TICKS = `
+for (const sheet of document.querySelectorAll('form')) {
+  const key = JSON.stringify(['flotilla', sheet.dataset.exam, sheet.dataset.submission]);
+  const attempt = act => { try { return act(); } catch { return undefined; } };
+  const inputs = [...sheet.querySelectorAll('input')];
+  const ticks = history.state?.[key] ?? attempt(() => localStorage.getItem(key)) ?? '';
+  for (const one of inputs) one.checked = ticks.split(' ').includes(one.name + one.value);
+  sheet.addEventListener('change', () => {
+    const now = inputs.filter(one => one.checked).map(one => one.name + one.value).join(' ');
+    attempt(() => history.replaceState({...history.state, [key]: now}, ''));
+    attempt(() => localStorage.setItem(key, now));
+  });
+}
+`;
+
 /** Puts the answers into a file, for the instructor. */
-const SCRIPT = `
+const SAVE_ANSWERS = `
 for (const sheet of document.querySelectorAll('form')) sheet.addEventListener('submit', event => {
   event.preventDefault();
   const answers = [...sheet.querySelectorAll('fieldset')].map(one =>
@@ -74,26 +93,29 @@ export function sheetsPage(sheets: readonly Sheet[], isToFillIn: boolean): strin
 <meta name="viewport" content="width=device-width, initial-scale=1"><link rel="icon" href="data:,">
 <title>${sheets.length === 1 ? sheets[0]!.who : 'Questions about your code'}</title>
 <style>${constant(STYLE)}</style></head><body>${sheets.map(sheet => sheetPart(sheet, isToFillIn))}
-${isToFillIn ? html`<script>${constant(SCRIPT)}</script>` : ''}</body></html>
+${isToFillIn ? html`<script>${constant(KEEP_TICKS + SAVE_ANSWERS)}</script>` : ''}</body></html>
 `);
 }
 
 function sheetPart(
   {submission, file, exam, who, questions}: Sheet, isToFillIn: boolean,
 ): Markup {
+  const sides = spreadOverSides(questions);
   return html`<form class="sheet" data-submission="${submission}" data-file="${file}"
-data-exam="${exam}"><h1 class="who"><span>${who}</span><span>Questions about your code</span></h1>
+data-exam="${exam}" autocomplete="off">
+<h1 class="who"><span>${who}</span><span>Questions about your code</span></h1>
 <p class="exam">Exam ${exam}</p>
 <p class="legend">${legendFor(questions)} What is left out of your code is missing on all
 servers.</p>
-${spreadOverSides(questions).map(side => sidePart(side, who))}
+${sides.map((side, n) =>
+  sidePart(side, `${who} · exam ${exam} · side ${n + 1} of ${sides.length}`))}
 ${isToFillIn ? html`<p class="screen"><button>Save my answers</button> as a file, and hand that
 in.</p>` : ''}</form>`;
 }
 
-function sidePart({first, questions, fontPt}: Side, who: string): Markup {
+function sidePart({first, questions, fontPt}: Side, heading: string): Markup {
   return html`<div class="side" style="--printed: ${String(fontPt)}pt">${
-    first === 0 ? '' : html`<p class="legend paper">${who}${
+    first === 0 ? '' : html`<p class="legend paper">${heading}${
       questions.length === 0 ? ': there are no more questions.' : ''}</p>`}${
     questions.map((question, n) => questionPart(question, first + n))}</div>`;
 }
