@@ -21,9 +21,12 @@ import {WrongUse} from './wrong-use';
 const LAB_FOLDERS = new Set([...LAB_FILES].filter(file => file.includes('/'))
   .map(file => file.slice(0, file.indexOf('/'))));
 
-/** @throws WrongUse */
+/** Advice for commands that have no way to take a single submission. */
+export const ONE_IN_A_FOLDER = 'put it into a folder, and name that folder';
+
+/** @param adviceForOne replaces the advice of `grade` on a single submission. @throws WrongUse */
 export function submissionsNamed(
-  named: string | undefined, folder: string,
+  named: string | undefined, folder: string, adviceForOne?: string,
 ): readonly Submission[] {
   if (!fs.existsSync(folder)) {
     throw new WrongUse(
@@ -31,7 +34,8 @@ export function submissionsNamed(
   }
   if (!fs.statSync(folder).isDirectory()) {
     throw new WrongUse(`"${named}" is a file, not a folder with submissions. If it is the ` +
-      'download of a class, unzip it; if it is one submission, flotilla grade-one takes it');
+      'download of a class, unzip it; if it is one submission, ' +
+      (adviceForOne ?? 'flotilla grade-one takes it'));
   }
   const all = submissionsIn(folder);
   const code = strayIn(folder).filter(isNearCode);
@@ -39,8 +43,8 @@ export function submissionsNamed(
     uploads !== undefined || !LAB_FOLDERS.has(path.basename(place)));
   const labFiles = code.filter(file => LAB_FILES.has(file));
   if (code.length > 0 && (others.length < 2 || labFiles.length > 1)) {
-    throw new WrongUse(howToName(code) ?? `"${named}" looks like one submission: name the ` +
-      'folder it is in, and --only, or use flotilla grade-one');
+    throw new WrongUse(howToName(code) ?? `"${named}" looks like one submission: ` +
+      (adviceForOne ?? 'name the folder it is in, and --only, or use flotilla grade-one'));
   }
   const classes = all.filter(({path: place}) => isClass(place)).map(({name}) => name);
   if (classes.length > 0 && classes.length * 2 >= all.length) {

@@ -59,11 +59,14 @@ export function addInstructorsCommands(program: Command): void {
 }
 
 function addExam(program: Command): void {
-  program.commands.find(command => command.name() === 'quiz')
+  const quiz = program.commands.find(command => command.name() === 'quiz');
+  const questions = quiz?.options.find(({long}) => long === '--questions');
+  if (questions !== undefined) questions.description += '; with --exam, 1 to 20 (default: 4)';
+  quiz
     ?.option('--exam <folder>', 'make a sheet for each submission in this folder, about its code')
-    .option('--secret <text>', 'with --exam: the same sheets again')
+    .option('--secret <text>', 'with --exam: the same sheets again, or one for a late student')
     .option('--answers <file>', 'count answers to such sheets: a CSV file, or a folder of them')
-    .option('--out <folder>', 'where sheets, key and points go (default: exam)')
+    .option('--out <folder>', 'with --exam or --answers: the exam\'s folder (default: exam)')
     .action(lazily('./exam', 'examCommand'));
 }
 
@@ -132,9 +135,10 @@ function addReportingOptions(command: Command): Command {
     .option('--out <folder>', 'where the results go', 'results')
     .option('--format <names>', 'further reports, separated by commas', collect)
     .option('--canvas <file>', 'fill in this gradebook, which Canvas exported')
-    .option('--canvas-column <title>', 'its column for the total, or 5=title for lab 5', collect)
+    .option('--canvas-column <title>',
+      'its column for the total, or 5=title for lab 5; also quiz=title, hunt=title', collect)
     .option('--moodle <file>', 'fill in this grading worksheet, which Moodle exported')
-    .option('--moodle-lab <lab>', 'with the points of this lab, not the total')
+    .option('--moodle-lab <lab>', 'with the points of this lab, or of quiz or hunt, not the total')
     .option('--compare <folder>', 'list submissions whose points differ from these results')
     .option('--plain', 'no colours, no bar, ASCII only');
 }

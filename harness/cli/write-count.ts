@@ -6,13 +6,13 @@
 import path from 'node:path';
 import {EXTRAS} from '../grade/extras';
 import type {ExtraKind} from '../grade/extras';
-import {listWithCount} from '../grade/lists/counted-points';
+import {listWithCount, POINTS_FILE} from '../grade/lists/counted-points';
 import type {CountedPoints} from '../grade/lists/counted-points';
 import {writeWhole} from '../grade/run/reports';
 
 /** @param out the folder as the instructor has named it. @throws ListMistake, CannotWrite */
 export function writeCount(kind: ExtraKind, out: string, count: readonly CountedPoints[]): void {
-  const file = path.join(out, 'points.csv');
+  const file = path.join(out, POINTS_FILE);
   const {text, keptBySubmission} = listWithCount(file, count);
   writeWhole(file, text);
   const setting = file === path.normalize(EXTRAS.find(one => one.kind === kind)!.file) ? ''

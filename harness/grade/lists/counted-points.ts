@@ -24,7 +24,13 @@ export interface UpdatedList {
   readonly keptBySubmission: ReadonlyMap<string, string>;
 }
 
+export const POINTS_FILE = 'points.csv';
 const COUNTED = 'counted';
+
+/** Whether the kit has written a count into this list. @throws ListMistake */
+export function isCountedList(file: string): boolean {
+  return openList(file).header.some(title => title.toLowerCase() === COUNTED);
+}
 
 /** @param file need not exist. @throws ListMistake */
 export function listWithCount(file: string, count: readonly CountedPoints[]): UpdatedList {

@@ -11,7 +11,7 @@ import {withoutFormulaMark} from '../lists/extra-points';
 import {ListMistake} from '../lists/list-mistake';
 import {Table} from '../lists/table';
 import type {Row} from '../lists/table';
-import {COLUMNS} from './exam';
+import {COLUMNS} from './exam-files';
 
 export interface AnswerRow {
   readonly submission: string;

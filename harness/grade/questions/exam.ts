@@ -2,12 +2,14 @@
  * An exam about each student's own code: sheets to print, pages to fill in, and a key.
  *
  * Promises: the same secret, names and code give the same files. Only the key says which choices
- * are right. Answers name the exam that they are of.
- * Read next: sheet.ts; unshared-questions.ts; marks.ts, which reads the answers.
+ * are right. Answers name the exam that they are of. A list with answers is never overwritten.
+ * Read next: sheet.ts; kept-exam.ts; unshared-questions.ts; marks.ts, which reads the answers.
  */
 import crypto from 'node:crypto';
+import fs from 'node:fs';
 import path from 'node:path';
 import {stringify} from 'csv-stringify/sync';
+import {pictureOf} from '../../quiz/picture';
 import {letterOf} from '../../quiz/question-text';
 import type {Question} from '../../quiz/question';
 import {html} from '../../report/markup';
@@ -16,13 +18,10 @@ import {plainCell} from '../reports/formats/plain-text';
 import {fileNamesOf} from '../reports/html/file-names';
 import {writeWhole} from '../run/reports';
 import type {AskedAbout} from './ask-submission';
+import {ANSWERS_FILE, COLUMNS, EXAM_FILE, KEY_FILE, KEY_PAGE} from './exam-files';
+import type {Exam, KeptSheet, WantedExam} from './kept-exam';
 import {sheetsPage} from './sheet';
 import type {Sheet} from './sheet';
-
-export const KEY_FILE = 'key.csv';
-
-/** Titles of the columns in which lists have what is no answer. */
-export const COLUMNS = {submission: 'submission', exam: 'exam', choices: 'choices'} as const;
 
 /** No vowels, so it is no word, and no digits, so that no spreadsheet makes a number of it. */
 const ID_LETTERS = 'BCDFGHJKLMNPQRSTVWXZ';
@@ -37,41 +36,80 @@ function examId(secret: string, asked: readonly AskedAbout[]): string {
     .join('');
 }
 
-export interface ExamToWrite {
-  readonly secret: string;
+export interface NewSheets extends WantedExam {
   readonly submissions: readonly Submission[];
   /** In the order of the submissions. */
   readonly asked: readonly AskedAbout[];
 }
 
-export function writeExam(
-  outFolder: string, {secret, submissions, asked}: ExamToWrite,
-): readonly Sheet[] {
-  const files = fileNamesOf(submissions.map(({name}) => name));
-  const exam = examId(secret, asked);
-  const sheets = submissions.map((submission, n): Sheet =>
-    ({...asked[n]!, exam, file: files[n]!, who: submission.student?.name ?? submission.name}));
-  const asking = sheets.filter(({questions}) => questions.length > 0);
-  const write = (name: string, text: string): void => {
-    writeWhole(path.join(outFolder, name), text);
+/** New sheets come behind the kept ones. A submission without questions gets no sheet. */
+export function examWithSheets(
+  kept: Exam | undefined, {secret, count, digestsBySubmission, submissions, asked}: NewSheets,
+): Exam {
+  const {id = examId(secret, asked), sheets: former = []} = kept ?? {};
+  const files = fileNamesOf([...former.map(({file}) => file), ...submissions.map(({name}) => name)])
+    .slice(former.length);
+  const added = submissions.map(({name, student}, n): KeptSheet => ({
+    submission: name, exam: id, file: files[n]!, who: student?.name ?? name,
+    codeDigest: digestsBySubmission.get(name) ?? '', questions: asked[n]!.questions.map(asPrinted),
+  })).filter(({questions}) => questions.length > 0);
+  return {id, secret, count, sheets: [...former, ...added]};
+}
+
+/** Paper needs the picture, but not the story behind it. */
+function asPrinted(question: Question): Question {
+  const {lab, asks, about, choices, right, happens, decidedIn} = question;
+  return {
+    lab, asks, ...about === undefined ? {} : {about}, choices, right, happens, decidedIn,
+    picture: pictureOf(question).split('\n'),
   };
-  write('sheets.html', sheetsPage(asking, false));
-  for (const sheet of asking) write(`pages/${sheet.file}.html`, sheetsPage([sheet], true));
-  const most = Math.max(0, ...asking.map(({questions}) => questions.length));
+}
+
+/**
+ * @param keptCount how many of its sheets the folder already has.
+ * @returns the name of the list that has a row for each new sheet.
+ */
+export function writeExam(folder: string, exam: Exam, keptCount = 0): string {
+  const {sheets} = exam;
+  const write = (name: string, text: string): void => {
+    writeWhole(path.join(folder, name), text);
+  };
+  // This file comes first, because a second run can restore all others from it.
+  write(EXAM_FILE, `${JSON.stringify(exam, undefined, 1)}\n`);
+  write(KEY_FILE, listText(sheets, 'key'));
+  write(KEY_PAGE, keyPage(sheets));
+  write('sheets.html', sheetsPage(sheets, false));
+  for (const sheet of sheets) write(`pages/${sheet.file}.html`, sheetsPage([sheet], true));
+  const list = path.join(folder, ANSWERS_FILE);
+  const isUntouched = keptCount === 0 || !fs.existsSync(list) ||
+    fs.readFileSync(list, 'utf8') === listText(sheets.slice(0, keptCount), 'blank');
+  if (isUntouched) write(ANSWERS_FILE, listText(sheets, 'blank'));
+  if (isUntouched || keptCount === sheets.length) return ANSWERS_FILE;
+  const lateList = freeLateList(folder);
+  write(lateList, listText(sheets.slice(keptCount), 'blank'));
+  return lateList;
+}
+
+function freeLateList(folder: string): string {
+  for (let n = 1; ; n++) {
+    const name = `late-answers-${n}.csv`;
+    if (!fs.existsSync(path.join(folder, name))) return name;
+  }
+}
+
+function listText(sheets: readonly Sheet[], kind: 'key' | 'blank'): string {
+  const isKey = kind === 'key';
+  const most = Math.max(0, ...sheets.map(({questions}) => questions.length));
   const places = Array.from({length: most}, (_, place) => place);
-  const table = (cellOf: (question: Question) => string, isKey = false): string => stringify([
+  return stringify([
     [COLUMNS.submission, COLUMNS.exam, ...places.map(place => place + 1),
       ...isKey ? [COLUMNS.choices] : []],
-    ...asking.map(({submission, questions}) => [
+    ...sheets.map(({submission, exam, questions}) => [
       plainCell(submission), exam,
-      ...places.map(place => questions[place] === undefined ? '' : cellOf(questions[place])),
+      ...places.map(place => isKey && questions[place] ? letterOf(questions[place].right) : ''),
       ...isKey ? [questions.map(({choices}) => choices.length).join(' ')] : [],
     ]),
   ]);
-  write(KEY_FILE, table(({right}) => letterOf(right), true));
-  write('answers.csv', table(() => ''));
-  write('key.html', keyPage(asking));
-  return sheets;
 }
 
 /** Right answers with their reasons, for the person who corrects. */

@@ -2,16 +2,17 @@
  * Counts answers that came back, as a list or as the files that pages saved.
  *
  * Promises: nobody is given points by guess. Answers that cannot be those of this student to this
- * exam are refused, with their line.
+ * exam are refused, with their line. A key never counts as answers.
  * Read next: answer-lists.ts, which reads them; exam.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import {letterOf} from '../../quiz/question-text';
+import {POINTS_FILE} from '../lists/counted-points';
 import {ListMistake} from '../lists/list-mistake';
 import {readAnswers} from './answer-lists';
 import type {AnswerRow} from './answer-lists';
-import {KEY_FILE} from './exam';
+import {KEY_FILE} from './exam-files';
 
 export interface Mark {
   readonly submission: string;
@@ -27,9 +28,13 @@ export interface Mark {
  * @throws ListMistake
  */
 export function marksOf(folder: string, answers: string): readonly Mark[] {
-  const key = new Map(readAnswers(path.join(folder, KEY_FILE)).map(row => [row.submission, row]));
+  const keyFile = path.join(folder, KEY_FILE);
+  if (!fs.existsSync(keyFile)) {
+    throw new ListMistake(`"${folder}" has no ${KEY_FILE}: name the exam's folder with --out`);
+  }
+  const key = new Map(readAnswers(keyFile).map(row => [row.submission, row]));
   const given = new Map<string, AnswerRow>();
-  for (const row of filesNamed(answers).flatMap(readAnswers)) {
+  for (const row of filesNamed(answers, folder).flatMap(file => rowsUnlessKey(file, keyFile))) {
     const {submission, letters, place} = row;
     const right = key.get(submission);
     if (right === undefined) {
@@ -51,6 +56,17 @@ export function marksOf(folder: string, answers: string): readonly Mark[] {
       right: [...right].filter(([number, letter]) => own?.get(number) === letter).length,
     };
   });
+}
+
+/** A key is known by its column of choices, or by its bytes. @throws ListMistake */
+function rowsUnlessKey(file: string, keyFile: string): readonly AnswerRow[] {
+  const rows = readAnswers(file);
+  const hasChoices =
+    rows.some(({choices}) => choices.length > 0 && choices.every(Number.isInteger));
+  if (hasChoices || fs.readFileSync(file).equals(fs.readFileSync(keyFile))) {
+    throw new ListMistake(`${file} is the key of an exam, and a key does not count as answers`);
+  }
+  return rows;
 }
 
 /** Keys and answers of older kits do not say which exam they are of. @throws ListMistake */
@@ -84,10 +100,14 @@ function hasSameLetters({letters}: AnswerRow, {letters: others}: AnswerRow): boo
     [...letters].every(([number, letter]) => others.get(number) === letter);
 }
 
-function filesNamed(answers: string): readonly string[] {
+/** The exam's own folder also holds its key and its points, which are passed over. */
+function filesNamed(answers: string, examFolder: string): readonly string[] {
   if (!fs.existsSync(answers)) throw new ListMistake(`there is no "${answers}" with answers`);
   if (!fs.statSync(answers).isDirectory()) return [answers];
-  const files = fs.readdirSync(answers).filter(name => /\.csv$/i.test(name)).sort();
-  if (files.length === 0) throw new ListMistake(`no CSV file is in "${answers}"`);
+  const isOwn = fs.realpathSync.native(answers) === fs.realpathSync.native(examFolder);
+  const passedOver: readonly string[] = isOwn ? [KEY_FILE, POINTS_FILE] : [];
+  const files = fs.readdirSync(answers)
+    .filter(name => /\.csv$/i.test(name) && !passedOver.includes(name)).sort();
+  if (files.length === 0) throw new ListMistake(`no CSV file with answers is in "${answers}"`);
   return files.map(name => path.join(answers, name));
 }

@@ -20,8 +20,13 @@ export interface UnsharedQuestions {
   readonly sharing: readonly (readonly [string, string])[];
 }
 
+export interface ExamToAsk extends ClassToAsk {
+  /** Sheets that already exist. They keep their questions. */
+  readonly kept?: readonly AskedAbout[];
+}
+
 export async function askEachAnother(
-  submissions: readonly Submission[], options: ClassToAsk, ask = askClass,
+  submissions: readonly Submission[], {kept = [], ...options}: ExamToAsk, ask = askClass,
 ): Promise<UnsharedQuestions> {
   const asked = [...await ask(submissions, options)];
   const owners = new Map<string, readonly string[]>();
@@ -32,6 +37,7 @@ export async function askEachAnother(
       owners.set(situation, [...owners.get(situation) ?? [], submission]);
     }
   };
+  for (const sheet of kept) claim(sheet);
   const repeating: number[] = [];
   for (const [place, sheet] of asked.entries()) {
     if (ownersIn(sheet).length > 0) repeating.push(place);

@@ -18,7 +18,8 @@ describe('an exam', () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-exam-spec-'));
   const class_ = path.join(folder, 'class');
   const run = (...words: readonly string[]): string =>
-    execFileSync(process.execPath, [flotilla, 'quiz', ...words], {encoding: 'utf8', cwd: folder});
+    execFileSync(process.execPath, [flotilla, 'quiz', ...words],
+      {encoding: 'utf8', cwd: folder, stdio: 'pipe'});
   const read = (file: string): string => fs.readFileSync(path.join(folder, file), 'utf8');
 
   before(() => {
@@ -112,5 +113,26 @@ describe('an exam', () => {
       .to.have.lengthOf(ASKED.length);
     expect(read('two/answers.csv')).to.equal(read('one/answers.csv'));
     expect(read('three/answers.csv')).to.not.include(exam);
+  });
+
+  it('takes a late student, and refuses to change a sheet', () => {
+    const [key, page] = [read('one/key.csv'), read('one/pages/ada-complete.html')];
+    fs.cpSync(path.join(root, 'reference'), path.join(class_, 'abe'), {recursive: true});
+    expect(run('--exam', 'class', '--out', 'one', '--secret', 'ours'))
+      .to.match(/^abe: 3 questions$/m).and.match(/: --secret ours --questions 3\n$/);
+    expect(read('one/key.csv').split(/^abe,/m)[0]).to.equal(key);
+    expect(read('one/pages/ada-complete.html')).to.equal(page);
+
+    fs.appendFileSync(path.join(class_, 'abe/log.ts'), 'export const more = 1;\n');
+    expect(() => run('--exam', 'class', '--out', 'one', '--secret', 'ours'))
+      .to.throw(/would lose the sheet of abe, because that submission has other code/)
+      .with.property('status', 2);
+  });
+
+  it('is not made if nobody gets a question', () => {
+    fs.cpSync(path.join(class_, 'ben-untouched'), path.join(folder, 'idle/ben'), {recursive: true});
+    expect(() => run('--exam', 'idle', '--out', 'none')).to.throw(/so no exam was made/)
+      .with.property('status', 2);
+    expect(fs.existsSync(path.join(folder, 'none'))).to.equal(false);
   });
 });

@@ -63,6 +63,34 @@ describe('answers to an exam', () => {
     expect(countedIn(answers)).to.deep.equal(COUNTED);
   });
 
+  it('are never a key, however it was saved and wherever it lies', () => {
+    const copies = fs.mkdtempSync(path.join(folder, 'copies-'));
+    const isKey = /is the key of an exam, and a key does not count as answers$/;
+    for (const key of [KEY, OLD_KEY]) {
+      expect(() => countedIn(path.join(folder, 'key.csv'), key)).to.throw(isKey);
+      expect(() => counted(key, key)).to.throw(isKey);
+    }
+    for (const text of [
+      KEY, KEY.toUpperCase(), `\uFEFF${KEY.replaceAll(',', ';').replaceAll('\n', '\r\n')}`,
+      KEY.replace(/ben.*\n/, ''), Buffer.from(`\uFEFF${KEY.replaceAll(',', '\t')}`, 'utf16le'),
+    ]) {
+      fs.writeFileSync(path.join(copies, 'key.csv'), text);
+      expect(() => counted(text)).to.throw(isKey);
+      expect(() => countedIn(copies)).to.throw(isKey);
+    }
+  });
+
+  it('are counted from the exam\'s own folder, without its key and its points', () => {
+    fs.writeFileSync(list, CLEAN);
+    fs.writeFileSync(path.join(folder, 'points.csv'), 'submission,right,questions\nada,1,3\n');
+    expect(countedIn(`${folder}${path.sep}.`)).to.deep.equal(COUNTED);
+  });
+
+  it('need the folder of their exam', () => {
+    expect(() => marksOf(path.join(folder, 'none'), list))
+      .to.throw(/none" has no key\.csv: name the exam's folder with --out$/);
+  });
+
   const refused: Readonly<Record<string, readonly [string, string]>> = {
     'to another exam': [CLEAN.replace('ben,KXWPLM', 'ben,BCDFGH'),
       '3: the answers of ben are to exam BCDFGH, and this is KXWPLM'],

@@ -7,7 +7,9 @@ import {askEachAnother, situationIn} from '../../../harness/grade/questions/unsh
 import {madeQuestion} from './made-question';
 
 /** Each student draws the first two questions of their own list that are not taken. */
-function examOf(lists: readonly (readonly number[])[]): ReturnType<typeof askEachAnother> {
+function examOf(
+  lists: readonly (readonly number[])[], printed: readonly number[] = [],
+): ReturnType<typeof askEachAnother> {
   const ask: typeof askClass = (submissions, {isTaken, onAsked}) =>
     Promise.resolve(submissions.map(({name}) => {
       const questions = lists[Number(name)]!.map(number => madeQuestion(`${number}?`))
@@ -16,7 +18,8 @@ function examOf(lists: readonly (readonly number[])[]): ReturnType<typeof askEac
       return {submission: name, questions};
     }));
   const submissions = lists.map((_, n) => ({name: String(n)}) as Submission);
-  return askEachAnother(submissions, {count: 2, secret: '', jobs: 2}, ask);
+  const kept = [{submission: 'ada', questions: printed.map(number => madeQuestion(`${number}?`))}];
+  return askEachAnother(submissions, {count: 2, secret: '', jobs: 2, kept}, ask);
 }
 
 describe('sheets of one exam', () => {
@@ -25,6 +28,12 @@ describe('sheets of one exam', () => {
     expect(asked.map(({questions}) => questions.map(({asks}) => asks).join('')))
       .to.deep.equal(['1?2?', '5?6?', '3?4?']);
     expect(sharing).to.deep.equal([]);
+  });
+
+  it('leave the questions of an earlier sheet to its student', async () => {
+    const {asked, sharing} = await examOf([[1, 3, 4], [2, 5]], [1, 2]);
+    expect(asked[0]!.questions.map(({asks}) => asks)).to.deep.equal(['3?', '4?']);
+    expect(sharing).to.deep.equal([['ada', '1']]);
   });
 
   it('keep their length, and all students who share a question are named', async () => {
