@@ -26,6 +26,9 @@ function commandNamed(name: string): Command {
 }
 
 async function refusalOf(act: () => unknown): Promise<string | undefined> {
+  const exit = process.exit.bind(process);
+  // A command that is not refused would end mocha with exit code 0.
+  process.exit = () => expect.fail('the command ran to its end');
   try {
     await act();
     return undefined;
@@ -33,6 +36,8 @@ async function refusalOf(act: () => unknown): Promise<string | undefined> {
     expect(error).to.have.property('name', 'WrongUse');
     expect((error as Error).message).to.not.include('\n');
     return (error as Error).message;
+  } finally {
+    process.exit = exit;
   }
 }
 
