@@ -5,7 +5,7 @@
  * every version of Node.js.
  * Read next: list-text.ts, for encodings; ../policy-file.ts.
  */
-import {plainText} from './list-text';
+import {decodeSavedText} from '../../system/saved-text';
 
 /** One line that names the line of the file. */
 export class JsonMistake extends Error {}
@@ -25,7 +25,7 @@ const SHOWN = 20;
 
 /** @throws JsonMistake */
 export function readJson(bytes: Buffer): unknown {
-  const text = plainText(bytes);
+  const text = decodeSavedText(bytes);
   try {
     return JSON.parse(text);
   } catch {

@@ -73,20 +73,6 @@ export class ListText {
   }
 }
 
-/** The whole text of a file that is no list: its letters as they are, without a byte order mark. */
-export function plainText(bytes: Buffer): string {
-  const [mark, marked] = MARKS.find(([begin]) => begin.every((byte, n) => bytes[n] === byte)) ??
-    [[], undefined];
-  const coding = marked ?? codingOf(bytes.subarray(0, LOOKED_AT));
-  const body = bytes.subarray(mark.length);
-  if (coding !== 'bytes') return (coding === 'utf16be' ? swapped(body) : body).toString('utf16le');
-  try {
-    return new TextDecoder('utf-8', {fatal: true, ignoreBOM: true}).decode(body);
-  } catch {
-    return windowsText(body);
-  }
-}
-
 /** Of most letters in a list, one byte of two is zero in UTF-16. */
 function codingOf(bytes: Buffer): Coding {
   const zeros = [0, 0];

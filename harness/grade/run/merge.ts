@@ -113,7 +113,9 @@ function compareRuns(one: Part, other: Part): void {
   const [a, b] = [one.run, other.run];
   if (a.kit !== b.kit) differs(`were graded by kits ${a.kit} and ${b.kit}`);
   if (a.kitDigest !== b.kitDigest) differs(`were graded by kits ${a.kit} whose code differs`);
-  if (a.policyDigest !== b.policyDigest) differs('were graded by different policies');
+  // A merge writes its policy into the line of one shard, and changes nothing of how they ran.
+  const digest = (a.policyAt ?? b.policyAt) === undefined ? 'policyDigest' : 'runDigest';
+  if (a[digest] !== b[digest]) differs('were graded by different policies');
   if (a.labs.join() !== b.labs.join()) {
     differs(`graded different labs (${a.labs.join(', ')} and ${b.labs.join(', ')})`);
   }

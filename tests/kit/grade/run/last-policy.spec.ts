@@ -9,6 +9,7 @@ import {linesThatStand, writeJournal} from '../../../../harness/grade/run/compac
 import type {RunLine} from '../../../../harness/grade/run/journal';
 import {lastPolicyIn, policyLine, settleBy} from '../../../../harness/grade/run/last-policy';
 import {merge} from '../../../../harness/grade/run/merge';
+import {gatherInto} from '../../../../harness/grade/run/one-journal';
 import {foundLab, foundLine, runBy, writtenJournal} from './made-grades';
 
 describe('the policy of the last run', () => {
@@ -68,5 +69,31 @@ describe('the policy of the last run', () => {
     expect(merge([file]).run.policy).to.deep.equal(withoutSecret(own));
     const newer = journal({...kept(own), at: '2999-10-01T10:00:00.000Z'});
     expect(merge([newer], {outFolder}).run.policy).to.deep.equal(withoutSecret(own));
+  });
+});
+
+describe('shards that a merge has given a new policy', () => {
+  const shards = (policies: readonly Policy[]): readonly string[] =>
+    policies.map((policy, n) => writtenJournal([{
+      ...runBy(policy, ['kim']), at: `2020-10-0${n + 1}T10:00:00Z`, shard: {index: n + 1, count: 2},
+    }, foundLine('kim', [foundLab(1, 5)], {at: '2020-10-03T10:00:00Z'})]));
+  const worth = (points: number): Policy => ({...DEFAULT_POLICY, labs: {1: {points}}});
+
+  for (const [which, count] of [['all shards', 2], ['the first shard', 1]] as const) {
+    it(`can be merged again after ${which}, with yet another one`, () => {
+      const sources = shards([DEFAULT_POLICY, DEFAULT_POLICY]);
+      const file = writtenJournal([]);
+      gatherInto(file, sources.slice(0, count));
+      settleBy([file], {policy: worth(20)});
+      expect(merge([file, ...sources]).grades.map(({total}) => total)).to.deep.equal([10]);
+      expect(merge([file, ...sources], {policy: worth(40)}).grades.map(({total}) => total))
+        .to.deep.equal([20]);
+    });
+  }
+
+  it('are still refused if they ran on other seeds', () => {
+    const [first, second] = shards([DEFAULT_POLICY, {...DEFAULT_POLICY, seeds: 9}]);
+    settleBy([first!], {policy: worth(20)});
+    expect(() => merge([first!, second!])).to.throw('were graded by different policies');
   });
 });
