@@ -52,9 +52,8 @@ async function askAbout(message: UnderWay, asking: Asking): Promise<MadeQuestion
   const {right, wrong, deciding, reasons, reaction: {evidence}} = balanced;
   const [again] = await startAgain([evidence], host);
   return questionWith({
-    asks: `This message of ${from} reaches ${to} now: ${text}. ${to} crashes as soon as it has ` +
-      'done everything that it does then, and loses what it has not synced. It starts again. ' +
-      'What does it know?',
+    asks: `${to} handles this message of ${from}: ${text}. Then it crashes, loses what it has ` +
+      'not synced, and starts again. What does it know now?',
     right, wrong, deciding, reasons,
     happens: [
       `${to} begins again with nothing but its disk.`,
@@ -68,9 +67,8 @@ async function askAbout(message: UnderWay, asking: Asking): Promise<MadeQuestion
 /** "From now on your code lacks this line. After which of these messages does a crash …?" */
 export function askCrashWithoutLine(asking: Asking): Promise<MadeQuestion | undefined> {
   return askLine(withLinesOfLab(asking), {
-    asks: 'One of these messages arrives, and its receiver crashes as soon as it has done ' +
-      'everything that it does then, and loses what it has not synced. After which of them does ' +
-      'it know something else when it starts again?',
+    asks: 'A server handles one of these messages. Then it crashes, loses what it has not ' +
+      'synced, and starts again. For which message does the change alter what it knows now?',
     told: reactions => knownAgain(reactions, asking),
   });
 }

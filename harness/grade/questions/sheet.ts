@@ -105,8 +105,8 @@ function sheetPart(
 data-exam="${exam}" autocomplete="off">
 <h1 class="who"><span>${who}</span><span>Questions about your code</span></h1>
 <p class="exam">Exam ${exam}</p>
-<p class="legend">${legendFor(questions)} What is left out of your code is missing on all
-servers.</p>
+<p class="legend">${legendFor(questions)} A change of your code holds on all
+servers, for one question.</p>
 ${sides.map((side, n) =>
   sidePart(side, `${who} · exam ${exam} · side ${n + 1} of ${sides.length}`))}
 ${isToFillIn ? html`<p class="screen"><button>Save my answers</button> as a file, and hand that

@@ -46,7 +46,7 @@ export function askedStore(chance: Chance): AskedObject {
       return {
         text, operations: [apply(command), ...READ_ALL],
         told: answers => told(answers.slice(1)),
-        asks: `${isRestored ? 'The new store' : 'It'} applies ${text} next. What do x and y hold ` +
+        asks: `The ${isRestored ? 'new ' : ''}store applies ${text} next. What do x and y hold ` +
           'then?',
         near: mistakenCalls(command),
       };
