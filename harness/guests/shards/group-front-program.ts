@@ -61,10 +61,11 @@ class GroupFront implements Guest {
 
   /** Asks the server that has led last, and then one after the other. */
   private askUntilAnswered(serial: number): void {
-    if (serial !== this.serial || this.current === undefined) return;
     this.hasFollowed = false;
     this.ask();
     setTimeout(() => {
+      // A server that has answered still leads, and gets the next question.
+      if (serial !== this.serial || this.current === undefined) return;
       this.place = (this.place + 1) % this.context.servers.length;
       this.askUntilAnswered(serial);
     }, AGAIN_AFTER_MS);
