@@ -63,6 +63,7 @@ export class BoxRunner {
   private lacksLine = false;
   private randomOf: (() => number) | undefined;
   private seed = 0;
+  private environment: readonly unknown[] = [];
   private readonly read: (text: WireText) => Json;
 
   constructor(
@@ -178,8 +179,8 @@ export class BoxRunner {
       random: () => this.random(),
       log: (line: string) => this.log(line),
     };
-    const program = this.loader.load(
-      this.spec, environmentOf(owner, this.spec.provides), this.clock) as Program;
+    this.environment = environmentOf(owner, this.spec.provides);
+    const program = this.loader.load(this.spec, this.environment, this.clock) as Program;
     this.guest = program.boot(this.contextOf(input));
   }
 
@@ -250,7 +251,13 @@ export class BoxRunner {
       }),
       log: line => this.log(line),
       progress: this.options.progress,
+      loadAgain: module => this.loadAgain(module),
     };
+  }
+
+  private loadAgain(module: string): object {
+    const {spec, environment, clock} = this;
+    return this.loader.load({...spec, program: spec.modules[module]!.file}, environment, clock);
   }
 
   private bytesOf(records: readonly WireText[]): number {

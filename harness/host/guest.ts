@@ -45,6 +45,11 @@ export interface GuestContext {
   log(line: string): void;
   /** Says that a long input gets somewhere, so that it does not count as a loop. */
   readonly progress?: () => void;
+  /**
+   * Evaluates a module of the import table again, with all that it imports, as a restart would.
+   * The copy shares no variable with the running program.
+   */
+  loadAgain(module: string): object;
 }
 
 /** A running program. */

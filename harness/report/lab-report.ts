@@ -96,6 +96,8 @@ export class LabReport {
       return;
     }
     this.passLine(result.title, costs(result));
+    const {remark} = result.shown;
+    if (remark !== undefined) this.print(this.clean(`      ${remark}`));
     const trace = this.options.tracePathOf?.(result) ?? null;
     if (trace !== null) this.print(this.clean(`      ${trace}`));
   }

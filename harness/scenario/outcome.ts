@@ -61,6 +61,8 @@ export interface Outcome {
   readonly bytes: number;
   /** Inputs and effects, for limits and benchmarks. */
   readonly events: number;
+  /** A line for the report, if the run was smaller than its scenario says. */
+  readonly remark?: string;
   readonly failure?: FailureReport;
   readonly notWritten?: NotWrittenYet;
 }

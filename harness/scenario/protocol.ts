@@ -61,6 +61,8 @@ export interface Stage<Verbs extends object> {
   readonly isUntimed?: boolean;
   /** Acts that stories of other protocols do not have. */
   readonly ownActs?: OwnActs;
+  /** A line for the report, if the run is smaller than its scenario says. */
+  readonly remark?: string | undefined;
   /** Boots what the scenario names. */
   boot(): Promise<void>;
   /** The checks that look at a run when it is over. @throws LabFailure */

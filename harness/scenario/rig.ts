@@ -85,6 +85,10 @@ export class Rig {
     return this.stage.requests?.() ?? 0;
   }
 
+  get remark(): string | undefined {
+    return this.stage.remark;
+  }
+
   /** The servers as a failure draws them. */
   get servers(): readonly ServerRow[] {
     return this.stage.rows();

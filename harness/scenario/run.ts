@@ -112,13 +112,13 @@ function seen({reached, scene, world: {trace}}: Rig, outcome: Outcome): SeedRun 
 }
 
 function outcomeOf(
-  run: RunOptions, {world, requests}: Rig,
+  run: RunOptions, {world, requests, remark}: Rig,
   parts: Pick<Outcome, 'verdict' | 'failure' | 'notWritten'>,
 ): Outcome {
   const {messages, bytes, inputs, effects} = world.counts;
   return {
     ...parts, seed: run.seed, virtualMs: world.nowMs, messages, requests, bytes,
-    events: inputs + effects,
+    events: inputs + effects, ...remark === undefined ? {} : {remark},
   };
 }
 

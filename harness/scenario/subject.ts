@@ -100,9 +100,7 @@ function makeTable(subject: Subject, lab: number): Modules {
   const laidOver = Object.keys(subject.overlay ?? {});
   for (const file of new Set([...fs.readdirSync(subject.folder), ...laidOver])) {
     if (!isModule(file) || others.has(file)) continue;
-    modules[`#solution/${file.slice(0, -3)}`] = {
-      ...sourceOf(subject, file), ...isStateMachine(file) ? {isStateMachine: true} : {},
-    };
+    modules[`#solution/${file.slice(0, -3)}`] = moduleOf(subject, file);
   }
   for (const [file] of absentFiles()) {
     const name = `#solution/${file.slice(0, -3)}`;
@@ -131,12 +129,16 @@ function electiveTable(subject: Subject, folder: string): Modules {
   const trials = inGuests(folder);
   return {
     ...Object.fromEntries(files.filter(isModule).map(file =>
-      [`#solution/${folder}/${file.slice(0, -3)}`, sourceOf(subject, `${folder}/${file}`)])),
+      [`#solution/${folder}/${file.slice(0, -3)}`, moduleOf(subject, `${folder}/${file}`)])),
     ...Object.fromEntries(fs.readdirSync(trials).filter(isModule).map(file => [
       `#trial/${file.slice(0, -3)}`,
       {file: path.join(trials, file), shownAs: `harness/guests/${folder}/${file}`},
     ])),
   };
+}
+
+function moduleOf(subject: Subject, file: string): ModuleSource {
+  return {...sourceOf(subject, file), ...isStateMachine(file) ? {isStateMachine: true} : {}};
 }
 
 function isStateMachine(name: string): boolean {

@@ -15,7 +15,7 @@ export const lab: Lab = {
     {file: 'shards/lock.ts', functions: ['acquire', 'release']},
     {file: 'shards/placement.ts', functions: ['place']},
     {
-      file: 'shards/shard-server.ts',
+      file: 'shards/shard-server.ts', isStateMachine: true,
       functions: ['startGroup', 'handleCommand', 'freeze', 'install', 'drop'],
     },
     {file: 'shards/mover.ts', functions: ['changeTo', 'moveShard']},

@@ -120,6 +120,7 @@ class GivenMachine implements Machine {
       self, servers, settings, disk, diskBytes, incarnation,
       now: () => context.now(),
       random: () => context.random(),
+      loadAgain: module => context.loadAgain(module),
       send: (to, message) => emit({kind: 'send', to, message: asJson(message)}),
       append: record => {
         emit({kind: 'append', record: asJson(record)});

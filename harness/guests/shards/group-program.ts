@@ -2,7 +2,7 @@
  * The given half of a group: servers that have agreed on the order of all commands, in one box.
  *
  * Promises: two servers run your functions. One goes on for ever. The other one starts again before
- * each command, from what it remembered as JSON. Both must come to the same.
+ * each command: it loads your file again, and gets its memory as JSON. Both must come to the same.
  * Given. You need not change this file.
  * Read next: skeleton/shards/shard-server.ts.
  */
@@ -15,6 +15,7 @@ import type {Answer, Asked} from './messages';
 import {perform} from './perform';
 
 type Memory = Group['memory'];
+type Rules = typeof rules;
 
 const FUNCTIONS = {
   Do: 'handleCommand', Freeze: 'freeze', Install: 'install', Drop: 'drop',
@@ -25,17 +26,16 @@ export function boot(context: GuestContext): Guest {
 }
 
 class GroupProgram implements Guest {
-  private readonly servers: Group[];
+  private readonly running: Group;
+  private readonly first: Configuration;
   /** The memory of both, as text. */
   private remembered: string;
 
   constructor(private readonly context: GuestContext) {
-    const {self, settings: {first, isSearched}} = context;
-    const {current} = first as object as {readonly current: Configuration};
-    const count = isSearched === true ? 1 : 2;
-    this.servers = Array.from({length: count}, () =>
-      groupWith(self, rules.startGroup(self, current)));
-    this.remembered = this.textOf(this.servers[0]!, 'startGroup');
+    const {self, settings: {first}} = context;
+    this.first = (first as object as {readonly current: Configuration}).current;
+    this.running = groupWith(self, rules.startGroup(self, structuredClone(this.first)));
+    this.remembered = this.textOf(this.running, 'startGroup');
   }
 
   receive(from: string, message: Json): void {
@@ -50,20 +50,25 @@ class GroupProgram implements Guest {
 
   private answer(asked: Asked): Answer {
     const name = FUNCTIONS[asked.type as keyof typeof FUNCTIONS];
-    const [running, restarted] = this.servers;
-    const answer = carryOut(running!, asked);
+    const {running} = this;
+    const answer = carryOut(running, asked);
     const text = textOfJson(answer, 'its answer', {file: 'shard-server', function: name});
-    const remembered = this.textOf(running!, name);
-    if (restarted !== undefined) {
-      this.servers[1] = groupWith(restarted.id, JSON.parse(this.remembered) as Memory);
-      const other = {
-        answer: JSON.stringify(carryOut(this.servers[1], asked)),
-        memory: this.textOf(this.servers[1], name),
-      };
-      expectSame({answer: text, memory: remembered}, other, running!, name);
+    const remembered = this.textOf(running, name);
+    if (this.context.settings['isSearched'] !== true) {
+      expectSame({answer: text, memory: remembered}, this.afterRestart(asked, name), running, name);
     }
     this.remembered = remembered;
     return JSON.parse(text) as Answer;
+  }
+
+  /** A real server starts the same way: it calls `startGroup`, and then restores a snapshot. */
+  private afterRestart(asked: Asked, name: string): Reaction {
+    const {context, context: {self}} = this;
+    const code = context.loadAgain('#solution/shards/shard-server') as Rules;
+    code.startGroup(self, structuredClone(this.first));
+    const restarted = groupWith(self, JSON.parse(this.remembered) as Memory);
+    const answer = JSON.stringify(carryOut(restarted, asked, code));
+    return {answer, memory: this.textOf(restarted, name)};
   }
 
   private textOf({memory}: Group, name: string): string {
@@ -72,26 +77,26 @@ class GroupProgram implements Guest {
 }
 
 /** As the servers of a group are told to, one command after the other. */
-export function carryOut(group: Group, asked: Asked): Answer {
+export function carryOut(group: Group, asked: Asked, code: Rules = rules): Answer {
   // A message is read by each server for itself.
   const command = structuredClone(asked);
   switch (command.type) {
     case 'Do': {
       const {shard, session, operation} = command;
-      const reply = rules.handleCommand(group, shard, {session, operation});
+      const reply = code.handleCommand(group, shard, {session, operation});
       return {type: 'Done', ...requireReply(reply)};
     }
     case 'Freeze': {
-      const data = requireData(rules.freeze(group, command.shard, command.number));
+      const data = requireData(code.freeze(group, command.shard, command.number));
       return {type: 'Frozen', data: data as Json};
     }
     case 'Install': {
       const {shard, number, data} = command;
-      rules.install(group, shard, number, data as object as ShardData);
+      code.install(group, shard, number, data as object as ShardData);
       return {type: 'Installed'};
     }
     default:
-      if (command.type === 'Drop') rules.drop(group, command.shard, command.number);
+      if (command.type === 'Drop') code.drop(group, command.shard, command.number);
       return {type: 'Dropped'};
   }
 }
@@ -119,7 +124,7 @@ function expectSame(
   refuseValue({file: 'shard-server', function: name},
     `was the last to run, and now ${place} is ${here} on one server of the group, and ${there} ` +
     `on another one, which has started again from its JSON: ${shared === undefined
-      ? 'the same commands lead to the same on all of them, and group.memory is all that they know'
+      ? 'a restart keeps group.memory, and loses every variable outside of it'
       : `${shared.join(' and ')} are one object, and JSON makes two of it`}`);
 }
 
