@@ -12,7 +12,7 @@ const LEASE_MS = 1_000;
 lab(11, 'shards', () => {
   section('the lock', 'one holder', () => {
     scenario('a client gives the lock back, and the next one gets it', {
-      points: 0.3, name: 'next', clients: 2,
+      points: 0.2, name: 'next', clients: 2,
     }, async ({locks}) => {
       await locks.acquire('C1', {withinMs: 100});
       const next = locks.beginAcquire('C2');
@@ -35,7 +35,7 @@ lab(11, 'shards', () => {
     });
 
     scenario('a client that keeps the lock for too long has it no more', {
-      points: 0.3, name: 'gives-back-its-own', clients: 3,
+      points: 0.2, name: 'gives-back-its-own', clients: 3,
     }, async ({locks}) => {
       await locks.acquire('C1', {withinMs: 100});
       await locks.acquire('C2', {withinMs: 2 * LEASE_MS});
@@ -43,11 +43,19 @@ lab(11, 'shards', () => {
       await locks.giveBack('C1');
       await locks.acquire('C3', {withinMs: 2 * LEASE_MS});
     });
+
+    scenario('a client never gives up, however often another one is ahead of it', {
+      points: 0.2, name: 'never-gives-up', clients: 2, cases: 2,
+    }, async ({locks, seed}) => {
+      const call = seed === 1 ? await locks.keepFrom('C1', {rival: 'C2'})
+        : await locks.overtake('C1', {rival: 'C2', times: 110});
+      await locks.has(call, {withinMs: 3 * LEASE_MS});
+    });
   });
 
   section('the lock', 'lost answers', () => {
     scenario('the register has written an id, and its answer is lost', {
-      points: 0.4, name: 'lost-answer', clients: 2,
+      points: 0.3, name: 'lost-answer', clients: 2,
     }, async ({locks}) => {
       locks.hold({type: 'Written'});
       const first = locks.beginAcquire('C1');
@@ -58,7 +66,7 @@ lab(11, 'shards', () => {
     });
 
     scenario('the answer comes late: the lease began when the id was written', {
-      points: 0.4, name: 'late-answer', clients: 2, cases: 3,
+      points: 0.3, name: 'late-answer', clients: 2, cases: 3,
     }, async ({locks, seed}) => {
       locks.hold({type: 'Written', to: 'C1'});
       const first = locks.beginAcquire('C1');
@@ -67,6 +75,19 @@ lab(11, 'shards', () => {
       await locks.release();
       await locks.has(first, {withinMs: 2 * LEASE_MS});
       await locks.acquire('C2', {withinMs: 2 * LEASE_MS});
+    });
+
+    scenario('a client gives the lock back so slowly that the next one has it by then', {
+      points: 0.2, name: 'late-release', clients: 3,
+    }, async ({locks}) => {
+      await locks.acquire('C1', {withinMs: 100});
+      locks.hold({type: 'Write', from: 'C1'});
+      const late = locks.beginGiveBack('C1');
+      await locks.acquire('C2', {withinMs: 3 * LEASE_MS});
+      locks.hold();
+      await locks.release();
+      await locks.hasGivenBack(late);
+      await locks.acquire('C3', {withinMs: 3 * LEASE_MS});
     });
 
     scenario('many clients share the lock, and messages are lost and doubled', {

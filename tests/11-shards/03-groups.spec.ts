@@ -3,18 +3,18 @@
  *
  * Source: skeleton/shards/shard-server.ts.
  */
-import {scenario} from '../../harness/protocols/shards';
+import {scenario, table} from '../../harness/protocols/shards';
 import {lab, section} from '../../harness/scenario';
+import {get, OPERATIONS, writeOf} from './operations';
 
 const append = (value: string, key = 'x') => ({op: 'append', key, value}) as const;
-const get = {op: 'get', key: 'x'} as const;
 
 const options = {shards: 'G1 G2', clients: 2};
 
 lab(11, 'shards', () => {
   section('groups', 'commands', () => {
     scenario('a group serves its own shards, and refuses all others', {
-      ...options, points: 0.3, name: 'own-shards',
+      ...options, points: 0.2, name: 'own-shards',
     }, async ({byHand}) => {
       await byHand.command({serial: 1, shard: 0, at: 'G1'}, append('a'));
       await byHand.command({serial: 2, shard: 1, at: 'G1'}, append('b'));
@@ -23,13 +23,27 @@ lab(11, 'shards', () => {
     });
 
     scenario('a command that comes twice is done once', {
-      ...options, points: 0.3, name: 'once',
+      ...options, points: 0.2, name: 'once',
     }, async ({byHand}) => {
       await byHand.command({serial: 1, at: 'G1'}, append('a'));
       await byHand.command({serial: 1, at: 'G1'}, append('a'));
       await byHand.command({client: 'C2', serial: 1, at: 'G1'}, append('b'));
       await byHand.command({serial: 1, at: 'G1'}, append('a'));
       await byHand.command({client: 'C2', serial: 2, at: 'G1'}, get);
+    });
+
+    table('a repeat after another write changes nothing', {
+      ...options, points: 0.2, name: 'again',
+    }, OPERATIONS, async ({byHand}, {before, operation, between}) => {
+      await byHand.command({client: 'C2', serial: 1, at: 'G1'}, writeOf(before));
+      await byHand.command({serial: 1, at: 'G1'}, operation);
+      await byHand.command({client: 'C2', serial: 2, at: 'G1'}, writeOf(between));
+      await byHand.command({serial: 1, at: 'G1'}, operation);
+      await byHand.command({serial: 2, at: 'G1'}, get);
+
+      await byHand.command({serial: 3, at: 'G1'}, writeOf(between));
+      await byHand.command({serial: 1, at: 'G1'}, operation);
+      await byHand.command({serial: 4, at: 'G1'}, get);
     });
 
     scenario('a command without a session is done each time', {
@@ -53,7 +67,7 @@ lab(11, 'shards', () => {
 
   section('groups', 'hand on', () => {
     scenario('a shard moves with its values, and its first group refuses it from then on', {
-      ...options, points: 0.4, name: 'hands-on',
+      ...options, points: 0.3, name: 'hands-on',
     }, async ({byHand}) => {
       await byHand.command({serial: 1, at: 'G1'}, append('a'));
       const data = await byHand.freeze({shard: 0, at: 'G1', number: 2});
@@ -66,12 +80,27 @@ lab(11, 'shards', () => {
     });
 
     scenario('what was done by the first group is not done again by the next', {
-      ...options, points: 0.3, name: 'sessions-move',
+      ...options, points: 0.2, name: 'sessions-move',
     }, async ({byHand}) => {
       await byHand.command({serial: 1, at: 'G1'}, append('a'));
       await byHand.move({shard: 0, number: 2}, 'G1', 'G2');
       await byHand.command({serial: 1, at: 'G2'}, append('a'));
       await byHand.command({serial: 2, at: 'G2'}, get);
+    });
+
+    table('a repeat at the next group changes nothing', {
+      ...options, points: 0.2, name: 'again-moved',
+    }, OPERATIONS, async ({byHand}, {before, operation, between}) => {
+      await byHand.command({client: 'C2', serial: 1, at: 'G1'}, writeOf(before));
+      await byHand.command({serial: 1, at: 'G1'}, operation);
+      await byHand.move({shard: 0, number: 2}, 'G1', 'G2');
+      await byHand.command({client: 'C2', serial: 2, at: 'G2'}, writeOf(between));
+      await byHand.command({serial: 1, at: 'G2'}, operation);
+      await byHand.command({client: 'C2', serial: 3, at: 'G2'}, get);
+
+      await byHand.move({shard: 0, number: 3}, 'G2', 'G1');
+      await byHand.command({serial: 1, at: 'G1'}, operation);
+      await byHand.command({serial: 2, at: 'G1'}, get);
     });
 
     scenario('a mover that asks again is told the same', {

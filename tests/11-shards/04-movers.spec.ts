@@ -9,10 +9,13 @@ import {lab, section} from '../../harness/scenario';
 const append = (value: string) => ({op: 'append', key: 'x', value}) as const;
 const get = {op: 'get', key: 'x'} as const;
 
+const ANSWERS = ['Written', 'Frozen', 'Installed', 'Dropped'] as const;
+const OUTAGE_MS = 65_000;
+
 lab(11, 'shards', () => {
   section('movers', 'one mover', () => {
     scenario('a shard moves with all that is in it', {
-      points: 0.4, name: 'moves', shards: 'G1 G2',
+      points: 0.3, name: 'moves', shards: 'G1 G2',
     }, async ({shards}) => {
       await shards.command(0, append('a'));
       await shards.move('M1', {0: 'G2'});
@@ -35,8 +38,21 @@ lab(11, 'shards', () => {
       await shards.ends(move);
     });
 
+    scenario('a mover never gives up, however long an answer takes', {
+      points: 0.2, name: 'mover-outage', shards: 'G1 G2', cases: ANSWERS.length,
+    }, async ({shards, seed}) => {
+      await shards.command(0, append('a'));
+      shards.hold({type: ANSWERS[seed - 1]!});
+      const move = shards.beginMove('M1', {0: 'G2'});
+      await shards.runFor(OUTAGE_MS);
+      shards.dropHeld();
+      shards.hold();
+      await shards.ends(move);
+      await shards.command(0, get);
+    });
+
     scenario('a group leaves, and two others join', {
-      points: 0.3, name: 'leaves-and-joins', shards: 'G1 G2 G1 G2 G1 G2', groups: 4,
+      points: 0.2, name: 'leaves-and-joins', shards: 'G1 G2 G1 G2 G1 G2', groups: 4,
     }, async ({shards}) => {
       for (let shard = 0; shard < 6; shard++) await shards.command(shard, append('a'));
       await shards.spread('M1', ['G2', 'G3', 'G4']);

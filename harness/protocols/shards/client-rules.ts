@@ -1,22 +1,39 @@
 /**
  * Rules for clients: each of their operations is done once, and they say what came of it.
  *
+ * A `get` changes nothing. It may be done several times, and each of its answers is right.
  * Read next: group-rules.ts.
  */
 import type {Asked} from '../../guests/shards/messages';
 import type {BoxId} from '../../host/box';
 import {kvModel} from '../../linearizability/kv-model';
-import type {KvSession} from '../../raft/kv-messages';
+import type {KvOutcome, KvSession} from '../../raft/kv-messages';
 import {LabFailure} from '../../world/lab-failure';
 import type {Fact} from '../../world/lab-failure';
 
 type Do = Extract<Asked, {readonly type: 'Do'}>;
 
+/** A group's answer with `ok: true`. */
+export interface Served {
+  readonly group: BoxId;
+  readonly asked: Do;
+  readonly outcome: KvOutcome;
+  /** False if a group had done this command, or a later one, before. */
+  readonly isNew: boolean;
+}
+
+interface Done {
+  readonly session: KvSession | null;
+  readonly outcome: string;
+  readonly fact: Fact;
+}
+
 /** An operation that a client was asked for, and that is not over. */
 interface Open {
-  /** Commands that the client has asked for: 'C1-0 3'. */
-  readonly commands: Set<string>;
-  done?: {readonly serial: number; readonly outcome: string; readonly fact: Fact};
+  /** Ids of the questions that the client has sent for it. */
+  readonly questions: Set<string>;
+  /** Each time that a group did it. Only a `get` has several. */
+  readonly done: Done[];
 }
 
 export class ClientRules {
@@ -26,36 +43,38 @@ export class ClientRules {
   constructor(private readonly now: () => number) {}
 
   called(client: BoxId): void {
-    this.open.set(client, {commands: new Set()});
+    this.open.set(client, {questions: new Set(), done: []});
   }
 
-  asks(client: BoxId, {session}: Do): void {
-    if (session !== null) this.open.get(client)?.commands.add(nameOfCommand(session));
+  asks(client: BoxId, {id}: Do): void {
+    this.open.get(client)?.questions.add(id);
   }
 
-  /** A group has done a client's command, and not because it had done it before. */
-  wasDone(group: BoxId, client: BoxId, {session, shard, operation}: Do, outcome: unknown): void {
+  served(client: BoxId, {group, asked, outcome, isNew}: Served): void {
+    const {id, session, shard, operation} = asked;
     const open = this.open.get(client);
-    if (open === undefined || session === null) return;
-    if (!open.commands.has(nameOfCommand(session))) return;
+    if (open?.questions.has(id) !== true) return;
+    const isRead = operation.op === 'get';
+    const isKnown = session !== null && open.done.some(done => isSame(done.session, session));
+    if (isKnown ? !isRead : !isNew) return;
     const told = kvModel.describeInput(operation);
-    const fact = {
-      who: group, what: `did ${told} as command ${session.serial}, in shard ${shard}`,
-      atMs: this.now(),
-    };
-    const {done} = open;
-    if (done === undefined || done.serial === session.serial) {
-      open.done ??= {serial: session.serial, outcome: JSON.stringify(outcome), fact};
-      return;
-    }
+    const how = session === null ? 'without a session' : `as command ${session.serial}`;
+    const fact = {who: group, what: `did ${told} ${how}, in shard ${shard}`, atMs: this.now()};
+    const [first] = open.done;
+    open.done.push({session, outcome: JSON.stringify(outcome), fact});
+    if (first === undefined || isRead) return;
+    const hasSessions = session !== null && first.session !== null;
     throw new LabFailure({
-      kind: 'safety', rule: 'operation-done-once',
-      claim: `${client} asks for ${told} once, and it was done twice — a client that asks again ` +
-        'keeps its serial.',
-      facts: [done.fact, fact],
+      kind: 'safety', rule: 'operation-done-once', ...hasSessions ? {} : {form: 'no session'},
+      claim: `${client} asks for ${told} once, and it was done twice — ${hasSessions
+        ? 'a client that asks again keeps its serial' : 'every write needs a session'}.`,
+      facts: [first.fact, fact],
       why: {
         source: 'clients',
-        text: 'By the serial a group knows that it has done a command. With a new one it cannot.',
+        text: hasSessions
+          ? 'By the serial a group knows that it has done a command. With a new one it cannot.'
+          : 'A command without a session is done each time it arrives. Even a set or a delete ' +
+            'then undoes what another client wrote in between.',
       },
       functions: ['shards/shard-client.perform'],
     });
@@ -65,14 +84,14 @@ export class ClientRules {
   told(client: BoxId, outcome: string): void {
     const open = this.open.get(client);
     if (open === undefined) return;
-    const {done} = open;
     this.open.delete(client);
-    if (done?.outcome === outcome) return;
+    if (open.done.some(one => one.outcome === outcome)) return;
+    const done = open.done.at(-1);
     throw new LabFailure({
       kind: 'contract', rule: 'tells-the-outcome', form: done === undefined ? 'not done' : 'other',
       claim: done === undefined
-        ? `${client} says that its operation is done, and no group has done it — an answer ` +
-          'with ok: true says that it was done.'
+        ? `${client} says that its operation is done, and no group has done it — a client asks ` +
+          'until a group answers with ok: true, and each operation has a new serial.'
         : `${client} says that the outcome is ${outcome}, and the group has answered ` +
           `${done.outcome} — that is what the operation resolves to.`,
       facts: done === undefined ? [] : [done.fact],
@@ -81,6 +100,6 @@ export class ClientRules {
   }
 }
 
-function nameOfCommand({clientId, serial}: KvSession): string {
-  return `${clientId} ${serial}`;
+function isSame(one: KvSession | null, other: KvSession): boolean {
+  return one?.clientId === other.clientId && one.serial === other.serial;
 }

@@ -3,6 +3,7 @@
  *
  * - A shard is served by one group at a time, and by that one always.
  * - A command is done once, and finds all that was done before, wherever that was.
+ * - A repeated `get` may be answered with its first outcome, or with the current value.
  * - Every mover is told the same of a shard that is frozen, until it is dropped.
  * Read next: ledger.ts, for what was done; mover-rules.ts.
  */
@@ -12,7 +13,7 @@ import {kvModel} from '../../linearizability/kv-model';
 import type {KvOutcome} from '../../raft/kv-messages';
 import {LabFailure} from '../../world/lab-failure';
 import type {Fact, FailureParts, RuleId} from '../../world/lab-failure';
-import type {DoneCommand, Ledger, LedgerShard} from './ledger';
+import type {DoneCommand, Ledger, LedgerShard, RepeatedWrite} from './ledger';
 
 type AnswerTo<Type extends Answered['type']> = Extract<Answered, {readonly type: Type}>;
 type Do = Extract<Question, {readonly type: 'Do'}>;
@@ -27,6 +28,17 @@ interface Broken {
   readonly why: string;
   /** Functions of the group that may owe it. */
   readonly functions: readonly string[];
+}
+
+/** A command that arrived again, and the group's answer to it. */
+interface Repeat<Before = DoneCommand> {
+  readonly asked: Do;
+  readonly before: Before;
+  readonly outcome: KvOutcome;
+}
+
+function wasAnswered(done: DoneCommand | undefined, outcome: KvOutcome): boolean {
+  return done !== undefined && (done.outcome === outcome || done.reread?.has(outcome) === true);
 }
 
 export class GroupRules {
@@ -55,24 +67,26 @@ export class GroupRules {
     const before = ledger.doneBefore(shard, session);
     if (shard.holder !== group) {
       // To repeat what it has answered is no new work.
-      const isRepeated = before === 'earlier' || answer.ok && before?.outcome === answer.outcome;
+      const isRepeated = before === 'earlier' || answer.ok && wasAnswered(before, answer.outcome);
       if (answer.ok && !isRepeated) this.refuseSecondGroup(group, shard, told);
       return;
     }
     if (!answer.ok) this.refuseRefusal(group, shard, told);
     const {outcome} = answer;
-    if (before === 'earlier') return;
-    if (before !== undefined) {
-      if (before.outcome === outcome) return;
-      this.refuseSecondOutcome(group, shard, {asked, before, outcome});
-    }
+    if (before !== undefined) return this.judgeRepeat(group, shard, {asked, before, outcome});
     const value = ledger.valueOf(shard, operation.key);
     if (ledger.perform(shard, group, {session, operation, outcome})) return;
+    const found = `${group} answers ${told} with ${JSON.stringify(outcome)}, though the value of ` +
+      `this key was ${value}`;
+    const repeat = ledger.repeatBehind(shard, operation, outcome);
+    // A late request of a mover can bring an old value back, too.
+    if (repeat !== undefined && !shard.late.has(group)) {
+      this.refuseSecondEffect(group, shard, {repeat, found, told});
+    }
     const hasMoved = shard.from !== null;
     this.refuse({
       rule: 'finds-what-was-done', form: hasMoved ? 'after a move' : 'without a move',
-      claim: `${group} answers ${told} with ${JSON.stringify(outcome)}, though the value of this ` +
-        `key was ${value} — what is acknowledged stays`,
+      claim: `${found} — what is acknowledged stays`,
       facts: [...this.wayOf(shard, group), this.now(group, `answered ${told}`)],
       why: 'Clients were told that it was done. They must find it again, whichever group serves ' +
         'the shard now.',
@@ -81,11 +95,40 @@ export class GroupRules {
     });
   }
 
-  private refuseSecondOutcome(
+  private judgeRepeat(
+    group: BoxId, shard: LedgerShard, {asked, before, outcome}: Repeat<DoneCommand | 'earlier'>,
+  ): void {
+    const {ledger} = this;
+    const {session, operation} = asked;
+    ledger.noteRepeat(shard, operation, this.now(group, `was asked again for command ` +
+      `${session!.serial} of ${session!.clientId}: ${kvModel.describeInput(operation)}`));
+    if (before === 'earlier') return;
+    if (operation.op === 'get' && ledger.isCurrent(shard, operation.key, outcome)) {
+      before.reread?.add(outcome);
+    }
+    if (wasAnswered(before, outcome)) return;
+    this.refuseSecondOutcome(group, shard, {asked, before, outcome});
+  }
+
+  private refuseSecondEffect(
     group: BoxId, shard: LedgerShard,
-    {asked: {session, operation}, before, outcome}: {
-      readonly asked: Do; readonly before: DoneCommand; readonly outcome: KvOutcome;
+    {repeat: {operation, fact}, found, told}: {
+      readonly repeat: RepeatedWrite; readonly found: string; readonly told: string;
     },
+  ): never {
+    this.refuse({
+      rule: 'command-done-once', form: 'seen later',
+      claim: `${found}: it has done ${kvModel.describeInput(operation)} a second time — a ` +
+        'command is done once',
+      facts: [...this.wayOf(shard, group), fact, this.now(group, `answered ${told}`)],
+      why: 'Every write needs its session, set and delete too. Done a second time, it undoes ' +
+        'what was written in between.',
+      functions: ['handleCommand', ...shard.from === null ? [] : ['freeze', 'install']],
+    });
+  }
+
+  private refuseSecondOutcome(
+    group: BoxId, shard: LedgerShard, {asked: {session, operation}, before, outcome}: Repeat,
   ): never {
     const told = kvModel.describeInput(operation);
     const command = `command ${before.serial} of ${session?.clientId ?? ''}`;

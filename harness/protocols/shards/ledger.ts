@@ -16,8 +16,18 @@ import type {Fact} from '../../world/lab-failure';
 export interface DoneCommand {
   readonly serial: number;
   readonly outcome: KvOutcome;
+  /** Later answers to a `get`, which a group may read again. Absent for a write. */
+  readonly reread?: Set<KvOutcome>;
   readonly group: BoxId;
   readonly atMs: number;
+}
+
+/** A write that arrived again after it was done. It must have changed nothing. */
+export interface RepeatedWrite {
+  readonly operation: KvOperation;
+  readonly fact: Fact;
+  /** The value that its key would have if the group had done it again. */
+  readonly valueIfDone: KvState;
 }
 
 export interface LateOrder {
@@ -43,6 +53,8 @@ export interface LedgerShard {
   readonly values: Map<string, KvState>;
   /** The last command that was done for each client. */
   readonly sessions: Map<string, DoneCommand>;
+  /** The last repeated write of each key, until a new command uses the key. */
+  readonly repeats: Map<string, RepeatedWrite>;
 }
 
 export class Ledger {
@@ -55,7 +67,7 @@ export class Ledger {
     this.shards = first.shards.map((holder, shard) => ({
       shard, holder, number: first.number, from: null, frozenAtMs: 0, data: '', isKept: false,
       late: new Map(),
-      values: new Map(), sessions: new Map(),
+      values: new Map(), sessions: new Map(), repeats: new Map(),
     }));
   }
 
@@ -73,7 +85,7 @@ export class Ledger {
 
   /** Carries out a new command, and says whether this outcome is the right one. */
   perform(
-    {values, sessions}: LedgerShard, group: BoxId,
+    {values, sessions, repeats}: LedgerShard, group: BoxId,
     {session, operation, outcome}: {
       readonly session: KvSession | null; readonly operation: KvOperation;
       readonly outcome: KvOutcome;
@@ -84,10 +96,36 @@ export class Ledger {
     const isRight = kvModel.step(before, operation, outcome) !== REFUSED;
     const after = kvModel.step(before, operation, UNKNOWN);
     if (after !== REFUSED) values.set(key, after);
+    if (isRight) repeats.delete(key);
     if (session !== null) {
-      sessions.set(session.clientId, {serial: session.serial, outcome, group, atMs: this.now()});
+      sessions.set(session.clientId, {
+        serial: session.serial, outcome, group, atMs: this.now(),
+        ...operation.op === 'get' ? {reread: new Set()} : {},
+      });
     }
     return isRight;
+  }
+
+  /** Notes a command that arrived again, if doing it again would change its key. */
+  noteRepeat({values, repeats}: LedgerShard, operation: KvOperation, fact: Fact): void {
+    const before = values.get(operation.key) ?? null;
+    const valueIfDone = kvModel.step(before, operation, UNKNOWN);
+    if (valueIfDone === REFUSED || valueIfDone === before) return;
+    repeats.set(operation.key, {operation, fact, valueIfDone});
+  }
+
+  /** Finds the repeated write that explains a wrong outcome, if the group has done it again. */
+  repeatBehind(
+    {repeats}: LedgerShard, operation: KvOperation, outcome: KvOutcome,
+  ): RepeatedWrite | undefined {
+    const repeat = repeats.get(operation.key);
+    if (repeat === undefined) return undefined;
+    return kvModel.step(repeat.valueIfDone, operation, outcome) === REFUSED ? undefined : repeat;
+  }
+
+  /** Says whether a `get` would return this outcome now. */
+  isCurrent({values}: LedgerShard, key: string, outcome: KvOutcome): boolean {
+    return kvModel.step(values.get(key) ?? null, {op: 'get', key}, outcome) !== REFUSED;
   }
 
   /** The value of a key, as a reader is told it. */

@@ -2,10 +2,11 @@
  * The rule of a lock: no two clients have it at the same time.
  *
  * A client has it from when `acquire` resolves until it gives the lock back, crashes, or the time
- * comes that `acquire` resolved to.
+ * comes that `acquire` resolved to. No client erases the id of another one whose lease still runs.
  * Read next: locks.ts, whose clients these are.
  */
 import type {BoxId} from '../../host/box';
+import type {Json} from '../../host/json';
 import {LabFailure} from '../../world/lab-failure';
 
 export interface Holding {
@@ -14,12 +15,23 @@ export interface Holding {
   untilMs: number;
 }
 
+/** The same as in skeleton/shards/lock.ts. */
+export const LEASE_MS = 1_000;
+
+/** A write that the register has taken. */
+export interface LockWrite {
+  readonly client: BoxId;
+  readonly value: Json;
+  /** The function that the client was running when it sent the write. */
+  readonly during: 'acquire' | 'release';
+}
+
 export class LockRules {
   /** All that had the lock so far, the latest last. */
   readonly holdings: Holding[] = [];
 
-  /** The client that gave the lock back last. */
-  private givenBack: {readonly client: BoxId; readonly atMs: number} | undefined;
+  /** The write whose value is in the register. */
+  private last: LockWrite & {readonly atMs: number} | undefined;
 
   /** @param now virtual time in ms. */
   constructor(private readonly now: () => number) {}
@@ -29,31 +41,50 @@ export class LockRules {
     const other = this.holder;
     this.holdings.push({client, sinceMs, untilMs: sinceMs + leftMs});
     if (other === undefined) return;
-    const back = this.givenBack;
-    const isGivenAway = back !== undefined && back.client !== other.client &&
-      back.atMs >= other.sinceMs;
+    const {last} = this;
+    const isWritten = last?.client === client && last.value !== null;
     throw new LabFailure({
-      kind: 'safety', rule: 'one-holder-at-a-time', form: isGivenAway ? 'given away' : 'taken',
+      kind: 'safety', rule: 'one-holder-at-a-time', form: isWritten ? 'taken' : 'not written',
       claim: `${client} has the lock, and so has ${other.client} — one client has it at a time.`,
       facts: [
         {who: other.client, what: `has it until t=${other.untilMs}ms`, atMs: other.sinceMs},
-        ...isGivenAway ? [{who: back.client, what: 'gave it back', atMs: back.atMs}] : [],
         {who: client, what: `has it until t=${sinceMs + leftMs}ms`, atMs: sinceMs},
       ],
       why: {
         source: 'the lock',
-        text: isGivenAway
-          ? 'A client whose lease is over has nothing to give back: the lock is another one\'s now.'
-          : 'The lease begins when the id is written, and the answer comes later. Others take ' +
-            'the lock as soon as the register says that the lease is over.',
+        text: isWritten
+          ? 'The lease begins when the id is written, and the answer comes later. Others take ' +
+            'the lock as soon as the register says that the lease is over.'
+          : `The id of ${client} is not in the register. acquire resolves only when it is, ` +
+            'however many tries that takes.',
       },
-      functions: [isGivenAway ? 'shards/lock.release' : 'shards/lock.acquire'],
+      functions: ['shards/lock.acquire'],
     });
   }
 
-  gaveBack(client: BoxId): void {
-    this.lost(client);
-    this.givenBack = {client, atMs: this.now()};
+  /** Fails at the write that erases the id of another client, so that the last steps show it. */
+  wrote(write: LockWrite): void {
+    const {last} = this;
+    const {client, value, during} = write;
+    const atMs = this.now();
+    this.last = {...write, atMs};
+    if (last === undefined || last.value === null || last.client === client) return;
+    if (atMs - last.atMs >= LEASE_MS || value !== null && during === 'acquire') return;
+    throw new LabFailure({
+      kind: 'safety', rule: 'gives-back-its-own', isOfLastInput: true,
+      claim: `${client} erases the id of ${last.client}, whose lease is not over — a client ` +
+        'gives back only its own lock.',
+      facts: [
+        {who: last.client, what: 'wrote its id into the register', atMs: last.atMs},
+        {who: client, what: `wrote ${JSON.stringify(value)} over it, in ${during}`, atMs},
+      ],
+      why: {
+        source: 'the lock',
+        text: `A third client can take the lock now, while ${last.client} still counts on it. ` +
+          'The register may change between any read and the next write.',
+      },
+      functions: [`shards/lock.${during}`],
+    });
   }
 
   /** A client has the lock no more: it has crashed, for example. */

@@ -5,31 +5,43 @@
  */
 import {Boxes} from '../../cluster/boxes';
 import {REGISTER} from '../../guests/shards/messages';
-import type {ShardsMessage} from '../../guests/shards/messages';
+import type {Asked, ShardsMessage} from '../../guests/shards/messages';
 import type {BoxId} from '../../host/box';
 import type {Call} from '../../world/calls';
 import type {Fact} from '../../world/lab-failure';
 import type {World} from '../../world/world';
-import {LockRules} from './lock-rules';
-import {AskedCount, expectPatience} from './patience';
+import {LEASE_MS, LockRules} from './lock-rules';
+import type {LockWrite} from './lock-rules';
+import {AskedCount, expectPatience, OUTAGE} from './patience';
+import {WaitingClients} from './waiting';
+
+/** A rival takes the lock again after this time, well before its lease is over. */
+const RENEWS_AFTER_MS = LEASE_MS / 2;
 
 export class Locks extends Boxes<ShardsMessage> {
   readonly rules: LockRules;
   private readonly waiting = new Set<BoxId>();
   private readonly asked: AskedCount;
+  private readonly silent: WaitingClients;
+  /** Writes that clients have sent, by client and id of the question. */
+  private readonly writes = new Map<string, LockWrite>();
+  private version = 0;
+  private isReleaseAwaited = false;
 
   constructor(world: World, readonly clients: readonly BoxId[]) {
     super(world, [REGISTER, ...clients]);
     const rules = this.rules = new LockRules(() => world.nowMs);
     this.asked = new AskedCount(world, 'Read');
+    this.silent = new WaitingClients(world);
     const {waiting} = this;
     world.observe({
       input: (box, input) => {
         if (input.kind !== 'call') return;
         if (input.method === 'acquire') waiting.add(box);
-        else if (input.method === 'release') rules.gaveBack(box);
+        else if (input.method === 'release') rules.lost(box);
       },
       effect: (box, effect) => {
+        if (effect.kind === 'send') this.sent(box, effect.to, effect.message);
         if (effect.kind !== 'result' || !waiting.delete(box)) return;
         rules.acquired(box, Number(effect.value));
       },
@@ -38,6 +50,66 @@ export class Locks extends Boxes<ShardsMessage> {
         rules.lost(box);
       },
     });
+  }
+
+  private sent(from: BoxId, to: BoxId, text: string): void {
+    const message = JSON.parse(text) as ShardsMessage;
+    const key = `${from === REGISTER ? to : from} ${message.id}`;
+    if (message.type === 'Write' && !this.writes.has(key)) {
+      const during = this.waiting.has(from) ? 'acquire' : 'release';
+      this.writes.set(key, {client: from, value: message.value, during});
+    }
+    if (message.type !== 'Written' || !message.isWritten) return;
+    this.version++;
+    this.rules.wrote(this.writes.get(key)!);
+  }
+
+  /** The test takes the lock for a client, whatever the student's code would do. */
+  private async takeByHand(client: BoxId): Promise<void> {
+    const {version} = this;
+    const write: Asked = {type: 'Write', value: `${client}-0`, version, id: `test ${version}`};
+    this.writes.set(`${client} ${write.id}`, {client, value: write.value, during: 'acquire'});
+    this.world.deliver(client, REGISTER, JSON.stringify(write));
+    await this.now();
+    this.rules.lost(client);
+    this.rules.acquired(client, LEASE_MS);
+  }
+
+  /**
+   * A rival takes the lock again and again, until a client has read the register very often, or for
+   * minutes.
+   */
+  async keepFrom(client: BoxId, {rival}: {readonly rival: BoxId}): Promise<Call> {
+    await this.takeByHand(rival);
+    const call = this.beginAcquire(client);
+    const endMs = this.nowMs + OUTAGE.msMost;
+    while (this.nowMs < endMs && this.asked.of(client) < OUTAGE.questions) {
+      await this.runFor(RENEWS_AFTER_MS);
+      await this.takeByHand(rival);
+    }
+    return call;
+  }
+
+  /** Lets time pass until a write of this client is held back. */
+  private async writeIsHeld(client: BoxId): Promise<void> {
+    await this.runUntil(() => this.held({type: 'Write', from: client}).length > 0, {
+      withinMs: 3 * LEASE_MS, what: `write of ${client}`,
+    });
+  }
+
+  /** A rival takes the lock just before each of a client's next writes arrives. */
+  async overtake(
+    client: BoxId, {rival, times}: {readonly rival: BoxId; readonly times: number},
+  ): Promise<Call> {
+    this.hold({type: 'Write', from: client});
+    const call = this.beginAcquire(client);
+    for (let n = 0; n < times; n++) {
+      await this.writeIsHeld(client);
+      await this.takeByHand(rival);
+      await this.release();
+    }
+    this.hold();
+    return call;
   }
 
   /** A client begins to wait for the lock. */
@@ -55,11 +127,21 @@ export class Locks extends Boxes<ShardsMessage> {
     await this.runUntil(() => call.done, {withinMs, what: `lock for ${call.box}`});
   }
 
-  /** A client gives the lock back, and is done with that. */
-  async giveBack(client: BoxId): Promise<void> {
+  /** A client begins to give the lock back. */
+  beginGiveBack(client: BoxId): Call {
     this.world.act(`${client} gives the lock back`, {kind: 'release lock', boxes: [client]});
-    const call = this.world.call(client, 'release', {});
-    await this.runUntil(() => call.done, {withinMs: 5_000, what: `end of release by ${client}`});
+    return this.world.call(client, 'release', {});
+  }
+
+  /** The same, until the client is done with it. */
+  async giveBack(client: BoxId): Promise<void> {
+    await this.hasGivenBack(this.beginGiveBack(client));
+  }
+
+  async hasGivenBack(call: Call): Promise<void> {
+    this.isReleaseAwaited = true;
+    await this.runUntil(() => call.done, {withinMs: 5_000, what: `end of release by ${call.box}`});
+    this.isReleaseAwaited = false;
   }
 
   /** A client that waits for the lock leaves some time between its questions. */
@@ -71,16 +153,17 @@ export class Locks extends Boxes<ShardsMessage> {
   }
 
   protected override get suspects(): readonly string[] {
-    return ['shards/lock.acquire'];
+    return [this.isReleaseAwaited ? 'shards/lock.release' : 'shards/lock.acquire'];
   }
 
   whatAllDid(): readonly Fact[] {
-    return this.clients.map(who => {
+    const had = this.clients.map(who => {
       const last = this.rules.holdings.findLast(({client}) => client === who);
-      const had = last === undefined ? 'never had the lock'
+      const what = last === undefined ? 'never had the lock'
         : `had the lock until t=${last.untilMs}ms`;
-      return {who, what: `${had}${this.waiting.has(who) ? ', and waits for it' : ''}`};
+      return {who, what: `${what}${this.waiting.has(who) ? ', and waits for it' : ''}`};
     });
+    return [...had, ...this.silent.facts];
   }
 
   get rows() {

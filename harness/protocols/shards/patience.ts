@@ -11,6 +11,9 @@ import type {World} from '../../world/world';
 /** On an average. */
 const LEAST_MS_BETWEEN_QUESTIONS = 5;
 
+/** A long outage lasts for more questions than a client with a limit is likely to ask. */
+export const OUTAGE = {questions: 1_100, msMost: 300_000} as const;
+
 /** Counts the questions of one type that each box has asked. */
 export class AskedCount {
   private readonly counts = new Map<BoxId, number>();

@@ -74,8 +74,8 @@ export class ShardsWatch implements Observer {
     const isNew = asked.type === 'Do' && this.ledger.doneBefore(
       this.ledger.shards[asked.shard]!, asked.session) === undefined;
     this.groups.answered(box, asked, answer);
-    if (asked.type === 'Do' && isNew && answer.type === 'Done' && answer.ok) {
-      this.clients.wasDone(box, from, asked, answer.outcome);
+    if (asked.type === 'Do' && answer.type === 'Done' && answer.ok) {
+      this.clients.served(from, {group: box, asked, outcome: answer.outcome, isNew});
     }
   }
 

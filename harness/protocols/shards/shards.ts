@@ -17,7 +17,8 @@ import type {AskedByHand} from './by-hand';
 import type {GroupServers} from './group-servers';
 import type {Ledger, LedgerShard} from './ledger';
 import {inWords} from './notation';
-import {AskedCount, expectPatience} from './patience';
+import {AskedCount, expectPatience, OUTAGE} from './patience';
+import {WaitingClients} from './waiting';
 
 /** Long enough for many messages to be lost. */
 const DONE_WITHIN_MS = 5_000;
@@ -41,6 +42,7 @@ export class Shards extends Boxes<ShardsMessage> {
   /** The function that what is waited for depends on. */
   private mayOwe = '';
   private readonly asked: AskedCount;
+  private readonly waiting: WaitingClients;
   /** Commands of the test itself. */
   private commands = 0;
 
@@ -57,6 +59,7 @@ export class Shards extends Boxes<ShardsMessage> {
     this.movers = boxes.movers;
     this.clients = boxes.clients;
     this.asked = new AskedCount(world, 'Do');
+    this.waiting = new WaitingClients(world);
   }
 
   /** The configuration that clients go by. */
@@ -146,6 +149,22 @@ export class Shards extends Boxes<ShardsMessage> {
     });
   }
 
+  /** Lets time pass until a group's answer to this client is held back. */
+  async answerIsHeld(client: BoxId): Promise<void> {
+    this.mayOwe = 'shards/shard-client.perform';
+    await this.runUntil(() => this.held({type: 'Done', to: client}).length > 0, {
+      withinMs: DONE_WITHIN_MS, what: `question of ${client} to a group`,
+    });
+  }
+
+  /** Lets time pass until a client has asked very often, or for minutes. Returns the time in ms. */
+  async letAskInVain(client: BoxId): Promise<number> {
+    const {nowMs: sinceMs, asked} = this;
+    const enough = asked.of(client) + OUTAGE.questions;
+    await this.world.run(sinceMs + OUTAGE.msMost, () => asked.of(client) >= enough);
+    return this.nowMs - sinceMs;
+  }
+
   whatAllDid(): readonly Fact[] {
     const {configurations: {current, next}, shards} = this.ledger;
     const moving = shards.filter(({holder}) => holder === null).map(({shard, from}) =>
@@ -155,7 +174,7 @@ export class Shards extends Boxes<ShardsMessage> {
         who: REGISTER,
         what: `holds ${inWords(current)}${next === null ? '' : `, and next ${inWords(next)}`}`,
       },
-      ...moving, ...this.groupServers.whatAllDid(),
+      ...moving, ...this.waiting.facts, ...this.groupServers.whatAllDid(),
     ];
   }
 

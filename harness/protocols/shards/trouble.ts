@@ -78,7 +78,12 @@ class Trouble {
   private operation(): KvOperation {
     const {chance} = this.scene;
     const key = chance.pick(KEYS);
-    return chance.happens(0.6) ? {op: 'append', key, value: 'a'} : {op: 'get', key};
+    if (chance.happens(0.5)) return {op: 'append', key, value: 'a'};
+    if (chance.happens(0.6)) return {op: 'get', key};
+    return chance.pick<KvOperation>([
+      {op: 'set', key, value: 's'}, {op: 'delete', key},
+      {op: 'compareAndSet', key, expected: null, value: 'c'},
+    ]);
   }
 
   /** A mover that does something stops, and one that has stopped goes on. */

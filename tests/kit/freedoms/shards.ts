@@ -6,6 +6,29 @@
 import type {Freedom} from './freedom';
 
 const PAGE = 'labs/11-shards/README.md';
+const WAITS = {page: PAGE, says: 'It may wait up to a second between two questions'};
+const READS_AGAIN = {page: PAGE, says: 'a client may send it without a session'};
+
+/** The client waits after every try. `duration` is code that can use `tries`. */
+function clientWaits(id: string, duration: string): Freedom {
+  return {
+    id, change: `a client waits ${duration} ms after each try`, allowedBy: WAITS,
+    edits: {'shards/shard-client.ts': [
+      ['    for (;;) {', '    for (let tries = 0; ; tries++) {'],
+      ['      if (reply === null) continue;\n', ''], ['wait(REST_MS)', `wait(${duration})`],
+    ]},
+  };
+}
+
+function lockWaits(id: string, duration: string): Freedom {
+  return {
+    id, change: `a client waits ${duration} ms while the lock is taken`, allowedBy: WAITS,
+    edits: {'shards/lock.ts': [
+      ['  for (;;) {', '  for (let tries = 0; ; tries++) {'],
+      ['Math.min(LEASE_MS - ageMs, LEASE_MS / 10)', duration],
+    ]},
+  };
+}
 
 export const freedoms: readonly Freedom[] = [
   {
@@ -57,5 +80,58 @@ export const freedoms: readonly Freedom[] = [
         '{number, isServed: true, data: {values: {}, sessions: {}, from: id}}'],
     ]},
     allowedBy: {page: PAGE, says: 'any object that is plain JSON'},
+  },
+  clientWaits('client-waits-100', '100'),
+  clientWaits('client-waits-a-second', '1_000'),
+  clientWaits('client-backs-off', 'Math.min(10 * 2 ** tries, 1_000)'),
+  lockWaits('lock-waits-995', '995'),
+  lockWaits('lock-waits-a-second', '1_000'),
+  lockWaits('lock-backs-off', 'Math.min(10 * 2 ** tries, 1_000)'),
+  {
+    ...lockWaits('lock-backs-off-for-ever', '10 * 2 ** tries'),
+    forbiddenBy: {page: PAGE, says: 'so give a backoff that limit'},
+  },
+  {
+    id: 'mover-waits', change: 'a mover waits a second after a write that the register refused',
+    edits: {'shards/mover.ts': [[
+      '      await configurations.write({current, next: wanted}, version);',
+      '      if (await configurations.write({current, next: wanted}, version)) continue;\n' +
+      '      await new Promise(resolve => { setTimeout(resolve, 1_000); });',
+    ]]},
+  },
+  {
+    id: 'get-without-session', change: 'a client sends get without a session',
+    edits: {'shards/shard-client.ts': [[
+      'shard, command);',
+      'shard, operation.op === \'get\' ? {session: null, operation} : command);',
+    ]]},
+    allowedBy: READS_AGAIN,
+  },
+  {
+    id: 'get-with-new-serials', change: 'a client repeats a get with a new serial',
+    edits: {'shards/shard-client.ts': [[
+      'shard, command);', 'shard, operation.op !== \'get\' ? command\n' +
+      '        : {session: {clientId: side.id, serial: ++this.serial}, operation});',
+    ]]},
+    allowedBy: READS_AGAIN, hides: 'reads-again',
+  },
+  {
+    id: 'reads-again', change: 'a group answers a repeated get with the current value',
+    edits: {'shards/shard-server.ts': [[
+      '  if (session === null) return',
+      '  if (session === null || operation.op === \'get\') return',
+    ]]},
+    allowedBy: {page: PAGE, says: 'a group may answer a repeated one with the current value'},
+    hides: 'get-without-session',
+  },
+  {
+    id: 'constants-in-the-module', change: 'a group keeps what startGroup was told in a variable',
+    edits: {'shards/shard-server.ts': [
+      ['export function startGroup(', 'let count = 0;\n\nexport function startGroup('],
+      ['  return {\n    shards: shards',
+        '  count = shards.length;\n  return {\n    shards: shards'],
+      ['  const {isServed, data} =', '  if (shard >= count) return {ok: false};\n' +
+                                     '  const {isServed, data} ='],
+    ]},
   },
 ];

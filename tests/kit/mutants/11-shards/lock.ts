@@ -49,7 +49,7 @@ export const mutants = mutantsOf(11, 'shards/lock.ts', {
     mistake: 'gives back the lock of somebody else',
     edits: [['  if (value === client.id) await', '  if (value !== null) await']],
     caughtBy: ['gives-back-its-own'],
-    says: /C3 has the lock, and so has C2/,
+    says: /C1 erases the id of C2, whose lease is not over/,
   },
   'L-keeps-it': {
     mistake: 'does not give the lock back',
@@ -62,5 +62,31 @@ export const mutants = mutantsOf(11, 'shards/lock.ts', {
     edits: [['if (isWritten && client.nowMs < untilMs)', 'if (isWritten)']],
     caughtBy: ['late-answer'],
     says: /that time is still to come/,
+  },
+  'L-release-tries-again': {
+    mistake: 'checks the holder once, and then writes null until the register takes it',
+    edits: [['  if (value === client.id) await client.holder.write(null, version);',
+             '  if (value !== client.id) return;\n  let latest = version;\n' +
+             '  while (!await client.holder.write(null, latest)) {\n' +
+             '    latest = (await client.holder.read()).version;\n  }']],
+    caughtBy: ['late-release', 'shared'],
+    says: /C\d erases the id of C\d, whose lease is not over/,
+    golden: true,
+  },
+  'L-gives-up': {
+    mistake: 'acts as if it had the lock after 1,000 tries',
+    edits: [['  for (;;) {', '  for (let tries = 0; ; tries++) {\n' +
+                             '    if (tries === 1_000) return client.nowMs + LEASE_MS;']],
+    caughtBy: ['never-gives-up'],
+    says: /C1 has the lock, and so has C2/,
+  },
+  'L-gives-up-writing': {
+    mistake: 'throws after 100 writes that the register refused',
+    edits: [
+      ['  for (;;) {', '  for (let writes = 0; ;) {'],
+      [WRITES, `${WRITES}    if (++writes === 100) throw new Error('too busy');\n`],
+    ],
+    caughtBy: ['never-gives-up'],
+    says: /too busy/,
   },
 });

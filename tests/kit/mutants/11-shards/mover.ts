@@ -94,4 +94,32 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
     caughtBy: ['others-are-served'],
     says: /in configuration 2 it stays where it is/,
   },
+  'M-gives-up-installing': {
+    mistake: 'waits a minute for the next group, and then throws',
+    edits: [['  await mover.install(to, shard, number, data);',
+             '  const isLate = await Promise.race([\n' +
+             '    mover.install(to, shard, number, data).then(() => false),\n' +
+             '    new Promise(resolve => { setTimeout(() => resolve(true), 60_000); }),\n  ]);\n' +
+             '  if (isLate) throw new Error(\'no answer\');']],
+    caughtBy: ['mover-outage'],
+    says: /no answer/,
+  },
+  'M-gives-up': {
+    mistake: 'resolves after half a minute, whether the shards have arrived or not',
+    edits: [['export async function changeTo(mover: Mover, wanted: Configuration): Promise<void> {',
+             'export function changeTo(mover: Mover, wanted: Configuration): Promise<void> {\n' +
+             '  return Promise.race([\n' +
+             '    lead(mover, wanted), new Promise<void>(end => { setTimeout(end, 30_000); }),\n' +
+             '  ]);\n}\n\n' +
+             'async function lead(mover: Mover, wanted: Configuration): Promise<void> {']],
+    caughtBy: ['mover-outage'],
+    says: /changeTo resolves when/,
+  },
+  'M-skips-empty-shards': {
+    mistake: 'takes a shard without keys for nothing to hand on',
+    edits: [['if (data === null) return;',
+             'if (data === null || Object.keys(data.values).length === 0) return;']],
+    caughtBy: ['moves'],
+    says: /before shard 1 has arrived at G1/,
+  },
 });

@@ -43,4 +43,55 @@ export const mutants = mutantsOf(11, 'shards/shard-client.ts', {
     caughtBy: ['answer-lost'],
     says: /C1 says that the outcome is null, and the group has answered 2/,
   },
+  'K-gives-up-when-refused': {
+    mistake: 'resolves to null after 1,000 refusals',
+    edits: [
+      ['    for (;;) {', '    for (let refusals = 0; ;) {'],
+      ['      this.known = undefined;',
+       '      if (++refusals === 1_000) return null;\n      this.known = undefined;'],
+    ],
+    caughtBy: ['long-frozen'],
+    says: /says that its operation is done, and no group has done it/,
+  },
+  'K-gives-up-after-100': {
+    mistake: 'resolves to null after 100 tries',
+    edits: [['    for (;;) {',
+             '    for (let tries = 0; ; tries++) {\n      if (tries === 100) return null;']],
+    caughtBy: ['long-silent', 'long-frozen'],
+    says: /says that its operation is done, and no group has done it/,
+    golden: true,
+  },
+  'K-false-is-no-answer': {
+    mistake: 'asks again if the outcome is false',
+    edits: [['reply?.ok === true', 'reply?.ok === true && reply.outcome !== false']],
+    caughtBy: ['outcome-7', 'outcome-5'],
+    says: /No answer to C1/,
+    golden: true,
+  },
+  'K-null-is-no-answer': {
+    mistake: 'asks again if the outcome is null',
+    edits: [['reply?.ok === true', 'reply?.ok === true && reply.outcome !== null']],
+    caughtBy: ['outcome-1'],
+    says: /No answer to C1/,
+  },
+  'K-null-for-falsy': {
+    mistake: 'resolves to null in place of false, 0 and ""',
+    edits: [['return reply.outcome;', 'return reply.outcome || null;']],
+    caughtBy: ['outcome-3', 'outcome-5', 'outcome-7'],
+    says: /says that the outcome is null, and the group has answered (0|false)/,
+  },
+  'K-null-for-empty': {
+    mistake: 'takes an empty value for a missing one',
+    edits: [['return reply.outcome;', 'return reply.outcome === \'\' ? null : reply.outcome;']],
+    caughtBy: ['outcome-10'],
+    says: /says that the outcome is null, and the group has answered ""/,
+  },
+  'K-session-only-for-append': {
+    mistake: 'sends set, delete and compareAndSet without a session',
+    edits: [['shard, command);', 'shard, operation.op === \'append\' ? command\n' +
+                                 '        : {session: null, operation});']],
+    caughtBy: ['outcome-1', 'outcome-4', 'outcome-6'],
+    says: /once, and it was done twice — every write needs a session/,
+    golden: true,
+  },
 });

@@ -36,7 +36,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
     mistake: 'knows only the very last command of a client again',
     edits: [['serial <= last.serial', 'serial === last.serial']],
     caughtBy: ['earlier'],
-    says: /the value of this key was "ab"/,
+    says: /the value of this key was "ab": it has done append "a" to "x" a second time/,
   },
   'G-sessions-stay': {
     mistake: 'hands on the values of a shard, and not what clients were answered',
@@ -165,8 +165,8 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
        '  served.add(`${group.id} ${shard}`);\n' +
        '  group.memory.shards[shard] = {number, isServed'],
     ],
-    caughtBy: ['servers-crash'],
-    says: /refuses a command for shard \d, which it serves/,
+    caughtBy: ['hands-on'],
+    says: /a restart keeps group\.memory, and loses every variable outside of it/,
     golden: true,
   },
 });

@@ -7,7 +7,7 @@ import type {Group} from '../listed';
 
 const UP_TO_YOU = {
   file: 'labs/11-shards/README.md',
-  text: 'How much longer it waits between two questions is up to you.',
+  text: 'It may wait up to a second between two questions',
 };
 const WAITS = 'await client.wait(Math.min(LEASE_MS - ageMs, LEASE_MS / 10)…';
 const FREEZES = 'if (one.isServed && number > one.number) Object.assign(one,…';
