@@ -5,6 +5,7 @@
  * all from one folder: a `skeleton` if there is one, the outermost with files of the labs if not.
  * A file whose name is nearly a lab's is taken for it where the lab's own name is missing.
  * A lab's own tests count beside its files, too: who uploads single files has no folder `tests`.
+ * So do the files of electives; flat-files.ts puts them into their folders.
  * A student's own package.json, tsconfig, .npmrc, node_modules and the like never are. What stands
  * in the place of a lab's file and is none (a link, a device) is refused, with the reason.
  * Read next: lab-names.ts, for near names; submission.ts, which writes what was taken.
@@ -13,7 +14,7 @@ import {PLAIN, tidy} from '../../report/look';
 import {cut} from '../../world/text-layout';
 import {isSkipped} from './file-tree';
 import type {HandedIn} from './file-tree';
-import {fartherNames, splitPath, withLabNames} from './lab-names';
+import {electiveFileNamed, fartherNames, splitPath, withLabNames} from './lab-names';
 import type {FartherNames, Gap, Named} from './lab-names';
 import {NoCode, Refused} from './refused';
 
@@ -50,7 +51,8 @@ const TEST = /^tests\/[\w.-]+(?<!\.d)\.ts$/;
 export function choose(handedIn: readonly HandedIn[], labFiles: ReadonlySet<string>): Choice {
   if (handedIn.length === 0) throw new NoCode('it is empty');
   const {items, gaps} = withLabNames(handedIn, labFiles);
-  const root = rootOf(items, labFiles) ?? rootByFartherNames(items, labFiles);
+  const root = rootOf(items, name => rootBy(name, labFiles)) ??
+    rootOf(items, name => rootByFlatFile(name, labFiles)) ?? rootByFartherNames(items, labFiles);
   const folders = new Set([...labFiles].map(file => splitPath(file).folder));
   const names = new Set(items.map(({name}) => name));
   const taken = new Map<string, HandedIn>();
@@ -99,7 +101,7 @@ function isCode(name: string, folders: ReadonlySet<string>): boolean {
 
 function isOrdinary(item: HandedIn, name: string, labFiles: ReadonlySet<string>): boolean {
   if (item.not === undefined) return true;
-  if (!labFiles.has(name)) return false;
+  if (!labFiles.has(name) && electiveFileNamed(name, labFiles) === undefined) return false;
   throw new Refused(`${name} is ${item.not}: ${item.remedy ?? 'hand in the file itself'}`);
 }
 
@@ -137,10 +139,12 @@ function rootByFartherNames(items: readonly Named[], labFiles: ReadonlySet<strin
 }
 
 /** The folder that is the student's skeleton, '' or with a '/' at its end. */
-function rootOf(items: readonly Named[], labFiles: ReadonlySet<string>): string | undefined {
+function rootOf(
+  items: readonly Named[], rootByName: (name: string) => string | undefined,
+): string | undefined {
   const found = new Map<string, number>();
   for (const {name} of items) {
-    const folder = rootBy(name, labFiles);
+    const folder = rootByName(name);
     if (folder === undefined || isSkipped(folder) || depthOf(folder) > DEPTH_MOST) continue;
     found.set(folder, (found.get(folder) ?? 0) + 1);
   }
@@ -161,6 +165,12 @@ function rootBy(name: string, labFiles: ReadonlySet<string>): string | undefined
   const outer = splitPath(folder.slice(0, -1)).folder;
   const inside = name.slice(outer.length);
   return labFiles.has(inside) && !inside.startsWith(TESTS) ? outer : undefined;
+}
+
+/** Finds the folder of an elective's file that came without its own: 'mine/' for 'mine/lock.ts'. */
+function rootByFlatFile(name: string, labFiles: ReadonlySet<string>): string | undefined {
+  const {folder, file} = splitPath(name);
+  return electiveFileNamed(file, labFiles) === undefined ? undefined : folder;
 }
 
 function preferred(folder: string): number {

@@ -69,6 +69,6 @@ function isImported(texts: string, {name}: HandedIn): boolean {
 }
 
 /** In any case: on some machines two such names would be one file. */
-function hasName(texts: ReadonlyMap<string, Buffer>, name: string): boolean {
+export function hasName(texts: ReadonlyMap<string, Buffer>, name: string): boolean {
   return [...texts.keys()].some(other => other.toLowerCase() === name.toLowerCase());
 }

@@ -58,7 +58,7 @@ export function withLabNames(
     const near = nearName(file);
     const lab = byKey.get(near?.key);
     if (near === undefined || lab === undefined || item.not !== undefined || isSkipped(name) ||
-      !mayHold(folder, lab) || exact.has(folder + lab.file)) continue;
+      exact.has(folder + lab.file) || isInFolderBeside(folder, lab, exact)) continue;
     const wanted = folder + lab.file;
     found.set(wanted, [...found.get(wanted) ?? [], {...near, item}]);
   }
@@ -67,9 +67,15 @@ export function withLabNames(
   return {gaps, items: named.map(({item, name}) => ({item, name: names.get(item) ?? name}))};
 }
 
-/** Files of electives lie in folders of their own; the others may lie anywhere. */
-function mayHold(folder: string, {folder: own}: LabFile): boolean {
-  return own === '' || own === 'tests/' || `/${folder}`.endsWith(`/${own}`);
+/** A near name beside an elective's folder counts only if the folder lacks the file. */
+function isInFolderBeside(folder: string, lab: LabFile, names: ReadonlySet<string>): boolean {
+  return lab.folder !== 'tests/' && names.has(folder + lab.folder + lab.file);
+}
+
+/** Finds 'shards/lock.ts' for 'lock.ts', unless another lab has a file of that name, too. */
+export function electiveFileNamed(file: string, labFiles: ReadonlySet<string>): string | undefined {
+  const [only, ...others] = [...labFiles].filter(name => splitPath(name).file === file);
+  return others.length > 0 || only === file || only?.startsWith('tests/') ? undefined : only;
 }
 
 /** 'raft/tests/' for 'raft/Tests/', unless several folders may be meant. */

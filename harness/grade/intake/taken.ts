@@ -11,6 +11,7 @@ import {choose, FILE_BYTES_MOST} from './choose';
 import type {Choice} from './choose';
 import type {HandedIn, FileTree} from './file-tree';
 import {withFartherNames} from './farther-names';
+import {withElectiveFolders} from './flat-files';
 import {splitPath} from './lab-names';
 import {NoCode, Refused} from './refused';
 
@@ -36,15 +37,16 @@ export async function takeFrom(tree: FileTree): Promise<Taken> {
   const read = await tree.read(new Set([...taken.values(), ...[...farther.values()].flat()]
     .filter(({bytes}) => bytes <= FILE_BYTES_MOST).map(({name}) => name)));
   const texts = new Map([...taken].map(([name, item]) => [name, checkedText(read, item, name)]));
-  const found = withFartherNames({texts, taken, farther}, item =>
+  const named = withFartherNames({texts, taken, farther}, item =>
     checkedText(read, item, splitPath(item.name).file));
+  const found = withElectiveFolders(named, LAB_FILES);
   if (![...found.texts.keys()].some(name => LAB_FILES.has(name))) {
-    throw new NoCode(found.unclear[0] ?? 'none of the labs\' files is in it');
+    throw new NoCode(named.unclear[0] ?? 'none of the labs\' files is in it');
   }
   return takenOf(found.texts, {
     passedOver: remarks.passedOver, writtenAt: timesOf(found.taken),
-    renamed: [...remarks.renamed, ...found.renamed],
-    unclear: [...remarks.unclear, ...found.unclear],
+    renamed: [...remarks.renamed, ...named.renamed],
+    unclear: [...remarks.unclear, ...named.unclear, ...found.unclear],
   });
 }
 

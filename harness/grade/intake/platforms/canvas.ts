@@ -9,6 +9,7 @@
  */
 import type fs from 'node:fs';
 import {isArchive} from '../open-file-tree';
+import {electiveFileNamed} from '../lab-names';
 import {LAB_FILES} from '../taken';
 import {groupedBy} from './platform';
 import type {Platform, PlatformEntry} from './platform';
@@ -150,5 +151,6 @@ function withoutNumber(name: string): string {
 }
 
 function isOfLabs(name: string): boolean {
-  return LAB_FILES.has(name) || LAB_FILES.has(`tests/${name}`);
+  return LAB_FILES.has(name) || LAB_FILES.has(`tests/${name}`) ||
+    electiveFileNamed(name, LAB_FILES) !== undefined;
 }

@@ -1,0 +1,86 @@
+/**
+ * Files of electives that are handed in without their folder.
+ *
+ * Read next: ../../../../harness/grade/intake/flat-files.ts.
+ */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import {submissionsIn, take} from '../../../../harness/grade/intake/submission';
+import type {Taken} from '../../../../harness/grade/intake/submission';
+import {allLabs} from '../../../../harness/scenario/labs';
+import {removeFolder} from '../../../../harness/system/remove-folder.js';
+
+type Files = Readonly<Record<string, string>>;
+
+describe('files of an elective without their folder', () => {
+  let folder = '';
+  beforeEach(() => { folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-flat-')); });
+  afterEach(() => removeFolder(folder));
+
+  function write(files: Files): void {
+    for (const [name, text] of Object.entries(files)) {
+      fs.mkdirSync(path.dirname(path.join(folder, name)), {recursive: true});
+      fs.writeFileSync(path.join(folder, name), text);
+    }
+  }
+
+  function handIn(files: Files): Promise<Taken> {
+    write(files);
+    return take({name: 'kim', path: folder});
+  }
+
+  const textsIn = ({texts}: Taken): Files =>
+    Object.fromEntries([...texts].map(([name, text]) => [name, text.toString()]));
+
+  for (const {name, files} of allLabs().filter(({elective}) => elective !== undefined)) {
+    const wanted = Object.fromEntries(files.map(({file}) => [file, `// ${file}`]));
+    const named = (nameOf: (stem: string, place: number) => string): Files => Object.fromEntries(
+      files.map(({file}, place) => [nameOf(path.basename(file, '.ts'), place), `// ${file}`]));
+
+    for (const form of ['NAME.ts', 'my lab/NAME.ts', 'NAME (1).ts', 'ada_NAME.ts']) {
+      it(`are taken for ${name}, as ${form}`, async () => {
+        const taken = await handIn(named(stem => form.replace('NAME', stem)));
+        expect(textsIn(taken)).to.deep.equal(wanted);
+      });
+    }
+
+    it(`are taken for ${name}, beside a core lab`, async () => {
+      const taken = await handIn({...named(stem => `${stem}.ts`), 'log.ts': 'log'});
+      expect(textsIn(taken)).to.deep.equal({...wanted, 'log.ts': 'log'});
+    });
+
+    it(`are taken for ${name}, from a download of Canvas`, async () => {
+      write(named((stem, place) => `kimlee_4711_90${place}_${stem}${place === 0 ? '-1' : ''}.ts`));
+      const [submission] = submissionsIn(folder);
+      expect(textsIn(await take(submission!))).to.deep.equal(wanted);
+    });
+  }
+
+  it('bring their helpers along', async () => {
+    const [lock, waits] = ['import \'#solution/shards/waits\';', 'import "#solution/shards/time";'];
+    expect(textsIn(await handIn({'lock.ts': lock, 'waits.ts': waits, 'time.ts': 't'})))
+      .to.deep.equal({'shards/lock.ts': lock, 'shards/waits.ts': waits, 'shards/time.ts': 't'});
+  });
+
+  it('leave a core lab its helper of the same name', async () => {
+    const files = {
+      'compaction.ts': 'import \'#solution/tools\';', 'tools.ts': 'import \'#solution/snapshots\';',
+      'snapshots.ts': 'mine',
+    };
+    expect(textsIn(await handIn(files))).to.deep.equal(files);
+  });
+
+  it('do not replace a file in the folder, and a person is told', async () => {
+    const taken = await handIn({'shards/lock.ts': 'inside', 'lock.ts': 'beside'});
+    expect(textsIn(taken)['shards/lock.ts']).to.equal('inside');
+    expect(taken.unclear)
+      .to.deep.equal(['there are both lock.ts and shards/lock.ts: shards/lock.ts was taken']);
+  });
+
+  it('do not decide which folder is the skeleton', async () => {
+    expect(textsIn(await handIn({'worker.ts': 'a tool', 'raft/log.ts': 'log'})))
+      .to.deep.equal({'log.ts': 'log'});
+  });
+});
