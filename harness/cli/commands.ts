@@ -156,7 +156,8 @@ function addShards(program: Command): void {
     .option('--port <port>', 'port of any server of the cluster (default: 7001)')
     .option('--data <folder>', 'the data folder of the cluster, in place of the port');
   const addMover = (command: Command): Command => addPlace(command)
-    .option('--crash-after <count>', 'the mover crashes after so many questions');
+    .option('--crash-after <step>',
+      'the mover crashes after its first freeze, install or drop, or after so many questions');
   const shards = addPlace(program.command('shards'))
     .description('show which group serves which shard of a running cluster (lab 11)')
     // A misspelt command comes with options that only the right one knows.

@@ -41,6 +41,7 @@ interface GivenForMover extends Given {
 
 /** `shards` and the commands below it share options, and any of them may have read one. */
 interface BelowShards {
+  readonly args: readonly string[];
   optsWithGlobals(): GivenForMover;
 }
 
@@ -50,7 +51,10 @@ const QUESTIONS_MOST = 1_000;
 /** Files of labs 1 to 7 that a server of a group runs. */
 const SERVER_FILES = [...RAFT_FILES, 'driver', 'framing', 'transport']
   .map(file => `#solution/${file}`);
-const GROUP_FILES = ['#solution/shards/placement', '#solution/shards/shard-server'];
+const GROUP_FILES = ['#solution/shards/shard-server'];
+/** Words for --crash-after. They mean the same for every mover, and a count does not. */
+const STEPS: ReadonlyMap<string, MoverOptions['crashAfter'] & string> =
+  new Map([['freeze', 'Freeze'], ['install', 'Install'], ['drop', 'Drop']]);
 
 /** @throws WrongUse if the code that the groups run is not written yet. */
 export function clusterOfGroups(
@@ -101,6 +105,7 @@ export async function moveCommand(
   shard: string, _own: GivenForMover, command: BelowShards,
 ): Promise<void> {
   const given = command.optsWithGlobals();
+  expectNoMore(command.args.slice(1), 'move takes one shard at a time');
   const wanted = wholeNumber(shard, 'the shard to move', 0, SHARDS - 1);
   if (given.to === undefined) throw new WrongUse('name the group that is to have it: --to 2');
   const crashAfter = questionsIn(given);
@@ -111,6 +116,7 @@ export async function moveCommand(
 
 export async function spreadCommand(_own: GivenForMover, command: BelowShards): Promise<void> {
   const given = command.optsWithGlobals();
+  expectNoMore(command.args, 'spread takes its groups as --groups 1,2');
   const crashAfter = questionsIn(given);
   const cluster = await find(given);
   const groups = given.groups?.split(',').map(name => groupNamed(name.trim(), cluster)) ??
@@ -119,8 +125,19 @@ export async function spreadCommand(_own: GivenForMover, command: BelowShards): 
   await lead({cluster, wanted, ...crashAfter}, given);
 }
 
+/** @throws WrongUse */
+function expectNoMore([word]: readonly string[], rule: string): void {
+  if (word !== undefined) throw new WrongUse(`"${word}" is one word too many: ${rule}`);
+}
+
 function questionsIn({crashAfter}: GivenForMover): Pick<MoverOptions, 'crashAfter'> {
   if (crashAfter === undefined) return {};
+  const step = STEPS.get(crashAfter);
+  if (step !== undefined) return {crashAfter: step};
+  if (!/^\d+$/.test(crashAfter)) {
+    throw new WrongUse(`--crash-after takes ${[...STEPS.keys()].join(', ')} or a number of ` +
+      `questions, not "${crashAfter}"`);
+  }
   return {crashAfter: wholeNumber(crashAfter, '--crash-after', 1, QUESTIONS_MOST)};
 }
 

@@ -65,7 +65,7 @@ export class ClusterOfGroups {
 
   /** @throws ClusterRefused */
   async start(): Promise<void> {
-    const file = await this.openFolder();
+    const file = this.openFolder();
     this.parts = this.groups.map((_, place) => this.partAt(place, file));
     const starts = await Promise.allSettled(this.parts.map(part => part.start()));
     const refused = starts.find(start => start.status === 'rejected');
@@ -127,12 +127,12 @@ export class ClusterOfGroups {
   }
 
   /** @throws ClusterRefused */
-  private async openFolder(): Promise<GroupsFile> {
-    const {data, subject, port} = this.options;
+  private openFolder(): GroupsFile {
+    const {data, port} = this.options;
     const ids = this.groups.map(({id}) => id);
     try {
       const known = expectGroups(data, this.options, ids);
-      const first: Configuration = known?.first ?? await firstConfiguration(subject, ids);
+      const first: Configuration = known?.first ?? firstConfiguration(ids);
       makeFolder(data);
       this.unlock = lockFolder(data);
       const file = {...known ?? newGroupsFile(this.options, first, port), port};
@@ -140,7 +140,6 @@ export class ClusterOfGroups {
       return file;
     } catch (error) {
       this.unlock?.();
-      if (error instanceof ClusterRefused) throw error;
       const {message} = error as Error;
       const isPlain = error instanceof RecordFileError || error instanceof FolderInUse;
       throw new ClusterRefused(isPlain ? message : `cannot keep data in ${data}: ${message}`);

@@ -123,7 +123,10 @@ export class MoverRun {
         await box.call('spread', {groups: wanted.groups});
         return 'done';
       }
-      if (current.shards[wanted.shard] === wanted.to) return 'done';
+      if (current.shards[wanted.shard] === wanted.to) {
+        if (attempt === 0) this.options.tell(`${wanted.to} has shard ${wanted.shard} already`);
+        return 'done';
+      }
       const shards = current.shards.with(wanted.shard, wanted.to);
       promised = current.number + 1;
       await box.call('change', {number: promised, shards});

@@ -9,7 +9,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {freePorts} from '../../../../harness/runtime/free-ports';
 import {expectWithin} from '../../../../harness/runtime/shards/check/in-time';
-import {copyOf, flotilla, program} from '../../cli/run-flotilla';
+import {copyOf, edit, flotilla, program} from '../../cli/run-flotilla';
 
 const STARTED_WITHIN_MS = 90_000;
 const ENDED_WITHIN_MS = 30_000;
@@ -31,6 +31,8 @@ describe('npx flotilla shards', () => {
     for (const file of ['mover', 'placement', 'shard-server']) {
       fs.cpSync(`reference/shards/${file}.ts`, path.join(mine.path, `shards/${file}.ts`));
     }
+    // The first configuration must not depend on it.
+    edit(mine.path, 'shards/placement.ts', 'a < b ? -1 : 1', 'a < b ? 1 : -1');
     cluster = spawn(process.execPath, [program, ...clusterWords(
       '--subject', mine.path, '--raft', 'reference')], {stdio: ['ignore', 'pipe', 'inherit']});
     cluster.stdout!.setEncoding('utf8').on('data', (text: string) => { said += text; });
@@ -56,9 +58,15 @@ describe('npx flotilla shards', () => {
     expect(code).to.equal(0);
   });
 
+  it('says that a group has a shard already', () => {
+    const {code, out} = flotilla(['shards', 'move', '7', '--to', '2', '--port', port]);
+    expect(out).to.match(/^G2 has shard 7 already\n/);
+    expect(code).to.equal(0);
+  });
+
   it('moves a shard, and finishes what a crashed mover began', () => {
     const crashed = flotilla(['shards', 'move', '3', '--to', '2', '--data', data,
-      '--crash-after', '4']);
+      '--crash-after', 'freeze']);
     expect(crashed.out).to.match(/^4\. G1 freezes shard 3\nThe mover has crashed\./m)
       .and.to.match(/\nShard 3 is on its way from G1 to G2\n$/);
     expect(crashed.code).to.equal(0);
@@ -94,6 +102,9 @@ describe('npx flotilla shards', () => {
       [['shards', 'move', '3', '--to', '3', ...here], /no group "3": the cluster has G1, G2$/m],
       [['shards', 'move', '3', ...here], /name the group that is to have it: --to 2$/m],
       [['shards', 'move', '3', '--to', '1', '--crash-after', '0', ...here], /--crash-after takes/],
+      [['shards', 'move', '3', '4', '--to', '2', ...here], /"4" is one word too many: move/],
+      [['shards', 'spread', '1', ...here], /"1" is one word too many: spread/],
+      [['shards', 'move', '3', '--to', '1', '--crash-after', 'x', ...here], /takes freeze, inst/],
       [['shards', 'spread', '--groups', '1,,2', ...here], /no group ""/],
       [['shards', '--port', nobody], /no server answers at port \d+\. Start groups with: npm/],
       [['shards', '--data', folder], /holds no cluster of groups$/m],
@@ -102,7 +113,7 @@ describe('npx flotilla shards', () => {
       [clusterWords('--subject', 'skeleton'),
         /^flotilla: skeleton\/\w+\.ts: \w+\(\) is not written yet, .* --raft$/m],
       [clusterWords('--subject', 'skeleton', '--raft', 'reference'),
-        /skeleton\/shards\/placement\.ts: place\(\) is not written yet \(lab 11\)$/m],
+        /skeleton\/shards\/shard-server\.ts: startGroup\(\) is not written yet \(lab 11\)$/m],
       [clusterWords('--raft', 'nowhere'), /there is no folder "nowhere"/],
       [['cluster', '--groups', '2', '--check', '--subject', 'skeleton'],
         /^flotilla: skeleton\/\w+\.ts: \w+\(\) is not written yet, .* --raft$/m],
