@@ -13,7 +13,7 @@ import type {ClusterEvent, ClusterOptions} from '../runtime/cluster';
 import {FaultInjector} from '../runtime/fault-injector';
 import {freePorts} from '../runtime/free-ports';
 import {StatusLines} from '../runtime/status-lines';
-import {carryOutOrder} from '../runtime/typed-orders';
+import {ordersInTurn} from '../runtime/typed-orders';
 import {findSubject} from '../scenario/subject';
 import type {Subject} from '../scenario/subject';
 import {checkCluster} from './cluster-check';
@@ -93,11 +93,10 @@ export async function clusterCommand(given: Given): Promise<void> {
   if (!isInterrupted) {
     process.stdout.write(`${introduction(chosen)}\n\n`);
     lines.begin();
+    const order = ordersInTurn({cluster, stop: interrupts.take}, text => lines.print(text));
     hearTypedLines(line => {
       lines.typed(line);
-      if (line === '') return;
-      void carryOutOrder(line, {cluster, stop: interrupts.take})
-        .then(answer => lines.print(`${line}: ${answer}`));
+      if (line !== '') void order(line);
     });
   }
   const parts = 'parts' in cluster ? cluster.parts : [cluster];

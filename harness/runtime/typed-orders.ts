@@ -2,44 +2,89 @@
  * Lines that a person types below the table of a running cluster: `kill S2`, `set foo 42`, `stop`.
  *
  * They do the same on every system, without redis-cli and without signals.
- * Promises: each line gets one answer. A request goes to the server that leads, or first to the one
- * that the line names.
+ * Promises: each line gets one answer, and lines are carried out in order. A request goes to the
+ * server that leads, or first to the one that the line names. It is sent again only if it was
+ * certainly not done.
  * Read next: reply-text.ts; cluster.ts.
  */
 import net from 'node:net';
+import {setTimeout as wait} from 'node:timers/promises';
 import type {ServerId} from '../raft/messages';
 import type {Cluster} from './cluster';
 import {replyText} from './reply-text';
 
 export interface OrderParts {
-  readonly cluster: Pick<Cluster, 'addresses' | 'view' | 'leader' | 'kill' | 'startAgain'>;
+  readonly cluster: Pick<Cluster, 'addresses' | 'view' | 'leader' | 'kill' | 'startAgain'> & {
+    /** The groups of lab 11, G1 first. */
+    readonly parts?: readonly Pick<Cluster, 'leader'>[];
+  };
   /** Ends the whole cluster in good order. */
   stop(): void;
 }
 
-const HELP = 'kill S2, kill leader, start S2 (if it has ended), ' +
-  'set foo 42, get foo, S2 get foo (asks S2 first), stop';
 /** A server that does not lead names the one that does; during an election that may change. */
 const REDIRECTS_MOST = 5;
 const MOVED = /^-MOVED \d+ \S+:(\d+)\r\n/;
+/** A request waits out an election: it is tried so often, with a pause in between. */
+const TRIES_MOST = 30;
+const PAUSE_MS = 100;
+/** A server that hangs must not block the lines that follow for ever. */
+const SILENT_MS_MOST = 15_000;
+
+/** Returns a function that takes lines. Each line begins when the one before has its answer. */
+export function ordersInTurn(
+  parts: OrderParts, print: (text: string) => void,
+): (line: string) => Promise<void> {
+  let last = Promise.resolve();
+  return line => last = last.then(async () => {
+    print(`${line}: ${await carryOutOrder(line, parts)}`);
+  });
+}
 
 /** @returns the answer for the person. */
 export async function carryOutOrder(line: string, {cluster, stop}: OrderParts): Promise<string> {
-  const [first = '', second = ''] = line.split(/\s+/);
-  const named = serverCalled(first, cluster);
-  if (first === 'help') return HELP;
-  if (first === 'kill') return killServer(second, cluster);
-  if (first === 'start') return startServer(second, cluster);
+  const [first = '', ...words] = line.split(/\s+/);
+  if (first === 'help') return helpFor(cluster);
+  if (first === 'kill') return killServer(words, cluster);
+  if (first === 'start') return tooMany(words, 1) ?? startServer(words[0] ?? '', cluster);
   if (first === 'stop') {
+    if (words.length > 0) return 'stop ends all servers, and takes no name: type stop, or kill S2';
     stop();
     return 'all servers stop';
   }
-  const server = named ?? cluster.leader() ?? cluster.view().find(({isUp}) => isUp)?.id;
-  if (server === undefined) return 'no server is up';
-  return request(named === undefined ? line : line.slice(first.length).trim(), server, cluster);
+  const named = serverCalled(first, cluster);
+  if (named === undefined) return requestPatiently(line, cluster);
+  return (await request(line.slice(first.length).trim(), named, cluster)).text;
 }
 
-function killServer(name: string, cluster: OrderParts['cluster']): string {
+function helpFor({parts = []}: OrderParts['cluster']): string {
+  return `kill S2, kill leader${parts.length > 1 ? ' G2' : ''}, start S2 (if it has ended), ` +
+    'set foo 42, get foo, S2 get foo (asks S2 first), stop';
+}
+
+function tooMany(words: readonly string[], most: number): string | undefined {
+  return words.length > most ? `"${words[most]!}" is one word too many: nothing was done`
+    : undefined;
+}
+
+function killServer(words: readonly string[], cluster: OrderParts['cluster']): string {
+  const [name = '', group] = words;
+  const {parts} = cluster;
+  const isOfGroup = name === 'leader' && parts !== undefined;
+  const refusal = tooMany(words, isOfGroup ? 2 : 1);
+  if (refusal !== undefined) return refusal;
+  if (!isOfGroup || group === undefined && parts.length === 1) return killNamed(name, cluster);
+  const ids = parts.map((_, place) => `G${place + 1}`);
+  const id = `G${group?.replace(/^g/i, '') ?? ''}`;
+  if (!ids.includes(id)) {
+    return `${group === undefined ? 'each group has a leader' : 'no such group'}: type ` +
+      ids.map(one => `kill leader ${one}`).join(' or ');
+  }
+  const leader = parts[ids.indexOf(id)]!.leader();
+  return leader === undefined ? `nobody leads ${id} now` : killNamed(leader, cluster);
+}
+
+function killNamed(name: string, cluster: OrderParts['cluster']): string {
   const server = serverCalled(name, cluster);
   if (server === undefined) {
     if (name === 'leader') return 'nobody leads now';
@@ -69,27 +114,53 @@ function serverCalled(name: string, cluster: OrderParts['cluster']): ServerId | 
   return Object.keys(cluster.addresses).find(id => id === name.toUpperCase());
 }
 
-async function request(
-  line: string, server: ServerId, {addresses}: OrderParts['cluster'],
-): Promise<string> {
-  let {port} = addresses[server]!;
-  for (let redirects = 0; redirects < REDIRECTS_MOST; redirects++) {
-    const bytes = await bytesSaid(port, line);
-    const moved = MOVED.exec(bytes);
-    if (moved === null) return bytes === '' ? `no answer at port ${port}` : replyText(bytes);
-    port = Number(moved[1]);
-  }
-  return 'the servers do not agree on who leads: ask again in a moment';
+interface Reply {
+  readonly text: string;
+  /** True if no leader was reached, so that the request was certainly not done. */
+  readonly mayRepeat: boolean;
 }
 
-/** All that a server answers to the line, one character a byte; nothing if it is down. */
-function bytesSaid(port: number, line: string): Promise<string> {
+async function requestPatiently(line: string, cluster: OrderParts['cluster']): Promise<string> {
+  for (let tries = 1; ; tries++) {
+    const server = cluster.leader() ?? cluster.view().find(({isUp}) => isUp)?.id;
+    const {text, mayRepeat} = server === undefined ? {text: 'no server is up', mayRepeat: true}
+      : await request(line, server, cluster);
+    if (!mayRepeat || tries === TRIES_MOST) return text;
+    await wait(PAUSE_MS);
+  }
+}
+
+async function request(
+  line: string, server: ServerId, cluster: OrderParts['cluster'],
+): Promise<Reply> {
+  let {port} = cluster.addresses[server]!;
+  for (let redirects = 0; redirects < REDIRECTS_MOST; redirects++) {
+    // A server that was just killed may still accept a connection, and then never answers.
+    const isDown = cluster.view().some(({id, isUp}) =>
+      !isUp && cluster.addresses[id]?.port === port);
+    const bytes = isDown ? undefined : await bytesSaid(port, line);
+    if (bytes === undefined || bytes === '') {
+      return {text: `no answer at port ${port}`, mayRepeat: bytes === undefined};
+    }
+    const moved = MOVED.exec(bytes);
+    if (moved === null) {
+      return {text: replyText(bytes), mayRepeat: bytes.startsWith('-CLUSTERDOWN')};
+    }
+    port = Number(moved[1]);
+  }
+  return {text: 'the servers do not agree on who leads: ask again in a moment', mayRepeat: true};
+}
+
+/** Resolves to a server's whole answer, one character a byte, or undefined without a connection. */
+function bytesSaid(port: number, line: string): Promise<string | undefined> {
   return new Promise(resolve => {
-    const said: string[] = [];
+    let said: string | undefined;
     const connection = net.connect(port, '127.0.0.1', () => {
+      said = '';
       connection.write(`${line}\r\nQUIT\r\n`);
     });
-    connection.setEncoding('latin1').on('data', (text: string) => said.push(text))
-      .on('error', () => undefined).on('close', () => resolve(said.join('')));
+    connection.setTimeout(SILENT_MS_MOST, () => connection.destroy());
+    connection.setEncoding('latin1').on('data', (text: string) => { said = (said ?? '') + text; })
+      .on('error', () => undefined).on('close', () => resolve(said));
   });
 }

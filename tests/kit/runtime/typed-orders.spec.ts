@@ -7,7 +7,8 @@ import {expect} from 'chai';
 import net from 'node:net';
 import type {AddressInfo} from 'node:net';
 import {replyText} from '../../../harness/runtime/reply-text';
-import {carryOutOrder} from '../../../harness/runtime/typed-orders';
+import {carryOutOrder, ordersInTurn} from '../../../harness/runtime/typed-orders';
+import type {OrderParts} from '../../../harness/runtime/typed-orders';
 import {down, leading, serverView} from './server-view';
 
 /** Servers at real ports: S1 sends everybody to S2, which says what it was asked. */
@@ -21,17 +22,21 @@ class Servers {
     this.ports = [await this.door(() => `-MOVED 5 127.0.0.1:${second}`), second, 1];
   }
 
-  async order(line: string): Promise<string> {
+  order(line: string, other: Partial<OrderParts['cluster']> = {}): Promise<string> {
+    return carryOutOrder(line, this.parts(other));
+  }
+
+  parts(other: Partial<OrderParts['cluster']> = {}): OrderParts {
     const addresses = Object.fromEntries(this.ports.map((port, n) =>
       [`S${n + 1}`, {host: '127.0.0.1', port, serverPort: 0}]));
-    return carryOutOrder(line, {
+    return {
       cluster: {
         addresses, leader: () => 'S2', view: () => [serverView(1), leading(2), down(3)],
         kill: id => { this.done.push(`kill ${id}`); },
-        startAgain: id => { this.done.push(`start ${id}`); },
+        startAgain: id => { this.done.push(`start ${id}`); }, ...other,
       },
       stop: () => { this.done.push('stop'); },
-    });
+    };
   }
 
   close(): void {
@@ -64,6 +69,10 @@ describe('a line typed at a running cluster', () => {
     ['start S9', 'no such server: type S1 or S2 or S3'],
     ['kill 4711', 'no such server: type S1, S2, S3 or leader'],
     ['S3 get foo', 'no answer at port 1'],
+    ['kill S1 S2', '"S2" is one word too many: nothing was done'],
+    ['kill leader G2', '"G2" is one word too many: nothing was done'],
+    ['start S3 now', '"now" is one word too many: nothing was done'],
+    ['stop S2', 'stop ends all servers, and takes no name: type stop, or kill S2'],
     ['stop', 'all servers stop', 'stop'],
   ];
   for (const [line, answer, done] of cases) {
@@ -73,6 +82,34 @@ describe('a line typed at a running cluster', () => {
       expect(servers.done).to.deep.equal(done === undefined ? [] : [done]);
     });
   }
+
+  for (const [line, answer, done] of [
+    ['kill leader G2', 'done', 'kill S2'],
+    ['kill leader 1', 'done', 'kill S1'],
+    ['kill leader', 'each group has a leader: type kill leader G1 or kill leader G2'],
+    ['kill leader G3', 'no such group: type kill leader G1 or kill leader G2'],
+    ['kill leader G1 G2', '"G2" is one word too many: nothing was done'],
+  ] as const) {
+    it(`with groups, "${line}" is answered with "${answer}"`, async () => {
+      servers.done.length = 0;
+      const parts = [{leader: () => 'S1'}, {leader: () => 'S2'}];
+      expect(await servers.order(line, {parts})).to.equal(answer);
+      expect(servers.done).to.deep.equal(done === undefined ? [] : [done]);
+    });
+  }
+
+  it('waits for the next leader if the last one is down', async () => {
+    const leaders = ['S3', 'S3', 'S2'];
+    expect(await servers.order('get a', {leader: () => leaders.shift()})).to.equal('asked get a');
+  });
+
+  it('begins when the line before it has its answer', async () => {
+    servers.done.length = 0;
+    const order = ordersInTurn(servers.parts(), text => servers.done.push(text));
+    await Promise.all(['set a 1', 'kill S1', 'get a'].map(order));
+    expect(servers.done).to.deep.equal(
+      ['set a 1: asked set a 1', 'kill S1', 'kill S1: done', 'get a: asked get a']);
+  });
 
   it('shows replies as redis-cli does', () => {
     const replies = {
