@@ -7,6 +7,8 @@
  * Promises: nothing here accuses by itself. It is asked only after a contradiction was found.
  * Read next: exchanges.ts; skeleton/shards/shard-server.ts, whose comments are the rules.
  */
+import {isDeepStrictEqual} from 'node:util';
+import {kvModel} from '../../../linearizability/kv-model';
 import {whereToLookInRaft} from '../../check/contradiction';
 import type {Signs} from '../../check/contradiction';
 import type {Question} from '../../../guests/shards/messages';
@@ -17,6 +19,8 @@ const RAFT = 'Your Raft may have lost it, since a leader was killed: npm run clu
   'tries the Raft of one group alone.';
 const PAST = 'Nothing was lost: later reads show it. So a group answered a read for a shard that ' +
   'it had handed on: freeze() and handleCommand() in shards/shard-server.ts.';
+const AGAIN = 'A write that took effect twice can look the same: handleCommand() in ' +
+  'shards/shard-server.ts must know a repeated command of every kind.';
 
 export interface Known {
   /** All shards, in the order of the questions. */
@@ -39,10 +43,43 @@ export function whereToLook(signs: Signs, {exchanges, killsMs}: Known): string {
     (isFirst(told.at(-1)!) ? droppedLate(moving, ofShard) : undefined) ??
     doneAgain(ofShard, repeated) ?? installedAgain(ofShard, moving);
   if (known !== undefined) return known;
-  if (moving.length === 0) return whereToLookInRaft(signs, RAFT);
-  if (areOnlyReadsWrong) return PAST;
   const hadKill = killsMs.some(atMs => atMs >= fromMs && atMs <= untilMs);
-  return `${leftBehind(shard)}${hadKill ? ` ${RAFT}` : ''}`;
+  const other = moving.length === 0 ? whereToLookInRaft(signs, RAFT)
+    : areOnlyReadsWrong ? PAST : `${leftBehind(shard)}${hadKill ? ` ${RAFT}` : ''}`;
+  const twice = askedTwice(ofShard, {key, fromMs, untilMs});
+  return twice === undefined ? `${other} ${AGAIN}` : `${twice} If that is right: ${other}`;
+}
+
+/**
+ * Finds a write that groups have answered twice. Done twice, a set or a delete looks like a read
+ * from the past, or like a lost write.
+ */
+function askedTwice(
+  ofShard: readonly Exchange[],
+  {key, fromMs, untilMs}: {readonly key: string; readonly fromMs: number; readonly untilMs: number},
+): string | undefined {
+  const writes = ofType(ofShard, 'Do').filter(({isDone, question: {operation}}) =>
+    isDone && operation.key === key && operation.op !== 'get');
+  for (const again of writes.toReversed()) {
+    if (again.answeredAtMs < fromMs || again.askedAtMs > untilMs) continue;
+    const first = writes.find(one => isSameWrite(one, again));
+    if (first === undefined || first === again) continue;
+    const {session, operation} = again.question;
+    const told = `${again.who} asked for ${kvModel.describeInput(operation)} at ` +
+      `t=${first.askedAtMs}ms, and again at t=${again.askedAtMs}ms. It may have taken effect twice`;
+    return session === null
+      ? `${told}, because it has no session: perform() in shards/shard-client.ts.`
+      : `${told}. Every write needs its session, set and delete too: handleCommand() in ` +
+        'shards/shard-server.ts.';
+  }
+  return undefined;
+}
+
+/** Two deletes without a session cannot be told apart. Other writes have values of their own. */
+function isSameWrite(one: Of<'Do'>, other: Of<'Do'>): boolean {
+  const {session, operation} = one.question;
+  return one.who === other.who && (session !== null || 'value' in operation) &&
+    isDeepStrictEqual([session, operation], [other.question.session, other.question.operation]);
 }
 
 export type Of<Type extends Question['type']> = Exchange & {

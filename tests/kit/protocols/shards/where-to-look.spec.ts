@@ -1,0 +1,48 @@
+/**
+ * The advice of `cluster --check --groups` when a read seems to come from the past.
+ *
+ * Read next: ../../../../harness/runtime/shards/check/where-to-look.ts.
+ */
+import {expect} from 'chai';
+import type {KvOperation, KvSession} from '../../../../harness/raft/kv-messages';
+import type {Signs} from '../../../../harness/runtime/check/contradiction';
+import type {Exchange} from '../../../../harness/runtime/shards/check/exchanges';
+import {whereToLook} from '../../../../harness/runtime/shards/check/where-to-look';
+import {shardOfKey} from '../../../../harness/runtime/shards/slots';
+
+const key = 'x';
+const set: KvOperation = {op: 'set', key, value: 'a'};
+const session: KvSession = {clientId: 'K1-0', serial: 7};
+const signs: Signs = {
+  areOnlyReadsWrong: true, repeated: undefined,
+  told: [{
+    id: 1, client: 'R1', input: {op: 'get', key}, output: 'a', invokedAtMs: 100, returnedAtMs: 300,
+  } as Signs['told'][number]],
+};
+
+function advice(
+  operation: KvOperation, own: KvSession | null, timesMs: readonly number[],
+): string {
+  const exchanges = timesMs.map((askedAtMs): Exchange => ({
+    who: 'K1', to: 'G1', askedAtMs, answeredAtMs: askedAtMs + 5, isDone: true,
+    question: {type: 'Do', shard: shardOfKey(key), session: own, operation},
+  }));
+  return whereToLook(signs, {exchanges, killsMs: []});
+}
+
+describe('the advice for groups whose answers contradict each other', () => {
+  for (const operation of [set, {op: 'delete', key} as const]) {
+    it(`names handleCommand before Raft if a ${operation.op} was answered twice`, () => {
+      expect(advice(operation, session, [50, 150])).to.match(
+        /^K1 asked for .* at t=50ms, and again at t=150ms.* handleCommand\(\) .*reads\.ts/);
+    });
+  }
+
+  it('names the client if the write has no session', () => {
+    expect(advice(set, null, [50, 150])).to.match(/^K1 .* has no session: perform\(\)/);
+  });
+
+  it('names Raft first if no write came twice', () => {
+    expect(advice(set, session, [50])).to.match(/^Nothing was lost.*reads\.ts.*handleCommand\(\)/);
+  });
+});
