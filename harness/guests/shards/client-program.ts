@@ -8,9 +8,10 @@ import type {Json, KvOperation} from '#raft';
 import {ShardClient} from '#solution/shards/shard-client';
 import type {Guest, GuestContext} from '../../host/guest';
 import {Questions} from './questions';
+import {withCheckedCalls} from './typed-calls';
 
 export function boot(context: GuestContext): Guest {
-  return new ClientProgram(context);
+  return withCheckedCalls(context, new ClientProgram(context));
 }
 
 interface Given {
@@ -19,6 +20,7 @@ interface Given {
 }
 
 class ClientProgram implements Guest {
+  isBusy = false;
   private readonly questions: Questions;
   private readonly client: ShardClient;
 
@@ -46,8 +48,11 @@ class ClientProgram implements Guest {
     if (method === 'wholeState') return this.context.result(callId, {});
     if (method === 'ask') return this.ask(callId, given as object as {readonly group: string});
     const {shard, operation} = given as object as Given;
-    void this.client.perform(shard, operation)
-      .then(outcome => this.context.result(callId, outcome));
+    this.isBusy = true;
+    void this.client.perform(shard, operation).then(outcome => {
+      this.isBusy = false;
+      this.context.result(callId, outcome);
+    });
   }
 
   /** Asks a group for one and the same command, whatever your ShardClient would do. */

@@ -13,6 +13,7 @@ import type {Guest, GuestContext} from '../../host/guest';
 import {refuseValue, requireData, requireReply, shown, textOfJson} from './contract';
 import type {Answer, Asked} from './messages';
 import {perform} from './perform';
+import {withCheckedCalls} from './typed-calls';
 
 type Memory = Group['memory'];
 type Rules = typeof rules;
@@ -22,7 +23,7 @@ const FUNCTIONS = {
 } as const;
 
 export function boot(context: GuestContext): Guest {
-  return new GroupProgram(context);
+  return withCheckedCalls(context, new GroupProgram(context));
 }
 
 class GroupProgram implements Guest {

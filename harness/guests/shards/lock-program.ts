@@ -10,9 +10,10 @@ import type {LockClient} from '#solution/shards/lock';
 import type {Guest, GuestContext} from '../../host/guest';
 import {refuseValue, shown} from './contract';
 import {Questions} from './questions';
+import {withCheckedCalls} from './typed-calls';
 
 export function boot(context: GuestContext): Guest {
-  return new LockProgram(context);
+  return withCheckedCalls(context, new LockProgram(context));
 }
 
 class LockProgram implements Guest {

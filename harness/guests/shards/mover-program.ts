@@ -13,9 +13,10 @@ import type {Placement} from '#solution/shards/placement';
 import type {Configuration, ShardData} from '#solution/shards/shard-server';
 import type {Guest, GuestContext} from '../../host/guest';
 import {Questions} from './questions';
+import {withCheckedCalls} from './typed-calls';
 
 export function boot(context: GuestContext): Guest {
-  return new MoverProgram(context);
+  return withCheckedCalls(context, new MoverProgram(context));
 }
 
 class MoverProgram implements Guest {

@@ -8,9 +8,10 @@
 import type {Json} from '#raft';
 import type {Guest, GuestContext} from '../../host/guest';
 import type {Answer, Asked} from './messages';
+import {withCheckedCalls} from './typed-calls';
 
 export function boot(context: GuestContext): Guest {
-  return new RegisterProgram(context);
+  return withCheckedCalls(context, new RegisterProgram(context));
 }
 
 class RegisterProgram implements Guest {

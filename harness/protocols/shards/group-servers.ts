@@ -85,6 +85,9 @@ export class GroupServers extends Boxes<RaftMessage> {
         const to = effect.kind === 'send' ? effect.to : '';
         if (!isInside(box) && !isInside(to)) hinted.effect!(box, effect, input);
       },
+      inputDone: (box, input) => {
+        if (!isInside(box)) hinted.inputDone!(box, input);
+      },
       crashed: (box, survivingRecords) => {
         if (!isInside(box)) hinted.crashed!(box, survivingRecords);
       },

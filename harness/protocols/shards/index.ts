@@ -16,6 +16,7 @@ import type {ServersByGroup} from './group-servers';
 import {Ledger} from './ledger';
 import {Locks} from './locks';
 import {notation} from './notation';
+import {passOverRejectedCalls} from './rejected-calls';
 import {searchedMove} from './searched-move';
 import {shapesForShards} from './shapes';
 import {Shards} from './shards';
@@ -80,6 +81,7 @@ export const protocol: Protocol<ShardsAsked, Partial<Verbs>> = {
   searched: ({shards = '', ...asked}) => searchedMove(firstOf(shards), boxesOf(asked)),
   setStage: (ground, asked) => {
     const {world} = ground;
+    passOverRejectedCalls(world);
     const groupServers = GroupServers.addTo(ground, serversIn(asked));
     const count = asked.shards?.split(' ').length ?? 0;
     const shapes = new ShapeWatch(shapesForShards(count), () => world.nowMs);

@@ -25,6 +25,8 @@ export class ShardsWatch implements Observer {
   private readonly clients: ClientRules;
   /** Whether a person has a client ask a group, whatever the student's code would do. */
   private isByHand = false;
+  /** The call of this input. It counts only when it is clear that the box does not reject it. */
+  private call: Extract<Input, {readonly kind: 'call'}> | undefined;
   /** Questions by who was asked, who asks, and their id. Servers of a group answer later. */
   private readonly received = new Map<string, Received>();
   /** Numbers of the configurations that each mover was asked for. */
@@ -38,19 +40,32 @@ export class ShardsWatch implements Observer {
 
   input(box: BoxId, input: Input): void {
     this.isByHand = false;
+    this.call = undefined;
     if (input.kind === 'receive') {
       const asked = JSON.parse(input.message) as Asked;
       this.received.set(`${box} ${input.from} ${asked.id}`, {from: input.from, asked});
     }
     if (input.kind !== 'call') return;
     this.isByHand = input.method === 'ask';
-    if (input.method === 'perform') this.clients.called(box);
-    if (input.method !== 'changeTo') return;
-    const {number} = JSON.parse(input.arguments) as Configuration;
+    this.call = input;
+  }
+
+  inputDone(box: BoxId): void {
+    this.beginCall(box);
+  }
+
+  private beginCall(box: BoxId): void {
+    const {call} = this;
+    this.call = undefined;
+    if (call?.method === 'perform') this.clients.called(box);
+    if (call?.method !== 'changeTo') return;
+    const {number} = JSON.parse(call.arguments) as Configuration;
     this.wanted.set(box, [...this.wanted.get(box) ?? [], number]);
   }
 
   effect(box: BoxId, effect: Effect): void {
+    if (effect.kind === 'reject') this.call = undefined;
+    this.beginCall(box);
     if (effect.kind === 'result') this.result(box, effect.value);
     if (effect.kind !== 'send') return;
     const message = JSON.parse(effect.message) as ShardsMessage;

@@ -45,6 +45,7 @@ describe('groups of three servers', () => {
   it('run on the subject\'s Raft', async () => {
     const ran = await run();
     expect(ran.outcome.verdict).to.equal('passed');
+    expect(ran.outcome.remark).to.equal(undefined);
     expect(serversIn(ran)).to.have.members(['S1', 'S2', 'S3', 'S4', 'S5', 'S6']);
   });
 
@@ -52,6 +53,7 @@ describe('groups of three servers', () => {
     const ran = await run('compaction.ts', 'const {state} = server;',
       'return todo(7, \'takeSnapshot\', server, index, data);');
     expect(ran.outcome.verdict).to.equal('passed');
+    expect(ran.outcome.remark).to.match(/^Each group ran as one box/);
     expect(serversIn(ran)).to.deep.equal([]);
   });
 
