@@ -117,7 +117,7 @@ export class GroupRules {
     },
   ): never {
     this.refuse({
-      rule: 'command-done-once', form: 'seen later',
+      rule: 'repeat-changes-nothing',
       claim: `${found}: it has done ${kvModel.describeInput(operation)} a second time — a ` +
         'command is done once',
       facts: [...this.wayOf(shard, group), fact, this.now(group, `answered ${told}`)],

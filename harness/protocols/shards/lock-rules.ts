@@ -15,7 +15,7 @@ export interface Holding {
   untilMs: number;
 }
 
-/** The same as in skeleton/shards/lock.ts. */
+/** This constant repeats the one in skeleton/shards/lock.ts. */
 export const LEASE_MS = 1_000;
 
 /** A write that the register has taken. */
