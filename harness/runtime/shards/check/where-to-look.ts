@@ -39,15 +39,26 @@ export function whereToLook(signs: Signs, {exchanges, killsMs}: Known): string {
   const moving = ofShard.filter(({question, askedAtMs, answeredAtMs}) =>
     question.type !== 'Do' && answeredAtMs >= fromMs && askedAtMs <= untilMs);
   const known = anotherSerial(ofShard, key) ?? frozenLate(ofShard) ??
-    servedFrozen(ofShard, untilMs) ?? droppedTooEarly(moving) ??
-    (isFirst(told.at(-1)!) ? droppedLate(moving, ofShard) : undefined) ??
-    doneAgain(ofShard, repeated) ?? installedAgain(ofShard, moving);
+    servedFrozen(ofShard, untilMs) ?? droppedTooEarly(moving);
   if (known !== undefined) return known;
+  const dropped = isFirst(told.at(-1)!) ? droppedLate(moving, ofShard) : undefined;
+  const again = dropped === undefined ? doneAgain(ofShard, repeated) : undefined;
+  if (again !== undefined) return again;
+  const twice = askedTwice(ofShard, {told, fromMs, untilMs});
+  // Correct groups get late requests, too, so one of them proves nothing beside a repeated write.
+  const late = dropped ?? installedAgain(ofShard, moving);
+  if (late !== undefined) {
+    return twice === undefined ? late : `There are two possible causes. ${twice} Or: ${late}`;
+  }
   const hadKill = killsMs.some(atMs => atMs >= fromMs && atMs <= untilMs);
   const other = moving.length === 0 ? whereToLookInRaft(signs, RAFT)
     : areOnlyReadsWrong ? PAST : `${leftBehind(shard)}${hadKill ? ` ${RAFT}` : ''}`;
-  const twice = askedTwice(ofShard, {key, fromMs, untilMs});
-  return twice === undefined ? `${other} ${AGAIN}` : `${twice} If that is right: ${other}`;
+  return twice === undefined ? `${other} ${AGAIN}` : `${twice} If that is not it: ${other}`;
+}
+
+interface Span extends Pick<Signs, 'told'> {
+  readonly fromMs: number;
+  readonly untilMs: number;
 }
 
 /**
@@ -55,21 +66,24 @@ export function whereToLook(signs: Signs, {exchanges, killsMs}: Known): string {
  * from the past, or like a lost write.
  */
 function askedTwice(
-  ofShard: readonly Exchange[],
-  {key, fromMs, untilMs}: {readonly key: string; readonly fromMs: number; readonly untilMs: number},
+  ofShard: readonly Exchange[], {told, fromMs, untilMs}: Span,
 ): string | undefined {
+  const {input: {key}, output} = told.at(-1)!;
   const writes = ofType(ofShard, 'Do').filter(({isDone, question: {operation}}) =>
     isDone && operation.key === key && operation.op !== 'get');
-  for (const again of writes.toReversed()) {
+  const wasRead = writes.filter(({question: {operation}}) =>
+    'value' in operation && operation.value === output);
+  // The write whose value was read comes first, and then the latest.
+  for (const again of [...writes, ...wasRead].toReversed()) {
     if (again.answeredAtMs < fromMs || again.askedAtMs > untilMs) continue;
     const first = writes.find(one => isSameWrite(one, again));
     if (first === undefined || first === again) continue;
     const {session, operation} = again.question;
-    const told = `${again.who} asked for ${kvModel.describeInput(operation)} at ` +
+    const asked = `${again.who} asked for ${kvModel.describeInput(operation)} at ` +
       `t=${first.askedAtMs}ms, and again at t=${again.askedAtMs}ms. It may have taken effect twice`;
     return session === null
-      ? `${told}, because it has no session: perform() in shards/shard-client.ts.`
-      : `${told}. Every write needs its session, set and delete too: handleCommand() in ` +
+      ? `${asked}, because it has no session: perform() in shards/shard-client.ts.`
+      : `${asked}. Every write needs its session, set and delete too: handleCommand() in ` +
         'shards/shard-server.ts.';
   }
   return undefined;

@@ -22,12 +22,13 @@ const signs: Signs = {
 
 function advice(
   operation: KvOperation, own: KvSession | null, timesMs: readonly number[],
+  ...more: readonly Exchange[]
 ): string {
   const exchanges = timesMs.map((askedAtMs): Exchange => ({
     who: 'K1', to: 'G1', askedAtMs, answeredAtMs: askedAtMs + 5, isDone: true,
     question: {type: 'Do', shard: shardOfKey(key), session: own, operation},
   }));
-  return whereToLook(signs, {exchanges, killsMs: []});
+  return whereToLook(signs, {exchanges: [...exchanges, ...more], killsMs: []});
 }
 
 describe('the advice for groups whose answers contradict each other', () => {
@@ -37,6 +38,15 @@ describe('the advice for groups whose answers contradict each other', () => {
         /^K1 asked for .* at t=50ms, and again at t=150ms.* handleCommand\(\) .*reads\.ts/);
     });
   }
+
+  it('names both causes if a shard was also installed twice', () => {
+    const install: Exchange = {
+      who: 'M1', to: 'G1', askedAtMs: 110, answeredAtMs: 115, isDone: true,
+      question: {type: 'Install', shard: shardOfKey(key), number: 2, data: null},
+    };
+    expect(advice(set, session, [50, 150], install, {...install, who: 'M2'}))
+      .to.match(/^There are two possible causes\..* handleCommand\(\) .* install\(\)/);
+  });
 
   it('names the client if the write has no session', () => {
     expect(advice(set, null, [50, 150])).to.match(/^K1 .* has no session: perform\(\)/);
