@@ -31,6 +31,8 @@ class GroupProgram implements Guest {
   private readonly first: Configuration;
   /** The memory of both, as text. */
   private remembered: string;
+  /** Questions that wait while the group acts as if it had no leader. */
+  private stalled: (readonly [from: string, message: Json])[] | undefined;
 
   constructor(private readonly context: GuestContext) {
     const {self, settings: {first}} = context;
@@ -42,11 +44,25 @@ class GroupProgram implements Guest {
   receive(from: string, message: Json): void {
     const asked = message as object as Asked;
     if (!(asked.type in FUNCTIONS)) return;
-    this.context.send(from, {...this.answer(asked), id: asked.id});
+    if (this.stalled !== undefined) this.stalled.push([from, message]);
+    else this.context.send(from, {...this.answer(asked), id: asked.id});
   }
 
-  call(callId: number): void {
-    this.context.result(callId, JSON.parse(this.remembered) as Json);
+  /** `stall` stands in for an election. Any other call asks for the memory. */
+  call(callId: number, method: string, given: Json): void {
+    if (method !== 'stall') return this.context.result(callId, JSON.parse(this.remembered) as Json);
+    this.stall((given as {readonly forMs: number}).forMs);
+    this.context.result(callId, null);
+  }
+
+  private stall(forMs: number): void {
+    if (this.stalled !== undefined) return;
+    this.stalled = [];
+    setTimeout(() => {
+      const {stalled = []} = this;
+      this.stalled = undefined;
+      for (const [from, message] of stalled) this.receive(from, message);
+    }, forMs);
   }
 
   private answer(asked: Asked): Answer {

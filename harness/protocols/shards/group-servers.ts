@@ -2,7 +2,7 @@
  * The servers inside of groups, where a group is several of them on the student's own Raft.
  *
  * Movers, clients and all rules see the front of a group, as if it were one box. Where labs 3 to 7
- * are not written, a group is one box indeed, and has no servers that could crash.
+ * are not written, a group is one box indeed, and a crash makes it stall for one election.
  * Promises: a mistake of Raft is told as such, and not as one of this lab.
  * Read next: guests/shards/group-front-program.ts; index.ts, which sets the stage.
  */
@@ -22,6 +22,8 @@ import {settingsWith} from '../raft/options';
 import {notationWithServers} from './notation';
 
 const LEADS_WITHIN_MS = 5_000;
+/** A group that is one box stalls for this long in place of an election. */
+const ELECTION_MS = 350;
 
 /** Servers of each group: S1, S2 and S3 are in G1. */
 export type ServersByGroup = ReadonlyMap<BoxId, readonly BoxId[]>;
@@ -47,7 +49,8 @@ export class GroupServers extends Boxes<RaftMessage> {
   /** The server whose answer each group has passed on. */
   private readonly answeredLast = new Map<BoxId, BoxId>();
 
-  private constructor({world}: Ground, all: ServersByGroup) {
+  /** @param boxes groups that should have several servers, and are one box for lack of a Raft. */
+  private constructor({world}: Ground, all: ServersByGroup, readonly boxes: readonly BoxId[]) {
     super(world, [...all.values()].flat());
     for (const [group, servers] of all) {
       const watch = new RaftWatch(servers, () => world.nowMs);
@@ -68,7 +71,8 @@ export class GroupServers extends Boxes<RaftMessage> {
       world.add(specOf(group, 'shards/group-front-program.ts'), ids);
       for (const id of ids) world.add(specs.find(spec => spec?.id === id)!, ids);
     }
-    return new GroupServers(ground, isThere ? all : new Map());
+    if (isThere) return new GroupServers(ground, all, []);
+    return new GroupServers(ground, new Map(), specs.length === 0 ? [] : [...all.keys()]);
   }
 
   /** Shows an observer what it would see if each group were one box. */
@@ -111,6 +115,20 @@ export class GroupServers extends Boxes<RaftMessage> {
   /** The leader of a group crashes, as soon as there is one. */
   async crashLeaderOf(group: BoxId): Promise<void> {
     if (this.watches.has(group)) this.crash(await this.leads(group));
+    else if (this.boxes.includes(group)) await this.stall(group);
+  }
+
+  private async stall(group: BoxId): Promise<void> {
+    this.world.act(`${group} is one box, and stalls for ${ELECTION_MS}ms as in an election`, {
+      kind: 'stall', boxes: [group],
+    });
+    this.world.call(group, 'stall', {forMs: ELECTION_MS});
+    await this.now();
+  }
+
+  /** Whether the scenario asks for groups of several servers. */
+  get areWanted(): boolean {
+    return this.servers.length > 0 || this.boxes.length > 0;
   }
 
   /** All that have crashed begin again. */
@@ -121,6 +139,7 @@ export class GroupServers extends Boxes<RaftMessage> {
 
   /** One server crashes; before that, all that were down begin again. */
   async disturb(chance: Chance): Promise<void> {
+    if (this.boxes.length > 0) return this.stall(chance.pick(this.boxes));
     if (this.servers.length === 0) return;
     await this.restartAll();
     this.crash(chance.pick([...this.servers]));

@@ -50,7 +50,7 @@ interface Verbs {
 
 const BOXES_MOST = 9;
 const FIRST_NUMBER = 1;
-const ONE_BOX = 'Each group ran as one box, and no server crashed: labs 3 to 7 are not written.';
+const ONE_BOX = 'Each group ran as one box, not as three servers: labs 3 to 7 are not written.';
 
 /** Programs by the first letter of a box's name. */
 const PROGRAMS: Readonly<Record<string, string>> = {
@@ -122,8 +122,7 @@ function stageOfShards(
   world.observe(groupServers.outside(new ShardsWatch(ledger)));
   return {
     verbs: {shards, byHand, groupServers},
-    remark: asked.serversEach !== undefined && groupServers.servers.length === 0 ? ONE_BOX
-      : undefined,
+    remark: groupServers.boxes.length > 0 ? ONE_BOX : undefined,
     boot: async () => {
       await shards.boot();
       await groupServers.boot();

@@ -53,7 +53,7 @@ class Trouble {
     }
     const mover = chance.pick(shards.movers);
     if (chance.happens(0.15)) await this.disturb(mover);
-    if (scene.groupServers.servers.length > 0) await this.disturbServers();
+    if (scene.groupServers.areWanted) await this.disturbServers();
     if (this.down.has(mover) || this.still.has(mover) || !this.isFree(mover)) return;
     const some = shards.groups.filter(() => chance.happens(0.6));
     calls.set(mover, shards.beginSpread(mover, some.length === 0 ? shards.groups : some));

@@ -14,6 +14,7 @@ import {runSeed} from '../../../../harness/scenario/run';
 import type {SeedRun} from '../../../../harness/scenario/run';
 import {findSubject} from '../../../../harness/scenario/subject';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {allMutants, layOver} from '../../mutants/lay-over';
 
 describe('groups of three servers', () => {
   const host = new InProcessHost();
@@ -55,6 +56,18 @@ describe('groups of three servers', () => {
     expect(ran.outcome.verdict).to.equal('passed');
     expect(ran.outcome.remark).to.match(/^Each group ran as one box/);
     expect(serversIn(ran)).to.deep.equal([]);
+  });
+
+  it('catch without a Raft what leaders that crash would show', async () => {
+    const definition = registry.find(findLab('shards'), 'leaders-crash');
+    const unwritten = path.join(findSubject('skeleton').folder, 'election.ts');
+    for (const id of ['K-new-serial', 'K-gives-up', 'G-does-twice']) {
+      const mutant = allMutants().find(one => one.lab === 11 && one.id === id)!;
+      const {overlay, ...rest} = layOver(mutant);
+      const subject = {...rest, overlay: {...overlay, 'election.ts': unwritten}};
+      const {outcome: {verdict, remark}} = await runSeed(definition, {subject, host, seed: 1});
+      expect([verdict, remark === undefined], id).to.deep.equal(['failed', false]);
+    }
   });
 
   it('say that a mistake is one of Raft, where a rule breaks and where nobody leads', async () => {
