@@ -25,7 +25,7 @@ export class AskedByHand {
   constructor(private readonly world: World) {
     world.observe({effect: (_box, effect) => {
       if (effect.kind !== 'send') return;
-      const message = JSON.parse(effect.message) as Answered;
+      const message = Object(JSON.parse(effect.message)) as Answered;
       this.answers.set(message.id, message);
     }});
   }

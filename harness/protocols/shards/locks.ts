@@ -61,7 +61,8 @@ export class Locks extends Boxes<ShardsMessage> {
     }
     if (message.type !== 'Written' || !message.isWritten) return;
     this.version++;
-    this.rules.wrote(this.writes.get(key)!);
+    const write = this.writes.get(key);
+    if (write !== undefined) this.rules.wrote(write);
   }
 
   /** The test takes the lock for a client, whatever the student's code would do. */

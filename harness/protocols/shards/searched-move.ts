@@ -37,7 +37,7 @@ export function searchedMove(
     bounded: ({server, state}, bound) => {
       if (!movers.includes(server)) return undefined;
       if (bound === 1) return {kind: 'restart', server};
-      const {questions} = state as {readonly questions: number};
+      const {questions} = Object(state) as {readonly questions: number};
       return questions > 0 ? undefined
         : {kind: 'call', server, method: 'swap', arguments: JSON.stringify({groups})};
     },
@@ -69,6 +69,6 @@ function donesIn({effects}: Pick<Change, 'effects'>): readonly DoneAppend[] {
 }
 
 function hasMoved(state: Json, first: Configuration): boolean {
-  const {value} = state as {readonly value?: {readonly current: Configuration}};
-  return value !== undefined && value.current.number > first.number;
+  const {value} = Object(state) as {readonly value?: {readonly current?: Configuration} | null};
+  return (value?.current?.number ?? 0) > first.number;
 }
