@@ -16,6 +16,7 @@ import type {ServersByGroup} from './group-servers';
 import {Ledger} from './ledger';
 import {Locks} from './locks';
 import {notation} from './notation';
+import {passOverRejectedCalls} from './rejected-calls';
 import {searchedMove} from './searched-move';
 import {shapesForShards} from './shapes';
 import {Shards} from './shards';
@@ -49,6 +50,7 @@ interface Verbs {
 
 const BOXES_MOST = 9;
 const FIRST_NUMBER = 1;
+const ONE_BOX = 'Each group ran as one box, not as three servers: labs 3 to 7 are not written.';
 
 /** Programs by the first letter of a box's name. */
 const PROGRAMS: Readonly<Record<string, string>> = {
@@ -79,6 +81,7 @@ export const protocol: Protocol<ShardsAsked, Partial<Verbs>> = {
   searched: ({shards = '', ...asked}) => searchedMove(firstOf(shards), boxesOf(asked)),
   setStage: (ground, asked) => {
     const {world} = ground;
+    passOverRejectedCalls(world);
     const groupServers = GroupServers.addTo(ground, serversIn(asked));
     const count = asked.shards?.split(' ').length ?? 0;
     const shapes = new ShapeWatch(shapesForShards(count), () => world.nowMs);
@@ -119,6 +122,7 @@ function stageOfShards(
   world.observe(groupServers.outside(new ShardsWatch(ledger)));
   return {
     verbs: {shards, byHand, groupServers},
+    remark: groupServers.boxes.length > 0 ? ONE_BOX : undefined,
     boot: async () => {
       await shards.boot();
       await groupServers.boot();

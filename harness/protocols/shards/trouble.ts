@@ -53,7 +53,7 @@ class Trouble {
     }
     const mover = chance.pick(shards.movers);
     if (chance.happens(0.15)) await this.disturb(mover);
-    if (scene.groupServers.servers.length > 0) await this.disturbServers();
+    if (scene.groupServers.areWanted) await this.disturbServers();
     if (this.down.has(mover) || this.still.has(mover) || !this.isFree(mover)) return;
     const some = shards.groups.filter(() => chance.happens(0.6));
     calls.set(mover, shards.beginSpread(mover, some.length === 0 ? shards.groups : some));
@@ -78,7 +78,12 @@ class Trouble {
   private operation(): KvOperation {
     const {chance} = this.scene;
     const key = chance.pick(KEYS);
-    return chance.happens(0.6) ? {op: 'append', key, value: 'a'} : {op: 'get', key};
+    if (chance.happens(0.5)) return {op: 'append', key, value: 'a'};
+    if (chance.happens(0.6)) return {op: 'get', key};
+    return chance.pick<KvOperation>([
+      {op: 'set', key, value: 's'}, {op: 'delete', key},
+      {op: 'compareAndSet', key, expected: null, value: 'c'},
+    ]);
   }
 
   /** A mover that does something stops, and one that has stopped goes on. */
