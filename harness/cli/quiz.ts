@@ -17,6 +17,7 @@ import {leave} from './leave';
 import {labOfCommand} from './lab-of-command';
 import {wholeNumber} from './options';
 import {servedUntilStopped} from './served-page';
+import {shellOption} from './shell-option';
 import {WrongUse} from './wrong-use';
 
 export interface QuizOptions {
@@ -48,7 +49,7 @@ export async function quizCommand(
   }
   const again = `The same questions again: npx flotilla quiz ${word} --seed ${seed}${
     options.questions === undefined ? '' : ` --questions ${count}`}${
-    options.subject === undefined ? '' : ` --subject ${options.subject}`}${
+    options.subject === undefined ? '' : ` ${shellOption('--subject', options.subject)}`}${
     options.plain === true ? ' --plain' : ''}\n`;
   process.stdout.write([
     'An answer is right if your code does so, whether Raft does or not. ' +

@@ -9,6 +9,7 @@
 import {askLine} from './ask-line';
 import {deliver} from './ask-reaction';
 import {balancedAnswers} from './balanced-answers';
+import type {Balancing} from './balanced-answers';
 import {questionWith} from './choices';
 import {deedsOf} from './deeds';
 import type {UnderWay} from './draw-moment';
@@ -42,7 +43,7 @@ async function askAbout(message: UnderWay, asking: Asking): Promise<MadeQuestion
     near: chance.shuffle(others).slice(0, OTHERS_TRIED).map(arrival => ({
       server, arrival, because: `Your choice fits another message: ${arrival.text}.`,
     })),
-    told: reactions => knownAgain(reactions, asking),
+    told: knowledgeAfterCrash(asking),
     mistaken: {
       answerTo: ({evidence}) => knownThen(evidence),
       because: `Your choice is what ${to} knew before the crash. Not all of it is on its disk.`,
@@ -69,14 +70,18 @@ export function askCrashWithoutLine(asking: Asking): Promise<MadeQuestion | unde
   return askLine(withLinesOfLab(asking), {
     asks: 'A server handles one of these messages. Then it crashes, loses what it has not ' +
       'synced, and starts again. For which message does the change alter what it knows now?',
-    told: reactions => knownAgain(reactions, asking),
+    told: knowledgeAfterCrash(asking),
   });
 }
 
-/** All that servers know when they have crashed and started again. */
-async function knownAgain(
-  reactions: readonly (Reaction | undefined)[], {code: {host}}: Asking,
-): Promise<readonly (string | undefined)[]> {
-  const lives = await startAgain(reactions.map(one => one?.evidence), host);
-  return lives.map(life => life && knownThen(life));
+/** Tells what servers know when they have started again. Each reaction takes one start. */
+function knowledgeAfterCrash({code: {host}}: Asking): Balancing['told'] {
+  const knowledge = new Map<Reaction | undefined, string | undefined>();
+  return async reactions => {
+    const untried = [...new Set(reactions)].filter(one => !knowledge.has(one));
+    const lives = untried.length === 0 ? []
+      : await startAgain(untried.map(one => one?.evidence), host);
+    for (const [n, life] of lives.entries()) knowledge.set(untried[n], life && knownThen(life));
+    return reactions.map(one => knowledge.get(one));
+  };
 }

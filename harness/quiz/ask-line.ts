@@ -91,6 +91,8 @@ async function effectsWithout(
     readonly compared: Compared; readonly laterMs?: number;
   },
 ): Promise<ReadonlyMap<UnderWay, MessageEffect>> {
+  // Told together, they take one call of the host.
+  await compared.told([...reactions.values()]);
   const effects = await Promise.all([...reactions].map(async ([message, reaction]) => {
     const server = servers.get(message.to)!;
     const arrival = laterMs === 0 ? message : server.later(message, laterMs);

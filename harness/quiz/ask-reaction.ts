@@ -43,8 +43,7 @@ async function askAbout(message: UnderWay, asking: Asking): Promise<MadeQuestion
   const right = choiceFor(reaction);
   if (right === undefined) return undefined;
   const wrong = await wrongAnswers(message, reaction, asking);
-  const isAboutLab = [...wrong.values()].some(line => isInLab(line, asking.lab));
-  if (!isAboutLab && !asking.allowsEarlierLabs) return undefined;
+  if (!fitsLab([...wrong.values()], asking)) return undefined;
   return questionWith({
     asks: `This message of ${from} reaches ${to} now: ${text}. What does ${to} do?`,
     right, wrong,
@@ -62,6 +61,7 @@ async function wrongAnswers(
   const lines = drawLinesThatRan(reaction.ran, asking).slice(0, LINES_TRIED);
   const wrong = new Map<string, OwnLine>();
   for (let first = 0; first < lines.length && wrong.size < WRONG_MOST; first += LINES_TOGETHER) {
+    if (!fitsLab([...wrong.values(), ...lines.slice(first)], asking)) break;
     const together = lines.slice(first, first + LINES_TOGETHER);
     for (const [n, other] of (await server.reactWithout(together, message, code)).entries()) {
       const answer = choiceFor(other ?? reaction);
@@ -70,6 +70,10 @@ async function wrongAnswers(
     }
   }
   return wrong;
+}
+
+function fitsLab(lines: readonly OwnLine[], {lab, allowsEarlierLabs}: Asking): boolean {
+  return allowsEarlierLabs || lines.some(line => isInLab(line, lab));
 }
 
 /** Undefined if it is too long for a choice. */

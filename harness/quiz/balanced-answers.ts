@@ -77,8 +77,10 @@ export async function balancedAnswers(
   };
   explain(right.changed[0], mistaken?.because);
   const found = {right: right.whole, reaction, deciding, reasons};
+  // Only a line that changes the right answer can make a square.
+  const changing = lines.map(line => deciding.includes(line) ? line : undefined);
   for (const event of near) {
-    const other = await answersTo(event, lines, {...balancing, asking});
+    const other = await answersTo(event, changing, {...balancing, asking});
     for (const answer of [other.whole, ...other.changed]) explain(answer, event.because);
     const square = squareOf(right, other);
     if (square !== undefined) {
@@ -110,13 +112,15 @@ async function eventsThatDiffer(
 }
 
 async function answersTo(
-  {server, arrival}: Occurrence, lines: readonly OwnLine[],
+  {server, arrival}: Occurrence, lines: readonly (OwnLine | undefined)[],
   {told, mistaken, asking: {code}}: Balancing & {readonly asking: AskingCode},
 ): Promise<Answers> {
   const reaction = await server.reactTo(arrival, code);
   if (reaction === undefined) return {whole: undefined, changed: []};
-  const [whole, ...changed] = await told(
-    [reaction, ...await server.reactWithout(lines, arrival, code)]);
+  const tried = lines.filter(line => line !== undefined);
+  const [whole, ...answers] = await told(
+    [reaction, ...tried.length === 0 ? [] : await server.reactWithout(tried, arrival, code)]);
+  const changed = lines.map(line => line && answers[tried.indexOf(line)]);
   return {
     whole, changed: mistaken === undefined ? changed : [mistaken.answerTo(reaction), ...changed],
   };
