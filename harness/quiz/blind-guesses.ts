@@ -25,7 +25,7 @@ export const GUESSES: Readonly<Record<string, Guess>> = {
 /** The probability that a question stays, for each guess that wins it. */
 const KEPT = 0.5;
 
-export function isGuessed(guess: Guess, choices: readonly string[], right: number): boolean {
+function isGuessed(guess: Guess, choices: readonly string[], right: number): boolean {
   const ratings = guess(choices);
   // Sums of fractions differ in their last digits by the order of their terms.
   return ratings.every((rating, n) => n === right || rating < ratings[right]! - 1e-9);

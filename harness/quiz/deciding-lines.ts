@@ -9,7 +9,7 @@ import type {Reaction} from './lone-server';
 import type {OwnLine} from './own-lines';
 import type {AskingCode} from './question';
 
-const LINES_TRIED = 12;
+const LINES_TRIED = 40;
 
 /** In the order of the files. Empty if the fact has several causes, each enough by itself. */
 export async function linesThatDecide(

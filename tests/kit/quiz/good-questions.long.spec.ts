@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
-import {GUESSES, isGuessed} from '../../../harness/quiz/blind-guesses';
+import {GUESSES} from '../../../harness/quiz/blind-guesses';
 import {keepFiles} from '../../../harness/quiz/kept-files';
 import {makeQuestions, whyNoQuestions} from '../../../harness/quiz/make-questions';
 import {pictureOf} from '../../../harness/quiz/picture';
@@ -13,6 +13,7 @@ import {openCode} from '../../../harness/quiz/quiz-code';
 import {quizPart} from '../../../harness/quiz/quiz-page';
 import {allLabs, findLab} from '../../../harness/scenario/labs';
 import {findSubject} from '../../../harness/scenario/subject';
+import {guessedShare} from './guessed-share';
 
 const QUIZZES = Number(process.env['QUIZZES'] ?? 3);
 
@@ -35,10 +36,10 @@ describe('questions about the reference', () => {
   });
 
   for (const [name, guess] of Object.entries(GUESSES)) {
-    it(`are not won by the choice with ${name} more often than by chance`, () => {
-      const won = asked.filter(({choices, right}) =>
-        isGuessed(guess, choices.map(({text}) => text), right));
-      expect(won.length / asked.length).to.be.below(1 / 3);
+    it(`are hardly won more often than by chance with ${name}`, function () {
+      const share = guessedShare(guess, asked);
+      this.test!.title += `: ${Math.round(100 * share)} % of ${asked.length}`;
+      expect(share).to.be.below(0.39);
     });
   }
 

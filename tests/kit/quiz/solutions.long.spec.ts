@@ -7,7 +7,7 @@
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Reach} from '../../../harness/host/reach';
-import {GUESSES, isGuessed} from '../../../harness/quiz/blind-guesses';
+import {GUESSES} from '../../../harness/quiz/blind-guesses';
 import {makeQuestions} from '../../../harness/quiz/make-questions';
 import type {Question} from '../../../harness/quiz/question';
 import {isAsked} from '../../../harness/quiz/question-sources';
@@ -16,6 +16,7 @@ import {whatHappens} from '../../../harness/quiz/what-happens';
 import {allLabs} from '../../../harness/scenario/labs';
 import {findSubject} from '../../../harness/scenario/subject';
 import {alternativesOf} from '../alternatives/all-alternatives';
+import {guessedShare} from './guessed-share';
 
 const OF_A_LAB = 2;
 const COUNT = Number(process.env['QUESTIONS'] ?? 3);
@@ -81,9 +82,7 @@ describe('questions about different solutions', () => {
   if (COUNT >= TO_JUDGE) {
     it('have right answers that look like the wrong ones', () => {
       for (const [name, guess] of Object.entries(GUESSES)) {
-        const won = asked.filter(({choices, right}) =>
-          isGuessed(guess, choices.map(({text}) => text), right));
-        expect(won.length / asked.length, name).to.be.below(0.4);
+        expect(guessedShare(guess, asked), name).to.be.below(0.4);
       }
     });
 
