@@ -6,7 +6,7 @@
  * Read next: world/text-layout.ts.
  */
 import {createColors} from 'picocolors';
-import {escapeControls, toAscii} from '../world/printable-text';
+import {escapeControls, toAscii} from '../world/text-layout';
 
 export interface Look {
   /** ASCII only, and words instead of marks: 'ok' and 'FAIL'. */

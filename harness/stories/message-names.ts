@@ -8,7 +8,7 @@
  */
 import type {RaftMessage} from '../raft/messages';
 import type {Notation} from '../world/notation';
-import {escapeControls, toAscii} from '../world/printable-text';
+import {escapeControls, toAscii} from '../world/text-layout';
 import {digestOf} from './story';
 
 export function nameOfMessage(message: RaftMessage): string {

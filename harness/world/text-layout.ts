@@ -1,5 +1,5 @@
 /**
- * Puts text into lines and columns of a fixed width.
+ * Fits text to a terminal: lines and columns of a fixed width, and characters that it can show.
  *
  * Promises: widths count characters as they are, so colour is put on afterwards.
  * Read next: report/describe-step.ts.
@@ -69,4 +69,27 @@ export function howMany(count: number, one: string, many = `${one}s`): string {
 /** '1,234,567'. */
 export function grouped(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
+}
+
+const ASCII: Readonly<Record<string, string>> = {
+  '→': '->', '←': '<-', '…': '...', '·': '-', '–': '-', '—': '-', '×': 'x', '≤': '<=', '≥': '>=',
+  '‘': "'", '’': "'", '“': '"', '”': '"', '✔': 'ok', '✘': 'FAIL', '│': '|', '─': '-',
+  '┼': '+', '▶': '>', '◀': '<', '●': 'o', '▼': 'v', '✕': 'x', '≠': '!=', '\u00a0': ' ',
+};
+
+/** The result is one line, and cannot move the cursor. */
+export function escapeControls(text: string): string {
+  return text.replace(/\n/g, '\\n').replace(/\t/g, ' ')
+    .replace(/[\u0000-\u001f\u007f-\u009f\u200b-\u200f\u2028-\u202e\u2066-\u2069]/g, escapeOf);
+}
+
+export function toAscii(text: string): string {
+  return text.replace(/§§?(?=[\d ])/g, 'section ').replace(/[^\x20-\x7e]/gu, character => (
+    ASCII[character] ?? escapeOf(character)
+  ));
+}
+
+function escapeOf(character: string): string {
+  const code = character.codePointAt(0) ?? 0;
+  return code > 0xffff ? `\\u{${code.toString(16)}}` : `\\u${code.toString(16).padStart(4, '0')}`;
 }

@@ -15,8 +15,8 @@ import type {Question} from '../../../guests/shards/messages';
 import {shardOfKey} from '../slots';
 import type {Exchange} from './exchanges';
 
-const RAFT = 'Your Raft may have lost it, since a leader was killed: npm run cluster -- --check ' +
-  'tries the Raft of one group alone.';
+const RAFT = 'Your Raft may have lost it: npm run cluster -- --check tries the Raft of one ' +
+  'group alone.';
 const PAST = 'Nothing was lost: later reads show it. So a group answered a read for a shard that ' +
   'it had handed on: freeze() and handleCommand() in shards/shard-server.ts.';
 const AGAIN = 'A write that took effect twice can look the same: handleCommand() in ' +
@@ -38,17 +38,21 @@ export function whereToLook(signs: Signs, {exchanges, killsMs}: Known): string {
   const untilMs = told.at(-1)!.returnedAtMs ?? Infinity;
   const moving = ofShard.filter(({question, askedAtMs, answeredAtMs}) =>
     question.type !== 'Do' && answeredAtMs >= fromMs && askedAtMs <= untilMs);
-  const known = anotherSerial(ofShard, key) ?? frozenLate(ofShard) ??
+  const ofKey = ofType(ofShard, 'Do').filter(({question}) => question.operation.key === key);
+  // A delete has no value that shows its second serial, so another write may have to show it.
+  const known = anotherSerial(ofKey) ?? anotherSerial(exchanges) ?? frozenLate(ofShard) ??
     servedFrozen(ofShard, untilMs) ?? droppedTooEarly(moving);
   if (known !== undefined) return known;
   const dropped = isFirst(told.at(-1)!) ? droppedLate(moving, ofShard) : undefined;
-  const again = dropped === undefined ? doneAgain(ofShard, repeated) : undefined;
-  if (again !== undefined) return again;
-  const twice = askedTwice(ofShard, {told, fromMs, untilMs});
-  // Correct groups get late requests, too, so one of them proves nothing beside a repeated write.
-  const late = dropped ?? installedAgain(ofShard, moving);
-  if (late !== undefined) {
-    return twice === undefined ? late : `There are two possible causes. ${twice} Or: ${late}`;
+  const past = ofShard.filter(({askedAtMs}) => askedAtMs <= untilMs);
+  const again = dropped === undefined ? doneAgain(past, repeated) : undefined;
+  const twice = again ?? askedTwice(ofShard, {told, fromMs, untilMs});
+  // Correct groups get repeated and late requests, too, so none of them rules out the others.
+  const late = [dropped, installedAgain(ofShard, moving)].filter(cause => cause !== undefined);
+  if (late.length > 0 || again !== undefined) {
+    const causes = [...twice === undefined ? [] : [twice], ...late];
+    return `${causes.length > 1 ? 'There are several possible causes. ' : ''}${
+      causes.join(' Or: ')}`;
   }
   const hadKill = killsMs.some(atMs => atMs >= fromMs && atMs <= untilMs);
   const other = moving.length === 0 ? whereToLookInRaft(signs, RAFT)
@@ -107,12 +111,12 @@ export function ofType<Type extends Question['type']>(
 }
 
 /** A client has asked for one command under two numbers, though the first may have been done. */
-function anotherSerial(ofShard: readonly Exchange[], key: string): string | undefined {
+function anotherSerial(exchanges: readonly Exchange[]): string | undefined {
   const first = new Map<string, Of<'Do'>>();
-  for (const asked of ofType(ofShard, 'Do')) {
+  for (const asked of ofType(exchanges, 'Do')) {
     const {session, operation} = asked.question;
     const isRefused = !asked.isDone && asked.answeredAtMs < Infinity;
-    if (session === null || operation.key !== key || !('value' in operation) || isRefused) continue;
+    if (session === null || !('value' in operation) || isRefused) continue;
     const before = first.get(operation.value);
     if (before === undefined) {
       first.set(operation.value, asked);

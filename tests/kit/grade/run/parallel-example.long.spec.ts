@@ -12,7 +12,12 @@ const SCRIPT = path.join(root, 'docs/examples/parallel.sh');
 describe('the example for GNU parallel', () => {
   let folder = '';
   before(function installed() {
-    if (spawnSync('parallel', ['--version']).status !== 0) this.skip();
+    if (spawnSync('parallel', ['--version']).status !== 0) {
+      for (const test of this.test?.parent?.tests ?? []) {
+        Object.assign(test, {skipReason: 'needs GNU parallel'});
+      }
+      this.skip();
+    }
     folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla parallel-'));
   });
   after(() => {

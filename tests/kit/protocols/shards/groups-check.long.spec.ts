@@ -20,12 +20,12 @@ describe('cluster --check --groups', () => {
   for (const [what, file, find, replace, says] of [
     ['a group that takes over what it has', 'shards/shard-server.ts',
       'if (number <= group.memory.shards[shard]!.number) return;', '',
-      /asked G\d to take over shard \d+ [^]* install\(\)\s+in\s+shards\/shard-server\.ts/],
+      /asked G\d to take over shard \d+ .* install\(\) in shards\/shard-server\.ts/],
     ['a client that asks again with a new serial', 'shards/shard-client.ts',
       'const reply = await side.ask(this.known.shards[shard]!, shard, command);',
       `const reply = await side.ask(this.known.shards[shard]!, shard,
         {...command, session: {clientId: side.id, serial: ++this.serial}});`,
-      /^K\d asked for [^]* perform\(\)\s+in\s+shards\/shard-client\.ts/m],
+      / K\d asked for .* perform\(\) in shards\/shard-client\.ts/],
   ] as const) {
     it(`leads to ${what}`, () => {
       const copy = copyOf('reference');
@@ -34,7 +34,9 @@ describe('cluster --check --groups', () => {
       copy.clean();
       const [, kept] = /What each server has on its disk is in (.*)\/data/.exec(out) ?? [];
       if (kept !== undefined) fs.rmSync(kept, {recursive: true});
-      expect(out).to.match(/\nTwo answers contradict each other: /).and.to.match(says);
+      expect(out).to.match(/\nTwo answers contradict each other: /);
+      // Real times differ in their length, so a line may break between any two words.
+      expect(out.replace(/\s+/g, ' '), out).to.match(says);
       expect(code).to.equal(1);
     });
   }

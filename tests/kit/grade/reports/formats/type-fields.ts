@@ -12,14 +12,14 @@ export interface Field {
   readonly words: readonly string[];
 }
 
-/** Reads a file once; what it gives back finds an interface in it, or throws. */
-export function interfacesOf(file: string): (name: string) => readonly Field[] {
-  const program = ts.createProgram([file], {strict: true, noEmit: true, skipLibCheck: true});
+/** Reads files once. The function that it returns finds an interface in them, or throws. */
+export function interfacesOf(...files: readonly string[]): (name: string) => readonly Field[] {
+  const program = ts.createProgram(files, {strict: true, noEmit: true, skipLibCheck: true});
   const checker = program.getTypeChecker();
   return name => {
-    const declaration = program.getSourceFile(file)?.statements.find(statement =>
-      ts.isInterfaceDeclaration(statement) && statement.name.text === name);
-    if (declaration === undefined) throw new Error(`${file} declares no interface ${name}`);
+    const declaration = files.flatMap(file => [...program.getSourceFile(file)?.statements ?? []])
+      .find(statement => ts.isInterfaceDeclaration(statement) && statement.name.text === name);
+    if (declaration === undefined) throw new Error(`no interface ${name} in ${files.join(', ')}`);
     return checker.getTypeAtLocation(declaration).getProperties().map(property => ({
       name: property.name,
       isOptional: (property.flags & ts.SymbolFlags.Optional) !== 0,
