@@ -42,8 +42,8 @@ function notesOnList(
   const {file, lines} = list;
   const strangers = extraStrangers[kind] ?? [];
   const unfilled = unfilledNames(list, policyFile);
-  const whyEmpty =
-    lines === undefined ? `there is no ${file} yet` : `${file} has no ${handedIn} yet`;
+  const whyEmpty = lines === undefined ? `there is no ${file} in the policy's folder yet`
+    : `${file} has no ${handedIn} yet`;
   return [
     ...hasChanged(list, policyFile) ? [
       `${heading}: ${file} has changed since the policy was read. Name the policy again ` +

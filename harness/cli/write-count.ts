@@ -21,8 +21,8 @@ export function writeCount(kind: ExtraKind, out: string, count: readonly Counted
     '',
     ...[...keptBySubmission].map(([submission, points]) =>
       `${submission} keeps ${points}, as the list had it.`),
-    `The list is in ${file}. A policy in this folder counts it with "${kind}": {"points": 10${
-      setting}}`,
+    `The list is in ${file}.`,
+    `A policy in the current folder counts it with "${kind}": {"points": 10${setting}}`,
     '',
   ].join('\n'));
 }

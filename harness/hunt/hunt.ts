@@ -65,7 +65,7 @@ export class Hunt {
   /** Says what to watch, or how many acts are still to try. */
   get hint(): string {
     const left = ACTS_BEFORE_HINT - this.tried;
-    return left > 0 ? `There is a hint after ${counted(left, 'more act')}.`
+    return left > 0 && !this.isCaught ? `There is a hint after ${counted(left, 'more act')}.`
       : this.options.hunted.mistakes[this.number - 1]!.hint;
   }
 

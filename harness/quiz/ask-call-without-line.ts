@@ -49,8 +49,8 @@ async function effectsWithout(
     const then = without && answerTo(call, without);
     if (without === undefined || now === undefined || then === undefined) continue;
     effects.set(call, {
-      isDifferent: now !== then, happens: [`With the line: ${now}`, `Without it: ${then}`],
-      because: `Your choice has the same result with and without the line: ${now}.`,
+      isDifferent: now !== then, happens: [`So far: ${now}`, `With the change: ${then}`],
+      because: `Your choice has the same result with and without the change: ${now}.`,
       evidence: [reaction.evidence, without.evidence],
     });
   }

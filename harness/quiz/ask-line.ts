@@ -103,8 +103,8 @@ async function effectsWithout(
     const [now, then] = await compared.told(both);
     return now === undefined || then === undefined ? [] : [[message, {
       isDifferent: now !== then, then: [deliver(message)],
-      happens: [`With the line: ${now}`, `Without it: ${then}`],
-      because: `Your choice has the same effect with and without the line: ${now}.`,
+      happens: [`So far: ${now}`, `With the change: ${then}`],
+      because: `Your choice has the same effect with and without the change: ${now}.`,
       evidence: both.map(({evidence}) => evidence),
     }] as const];
   }));

@@ -66,6 +66,12 @@ describe('questions about the reference', () => {
     }
   });
 
+  it('have no choice that reads like the letter of another', () => {
+    for (const {text} of asked.flatMap(({choices}) => choices)) {
+      expect(text).to.not.match(/^[a-d](,|$)/);
+    }
+  });
+
   it('list the messages under way only where the answer depends on all of them', () => {
     for (const question of asked) {
       expect(pictureOf(question).includes('Under way'), question.asks)

@@ -15,8 +15,8 @@ const SERVERS = ['S1', 'S2', 'S3'] as const;
 /** Odd, and steps are even: no message is due at the instant of a step. */
 const DELAY_MS = 9;
 const STEP_MS = [2, 4, 6] as const;
-/** Two for each server, so that no one of them is more likely to miss some. */
-const SENT = ['a', 'b', 'c', 'd', 'e', 'f'];
+/** Each server gets two, so that none is more likely to miss some. Choices are called a to d. */
+const SENT = ['u', 'v', 'w', 'x', 'y', 'z'];
 /** Each message arrives twice at most. */
 const RECEIVED_MOST = 4;
 const CHANGED_AFTERWARDS = 0.15;

@@ -125,7 +125,7 @@ describe('a file with points of an exam', () => {
     const before = read();
     expect(before.quiz).to.deep.equal({points: 10, file: 'exam/points.csv'});
     expect(notesBy(before)).to.deep.equal(
-      ['Quiz: there is no exam/points.csv yet, so it counts nothing.']);
+      ['Quiz: there is no exam/points.csv in the policy\'s folder yet, so it counts nothing.']);
 
     write('exam/points.csv', 'submission,right,questions\nada,3,4\nzoe,1,4\n');
     expect(read().quiz?.lines).to.deep.equal([line('ada'), line('zoe', 1)]);
@@ -150,8 +150,8 @@ describe('a file with points of an exam', () => {
       const readBare = (): Policy =>
         readPolicy(write('policy.json', JSON.stringify({[kind]: {points: 10}})), allLabs());
       const before = readBare();
-      expect(notesBy(before))
-        .to.deep.equal([`${heading}: there is no ${file} yet, so it counts nothing.`]);
+      expect(notesBy(before)).to.deep.equal(
+        [`${heading}: there is no ${file} in the policy's folder yet, so it counts nothing.`]);
 
       write(file, 'submission,right,questions\nada,3,4\n');
       expect(readBare()[kind]).to.deep.equal({points: 10, file, lines: [line('ada')]});
