@@ -3,6 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import vm from 'node:vm';
+import {situationIn} from '../../../harness/grade/questions/unshared-questions';
 import {root} from '../../../harness/host/register.js';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {LEFT_OUT, MARKS} from '../../../harness/host/reach';
@@ -92,6 +93,19 @@ for (const {number: lab} of allLabs().filter(isAsked)) {
     });
   });
 }
+
+describe('a question that another student has', () => {
+  it('is replaced, although the seed is the same', async () => {
+    const code = openCode(findSubject('reference'), 1);
+    const wanted = {lab: 1, count: 3, seed: 1};
+    const taken = (await makeQuestions(wanted, code)).map(situationIn);
+    const others = await makeQuestions(
+      {...wanted, isTaken: question => taken.includes(situationIn(question))}, code);
+    await code.close();
+    expect(others).to.have.lengthOf(3);
+    expect(others.map(situationIn).filter(one => taken.includes(one))).to.deep.equal([]);
+  });
+});
 
 describe('code that is not written', () => {
   it('gives no questions, and the function to write', async () => {
