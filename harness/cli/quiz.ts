@@ -54,7 +54,7 @@ export async function quizCommand(
   process.stdout.write([
     'An answer is right if your code does so, whether Raft does or not. ' +
       `"npm test -- ${lab.number}" checks the code.`,
-    ...failure === undefined ? [] : [`It failed while the questions were made: ${failure}`],
+    ...failure === undefined ? [] : [`Your code failed in one of the stories: ${failure}`],
     ...questions.length < count ? [`There are only ${questions.length} questions with this seed.`]
       : [],
   ].flatMap(line => wrap(tidy(line, PLAIN), WIDTH)).join('\n') + '\n');

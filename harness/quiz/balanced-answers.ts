@@ -14,6 +14,7 @@ import type {AskingCode} from './question';
 
 const LINES_TRIED = 8;
 const WRONG_MOST = 3;
+const SECOND_MISTAKE = 'It has a second mistake, too.';
 
 /** Something that could happen to a server, or to an object. */
 export interface Occurrence {
@@ -61,7 +62,7 @@ export async function balancedAnswers(
   const {code} = asking;
   const reaction = await server.reactTo(arrival, code);
   const near = reaction === undefined ? [] : await eventsThatDiffer(reaction, balancing, asking);
-  // Without one, the rules alone would tell the answer.
+  // An answer that no other event changes can be given without the picture.
   if (reaction === undefined || near.length === 0) return undefined;
   const lines = drawLinesThatRan(reaction.ran, asking).slice(0, LINES_TRIED);
   const right = await answersTo(balancing.event, lines, {...balancing, asking});
@@ -81,7 +82,8 @@ export async function balancedAnswers(
   const changing = lines.map(line => deciding.includes(line) ? line : undefined);
   for (const event of near) {
     const other = await answersTo(event, changing, {...balancing, asking});
-    for (const answer of [other.whole, ...other.changed]) explain(answer, event.because);
+    explain(other.whole, event.because);
+    for (const answer of other.changed) explain(answer, `${event.because} ${SECOND_MISTAKE}`);
     const square = squareOf(right, other);
     if (square !== undefined) {
       const [change, ...wrong] = square;
@@ -100,7 +102,7 @@ export async function balancedAnswers(
   return {...found, wrong};
 }
 
-/** Other events that have another answer. */
+/** Keeps the other events whose answer differs from the right one. */
 async function eventsThatDiffer(
   reaction: Reaction, {near, told}: Balancing, {code}: AskingCode,
 ): Promise<readonly NearOccurrence[]> {

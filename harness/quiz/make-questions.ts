@@ -25,7 +25,7 @@ export interface Wanted {
   readonly topics?: Set<string>;
   /** Whether some answers may name a function in place of a line, which takes fewer runs. */
   readonly isBrief?: boolean | undefined;
-  /** Hears of each story in which the code fails, with the claim of the failure. */
+  /** The callback gets the claim of each failure that the code has in a drawn story. */
   onFailure?(claim: string): void;
   /** Whether somebody else has this question. */
   readonly isTaken?: ((question: Question) => boolean) | undefined;
@@ -42,9 +42,9 @@ export interface Runs {
 const VAIN_MOST = 60;
 /** Stories that one which needs a missing function counts for. */
 const NOT_WRITTEN = 15;
-/** Stories that one counts for in which the code throws, hangs or cannot be loaded. */
+/** Code that throws, hangs or cannot be loaded is slow to try, so it costs extra tries. */
 const STOPPED = 5;
-/** Moments after which earlier labs are asked about: a short solution has few lines to ask. */
+/** Earlier labs are asked about after this many tries, because a short solution has few lines. */
 const OWN_LAB_TRIED = 15;
 /** Moments after which a kind that is always possible takes the place of one that is not. */
 const PATIENCE = 3;
