@@ -9,7 +9,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../host/register.js';
 import {absentFiles, allLabs, folderOf} from '../scenario/labs';
-import {WrongUse} from './wrong-use';
+import {WrongUse} from '../system/wrong-use';
 
 /** @throws WrongUse if a word names a lab, a part or a file of a lab that was left out. */
 export function refuseAbsentLabs(words: readonly string[]): void {

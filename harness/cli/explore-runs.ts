@@ -3,7 +3,7 @@
  *
  * Promises: "every crash was tried" is said only if that is so. Exit 0 if no run failed and every
  * goal was reached; else 1. The same code and numbers give the same runs on every machine.
- * Read next: scenario/explored-runs.ts; explore-words.ts.
+ * Read next: scenario/explored-runs.ts; report/explore-words.ts.
  */
 import {InProcessHost} from '../host/in-process-host';
 import {Watchdog} from '../host/watchdog';
@@ -17,10 +17,10 @@ import type {ExploredRuns} from '../scenario/explored-runs';
 import {headingOf} from '../scenario/outcome';
 import {partNamed} from '../scenario/labs';
 import type {Subject} from '../scenario/subject';
-import {progressOfRuns, runsInWords} from './explore-runs-words';
-import type {AskedRuns} from './explore-runs-words';
+import {progressOfRuns, runsInWords} from '../report/explore-runs-words';
+import type {AskedRuns} from '../report/explore-runs-words';
 import {clearProgress, watched} from './search-progress';
-import {TraceWriter} from './trace-writer';
+import {TraceWriter} from '../runner/trace-writer';
 
 export interface RunsSearch {
   readonly definitions: readonly ScenarioDefinition[];

@@ -5,7 +5,7 @@
  * Promises: "every schedule was tried" is said only if that is so, with the bounds. Exit 0 if no
  * rule broke in what was looked at, and every goal was reached; else 1. The same code and bounds
  * give the same numbers on every machine.
- * Read next: scenario/explored-lab.ts; explore-words.ts.
+ * Read next: scenario/explored-lab.ts; report/explore-words.ts.
  */
 import {InProcessHost} from '../host/in-process-host';
 import {Watchdog} from '../host/watchdog';
@@ -25,14 +25,14 @@ import type {Subject} from '../scenario/subject';
 import {RUNS_MOST} from '../search/crash-points';
 import {refuseAbsentLabs} from './absent-labs';
 import {isPassed, searchRuns} from './explore-runs';
-import type {AskedRuns} from './explore-runs-words';
-import {boundsInWords, endInWords, progressInWords, storyInWords} from './explore-words';
+import type {AskedRuns} from '../report/explore-runs-words';
+import {boundsInWords, endInWords, progressInWords, storyInWords} from '../report/explore-words';
 import {leave} from './leave';
 import {wholeNumber} from './options';
 import {clearProgress, watched} from './search-progress';
-import {keepStory} from './story-file';
-import {TraceWriter} from './trace-writer';
-import {WrongUse} from './wrong-use';
+import {keepStory} from '../runner/story-file';
+import {TraceWriter} from '../runner/trace-writer';
+import {WrongUse} from '../system/wrong-use';
 
 export interface ExploreOptions {
   readonly subject?: string;

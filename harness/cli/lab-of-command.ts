@@ -1,12 +1,12 @@
 /**
  * The lab that a command was given which is made for some labs alone, such as `quiz` and `hunt`.
  *
- * Read next: quiz.ts; hunt.ts.
+ * Read next: quiz/quiz-command.ts; hunt/hunt-command.ts.
  */
 import {allLabs, findNamed, folderOf} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
 import {refuseAbsentLabs} from './absent-labs';
-import {WrongUse} from './wrong-use';
+import {WrongUse} from '../system/wrong-use';
 
 export interface MadeFor {
   isMadeFor(lab: Lab): boolean;

@@ -2,17 +2,17 @@
  * The program `flotilla`: which command does what, and how a wrong word is answered.
  *
  * Promises: wrong use is answered in one line, which says what would be right. Every command has
- * --help, and one thin file.
+ * --help.
  * Read next: exit-codes.ts; test.ts.
  */
 import {Command, CommanderError} from 'commander';
-import {kitVersion} from '../scenario/token';
+import {kitBuild} from '../parts/build';
 import {removeLeftovers} from '../system/remove-folder.js';
 import {addCommands} from './commands';
 import {EXIT} from './exit-codes';
 import {leave} from './leave';
 import {refuseNpmOptions} from './npm-options';
-import {WrongUse} from './wrong-use';
+import {WrongUse} from '../system/wrong-use';
 
 /** What they write is worth more than what they say, so they go on when nobody listens. */
 const FINISHED_UNREAD = new Set(['grade', 'grade-one', 'gradescope', 'handout', 'samples']);
@@ -32,11 +32,12 @@ export async function main(words: readonly string[]): Promise<void> {
   const program = new Command('flotilla');
   program
     .description('Learn distributed systems by building Raft, lab by lab.')
-    .version(kitVersion(), '--version', 'print the kit\'s version')
+    // The build's digest takes a moment, so it is made only when it is asked for.
+    .version(words.includes('--version') ? kitBuild() : 'unused', '--version',
+      'print the kit\'s version and build')
     .exitOverride()
     .configureOutput({writeErr: () => undefined})
     .showSuggestionAfterError();
-  addCommands(program);
   removeLeftovers();
   process.once('uncaughtExceptionMonitor', reportStrayBug);
   for (const stream of [process.stdout, process.stderr]) {
@@ -46,6 +47,7 @@ export async function main(words: readonly string[]): Promise<void> {
     });
   }
   try {
+    addCommands(program);
     refuseNpmOptions(program, words);
     await program.parseAsync([...words], {from: 'user'});
   } catch (error) {

@@ -11,7 +11,7 @@
  */
 import type {Command, Option} from 'commander';
 import {swallowed} from './options';
-import {WrongUse} from './wrong-use';
+import {WrongUse} from '../system/wrong-use';
 
 /** Commands that take what npm left, as long as a value is with it. */
 const TAKE_IT = new Set(['test', 'handout', 'cluster']);

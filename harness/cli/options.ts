@@ -5,7 +5,7 @@
  * leaves it in the environment as npm_config_seed.
  * Read next: commands.ts.
  */
-import {WrongUse} from './wrong-use';
+import {WrongUse} from '../system/wrong-use';
 
 const SEED_MOST = 2 ** 31 - 1;
 

@@ -17,17 +17,17 @@ import type {ScenarioDefinition} from '../scenario/definition';
 import {resultOfRun} from '../scenario/results';
 import {runSeed} from '../scenario/run';
 import {findSubject} from '../scenario/subject';
-import {kitVersion, readToken} from '../scenario/token';
+import {kitVersion, readToken, replaysExactly} from '../scenario/token';
 import type {Token} from '../scenario/token';
 import {passedOverLines} from '../stories/passed-over-acts';
 import type {AnyAct, Story} from '../stories/story';
 import {refuseAbsentLabs} from './absent-labs';
-import {shortLines} from './first-random-failure';
+import {shortLines} from '../runner/first-random-failure';
 import {leave} from './leave';
-import {digestOf, writtenDigest} from './subject-digest';
-import {isStoryFile, storyIn} from './story-file';
-import {scenarioNamed, sparedBy} from './token-run';
-import {WrongUse} from './wrong-use';
+import {digestOf, writtenDigest} from '../runner/subject-digest';
+import {isStoryFile, storyIn} from '../runner/story-file';
+import {scenarioNamed, sparedBy} from '../runner/token-run';
+import {WrongUse} from '../system/wrong-use';
 
 export async function replayCommand(
   text: string, options: {readonly subject?: string; readonly plain?: boolean},
@@ -93,7 +93,7 @@ function tokenOf({lab}: Pick<Story, 'lab'>): Token {
 /** What has changed since the token was printed. */
 function newsAbout(token: Token, text: string, digest: string): readonly string[] {
   const news: string[] = [];
-  if (token.version !== kitVersion()) {
+  if (!replaysExactly(token.version)) {
     news.push(`The token is from kit ${token.version}, this is kit ${kitVersion()}: ` +
       'the same seed may mean another run.');
   }

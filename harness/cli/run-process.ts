@@ -3,13 +3,13 @@
  *
  * Promises: `#solution/…` leads to the folder that the command chose, wherever the file lies.
  * Imports that are found neither there nor beside the file are the kit's own, packages too.
- * Read next: mocha-run.ts.
+ * Read next: runner/mocha-run.ts.
  */
 import fs from 'node:fs';
 import {createRequire} from 'node:module';
 import path from 'node:path';
 import {root} from '../host/register.js';
-import {loadedMocha} from './mocha-run';
+import {loadedMocha} from '../runner/mocha-run';
 
 type Importer = object;
 interface Loader {

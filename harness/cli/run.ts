@@ -13,7 +13,7 @@ import {root} from '../host/register.js';
 import {findSubject} from '../scenario/subject';
 import {EXIT} from './exit-codes';
 import {leave} from './leave';
-import {WrongUse} from './wrong-use';
+import {WrongUse} from '../system/wrong-use';
 
 const SKELETON = path.join(root, 'skeleton');
 const REFERENCE = path.join(root, 'reference');

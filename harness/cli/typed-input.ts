@@ -3,7 +3,7 @@
  *
  * Promises: a job in the background goes on, because it reads nothing until it is in front again.
  * The terminal stays as it is: it shows what is typed, and a Ctrl-C reaches all processes.
- * Read next: cluster.ts and mapreduce.ts, which take such lines.
+ * Read next: runtime/cluster-command.ts, which takes such lines.
  */
 import {isInForeground, onMoved} from '../system/foreground';
 

@@ -10,7 +10,7 @@ import type {ChildProcess} from 'node:child_process';
 import path from 'node:path';
 import type {Subject} from '../scenario/subject';
 import {FolderWatch} from '../system/folder-watch';
-import type {TestOptions} from './test';
+import type {TestOptions} from '../runner/test-options';
 
 /** What is sent for each run. */
 export interface WatchedRun {

@@ -11,7 +11,7 @@ import ts from 'typescript';
 import {root} from '../host/register.js';
 import {folderOf} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
-import type {KitFile} from './reached-files';
+import type {KitPath} from '../parts/declaration';
 import {buildsOf} from './sealed/sealed-build';
 
 const HEADS: Readonly<Record<string, string>> = {
@@ -20,7 +20,7 @@ const HEADS: Readonly<Record<string, string>> = {
 };
 
 /** The compiled logs of a lab, by their places in the kit; none if its students write no tests. */
-export function compiledLogs(lab: Lab): ReadonlyMap<KitFile, string> {
+export function compiledLogs(lab: Lab): ReadonlyMap<KitPath, string> {
   const variants = `tests/${folderOf(lab)}/variants`;
   if (!fs.existsSync(path.join(root, variants))) return new Map();
   const texts = new Map(Object.keys(HEADS).flatMap(kind => {

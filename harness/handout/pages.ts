@@ -14,7 +14,7 @@ import {root} from '../host/register.js';
 import {isAsked} from '../quiz/question-sources';
 import {folderOf, isPlayed, isSearched} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
-import {kitVersion} from '../scenario/token';
+import {kitBuild} from '../parts/build';
 import {assistantNote} from './assistant-page';
 import {absentLabs, filesOf, huntedIn, isUnlocked, neededFiles} from './choice';
 import type {Choice} from './choice';
@@ -185,6 +185,6 @@ ${notes(choice) === '' ? '' : `\n${notes(choice).trimEnd()}\n`}
 You edit files in \`skeleton/\`, and that folder is what you hand in. Keep your copy in a private
 repository: others shall have the pleasure, too.
 ${assistantNote(choice)}
-This is kit ${kitVersion()} (\`npx flotilla --version\`). Say so when you report something.
+This is kit ${kitBuild()} (\`npx flotilla --version\`). Say so when you report something.
 `;
 }

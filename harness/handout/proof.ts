@@ -11,7 +11,7 @@ import {packageFolder} from '../host/folders.js';
 import {root} from '../host/register.js';
 import {counted} from '../world/text-layout';
 import type {Lab} from '../scenario/labs';
-import {kitVersion} from '../scenario/token';
+import {kitBuild} from '../parts/build';
 import {runFlotilla, runNode, runNpm} from '../system/run-command';
 import type {Ran} from '../system/run-command';
 import {filesOf, isUnlocked, neededFiles} from './choice';
@@ -72,7 +72,7 @@ async function proveRuns(options: ProofOptions): Promise<void> {
     tell(`npm ci installs its packages${took(ran)}`);
   }
   const version = expectCode(await runFlotilla(folder, ['--version']), 0);
-  expectText(version, new RegExp(`^${kitVersion()}\\n$`));
+  expectText(version, new RegExp(`^${kitBuild().replace(/[.+]/g, '\\$&')}\\n$`));
   const types = expectCode(await runNode(folder, [TYPE_CHECKER]), 0);
   tell(`its types are right as it is handed out${took(types)}`);
   const labs = isQuick ? choice.labs.slice(0, QUICK_LABS) : choice.labs;

@@ -8,11 +8,12 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../host/register.js';
+import {buildDigest, kitVersion} from '../parts/build';
 import {folderOf} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
-import {kitVersion} from '../scenario/token';
 import {absentFiles, absentLabs, filesOf, neededFiles} from './choice';
 import type {Choice} from './choice';
+import {partsInCopy} from './copied-code';
 import {kitLockText} from './kit-lock';
 
 type Json = Readonly<Record<string, unknown>>;
@@ -44,7 +45,7 @@ export function studentPackage(choice: Choice, packages: readonly string[]): Jso
     readJson('package.json') as KitPackage & Json;
   return {
     name: 'flotilla', version: kitVersion(), description, license, private: true, engines,
-    flotilla: {role: 'student', kit: kitVersion(), ...labsNotHere(choice),
+    flotilla: {role: 'student', kit: kitVersion(), build: buildDigest(), ...labsNotHere(choice),
       ...choice.course === undefined ? {} : {course: choice.course}},
     bin, exports,
     imports: {
@@ -59,7 +60,7 @@ export function studentPackage(choice: Choice, packages: readonly string[]): Jso
 
 /** Whether the lab is there whose servers `npm run cluster` runs. */
 export function hasCluster({labs}: Choice): boolean {
-  return labs.some(({parts = []}) => parts.some(({name}) => name === 'runtime'));
+  return partsInCopy(labs).some(({name}) => name === 'cluster');
 }
 
 /** The kit must know which lab a file belongs to, and what it is called, though it is not here. */

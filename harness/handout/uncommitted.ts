@@ -9,10 +9,10 @@ import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../host/register.js';
-import type {KitFile} from './reached-files';
+import type {KitPath} from '../parts/declaration';
 
 /** The copy has others of these names. */
-const NOT_TAKEN = new Set<KitFile>(['.gitignore', 'README.md']);
+const NOT_TAKEN = new Set<KitPath>(['.gitignore', 'README.md']);
 const OUTPUT_MOST = 64 * 1024 * 1024;
 
 /**
@@ -20,7 +20,7 @@ const OUTPUT_MOST = 64 * 1024 * 1024;
  * @param isUnlocked whether a file of the skeleton is the reference's: 'log.ts'.
  */
 export function countUncommitted(
-  files: Pick<ReadonlyMap<KitFile, unknown>, 'has'>, isUnlocked: (file: string) => boolean,
+  files: Pick<ReadonlyMap<KitPath, unknown>, 'has'>, isUnlocked: (file: string) => boolean,
   kit = root,
 ): number {
   return changedIn(kit).filter(changed => {
@@ -31,7 +31,7 @@ export function countUncommitted(
 }
 
 /** Edited or new since the last commit. */
-function changedIn(kit: string): readonly KitFile[] {
+function changedIn(kit: string): readonly KitPath[] {
   // A package of the kit may lie in a repository that is not its own.
   if (!fs.existsSync(path.join(kit, '.git'))) return [];
   const {status, stdout} = spawnSync(

@@ -13,7 +13,7 @@ import {findFurthest} from './furthest';
 import type {Operation} from './history';
 import type {Model} from './model';
 import {UNKNOWN} from './model';
-import {Part} from './part';
+import {Part} from './history-part';
 import type {Furthest} from './part-search';
 import {PartSearch} from './part-search';
 

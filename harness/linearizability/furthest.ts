@@ -8,7 +8,7 @@
  * Read next: evidence.ts.
  */
 import type {Model} from './model';
-import type {Part} from './part';
+import type {Part} from './history-part';
 import type {Furthest} from './part-search';
 import {PartSearch} from './part-search';
 

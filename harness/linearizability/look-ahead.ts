@@ -10,7 +10,7 @@
  */
 import type {Model} from './model';
 import {REFUSED, UNKNOWN} from './model';
-import type {Part} from './part';
+import type {Part} from './history-part';
 
 export class LookAhead<Input, Output, State> {
   /** For each known operation the first from there on that tells the state, or `knownCount`. */

@@ -2,8 +2,9 @@
  * Which positions of the search lead nowhere, kept in a few whole numbers each.
  *
  * Sources: Lowe's memo for Wing and Gong's search. Two additions keep it small: a position names
- * only the operations that are open (part.ts), and it covers every position that differs from it
- * only in having spent more operations of unknown outcome: whoever has spent more can do less.
+ * only the operations that are open (history-part.ts), and it covers every position that differs
+ * from it only in having spent more operations of unknown outcome: whoever has spent more can
+ * do less.
  * Promises: `add` is false only for positions that are covered by one that was added before.
  * Read next: part-search.ts.
  */

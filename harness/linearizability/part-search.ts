@@ -15,8 +15,8 @@
 import {LookAhead} from './look-ahead';
 import {Memo} from './memo';
 import type {Model} from './model';
-import type {Part} from './part';
-import {BITS_A_WORD} from './part';
+import type {Part} from './history-part';
+import {BITS_A_WORD} from './history-part';
 import {NOWHERE, StateTable} from './state-table';
 
 export type SearchOutcome = 'running' | 'ok' | 'violation';

@@ -8,7 +8,7 @@
  */
 import type {Model} from './model';
 import {REFUSED, UNKNOWN} from './model';
-import type {Part} from './part';
+import type {Part} from './history-part';
 
 /** In place of a state: the operation cannot come next. */
 export const NOWHERE = -1;

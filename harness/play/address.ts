@@ -1,7 +1,7 @@
 /**
  * A state as a few letters: whoever has the same code gets to the same state by them.
  *
- * Read next: cli/play.ts, which takes it.
+ * Read next: play/play-command.ts, which takes it.
  */
 import zlib from 'node:zlib';
 import {readStory} from '../protocols';

@@ -2,7 +2,7 @@
  * What was played, as a scenario to paste into a file of one's own: `npm test -- mine` runs it.
  *
  * It expects what is to be seen at the end. Whoever thinks that something else is right changes it.
- * Read next: cli/own-scenarios.ts; scenario/definition.ts, where `story` is.
+ * Read next: runner/own-scenarios.ts; scenario/definition.ts, where `story` is.
  */
 import {usual} from '../protocols';
 import {findLab} from '../scenario/labs';

@@ -1,7 +1,7 @@
 /**
  * Stories for a lecture, with a sentence a step.
  *
- * Read next: lectures/, where they are; cli/play.ts.
+ * Read next: lectures/, where they are; play/play-command.ts.
  */
 import path from 'node:path';
 

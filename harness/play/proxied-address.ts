@@ -2,7 +2,7 @@
  * The address of the page of `play` in places where the browser is on another machine.
  *
  * Each place tells a terminal in its variables how its proxy names a port.
- * Read next: play-server.ts; ../cli/play.ts, which prints it.
+ * Read next: play-server.ts; ../play/play-command.ts, which prints it.
  */
 
 type Variables = Readonly<Record<string, string | undefined>>;

@@ -1,7 +1,7 @@
 /**
  * A game line by line, for those who live in a terminal: an act a line, and what came of it.
  *
- * Read next: terminal-mail.ts; game.ts; cli/play.ts.
+ * Read next: terminal-mail.ts; game.ts; play/play-command.ts.
  */
 import readline from 'node:readline';
 import {readActs} from '../protocols';

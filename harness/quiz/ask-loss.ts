@@ -3,7 +3,7 @@
  *
  * Read next: which-message.ts; protocols/raft/questions/index.ts.
  */
-import {usual} from '../protocols';
+import {raftQuestions} from '../protocols/raft/questions';
 import type {AnyAct} from '../stories/story';
 import type {UnderWay} from './draw-moment';
 import type {Asking, MadeQuestion} from './question';
@@ -17,7 +17,7 @@ const ALL_ARRIVE: AnyAct = {kind: 'pass', ms: 50};
 
 export async function askLoss(asking: Asking): Promise<MadeQuestion | undefined> {
   const {story, lab, worlds, moment} = asking;
-  const difference = usual.stories.questions().difference(moment.servers.map(({row}) => row), lab);
+  const difference = raftQuestions.difference(moment.servers.map(({row}) => row), lab);
   if (difference === undefined) return undefined;
   const whole = await whatHappens({story, then: [ALL_ARRIVE]}, worlds);
   if (whole === undefined) return undefined;

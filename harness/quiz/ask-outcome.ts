@@ -4,7 +4,7 @@
  * Read next: scenario/own-questions.ts; protocols/raft/questions/index.ts.
  */
 import type {SeenMessage} from '../play/moment';
-import {usual} from '../protocols';
+import {raftQuestions} from '../protocols/raft/questions';
 import type {AskedOutcome} from '../scenario/own-questions';
 import {deliver} from './ask-reaction';
 import {questionWith} from './choices';
@@ -20,7 +20,7 @@ const WRONG_MOST = 3;
 
 export async function askOutcome(asking: Asking): Promise<MadeQuestion | undefined> {
   const {moment, chance, story, worlds, lab} = asking;
-  const asked = usual.stories.questions().outcomes(moment.servers.map(({row}) => row), lab);
+  const asked = raftQuestions.outcomes(moment.servers.map(({row}) => row), lab);
   if (asked.length === 0) return undefined;
   const outcome = chance.pick(asked);
   const {asks, act, arrive, answerFrom, others} = outcome;

@@ -6,7 +6,7 @@
  * Read next: balanced-answers.ts; lone-server.ts.
  */
 import type {Input} from '../host/box';
-import {usual} from '../protocols';
+import {raftQuestions} from '../protocols/raft/questions';
 import {choiceFor} from './ask-reaction';
 import {balancedAnswers} from './balanced-answers';
 import type {NearOccurrence} from './balanced-answers';
@@ -20,7 +20,7 @@ const MESSAGES_TRIED = 3;
 
 export async function askTimer(asking: Asking): Promise<MadeQuestion | undefined> {
   const {moment, chance} = asking;
-  const {hasPlainTimer} = usual.stories.questions();
+  const {hasPlainTimer} = raftQuestions;
   const asked = moment.servers.filter(({row, isUp}) => isUp && hasPlainTimer(row));
   for (const {row: {id}} of chance.shuffle(asked)) {
     const made = await askAbout(id, asking);

@@ -4,7 +4,7 @@
  *
  * Read next: which-message.ts; scenario/own-questions.ts.
  */
-import {usual} from '../protocols';
+import {raftQuestions} from '../protocols/raft/questions';
 import {fieldsOf} from '../world/notation';
 import {deliver} from './ask-reaction';
 import {linesThatDecide} from './deciding-lines';
@@ -16,7 +16,7 @@ import type {MessageEffect} from './which-message';
 
 export async function askUnseen(asking: Asking): Promise<MadeQuestion | undefined> {
   const {moment, servers, code} = asking;
-  const {asks, field, does, canDo} = usual.stories.questions().unseen;
+  const {asks, field, does, canDo} = raftQuestions.unseen;
   const effects = new Map<UnderWay, MessageEffect>();
   for (const message of drawMessages(asking)) {
     const {to} = message;

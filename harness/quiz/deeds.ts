@@ -6,6 +6,7 @@
  */
 import type {Effect} from '../host/box';
 import {usual} from '../protocols';
+import {raftQuestions} from '../protocols/raft/questions';
 import {takeEffect} from '../world/box-view';
 import {fieldsOf, shortValue} from '../world/notation';
 import type {BoxView, Fields} from '../world/notation';
@@ -20,7 +21,7 @@ export interface Life {
 export function deedsOf({id, effects}: Life, since: number): readonly string[] {
   const view = viewOf({id, effects: effects.slice(0, since)});
   const before = {...view.state};
-  const {seen, drawLog} = usual.stories.questions();
+  const {seen, drawLog} = raftQuestions;
   const logBefore = drawLog(view);
   const sent = new Map<string, string[]>();
   for (const effect of effects.slice(since).flat()) {
@@ -50,7 +51,7 @@ function receiversInWords(receivers: readonly string[]): string {
 /** All that a server knows which could survive a crash: 'currentTerm 3, votedFor S2, log 1 3'. */
 export function knownBy(life: Life): string {
   const view = viewOf(life);
-  const {lasting, drawLog} = usual.stories.questions();
+  const {lasting, drawLog} = raftQuestions;
   return [...lasting.map(name => `${name} ${said(view.state[name])}`), `log ${drawLog(view)}`]
     .join(', ');
 }

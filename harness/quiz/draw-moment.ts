@@ -8,6 +8,7 @@ import {RecordingHost} from '../host/recording-host';
 import {momentOf} from '../play/moment';
 import type {Moment, SeenMessage} from '../play/moment';
 import {readActs, usual} from '../protocols';
+import {raftQuestions} from '../protocols/raft/questions';
 import type {Scene} from '../scenario/definition';
 import type {BeginStory} from '../scenario/own-questions';
 import {scenarioOf} from '../scenario/played-story';
@@ -108,7 +109,7 @@ async function giveNews(scene: Scene, player: StoryPlayer, lab: number): Promise
 async function beginElection(
   scene: Scene, player: StoryPlayer, lab: number, chance: Chance,
 ): Promise<void> {
-  const begins = usual.stories.questions().outcomes(scene.rows(), lab);
+  const begins = raftQuestions.outcomes(scene.rows(), lab);
   if (begins.length > 0) await player.play(chance.pick(begins).act);
 }
 
@@ -120,7 +121,7 @@ async function beginNewTerm(scene: Scene, player: StoryPlayer, lab: number): Pro
   const rows = scene.rows();
   const latest = Math.max(...rows.map(({currentTerm = 0}) => currentTerm));
   const first = rows.findIndex(({currentTerm}) => currentTerm === latest);
-  const [begins] = usual.stories.questions().outcomes(rows.slice(first, first + 1), lab);
+  const [begins] = raftQuestions.outcomes(rows.slice(first, first + 1), lab);
   if (begins === undefined || latest === 0) return;
   await player.play(begins.act);
   for (const {from, to, message} of player.underWay) {

@@ -3,7 +3,7 @@
  *
  * Read next: make-questions.ts; protocols/raft/questions/index.ts, which draws the beginnings.
  */
-import {usual} from '../protocols';
+import {raftQuestions} from '../protocols/raft/questions';
 import {needsOf} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
 import {Chance} from '../world/chance';
@@ -25,17 +25,17 @@ import type {QuestionSource} from './question-source';
 
 /** Whether there are questions about a lab. */
 export function isAsked({number}: Lab): boolean {
-  const {stories, objects} = usual.stories.questions();
+  const {stories, objects} = raftQuestions;
   return stories(number).length + objects(number).length > 0;
 }
 
 /** Modules whose objects a lab's questions are about: 'network'. */
 export function objectsAskedIn(lab: number): readonly string[] {
-  return usual.stories.questions().objects(lab).map(draw => draw(new Chance(1, 'module')).module);
+  return raftQuestions.objects(lab).map(draw => draw(new Chance(1, 'module')).module);
 }
 
 export function sourcesOf(lab: number): readonly QuestionSource[] {
-  const {stories, objects} = usual.stories.questions();
+  const {stories, objects} = raftQuestions;
   return [
     ...stories(lab).map(begin => sourceWith(
       (chance, code) => drawRun(begin, chance, code), kindsFor(lab))),

@@ -1,7 +1,7 @@
 /**
  * Asks questions in a terminal, one after the other.
  *
- * Read next: question-text.ts; cli/quiz.ts.
+ * Read next: question-text.ts; quiz/quiz-command.ts.
  */
 import readline from 'node:readline';
 import {addressOf} from '../play/address';

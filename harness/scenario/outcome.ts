@@ -40,7 +40,7 @@ export interface FailureReport {
   readonly trace: Trace;
   /** Kinds of fault without which the same seed passes: 'loss', 'duplication'. May be empty. */
   readonly needs: readonly string[];
-  /** What replays it: '5-random-five-s7-v0.1.0'. */
+  /** What replays it: '5-random-five-s7-v0.2.0'. */
   readonly token: string;
   /** What --subject must say when it is replayed; absent for the default. */
   readonly subject?: string;

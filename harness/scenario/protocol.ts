@@ -18,7 +18,6 @@ import type {Observer} from '../world/observer';
 import type {Step} from '../world/trace';
 import type {World} from '../world/world';
 import type {ServerRow} from './outcome';
-import type {OwnQuestions} from './own-questions';
 
 /** Where a stage is set: a world in which nothing has happened yet. */
 export interface Ground {
@@ -159,8 +158,6 @@ export interface OwnStories<Asked> {
   offersFor(server: ServerRow, servers: readonly ServerRow[], lab: number): readonly Offer[];
   /** Lines of code by which a test expects a server to be as it is now. */
   expectationsOf(server: ServerRow): readonly string[];
-  /** Questions of a quiz about its servers. */
-  questions(): OwnQuestions;
 }
 
 /** Functions of students' files that can have broken a rule. */

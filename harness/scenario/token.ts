@@ -1,14 +1,17 @@
 /**
  * Replay tokens: one word that brings a failing world back.
  *
- * `5-random-five-s7-v0.1.0` is lab 5, scenario random-five, seed 7, kit 0.1.0; what stands between
+ * `5-random-five-s7-v0.2.0` is lab 5, scenario random-five, seed 7, kit 0.2.0; what stands between
  * seed and version, as in `-without-loss-delay`, says which faults were switched off. Behind
  * `-short1-` stand the few acts and faults that are left of a run (sparing.ts).
  * Read next: cli/replay.ts.
  */
-import fs from 'node:fs';
-import path from 'node:path';
-import {root} from '../host/register.js';
+import {kitVersion} from '../parts/build';
+
+export {kitVersion};
+
+/** Earlier versions in which each seed meant the same run as it does today. */
+const VERSIONS_WITH_SAME_RUNS = ['0.1.0'];
 
 export interface Token {
   readonly lab: number;
@@ -20,11 +23,9 @@ export interface Token {
   readonly spared?: string;
 }
 
-/** This kit's version, as package.json states it. */
-export function kitVersion(): string {
-  const text = fs.readFileSync(path.join(root, 'package.json'), 'utf8');
-  const {version, flotilla} = JSON.parse(text) as {version: string; flotilla?: {kit?: string}};
-  return flotilla?.kit ?? version;
+/** Whether a token of this version brings back exactly the run that it was printed for. */
+export function replaysExactly(version: string): boolean {
+  return version === kitVersion() || VERSIONS_WITH_SAME_RUNS.includes(version);
 }
 
 export function writeToken({lab, name, seed, off, version, spared}: Token): string {

@@ -3,7 +3,7 @@
  *
  * Promises: it says first that it is no verdict. Names come from students: they are made harmless
  * for a terminal and for a spreadsheet.
- * Read next: cli/similarity.ts.
+ * Read next: instructor/similarity.ts.
  */
 import {stringify} from 'csv-stringify/sync';
 import {oneLine, plainCell} from '../grade/reports/formats/plain-text';

@@ -3,6 +3,8 @@
  *
  * Read next: README.md, the handout.
  */
+import type {ElectivePart} from '../../harness/parts/declaration';
+import {addMapReduceCommand} from '../../harness/runtime/mapreduce/commands';
 import type {Lab} from '../../harness/scenario/labs';
 
 export const lab: Lab = {
@@ -21,3 +23,5 @@ export const lab: Lab = {
   sources: ['the worker', 'the coordinator', 'workers that fail'],
   needs: {labs: [], time: 'timers', records: 'kit'},
 };
+
+export const part: ElectivePart = {addCommands: addMapReduceCommand};

@@ -3,6 +3,8 @@
  *
  * Read next: README.md, the handout.
  */
+import type {ElectivePart} from '../../harness/parts/declaration';
+import {addSnapshotCommand} from '../../harness/protocols/global-snapshots/commands';
 import type {Lab} from '../../harness/scenario/labs';
 
 export const lab: Lab = {
@@ -18,3 +20,5 @@ export const lab: Lab = {
   sources: ['one snapshot', 'many snapshots'],
   needs: {labs: [], time: 'tests', records: 'kit'},
 };
+
+export const part: ElectivePart = {addCommands: addSnapshotCommand};

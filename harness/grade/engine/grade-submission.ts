@@ -16,7 +16,7 @@ import {protocolOf} from '../../scenario/definition';
 import {needsOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {ServedTests} from '../../scenario/served-tests';
-import {kitVersion} from '../../scenario/token';
+import {kitBuild} from '../../parts/build';
 import {removeFolder} from '../../system/remove-folder.js';
 import type {SubmissionFound} from '../found';
 import type {SandboxReport} from '../grade';
@@ -220,7 +220,7 @@ class Grading {
 
   private foundIn({findings, taken, ...found}: Found): SubmissionFound {
     return {
-      kit: kitVersion(), sandbox: this.sandbox.report, ...found, slips: [],
+      kit: kitBuild(), sandbox: this.sandbox.report, ...found, slips: [],
       digest: taken?.digest ?? '', files: [...taken?.texts.keys() ?? []],
       passedOver: taken?.passedOver ?? [], labFiles: taken === undefined ? {} : labFilesOf(taken),
       ...remarksOnFiles(taken), labs: findings.map(labFound),

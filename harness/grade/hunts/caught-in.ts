@@ -3,7 +3,7 @@
  *
  * Promises: no code of the submission runs. Its stories are read as text, and played on the kit's
  * own servers.
- * Read next: ../../hunt/hunted-servers.ts, which judges; ../../cli/hunt-in-kit.ts.
+ * Read next: ../../hunt/hunted-servers.ts, which judges; ../../instructor/hunt-in-kit.ts.
  */
 import type {Host} from '../../host/box';
 import {caughtFileOf, readCaught} from '../../hunt/caught-file';

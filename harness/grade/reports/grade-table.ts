@@ -2,7 +2,7 @@
  * A class at a glance: one row a submission, one column a lab.
  *
  * Promises: what was never graded is a dash, and no 0.
- * Read next: cli/grade.ts.
+ * Read next: instructor/grade.ts.
  */
 import {alignColumns, cut} from '../../world/text-layout';
 import type {Lab} from '../../scenario/labs';

@@ -8,6 +8,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {withoutBuild} from '../../parts/build';
 import {classGradesOf, handedIn} from './class-grades';
 import type {ClassGrades} from './class-grades';
 import {HandIns} from './hand-ins';
@@ -111,8 +112,13 @@ function compareRuns(one: Part, other: Part): void {
     throw new CannotMerge(`${one.file} and ${other.file} ${what}: they cannot be merged`);
   };
   const [a, b] = [one.run, other.run];
-  if (a.kit !== b.kit) differs(`were graded by kits ${a.kit} and ${b.kit}`);
-  if (a.kitDigest !== b.kitDigest) differs(`were graded by kits ${a.kit} whose code differs`);
+  // Two builds of a version may be merged as long as the code that decides verdicts is the same.
+  if (withoutBuild(a.kit) !== withoutBuild(b.kit)) {
+    differs(`were graded by kits ${a.kit} and ${b.kit}`);
+  }
+  if (a.kitDigest !== b.kitDigest) {
+    differs(`were graded by kits ${[...new Set([a.kit, b.kit])].join(' and ')} whose code differs`);
+  }
   // A merge writes its policy into the line of one shard, and changes nothing of how they ran.
   const digest = (a.policyAt ?? b.policyAt) === undefined ? 'policyDigest' : 'runDigest';
   if (a[digest] !== b[digest]) differs('were graded by different policies');

@@ -1,7 +1,7 @@
 /**
  * Grades one submission by itself, in a sandbox of its own.
  *
- * Read next: grade-alone.ts; cli/grade-one.ts, which asks for it.
+ * Read next: grade-alone.ts; instructor/grade-one.ts, which asks for it.
  */
 import {findIn} from '../engine/grade-submission';
 import type {GradingOptions} from '../engine/grade-submission';

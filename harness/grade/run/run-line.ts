@@ -3,7 +3,7 @@
  *
  * Read next: grade-class.ts; journal.ts.
  */
-import {kitVersion} from '../../scenario/token';
+import {kitBuild} from '../../parts/build';
 import type {Submission} from '../intake/submission';
 import {runDigestOf, worthOf} from '../policy';
 import type {ClassOptions} from './grade-class';
@@ -27,7 +27,7 @@ export function runLineOf(
   const excusedBefore = excusedIn(former);
   const names = new Set(submissions.map(({name}) => name));
   return {
-    kind: 'run', schema: 2, at: new Date().toISOString(), kit: kitVersion(),
+    kind: 'run', schema: 2, at: new Date().toISOString(), kit: kitBuild(),
     kitDigest: options.kitDigest ?? kitDigest(),
     ...policyLine(options), runDigest: runDigestOf(policy),
     labs: labsWorthPoints(options),

@@ -12,6 +12,9 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {packageFolder, TYPES} from '../../host/folders.js';
 import {compile, root} from '../../host/register.js';
+import {withLoadedFiles} from '../../parts/imports';
+import {sandboxFiles, sandboxFolders} from '../../parts/sandbox-files';
+import {computedOnce} from '../../system/computed-once';
 import {copyFolder} from '../../system/copy-folder';
 import {rename} from '../../system/held-files.js';
 import {removeFolder} from '../../system/remove-folder.js';
@@ -25,22 +28,12 @@ const PACKAGES = [
 const SINON = ['package.json', 'pkg/sinon-no-sourcemaps.cjs'];
 const CODE = /\.(?:[cm]?js|json)$/;
 const DECLARATIONS = /\.d\.[cm]?ts$|[\\/]package\.json$/;
-/** Files of harness/host that are the trusted side's, or the compiler's. */
-const TRUSTED = new Set([
-  'process-host.ts', 'effect-shape.ts', 'input-line.ts', 'register.js', 'register.d.ts',
-  'register-compiled.js', 'compiler.js', 'compiler.d.ts', 'compile-guest.js', 'folders.js',
-  'folders.d.ts', 'node-version.js', 'node-version.d.ts',
-]);
-/** Of the package that compiles. */
-const COMPILING = [
-  'harness/host/compiler.js', 'harness/host/compile-guest.js', 'harness/host/folders.js',
-  'harness/system/held-files.js', 'harness/system/native-compiler.js',
-  'harness/system/remove-folder.js',
-];
-const FOLDERS = ['harness/guests', 'harness/host', 'harness/raft'];
+/** The program of the package that compiles. */
+const COMPILER = 'harness/host/compile-guest.js';
+
 /** Whether the package has a file of the kit. */
 export function isInGuestPackage(file: string): boolean {
-  return FOLDERS.some(folder => file.startsWith(path.join(root, folder) + path.sep));
+  return sandboxFolders().some(folder => file.startsWith(path.join(root, folder) + path.sep));
 }
 
 /** Of all three packages. */
@@ -61,7 +54,7 @@ const MAKERS: Readonly<Record<keyof Packages, (target: string) => void>> = {
 
 /** The packages of this version of the kit, in a folder that only the grader writes. */
 export function packagesIn(parent: string): Packages {
-  const folder = path.join(parent, digest[0] ??= digestOfSources());
+  const folder = path.join(parent, sourcesDigest());
   const packages = {
     kit: path.join(folder, 'kit'), compiler: path.join(folder, 'compiler'),
     checker: path.join(folder, 'checker'),
@@ -86,11 +79,12 @@ export function packagesIn(parent: string): Packages {
 }
 
 /** The digest of the sources, once it is known. This process keeps its own half of them, too. */
-const digest: string[] = [];
+const sourcesDigest = computedOnce(digestOfSources);
 
 function digestOfSources(): string {
-  const hash = crypto.createHash('sha256').update(`packages 3 ${process.version}`);
-  for (const folder of FOLDERS) {
+  const hash = crypto.createHash('sha256').update(`packages 3 ${process.version}`)
+    .update(sandboxFiles().join('\0'));
+  for (const folder of sandboxFolders()) {
     const names = fs.readdirSync(path.join(root, folder), {recursive: true, encoding: 'utf8'});
     for (const name of names.filter(one => /\.[jt]s$/.test(one)).sort()) {
       hash.update(`${folder}/${name}\0`).update(fs.readFileSync(path.join(root, folder, name)));
@@ -99,7 +93,7 @@ function digestOfSources(): string {
   for (const {source, place} of packagesNeeded(PACKAGES_USED)) {
     hash.update(`${place}\0`).update(fs.readFileSync(path.join(source, 'package.json')));
   }
-  for (const name of [...COMPILING, 'tsconfig.json']) {
+  for (const name of [...withLoadedFiles([COMPILER]), 'tsconfig.json']) {
     hash.update(fs.readFileSync(path.join(root, name)));
   }
   return hash.digest('hex').slice(0, 16);
@@ -107,7 +101,7 @@ function digestOfSources(): string {
 
 /** The servers' half: what runs a submission. */
 function makeGuestPackage(target: string): void {
-  for (const folder of FOLDERS) copyCompiled(folder, target);
+  for (const file of sandboxFiles()) copyCompiled(file, target);
   fs.copyFileSync(
     path.join(root, 'harness/host/register-compiled.js'),
     path.join(target, 'harness/host/register.js'));
@@ -120,7 +114,7 @@ function makeGuestPackage(target: string): void {
 
 /** The compiler alone. */
 function makeCompilerPackage(target: string): void {
-  for (const name of COMPILING) copy(name, target);
+  for (const name of withLoadedFiles([COMPILER])) copy(name, target);
   const typescript = path.join(target, 'node_modules/typescript');
   for (const name of ['package.json', 'lib/typescript.js']) {
     copy(name, typescript, packageFolder('typescript'));
@@ -132,7 +126,7 @@ function makeCompilerPackage(target: string): void {
 /** What a type checker reads beside a submission: sources and declarations. */
 function makeCheckerPackage(target: string): void {
   copy('tsconfig.json', target);
-  for (const folder of FOLDERS) {
+  for (const folder of sandboxFolders()) {
     copyFolder(path.join(root, folder), path.join(target, folder));
   }
   copyPackages(TYPES, target, DECLARATIONS);
@@ -149,17 +143,11 @@ function finish(target: string): void {
   fs.writeFileSync(path.join(target, 'package.json'), '{"private": true, "type": "commonjs"}\n');
 }
 
-function copyCompiled(folder: string, target: string): void {
-  fs.mkdirSync(path.join(target, folder), {recursive: true});
-  for (const entry of fs.readdirSync(path.join(root, folder), {withFileTypes: true})) {
-    const name = `${folder}/${entry.name}`;
-    if (entry.isDirectory()) copyCompiled(name, target);
-    if (!entry.isFile() || TRUSTED.has(entry.name)) continue;
-    const from = path.join(root, name);
-    fs.copyFileSync(from, path.join(target, name));
-    if (!name.endsWith('.ts') || name.endsWith('.d.ts')) continue;
-    fs.writeFileSync(path.join(target, name.replace(/\.ts$/, '.js')), withoutFolder(compile(from)));
-  }
+function copyCompiled(name: string, target: string): void {
+  copy(name, target);
+  if (!name.endsWith('.ts') || name.endsWith('.d.ts')) return;
+  const code = withoutFolder(compile(path.join(root, name)));
+  fs.writeFileSync(path.join(target, name.replace(/\.ts$/, '.js')), code);
 }
 
 const SOURCE_MAP = /\/\/# sourceMappingURL=data:application\/json;charset=utf-8;base64,([\w+/=]+)/;

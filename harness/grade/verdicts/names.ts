@@ -14,6 +14,7 @@ import {firstLabWith, isInElective} from '../engine/lab-files';
 import type {Task} from '../engine/tasks';
 import type {SandboxReport} from '../grade';
 import {specDigest} from './spec-digest';
+import {electiveDigest} from './verdict-files';
 
 /** The same for all labs of a submission. */
 export interface Circumstances {
@@ -38,7 +39,7 @@ export function placeName(
 ): string {
   const hash = crypto.createHash('sha256').update(JSON.stringify([
     rooms, process.version, process.platform, process.arch, tier, testsSeed, deadlineMs ?? null,
-    basis, lab.number,
+    basis, lab.number, electiveDigest(lab),
   ]));
   for (const name of [...texts.keys()].sort()) {
     const first = firstLabWith(name);

@@ -7,6 +7,8 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {allMutants} from '../../../tests/kit/mutants/lay-over';
+import type {Mutant} from '../../../tests/kit/mutants/mutant';
 import {root} from '../../host/register.js';
 import type {Builds, HuntedLab} from '../../hunt/hunted';
 import {findLab, withNeeded} from '../../scenario/labs';
@@ -14,17 +16,6 @@ import type {Lab} from '../../scenario/labs';
 import {filesOf} from '../choice';
 import {buildsOf} from '../sealed/sealed-build';
 import {PLANTED} from './planted';
-
-interface Mutant {
-  readonly id: string;
-  readonly lab: number;
-  readonly file: string;
-  readonly edits: readonly {readonly find: string; readonly replace: string}[];
-}
-
-interface MutantFolder {
-  allMutants(): readonly Mutant[];
-}
 
 /** The small fault of each file: a mutant that breaks no rule in a hunt. */
 export const FAULTS: Readonly<Record<string, string>> = {
@@ -43,8 +34,6 @@ export function huntedLab({number}: Lab): HuntedLab {
 }
 
 function makeLab(lab: number): HuntedLab {
-  const {allMutants} =
-    require(path.join(root, 'tests/kit/mutants/lay-over.ts')) as MutantFolder;
   const mutants = new Map(allMutants().map(mutant => [`${mutant.lab} ${mutant.id}`, mutant]));
   const mutantNamed = (name: string): Mutant => {
     const mutant = mutants.get(name);

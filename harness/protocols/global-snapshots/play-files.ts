@@ -4,7 +4,7 @@
  * A tick is 1 ms, and a message takes 1 to 5 of them, by the seed. When the story is over, all
  * messages arrive and all snapshots end.
  * Promises: the rules are those of the lab's tests, and a failure is told like theirs.
- * Read next: cli/snapshot.ts.
+ * Read next: protocols/global-snapshots/snapshot-command.ts.
  */
 import type {Host} from '../../host/box';
 import type {ScenarioDefinition, Scene} from '../../scenario/definition';

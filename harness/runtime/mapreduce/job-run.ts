@@ -4,7 +4,7 @@
  * Promises: a worker that is killed is started again, and what it had is done again. `run` ends
  * with the result, or with one line that says why there is none; no process is left behind. No
  * verdict depends on how fast processes start.
- * Read next: worker-process.ts; cli/mapreduce.ts, which shows it.
+ * Read next: worker-process.ts; runtime/mapreduce/mapreduce-command.ts, which shows it.
  */
 import {fork} from 'node:child_process';
 import type {ChildProcess} from 'node:child_process';

@@ -3,7 +3,7 @@
  *
  * Promises: `run` ends when the shards are where they are wanted, when the mover has crashed as it
  * was told to, or with one line that says what did not happen.
- * Read next: asking-box.ts; cli/shards.ts, which shows it.
+ * Read next: asking-box.ts; runtime/shards/shards-command.ts, which shows it.
  */
 import {REGISTER} from '../../guests/shards/messages';
 import type {Answer, Configurations, Question} from '../../guests/shards/messages';

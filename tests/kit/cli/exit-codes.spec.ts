@@ -10,7 +10,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {explain} from '../../../harness/cli/main';
-import {WrongUse} from '../../../harness/cli/wrong-use';
+import {WrongUse} from '../../../harness/system/wrong-use';
 import {CannotWrite} from '../../../harness/grade/run/journal';
 import {flotilla} from './run-flotilla';
 

@@ -51,7 +51,7 @@ describe('a lab in a kit that somebody has changed', () => {
   it('is watched, also where files are newer than the clock', async () => {
     fs.rmSync(path.join(kit, 'tests/1-log/99-mine.spec.ts'));
     const tomorrow = new Date(Date.now() + 86_400_000);
-    fs.utimesSync(path.join(kit, 'harness/cli/wrong-use.ts'), tomorrow, tomorrow);
+    fs.utimesSync(path.join(kit, 'harness/system/wrong-use.ts'), tomorrow, tomorrow);
     const child = spawn(process.execPath, [program(), 'test', 'log', '--watch'], {
       env: environment(),
     });

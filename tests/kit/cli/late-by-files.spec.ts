@@ -1,6 +1,6 @@
 /** Who is told to be late, or not, by the times of files alone. */
 import {expect} from 'chai';
-import {notesOnLost, notesOnTimes} from '../../../harness/cli/who-is-who';
+import {notesOnLost, notesOnTimes} from '../../../harness/grade/run/who-is-who';
 import {DEFAULT_POLICY} from '../../../harness/grade/policy';
 import {allLabs} from '../../../harness/scenario/labs';
 

@@ -1,13 +1,13 @@
 /**
  * Which deleted files are told in one line before a run, and which do not matter to it.
  *
- * Read next: harness/cli/missing-files.ts.
+ * Read next: harness/runner/missing-files.ts.
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {refuseMissingFile} from '../../../harness/cli/missing-files';
-import {filesGone} from '../../../harness/cli/test-run';
+import {refuseMissingFile} from '../../../harness/runner/missing-files';
+import {filesGone} from '../../../harness/runner/test-run';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {findAllNamed} from '../../../harness/scenario/labs';
 import type {Subject} from '../../../harness/scenario/subject';

@@ -1,8 +1,8 @@
 /** Which spec files each way to run the tests has. */
 import {expect} from 'chai';
 import path from 'node:path';
-import {chooseSpecs} from '../../../harness/cli/spec-choice';
-import type {ChosenSpecs} from '../../../harness/cli/spec-choice';
+import {chooseSpecs} from '../../../harness/runner/spec-choice';
+import type {ChosenSpecs} from '../../../harness/runner/spec-choice';
 import {root} from '../../../harness/host/register.js';
 import {findAllNamed} from '../../../harness/scenario/labs';
 

@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {LONGEST, SpecProcesses, longestFiles} from '../../../harness/cli/spec-processes';
+import {LONGEST, SpecProcesses, longestFiles} from '../../../harness/runner/spec-processes';
 import {root} from '../../../harness/host/register.js';
 import type {PlainTest} from '../../../harness/report/plain-test';
 

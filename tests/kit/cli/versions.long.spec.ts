@@ -6,11 +6,11 @@ import type {AddressInfo} from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import {gzipSync} from 'node:zlib';
-import {Binaries, PACKAGE} from '../../../harness/cli/versions-binaries';
+import {Binaries, PACKAGE} from '../../../harness/tools/versions/versions-binaries';
 import {
   allContained, ATTACKS, ATTACKS_BY_NODE, judge, sameGrade,
-} from '../../../harness/cli/versions-checks';
-import type {Sampled} from '../../../harness/cli/versions-checks';
+} from '../../../harness/tools/versions/versions-checks';
+import type {Sampled} from '../../../harness/tools/versions/versions-checks';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import type {Ran} from '../../../harness/system/run-command';
 import {allAttacks} from '../attacks/trial';

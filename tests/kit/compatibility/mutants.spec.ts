@@ -7,8 +7,8 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {runLab} from '../../../harness/cli/mutants';
-import type {MutantFolder} from '../../../harness/cli/mutants';
+import {runLab} from '../../../harness/tools/mutants';
+import type {MutantFolder} from '../../../harness/tools/mutants';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {root} from '../../../harness/host/register.js';
 import {Watchdog} from '../../../harness/host/watchdog';

@@ -10,7 +10,7 @@ import {findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {runSeed} from '../../../harness/scenario/run';
 import {Sparing, kindsOff, readSpared} from '../../../harness/scenario/sparing';
-import {kitVersion, readToken} from '../../../harness/scenario/token';
+import {readToken, replaysExactly} from '../../../harness/scenario/token';
 import {layOver} from '../mutants/lay-over';
 import type {Edit} from '../mutants/mutant';
 import {fixture} from './fixtures';
@@ -41,7 +41,7 @@ describe('tokens of short runs', () => {
         subject, host, seed, off: kindsOff(definition, spared), sparing: new Sparing(spared),
       });
       expect(outcome.verdict).to.equal('failed');
-      if (version !== kitVersion()) return;
+      if (!replaysExactly(version)) return;
       expect({virtualMs: outcome.virtualMs, messages: outcome.messages}).to.deep.equal(kept);
     });
   }

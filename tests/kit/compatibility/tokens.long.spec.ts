@@ -2,14 +2,14 @@
  * Tokens that an earlier release printed bring back the same runs: as long, with as many messages,
  * and with the same verdict.
  *
- * A kit of another version says that the seed may mean another run, and then only the verdict is
- * the same.
+ * A kit whose worlds have changed says that the seed may mean another run, and then only the
+ * verdict is the same.
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
-import {kitVersion} from '../../../harness/scenario/token';
+import {readToken, replaysExactly} from '../../../harness/scenario/token';
 import {fixture, RELEASES, unpacked} from './fixtures';
 import {Replayer} from './replayed';
 import type {KeptRun} from './replayed';
@@ -28,7 +28,7 @@ for (const release of RELEASES) {
         const today: KeptRun[] = [];
         for (const run of ofLab) {
           const outcome = await replayer.replay(run.token, run.mistake);
-          const isOfThisKit = run.token.endsWith(`-v${kitVersion()}`);
+          const isOfThisKit = replaysExactly(readToken(run.token)!.version);
           today.push({
             ...run, outcome: isOfThisKit ? outcome : {...run.outcome, verdict: outcome.verdict},
           });

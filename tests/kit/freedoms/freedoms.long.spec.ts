@@ -5,7 +5,7 @@
  * Read next: permissions.spec.ts; ../alternatives, whole files that are written differently.
  */
 import {expect} from 'chai';
-import {isFor, lossesOf} from '../../../harness/cli/freedoms';
+import {isFor, lossesOf} from '../../../harness/tools/freedoms';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Watchdog} from '../../../harness/host/watchdog';
 import {allLabs} from '../../../harness/scenario/labs';

@@ -1,7 +1,7 @@
 /**
  * Makes subjects of freedoms: one alone, or as many as fit into the same files.
  *
- * Read next: freedoms.long.spec.ts; harness/cli/freedoms.ts, the table.
+ * Read next: freedoms.long.spec.ts; harness/tools/freedoms.ts, the table.
  */
 import fs from 'node:fs';
 import path from 'node:path';

@@ -19,8 +19,8 @@ const LOAD = `
 
 describe('grading begins soon', () => {
   const entries = [
-    'harness/cli/grade.ts', 'harness/cli/grade-merge.ts', 'harness/cli/grade-one.ts',
-    'harness/grade/engine/grade-submission.ts',
+    'harness/instructor/grade.ts', 'harness/instructor/grade-merge.ts',
+    'harness/instructor/grade-one.ts', 'harness/grade/engine/grade-submission.ts',
   ];
   for (const entry of entries) {
     it(`${entry} loads no large package that it may not need`, () => {

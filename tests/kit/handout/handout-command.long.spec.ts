@@ -5,10 +5,10 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {unzipSync} from 'fflate';
-import {handoutCommand} from '../../../harness/cli/handout';
-import type {HandoutOptions} from '../../../harness/cli/handout';
+import {handoutCommand} from '../../../harness/instructor/handout';
+import type {HandoutOptions} from '../../../harness/instructor/handout';
 import {root} from '../../../harness/host/register.js';
-import {kitVersion} from '../../../harness/scenario/token';
+import {kitBuild} from '../../../harness/parts/build';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {flotilla, program} from '../cli/run-flotilla';
 import type {Ran} from '../cli/run-flotilla';
@@ -84,7 +84,7 @@ describe('npm run handout', () => {
 
     expect(fs.existsSync(at('one', 'kit', 'AGENTS.md'))).to.equal(false);
     linkPackages(at('one', 'kit'));
-    expect(inCopy(at('one', 'kit'), ['--version']).out).to.equal(`${kitVersion()}\n`);
+    expect(inCopy(at('one', 'kit'), ['--version']).out).to.equal(`${kitBuild()}\n`);
     const election = inCopy(at('one', 'kit'), ['test', 'election']);
     expect(election.out).to.match(/not written yet: becomeCandidate\(\) +skeleton\/election\.ts/);
     fs.copyFileSync(
@@ -93,7 +93,7 @@ describe('npm run handout', () => {
       .to.match(/\n28 of 28 points\n/).and.match(/, 0 failed\n$/);
     expect(inCopy(at('one', 'kit'), ['grade']).err).to.match(/unknown command 'grade'/);
     const asked = [['test', 'commit'], ['test', 'log', '4-commit'], ['test', 'terms'],
-      ['coverage', '7b'], ['test', 'snapshots'], ['replay', '6-timer-1-s1-v0.1.0'],
+      ['coverage', '7b'], ['test', 'snapshots'], ['replay', '6-timer-1-s1-v0.2.0'],
       ['test', 'raft']] as const;
     expect(asked.map(words => inCopy(at('one', 'kit'), words)).map(({err}) => err.split(', ')[0]))
       .to.deep.equal([

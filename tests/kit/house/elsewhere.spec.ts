@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import ts from 'typescript';
 import {parse} from 'yaml';
-import {NODE_LINES} from '../../../harness/cli/versions';
+import {NODE_LINES} from '../../../harness/tools/versions/versions';
 import {root} from '../../../harness/host/register.js';
 
 const textOf = (file: string): string => fs.readFileSync(path.join(root, file), 'utf8');

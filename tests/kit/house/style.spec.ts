@@ -123,7 +123,7 @@ describe('style', () => {
 
   it('servers are called servers', () => {
     const rivals = /\b(peers?|nodes?|disconnect)\b/i;
-    const platform = /Node(\.js|'s)?|node:\w+|node_modules/g;
+    const platform = /Node(\.js|'s)?|node:\w+|node_modules|node-version/g;
     const ours =
       /^(skeleton|reference|harness\/(raft|world|cluster|checks|scenario)|labs|tests\/\d)/;
     const find = ({lines}: Source): string[] => lines.flatMap((line, n) =>

@@ -7,7 +7,7 @@ import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {copyKit} from '../../../harness/cli/kit-copy';
+import {copyKit} from '../../../harness/tools/versions/kit-copy';
 import type {Grade} from '../../../harness/grade/grade';
 import {root} from '../../../harness/host/register.js';
 import {removeFolder} from '../../../harness/system/remove-folder.js';

@@ -33,7 +33,7 @@ function told(history: readonly KvOperation[], options: ExplainOptions = {}): Fa
 }
 
 function textOf(parts: FailureParts): string {
-  const result = failed(parts, {token: '7-partitions-s7-v0.1.0'}, {lab: 7, labName: 'kv'});
+  const result = failed(parts, {token: '7-partitions-s7-v0.2.0'}, {lab: 7, labName: 'kv'});
   return `${renderFailure(result, {plain: false, colour: false}).join('\n')}\n`;
 }
 

@@ -11,7 +11,7 @@ import {kvModel} from '../../../harness/linearizability/kv-model';
 import type {KvInput, KvOutput, KvState} from '../../../harness/linearizability/kv-model';
 import type {Model} from '../../../harness/linearizability/model';
 import {UNKNOWN} from '../../../harness/linearizability/model';
-import {Part} from '../../../harness/linearizability/part';
+import {Part} from '../../../harness/linearizability/history-part';
 import {PartSearch} from '../../../harness/linearizability/part-search';
 import {generateHistory} from './generated-history';
 import {kvHistory} from './hand-made';

@@ -1,7 +1,7 @@
 /** The terminal accepts every line that it lists, in every lab that can be played. */
 import {expect} from 'chai';
 import {Readable} from 'node:stream';
-import {whatToPlay} from '../../../harness/cli/what-to-play';
+import {whatToPlay} from '../../../harness/play/what-to-play';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Game} from '../../../harness/play/game';
 import {playInTerminal} from '../../../harness/play/terminal';

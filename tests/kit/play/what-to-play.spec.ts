@@ -1,6 +1,6 @@
 /** A token of a failing world is played from its end, with the same in short beside it. */
 import {expect} from 'chai';
-import {whatToPlay} from '../../../harness/cli/what-to-play';
+import {whatToPlay} from '../../../harness/play/what-to-play';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Game} from '../../../harness/play/game';
 import {findSubject} from '../../../harness/scenario/subject';

@@ -4,7 +4,7 @@
  * Read next: harness/protocols/paxos/searched-paxos.ts.
  */
 import {expect} from 'chai';
-import {endInWords} from '../../../harness/cli/explore-words';
+import {endInWords} from '../../../harness/report/explore-words';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {LabSearch} from '../../../harness/scenario/explored-lab';
 import {findLab} from '../../../harness/scenario/labs';

@@ -4,7 +4,7 @@
  * Read next: small-vote/index.ts, all of it.
  */
 import {expect} from 'chai';
-import {endInWords} from '../../../harness/cli/explore-words';
+import {endInWords} from '../../../harness/report/explore-words';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Game} from '../../../harness/play/game';
 import {runBefore} from '../../../harness/play/run-before';

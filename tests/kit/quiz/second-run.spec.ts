@@ -1,7 +1,7 @@
 /** A second run finds servers that remember an earlier one. */
 import {expect} from 'chai';
 import {ProcessHost} from '../../../harness/host/process-host';
-import {usual} from '../../../harness/protocols';
+import {raftQuestions} from '../../../harness/protocols/raft/questions';
 import {drawRun} from '../../../harness/quiz/draw-moment';
 import {runAgain} from '../../../harness/quiz/second-run';
 import {Chance} from '../../../harness/world/chance';
@@ -29,7 +29,7 @@ describe('a second run in a fresh realm', () => {
       const host = new ProcessHost({isWatched: true, isUnguarded: true});
       const chance = new Chance(1, 'again');
       // In the first run of all nobody was there before, as in a fresh realm.
-      const [begin] = usual.stories.questions().stories(5);
+      const [begin] = raftQuestions.stories(5);
       await drawRun(begin!, chance, {subject, host});
       const {drawn} = await drawRun(begin!, chance, {subject, host});
       const again = await runAgain(drawn!.past, host.afresh);

@@ -1,6 +1,6 @@
 /** A run that is repeated with a crash is the same run up to that crash. */
 import {expect} from 'chai';
-import {runsInWords} from '../../../harness/cli/explore-runs-words';
+import {runsInWords} from '../../../harness/report/explore-runs-words';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Watchdog} from '../../../harness/host/watchdog';
 import {repeatedScenariosOf} from '../../../harness/scenario/explored-runs';

@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {isStoryFile, storyIn} from '../../../harness/cli/story-file';
+import {isStoryFile, storyIn} from '../../../harness/runner/story-file';
 import {readStory} from '../../../harness/protocols';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 

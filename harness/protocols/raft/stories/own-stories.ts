@@ -28,8 +28,6 @@ export const raftStories: OwnStories<RaftOptions> = {
   revealingStory: (lab, rule) =>
     (require('./revealing-stories') as typeof import('./revealing-stories'))
       .revealingStory(lab, rule),
-  // Only a quiz asks.
-  questions: () => (require('../questions') as typeof import('../questions')).raftQuestions,
 };
 
 /** Only failures are shortened. */

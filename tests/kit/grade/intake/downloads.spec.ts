@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {notesOnCopies} from '../../../../harness/cli/who-is-who';
+import {notesOnCopies} from '../../../../harness/grade/run/who-is-who';
 import {isCalled, strayIn, submissionAt, submissionsIn}
   from '../../../../harness/grade/intake/class-folder';
 import {Refused, take} from '../../../../harness/grade/intake/submission';

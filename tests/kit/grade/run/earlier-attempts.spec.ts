@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {whoIsWho} from '../../../../harness/cli/who-is-who';
+import {whoIsWho} from '../../../../harness/grade/run/who-is-who';
 import {submissionsIn} from '../../../../harness/grade/intake/class-folder';
 import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
 import {earlierRounds} from '../../../../harness/grade/run/earlier-attempts';

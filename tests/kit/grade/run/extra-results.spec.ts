@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {notesOnExtras, refuseLostPoints} from '../../../../harness/cli/extra-notes';
+import {notesOnExtras, refuseLostPoints} from '../../../../harness/instructor/extra-notes';
 import {EXTRAS} from '../../../../harness/grade/extras';
 import type {Grade} from '../../../../harness/grade/grade';
 import {DEFAULT_POLICY, runDigestOf} from '../../../../harness/grade/policy';

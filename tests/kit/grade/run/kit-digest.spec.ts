@@ -1,34 +1,60 @@
-/** Which files may change without everybody being graded again. */
+/** The digest of verdicts covers the code that grades, and no other code. */
 import {expect} from 'chai';
-import fs from 'node:fs';
-import path from 'node:path';
-import {BESIDE_VERDICTS} from '../../../../harness/grade/run/kit-digest';
+import {execFileSync} from 'node:child_process';
+import {owningElective, verdictFiles} from '../../../../harness/grade/verdicts/verdict-files';
 import {root} from '../../../../harness/host/register.js';
+import {findOwner} from '../../../../harness/parts/all-parts';
+import {liesIn, toKitPath} from '../../../../harness/parts/kit-files';
 
-const IMPORT = /^(?:import|export) (?!type\b)[^;]*?'(\.[^']+)'|require\('(\.[^']+)'\)/gm;
-
-/** What runs with a file, however far behind it. */
-function importedBy(entry: string): ReadonlySet<string> {
-  const files = new Set([entry]);
-  for (const file of files) {
-    for (const [, imported, required] of fs.readFileSync(path.join(root, file), 'utf8')
-      .matchAll(IMPORT)) {
-      const named = path.posix.join(path.posix.dirname(file), imported ?? required ?? '');
-      const found = ['', '.ts', '/index.ts'].map(ending => named + ending).find(one =>
-        fs.statSync(path.join(root, one), {throwIfNoEntry: false})?.isFile());
-      if (found !== undefined) files.add(found);
-    }
+/** Loads the engine and all scenarios as a worker does, and prints what Node.js has loaded. */
+const LOAD_GRADER = `
+  require('./harness/host/register.js');
+  require('./harness/grade/engine/grade-submission.ts');
+  const {registry} = require('./harness/scenario/registry.ts');
+  for (const lab of require('./harness/scenario/labs.ts').allLabs()) {
+    registry.scenariosOf(lab);
+    registry.hiddenScenariosOf(lab);
   }
-  return files;
-}
+  require('node:fs').writeSync(1, Object.keys(require.cache).join('\\n'));
+  process.exit();
+`;
 
-describe('the digest of the kit', () => {
-  it('leaves out lists and remarks, which no worker that grades imports', () => {
-    const files = [...importedBy('harness/grade/run/worker.ts')];
-    expect(files).to.include.members(['harness/grade/engine/run-tasks.ts',
-      'harness/handout/sealed/sealed-build.ts', 'harness/grade/intake/submission.ts']);
-    expect(files.filter(file => BESIDE_VERDICTS.some(one => file.startsWith(one))))
+describe('the digest of verdicts', () => {
+  it('covers every file that the engine and the scenarios really load', () => {
+    const loaded = execFileSync(process.execPath, ['-e', LOAD_GRADER], {cwd: root}).toString()
+      .split('\n').map(toKitPath).filter(file => /^(harness|labs|tests)\/.*\.ts$/.test(file));
+    expect(loaded).to.include('harness/protocols/raft/checks/one-vote.ts');
+    // An elective's lab.ts declares its commands.
+    const declaresCommands = /\/(commands|command-words|star-names)\.ts$/;
+    expect(loaded.filter(file => !verdictFiles().includes(file) && !declaresCommands.test(file)))
       .to.deep.equal([]);
-    for (const file of BESIDE_VERDICTS) expect(fs.existsSync(path.join(root, file))).to.equal(true);
+  });
+
+  it('covers the programs that are started by their names', () => {
+    expect(verdictFiles()).to.include.members([
+      'harness/guests/server.ts', 'harness/guests/paxos/server.ts', 'harness/host/process-guest.js',
+      'harness/host/watchdog-worker.ts', 'harness/grade/sandbox/memory-watch-thread.ts',
+      'harness/raft/given/placeholders/election.ts', 'reference/log.ts', 'labs/5-election/lab.ts',
+    ]);
+  });
+
+  it('covers nothing of the tutor, the real cluster or the tools', () => {
+    const owners = new Set(verdictFiles().map(file => findOwner(file)?.part.name));
+    expect([...owners]).to.not.include.oneOf(['tutor', 'cluster', 'groups', 'tools']);
+  });
+
+  it('covers no command, no list of students and no report of a class', () => {
+    const folders = [
+      'cli', 'runner', 'instructor', 'similarity', 'grade/lists', 'grade/reports', 'grade/run',
+      'grade/questions', 'grade/hunts', 'handout/hunt',
+    ].map(folder => `harness/${folder}`);
+    expect(verdictFiles().filter(file => folders.some(folder => liesIn(file, folder))))
+      .to.deep.equal([]);
+  });
+
+  it('keeps an elective\'s files apart from those that all labs share', () => {
+    expect(owningElective('harness/protocols/paxos/ballots.ts')).to.equal('paxos');
+    expect(owningElective('harness/guests/shards/perform.ts')).to.equal('shards');
+    expect(owningElective('harness/protocols/raft/index.ts')).to.equal(undefined);
   });
 });

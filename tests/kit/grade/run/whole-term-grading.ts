@@ -6,7 +6,7 @@
  * Read next: whole-term-downloads.ts, which writes that line.
  */
 import fs from 'node:fs';
-import {whoIsWho} from '../../../../harness/cli/who-is-who';
+import {whoIsWho} from '../../../../harness/grade/run/who-is-who';
 import {labFilesOf} from '../../../../harness/grade/engine/lab-files';
 import {submissionsIn, take} from '../../../../harness/grade/intake/submission';
 import type {Submission} from '../../../../harness/grade/intake/submission';

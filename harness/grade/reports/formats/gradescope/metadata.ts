@@ -4,7 +4,7 @@
  *
  * Promises: nothing in the file can fail a grading; what is missing or odd is left out, and said.
  * Times come from the submission and not from a clock, so a regrade next month is no later.
- * Read next: ../../../../cli/grade-one.ts.
+ * Read next: ../../../../instructor/grade-one.ts.
  */
 import type {Student} from '../../../grade';
 import type {Policy} from '../../../policy';

@@ -1,7 +1,7 @@
 /**
  * What an autograder zip was built to do: autograder.json in it.
  *
- * Read next: autograder-zip.ts, which writes it; ../../../../cli/grade-one.ts, which reads it.
+ * Read next: autograder-zip.ts, which writes it; instructor/grade-one.ts, which reads it.
  */
 import fs from 'node:fs';
 import type {Policy} from '../../../policy';

@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {setUpReporting} from '../../../../../harness/cli/grade-reporting';
+import {setUpReporting} from '../../../../../harness/instructor/grade-reporting';
 import {EXTRAS} from '../../../../../harness/grade/extras';
 import type {Grade} from '../../../../../harness/grade/grade';
 import {canvas} from '../../../../../harness/grade/reports/formats/canvas';

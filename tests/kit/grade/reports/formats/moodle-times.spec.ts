@@ -1,6 +1,6 @@
 /** When something was handed in, by a worksheet that Moodle exported. */
 import {expect} from 'chai';
-import {withWorksheet} from '../../../../../harness/cli/who-is-who';
+import {withWorksheet} from '../../../../../harness/grade/run/who-is-who';
 import type {Submission} from '../../../../../harness/grade/intake/submission';
 import {DEFAULT_POLICY} from '../../../../../harness/grade/policy';
 import type {Timed} from '../../../../../harness/grade/reports/formats/moodle-times';

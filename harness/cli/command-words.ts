@@ -1,0 +1,22 @@
+/**
+ * Helpers that all parts use to declare their commands.
+ *
+ * Read next: course-commands.ts, which has the first of them.
+ */
+import {existsInKit} from '../parts/kit-files';
+
+type CommandAction = (...values: never[]) => Promise<void>;
+
+/**
+ * Makes an action that loads its module only when it runs, so that --help answers at once. The
+ * compiler refuses a name that the module does not export.
+ */
+export function lazily<Name extends string>(
+  load: () => Readonly<Record<NoInfer<Name>, CommandAction>>, name: Name,
+): (...values: unknown[]) => Promise<void> {
+  return async (...values) => load()[name](...values as never[]);
+}
+
+/** The help text of --subject. A students' copy has no reference. */
+export const SUBJECT = existsInKit('reference')
+  ? 'whose code: skeleton, reference, or a folder' : 'whose code: skeleton, or a folder';

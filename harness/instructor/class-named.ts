@@ -1,0 +1,95 @@
+/**
+ * The folder of a class that `flotilla grade` was given: what is in it, and what is wrong with it.
+ *
+ * Promises: one odd name stops no class. A folder is refused only if nothing in it is a submission,
+ * or if it is a submission itself; the reason names the platform that its names remind of.
+ * Read next: grade/intake/class-folder.ts; grade-setup.ts.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {strayIn, submissionsIn} from '../grade/intake/class-folder';
+import {downloadsIn, platformsAlike} from '../grade/intake/downloads';
+import {isNearCode} from '../grade/intake/near-names';
+import type {Submission} from '../grade/intake/submission';
+import {LAB_FILES} from '../grade/intake/taken';
+import {nameList} from '../grade/run/name-list';
+import {dashesForgotten} from '../cli/npm-options';
+import {naming} from '../grade/run/who-is-who';
+import {WrongUse} from '../system/wrong-use';
+
+/** Folders of a student's skeleton. */
+const LAB_FOLDERS = new Set([...LAB_FILES].filter(file => file.includes('/'))
+  .map(file => file.slice(0, file.indexOf('/'))));
+
+/** Advice for commands that have no way to take a single submission. */
+export const ONE_IN_A_FOLDER = 'put it into a folder, and name that folder';
+
+/** @param adviceForOne replaces the advice of `grade` on a single submission. @throws WrongUse */
+export function submissionsNamed(
+  named: string | undefined, folder: string, adviceForOne?: string,
+): readonly Submission[] {
+  if (!fs.existsSync(folder)) {
+    throw new WrongUse(
+      `there is no folder "${named}" with submissions${dashesForgotten('grade')}`);
+  }
+  if (!fs.statSync(folder).isDirectory()) {
+    throw new WrongUse(`"${named}" is a file, not a folder with submissions. If it is the ` +
+      'download of a class, unzip it; if it is one submission, ' +
+      (adviceForOne ?? 'flotilla grade-one takes it'));
+  }
+  const all = submissionsIn(folder);
+  const code = strayIn(folder).filter(isNearCode);
+  const others = all.filter(({path: place, uploads}) =>
+    uploads !== undefined || !LAB_FOLDERS.has(path.basename(place)));
+  const labFiles = code.filter(file => LAB_FILES.has(file));
+  if (code.length > 0 && (others.length < 2 || labFiles.length > 1)) {
+    throw new WrongUse(howToName(code) ?? `"${named}" looks like one submission: ` +
+      (adviceForOne ?? 'name the folder it is in, and --only, or use flotilla grade-one'));
+  }
+  const classes = all.filter(({path: place}) => isClass(place)).map(({name}) => name);
+  if (classes.length > 0 && classes.length * 2 >= all.length) {
+    throw new WrongUse(`"${named}" holds downloads of whole classes: name one of them ` +
+      `(${nameList(classes)})`);
+  }
+  if (all.length > 0) return all;
+  throw new WrongUse(`no submission (a folder, a zip or a tarball) is in "${named}"`);
+}
+
+/** Files and folders that are nobody's, or that a platform may have named otherwise. */
+export function notesOnFolder(
+  folder: string, submissions: readonly Submission[],
+): readonly string[] {
+  const stray = strayIn(folder);
+  const code = stray.filter(isNearCode);
+  const unread = submissions.filter(({platformName}) => platformName === undefined)
+    .map(({path: place}) => path.basename(place));
+  return [
+    ...code.length === 0 ? [] : [howToName(code) ?? 'Not graded, since nothing says whose they ' +
+      `are: ${nameList(code)}. Put each into a folder with its student's name`],
+    ...naming('Ignored, because they are no submissions', stray.filter(file => !isNearCode(file))),
+    ...platformsAlike(unread).filter(({isDistinct}) => isDistinct).map(({title, example, alike}) =>
+      `Each a submission of its own, since ${title} writes names like "${example}": ` +
+      nameList(unread.filter(name => alike.test(name)))),
+  ];
+}
+
+/** Undefined if the names remind of no platform. */
+function howToName(files: readonly string[]): string | undefined {
+  const [platform] = platformsAlike(files);
+  if (platform === undefined) return undefined;
+  const {title, example, alike} = platform;
+  return `these names look like ${title}'s, but do not say whose the files are: ` +
+    `${nameList(files.filter(file => alike.test(file)))}. ${title} writes "${example}": ` +
+    'download the class again, or put each student\'s files into a folder of their own';
+}
+
+/** Whether a platform wrote the files of several students into this folder. */
+function isClass(place: string): boolean {
+  try {
+    return fs.lstatSync(place).isDirectory() &&
+      downloadsIn(place, fs.readdirSync(place, {withFileTypes: true})).length > 1;
+  } catch {
+    // A folder that cannot be read is refused when it is graded.
+    return false;
+  }
+}

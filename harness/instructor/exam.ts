@@ -1,0 +1,134 @@
+/**
+ * `flotilla quiz --exam <folder>`: a sheet for each student, about the code that they handed in.
+ *
+ * Read next: grade/questions/exam.ts; quiz/quiz-command.ts, for questions at home.
+ */
+import crypto from 'node:crypto';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import {ListMistake} from '../grade/lists/list-mistake';
+import {readAnswers} from '../grade/questions/answer-lists';
+import {examWithSheets, writeExam} from '../grade/questions/exam';
+import {ANSWERS_FILE, EXAM_FILE, KEY_FILE, KEY_PAGE} from '../grade/questions/exam-files';
+import {codeDigests, readKeptExam, refuseChangedSheets} from '../grade/questions/kept-exam';
+import type {Exam} from '../grade/questions/kept-exam';
+import {marksOf} from '../grade/questions/marks';
+import {askEachAnother} from '../grade/questions/unshared-questions';
+import {counted} from '../world/text-layout';
+import {ONE_IN_A_FOLDER, submissionsNamed} from './class-named';
+import {refuseIgnoredOptions} from './command-uses';
+import {leave} from '../cli/leave';
+import {wholeNumber} from '../cli/options';
+import {checkPointsFolder} from './points-folder';
+import {quizCommand} from '../quiz/quiz-command';
+import type {QuizOptions} from '../quiz/quiz-command';
+import {shellOption} from '../cli/shell-option';
+import {writeCount} from './write-count';
+import {WrongUse} from '../system/wrong-use';
+
+export interface ExamOptions extends QuizOptions {
+  readonly exam?: string;
+  readonly answers?: string;
+  readonly out?: string;
+  readonly secret?: string;
+}
+
+/** As many fit on two sides. */
+const QUESTIONS = 4;
+const QUESTIONS_MOST = 20;
+
+/** `quiz` as the kit has it: a student's copy has neither these options nor this file. */
+export async function examCommand(word: string | undefined, options: ExamOptions): Promise<void> {
+  refuseIgnoredOptions('quiz', word, options);
+  const {exam, answers} = options;
+  const out = path.join(options.out ?? 'exam', '.');
+  if (answers !== undefined) return countAnswers(out, answers);
+  return exam === undefined ? quizCommand(word, options) : makeSheets(exam, out, options);
+}
+
+async function makeSheets(named: string, out: string, options: ExamOptions): Promise<void> {
+  const all = submissionsNamed(named, path.resolve(named), ONE_IN_A_FOLDER);
+  checkPointsFolder('quiz', out);
+  const kept = readKeptExam(out);
+  const count = wholeNumber(
+    options.questions ?? String(kept?.count ?? QUESTIONS), '--questions', 1, QUESTIONS_MOST);
+  if (kept === undefined) refuseFilledIn(path.join(out, ANSWERS_FILE));
+  else if (options.secret === undefined) {
+    throw new WrongUse(`${out} has an exam, whose key would be lost: name another folder with ` +
+      `--out, or add students to it with the --secret that is in its ${EXAM_FILE}`);
+  }
+  const secret = options.secret ?? crypto.randomBytes(9).toString('hex');
+  const wanted = {secret, count, digestsBySubmission: await codeDigests(all)};
+  if (kept !== undefined) refuseChangedSheets(kept, wanted);
+  const keptSheets = kept?.sheets ?? [];
+  const submissions = all.filter(({name}) => !keptSheets.some(one => one.submission === name));
+  print(`Subject: ${counted(all.length, 'submission')} in ${named}`);
+  if (kept !== undefined) print(`Exam ${kept.id} keeps ${counted(keptSheets.length, 'sheet')}.`);
+  const {asked, sharing} = await askEachAnother(submissions, {
+    // While one waits for the kit, another one runs.
+    count, secret, kept: keptSheets, isBrief: true, jobs: os.availableParallelism() + 1,
+    onAsked: ({submission, questions, why}) => print(
+      `${submission}: ${counted(questions.length, 'question')}${
+        why === undefined ? '' : `, since ${why}`}`),
+  });
+  for (const pair of sharing) {
+    print(`Seat ${pair.join(' and ')} apart: they share a question, since no other was found.`);
+  }
+  const exam = examWithSheets(kept, {...wanted, submissions, asked});
+  if (exam.sheets.length === 0) {
+    throw new WrongUse(`no submission in "${named}" gets a question, so no exam was made`);
+  }
+  const list = writeExam(out, exam, keptSheets.length);
+  print(nextSteps(exam, {out, list, keptCount: keptSheets.length}));
+  await leave(0);
+}
+
+interface WrittenExam {
+  readonly out: string;
+  /** The list for the letters of the new sheets. */
+  readonly list: string;
+  readonly keptCount: number;
+}
+
+function nextSteps({sheets, secret, count}: Exam, {out, list, keptCount}: WrittenExam): string {
+  const late = keptCount === 0 ? [] : sheets.slice(keptCount);
+  return [
+    '',
+    ...late.map(({file}) => `New, to print by itself: ${out}/pages/${file}.html`),
+    `To print: ${out}/sheets.html. To fill in: a page for each student in ${out}/pages/.`,
+    `Right answers, for you alone: ${out}/${KEY_PAGE}, ${KEY_FILE} and ${EXAM_FILE}.`,
+    `Write the letters into ${out}/${list}, or put the files that the pages save beside it. Then:`,
+    `  npx flotilla quiz ${shellOption('--answers', out)} ${shellOption('--out', out)}`,
+    `The same sheets again, or one more for a late student: ${shellOption('--secret', secret)}${
+      count === QUESTIONS ? '' : ` --questions ${count}`}`,
+  ].join('\n');
+}
+
+/** Letters that somebody has typed are not written over. @throws WrongUse */
+function refuseFilledIn(file: string): void {
+  if (!fs.existsSync(file)) return;
+  let isFilledIn: boolean;
+  try {
+    isFilledIn = readAnswers(file).some(({letters}) => letters.size > 0);
+  } catch (error) {
+    if (!(error instanceof ListMistake)) throw error;
+    // A list that cannot be read is not this command's.
+    isFilledIn = true;
+  }
+  if (isFilledIn) throw new WrongUse(`${file} has answers: name another folder with --out`);
+}
+
+async function countAnswers(out: string, answers: string): Promise<void> {
+  checkPointsFolder('quiz', out);
+  const marks = marksOf(out, answers);
+  for (const {submission, right, questions, isThere} of marks) {
+    print(`${submission}: ${isThere ? `${right} of ${questions}` : 'no answers yet'}`);
+  }
+  writeCount('quiz', out, marks);
+  await leave(0);
+}
+
+function print(line: string): void {
+  process.stdout.write(`${line}\n`);
+}

@@ -1,0 +1,100 @@
+/**
+ * `flotilla grade merge`: the results of shards, and of runs over different labs, made one class.
+ *
+ * Promises: exit 1 when shards or submissions are missing, so that no script takes a part for the
+ * whole; 2 when the results do not belong together, and then nothing has changed. What was merged
+ * is in the one journal of the results before any report is written.
+ * Read next: grade/run/merge.ts; grade/run/one-journal.ts.
+ */
+import path from 'node:path';
+import {studentsOf} from '../grade/grade';
+import {addAbsentMembers} from '../grade/run/absent-members';
+import {journalFile, journalsIn, lockResults} from '../grade/run/journal';
+import type {JournalLine} from '../grade/run/journal';
+import {settleBy} from '../grade/run/last-policy';
+import type {PolicyFrom} from '../grade/run/last-policy';
+import {journalFilesOf, merge} from '../grade/run/merge';
+import type {Merged} from '../grade/run/merge';
+import {gatherInto} from '../grade/run/one-journal';
+import {linesOfRoster} from '../grade/run/roster-correction';
+import {tidy} from '../report/look';
+import {counted} from '../world/text-layout';
+import {FolderInUse} from '../system/folder-lock';
+import {refuseLostPoints} from './extra-notes';
+import {policyAsked} from './grade-options';
+import {report, sayWhatIsNext} from './grade-report';
+import {setUpReporting} from './grade-reporting';
+import type {Reporting, ReportingOptions} from './grade-reporting';
+import {leave} from '../cli/leave';
+import {naming, notesOnStudents} from '../grade/run/who-is-who';
+import {WrongUse} from '../system/wrong-use';
+
+export interface MergeCommandOptions extends ReportingOptions {
+  readonly policy?: string;
+  readonly roster?: string;
+}
+
+export async function gradeMergeCommand(
+  folders: readonly string[], options: MergeCommandOptions,
+): Promise<void> {
+  const named = folders.flatMap(journalFilesOf);
+  const reporting = setUpReporting(options);
+  const file = journalFile(reporting.outFolder);
+  const from = options.policy === undefined ? undefined
+    : {policy: policyAsked(options.policy), policyFile: options.policy};
+  if (from !== undefined) refuseLostPoints(from.policy, from.policyFile, reporting.outFolder);
+  const sources = [...new Set([...journalsIn(reporting.outFolder), ...named]
+    .map(one => path.resolve(one)))];
+  try {
+    const first = merge(sources, {...from, outFolder: reporting.outFolder});
+    const lines = options.roster === undefined ? [] : linesOfRoster(options.roster, first);
+    keep(file, sources, {from, lines});
+    const {notes, missingShards} = first;
+    const merged = lines.length === 0 ? first
+      : {...merge([file], {...from, outFolder: reporting.outFolder}), notes, missingShards};
+    const strangers = from === undefined ? []
+      : notesOnStudents(from.policy, merged.grades.map(grade =>
+        ({names: merged.namesOf(grade), students: studentsOf(grade)})));
+    const idle = lines.length === 0 ? [] : naming('In the roster, but nothing was handed in',
+      merged.grades.filter(one => one.handedInNothing === true).map(one => one.submission));
+    await leave(tell(merged, reporting, [...idle, ...strangers]));
+  } catch (error) {
+    if (error instanceof FolderInUse) {
+      throw new WrongUse(`another run is writing to ${reporting.outShown}/ (${error.message})`);
+    }
+    throw error;
+  }
+}
+
+/** Writes all that was merged, and the policy, into one journal. */
+function keep(
+  file: string, sources: readonly string[], {from, lines}: {
+    readonly from: PolicyFrom | undefined; readonly lines: readonly JournalLine[];
+  },
+): void {
+  const unlock = lockResults(file);
+  try {
+    gatherInto(file, sources, lines);
+    addAbsentMembers(file, lines.flatMap(line => (line.kind === 'people' ? line.members : []))
+      .filter(({handedInNothing}) => handedInNothing === true));
+  } finally {
+    unlock();
+  }
+  if (from !== undefined) settleBy([file], from);
+}
+
+/** The exit code. */
+function tell(merged: Merged, reporting: Reporting, rosterNotes: readonly string[]): number {
+  const {grades, absent, notes, missingShards} = merged;
+  const {length} = grades.filter(grade => grade.handedInNothing !== true);
+  print(`Merged: ${counted(length, 'submission')} of ${length + absent.length}`);
+  for (const note of [...notes, ...rosterNotes]) print(tidy(note, reporting.look));
+  if (missingShards.length > 0) print(`Missing shards: ${missingShards.join(', ')}`);
+  const code = report(merged, reporting);
+  sayWhatIsNext(merged, reporting);
+  return missingShards.length + absent.length > 0 ? 1 : code;
+}
+
+function print(line: string): void {
+  process.stdout.write(`${line}\n`);
+}

@@ -1,0 +1,65 @@
+/**
+ * Options that all commands which grade understand alike.
+ *
+ * Promises: what is wrong with one is said in one line, before anything is graded.
+ * Read next: grade-setup.ts; grade-one-setup.ts; gradescope.ts.
+ */
+import {DEFAULT_POLICY, worthOf} from '../grade/policy';
+import type {Policy} from '../grade/policy';
+import {readPolicy} from '../grade/policy-file';
+import {lastPolicyIn} from '../grade/run/last-policy';
+import type {PolicyFrom} from '../grade/run/last-policy';
+import {allLabs, findNamed} from '../scenario/labs';
+import type {Lab} from '../scenario/labs';
+import {refuseLostPoints} from './extra-notes';
+import {POLICY_PAGE} from './policy-page';
+import {WrongUse} from '../system/wrong-use';
+
+/** To be said where nobody has set a secret. */
+export const OPEN_SEEDS = 'Anybody who has the kit can work out the hidden seeds: set ' +
+  `hiddenSeeds.secret in a policy (--policy; ${POLICY_PAGE}).`;
+
+/** `--lab`, by number, name or file; all labs without it. */
+export function labsAsked(named: readonly string[] | undefined): readonly Lab[] {
+  const numbers = named?.map(name => wholeLab(name, '--lab').number);
+  return allLabs().filter(({number}) => numbers?.includes(number) !== false);
+}
+
+/** Labs that `--lab` names and that count nothing, as electives do without points in a policy. */
+export function notesOnWorth(
+  named: readonly string[] | undefined, policy: Policy,
+): readonly string[] {
+  if (named === undefined) return [];
+  return labsAsked(named).filter(lab => worthOf(policy, lab) === 0).map(({number, elective}) =>
+    `Lab ${number} ${elective === undefined ? '' : 'is an elective, and '}counts 0 points here: ` +
+    `set labs.${number}.points in a policy (--policy; ${POLICY_PAGE}).`);
+}
+
+/** A lab has one grade: its parts have none of their own. @throws WrongUse for a part of a lab. */
+export function wholeLab(named: string, option: string): Lab {
+  const {lab, part} = findNamed(named);
+  if (part === undefined) return lab;
+  throw new WrongUse(`labs are graded whole: say ${option} ${lab.number}, not ${named}`);
+}
+
+/** `--policy`. */
+export function policyAsked(file: string | undefined): Policy {
+  return file === undefined ? DEFAULT_POLICY : readPolicy(file, allLabs());
+}
+
+export interface PolicyHere extends PolicyFrom {
+  /** To be said before the run. */
+  readonly notes: readonly string[];
+}
+
+/** `--policy`, or what the results in this folder went by last. */
+export function policyHere(file: string | undefined, outFolder: string): PolicyHere {
+  if (file !== undefined) {
+    const policy = policyAsked(file);
+    refuseLostPoints(policy, file, outFolder);
+    return {policy, policyFile: file, notes: []};
+  }
+  const last = lastPolicyIn(outFolder);
+  return last === undefined ? {policy: DEFAULT_POLICY, notes: []}
+    : {...last, notes: ['Policy: as in the last run; --policy names another']};
+}

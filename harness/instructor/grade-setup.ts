@@ -1,0 +1,141 @@
+/**
+ * What `flotilla grade` was asked to do, checked before anything is graded.
+ *
+ * Promises: whatever is wrong with an option is said in one line that says what would be right.
+ * Read next: grade.ts.
+ */
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import {isCalled} from '../grade/intake/class-folder';
+import type {Submission} from '../grade/intake/submission';
+import {SAMPLE_LABS, samplesFolder} from '../grade/make-samples';
+import {studentsListedIn} from '../grade/reports/formats/gradebook-people';
+import type {ClassOptions} from '../grade/run/grade-class';
+import {parseShard, shardFrom} from '../grade/run/shards';
+import {tidy} from '../report/look';
+import {notesOnFolder, submissionsNamed} from './class-named';
+import {labsAsked, notesOnWorth, policyHere} from './grade-options';
+import {setUpReporting} from './grade-reporting';
+import type {Reporting, ReportingOptions} from './grade-reporting';
+import {nameList} from '../grade/run/name-list';
+import {wholeNumber} from '../cli/options';
+import {
+  namedAs, naming, notesOnCopies, notesOnStudents, notesOnTimes, whoIsWho, withOwnNames,
+  withWorksheet,
+} from '../grade/run/who-is-who';
+import {WrongUse} from '../system/wrong-use';
+
+const JOBS_MOST = 64;
+
+export interface GradeOptions extends ReportingOptions {
+  readonly jobs?: string;
+  readonly only?: readonly string[];
+  readonly lab?: readonly string[];
+  readonly force?: boolean;
+  readonly verdicts?: string;
+  readonly shard?: string;
+  readonly policy?: string;
+  readonly roster?: string;
+  readonly requireSandbox?: boolean;
+  readonly sandboxAtMost?: string;
+  readonly similarity?: boolean;
+  /** Questions to ask in person, on the instructor's pages. */
+  readonly questions?: boolean;
+  readonly past?: readonly string[];
+}
+
+export interface Setup extends Reporting {
+  readonly submissions: readonly Submission[];
+  readonly folder: string;
+  readonly folderShown: string;
+  /** Whether they are the kit's own, which nobody grades in earnest. */
+  readonly isSample: boolean;
+  readonly run: ClassOptions;
+  /** To be said before the run. */
+  readonly notes: readonly string[];
+}
+
+export function setUp(named: string | undefined, options: GradeOptions): Setup {
+  const samples = samplesFolder();
+  const folder = named === undefined ? samples : path.resolve(named);
+  const {policy: asked, notes: ofPolicy, ...from} =
+    policyHere(options.policy, path.resolve(options.out));
+  const {submissions: known, notes, absent, elsewhere, unknown} = whoIsWho(
+    submissionsNamed(named, folder), {folder, roster: options.roster, policy: asked});
+  const only = onlyThose(known, options.only);
+  const shard = options.shard === undefined ? shardFrom(process.env) : parseShard(options.shard);
+  const policy = withOwnNames(asked, known);
+  const jobs = options.jobs === undefined
+    ? os.availableParallelism() : wholeNumber(options.jobs, '--jobs', 1, JOBS_MOST);
+  const labs = labsAsked(options.lab ?? (folder === samples ? SAMPLE_LABS : undefined));
+  const sandbox = {
+    require: options.requireSandbox === true, ...tierAtMost(options.sandboxAtMost),
+  };
+  const reporting = setUpReporting(options);
+  const {submissions, notes: ofTimes} = withWorksheet(known, reporting.files.moodle, policy);
+  const said = [
+    ...ofPolicy, ...notesOnWorth(options.lab, policy), ...notesOnFolder(folder, known),
+    ...notesOnCopies(known), ...notes,
+    ...naming('In the roster, but nothing was handed in', absent.map(({name}) => name)),
+    ...naming('Handed in, but not in the roster', unknown),
+    ...notesOnStudents(policy, submissions.map(namedAs)), ...ofTimes,
+    ...notesOnTimes(submissions, labs, policy),
+  ];
+  return {
+    ...reporting, files: {...reporting.files, uploads: uploadNames(known)}, submissions, folder,
+    folderShown: path.relative(process.cwd(), folder) || '.',
+    isSample: folder === samples,
+    run: {
+      ...from, labs, policy, outFolder: reporting.outFolder, jobs, sandbox,
+      force: options.force === true,
+      ...options.roster === undefined ? {} : {missing: [...absent, ...elsewhere]},
+      listed: studentsListedIn(reporting.files, known),
+      ...options.verdicts === undefined || options.dryRun === true
+        ? {} : {verdictsFolder: verdictsFrom(options.verdicts)},
+      ...shard === undefined ? {} : {shard}, ...only === undefined ? {} : {only},
+    },
+    notes: [
+      ...shard === undefined ? [] : [`Shard ${shard.index} of ${shard.count}`],
+      ...said.map(line => tidy(line, reporting.look)),
+    ],
+  };
+}
+
+/** File names by submission, as they lie in the folder: platforms take answers under them. */
+function uploadNames(
+  submissions: readonly Submission[],
+): ReadonlyMap<string, readonly string[]> {
+  return new Map(submissions.map(({name, path: place, uploads = [{path: place}]}) =>
+    [name, uploads.map(upload => path.basename(upload.path))]));
+}
+
+function onlyThose(
+  submissions: readonly Submission[], only: readonly string[] | undefined,
+): ReadonlySet<string> | undefined {
+  if (only === undefined || only.length === 0) return undefined;
+  const names = submissions.map(({name}) => name);
+  const unknown = only.find(name => !submissions.some(submission => isCalled(submission, name)));
+  if (unknown === undefined) {
+    return new Set(submissions.filter(submission => only.some(name => isCalled(submission, name)))
+      .map(({name}) => name));
+  }
+  throw new WrongUse(`no submission in the folder is called "${unknown}"; there are ` +
+    nameList(names));
+}
+
+function verdictsFrom(named: string): string {
+  const folder = path.resolve(named);
+  try {
+    fs.mkdirSync(folder, {recursive: true});
+    fs.accessSync(folder, fs.constants.W_OK);
+  } catch (error) {
+    throw new WrongUse(`cannot keep verdicts in "${named}": ${(error as Error).message}`);
+  }
+  return folder;
+}
+
+function tierAtMost(asked: string | undefined): {readonly atMost?: 1 | 2 | 3 | 4} {
+  if (asked === undefined) return {};
+  return {atMost: wholeNumber(asked, '--sandbox-at-most', 1, 4) as 1 | 2 | 3 | 4};
+}

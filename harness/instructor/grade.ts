@@ -1,0 +1,118 @@
+/**
+ * `flotilla grade`: a folder of submissions in, a table and reports out.
+ *
+ * Promises: exit 0 when every submission was graded or refused with a reason, whatever their
+ * scores; 1 when the grader itself failed on one.
+ * Stopped by Ctrl-C it leaves no process and no folder, and says how to go on.
+ * Read next: grade-setup.ts, for the options; grade/run/grade-class.ts.
+ */
+import os from 'node:os';
+import path from 'node:path';
+import {earlierRounds} from '../grade/run/earlier-attempts';
+import {gradeClass, Stopped} from '../grade/run/grade-class';
+import type {GradedClass} from '../grade/run/grade-class';
+import {RunningPage, watchedBy} from '../grade/run/running-page';
+import {NotSecure} from '../grade/run/sandbox-tier';
+import {counted} from '../world/text-layout';
+import {FolderInUse} from '../system/folder-lock';
+import {tellDryRun} from './grade-dry-run';
+import {GradeProgress} from './grade-progress';
+import {report, reportMoved, sayWhatIsNext} from './grade-report';
+import {setUp} from './grade-setup';
+import type {GradeOptions, Setup} from './grade-setup';
+import {leave} from '../cli/leave';
+import {nameList} from '../grade/run/name-list';
+import {WrongUse} from '../system/wrong-use';
+
+const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+const PAIRS_TOLD = 20;
+
+export async function gradeCommand(
+  named: string | undefined, options: GradeOptions,
+): Promise<void> {
+  const {similarity = false, past = []} = options;
+  if (past.length > 0 && !similarity) {
+    throw new WrongUse('--past names former classes to compare code with: give --similarity, too');
+  }
+  for (const folder of past) comparing().requireSubmissions(folder);
+  const setup = setUp(named, options);
+  print(`Subject: ${counted(setup.submissions.length, 'submission')} in ${setup.folderShown}`);
+  for (const note of setup.notes) print(note);
+  if (options.dryRun === true) {
+    await tellDryRun(setup);
+    await leave(0);
+  }
+  const classGrades = await run(setup);
+  const {only} = setup.run;
+  const code = report(
+    classGrades, options.questions === true ? await withQuestions(setup, classGrades) : setup,
+    only === undefined ? {} : {only});
+  if (setup.run.shard === undefined) reportMoved(classGrades.moved, setup);
+  if (similarity) await compareCode(setup, past);
+  sayWhatIsNext(classGrades, setup, {isInEarnest: !setup.isSample});
+  await leave(code);
+}
+
+async function withQuestions(setup: Setup, {grades}: GradedClass): Promise<Setup> {
+  const {askForInterviews} = require('./interviews') as typeof import('./interviews');
+  return {...setup, files: {...setup.files, questions: await askForInterviews(setup, grades)}};
+}
+
+async function compareCode(
+  {folder, outFolder, outShown}: Setup, past: readonly string[],
+): Promise<void> {
+  print('');
+  const csv = path.join(outFolder, 'similarity.csv');
+  await comparing().tellSimilarity({folder, past, top: PAIRS_TOLD, csv});
+  print(`The list is in ${outShown}/similarity.csv`);
+}
+
+/** Loaded only where code is compared: it takes a compiler with it. */
+function comparing(): typeof import('./similarity') {
+  return require('./similarity') as typeof import('./similarity');
+}
+
+/** Ends the process when the run was stopped or could not write. */
+async function run(setup: Setup): Promise<GradedClass> {
+  const stopper = new AbortController();
+  const caught = {signal: undefined as NodeJS.Signals | undefined};
+  for (const signal of SIGNALS) {
+    process.on(signal, () => {
+      caught.signal ??= signal;
+      stopper.abort();
+    });
+  }
+  const progress = new GradeProgress(setup.look, setup.isWatched);
+  try {
+    const earlier = await earlierRounds(setup.submissions, setup.run);
+    if (earlier.length > 0) {
+      print('Earlier attempts that may count, since a later one was late, are graded first: ' +
+        nameList([...earlier.at(-1)!.only]));
+    }
+    for (const {submissions, only} of earlier) {
+      await gradeClass(submissions, {...setup.run, only, signal: stopper.signal});
+    }
+    return await gradeClass(setup.submissions, {
+      ...setup.run, signal: stopper.signal,
+      // Shards have no report of their own.
+      watcher: setup.run.shard === undefined
+        ? watchedBy(progress, new RunningPage(setup.outFolder)) : progress,
+    });
+  } catch (error) {
+    progress.clear();
+    if (error instanceof Stopped) {
+      print(`Stopped. What is done (${progress.done}) is kept in ${setup.outShown}/: the same ` +
+        'command goes on from there.');
+      return await leave(128 + os.constants.signals[caught.signal ?? 'SIGINT']);
+    }
+    if (error instanceof FolderInUse) {
+      throw new WrongUse(`another run is writing to ${setup.outShown}/ (${error.message})`);
+    }
+    if (error instanceof NotSecure) throw new WrongUse(error.message);
+    throw error;
+  }
+}
+
+function print(line: string): void {
+  process.stdout.write(`${line}\n`);
+}

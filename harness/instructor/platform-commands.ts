@@ -1,0 +1,37 @@
+/**
+ * The commands for platforms that grade each submission as it comes in, as --help shows them.
+ *
+ * Read next: grade-one.ts, gradescope.ts.
+ */
+import type {Command} from 'commander';
+import {lazily} from '../cli/command-words';
+import {collect} from '../cli/options';
+
+export function addPlatformCommands(program: Command): void {
+  program.command('grade-one')
+    .description('grade one submission and write one report: for Gradescope, workflows on GitHub')
+    .argument('<submission>', 'a folder, a zip or a tarball')
+    .requiredOption('--format <name>', 'gradescope, classroom, junit or json')
+    .requiredOption('--out <file>', 'where the report goes')
+    .option('--lab <lab>', 'grade this lab only; may be given more than once', collect)
+    .option('--name <name>', 'the name of the submission')
+    .option('--policy <file>', 'points, dates, and what students see')
+    .option('--roster <file>', 'the class as CSV, as for grade')
+    .option('--seconds <count>', 'stop after this time, and say so in the report')
+    .option('--metadata <file>', 'whose it is and when it was due: submission_metadata.json')
+    .option('--settings <file>', 'autograder.json of a Gradescope autograder')
+    .option('--require-sandbox', 'grade only if a secure sandbox is available')
+    .addHelpText('after', '\nThe format classroom also writes the step output "result", if ' +
+      'GITHUB_OUTPUT is set.')
+    .action(lazily(() =>
+      require('./grade-one') as typeof import('./grade-one'), 'gradeOneCommand'));
+  program.command('gradescope')
+    .description('build the autograder zip for Gradescope; it holds the reference')
+    .requiredOption('--out <file>', 'the zip')
+    .option('--lab <lab>', 'grade this lab only; may be given more than once', collect)
+    .option('--policy <file>', 'points, dates, and what students see')
+    .option('--minutes <count>', 'the time limit set on Gradescope', '10')
+    .option('--require-sandbox', 'grade only if a secure sandbox is available')
+    .action(lazily(() =>
+      require('./gradescope') as typeof import('./gradescope'), 'gradescopeCommand'));
+}

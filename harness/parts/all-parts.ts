@@ -1,0 +1,83 @@
+/**
+ * Finds the parts that this copy of the kit has, and the part that owns a file.
+ *
+ * A part is a `part.ts` in a folder of `harness/` or one level deeper, or an elective's `lab.ts`.
+ * Nothing lists them, so a students' copy leaves out a part by leaving out its files.
+ * Read next: declaration.ts; ../../docs/architecture.md.
+ */
+import path from 'node:path';
+import {root} from '../host/register.js';
+import {computedOnce} from '../system/computed-once';
+import type {Audience, ElectivePart, KitPath, Part} from './declaration';
+import {existsInKit, isKitFile, liesIn, listKitFiles, listSubfolders} from './kit-files';
+
+export const AUDIENCES: readonly Audience[] = ['students', 'instructors', 'makers'];
+
+/** An elective's folders, lowest layer first. */
+const ELECTIVE_HOMES = ['harness/guests', 'harness/protocols', 'harness/runtime'];
+
+interface LabModule {
+  readonly lab: {readonly number: number; readonly name: string; readonly elective?: string};
+  readonly part?: ElectivePart;
+}
+
+/** Lists the parts by audience, each after those that it needs. */
+export const allParts = computedOnce((): readonly Part[] =>
+  inOrderOfNeeds([...declaredParts(), ...electiveParts()]));
+
+function declaredParts(): readonly Part[] {
+  return listSubfolders('harness').flatMap(folder => [folder, ...listSubfolders(folder)])
+    .map(folder => `${folder}/part.ts`).filter(isKitFile)
+    .map(file => (require(path.join(root, file)) as {readonly part: Part}).part);
+}
+
+function electiveParts(): readonly Part[] {
+  return listSubfolders('labs').map(folder => `${folder}/lab.ts`).filter(isKitFile)
+    .map(file => require(path.join(root, file)) as LabModule)
+    .toSorted((a, b) => a.lab.number - b.lab.number)
+    .flatMap(({lab: {number, name, elective}, part}): Part[] => {
+      if (elective === undefined) return [];
+      const layers = ELECTIVE_HOMES.map(home => `${home}/${elective}`)
+        .filter(folder => existsInKit(folder) && !isKitFile(`${folder}/part.ts`))
+        .map(folder => [folder]);
+      return [{
+        name, audience: 'students', layers, needs: ['course'], onlyWithLab: number, ...part,
+      }];
+    });
+}
+
+function inOrderOfNeeds(parts: readonly Part[]): readonly Part[] {
+  const rank = ({audience}: Part): number => AUDIENCES.indexOf(audience);
+  const depth = (part: Part): number => neededParts(part, parts).length;
+  return parts.toSorted((a, b) => rank(a) - rank(b) || depth(a) - depth(b) ||
+    (a.onlyWithLab ?? -1) - (b.onlyWithLab ?? -1));
+}
+
+/** Lists the parts that a part needs, directly or through others. */
+export function neededParts(part: Part, parts: readonly Part[] = allParts()): readonly Part[] {
+  const needed = new Set([part]);
+  for (const {needs} of needed) {
+    for (const other of parts) if (needs.includes(other.name)) needed.add(other);
+  }
+  return [...needed].slice(1);
+}
+
+export interface Ownership {
+  readonly part: Part;
+  /** The index in the part's `layers`. */
+  readonly layer: number;
+}
+
+export function findOwner(
+  file: KitPath, parts: readonly Part[] = allParts(),
+): Ownership | undefined {
+  const claims = parts.flatMap(part => part.layers.flatMap((places, layer) =>
+    places.filter(place => liesIn(file, place)).map(place => ({part, layer, place}))));
+  return claims.toSorted((a, b) => b.place.length - a.place.length)[0];
+}
+
+/** Lists the files that a part owns, sorted. */
+export function ownedFiles(part: Part): readonly KitPath[] {
+  return [...new Set(part.layers.flat().flatMap(listKitFiles))]
+    .filter(file => findOwner(file)?.part === part).sort();
+}

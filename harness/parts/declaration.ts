@@ -1,0 +1,53 @@
+/**
+ * The declaration of a part: the type of each `part.ts`, and of `part` in an elective's `lab.ts`.
+ *
+ * The students' copy, the sandbox, the package, the digest of verdicts and the determinism rule are
+ * all derived from these declarations.
+ * Read next: all-parts.ts, which finds them.
+ */
+import type {Command} from 'commander';
+
+/** A file or a folder, from the kit's root and with '/': 'harness/host/box.ts'. */
+export type KitPath = string;
+
+export type Audience = 'students' | 'instructors' | 'makers';
+
+export interface Part {
+  readonly name: string;
+  /** Only parts for students go into a students' copy. `--help` groups commands by audience. */
+  readonly audience: Audience;
+  /**
+   * The part's files and folders, lowest layer first. A file may import from its own layer and from
+   * earlier ones. If two parts name a file, the longer path wins.
+   */
+  readonly layers: readonly (readonly KitPath[])[];
+  /** Names of the parts that it imports from. Their needs count, too. */
+  readonly needs: readonly string[];
+  /** A students' copy has the part only if it has the lab with this number. */
+  readonly onlyWithLab?: number;
+  /** Adds its commands. Parts that it needs have added theirs before. */
+  readonly addCommands?: (program: Command) => void;
+  /** Packages that it uses without importing them, such as programs that it starts. */
+  readonly packages?: readonly string[];
+  /** Programs for boxes, with their support code. The grader's sandbox gets these files. */
+  readonly inSandbox?: readonly KitPath[];
+  /** Exceptions to `inSandbox`: files that only the trusted side runs. */
+  readonly outsideSandbox?: readonly KitPath[];
+  /**
+   * Entry points of code that decides verdicts. The digest of verdicts covers these files, the
+   * sandbox, the labs' tests, and everything that any of them imports.
+   */
+  readonly decidesVerdicts?: readonly KitPath[];
+  /** Reasons by path for code that may use real time or real randomness. No other code may. */
+  readonly nondeterministic?: Readonly<Record<KitPath, string>>;
+  /** Folders of its tests, besides those in `tests/kit/` that are named like its own folders. */
+  readonly tests?: readonly KitPath[];
+}
+
+/**
+ * An elective is a part without declaring anything: it owns the folders with its name in
+ * `harness/guests/`, `harness/protocols/` and `harness/runtime/`, except one with its own
+ * `part.ts`. Its `lab.ts` may add to that.
+ */
+export type ElectivePart =
+  Partial<Pick<Part, 'needs' | 'addCommands' | 'packages' | 'nondeterministic'>>;

@@ -1,0 +1,86 @@
+/**
+ * `flotilla play <lab | token | story>`: a cluster in a browser, where all happens by hand.
+ *
+ * Promises: only the person who sees the terminal gets the page's address. The page is served until
+ * Ctrl-C. When a file of the subject is saved, the same story runs on the new code.
+ * Read next: play-server.ts; game.ts; what-to-play.ts.
+ */
+import {InProcessHost} from '../host/in-process-host';
+import {Watchdog} from '../host/watchdog';
+import {Game} from './game';
+import type {LiveOptions} from './live-run';
+import type {PlayedPage} from './page';
+import {PlayServer} from './play-server';
+import {playInTerminal} from './terminal';
+import {PLAIN} from '../report/look';
+import {findLab} from '../scenario/labs';
+import {registry} from '../scenario/registry';
+import {findSubject} from '../scenario/subject';
+import type {AnyAct, Story} from '../stories/story';
+import {FolderWatch} from '../system/folder-watch';
+import {leave} from '../cli/leave';
+import {servedUntilStopped} from './served-page';
+import {whatToPlay} from './what-to-play';
+import type {Playable} from './what-to-play';
+
+export interface PlayOptions {
+  readonly subject?: string;
+  readonly servers?: string;
+  readonly port?: string;
+  /** In the terminal, in the place of a browser. */
+  readonly plain?: boolean;
+}
+
+export async function playCommand(word: string, options: PlayOptions): Promise<void> {
+  const subject = findSubject(options.subject);
+  const watchdog = Watchdog.start();
+  const codeNow = (): LiveOptions =>
+    ({subject: findSubject(options.subject), host: new InProcessHost({watchdog})});
+  let code = codeNow();
+  const asked = await whatToPlay(word, options, code);
+  const {story, inShort} = asked;
+  const game = await gameOf(asked, code);
+  if (options.plain === true) {
+    await playInTerminal({
+      game, ...aboutOf(story), look: PLAIN, input: process.stdin,
+      print: text => { process.stdout.write(text); },
+    });
+    return leave(0);
+  }
+  const other = inShort === undefined ? undefined : await gameOf(inShort, code);
+  const server = new PlayServer({
+    game, subject: subject.name, ...aboutOf(story),
+    ...other === undefined ? {} : {other: {game: other, title: 'The same in short'}},
+  });
+  new FolderWatch(subject.folder, () => void server.change(async () => {
+    const former = code;
+    code = codeNow();
+    await game.playAgain(code);
+    await other?.playAgain(code);
+    await former.host.close();
+    const others = game.wayTo().filter(({isOther}) => isOther).length;
+    return others === 0 ? 'The new code has run: everything is as it was.'
+      : `The new code has run: ${others} states are others than before. The story marks them.`;
+  }));
+  await servedUntilStopped(server, `Subject: ${subject.name}\n`, options.port);
+  await leave(0);
+}
+
+async function gameOf(
+  {story, before, isAtEnd}: Playable, code: LiveOptions,
+): Promise<Game> {
+  const game = await Game.open(story, code, before);
+  const last = game.ahead.at(-1);
+  if (isAtEnd === true && last !== undefined) await game.goTo(last.id);
+  return game;
+}
+
+function aboutOf(
+  {lab, scenario}: Story<AnyAct>,
+): Pick<PlayedPage, 'lab' | 'labName' | 'calls' | 'lasting'> {
+  const found = findLab(String(lab));
+  const about = {lab, labName: found.name};
+  if (scenario === undefined) return about;
+  const {calls = [], lasting = []} = registry.find(found, scenario).options.protocol ?? {};
+  return {...about, calls, lasting};
+}

@@ -1,0 +1,61 @@
+/**
+ * Scenarios that a student has written, or made by playing: `skeleton/tests/*.spec.ts`.
+ *
+ * `npm test -- mine` runs them. They are worth no points.
+ * Read next: cli/test.ts; play/as-test.ts, which writes one.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import type {ScenarioDefinition} from '../scenario/definition';
+import {findLab} from '../scenario/labs';
+import type {NamedLab} from '../scenario/labs';
+import {registry} from '../scenario/registry';
+import type {Subject} from '../scenario/subject';
+import {WrongUse} from '../system/wrong-use';
+
+/** What is said in the place of a lab. */
+export const MINE = 'mine';
+
+/** @throws WrongUse if a file cannot be loaded; there may be none. */
+export function ownScenarios({name, folder}: Subject): readonly ScenarioDefinition[] {
+  const tests = path.join(folder, 'tests');
+  if (!fs.existsSync(tests)) return [];
+  const files = fs.readdirSync(tests).filter(file => file.endsWith('.spec.ts')).sort();
+  return files.flatMap(file => {
+    try {
+      return registry.scenariosIn([path.join(tests, file)]);
+    } catch (error) {
+      throw new WrongUse(`${name}/tests/${file} cannot be loaded: ${reasonOf(error, file)}`);
+    }
+  });
+}
+
+/** The first line of an error, with the line of the file if it is known. */
+function reasonOf(error: unknown, file: string): string {
+  const {message, stack = ''} = error instanceof Error ? error : new Error(String(error));
+  const [, wrongLine, mistake] = /\((\d+),\d+\): error \w+: (.+)/.exec(message) ?? [];
+  if (wrongLine !== undefined) return `line ${wrongLine}: ${mistake}`;
+  const [said = ''] = message.split('\n');
+  const frame = stack.split('\n').find(one => one.includes(`${path.sep}${file}:`)) ?? '';
+  const [, line] = /:(\d+):\d+\)?$/.exec(frame) ?? [];
+  return line === undefined ? said : `line ${line}: ${said}`;
+}
+
+/** The labs that they are about. @throws WrongUse if there are none, or labs are named too. */
+export function labsOfOwn(words: readonly string[], subject: Subject): readonly NamedLab[] {
+  if (words.length > 1) throw new WrongUse(`"${MINE}" is a run of its own: name no labs beside it`);
+  const numbers = new Set(ownScenarios(subject).map(({lab}) => lab));
+  if (numbers.size > 0) return [...numbers].map(number => ({lab: findLab(String(number))}));
+  throw new WrongUse(
+    `there are no tests of your own: they stand in ${subject.name}/tests/, in files whose names ` +
+    'end with .spec.ts');
+}
+
+/** What a run has: a student's own scenarios, or those of the labs that were named. */
+export function scenariosOf(
+  words: readonly string[],
+  {named, subject}: {readonly named: readonly NamedLab[]; readonly subject: Subject},
+): readonly ScenarioDefinition[] {
+  return words.includes(MINE) ? ownScenarios(subject)
+    : [...new Set(named.flatMap(one => registry.scenariosNamed(one)))];
+}

@@ -1,0 +1,67 @@
+/**
+ * Which spec files a run of `flotilla test` has.
+ *
+ * Without a lab's name the kit's own repository runs every public scenario of the core labs and the
+ * kit's quick tests. Electives, tests that only grade, and those in files called `*.long.spec.ts`
+ * run with `--all`, and where a title is looked for. `--rest` runs those alone.
+ * Read next: cli/test.ts, which runs them; spec-processes.ts, for those of the kit.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {root} from '../host/register.js';
+import {allLabs, specFilesOf} from '../scenario/labs';
+import type {NamedLab} from '../scenario/labs';
+import {defaultSubjectName} from '../scenario/subject';
+
+export interface ChosenSpecs {
+  /** Of labs: their scenarios make one report with points. */
+  readonly labs: readonly string[];
+  /** Of the kit itself. */
+  readonly kit: readonly string[];
+}
+
+/**
+ * @param isWhole whether no lab was named.
+ * @param withLong whether those run that a plain run leaves out.
+ * @param withUsual whether those run that a plain run has.
+ */
+export function chooseSpecs(
+  named: readonly NamedLab[], {isWhole, withLong, withUsual = true}: {
+    readonly isWhole: boolean; readonly withLong: boolean; readonly withUsual?: boolean;
+  },
+): ChosenSpecs {
+  const asked = named.flatMap(specFilesOf);
+  if (!isWhole) return {labs: asked, kit: []};
+  const further = withLong ? allLabs().flatMap(lab => [
+    ...lab.elective === undefined ? [] : specFilesOf({lab}), ...specFilesOf({lab, isHidden: true}),
+  ]) : [];
+  return {
+    labs: [...withUsual ? asked : [], ...further],
+    kit: kitSpecs().filter(file => isLong(file) ? withLong : withUsual),
+  };
+}
+
+/** Whether a file is left to `--all`. */
+export function isLong(file: string): boolean {
+  return file.endsWith('.long.spec.ts');
+}
+
+/** What tests work on stands there, spec files of students and of earlier releases too. */
+const FIXTURES = 'fixtures';
+
+/** The tests of the kit itself, in the kit's own repository. */
+function kitSpecs(): readonly string[] {
+  if (defaultSubjectName() !== 'reference') return [];
+  return specsBelow(path.join(root, 'tests/kit'));
+}
+
+function specsBelow(folder: string): readonly string[] {
+  if (!fs.existsSync(folder)) return [];
+  return fs.readdirSync(folder, {withFileTypes: true})
+    .sort((a, b) => (a.name < b.name ? -1 : 1))
+    .flatMap(entry => {
+      const file = path.join(folder, entry.name);
+      if (entry.isDirectory()) return entry.name === FIXTURES ? [] : specsBelow(file);
+      return entry.name.endsWith('.spec.ts') ? [file] : [];
+    });
+}

@@ -1,0 +1,156 @@
+/**
+ * Runs the kit's own spec files in processes beside this one, so that long runs use every core.
+ *
+ * Promises: the tests of a file are told together, files in their order; a process that dies is a
+ * failed test that names the file, and the others still run. Whoever watches sees how far it is.
+ * Read next: spec-process.ts, the other side; cli/test.ts.
+ */
+import {fork} from 'node:child_process';
+import type {ChildProcess} from 'node:child_process';
+import path from 'node:path';
+import {root} from '../host/register.js';
+import type {PlainTest} from '../report/plain-test';
+import {isLong} from './spec-choice';
+import type {SentTest} from './spec-process';
+
+/** Files that take longest, by the list at the end of a whole run. */
+export const LONGEST: readonly string[] = [
+  'alternatives/alternatives', 'attacks/attacks', 'handout/handout-command',
+  'install/installed-kit', 'mutants/mutants', 'grade/run/large-class', 'grade/samples',
+  'freedoms/freedoms', 'grade/run/command', 'grade/reports/html/browser', 'handout/copy-files',
+  'grade/own-tests/hostile', 'protocols/shards/real-groups', 'grade/sandbox/compiling',
+  'mutants/made/made', 'quiz/exam', 'protocols/mapreduce/real-job', 'mutants/slips',
+  'protocols/shards/groups-check', 'compatibility/results', 'runtime/cluster-check',
+  'grade/verdicts/shared', 'runtime/supervision', 'grade/sandbox/memory',
+  'grade/run/one-submission', 'compatibility/student-files', 'cli/test-command', 'install/own-lab',
+  'grade/run/real-size', 'mutants/made/named-first', 'protocols/shards/groups-in-use',
+  'host/faults', 'grade/own-tests/same-verdicts', 'grade/run/interrupted',
+  'compatibility/copied-tests', 'grade/reports/formats/gradescope-autograder', 'install/doors',
+  'grade/sandbox/sandbox', 'hunt/command', 'house/lint', 'grade/run/one-sandbox',
+  'runtime/large-state', 'cli/subject-elsewhere', 'report/short-runs', 'grade/engine/graded-seeds',
+  'grade/run/parallel-example',
+];
+
+/** At the end no core shall wait for a long one. */
+function placeOf(file: string): number {
+  const place = LONGEST.findIndex(name => file.endsWith(path.normalize(`/${name}.long.spec.ts`)));
+  if (place >= 0) return place;
+  return isLong(file) ? LONGEST.length : LONGEST.length + 1;
+}
+
+/** Files that took at least so long are named at the end, the longest first. */
+const NAMED_FROM_S = 20;
+
+/** A process that is spent must run no further file. */
+type FromChild = SentTest | {readonly over: true; readonly isSpent: boolean};
+
+interface Job {
+  readonly file: string;
+  readonly done: (tests: readonly PlainTest[]) => void;
+}
+
+/** The files under way and those that wait for a process. */
+export class SpecProcesses {
+  private readonly waiting: Job[] = [];
+  private readonly results: readonly Promise<readonly PlainTest[]>[];
+  private finished = 0;
+  private readonly secondsByFile = new Map<string, number>();
+
+  constructor(files: readonly string[]) {
+    this.results = files.map(file => new Promise(resolve => {
+      this.waiting.push({
+        file, done: tests => {
+          this.finished++;
+          resolve(tests);
+        },
+      });
+    }));
+    this.waiting.sort((a, b) => placeOf(a.file) - placeOf(b.file));
+  }
+
+  /** One more process takes files until none is left. */
+  async work(): Promise<void> {
+    for (let job = this.waiting.shift(); job !== undefined; job = this.waiting.shift()) {
+      const child = start();
+      let isAlive = true;
+      for (let next: Job | undefined = job; next !== undefined; next = this.waiting.shift()) {
+        const beganMs = performance.now();
+        const {tests, how, isSpent} = await run(child, next.file);
+        this.secondsByFile.set(next.file, (performance.now() - beganMs) / 1000);
+        next.done(how === null ? tests : [...tests, died(next.file, how)]);
+        isAlive = how === null;
+        if (!isAlive || isSpent) break;
+      }
+      if (isAlive) child.disconnect();
+    }
+  }
+
+  /** The tests of one file after the other, as soon as they are over. */
+  async* all(): AsyncGenerator<readonly PlainTest[]> {
+    for (const result of this.results) {
+      const showing = setInterval(() => this.show(), 1_000);
+      const tests = await result;
+      clearInterval(showing);
+      if (process.stderr.isTTY) process.stderr.write('\r\u001b[K');
+      yield tests;
+    }
+    process.stderr.write(longestFiles(this.secondsByFile).map(line => `${line}\n`).join(''));
+  }
+
+  private show(): void {
+    if (!process.stderr.isTTY) return;
+    process.stderr.write(`\r\u001b[K${this.finished} of ${this.results.length} files of the ` +
+      'kit\'s own tests are over');
+  }
+}
+
+/** For whoever wants the long run to be shorter. */
+export function longestFiles(secondsByFile: ReadonlyMap<string, number>): readonly string[] {
+  const named = [...secondsByFile].filter(([, seconds]) => seconds >= NAMED_FROM_S)
+    .toSorted(([, a], [, b]) => b - a);
+  return named.length === 0 ? [] : [
+    'Files that took longest:',
+    ...named.map(([file, seconds]) =>
+      `${Math.round(seconds)} s`.padStart(8) + `  ${path.relative(root, file)}`),
+  ];
+}
+
+function start(): ChildProcess {
+  return fork(path.join(__dirname, 'spec-process.js'), [], {
+    stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+  });
+}
+
+/** Never rejects. `how` says how the process ended, if it did before the file was over. */
+function run(
+  child: ChildProcess, file: string,
+): Promise<{
+  readonly tests: readonly PlainTest[]; readonly how: string | null; readonly isSpent: boolean;
+}> {
+  const tests: PlainTest[] = [];
+  return new Promise(resolve => {
+    const end = (how: string | null, isSpent = false): void => {
+      child.removeAllListeners();
+      resolve({tests, how, isSpent});
+    };
+    child.on('message', (message: FromChild) => {
+      if ('over' in message) end(null, message.isSpent);
+      else tests.push(received(message));
+    });
+    child.on('error', error => end(error.message));
+    child.on('close', (code, signal) => end(signal ?? `code ${code}`));
+    child.send({file});
+  });
+}
+
+function received({error, ...test}: SentTest): PlainTest {
+  if (error === undefined) return {...test, error: undefined};
+  return {...test, error: Object.assign(new Error(error.message), error)};
+}
+
+function died(file: string, how: string): PlainTest {
+  return {
+    path: [path.relative(root, file)], title: 'comes to its end', state: 'failed',
+    error: new Error(`the process that ran this file ended before it was over (${how})`),
+  };
+}

@@ -1,0 +1,45 @@
+/**
+ * Stories as files: `traces/5-explored-9f2c.story`, which people can read, change and replay.
+ *
+ * Read next: stories/story.ts; cli/replay.ts.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {userFolder} from '../host/folders.js';
+import {readStory} from '../protocols';
+import {UnreadableStory, writeStory} from '../stories/story';
+import type {AnyAct, Story} from '../stories/story';
+import {decodeSavedText} from '../system/saved-text';
+import {keepTrace} from './trace-writer';
+import {WrongUse} from '../system/wrong-use';
+
+const ENDING = '.story';
+
+/** Where it was written, relative to the project; undefined if it could not be. */
+export function keepStory(name: string, story: Story<AnyAct>): string | undefined {
+  return keepTrace(`${story.lab}-${name}${ENDING}`, writeStory(story)) ?? undefined;
+}
+
+/** Notepad adds `.txt` to the name that it is given. */
+export function isStoryFile(word: string): boolean {
+  return /\.(story|txt)$/i.test(word);
+}
+
+/**
+ * @param exampleLab the lab that the error shows if the first line is wrong.
+ * @throws WrongUse if it is not there, or says what no story says.
+ */
+export function storyIn(file: string, exampleLab?: number): Story<AnyAct> {
+  try {
+    return readStory(readSavedFile(file), exampleLab);
+  } catch (error) {
+    if (error instanceof UnreadableStory) throw new WrongUse(`${file}: ${error.message}`);
+    throw new WrongUse(`there is no story ${file} that could be read`);
+  }
+}
+
+/** Windows hides the ending `.txt`, so `my.story` may stand for `my.story.txt`. */
+export function readSavedFile(file: string): string {
+  const named = path.resolve(userFolder, file);
+  return decodeSavedText(fs.readFileSync(fs.existsSync(named) ? named : `${named}.txt`));
+}

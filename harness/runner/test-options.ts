@@ -1,0 +1,16 @@
+/** The options of `flotilla test`, as the parser passes them on. */
+export interface TestOptions {
+  /** Long tests, too. */
+  readonly all?: boolean;
+  /** Only the tests that `all` adds. */
+  readonly rest?: boolean;
+  readonly subject?: string;
+  readonly grep?: string;
+  readonly seed?: string;
+  readonly seeds?: string;
+  /** Runs nothing. */
+  readonly list?: boolean;
+  readonly watch?: boolean;
+  readonly trace?: boolean;
+  readonly plain?: boolean;
+}

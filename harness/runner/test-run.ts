@@ -1,0 +1,197 @@
+/**
+ * The run behind `flotilla test`: scenarios of labs, and in the kit's own repository its tests.
+ *
+ * Promises: labs that were named run without mocha if their files allow it.
+ * Read next: lab-run.ts; mocha-run.ts; spec-processes.ts.
+ */
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import {InProcessHost} from '../host/in-process-host';
+import {root} from '../host/register.js';
+import {Watchdog} from '../host/watchdog';
+import type {ReporterOptions} from '../report/mocha-reporter';
+import {fullTitleOf} from '../report/scenario-list';
+import {verdictsOf} from '../report/since-last-run';
+import type {Verdicts} from '../report/since-last-run';
+import {allLabs, withNeeded} from '../scenario/labs';
+import type {NamedLab} from '../scenario/labs';
+import {registry} from '../scenario/registry';
+import type {ScenarioDefinition} from '../scenario/definition';
+import type {FixFirst} from '../scenario/fix-first';
+import type {ScenarioResult} from '../scenario/outcome';
+import type {ResultOptions} from '../scenario/results';
+import type {Subject} from '../scenario/subject';
+import type {TypeError} from '../scenario/type-check';
+import {FirstRandomFailure} from './first-random-failure';
+import {runScenarios, scenariosWithoutMocha} from './lab-run';
+import {loadedMocha} from './mocha-run';
+import {chooseSpecs} from './spec-choice';
+import {SpecProcesses} from './spec-processes';
+import type {TestOptions} from './test-options';
+import {noSuchTitle} from './test-list';
+import {TraceWriter} from './trace-writer';
+import {WrongUse} from '../system/wrong-use';
+
+export interface TestRun {
+  readonly named: readonly NamedLab[];
+  /** What a person called them; none if everything is to run. */
+  readonly words: readonly string[];
+  readonly subject: Subject;
+  readonly seeds: readonly number[] | undefined;
+  readonly options: TestOptions;
+  /** Runs beside the tests. */
+  readonly typesChecked: Promise<readonly TypeError[]>;
+  /** Keeps the verdicts for the run that follows a save. */
+  readonly lastRun?: LastRun | undefined;
+  /** How long somebody has been waiting. */
+  readonly clockMs: () => number;
+}
+
+interface Ran {
+  readonly definition: ScenarioDefinition;
+  readonly result: ScenarioResult;
+}
+
+/** Verdicts that are kept from one run to the next, while somebody watches. */
+export interface LastRun {
+  verdicts?: Verdicts;
+}
+
+/** Whether all passed, whatever the types say. @throws WrongUse if nothing can run. */
+export async function runTests(run: TestRun): Promise<boolean> {
+  const {subject, seeds, options, typesChecked, clockMs} = run;
+  const watchdog = Watchdog.start();
+  const host = new InProcessHost({watchdog});
+  const traces = new TraceWriter({subject, host, all: options.trace === true});
+  const random = new FirstRandomFailure({subject, host});
+  const results: Ran[] = [];
+  const running: ResultOptions = {
+    subject, host, seeds,
+    onResult: (definition, result) => {
+      results.push({definition, result});
+      random.note(definition, result);
+      return traces.write(definition, result);
+    },
+  };
+  let suspect: FixFirst | undefined;
+  const shown: ReporterOptions = {
+    subject: `${subject.name}${options.subject === undefined ? ' (from package.json)' : ''}`,
+    labNames: new Map(allLabs().map(lab => [lab.number, lab.name])),
+    tracePathOf: result => traces.pathOf(result),
+    typeErrors: () => typesChecked, clockMs, isWhole: isWholeLab(options),
+    // One failure alone says little of what others have in common.
+    ...options.grep === undefined ? {
+      fixFirst: async () => suspect = await fixFirstOf(results, subject, watchdog),
+    } : {},
+    before: run.lastRun?.verdicts, inShort: look => random.inShort(look,
+      suspect?.kind === 'function' ? suspect.place.split(' ')[0] : undefined),
+    ...(options.plain === true ? {plain: true} : {}),
+  };
+  try {
+    const gone = filesGone(run);
+    if (gone.length > 0) {
+      const {refuseMissingFile} = require('./missing-files') as typeof import('./missing-files');
+      await refuseMissingFile(gone, run, host);
+    }
+    return !(await (run.words.length === 0 ? undefined : runLabs(run, running, shown)) ??
+      await runWithMocha(run, running, shown));
+  } finally {
+    if (run.lastRun !== undefined) {
+      run.lastRun.verdicts = verdictsOf(results.map(({result}) => result));
+    }
+    await host.close();
+    void watchdog?.stop();
+  }
+}
+
+/** Whether nothing was asked for but the tests of a lab. */
+function isWholeLab({all, rest, trace, grep, seed, seeds}: TestOptions): boolean {
+  return all !== true && rest !== true && trace !== true && (grep ?? seed ?? seeds) === undefined;
+}
+
+/** The function to mend first, when all tests are over. */
+async function fixFirstOf(
+  results: readonly Ran[], subject: Subject, watchdog: Watchdog | undefined,
+): Promise<FixFirst | undefined> {
+  if (results.every(({result}) => result.verdict !== 'failed')) return undefined;
+  // Most runs have no use for it.
+  const {findFixFirst, judgedAs} =
+    require('../scenario/fix-first') as typeof import('../scenario/fix-first');
+  const {Reach} = require('../host/reach') as typeof import('../host/reach');
+  const host = new InProcessHost({watchdog, reach: new Reach()});
+  const judged = results.map(({definition, result}) => judgedAs(definition, result.shown));
+  try {
+    return await findFixFirst(judged, subject, host);
+  } finally {
+    await host.close();
+  }
+}
+
+/** Files of the labs asked for, and of those that they need, that the subject does not have. */
+export function filesGone({named, subject}: Pick<TestRun, 'named' | 'subject'>): readonly string[] {
+  return withNeeded(named.map(({lab}) => lab)).flatMap(({files}) => files.map(({file}) => file))
+    .filter(file => !fs.existsSync(path.join(subject.folder, file)));
+}
+
+/** Undefined if only mocha can run them. */
+async function runLabs(
+  run: TestRun, running: ResultOptions, shown: ReporterOptions,
+): Promise<boolean | undefined> {
+  const {words, options} = run;
+  const scenarios = scenariosWithoutMocha(run);
+  if (scenarios === undefined) return undefined;
+  if (scenarios.length === 0) throw new WrongUse(`no tests are here for ${words.join(', ')}`);
+  const {grep} = options;
+  if (grep === undefined) return runScenarios(scenarios, running, shown);
+  const found = scenarios.filter(one => fullTitleOf(one).includes(grep));
+  if (found.length === 0) throw noSuchTitle(grep);
+  return runScenarios(found, running, shown);
+}
+
+async function runWithMocha(
+  {named, words, options}: TestRun, running: ResultOptions, shown: ReporterOptions,
+): Promise<boolean> {
+  registry.options = running;
+  const isLong = options.all === true || options.rest === true;
+  const {labs, kit} = chooseSpecs(named, {
+    isWhole: words.length === 0, withLong: isLong || options.grep !== undefined,
+    withUsual: options.rest !== true,
+  });
+  if (labs.length === 0) throw new WrongUse(`no tests are here for ${words.join(', ')}`);
+  // A title is looked for among all, so all are loaded here.
+  const beside = new SpecProcesses(options.grep === undefined ? kit : []);
+  // Long tests wait for other processes half of their time.
+  const processes = os.availableParallelism() - (isLong ? 0 : 1);
+  const others = Array.from({length: processes}, () => beside.work());
+  const failed = await runMocha(options.grep === undefined ? labs : [...labs, ...kit], options, {
+    ...shown,
+    beside: () => {
+      void beside.work();
+      return beside.all();
+    },
+  });
+  await Promise.all(others);
+  return failed;
+}
+
+async function runMocha(
+  files: readonly string[], options: TestOptions, reporterOptions: ReporterOptions,
+): Promise<boolean> {
+  const mocha = await loadedMocha(files, {
+    reporter: path.join(root, 'harness/report/mocha-cli-reporter.ts'), reporterOptions,
+    ...(options.grep === undefined ? {} : {fgrep: options.grep}),
+  });
+  const {grep} = options;
+  if (grep !== undefined && !titlesOf(mocha.suite).some(title => title.includes(grep))) {
+    throw noSuchTitle(grep);
+  }
+  return new Promise(resolve => {
+    mocha.run(failures => resolve(failures > 0));
+  });
+}
+
+/** Full titles, as mocha's own search sees them. */
+function titlesOf(suite: Mocha.Suite): readonly string[] {
+  return [...suite.tests.map(test => test.fullTitle()), ...suite.suites.flatMap(titlesOf)];
+}

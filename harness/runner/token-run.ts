@@ -1,0 +1,34 @@
+/**
+ * Which run a token means: its scenario, and what of it does not happen.
+ *
+ * Read next: cli/replay.ts; play/play-command.ts.
+ */
+import type {ScenarioDefinition} from '../scenario/definition';
+import {findLab} from '../scenario/labs';
+import {registry} from '../scenario/registry';
+import type {RunOptions} from '../scenario/run';
+import {Sparing, kindsOff, readSpared} from '../scenario/sparing';
+import type {Subject} from '../scenario/subject';
+import type {Token} from '../scenario/token';
+import {ownScenarios} from './own-scenarios';
+import {WrongUse} from '../system/wrong-use';
+
+/** What a token takes out of its world. */
+export function sparedBy(
+  {off, spared: code}: Token, definition: ScenarioDefinition,
+): Pick<RunOptions, 'off' | 'sparing'> {
+  if (code === undefined) return {off};
+  const spared = readSpared(code);
+  if (spared === undefined) throw new WrongUse(`"${code}" in the token is cut off or mistyped`);
+  return {off: kindsOff(definition, spared), sparing: new Sparing(spared)};
+}
+
+/** Of the labs, or a student's own. @throws WrongUse if there is none. */
+export function scenarioNamed(token: Token, subject: Subject): ScenarioDefinition {
+  try {
+    const own = ownScenarios(subject).find(one => one.lab === token.lab && one.name === token.name);
+    return own ?? registry.find(findLab(String(token.lab)), token.name);
+  } catch (error) {
+    throw new WrongUse((error as Error).message);
+  }
+}

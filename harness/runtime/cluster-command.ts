@@ -1,0 +1,276 @@
+/**
+ * `flotilla cluster`: a real cluster of processes that redis-cli can talk to.
+ *
+ * Promises: exit 0 after a Ctrl-C, 1 if a server ended by itself, 2 if the cluster could not start
+ * (one line says why). No process is left behind, and what was acknowledged is there next time.
+ * Read next: cluster.ts.
+ */
+import crypto from 'node:crypto';
+import path from 'node:path';
+import type {CheckOptions} from './check/cluster-check';
+import {Cluster, ClusterRefused} from './cluster';
+import type {ClusterEvent, ClusterOptions} from './cluster';
+import {FaultInjector} from './fault-injector';
+import {freePorts} from './free-ports';
+import {StatusLines} from './status-lines';
+import {ordersInTurn} from './typed-orders';
+import {findSubject} from '../scenario/subject';
+import type {Subject} from '../scenario/subject';
+import {checkCluster} from './check-command';
+import type {Check} from './check-command';
+import {Interrupts} from '../cli/interrupts';
+import {leave} from '../cli/leave';
+import {swallowed, wholeNumber} from '../cli/options';
+import {hearTypedLines} from '../cli/typed-input';
+import {WrongUse} from '../system/wrong-use';
+
+const SERVERS_MOST = 9;
+const GROUPS_MOST = 9;
+const PORT_MOST = 65_535;
+/** As Redis does it. */
+const SERVER_PORT_BEYOND = 10_000;
+const KILL_EVERY_LEAST_MS = 200;
+const SEED_MOST = 2 ** 31 - 1;
+
+/** As given; what npm took for its own is added. */
+export interface ClusterFlags {
+  readonly servers?: string;
+  readonly groups?: string;
+  readonly raft?: string;
+  readonly subject?: string;
+  readonly data?: string;
+  readonly port?: string;
+  readonly serverPort?: string;
+  readonly killEvery?: string;
+  readonly holdUnsynced?: boolean;
+  readonly plain?: boolean;
+  readonly check?: boolean;
+  readonly seed?: string;
+}
+
+export interface Chosen {
+  readonly subject: Subject;
+  /** In each group, if there are groups. */
+  readonly servers: number;
+  readonly groups: number | undefined;
+  /** The folder with the Raft files of groups, if it is not the subject's. */
+  readonly raft: Subject | undefined;
+  readonly data: string;
+  readonly port: number;
+  readonly serverPort: number;
+  readonly killEveryMs: number | undefined;
+  readonly holdUnsynced: boolean;
+  readonly isPlain: boolean;
+}
+
+export function clusterCommand(given: ClusterFlags): Promise<void> {
+  return runCluster(given, () => {
+    throw new WrongUse('--groups needs lab 11, which is not part of this copy');
+  });
+}
+
+/** @param loadGroups is called only for --groups, whose code belongs to lab 11. */
+export async function runCluster(given: ClusterFlags, loadGroups: LoadGroups): Promise<void> {
+  const chosen = choose(given);
+  const seed = seedOfCheck(given);
+  if (seed !== undefined) return checkChosen({...chosen, seed}, given, loadGroups);
+  const {killEveryMs, subject} = chosen;
+  const isLive = Boolean(process.stdout.isTTY) && !chosen.isPlain;
+  // A server is down for as long as people can see it, but back before the next is killed.
+  const restartAfterMs = killEveryMs === undefined ? 1_000 : Math.min(1_000, killEveryMs / 2);
+  let hasFailed = false;
+  const cluster = makeCluster({...chosen, restartAfterMs}, loadGroups, event => {
+    hasFailed ||= event.kind === 'ended';
+    lines.tell(event);
+  });
+  const lines: StatusLines = new StatusLines(process.stdout, () => cluster.view(), isLive);
+  process.stdout.write(`Subject: ${subject.name}\n` +
+    'Starting; the first time takes longer, because the code is compiled\n');
+  let isInterrupted = false;
+  const interrupts = new Interrupts(() => cluster.killAll()).listen();
+  const interrupted = interrupts.first;
+  void interrupted.then(() => { isInterrupted = true; });
+  try {
+    await Promise.race([cluster.start(), interrupted]);
+  } catch (error) {
+    if (!(error instanceof ClusterRefused)) throw error;
+    process.stderr.write(`flotilla: ${error.message}\n`);
+    return leave(error.exitCode);
+  }
+  if (!isInterrupted) {
+    process.stdout.write(`${introduction(chosen)}\n\n`);
+    lines.begin();
+    const order = ordersInTurn({cluster, stop: interrupts.take}, text => lines.print(text));
+    hearTypedLines(line => {
+      lines.typed(line);
+      if (line !== '') void order(line);
+    });
+  }
+  const parts = 'parts' in cluster ? cluster.parts : [cluster];
+  const faults = killEveryMs === undefined ? []
+    : parts.map(part => new FaultInjector(part, killEveryMs));
+  for (const fault of faults) void fault.begin();
+  await Promise.race([interrupted, cluster.until(() => cluster.view().every(isGoneForGood))]);
+  for (const fault of faults) fault.end();
+  lines.stopping();
+  await cluster.stop();
+  lines.end();
+  process.stdout.write(`All servers have stopped. Their data is in ${chosen.data}\n`);
+  await leave(hasFailed ? 1 : 0);
+}
+
+/** Several clusters beside each other. */
+type Groups = Pick<Cluster, 'addresses' | 'start' | 'view' | 'leader' | 'kill' | 'startAgain' |
+  'until' | 'stop' | 'killAll'> & {readonly parts: readonly Cluster[]};
+
+type LoadGroups = () => {
+  clusterOfGroups(
+    options: Omit<ClusterOptions, 'subject'> & {
+      readonly subject: string; readonly groups: number; readonly raft?: string;
+    }, tell: (event: ClusterEvent) => void,
+  ): Groups;
+  checkOfGroups(
+    options: CheckOptions & {readonly groups: number; readonly raft?: string},
+  ): Check;
+};
+
+async function checkChosen(
+  all: Chosen & {readonly seed: number}, given: ClusterFlags, loadGroups: LoadGroups,
+): Promise<never> {
+  const {groups, raft, ...chosen} = {...all, ...await portsOfCheck(given, all)};
+  if (groups === undefined) return checkCluster(chosen);
+  if (groups === 1) {
+    throw new WrongUse('--check moves shards between groups: give it --groups 2, or no --groups');
+  }
+  return checkCluster(chosen, {
+    introduction: 'For half a minute clients write and read, while shards move, movers crash and ' +
+      'servers are killed.',
+    make: options => loadGroups().checkOfGroups({
+      ...options, groups, ...raft === undefined ? {} : {raft: raft.folder},
+    }),
+  });
+}
+
+function makeCluster(
+  {groups, raft, subject, ...options}: Chosen & {readonly restartAfterMs: number},
+  loadGroups: LoadGroups, tell: (event: ClusterEvent) => void,
+): Cluster | Groups {
+  if (groups === undefined) {
+    return new Cluster({...options, subject: subject.named ?? subject.name}, tell);
+  }
+  return loadGroups().clusterOfGroups({
+    ...options, groups, subject: subject.folder, ...raft === undefined ? {} : {raft: raft.folder},
+  }, tell);
+}
+
+/** All servers have ended by themselves: there is nothing left to show. */
+function isGoneForGood({pid, willRestart}: {pid: number | null; willRestart: boolean}): boolean {
+  return pid === null && !willRestart;
+}
+
+function choose(given: ClusterFlags): Chosen {
+  const text = (name: keyof ClusterFlags & string, option: string): string | undefined =>
+    (given[name] as string | undefined) ?? swallowed(option);
+  const isSet = (name: 'holdUnsynced' | 'plain', option: string): boolean =>
+    given[name] === true || swallowed(option) === 'true';
+  const subject = findSubject(text('subject', 'subject'));
+  const servers = wholeNumber(text('servers', 'servers') ?? '3', '--servers', 1, SERVERS_MOST);
+  const groupsText = text('groups', 'groups');
+  const groups = groupsText === undefined ? undefined
+    : wholeNumber(groupsText, '--groups', 1, GROUPS_MOST);
+  const raft = text('raft', 'raft');
+  if (raft !== undefined && groups === undefined) {
+    throw new WrongUse('--raft is for --groups: without groups all files are the subject\'s');
+  }
+  const all = servers * (groups ?? 1);
+  const portMost = PORT_MOST - all + 1;
+  const port = wholeNumber(text('port', 'port') ?? '7001', '--port', 1, portMost);
+  const beyond = port + SERVER_PORT_BEYOND;
+  const serverPort = wholeNumber(
+    text('serverPort', 'server-port') ??
+      String(beyond <= portMost ? beyond : port - SERVER_PORT_BEYOND),
+    '--server-port', 1, portMost);
+  if (Math.abs(port - serverPort) < all) {
+    throw new WrongUse(`--port ${port} and --server-port ${serverPort} are too close: each is ` +
+      `the first of ${all}`);
+  }
+  const killEvery = text('killEvery', 'kill-every');
+  return {
+    subject, servers, groups, port, serverPort,
+    raft: raft === undefined ? undefined : findSubject(raft),
+    data: path.resolve(text('data', 'data') ?? path.join(
+      'cluster-data', `${subject.name}-${groups === undefined ? '' : `${groups}x`}${servers}`)),
+    killEveryMs: killEvery === undefined ? undefined : duration(killEvery),
+    holdUnsynced: isSet('holdUnsynced', 'hold-unsynced'),
+    isPlain: isSet('plain', 'plain'),
+  };
+}
+
+/** Options that a check decides for itself. */
+const NOT_WITH_CHECK = {
+  data: '--data', killEvery: '--kill-every', holdUnsynced: '--hold-unsynced',
+} as const;
+
+/** Undefined if no check is asked for. Any seed will do, and the check says which it took. */
+function seedOfCheck(given: ClusterFlags): number | undefined {
+  const isCheck = given.check === true || swallowed('check') === 'true';
+  const seed = given.seed ?? swallowed('seed');
+  if (!isCheck) {
+    if (seed === undefined) return undefined;
+    throw new WrongUse('--seed is for --check: only a check draws its questions and faults');
+  }
+  for (const [name, option] of Object.entries(NOT_WITH_CHECK)) {
+    if ((given[name as keyof ClusterFlags] ?? swallowed(option.slice(2))) === undefined) {
+      continue;
+    }
+    throw new WrongUse(`--check does without ${option}: it has a folder and faults of its own`);
+  }
+  return seed === undefined ? crypto.randomInt(SEED_MOST)
+    : wholeNumber(seed, '--seed', 0, SEED_MOST);
+}
+
+/** Ports that nobody uses, unless a person names some: a check can run beside a cluster. */
+async function portsOfCheck(
+  given: ClusterFlags, {port, serverPort, servers, groups = 1}: Chosen,
+): Promise<Pick<Chosen, 'port' | 'serverPort'>> {
+  const named = given.port ?? given.serverPort ?? swallowed('port') ?? swallowed('server-port');
+  if (named !== undefined) return {port, serverPort};
+  const all = groups * servers;
+  const first = await freePorts(2 * all);
+  return {port: first, serverPort: first + all};
+}
+
+/** In ms. */
+const UNITS: Readonly<Record<string, number>> = {ms: 1, s: 1_000, m: 60_000};
+
+function duration(text: string): number {
+  const [, number, unit] = /^(\d+(?:\.\d+)?)(ms|s|m)$/.exec(text) ?? [];
+  const ms = Number(number) * (UNITS[unit ?? ''] ?? Number.NaN);
+  if (ms >= KILL_EVERY_LEAST_MS && ms < 2 ** 31) return ms;
+  throw new WrongUse('--kill-every takes a time of at least 200ms, such as 500ms, 2s or 1m, ' +
+    `not "${text}"`);
+}
+
+/** What a person can do now. */
+function introduction(
+  {groups, servers, data, port, holdUnsynced, killEveryMs}: Chosen,
+): string {
+  const shape = servers === 1 ? 'One server' : `${servers} servers`;
+  return [
+    groups === undefined ? `${shape}, data in ${data}`
+      : `${groups === 1 ? 'One group' : `${groups} groups`}, ${shape.toLowerCase()} in each, ` +
+        `data in ${data}`,
+    ...holdUnsynced ? ['Records that are not synced stay in memory, and kill -9 loses them.'] : [],
+    ...killEveryMs === undefined ? [] : [
+      `Every ${killEveryMs / 1_000} s one of them is killed, ${servers > 2
+        ? 'but no more than a minority is down at a time.'
+        : 'and until it is back nobody leads.'}`,
+    ],
+    'Type set foo 42, get foo, kill S1 or help, each with Enter. Ctrl-C stops all.',
+    `Redis clients find the servers, too: redis-cli -c -p ${port} get foo`,
+    ...groups === undefined ? [] : [
+      'In another terminal, npx flotilla shards shows who serves what, and moves shards' +
+        `${port === 7001 ? '' : ` (--port ${port})`}.`,
+    ],
+  ].join('\n');
+}

@@ -1,0 +1,17 @@
+/**
+ * The real cluster: the servers of lab 7 as processes, with sockets, files and a Redis front.
+ *
+ * Read next: parts/declaration.ts.
+ */
+import type {Part} from '../parts/declaration';
+import {addClusterCommand} from './commands';
+
+export const part: Part = {
+  name: 'cluster',
+  audience: 'students',
+  layers: [['harness/runtime']],
+  needs: ['course'],
+  onlyWithLab: 7,
+  addCommands: addClusterCommand,
+  nondeterministic: {'harness/runtime': 'These servers run on real clocks and sockets.'},
+};

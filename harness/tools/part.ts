@@ -1,0 +1,19 @@
+/**
+ * The makers' tools: mutation testing, benchmarks, long random runs, and other versions of Node.js.
+ *
+ * Read next: parts/declaration.ts.
+ */
+import type {Part} from '../parts/declaration';
+import {addMakersCommands} from './commands';
+
+export const part: Part = {
+  name: 'tools',
+  audience: 'makers',
+  layers: [
+    ['tests/kit/alternatives', 'tests/kit/attacks', 'tests/kit/freedoms', 'tests/kit/mutants/made'],
+    ['harness/tools'],
+  ],
+  needs: ['instructor', 'cluster'],
+  addCommands: addMakersCommands,
+  tests: ['tests/kit/compatibility', 'tests/kit/house', 'tests/kit/install', 'tests/kit/mutants'],
+};

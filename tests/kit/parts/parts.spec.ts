@@ -1,0 +1,101 @@
+/** The declarations of the parts agree with the kit's files, their imports and its package. */
+import {expect} from 'chai';
+import ts from 'typescript';
+import {allParts} from '../../../harness/parts/all-parts';
+import type {Part} from '../../../harness/parts/declaration';
+import {importedFiles, importedNames, resolveImport} from '../../../harness/parts/imports';
+import {
+  isScript, liesIn, listKitFiles, listSubfolders, readKitFile,
+} from '../../../harness/parts/kit-files';
+import {
+  brokenNeeds, importsAcrossBorders, missingPaths, pathsOwnedTwice, unownedFiles,
+} from './borders';
+
+const parts = allParts();
+
+function withChange(name: string, change: Partial<Part>): readonly Part[] {
+  return parts.map(part => (part.name === name ? {...part, ...change} : part));
+}
+
+describe('the parts', () => {
+  it('give each file of the harness exactly one owner', () => {
+    expect(unownedFiles(parts), 'add its folder to a part.ts').to.deep.equal([]);
+    expect(pathsOwnedTwice(parts)).to.deep.equal([]);
+    expect(unownedFiles(withChange('tutor', {layers: []}))).to.include('harness/play/game.ts');
+    expect(pathsOwnedTwice(withChange('tutor', {layers: [['harness/world']]})))
+      .to.deep.equal(['harness/world']);
+  });
+
+  it('name only paths that exist', () => {
+    expect(missingPaths(parts)).to.deep.equal([]);
+    expect(missingPaths(withChange('course', {nondeterministic: {'harness/checks': 'Moved.'}})))
+      .to.deep.equal(['course names harness/checks']);
+  });
+
+  it('need only parts that their users get, and in no circle', () => {
+    expect(brokenNeeds(parts)).to.deep.equal([]);
+    expect(brokenNeeds(withChange('cluster', {needs: ['instructor', 'tutors']}))).to.deep.equal([
+      'cluster needs instructor, which students do not get',
+      'cluster needs tutors, which is no part',
+    ]);
+    expect(brokenNeeds(withChange('simulator', {needs: ['course']})))
+      .to.include('simulator and course form a circle');
+  });
+
+  it('import from the parts that they need, and from their own lower layers', () => {
+    expect(importsAcrossBorders(parts)).to.deep.equal([]);
+    const {layers} = parts.find(({name}) => name === 'tutor')!;
+    const found =
+      importsAcrossBorders(withChange('tutor', {needs: [], layers: layers.toReversed()}));
+    expect(found.join('\n')).to.match(/but tutor does not need course/)
+      .and.to.match(/harness\/quiz\/\S+ imports harness\/play\/\S+ of a higher layer/);
+  });
+
+  it('keep each protocol\'s details inside harness/protocols/', () => {
+    const entryPoints = ['harness/protocols/index.ts', 'harness/protocols/given-files.ts'];
+    const inside = ['cluster', 'report', 'scenario', 'stories']
+      .flatMap(folder => listKitFiles(`harness/${folder}`))
+      .flatMap(file => importedFiles(file, {withTypes: true})
+        .filter(to => liesIn(to, 'harness/protocols') && !entryPoints.includes(to))
+        .map(to => `${file} imports ${to}`));
+    expect(inside).to.deep.equal([]);
+  });
+
+  it('are all in docs/architecture.md, with their folders', () => {
+    const page = readKitFile('docs/architecture.md');
+    const words = [
+      ...parts.map(({name}) => `\`${name}\``),
+      ...listSubfolders('harness').map(folder => `\`${folder}/\``),
+    ];
+    expect(words.filter(word => !page.includes(word))).to.deep.equal([]);
+  });
+
+  it('decide which files of tests/kit/ the package has', () => {
+    const {files} = JSON.parse(readKitFile('package.json')) as {files: readonly string[]};
+    const owned = parts.flatMap(({layers}) => layers.flat());
+    const outside = owned.filter(place => !liesIn(place, 'harness') &&
+      !owned.some(other => other !== place && liesIn(place, other)));
+    expect(files).to.include('harness');
+    expect(files.filter(place => liesIn(place, 'tests/kit'))).to.have.members(outside);
+  });
+});
+
+describe('the search for imports', () => {
+  it('finds the same files as TypeScript\'s scanner', () => {
+    const differences = listKitFiles('harness').filter(isScript).flatMap(file => {
+      const ours = importedNames(file).map(({specifier}) => specifier);
+      return ts.preProcessFile(readKitFile(file), true, true).importedFiles
+        .map(({fileName}) => fileName).filter(name => !ours.includes(name))
+        .map(name => `${file}: ${name}`);
+    });
+    expect(differences).to.deep.equal([]);
+  });
+
+  it('resolves the package\'s own entry points', () => {
+    const resolved = ['#raft', 'flotilla/scenario', 'flotilla/harness/world/world', 'chai']
+      .map(name => resolveImport(name, 'tests/1-log/01-appending.spec.ts'));
+    expect(resolved).to.deep.equal([
+      'harness/raft/index.ts', 'harness/scenario/door.js', 'harness/world/world.ts', undefined,
+    ]);
+  });
+});
