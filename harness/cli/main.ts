@@ -15,7 +15,9 @@ import {refuseNpmOptions} from './npm-options';
 import {WrongUse} from '../system/wrong-use';
 
 /** What they write is worth more than what they say, so they go on when nobody listens. */
-const FINISHED_UNREAD = new Set(['grade', 'grade-one', 'gradescope', 'handout', 'samples']);
+const FINISHED_UNREAD = new Set([
+  'course', 'grade', 'grade-one', 'gradescope', 'handout', 'samples',
+]);
 
 /** Errors of other rooms that are a person's mistake, not a bug. */
 const MISTAKES = new Set(['UnknownLab', 'UnknownSubject', 'UnusableFile', 'WrongUse']);

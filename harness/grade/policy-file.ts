@@ -29,7 +29,9 @@ export class PolicyMistakes extends Error {
 
 type Loose = {readonly [field: string]: unknown};
 
-const SCHEMA = path.join(__dirname, 'policy.schema.json');
+/** A policy file with this name may also hold the settings of course-settings.schema.json. */
+export const COURSE_FILE = 'course.json';
+
 const MOMENT = /^\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d)$/;
 /** What the schema takes for one. */
 const LAB_NUMBER = /^(?:0|[1-9][0-9]?)$/;
@@ -58,10 +60,25 @@ export function withLines({points, file}: ExtraPolicy, policyFile: string): Extr
 /** The policy file alone. @throws PolicyMistakes */
 export function readRules(file: string, labs: readonly Lab[]): Policy {
   const found = parse(file);
-  const mistakes = [...mistakesIn(found), ...strangersIn(found, labs)];
+  const schema = path.basename(file) === COURSE_FILE ? courseSchema() : readSchema('policy');
+  const mistakes = [...mistakesIn(found, schema), ...strangersIn(found, labs)];
   if (mistakes.length > 0) throw new PolicyMistakes(file, mistakes);
-  const {$schema: _editors, ...settings} = found as Loose;
-  return merged(DEFAULT_POLICY as Policy & Loose, settings);
+  const others = ['$schema', ...Object.keys(readSchema('course-settings'))];
+  const settings = Object.entries(found as Loose).filter(([name]) => !others.includes(name));
+  return merged(DEFAULT_POLICY as Policy & Loose, Object.fromEntries(settings));
+}
+
+/** The schema of course.json: all settings of a policy, and those that only a course has. */
+export function courseSchema(): Loose {
+  const policy = readSchema('policy');
+  return {
+    ...policy, title: 'A course on Flotilla: see docs/course.md',
+    properties: {...readSchema('course-settings'), ...recordAt(policy, 'properties')},
+  };
+}
+
+function readSchema(name: 'policy' | 'course-settings'): Loose {
+  return JSON.parse(fs.readFileSync(path.join(__dirname, `${name}.schema.json`), 'utf8')) as Loose;
 }
 
 /** An ISO 8601 moment that says its offset: a deadline without one is another one elsewhere. */
@@ -84,13 +101,13 @@ function parse(file: string): unknown {
   }
 }
 
-function mistakesIn(found: unknown): ReadonlySet<string> {
+function mistakesIn(found: unknown, schema: Loose): ReadonlySet<string> {
   // Loaded only where there is a policy.
   const {Ajv} = require('ajv') as typeof import('ajv');
   const ajv = new Ajv({allErrors: true, verbose: true});
   ajv.addFormat('moment', isMoment);
   ajv.addFormat('timeZone', isTimeZone);
-  const validate = ajv.compile(JSON.parse(fs.readFileSync(SCHEMA, 'utf8')) as object);
+  const validate = ajv.compile(schema);
   return new Set(validate(found) ? [] : (validate.errors ?? []).map(inWords));
 }
 

@@ -6,6 +6,7 @@
 import type {Command} from 'commander';
 import {lazily} from '../cli/command-words';
 import {collect} from '../cli/options';
+import {addCourseFolderCommands} from './course-folder-commands';
 import {addPlatformCommands} from './platform-commands';
 import {POLICY_PAGE} from './policy-page';
 import {addNamed} from '../cli/star-names';
@@ -15,6 +16,7 @@ export function addInstructorsCommands(program: Command): void {
   program.enablePositionalOptions();
   addExam(program);
   addHunts(program);
+  addCourseFolderCommands(program);
   addHandoutCommand(program);
   addGradeCommand(program);
   addPlatformCommands(program);

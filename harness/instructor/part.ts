@@ -15,6 +15,7 @@ export const part: Part = {
     ['harness/handout'],
     ['harness/grade'],
     ['harness/similarity'],
+    ['harness/course-folder'],
     ['harness/instructor'],
   ],
   needs: ['tutor'],
