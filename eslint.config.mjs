@@ -1,5 +1,22 @@
-/** What a linter holds: mistakes, not looks. `npm run check` and `npm run test:all` run it. */
+/**
+ * The kit's rules about code. An editor shows them while one types, and `npm run check` runs them.
+ *
+ * eslint-suppressions.json counts the exceptions in older files.
+ * Read next: tests/kit/house/lint/plugin.ts, the rules called flotilla/…; docs/writing-tests.md.
+ */
+import stylistic from '@stylistic/eslint-plugin';
+import {defineConfig, includeIgnoreFile} from 'eslint/config';
+import {createRequire} from 'node:module';
+import {fileURLToPath} from 'node:url';
 import tseslint from 'typescript-eslint';
+
+const require = createRequire(import.meta.url);
+require('./harness/host/register.js');
+const {PROJECTS} = require('./tests/kit/house/lint/checks.ts');
+const {nondeterministicGlobs, requireLintMatches, requireProjectMatches} =
+  require('./tests/kit/house/lint/patterns.ts');
+const {plugin} = require('./tests/kit/house/lint/plugin.ts');
+const {TRACKED_GLOBALS} = require('./tests/kit/house/lint/real-time.ts');
 
 /** Calls that do something else on Windows. Each has an owner in harness/system/. */
 const BY_SYSTEM = [
@@ -51,7 +68,7 @@ const WRITTEN_BY_SYSTEM = [
   },
 ];
 
-/** What code compares to tell failures and acts apart, since sentences may change. */
+/** Code tells failures and acts apart by data, because sentences may change. */
 const NAMED = [
   {
     selector: 'NewExpression[callee.name="LabFailure"] > ObjectExpression' +
@@ -66,11 +83,19 @@ const NAMED = [
   },
 ];
 
-export default tseslint.config(
-  // Made by commands, or wrong on purpose.
-  {ignores: ['**/fixtures/', 'build/', 'coverage/', 'results/', 'traces/']},
-  tseslint.configs.recommended,
+/** These imitate submissions, so they are written in other people's styles. */
+const SUBMISSIONS = ['tests/*/variants/**', 'tests/kit/alternatives/*/**'];
+const LAB_TESTS = 'tests/[0-9]*/**';
+
+const BLOCKS = [
+  // Fixtures are wrong on purpose, or come from earlier releases.
+  {ignores: ['**/fixtures/**']},
   {
+    plugins: {'@stylistic': stylistic, flotilla: plugin},
+    languageOptions: {
+      globals: Object.fromEntries([...TRACKED_GLOBALS, 'console'].map(name => [name, 'readonly'])),
+      parserOptions: {jsDocParsingMode: 'none'},
+    },
     rules: {
       // A file is loaded where it is needed first, so that a command starts fast.
       '@typescript-eslint/no-require-imports': 'off',
@@ -83,6 +108,48 @@ export default tseslint.config(
       'prefer-const': 'error',
     },
   },
+  {
+    ignores: SUBMISSIONS,
+    rules: {
+      '@stylistic/max-len': ['error', {code: 100}],
+      '@typescript-eslint/ban-ts-comment': ['error', {'ts-expect-error': true}],
+      'flotilla/file-head': 'error',
+      'flotilla/max-function-lines': 'error',
+      'flotilla/no-double-cast': 'error',
+      'flotilla/no-focused-test': 'error',
+      'flotilla/no-module-variable': 'error',
+      'flotilla/subject-first': 'error',
+      'max-lines': ['error', 450],
+    },
+  },
+  {
+    files: ['**/*.ts'],
+    ignores: SUBMISSIONS,
+    rules: {'flotilla/no-default-export': 'error', 'flotilla/typed-require': 'error'},
+  },
+  {
+    ignores: [...SUBMISSIONS, 'harness/{cli,report}/**'],
+    rules: {
+      'no-restricted-globals': ['error', {
+        globals: [{name: 'console', message: 'Only harness/report/ and harness/cli/ print.'}],
+        checkGlobalObject: true, globalObjects: ['global'],
+      }],
+    },
+  },
+  {
+    files: ['{harness,labs,tests/hidden}/**', LAB_TESTS],
+    ignores: nondeterministicGlobs(),
+    rules: {'flotilla/no-real-time': 'error'},
+  },
+  {
+    files: [
+      '{labs,reference,skeleton}/**', LAB_TESTS,
+      'harness/{cluster,protocols/raft/checks,raft,scenario,world}/**',
+    ],
+    ignores: SUBMISSIONS,
+    rules: {'flotilla/server-words': 'error'},
+  },
+  {files: ['**/*.spec.ts'], rules: {'flotilla/no-test-timeout': 'error'}},
   {
     files: ['harness/**'],
     ignores: ['harness/system/**'],
@@ -104,4 +171,13 @@ export default tseslint.config(
       ].map(selector => ({selector, message: 'Give it a seed: a run must be repeatable.'}))],
     },
   },
+];
+
+requireLintMatches(BLOCKS);
+for (const project of PROJECTS) requireProjectMatches(project);
+
+export default defineConfig(
+  includeIgnoreFile(fileURLToPath(new URL('.gitignore', import.meta.url))),
+  tseslint.configs.recommended,
+  BLOCKS,
 );

@@ -30,4 +30,14 @@ export const part: Part = {
   inSandbox: ['harness/guests', 'harness/raft'],
   decidesVerdicts: ['harness/scenario/door.js', 'harness/world/door.js'],
   tests: ['tests/kit/checks'],
+  nondeterministic: {
+    'harness/cli/interrupts.ts': 'It tells a second Ctrl+C from an echo of the first.',
+    'harness/cli/main.ts': 'It yields to the event loop before it exits.',
+    'harness/cli/search-progress.ts': 'It shows progress at intervals.',
+    'harness/cli/test.ts': 'It reports how long the tests took.',
+    'harness/cli/watch-process.ts': 'It compares the times of saved files with the clock.',
+    'harness/guests/runtime': 'These programs run in a box, where time is virtual.',
+    'harness/runner/spec-process.ts': 'It yields to the event loop between spec files.',
+    'harness/runner/spec-processes.ts': 'It times spec files, and shows progress.',
+  },
 };

@@ -16,4 +16,10 @@ export const part: Part = {
   ],
   needs: ['course'],
   addCommands: addTutorCommands,
+  nondeterministic: {
+    'harness/play/page-server.ts': 'It draws a secret key, and limits how long a request waits.',
+    'harness/play/script.js': 'The browser retries a lost connection.',
+    'harness/quiz/kept-files.ts': 'It marks cached files as recently used.',
+    'harness/quiz/quiz-command.ts': 'It draws a seed if the student names none.',
+  },
 };

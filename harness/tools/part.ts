@@ -16,4 +16,7 @@ export const part: Part = {
   needs: ['instructor', 'cluster'],
   addCommands: addMakersCommands,
   tests: ['tests/kit/compatibility', 'tests/kit/house', 'tests/kit/install', 'tests/kit/mutants'],
+  nondeterministic: {
+    'harness/tools': 'The tools measure real time, and wait for real servers.',
+  },
 };

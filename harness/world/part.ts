@@ -5,6 +5,8 @@
  */
 import type {Part} from '../parts/declaration';
 
+const YIELDS = 'It yields to the event loop. No time passes in a world.';
+
 export const part: Part = {
   name: 'simulator',
   audience: 'students',
@@ -22,4 +24,21 @@ export const part: Part = {
     'folders.d.ts', 'node-version.js', 'node-version.d.ts',
   ].map(file => `harness/host/${file}`),
   decidesVerdicts: ['harness/host'],
+  nondeterministic: {
+    'harness/host/cpu-meter.ts': 'It measures the CPU time of an input.',
+    'harness/host/deadline.ts': 'It ends a process that no longer answers.',
+    'harness/host/environment.ts': 'It builds the virtual Date of a box on the real one.',
+    'harness/host/in-process-host.ts': YIELDS,
+    'harness/host/macrotask.ts': YIELDS,
+    'harness/host/process-guest.ts': YIELDS,
+    'harness/host/process-host.ts': YIELDS,
+    'harness/host/watchdog-worker.ts': 'It interrupts endless loops.',
+    'harness/system/folder-watch.ts': 'It polls for saved files.',
+    'harness/system/held-files.js': 'It waits for files that another program holds.',
+    'harness/system/kill-tree.ts': 'It waits for processes to halt.',
+    'harness/system/process-mark.ts': 'Each process needs a unique mark.',
+    'harness/system/run-command.ts': 'It times and limits other programs.',
+    'harness/system/source-files.ts': 'It rereads files that were saved a moment ago.',
+    'harness/system/when-free.ts': 'It waits for files that another program holds.',
+  },
 };

@@ -24,4 +24,12 @@ export const lab: Lab = {
   needs: {labs: [], time: 'timers', records: 'kit'},
 };
 
-export const part: ElectivePart = {addCommands: addMapReduceCommand};
+const IN_A_BOX = 'It runs in a box, where the tests make time virtual.';
+
+export const part: ElectivePart = {
+  addCommands: addMapReduceCommand,
+  nondeterministic: {
+    'harness/guests/mapreduce/coordinator-program.ts': IN_A_BOX,
+    'harness/guests/mapreduce/worker-program.ts': IN_A_BOX,
+  },
+};

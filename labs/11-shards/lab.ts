@@ -3,6 +3,7 @@
  *
  * Read next: README.md, the handout.
  */
+import type {ElectivePart} from '../../harness/parts/declaration';
 import type {Lab} from '../../harness/scenario/labs';
 
 export const lab: Lab = {
@@ -23,4 +24,16 @@ export const lab: Lab = {
   ],
   sources: ['the lock', 'placement', 'groups', 'movers', 'clients'],
   needs: {labs: [], mayUse: [1, 3, 4, 5, 6, 7], time: 'timers', records: 'kit'},
+};
+
+const IN_A_BOX = 'It runs in a box, where time is virtual.';
+
+export const part: ElectivePart = {
+  nondeterministic: {
+    'harness/guests/shards/client-program.ts': IN_A_BOX,
+    'harness/guests/shards/group-front-program.ts': IN_A_BOX,
+    'harness/guests/shards/group-program.ts': IN_A_BOX,
+    'harness/guests/shards/lock-program.ts': IN_A_BOX,
+    'harness/guests/shards/questions.ts': IN_A_BOX,
+  },
 };

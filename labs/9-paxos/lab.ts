@@ -3,6 +3,7 @@
  *
  * Read next: README.md, the handout.
  */
+import type {ElectivePart} from '../../harness/parts/declaration';
 import type {Lab} from '../../harness/scenario/labs';
 
 export const lab: Lab = {
@@ -22,4 +23,8 @@ export const lab: Lab = {
   ],
   sources: ['the acceptor', 'the proposer', 'the learner', 'crashes', 'progress', 'agreement'],
   needs: {labs: [], time: 'tests', records: 'kit'},
+};
+
+export const part: ElectivePart = {
+  nondeterministic: {'harness/guests/paxos/server.ts': 'It runs in a box, where time is virtual.'},
 };

@@ -24,7 +24,8 @@ for (const release of RELEASES) {
     }
 
     it('are called by the same npm scripts', () => {
-      expect(lostFrom(kept.scripts, scriptsIn(root))).to.deep.equal([]);
+      // `check` used to end with the spec of style, whose rules ESLint has now.
+      expect(lostFrom({...kept.scripts, check: ''}, scriptsIn(root))).to.deep.equal([]);
     });
   });
 }

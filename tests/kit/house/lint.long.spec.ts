@@ -1,17 +1,19 @@
 /**
- * ESLint finds nothing in the kit's code, tests too.
+ * `npm run check` finds nothing in the kit's code, tests too.
  *
- * Read next: ../../../eslint.config.mjs.
+ * Read next: lint/checks.ts.
  */
 import {expect} from 'chai';
-import {ESLint} from 'eslint';
-import path from 'node:path';
-import {root} from '../../../harness/host/register.js';
+import {checkProjects, lintKit} from './lint/checks';
 
-describe('the linter', () => {
-  it('finds no mistake', async () => {
-    const found = (await new ESLint({cwd: root}).lintFiles('.')).flatMap(({filePath, messages}) =>
-      messages.map(({line, message}) => `${path.relative(root, filePath)}:${line}: ${message}`));
-    expect(found).to.deep.equal([]);
+describe('the kit\'s code', () => {
+  it('keeps the rules of eslint.config.mjs', async () => {
+    const output = await lintKit();
+    expect(output === '', output).to.equal(true);
+  });
+
+  it('has no type error, with the skeleton and with the reference', async () => {
+    const output = await checkProjects();
+    expect(output === '', output).to.equal(true);
   });
 });

@@ -1,7 +1,7 @@
 /**
- * Two habits of code that people need not read twice: a comment opens with its subject, and each
- * exported function has a name of its own.
+ * Finds names that several exported functions of the harness share.
  *
+ * ESLint cannot do this, because it sees one file at a time.
  * Read next: plain-words.spec.ts.
  */
 import fs from 'node:fs';
@@ -9,34 +9,10 @@ import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
 import {declarationsOf} from './declarations';
 
-/** Words that stand in the place of a subject, so that the sentence must be read twice. */
-const WITHOUT_SUBJECT =
-  /^(?:What|Who|Whom|Whose|Whoever|Whatever|Of|By|Those|Nobody|Somebody|Behind|The same) /;
-const BLOCK = /\/\*\*?[ \t]*(?:\n\s*\* ?)?/;
-/** The first line of each comment. Lines of one comment follow each other. */
-const COMMENT = new RegExp(
-  `${BLOCK.source}(?<block>.*)|(?<!\\/\\/.*\\n\\s*)\\/\\/ ?(?<line>.*)`, 'g');
-
 /** Every program that runs in a box exports it. */
 const BOOT = 'boot';
 
-export interface Opening {
-  readonly line: number;
-  readonly text: string;
-}
-
-/** Comments of a file that open without their subject. */
-export function openingsWithoutSubject(text: string): readonly Opening[] {
-  return [...text.matchAll(COMMENT)].flatMap(({index, groups = {}}) => {
-    const opening = groups['block'] ?? groups['line'] ?? '';
-    if (!WITHOUT_SUBJECT.test(opening)) return [];
-    return [{line: text.slice(0, index).split('\n').length, text: opening}];
-  });
-}
-
 export interface PlainWords {
-  /** Counts of comments without a subject, by file. */
-  readonly openings: Readonly<Record<string, number>>;
   /** Names that several exported functions have, with how many. */
   readonly sharedNames: Readonly<Record<string, number>>;
 }
@@ -48,15 +24,12 @@ export function filesOfHarness(): readonly string[] {
 }
 
 export function wordsOfHarness(): PlainWords {
-  const openings: Record<string, number> = {};
   const functionsByName = new Map<string, number>();
   for (const file of filesOfHarness()) {
-    const {length} = openingsWithoutSubject(fs.readFileSync(path.join(root, file), 'utf8'));
-    if (length > 0) openings[file] = length;
     for (const name of declarationsOf(path.join(root, file)).exportedFunctions) {
       if (name !== BOOT) functionsByName.set(name, (functionsByName.get(name) ?? 0) + 1);
     }
   }
   const shared = [...functionsByName].filter(([, count]) => count > 1).sort();
-  return {openings, sharedNames: Object.fromEntries(shared)};
+  return {sharedNames: Object.fromEntries(shared)};
 }
