@@ -16,6 +16,7 @@ export function addCourseCommands(program: Command): void {
     .option('--seeds <count>', 'run random worlds on seeds 1 to count')
     .option('--list', 'run nothing: print the claims and their points')
     .option('--watch', 'run again whenever a file of the subject is saved')
+    .option('--verbose', 'list every test (default without a lab: one line for each lab)')
     .option('--trace', 'write the whole trace of every claim to traces/')
     .option('--plain', 'no colours, ASCII only')
     .addHelpText('after', '\nThrough npm: npm test -- election --seed 7')

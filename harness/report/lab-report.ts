@@ -18,12 +18,16 @@ import {notWrittenLines} from './not-written';
 import type {PlainTest} from './plain-test';
 import type {NotRun, ReportEnd} from './report-ending';
 import {endingLines, failuresInFull, inShortLines} from './report-ending';
+import {partLines, passedLabLine} from './run-summary';
+import type {SummaryLine} from './run-summary';
 
 const WIDTH = 100;
 
 export interface LabReportOptions extends Look {
   /** Whether a lab of which something fails says little of what passes. */
   readonly brief?: boolean;
+  /** Whether a lab that passes, and each part of the kit, get one line in all. */
+  readonly isSummary?: boolean;
   readonly write: (text: string) => void;
   /** What is tested and who said so: 'reference (from package.json)'. */
   readonly subject?: string;
@@ -54,6 +58,9 @@ export class LabReport {
   /** Lines of a lab of which nothing has failed yet; null if they need not wait. */
   private held: string[] | null = null;
   private inBrief: LabInBrief | null = null;
+  /** In a summary, the current lab's full text waits here for as long as all of it passes. */
+  private passing: {readonly lines: string[]; readonly results: ScenarioResult[]} | null = null;
+  private isInSummaryLines = false;
 
   constructor(private readonly options: LabReportOptions) {
     this.paint = paintFor(options);
@@ -66,6 +73,7 @@ export class LabReport {
     this.finishLab();
     this.start();
     this.lab = lab;
+    if (this.options.isSummary === true) this.passing = {lines: [], results: []};
     this.labNames.set(lab.lab, lab.labName);
     this.print('', this.paint.bold(this.clean(headingOf(lab))));
     if (this.options.brief !== true) return;
@@ -77,6 +85,8 @@ export class LabReport {
   result(result: ScenarioResult): void {
     this.begin(result);
     this.results.push(result);
+    if (result.verdict === 'passed') this.passing?.results.push(result);
+    else this.tellLabInFull();
     if (result.verdict === 'not written') {
       this.waiting.push(result);
       return;
@@ -105,6 +115,7 @@ export class LabReport {
   /** One scenario was left out. */
   notRun(one: NotRun): void {
     this.begin(one);
+    this.tellLabInFull();
     this.left.push(one);
     if (this.left.length > 1) return;
     this.print(this.clean('    - the rest did not run: the code does not end'));
@@ -115,6 +126,7 @@ export class LabReport {
     if (this.lab !== null) this.finishLab();
     this.start();
     this.plainTests.push(test);
+    if (this.options.isSummary === true && test.state !== 'failed') return;
     this.heading(test.path, 0);
     if (test.state === 'passed') this.passLine(test.title, '');
     else if (test.state === 'failed') this.failLine(test.title, {test});
@@ -129,8 +141,7 @@ export class LabReport {
   async tellFailures(
     inShort?: (look: Look) => Promise<ShortFailure | undefined>, fixFirst?: FixFirst,
   ): Promise<void> {
-    this.finishLab();
-    this.start();
+    this.finishTests();
     this.areFailuresTold = true;
     this.print(...failuresInFull(this.failures, this.options, fixFirst));
     const short = await inShort?.(this.options);
@@ -141,11 +152,29 @@ export class LabReport {
 
   /** Everything is over: failures if they are not told yet, type errors, points, and the sum. */
   end(end: ReportEnd = {}): void {
-    this.finishLab();
-    this.start();
+    if (!this.areFailuresTold) this.finishTests();
     const {options, results, plainTests, failures} = this;
     if (!this.areFailuresTold) this.print(...failuresInFull(failures, options, end.fixFirst));
     this.print(...endingLines({results, plainTests, notRun: this.left, end, options}));
+  }
+
+  private finishTests(): void {
+    this.finishLab();
+    this.start();
+    if (this.options.isSummary === true) partLines(this.plainTests).forEach(this.summaryLine, this);
+  }
+
+  private summaryLine({hasPassed, text}: SummaryLine): void {
+    const mark = hasPassed ? this.paint.green(this.clean('✔')) : this.paint.red(this.clean('✘'));
+    this.print(...this.isInSummaryLines ? [] : [''], `${mark} ${this.clean(text)}`);
+    this.isInSummaryLines = true;
+  }
+
+  /** Something in the current lab has not passed, so a summary's one line would not do. */
+  private tellLabInFull(): void {
+    const lines = this.passing?.lines ?? [];
+    this.passing = null;
+    this.write(lines);
   }
 
   private start(): void {
@@ -178,6 +207,9 @@ export class LabReport {
 
   private finishLab(): void {
     this.finishBrief();
+    const passed = this.passing?.results ?? [];
+    this.passing = null;
+    if (passed.length > 0) this.summaryLine(passedLabLine(passed));
     const lines = notWrittenLines(this.waiting, this.labNames);
     if (lines.length > 0) this.print('', ...lines.map(line => this.clean(`  ${line}`)));
     this.waiting = [];
@@ -222,10 +254,14 @@ export class LabReport {
   }
 
   private print(...lines: readonly string[]): void {
-    if (this.held !== null) {
-      this.held.push(...lines);
-      return;
-    }
+    const waiting = this.held ?? this.passing?.lines;
+    if (waiting === undefined) this.write(lines);
+    else waiting.push(...lines);
+  }
+
+  private write(lines: readonly string[]): void {
+    if (lines.length === 0) return;
+    this.isInSummaryLines = false;
     this.options.write(lines.map(line => `${line}\n`).join(''));
   }
 }

@@ -23,6 +23,8 @@ export interface PlainTest {
   readonly error?: unknown;
   /** Why it was skipped. */
   readonly reason?: string;
+  /** The name of the kit's part that it tests. */
+  readonly part?: string;
 }
 
 /** The lines of a failed test, not indented. */

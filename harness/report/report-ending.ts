@@ -129,8 +129,12 @@ function sumLines(ending: Ending, paint: Paint): string[] {
   const failed = results.length + plainTests.length - passed - skippedTests;
   const unwritten = results.filter(result => result.verdict === 'not written').length;
   const sum = `${passed} passed, ${failed} failed${skipped === 0 ? '' : `, ${skipped} skipped`}`;
+  const earned = pointLines(results, notRun);
+  // A summary has given the points of each lab already, unless a lab has failed.
+  const isTold = ending.options.isSummary === true && failed === 0;
   return [
-    ...[...pointLines(results, notRun), ...courseLines([...new Set(results.map(({lab}) => lab))])]
+    ...[...isTold ? earned.slice(-1) : earned,
+      ...courseLines([...new Set(results.map(({lab}) => lab))])]
       .map(line => tidy(line, ending.options)),
     ...end.tookMs === undefined ? [] : [`Took ${(end.tookMs / 1000).toFixed(1)} s`],
     ...unwrittenLine(unwritten, failed),

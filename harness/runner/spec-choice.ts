@@ -9,6 +9,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../host/register.js';
+import {allParts, findOwner} from '../parts/all-parts';
+import type {Part} from '../parts/declaration';
+import {liesIn, toKitPath} from '../parts/kit-files';
 import {allLabs, specFilesOf} from '../scenario/labs';
 import type {NamedLab} from '../scenario/labs';
 import {defaultSubjectName} from '../scenario/subject';
@@ -52,7 +55,16 @@ const FIXTURES = 'fixtures';
 /** The tests of the kit itself, in the kit's own repository. */
 function kitSpecs(): readonly string[] {
   if (defaultSubjectName() !== 'reference') return [];
-  return specsBelow(path.join(root, 'tests/kit'));
+  const files = specsBelow(path.join(root, 'tests/kit'));
+  const owners = files.map(testedPart);
+  return [...allParts(), undefined].flatMap(part => files.filter((_, n) => owners[n] === part));
+}
+
+/** A spec file tests the part that claims it, or the one that has a folder of the same name. */
+export function testedPart(specFile: string): Part | undefined {
+  const file = toKitPath(specFile);
+  return allParts().find(({tests = []}) => tests.some(folder => liesIn(file, folder))) ??
+    (findOwner(file) ?? findOwner(file.replace(/^tests\/kit\//, 'harness/')))?.part;
 }
 
 function specsBelow(folder: string): readonly string[] {

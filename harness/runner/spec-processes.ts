@@ -10,7 +10,8 @@ import type {ChildProcess} from 'node:child_process';
 import path from 'node:path';
 import {root} from '../host/register.js';
 import type {PlainTest} from '../report/plain-test';
-import {isLong} from './spec-choice';
+import {counted} from '../world/text-layout';
+import {isLong, testedPart} from './spec-choice';
 import type {SentTest} from './spec-process';
 
 /** Files that take longest, by the list at the end of a whole run. */
@@ -41,6 +42,9 @@ function placeOf(file: string): number {
 /** Files that took at least so long are named at the end, the longest first. */
 const NAMED_FROM_S = 20;
 
+/** A terminal rewrites one line of progress. A log gets a new line each time. */
+const PROGRESS_EVERY_MS = process.stderr.isTTY ? 1_000 : 30_000;
+
 /** A process that is spent must run no further file. */
 type FromChild = SentTest | {readonly over: true; readonly isSpent: boolean};
 
@@ -54,6 +58,8 @@ export class SpecProcesses {
   private readonly waiting: Job[] = [];
   private readonly results: readonly Promise<readonly PlainTest[]>[];
   private finished = 0;
+  private failed = 0;
+  private readonly running = new Set<string>();
   private readonly secondsByFile = new Map<string, number>();
 
   constructor(files: readonly string[]) {
@@ -61,7 +67,10 @@ export class SpecProcesses {
       this.waiting.push({
         file, done: tests => {
           this.finished++;
-          resolve(tests);
+          this.failed += tests.filter(({state}) => state === 'failed').length;
+          this.running.delete(file);
+          const part = testedPart(file)?.name;
+          resolve(part === undefined ? tests : tests.map(test => ({...test, part})));
         },
       });
     }));
@@ -74,6 +83,7 @@ export class SpecProcesses {
       const child = start();
       let isAlive = true;
       for (let next: Job | undefined = job; next !== undefined; next = this.waiting.shift()) {
+        this.running.add(next.file);
         const beganMs = performance.now();
         const {tests, how, isSpent} = await run(child, next.file);
         this.secondsByFile.set(next.file, (performance.now() - beganMs) / 1000);
@@ -87,20 +97,27 @@ export class SpecProcesses {
 
   /** The tests of one file after the other, as soon as they are over. */
   async* all(): AsyncGenerator<readonly PlainTest[]> {
+    const showing = setInterval(() => this.show(), PROGRESS_EVERY_MS).unref();
     for (const result of this.results) {
-      const showing = setInterval(() => this.show(), 1_000);
       const tests = await result;
-      clearInterval(showing);
       if (process.stderr.isTTY) process.stderr.write('\r\u001b[K');
       yield tests;
     }
+    clearInterval(showing);
     process.stderr.write(longestFiles(this.secondsByFile).map(line => `${line}\n`).join(''));
   }
 
   private show(): void {
-    if (!process.stderr.isTTY) return;
-    process.stderr.write(`\r\u001b[K${this.finished} of ${this.results.length} files of the ` +
-      'kit\'s own tests are over');
+    const line = this.progress();
+    process.stderr.write(process.stderr.isTTY
+      ? `\r\u001b[K${line.slice(0, process.stderr.columns - 1)}` : `${line}\n`);
+  }
+
+  progress(): string {
+    const failed = this.failed === 0 ? '' : `, with ${counted(this.failed, 'failure')}`;
+    const running = [...this.running].map(file => path.basename(file, '.spec.ts')).join(', ');
+    return `${this.finished} of ${this.results.length} files of the kit's tests are done${failed}` +
+      (running === '' ? '' : `; running: ${running}`);
   }
 }
 

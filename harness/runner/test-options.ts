@@ -12,5 +12,7 @@ export interface TestOptions {
   readonly list?: boolean;
   readonly watch?: boolean;
   readonly trace?: boolean;
+  /** Lists every test, also in a run of all labs. */
+  readonly verbose?: boolean;
   readonly plain?: boolean;
 }

@@ -80,6 +80,7 @@ export async function runTests(run: TestRun): Promise<boolean> {
     labNames: new Map(allLabs().map(lab => [lab.number, lab.name])),
     tracePathOf: result => traces.pathOf(result),
     typeErrors: () => typesChecked, clockMs, isWhole: isWholeLab(options),
+    isSummary: isSummary(run),
     // One failure alone says little of what others have in common.
     ...options.grep === undefined ? {
       fixFirst: async () => suspect = await fixFirstOf(results, subject, watchdog),
@@ -106,8 +107,13 @@ export async function runTests(run: TestRun): Promise<boolean> {
 }
 
 /** Whether nothing was asked for but the tests of a lab. */
-function isWholeLab({all, rest, trace, grep, seed, seeds}: TestOptions): boolean {
-  return all !== true && rest !== true && trace !== true && (grep ?? seed ?? seeds) === undefined;
+function isWholeLab({all, rest, trace, verbose, grep, seed, seeds}: TestOptions): boolean {
+  return ![all, rest, trace, verbose].includes(true) && (grep ?? seed ?? seeds) === undefined;
+}
+
+/** A run of everything prints a line per lab and part. Traces are named in the lines of tests. */
+function isSummary({words, options: {verbose, trace, grep}}: TestRun): boolean {
+  return words.length === 0 && verbose !== true && trace !== true && grep === undefined;
 }
 
 /** The function to mend first, when all tests are over. */

@@ -40,6 +40,15 @@ describe('tests beside', () => {
     ]);
   });
 
+  it('say how far they are, with the files under way and the failures so far', async () => {
+    const beside = new SpecProcesses(['sound', 'alone'].map(name => `${fixtures}/${name}.ts`));
+    const working = beside.work();
+    expect(beside.progress())
+      .to.equal('0 of 2 files of the kit\'s tests are done; running: sound.ts');
+    await working;
+    expect(beside.progress()).to.equal('2 of 2 files of the kit\'s tests are done, with 1 failure');
+  });
+
   it('name the files that took longest, for whoever wants them to be shorter', () => {
     const seconds = new Map(Object.entries({quick: 19, long: 20.4, longest: 130.6})
       .map(([name, took]) => [path.join(root, `tests/kit/${name}.spec.ts`), took]));

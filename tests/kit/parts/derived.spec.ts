@@ -1,0 +1,108 @@
+/** The copy, the sandbox, the help and the build follow from the declarations of the parts. */
+import {expect} from 'chai';
+import {Command} from 'commander';
+import fs from 'node:fs';
+import path from 'node:path';
+import ts from 'typescript';
+import {addCommands} from '../../../harness/cli/commands';
+import {copiedCode, partsInCopy} from '../../../harness/handout/copied-code';
+import {editorSettings} from '../../../harness/handout/editor-settings';
+import {root} from '../../../harness/host/register.js';
+import {kitBuild, withoutBuild} from '../../../harness/parts/build';
+import {importedFiles} from '../../../harness/parts/imports';
+import {listKitFiles} from '../../../harness/parts/kit-files';
+import {sandboxFiles} from '../../../harness/parts/sandbox-files';
+import {testedPart} from '../../../harness/runner/spec-choice';
+import {findLab} from '../../../harness/scenario/labs';
+import {kitVersion, replaysExactly} from '../../../harness/scenario/token';
+
+const ALWAYS = ['simulator', 'course', 'tutor'];
+const labsNamed = (...numbers: readonly number[]) => numbers.map(number => findLab(`${number}`));
+
+describe('a students\' copy', () => {
+  const rows = [
+    {labs: [1, 2], parts: []},
+    {labs: [1, 7], parts: ['cluster']},
+    {labs: [10], parts: ['mapreduce']},
+    {labs: [11], parts: ['shards']},
+    {labs: [7, 11], parts: ['cluster', 'shards', 'groups']},
+  ];
+  for (const {labs, parts} of rows) {
+    it(`with labs ${labs.join(' and ')} adds these parts: ${parts.join(', ') || 'none'}`, () => {
+      expect(partsInCopy(labsNamed(...labs)).map(({name}) => name))
+        .to.have.members([...ALWAYS, ...parts]);
+    });
+  }
+
+  it('has no declaration, program or package of a part that it lacks', () => {
+    const {files, packages} = copiedCode(labsNamed(1, 2));
+    expect(files.filter(file => file.endsWith('/part.ts')))
+      .to.have.members(['harness/world/part.ts', 'harness/cli/part.ts', 'harness/hunt/part.ts']);
+    expect(files.filter(file => /paxos|\/shards\/|variants/.test(file))).to.deep.equal([]);
+    expect(packages).to.include.members(['chai', 'nyc', 'typescript-native', '@types/sinon']);
+    expect(packages).to.not.include.oneOf(['redis-parser', 'terser']);
+  });
+
+  it('lets the editor search harness/raft/ and no other folder of the harness', () => {
+    const {files} = copiedCode(labsNamed(1, 7));
+    const {config, error} = ts.parseConfigFileTextToJson('settings.json', editorSettings(files));
+    expect(error).to.equal(undefined);
+    const hidden = Object.keys(config['search.exclude']);
+    const shown = files.filter(file => !hidden.some(folder => file.startsWith(`${folder}/`)));
+    expect(shown.filter(file => !/^(tests|harness\/raft)\//.test(file))).to.deep.equal([]);
+    expect(shown).to.include('harness/raft/state.ts')
+      .and.to.not.include('harness/raft/given/placeholders/election.ts');
+    expect(config).to.include.keys('typescript.preferences.importModuleSpecifier');
+  });
+});
+
+describe('the sandbox', () => {
+  it('has all that the programs for boxes load, and no check or test', () => {
+    const files = sandboxFiles();
+    const loaded = listKitFiles('harness/guests').flatMap(file =>
+      importedFiles(file, {withTypes: false}));
+    expect(loaded.filter(file => !files.includes(file))).to.deep.equal([]);
+    expect(files.filter(file => /^tests|protocols|\/process-host|\/part\.ts/.test(file)))
+      .to.deep.equal([]);
+  });
+});
+
+describe('--help', () => {
+  it('groups the commands for students, instructors and makers', () => {
+    const program = new Command('flotilla');
+    addCommands(program);
+    const groups = program.helpInformation().split(/^For /m).slice(1);
+    expect(groups).to.have.length(3);
+    expect(groups[0]).to.match(/^students:\n {2}test [^]*\n {2}play [^]*\n {2}cluster /);
+    expect(groups[1]).to.match(/^instructors:\n[^]* {2}grade /);
+    expect(groups[2]).to.match(/^makers of the kit:\n[^]* {2}bench /);
+  });
+});
+
+describe('the parser\'s folder', () => {
+  it('has at most 40 files', () => {
+    expect(fs.readdirSync(path.join(root, 'harness/cli'))).to.have.length.at.most(40);
+  });
+});
+
+describe('the kit\'s own tests', () => {
+  it('each count to a part', () => {
+    const partOf = (file: string) => testedPart(path.join(root, file))?.name;
+    const specs = listKitFiles('tests/kit').filter(file => file.endsWith('.spec.ts'));
+    expect(specs.filter(file => partOf(file) === undefined)).to.deep.equal([]);
+    expect(['world/a', 'checks/a', 'protocols/paxos/a', 'grade/run/a', 'mutants/a']
+      .map(name => partOf(`tests/kit/${name}.spec.ts`)))
+      .to.deep.equal(['simulator', 'course', 'paxos', 'instructor', 'tools']);
+  });
+});
+
+describe('the build', () => {
+  it('is the version with a short digest', () => {
+    expect(kitBuild()).to.match(/^\d+\.\d+\.\d+\+[0-9a-f]{7}$/);
+    expect(withoutBuild(kitBuild())).to.equal(kitVersion());
+  });
+
+  it('replays the tokens of version 0.1.0 exactly, and promises nothing for later ones', () => {
+    expect(['0.1.0', kitVersion(), '9.0.0'].map(replaysExactly)).to.deep.equal([true, true, false]);
+  });
+});
