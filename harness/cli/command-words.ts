@@ -17,6 +17,9 @@ export function lazily<Name extends string>(
   return async (...values) => load()[name](...values as never[]);
 }
 
-/** The help text of --subject. A students' copy has no reference. */
-export const SUBJECT = existsInKit('reference')
+/** A students' copy has no reference. */
+export const HAS_REFERENCE = existsInKit('reference');
+
+/** The help text of --subject. */
+export const SUBJECT = HAS_REFERENCE
   ? 'whose code: skeleton, reference, or a folder' : 'whose code: skeleton, or a folder';

@@ -4,17 +4,24 @@
  * Read next: parts/declaration.ts; course-commands.ts.
  */
 import type {Command} from 'commander';
-import {allParts} from '../parts/all-parts';
 import type {Audience} from '../parts/declaration';
+import {addCourseCommands} from './course-commands';
 
 const HEADINGS: Readonly<Record<Audience, string>> = {
   students: 'For students:', instructors: 'For instructors:', makers: 'For makers of the kit:',
 };
 
-export function addCommands(program: Command): void {
+/**
+ * @param named the command that is about to run. Students wait for the course's commands after each
+ * edit, so these start without loading the other parts, and no other part may add options to them.
+ */
+export function addCommands(program: Command, named?: string): void {
   program.commandsGroup(HEADINGS.students)
     .helpCommand('help [command]', 'show a command\'s options');
-  for (const part of allParts()) {
+  addCourseCommands(program);
+  if (program.commands.some(command => command.name() === named)) return;
+  const {allParts} = require('../parts/all-parts') as typeof import('../parts/all-parts');
+  for (const part of allParts().filter(({addCommands: add}) => add !== addCourseCommands)) {
     program.commandsGroup(HEADINGS[part.audience]);
     part.addCommands?.(program);
   }

@@ -4,10 +4,10 @@
  * Read next: test.ts.
  */
 import type {Command} from 'commander';
-import {lazily, SUBJECT} from './command-words';
+import {HAS_REFERENCE, lazily, SUBJECT} from './command-words';
 
 export function addCourseCommands(program: Command): void {
-  program.command('test')
+  const test = program.command('test')
     .description('test the subject on some labs, or on all of them')
     .argument('[labs...]', 'a number, a name or a file: 5, election, 5-election, terms')
     .option('--subject <subject>', SUBJECT)
@@ -21,6 +21,9 @@ export function addCourseCommands(program: Command): void {
     .option('--plain', 'no colours, ASCII only')
     .addHelpText('after', '\nThrough npm: npm test -- election --seed 7')
     .action(lazily(() => require('./test') as typeof import('./test'), 'testCommand'));
+  if (HAS_REFERENCE) {
+    test.option('--all', 'run the long tests too').option('--rest', 'run only what --all adds');
+  }
   program.command('replay')
     .description('run a failing world again and print its whole trace')
     .argument('<token>', 'as a failure prints it: 5-random-five-s7-v0.2.0, or a .story file')

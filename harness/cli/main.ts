@@ -49,7 +49,7 @@ export async function main(words: readonly string[]): Promise<void> {
     });
   }
   try {
-    addCommands(program);
+    addCommands(program, words[0]);
     refuseNpmOptions(program, words);
     await program.parseAsync([...words], {from: 'user'});
   } catch (error) {

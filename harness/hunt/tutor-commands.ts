@@ -4,14 +4,14 @@
  * Read next: play/play-command.ts; quiz/quiz-command.ts; hunt-command.ts.
  */
 import type {Command} from 'commander';
-import {lazily, SUBJECT} from '../cli/command-words';
+import {HAS_REFERENCE, lazily, SUBJECT} from '../cli/command-words';
 import {existsInKit} from '../parts/kit-files';
 
 export function addTutorCommands(program: Command): void {
   addPlay(program);
   addQuiz(program);
   // The kit builds the hunted servers from the reference. A copy has them packed, or has no hunts.
-  if (existsInKit('reference') || existsInKit('harness/hunt/packed')) addHunt(program);
+  if (HAS_REFERENCE || existsInKit('harness/hunt/packed')) addHunt(program);
 }
 
 function addPlay(program: Command): void {

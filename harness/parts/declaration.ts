@@ -25,7 +25,7 @@ export interface Part {
   readonly needs: readonly string[];
   /** A students' copy has the part only if it has the lab with this number. */
   readonly onlyWithLab?: number;
-  /** Adds its commands. Parts that it needs have added theirs before. */
+  /** Adds its commands. It may extend those of parts that it needs, except the course's. */
   readonly addCommands?: (program: Command) => void;
   /** Packages that it uses without importing them, such as programs that it starts. */
   readonly packages?: readonly string[];

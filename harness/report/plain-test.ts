@@ -68,7 +68,7 @@ export function projectFrames(stack: string, look: Look): string[] {
   const root = `${process.cwd()}/`;
   return stack.split('\n')
     .filter(line => /^\s+at /.test(line))
-    .filter(line => !isOfPackage(line) && !/node:|<anonymous>|\(native\)/.test(line))
+    .filter(line => !isOfPackage(line) && !/node:|[( ]<anonymous>|\(native\)/.test(line))
     .slice(0, FRAMES_SHOWN)
     .map(line => ` ${tidy(line.trim(), look).replace('file://', '').replace(root, '')}`);
 }

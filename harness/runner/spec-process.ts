@@ -6,13 +6,18 @@
  */
 import {reporters as Reporters} from 'mocha';
 import {executionAsyncId} from 'node:async_hooks';
+import {inspect} from 'node:util';
 import {inlineLittle} from '../host/inline-little';
 import type {PlainTest} from '../report/plain-test';
 import {loadedMocha} from './mocha-run';
 
 /** What crosses: an error is not plain data. */
 export interface SentTest extends Omit<PlainTest, 'error'> {
-  readonly error?: {readonly name: string; readonly message: string; readonly stack?: string};
+  readonly error?: {
+    readonly name: string; readonly message: string; readonly stack?: string;
+    /** The two texts of a failed comparison. */
+    readonly actual?: string; readonly expected?: string;
+  };
 }
 
 async function run(file: string): Promise<void> {
@@ -48,8 +53,18 @@ function send(test: Mocha.Test, state: PlainTest['state'], error?: Error): void 
   process.send?.(sent);
 }
 
-function plainError({name, message, stack}: Error): NonNullable<SentTest['error']> {
-  return {name, message, ...stack === undefined ? {} : {stack}};
+/** Chai shortens the values in its message, so they travel beside it. */
+function plainError(
+  {name, message, stack, actual, expected}: Error & {actual?: unknown; expected?: unknown},
+): NonNullable<SentTest['error']> {
+  const plain = {name, message, ...stack === undefined ? {} : {stack}};
+  if (!message.includes('…')) return plain;
+  if (typeof actual === 'string' && typeof expected === 'string' && expected.includes('\n')) {
+    return {...plain, actual, expected};
+  }
+  const [got, wanted] = [actual, expected]
+    .map(value => inspect(value, {depth: 4, breakLength: Infinity, compact: true}));
+  return {...plain, message: `${message}\ngot     ${got}\nwanted  ${wanted}`};
 }
 
 /** Mocha wants a reporter; this one sends instead of printing. */

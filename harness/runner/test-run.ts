@@ -26,8 +26,6 @@ import type {TypeError} from '../scenario/type-check';
 import {FirstRandomFailure} from './first-random-failure';
 import {runScenarios, scenariosWithoutMocha} from './lab-run';
 import {loadedMocha} from './mocha-run';
-import {chooseSpecs} from './spec-choice';
-import {SpecProcesses} from './spec-processes';
 import type {TestOptions} from './test-options';
 import {noSuchTitle} from './test-list';
 import {TraceWriter} from './trace-writer';
@@ -158,6 +156,9 @@ async function runLabs(
 async function runWithMocha(
   {named, words, options}: TestRun, running: ResultOptions, shown: ReporterOptions,
 ): Promise<boolean> {
+  // A named lab needs neither.
+  const {chooseSpecs} = require('./spec-choice') as typeof import('./spec-choice');
+  const {SpecProcesses} = require('./spec-processes') as typeof import('./spec-processes');
   registry.options = running;
   const isLong = options.all === true || options.rest === true;
   const {labs, kit} = chooseSpecs(named, {

@@ -7,9 +7,6 @@ import type {Command} from 'commander';
 import {lazily, SUBJECT} from '../cli/command-words';
 
 export function addMakersCommands(program: Command): void {
-  program.commands.find(command => command.name() === 'test')
-    ?.option('--all', 'run the long tests too')
-    .option('--rest', 'run only what --all adds');
   program.command('mutants')
     .description('run every broken variant of the reference against every scenario of its lab')
     .argument('[labs...]', 'a number, a name or a file')

@@ -4,7 +4,6 @@
  * Read next: README.md, the handout.
  */
 import type {ElectivePart} from '../../harness/parts/declaration';
-import {addMapReduceCommand} from '../../harness/runtime/mapreduce/commands';
 import type {Lab} from '../../harness/scenario/labs';
 
 export const lab: Lab = {
@@ -27,7 +26,8 @@ export const lab: Lab = {
 const IN_A_BOX = 'It runs in a box, where the tests make time virtual.';
 
 export const part: ElectivePart = {
-  addCommands: addMapReduceCommand,
+  addCommands: program => (require('../../harness/runtime/mapreduce/commands') as
+    typeof import('../../harness/runtime/mapreduce/commands')).addMapReduceCommand(program),
   nondeterministic: {
     'harness/guests/mapreduce/coordinator-program.ts': IN_A_BOX,
     'harness/guests/mapreduce/worker-program.ts': IN_A_BOX,

@@ -4,7 +4,6 @@
  * Read next: README.md, the handout.
  */
 import type {ElectivePart} from '../../harness/parts/declaration';
-import {addSnapshotCommand} from '../../harness/protocols/global-snapshots/commands';
 import type {Lab} from '../../harness/scenario/labs';
 
 export const lab: Lab = {
@@ -21,4 +20,7 @@ export const lab: Lab = {
   needs: {labs: [], time: 'tests', records: 'kit'},
 };
 
-export const part: ElectivePart = {addCommands: addSnapshotCommand};
+export const part: ElectivePart = {
+  addCommands: program => (require('../../harness/protocols/global-snapshots/commands') as
+    typeof import('../../harness/protocols/global-snapshots/commands')).addSnapshotCommand(program),
+};

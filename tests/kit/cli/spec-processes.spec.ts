@@ -4,6 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {LONGEST, SpecProcesses, longestFiles} from '../../../harness/runner/spec-processes';
 import {root} from '../../../harness/host/register.js';
+import {renderError} from '../../../harness/report/plain-test';
 import type {PlainTest} from '../../../harness/report/plain-test';
 
 const fixtures = path.join(__dirname, 'fixtures');
@@ -38,6 +39,16 @@ describe('tests beside', () => {
       ],
       sound,
     ]);
+  });
+
+  it('tell the whole values of a failed comparison, and its line', async () => {
+    const beside = new SpecProcesses([path.join(fixtures, 'long-values.ts')]);
+    void beside.work();
+    const lines: string[] = [];
+    for await (const [test] of beside.all()) {
+      lines.push(...renderError(test!.error, {plain: false, colour: false}));
+    }
+    expect(lines.join('\n')).to.include('the-last-of-three.ts').and.to.include('long-values.ts:7');
   });
 
   it('say how far they are, with the files under way and the failures so far', async () => {

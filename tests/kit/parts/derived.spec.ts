@@ -79,6 +79,18 @@ describe('--help', () => {
   });
 });
 
+describe('a command of the course', () => {
+  it('has the same options when it starts without the other parts', () => {
+    const helpTexts = (named?: string) => {
+      const program = new Command('flotilla');
+      addCommands(program, named);
+      return program.commands.map(command => command.helpInformation());
+    };
+    expect(helpTexts('test')).to.have.length.below(helpTexts().length);
+    expect(helpTexts()).to.include.members(helpTexts('test'));
+  });
+});
+
 describe('the parser\'s folder', () => {
   it('has at most 40 files', () => {
     expect(fs.readdirSync(path.join(root, 'harness/cli'))).to.have.length.at.most(40);

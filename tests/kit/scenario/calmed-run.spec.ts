@@ -46,7 +46,7 @@ describe('the token of what is left of a run', () => {
   it('says what it spares', () => {
     const token = {lab: 6, name: 'random-three', seed: 7, off: [], version: '0.1.0'};
     const text = writeToken({...token, spared: writeSpared(spared)});
-    expect(text).to.equal('6-random-three-s7-short1-03a_4g.3.11_0-v0.2.0');
+    expect(text).to.equal('6-random-three-s7-short1-03a_4g.3.11_0-v0.1.0');
     expect(readToken(text)).to.deep.equal({...token, spared: '03a_4g.3.11_0'});
     expect(readSpared('03a_4g.3.11_0')).to.deep.equal(spared);
   });

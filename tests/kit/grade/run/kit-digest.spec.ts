@@ -24,10 +24,7 @@ describe('the digest of verdicts', () => {
     const loaded = execFileSync(process.execPath, ['-e', LOAD_GRADER], {cwd: root}).toString()
       .split('\n').map(toKitPath).filter(file => /^(harness|labs|tests)\/.*\.ts$/.test(file));
     expect(loaded).to.include('harness/protocols/raft/checks/one-vote.ts');
-    // An elective's lab.ts declares its commands.
-    const declaresCommands = /\/(commands|command-words|star-names)\.ts$/;
-    expect(loaded.filter(file => !verdictFiles().includes(file) && !declaresCommands.test(file)))
-      .to.deep.equal([]);
+    expect(loaded.filter(file => !verdictFiles().includes(file))).to.deep.equal([]);
   });
 
   it('covers the programs that are started by their names', () => {
