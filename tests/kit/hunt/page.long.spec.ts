@@ -10,7 +10,7 @@ import {Hunt} from '../../../harness/hunt/hunt';
 import {HuntServer} from '../../../harness/hunt/hunt-server';
 import {findLab} from '../../../harness/scenario/labs';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
-import {isThere, launch} from '../grade/reports/html/browser';
+import {isThere, launch, skipWithoutBrowser} from '../grade/reports/html/browser';
 
 describe('the page of a hunt', function () {
   let browser: Browser;
@@ -19,7 +19,7 @@ describe('the page of a hunt', function () {
   const parent = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-hunt-'));
 
   before(async function () {
-    if (!isThere) return this.skip();
+    if (!isThere) return skipWithoutBrowser(this);
     browser = await launch({servedBy: '127.0.0.1'});
   });
   after(async () => {

@@ -11,7 +11,7 @@ import {PlayServer} from '../../../harness/play/play-server';
 import {readStory} from '../../../harness/protocols';
 import {findSubject} from '../../../harness/scenario/subject';
 import type {AnyAct, Story} from '../../../harness/stories/story';
-import {isThere, launch, violationsOf, visit} from '../grade/reports/html/browser';
+import {isThere, launch, violationsOf, visit, skipWithoutBrowser} from '../grade/reports/html/browser';
 
 const LECTURE = path.join(root, 'harness/play/lectures/split-vote.story');
 
@@ -22,7 +22,7 @@ describe('the page of a game', function () {
   let server: PlayServer | undefined;
 
   before(async function () {
-    if (!isThere) return this.skip();
+    if (!isThere) return skipWithoutBrowser(this);
     browser = await launch({servedBy: '127.0.0.1'});
   });
   afterEach(() => server?.close());

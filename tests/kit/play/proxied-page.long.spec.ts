@@ -5,7 +5,7 @@ import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Game} from '../../../harness/play/game';
 import {PlayServer} from '../../../harness/play/play-server';
 import {findSubject} from '../../../harness/scenario/subject';
-import {isThere, launch} from '../grade/reports/html/browser';
+import {isThere, launch, skipWithoutBrowser} from '../grade/reports/html/browser';
 import {PLACES, ReverseProxy} from './reverse-proxy';
 
 const HUB = 'hub.example.edu';
@@ -19,7 +19,7 @@ describe('a browser behind a proxy', function () {
   let local: URL;
 
   before(async function () {
-    if (!isThere) return this.skip();
+    if (!isThere) return skipWithoutBrowser(this);
     browser = await launch({servedBy: '127.0.0.1', named: HUB});
     const game = await Game.open({lab: 5, servers: 3, acts: []},
       {subject: findSubject('reference'), host});

@@ -6,7 +6,7 @@ import path from 'node:path';
 import type {Browser, Page} from 'playwright-core';
 import {sheetsPage} from '../../../harness/grade/questions/sheet';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
-import {isThere, launch, visit} from '../grade/reports/html/browser';
+import {isThere, launch, visit, skipWithoutBrowser} from '../grade/reports/html/browser';
 import {madeQuestion} from './made-question';
 
 const NO_STORAGE = 'Object.defineProperty(window, "localStorage", {get() { throw new Error(); }})';
@@ -24,7 +24,7 @@ describe('a page to fill in', () => {
     true));
   let browser: Browser;
   before(async function () {
-    if (!isThere) return this.skip();
+    if (!isThere) return skipWithoutBrowser(this);
     browser = await launch();
   });
   after(async () => {

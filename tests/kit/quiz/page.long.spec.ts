@@ -7,7 +7,7 @@ import {openCode} from '../../../harness/quiz/quiz-code';
 import type {OpenCode} from '../../../harness/quiz/quiz-code';
 import {QuizServer} from '../../../harness/quiz/quiz-server';
 import {findSubject} from '../../../harness/scenario/subject';
-import {isThere, launch} from '../grade/reports/html/browser';
+import {isThere, launch, skipWithoutBrowser} from '../grade/reports/html/browser';
 
 describe('the page of a quiz', function () {
   let browser: Browser;
@@ -16,7 +16,7 @@ describe('the page of a quiz', function () {
   let aboutLog: readonly Question[];
 
   before(async function () {
-    if (!isThere) return this.skip();
+    if (!isThere) return skipWithoutBrowser(this);
     code = openCode(findSubject('reference'), 5);
     // First, since a browser's driver needs async hooks, and Node.js then dies if code is stopped.
     questions = await makeQuestions({lab: 5, count: 3, seed: 7}, code);

@@ -4,7 +4,7 @@ import type {Browser} from 'playwright-core';
 import {sheetsPage} from '../../../harness/grade/questions/sheet';
 import type {Question} from '../../../harness/quiz/question';
 import {Chance} from '../../../harness/world/chance';
-import {isThere, launch} from '../grade/reports/html/browser';
+import {isThere, launch, skipWithoutBrowser} from '../grade/reports/html/browser';
 import {madeQuestion} from './made-question';
 
 function drawQuestion(chance: Chance): Question {
@@ -20,7 +20,7 @@ function drawQuestion(chance: Chance): Question {
 describe('printed sheets', () => {
   let browser: Browser;
   before(async function () {
-    if (!isThere) return this.skip();
+    if (!isThere) return skipWithoutBrowser(this);
     browser = await launch();
   });
   after(() => browser?.close());

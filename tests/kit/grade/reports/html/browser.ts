@@ -13,6 +13,12 @@ export const CHROMIUM = '/usr/bin/chromium';
 
 export const isThere = fs.existsSync(CHROMIUM);
 
+/** Skips all tests around a `before` hook, and gives the report the reason. */
+export function skipWithoutBrowser(hook: Mocha.Context): never {
+  hook.test?.parent?.eachTest(test => Object.assign(test, {skipReason: `needs ${CHROMIUM}`}));
+  return hook.skip();
+}
+
 /**
  * Nothing of a browser's own may ask the network, or every request would be suspected. What a page
  * asks for is noticed by `visit`, and reaches nobody: no name has an address, but for that of a
