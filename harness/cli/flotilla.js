@@ -1,6 +1,12 @@
 #!/usr/bin/env node
-/** The program `flotilla`. It only makes TypeScript run; everything else is in main.ts. */
+/** The program `flotilla`. It finishes an update and makes TypeScript run; the rest is main.ts. */
 'use strict';
+require('../host/node-version.js').refuseOldNode();
+const root = require('node:path').resolve(__dirname, '../..');
+for (const line of require('./finish-update.js').finishUpdate(root)) {
+  require('node:fs').writeSync(2, `${line}\n`);
+}
 require('../host/register.js');
 require('../host/installed-packages.js').refuseMissingPackages();
+require('../host/installed-packages.js').warnOfOtherVersions();
 require('./main.ts').main(process.argv.slice(2));

@@ -12,6 +12,7 @@ import {addCommands} from './commands';
 import {EXIT} from './exit-codes';
 import {leave} from './leave';
 import {refuseNpmOptions} from './npm-options';
+import {useCourseTestsAround} from '../scenario/course-tests';
 import {WrongUse} from '../system/wrong-use';
 
 /** What they write is worth more than what they say, so they go on when nobody listens. */
@@ -49,6 +50,7 @@ export async function main(words: readonly string[]): Promise<void> {
     });
   }
   try {
+    useCourseTestsAround(process.cwd());
     addCommands(program, words[0]);
     refuseNpmOptions(program, words);
     await program.parseAsync([...words], {from: 'user'});

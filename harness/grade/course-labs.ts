@@ -8,6 +8,7 @@
 import type {Course, CourseLab} from '../scenario/course';
 import type {Lab} from '../scenario/labs';
 import {registry} from '../scenario/registry';
+import {lateRuleInWords} from './late-rule';
 import {momentInWords} from './lateness';
 import {worthOf} from './policy';
 import type {Policy} from './policy';
@@ -20,7 +21,8 @@ export function courseFrom(policy: Policy, labs: readonly Lab[]): Course {
 function courseLab(policy: Policy, lab: Lab): CourseLab {
   const points = worthOf(policy, lab);
   const due = dueInWords(policy, lab.number);
-  const rest = due === undefined ? {} : {due};
+  const late = lateRuleInWords(policy.late);
+  const rest = due === undefined ? {} : {due, ...late.length === 0 ? {} : {late}};
   // A student who tries an ungraded lab still sees how far they are.
   if (points === 0) return {points, share: 1, ...rest};
   const scenarios = registry.scenariosOf(lab)

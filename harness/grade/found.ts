@@ -67,7 +67,7 @@ export interface LabFiles {
 
 export interface SubmissionFound extends Pick<Grade,
   'kit' | 'sandbox' | 'digest' | 'refused' | 'files' | 'passedOver' |
-  'renamedFiles' | 'unclearFiles' | 'typeErrors' | 'slips' |
+  'renamedFiles' | 'unclearFiles' | 'release' | 'typeErrors' | 'slips' |
   'times'> {
   /** By number: every lab, whether it was graded or not. */
   readonly labFiles: Readonly<Record<string, LabFiles>>;

@@ -148,10 +148,22 @@ export interface Lateness {
   readonly points: number;
   /** The most days that a lab may be late; only where it was later, and is worth nothing. */
   readonly daysMost?: number;
+  /** Only a course that counts by the hour has these. They are exact, and the days are rounded. */
+  readonly hours?: LateHours;
+  /** The share that was taken off, where the policy has steps or takes it from earned points. */
+  readonly penalty?: {readonly share: number; readonly of: 'worth' | 'earned'};
   /** True where only the files' own times say when it was handed in. */
   readonly isByFileTimes?: boolean;
   /** The course's time zone, by which days are counted; absent if the policy names none. */
   readonly timeZone?: string;
+}
+
+export interface LateHours {
+  /** Hours begun since the lab was due. */
+  readonly late: number;
+  readonly free: number;
+  /** The limit that the lab went over, if it did. */
+  readonly most?: number;
 }
 
 /** A date of the student's own, where it is not the one of the class. */
@@ -194,6 +206,8 @@ export interface Grade {
   readonly renamedFiles?: readonly string[];
   /** Files of labs for which there were several, and none by its own name. */
   readonly unclearFiles?: readonly string[];
+  /** The release of the students' copy that it was written in, if it says so. */
+  readonly release?: number;
   readonly labs: readonly LabGrade[];
   /** Numbers of labs in which others were graded and this submission never was: no 0 points. */
   readonly notGraded?: readonly number[];
@@ -212,6 +226,8 @@ export interface Grade {
   readonly late: readonly Lateness[];
   /** Days that the student may still be late without a penalty, if the policy gives any. */
   readonly daysLeft?: number;
+  /** This replaces `daysLeft` in a course that counts lateness by the hour. */
+  readonly hoursLeft?: number;
   /** Due dates that are not those of the class, in the order of labs; absent if there is none. */
   readonly ownDueDates?: readonly OwnDueDate[];
   /** Why the instructor holds the grade back. While it is there, no report for students has any. */

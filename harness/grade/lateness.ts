@@ -7,21 +7,40 @@
  * reports/formats/summary.ts, which tell.
  */
 import {counted} from '../world/text-layout';
-import type {Lateness} from './grade';
+import type {Grade, Lateness} from './grade';
+import {shareInWords} from './late-rule';
 import {minutesIn, momentWith, offsetMs, offsetText} from './lists/calendar';
 import {dayInWords} from './lists/calendar-days';
 
 const WITH_OFFSET = /T.*(?:Z|[+-]\d\d:?\d\d)$/;
 const MINUTE_MS = 60_000;
 
-/** '2 days late, 1 of them free'. */
-export function daysInWords({daysLate, daysFree, daysMost}: Lateness): string {
-  const late = `${counted(daysLate, 'day')} late`;
-  if (daysMost !== undefined) {
-    return `${late}; later than ${counted(daysMost, 'day')} (excused ones apart) a lab is worth ` +
+/** '2 days late, 1 of them free', or '30 hours late, which costs 20% of the points earned'. */
+export function daysInWords({daysLate, daysFree, daysMost, hours, penalty}: Lateness): string {
+  const unit = hours === undefined ? 'day' : 'hour';
+  const {late: count, free, most} = hours ?? {late: daysLate, free: daysFree, most: daysMost};
+  const late = `${counted(count, unit)} late`;
+  if (most !== undefined) {
+    return `${late}; later than ${counted(most, unit)} (excused ones apart) a lab is worth ` +
       'nothing';
   }
-  return daysFree === 0 ? late : `${late}, ${daysFree} of them free`;
+  return late + (free === 0 ? '' : `, ${free} of them free`) +
+    (penalty === undefined ? '' : `, which costs ${shareInWords(penalty.share, penalty.of)}`);
+}
+
+export interface FreeTime {
+  readonly unit: 'late day' | 'late hour';
+  readonly used: number;
+  /** Undefined if the policy gives no free time. */
+  readonly left: number | undefined;
+}
+
+/** Sums up a student's free time, in the unit that the course counts in. */
+export function freeTime({late, daysLeft, hoursLeft}: Grade): FreeTime {
+  return {
+    unit: hoursLeft === undefined ? 'late day' : 'late hour', left: hoursLeft ?? daysLeft,
+    used: late.reduce((sum, {hours, daysFree}) => sum + (hours?.free ?? daysFree), 0),
+  };
 }
 
 /** 'handed in 16 November 2026, 02:12 UTC+01:00, due 14 November 2026, 23:59 UTC+01:00'. */

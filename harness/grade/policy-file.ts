@@ -8,13 +8,16 @@
 import type {ErrorObject} from 'ajv';
 import fs from 'node:fs';
 import path from 'node:path';
+import {COURSE_PREFIX, useCourseTests} from '../scenario/course-tests';
 import type {Lab} from '../scenario/labs';
 import {registry} from '../scenario/registry';
 import {EXTRAS} from './extras';
 import {roundPoints} from './grade';
 import {isTimeZone} from './lists/calendar';
-import {JsonMistake, readJson} from './lists/json-text';
+import {readGivenFile, UnreadableFile} from './lists/given-file';
+import {JsonMistake, readJson, TooDeep} from './lists/json-text';
 import {readExtraPoints} from './lists/extra-points';
+import {lateRuleMistakes} from './late-rule';
 import {DEFAULT_POLICY} from './policy';
 import type {Policy, ExtraPolicy} from './policy';
 
@@ -23,7 +26,9 @@ export class PolicyMistakes extends Error {
   override readonly name = 'WrongUse';
 
   constructor(file: string, readonly lines: readonly string[]) {
-    super(lines.map(line => `${file}: ${line}`).join('\n'));
+    const more = lines.length - MISTAKES_SHOWN;
+    super([...lines.slice(0, MISTAKES_SHOWN), ...more > 0 ? [`and ${more} more mistakes`] : []]
+      .map(line => `${file}: ${line}`).join('\n'));
   }
 }
 
@@ -36,6 +41,7 @@ const MOMENT = /^\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d
 /** What the schema takes for one. */
 const LAB_NUMBER = /^(?:0|[1-9][0-9]?)$/;
 const VALUE_SHOWN = 60;
+const MISTAKES_SHOWN = 50;
 
 /**
  * Reads a policy, with the lists of points that it names and that are there.
@@ -60,8 +66,14 @@ export function withLines({points, file}: ExtraPolicy, policyFile: string): Extr
 /** The policy file alone. @throws PolicyMistakes */
 export function readRules(file: string, labs: readonly Lab[]): Policy {
   const found = parse(file);
-  const schema = path.basename(file) === COURSE_FILE ? courseSchema() : readSchema('policy');
-  const mistakes = [...mistakesIn(found, schema), ...strangersIn(found, labs)];
+  const isCourse = path.basename(file) === COURSE_FILE;
+  // A course's settings may name its own scenarios, and its points are those of all its tests.
+  if (isCourse) useCourseTests(path.join(path.dirname(file), 'tests'));
+  const misfits = [...mistakesIn(found, isCourse ? courseSchema() : readSchema('policy'))];
+  const mistakes = [
+    ...misfits, ...strangersIn(found, labs),
+    ...misfits.length > 0 ? [] : lateRuleMistakes(recordAt(found, 'late')),
+  ];
   if (mistakes.length > 0) throw new PolicyMistakes(file, mistakes);
   const others = ['$schema', ...Object.keys(readSchema('course-settings'))];
   const settings = Object.entries(found as Loose).filter(([name]) => !others.includes(name));
@@ -87,15 +99,11 @@ export function isMoment(text: string): boolean {
 }
 
 function parse(file: string): unknown {
-  let bytes: Buffer;
   try {
-    bytes = fs.readFileSync(file);
+    return readJson(readGivenFile(file, 'json'));
   } catch (error) {
-    throw new PolicyMistakes(file, [`cannot be read: ${(error as Error).message}`]);
-  }
-  try {
-    return readJson(bytes);
-  } catch (error) {
+    if (error instanceof UnreadableFile) throw new PolicyMistakes(file, [error.reason]);
+    if (error instanceof TooDeep) throw new PolicyMistakes(file, [error.message]);
     if (!(error instanceof JsonMistake)) throw error;
     throw new PolicyMistakes(file, [`is not JSON: ${error.message}`]);
   }
@@ -145,9 +153,11 @@ function strangersIn(found: unknown, labs: readonly Lab[]): readonly string[] {
     ...Object.keys(recordAt(found, 'scenarioPoints'))
       .map(name => ({name, place: `scenarioPoints.${name}`})),
   ];
-  const noScenarios = named.filter(({name}) => !isScenario(name, labs)).map(({place}) =>
-    `${place}: there is no such scenario; one is named as in its replay token, such as ` +
-      '"5-random-five"');
+  const noScenarios = named.filter(({name}) => !isScenario(name, labs)).map(({name, place}) => {
+    const ofCourse = name.replace('-', `-${COURSE_PREFIX}`);
+    return `${place}: there is no such scenario; one is named as in its replay token, such as ` +
+      `"${isScenario(ofCourse, labs) ? ofCourse : '5-random-five'}"`;
+  });
   return [...noLabs, ...noScenarios, ...excusedFromNone(found, numbers), ...tooMuchIn(found, labs)];
 }
 

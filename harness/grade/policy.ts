@@ -29,6 +29,23 @@ export interface LatePolicy {
   readonly daysMost: number;
   /** Not yet late. */
   readonly graceMinutes: number;
+  /** Any setting in hours makes the course count lateness by the hour. */
+  readonly hoursFree?: number;
+  readonly penaltyPerHour?: number;
+  readonly hoursMost?: number;
+  /** These replace a penalty per day or hour. A lab later than the last step is worth nothing. */
+  readonly steps?: readonly LateStep[];
+  /** The points that a penalty is a share of. The default is 'worth'. */
+  readonly of?: 'worth' | 'earned';
+  /** The way in which free time is spread over the labs. The default is 'in order'. */
+  readonly spend?: 'in order' | 'best';
+}
+
+/** A lab that is at most this late loses this share. A step without a limit covers the rest. */
+export interface LateStep {
+  readonly days?: number;
+  readonly hours?: number;
+  readonly penalty: number;
 }
 
 /** An extension of one lab. The later of the two dates counts. */

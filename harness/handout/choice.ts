@@ -22,6 +22,8 @@ export interface Choice {
   readonly hasHunts?: boolean;
   /** Points and due dates, if the instructor named a policy. */
   readonly course?: Course;
+  /** Files that students have already, and whose new text lies outside `skeleton/`. */
+  readonly setApart?: readonly string[];
 }
 
 /** Brief: the skeleton as it is. Full: its comments also say how each function is written. */
@@ -73,6 +75,11 @@ function namesIn(text: string): readonly string[] {
 /** Labs whose mistakes students can hunt in this copy. */
 export function huntedIn({labs, hasHunts = false}: Choice): readonly Lab[] {
   return hasHunts ? labs.filter(isSearched) : [];
+}
+
+/** Names the unlocked labs and parts as `--unlock` takes them, each once. */
+export function unlockedNames({unlocked}: Choice): readonly string[] {
+  return [...new Set(unlocked.map(({lab, part}) => `${lab.number}${part?.letter ?? ''}`))].sort();
 }
 
 export function filesOf(labs: readonly Lab[]): readonly OwnedFile[] {

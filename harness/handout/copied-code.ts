@@ -11,6 +11,7 @@ import {allParts, findOwner, neededParts, ownedFiles} from '../parts/all-parts';
 import type {KitPath, Part} from '../parts/declaration';
 import {importedFiles, importedNames} from '../parts/imports';
 import {isKitFile, isScript, readKitFile, toKitPath} from '../parts/kit-files';
+import {courseTestName} from '../scenario/course-tests';
 import {specFilesOf} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
 
@@ -31,11 +32,14 @@ export function partsInCopy(labs: readonly Lab[]): readonly Part[] {
   return allParts().filter(part => [part, ...neededParts(part)].every(fits));
 }
 
-export function copiedCode(labs: readonly Lab[]): CopiedCode {
+/** @param further files of the kit that the course's own tests import. */
+export function copiedCode(labs: readonly Lab[], further: readonly KitPath[] = []): CopiedCode {
   const parts = partsInCopy(labs);
   const files = new Set([
     ...parts.flatMap(ownedFiles).filter(file => PART_FILE.test(file)),
-    ...labs.flatMap(lab => specFilesOf({lab})).map(toKitPath),
+    ...labs.flatMap(lab => specFilesOf({lab}))
+      .filter(file => courseTestName(file) === undefined).map(toKitPath),
+    ...further,
   ]);
   // Iterating over a set also visits the items that are added meanwhile.
   for (const file of files) {
@@ -48,7 +52,7 @@ export function copiedCode(labs: readonly Lab[]): CopiedCode {
   return {files: [...new Set([...files, ...pages])].sort(), packages: neededPackages(files, parts)};
 }
 
-function isForInstructors(file: KitPath): boolean {
+export function isForInstructors(file: KitPath): boolean {
   return KEPT_BACK.test(file) || (findOwner(file)?.part.audience ?? 'students') !== 'students';
 }
 

@@ -19,6 +19,7 @@ import type {Choice} from './choice';
 import {compiledLogs} from './compiled-logs';
 import {copiedCode} from './copied-code';
 import {withCoursePoints} from './course-pages';
+import {publicCourseTests} from './course-test-files';
 import {EDITOR_SETTINGS, editorSettings} from './editor-settings';
 import {compiledFile, declarationsOf, stillToWrite, unlockedFile} from './finished-files';
 import {withCommentsOf, withFullComments, withLinesIn} from './full-comments';
@@ -40,10 +41,12 @@ const IGNORED = [
 const PAGES = /^(HANDOUT|labs\/.*)\.md$/;
 const LAB_PAGE = /^labs\/.*\.md$/;
 
-export function copyFiles(choice: Choice): CopyFiles {
-  const {files, packages} = copiedCode(choice.labs);
+/** @param kept the files of `skeleton/` that students have already. Pages describe those. */
+export function copyFiles(choice: Choice, kept: CopyFiles = new Map()): CopyFiles {
+  const courseTests = publicCourseTests(choice.labs);
+  const {files, packages} = copiedCode(choice.labs, courseTests.kitFiles);
   const student = studentPackage(choice, packages);
-  const copy = new Map<KitPath, Buffer>();
+  const copy = new Map(courseTests.files);
   const put = (file: KitPath, text: string): unknown => copy.set(file, Buffer.from(text));
   const textOf = (file: KitPath): string => copy.get(file)?.toString('utf8') ?? '';
   for (const file of [...AS_THEY_ARE, ...files, ...filesOfLabs(choice)]) copy.set(file, read(file));
@@ -64,8 +67,10 @@ export function copyFiles(choice: Choice): CopyFiles {
   }
   put('.gitignore', `${IGNORED.join('\n')}\n`);
   put(EDITOR_SETTINGS, editorSettings(copy.keys()));
-  put('README.md', studentReadme(choice));
-  put('HANDOUT.md', handoutPage(choice));
+  const apart = [...kept].filter(([file, text]) => copy.get(file)?.equals(text) === false);
+  const told = {...choice, setApart: apart.map(([file]) => file)};
+  put('README.md', studentReadme(told));
+  put('HANDOUT.md', handoutPage(told));
   const forAssistants = assistantPage(choice);
   if (forAssistants !== undefined) put(ASSISTANT_FILE, forAssistants);
   for (const lab of choice.course === undefined ? [] : choice.labs) {
@@ -75,9 +80,10 @@ export function copyFiles(choice: Choice): CopyFiles {
       put(file, withCoursePoints(textOf(file), choice.course, named));
     }
   }
-  if (choice.comments === 'full') {
+  if (choice.comments === 'full' || apart.length > 0) {
+    const given = (file: KitPath): string => kept.get(file)?.toString('utf8') ?? textOf(file);
     for (const file of [...copy.keys()].filter(name => PAGES.test(name))) {
-      put(file, withLinesIn(textOf(file), one => textOf(`skeleton/${one}`)));
+      put(file, withLinesIn(textOf(file), one => given(`skeleton/${one}`)));
     }
   }
   put('package.json', inJson(student));

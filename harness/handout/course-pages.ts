@@ -9,10 +9,12 @@
 import {groupsOf} from '../report/scenario-list';
 import {pointsInCourse} from '../scenario/course';
 import type {Course, CourseLab} from '../scenario/course';
+import {CARRIED_TESTS} from '../scenario/course-tests';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {folderOf} from '../scenario/labs';
 import type {Lab, LabPart} from '../scenario/labs';
 import {registry} from '../scenario/registry';
+import {counted} from '../world/text-layout';
 
 const POINTS_COLUMN = /^\|.*\| points \|$/;
 const RULE = /^\|(?: --- \|)+$/;
@@ -27,13 +29,14 @@ export function withCourseTable(
   return page.split('\n\n').map(block => {
     const rows = block.split('\n');
     if (!POINTS_COLUMN.test(rows[0] ?? '')) return block;
-    return rows.map(row => {
+    const table = rows.map(row => {
       if (POINTS_COLUMN.test(row)) return added(row, 'due');
       if (RULE.test(row)) return added(row, '---');
       const lab = labs.find(one => row.includes(`(labs/${folderOf(one)}/`));
       const {points, due = ''} = course[lab?.number ?? -1] ?? {};
       return added(points === undefined ? row : withLastCell(row, points), due);
     }).join('\n');
+    return table + lateParagraph(Object.values(course).find(({late}) => late !== undefined));
   }).join('\n\n');
 }
 
@@ -45,13 +48,31 @@ export function withCoursePoints(
   const own = course?.[lab.number];
   if (course === undefined || own === undefined) return page;
   const scenarios = registry.scenariosOf(lab, part);
-  const text = own.points === 0 ? page : inNewPoints(page, {
+  const whole = withCourseTests(page, scenarios, course);
+  const text = own.points === 0 ? whole : inNewPoints(whole, {
     course, own, scenarios, former: (part ?? lab).points, parts: lab.parts ?? [], lab,
   });
   const line = own.points === 0 ? 'In your course this lab is not graded.'
     : own.due === undefined ? undefined : `Due ${own.due}.`;
   // The course's line follows the paragraph on how long the lab takes, before the first heading.
-  return line === undefined ? text : text.replace(/\n(?=\n## )/, `\n\n**${line}**\n`);
+  const rule = own.points === 0 ? '' : lateParagraph(own);
+  return line === undefined ? text : text.replace(/\n(?=\n## )/, () => `\n\n**${line}**${rule}\n`);
+}
+
+/** The table of tests has no rows for the course's own, so a sentence follows it. */
+function withCourseTests(
+  page: string, scenarios: readonly ScenarioDefinition[], course: Course,
+): string {
+  const added = scenarios.filter(({courseFile}) => courseFile !== undefined);
+  if (added.length === 0) return page;
+  const points = added.reduce((sum, one) => sum + pointsInCourse(one, course), 0);
+  const sentence = `Your course adds ${counted(added.length, 'test')} of its own, in ` +
+    `\`${CARRIED_TESTS}/\`. Their points: ${shown(points)}.`;
+  return page.replace(/^## What is tested$[^]*?\n(?=\n## )/m, part => `${part}\n${sentence}\n`);
+}
+
+function lateParagraph(lab: CourseLab | undefined): string {
+  return lab?.late === undefined ? '' : `\n\n${lab.late.join('\n')}`;
 }
 
 function inNewPoints(
@@ -63,7 +84,8 @@ function inNewPoints(
 ): string {
   const sumOf = (some: readonly ScenarioDefinition[]): number =>
     some.reduce((sum, one) => sum + pointsInCourse(one, course), 0);
-  const groups = new Map(groupsOf(scenarios).map(({group, section, scenarios: some}) =>
+  const ofKit = scenarios.filter(({courseFile}) => courseFile === undefined);
+  const groups = new Map(groupsOf(ofKit).map(({group, section, scenarios: some}) =>
     [`| ${group} | ${section} |`, sumOf(some)]));
   const cells = page.split('\n').map(line => {
     const [group = '', points] = [...groups].find(([start]) => line.startsWith(start)) ?? [];

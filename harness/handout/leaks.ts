@@ -13,6 +13,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../host/register.js';
 import {isPackedFile, unpack} from '../hunt/hunted';
+import {CARRIED_TESTS} from '../scenario/course-tests';
 import {allLabs} from '../scenario/labs';
 import {filesOf, isUnlocked} from './choice';
 import type {Choice} from './choice';
@@ -34,7 +35,8 @@ const TEXTS = /\.(ts|js|md)$/;
 /** What everybody may know: log-notation.ts is how tests of lab 1 write entries. */
 const KNOWN_ANYWAY = /^(skeleton|harness\/raft)\/|^tests\/1-log\/log-notation\.ts$/;
 /** They write what students get. */
-const WRITERS = /^harness\/handout\/(pages|assistant-page|finished-files|compiled-logs)\.ts$/;
+const WRITERS =
+  /^harness\/handout\/(pages|assistant-page|finished-files|compiled-logs|next-release)\.ts$/;
 
 /** Public names stand between mangled ones, so that a short piece of a build means nothing. */
 const COMPILED = /^(tests\/\d-\w+\/variants|harness\/(raft\/finished|hunt\/packed))\//;
@@ -43,9 +45,11 @@ const COMPILED_LEAST = 30;
 export function leaksIn(copy: CopyFiles, choice: Choice): readonly Leak[] {
   const windows = secretsBeside(copy);
   const unlocked = new Set(filesOf(choice.unlocked.map(({lab}) => lab))
-    .filter(({file}) => isUnlocked(choice, file)).map(({file}) => `skeleton/${file}`));
+    .filter(({file}) => isUnlocked(choice, file))
+    .flatMap(({file}) => [`skeleton/${file}`, `unlocked/${file}`]));
   return [...copy].flatMap(([file, content]) => {
-    if (unlocked.has(file)) return [];
+    // The instructor wrote the course's public tests for students, maybe from a hidden test.
+    if (unlocked.has(file) || file.startsWith(`${CARRIED_TESTS}/`)) return [];
     const least = COMPILED.test(file) ? COMPILED_LEAST : undefined;
     const found = textsWithin(file, content.toString('utf8'))
       .map(text => windows.findIn(file, text, least)).find(leak => leak !== undefined);

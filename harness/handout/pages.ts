@@ -28,6 +28,27 @@ const MARK = /^<!-- (?:start|labs|play|quiz|hunt|cluster) -->\n/gm;
 const EXAMPLE = 'election';
 /** Of a table that has nothing to say. */
 const HEADER_ROWS = 2;
+const UPDATING = `
+## Updating
+
+New labs, corrected tests and new dates come as releases. A release never changes a file that you
+have in \`skeleton/\`. The files in \`skeleton/releases/\` say what each one brought.
+
+**With git.** Commit your work. Then:
+
+\`\`\`
+git pull --no-rebase --no-edit
+npm ci
+\`\`\`
+
+If your clone pulls from a repository of your own, add the course's address and \`main\` to the
+first command. If git objects to a file outside \`skeleton/\`, you or npm have changed that file.
+Take the change back (\`git restore package-lock.json\`), and pull again.
+
+**With the zip.** Unpack the newest zip over your copy, so that its files replace those of the same
+name. Then run \`npm ci\` and \`npm test\`. The first run adds the new labs' files to \`skeleton/\`
+and removes the kit's outdated ones. You may skip releases, and you may also start with this zip.
+`;
 /** In titles of every lab. */
 const EXAMPLE_WORDS = 'random';
 
@@ -160,7 +181,10 @@ function unlockedNotes(choice: Choice): readonly string[] {
       all.findIndex(one => one.file === file) === n)
     .map(({file, lab}) => {
       const left = stillToWrite(file, choice).map(name => `\`${name.replace(/^\w+\./, '')}\``);
-      return `\`skeleton/${file}\` (lab ${lab.number}) is finished: read it, and build on it.` +
+      const [folder, use] = choice.setApart?.includes(`skeleton/${file}`) === true
+        ? ['unlocked', 'to build on it, copy it over yours in `skeleton/`']
+        : ['skeleton', 'read it, and build on it'];
+      return `\`${folder}/${file}\` (lab ${lab.number}) is finished: ${use}.` +
         (left.length === 0 ? '' : `\n  Still to write in it: ${left.join(', ')}.`);
     });
 }
@@ -186,5 +210,5 @@ You edit files in \`skeleton/\`, and that folder is what you hand in. Keep your 
 repository: others shall have the pleasure, too.
 ${assistantNote(choice)}
 This is kit ${kitBuild()} (\`npx flotilla --version\`). Say so when you report something.
-`;
+${UPDATING}`;
 }

@@ -32,6 +32,8 @@ export interface ProofOptions {
   readonly trial: string;
   /** Quick: the kit's own packages, and the first two labs. */
   readonly extent: 'all' | 'quick';
+  /** The last release. Its files of `skeleton/` are out already, so they cannot leak now. */
+  readonly released?: CopyFiles;
   /** Told one line for each thing that was proved. */
   readonly tell: (line: string) => void;
 }
@@ -50,8 +52,9 @@ export async function prove(files: CopyFiles, options: ProofOptions): Promise<vo
 }
 
 /** What can be seen without running anything. @throws NotProved */
-export function proveContents(files: CopyFiles, {choice, tell}: ProofOptions): void {
-  const leaks = leaksIn(files, choice);
+export function proveContents(files: CopyFiles, {choice, released, tell}: ProofOptions): void {
+  const leaks = leaksIn(files, choice)
+    .filter(({file}) => !file.startsWith('skeleton/') || released?.has(file) !== true);
   if (leaks.length > 0) {
     throw new NotProved(['something of the instructor\'s is in the copy:', ...leaks.map(
       ({file, source, text}) => `  ${file} has a piece of ${source}: ${text}`)].join('\n'));

@@ -11,7 +11,7 @@ import {root} from '../host/register.js';
 import {buildDigest, kitVersion} from '../parts/build';
 import {folderOf} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
-import {absentFiles, absentLabs, filesOf, neededFiles} from './choice';
+import {absentFiles, absentLabs, filesOf, neededFiles, unlockedNames} from './choice';
 import type {Choice} from './choice';
 import {partsInCopy} from './copied-code';
 import {kitLockText} from './kit-lock';
@@ -46,7 +46,10 @@ export function studentPackage(choice: Choice, packages: readonly string[]): Jso
   return {
     name: 'flotilla', version: kitVersion(), description, license, private: true, engines,
     flotilla: {role: 'student', kit: kitVersion(), build: buildDigest(), ...labsNotHere(choice),
-      ...choice.course === undefined ? {} : {course: choice.course}},
+      ...choice.course === undefined ? {} : {course: choice.course},
+      handout: {
+        comments: choice.comments, assistant: choice.assistant, unlock: unlockedNames(choice),
+      }},
     bin, exports,
     imports: {
       ...absentImports(choice),

@@ -20,9 +20,22 @@ function refuseMissingPackages(names = dependencies()) {
   process.exit(2);
 }
 
-function dependencies() {
-  const text = fs.readFileSync(path.join(root, 'package.json'), 'utf8');
-  return Object.keys(JSON.parse(text).dependencies);
+/** A release may ask for other versions than a student has installed. The old ones may still do. */
+function warnOfOtherVersions() {
+  const {flotilla = {}, dependencies: wanted} = readPackage(root);
+  if (flotilla.role !== 'student') return;
+  const other = Object.keys(wanted)
+    .find(name => !wanted[name].endsWith(readPackage(packageFolder(name)).version));
+  if (other === undefined) return;
+  fs.writeSync(2, `flotilla: this release needs another version of ${other}. Run "npm ci"\n`);
 }
 
-module.exports = {refuseMissingPackages};
+function dependencies() {
+  return Object.keys(readPackage(root).dependencies);
+}
+
+function readPackage(folder) {
+  return JSON.parse(fs.readFileSync(path.join(folder, 'package.json'), 'utf8'));
+}
+
+module.exports = {refuseMissingPackages, warnOfOtherVersions};

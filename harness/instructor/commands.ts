@@ -56,7 +56,7 @@ function addHunts(program: Command): void {
 function addHandoutCommand(program: Command): void {
   program.command('handout')
     .description('build the students\' copy, and prove that it works and holds no solutions')
-    .option('--out <folder>', 'where the copy goes: a folder that does not exist yet')
+    .option('--out <folder>', 'a new folder, or an earlier copy, which gets the next release')
     .option('--labs <labs>', 'hand out part of the course: 1-3, or 1,2,5, or log,network')
     .option('--unlock <labs...>', 'put the finished files of a lab into it: log, 3, 7a')
     .option('--comments <length>', 'comments in the skeleton: brief or full (default: brief)')

@@ -10,6 +10,7 @@ import type {Submission} from '../grade/intake/submission';
 import type {Policy} from '../grade/policy';
 import {ONE_FORMATS} from '../grade/reports/formats/formats';
 import type {OneFormat} from '../grade/reports/formats/formats';
+import {readGivenFile} from '../grade/lists/given-file';
 import {readMetadata, withDueDate} from '../grade/reports/formats/gradescope/metadata';
 import type {SubmissionFacts} from '../grade/reports/formats/gradescope/metadata';
 import {readSettings, RESERVE_SECONDS} from '../grade/reports/formats/gradescope/settings';
@@ -119,9 +120,9 @@ function settingsFrom(file: string | undefined): AutograderSettings | undefined 
 function factsFrom(file: string | undefined): SubmissionFacts {
   if (file === undefined) return {trouble: []};
   try {
-    return readMetadata(fs.readFileSync(file, 'utf8'));
+    return readMetadata(readGivenFile(file, 'records').toString('utf8'));
   } catch (error) {
-    return {trouble: [`cannot read ${file}: ${(error as Error).message}`]};
+    return {trouble: [(error as Error).message]};
   }
 }
 

@@ -8,6 +8,7 @@ import path from 'node:path';
 import {EXTRAS} from '../grade/extras';
 import {checkCanvas} from '../grade/reports/formats/canvas';
 import {checkMoodle} from '../grade/reports/formats/moodle';
+import {readGivenFile} from '../grade/lists/given-file';
 import {UnusableFile} from '../grade/reports/formats/report-maker';
 import type {
   CanvasColumn, CanvasGradebook, GradePart, MoodleWorksheet, ReportContext, ReportMaker,
@@ -89,10 +90,10 @@ function filesFrom(options: ReportingOptions): Reporting['files'] {
   }
   return {
     ...canvas === undefined ? {} : {canvas: checked(checkCanvas, {
-      text: bytesOf(canvas), columns: canvasColumn.map(columnFrom),
+      text: readGivenFile(canvas, 'list'), columns: canvasColumn.map(columnFrom),
     })},
     ...moodle === undefined ? {} : {moodle: checked(checkMoodle, {
-      text: bytesOf(moodle),
+      text: readGivenFile(moodle, 'list'),
       ...moodleLab === undefined ? {} : partFrom(moodleLab, '--moodle-lab'),
     })},
   };
@@ -119,14 +120,6 @@ function checked<File extends CanvasGradebook | MoodleWorksheet>(
     throw error;
   }
   return file;
-}
-
-function bytesOf(file: string): Buffer {
-  try {
-    return fs.readFileSync(file);
-  } catch (error) {
-    throw new WrongUse(`cannot read "${file}": ${(error as Error).message}`);
-  }
 }
 
 /** Read before the run, which may well add to the same folder. */

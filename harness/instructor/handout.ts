@@ -1,18 +1,21 @@
 /**
  * `flotilla handout`: the students' copy of the kit, as a folder and as a zip, proved.
  *
+ * Onto an earlier copy it makes the next release.
  * Promises: exit 0 when the copy is there and everything asked for was proved, 1 when the proof
  * failed, 2 when it cannot be made as asked. Nothing is left behind unless it is 0.
- * Read next: handout/copy-files.ts.
+ * Read next: handout/next-release.ts; handout/copy-files.ts.
  */
-import path from 'node:path';
-import {ASSISTANTS, choose, isUnlocked} from '../handout/choice';
+import {carriedChoice} from '../handout/carried-choice';
+import type {AskedChoice} from '../handout/carried-choice';
+import {ASSISTANTS, isUnlocked, unlockedNames} from '../handout/choice';
 import type {Assistant, Choice, Comments} from '../handout/choice';
-import {copyFiles} from '../handout/copy-files';
+import {nextRelease} from '../handout/next-release';
 import {courseFrom} from '../grade/course-labs';
+import type {Policy} from '../grade/policy';
 import {NotProved, prove} from '../handout/proof';
 import {countUncommitted} from '../handout/uncommitted';
-import {beginAt, PlaceRefused, writeCopy} from '../handout/write-copy';
+import {beginAt, writeCopy} from '../handout/write-copy';
 import type {Building} from '../handout/write-copy';
 import {counted} from '../world/text-layout';
 import {kitBuild} from '../parts/build';
@@ -35,30 +38,28 @@ export interface HandoutOptions {
 }
 
 export async function handoutCommand(options: HandoutOptions): Promise<void> {
+  await handOut(options);
+}
+
+/** @param coursePolicy is given by a course, whose folder may also lie inside the kit. */
+export async function handOut(options: HandoutOptions, coursePolicy?: Policy): Promise<void> {
   const out = options.out ?? swallowed('out');
   if (out === undefined) {
     throw new WrongUse('no folder for the copy was given: name one, such as --out ../student-kit');
   }
-  const unlocked = options.unlock ?? [swallowed('unlock') ?? []].flat();
-  const comments = commentsOf(options.comments ?? swallowed('comments') ?? 'brief');
-  const assistant = assistantOf(options.assistant ?? swallowed('assistant') ?? 'tutor');
-  const chosen = {
-    ...choose(options.labs ?? swallowed('labs'), unlocked, comments), assistant,
-    hasHunts: options.hunts === true || swallowed('hunts') === 'true',
-  };
-  const policy = options.policy ?? swallowed('policy');
-  const choice = policy === undefined ? chosen
-    : {...chosen, course: courseFrom(policyAsked(policy), chosen.labs)};
+  const asked = askedChoice(options, coursePolicy);
   const extent = extentOf(options.proof);
-  const building = refusedInOneLine(() => beginAt(out));
+  const building = beginAt(out, {mayBeInKit: coursePolicy !== undefined});
   process.once('exit', () => building.clean());
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) {
-    process.once(signal, () => void leave(EXIT.interrupted));
-  }
   try {
-    await build(building, {choice, extent, out});
+    const choice = carriedChoice(asked, building.last);
+    for (const signal of ['SIGINT', 'SIGTERM'] as const) {
+      process.once(signal, () => void leave(EXIT.interrupted));
+    }
+    printChoice(choice, asked);
+    await build(building, choice, extent);
   } catch (error) {
-    if (error instanceof PlaceRefused) throw new WrongUse(error.message);
+    building.clean();
     if (!(error instanceof NotProved)) throw error;
     process.stderr.write(`flotilla: the copy was not made, for ${error.message}\n`);
     await leave(1);
@@ -66,21 +67,46 @@ export async function handoutCommand(options: HandoutOptions): Promise<void> {
   await leave(0);
 }
 
-async function build(building: Building, {choice, extent, out}: {
-  readonly choice: Choice; readonly extent: 'all' | 'quick' | 'none'; readonly out: string;
-}): Promise<void> {
+function askedChoice(options: HandoutOptions, coursePolicy: Policy | undefined): AskedChoice {
+  const [comments, assistant, file] = (['comments', 'assistant', 'policy'] as const)
+    .map(name => options[name] ?? swallowed(name));
+  const policy = coursePolicy ?? (file === undefined ? undefined : policyAsked(file));
+  return {
+    labs: options.labs ?? swallowed('labs'),
+    unlock: options.unlock ?? [swallowed('unlock') ?? []].flat(),
+    comments: comments === undefined ? undefined : commentsOf(comments),
+    assistant: assistant === undefined ? undefined : assistantOf(assistant),
+    hunts: options.hunts === true || swallowed('hunts') === 'true',
+    courseFor: policy === undefined ? undefined : labs => courseFrom(policy, labs),
+  };
+}
+
+function printChoice(choice: Choice, {courseFor}: AskedChoice): void {
   const labs = choice.labs.map(({number}) => number).join(', ');
   print(`The students' copy of kit ${kitBuild()}, with ${
     choice.labs.length === 1 ? 'lab' : 'labs'} ${labs}`);
-  for (const {lab, part} of choice.unlocked) {
-    print(`  unlocked: lab ${lab.number}${part?.letter ?? ''}, finished`);
+  for (const name of unlockedNames(choice)) print(`  unlocked: lab ${name}, finished`);
+  if (choice.course !== undefined) {
+    print(`  points and due dates: ${
+      courseFor === undefined ? 'as in the last release (no --policy)' : 'by the policy'}`);
   }
-  if (choice.course !== undefined) print('  points and due dates: by the policy');
   print(`  comments: ${choice.comments}`);
   print(`  coding assistants: ${choice.assistant}`);
   if (choice.hasHunts === true) print('  hunts: with unreadable builds of the reference');
-  const files = copyFiles(choice);
-  const commit = writeCopy(files, building, path.basename(path.resolve(out)));
+}
+
+async function build(
+  building: Building, choice: Choice, extent: 'all' | 'quick' | 'none',
+): Promise<void> {
+  const {out, last, trial} = building;
+  const release = nextRelease(choice, last);
+  const {files, number} = release;
+  const commit = writeCopy(release, building);
+  if (!release.isNew) {
+    building.finish();
+    print(`Nothing has changed since release ${number}. It is in ${out} and in ${out}.zip.`);
+    return;
+  }
   print(`  made: ${counted(files.size, 'file')}, commit ${commit.slice(0, 12)}`);
   const uncommitted = countUncommitted(files, file => isUnlocked(choice, file));
   if (uncommitted > 0) {
@@ -90,11 +116,18 @@ async function build(building: Building, {choice, extent, out}: {
   if (extent === 'none') print('  nothing was proved (--no-proof)');
   else {
     await prove(files, {
-      choice, extent, trial: building.trial, tell: line => print(`  proved: ${line}`),
+      choice, extent, trial, tell: line => print(`  proved: ${line}`),
+      ...last === undefined ? {} : {released: last.files},
     });
   }
   building.finish();
-  print(`It is in ${out}, a git repository, and ${out}.zip has the same files.`);
+  if (last === undefined) {
+    print(`It is in ${out}, a git repository, and ${out}.zip has the same files.`);
+    return;
+  }
+  for (const change of release.changes) print(`  for students: ${change}`);
+  print(`Release ${number} is committed in ${out}. Push it, or give students ${out}.zip, which ` +
+    'updates a copy.');
 }
 
 function commentsOf(word: string): Comments {
@@ -113,14 +146,6 @@ function extentOf(proof: string | false): 'all' | 'quick' | 'none' {
   if (proof === false) return 'none';
   if (proof === 'all' || proof === 'quick') return proof;
   throw new WrongUse(`--proof takes all or quick, not "${proof}"`);
-}
-
-function refusedInOneLine<T>(work: () => T): T {
-  try {
-    return work();
-  } catch (error) {
-    throw error instanceof PlaceRefused ? new WrongUse(error.message) : error;
-  }
 }
 
 function print(line: string): void {

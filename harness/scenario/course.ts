@@ -18,6 +18,8 @@ export interface CourseLab {
   readonly scenarios?: Readonly<Record<string, number>>;
   /** As people read it: '10 November 2026, 23:59 UTC+01:00'. */
   readonly due?: string;
+  /** The course's rule for late work, in sentences. */
+  readonly late?: readonly string[];
 }
 
 /** Keys are numbers of labs. */
@@ -48,9 +50,11 @@ export function pointsInCourse(
 export function courseLines(
   labs: readonly number[], course: Course = courseHere(),
 ): readonly string[] {
-  return labs.flatMap(lab => {
+  const dates = labs.flatMap(lab => {
     const {points, due} = course[lab] ?? {};
     if (points === 0) return [`Lab ${lab} is not graded in your course`];
     return due === undefined ? [] : [`Lab ${lab} is due ${due}`];
   });
+  const graded = labs.map(lab => course[lab]).filter(lab => lab?.points !== 0);
+  return [...dates, ...graded.find(lab => lab?.late !== undefined)?.late ?? []];
 }

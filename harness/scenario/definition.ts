@@ -112,6 +112,8 @@ export interface ScenarioOptions extends UsualOptions {
 
 /** A place in a spec file where a scenario is stated. */
 export interface Place {
+  /** The spec file within the course's own tests. The kit's scenarios have none. */
+  readonly courseFile?: string;
   readonly lab: number;
   readonly labName: string;
   /** The letter of the lab's part, if it has parts. */

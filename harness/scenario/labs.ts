@@ -9,6 +9,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../host/register.js';
+import {courseSpecFiles} from './course-tests';
 import {nearestName} from './nearest-name';
 
 export interface LabFile {
@@ -241,12 +242,12 @@ export function hasHiddenTests(): boolean {
   return fs.existsSync(hiddenFolder);
 }
 
-/** The spec files of a lab, or of one part of it, in order: the public ones, or the hidden ones. */
+/** The spec files of a lab, or of one part of it, in order: the public or the hidden ones. */
 export function specFilesOf({lab, part, isHidden = false}: NamedLab): readonly string[] {
   const folder = path.join(isHidden ? hiddenFolder : path.join(root, 'tests'), folderOf(lab));
-  if (!fs.existsSync(folder)) return [];
   const prefix = part === undefined ? '' : `${part.letter}-`;
-  return fs.readdirSync(folder)
-    .filter(file => file.endsWith('.spec.ts') && file.startsWith(prefix)).sort()
-    .map(file => path.join(folder, file));
+  const ofKit = (fs.existsSync(folder) ? fs.readdirSync(folder) : [])
+    .filter(file => file.endsWith('.spec.ts')).sort().map(file => path.join(folder, file));
+  return [...ofKit, ...courseSpecFiles(`${isHidden ? 'hidden/' : ''}${folderOf(lab)}`)]
+    .filter(file => path.basename(file).startsWith(prefix));
 }

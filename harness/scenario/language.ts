@@ -5,7 +5,9 @@
  * tokens and scores use. Under mocha each scenario is one `it`.
  * Read next: tests/3-replication/, how it reads.
  */
+import {WrongUse} from '../system/wrong-use';
 import {pointsInCourse} from './course';
+import {COURSE_PREFIX, loadingCourseSpec} from './course-tests';
 import type {AnyScene, Place, ScenarioDefinition, ScenarioOptions, Scene} from './definition';
 import {findLab} from './labs';
 import {runForMocha} from './mocha-bridge';
@@ -14,22 +16,32 @@ import {registry} from './registry';
 
 /** All tests of a file belong to one lab, or to one part of it: `lab('7a', 'persistence', …)`. */
 export function lab(named: number | string, name: string, body: () => void): void {
-  registry.place = placeOf(named);
+  registry.place = placeOf(named, 'lab');
   grouped(`Lab ${named} · ${name}`, body);
   registry.place = undefined;
 }
 
 /** The same for the files of tests/hidden: what they hold only grades. */
 export function hiddenLab(named: number | string, name: string, body: () => void): void {
-  registry.place = {...placeOf(named), isHidden: true};
+  registry.place = {...placeOf(named, 'hiddenLab'), isHidden: true};
   grouped(`Lab ${named} · ${name}, hidden`, body);
   registry.place = undefined;
 }
 
-function placeOf(named: number | string): Place {
+function placeOf(named: number | string, word: 'lab' | 'hiddenLab'): Place {
   const [, number = '', part] = /^(\d+)([a-z]?)$/.exec(String(named)) ?? [];
   const {name: labName} = findLab(number);
-  return {lab: Number(number), labName, ...part ? {part} : {}, section: '', group: ''};
+  const courseFile = loadingCourseSpec();
+  const folder = `${word === 'hiddenLab' ? 'hidden/' : ''}${number}-${labName}/`;
+  // The folder decides whether students get the file, so it has to agree with the file's words.
+  if (courseFile?.startsWith(folder) === false) {
+    throw new WrongUse(`the course's tests/${courseFile} says ${word}(${named}, …), so it ` +
+      `belongs in tests/${folder}`);
+  }
+  return {
+    lab: Number(number), labName, ...part ? {part} : {}, section: '', group: '',
+    ...courseFile === undefined ? {} : {courseFile},
+  };
 }
 
 /** @param source the paper's section or figure, or a source that lab.ts names. */
@@ -52,7 +64,9 @@ export function scenario(
   if (place === undefined || place.section === '') {
     throw new Error('a scenario stands in a section');
   }
-  const name = options.name ?? nameOf(title);
+  const stated = options.name ?? nameOf(title);
+  if (place.courseFile !== undefined) checkCourseScenario(place.courseFile, stated, options);
+  const name = place.courseFile === undefined ? stated : COURSE_PREFIX + stated;
   const definition: ScenarioDefinition = {
     ...place, title, options, body, name,
     points: pointsInCourse({lab: place.lab, name, points: options.points}),
@@ -60,6 +74,14 @@ export function scenario(
   };
   registry.add(definition);
   if (registry.definesMochaTests) it(title, runForMocha(definition));
+}
+
+/** Nothing checks the types of a course's tests before they grade. @throws WrongUse */
+function checkCourseScenario(file: string, name: string, {points}: ScenarioOptions): void {
+  const mistake = !/^[a-z0-9-]+$/.test(name) ? 'a name of small letters, digits and hyphens'
+    : !Number.isFinite(points) || points < 0 ? 'points: a number, 0 or more' : undefined;
+  if (mistake === undefined) return;
+  throw new WrongUse(`the course's tests/${file}: the scenario "${name}" needs ${mistake}`);
 }
 
 /** A row of a table says why it must come out as it does. */

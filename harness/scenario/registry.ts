@@ -5,6 +5,9 @@
  * Promises: loading a spec file twice adds nothing. Under mocha each scenario is also an `it`.
  * Read next: run.ts.
  */
+import {stripVTControlCharacters} from 'node:util';
+import {WrongUse} from '../system/wrong-use';
+import {courseTestName, courseTestsFolder} from './course-tests';
 import type {Place, ScenarioDefinition} from './definition';
 import {folderOf, hasHiddenTests, specFilesOf} from './labs';
 import type {Lab, LabPart, NamedLab} from './labs';
@@ -22,6 +25,7 @@ export class Registry {
   private readonly own = new Set<ScenarioDefinition>();
   private loading: string | undefined;
   private muted = false;
+  private courseFolder: string | undefined;
 
   /** Whether spec files being loaded now become mocha tests too. */
   get definesMochaTests(): boolean {
@@ -31,8 +35,12 @@ export class Registry {
   add(definition: ScenarioDefinition): void {
     const key = `${definition.lab}-${definition.name}`;
     const known = this.definitions.get(key);
-    if (known !== undefined && known.title !== definition.title) {
-      throw new Error(`two scenarios of lab ${definition.lab} are called ${definition.name}`);
+    if (known !== undefined &&
+        (known.title !== definition.title || known.courseFile !== definition.courseFile)) {
+      const both = [known, definition].map(({title, courseFile}) =>
+        `"${title}"${courseFile === undefined ? '' : ` in tests/${courseFile}`}`);
+      throw new WrongUse(`two scenarios of lab ${definition.lab} are called ${definition.name}: ` +
+        `${both.join(' and ')}. Give one of them another name`);
     }
     this.definitions.set(key, definition);
     if (this.loading !== undefined) this.files.set(definition, this.loading);
@@ -87,6 +95,8 @@ export class Registry {
         this.loading = file;
         require(file);
       }
+    } catch (error) {
+      throw blamingCourse(error, this.loading ?? '');
     } finally {
       this.loading = undefined;
       this.muted = false;
@@ -94,12 +104,35 @@ export class Registry {
   }
 
   private load({lab, part, isHidden = false}: NamedLab): readonly ScenarioDefinition[] {
+    this.forgetOtherCourse();
     this.require(specFilesOf({lab, isHidden}));
     return [...this.definitions.values()].filter(definition => definition.lab === lab.number &&
       !this.own.has(definition) &&
       (definition.isHidden === true) === isHidden &&
       (part === undefined || definition.part === part.letter));
   }
+
+  /** A process may open one course after another. */
+  private forgetOtherCourse(): void {
+    const folder = courseTestsFolder();
+    const former = this.courseFolder;
+    this.courseFolder = folder;
+    if (former === undefined || former === folder) return;
+    for (const [key, definition] of this.definitions) {
+      if (definition.courseFile === undefined) continue;
+      this.definitions.delete(key);
+      delete require.cache[this.files.get(definition) ?? ''];
+    }
+  }
+}
+
+/** A course's test that does not load is its author's mistake, and no bug of the kit. */
+function blamingCourse(error: unknown, file: string): unknown {
+  const name = courseTestName(file);
+  if (name === undefined || error instanceof WrongUse) return error;
+  const text = stripVTControlCharacters(error instanceof Error ? error.message : String(error));
+  const reason = text.split('\n').find(line => /error TS\d/.test(line)) ?? text.split('\n', 1)[0];
+  return new WrongUse(`the course's tests/${name} cannot be loaded: ${reason}`);
 }
 
 /** The one registry of this process. */

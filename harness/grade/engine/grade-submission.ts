@@ -229,9 +229,10 @@ class Grading {
 }
 
 function remarksOnFiles(
-  {renamed = [], unclear = []}: Partial<Taken> = {},
-): Pick<SubmissionFound, 'renamedFiles' | 'unclearFiles'> {
+  {renamed = [], unclear = [], release}: Partial<Taken> = {},
+): Pick<SubmissionFound, 'renamedFiles' | 'unclearFiles' | 'release'> {
   return {
+    ...release === undefined ? {} : {release},
     ...renamed.length === 0 ? {} : {renamedFiles: renamed},
     ...unclear.length === 0 ? {} : {unclearFiles: unclear},
   };

@@ -7,6 +7,7 @@
  */
 import crypto from 'node:crypto';
 import {allLabs} from '../../scenario/labs';
+import {newestRelease, releaseNamedBy} from '../../scenario/release-notes';
 import {choose, FILE_BYTES_MOST} from './choose';
 import type {Choice} from './choose';
 import type {HandedIn, FileTree} from './file-tree';
@@ -25,6 +26,8 @@ export interface Taken extends Pick<Choice, 'renamed' | 'unclear'> {
   readonly passedOver: readonly string[];
   /** Of the names and bytes of the files. */
   readonly digest: string;
+  /** The newest release whose notes were handed in. It is not part of the digest. */
+  readonly release?: number | undefined;
   /** ISO 8601: when the newest of the files was written, if that is known. */
   readonly newestAt?: string;
   /** ISO 8601, by name: when each file was written, if that is known. */
@@ -33,7 +36,9 @@ export interface Taken extends Pick<Choice, 'renamed' | 'unclear'> {
 
 /** @throws Refused */
 export async function takeFrom(tree: FileTree): Promise<Taken> {
-  const {taken, farther, ...remarks} = choose(await tree.list(), LAB_FILES);
+  const all = await tree.list();
+  const {taken, farther, ...remarks} =
+    choose(all.filter(({name}) => releaseNamedBy(name) === undefined), LAB_FILES);
   const read = await tree.read(new Set([...taken.values(), ...[...farther.values()].flat()]
     .filter(({bytes}) => bytes <= FILE_BYTES_MOST).map(({name}) => name)));
   const texts = new Map([...taken].map(([name, item]) => [name, checkedText(read, item, name)]));
@@ -45,6 +50,7 @@ export async function takeFrom(tree: FileTree): Promise<Taken> {
   }
   return takenOf(found.texts, {
     passedOver: remarks.passedOver, writtenAt: timesOf(found.taken),
+    release: newestRelease(all.map(({name}) => name)),
     renamed: [...remarks.renamed, ...named.renamed],
     unclear: [...remarks.unclear, ...named.unclear, ...found.unclear],
   });

@@ -218,6 +218,7 @@ function together(taken: readonly TakenPart[], refused: readonly RefusedPart[]):
   return takenOf(texts, {
     writtenAt, passedOver: listOf(passedOver), renamed: remarksOf('renamed'),
     unclear: remarksOf('unclear'),
+    release: Math.max(...taken.map(part => part.taken.release ?? 0)) || undefined,
   });
 }
 

@@ -29,6 +29,12 @@ export function daysLate(
   return Math.max(1, Math.ceil((shown! - dueShown!) / DAY_MS));
 }
 
+/** Counts the hours begun, once the grace is over. Summer time makes no difference to them. */
+export function hoursLate(submittedAt: string, {dueAt, graceMinutes}: Deadline): number {
+  const lateMs = Date.parse(submittedAt) - Date.parse(dueAt);
+  return lateMs <= graceMinutes * MINUTE_MS ? 0 : Math.ceil(lateMs / (60 * MINUTE_MS));
+}
+
 /**
  * The moment so many days later at which the clock on the wall shows the same time. Of a time that
  * is there twice it is the second, and in place of one that is skipped the one after.

@@ -5,8 +5,8 @@
  * Promises: a mistake is told with its line. A line without right answers says that there are none.
  * Read next: table.ts; ../run/extra-results.ts, which finds the students.
  */
-import fs from 'node:fs';
 import type {ExtraLine} from '../policy';
+import {readGivenFile} from './given-file';
 import {ListMistake} from './list-mistake';
 import {Table} from './table';
 import type {Row} from './table';
@@ -28,7 +28,7 @@ interface Columns {
 
 /** @throws ListMistake */
 export function readExtraTable(file: string): {readonly table: Table; readonly columns: Columns} {
-  const table = Table.read(bytesOf(file), {
+  const table = Table.read(readGivenFile(file, 'list'), {
     what: file, isHeader: titles => titles.some(title => titleOf(title) !== undefined) &&
       titles.some(title => RIGHT.includes(title.trim().toLowerCase())),
   });
@@ -105,12 +105,4 @@ function lineFrom(row: Row, columns: Columns, file: string): ExtraLine | undefin
     return fail(`right takes a number from 0 to ${of}, not "${right}"`);
   }
   return {names, right: count, questions: of};
-}
-
-function bytesOf(file: string): Buffer {
-  try {
-    return fs.readFileSync(file);
-  } catch (error) {
-    throw new ListMistake(`cannot read "${file}": ${(error as Error).message}`);
-  }
 }

@@ -10,6 +10,9 @@ import {decodeSavedText} from '../../system/saved-text';
 /** One line that names the line of the file. */
 export class JsonMistake extends Error {}
 
+/** Code that walks a deeply nested value runs out of stack. */
+export class TooDeep extends JsonMistake {}
+
 /** The first value or name behind an opening bracket may be missing. */
 type Expected = 'value' | 'first value' | 'name' | 'first name' | 'colon' | 'next';
 
@@ -22,10 +25,12 @@ const RIGHT: Readonly<Record<Expected, string>> = {
   'colon': 'a colon', 'next': 'a comma or a closing bracket',
 };
 const SHOWN = 20;
+const NESTING_MAX = 32;
 
 /** @throws JsonMistake */
 export function readJson(bytes: Buffer): unknown {
   const text = decodeSavedText(bytes);
+  refuseDeepNesting(text);
   try {
     return JSON.parse(text);
   } catch {
@@ -40,6 +45,25 @@ export function readJson(bytes: Buffer): unknown {
     }
     throw new JsonMistake(`line ${line}: ${RIGHT[expected]} is expected ` +
       (found === '' ? 'where the file ends' : `before ${found}`));
+  }
+}
+
+/** @throws TooDeep */
+function refuseDeepNesting(text: string): void {
+  let depth = 0;
+  let line = 1;
+  let isInString = false;
+  for (let at = 0; at < text.length; at++) {
+    const character = text[at];
+    if (character === '\n') {
+      line++;
+      isInString = false;
+    } else if (character === '"') isInString = !isInString;
+    else if (isInString) at += character === '\\' ? 1 : 0;
+    else if (character === ']' || character === '}') depth--;
+    else if ((character === '[' || character === '{') && ++depth > NESTING_MAX) {
+      throw new TooDeep(`line ${line}: brackets may be nested at most ${NESTING_MAX} deep`);
+    }
   }
 }
 

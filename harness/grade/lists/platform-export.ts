@@ -50,7 +50,7 @@ export function withPlatformExport(
 
 function read(file: string, tell: Tell): Readonly<Record<string, unknown>> | undefined {
   try {
-    if (fs.statSync(file).size > BYTES_MOST) throw new Error('it is too long');
+    if (fs.statSync(file).size > BYTES_MOST) throw new Error('it is too long (over 256 MB)');
     const text = fs.readFileSync(file, 'utf8').replace(DOCUMENT_MARK, '');
     // Loaded only where there is such a file.
     const {parseDocument} = require('yaml') as typeof import('yaml');

@@ -10,7 +10,6 @@
  * Read next: titles.ts, for what columns may be called; ../intake/submission.ts;
  * platform-export.ts, for lists that a platform wrote.
  */
-import fs from 'node:fs';
 import {allLabs} from '../../scenario/labs';
 import {studentsOf} from '../grade';
 import type {Student} from '../grade';
@@ -18,6 +17,7 @@ import {callNames} from '../intake/class-folder';
 import {stemOf} from '../intake/open-file-tree';
 import type {Submission} from '../intake/submission';
 import type {CourseClock} from './course-clock';
+import {readGivenFile} from './given-file';
 import {ListMistake} from './list-mistake';
 import {readMoments} from './moments';
 import type {Moments} from './moments';
@@ -58,7 +58,7 @@ const NOBODY = 'there is neither a file nor an id, an email or a name';
 export function withRoster(
   submissions: readonly Submission[], roster: string, clock?: CourseClock,
 ): Listed {
-  const table = Table.read(bytesOf(roster), {
+  const table = Table.read(readGivenFile(roster, 'list'), {
     what: roster, isHeader: titles => titles.some(title => rosterColumn(title)?.column === 'file'),
   });
   const {entries, notes} = new Roster(roster, table, clock).read();
@@ -142,14 +142,6 @@ function hasSameKey(one: Student = {}, other: Student = {}): boolean {
 function keysOf({id, email, name}: Student): readonly string[] {
   return [id ?? '', email?.toLowerCase() ?? '', /\s/.test(name ?? '') ? name! : '']
     .flatMap((value, kind) => (value === '' ? [] : [`${kind} ${value}`]));
-}
-
-function bytesOf(roster: string): Buffer {
-  try {
-    return fs.readFileSync(roster);
-  } catch (error) {
-    throw new ListMistake(`${roster} cannot be read: ${(error as Error).message}`);
-  }
 }
 
 interface Column extends RosterTitle {

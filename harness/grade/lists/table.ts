@@ -44,6 +44,8 @@ const DELIMITERS = [',', ';', '\t'];
 const SEPARATOR_LINE = /^"?sep=([,;\t|])"?[\r\n]/i;
 /** A title, and details of an export, may stand above the columns. */
 const HEADER_WITHIN = 40;
+const LINES_MAX = 500_000;
+const CELLS_MAX = 5_000_000;
 const GUESSES_TOLD = 3;
 /** What another code page makes of words: signs in the middle, or accents only. */
 const NO_WORDS = /\p{L}[¡-³µ¶¸-¿×÷]\p{L}|[À-ÖØ-öø-ÿŒœŠšŸŽž]{5}/u;
@@ -63,6 +65,7 @@ export class Table {
   /** @throws ListMistake */
   static read(bytes: Uint8Array, form: ListForm): Table {
     const text = ListText.read(Buffer.from(bytes), form.what);
+    refuseHugeTable(text, form);
     const {delimiter, rows, header} = layoutOf(text, form);
     const [titles, ...others] = rows.slice(Math.max(0, header)).filter(isFilled);
     return new Table(text, delimiter, titles?.cells ?? [], others, notesOn(text, rows, form.what));
@@ -93,6 +96,18 @@ export class Table {
       end = row.start + row.raw.length;
     }
     return this.text.write(written + units.slice(end));
+  }
+}
+
+/** Short lines and empty cells take far more memory than their bytes. @throws ListMistake */
+function refuseHugeTable({units}: ListText, {what}: ListForm): void {
+  const limits = [[/\r\n|\r|\n/g, LINES_MAX, 'lines'], [/[,;\t|]/g, CELLS_MAX, 'cells']] as const;
+  for (const [separator, max, things] of limits) {
+    for (let count = 1; separator.test(units); count++) {
+      if (count <= max) continue;
+      throw new ListMistake(
+        `${what} is too large: a list may have at most ${max.toLocaleString('en')} ${things}`);
+    }
   }
 }
 

@@ -6,8 +6,8 @@
  * is no answer is said with its line and its student.
  * Read next: marks.ts, which counts them; ../lists/table.ts.
  */
-import fs from 'node:fs';
 import {withoutFormulaMark} from '../lists/extra-points';
+import {readGivenFile} from '../lists/given-file';
 import {ListMistake} from '../lists/list-mistake';
 import {Table} from '../lists/table';
 import type {Row} from '../lists/table';
@@ -29,7 +29,7 @@ export interface AnswerRow {
 
 /** @throws ListMistake */
 export function readAnswers(file: string): readonly AnswerRow[] {
-  const table = Table.read(bytesOf(file), {
+  const table = Table.read(readGivenFile(file, 'list'), {
     what: file, isHeader: titles => titles.some(title => keyOf(title) === COLUMNS.submission),
   });
   const titles = table.header.map(keyOf);
@@ -73,12 +73,4 @@ function lettersIn(
     letters.set(Number(title), letter);
   }
   return letters;
-}
-
-function bytesOf(file: string): Buffer {
-  try {
-    return fs.readFileSync(file);
-  } catch (error) {
-    throw new ListMistake(`cannot read "${file}": ${(error as Error).message}`);
-  }
 }

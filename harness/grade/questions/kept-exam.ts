@@ -12,6 +12,8 @@ import {Refused, take} from '../intake/submission';
 import type {Submission} from '../intake/submission';
 import {takenOf} from '../intake/taken';
 import {withoutFormulaMark} from '../lists/extra-points';
+import {readGivenFile} from '../lists/given-file';
+import {readJson} from '../lists/json-text';
 import {plainCell} from '../reports/formats/plain-text';
 import {readAnswers} from './answer-lists';
 import {EXAM_FILE, KEY_FILE, keyFilesIn} from './exam-files';
@@ -50,7 +52,7 @@ export function readKeptExam(folder: string): Exam | undefined {
 
 function parseExam(file: string): Exam | undefined {
   try {
-    const exam = JSON.parse(fs.readFileSync(file, 'utf8')) as Exam;
+    const exam = readJson(readGivenFile(file, 'records')) as Exam;
     const isWhole = typeof exam.secret === 'string' && exam.sheets.length > 0 &&
       exam.sheets.every(sheet => sheet.exam === exam.id &&
         sheet.questions.every(({choices, right}) => choices[right] !== undefined));

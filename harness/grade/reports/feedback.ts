@@ -31,9 +31,13 @@ export function feedbackOf(grade: Grade, seen: ReadonlySet<Visibility> = IN_THE_
   const whole = revealed(grade);
   if (whole.labs.every(lab => lab.scenarios.every(one => seen.has(one.visibility)))) return whole;
   const labs = whole.labs.map(lab => seenOf(lab, seen));
-  const late = whole.late.map(one => ({
-    ...one, points: Math.min(one.points, labs.find(lab => lab.lab === one.lab)?.points ?? 0),
-  }));
+  const late = whole.late.map(one => {
+    const seenPoints = labs.find(lab => lab.lab === one.lab)?.points ?? 0;
+    // A share of all earned points would give away those of the unseen tests.
+    const max = one.penalty?.of === 'earned'
+      ? roundPoints(one.penalty.share * seenPoints) : seenPoints;
+    return {...one, points: Math.min(one.points, max)};
+  });
   const parts = [...labs, ...gradedExtras(whole)];
   const points = roundPoints(sum(parts.map(part => part.points)));
   const lost = sum(late.map(one => one.points)) + whole.typePenalty;

@@ -8,7 +8,7 @@
 import {counted} from '../../world/text-layout';
 import {gradedExtras} from '../extras';
 import type {Grade, LabGrade, OwnDueDate, ScenarioGrade} from '../grade';
-import {momentInWords} from '../lateness';
+import {freeTime, momentInWords} from '../lateness';
 
 /** Numbers of labs whose tests saw a safety property broken. */
 export function unsafeLabs({labs}: Grade): readonly number[] {
@@ -51,7 +51,8 @@ export function costlyFunctionOf(
 }
 
 export function remarksOn(grade: Grade): readonly string[] {
-  const {labs, newestRefused, handedInNothing, daysLeft} = grade;
+  const {labs, newestRefused, handedInNothing} = grade;
+  const {unit, left} = freeTime(grade);
   const {notGraded = [], excused = [], ownDueDates = []} = grade;
   const {renamedFiles = [], unclearFiles = []} = grade;
   return [
@@ -61,6 +62,7 @@ export function remarksOn(grade: Grade): readonly string[] {
     ],
     ...unclearFiles.map(text => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`),
     ...renamedFiles.map(text => `${text}.`),
+    ...grade.release === undefined ? [] : [`Written in release ${grade.release} of the labs.`],
     ...labs.flatMap(capInWords),
     ...ownDueDates.map(dueDateInWords),
     ...excused.length === 0 ? [] : [`Excused, and not counted: ${labsInWords(excused)}.`],
@@ -69,8 +71,8 @@ export function remarksOn(grade: Grade): readonly string[] {
     ],
     ...gradedExtras(grade).filter(({answers}) => answers === undefined)
       .map(one => `${one.heading}: 0 of ${one.pointsMost} points, because ${one.whyNothing}.`),
-    ...daysLeft === undefined || labs.length === 0 ? [] : [
-      `${counted(daysLeft, 'late day')} left that cost nothing.`,
+    ...left === undefined || labs.length === 0 ? [] : [
+      `${counted(left, unit)} left that cost nothing.`,
     ],
   ];
 }

@@ -2,17 +2,24 @@
  * Which kit grades: a digest of all that a verdict may depend on.
  *
  * A version number is not enough: an instructor who mends a hidden test has the same kit by its
- * number, and wants everybody graded again.
+ * number, and wants everybody graded again. A course's own tests count, too.
  * Read next: ../verdicts/verdict-files.ts; class-grades.ts.
  */
+import crypto from 'node:crypto';
+import path from 'node:path';
 import {digestKitFiles} from '../../parts/build';
+import {courseTestsFolder, listCourseTests} from '../../scenario/course-tests';
+import {digestFrom} from '../verdicts/spec-digest';
 import {owningElective, verdictFiles} from '../verdicts/verdict-files';
 
 /** The name of a verdict covers these itself: its own tests, and the files that were handed in. */
 const IN_VERDICT_NAME = /^(tests|skeleton|harness\/grade\/intake)\//;
 
 export function kitDigest(): string {
-  return digestKitFiles(verdictFiles()).slice(0, 12);
+  const kit = digestKitFiles(verdictFiles());
+  const specs = listCourseTests().filter(name => name.endsWith('.spec.ts'))
+    .map(name => path.join(courseTestsFolder()!, name));
+  return (specs.length === 0 ? kit : crypto.hash('sha256', kit + digestFrom(specs))).slice(0, 12);
 }
 
 /** The kit's share in the name of each verdict. An elective's verdicts add its own files. */

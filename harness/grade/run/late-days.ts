@@ -5,13 +5,15 @@
  * the student has more points with it, lateness taken off. So handing in again never costs points.
  * Promises: late days are used up in the order of labs, excused ones before free ones; of all
  * choices the student gets the one with the most points, and of equal ones the one that leaves the
- * most days.
- * Read next: ../lists/calendar.ts; docs/policy.md, which says the same to instructors.
+ * most days. With `"spend": "best"` a lab may also leave free time to a later one.
+ * Read next: ../late-rule.ts; ../lists/calendar.ts; docs/policy.md.
  */
 import {roundPoints} from '../grade';
 import type {LabGrade, Lateness} from '../grade';
-import {daysLate} from '../lists/calendar';
-import type {LatePolicy, Policy} from '../policy';
+import {lateRuleFrom} from '../late-rule';
+import type {LateRule} from '../late-rule';
+import {daysLate, hoursLate} from '../lists/calendar';
+import type {Policy} from '../policy';
 
 /** A lab as it was handed in at one time. */
 export interface HandedIn {
@@ -22,8 +24,8 @@ export interface HandedIn {
   readonly isByFileTimes?: boolean;
 }
 
-/** Days that cost nothing. */
-interface DaysLeft {
+/** Time that costs nothing, in the unit of the course's rule. */
+interface TimeLeft {
   readonly excused: number;
   readonly free: number;
 }
@@ -36,7 +38,7 @@ interface Choice {
 interface Chosen {
   readonly choices: readonly Choice[];
   readonly points: number;
-  readonly left: DaysLeft;
+  readonly left: TimeLeft;
 }
 
 export interface LateDays {
@@ -45,18 +47,22 @@ export interface LateDays {
   readonly late: readonly Lateness[];
   /** Days left that cost nothing; absent if the policy gives none. */
   readonly daysLeft?: number;
+  /** This replaces `daysLeft` in a course that counts by the hour. */
+  readonly hoursLeft?: number;
 }
 
 /** @param labs in order, each with its hand-ins, the newest last. */
 export function countLateDays(
   labs: readonly (readonly HandedIn[])[], policy: Policy, excusedDays: number,
 ): LateDays {
-  const given = {excused: excusedDays, free: policy.late.daysFree};
+  const rule = lateRuleFrom(policy.late);
+  const given = {excused: excusedDays * rule.unitsPerDay, free: rule.free};
   const {choices, left} = bestOf(labs.map(lab => worthChoosing(lab, policy)), given, policy);
   return {
     counted: choices.map(({handedIn}) => handedIn),
     late: choices.flatMap(({late}) => late ?? []),
-    ...given.excused + given.free === 0 ? {} : {daysLeft: left.excused + left.free},
+    ...given.excused + given.free === 0 ? {}
+      : {[rule.unit === 'hour' ? 'hoursLeft' : 'daysLeft']: left.excused + left.free},
   };
 }
 
@@ -80,22 +86,25 @@ function daysLateOf({grade, submittedAt}: HandedIn, policy: Policy): number {
 }
 
 function bestOf(
-  labs: readonly (readonly HandedIn[])[], given: DaysLeft, policy: Policy,
+  labs: readonly (readonly HandedIn[])[], given: TimeLeft, policy: Policy,
 ): Chosen {
+  const rule = lateRuleFrom(policy.late);
+  const delays = new Map(labs.flat().map(one => [one, delayOf(one, policy, rule)]));
   const known = new Map<string, Chosen>();
-  const from = (first: number, left: DaysLeft): Chosen => {
+  const from = (first: number, left: TimeLeft): Chosen => {
     const lab = labs[first];
     if (lab === undefined) return {choices: [], points: 0, left};
     const key = `${first} ${left.excused} ${left.free}`;
     let best = known.get(key);
     if (best !== undefined) return best;
     for (const handedIn of lab) {
-      const {late, ...after} = costOf(handedIn, left, policy);
-      const rest = from(first + 1, after.left);
-      const points = roundPoints(handedIn.grade.points - (late?.points ?? 0) + rest.points);
-      const choice = {handedIn, ...late === undefined ? {} : {late}};
-      const chosen = {choices: [choice, ...rest.choices], points, left: rest.left};
-      if (best === undefined || isBetter(chosen, best)) best = chosen;
+      for (const {late, ...after} of waysToPay(delays.get(handedIn), left, rule)) {
+        const rest = from(first + 1, after.left);
+        const points = roundPoints(handedIn.grade.points - (late?.points ?? 0) + rest.points);
+        const choice = {handedIn, ...late === undefined ? {} : {late}};
+        const chosen = {choices: [choice, ...rest.choices], points, left: rest.left};
+        if (best === undefined || isBetter(chosen, best)) best = chosen;
+      }
     }
     known.set(key, best!);
     return best!;
@@ -109,39 +118,78 @@ function isBetter(one: Chosen, other: Chosen): boolean {
     one.points === other.points && daysOf(one) > daysOf(other);
 }
 
-function costOf(
-  handedIn: HandedIn, left: DaysLeft, policy: Policy,
-): {readonly late?: Lateness; readonly left: DaysLeft} {
+/** A late hand-in, before free time and penalties are counted. */
+interface Delay {
+  readonly grade: LabGrade;
+  /** Days or hours, as the rule counts. */
+  readonly units: number;
+  readonly facts: Omit<Lateness, 'daysFree' | 'points'>;
+}
+
+interface Payment {
+  readonly late?: Lateness;
+  readonly left: TimeLeft;
+}
+
+function delayOf(handedIn: HandedIn, policy: Policy, {unit}: LateRule): Delay | undefined {
   const {grade, submittedAt, isByFileTimes = false} = handedIn;
   const days = daysLateOf(handedIn, policy);
   const dueAt = policy.labs[grade.lab]?.due;
-  if (days === 0 || dueAt === undefined || submittedAt === undefined) return {left};
-  const {timeZone} = policy;
-  const {used, ...cost} = penaltyFor(grade, days, {left, late: policy.late});
+  if (days === 0 || dueAt === undefined || submittedAt === undefined) return undefined;
+  const {timeZone, late: {graceMinutes}} = policy;
   return {
-    late: {
-      lab: grade.lab, submittedAt, dueAt, daysLate: days, ...cost,
+    grade, units: unit === 'hour' ? hoursLate(submittedAt, {dueAt, graceMinutes}) : days,
+    facts: {
+      lab: grade.lab, submittedAt, dueAt, daysLate: days,
       ...isByFileTimes ? {isByFileTimes} : {}, ...timeZone === undefined ? {} : {timeZone},
     },
-    left: {excused: left.excused - used.excused, free: left.free - used.free},
   };
 }
 
-const NONE: DaysLeft = {excused: 0, free: 0};
-
-function penaltyFor(
-  lab: LabGrade, days: number, {left, late}: {readonly left: DaysLeft; readonly late: LatePolicy},
-): Pick<Lateness, 'daysFree' | 'points' | 'daysMost'> & {readonly used: DaysLeft} {
+/** Lists the ways in which free time may cover a delay. The one that spends the most is first. */
+function waysToPay(delay: Delay | undefined, left: TimeLeft, rule: LateRule): readonly Payment[] {
+  if (delay === undefined) return [{left}];
+  const {grade, units} = delay;
+  const unpaid = (cost: Cost): readonly Payment[] => [{late: lateness(delay, cost, rule), left}];
   // Nobody spends a free day on a lab that has no points to save.
-  if (lab.points === 0) return {daysFree: 0, points: 0, used: NONE};
-  const excused = Math.min(left.excused, days);
+  if (grade.points === 0) return unpaid({covered: 0, share: 0});
+  const excused = Math.min(left.excused, units);
+  const owed = units - excused;
   // Excused days do not count towards the most there may be; days of one's own do.
-  if (days - excused > late.daysMost) {
-    return {daysFree: 0, points: lab.points, daysMost: late.daysMost, used: NONE};
+  if (owed > rule.most) return unpaid({covered: 0, share: 1, isOverLimit: true});
+  const usable = Math.min(left.free, owed);
+  if (rule.steps !== undefined && rule.shareAfter(owed - usable) === 1) {
+    return unpaid({covered: 0, share: 1});
   }
-  const free = Math.min(left.free, days - excused);
-  const points = roundPoints((days - excused - free) * late.penaltyPerDay * lab.pointsMost);
+  const savesPoints = (free: number): boolean =>
+    free === 0 || rule.shareAfter(owed - free) < rule.shareAfter(owed - free + 1);
+  const amounts = rule.spend === 'in order' ? [usable]
+    : Array.from({length: usable + 1}, (_, fewer) => usable - fewer).filter(savesPoints);
+  return amounts.map(free => ({
+    late: lateness(delay, {covered: excused + free, share: rule.shareAfter(owed - free)}, rule),
+    left: {excused: left.excused - excused, free: left.free - free},
+  }));
+}
+
+interface Cost {
+  /** Days or hours that are excused or free. */
+  readonly covered: number;
+  readonly share: number;
+  readonly isOverLimit?: boolean;
+}
+
+function lateness(
+  {grade, units, facts}: Delay, {covered, share, isOverLimit = false}: Cost, rule: LateRule,
+): Lateness {
+  const {of, most, unitsPerDay} = rule;
+  const points = roundPoints(share * (of === 'earned' ? grade.points : grade.pointsMost));
+  const namesShare = share > 0 && !isOverLimit && (of === 'earned' || rule.steps !== undefined);
   return {
-    daysFree: excused + free, points: Math.min(lab.points, points), used: {excused, free},
+    ...facts, daysFree: Math.floor(covered / unitsPerDay),
+    points: share === 1 ? grade.points : Math.min(grade.points, points),
+    ...isOverLimit ? {daysMost: Math.floor(most / unitsPerDay)} : {},
+    ...rule.unit === 'day' ? {}
+      : {hours: {late: units, free: covered, ...isOverLimit ? {most} : {}}},
+    ...namesShare ? {penalty: {share, of}} : {},
   };
 }

@@ -83,13 +83,14 @@ function gradeWith(
   const newest = row.handIns.at(-1);
   const {kit, sandbox, digest, files, passedOver, typeErrors, times, ...about} =
     describedBy(row.handIns);
-  const {renamedFiles, unclearFiles} = about;
+  const {renamedFiles, unclearFiles, release} = about;
   const settled = settledFor(row, {labs, typeErrors}, of);
   const why = newest?.refused;
   return {
     ...aboutRow(row, of), kit, sandbox, digest,
     ...why === undefined ? {} : settled.labs.length > 0 ? {newestRefused: why} : {refused: why},
     files, passedOver, typeErrors,
+    ...release === undefined ? {} : {release},
     ...renamedFiles === undefined ? {} : {renamedFiles},
     ...unclearFiles === undefined ? {} : {unclearFiles},
     slips: [...new Set([

@@ -39,7 +39,7 @@ export interface Unsettled {
 
 export type Settled = Pick<Grade,
   'labs' | 'excused' | 'points' | 'pointsMost' | ExtraKind | 'typePenalty' | 'late' | 'daysLeft' |
-  'ownDueDates' | 'held' | 'override' | 'total'>;
+  'hoursLeft' | 'ownDueDates' | 'held' | 'override' | 'total'>;
 
 export function settle(
   {entries, sectionsFor, labs, typeErrors, excused: byRoster = [], answers = {}}: Unsettled,
@@ -51,7 +51,7 @@ export function settle(
     ({...when, grade: labGrade(found, policy)})));
   const own = ownDueDates({entries, sectionsFor}, policy,
     graded.flatMap(([first]) => first?.grade.lab ?? []).filter(lab => !excused.includes(lab)));
-  const {counted, late, daysLeft} = countLateDays(
+  const {counted, late, ...timeLeft} = countLateDays(
     graded.filter(([first]) => first !== undefined && !excused.includes(first.grade.lab)),
     withDueDates(policy, own), excusedDays);
   const settled = counted.map(one => withHistory(one, graded));
@@ -65,7 +65,7 @@ export function settle(
     labs: settled, ...excused.length === 0 ? {} : {excused},
     points, pointsMost: roundPoints(sum(parts.map(part => part.pointsMost))),
     ...extras, typePenalty, late,
-    ...daysLeft === undefined ? {} : {daysLeft},
+    ...timeLeft,
     ...own.length === 0 ? {} : {ownDueDates: own}, ...held === undefined ? {} : {held},
     ...override === undefined ? {} : {override},
     total: override?.points ?? Math.max(0, roundPoints(points - lost)),

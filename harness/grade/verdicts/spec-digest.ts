@@ -11,12 +11,17 @@ import crypto from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../host/register.js';
+import {liesIn} from '../../parts/kit-files';
+import {
+  courseTestName, courseTestsFolder, listCourseTests, resolveCourseImport,
+} from '../../scenario/course-tests';
 import type {ScenarioDefinition} from '../../scenario/definition';
 import {findLab, specFilesOf} from '../../scenario/labs';
 import {registry} from '../../scenario/registry';
 
 const TESTS = path.join(root, 'tests') + path.sep;
 const QUOTED = /'((?:\.\.?\/)*[\w-][\w./-]*)'/g;
+const QUOTED_ANYHOW = /(?<=['"`])[\w./-]+(?=['"`])/g;
 
 /** Tests do not change while a process runs. */
 const known = new Map<string, string>();
@@ -34,9 +39,12 @@ export function specDigest(definition: ScenarioDefinition): string {
 /** Of spec files and all that they reach. */
 export function digestFrom(specs: readonly string[]): string {
   const hash = crypto.createHash('sha256');
-  for (const [file, text] of [...reachedFrom(specs)].sort(([a], [b]) => (a < b ? -1 : 1))) {
-    hash.update(`${path.relative(root, file)}\0${text}\0`);
-  }
+  // A course folder may be moved, so its files go by their names within it.
+  const named = [...reachedFrom(specs)].map(([file, text]) => {
+    const own = courseTestName(file);
+    return `${own === undefined ? path.relative(root, file) : `course:${own}`}\0${text}\0`;
+  });
+  for (const entry of named.sort()) hash.update(entry);
   return hash.digest('hex').slice(0, 32);
 }
 
@@ -48,12 +56,27 @@ export function reachedFrom(specs: readonly string[]): ReadonlyMap<string, strin
     if (texts.has(file)) continue;
     const text = fs.readFileSync(file, 'utf8').replaceAll('\r\n', '\n');
     texts.set(file, text);
+    const own = courseTestName(file);
+    if (own !== undefined) waiting.push(...namedByCourseTest(own, text));
     const folder = path.dirname(file);
     for (const [, name = ''] of text.matchAll(QUOTED)) {
       waiting.push(...codeAt(path.join(folder, name)));
     }
   }
   return texts;
+}
+
+/** A course's test may name its own files of any kind, and import those of the kit's tests. */
+function namedByCourseTest(importer: string, text: string): readonly string[] {
+  const all = listCourseTests();
+  return (text.match(QUOTED_ANYHOW) ?? []).filter(name => /\w/.test(name)).flatMap(name => {
+    const place = path.posix.join(path.posix.dirname(importer), name);
+    const imported = /^(\.|flotilla\/)/.test(name) ? resolveCourseImport(name, importer) ?? '' : '';
+    return [
+      ...all.filter(file => liesIn(file, place)).map(file => path.join(courseTestsFolder()!, file)),
+      ...imported.startsWith(TESTS) || courseTestName(imported) !== undefined ? [imported] : [],
+    ];
+  });
 }
 
 /** What a name may mean: a file, or all that is in a folder. */

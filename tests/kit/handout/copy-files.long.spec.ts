@@ -9,7 +9,7 @@ import {copyFiles} from '../../../harness/handout/copy-files';
 import type {CopyFiles} from '../../../harness/handout/copy-files';
 import {courseFrom} from '../../../harness/grade/course-labs';
 import {leaksIn} from '../../../harness/handout/leaks';
-import {zipOf} from '../../../harness/handout/write-copy';
+import {zipOf} from '../../../harness/handout/copy-zip';
 import {root} from '../../../harness/host/register.js';
 import {allLabs} from '../../../harness/scenario/labs';
 import {kitVersion} from '../../../harness/scenario/token';

@@ -6,7 +6,7 @@
  */
 import {gradedExtras} from '../../extras';
 import type {Grade, LabGrade} from '../../grade';
-import {momentInWords} from '../../lateness';
+import {freeTime, momentInWords} from '../../lateness';
 import {sectionsOf} from './class-filters';
 import type {Entry} from './class-view';
 import {FLAG_WORDS} from './flags';
@@ -27,6 +27,7 @@ export function notesOn(entry: Entry): Content {
   for (const {kind, answers, result} of gradedExtras(grade)) {
     if (answers === undefined) lines.push(`${kind}: ${result}`);
   }
+  if (grade.release !== undefined) lines.push(`release ${grade.release}`);
   if (override !== undefined) lines.push('overridden by the instructor');
   if (first !== undefined) {
     const {lab, scenario} = first;
@@ -57,13 +58,12 @@ function unwritten({labs}: Grade): readonly string[] {
   ];
 }
 
-function lateness({late, daysLeft}: Grade): readonly string[] {
-  const lost = late.reduce((sum, one) => sum + one.points, 0);
-  const free = late.reduce((sum, one) => sum + one.daysFree, 0);
+function lateness(grade: Grade): readonly string[] {
+  const lost = grade.late.reduce((sum, one) => sum + one.points, 0);
+  const {unit, used, left} = freeTime(grade);
   return [
     ...lost > 0 ? [`late: −${pointsText(lost)}`] : [],
-    ...free > 0 ? [`${countOf(free, 'late day')} used${
-      daysLeft === undefined ? '' : `, ${daysLeft} left`}`] : [],
+    ...used > 0 ? [`${countOf(used, unit)} used${left === undefined ? '' : `, ${left} left`}`] : [],
   ];
 }
 

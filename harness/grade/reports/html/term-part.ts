@@ -5,7 +5,7 @@
  * Read next: class-page.ts.
  */
 import type {LabGrade} from '../../grade';
-import {momentInWords} from '../../lateness';
+import {freeTime, momentInWords} from '../../lateness';
 import {averageOf} from './class-figures';
 import {sectionsOf} from './class-filters';
 import {handInsInWords} from './class-notes';
@@ -84,16 +84,16 @@ first</summary>${scrolling('Labs that were handed in again', html`<table><thead>
 }
 
 function lateDays(entries: readonly Entry[]): Content {
-  const counted = entries.filter(({grade}) => grade.daysLeft !== undefined)
-    .map(entry => ({
-      entry, left: entry.grade.daysLeft ?? 0,
-      used: entry.grade.late.reduce((sum, {daysFree}) => sum + daysFree, 0),
-    })).filter(({used}) => used > 0).sort((a, b) => a.left - b.left || b.used - a.used);
+  const counted = entries.flatMap(entry => {
+    const {left, ...spent} = freeTime(entry.grade);
+    return left === undefined ? [] : [{entry, left, ...spent}];
+  }).filter(({used}) => used > 0).sort((a, b) => a.left - b.left || b.used - a.used);
   if (counted.length === 0) return NOTHING;
+  const units = counted[0]!.unit === 'late hour' ? 'hours' : 'days';
   const none = counted.filter(({left}) => left === 0).length;
-  return html`<details><summary>${countOf(counted.length, 'submission')} used late days, ${none}
+  return html`<details><summary>${countOf(counted.length, 'submission')} used late ${units}, ${none}
 ${none === 1 ? 'has' : 'have'} none left</summary>${scrolling('Late days', html`<table><thead><tr>
-<th scope="col">Submission</th><th scope="col" class="number">Late days used</th>
+<th scope="col">Submission</th><th scope="col" class="number">Late ${units} used</th>
 <th scope="col" class="number">Left</th></tr></thead><tbody>${counted.map(({entry, used, left}) => (
   html`<tr><th scope="row">${linkTo(entry, '')}</th><td class="number">${used}</td>
 <td class="number">${left}</td></tr>`))}</tbody></table>`)}</details>`;

@@ -2,14 +2,15 @@
  * The zip that an instructor uploads to Gradescope: two scripts, the kit with its reference and its
  * hidden tests, and what this assignment grades.
  *
- * Promises: holds no file that is not the kit's own (no packages, no results, no hidden folders);
- * the same kit and settings give the same bytes.
+ * Promises: holds only the kit's files and the course's own tests (no packages, no results, no
+ * hidden folders); the same kit and settings give the same bytes.
  * Read next: setup.sh, run_autograder; settings.ts.
  */
 import {zipSync} from 'fflate';
 import type {Zippable} from 'fflate';
 import fs from 'node:fs';
 import path from 'node:path';
+import {allCourseTests} from '../../../../handout/course-test-files';
 import {kitLockText, LOCK_FILE} from '../../../../handout/kit-lock';
 import {root} from '../../../../host/register.js';
 import type {AutograderSettings} from './settings';
@@ -35,6 +36,7 @@ export function autograderZip(settings: AutograderSettings): Buffer {
   for (const file of [...FILES, ...FOLDERS.flatMap(filesBelow)]) {
     add(file, bytesOf(path.join(root, file)), PLAIN);
   }
+  for (const [file, content] of allCourseTests()) add(file, content, PLAIN);
   add(LOCK_FILE, Buffer.from(kitLockText()), PLAIN);
   add('autograder.json', Buffer.from(`${JSON.stringify(settings, null, 2)}\n`), PLAIN);
   return Buffer.from(zipSync(entries, {level: 9}));

@@ -3,7 +3,8 @@
  *
  * Read next: autograder-zip.ts, which writes it; instructor/grade-one.ts, which reads it.
  */
-import fs from 'node:fs';
+import {readGivenFile} from '../../../lists/given-file';
+import {readJson} from '../../../lists/json-text';
 import type {Policy} from '../../../policy';
 
 export interface AutograderSettings {
@@ -20,5 +21,5 @@ export interface AutograderSettings {
 export const RESERVE_SECONDS = 60;
 
 export function readSettings(file: string): AutograderSettings {
-  return JSON.parse(fs.readFileSync(file, 'utf8')) as AutograderSettings;
+  return readJson(readGivenFile(file, 'json')) as AutograderSettings;
 }

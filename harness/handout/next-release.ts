@@ -1,0 +1,118 @@
+/**
+ * The files of a release: a fresh copy, changed so that it never meets a student's work.
+ *
+ * Promises: every file that an earlier release put into `skeleton/` stays byte for byte. If the kit
+ * has another text for it now, that text goes to `unlocked/` or `revised/`.
+ * Read next: copy-files.ts; write-copy.ts.
+ */
+import {isDeepStrictEqual} from 'node:util';
+import {kitBuild} from '../parts/build';
+import type {KitPath} from '../parts/declaration';
+import {CARRIED_TESTS} from '../scenario/course-tests';
+import {folderOf} from '../scenario/labs';
+import {releaseNotesFile} from '../scenario/release-notes';
+import {wrap} from '../world/text-layout';
+import {isUnlocked} from './choice';
+import type {Choice} from './choice';
+import {copyFiles} from './copy-files';
+import type {CopyFiles} from './copy-files';
+import {readCopyRecord} from './releases';
+import type {LastRelease} from './releases';
+
+export interface NextRelease {
+  /** This is the last release's number if nothing has changed. */
+  readonly number: number;
+  readonly isNew: boolean;
+  readonly files: CopyFiles;
+  /** Sentences for students. */
+  readonly changes: readonly string[];
+}
+
+export const SKELETON = 'skeleton/';
+const WIDTH = 98;
+
+export function nextRelease(choice: Choice, last?: LastRelease): NextRelease {
+  const kept = new Map([...last?.files ?? []].filter(([file]) => file.startsWith(SKELETON)));
+  const files = new Map(copyFiles(choice, kept));
+  for (const [file, content] of kept) {
+    const fresh = files.get(file);
+    const name = file.slice(SKELETON.length);
+    if (fresh !== undefined && !isSameText(fresh, content)) {
+      files.set(`${isUnlocked(choice, name) ? 'unlocked' : 'revised'}/${name}`, fresh);
+    }
+    files.set(file, content);
+  }
+  const changed = changedFiles(last?.files ?? new Map(), files);
+  if (last !== undefined && changed.length === 0) {
+    return {number: last.number, isNew: false, files, changes: []};
+  }
+  const number = (last?.number ?? 0) + 1;
+  const changes = [
+    ...choice.labs.filter(lab => last?.labs.includes(lab.number) !== true)
+      .map(lab => `New: lab ${lab.number}, ${lab.title} (labs/${folderOf(lab)}/README.md).`),
+    ...last === undefined ? [] : changesSince(last, {choice, files, changed}),
+  ];
+  files.set(releaseNotesFile(number), Buffer.from(releaseNotes(number, changes)));
+  return {number, isNew: true, changes, files: new Map([...files].sort(byName))};
+}
+
+function byName([a]: readonly [string, Buffer], [b]: readonly [string, Buffer]): number {
+  return a < b ? -1 : 1;
+}
+
+/** Git stores text with Unix line ends, whatever the kit's checkout has. */
+function isSameText(one: Buffer, other: Buffer): boolean {
+  const unix = (bytes: Buffer): string => bytes.toString('latin1').replaceAll('\r\n', '\n');
+  return one.equals(other) || unix(one) === unix(other);
+}
+
+function changedFiles(before: CopyFiles, now: CopyFiles): readonly KitPath[] {
+  return [...new Set([...before.keys(), ...now.keys()])].filter(file => {
+    const [one, other] = [before.get(file), now.get(file)];
+    return one === undefined || other === undefined || !isSameText(one, other);
+  });
+}
+
+interface Difference {
+  readonly choice: Choice;
+  readonly files: CopyFiles;
+  readonly changed: readonly KitPath[];
+}
+
+function changesSince(last: LastRelease, {choice, files, changed}: Difference): readonly string[] {
+  const below = (folder: string): readonly string[] =>
+    changed.filter(file => file.startsWith(`${folder}/`));
+  const packageOf = (copy: CopyFiles): string => copy.get('package.json')?.toString() ?? '{}';
+  const {course} = readCopyRecord(packageOf(last.files));
+  const ofLabs = choice.labs.filter(({number}) => last.labs.includes(number)).flatMap(lab => {
+    const [before, now] = [course?.[lab.number], choice.course?.[lab.number]];
+    const tests = ['tests', CARRIED_TESTS].flatMap(folder => below(`${folder}/${folderOf(lab)}`));
+    return [
+      ...tests.length === 0 ? [] : ['has changed tests'],
+      ...before?.due === now?.due ? [] : [now?.due ? `is now due ${now.due}` : 'has no due date'],
+      ...now === undefined || now.points === (before ?? lab).points
+        ? [] : [`is now worth ${now.points} points`],
+      ...isDeepStrictEqual(before?.late, now?.late) ? [] : ['has a new rule for late work'],
+    ].map(change => `Lab ${lab.number} ${change}.`);
+  });
+  const beside = (folder: string, sentence: (own: string) => string): readonly string[] =>
+    below(folder).filter(file => files.has(file))
+      .map(file => `${file} ${sentence(SKELETON + file.slice(folder.length + 1))}`);
+  return [
+    ...ofLabs,
+    ...beside('unlocked', own => `is a finished solution. To go on with it, copy it to ${own}.`),
+    ...beside('revised', own => `is a newer version of the given ${own}. Compare it with yours.`),
+    ...last.kit === kitBuild() ? [] : [`The kit is now ${kitBuild()}.`],
+    ...changed.includes('package-lock.json') ? ['The packages have changed: run npm ci.'] : [],
+  ];
+}
+
+function releaseNotes(number: number, changes: readonly string[]): string {
+  const points = changes.length === 0 ? ['Pages or settings of the copy have changed.'] : changes;
+  return `# Release ${number}
+
+${points.map(point => `- ${wrap(point, WIDTH).join('\n  ')}`).join('\n')}
+
+Leave this file here and hand it in with the rest. It tells the grader which release you have.
+`;
+}
