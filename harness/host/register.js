@@ -1,9 +1,9 @@
 /**
  * Lets Node run the kit's TypeScript: a file is compiled once, and the result is kept.
  *
- * Promises: a file is compiled again only when its text, the compiler or the options changed; the
- * output carries its source map, so stacks, breakpoints and coverage speak of .ts lines. Types are
- * not checked here (`flotilla test` checks them beside the run).
+ * Promises: a text is compiled again only when the compiler or the options changed, so copies of a
+ * file share one result. The output carries its source map, so stacks, breakpoints and coverage
+ * speak of .ts lines. Types are not checked here (`flotilla test` checks them beside the run).
  * This file, compiler.js and folders.js are JavaScript because nothing can compile them. Every
  * program of the kit loads this file first, so an old Node.js must be able to read it (see
  * node-version.js).
@@ -11,24 +11,22 @@
 'use strict';
 require('./node-version.js').refuseOldNode();
 
-const crypto = require('node:crypto');
 const fs = require('node:fs');
 const Module = require('node:module');
 const path = require('node:path');
 
 const {compileText, compilerOptions, root} = require('./compiler.js');
-const {cacheFolder} = require('./folders.js');
 const {findFormerPaths} = require('./former-paths.js');
 const {refuseMissingPackages} = require('./installed-packages.js');
-const {rename} = require('../system/held-files.js');
-const {removeFolder} = require('../system/remove-folder.js');
+const {cacheFileFor, readCached, writeCached} = require('../system/disk-cache.js');
 
 refuseMissingPackages(['typescript', 'ts-node', '@cspotcode/source-map-support']);
 
 const salt = JSON.stringify([
-  compilerOptions, 'cache 4',
+  compilerOptions, 'cache 5',
   require('typescript/package.json').version, require('ts-node/package.json').version,
 ]);
+const SOURCE_MAP = '//# sourceMappingURL=data:application/json;charset=utf-8;base64,';
 const outputs = new Map();
 
 /** The JavaScript of a .ts file, from the cache if its text is known. Throws on a syntax error. */
@@ -36,22 +34,36 @@ function compile(file) {
   const source = fs.readFileSync(file, 'utf8');
   const known = outputs.get(file);
   if (known && known.source === source) return known.code;
-  const cached = cachedAs(file, source);
-  let code;
-  try {
-    code = fs.readFileSync(cached, 'utf8');
-  } catch {
-    code = compileAround(file, source) || compileText(source, file);
-    keep(cached, code);
+  const cached = cachedAs(source);
+  let nameless = readCached(cached) || compileAround(file, source);
+  if (nameless === undefined) {
+    writeCached(cached, nameless = withoutName(compileText(source, file)));
   }
+  const code = withName(nameless, file);
   outputs.set(file, {source, code});
   return code;
 }
 
-function cachedAs(file, source) {
-  const key = crypto.createHash('sha1').update(salt).update(file).update('\0').update(source)
-    .digest('hex');
-  return path.join(cacheFolder, `${key}.js`);
+function cachedAs(source) {
+  return cacheFileFor([salt, source]);
+}
+
+/** Cuts the opening brace and the file's name out of the source map. `withName` puts them back. */
+function withoutName(code) {
+  const at = code.lastIndexOf(SOURCE_MAP) + SOURCE_MAP.length;
+  const {version, names, sourcesContent, mappings} =
+    JSON.parse(Buffer.from(code.slice(at), 'base64').toString('utf8'));
+  const rest = JSON.stringify({version, names, mappings, sourcesContent}).slice(1);
+  return code.slice(0, at) + Buffer.from(rest).toString('base64');
+}
+
+/** Two texts in base64 can be joined if the first has a multiple of three bytes. */
+function withName(code, file) {
+  const at = code.lastIndexOf(SOURCE_MAP) + SOURCE_MAP.length;
+  const name = JSON.stringify(file);
+  const start = `{"file":${name},"sources":[${name}],`;
+  const padded = start + ' '.repeat(3 - Buffer.byteLength(start) % 3);
+  return code.slice(0, at) + Buffer.from(padded).toString('base64') + code.slice(at);
 }
 
 /**
@@ -64,7 +76,7 @@ function compileAround(file, source) {
   const asked = fs.readdirSync(folder).map(name => path.join(folder, name));
   for (const one of asked) {
     const text = one === file ? source : textOf(one);
-    if (text === undefined || one !== file && fs.existsSync(cachedAs(one, text))) continue;
+    if (text === undefined || one !== file && fs.existsSync(cachedAs(text))) continue;
     sources.set(one, text);
     for (const [, to] of text.matchAll(/ from '(\.[^']+)'/g)) {
       const imported = path.join(path.dirname(one), `${to}.ts`);
@@ -83,7 +95,7 @@ const COMPILED_TOGETHER = 200;
  */
 function compileAhead(files) {
   const texts = [...new Set(files)].map(file => [file, textOf(file)])
-    .filter(([file, text]) => text !== undefined && !fs.existsSync(cachedAs(file, text)));
+    .filter(([, text]) => text !== undefined && !fs.existsSync(cachedAs(text)));
   for (let n = 0; n < texts.length; n += COMPILED_TOGETHER) {
     compileTogether(new Map(texts.slice(n, n + COMPILED_TOGETHER)));
   }
@@ -91,8 +103,11 @@ function compileAhead(files) {
 
 function compileTogether(sources) {
   const {compileNatively} = require('../system/native-compiler.js');
-  const made = compileNatively(sources);
-  for (const [file, code] of made) keep(cachedAs(file, sources.get(file)), code);
+  const made = new Map();
+  for (const [file, code] of compileNatively(sources)) {
+    made.set(file, withoutName(code));
+    writeCached(cachedAs(sources.get(file)), made.get(file));
+  }
   return made;
 }
 
@@ -103,18 +118,6 @@ function textOf(file) {
     return fs.readFileSync(file, 'utf8');
   } catch {
     return undefined;
-  }
-}
-
-/** Writes beside and renames, so that a reader never sees half a file. A full disk is no error. */
-function keep(cached, code) {
-  const beside = `${cached}.${process.pid}`;
-  try {
-    fs.mkdirSync(cacheFolder, {recursive: true});
-    fs.writeFileSync(beside, code);
-    rename(beside, cached);
-  } catch {
-    removeFolder(beside);
   }
 }
 

@@ -38,7 +38,7 @@ describe('a lab in a kit that somebody has changed', () => {
     it(`runs tests in mocha's own words, ${how}, beside its scenarios`, () => {
       fs.writeFileSync(path.join(kit, 'tests/1-log/99-mine.spec.ts'), `${words}${MIXED}`);
       const {stdout, status} = spawnSync(process.execPath, [program(), 'test', 'log'], {
-        encoding: 'utf8', env: environment(),
+        encoding: 'utf8',
       });
       expect(stdout).to.include('✔ has a test that passes')
         .and.include('✘ 1) has a test that fails').and.include('✔ a scenario beside them')
@@ -52,9 +52,7 @@ describe('a lab in a kit that somebody has changed', () => {
     fs.rmSync(path.join(kit, 'tests/1-log/99-mine.spec.ts'));
     const tomorrow = new Date(Date.now() + 86_400_000);
     fs.utimesSync(path.join(kit, 'harness/system/wrong-use.ts'), tomorrow, tomorrow);
-    const child = spawn(process.execPath, [program(), 'test', 'log', '--watch'], {
-      env: environment(),
-    });
+    const child = spawn(process.execPath, [program(), 'test', 'log', '--watch']);
     let out = '';
     await new Promise<void>(resolve => {
       child.stdout.setEncoding('utf8').on('data', (text: string) => {
@@ -67,6 +65,4 @@ describe('a lab in a kit that somebody has changed', () => {
   });
 
   const program = (): string => path.join(kit, 'harness/cli/flotilla.js');
-  const environment = (): NodeJS.ProcessEnv =>
-    ({...process.env, FLOTILLA_CACHE: path.join(kit, 'cache')});
 });

@@ -37,7 +37,8 @@ describe('the way from a saved file to the verdict', () => {
   it('compiles the saved file and no other', () => {
     countsOf(mine.path);
     const log = path.join(mine.path, 'log.ts');
-    fs.appendFileSync(log, '// Saved again.\n');
+    // The folder's name makes the text new to the cache.
+    fs.appendFileSync(log, `// Saved again in ${mine.path}.\n`);
     expect(countsOf(mine.path).compiled).to.deep.equal([log]);
     expect(countsOf(mine.path).compiled).to.deep.equal([]);
   });

@@ -34,12 +34,25 @@ describe('files that are compiled ahead', () => {
   });
 
   it('take one call, wherever they lie, and none when they are needed', () => {
-    const files = ['one', 'two', 'three'].map(name => file(name, `export const a = '${name}';\n`));
+    // The folder's name makes each text new to the cache.
+    const files = ['one', 'two', 'three']
+      .map(name => file(name, `export const a = '${name}'; // ${folder}\n`));
     compileAhead(files);
     expect(calls).to.deep.equal([files]);
     expect(compile(files[1]!)).to.include('\'two\'');
     compileAhead(files);
     expect(calls).to.have.length(1);
+  });
+
+  it('are not compiled again in another place, and stacks name that place', () => {
+    const text = `// ${folder}\n\nexport const stack = new Error().stack;\n`;
+    compile(file('original', text));
+    calls.length = 0;
+    for (const name of ['a', 'ab', 'abc', 'C# für alle']) {
+      const copy = file(name, text);
+      expect((require(copy) as {stack: string}).stack).to.include(`${copy}:3:`);
+    }
+    expect(calls).to.deep.equal([]);
   });
 
   it('may have a mistake, which is said when they are needed', () => {
