@@ -26,7 +26,7 @@ async function run(folder: string): Promise<void> {
   const port = await freePorts(2 * SERVERS);
   const ports = Array.from({length: SERVERS}, (_, n) => port + n);
   const cluster = spawn(process.execPath, [
-    path.join(__dirname, 'flotilla.js'), 'cluster', '--servers', String(SERVERS), '--port',
+    require.resolve('../../cli/flotilla.js'), 'cluster', '--servers', String(SERVERS), '--port',
     String(port), '--server-port', String(port + SERVERS), '--data', data,
     '--subject', 'reference', '--plain',
   ], {stdio: ['pipe', 'pipe', 'inherit']});
