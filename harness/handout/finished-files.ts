@@ -11,6 +11,7 @@ import path from 'node:path';
 import ts from 'typescript';
 import {root} from '../host/register.js';
 import {folderOf} from '../scenario/labs';
+import {cachedOnDisk} from '../system/disk-cache.js';
 import type {Choice, OwnedFile} from './choice';
 import {sealedBuild} from './sealed/sealed-build';
 
@@ -57,9 +58,10 @@ function isAskedBy({name, lab}: Unwritten, {unlocked}: Choice): boolean {
 
 /** What a file of a lab that is left out declares: the given half of a server speaks of it. */
 export function declarationsOf(file: string): string {
-  const {outputText} = ts.transpileDeclaration(parse('skeleton', file).text, {
-    fileName: file, compilerOptions: {removeComments: true, strict: true},
-  });
+  const text = fs.readFileSync(path.join(root, 'skeleton', file), 'utf8');
+  const options = {fileName: file, compilerOptions: {removeComments: true, strict: true}};
+  const outputText = cachedOnDisk(['declarations', ts.version, JSON.stringify(options), text],
+    () => ts.transpileDeclaration(text, options).outputText);
   return `/** What ${file} declares. Its lab is not part of this copy. */\n${outputText}`;
 }
 

@@ -9,6 +9,8 @@ const EMPTY = 0;
 /** A place that was taken out: a search goes on behind it. */
 const GONE = -1;
 const SLOTS_AT_FIRST = 2 ** 16;
+/** Growing copies every entry, so the table grows in few steps. */
+const GROWTH = 4;
 
 export class PlacesByHash {
   private hashes = new Float64Array(SLOTS_AT_FIRST);
@@ -46,10 +48,11 @@ export class PlacesByHash {
 
   private grow(): void {
     const {hashes, places} = this;
-    this.hashes = new Float64Array(places.length * 2);
-    this.places = new Int32Array(places.length * 2);
+    this.hashes = new Float64Array(places.length * GROWTH);
+    this.places = new Int32Array(places.length * GROWTH);
     this.used = 0;
-    for (const [slot, place] of places.entries()) {
+    for (let slot = 0; slot < places.length; slot++) {
+      const place = places[slot]!;
       if (place !== EMPTY && place !== GONE) this.set(hashes[slot]!, place - 1);
     }
   }

@@ -29,9 +29,17 @@ export interface Found {
 type Tokens = Uint32Array;
 
 /** A text is taken apart once, however often it is asked for. */
-const waysByText = new Map<string, readonly Tokens[]>();
-const numbersByToken = new Map<string, number>();
-const tokensByNumber: string[] = [];
+const tokensByText = new Map<string, Tokens>();
+/** The same for code, without its types and comments. */
+const bareTokensByText = new Map<string, Tokens>();
+
+/** Formatters put commas and semicolons as they like, so these are dropped. All quotes are one. */
+const DROPPED = -1;
+const tokensByNumber = ['\''];
+const numbersByToken = new Map<string, number>([
+  ...[...',;*/'].map(token => [token, DROPPED] as const),
+  ...[...'\'"`'].map(token => [token, 0] as const),
+]);
 
 export class TokenWindows {
   private readonly places = new PlacesByHash();
@@ -96,30 +104,23 @@ const COMPILED_TOGETHER = 200;
  * time that they take one by one.
  */
 export function readAhead(textsBySource: ReadonlyMap<string, string>): void {
-  const code = [...textsBySource].filter(([source, text]) =>
-    isCode(source) && !waysByText.has(keyOf(source, text)));
-  for (let n = 0; n < code.length; n += COMPILED_TOGETHER) {
-    const sources = new Map(code.slice(n, n + COMPILED_TOGETHER));
-    for (const [source, bare] of compileNatively(sources, {isBare: true})) {
-      const text = sources.get(source)!;
-      waysByText.set(keyOf(source, text), [numbersOf(text), numbersOf(bare)]);
+  const code = [...textsBySource].filter(([source]) => isCode(source)).map(([, text]) => text);
+  const texts = [...new Set(code)].filter(text => !bareTokensByText.has(text));
+  for (let n = 0; n < texts.length; n += COMPILED_TOGETHER) {
+    // The compiler needs no names here, so each text is its own key.
+    const sources = new Map(texts.slice(n, n + COMPILED_TOGETHER).map(text => [text, text]));
+    for (const [text, bare] of compileNatively(sources, {isBare: true})) {
+      bareTokensByText.set(text, numbersOf(bare));
     }
   }
 }
 
 /** As it stands, and if it is code, without types and comments. */
 function waysToRead(source: string, text: string): readonly Tokens[] {
-  const key = keyOf(source, text);
-  let ways = waysByText.get(key);
-  if (ways === undefined) {
-    ways = [numbersOf(text), ...isCode(source) ? [numbersOf(compiled(text))] : []];
-    waysByText.set(key, ways);
-  }
-  return ways;
-}
-
-function keyOf(source: string, text: string): string {
-  return `${isCode(source)} ${text}`;
+  if (!isCode(source)) return [numbersOf(text)];
+  let bare = bareTokensByText.get(text);
+  if (bare === undefined) bareTokensByText.set(text, bare = numbersOf(compiled(text)));
+  return [numbersOf(text), bare];
 }
 
 /** Factors of two sums; each window's sum follows from that of the window before it. */
@@ -154,20 +155,21 @@ function spread(token: number, factor: number): number {
 }
 
 function numbersOf(text: string): Tokens {
-  return Uint32Array.from(tokensOf(text), token => {
-    let number = numbersByToken.get(token);
-    if (number === undefined) {
-      numbersByToken.set(token, number = tokensByNumber.length);
-      tokensByNumber.push(token);
-    }
-    return number;
-  });
+  let tokens = tokensByText.get(text);
+  if (tokens === undefined) tokensByText.set(text, tokens = tokenize(text));
+  return tokens;
 }
 
-/** One kind of quote, and no comma or semicolon: formatters put them as they like. */
-function tokensOf(text: string): readonly string[] {
-  return (text.match(TOKEN) ?? []).filter(token => !/^[,;*/]$/.test(token))
-    .map(token => (/^["`]$/.test(token) ? '\'' : token));
+function tokenize(text: string): Tokens {
+  const words = text.match(TOKEN) ?? [];
+  const tokens = new Uint32Array(words.length);
+  let count = 0;
+  for (const word of words) {
+    let number = numbersByToken.get(word);
+    if (number === undefined) numbersByToken.set(word, number = tokensByNumber.push(word) - 1);
+    if (number !== DROPPED) tokens[count++] = number;
+  }
+  return tokens.subarray(0, count);
 }
 
 function isCode(file: string): boolean {

@@ -8,7 +8,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {compileText} from '../../host/compiler.js';
+import {compile} from '../../host/register.js';
 import {firstLabWith} from '../engine/lab-files';
 import {capture} from './captured';
 import type {Mount} from './confinement';
@@ -102,7 +102,7 @@ function compileOurs(file: string): Compiled {
   const text = fs.readFileSync(file, 'utf8');
   let compiled = ours.get(text);
   if (compiled === undefined) {
-    compiled = {code: withoutFolder(compileText(text, path.join('/', path.basename(file))))};
+    compiled = {code: withoutFolder(compile(file))};
     ours.set(text, compiled);
   }
   return compiled;

@@ -5,30 +5,42 @@
  * mangled. It is JavaScript, and valid as a .ts file, so it is laid over a submission like any
  * other file. Names that other files or the kit use stay.
  * Hides: how the reference is written. A build still runs like it, so it is not for students.
- * Read next: private-names.ts.
+ * Builds take seconds to make, so they are kept in the kit's cache.
+ * Read next: minified.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {minify_sync} from 'terser';
-import ts from 'typescript';
+import {packageFolder} from '../../host/folders.js';
 import {root} from '../../host/register.js';
+import {digestKitFiles} from '../../parts/build';
+import {listKitFiles, toKitPath} from '../../parts/kit-files';
 import {allLabs, needsOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
-import {PrivateNames} from './private-names';
+import {computedOnce} from '../../system/computed-once';
+import {cachedOnDisk} from '../../system/disk-cache.js';
 
 const reference = path.join(root, 'reference');
-const builds = new Map<string, string>();
-const known: {names?: PrivateNames} = {};
+
+/** A build depends on the code that makes it, and on the types that its files import. */
+const BUILD_INPUTS = [
+  'harness/handout/sealed', 'harness/raft', 'reference', 'package.json', 'tsconfig.json',
+  'tsconfig.reference.json',
+];
+const BUILD_TOOLS = ['terser', 'typescript'];
+
+const buildInputs = computedOnce((): readonly string[] => [
+  digestKitFiles(BUILD_INPUTS.flatMap(listKitFiles)),
+  ...BUILD_TOOLS.map(name =>
+    fs.readFileSync(path.join(packageFolder(name), 'package.json'), 'utf8')),
+]);
+
+const referenceBuilds = computedOnce((): ReadonlyMap<string, string> =>
+  buildsOf(textsOf(buildableFiles(allLabs()))));
 
 /** @param file as a lab names it: 'log.ts'. @returns JavaScript that is valid as a .ts file. */
 export function sealedBuild(file: string): string {
-  let build = builds.get(file);
-  if (build === undefined) {
-    const files = buildableFiles(allLabs());
-    if (!files.includes(file)) throw new Error(`no file of a lab is called ${file}`);
-    known.names ??= new PrivateNames(textsOf(files));
-    builds.set(file, build = buildOf(path.join(reference, file), known.names));
-  }
+  const build = referenceBuilds().get(path.join(reference, file));
+  if (build === undefined) throw new Error(`no file of a lab is called ${file}`);
   return build;
 }
 
@@ -50,34 +62,15 @@ export function standInsFor(lab: Lab): ReadonlyMap<string, string> {
  * @param texts what is in the files, by absolute path; so are the builds.
  */
 export function buildsOf(texts: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
-  const names = new PrivateNames(texts);
-  return new Map([...texts.keys()].map(file => [file, buildOf(file, names)]));
-}
-
-function buildOf(file: string, names: PrivateNames): string {
-  return mangled(withoutTypes(names.without(file)));
+  const inputs = [...texts].flatMap(([file, text]) => [toKitPath(file), text]);
+  const builds = JSON.parse(cachedOnDisk([...buildInputs(), ...inputs], () => {
+    const {minifyTogether} = require('./minified') as typeof import('./minified');
+    return JSON.stringify(minifyTogether(texts));
+  })) as readonly string[];
+  return new Map([...texts.keys()].map((file, n) => [file, builds[n]!]));
 }
 
 /** Nothing imports a student's tests, so nothing needs to stand in for them. */
 function buildableFiles(labs: readonly Lab[]): readonly string[] {
   return labs.flatMap(lab => lab.files.map(({file}) => file)).filter(file => !file.includes('/'));
-}
-
-function withoutTypes(text: string): string {
-  return ts.transpileModule(text, {
-    compilerOptions: {
-      target: ts.ScriptTarget.ES2023, module: ts.ModuleKind.ESNext, removeComments: true,
-    },
-  }).outputText;
-}
-
-function mangled(code: string): string {
-  const {code: text} = minify_sync(code, {
-    module: true, ecma: 2020, sourceMap: false,
-    // Twice, since what the first pass inlines leaves more to inline.
-    compress: {passes: 2}, mangle: {toplevel: true},
-    format: {comments: false, ascii_only: true},
-  });
-  if (text === undefined) throw new Error('terser gave no code');
-  return `${text}\n`;
 }
