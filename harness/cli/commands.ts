@@ -21,7 +21,7 @@ export function addCommands(program: Command, named?: string): void {
   addCourseCommands(program);
   if (program.commands.some(command => command.name() === named)) return;
   const {allParts} = require('../parts/all-parts') as typeof import('../parts/all-parts');
-  for (const part of allParts().filter(({addCommands: add}) => add !== addCourseCommands)) {
+  for (const part of allParts().filter(({name}) => name !== 'course')) {
     program.commandsGroup(HEADINGS[part.audience]);
     part.addCommands?.(program);
   }

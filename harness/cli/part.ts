@@ -3,8 +3,8 @@
  *
  * Read next: parts/declaration.ts.
  */
-import {addCourseCommands} from './course-commands';
 import type {Part} from '../parts/declaration';
+import type * as Commands from './course-commands';
 
 export const part: Part = {
   name: 'course',
@@ -25,7 +25,8 @@ export const part: Part = {
     ['harness/cli'],
   ],
   needs: ['simulator'],
-  addCommands: addCourseCommands,
+  addCommands: program =>
+    (require('./course-commands') as typeof Commands).addCourseCommands(program),
   packages: ['@types/mocha', '@types/node', 'chai', 'fast-check', 'nyc', 'sinon'],
   inSandbox: ['harness/guests', 'harness/raft'],
   decidesVerdicts: ['harness/scenario/door.js', 'harness/world/door.js'],

@@ -4,7 +4,7 @@
  * Read next: parts/declaration.ts.
  */
 import type {Part} from '../parts/declaration';
-import {addInstructorsCommands} from './commands';
+import type * as Commands from './commands';
 
 export const part: Part = {
   name: 'instructor',
@@ -19,7 +19,8 @@ export const part: Part = {
     ['harness/instructor'],
   ],
   needs: ['tutor'],
-  addCommands: addInstructorsCommands,
+  addCommands: program =>
+    (require('./commands') as typeof Commands).addInstructorsCommands(program),
   decidesVerdicts: ['harness/grade/engine', 'harness/grade/sandbox', 'harness/grade/verdicts'],
   nondeterministic: {
     'harness/course-folder/new-course.ts': 'It draws the secret of a new course.',

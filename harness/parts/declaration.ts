@@ -25,7 +25,10 @@ export interface Part {
   readonly needs: readonly string[];
   /** A students' copy has the part only if it has the lab with this number. */
   readonly onlyWithLab?: number;
-  /** Adds its commands. It may extend those of parts that it needs, except the course's. */
+  /**
+   * Adds its commands. It may extend those of parts that it needs, except the course's. It loads
+   * them only when it is called, because each worker of the grader reads the declarations.
+   */
   readonly addCommands?: (program: Command) => void;
   /** Packages that it uses without importing them, such as programs that it starts. */
   readonly packages?: readonly string[];

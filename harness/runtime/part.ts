@@ -4,7 +4,7 @@
  * Read next: parts/declaration.ts.
  */
 import type {Part} from '../parts/declaration';
-import {addClusterCommand} from './commands';
+import type * as Commands from './commands';
 
 export const part: Part = {
   name: 'cluster',
@@ -12,6 +12,6 @@ export const part: Part = {
   layers: [['harness/runtime']],
   needs: ['course'],
   onlyWithLab: 7,
-  addCommands: addClusterCommand,
+  addCommands: program => (require('./commands') as typeof Commands).addClusterCommand(program),
   nondeterministic: {'harness/runtime': 'These servers run on real clocks and sockets.'},
 };

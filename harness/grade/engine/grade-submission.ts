@@ -11,6 +11,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {standInsFor} from '../../handout/sealed/sealed-build';
 import {ProcessHost} from '../../host/process-host';
 import {protocolOf} from '../../scenario/definition';
 import {needsOf} from '../../scenario/labs';
@@ -47,6 +48,8 @@ export interface GradingOptions {
   /** Where the submission is unpacked, for as long as it is graded. */
   readonly workFolder: string;
   readonly sandbox: SandboxOptions;
+  /** The kit's version and build, if the caller knows them already. */
+  readonly kit?: string;
   /** Names of the scenarios to run, if not all of them: how the grader's own tests stay short. */
   readonly only?: readonly string[];
   /** Wall-clock ms for one answer of a sandbox, if not the backstop: for the same reason. */
@@ -174,7 +177,7 @@ class Grading {
     lab: Lab, tasks: readonly Task[], folder: string,
   ): Promise<readonly Finding[]> {
     const stage = await this.sandbox.open(folder);
-    const overlay = Object.fromEntries([...buildsBefore(lab)].map(([file, text]) =>
+    const overlay = Object.fromEntries([...standInsFor(lab)].map(([file, text]) =>
       [file, stage.add(file, text).file]));
     await stage.compile();
     const subject = {...stage.subject, overlay};
@@ -220,7 +223,7 @@ class Grading {
 
   private foundIn({findings, taken, ...found}: Found): SubmissionFound {
     return {
-      kit: kitBuild(), sandbox: this.sandbox.report, ...found, slips: [],
+      kit: this.options.kit ?? kitBuild(), sandbox: this.sandbox.report, ...found, slips: [],
       digest: taken?.digest ?? '', files: [...taken?.texts.keys() ?? []],
       passedOver: taken?.passedOver ?? [], labFiles: taken === undefined ? {} : labFilesOf(taken),
       ...remarksOnFiles(taken), labs: findings.map(labFound),
@@ -248,13 +251,6 @@ interface Ran {
 interface Found extends Ran {
   readonly refused?: string;
   readonly taken?: Taken;
-}
-
-/** Loaded only when it is needed: it takes a compiler and a minifier with it. */
-function buildsBefore(lab: Lab): ReadonlyMap<string, string> {
-  const {standInsFor} = require('../../handout/sealed/sealed-build') as
-    typeof import('../../handout/sealed/sealed-build');
-  return standInsFor(lab);
 }
 
 /**

@@ -177,7 +177,7 @@ class ClassRun {
     submissions: readonly Submission[], damaged: readonly number[],
   ): Promise<void> {
     const {policy, watcher, signal, force, scenarios} = this.options;
-    const {run: {labs, kitDigest: digest}, report, sandbox, known, pool} = this.means;
+    const {run: {labs, kit, kitDigest: digest}, report, sandbox, known, pool} = this.means;
     const {outFolder, verdictsFolder = path.join(outFolder, VERDICTS)} = this.options;
     const asked = {labs, standIns: policy.standIns !== false};
     watcher?.onStart?.({
@@ -191,7 +191,7 @@ class ClassRun {
       keysDone: force === true ? [] : keysDone(known.of(submission.name), asked),
     }));
     const orders = {
-      labs, policy, kitDigest: digest, sandbox: {...sandbox, expected: report.tier},
+      labs, policy, kit, kitDigest: digest, sandbox: {...sandbox, expected: report.tier},
       verdicts: {
         folder: verdictsFolder, rooms: verdictRoomsDigest(), force: force === true,
         ...report.tier === 4 ? {seal: crypto.randomUUID()} : {},

@@ -15,6 +15,8 @@ export interface WorkerOrders {
   /** By number. */
   readonly labs: readonly number[];
   readonly policy: Policy;
+  /** The kit's version and build, which each worker would otherwise work out again. */
+  readonly kit: string;
   readonly kitDigest: string;
   readonly sandbox: SandboxOptions;
   /** Names of the scenarios to run, if not all of them. */

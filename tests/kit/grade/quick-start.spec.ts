@@ -31,4 +31,13 @@ describe('grading begins soon', () => {
       expect(loaded.filter(file => NOT_LOADED.test(file))).to.deep.equal([]);
     });
   }
+
+  it('reads the declarations of the parts without loading their commands', () => {
+    const loaded = execFileSync(process.execPath, [
+      '-e', LOAD.replace('argv[2])', 'argv[2]).allParts()'),
+      path.join(root, 'harness/host/register.js'), path.join(root, 'harness/parts/all-parts.ts'),
+    ], {encoding: 'utf8'}).split('\n');
+    expect(loaded).to.include(path.join(root, 'harness/instructor/part.ts'));
+    expect(loaded.filter(file => file.endsWith('commands.ts'))).to.deep.equal([]);
+  });
 });
