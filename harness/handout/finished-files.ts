@@ -9,9 +9,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import ts from 'typescript';
-import {root} from '../host/register.js';
+import {cachedOnDisk, root} from '../host/register.js';
 import {folderOf} from '../scenario/labs';
-import {cachedOnDisk} from '../system/disk-cache.js';
 import type {Choice, OwnedFile} from './choice';
 import {sealedBuild} from './sealed/sealed-build';
 

@@ -3,5 +3,10 @@
 export function compile(file: string): string;
 /** Compiles many files at once, before they are needed. Never throws. */
 export function compileAhead(files: readonly string[]): void;
+/**
+ * Returns the text for these inputs, and calls `make` only if no process has made it before.
+ * @param inputs everything that the text depends on, including the code that makes it.
+ */
+export function cachedOnDisk(inputs: readonly string[], make: () => string): string;
 /** The package's folder. */
 export const root: string;

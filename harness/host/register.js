@@ -11,14 +11,17 @@
 'use strict';
 require('./node-version.js').refuseOldNode();
 
+const crypto = require('node:crypto');
 const fs = require('node:fs');
 const Module = require('node:module');
 const path = require('node:path');
 
 const {compileText, compilerOptions, root} = require('./compiler.js');
+const {cacheFolder} = require('./folders.js');
 const {findFormerPaths} = require('./former-paths.js');
 const {refuseMissingPackages} = require('./installed-packages.js');
-const {cacheFileFor, readCached, writeCached} = require('../system/disk-cache.js');
+const {rename} = require('../system/held-files.js');
+const {removeFolder} = require('../system/remove-folder.js');
 
 refuseMissingPackages(['typescript', 'ts-node', '@cspotcode/source-map-support']);
 
@@ -121,6 +124,42 @@ function textOf(file) {
   }
 }
 
+/** The file for a text. `inputs` must include everything that the text depends on. */
+function cacheFileFor(inputs) {
+  const hash = crypto.createHash('sha1');
+  for (const input of inputs) hash.update(`${input.length}\0`).update(input);
+  return `${cacheFolder}${path.sep}${hash.digest('hex')}`;
+}
+
+/** Returns undefined if the text is not in the cache. */
+function readCached(file) {
+  try {
+    return fs.readFileSync(file, 'utf8');
+  } catch {
+    return undefined;
+  }
+}
+
+/** Writes beside and renames, so that a reader never sees half a file. A full disk is no error. */
+function writeCached(file, text) {
+  const beside = `${file}.${process.pid}`;
+  try {
+    fs.mkdirSync(cacheFolder, {recursive: true});
+    fs.writeFileSync(beside, text);
+    rename(beside, file);
+  } catch {
+    removeFolder(beside);
+  }
+}
+
+/** Returns the text for these inputs, and calls `make` only if no process has made it before. */
+function cachedOnDisk(inputs, make) {
+  const file = cacheFileFor(inputs);
+  let text = readCached(file);
+  if (text === undefined) writeCached(file, text = make());
+  return text;
+}
+
 if (!(Module._extensions['.ts'] || {}).flotilla) {
   const load = (module, file) => module._compile(compile(file), file);
   load.flotilla = true;
@@ -134,4 +173,4 @@ if (!(Module._extensions['.ts'] || {}).flotilla) {
   });
 }
 
-module.exports = {compile, compileAhead, root};
+module.exports = {cachedOnDisk, compile, compileAhead, root};

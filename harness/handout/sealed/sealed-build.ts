@@ -11,13 +11,12 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {packageFolder} from '../../host/folders.js';
-import {root} from '../../host/register.js';
+import {cachedOnDisk, root} from '../../host/register.js';
 import {digestKitFiles} from '../../parts/build';
 import {listKitFiles, toKitPath} from '../../parts/kit-files';
 import {allLabs, needsOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {computedOnce} from '../../system/computed-once';
-import {cachedOnDisk} from '../../system/disk-cache.js';
 
 const reference = path.join(root, 'reference');
 
