@@ -4,7 +4,6 @@
  * Read next: parts/declaration.ts.
  */
 import type {Part} from '../parts/declaration';
-import type * as Commands from './course-commands';
 
 export const part: Part = {
   name: 'course',
@@ -25,8 +24,8 @@ export const part: Part = {
     ['harness/cli'],
   ],
   needs: ['simulator'],
-  addCommands: program =>
-    (require('./course-commands') as typeof Commands).addCourseCommands(program),
+  addCommands: program => (require('./course-commands') as typeof import('./course-commands'))
+    .addCourseCommands(program),
   packages: ['@types/mocha', '@types/node', 'chai', 'fast-check', 'nyc', 'sinon'],
   inSandbox: ['harness/guests', 'harness/raft'],
   decidesVerdicts: ['harness/scenario/door.js', 'harness/world/door.js'],

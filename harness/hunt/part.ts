@@ -4,7 +4,6 @@
  * Read next: parts/declaration.ts.
  */
 import type {Part} from '../parts/declaration';
-import type * as Commands from './tutor-commands';
 
 export const part: Part = {
   name: 'tutor',
@@ -15,8 +14,8 @@ export const part: Part = {
     ['harness/hunt'],
   ],
   needs: ['course'],
-  addCommands: program =>
-    (require('./tutor-commands') as typeof Commands).addTutorCommands(program),
+  addCommands: program => (require('./tutor-commands') as typeof import('./tutor-commands'))
+    .addTutorCommands(program),
   nondeterministic: {
     'harness/play/page-server.ts': 'It draws a secret key, and limits how long a request waits.',
     'harness/play/script.js': 'The browser retries a lost connection.',

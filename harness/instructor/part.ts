@@ -4,7 +4,6 @@
  * Read next: parts/declaration.ts.
  */
 import type {Part} from '../parts/declaration';
-import type * as Commands from './commands';
 
 export const part: Part = {
   name: 'instructor',
@@ -19,8 +18,8 @@ export const part: Part = {
     ['harness/instructor'],
   ],
   needs: ['tutor'],
-  addCommands: program =>
-    (require('./commands') as typeof Commands).addInstructorsCommands(program),
+  addCommands: program => (require('./commands') as typeof import('./commands'))
+    .addInstructorsCommands(program),
   decidesVerdicts: ['harness/grade/engine', 'harness/grade/sandbox', 'harness/grade/verdicts'],
   nondeterministic: {
     'harness/course-folder/new-course.ts': 'It draws the secret of a new course.',

@@ -4,7 +4,6 @@
  * Read next: parts/declaration.ts.
  */
 import type {Part} from '../parts/declaration';
-import type * as Commands from './commands';
 
 export const part: Part = {
   name: 'cluster',
@@ -12,6 +11,7 @@ export const part: Part = {
   layers: [['harness/runtime']],
   needs: ['course'],
   onlyWithLab: 7,
-  addCommands: program => (require('./commands') as typeof Commands).addClusterCommand(program),
+  addCommands: program => (require('./commands') as typeof import('./commands'))
+    .addClusterCommand(program),
   nondeterministic: {'harness/runtime': 'These servers run on real clocks and sockets.'},
 };

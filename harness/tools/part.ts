@@ -4,7 +4,6 @@
  * Read next: parts/declaration.ts.
  */
 import type {Part} from '../parts/declaration';
-import type * as Commands from './commands';
 
 export const part: Part = {
   name: 'tools',
@@ -14,7 +13,8 @@ export const part: Part = {
     ['harness/tools'],
   ],
   needs: ['instructor', 'cluster'],
-  addCommands: program => (require('./commands') as typeof Commands).addMakersCommands(program),
+  addCommands: program => (require('./commands') as typeof import('./commands'))
+    .addMakersCommands(program),
   tests: ['tests/kit/compatibility', 'tests/kit/house', 'tests/kit/install', 'tests/kit/mutants'],
   nondeterministic: {
     'harness/tools': 'The tools measure real time, and wait for real servers.',

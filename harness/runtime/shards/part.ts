@@ -4,12 +4,12 @@
  * Read next: parts/declaration.ts.
  */
 import type {Part} from '../../parts/declaration';
-import type * as Commands from './commands';
 
 export const part: Part = {
   name: 'groups',
   audience: 'students',
   layers: [['harness/runtime/shards']],
   needs: ['cluster', 'shards'],
-  addCommands: program => (require('./commands') as typeof Commands).addGroupsCommands(program),
+  addCommands: program => (require('./commands') as typeof import('./commands'))
+    .addGroupsCommands(program),
 };
