@@ -30,7 +30,7 @@ type Tokens = Uint32Array;
 
 /** A text is taken apart once, however often it is asked for. */
 const tokensByText = new Map<string, Tokens>();
-/** The same for code, without its types and comments. */
+/** Code is also taken apart without its types and comments. */
 const bareTokensByText = new Map<string, Tokens>();
 
 /** Formatters put commas and semicolons as they like, so these are dropped. All quotes are one. */

@@ -10,7 +10,6 @@ import {LabFailure} from '../world/lab-failure';
 import type {Bounds, Verdict} from './check';
 import {checkLinearizable, MEMO_LIMIT, STEP_LIMIT} from './check';
 import type {ExplainOptions} from './explain';
-import {explain} from './explain';
 import type {Operation} from './history';
 import type {KvInput, KvOutput, KvState} from './kv-model';
 import {kvModel} from './kv-model';
@@ -37,6 +36,9 @@ export function expectLinearizable(
   operations: readonly KvOperation[], options: ExplainOptions & Bounds = {},
 ): KvVerdict {
   const verdict = checkHistory(operations, options);
+  if (verdict.verdict === 'ok') return verdict;
+  // Most runs have nothing to explain, so they do not load these files.
+  const {explain} = require('./explain') as typeof import('./explain');
   const parts = explain(kvModel, verdict, options);
   if (parts !== null) throw new LabFailure(parts);
   return verdict;
