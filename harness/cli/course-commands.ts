@@ -47,6 +47,18 @@ export function addCourseCommands(program: Command): void {
     .option('--plain', 'no colours, ASCII only')
     .action(lazily(() => require('./explore') as typeof import('./explore'), 'exploreCommand'));
   addRun(program);
+  addHandIn(program);
+}
+
+function addHandIn(program: Command): void {
+  program.command('hand-in')
+    .description('write the zip to hand in, and show its checksum and its points at home')
+    .argument('[labs...]', 'the labs whose tests run (default: all but electives)')
+    .option('--out <file>', 'where the zip goes (default: hand-in.zip)')
+    .option('--subject <subject>', 'the folder to pack (default: skeleton)')
+    .option('--plain', 'ASCII only')
+    .addHelpText('after', '\nThe zip always holds all graded files, whichever labs you name.')
+    .action(lazily(() => require('./hand-in') as typeof import('./hand-in'), 'handInCommand'));
 }
 
 function addRun(program: Command): void {

@@ -16,6 +16,7 @@ export const part: Part = {
     ['harness/guests'],
     ['harness/cluster', 'harness/stories'],
     ['harness/scenario', 'harness/protocols'],
+    ['harness/submission'],
     ['harness/report'],
     // Lab 10 runs boxes on real time, too, and its copies need not have the cluster.
     ['machine.ts', 'orphan-watch.ts', 'real-box.ts', 'server-end.ts', 'server-status.ts']

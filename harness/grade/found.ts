@@ -36,6 +36,8 @@ export interface LabFound {
   readonly title: string;
   /** What its lab.ts says that it is worth. */
   readonly points: number;
+  /** The checksum of the hand-in that it was found in. Older journals lack it. */
+  readonly checksum?: string;
   readonly weights: Weights;
   readonly scenarios: readonly ScenarioFound[];
   /**
@@ -63,11 +65,13 @@ export interface LabFiles {
   readonly digest: string;
   /** ISO 8601: when the newest of them was written, if that is known. */
   readonly writtenAt?: string;
+  /** True if that is the time on the student's clock, written as if it were UTC. */
+  readonly isWallTime?: true;
 }
 
 export interface SubmissionFound extends Pick<Grade,
   'kit' | 'sandbox' | 'digest' | 'refused' | 'files' | 'passedOver' |
-  'renamedFiles' | 'unclearFiles' | 'release' | 'typeErrors' | 'slips' |
+  'renamedFiles' | 'unclearFiles' | 'fileOrigins' | 'release' | 'typeErrors' | 'slips' |
   'times'> {
   /** By number: every lab, whether it was graded or not. */
   readonly labFiles: Readonly<Record<string, LabFiles>>;

@@ -68,6 +68,8 @@ export interface LabGrade {
   readonly title: string;
   readonly points: number;
   readonly pointsMost: number;
+  /** The checksum of the hand-in that counts, as `flotilla hand-in` prints it. */
+  readonly checksum?: string;
   /** The better of the two runs below; `scenarios` are its scenarios. */
   readonly counted: 'own' | 'stand-ins';
   /** Points on the student's own earlier labs. */
@@ -208,6 +210,8 @@ export interface Grade {
   readonly unclearFiles?: readonly string[];
   /** The release of the students' copy that it was written in, if it says so. */
   readonly release?: number;
+  /** Sentences that say which attempt each file is from; absent if all are from one. */
+  readonly fileOrigins?: readonly string[];
   readonly labs: readonly LabGrade[];
   /** Numbers of labs in which others were graded and this submission never was: no 0 points. */
   readonly notGraded?: readonly number[];

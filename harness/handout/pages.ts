@@ -206,8 +206,8 @@ npm test -- ${first?.name ?? ''}
 
 ${rows.join('\n')}
 ${notes(choice) === '' ? '' : `\n${notes(choice).trimEnd()}\n`}
-You edit files in \`skeleton/\`, and that folder is what you hand in. Keep your copy in a private
-repository: others shall have the pleasure, too.
+You edit files in \`skeleton/\`. \`npx flotilla hand-in\` packs them into the zip that you upload.
+Keep your copy in a private repository: others shall have the pleasure, too.
 ${assistantNote(choice)}
 This is kit ${kitBuild()} (\`npx flotilla --version\`). Say so when you report something.
 ${UPDATING}`;

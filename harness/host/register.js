@@ -34,7 +34,7 @@ const outputs = new Map();
 
 /** The JavaScript of a .ts file, from the cache if its text is known. Throws on a syntax error. */
 function compile(file) {
-  const source = fs.readFileSync(file, 'utf8');
+  const source = readSource(file);
   const known = outputs.get(file);
   if (known && known.source === source) return known.code;
   const cached = cachedAs(source);
@@ -45,6 +45,13 @@ function compile(file) {
   const code = withName(nameless, file);
   outputs.set(file, {source, code});
   return code;
+}
+
+/** Reads a file as the grader does: some editors save UTF-16 or Windows-1252. */
+function readSource(file) {
+  const text = fs.readFileSync(file, 'utf8');
+  if (!text.includes('\uFFFD') && !text.slice(0, 2).includes('\0')) return text;
+  return require('../system/saved-text.ts').decodeSavedText(fs.readFileSync(file));
 }
 
 function cachedAs(source) {

@@ -86,7 +86,7 @@ async function run(setup: Setup): Promise<GradedClass> {
   try {
     const earlier = await earlierRounds(setup.submissions, setup.run);
     if (earlier.length > 0) {
-      print('Earlier attempts that may count, since a later one was late, are graded first: ' +
+      print('Earlier attempts are graded first, because a later one is late or unreadable: ' +
         nameList([...earlier.at(-1)!.only]));
     }
     for (const {submissions, only} of earlier) {

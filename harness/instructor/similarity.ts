@@ -6,7 +6,7 @@
  * Read next: similarity/report.ts.
  */
 import fs from 'node:fs';
-import {submissionsIn} from '../grade/intake/submission';
+import {submissionsIn} from '../grade/intake/class-folder';
 import {similarityReport} from '../similarity/report';
 import {similarityCsv, similarityLines} from '../similarity/similarity-text';
 import {leave} from '../cli/leave';

@@ -85,8 +85,14 @@ export function modulesOf(subject: Subject, lab: number): Modules {
   let known = tables.get(subject);
   if (known === undefined) tables.set(subject, known = new Map());
   let modules = known.get(lab);
-  if (modules === undefined) known.set(lab, modules = makeTable(subject, lab));
+  if (modules === undefined) known.set(lab, modules = withBothAccents(makeTable(subject, lab)));
   return modules;
+}
+
+/** macOS may store the 'ü' of a name as two characters, while its import has one. */
+function withBothAccents(modules: Modules): Modules {
+  return Object.fromEntries(Object.entries(modules).flatMap(([name, source]) =>
+    [name, name.normalize('NFC'), name.normalize('NFD')].map(form => [form, source])));
 }
 
 /** The import table of a server that is a process of its own: `npm run cluster`. */

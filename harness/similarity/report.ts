@@ -10,7 +10,8 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {Refused, submissionsIn, take} from '../grade/intake/submission';
+import {submissionsIn} from '../grade/intake/class-folder';
+import {Refused, take} from '../grade/intake/submission';
 import type {Submission} from '../grade/intake/submission';
 import {huntedLab} from '../handout/hunt/hunted-builds';
 import {root} from '../host/register.js';

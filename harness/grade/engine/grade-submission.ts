@@ -18,6 +18,7 @@ import {needsOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {ServedTests} from '../../scenario/served-tests';
 import {kitBuild} from '../../parts/build';
+import {checksumOf} from '../../submission/checksum';
 import {removeFolder} from '../../system/remove-folder.js';
 import type {SubmissionFound} from '../found';
 import type {SandboxReport} from '../grade';
@@ -226,16 +227,18 @@ class Grading {
       kit: this.options.kit ?? kitBuild(), sandbox: this.sandbox.report, ...found, slips: [],
       digest: taken?.digest ?? '', files: [...taken?.texts.keys() ?? []],
       passedOver: taken?.passedOver ?? [], labFiles: taken === undefined ? {} : labFilesOf(taken),
-      ...remarksOnFiles(taken), labs: findings.map(labFound),
+      ...remarksOnFiles(taken),
+      labs: findings.map(lab => ({...labFound(lab), checksum: checksumOf(taken?.digest ?? '')})),
     };
   }
 }
 
 function remarksOnFiles(
-  {renamed = [], unclear = [], release}: Partial<Taken> = {},
-): Pick<SubmissionFound, 'renamedFiles' | 'unclearFiles' | 'release'> {
+  {renamed = [], unclear = [], origins, release}: Partial<Taken> = {},
+): Pick<SubmissionFound, 'renamedFiles' | 'unclearFiles' | 'fileOrigins' | 'release'> {
   return {
     ...release === undefined ? {} : {release},
+    ...origins === undefined ? {} : {fileOrigins: origins},
     ...renamed.length === 0 ? {} : {renamedFiles: renamed},
     ...unclear.length === 0 ? {} : {unclearFiles: unclear},
   };

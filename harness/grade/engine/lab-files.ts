@@ -12,6 +12,7 @@ import path from 'node:path';
 import {allLabs, coreLabs} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import type {LabFiles} from '../found';
+import {pathsImportedBy} from '../intake/imported-names';
 import type {Taken} from '../intake/submission';
 
 const LABS: readonly {readonly number: number; readonly files: readonly string[]}[] =
@@ -32,10 +33,13 @@ export function labFilesOf(
     const hash = crypto.createHash('sha256');
     for (const name of names) hash.update(`${name}\0`).update(texts.get(name) ?? '').update('\0');
     const newest = names.flatMap(name => writtenAt.get(name) ?? []).sort().at(-1);
-    return [number, {
-      digest: hash.digest('hex').slice(0, 16), ...newest === undefined ? {} : {writtenAt: newest},
-    }];
+    return [number, {digest: hash.digest('hex').slice(0, 16), ...timeWritten(newest)}];
   }));
+}
+
+function timeWritten(newest: string | undefined): Omit<LabFiles, 'digest'> {
+  if (newest === undefined) return {};
+  return newest.endsWith('Z') ? {writtenAt: newest} : {writtenAt: `${newest}Z`, isWallTime: true};
 }
 
 /** Whether a file stands in the folder of an elective, which sees no other. */
@@ -60,6 +64,7 @@ function reachedFrom(
   for (const file of reached) {
     const text = texts.get(file)?.toString('utf8') ?? '';
     const named = new Set([...text.matchAll(QUOTED)].map(([, , quoted = '']) => stemOf(quoted)));
+    for (const name of pathsImportedBy(file, Buffer.from(text))) named.add(stemOf(name));
     const isComputed = COMPUTED.test(text);
     for (const name of further) if (isComputed || named.has(stemOf(name))) reached.add(name);
   }

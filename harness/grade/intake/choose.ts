@@ -1,8 +1,8 @@
 /**
  * Which files of what was handed in are graded, and which are passed over.
  *
- * Promises: taken are the files the labs name and further `.ts` files beside them and in `tests/`,
- * all from one folder: a `skeleton` if there is one, the outermost with files of the labs if not.
+ * Promises: the rule of submissions (submission/file-rule.ts) says what is taken, all from one
+ * folder: a `skeleton` if there is one, the outermost with files of the labs if not.
  * A file whose name is nearly a lab's is taken for it where the lab's own name is missing.
  * A lab's own tests count beside its files, too: who uploads single files has no folder `tests`.
  * So do the files of electives; flat-files.ts puts them into their folders.
@@ -11,10 +11,12 @@
  * Read next: lab-names.ts, for near names; submission.ts, which writes what was taken.
  */
 import {PLAIN, tidy} from '../../report/look';
+import {RECEIPT_FILE} from '../../submission/checksum';
+import {GRADED_FOLDERS, splitPath, whyPassedOver, whyRefused} from '../../submission/file-rule';
 import {cut} from '../../world/text-layout';
 import {isSkipped} from './file-tree';
 import type {HandedIn} from './file-tree';
-import {electiveFileNamed, fartherNames, splitPath, withLabNames} from './lab-names';
+import {electiveFileNamed, fartherNames, withLabNames} from './lab-names';
 import type {FartherNames, Gap, Named} from './lab-names';
 import {NoCode, Refused} from './refused';
 
@@ -37,39 +39,51 @@ interface Place {
   readonly folders: ReadonlySet<string>;
 }
 
-export const FILES_MOST = 100;
-export const FILE_BYTES_MOST = 512 * 1024;
-const ALL_BYTES_MOST = 8 * 1024 * 1024;
+/** Facts that the names alone do not tell. */
+export interface Hints {
+  /** The skeleton of a zip that `hand-in` has written. Its files keep the names that they have. */
+  readonly exactRoot?: string;
+  /** Names of files that are the student's own, however near they are to a lab's. */
+  readonly ownFiles?: ReadonlySet<string>;
+  /** True if the files add to an earlier attempt, so that none of them has to be a lab's. */
+  readonly isAddition?: boolean;
+}
+
 const DEPTH_MOST = 5;
 const PASSED_OVER_SHOWN = 30;
 const NAME_SHOWN = 120;
-const CODE = /^[\w-]+\.ts$/;
 const TESTS = 'tests/';
-const TEST = /^tests\/[\w.-]+(?<!\.d)\.ts$/;
 
 /** @param labFiles the names that labs give their files: 'log.ts'. @throws Refused */
-export function choose(handedIn: readonly HandedIn[], labFiles: ReadonlySet<string>): Choice {
+export function choose(
+  handedIn: readonly HandedIn[], labFiles: ReadonlySet<string>,
+  {exactRoot, ownFiles = new Set(), isAddition = false}: Hints = {},
+): Choice {
   if (handedIn.length === 0) throw new NoCode('it is empty');
-  const {items, gaps} = withLabNames(handedIn, labFiles);
-  const root = rootOf(items, name => rootBy(name, labFiles)) ??
-    rootOf(items, name => rootByFlatFile(name, labFiles)) ?? rootByFartherNames(items, labFiles);
-  const folders = new Set([...labFiles].map(file => splitPath(file).folder));
+  const isFixed = ({name}: HandedIn): boolean =>
+    exactRoot !== undefined || ownFiles.has(splitPath(name).file);
+  const {items, gaps} = withLabNames(handedIn, labFiles, isFixed);
+  const root = exactRoot ?? rootOf(items, name => rootBy(name, labFiles)) ??
+    rootOf(items, name => rootByFlatFile(name, labFiles)) ??
+    (isAddition ? rootOf(items, rootByAnyCode) : undefined) ?? rootByFartherNames(items, labFiles);
   const names = new Set(items.map(({name}) => name));
-  const taken = new Map<string, HandedIn>();
+  const chosen: (readonly [string, HandedIn])[] = [];
   const left: HandedIn[] = [];
   for (const {item, name: named} of items) {
-    const inside = named.startsWith(root) ? named.slice(root.length) : '';
+    const inside = named.startsWith(root) ? named.slice(root.length).normalize('NFC') : '';
     const asTest = `tests/${inside}`;
-    const name = labFiles.has(asTest) && !names.has(root + asTest) ? asTest : inside;
-    if (!isCode(name, folders) || isInOtherCase(name, labFiles)) left.push(item);
-    else if (isOrdinary(item, name, labFiles)) take(taken, name, item);
-    else left.push(item);
+    const isTest = labFiles.has(asTest) && !names.has(root + asTest) && exactRoot === undefined;
+    const name = isTest ? asTest : inside;
+    const isTaken = whyPassedOver(name) === undefined && isOrdinary(item, name, labFiles);
+    if (isTaken) chosen.push([name, item]);
+    else if (name !== RECEIPT_FILE) left.push(item);
   }
-  checkSizes(taken);
+  const refusal = whyRefused(chosen.map(([name, {bytes}]) => ({name, bytes})));
+  if (refusal !== undefined) throw new Refused(refusal);
   const own = gaps.filter(({name}) => name.startsWith(root));
   return {
-    taken, passedOver: described(left, {root, folders}),
-    farther: fartherNames(items, labFiles, root),
+    taken: new Map(chosen), passedOver: described(left, {root, folders: GRADED_FOLDERS}),
+    farther: fartherNames(items.filter(({item}) => !isFixed(item)), labFiles, root),
     ...remarksOnGaps(own.filter(({chosen}) => chosen === undefined || !left.includes(chosen))),
   };
 }
@@ -88,44 +102,10 @@ function remarksOnGaps(gaps: readonly Gap[]): Pick<Choice, 'renamed' | 'unclear'
   };
 }
 
-/** On some machines it would be the lab's own file, which is there, too. */
-function isInOtherCase(name: string, labFiles: ReadonlySet<string>): boolean {
-  return !labFiles.has(name) && labFiles.has(name.toLowerCase());
-}
-
-/** @param folders of the labs' files: '', 'tests/', and one for each elective. */
-function isCode(name: string, folders: ReadonlySet<string>): boolean {
-  const {folder, file} = splitPath(name);
-  return TEST.test(name) || folder !== TESTS && folders.has(folder) && CODE.test(file);
-}
-
 function isOrdinary(item: HandedIn, name: string, labFiles: ReadonlySet<string>): boolean {
   if (item.not === undefined) return true;
   if (!labFiles.has(name) && electiveFileNamed(name, labFiles) === undefined) return false;
   throw new Refused(`${name} is ${item.not}: ${item.remedy ?? 'hand in the file itself'}`);
-}
-
-/** On some machines two such names would be one file. */
-function take(taken: Map<string, HandedIn>, name: string, item: HandedIn): void {
-  if (taken.has(name)) throw new Refused(`${name} is in it twice`);
-  const same = [...taken.keys()].find(other => other.toLowerCase() === name.toLowerCase());
-  if (same !== undefined) throw new Refused(`${same} and ${name} differ only by case`);
-  if (taken.size === FILES_MOST) throw new Refused(`it holds more than ${FILES_MOST} .ts files`);
-  taken.set(name, item);
-}
-
-function checkSizes(taken: ReadonlyMap<string, HandedIn>): void {
-  let bytes = 0;
-  for (const [name, item] of taken) {
-    if (item.bytes > FILE_BYTES_MOST) {
-      throw new Refused(
-        `${name} has ${item.bytes} bytes, and at most ${FILE_BYTES_MOST} are accepted`);
-    }
-    bytes += item.bytes;
-  }
-  if (bytes > ALL_BYTES_MOST) {
-    throw new Refused(`its .ts files have more than ${ALL_BYTES_MOST} bytes`);
-  }
 }
 
 /** Where the only files of labs have other words in their names. @throws NoCode */
@@ -171,6 +151,14 @@ function rootBy(name: string, labFiles: ReadonlySet<string>): string | undefined
 function rootByFlatFile(name: string, labFiles: ReadonlySet<string>): string | undefined {
   const {folder, file} = splitPath(name);
   return electiveFileNamed(file, labFiles) === undefined ? undefined : folder;
+}
+
+/** Finds the skeleton around any file of code: 'mine/' for 'mine/tests/own.ts'. */
+function rootByAnyCode(name: string): string | undefined {
+  const {folder, file} = splitPath(name);
+  const outer = splitPath(folder.slice(0, -1)).folder;
+  if (whyPassedOver(name.slice(outer.length)) === undefined) return outer;
+  return whyPassedOver(file) === undefined ? folder : undefined;
 }
 
 function preferred(folder: string): number {

@@ -14,8 +14,8 @@ import {labelsIn} from './platforms/labels';
 import type {Submission} from './submission';
 
 /** By name. Where two would share one, archives keep their ending. */
-export function submissionsIn(folder: string): readonly Submission[] {
-  const {downloads, others} = sorted(folder);
+export function submissionsIn(folder: string, pattern?: string): readonly Submission[] {
+  const {downloads, others} = sorted(folder, pattern);
   const stems = others.filter(isSubmission).map(entry => ({
     entry, stem: (entry.isDirectory() ? entry.name : stemOf(entry.name)).normalize('NFC'),
   }));
@@ -31,8 +31,8 @@ export function submissionsIn(folder: string): readonly Submission[] {
 }
 
 /** What else lies in the folder: notes, a roster, pipes. */
-export function strayIn(folder: string): readonly string[] {
-  return sorted(folder).others.filter(entry => !isSubmission(entry))
+export function strayIn(folder: string, pattern?: string): readonly string[] {
+  return sorted(folder, pattern).others.filter(entry => !isSubmission(entry))
     .map(({name}) => name).sort();
 }
 
@@ -68,12 +68,12 @@ interface Sorted {
   readonly others: readonly fs.Dirent[];
 }
 
-function sorted(folder: string): Sorted {
+function sorted(folder: string, pattern?: string): Sorted {
   const entries = fs.readdirSync(folder, {withFileTypes: true})
     .filter(({name}) => !name.startsWith('.'));
-  const downloads = downloadsIn(folder, entries);
-  const taken = new Set(downloads.flatMap(({uploads, attempts = []}) =>
-    [uploads, ...attempts.map(one => one.uploads)].flat().map(upload => upload.path)));
+  const downloads = downloadsIn(folder, entries, pattern);
+  const taken = new Set(downloads.flatMap(({uploads, ignored = [], attempts = []}) =>
+    [uploads, ignored, ...attempts.map(one => one.uploads)].flat().map(upload => upload.path)));
   return {downloads, others: entries.filter(({name}) => !taken.has(path.join(folder, name)))};
 }
 

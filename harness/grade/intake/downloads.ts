@@ -2,18 +2,19 @@
  * Which entries of a folder are one student's, where a platform has written them.
  *
  * Promises: what only looks like a download is left as it is: numbers in names that cannot be the
- * platform's put nobody together. Of several attempts the last one is the submission, and the
- * others are kept with it.
+ * platform's put nobody together. Of several attempts the last one with code is the submission,
+ * and the others are kept with it.
  * Read next: platforms/platform.ts, for what a platform says; class-folder.ts; uploads.ts, which
  * reads what belongs together.
  */
-import type fs from 'node:fs';
+import fs from 'node:fs';
 import path from 'node:path';
 import {isArchive, stemOf} from './open-file-tree';
 import {BLACKBOARD_DOWNLOAD} from './platforms/blackboard';
 import {BRIGHTSPACE} from './platforms/brightspace';
 import {CANVAS} from './platforms/canvas';
 import {MOODLE_DOWNLOAD} from './platforms/moodle';
+import {platformOfPattern} from './platforms/name-pattern';
 import {groupedBy} from './platforms/platform';
 import type {Platform, PlatformEntry} from './platforms/platform';
 import type {Attempt, Submission} from './submission';
@@ -21,15 +22,21 @@ import type {Upload} from './uploads';
 
 export interface Download extends Submission {
   readonly uploads: readonly Upload[];
+  /** The student's uploads in attempts without code. */
+  readonly ignored?: readonly Upload[];
 }
 
 /** Canvas is the last, because its names say the least. */
 const PLATFORMS: readonly Platform[] =
   [MOODLE_DOWNLOAD, BLACKBOARD_DOWNLOAD, BRIGHTSPACE, CANVAS];
 
-export function downloadsIn(folder: string, entries: readonly fs.Dirent[]): readonly Download[] {
+/** @param pattern describes the names of a platform that the kit does not know. */
+export function downloadsIn(
+  folder: string, entries: readonly fs.Dirent[], pattern?: string,
+): readonly Download[] {
   const left = new Set(entries);
-  return PLATFORMS.flatMap(platform => {
+  const described = pattern === undefined ? [] : [platformOfPattern(pattern)];
+  return [...described, ...PLATFORMS].flatMap(platform => {
     const found = platform.read([...left], folder);
     for (const {entry} of found) left.delete(entry);
     return [...groupedBy(found, ({owner}) => owner).values()]
@@ -38,25 +45,45 @@ export function downloadsIn(folder: string, entries: readonly fs.Dirent[]): read
 }
 
 function downloadOf(folder: string, own: readonly PlatformEntry[]): Download {
-  const [{submission, platformName, student}] = own as readonly [PlatformEntry];
-  const uploadOf = ({entry, file}: PlatformEntry): Upload =>
-    ({path: path.join(folder, entry.name), name: file === '' ? entry.name : file});
-  // A text that was typed online is no new attempt at the code.
-  const withFiles = own.filter(({entry, file}) => holdsCode(file) || entry.isDirectory());
-  const counted = new Set((withFiles.length === 0 ? own : withFiles)
-    .map(({attemptAt = ''}) => attemptAt));
-  const attempts = [...groupedBy(own, ({attemptAt = ''}) => attemptAt)]
-    .filter(([attemptAt]) => counted.has(attemptAt)).sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([attemptAt, entries]): Attempt => {
-      const uploads = entries.map(uploadOf);
-      return {path: uploads[0]!.path, uploads, attemptAt};
-    });
-  const {attemptAt, ...last} = attempts.at(-1)!;
+  const [{submission, platformName, student, isMarkedLate}] = own as readonly [PlatformEntry];
+  const uploadOf = ({entry, file, uploadedAs}: PlatformEntry): Upload => ({
+    path: path.join(folder, entry.name), name: file === '' ? entry.name : file,
+    ...uploadedAs === undefined ? {} : {uploadedAs},
+  });
+  const all = [...groupedBy(own, attemptKey)].sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([, entries]) => entries);
+  // A report, or a text that was typed online, is no new attempt at the code.
+  const withCode = all.length === 1 ? all : all.filter(entries => entries.some(({entry, file}) =>
+    (entry.isDirectory() ? mayHoldCode(path.join(folder, entry.name)) : holdsCode(file))));
+  const counted = withCode.length === 0 ? all : withCode;
+  const ignored = all.filter(entries => !counted.includes(entries)).flat().map(uploadOf);
+  const attempts = counted.map((entries): Attempt => {
+    const [{attemptAt = '', version}] = entries as readonly [PlatformEntry];
+    const uploads = entries.map(uploadOf);
+    return {path: uploads[0]!.path, uploads, attemptAt, ...version === undefined ? {} : {version}};
+  });
+  const {attemptAt, version: _version, ...last} = attempts.at(-1)!;
   return {
     name: submission.normalize('NFC'), ...last, platformName,
     ...student === undefined ? {} : {student}, ...attemptAt === '' ? {} : {attemptAt},
-    ...attempts.length === 1 ? {} : {attempts},
+    ...attempts.length === 1 ? {} : {attempts}, ...isMarkedLate === undefined ? {} : {isMarkedLate},
+    ...ignored.length === 0 ? {} : {ignored},
   };
+}
+
+/** Keys sort as the attempts were made: version 9 comes before version 10. */
+function attemptKey({attemptAt = '', version = ''}: PlatformEntry): string {
+  return `${attemptAt} ${version.padStart(20, '0')}`;
+}
+
+/** A folder that has further folders, or cannot be read, is looked at when it is graded. */
+function mayHoldCode(folder: string): boolean {
+  try {
+    return fs.readdirSync(folder, {withFileTypes: true})
+      .some(entry => entry.isDirectory() || holdsCode(entry.name));
+  } catch {
+    return true;
+  }
 }
 
 function holdsCode(file: string): boolean {

@@ -7,68 +7,46 @@
  * person is told.
  * Read next: lab-names.ts, which finds them.
  */
+import {splitPath} from '../../submission/file-rule';
 import {shownName} from './choose';
-import type {Choice} from './choose';
 import type {HandedIn} from './file-tree';
-import {splitPath} from './lab-names';
+import type {NamedFiles} from './imported-names';
+import type {FartherNames} from './lab-names';
 
-interface WithTexts extends Pick<Choice, 'taken' | 'farther'> {
-  readonly texts: ReadonlyMap<string, Buffer>;
+export interface Candidates {
+  readonly farther: FartherNames;
+  /** The paths that any file imports. */
+  readonly imported: ReadonlySet<string>;
+  textOf(item: HandedIn): Buffer;
 }
 
-type Found = Pick<Choice, 'renamed' | 'unclear' | 'taken'> & Pick<WithTexts, 'texts'>;
-
-/** Ends of paths, such as '/log-1.ts' and '/log-1''. An import has one of them. */
-const LAST_PART = /\/[\w.-]+['"]?/g;
-
-/** @param textOf reads a candidate. */
 export function withFartherNames(
-  {texts, taken, farther}: WithTexts, textOf: (item: HandedIn) => Buffer,
-): Found {
-  const all = [...texts.values()]
-    .flatMap(text => text.toString('utf8').match(LAST_PART) ?? []).join('\n');
-  const found = {
-    texts: new Map(texts), taken: new Map(taken), renamed: [] as string[], unclear: [] as string[],
-  };
-  // A near name that was taken for a lab's is still what others may import.
-  for (const [name, item] of taken) {
-    const own = splitPath(name).folder + splitPath(item.name).file;
-    if (isImported(all, item) && !hasName(texts, own)) {
-      found.texts.set(own, texts.get(name)!);
-      found.taken.set(own, item);
-    }
-  }
+  files: NamedFiles, {farther, imported, textOf}: Candidates,
+): NamedFiles {
+  const [texts, taken] = [new Map(files.texts), new Map(files.taken)];
+  const [renamed, unclear] = [[...files.renamed], [...files.unclear]];
+  const importedFiles = new Set([...imported].map(name => splitPath(name).file));
+  const nameOf = (item: HandedIn): string | undefined =>
+    [...taken].find(([, other]) => other === item)?.[0];
   for (const [lab, candidates] of farther) {
-    const free = candidates.filter(item => !isImported(all, item));
+    const free = candidates.filter(item =>
+      !importedFiles.has(splitPath(nameOf(item) ?? item.name).file));
     const [only, ...others] = free;
     if (only === undefined) continue;
     const {file} = splitPath(lab);
     if (others.length > 0) {
       const names = free.map(({name}) => shownName(splitPath(name).file)).sort();
-      found.unclear.push(`there is no ${file}, but ${names.join(' and ')}: none was taken`);
+      unclear.push(`there is no ${file}, but ${names.join(' and ')}: none was taken`);
       continue;
     }
-    found.texts.set(lab, textOf(only));
-    const former = [...taken].find(([, item]) => item === only)?.[0];
+    const former = nameOf(only);
     if (former !== undefined) {
-      found.texts.delete(former);
-      found.taken.delete(former);
+      texts.delete(former);
+      taken.delete(former);
     }
-    found.taken.set(lab, only);
-    found.renamed.push(`${shownName(splitPath(only.name).file)} was taken as ${file}`);
+    texts.set(lab, textOf(only));
+    taken.set(lab, only);
+    renamed.push(`${shownName(splitPath(only.name).file)} was taken as ${file}`);
   }
-  return found;
-}
-
-/** 'import … from './log-1'', with or without an ending. */
-function isImported(texts: string, {name}: HandedIn): boolean {
-  const {file} = splitPath(name);
-  const stem = file.replace(/\.ts$/, '');
-  return /^[\w.-]+$/.test(stem) &&
-    ['\'', '"', '.ts', '.js'].some(end => texts.includes(`/${stem}${end}`));
-}
-
-/** In any case: on some machines two such names would be one file. */
-export function hasName(texts: ReadonlyMap<string, Buffer>, name: string): boolean {
-  return [...texts.keys()].some(other => other.toLowerCase() === name.toLowerCase());
+  return {texts, taken, renamed, unclear};
 }

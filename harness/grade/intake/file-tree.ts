@@ -13,6 +13,10 @@ export interface HandedIn {
   readonly bytes: number;
   /** When it was written, in ms since 1970, if that is known. */
   readonly modifiedAt?: number;
+  /** True if that time is the student's own clock, read as if it showed UTC. */
+  readonly isWallTime?: true;
+  /** The file's name in the download, if a platform's mark has been taken off it. */
+  readonly uploadedAs?: string;
   /** What it is, if not a plain file that can be read: 'a link', 'a pipe', 'encrypted'. */
   readonly not?: string;
   /** What to do about it, if not to hand in the file itself. */

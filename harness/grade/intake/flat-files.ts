@@ -6,25 +6,22 @@
  * helpers that it imports, such as a 'snapshots.ts' of lab 7.
  * Read next: taken.ts, which calls it; choose.ts, which finds the folder with the files.
  */
-import type {Choice} from './choose';
-import {hasName} from './farther-names';
-import {electiveFileNamed, splitPath} from './lab-names';
+import type {GradedTexts} from '../../submission/checksum';
+import {splitPath} from '../../submission/file-rule';
+import {hasName, pathsImportedBy} from './imported-names';
+import type {NamedFiles} from './imported-names';
+import {electiveFileNamed} from './lab-names';
 
-interface Files extends Pick<Choice, 'taken'> {
-  readonly texts: ReadonlyMap<string, Buffer>;
-}
-
-/** Matches '#solution/lock' and '#solution/shards/lock'. */
-const IMPORT = /['"]#solution\/((?:[\w-]+\/)?[\w-]+)['"]/g;
-
+/** @param earlier the files of earlier attempts, whose core labs may import one of these. */
 export function withElectiveFolders(
-  files: Files, labFiles: ReadonlySet<string>,
-): Files & Pick<Choice, 'unclear'> {
+  files: NamedFiles, labFiles: ReadonlySet<string>, earlier: GradedTexts,
+): NamedFiles {
   const texts = new Map(files.texts);
   const taken = new Map(files.taken);
-  const unclear: string[] = [];
+  const unclear = [...files.unclear];
   const flat = [...texts.keys()].filter(name => !name.includes('/'));
-  const ofCore = reachedFrom(flat.filter(name => labFiles.has(name)), texts);
+  const all = new Map([...earlier, ...texts]);
+  const ofCore = reachedFrom([...labFiles].filter(name => !name.includes('/')), all);
   const copy = (file: string, name: string): void => {
     texts.set(name, files.texts.get(file)!);
     taken.set(name, files.taken.get(file)!);
@@ -44,25 +41,22 @@ export function withElectiveFolders(
   for (const [importer, text] of texts) {
     const {folder} = splitPath(importer);
     if (folder === '' || folder === 'tests/' || !folders.has(folder)) continue;
-    for (const name of importsOf(text)) {
+    for (const name of pathsImportedBy(importer, text)) {
       const {file} = splitPath(name);
       const isMissing = name === folder + file && !hasName(texts, name);
       if (isMissing && flat.includes(file)) copy(file, name);
     }
   }
-  return {texts, taken, unclear};
+  return {...files, texts, taken, unclear};
 }
 
 /** Collects these files and all that they import, directly or not. */
-function reachedFrom(first: readonly string[], texts: Files['texts']): ReadonlySet<string> {
+function reachedFrom(first: readonly string[], texts: GradedTexts): ReadonlySet<string> {
   const reached = new Set(first);
   for (const name of reached) {
     const text = texts.get(name);
-    for (const imported of text === undefined ? [] : importsOf(text)) reached.add(imported);
+    if (text === undefined) continue;
+    for (const imported of pathsImportedBy(name, text)) reached.add(imported);
   }
   return reached;
-}
-
-function importsOf(text: Buffer): readonly string[] {
-  return [...text.toString('utf8').matchAll(IMPORT)].map(([, name = '']) => `${name}.ts`);
 }

@@ -7,7 +7,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {FILE_BYTES_MOST} from './choose';
+import {FILE_BYTES_MOST} from '../../submission/file-rule';
 import {EntryCount, isSkipped} from './file-tree';
 import type {HandedIn, FileTree} from './file-tree';
 import {isNearCode} from './near-names';
@@ -63,8 +63,8 @@ export class Folder implements FileTree {
   private describe(name: string, entry: fs.Dirent): HandedIn {
     if (!entry.isFile()) return {name, bytes: 0, not: kindOf(entry)};
     // What is passed over for its name need not be looked at.
-    return isNearCode(name) ? describeFile(path.join(this.folder, name), name)
-      : {name, bytes: 0};
+    return name.endsWith('.ts') || isNearCode(name)
+      ? describeFile(path.join(this.folder, name), name) : {name, bytes: 0};
   }
 }
 

@@ -6,6 +6,7 @@
  * way all are named for a person to look at. The order in an archive decides nothing.
  * Read next: near-names.ts; choose.ts, which takes files by their names.
  */
+import {splitPath} from '../../submission/file-rule';
 import {isSkipped} from './file-tree';
 import type {HandedIn} from './file-tree';
 import {holdsWordsOf, nearFolder, nearName} from './near-names';
@@ -40,9 +41,15 @@ interface LabFile {
 /** Unpacking may write the files of one student with times that differ by seconds. */
 const SAME_TIME_MS = 60_000;
 
-/** @param labFiles the names that labs give their files: 'log.ts', 'tests/log.test.ts'. */
+/** Tests and declarations never stand for a lab's code. */
+const NO_MODULE = /\.(?:test|spec|d)\b/i;
+
+/**
+ * @param labFiles the names that labs give their files: 'log.ts', 'tests/log.test.ts'.
+ * @param isFixed tells the files that keep their names.
+ */
 export function withLabNames(
-  items: readonly HandedIn[], labFiles: ReadonlySet<string>,
+  items: readonly HandedIn[], labFiles: ReadonlySet<string>, isFixed: (item: HandedIn) => boolean,
 ): {readonly items: readonly Named[]; readonly gaps: readonly Gap[]} {
   const labs = [...labFiles].map(splitPath);
   const byKey = new Map(labs.map(lab => [nearName(lab.file)?.key, lab]));
@@ -58,7 +65,8 @@ export function withLabNames(
     const near = nearName(file);
     const lab = byKey.get(near?.key);
     if (near === undefined || lab === undefined || item.not !== undefined || isSkipped(name) ||
-      exact.has(folder + lab.file) || isInFolderBeside(folder, lab, exact)) continue;
+      isFixed(item) || exact.has(folder + lab.file) ||
+      isInFolderBeside(folder, lab, exact)) continue;
     const wanted = folder + lab.file;
     found.set(wanted, [...found.get(wanted) ?? [], {...near, item}]);
   }
@@ -123,6 +131,7 @@ export function fartherNames(
     // A near name was chosen, or there was no choosing, before.
     if (lab === undefined || lab.near.key === near.key || labFiles.has(inside + file) ||
       exact.has(root + lab.name) || exact.has(root + splitPath(lab.name).file)) continue;
+    if (NO_MODULE.test(file) && !NO_MODULE.test(lab.name)) continue;
     found.set(lab.name, [...found.get(lab.name) ?? [], item]);
   }
   return found;
@@ -137,10 +146,4 @@ function gapOf(name: string, candidates: readonly Candidate[]): Gap {
     name, candidates: candidates.map(({item}) => splitPath(item.name).file).sort(),
     ...chosen === undefined || equals.length > 0 ? {} : {chosen: chosen.item},
   };
-}
-
-/** 'states/' and 'explore.ts'. */
-export function splitPath(name: string): LabFile {
-  const length = name.lastIndexOf('/') + 1;
-  return {folder: name.slice(0, length), file: name.slice(length)};
 }

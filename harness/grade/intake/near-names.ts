@@ -36,6 +36,12 @@ const CONFLICT = /\.sync-conflict-[\w-]+/g;
 const BRACKETS = /[([{]([^)\]}]*)[)\]}]/g;
 const NO_FILE = /^[.#]|^~\$|~$|#$/;
 
+/** Canvas puts this before the endings from the ninth upload of a name on. */
+export const UUID_MARK = /-[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}(?=\.)/gi;
+/** Canvas and browsers tell a second file of one name by such a mark: '-1', ' (1)', '_1_'. */
+export const UPLOAD_MARK =
+  new RegExp(`${UUID_MARK.source}|(?:-\\d+|[ +_]?[(_]\\d+[)_])(?=\\.)`, 'gi');
+
 /** Undefined if the name is none of TypeScript code. */
 export function nearName(file: string): NearName | undefined {
   if (!MAY_BE_CODE.test(file)) return undefined;
@@ -68,10 +74,10 @@ export function isNearCode(file: string): boolean {
 function plainLetters(file: string): string {
   return withoutPercents(file).normalize('NFKC').replace(JOINED_COPIES, ' copy ')
     .normalize('NFD').replace(/[\p{Mn}\p{Cf}]/gu, '').normalize('NFC').toLowerCase().trim()
-    .replace(CONFLICT, ' copy');
+    .replace(CONFLICT, ' copy').replace(UUID_MARK, ' copy');
 }
 
-function withoutPercents(name: string): string {
+export function withoutPercents(name: string): string {
   try {
     return decodeURIComponent(name);
   } catch {

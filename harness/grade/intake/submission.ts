@@ -9,18 +9,19 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type {Student} from '../grade';
+import {takeAttempts} from './attempts';
 import {openFileTree} from './open-file-tree';
 import type {Taken} from './taken';
 import {takeTree, takeUploads} from './uploads';
 import type {Upload} from './uploads';
 
-export {strayIn, submissionsIn} from './class-folder';
 export {Refused} from './refused';
 export type {Taken} from './taken';
 
 /** How a platform's download names the student or the group that handed in. */
 export interface PlatformName {
-  readonly platform: 'canvas' | 'moodle' | 'gradescope' | 'blackboard' | 'brightspace' | 'clones';
+  readonly platform:
+    'canvas' | 'moodle' | 'gradescope' | 'blackboard' | 'brightspace' | 'clones' | 'pattern';
   /** As people write it, or the account: 'Ada Lovelace', 's10000'. */
   readonly name?: string;
   /** The platform's number of the student, or of the student in one assignment. */
@@ -33,8 +34,10 @@ export interface PlatformName {
 export interface Attempt {
   readonly path: string;
   readonly uploads: readonly Upload[];
-  /** The platform's clock, without an offset: '2026-11-03T21:04:00'. */
+  /** The platform's clock, without an offset: '2026-11-03T21:04:00'; '' if it is unknown. */
   readonly attemptAt: string;
+  /** The attempt's number, where a platform counts them. */
+  readonly version?: string;
   /** ISO 8601, once the course's clock is known. */
   readonly submittedAt?: string;
 }
@@ -57,12 +60,16 @@ export interface Submission {
   readonly submittedAt?: string;
   /** The same for single labs, by number: it counts more there than `submittedAt`. */
   readonly submittedAtByLab?: Readonly<Record<string, string>>;
+  /** The platform's own verdict, where it gives one and no time. */
+  readonly isMarkedLate?: boolean;
   /** Numbers of labs from which the roster excuses the student. */
   readonly excused?: readonly number[];
 }
 
-/** Reads what counts of a submission. @throws Refused */
-export async function take({path: place, uploads}: Submission): Promise<Taken> {
+/** Reads what counts of a submission, with the attempts before `path`. @throws Refused */
+export async function take({path: place, uploads, attempts = []}: Submission): Promise<Taken> {
+  const count = attempts.findIndex(attempt => attempt.path === place) + 1;
+  if (count > 1) return takeAttempts(attempts.slice(0, count));
   return uploads === undefined ? takeTree(openFileTree(place)) : takeUploads(uploads);
 }
 

@@ -5,20 +5,24 @@
  * are the same submission in any wrapping.
  * Read next: uploads.ts, for what was handed in as several files.
  */
-import crypto from 'node:crypto';
-import {allLabs} from '../../scenario/labs';
 import {newestRelease, releaseNamedBy} from '../../scenario/release-notes';
-import {choose, FILE_BYTES_MOST} from './choose';
-import type {Choice} from './choose';
+import {checksumOf, RECEIPT_FILE, sortedByName, submissionDigest} from '../../submission/checksum';
+import type {GradedTexts} from '../../submission/checksum';
+import {
+  FILE_BYTES_MOST, FILES_MOST, gradedText, LAB_FILES, splitPath,
+} from '../../submission/file-rule';
+import {choose} from './choose';
+import type {Choice, Hints} from './choose';
+import {isSkipped} from './file-tree';
 import type {HandedIn, FileTree} from './file-tree';
 import {withFartherNames} from './farther-names';
+import type {Candidates} from './farther-names';
 import {withElectiveFolders} from './flat-files';
-import {splitPath} from './lab-names';
+import {importedPaths, isNamedByLab, withImportedNames} from './imported-names';
+import type {NamedFiles} from './imported-names';
 import {NoCode, Refused} from './refused';
 
-/** What a student may hand in for a lab, 'tests/…' too. Read once: labs do not change. */
-export const LAB_FILES: ReadonlySet<string> =
-  new Set(allLabs().flatMap(lab => lab.files.map(({file}) => file)));
+export {LAB_FILES};
 
 export interface Taken extends Pick<Choice, 'renamed' | 'unclear'> {
   /** By the name within the skeleton: 'log.ts', 'tests/log.test.ts'; sorted. */
@@ -30,71 +34,108 @@ export interface Taken extends Pick<Choice, 'renamed' | 'unclear'> {
   readonly release?: number | undefined;
   /** ISO 8601: when the newest of the files was written, if that is known. */
   readonly newestAt?: string;
-  /** ISO 8601, by name: when each file was written, if that is known. */
+  /** ISO 8601, by name: when each file was written. A time by the student's clock has no 'Z'. */
   readonly writtenAt: ReadonlyMap<string, string>;
+  /** True for the unchanged files of `hand-in`, which lack nothing. */
+  readonly isComplete?: true;
+  /** Sentences that say which attempt each file is from, if they are from several. */
+  readonly origins?: readonly string[];
 }
 
-/** @throws Refused */
-export async function takeFrom(tree: FileTree): Promise<Taken> {
+interface ReadChoice extends NamedFiles, Omit<Candidates, 'imported'>, Pick<Choice, 'passedOver'> {}
+
+/** @param earlier the files of earlier attempts, if this one adds to them. @throws Refused */
+export async function takeFrom(tree: FileTree, earlier?: GradedTexts): Promise<Taken> {
   const all = await tree.list();
-  const {taken, farther, ...remarks} =
-    choose(all.filter(({name}) => releaseNamedBy(name) === undefined), LAB_FILES);
-  const read = await tree.read(new Set([...taken.values(), ...[...farther.values()].flat()]
-    .filter(({bytes}) => bytes <= FILE_BYTES_MOST).map(({name}) => name)));
-  const texts = new Map([...taken].map(([name, item]) => [name, checkedText(read, item, name)]));
-  const named = withFartherNames({texts, taken, farther}, item =>
-    checkedText(read, item, splitPath(item.name).file));
-  const found = withElectiveFolders(named, LAB_FILES);
-  if (![...found.texts.keys()].some(name => LAB_FILES.has(name))) {
-    throw new NoCode(named.unclear[0] ?? 'none of the labs\' files is in it');
+  const items = all.filter(({name}) => releaseNamedBy(name) === undefined);
+  const exact = await readHandIn(tree, items);
+  const read = exact ?? await readLoosely(tree, items, earlier);
+  const found = exact ?? withRightNames(read, earlier ?? new Map());
+  if (earlier === undefined && ![...found.texts.keys()].some(name => LAB_FILES.has(name))) {
+    throw new NoCode(found.unclear[0] ?? 'none of the labs\' files is in it');
   }
   return takenOf(found.texts, {
-    passedOver: remarks.passedOver, writtenAt: timesOf(found.taken),
+    passedOver: read.passedOver, writtenAt: timesOf(found.taken),
     release: newestRelease(all.map(({name}) => name)),
-    renamed: [...remarks.renamed, ...named.renamed],
-    unclear: [...remarks.unclear, ...named.unclear, ...found.unclear],
+    renamed: found.renamed, unclear: found.unclear,
+    ...exact === undefined ? {} : {isComplete: true},
   });
 }
 
-function checkedText(
-  read: ReadonlyMap<string, Buffer>, item: HandedIn, name: string,
-): Buffer {
-  const text = read.get(item.name);
-  if (text === undefined) throw new Refused(`${name} changed while it was being read`);
-  if (!isUtf8(text)) throw new Refused(`${name} is not UTF-8 text`);
-  return text;
+/** Reads the files of `hand-in`. Gives undefined for any others, and if they were changed since. */
+async function readHandIn(
+  tree: FileTree, items: readonly HandedIn[],
+): Promise<ReadChoice | undefined> {
+  const [receipt, ...others] = items.filter(({name, not}) =>
+    splitPath(name).file === RECEIPT_FILE && not === undefined && !isSkipped(name));
+  if (receipt === undefined || others.length > 0) return undefined;
+  const exactRoot = splitPath(receipt.name).folder;
+  // A corrected file may lie beside the unpacked zip.
+  if (items.some(({name}) => !name.startsWith(exactRoot) && !isSkipped(name) &&
+    isNamedByLab(splitPath(name).file))) return undefined;
+  try {
+    const said = (await tree.read(new Set([receipt.name]))).get(receipt.name);
+    const read = await readChoice(tree, items, {exactRoot});
+    return said?.includes(checksumOf(submissionDigest(read.texts))) === true ? read : undefined;
+  } catch (error) {
+    if (error instanceof Refused) return undefined;
+    throw error;
+  }
 }
 
+async function readLoosely(
+  tree: FileTree, items: readonly HandedIn[], earlier: GradedTexts | undefined,
+): Promise<ReadChoice> {
+  const known = [...earlier?.keys() ?? [], ...importedPaths(earlier ?? [])];
+  const hintsWith = (paths: readonly string[]): Hints => ({
+    isAddition: earlier !== undefined,
+    ownFiles: new Set([...known, ...paths].map(name => splitPath(name).file)
+      .filter(file => !isNamedByLab(file))),
+  });
+  const read = await readChoice(tree, items, hintsWith([]));
+  // Among several near names, one that is imported is no copy of the lab's file.
+  return read.unclear.length === 0 ? read
+    : readChoice(tree, items, hintsWith([...importedPaths(read.texts)]));
+}
+
+async function readChoice(
+  tree: FileTree, items: readonly HandedIn[], hints: Hints,
+): Promise<ReadChoice> {
+  const choice = choose(items, LAB_FILES, hints);
+  const {taken, farther} = choice;
+  const read = await tree.read(new Set([...taken.values(), ...[...farther.values()].flat()]
+    .filter(({bytes}) => bytes <= FILE_BYTES_MOST).map(({name}) => name)));
+  const textOf = ({name}: HandedIn): Buffer => {
+    const saved = read.get(name);
+    if (saved !== undefined) return gradedText(saved);
+    throw new Refused(`${splitPath(name).file} changed while it was being read`);
+  };
+  return {...choice, textOf, texts: new Map([...taken].map(([name, one]) => [name, textOf(one)]))};
+}
+
+/** Undoes what platforms, browsers and people have done to names and folders. */
+function withRightNames(read: ReadChoice, earlier: GradedTexts): NamedFiles {
+  const imported = importedPaths([...earlier, ...read.texts]);
+  const named = withFartherNames(withImportedNames(read, imported), {...read, imported});
+  return withElectiveFolders(named, LAB_FILES, earlier);
+}
+
+/** @throws Refused if several parts together have too many files. */
 export function takenOf(
-  texts: ReadonlyMap<string, Buffer>, about: Omit<Taken, 'texts' | 'digest' | 'newestAt'>,
+  texts: GradedTexts, about: Omit<Taken, 'texts' | 'digest' | 'newestAt'>,
 ): Taken {
-  const sorted = new Map([...texts].sort(([a], [b]) => (a < b ? -1 : 1)));
-  const newestAt = [...about.writtenAt.values()].sort().at(-1);
+  if (texts.size > FILES_MOST) throw new Refused(`it holds more than ${FILES_MOST} .ts files`);
+  const newestAt = [...about.writtenAt.values()].sort().at(-1)?.replace(/Z?$/, 'Z');
   return {
-    texts: sorted, digest: digestOf(sorted), ...about, ...newestAt === undefined ? {} : {newestAt},
+    texts: sortedByName(texts), digest: submissionDigest(texts), ...about,
+    ...newestAt === undefined ? {} : {newestAt},
   };
 }
 
-function digestOf(texts: ReadonlyMap<string, Buffer>): string {
-  const hash = crypto.createHash('sha256');
-  for (const [name, text] of texts) hash.update(`${name}\0${text.length}\0`).update(text);
-  return hash.digest('hex');
-}
-
 function timesOf(taken: ReadonlyMap<string, HandedIn>): ReadonlyMap<string, string> {
-  return new Map([...taken].flatMap(([name, {modifiedAt = NaN}]) =>
-    (Number.isFinite(modifiedAt) ? [[name, toTheSecond(modifiedAt)] as const] : [])));
-}
-
-function toTheSecond(ms: number): string {
-  return new Date(Math.floor(ms / 1000) * 1000).toISOString();
-}
-
-function isUtf8(text: Buffer): boolean {
-  try {
-    new TextDecoder('utf-8', {fatal: true}).decode(text);
-    return true;
-  } catch {
-    return false;
-  }
+  return new Map([...taken].flatMap(([name, {modifiedAt = NaN, isWallTime}]) => {
+    if (!Number.isFinite(modifiedAt)) return [];
+    const moment = new Date(Math.floor(modifiedAt / 1000) * 1000).toISOString();
+    return [[name, isWallTime === true ? moment.replace('Z', '') : moment] as const];
+  }));
 }

@@ -8,7 +8,8 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {FILES_MOST, listOf, shownName} from './choose';
+import type {GradedTexts} from '../../submission/checksum';
+import {listOf, shownName} from './choose';
 import {ARCHIVE_BYTES_MOST, isSkipped, megabytes} from './file-tree';
 import type {HandedIn, FileTree} from './file-tree';
 import {describeFile, Folder, readCapped} from './folder';
@@ -21,6 +22,8 @@ export interface Upload {
   readonly path: string;
   /** As its student called it: 'log.ts'. A folder's is not used. */
   readonly name: string;
+  /** Its name with the platform's mark, if it had one: 'log-1.ts'. */
+  readonly uploadedAs?: string;
 }
 
 /** What is opened at once: all single files together, a folder, or an archive. */
@@ -63,17 +66,17 @@ class Allowance {
   }
 }
 
-/** @throws Refused */
-export function takeUploads(uploads: readonly Upload[]): Promise<Taken> {
-  return takeParts(partsOf(uploads), new Allowance());
+/** @param earlier the files of earlier attempts, if these add to them. @throws Refused */
+export function takeUploads(uploads: readonly Upload[], earlier?: GradedTexts): Promise<Taken> {
+  return takeParts(partsOf(uploads), new Allowance(), earlier);
 }
 
 /** Takes the files that count from a folder, an archive, or archives within it. @throws Refused */
 export async function takeTree(
-  tree: FileTree, allowance = new Allowance(),
+  tree: FileTree, allowance = new Allowance(), earlier?: GradedTexts,
 ): Promise<Taken> {
   try {
-    return await takeFrom(tree);
+    return await takeFrom(tree, earlier);
   } catch (error) {
     if (!(error instanceof NoCode)) throw error;
     const archives = (await tree.list())
@@ -83,7 +86,7 @@ export async function takeTree(
     return takeParts(archives.map(({name}) => ({
       archive: shownName(name), shown: [shownName(name)],
       open: () => openWithin(tree, name, allowance),
-    })), allowance);
+    })), allowance, earlier);
   }
 }
 
@@ -95,7 +98,9 @@ async function openWithin(
   return typeof packed === 'string' ? openAlone(packed, name) : openNested(name, packed);
 }
 
-async function takeParts(parts: readonly Part[], allowance: Allowance): Promise<Taken> {
+async function takeParts(
+  parts: readonly Part[], allowance: Allowance, earlier: GradedTexts | undefined,
+): Promise<Taken> {
   const taken: TakenPart[] = [];
   const refused: RefusedPart[] = [];
   for (const part of parts) {
@@ -103,7 +108,8 @@ async function takeParts(parts: readonly Part[], allowance: Allowance): Promise<
       const tree = await part.open();
       const isShallow = part.isShallow === true;
       taken.push({
-        ...part, taken: await (isShallow ? takeFrom(tree) : takeTree(tree, allowance)),
+        ...part,
+        taken: await (isShallow ? takeFrom(tree, earlier) : takeTree(tree, allowance, earlier)),
       });
     } catch (error) {
       if (!(error instanceof Refused)) throw error;
@@ -212,13 +218,13 @@ function together(taken: readonly TakenPart[], refused: readonly RefusedPart[]):
       }
     }
   }
-  if (texts.size > FILES_MOST) throw new Refused(`it holds more than ${FILES_MOST} .ts files`);
   const remarksOf = (kind: 'renamed' | 'unclear'): readonly string[] =>
     [...new Set(taken.flatMap(part => part.taken[kind]))];
   return takenOf(texts, {
     writtenAt, passedOver: listOf(passedOver), renamed: remarksOf('renamed'),
     unclear: remarksOf('unclear'),
     release: Math.max(...taken.map(part => part.taken.release ?? 0)) || undefined,
+    ...taken.some(part => part.taken.isComplete) ? {isComplete: true} : {},
   });
 }
 
@@ -236,7 +242,8 @@ class SingleFiles implements FileTree {
   constructor(private readonly uploads: readonly Upload[]) {}
 
   list(): Promise<readonly HandedIn[]> {
-    return Promise.resolve(this.uploads.map(({path: file, name}) => describeFile(file, name)));
+    return Promise.resolve(this.uploads.map(({path: file, name, uploadedAs}) =>
+      ({...describeFile(file, name), ...uploadedAs === undefined ? {} : {uploadedAs}})));
   }
 
   read(names: ReadonlySet<string>): Promise<ReadonlyMap<string, Buffer>> {

@@ -8,7 +8,7 @@
 import {buffer} from 'node:stream/consumers';
 import yauzl from 'yauzl';
 import type {Entry, ZipFile as OpenZip} from 'yauzl';
-import {FILE_BYTES_MOST} from './choose';
+import {FILE_BYTES_MOST} from '../../submission/file-rule';
 import {ARCHIVE_ENTRIES_MOST, EntryCount, weighNested, weighUnpacked} from './file-tree';
 import type {HandedIn, FileTree, Packed} from './file-tree';
 import {isOfFiles, Refused, refusalFrom, UNREADABLE} from './refused';
@@ -17,6 +17,8 @@ const KIND = 0o170000;
 const LINK = 0o120000;
 const FILE = 0o100000;
 const UNIX = 3;
+/** The ids of the extra fields in which Unix and Windows store a time in UTC. */
+const UNIVERSAL_TIMES = [0x5455, 0x000a];
 
 export class Zip implements FileTree {
   constructor(private readonly packed: Packed) {}
@@ -99,10 +101,12 @@ function visitAll(
 }
 
 function describe(entry: Entry): HandedIn {
-  const item = {
+  const isUniversal = entry.extraFields.some(({id}) => UNIVERSAL_TIMES.includes(id));
+  const item: HandedIn = {
     name: entry.fileName, bytes: entry.uncompressedSize,
     // Old zips know no time zone: every machine must read the same.
     modifiedAt: entry.getLastModDate({timezone: 'UTC'}).getTime(),
+    ...isUniversal ? {} : {isWallTime: true},
   };
   const not = whatElse(entry);
   return not === undefined ? item : {...item, not};

@@ -5,6 +5,7 @@
  * a submission was refused, so they are text and never markup.
  * Read next: formats/summary.ts and html/submission-page.ts, which tell them.
  */
+import {checksumOf} from '../../submission/checksum';
 import {counted} from '../../world/text-layout';
 import {gradedExtras} from '../extras';
 import type {Grade, LabGrade, OwnDueDate, ScenarioGrade} from '../grade';
@@ -54,14 +55,14 @@ export function remarksOn(grade: Grade): readonly string[] {
   const {labs, newestRefused, handedInNothing} = grade;
   const {unit, left} = freeTime(grade);
   const {notGraded = [], excused = [], ownDueDates = []} = grade;
-  const {renamedFiles = [], unclearFiles = []} = grade;
+  const {renamedFiles = [], unclearFiles = [], fileOrigins = []} = grade;
   return [
     ...handedInNothing === true ? ['Nothing was handed in.'] : [],
     ...newestRefused === undefined ? [] : [
       `The newest hand-in was refused, and earlier grades stand: ${newestRefused}.`,
     ],
     ...unclearFiles.map(text => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`),
-    ...renamedFiles.map(text => `${text}.`),
+    ...[...renamedFiles, ...fileOrigins].map(text => `${text}.`),
     ...grade.release === undefined ? [] : [`Written in release ${grade.release} of the labs.`],
     ...labs.flatMap(capInWords),
     ...ownDueDates.map(dueDateInWords),
@@ -74,6 +75,18 @@ export function remarksOn(grade: Grade): readonly string[] {
     ...left === undefined || labs.length === 0 ? [] : [
       `${counted(left, unit)} left that cost nothing.`,
     ],
+  ];
+}
+
+/** Names the checksum of the graded files, and that of each lab which counts from other files. */
+export function checksumLines({digest, labs}: Pick<Grade, 'digest' | 'labs'>): readonly string[] {
+  if (digest === '') return [];
+  const newest = checksumOf(digest);
+  const others = new Set(labs.map(({checksum = newest}) => checksum).filter(one => one !== newest));
+  return [
+    `Checksum ${newest}: npx flotilla hand-in prints the same for the same files.`,
+    ...[...others].map(other => `The hand-in with checksum ${other} counts for ${
+      labsInWords(labs.filter(({checksum}) => checksum === other).map(({lab}) => lab))}.`),
   ];
 }
 

@@ -83,7 +83,7 @@ function gradeWith(
   const newest = row.handIns.at(-1);
   const {kit, sandbox, digest, files, passedOver, typeErrors, times, ...about} =
     describedBy(row.handIns);
-  const {renamedFiles, unclearFiles, release} = about;
+  const {renamedFiles, unclearFiles, fileOrigins, release} = about;
   const settled = settledFor(row, {labs, typeErrors}, of);
   const why = newest?.refused;
   return {
@@ -93,6 +93,7 @@ function gradeWith(
     ...release === undefined ? {} : {release},
     ...renamedFiles === undefined ? {} : {renamedFiles},
     ...unclearFiles === undefined ? {} : {unclearFiles},
+    ...fileOrigins === undefined ? {} : {fileOrigins},
     slips: [...new Set([
       ...newest?.grading?.slips ?? [], ...labs.flatMap(lab => lab.at(-1)?.found.slips ?? []),
     ])],

@@ -58,6 +58,7 @@ export function labGrade(found: LabFound, policy: Policy): LabGrade {
   return {
     lab: found.lab, name: found.name, title: found.title,
     points: roundPoints(earned), pointsMost: worth, counted: isOwn ? 'own' : 'stand-ins',
+    ...found.checksum === undefined ? {} : {checksum: found.checksum},
     ownPoints: roundPoints(own.earned),
     standInPoints: stoodIn === undefined ? null : roundPoints(stoodIn.earned),
     scenarios: found.scenarios.map((scenario, n) => scenarioGrade(scenario, runs[n]!, {

@@ -9,6 +9,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {REFUSED_PROJECT, asPattern} from '../../scenario/type-check';
+import {LAB_FILES} from '../../submission/file-rule';
 import {capture} from './captured';
 import {BUILD_DEADLINE_MS, CHECKED_LIMIT, CHECKER} from './limits';
 import type {Stage} from './stage';
@@ -82,6 +83,9 @@ function projectOf(stage: Stage): object {
   const {packages: {checker}} = stage.equipment;
   const ofKit = (name: string): string => stage.inside(checker, '/kit', name);
   const skeleton = stage.pathOf(path.join(stage.subject.folder, '*.ts'));
+  const files = [...LAB_FILES].filter(name => !name.includes('/'))
+    .map(name => path.join(stage.subject.folder, name)).filter(file => fs.existsSync(file))
+    .map(file => stage.pathOf(file));
   return {
     extends: ofKit('tsconfig.json'),
     compilerOptions: {
@@ -91,7 +95,8 @@ function projectOf(stage: Stage): object {
       rootDir: path.parse(skeleton).root, typeRoots: [ofKit('node_modules/@types')],
       paths: {'#solution/*': [skeleton], '#raft': [ofKit('harness/raft/index.ts')]},
     },
-    include: [asPattern(skeleton)],
+    // As at home, a file of the student's own is checked only if a lab's file imports it.
+    ...files.length === 0 ? {include: [asPattern(skeleton)]} : {files, include: []},
   };
 }
 

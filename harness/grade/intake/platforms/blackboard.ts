@@ -8,9 +8,10 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {withoutPercents} from '../near-names';
 import {sharedStart} from './platform';
 import type {Platform} from './platform';
-import {readableName} from './readable-name';
+import {readableName} from '../readable-name';
 
 interface BlackboardEntry {
   readonly entry: fs.Dirent;
@@ -57,14 +58,6 @@ function blackboardEntry(entry: fs.Dirent): readonly BlackboardEntry[] {
     entry, head: readableName(head), file: entry.isDirectory() ? '' : file,
     attemptAt: `${day}T${hour}:${minute}:${second}`,
   }];
-}
-
-function withoutPercents(name: string): string {
-  try {
-    return decodeURIComponent(name);
-  } catch {
-    return name;
-  }
 }
 
 /** Students from the texts of attempts, by the head of the attempt's file names. */

@@ -9,7 +9,7 @@
 import type fs from 'node:fs';
 import {groupedBy} from './platform';
 import type {Platform} from './platform';
-import {readableName} from './readable-name';
+import {readableName} from '../readable-name';
 
 interface BrightspaceEntry {
   readonly entry: fs.Dirent;
@@ -63,15 +63,20 @@ function brightspaceEntry(
   }];
 }
 
-/** Undefined if neither number belongs to one name alone. */
+/**
+ * Finds the number that mostly belongs to one name alone. A few numbers may have several names: a
+ * student marries, or the members of a group hand in by turns.
+ */
 function placeOfStudent(found: readonly BrightspaceEntry[]): 0 | 1 | undefined {
-  const fitting = ([0, 1] as const).flatMap(place => {
+  const places = ([0, 1] as const).map(place => {
     const groups = [...groupedBy(found, ({numbers}) => numbers[place]).values()];
-    const isOfOne = groups.every(group => new Set(group.map(({who}) => who)).size === 1);
-    return isOfOne ? [{place, count: groups.length}] : [];
+    const shared = groups.filter(group => new Set(group.map(({who}) => who)).size > 1).length;
+    return {place, count: groups.length, shared};
   });
   // A number that changes with each hand-in has more values than the student's.
-  return fitting.sort((a, b) => a.count - b.count)[0]?.place;
+  places.sort((a, b) => a.count - b.count);
+  return (places.find(({count, shared}) => shared * 2 < count) ??
+    places.findLast(({count}) => count > 1))?.place;
 }
 
 function clockTimeIn(

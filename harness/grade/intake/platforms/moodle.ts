@@ -7,7 +7,7 @@
  */
 import {groupedBy} from './platform';
 import type {Platform} from './platform';
-import {readableName} from './readable-name';
+import {readableName} from '../readable-name';
 
 /** Older versions of Moodle end a folder's name with '_'. */
 const MOODLE = /^(.+)_assignsubmission_([a-z]+)(?:(_)|_(.+))?$/s;

@@ -26,6 +26,12 @@ export interface PlatformEntry {
    * Absent where a download holds one attempt of each student.
    */
   readonly attemptAt?: string;
+  /** The attempt's number, where a platform counts attempts. */
+  readonly version?: string;
+  /** The file's name with the platform's mark, if `file` is without it: 'log-1.ts'. */
+  readonly uploadedAs?: string;
+  /** The platform's own verdict, where it gives one. */
+  readonly isMarkedLate?: boolean;
 }
 
 export interface Platform {

@@ -22,6 +22,8 @@ const PAGE = 'feedback.html';
 /** A fixed date, so that every build is the same; a zip knows local times only. */
 const MTIME = new Date(2026, 0, 1);
 const MOODLE = /^.+_assignsubmission_[a-z]+/s;
+/** Moodle writes 'Default group_assignsubmission_file' for students without a group. */
+const UNNUMBERED = /(?<!_\d+)_assignsubmission_/;
 /** 'lovelaceada_1234_5678_log.zip', also with LATE, or with 'anon' and letters for a name. */
 const CANVAS = /^(?:.+_\d+|(?:LATE_)?anon_[A-Za-z0-9]+)_\d+_.+$/s;
 
@@ -39,6 +41,9 @@ const KINDS: readonly (readonly [RegExp, Answering])[] = [
   [/\.(?:tar\.gz|tgz)$/i, (grade, kit) => zlib.gzipSync(tarOf(PAGE, pageBytes(grade, kit)))],
   [/\.tar$/i, (grade, kit) => tarOf(PAGE, pageBytes(grade, kit))],
   [/\.ts$/i, grade => Buffer.from(commentWith(grade))],
+  [/\.ts(?![a-z0-9])|\.(?:txt|md|js)$/i, grade => Buffer.from(commentWith(grade))],
+  // Programs that open these archives go by the content, so they also open a zip.
+  [/\.(?:rar|7z)$/i, (grade, kit) => zipSync({[PAGE]: pageBytes(grade, kit)}, {mtime: MTIME})],
 ];
 
 export const feedbackZip: ReportMaker = {
@@ -51,17 +56,26 @@ export const feedbackZip: ReportMaker = {
       if (answer !== undefined) zip.add(answer);
       return answer === undefined;
     });
+    const namesOf = ({submission}: Grade): readonly string[] =>
+      context.uploads?.get(submission) ?? [];
+    const tell = (why: string, some: readonly Grade[]): void => {
+      if (some.length === 0) return;
+      context.tell(`feedback.zip: ${why}: ${listed(some.map(({submission}) => submission))}`);
+    };
+    const odd = without.filter(grade => namesOf(grade).some(name => CANVAS.test(name)));
+    tell('no page for these, because Canvas would show it as a file of their kind, such as a ' +
+      'PDF. Send them their page in feedback/', odd);
+    tell('Moodle drops the page of a folder without a number. Send these their page in feedback/',
+      grades.filter(grade => namesOf(grade).some(name => UNNUMBERED.test(name))));
     if (without.length === grades.length) {
-      if (grades.length > 0) {
+      if (grades.length > odd.length) {
         context.tell('feedback.zip: not written, because nothing that was graded now is named as ' +
           'in a download of Canvas or Moodle. grades.csv has the name of each student\'s page');
       }
       return new Map();
     }
-    if (without.length > 0) {
-      context.tell('feedback.zip: no page for these, because nothing of theirs is in this ' +
-        `download: ${listed(without.map(({submission}) => submission))}`);
-    }
+    tell('no page for these, because nothing of theirs is in this download',
+      without.filter(grade => !odd.includes(grade)));
     return new Map([['feedback.zip', zip.end()]]);
   },
 };

@@ -43,10 +43,19 @@ export function rowsOfDownload(
   const [, name, number] = /^(.+?)(?:_(\d+))?_assignsubmission_/.exec(`${submission}_`) ?? [];
   if (name === undefined) return [];
   if (rows.some(({group}) => group !== '')) {
-    return rows.filter(({group}) => nameKey(group) === nameKey(name));
+    const members = rows.filter(({group}) => folderKeys(group).includes(nameKey(name)));
+    // Moodle gives 'Tue 10:00' and 'Tue 1000' the same folder name, so it tells nothing.
+    return new Set(members.map(({group}) => nameKey(group))).size === 1 ? members : [];
   }
   // With another name this number is a group's, and nobody has told its members.
   const found = rows.filter(row => row.number === number && (name === 'Participant' ||
     row.names.every(one => isSameName(one, name))));
   return found.length === 1 ? found : [];
+}
+
+/** Moodle escapes a group's name for HTML, and then drops what no file name may hold. */
+function folderKeys(group: string): readonly string[] {
+  const escaped = group.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+  const spellings = [group, escaped, escaped.replaceAll('"', '&quot;').replaceAll('\'', '&#039;')];
+  return [group, ...spellings.map(one => one.replace(/[&<>"`|':\\/]/g, ''))].map(nameKey);
 }

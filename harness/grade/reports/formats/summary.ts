@@ -9,7 +9,7 @@ import {gradedExtras} from '../../extras';
 import {roundPoints} from '../../grade';
 import type {Grade, LabGrade, Lateness} from '../../grade';
 import {datesInWords, daysInWords} from '../../lateness';
-import {costlyFunctionOf, remarksOn} from '../remarks';
+import {checksumLines, costlyFunctionOf, remarksOn} from '../remarks';
 import {oneLine} from './plain-text';
 
 const LISTED_MOST = 20;
@@ -34,8 +34,8 @@ export function summaryOf(grade: Grade, {showsTotal}: SummaryOptions): string {
     ...listed('Files that are not part of the skeleton, and were not used:', passedOver),
     ...listed('Errors of the grader itself (tell your instructor; they should cost you no points):',
       slips),
-    '', `Graded by Flotilla ${oneLine(grade.kit)}: ${counted(grade.files.length, 'file')}, ` +
-      `SHA-256 ${grade.digest.slice(0, 12)}.`,
+    '', `Graded by Flotilla ${oneLine(grade.kit)}: ${counted(grade.files.length, 'file')}.`,
+    ...checksumLines(grade),
   ]);
 }
 

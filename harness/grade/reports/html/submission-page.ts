@@ -11,7 +11,7 @@ import type {Grade, LabGrade, Lateness} from '../../grade';
 import {datesInWords, daysInWords, momentInWords} from '../../lateness';
 import type {AskedAbout} from '../../questions/ask-submission';
 import {feedbackOf} from '../feedback';
-import {costlyFunctionOf, remarksOn} from '../remarks';
+import {checksumLines, costlyFunctionOf, remarksOn} from '../remarks';
 import {handInsInWords} from './class-notes';
 import type {Entry} from './class-view';
 import {nameOf} from './class-view';
@@ -225,8 +225,9 @@ function typeErrors(grade: Grade): Content {
 ${more > 0 ? html`<li>and ${more} more</li>` : NOTHING}</ul></section>`;
 }
 
-function handedIn({files, passedOver, digest}: Grade): Content {
+function handedIn({files, passedOver, digest, labs}: Grade): Content {
   return html`<section aria-labelledby="files"><h2 id="files">What was handed in</h2>
+${checksumLines({digest, labs}).map(line => html`<p>${brief(line, 200)}</p>`)}
 <details><summary>${countOf(files.length, 'file')} graded</summary>${fileList(files)}</details>
 ${passedOver.length === 0 ? html`<p>Nothing was passed over.</p>`
     : html`<details><summary>${countOf(passedOver.length, 'file')} passed over</summary>

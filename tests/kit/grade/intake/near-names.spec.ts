@@ -114,8 +114,8 @@ describe('a near name', () => {
   it('is no name with another word in it, and no backup', async () => {
     const files = Object.fromEntries(STAYS_AS_IT_IS.map(name => [name, name]));
     const taken = await handIn({...files, 'terms.ts': 't'});
-    expect([...taken.texts.keys()])
-      .to.deep.equal(['catalog.ts', 'log-tools.ts', 'logs.ts', 'my-log.ts', 'terms.ts']);
+    expect([...taken.texts.keys()]).to.deep.equal(
+      ['catalog.ts', 'log-tools.ts', 'log.d.ts', 'logs.ts', 'my-log.ts', 'terms.ts']);
     expect(taken.renamed).to.deep.equal([]);
   });
 

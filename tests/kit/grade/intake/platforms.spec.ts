@@ -163,7 +163,7 @@ describe('a platform\'s download', () => {
     expect(ada?.attemptAt).to.equal('2026-11-04T12:00:00');
     expect(ada?.attempts?.map(({attemptAt, uploads}) => [attemptAt, uploads.length]))
       .to.deep.equal([['2026-11-03T12:00:00', 2], ['2026-11-04T12:00:00', 1]]);
-    expect([...(await take(ada!)).texts.keys()]).to.deep.equal(['log.ts']);
+    expect([...(await take(ada!)).texts.keys()]).to.deep.equal(['log.ts', 'terms.ts']);
   });
 
   it('of clones names each student by what the repositories do not share', () => {

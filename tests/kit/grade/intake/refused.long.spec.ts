@@ -99,8 +99,6 @@ describe('a submission is refused', () => {
       says: /^Refused: own\.ts and Own\.ts differ only by case$/},
     {what: 'a file that is too long', name: 'k.zip',
       bytes: () => zipOf({'log.ts': 'x'.repeat(600_000)}), says: /log\.ts has 600000 bytes, and/},
-    {what: 'text that is not UTF-8', name: 'k.zip', says: /^Refused: log\.ts is not UTF-8 text$/,
-      bytes: () => zipOf({'log.ts': new Uint8Array([0xff, 0xfe, 0x41])})},
     {what: 'more text than may be', name: 'k.zip', says: /more than 8388608 bytes$/,
       bytes: () => zipOf({'log.ts': '', ...Object.fromEntries(Array.from({length: 40}, (_, n) =>
         [`f${n}.ts`, 'x'.repeat(400_000)]))})},
@@ -211,8 +209,8 @@ describe('a submission is refused', () => {
       'x.ts': [text('/etc/passwd'), LINK]});
     fs.writeFileSync(path.join(folder, 'odd.zip'), odd);
     const other = await take({name: 'odd', path: path.join(folder, 'odd.zip')});
-    expect([...other.texts.keys()]).to.deep.equal(['log.ts']);
-    // What a newline is in the code page of old zips.
-    expect(other.passedOver).to.deep.equal(['a◙b.ts', 'log.ts\\u0000.txt', 'x.ts (a link)']);
+    // In the code page of old zips a newline is a character like any other.
+    expect([...other.texts.keys()]).to.deep.equal(['a◙b.ts', 'log.ts']);
+    expect(other.passedOver).to.deep.equal(['log.ts\\u0000.txt', 'x.ts (a link)']);
   });
 });

@@ -3,7 +3,8 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {strayIn, submissionsIn, take} from '../../../../harness/grade/intake/submission';
+import {strayIn, submissionsIn} from '../../../../harness/grade/intake/class-folder';
+import {take} from '../../../../harness/grade/intake/submission';
 import type {Taken} from '../../../../harness/grade/intake/submission';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {gzip, tarOfFiles, zipOf} from './archives';
@@ -48,15 +49,15 @@ describe('a submission', () => {
         'raft/log.ts': 'a', 'raft/helper.ts': 'b', 'raft/package.json': '{}',
         'raft/.mocharc.js': 'x', 'raft/tsconfig.json': '{}', 'raft/.npmrc': 'x',
         'raft/node_modules/chai/index.ts': 'x', 'raft/deep/er/evil.ts': 'x', 'raft/log.js': 'x',
-        'raft/types.d.ts': 'x', 'raft/tests/own.d.ts': 'x', 'raft/tests/own.ts': 'y',
-        'raft/my log.ts': 'x', 'elsewhere/a/b.ts': 'x', '.git/config': 'x',
+        'raft/types.d.ts': 'y', 'raft/tests/._own.ts': 'x', 'raft/tests/own.ts': 'y',
+        'raft/my log.ts': 'y', 'elsewhere/a/b.ts': 'x', '.git/config': 'x',
       }, kind);
-      expect(namesIn(taken)).to.deep.equal(['helper.ts', 'log.ts', 'tests/own.ts']);
+      expect(namesIn(taken)).to.deep.equal(
+        ['helper.ts', 'log.ts', 'my log.ts', 'tests/own.ts', 'types.d.ts']);
       const what = taken.passedOver.map(name => name.replace(/ \(.*\)$/, ''));
       expect(what).to.deep.equal([
         '.git/', 'elsewhere/', 'raft/.mocharc.js', 'raft/.npmrc', 'raft/deep/', 'raft/log.js',
-        'raft/my log.ts', 'raft/node_modules/', 'raft/package.json', 'raft/tests/own.d.ts',
-        'raft/tsconfig.json', 'raft/types.d.ts',
+        'raft/node_modules/', 'raft/package.json', 'raft/tests/._own.ts', 'raft/tsconfig.json',
       ]);
     });
 

@@ -5,7 +5,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import type {Grade} from '../../../../harness/grade/grade';
-import {submissionsIn} from '../../../../harness/grade/intake/submission';
+import {submissionsIn} from '../../../../harness/grade/intake/class-folder';
 import type {Submission} from '../../../../harness/grade/intake/submission';
 import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
 import type {ClassGrades} from '../../../../harness/grade/run/class-grades';

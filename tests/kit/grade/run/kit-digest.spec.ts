@@ -43,7 +43,7 @@ describe('the digest of verdicts', () => {
   it('covers no command, no list of students and no report of a class', () => {
     const folders = [
       'cli', 'runner', 'instructor', 'similarity', 'grade/lists', 'grade/reports', 'grade/run',
-      'grade/questions', 'grade/hunts', 'handout/hunt',
+      'grade/questions', 'grade/hunts', 'grade/intake/platforms', 'handout/hunt',
     ].map(folder => `harness/${folder}`);
     expect(verdictFiles().filter(file => folders.some(folder => liesIn(file, folder))))
       .to.deep.equal([]);

@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {submissionsIn} from '../../../../harness/grade/intake/submission';
+import {submissionsIn} from '../../../../harness/grade/intake/class-folder';
 import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
 import {gradeClass} from '../../../../harness/grade/run/grade-class';
 import type {Grade} from '../../../../harness/grade/grade';

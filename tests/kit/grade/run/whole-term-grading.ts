@@ -8,7 +8,8 @@
 import fs from 'node:fs';
 import {whoIsWho} from '../../../../harness/grade/run/who-is-who';
 import {labFilesOf} from '../../../../harness/grade/engine/lab-files';
-import {submissionsIn, take} from '../../../../harness/grade/intake/submission';
+import {submissionsIn} from '../../../../harness/grade/intake/class-folder';
+import {take} from '../../../../harness/grade/intake/submission';
 import type {Submission} from '../../../../harness/grade/intake/submission';
 import {runDigestOf} from '../../../../harness/grade/policy';
 import type {Policy} from '../../../../harness/grade/policy';

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import type {Grade} from '../../../../harness/grade/grade';
-import {submissionsIn} from '../../../../harness/grade/intake/submission';
+import {submissionsIn} from '../../../../harness/grade/intake/class-folder';
 import {samplesFolder} from '../../../../harness/grade/make-samples';
 import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
 import {gradeClass} from '../../../../harness/grade/run/grade-class';

@@ -1,12 +1,12 @@
 /**
- * Names of students whose letters were lost when a download was unpacked.
+ * Names of students and files whose letters were lost when a download was unpacked.
  *
  * Many archives do not say that their names are UTF-8. An unpacker then reads them in an older code
  * page, and `müller` becomes `m├╝ller`. Others write `m#U00fcller`.
  * Promises: a name that was read rightly stays as it is; one that cannot be repaired stays, too.
- * Read next: canvas.ts, where a number identifies the student in any case.
+ * Read next: platforms/canvas.ts, where a number identifies the student in any case.
  */
-import {windowsText} from '../../../system/windows-text';
+import {windowsText} from '../../system/windows-text';
 
 /** Letters of the bytes from 0x80 on. */
 const CODE_PAGES: readonly string[] = [
@@ -21,6 +21,11 @@ const CODE_PAGES: readonly string[] = [
     '└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀' +
     'ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u00ad±‗¾¶§÷¸°¨·¹³²■\u00a0',
 ];
+/** Some versions of `unzip` use code page 866. Real Cyrillic names have no lines of boxes. */
+const CYRILLIC =
+  'АБВГДЕЖЗИЙКЛМНОПРСТУФХЦЧШЩЪЫЬЭЮЯабвгдежзийклмноп░▒▓│┤╡╢╖╕╣║╗╝╜╛┐' +
+  '└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀рстуфхцчшщъыьэюяЁёЄєЇїЎў°∙·√№¤■\u00a0';
+const BOX_LINE = /[\u2500-\u259f]/;
 /** Letters that some unpackers write for others that look the same. */
 const TWINS: Readonly<Record<string, string>> = {'μ': 'µ', 'β': 'ß'};
 const ESCAPED = /#U([0-9a-f]{4})|#L([0-9a-f]{6})/gi;
@@ -28,7 +33,7 @@ const ESCAPED = /#U([0-9a-f]{4})|#L([0-9a-f]{6})/gi;
 export function readableName(name: string): string {
   const whole = name.normalize('NFC').replace(ESCAPED, escapedLetter);
   if (/^[\x00-\x7f]*$/.test(whole)) return whole;
-  for (const page of CODE_PAGES) {
+  for (const page of [...CODE_PAGES, ...BOX_LINE.test(whole) ? [CYRILLIC] : []]) {
     const repaired = asUtf8(bytesIn(page, whole));
     if (repaired !== undefined) return repaired.normalize('NFC');
   }

@@ -1,0 +1,87 @@
+/**
+ * `flotilla hand-in`: writes the zip that a student uploads, and says what it is worth at home.
+ *
+ * Promises: the zip is written before any test runs, so nobody has to wait at a deadline. Exit 0
+ * means that the zip is there, whatever the points.
+ * Read next: submission/hand-in-zip.ts; runner/home-points.ts.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {userFolder} from '../host/folders.js';
+import {inlineLittle} from '../host/inline-little';
+import {chooseLook, tidy} from '../report/look';
+import {countHomePoints} from '../runner/home-points';
+import type {LabPoints} from '../runner/home-points';
+import {findNamed, usualLabs} from '../scenario/labs';
+import {findSubject} from '../scenario/subject';
+import {packHandIn} from '../submission/hand-in-zip';
+import {rename} from '../system/held-files.js';
+import {WrongUse} from '../system/wrong-use';
+import {counted, wrap} from '../world/text-layout';
+import {refuseAbsentLabs} from './absent-labs';
+import {EXIT} from './exit-codes';
+import {leave} from './leave';
+
+export interface HandInOptions {
+  readonly subject?: string;
+  readonly out?: string;
+  readonly plain?: boolean;
+}
+
+const WIDTH = 96;
+
+export async function handInCommand(
+  words: readonly string[], options: HandInOptions,
+): Promise<void> {
+  inlineLittle();
+  const look = chooseLook({plain: options.plain === true, terminal: false}, process.env);
+  const print = (...lines: readonly string[]): void => {
+    for (const line of lines) process.stdout.write(`${tidy(line, look)}\n`);
+  };
+  refuseAbsentLabs(words);
+  const labs = words.length === 0 ? usualLabs().map(lab => ({lab})) : words.map(findNamed);
+  const file = zipFileNamed(options.out);
+  // The kit's own default is the reference, which nobody should pack by accident.
+  const {zip, texts, checksum, warnings} = packHandIn(findSubject(options.subject ?? 'skeleton'));
+  fs.writeFileSync(`${file}.part`, zip);
+  rename(`${file}.part`, file);
+  const shown = path.relative(process.cwd(), file);
+  print(`Wrote ${shown} with ${counted(texts.size, 'file')}:`,
+    ...wrap([...texts.keys()].join(', '), WIDTH).map(line => `  ${line}`),
+    ...warnings, '', `Checksum ${checksum}`, '',
+    'Points on the public tests (the zip is ready, so you need not wait for them):');
+  const typeErrors = await countHomePoints(texts, labs, lab => print(`  ${pointsLine(lab)}`));
+  if (typeErrors !== 0) {
+    print(`  ${typeErrors === undefined ? 'Types were not checked'
+      : counted(typeErrors, 'type error')}: npm test says more`);
+  }
+  print('', `Nothing has been sent. Upload ${shown} to your course.`,
+    `Your feedback will show the checksum ${checksum} if these files were graded.`);
+  await leave(EXIT.passed);
+}
+
+/** @throws WrongUse */
+function zipFileNamed(out: string | undefined): string {
+  if (out === undefined) return path.join(userFolder, 'hand-in.zip');
+  const file = path.resolve(out);
+  const isFolder = (place: string): boolean => fs.existsSync(place) &&
+    fs.statSync(place).isDirectory();
+  if (isFolder(file)) return path.join(file, 'hand-in.zip');
+  if (!/\.zip$/i.test(file)) throw new WrongUse(`--out takes a name with .zip, not "${out}"`);
+  if (isFolder(path.dirname(file))) return file;
+  throw new WrongUse(`there is no folder "${path.dirname(out)}" to write the zip into`);
+}
+
+function pointsLine(
+  {named: {lab, part}, points, pointsMost, failed, notWritten, loop}: LabPoints,
+): string {
+  const name = part?.name ?? lab.name;
+  const problems = [
+    ...failed === 0 ? [] : [`${counted(failed, 'test')} failed`],
+    ...loop === undefined ? [] : [`an endless loop in ${loop} stopped the others`],
+    ...notWritten === 0 ? [] : [`${notWritten} not written yet`],
+  ];
+  return `Lab ${lab.number}${part?.letter ?? ''} ${name}`.padEnd(24) +
+    `${points} of ${pointsMost}`.padStart(12) +
+    (problems.length === 0 ? '' : `  ${problems.join(', ')} (npm test -- ${name})`);
+}

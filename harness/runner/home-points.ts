@@ -1,0 +1,84 @@
+/**
+ * Runs the public tests on the files of a hand-in, and counts their points without a report.
+ *
+ * The tests run on a copy of the graded files. So a file that the zip lacks is missed here, too.
+ * Read next: cli/hand-in.ts; lab-run.ts, which runs the same scenarios with a report.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {buildFolder} from '../host/folders.js';
+import {InProcessHost} from '../host/in-process-host';
+import {inMacrotask} from '../host/macrotask';
+import {Watchdog} from '../host/watchdog';
+import type {ScenarioDefinition} from '../scenario/definition';
+import type {NamedLab} from '../scenario/labs';
+import {registry} from '../scenario/registry';
+import {RepeatedLoop} from '../scenario/repeated-loop';
+import {resultOf} from '../scenario/results';
+import type {ResultOptions} from '../scenario/results';
+import {checkTypes} from '../scenario/type-check';
+import type {GradedTexts} from '../submission/checksum';
+import {LAB_FILES} from '../submission/file-rule';
+import {removeFolder} from '../system/remove-folder.js';
+
+export interface LabPoints {
+  readonly named: NamedLab;
+  readonly points: number;
+  readonly pointsMost: number;
+  readonly failed: number;
+  readonly notWritten: number;
+  /** The place of an endless loop, if it kept the rest of the lab's tests from running. */
+  readonly loop: string | undefined;
+}
+
+/**
+ * @param onLab is called as soon as a lab is counted.
+ * @returns the number of type errors, or undefined if no type checker works here.
+ */
+export async function countHomePoints(
+  texts: GradedTexts, labs: readonly NamedLab[], onLab: (points: LabPoints) => void,
+): Promise<number | undefined> {
+  fs.mkdirSync(buildFolder, {recursive: true});
+  const subject = {name: 'skeleton', folder: fs.mkdtempSync(path.join(buildFolder, 'hand-in-'))};
+  const watchdog = Watchdog.start();
+  const host = new InProcessHost({watchdog});
+  try {
+    for (const [name, text] of texts) {
+      fs.mkdirSync(path.dirname(path.join(subject.folder, name)), {recursive: true});
+      fs.writeFileSync(path.join(subject.folder, name), text);
+    }
+    const typeErrors = checkTypes(subject, [...LAB_FILES].filter(name => !name.includes('/')))
+      .then(({length}) => length, () => undefined);
+    for (const named of labs) onLab(await countLab(named, {subject, host, explain: false}));
+    return await typeErrors;
+  } finally {
+    await host.close();
+    void watchdog?.stop();
+    removeFolder(subject.folder);
+  }
+}
+
+async function countLab(named: NamedLab, options: ResultOptions): Promise<LabPoints> {
+  const all = registry.scenariosNamed(named);
+  const passed: ScenarioDefinition[] = [];
+  const loops = new RepeatedLoop();
+  let [failed, notWritten] = [0, 0];
+  for (const definition of all) {
+    if (loops.placeIn(definition.lab) !== undefined) break;
+    // Boxes must run outside of any promise.
+    await new Promise<void>(inMacrotask);
+    const result = await resultOf(definition, options);
+    loops.note(result);
+    if (result.verdict === 'passed') passed.push(definition);
+    else if (result.verdict === 'failed') failed++;
+    else notWritten++;
+  }
+  return {
+    named, points: pointsSum(passed), pointsMost: pointsSum(all), failed, notWritten,
+    loop: loops.placeIn(named.lab.number),
+  };
+}
+
+function pointsSum(scenarios: readonly ScenarioDefinition[]): number {
+  return Math.round(scenarios.reduce((sum, {points}) => sum + points, 0) * 100) / 100;
+}

@@ -1,0 +1,132 @@
+/**
+ * Code that runs at home reaches the grader, on every platform, or home has warned.
+ *
+ * Each drawn skeleton is sent as the zip of `hand-in` and as single files. The grader must get the
+ * same texts under the same names. For every twelfth one, tests of lab 1 also run on both sides.
+ */
+import {expect} from 'chai';
+import fc from 'fast-check';
+import {unzipSync} from 'fflate';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import {submissionsIn} from '../../../harness/grade/intake/class-folder';
+import {take} from '../../../harness/grade/intake/submission';
+import {InProcessHost} from '../../../harness/host/in-process-host';
+import {inMacrotask} from '../../../harness/host/macrotask';
+import {findLab} from '../../../harness/scenario/labs';
+import {registry} from '../../../harness/scenario/registry';
+import {resultOf} from '../../../harness/scenario/results';
+import {checksumOf} from '../../../harness/submission/checksum';
+import {packHandIn} from '../../../harness/submission/hand-in-zip';
+import {submissionWarnings} from '../../../harness/submission/home-files';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {zipOf} from '../grade/intake/archives';
+import {drawnSkeleton, writeFiles} from './drawn-skeleton';
+import type {DrawnSkeleton} from './drawn-skeleton';
+
+type Uploads = readonly (readonly [string, Buffer])[];
+
+const PATTERN = '{email}_{version}_{file}';
+const UUID = '3f2b8c1e-5a4d-4e7b-9c10-7d6e5f4a3b21';
+const DRAWS = 30;
+
+/** Canvas puts its mark before all endings. */
+const canvas = (mark: string) => (file: string, n: number): string =>
+  `quillnora_4101_${9000 + n}_${file.replace(/(?<=.)\./, `${mark}.`).replaceAll(' ', '+')}`;
+
+/** Each names the n-th upload of a student as its download does. */
+const PLATFORMS: Readonly<Record<string, (file: string, n: number) => string>> = {
+  'Canvas': canvas(''), 'Canvas, again': canvas('-3'), 'Canvas, ninth time': canvas(`-${UUID}`),
+  'Moodle': file => `Nora Quill_501_assignsubmission_file/${file.replace(/[&']/g, '')}`,
+  'Moodle, flat': file => `Nora Quill_501_assignsubmission_file_${file}`,
+  'Blackboard': file => `Lab 1_nora_attempt_2026-11-02-20-11-00_${encodeURIComponent(file)}`,
+  'Brightspace': file => `5101-770 - Nora Quill - Nov 2, 2026 811 PM/${file}`,
+  'Brightspace, an attempt per file': (file, n) =>
+    `5101-770 - Nora Quill - Nov 2, 2026 8${10 + n} PM/${file}`,
+  'a pattern, a version per file': (file, n) => `nora@school.example_${n + 7}_${file}`,
+  'Gradescope': file => `submission_71/${file}`,
+};
+
+describe('a drawn submission', () => {
+  let top = '';
+  const host = new InProcessHost();
+  before(() => { top = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-whole-')); });
+  after(async () => {
+    await host.close();
+    removeFolder(top);
+  });
+
+  function folderWith(files: Iterable<readonly [string, Buffer]>): string {
+    const folder = fs.mkdtempSync(path.join(top, 'files-'));
+    writeFiles(folder, files);
+    return folder;
+  }
+
+  function graded(download: Uploads): ReturnType<typeof take> {
+    const [submission, ...others] = submissionsIn(folderWith(download), PATTERN);
+    expect(others).to.deep.equal([]);
+    return take(submission!);
+  }
+
+  /** Runs the first test of the log, and the first of the student's own tests. */
+  async function verdictsIn(folder: string): Promise<readonly string[]> {
+    const all = registry.scenariosOf(findLab('log'));
+    const verdicts: string[] = [];
+    for (const definition of [all[0]!, all.find(({options}) => options.module === undefined)!]) {
+      await new Promise<void>(inMacrotask);
+      const {verdict} = await resultOf(definition, {subject: {name: 'skeleton', folder}, host});
+      verdicts.push(verdict);
+    }
+    return verdicts;
+  }
+
+  function looseWays({saved}: DrawnSkeleton): readonly (readonly [string, Uploads])[] {
+    const single = [...saved].map(([name, bytes]) => [path.posix.basename(name), bytes] as const);
+    const inFolder = Object.fromEntries([...saved].map(([name, bytes]) => [`raft/${name}`, bytes]));
+    return [
+      ...Object.entries(PLATFORMS).map(([platform, nameOf]) =>
+        [platform, single.map(([file, bytes], n) => [nameOf(file, n), bytes] as const)] as const),
+      ['a zip of the student\'s own', [['nora.zip', zipOf(inFolder)]]],
+    ];
+  }
+
+  async function expectChecksumEverywhere(folder: string): Promise<void> {
+    const {zip, checksum} = packHandIn({name: 'skeleton', folder});
+    const unpacked = Object.entries(unzipSync(zip))
+      .map(([name, bytes]) => [`submission_71/${name}`, Buffer.from(bytes)] as const);
+    const downloads = Object.values(PLATFORMS).map(nameOf =>
+      [[nameOf('hand-in.zip', 0), zip]] as const);
+    for (const download of [unpacked, ...downloads]) {
+      expect(checksumOf((await graded(download)).digest), download[0]![0]).to.equal(checksum);
+    }
+  }
+
+  it('reaches the grader as it runs at home, or home has warned', async () => {
+    const seen = {draws: 0, warned: 0, run: 0};
+    await fc.assert(fc.asyncProperty(drawnSkeleton, async skeleton => {
+      const folder = folderWith(skeleton.saved);
+      const isRun = seen.draws++ % 12 === 0;
+      await expectChecksumEverywhere(folder);
+      if (submissionWarnings({name: 'skeleton', folder}).length > 0) return void seen.warned++;
+      const {texts: packed} = packHandIn({name: 'skeleton', folder});
+      const arrived = new Map([['hand-in', packed]]);
+      for (const [way, download] of looseWays(skeleton)) {
+        arrived.set(way, (await graded(download)).texts);
+      }
+      for (const [way, texts] of arrived) {
+        for (const [name, text] of skeleton.needed) {
+          expect(texts.get(name)?.toString().replace(/^\uFEFF/, '') === text,
+            `${way}: ${name} among ${[...texts.keys()].join(', ')}`).to.equal(true);
+        }
+      }
+      if (!isRun) return;
+      seen.run++;
+      expect(await verdictsIn(folder)).to.deep.equal(['passed', 'passed']);
+      expect(await verdictsIn(folderWith(arrived.get('Canvas, again')!)))
+        .to.deep.equal(['passed', 'passed']);
+    }), {seed: 37, numRuns: DRAWS, endOnFailure: true});
+    expect(seen.warned).to.be.within(1, DRAWS / 4);
+    expect(seen.run).to.be.at.least(2);
+  });
+});
