@@ -8,7 +8,7 @@ import type {Grade} from '../../../../../harness/grade/grade';
 import {DEFAULT_POLICY} from '../../../../../harness/grade/policy';
 import {htmlReport} from '../../../../../harness/grade/reports/html/html-report';
 import {removeFolder} from '../../../../../harness/system/remove-folder.js';
-import {CHROMIUM, isThere, launch, openAll, violationsOf, visit} from './browser';
+import {isThere, launch, openAll, violationsOf, visit, skipWithoutBrowser} from './browser';
 import {hostileClass, sampleClass} from './sample-students';
 
 const WIDE = {width: 1280, height: 900};
@@ -59,11 +59,7 @@ describe('the HTML report in a browser', () => {
     path.join(folder, kind, name);
 
   before(async function start() {
-    if (!isThere) {
-      const tests = this.test?.parent?.tests ?? [];
-      for (const test of tests) Object.assign(test, {skipReason: `needs ${CHROMIUM}`});
-      this.skip();
-    }
+    if (!isThere) return skipWithoutBrowser(this);
     folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-pages-'));
     writeReport(path.join(folder, 'sample'), sampleClass());
     const written = writeReport(path.join(folder, 'hostile'), hostileClass());

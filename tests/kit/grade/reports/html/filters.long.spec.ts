@@ -8,7 +8,7 @@ import {gradebookPoints} from '../../../../../harness/grade/grade';
 import {labFigures, medianOf} from '../../../../../harness/grade/reports/html/class-figures';
 import {pointsText} from '../../../../../harness/grade/reports/html/markup';
 import {removeFolder} from '../../../../../harness/system/remove-folder.js';
-import {CHROMIUM, isThere, launch, violationsOf, visit} from './browser';
+import {isThere, launch, violationsOf, visit, skipWithoutBrowser} from './browser';
 import {pagesOf} from './made-pages';
 import {sampleClass} from './sample-students';
 
@@ -27,11 +27,7 @@ describe('search and filters of a class', () => {
   const choice = (name: string) => page.locator(`.filters select[name=${name}]`);
 
   before(async function start() {
-    if (!isThere) {
-      const tests = this.test?.parent?.tests ?? [];
-      for (const test of tests) Object.assign(test, {skipReason: `needs ${CHROMIUM}`});
-      this.skip();
-    }
+    if (!isThere) return skipWithoutBrowser(this);
     folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-filters-'));
     for (const [name, text] of pagesOf(grades)) {
       if (!/^report\/(index|sorted)/.test(name)) continue;

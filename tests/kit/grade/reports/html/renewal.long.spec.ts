@@ -8,7 +8,7 @@ import type {Browser, Page} from 'playwright-core';
 import {DEFAULT_POLICY} from '../../../../../harness/grade/policy';
 import {pageUnderWay} from '../../../../../harness/grade/reports/html/html-report';
 import {removeFolder} from '../../../../../harness/system/remove-folder.js';
-import {CHROMIUM, isThere, launch, visit} from './browser';
+import {isThere, launch, visit, skipWithoutBrowser} from './browser';
 import {pagesOf} from './made-pages';
 import {sampleClass} from './sample-students';
 
@@ -40,11 +40,7 @@ describe('the page of a class that is being graded', () => {
     Boolean(await page.evaluate('window.isMarked || !(window.isMarked = true)'));
 
   before(async function start() {
-    if (!isThere) {
-      const tests = this.test?.parent?.tests ?? [];
-      for (const test of tests) Object.assign(test, {skipReason: `needs ${CHROMIUM}`});
-      this.skip();
-    }
+    if (!isThere) return skipWithoutBrowser(this);
     folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-renewal-'));
     browser = await launch();
   });
