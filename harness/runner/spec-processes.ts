@@ -18,7 +18,8 @@ import type {SentTest} from './spec-process';
 export const LONGEST: readonly string[] = [
   'alternatives/alternatives', 'attacks/attacks', 'handout/handout-command',
   'install/installed-kit', 'mutants/mutants', 'grade/run/large-class', 'grade/samples',
-  'freedoms/freedoms', 'grade/run/command', 'grade/reports/html/browser', 'handout/copy-files',
+  'alternatives/kv-even-teams', 'alternatives/kv-odd-teams', 'alternatives/electives',
+  'grade/run/command', 'grade/reports/html/browser', 'handout/copy-files',
   'grade/own-tests/hostile', 'protocols/shards/real-groups', 'grade/sandbox/compiling',
   'mutants/made/made', 'quiz/exam', 'protocols/mapreduce/real-job', 'mutants/slips',
   'protocols/shards/groups-check', 'compatibility/results', 'runtime/cluster-check',

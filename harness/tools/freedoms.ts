@@ -15,7 +15,7 @@ import {InProcessHost} from '../host/in-process-host';
 import {Watchdog} from '../host/watchdog';
 import {isRandom} from '../scenario/definition';
 import type {ScenarioDefinition} from '../scenario/definition';
-import {allLabs, findLab, needsOf} from '../scenario/labs';
+import {allLabs, findLab} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
 import {registry} from '../scenario/registry';
 import {resultOf} from '../scenario/results';
@@ -40,7 +40,7 @@ export async function freedomsCommand(labsNamed: readonly string[]): Promise<voi
   const rows: string[] = [];
   let isFair = true;
   for (const lab of labsNamed.length === 0 ? allLabs() : labsNamed.map(findLab)) {
-    const all = kitFreedoms.allFreedoms().filter(freedom => isFor(lab, freedom));
+    const all = kitFreedoms.allFreedoms().filter(freedom => kitFreedoms.isFor(lab, freedom));
     if (all.length === 0) continue;
     const fair = all.filter(({forbiddenBy}) => forbiddenBy === undefined);
     const others = all.filter(freedom => !fair.includes(freedom)).map(freedom => [freedom]);
@@ -60,14 +60,6 @@ export async function freedomsCommand(labsNamed: readonly string[]): Promise<voi
   printLine('| --- | --- | --- | --- | --- |');
   for (const row of rows) printLine(`| ${row} |`);
   await leave(isFair ? 0 : 1);
-}
-
-/** Whether a lab runs one of the files that a variant changes. */
-export function isFor(lab: Lab, {of = '', edits}: Freedom): boolean {
-  if (lab.number < Number.parseInt(`0${of}`, 10)) return false;
-  const labs = [lab.number, ...needsOf(lab.number).labs];
-  return allLabs().filter(({number}) => labs.includes(number))
-    .some(({files}) => files.some(({file}) => file in edits));
 }
 
 interface Trial {

@@ -1,7 +1,7 @@
 /**
- * The alternatives of a lab as subjects, and teams of those that can run together.
+ * The alternatives of a lab as subjects.
  *
- * Read next: edited.ts; alternatives.long.spec.ts.
+ * Read next: edited.ts; teams.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -11,6 +11,7 @@ import {folderOf} from '../../../harness/scenario/labs';
 import type {Lab} from '../../../harness/scenario/labs';
 import type {Subject} from '../../../harness/scenario/subject';
 import {editedText} from '../mutants/edited-text';
+import {writeIfChanged} from '../mutants/write-if-changed';
 import {EDITED} from './edited';
 
 const reference = path.join(root, 'reference');
@@ -33,37 +34,10 @@ export function filesOfAlternative(alternative: string): Readonly<Record<string,
   for (const [file, changes] of Object.entries(edits)) {
     const text = fs.readFileSync(path.join(reference, file), 'utf8');
     const laid = files[file] = path.join(buildFolder, 'alternatives', alternative, file);
-    fs.mkdirSync(path.dirname(laid), {recursive: true});
-    fs.writeFileSync(laid,
+    writeIfChanged(laid,
       editedText(text, changes, `${alternative} does not fit reference/${file}`));
   }
   return files;
-}
-
-/** Replaces files from its lab on. */
-export interface Member extends Subject {
-  readonly first: Lab;
-}
-
-/** Alternatives of which no two replace the same file. */
-export type Team = readonly Member[];
-
-/** Few teams in which everybody plays once: each joins the first that has a place for it. */
-export function teamsOf(labs: readonly Lab[]): readonly Team[] {
-  const teams: Member[][] = [];
-  for (const first of labs) {
-    for (const alternative of alternativesOf(first)) {
-      const member = {...alternative, first};
-      const team = teams.find(one => !one.some(other => replaceTheSame(other, member)));
-      if (team === undefined) teams.push([member]);
-      else team.push(member);
-    }
-  }
-  return teams;
-}
-
-function replaceTheSame(one: Subject, other: Subject): boolean {
-  return Object.keys(one.overlay ?? {}).some(file => file in (other.overlay ?? {}));
 }
 
 function wholeFilesIn(folder: string): Record<string, string> {

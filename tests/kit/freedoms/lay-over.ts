@@ -1,15 +1,19 @@
 /**
  * Makes subjects of freedoms: one alone, or as many as fit into the same files.
  *
- * Read next: freedoms.long.spec.ts; harness/tools/freedoms.ts, the table.
+ * Read next: ../alternatives/teams.ts; harness/tools/freedoms.ts, the table.
  */
+import {createHash} from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import {buildFolder} from '../../../harness/host/folders.js';
 import {root} from '../../../harness/host/register.js';
+import {allLabs, needsOf} from '../../../harness/scenario/labs';
+import type {Lab} from '../../../harness/scenario/labs';
 import type {Subject} from '../../../harness/scenario/subject';
 import {filesOfAlternative} from '../alternatives/all-alternatives';
 import {editedText} from '../mutants/edited-text';
+import {writeIfChanged} from '../mutants/write-if-changed';
 import type {Freedom} from './freedom';
 import {freedoms as globalSnapshots} from './global-snapshots';
 import {freedoms as mapReduce} from './mapreduce';
@@ -29,17 +33,23 @@ export function allFreedoms(): readonly Freedom[] {
   ];
 }
 
+/** Whether a lab runs one of the files that a variant changes. */
+export function isFor(lab: Lab, {of = '', edits}: Freedom): boolean {
+  if (lab.number < Number.parseInt(`0${of}`, 10)) return false;
+  const labs = [lab.number, ...needsOf(lab.number).labs];
+  return allLabs().filter(({number}) => labs.includes(number))
+    .some(({files}) => files.some(({file}) => file in edits));
+}
+
 /** @throws Error, one line, if an edit's text does not stand exactly once where it belongs. */
 export function layOver(...freedoms: readonly Freedom[]): Subject {
   const texts = new Map<string, string>();
   for (const freedom of freedoms) edit(texts, freedom);
-  const name = freedoms.map(({id}) => id).join('+');
-  const folder = path.join(buildFolder, 'freedoms', name.slice(0, 100));
+  const digest = createHash('sha1').update(freedoms.map(({id}) => id).join('+')).digest('hex');
+  const folder = path.join(buildFolder, 'freedoms', digest.slice(0, 16));
   const overlay: Record<string, string> = {};
   for (const [file, text] of texts) {
-    const laid = overlay[file] = path.join(folder, file);
-    fs.mkdirSync(path.dirname(laid), {recursive: true});
-    fs.writeFileSync(laid, text);
+    writeIfChanged(overlay[file] = path.join(folder, file), text);
   }
   return {name: 'skeleton', folder: reference, overlay};
 }

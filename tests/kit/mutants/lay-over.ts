@@ -10,6 +10,7 @@ import {compileAhead, root} from '../../../harness/host/register.js';
 import type {Subject} from '../../../harness/scenario/subject';
 import {editedText} from './edited-text';
 import type {Mutant} from './mutant';
+import {writeIfChanged} from './write-if-changed';
 
 /** A table, or a file for one alone. */
 type MutantFile = {readonly mutants: readonly Mutant[]} | {readonly mutant: Mutant};
@@ -48,10 +49,6 @@ export function layOver(mutant: Mutant): Subject {
     mutant.edits.map(({find, replace}) => [find, replace]),
     `${mutant.id} does not fit reference/${mutant.file}`);
   const file = path.join(buildFolder, 'mutants', `${mutant.lab}-${mutant.id}`, mutant.file);
-  // Writing over a file takes a disk many times as long as reading it.
-  if (!fs.existsSync(file) || fs.readFileSync(file, 'utf8') !== text) {
-    fs.mkdirSync(path.dirname(file), {recursive: true});
-    fs.writeFileSync(file, text);
-  }
+  writeIfChanged(file, text);
   return {name: 'skeleton', folder: reference, overlay: {[mutant.file]: file}};
 }

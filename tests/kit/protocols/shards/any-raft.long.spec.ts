@@ -1,16 +1,16 @@
 /** Groups of several servers run on any correct Raft, however it is written. */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
-import {coreLabs, findLab} from '../../../../harness/scenario/labs';
+import {findLab} from '../../../../harness/scenario/labs';
 import {registry} from '../../../../harness/scenario/registry';
 import {runSeed} from '../../../../harness/scenario/run';
-import {alternativesOf} from '../../alternatives/all-alternatives';
+import {alternativesRunBy, packIntoTeams, teamSubject} from '../../alternatives/teams';
 
 describe('groups of three servers', () => {
   const host = new InProcessHost();
   after(() => host.close());
 
-  for (const subject of coreLabs().flatMap(alternativesOf)) {
+  for (const subject of packIntoTeams(alternativesRunBy(findLab('kv'))).map(teamSubject)) {
     it(`go on while leaders crash, on the Raft ${subject.name}`, async () => {
       const definition = registry.scenariosOf(findLab('shards'))
         .find(({name}) => name === 'leaders-crash')!;
