@@ -26,7 +26,8 @@ export interface CheckOptions extends Pick<ClusterOptions, 'servers' | 'data' | 
   | 'serverPort'> {
   readonly subject: Subject;
   readonly seed: number;
-  readonly seconds?: number;
+  /** The check goes on for this long even if it has seen enough. The default is 30. */
+  readonly secondsLeast?: number;
   /** Gets a line for each fault. */
   tell(line: string): void;
 }
@@ -127,12 +128,12 @@ export class ClusterCheck {
   }
 
   private async harmAndJudge(): Promise<void> {
-    const {seconds = SECONDS} = this.options;
-    const endsAtMs = 1_000 * seconds;
+    const {secondsLeast = SECONDS} = this.options;
     const beganAtMs = this.answers.nowMs();
     const isOver = (): boolean => {
       const tookMs = this.answers.nowMs() - beganAtMs;
-      return tookMs > LONGER * endsAtMs || tookMs > endsAtMs && this.hasSeenEnough();
+      return tookMs > 1_000 * LONGER * SECONDS ||
+        tookMs > 1_000 * secondsLeast && this.hasSeenEnough();
     };
     for (const name of FIRST_PART) await this.suffer(name);
     while (this.result === undefined && !isOver()) {

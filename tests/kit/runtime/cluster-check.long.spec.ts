@@ -5,17 +5,23 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import {freePorts} from '../../../harness/runtime/free-ports';
+import {OneProcess} from '../cli/one-process';
 import {copyOf, edit, flotilla} from '../cli/run-flotilla';
+import {FEW_SERVERS} from './cluster-sizes';
+import {checkReference} from './short-check';
 
 describe('cluster --check', () => {
+  let one: OneProcess;
+  before(() => { one = new OneProcess(); });
+  after(() => one.close());
   const check = async (subject: string): Promise<ReturnType<typeof flotilla>> => {
     const port = await freePorts(10);
     return flotilla(['cluster', '--check', '--seed', '1', '--subject', subject,
-      '--port', String(port), '--server-port', String(port + 5)]);
+      '--port', String(port), '--server-port', String(port + 5), '--servers', String(FEW_SERVERS)]);
   };
 
-  it('never blames the reference', async () => {
-    const {code, out} = await check('reference');
+  it('never blames the reference', () => {
+    const {code, out} = checkReference(1);
     expect(out).to.match(/answers, all explained by one order\n$|\nCould not tell: too little/);
     expect(code).to.be.oneOf([0, 3]);
   });
@@ -28,11 +34,13 @@ describe('cluster --check', () => {
     copy.clean();
     const [, kept = ''] = /What each server has on its disk is in (.*)\/data/.exec(out) ?? [];
     fs.rmSync(kept, {recursive: true});
-    expect(out).to.match(/Two answers contradict each other: [^]*were killed[^]*persistence\.ts/);
+    const killed = FEW_SERVERS === 1 ? 'was killed' : 'were killed';
+    expect(out).to.match(
+      new RegExp(`Two answers contradict each other: [^]*${killed}[^]*persistence\\.ts`));
     expect(code).to.equal(1);
   });
 
-  it('says which options it does without', () => {
+  it('says which options it does without', async () => {
     const cases = [
       [['--check', '--data', 'x'], /--check does without --data/],
       [['--check', '--kill-every', '2s'], /--check does without --kill-every/],
@@ -40,7 +48,7 @@ describe('cluster --check', () => {
       [['--seed', '1'], /--seed is for --check/],
     ] as const;
     for (const [more, line] of cases) {
-      const {code, err} = flotilla(['cluster', ...more]);
+      const {code, err} = await one.flotilla(['cluster', ...more]);
       expect(err).to.match(line);
       expect(code).to.equal(2);
     }

@@ -49,10 +49,14 @@ describe('a cluster with a large state', () => {
   }
 
   async function expectAll(): Promise<void> {
-    for (const [n, value] of written.entries()) {
-      const found = await untilAnswered(() => client.get(`key ${n}`));
-      expect(found === value, `key ${n} is as it was written`).to.equal(true);
+    for (let first = 0; first < KEYS; first += TOGETHER) {
+      await Promise.all(Array.from({length: TOGETHER}, (_, n) => expectKey(first + n)));
     }
+  }
+
+  async function expectKey(n: number): Promise<void> {
+    const found = await untilAnswered(() => client.get(`key ${n}`));
+    expect(found === written[n], `key ${n} is as it was written`).to.equal(true);
   }
 
   /** A snapshot is the first record, and all others are entries: there is no need to read them. */

@@ -111,12 +111,12 @@ export class GroupsCheck {
 
   private async moveAndJudge(): Promise<CheckResult | undefined> {
     const {answers} = this.load;
-    const {seconds = SECONDS} = this.options;
+    const {secondsLeast = SECONDS} = this.options;
     const beganAtMs = answers.nowMs();
     const isOver = (): boolean => {
       const tookMs = answers.nowMs() - beganAtMs;
-      return tookMs > 1_000 * LONGER * seconds ||
-        tookMs > 1_000 * seconds && this.hasSeenEnough();
+      return tookMs > 1_000 * LONGER * SECONDS ||
+        tookMs > 1_000 * secondsLeast && this.hasSeenEnough();
     };
     for (let round = 0; !isOver(); round++) {
       this.load.round = round;

@@ -7,8 +7,10 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {setTimeout as wait} from 'node:timers/promises';
+import sinon from 'sinon';
 import {JobRun} from '../../../../harness/runtime/mapreduce/job-run';
 import {piecesOf} from '../../../../harness/runtime/mapreduce/text-pieces';
+import {OneProcess} from '../../cli/one-process';
 import {copyOf, edit, flotilla, program} from '../../cli/run-flotilla';
 
 describe('a real job', () => {
@@ -17,6 +19,10 @@ describe('a real job', () => {
   const other = path.join(folder, 'other.txt');
   fs.writeFileSync(text, 'the whale and the sea\n'.repeat(400));
   fs.writeFileSync(other, 'a ship on the sea\n');
+  let one: OneProcess;
+  before(() => { one = new OneProcess(); });
+  after(() => one.close());
+  afterEach(() => sinon.restore());
   after(() => fs.rmSync(folder, {recursive: true}));
 
   it('has the same result when its worker is killed, and does its tasks again', async () => {
@@ -39,9 +45,10 @@ describe('a real job', () => {
   });
 
   it('waits for processes that take long to start, and blames nobody', async () => {
-    const slow = path.join(folder, 'slow.js');
-    const wait17s = 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 17_000);';
-    fs.writeFileSync(slow, wait17s);
+    const [slow, gate] = [path.join(folder, 'slow.js'), path.join(folder, 'gate')];
+    fs.writeFileSync(slow, `while (!require('node:fs').existsSync(${JSON.stringify(gate)})) ` +
+      'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);');
+    const clock = useFakeIntervals();
     const run = new JobRun({
       job: 'words', workers: 2, subject: 'reference', reduces: 1, pieces: piecesOf(other, 100),
       tell: () => undefined,
@@ -51,6 +58,8 @@ describe('a real job', () => {
     // The processes have their environment once they are there.
     while (run.progress.pids.length < 2) await wait(5);
     delete process.env['NODE_OPTIONS'];
+    clock.tick(17_000);
+    fs.writeFileSync(gate, '');
     expect(await result).to.deep.equal(['a 1', 'on 1', 'sea 1', 'ship 1', 'the 1']);
   });
 
@@ -58,10 +67,14 @@ describe('a real job', () => {
     const mine = copyOf('reference');
     edit(mine.path, 'mapreduce/coordinator.ts', '  for (const worker of Object.keys(workers)) {',
       '  if (waiting.length > 0) return;\n  for (const worker of Object.keys(workers)) {');
-    const {code, err} = flotilla(['mapreduce', '--subject', mine.path, '--workers', '2', text]);
+    const clock = useFakeIntervals();
+    const run = new JobRun({
+      job: 'words', workers: 2, subject: mine.path, reduces: 1, pieces: piecesOf(text, 20),
+      tell: () => setImmediate(() => clock.tick(15_000)),
+    });
+    const error: unknown = await run.run().catch((thrown: unknown) => thrown);
     mine.clean();
-    expect(err).to.match(/no worker has a task, and the job is not finished/);
-    expect(code).to.equal(1);
+    expect(String(error)).to.match(/^JobFailed: no worker has a task, and the job is not finished/);
   });
 
   it('says that a task is given again and again, though it is done', () => {
@@ -80,8 +93,11 @@ describe('a real job', () => {
     const told: string[] = [];
     const answers: string[] = [];
     const started: string[] = [];
+    // The other worker takes over the paused one's task after this timeout.
+    const mine = copyOf('reference');
+    edit(mine.path, 'mapreduce/coordinator.ts', 'TIMEOUT_MS = 10_000', 'TIMEOUT_MS = 1_000');
     const run: JobRun = new JobRun({
-      job: 'words', workers: 2, subject: 'reference', reduces: 2, pieces: piecesOf(text, 20),
+      job: 'words', workers: 2, subject: mine.path, reduces: 2, pieces: piecesOf(text, 20),
       tell: line => {
         told.push(line);
         const [, worker] = /^(W\d) is process/.exec(line) ?? [];
@@ -93,6 +109,7 @@ describe('a real job', () => {
       },
     });
     expect(await run.run()).to.deep.equal(['and 400', 'sea 400', 'the 800', 'whale 400']);
+    mine.clean();
     const [first = '', second = ''] = started;
     expect(answers).to.deep.equal([
       `${first} pauses for 15 s`, 'done', 'type kill W1 or pause W1, with the name of a worker',
@@ -118,7 +135,7 @@ describe('a real job', () => {
     expect(err).to.match(/^flotilla: skeleton\/mapreduce\/\S+: startJob\(\) is not written yet\n$/);
   });
 
-  it('begins nothing if a file or an option is wrong: one line, and exit 2', () => {
+  it('begins nothing if a file or an option is wrong: one line, and exit 2', async () => {
     for (const [words, says] of [
       [[path.join(folder, 'none')], /^flotilla: there is no file /],
       [[text, folder], / is a folder: name the files in it/],
@@ -127,7 +144,7 @@ describe('a real job', () => {
       [['--out', text, text], / is one of the files to read$/m],
       [['--out', folder, text], / is a folder: name a file$/m],
     ] as const) {
-      const {code, err} = flotilla(['mapreduce', ...words]);
+      const {code, err} = await one.flotilla(['mapreduce', ...words]);
       expect(err).to.match(says).and.to.match(/^[^\n]+\n$/);
       expect(code).to.equal(2);
     }
@@ -152,6 +169,11 @@ describe('a real job', () => {
     mine.clean();
   });
 });
+
+/** A job counts its idle seconds with an interval. Its boxes and processes keep real time. */
+function useFakeIntervals(): sinon.SinonFakeTimers {
+  return sinon.useFakeTimers({toFake: ['setInterval', 'clearInterval']});
+}
 
 /** A process, or any of a group. */
 function isThere(id: number): boolean {

@@ -5,13 +5,16 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import {copyOf, edit, flotilla} from '../../cli/run-flotilla';
+import {FEW_SERVERS} from '../../runtime/cluster-sizes';
+import {checkReference} from '../../runtime/short-check';
 
 describe('cluster --check --groups', () => {
   const check = (subject: string): ReturnType<typeof flotilla> =>
-    flotilla(['cluster', '--check', '--groups', '2', '--seed', '1', '--subject', subject]);
+    flotilla(['cluster', '--check', '--groups', '2', '--seed', '1', '--subject', subject,
+      '--servers', String(FEW_SERVERS)]);
 
   it('never blames the reference', () => {
-    const {code, out} = check('reference');
+    const {code, out} = checkReference(2);
     expect(out).to.match(
       /answers during \d+ moves, .*, all explained by one order\n$|\nCould not tell: too little/);
     expect(code).to.be.oneOf([0, 3]);

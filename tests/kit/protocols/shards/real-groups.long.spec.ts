@@ -1,17 +1,21 @@
 /**
  * Groups of real servers, whose shards move while clients use them and servers are killed -9.
+ *
+ * A group has one server by default. groups-check.long.spec.ts kills leaders of groups of three.
  */
 import {expect} from 'chai';
 import {contradictionIn} from '../../../../harness/runtime/check/contradiction';
 import {Moves} from '../../../../harness/runtime/shards/check/moves';
 import {ShardsLoad} from '../../../../harness/runtime/shards/check/shards-load';
 import {copyOf, edit} from '../../cli/run-flotilla';
+import {FEW_SERVERS, IS_FULL_SIZE} from '../../runtime/cluster-sizes';
 import {RealGroups} from './real-groups';
 
 const SEED = 11;
 const MOVES = 20;
-const OPERATIONS = 10_000;
-const OPERATIONS_A_MOVE = OPERATIONS / MOVES;
+/** A mistake ends its test when it shows, but the reference makes all of its moves. */
+const REFERENCE_MOVES = IS_FULL_SIZE ? MOVES : 8;
+const OPERATIONS_A_MOVE = IS_FULL_SIZE ? 500 : 150;
 /** Each of these hurts another one: the group that hands on, or the one that takes over. */
 const MOVES_WITH_A_KILL: ReadonlySet<number> = new Set([3, 7, 11, 15, 19]);
 /** Movers that crash after so many questions, and leave the rest to the next one. */
@@ -20,19 +24,22 @@ const SHARDS_IN_USE = [2, 5, 9];
 
 /** What is wrong with the history of clients, while shards move; undefined if nothing is. */
 async function wrongAcrossMoves(
-  {cluster, options: {subject}}: RealGroups,
+  {cluster, options: {subject}}: RealGroups, moveCount: number,
 ): Promise<string | undefined> {
   const load = new ShardsLoad({cluster, subject, shards: SHARDS_IN_USE, seed: SEED});
   try {
-    return await wrongIn(load, new Moves({cluster, load, shards: SHARDS_IN_USE, seed: SEED}));
+    const moves = new Moves({cluster, load, shards: SHARDS_IN_USE, seed: SEED});
+    return await wrongIn(load, moves, moveCount);
   } finally {
     load.abandon();
   }
 }
 
-async function wrongIn(load: ShardsLoad, moves: Moves): Promise<string | undefined> {
+async function wrongIn(
+  load: ShardsLoad, moves: Moves, moveCount: number,
+): Promise<string | undefined> {
   await load.begin();
-  for (let move = 1; move <= MOVES; move++) {
+  for (let move = 1; move <= moveCount; move++) {
     load.round = Math.floor(move / 2);
     await load.moreAnswers(OPERATIONS_A_MOVE * move - load.answers.count);
     const crashAfter = CRASHES.get(move);
@@ -50,7 +57,7 @@ async function wrongIn(load: ShardsLoad, moves: Moves): Promise<string | undefin
   const texts = await load.readAll();
   const verdict = load.answers.judge();
   expect([...load.answers.undecided], 'keys that cannot be judged').to.deep.equal([]);
-  expect(load.answers.count).to.be.at.least(OPERATIONS);
+  expect(load.answers.count).to.be.at.least(OPERATIONS_A_MOVE * moveCount);
   return verdict.verdict === 'ok' && texts.length === 0 ? undefined
     : [verdict.verdict, ...texts].join('\n');
 }
@@ -61,9 +68,9 @@ describe('groups of real servers', () => {
   afterEach(() => real.remove());
 
   it('lose nothing and do nothing twice, while shards move and servers are killed', async () => {
-    real = await RealGroups.make({holdUnsynced: true});
+    real = await RealGroups.make({holdUnsynced: true, servers: FEW_SERVERS});
     await real.start();
-    expect(await wrongAcrossMoves(real)).to.equal(undefined);
+    expect(await wrongAcrossMoves(real, REFERENCE_MOVES)).to.equal(undefined);
   });
 
   for (const [what, kept, left] of [
@@ -75,9 +82,9 @@ describe('groups of real servers', () => {
       try {
         edit(mine.path, 'shards/shard-server.ts', `number === one.number ? ${kept} : null`,
           `number === one.number ? ${left} : null`);
-        real = await RealGroups.make({subject: mine.path});
+        real = await RealGroups.make({subject: mine.path, servers: FEW_SERVERS});
         await real.start();
-        expect(await wrongAcrossMoves(real)).to.be.a('string');
+        expect(await wrongAcrossMoves(real, MOVES)).to.be.a('string');
       } finally {
         mine.clean();
       }

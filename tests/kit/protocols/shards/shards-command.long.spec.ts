@@ -9,6 +9,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {freePorts} from '../../../../harness/runtime/free-ports';
 import {expectWithin} from '../../../../harness/runtime/shards/check/in-time';
+import {OneProcess} from '../../cli/one-process';
 import {copyOf, edit, flotilla, program} from '../../cli/run-flotilla';
 
 const STARTED_WITHIN_MS = 90_000;
@@ -18,6 +19,8 @@ describe('npx flotilla shards', () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-shards-'));
   const data = path.join(folder, 'data');
   const mine = copyOf('skeleton');
+  let one: OneProcess;
+  before(() => { one = new OneProcess(); });
   let port: string;
   let cluster: ChildProcess;
   let said = '';
@@ -41,6 +44,7 @@ describe('npx flotilla shards', () => {
   });
 
   after(async () => {
+    one.close();
     cluster.kill('SIGINT');
     await expectWithin(ENDED_WITHIN_MS, 'an end of the cluster', () => cluster.exitCode !== null);
     expect(cluster.exitCode).to.equal(0);
@@ -88,7 +92,7 @@ describe('npx flotilla shards', () => {
     expect(code).to.equal(1);
   });
 
-  it('begins nothing if a word is wrong: one line, and exit 2', () => {
+  it('begins nothing if a word is wrong: one line, and exit 2', async () => {
     const here = ['--port', port];
     const nobody = String(Number(port) + 2);
     const plain = path.join(folder, 'plain');
@@ -127,7 +131,7 @@ describe('npx flotilla shards', () => {
       [['cluster', '--servers', '1', '--data', data],
         /holds a cluster of groups: give another folder with --data, or say how many groups/],
     ] as const) {
-      const {code, err} = flotilla(words);
+      const {code, err} = await one.flotilla(words);
       expect(err, words.join(' ')).to.match(says).and.to.match(/^flotilla: [^\n]+\n$/);
       expect(code, words.join(' ')).to.equal(2);
     }
