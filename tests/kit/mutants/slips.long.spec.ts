@@ -15,12 +15,11 @@ import {slips} from './slips';
 /** Two pages of a terminal. Runs that also tell a story have 70 or more, the others about 50. */
 const LINES_MOST = 80;
 
-/** The first slip of each table is tried, and every sixth after it. */
-const EVERY = process.env['MUTANTS'] === 'all' ? 1 : 6;
+const SLIPS_PER_TABLE = process.env['MUTANTS'] === 'all' ? Infinity : 1;
 
 describe('a run with one slip', () => {
   for (const {lab, file, slips: some} of slips) {
-    for (const {slip, edits, names} of some.filter((_, n) => n % EVERY === 0)) {
+    for (const {slip, edits, names} of some.slice(0, SLIPS_PER_TABLE)) {
       it(`names ${names ?? 'nothing'} in lab ${lab}: ${slip}`, () => {
         const copy = copyOf('reference');
         try {

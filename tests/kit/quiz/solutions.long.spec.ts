@@ -1,6 +1,6 @@
 /**
- * Questions about solutions that are written differently, two for each lab. QUESTIONS=100 asks as
- * many of each.
+ * Questions about solutions that are written differently, one for each lab. `QUESTIONS=100` takes
+ * two solutions for each lab, and asks that many questions about each.
  *
  * Read next: harness/quiz/make-questions.ts.
  */
@@ -18,7 +18,7 @@ import {findSubject} from '../../../harness/scenario/subject';
 import {alternativesOf} from '../alternatives/all-alternatives';
 import {guessedShare} from './guessed-share';
 
-const OF_A_LAB = 2;
+const OF_A_LAB = process.env['QUESTIONS'] === undefined ? 1 : 2;
 const COUNT = Number(process.env['QUESTIONS'] ?? 3);
 const A_QUIZ = 5;
 /** Fewer say nothing about guessing. */

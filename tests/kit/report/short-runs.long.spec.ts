@@ -22,7 +22,7 @@ import {replayCommandFor} from '../../../harness/scenario/token';
 import {turnOfRun} from '../../../harness/scenario/turning-point';
 import {whatBroke} from '../../../harness/scenario/what-broke';
 import {writeAct} from '../../../harness/stories/story';
-import {allMutants, layOver} from '../mutants/lay-over';
+import {allMutants, compileAll, layOver} from '../mutants/lay-over';
 import {expectGolden} from './golden';
 
 const STEPS_MOST = 12;
@@ -180,6 +180,8 @@ const CALMED: readonly Told[] = [
 
 describe('short runs', () => {
   const host = new InProcessHost();
+  before(() => compileAll(allMutants().filter(({id}) =>
+    [...CALMED, ...TOLD].some(({mutant}) => mutant === id))));
   after(() => host.close());
 
   for (const {lab, mutant, scenario, because, ...told} of CALMED) {

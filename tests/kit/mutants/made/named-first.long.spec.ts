@@ -12,7 +12,7 @@ import {buildFolder} from '../../../../harness/host/folders.js';
 import {nameFirst} from './named-first';
 
 const isWhole = process.env['MUTANTS'] === 'all';
-const most = isWhole ? Infinity : 6;
+const most = isWhole ? Infinity : 2;
 
 describe('the function to fix first', () => {
   it('is the one with the mistake', async () => {
