@@ -72,7 +72,7 @@ export interface LabFiles {
 export interface SubmissionFound extends Pick<Grade,
   'kit' | 'sandbox' | 'digest' | 'refused' | 'files' | 'passedOver' |
   'renamedFiles' | 'unclearFiles' | 'fileOrigins' | 'release' | 'typeErrors' | 'slips' |
-  'times'> {
+  'times' | 'unfinished'> {
   /** By number: every lab, whether it was graded or not. */
   readonly labFiles: Readonly<Record<string, LabFiles>>;
   /** Those that were graded. */

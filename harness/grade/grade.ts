@@ -213,6 +213,8 @@ export interface Grade {
   /** Sentences that say which attempt each file is from; absent if all are from one. */
   readonly fileOrigins?: readonly string[];
   readonly labs: readonly LabGrade[];
+  /** Present only if `grade-one` was stopped before its end. The finished labs count. */
+  readonly unfinished?: Unfinished;
   /** Numbers of labs in which others were graded and this submission never was: no 0 points. */
   readonly notGraded?: readonly number[];
   /** Numbers of labs from which the student is excused: neither in `labs` nor in the sums. */
@@ -244,6 +246,15 @@ export interface Grade {
   readonly slips: readonly string[];
   /** Not the same on every run. */
   readonly times?: Times;
+}
+
+export interface Unfinished {
+  /** The numbers of the labs that may earn more than they have here. */
+  readonly labs: readonly number[];
+  /** The place of an endless loop: 'takeCommitted (skeleton/commit.ts:75)'. */
+  readonly loop?: string;
+  /** The time limit, if that stopped the grading. */
+  readonly seconds?: number;
 }
 
 export interface Times {

@@ -17,7 +17,7 @@ import {readSettings, RESERVE_SECONDS} from '../grade/reports/formats/gradescope
 import type {AutograderSettings} from '../grade/reports/formats/gradescope/settings';
 import {allLabs} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
-import {labsAsked, notesOnWorth, policyAsked} from './grade-options';
+import {labsAsked, notesOnFreeTime, notesOnWorth, policyAsked} from './grade-options';
 import {wholeNumber} from '../cli/options';
 import {naming, notesOnTimes, whoIsWho, withOwnNames} from '../grade/run/who-is-who';
 import type {Sources, WhoIsWho} from '../grade/run/who-is-who';
@@ -72,7 +72,7 @@ export function setUpOne(named: string, options: GradeOneOptions): OneSetup {
     requireSandbox: options.requireSandbox ?? settings?.requireSandbox ?? false,
     ...seconds === undefined ? {} : {seconds},
     notes: [
-      ...notesOnWorth(options.lab, policy), ...facts.trouble, ...notes,
+      ...notesOnWorth(options.lab, policy), ...notesOnFreeTime(policy), ...facts.trouble, ...notes,
       ...notesOnTimes([submission], labs, policy),
     ],
   };

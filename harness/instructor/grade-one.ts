@@ -3,7 +3,8 @@
  * by itself.
  *
  * Promises: the report is written whole, and is valid even when grading fails or takes too long.
- * Exit 0 when there is a grade, whatever it is. Without one the report says so.
+ * With a time limit it is written after each lab, so finished labs count however the run ends.
+ * Exit 0 when there is a whole grade, whatever it is. Without one the report says so.
  * Read next: grade-one-setup.ts; grade/reports/formats/formats.ts.
  */
 import fs from 'node:fs';
@@ -12,6 +13,7 @@ import path from 'node:path';
 import type {Grade} from '../grade/grade';
 import type {OneReport} from '../grade/reports/formats/formats';
 import {oneLine, withoutCommands} from '../grade/reports/formats/plain-text';
+import {unfinishedLines} from '../grade/reports/remarks';
 import {CannotWrite} from '../grade/run/journal';
 import {gradeSubmission} from '../grade/run/one-submission';
 import {sandboxLines} from '../grade/run/sandbox-tier';
@@ -29,27 +31,60 @@ export async function gradeOneCommand(named: string, options: GradeOneOptions): 
   // Left alone, Node would answer this one by opening its inspector to anybody on the machine.
   process.on('SIGUSR1', () => undefined);
   const workFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-one-'));
+  const progress = new Progress(setup);
   let code: number = EXIT.passed;
   try {
-    const grade = await withinTime(gradedIn(workFolder, setup), setup.seconds);
+    const grade = await withinTime(gradedIn(workFolder, setup, progress), setup.seconds);
     write(setup.format.write(grade), setup.outFile);
     tell(grade);
   } catch (error) {
     code = EXIT.noResult;
     const {stack, message} = error as Error;
-    write(setup.format.writeFailure(message), setup.outFile);
-    print(`The grader failed: ${stack ?? message}`);
+    const grade = progress.stoppedBy(error as Error);
+    write(grade === undefined ? setup.format.writeFailure(message) : setup.format.write(grade),
+      setup.outFile);
+    if (grade !== undefined) tell(grade);
+    print(error instanceof OutOfTime ? `Stopped: ${message}`
+      : `The grader failed: ${stack ?? message}`);
   } finally {
     removeFolder(workFolder);
   }
   await leave(code);
 }
 
-function gradedIn(workFolder: string, setup: OneSetup): Promise<Grade> {
-  const {submission, labs, policy, requireSandbox} = setup;
+class OutOfTime extends Error {}
+
+/** Keeps the report on the disk up to date while labs are finished. */
+class Progress {
+  private grade: Grade | undefined;
+  private isStopped = false;
+
+  constructor(private readonly setup: OneSetup) {}
+
+  note(grade: Grade): void {
+    if (this.isStopped) return;
+    this.grade = grade;
+    // A workflow gets its step output once, at the end.
+    write({text: this.setup.format.write(grade).text}, this.setup.outFile);
+  }
+
+  /** Returns the grade so far, with the reason why it ends here. Undefined if there is none. */
+  stoppedBy(error: Error): Grade | undefined {
+    this.isStopped = true;
+    const {grade, setup: {seconds = 0}} = this;
+    if (grade === undefined) return undefined;
+    if (!(error instanceof OutOfTime)) return {...grade, slips: [...grade.slips, error.message]};
+    const {unfinished} = grade;
+    return unfinished === undefined ? grade : {...grade, unfinished: {...unfinished, seconds}};
+  }
+}
+
+function gradedIn(workFolder: string, setup: OneSetup, progress: Progress): Promise<Grade> {
+  const {submission, labs, policy, requireSandbox, seconds} = setup;
   return timed(() => gradeSubmission(submission, {
     labs, policy, workFolder, slot: 0, sandbox: {require: requireSandbox},
     onSandbox: report => sandboxLines(report).forEach(print),
+    ...seconds === undefined ? {} : {onGrade: grade => progress.note(grade)},
   }));
 }
 
@@ -58,7 +93,7 @@ function withinTime(grading: Promise<Grade>, seconds: number | undefined): Promi
   if (seconds === undefined) return grading;
   return new Promise((resolve, reject) => {
     const timer = setTimeout(
-      () => reject(new Error(`grading took more than ${seconds} seconds`)), seconds * 1000);
+      () => reject(new OutOfTime(`grading took more than ${seconds} seconds`)), seconds * 1000);
     void grading.then(resolve, reject).finally(() => clearTimeout(timer));
   });
 }
@@ -83,6 +118,7 @@ function tell(grade: Grade): void {
   const {submission, total, pointsMost, refused, slips, held} = grade;
   if (held === undefined) print(`${submission}: ${total} of ${pointsMost} points` +
     (refused === undefined ? '' : ` (refused: ${refused})`));
+  for (const line of unfinishedLines(grade)) print(line);
   for (const error of slips) print(`Error of the grader: ${error}`);
 }
 

@@ -8,7 +8,7 @@ import path from 'node:path';
 import {hasOpenSeeds, worthOf} from '../grade/policy';
 import {autograderZip} from '../grade/reports/formats/gradescope/autograder-zip';
 import {counted} from '../world/text-layout';
-import {labsAsked, notesOnWorth, OPEN_SEEDS, policyAsked} from './grade-options';
+import {labsAsked, notesOnFreeTime, notesOnWorth, OPEN_SEEDS, policyAsked} from './grade-options';
 import {leave} from '../cli/leave';
 import {wholeNumber} from '../cli/options';
 import {WrongUse} from '../system/wrong-use';
@@ -45,7 +45,12 @@ export async function gradescopeCommand(options: GradescopeOptions): Promise<voi
     `${counted(labs.length, 'lab')}, ${points} points, within ${minutes} minutes.`);
   print('It holds the reference and the hidden tests: upload it to Gradescope, give it to nobody.');
   print(`On Gradescope: Configure Autograder, base image Ubuntu 22.04, time limit ${minutes} ` +
-    'minutes; 2 CPUs and 3 GB of memory if your plan has them.');
+    'minutes. The default container is enough; a larger one is faster.');
+  print('Gradescope\'s containers probably allow no secure sandbox. ' + (options.requireSandbox
+    ? 'With --require-sandbox nobody is graded then: try one submission first.'
+    : 'Students\' code could then reach the network and tamper with its own run. For grades that ' +
+      'must hold, export the submissions and use flotilla grade.'));
+  for (const note of notesOnFreeTime(policy)) print(note);
   for (const note of notesOnWorth(options.lab, policy)) print(note);
   if (hasOpenSeeds(policy)) print(OPEN_SEEDS);
   await leave(0);

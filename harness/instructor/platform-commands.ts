@@ -17,7 +17,7 @@ export function addPlatformCommands(program: Command): void {
     .option('--name <name>', 'the name of the submission')
     .option('--policy <file>', 'points, dates, and what students see')
     .option('--roster <file>', 'the class as CSV, as for grade')
-    .option('--seconds <count>', 'stop after this time, and say so in the report')
+    .option('--seconds <count>', 'stop after this time; the labs that are finished count')
     .option('--metadata <file>', 'whose it is and when it was due: submission_metadata.json')
     .option('--settings <file>', 'autograder.json of a Gradescope autograder')
     .option('--require-sandbox', 'grade only if a secure sandbox is available')

@@ -1,4 +1,5 @@
-# Grades every repository of an organization whose name begins with PREFIX.
+# Grades every repository of an organization whose name begins with PREFIX. The hourly run skips
+# each commit that this version of your repository has graded already.
 #
 # Put this file into .github/workflows/ of the instructor's own PRIVATE repository, the one that
 # holds the whole kit, and never into a repository that a student can write to: whatever a
@@ -11,7 +12,7 @@ on:
   workflow_dispatch:
     inputs:
       only:
-        description: One repository, without its owner; empty for all
+        description: One repository, without its owner; empty for all that have changed
         required: false
         default: ''
 
@@ -37,13 +38,27 @@ jobs:
         id: list
         env:
           GH_TOKEN: ${{ secrets.CLASSROOM_READ }}
+          STATUS_TOKEN: ${{ secrets.CLASSROOM_STATUS }}
           ONLY: ${{ inputs.only }}
         run: |
           found="$(gh repo list "$ORGANIZATION" --limit 1000 --json name --jq '.[].name')"
-          repositories="$(jq --raw-input --slurp --compact-output \
-            --arg prefix "$PREFIX" --arg only "$ONLY" \
-            'split("\n") | map(select(startswith($prefix) and ($only == "" or . == $only))) | sort' \
-            <<< "$found")"
+          changed=()
+          for name in $found; do
+            [[ "$name" == "$PREFIX"* && ( -z "$ONLY" || "$name" == "$ONLY" ) ]] || continue
+            # The status beside a graded commit names the version of the kit and the policy.
+            if [ -z "$ONLY" ]; then
+              if ! said="$(GH_TOKEN="$STATUS_TOKEN" gh api \
+                "repos/$ORGANIZATION/$name/commits/HEAD/status" \
+                --jq '.statuses[] | select(.context == "Flotilla") | .description')"; then
+                echo "::warning::$name was skipped: it is empty, or its status cannot be read"
+                continue
+              fi
+              [[ "$said" == *"(kit ${GITHUB_SHA:0:7})" ]] && continue
+            fi
+            changed+=("$name")
+          done
+          repositories="$(jq --null-input --compact-output '$ARGS.positional | sort' \
+            --args "${changed[@]}")"
           echo "repositories=$repositories" >> "$GITHUB_OUTPUT"
 
   grade:
@@ -117,7 +132,7 @@ jobs:
           runners: flotilla
 
       - name: Tell the student
-        # A line beside the graded commit: points, and nothing else.
+        # A line beside the graded commit: its points, and the version that graded it.
         if: always() && steps.flotilla.outputs.result != ''
         env:
           GH_TOKEN: ${{ secrets.CLASSROOM_STATUS }}
@@ -130,7 +145,8 @@ jobs:
             'if .status == "error" then "error" elif .status == "pass" then "success" else "failure" end' \
             result.json)"
           gh api --silent "repos/$ORGANIZATION/$REPOSITORY/statuses/$COMMIT" \
-            -f state="$state" -f context='Flotilla' -f description="$points of $most points"
+            -f state="$state" -f context='Flotilla' \
+            -f description="$points of $most points (kit ${GITHUB_SHA:0:7})"
 
       - name: Keep the result
         if: always()

@@ -69,6 +69,16 @@ export function unconfirmed(
   };
 }
 
+/** Stands for a test that was not run on the student's own earlier labs, because these loop. */
+export function postponedFinding(task: Task, loop: string): Finding {
+  const reason = oneLine(`an earlier lab has an endless loop in ${loop}, so this test was not ` +
+    'run on it');
+  return {
+    task, verdict: 'failed', seedsRun: 1, seedsPassed: 0, told: {cause: 'fault', reason},
+    isByLimit: true,
+  };
+}
+
 function toldBy({section, shown, ...result}: ScenarioResult, mayTell: boolean): Told {
   if (shown.notWritten !== undefined) {
     // The name of the function is the code's word, too.

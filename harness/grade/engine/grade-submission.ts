@@ -4,6 +4,8 @@
  * Every lab is run with the student's own earlier labs. What fails there is run once more with
  * earlier labs stood in, if any of these lost points too, and the better of the two counts: one
  * broken lab costs one lab. A lab that was not begun wins nothing there, and is not run again.
+ * A grader with a time limit goes lab by lab, and reports each. After an endless loop it runs later
+ * labs with stand-ins first, and on the student's own labs only the tests that failed there.
  * Promises: whatever a submission does, an answer comes back; what cannot be graded says why. What
  * was found is not yet worth anything: ../run/settle.ts counts points, by the policy.
  * Read next: run-tasks.ts, lab-found.ts; ../verdicts/, for what need not be run; ../run/, which
@@ -29,7 +31,9 @@ import type {Sandbox} from '../sandbox/sandbox';
 import type {Stage} from '../sandbox/stage';
 import {KnownVerdicts} from '../verdicts/known-verdicts';
 import type {Search, VerdictsOptions} from '../verdicts/known-verdicts';
+import {postponedFinding} from './finding';
 import type {Finding} from './finding';
+import {KnownLoops, LOOPS_FOR_PROOF} from './known-loops';
 import {firstLabWith, labFilesOf} from './lab-files';
 import {isFull, labFound} from './lab-found';
 import type {LabFindings} from './lab-found';
@@ -57,6 +61,8 @@ export interface GradingOptions {
   readonly deadlineMs?: number;
   /** Where verdicts are known from, and kept; without it everything is run, and nothing kept. */
   readonly verdicts?: VerdictsOptions;
+  /** If it is given, labs are graded one by one, and it is called with all that is found so far. */
+  readonly onProgress?: (found: SubmissionFound) => void;
 }
 
 export interface SandboxOptions {
@@ -85,6 +91,15 @@ class Grading {
     own: {running: new ProcessBudget(), confirming: new ProcessBudget(CONFIRMING)},
     standIns: {running: new ProcessBudget(STANDING_IN), confirming: new ProcessBudget(CONFIRMING)},
   };
+  private readonly loops = new KnownLoops(() => this.tellProgress());
+  private readonly findingsByLab = new Map<Lab, LabFindings>();
+  /** These labs have had their last run. */
+  private readonly finished = new Set<Lab>();
+  /** These labs are run with stand-ins before they are run on the student's own earlier labs. */
+  private readonly postponed = new Set<Lab>();
+  private known: KnownVerdicts | undefined;
+  private taken: Taken | undefined;
+  private typeErrors: readonly string[] = [];
 
   constructor(
     private readonly submission: Submission,
@@ -105,64 +120,121 @@ class Grading {
     }
     const folder = fs.mkdtempSync(path.join(this.options.workFolder, 'submission-'));
     try {
-      const taken = await takeInto(this.submission, folder);
-      const found = await this.run(folder, taken);
+      this.taken = await takeInto(this.submission, folder);
+      await this.run(folder, this.taken);
       await this.sandbox.expectSound();
-      return this.foundIn({...found, taken});
+      return this.found();
     } catch (error) {
       if (!(error instanceof Refused)) throw error;
-      return this.foundIn({findings: [], typeErrors: [], refused: error.message});
+      return {...this.found(), refused: error.message};
     } finally {
       removeFolder(folder);
     }
   }
 
-  private async run(folder: string, {texts}: Taken): Promise<Ran> {
-    const {labs} = this.options;
-    const known = this.knownOf(texts);
-    const findingsOf = (search: Search): Promise<readonly Finding[]> =>
-      known?.findings(search) ?? search.find(search.tasks);
+  private async run(folder: string, {texts}: Taken): Promise<void> {
+    this.known = this.knownOf(texts);
+    const fixFirst = await this.runOwn(folder, texts);
+    const open = (): readonly Lab[] => this.options.labs.filter(lab => !this.finished.has(lab));
+    for (const lab of open()) await this.runStoodIn(lab, folder);
+    for (const lab of open()) await this.runPostponed(lab, folder);
+    if (fixFirst === undefined) return;
+    const {lab, found} = fixFirst;
+    this.findingsByLab.set(lab, {...this.findingsByLab.get(lab)!, fixFirst: found});
+  }
+
+  /** Runs the labs on the student's own files. @returns the function to fix first. */
+  private async runOwn(folder: string, texts: Taken['texts']): ReturnType<typeof functionToFixOn> {
+    const {labs, onProgress} = this.options;
     const stage = await this.sandbox.open(folder);
     const typesChecked = stage.typeErrors();
+    // The checker needs much memory, and a container may have little.
+    if (onProgress !== undefined) this.typeErrors = await typesChecked;
+    this.tellProgress();
     let compiled: Promise<void> | undefined;
-    const found = await findingsOf({
-      basis: 'own', tasks: labs.flatMap(lab => this.tasksOf(lab)),
-      find: async tasks => {
-        await (compiled ??= stage.compile());
-        return this.findOn(stage, tasks, {subject: stage.subject, mayTell: true});
-      },
-    });
-    const typeErrors = await typesChecked;
-    const fixFirst = await functionToFixOn(stage, found, () => compiled ??= stage.compile());
-    await stage.close();
-    const findings: LabFindings[] = [];
-    const right = new Set<number>();
-    for (const lab of labs) {
-      const own = found.filter(({task}) => task.lab === lab);
-      if (isFull(own)) right.add(lab.number);
-      // Labs without a fault cost later ones nothing.
-      const {labs: needed, mayUse = []} = needsOf(lab.number);
-      const mayWin = needed.some(number => !right.has(number)) ||
-        mayUse.some(number => !right.has(number)) && own.some(isToRepeat);
-      if (!mayWin || isFull(own)) findings.push({lab, own});
-      else if (this.options.policy.standIns === false) findings.push({lab, own, isLeftOut: true});
-      else if (isUntouchedFrom(lab, texts)) findings.push({lab, own, standIns: own});
-      else {
-        const again = await findingsOf({
-          basis: 'stood in', tasks: own.filter(isToRepeat).map(({task}) => task),
-          find: tasks => this.findWithStandIns(lab, tasks, folder),
-        });
-        findings.push({
-          lab, own,
-          standIns: own.map(finding => again.find(({task}) => task === finding.task) ?? finding),
-        });
+    const compile = (): Promise<void> => compiled ??= stage.compile();
+    const all: Finding[] = [];
+    for (const batch of onProgress === undefined ? [labs] : labs.map(lab => [lab])) {
+      if (batch.some(lab => this.isBehindLoop(lab, texts))) {
+        for (const lab of batch) this.postponed.add(lab);
+        continue;
       }
+      all.push(...await this.findingsOf({
+        basis: 'own', tasks: batch.flatMap(lab => this.tasksOf(lab)),
+        find: async tasks => {
+          await compile();
+          return this.findOn(stage, tasks, {subject: stage.subject, mayTell: true});
+        },
+      }));
+      for (const lab of batch) this.noteOwn(lab, all.filter(({task}) => task.lab === lab), texts);
     }
-    const withFunction = findings.map(one =>
-      one.lab === fixFirst?.lab ? {...one, fixFirst: fixFirst.found} : one);
-    return {
-      findings: withFunction, typeErrors, ...known === undefined ? {} : {known: known.counts},
-    };
+    this.typeErrors = await typesChecked;
+    const fixFirst = await functionToFixOn(stage, all, compile);
+    await stage.close();
+    return fixFirst;
+  }
+
+  private isBehindLoop(lab: Lab, texts: Taken['texts']): boolean {
+    if (this.loops.place === undefined || this.options.policy.standIns === false) return false;
+    const hasLoop = ({lab: {number}, own}: LabFindings): boolean =>
+      needsOf(lab.number).labs.includes(number) &&
+      own.filter(({told}) => told.rule === 'finishes-each-input').length >= LOOPS_FOR_PROOF;
+    return [...this.findingsByLab.values()].some(hasLoop) && !isUntouchedFrom(lab, texts);
+  }
+
+  private noteOwn(lab: Lab, own: readonly Finding[], texts: Taken['texts']): void {
+    // Labs without a fault cost later ones nothing.
+    const isRight = (number: number): boolean => [...this.findingsByLab.values()]
+      .some(other => other.lab.number === number && isFull(other.own));
+    const {labs: needed, mayUse = []} = needsOf(lab.number);
+    const mayWin = !needed.every(isRight) || !mayUse.every(isRight) && own.some(isToRepeat);
+    if (!mayWin || isFull(own)) this.note({lab, own});
+    else if (this.options.policy.standIns === false) this.note({lab, own, isLeftOut: true});
+    else if (isUntouchedFrom(lab, texts)) this.note({lab, own, standIns: own});
+    else this.note({lab, own}, {isFinished: false});
+  }
+
+  private async runStoodIn(lab: Lab, folder: string): Promise<void> {
+    const own = this.findingsByLab.get(lab)?.own ??
+      this.tasksOf(lab).map(task => postponedFinding(task, this.loops.place ?? ''));
+    const again = await this.findingsOf({
+      basis: 'stood in', tasks: own.filter(isToRepeat).map(({task}) => task),
+      find: tasks => this.findWithStandIns(lab, tasks, folder),
+    });
+    const standIns = withNewer(own, again);
+    this.note({lab, own, standIns}, {isFinished: !this.postponed.has(lab) || isFull(standIns)});
+  }
+
+  /** A test that failed with stand-ins may still pass on the student's own earlier labs. */
+  private async runPostponed(lab: Lab, folder: string): Promise<void> {
+    const {own, standIns = own} = this.findingsByLab.get(lab)!;
+    const stage = await this.sandbox.open(folder);
+    await stage.compile();
+    // In a lesser sandbox the code may have kept what it saw of the stand-ins.
+    const found = await this.findOn(stage,
+      standIns.filter(({verdict}) => verdict !== 'passed').map(({task}) => task),
+      {subject: stage.subject, mayTell: this.sandbox.report.isSecure});
+    await stage.close();
+    const better = found.filter(one => !isToRepeat(one));
+    this.note({lab, own: withNewer(own, found), standIns: withNewer(standIns, better)});
+  }
+
+  private note(findings: LabFindings, {isFinished = true} = {}): void {
+    this.findingsByLab.set(findings.lab, findings);
+    if (isFinished) this.finished.add(findings.lab);
+    this.tellProgress();
+  }
+
+  private tellProgress(): void {
+    const {labs, onProgress} = this.options;
+    const open = labs.filter(lab => !this.finished.has(lab)).map(({number}) => number);
+    const {place} = this.loops;
+    const unfinished = {labs: open, ...place === undefined ? {} : {loop: place}};
+    onProgress?.({...this.found(), ...open.length === 0 ? {} : {unfinished}});
+  }
+
+  private findingsOf(search: Search): Promise<readonly Finding[]> {
+    return this.known?.findings(search) ?? search.find(search.tasks);
   }
 
   private knownOf(texts: Taken['texts']): KnownVerdicts | undefined {
@@ -191,7 +263,8 @@ class Grading {
     stage: Stage, tasks: readonly Task[], on: Pick<Grounds, 'subject' | 'mayTell'>,
   ): Promise<readonly Finding[]> {
     const budget = on.mayTell ? this.budget.own : this.budget.standIns;
-    const findings = await runTasks(tasks, {...this.groundsOn(stage), budget, ...on});
+    const loops = on.mayTell ? this.loops : new KnownLoops();
+    const findings = await runTasks(tasks, {...this.groundsOn(stage), budget, loops, ...on});
     // What a broken sandbox did is no verdict, and nothing to be kept.
     await this.sandbox.expectSound();
     return stage.isCompiledByLimit
@@ -222,9 +295,12 @@ class Grading {
       .filter(({definition}) => only === undefined || only.includes(definition.name));
   }
 
-  private foundIn({findings, taken, ...found}: Found): SubmissionFound {
+  private found(): SubmissionFound {
+    const {taken, typeErrors, known} = this;
+    const findings = this.options.labs.flatMap(lab => this.findingsByLab.get(lab) ?? []);
     return {
-      kit: this.options.kit ?? kitBuild(), sandbox: this.sandbox.report, ...found, slips: [],
+      kit: this.options.kit ?? kitBuild(), sandbox: this.sandbox.report, typeErrors,
+      ...known === undefined ? {} : {known: known.counts}, slips: [],
       digest: taken?.digest ?? '', files: [...taken?.texts.keys() ?? []],
       passedOver: taken?.passedOver ?? [], labFiles: taken === undefined ? {} : labFilesOf(taken),
       ...remarksOnFiles(taken),
@@ -244,16 +320,8 @@ function remarksOnFiles(
   };
 }
 
-interface Ran {
-  readonly findings: readonly LabFindings[];
-  readonly typeErrors: readonly string[];
-  /** By number of the lab, how many verdicts were known already. */
-  readonly known?: Readonly<Record<string, number>>;
-}
-
-interface Found extends Ran {
-  readonly refused?: string;
-  readonly taken?: Taken;
+function withNewer(findings: readonly Finding[], newer: readonly Finding[]): readonly Finding[] {
+  return findings.map(finding => newer.find(({task}) => task === finding.task) ?? finding);
 }
 
 /**

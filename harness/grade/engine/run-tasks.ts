@@ -25,6 +25,7 @@ import type {RecordedWorld} from './confirm';
 import {findingOf, unconfirmed} from './finding';
 import type {Finding} from './finding';
 import {FreshHost} from './fresh-host';
+import {KnownLoops} from './known-loops';
 import {isStopped, runsOf} from './lab-runs';
 import type {Ran} from './lab-runs';
 import type {LimitWatch} from './limit-watch';
@@ -46,6 +47,8 @@ export interface Grounds {
   readonly servedTests: ServedStudentTests;
   /** Whether what the code says may be shown: not if it could read what stands in. */
   readonly mayTell: boolean;
+  /** The loops that earlier runs of the same files have found. */
+  readonly loops?: KnownLoops;
   /** Watch the processes of boxes, and those of students' own tests. */
   readonly limits?: {readonly boxes: LimitWatch; readonly tests: LimitWatch};
 }
@@ -81,8 +84,11 @@ class TaskRun {
   private readonly withLoops = new Set<Task['lab']>();
   /** Those that ran tests of the student's own. */
   private readonly withTests = new Set<Task>();
+  private readonly loops: KnownLoops;
 
-  constructor(private readonly grounds: Grounds) {}
+  constructor(private readonly grounds: Grounds) {
+    this.loops = grounds.loops ?? new KnownLoops();
+  }
 
   async together(tasks: readonly Task[]): Promise<readonly Ran[]> {
     const host = this.freshHost({inputCpuMs: FIRST_INPUT_CPU_MS});
@@ -124,6 +130,7 @@ class TaskRun {
         mayTell, picture: this.pictureOf(task, result), broke: brokenIn(last),
       });
       const isByLimit = limits?.boxes.count !== limitsBefore ||
+        last.some(({outcome}) => this.loops.isProven(outcome)) ||
         this.withTests.has(task) && (limits?.tests.count ?? 0) > 0;
       findings.push(isByLimit ? {...finding, isByLimit} : finding);
     }
@@ -143,11 +150,13 @@ class TaskRun {
     const last: SeedRun[] = [];
     for (const [n, seed] of task.seeds.entries()) {
       const known = runs[n];
-      const isLast = known !== undefined && known.outcome.verdict !== 'failed';
+      const isLast = known !== undefined &&
+        (known.outcome.verdict !== 'failed' || this.loops.isProven(known.outcome));
       const hasLooped = known !== undefined && endedInLoop(known.outcome);
       const run = isLast ? known
         : hasLooped && await this.runUntilLoop(task, seed, host) ||
           await this.runAlone(task, seed, host);
+      if (!isLast) this.loops.noteFullRun(run.outcome);
       last.push({...run, trace: isLast ? runs[0]!.trace : run.trace});
       if (isStopped(run)) break;
     }
@@ -209,6 +218,7 @@ class TaskRun {
       seed, host: this.withLoops.has(lab) ? new UntilLoop(host) : host,
     });
     if (endedInLoop(run.outcome)) this.withLoops.add(lab);
+    this.loops.noteEarlyStop(run.outcome);
     return run;
   }
 

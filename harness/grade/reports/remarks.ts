@@ -78,6 +78,19 @@ export function remarksOn(grade: Grade): readonly string[] {
   ];
 }
 
+/** Says which labs a stopped grading lacks, and why. */
+export function unfinishedLines({unfinished}: Pick<Grade, 'unfinished'>): readonly string[] {
+  if (unfinished === undefined) return [];
+  const {labs, loop, seconds} = unfinished;
+  const stopped = seconds === undefined ? 'was stopped' : `reached its limit of ${seconds} seconds`;
+  return [
+    `Grading ${stopped} before it had finished ${labsInWords(labs)}. All finished labs count.`,
+    loop === undefined
+      ? 'If your tests are slow at home too, speed up your code. Otherwise tell your instructor.'
+      : `Your code has an endless loop in ${loop}. Fix it, and hand in again.`,
+  ];
+}
+
 /** Names the checksum of the graded files, and that of each lab which counts from other files. */
 export function checksumLines({digest, labs}: Pick<Grade, 'digest' | 'labs'>): readonly string[] {
   if (digest === '') return [];

@@ -47,7 +47,7 @@ export function gradeAlone(
     schema: 1, ...rest, policy: digestOf(policy), submission: name,
     ...student === undefined ? {} : {student}, ...students === undefined ? {} : {students},
     slips: [...slips, ...labs.flatMap(lab => lab.slips ?? [])], ...settled,
-    pointsMost: labs.length > 0 ? settled.pointsMost
+    pointsMost: labs.length > 0 && found.unfinished === undefined ? settled.pointsMost
       : roundPoints(asked.reduce(
         (sum, lab) => sum + worthOf(policy, lab), worthOfExtras([settled]))),
   };

@@ -13,6 +13,7 @@ import {gradedExtras} from '../../extras';
 import type {GradedExtra} from '../../extras';
 import type {Grade} from '../../grade';
 import {roundPoints} from '../../grade';
+import {unfinishedLines} from '../remarks';
 import {groupText, groupsOf, reasonOf} from './groups';
 import type {ScenarioGroup} from './groups';
 import {oneLine, plainText, TEXT_MOST, withoutCommands} from './plain-text';
@@ -80,11 +81,15 @@ function base64Of(result: ClassroomResult): string {
 function resultOf(
   feedback: Grade, groups: readonly ScenarioGroup[], textMost: number,
 ): ClassroomResult {
-  const {refused} = feedback;
+  const {refused, unfinished} = feedback;
   const tests = [
     ...refused === undefined ? [] : [test({
       name: 'The submission can be graded', status: 'error', score: 0,
       message: `Nothing was graded: ${oneLine(refused)}`,
+    })],
+    ...unfinished === undefined ? [] : [test({
+      name: 'Grading comes to its end', status: 'fail', score: 0,
+      message: unfinishedLines(feedback).join(' '),
     })],
     ...groups.map(group => testOf(group, textMost)),
     ...gradedExtras(feedback).map(extraTest),
@@ -93,7 +98,7 @@ function resultOf(
   const isPassed = all.every(({status}) => status === 'pass');
   return {
     version: 1, status: refused !== undefined ? 'error' : isPassed ? 'pass' : 'fail',
-    max_score: refused === undefined ? sum(partsOf(feedback, groups), 'pointsMost')
+    max_score: (refused ?? unfinished) === undefined ? sum(partsOf(feedback, groups), 'pointsMost')
       : feedback.pointsMost,
     tests: all,
   };

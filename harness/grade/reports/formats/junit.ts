@@ -12,6 +12,7 @@
 import type {XMLBuilder} from 'xmlbuilder2/lib/interfaces';
 import type {Grade, ScenarioGrade} from '../../grade';
 import {releasedOf} from '../feedback';
+import {unfinishedLines} from '../remarks';
 import {groupsOf, reasonOf} from './groups';
 import type {ScenarioGroup} from './groups';
 import {fileNames, oneLine, plainText} from './plain-text';
@@ -45,7 +46,7 @@ interface Counts {
 /** Suites are written one submission at a time, since a class makes many megabytes. */
 export function junitOf(grades: readonly Grade[], options: JunitOptions): string {
   const all = grades.flatMap(({labs}) => labs).flatMap(({scenarios}) => scenarios);
-  const refused = grades.filter(isRefused).length;
+  const refused = grades.filter(isIncomplete).length;
   const {tests, failures, errors} = countsOf(all);
   const outer = newDocument().ele('testsuites', {
     name: 'Flotilla', tests: tests + refused, failures: failures + refused, errors,
@@ -73,8 +74,8 @@ function builder(): typeof import('xmlbuilder2') {
   return require('xmlbuilder2') as typeof import('xmlbuilder2');
 }
 
-function isRefused({refused}: Grade): boolean {
-  return refused !== undefined;
+function isIncomplete({refused, unfinished}: Grade): boolean {
+  return (refused ?? unfinished) !== undefined;
 }
 
 function countsOf(scenarios: readonly ScenarioGrade[]): Counts {
@@ -85,16 +86,17 @@ function countsOf(scenarios: readonly ScenarioGrade[]): Counts {
 
 function suitesOf(grade: Grade, options: JunitOptions): string {
   const suites = builder().fragment();
-  if (grade.refused !== undefined) refusedSuite(suites, grade, grade.refused);
+  if (isIncomplete(grade)) incompleteSuite(suites, grade);
   for (const group of grade.labs.flatMap(groupsOf)) suiteOf(suites, grade, {group, ...options});
   return suites.end({prettyPrint: true, offset: 1});
 }
 
-function refusedSuite(suites: XMLBuilder, grade: Grade, refused: string): void {
+function incompleteSuite(suites: XMLBuilder, grade: Grade): void {
+  const type = grade.refused === undefined ? 'unfinished' : 'refused';
   const name = line(grade.submission, 100);
-  suites.ele('testsuite', {name: `${name}: refused`, tests: 1, failures: 1, errors: 0})
+  suites.ele('testsuite', {name: `${name}: ${type}`, tests: 1, failures: 1, errors: 0})
     .ele('testcase', {name: 'can be graded', classname: classNamed(grade, 'submission')})
-    .ele('failure', {message: line(refused), type: 'refused'});
+    .ele('failure', {message: line(grade.refused ?? unfinishedLines(grade).join(' ')), type});
 }
 
 function suiteOf(

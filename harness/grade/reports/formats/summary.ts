@@ -9,7 +9,7 @@ import {gradedExtras} from '../../extras';
 import {roundPoints} from '../../grade';
 import type {Grade, LabGrade, Lateness} from '../../grade';
 import {datesInWords, daysInWords} from '../../lateness';
-import {checksumLines, costlyFunctionOf, remarksOn} from '../remarks';
+import {checksumLines, costlyFunctionOf, remarksOn, unfinishedLines} from '../remarks';
 import {oneLine} from './plain-text';
 
 const LISTED_MOST = 20;
@@ -25,6 +25,7 @@ export function summaryOf(grade: Grade, {showsTotal}: SummaryOptions): string {
     return withOverride(grade, showsTotal, [`Nothing was graded: ${oneLine(refused)}.`]);
   }
   return withOverride(grade, showsTotal, [
+    ...unfinishedLines(grade).flatMap(line => [oneLine(line), '']),
     ...showsTotal ? pointsByLab(grade) : ['Points are shown later, because some tests are not ' +
       'shown yet.'],
     ...fixFirst(grade, showsTotal),

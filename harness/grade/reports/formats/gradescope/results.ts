@@ -49,7 +49,7 @@ const ALL_MOST = 600_000;
 export function gradescopeResults(feedback: Grade): GradescopeResults {
   const showsTotal = feedback.labs.every(lab =>
     lab.scenarios.every(({visibility}) => visibility === 'visible'));
-  const {times, kit, policy, digest, sandbox} = feedback;
+  const {times, kit, policy, digest, sandbox, unfinished} = feedback;
   return {
     score: feedback.total,
     ...times === undefined ? {} : {execution_time: Math.round(times.wallSeconds * 100) / 100},
@@ -63,6 +63,7 @@ export function gradescopeResults(feedback: Grade): GradescopeResults {
     extra_data: {
       kit, policy, digest, sandboxTier: sandbox.tier, isSecure: sandbox.isSecure,
       points: feedback.points, pointsMost: feedback.pointsMost, slips: feedback.slips.length,
+      ...unfinished === undefined ? {} : {unfinishedLabs: unfinished.labs.join(' ')},
     },
   };
 }

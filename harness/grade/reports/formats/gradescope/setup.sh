@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # Runs once, as root, when Gradescope builds the image: Node.js, the sandbox, the kit's packages.
 #
-# Node.js comes from nodejs.org and is checked against the sums published beside it. Without
-# bubblewrap the grader still works, in a lesser sandbox, and says so in every result.
+# Node.js comes from nodejs.org and is checked against the sums published beside it. Containers
+# usually forbid what bubblewrap needs. The grader then uses a lesser sandbox, and names it in the
+# instructor's log and in extra_data.
 set -euo pipefail
 
 root="${AUTOGRADER_ROOT:-/autograder}"

@@ -3,10 +3,13 @@
  * secret.
  */
 import {expect} from 'chai';
+import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
+import os from 'node:os';
 import path from 'node:path';
 import {parse} from 'yaml';
 import {root} from '../../../../../harness/host/register.js';
+import {removeFolder} from '../../../../../harness/system/remove-folder.js';
 import {flotilla} from '../../../cli/run-flotilla';
 
 interface Step {
@@ -34,6 +37,16 @@ const read = (name: string): Workflow =>
 function stepsOf({jobs}: Workflow): readonly Step[] {
   return Object.values(jobs).flatMap(({steps}) => steps);
 }
+
+/** Stands in for `gh`. Ada's commit is graded, Ben's by an older kit, and Eve has no commit. */
+const FAKE_GH = `gh() {
+  case "$*" in
+    'repo list'*) printf '%s\\n' raft-kim raft-ada raft-ben raft-eve website ;;
+    *raft-ada/*) echo '8 of 8 points (kit 1a2b3c4)' ;;
+    *raft-ben/*) echo '8 of 8 points (kit 0000000)' ;;
+    *raft-eve/*) return 1 ;;
+  esac
+}`;
 
 describe('the workflows for GitHub Classroom', () => {
   const grading = read('grade-classroom.yml');
@@ -73,6 +86,26 @@ describe('the workflows for GitHub Classroom', () => {
       expect(run ?? '').to.not.match(/\b(node|npm|npx)\b|submission/);
     }
     expect(JSON.stringify(practice)).to.not.include('secrets.');
+  });
+
+  it('grade only what has changed, unless a repository is named', function changed() {
+    // The step needs Bash and jq, as GitHub's machines have them.
+    if (process.platform !== 'linux' || spawnSync('jq', ['-V']).status !== 0) this.skip();
+    const top = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-workflow-'));
+    const script = `${FAKE_GH}\n${stepsOf(grading).find(({id}) => id === 'list')?.run}`;
+    const env = {
+      ...grading.env, PATH: process.env['PATH'], GITHUB_SHA: '1a2b3c4d5e',
+      GITHUB_OUTPUT: path.join(top, 'output'),
+    };
+    for (const named of [{ONLY: ''}, {ONLY: 'raft-ada'}, {ONLY: '', PREFIX: 'raft-a'}]) {
+      spawnSync('bash', ['-e', '-c', script], {env: {...env, ...named}});
+    }
+    const written = fs.readFileSync(env.GITHUB_OUTPUT, 'utf8');
+    removeFolder(top);
+    expect(written.trim().split('\n')).to.deep.equal(
+      ['["raft-ben","raft-kim"]', '["raft-ada"]', '[]'].map(list => `repositories=${list}`));
+    expect(stepsOf(grading).find(({name}) => name === 'Tell the student')?.run)
+      .to.include('(kit ${GITHUB_SHA:0:7})"');
   });
 
   it('are started by nothing that a student does to the instructor\'s repository', () => {

@@ -106,6 +106,7 @@ export const WHOLE: Grade = {
   }],
   total: 15, override: {points: 15, why: 'shown in the office hour'}, slips: ['a slip'],
   refused: 'never with labs, but a field',
+  unfinished: {labs: [7], loop: 'apply (skeleton/commit.ts:75)', seconds: 540},
   times: {startedAt: '2026-11-21T15:00:00.000Z', wallSeconds: 12.345},
 };
 
