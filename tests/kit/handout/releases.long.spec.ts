@@ -1,0 +1,168 @@
+/** A student with work in a copy gets three more releases, by git and from the zip. */
+import {expect} from 'chai';
+import {execFileSync} from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import {unzipSync} from 'fflate';
+import {finishUpdate} from '../../../harness/cli/finish-update.js';
+import {courseFrom} from '../../../harness/grade/course-labs';
+import {take} from '../../../harness/grade/intake/submission';
+import {DEFAULT_POLICY} from '../../../harness/grade/policy';
+import {carriedChoice} from '../../../harness/handout/carried-choice';
+import type {AskedChoice} from '../../../harness/handout/carried-choice';
+import {nextRelease} from '../../../harness/handout/next-release';
+import type {NextRelease} from '../../../harness/handout/next-release';
+import {listReleases, readLastRelease} from '../../../harness/handout/releases';
+import {beginAt, writeCopy, writeFiles} from '../../../harness/handout/write-copy';
+import {readKitFile} from '../../../harness/parts/kit-files';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
+
+const AS_BEFORE: AskedChoice = {
+  labs: undefined, unlock: [], comments: undefined, assistant: undefined, hunts: false,
+  courseFor: undefined,
+};
+const DATED = {...DEFAULT_POLICY, labs: {2: {due: '2026-11-10T23:59:00+01:00'}}};
+const WORK = '// my work\n';
+
+/** A copy as kit 0.1.0 made it, cut down: it records no options and has no release notes. */
+const FORMER_COPY = {
+  'package.json': '{"flotilla": {"role": "student", "kit": "0.1.0"}}\n',
+  'README.md': '# Flotilla\n', 'AGENTS.md': '# For coding assistants: the student must understand\n',
+  'labs/2-network/lab.ts': '', 'harness/cli/flotilla.js': '',
+  'harness/moved/since.ts': 'old\n', 'tests/2-network/99-dropped.spec.ts': 'old\n',
+  'skeleton/network.ts': '// An older text.\n', 'skeleton/dropped.ts': 'old\n',
+  'skeleton/framing.ts': readKitFile('skeleton/framing.ts'),
+};
+
+function git(folder: string, ...words: readonly string[]): string {
+  const settings = ['user.name=Kim', 'user.email=kim@example.org', 'commit.gpgSign=false'];
+  return execFileSync('git', [...settings.flatMap(one => ['-c', one]), ...words],
+    {cwd: folder, encoding: 'utf8', stdio: 'pipe'}).trim();
+}
+
+describe('releases of a students\' copy', () => {
+  const top = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-releases-'));
+  const [kit, clone, unpacked] = ['kit', 'clone', 'unpacked/kit']
+    .map(name => path.join(top, name)) as [string, string, string];
+  const read = (folder: string, file: string): string =>
+    fs.readFileSync(path.join(folder, file), 'utf8');
+  const has = (folder: string, file: string): boolean => fs.existsSync(path.join(folder, file));
+  const made: NextRelease[] = [];
+  after(() => removeFolder(top));
+
+  function publish(release: NextRelease): NextRelease {
+    const building = beginAt(kit);
+    try {
+      writeCopy(release, building);
+      building.finish();
+    } finally {
+      building.clean();
+    }
+    return release;
+  }
+
+  function release(asked: Partial<AskedChoice>): NextRelease {
+    const last = readLastRelease(kit);
+    return publish(nextRelease(carriedChoice({...AS_BEFORE, ...asked}, last), last));
+  }
+
+  function unpack(): readonly string[] {
+    const entries = Object.entries(unzipSync(fs.readFileSync(`${kit}.zip`)));
+    writeFiles(new Map(entries.map(([name, bytes]) => [name, Buffer.from(bytes)])),
+      path.dirname(unpacked));
+    return finishUpdate(unpacked);
+  }
+
+  function commit(folder: string, file: string, text: string): void {
+    fs.appendFileSync(path.join(folder, file), text);
+    git(folder, 'add', '--all');
+    git(folder, 'commit', '--message', `Edit ${file}`);
+  }
+
+  before(() => {
+    const files = Object.entries(FORMER_COPY).map(([file, text]) => [file, Buffer.from(text)]);
+    publish({number: 1, isNew: true, changes: [], files: new Map(files as [string, Buffer][])});
+    git(top, 'clone', kit, clone);
+    unpack();
+    const pull = (): unknown => git(clone, 'pull', '--no-rebase', '--no-edit');
+    commit(clone, 'skeleton/network.ts', WORK);
+    commit(clone, 'skeleton/dropped.ts', WORK);
+    made.push(release({labs: '3', courseFor: labs => courseFrom(DATED, labs)}));
+    pull();
+    commit(clone, 'skeleton/replication.ts', WORK);
+    commit(kit, 'CLAUDE.md', 'the instructor\'s\n');
+    commit(kit, 'README.md', '\nOffice hours are on Monday.\n');
+    made.push(release({unlock: ['3']}));
+    pull();
+    fs.appendFileSync(path.join(clone, 'skeleton/terms.ts'), WORK);
+    made.push(release({labs: '4', comments: 'full'}));
+    pull();
+  });
+
+  it('are pulled without a conflict, and leave the student\'s work as it is', () => {
+    expect(read(clone, 'skeleton/network.ts')).to.equal(`// An older text.\n${WORK}`);
+    expect(read(clone, 'skeleton/dropped.ts')).to.equal(`old\n${WORK}`);
+    for (const file of ['skeleton/replication.ts', 'skeleton/terms.ts']) {
+      expect(read(clone, file)).to.equal(readKitFile(file) + WORK);
+    }
+    expect(git(kit, 'log', '--diff-filter=MD', '--name-only', '--format=', '--', 'skeleton'))
+      .to.equal('');
+    expect([has(clone, 'skeleton/commit.ts'), has(clone, 'harness/moved')]).to.eql([true, false]);
+  });
+
+  it('put finished and revised files beside the student\'s', () => {
+    expect(read(clone, 'unlocked/terms.ts')).to.equal(readKitFile('reference/terms.ts'));
+    expect(read(clone, 'README.md')).to.include('`unlocked/terms.ts` (lab 3) is finished');
+    expect([...made[0]!.files.keys()].filter(file => file.startsWith('revised/')))
+      .to.deep.equal(['revised/network.ts']);
+  });
+
+  it('keep earlier labs, options and dates, and the instructor\'s own commits', () => {
+    expect(listReleases(kit).map(({number, labs, newLabs}) => [number, labs, newLabs])).to.eql(
+      [[1, [2], [2]], [2, [2, 3], [3]], [3, [2, 3], []], [4, [2, 3, 4], [4]]]);
+    expect(read(clone, 'AGENTS.md')).to.include('You may write code');
+    expect(read(clone, 'labs/2-network/README.md')).to.include('Due 10 November 2026');
+    expect(read(clone, 'skeleton/releases/release-2.md')).to.include('Lab 2 is now due 10 Nov');
+    expect(read(clone, 'README.md')).to.include('Office hours').and.include('[Lab 4');
+    expect(has(clone, 'CLAUDE.md')).to.equal(true);
+  });
+
+  it('come from the newest zip alone, which may be unpacked again', () => {
+    const edited = ['skeleton/network.ts', 'tests/2-network/99-dropped.spec.ts'];
+    for (const file of edited) fs.writeFileSync(path.join(unpacked, file), WORK);
+    expect(unpack().join('\n')).to.match(/New: .*skeleton\/commit\.ts.*\n.*99-dropped.* stays/);
+    fs.writeFileSync(path.join(unpacked, 'skeleton/commit.ts'), WORK);
+    unpack();
+    for (const file of [...edited, 'skeleton/commit.ts']) expect(read(unpacked, file)).to.eq(WORK);
+    const differing = git(kit, 'ls-files').split('\n')
+      .filter(file => read(unpacked, file) !== read(kit, file));
+    expect(differing).to.deep.equal(['skeleton/commit.ts', 'skeleton/network.ts']);
+    expect(['harness/moved', 'pending-update'].filter(one => has(unpacked, one))).to.eql([]);
+  });
+
+  it('are named by a submission, which keeps its digest', async () => {
+    const submission = {name: 'kim', path: path.join(top, 'kim')};
+    fs.cpSync(path.join(clone, 'skeleton'), submission.path, {recursive: true});
+    const {release: named, digest, passedOver} = await take(submission);
+    expect([named, passedOver]).to.deep.equal([4, []]);
+    removeFolder(path.join(submission.path, 'releases'));
+    const bare = await take(submission);
+    expect([bare.release, bare.digest]).to.deep.equal([undefined, digest]);
+  });
+
+  it('make no commit where nothing has changed', () => {
+    const last = readLastRelease(kit)!;
+    expect(nextRelease(carriedChoice(AS_BEFORE, last), last)).to.include({isNew: false, number: 4});
+  });
+
+  it('stop at the instructor\'s uncommitted or conflicting changes, and lose nothing', () => {
+    fs.writeFileSync(path.join(kit, 'HANDOUT.md'), 'mine\n');
+    expect(() => beginAt(kit)).to.throw(/changes that are not committed, such as HANDOUT\.md/);
+    commit(kit, 'HANDOUT.md', '');
+    const head = git(kit, 'rev-parse', 'HEAD');
+    const files = new Map([...made[2]!.files, ['HANDOUT.md', Buffer.from('the kit\'s\n')]]);
+    expect(() => publish({...made[2]!, number: 5, files})).to.throw(/conflict .*\(HANDOUT\.md\)/);
+    expect([git(kit, 'rev-parse', 'HEAD'), read(kit, 'HANDOUT.md')]).to.eql([head, 'mine\n']);
+  });
+});
