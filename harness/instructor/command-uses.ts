@@ -16,7 +16,7 @@ interface CommandUse {
 /** The first use that fits is taken, so the students' use comes last. */
 const USES: Readonly<Record<'quiz' | 'hunt', readonly CommandUse[]>> = {
   quiz: [
-    {selectedBy: 'exam', options: ['questions', 'secret', 'out'], takesLab: false},
+    {selectedBy: 'exam', options: ['questions', 'secret', 'roster', 'labs', 'out'], takesLab: false},
     {selectedBy: 'answers', options: ['out'], takesLab: false},
     {options: ['subject', 'questions', 'seed', 'plain', 'port'], takesLab: true},
   ],
@@ -48,7 +48,7 @@ export function refuseIgnoredOptions(
     throw new WrongUse('--port does not go with --plain: leave one of them out');
   }
   if (lab !== undefined && !use.takesLab) {
-    throw new WrongUse(`--${use.selectedBy} takes no lab, because an exam covers all labs that ` +
-      `run: leave out "${lab}"`);
+    throw new WrongUse(`--${use.selectedBy} takes no lab: leave out "${lab}", or choose an ` +
+      'exam\'s labs with --exam and --labs');
   }
 }

@@ -39,6 +39,8 @@ function addExam(program: Command): void {
   if (questions !== undefined) questions.description += '; with --exam, 1 to 20 (default: 4)';
   quiz
     ?.option('--exam <folder>', 'make a sheet for each submission in this folder, about its code')
+    .option('--roster <file>', 'with --exam: names, ids and groups, as CSV that grade takes')
+    .option('--labs <labs>', 'with --exam: ask about these labs only: 3-5, or log,election')
     .option('--secret <text>', 'with --exam: the same sheets again, or one for a late student')
     .option('--answers <file>', 'count answers to such sheets: a CSV file, or a folder of them')
     .option('--out <folder>', 'with --exam or --answers: the exam\'s folder (default: exam)')

@@ -7,14 +7,20 @@ import crypto from 'node:crypto';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import type {Submission} from '../grade/intake/submission';
 import {ListMistake} from '../grade/lists/list-mistake';
+import {DEFAULT_POLICY} from '../grade/policy';
 import {readAnswers} from '../grade/questions/answer-lists';
 import {examWithSheets, writeExam} from '../grade/questions/exam';
 import {ANSWERS_FILE, EXAM_FILE, KEY_FILE, KEY_PAGE} from '../grade/questions/exam-files';
+import {examineesAmong} from '../grade/questions/examinees';
 import {codeDigests, readKeptExam, refuseChangedSheets} from '../grade/questions/kept-exam';
 import type {Exam} from '../grade/questions/kept-exam';
+import {ASKED_LABS} from '../grade/questions/marked-class';
 import {marksOf} from '../grade/questions/marks';
 import {askEachAnother} from '../grade/questions/unshared-questions';
+import {naming, whoIsWho} from '../grade/run/who-is-who';
+import {choose} from '../handout/choice';
 import {counted} from '../world/text-layout';
 import {ONE_IN_A_FOLDER, submissionsNamed} from './class-named';
 import {refuseIgnoredOptions} from './command-uses';
@@ -32,6 +38,8 @@ export interface ExamOptions extends QuizOptions {
   readonly answers?: string;
   readonly out?: string;
   readonly secret?: string;
+  readonly roster?: string;
+  readonly labs?: string;
 }
 
 /** As many fit on two sides. */
@@ -44,13 +52,37 @@ export async function examCommand(word: string | undefined, options: ExamOptions
   const {exam, answers} = options;
   const out = path.join(options.out ?? 'exam', '.');
   if (answers !== undefined) return countAnswers(out, answers);
-  return exam === undefined ? quizCommand(word, options) : makeSheets(exam, out, options);
+  if (exam === undefined) return quizCommand(word, options);
+  const folder = path.resolve(exam);
+  const found = submissionsNamed(exam, folder, ONE_IN_A_FOLDER);
+  const {submissions, unknown, notes} = whoIsWho(found, {
+    // Times in a roster need a clock, although an exam does not use them.
+    folder, roster: options.roster, policy: {...DEFAULT_POLICY, timeZone: 'UTC'},
+  });
+  for (const line of [...notes.filter(note => !note.includes('UTC')), ...unlisted(unknown)]) {
+    print(line);
+  }
+  return makeSheets({named: exam, submissions}, out, options);
 }
 
-async function makeSheets(named: string, out: string, options: ExamOptions): Promise<void> {
-  const all = submissionsNamed(named, path.resolve(named), ONE_IN_A_FOLDER);
+export function unlisted(names: readonly string[]): readonly string[] {
+  return naming('Not in the list of students, so the sheet may lack a name and an id', names);
+}
+
+export interface ExamClass {
+  /** The folder of submissions, as the instructor named it. */
+  readonly named: string;
+  readonly submissions: readonly Submission[];
+}
+
+export async function makeSheets(
+  {named, submissions: handedIn}: ExamClass, out: string, options: ExamOptions,
+): Promise<void> {
   checkPointsFolder('quiz', out);
   const kept = readKeptExam(out);
+  const all = examineesAmong(handedIn, kept?.sheets);
+  const labs = options.labs === undefined ? kept?.labs : labsToAsk(options.labs);
+  const chosen = labs === undefined ? {} : {labs};
   const count = wholeNumber(
     options.questions ?? String(kept?.count ?? QUESTIONS), '--questions', 1, QUESTIONS_MOST);
   if (kept === undefined) refuseFilledIn(path.join(out, ANSWERS_FILE));
@@ -59,15 +91,15 @@ async function makeSheets(named: string, out: string, options: ExamOptions): Pro
       `--out, or add students to it with the --secret that is in its ${EXAM_FILE}`);
   }
   const secret = options.secret ?? crypto.randomBytes(9).toString('hex');
-  const wanted = {secret, count, digestsBySubmission: await codeDigests(all)};
+  const wanted = {secret, count, ...chosen, digestsBySubmission: await codeDigests(all)};
   if (kept !== undefined) refuseChangedSheets(kept, wanted);
   const keptSheets = kept?.sheets ?? [];
   const submissions = all.filter(({name}) => !keptSheets.some(one => one.submission === name));
-  print(`Subject: ${counted(all.length, 'submission')} in ${named}`);
+  print(`Subject: ${counted(handedIn.length, 'submission')} in ${named}`);
   if (kept !== undefined) print(`Exam ${kept.id} keeps ${counted(keptSheets.length, 'sheet')}.`);
   const {asked, sharing} = await askEachAnother(submissions, {
     // While one waits for the kit, another one runs.
-    count, secret, kept: keptSheets, isBrief: true, jobs: os.availableParallelism() + 1,
+    count, secret, kept: keptSheets, isBrief: true, jobs: os.availableParallelism() + 1, ...chosen,
     onAsked: ({submission, questions, why}) => print(
       `${submission}: ${counted(questions.length, 'question')}${
         why === undefined ? '' : `, since ${why}`}`),
@@ -84,6 +116,15 @@ async function makeSheets(named: string, out: string, options: ExamOptions): Pro
   await leave(0);
 }
 
+/** @throws WrongUse, UnknownLab */
+function labsToAsk(named: string): readonly number[] {
+  const labs = choose(named).labs.map(({number}) => number);
+  const without = labs.find(lab => !ASKED_LABS.includes(lab));
+  if (without === undefined) return labs;
+  throw new WrongUse(`there are no questions about lab ${without}: --labs takes some of ${
+    ASKED_LABS.toReversed().join(', ')}`);
+}
+
 interface WrittenExam {
   readonly out: string;
   /** The list for the letters of the new sheets. */
@@ -91,7 +132,7 @@ interface WrittenExam {
   readonly keptCount: number;
 }
 
-function nextSteps({sheets, secret, count}: Exam, {out, list, keptCount}: WrittenExam): string {
+function nextSteps({sheets, secret, count, labs}: Exam, {out, list, keptCount}: WrittenExam): string {
   const late = keptCount === 0 ? [] : sheets.slice(keptCount);
   return [
     '',
@@ -101,7 +142,7 @@ function nextSteps({sheets, secret, count}: Exam, {out, list, keptCount}: Writte
     `Write the letters into ${out}/${list}, or put the files that the pages save beside it. Then:`,
     `  npx flotilla quiz ${shellOption('--answers', out)} ${shellOption('--out', out)}`,
     `The same sheets again, or one more for a late student: ${shellOption('--secret', secret)}${
-      count === QUESTIONS ? '' : ` --questions ${count}`}`,
+      count === QUESTIONS ? '' : ` --questions ${count}`}${labs ? ` --labs ${labs.join()}` : ''}`,
   ].join('\n');
 }
 

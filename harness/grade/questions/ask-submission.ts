@@ -22,6 +22,8 @@ import {ASKED_LABS} from './marked-class';
 
 export interface WantedQuestions extends Pick<Wanted, 'isTaken' | 'isBrief'> {
   readonly count: number;
+  /** The labs to ask about, if not all that have questions. */
+  readonly labs?: readonly number[];
   /** Decides which questions are drawn, together with the submission's name. */
   readonly secret: string;
   /** The submission's code, with a switch at each line. @throws Refused */
@@ -34,6 +36,8 @@ export interface AskedAbout {
   /** Why there are none, or fewer than wanted: 'becomeCandidate() is not written yet'. */
   readonly why?: string;
 }
+
+type WantedOfLabs = Omit<Wanted, 'lab'> & Pick<WantedQuestions, 'labs'>;
 
 /** CPU time after which code with a line less counts as stuck, in ms. */
 const STUCK_MS = 200;
@@ -61,7 +65,7 @@ export async function questionsAbout(
  * everything is asked again with one, which ends that input alone.
  */
 async function askedFrom(
-  stage: Stage, marked: MarkedCode, wanted: Omit<Wanted, 'lab'>,
+  stage: Stage, marked: MarkedCode, wanted: WantedOfLabs,
 ): Promise<Omit<AskedAbout, 'submission'>> {
   for (const isUnguarded of [true, false]) {
     const runs = new TwoRuns(stage, marked, isUnguarded);
@@ -79,22 +83,23 @@ async function askedFrom(
 
 /** @throws HostDied */
 async function askedOn(
-  runs: TwoRuns, {count, ...wanted}: Omit<Wanted, 'lab'>,
+  runs: TwoRuns, {count, labs, ...wanted}: WantedOfLabs,
 ): Promise<Omit<AskedAbout, 'submission'>> {
   const questions: Question[] = [];
   const topics = new Set<string>();
-  for (const lab of ASKED_LABS) {
+  const asked = ASKED_LABS.filter(lab => labs?.includes(lab) !== false);
+  for (const lab of asked) {
     const left = count - questions.length;
     if (left === 0) break;
     // Half of them are about the last lab, and the first lab has all that are left.
-    const share = lab === ASKED_LABS.at(-1) ? left : Math.ceil(left / 2);
+    const share = lab === asked.at(-1) ? left : Math.ceil(left / 2);
     questions.push(...await makeQuestions({...wanted, lab, count: share, topics}, runs));
     // A world in which servers die only says that it failed.
     await runs.code.host.whatRan();
   }
   if (questions.length === count) return {questions};
   const why = questions.length > 0 ? `only ${questions.length} could be made`
-    : await whyNoQuestions(ASKED_LABS.at(-1)!, runs);
+    : await whyNoQuestions(asked.at(-1)!, runs);
   return {questions, why};
 }
 

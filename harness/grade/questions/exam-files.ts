@@ -13,7 +13,9 @@ export const EXAM_FILE = 'key.json';
 export const ANSWERS_FILE = 'answers.csv';
 
 /** These columns hold no answers. Only a key has `choices`. */
-export const COLUMNS = {submission: 'submission', exam: 'exam', choices: 'choices'} as const;
+export const COLUMNS = {
+  submission: 'submission', student: 'student', exam: 'exam', choices: 'choices',
+} as const;
 
 export function keyFilesIn(folder: string): readonly string[] {
   return [KEY_FILE, KEY_PAGE, EXAM_FILE].filter(name => fs.existsSync(path.join(folder, name)));

@@ -13,6 +13,7 @@ import {pictureOf} from '../../quiz/picture';
 import {letterOf} from '../../quiz/question-text';
 import type {Question} from '../../quiz/question';
 import {html} from '../../report/markup';
+import type {Student} from '../grade';
 import type {Submission} from '../intake/submission';
 import {plainCell} from '../reports/formats/plain-text';
 import {fileNamesOf} from '../reports/html/file-names';
@@ -20,7 +21,7 @@ import {writeWhole} from '../run/reports';
 import type {AskedAbout} from './ask-submission';
 import {ANSWERS_FILE, COLUMNS, EXAM_FILE, KEY_FILE, KEY_PAGE} from './exam-files';
 import type {Exam, KeptSheet, WantedExam} from './kept-exam';
-import {sheetsPage} from './sheet';
+import {nameWithId, sheetsPage} from './sheet';
 import type {Sheet} from './sheet';
 
 /** No vowels, so it is no word, and no digits, so that no spreadsheet makes a number of it. */
@@ -44,16 +45,22 @@ export interface NewSheets extends WantedExam {
 
 /** New sheets come behind the kept ones. A submission without questions gets no sheet. */
 export function examWithSheets(
-  kept: Exam | undefined, {secret, count, digestsBySubmission, submissions, asked}: NewSheets,
+  kept: Exam | undefined, wanted: NewSheets,
 ): Exam {
+  const {secret, count, labs, digestsBySubmission, submissions, asked} = wanted;
   const {id = examId(secret, asked), sheets: former = []} = kept ?? {};
   const files = fileNamesOf([...former.map(({file}) => file), ...submissions.map(({name}) => name)])
     .slice(former.length);
   const added = submissions.map(({name, student}, n): KeptSheet => ({
     submission: name, exam: id, file: files[n]!, who: student?.name ?? name,
+    ...studentIdOf(student),
     codeDigest: digestsBySubmission.get(name) ?? '', questions: asked[n]!.questions.map(asPrinted),
   })).filter(({questions}) => questions.length > 0);
-  return {id, secret, count, sheets: [...former, ...added]};
+  return {id, secret, count, ...labs === undefined ? {} : {labs}, sheets: [...former, ...added]};
+}
+
+function studentIdOf({email, id = email}: Student = {}): Pick<Sheet, 'studentId'> {
+  return id === undefined ? {} : {studentId: id};
 }
 
 /** Paper needs the picture, but not the story behind it. */
@@ -101,11 +108,13 @@ function listText(sheets: readonly Sheet[], kind: 'key' | 'blank'): string {
   const isKey = kind === 'key';
   const most = Math.max(0, ...sheets.map(({questions}) => questions.length));
   const places = Array.from({length: most}, (_, place) => place);
+  // Letters are typed in from paper, which shows the student and not the submission.
+  const hasIds = sheets.some(({studentId}) => studentId !== undefined);
   return stringify([
-    [COLUMNS.submission, COLUMNS.exam, ...places.map(place => place + 1),
-      ...isKey ? [COLUMNS.choices] : []],
-    ...sheets.map(({submission, exam, questions}) => [
-      plainCell(submission), exam,
+    [COLUMNS.submission, ...hasIds ? [COLUMNS.student] : [], COLUMNS.exam,
+      ...places.map(place => place + 1), ...isKey ? [COLUMNS.choices] : []],
+    ...sheets.map(({submission, exam, questions}, n) => [
+      plainCell(submission), ...hasIds ? [plainCell(nameWithId(sheets[n]!))] : [], exam,
       ...places.map(place => isKey && questions[place] ? letterOf(questions[place].right) : ''),
       ...isKey ? [questions.map(({choices}) => choices.length).join(' ')] : [],
     ]),
@@ -118,7 +127,7 @@ function keyPage(sheets: readonly Sheet[]): string {
 <html lang="en"><head><meta charset="utf-8"><link rel="icon" href="data:,"><title>Key</title>
 <style>body{font:11pt/1.4 sans-serif;max-width:60rem;margin:1rem auto;padding:0 1rem}
 pre{white-space:pre-wrap;overflow-wrap:anywhere}</style></head><body><h1>Key</h1>
-${sheets.map(({who, questions}) => html`<h2>${who}</h2><ol>${questions.map(one =>
+${sheets.map(sheet => html`<h2>${nameWithId(sheet)}</h2><ol>${sheet.questions.map(one =>
   html`<li><strong>${letterOf(one.right)}</strong> ${one.asks}
 <pre>${one.choices[one.right]!.text}</pre>${one.happens.length === 0 ? ''
   : html`<details><summary>What happens</summary><pre>${one.happens.join('\n')}</pre></details>`}

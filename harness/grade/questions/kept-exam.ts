@@ -29,6 +29,8 @@ export interface Exam {
   readonly secret: string;
   /** The number of questions that was asked for. */
   readonly count: number;
+  /** The labs that the instructor chose, in order. Without them, all labs that run are asked. */
+  readonly labs?: readonly number[];
   readonly sheets: readonly KeptSheet[];
 }
 
@@ -76,7 +78,7 @@ function refuseEditedKey(file: string, {sheets}: Exam): void {
     `the edit would be lost: ${ELSEWHERE}`);
 }
 
-export interface WantedExam extends Pick<Exam, 'secret' | 'count'> {
+export interface WantedExam extends Pick<Exam, 'secret' | 'count' | 'labs'> {
   readonly digestsBySubmission: ReadonlyMap<string, string>;
 }
 
@@ -101,7 +103,12 @@ function whyChanged(sheet: KeptSheet, kept: Exam, wanted: WantedExam): string | 
   if (wanted.count !== kept.count) {
     return `it was made with --questions ${kept.count}: give the same number`;
   }
-  if (digest === undefined) return 'that submission is missing: put it back';
+  if (!isDeepStrictEqual(wanted.labs, kept.labs)) {
+    return `it asks about ${kept.labs ? `labs ${kept.labs.join(', ')}` : 'all labs'}: keep to that`;
+  }
+  if (digest === undefined) {
+    return 'that submission is missing: put it back, with the same list of students';
+  }
   return digest === sheet.codeDigest ? undefined
     : 'that submission has other code now: put the earlier code back';
 }

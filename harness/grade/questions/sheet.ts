@@ -84,6 +84,13 @@ export interface Sheet extends AskedAbout {
   readonly exam: string;
   /** 'Ada Lovelace'; the submission's name if nobody knows it. */
   readonly who: string;
+  /** The student's id in the class list, or else the email. */
+  readonly studentId?: string;
+}
+
+/** 'Ada Lovelace (s1815)'. */
+export function nameWithId({who, studentId}: Sheet): string {
+  return studentId === undefined || studentId === who ? who : `${who} (${studentId})`;
 }
 
 /** @param isToFillIn whether there is a button to save the answers. */
@@ -91,22 +98,22 @@ export function sheetsPage(sheets: readonly Sheet[], isToFillIn: boolean): strin
   return String(html`<!doctype html>
 <html lang="en"><head><meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1"><link rel="icon" href="data:,">
-<title>${sheets.length === 1 ? sheets[0]!.who : 'Questions about your code'}</title>
+<title>${sheets.length === 1 ? nameWithId(sheets[0]!) : 'Questions about your code'}</title>
 <style>${constant(STYLE)}</style></head><body>${sheets.map(sheet => sheetPart(sheet, isToFillIn))}
 ${isToFillIn ? html`<script>${constant(KEEP_TICKS + SAVE_ANSWERS)}</script>` : ''}</body></html>
 `);
 }
 
-function sheetPart(
-  {submission, file, exam, who, questions}: Sheet, isToFillIn: boolean,
-): Markup {
+function sheetPart(sheet: Sheet, isToFillIn: boolean): Markup {
+  const {submission, file, exam, questions} = sheet;
+  const who = nameWithId(sheet);
   const sides = spreadOverSides(questions);
   return html`<form class="sheet" data-submission="${submission}" data-file="${file}"
 data-exam="${exam}" autocomplete="off">
 <h1 class="who"><span>${who}</span><span>Questions about your code</span></h1>
 <p class="exam">Exam ${exam}</p>
 <p class="legend">${legendFor(questions)} A change of your code holds on all
-servers, for one question.</p>
+servers, for one question. Exactly one choice is right.</p>
 ${sides.map((side, n) =>
   sidePart(side, `${who} · exam ${exam} · side ${n + 1} of ${sides.length}`))}
 ${isToFillIn ? html`<p class="screen"><button>Save my answers</button> as a file, and hand that

@@ -13,7 +13,7 @@ import {removeFolder} from '../../../harness/system/remove-folder.js';
 
 const ALLOWED = {
   quiz: [
-    'exam questions secret out', 'answers out', 'subject questions seed plain',
+    'exam questions secret roster labs out', 'answers out', 'subject questions seed plain',
     'subject questions seed port',
   ],
   hunt: ['grade out', 'subject plain', 'subject port'],
