@@ -1,6 +1,7 @@
 # A class over a GitHub Actions matrix: copy it to .github/workflows/ of a private repository that
 # holds the kit, with the submissions in submissions/. Add --lab, --policy and --roster to the step that
-# grades. Each run grades the whole class, because no journal is kept from the last one.
+# grades. Each run grades the whole class, because no journal is kept from the last one. For a course
+# folder, take github-course.yml.
 name: Grade the class
 on: workflow_dispatch
 permissions:

@@ -6,10 +6,15 @@
 #     grep -Eq 'Complete|Failed'; do sleep 30; done
 #
 # A Job runs once, so the first line removes the one of last time. Parts grade only what is new.
-# The image holds the kit with its packages installed (npm ci) in /kit; the volume holds the folder
-# submissions/ and gets parts/. For pods on several machines it needs the access mode ReadWriteMany.
-# Options of `grade`, such as --lab and --policy, go into `command` below. When the Job is over, merge
-# on any machine that sees the volume; this names parts that failed:
+# The image holds the kit with its packages installed (npm ci) in /kit. The volume holds the course
+# folder raft26/ and the download. For pods on several machines it needs the access mode ReadWriteMany.
+# The lab and the download go into `command` below. When the Job is over, merge on any machine that
+# sees the volume; this names parts that failed:
+#
+#   npx flotilla course merge --course /volume/raft26
+#
+# Without a course, the words of `command` after flotilla.js are: grade, /volume/submissions, --out,
+# /volume/parts, and options such as --lab and --policy. Then merge with:
 #
 #   npm run grade -- merge /volume/parts --out /volume/results
 apiVersion: batch/v1
@@ -29,8 +34,8 @@ spec:
         - name: grade
           image: registry.example.org/flotilla-kit:latest
           workingDir: /kit
-          command: [node, harness/cli/flotilla.js, grade, /volume/submissions,
-                    --out, /volume/parts, --jobs, "2", --require-sandbox]
+          command: [node, harness/cli/flotilla.js, course, grade, "1", /volume/lab1.zip,
+                    --course, /volume/raft26, --jobs, "2", --require-sandbox]
           env:
             # The same as completions above: Kubernetes sets JOB_COMPLETION_INDEX, but not this.
             - name: JOB_COMPLETIONS
