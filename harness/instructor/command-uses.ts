@@ -16,7 +16,10 @@ interface CommandUse {
 /** The first use that fits is taken, so the students' use comes last. */
 const USES: Readonly<Record<'quiz' | 'hunt', readonly CommandUse[]>> = {
   quiz: [
-    {selectedBy: 'exam', options: ['questions', 'secret', 'roster', 'labs', 'out'], takesLab: false},
+    {
+      selectedBy: 'exam', options: ['questions', 'secret', 'roster', 'labs', 'out'],
+      takesLab: false,
+    },
     {selectedBy: 'answers', options: ['out'], takesLab: false},
     {options: ['subject', 'questions', 'seed', 'plain', 'port'], takesLab: true},
   ],

@@ -142,7 +142,8 @@ function nextSteps({sheets, secret, count, labs}: Exam, {out, list, keptCount}: 
     `Write the letters into ${out}/${list}, or put the files that the pages save beside it. Then:`,
     `  npx flotilla quiz ${shellOption('--answers', out)} ${shellOption('--out', out)}`,
     `The same sheets again, or one more for a late student: ${shellOption('--secret', secret)}${
-      count === QUESTIONS ? '' : ` --questions ${count}`}${labs ? ` --labs ${labs.join()}` : ''}`,
+      count === QUESTIONS ? '' : ` --questions ${count}`}${
+      labs ? ` --labs ${labs.join()}` : ''}`,
   ].join('\n');
 }
 

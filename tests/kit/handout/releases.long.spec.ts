@@ -1,6 +1,6 @@
 /** A student with work in a copy gets three more releases, by git and from the zip. */
 import {expect} from 'chai';
-import {execFileSync} from 'node:child_process';
+import {execFileSync, spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -9,14 +9,17 @@ import {finishUpdate} from '../../../harness/cli/finish-update.js';
 import {courseFrom} from '../../../harness/grade/course-labs';
 import {take} from '../../../harness/grade/intake/submission';
 import {DEFAULT_POLICY} from '../../../harness/grade/policy';
+import {remarksOn} from '../../../harness/grade/reports/remarks';
 import {carriedChoice} from '../../../harness/handout/carried-choice';
 import type {AskedChoice} from '../../../harness/handout/carried-choice';
 import {nextRelease} from '../../../harness/handout/next-release';
 import type {NextRelease} from '../../../harness/handout/next-release';
 import {listReleases, readLastRelease} from '../../../harness/handout/releases';
 import {beginAt, writeCopy, writeFiles} from '../../../harness/handout/write-copy';
+import {root} from '../../../harness/host/register.js';
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {foundLab, foundLine, runBy, standingFrom} from '../grade/run/made-grades';
 
 const AS_BEFORE: AskedChoice = {
   labs: undefined, unlock: [], comments: undefined, assistant: undefined, hunts: false,
@@ -28,7 +31,8 @@ const WORK = '// my work\n';
 /** A copy as kit 0.1.0 made it, cut down: it records no options and has no release notes. */
 const FORMER_COPY = {
   'package.json': '{"flotilla": {"role": "student", "kit": "0.1.0"}}\n',
-  'README.md': '# Flotilla\n', 'AGENTS.md': '# For coding assistants: the student must understand\n',
+  'README.md': '# Flotilla\n',
+  'AGENTS.md': '# For coding assistants: the student must understand\n',
   'labs/2-network/lab.ts': '', 'harness/cli/flotilla.js': '',
   'harness/moved/since.ts': 'old\n', 'tests/2-network/99-dropped.spec.ts': 'old\n',
   'skeleton/network.ts': '// An older text.\n', 'skeleton/dropped.ts': 'old\n',
@@ -146,9 +150,24 @@ describe('releases of a students\' copy', () => {
     fs.cpSync(path.join(clone, 'skeleton'), submission.path, {recursive: true});
     const {release: named, digest, passedOver} = await take(submission);
     expect([named, passedOver]).to.deep.equal([4, []]);
+    const line = foundLine('kim', [foundLab(1)]);
+    const {grades} = standingFrom(
+      {...line, found: {...line.found, release: named!}}, runBy(DEFAULT_POLICY, ['kim']));
+    expect(grades.flatMap(remarksOn)).to.deep.equal(['Written in release 4 of the labs.']);
     removeFolder(path.join(submission.path, 'releases'));
     const bare = await take(submission);
     expect([bare.release, bare.digest]).to.deep.equal([undefined, digest]);
+  });
+
+  it('ask for npm ci where a package has another version', () => {
+    fs.symlinkSync(path.join(root, 'node_modules'), path.join(clone, 'node_modules'), 'junction');
+    const check = 'require("./harness/host/installed-packages.js").warnOfOtherVersions()';
+    const warning = (): string =>
+      spawnSync(process.execPath, ['-e', check], {cwd: clone, encoding: 'utf8'}).stderr;
+    expect(warning()).to.equal('');
+    fs.writeFileSync(path.join(clone, 'package.json'),
+      read(clone, 'package.json').replace(/"chai": ".*"/, '"chai": "99.0.0"'));
+    expect(warning()).to.match(/another version of chai\. Run "npm ci"/);
   });
 
   it('make no commit where nothing has changed', () => {

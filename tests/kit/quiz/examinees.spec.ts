@@ -40,7 +40,8 @@ describe('the people in an exam', () => {
   });
 
   it('are counted apart, from a list that shows who is who', () => {
-    const list = read('answers.csv').replace(/(Ben Bo .*,)\n/, '$1a\n').replace(/(\(s1\).*)/, '$1b');
+    const list = read('answers.csv').replace(/(Ben Bo .*,)\n/, '$1a\n')
+      .replace(/(\(s1\).*)/, '$1b');
     fs.writeFileSync(path.join(folder, 'answers.csv'), list);
     expect(marksOf(folder, folder).map(({submission, right, isThere}) =>
       [submission, right, isThere])).to.deep.equal([

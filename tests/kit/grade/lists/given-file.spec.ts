@@ -15,7 +15,8 @@ describe('a file that an instructor gives', () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-given-file-'));
   const file = path.join(folder, 'given');
   const asPolicy = (): unknown => readPolicy(file, []);
-  const asLists = [() => withRoster([], file), () => readExtraPoints(file), () => readAnswers(file)];
+  const asLists =
+    [() => withRoster([], file), () => readExtraPoints(file), () => readAnswers(file)];
   after(() => removeFolder(folder));
 
   function expectRefusal(read: () => unknown, reason: RegExp): void {
