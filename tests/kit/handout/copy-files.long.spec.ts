@@ -151,7 +151,9 @@ describe('a copy with full comments', () => {
     expect([...copy.keys()]).to.deep.equal([...brief.keys()]);
     const others = [...copy.keys()].filter(file => textOf(copy, file) !== textOf(brief, file));
     expect(others.filter(file => !file.startsWith('skeleton/')))
-      .to.have.members(['HANDOUT.md', 'labs/3-replication/README.md']);
+      .to.have.members(['HANDOUT.md', 'labs/3-replication/README.md', 'package.json']);
+    expect(textOf(copy, 'package.json').replace('"comments": "full"', '"comments": "brief"'))
+      .to.equal(textOf(brief, 'package.json'));
     expect(others).to.include.members(['skeleton/replication.ts', 'skeleton/election.ts']);
 
     const rule = 'Count voters, not messages';
