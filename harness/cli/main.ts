@@ -21,7 +21,9 @@ const FINISHED_UNREAD = new Set([
 ]);
 
 /** Errors of other rooms that are a person's mistake, not a bug. */
-const MISTAKES = new Set(['UnknownLab', 'UnknownSubject', 'UnusableFile', 'WrongUse']);
+const MISTAKES = new Set([
+  'FolderInUse', 'UnknownLab', 'UnknownSubject', 'UnusableFile', 'WrongUse',
+]);
 
 /** Answers of the system to a program that may not write, or has no room. */
 const DISK_REFUSALS = new Set(['EACCES', 'EDQUOT', 'EFBIG', 'ENOSPC', 'EPERM', 'EROFS']);

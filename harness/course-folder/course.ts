@@ -13,9 +13,19 @@ import {allLabs} from '../scenario/labs';
 import {WrongUse} from '../system/wrong-use';
 import {refreshKitLink} from './kit-link';
 
+export const PLATFORMS = ['canvas', 'moodle', 'gradescope', 'other'] as const;
+
 /** The settings that course.json has in addition to those of a policy. */
 export interface CourseSettings {
   readonly name?: string;
+  readonly platform?: typeof PLATFORMS[number];
+  /** Further reports, as `grade --format` names them. */
+  readonly formats?: readonly string[];
+  /** A gradebook that Canvas exported, and the titles of its columns by lab. */
+  readonly gradebook?: {
+    readonly file?: string;
+    readonly columns?: Readonly<Record<string, string>>;
+  };
   /** Options of the students' copy. */
   readonly handout?: {
     readonly comments?: 'brief' | 'full';

@@ -7,10 +7,13 @@
 import crypto from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
+import {isRecord} from '../grade/policy-file';
 import {WrongUse} from '../system/wrong-use';
 import {coursePaths} from './course';
 import type {CoursePaths} from './course';
 import {LINK_FOLDER, refreshKitLink} from './kit-link';
+
+type Loose = Readonly<Record<string, unknown>>;
 
 const SECRET_BYTES = 18;
 
@@ -21,14 +24,15 @@ const PACKAGE = {
 };
 
 /** @param settings go into course.json. A secret is added unless they have one. @throws WrongUse */
-export function writeNewCourse(named: string, settings: object): CoursePaths {
+export function writeNewCourse(named: string, settings: Loose): CoursePaths {
   const paths = coursePaths(named);
   refuseUsedFolder(named);
   fs.mkdirSync(paths.testsFolder, {recursive: true});
+  const {hiddenSeeds} = settings;
   const secret = crypto.randomBytes(SECRET_BYTES).toString('base64url');
   writeJson(paths.file, {
     $schema: `./${LINK_FOLDER}/course.schema.json`, name: path.basename(paths.folder),
-    hiddenSeeds: {secret}, ...settings,
+    ...settings, hiddenSeeds: {secret, ...isRecord(hiddenSeeds) ? hiddenSeeds : {}},
   });
   fs.writeFileSync(paths.studentsFile, 'id,name,email\n');
   writeJson(path.join(paths.folder, 'package.json'), PACKAGE);

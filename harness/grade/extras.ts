@@ -22,7 +22,18 @@ export interface ExtraGrade {
   readonly answers?: ExtraAnswers;
 }
 
-export type ExtraGrades = {readonly [kind in ExtraKind]?: ExtraGrade};
+/** Points by hand in one of the course's own columns, such as a design document. */
+export interface ColumnGrade {
+  readonly name: string;
+  readonly title: string;
+  readonly points: number;
+  readonly pointsMost: number;
+  readonly reason: string;
+}
+
+export type ExtraGrades = {readonly [kind in ExtraKind]?: ExtraGrade} & {
+  readonly columns?: readonly ColumnGrade[];
+};
 
 export interface Extra {
   readonly kind: ExtraKind;
@@ -60,19 +71,37 @@ export const EXTRAS: readonly Extra[] = [
   },
 ];
 
-export type GradedExtra = Extra & ExtraGrade & {
+export type GradedExtra = Pick<Extra, 'heading' | 'subject' | 'title' | 'whyNothing'> &
+  ExtraGrade & {
+  /** An `ExtraKind`, or the name of a column. */
+  readonly kind: string;
   /** '7 of 8 answers right', or 'no answers'. */
   readonly result: string;
 };
 
+/** The exam, the hunt, and the course's own columns. */
 export function gradedExtras(grade: ExtraGrades): readonly GradedExtra[] {
-  return EXTRAS.flatMap(extra => {
+  const extras = EXTRAS.flatMap(extra => {
     const part = grade[extra.kind];
     if (part === undefined) return [];
     const {answers} = part;
     const result = answers === undefined ? `no ${extra.handedIn}` : extra.countInWords(answers);
     return [{...extra, ...part, result}];
   });
+  return [...extras, ...(grade.columns ?? []).map(({name, title, points, pointsMost, reason}) => ({
+    kind: name, heading: title, title: `${title} (by hand)`, subject: 'by hand', whyNothing: '',
+    points, pointsMost, answers: {right: points, questions: pointsMost}, result: reason,
+  }))];
+}
+
+/** The course's own columns in which anybody has points. */
+export function columnsOfClass(grades: readonly ExtraGrades[]): readonly ColumnGrade[] {
+  return [...new Map(grades.flatMap(({columns = []}) => columns).map(one => [one.name, one]))
+    .values()];
+}
+
+export function columnPoints({columns}: ExtraGrades, name: string): number | undefined {
+  return columns?.find(column => column.name === name)?.points;
 }
 
 /** Extras that count for somebody in a class, each with its worth. */
@@ -87,5 +116,6 @@ export function extrasOfClass(
 
 /** Points that all extras of these grades are worth together. */
 export function worthOfExtras(grades: readonly ExtraGrades[]): number {
-  return extrasOfClass(grades).reduce((sum, {pointsMost}) => sum + pointsMost, 0);
+  return [...extrasOfClass(grades), ...columnsOfClass(grades)]
+    .reduce((sum, {pointsMost}) => sum + pointsMost, 0);
 }

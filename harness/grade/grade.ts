@@ -9,7 +9,7 @@
 import type {Verdict} from '../scenario/outcome';
 import type {SafetyProperty} from '../world/lab-failure';
 import {gradedExtras} from './extras';
-import type {ExtraGrade} from './extras';
+import type {ColumnGrade, ExtraGrade} from './extras';
 import type {Reveal, Visibility} from './policy';
 
 /** Why a scenario did not pass. */
@@ -176,6 +176,13 @@ export interface OwnDueDate {
   readonly because: 'extension' | 'tutor group';
 }
 
+/** Points that the instructor has added to a lab, or taken off. */
+export interface LabAdjustment {
+  readonly lab: number;
+  readonly points: number;
+  readonly reason: string;
+}
+
 export interface Grade {
   /** The version of this shape. */
   readonly schema: 1;
@@ -219,13 +226,17 @@ export interface Grade {
   readonly notGraded?: readonly number[];
   /** Numbers of labs from which the student is excused: neither in `labs` nor in the sums. */
   readonly excused?: readonly number[];
-  /** The sum over the labs, the quiz and the hunt. */
+  /** The sum over the labs, the quiz, the hunt and the course's own columns. */
   readonly points: number;
   readonly pointsMost: number;
   /** Absent unless the policy gives points for it, and some students have answers. */
   readonly quiz?: ExtraGrade;
   /** Absent unless the policy gives points for it, and some students have stories. */
   readonly hunt?: ExtraGrade;
+  /** The course's own columns in which the student has points. */
+  readonly columns?: readonly ColumnGrade[];
+  /** They are in `total`, and not in `points`. */
+  readonly adjustments?: readonly LabAdjustment[];
   readonly typeErrors: readonly string[];
   /** What type errors cost. */
   readonly typePenalty: number;
@@ -287,16 +298,30 @@ export function gradebookPoints(grade: Grade, lab?: number): number | undefined 
 
 /** Points for the instructor, who also sees grades that are held back. */
 export function settledPoints(grade: Grade, lab?: number): number | undefined {
-  const {labs, late, override, total, refused} = grade;
+  const {labs, override, total, refused} = grade;
   if (lab === undefined) {
     const hasAnswers =
       gradedExtras(grade).some(({answers}) => answers !== undefined) && refused === undefined;
-    return labs.length > 0 || override !== undefined || hasAnswers ? total : undefined;
+    const isByHand = (override ?? grade.adjustments ?? grade.columns) !== undefined;
+    return labs.length > 0 || isByHand || hasAnswers ? total : undefined;
   }
-  const found = labs.find(one => one.lab === lab);
-  if (found === undefined) return undefined;
-  const lost = late.find(one => one.lab === lab)?.points ?? 0;
-  return Math.max(0, roundPoints(found.points - lost));
+  const isKnown = [...labs, ...grade.adjustments ?? []].some(one => one.lab === lab);
+  return isKnown ? labPoints(grade, lab) : undefined;
+}
+
+type AdjustedLabs = Pick<Grade, 'labs' | 'late' | 'adjustments'>;
+
+/** The sum that adjustments add to the total. They take no lab below 0. */
+export function pointsByHand(grade: AdjustedLabs): number {
+  const labs = new Set(grade.adjustments?.map(({lab}) => lab));
+  return roundPoints([...labs].reduce((sum, lab) =>
+    sum + labPoints(grade, lab) - labPoints({...grade, adjustments: []}, lab), 0));
+}
+
+function labPoints({labs, late, adjustments = []}: AdjustedLabs, lab: number): number {
+  const sumOf = (parts: readonly {readonly lab: number; readonly points: number}[]): number =>
+    parts.reduce((sum, part) => sum + (part.lab === lab ? part.points : 0), 0);
+  return Math.max(0, roundPoints(sumOf(labs) - sumOf(late) + sumOf(adjustments)));
 }
 
 /**

@@ -54,6 +54,8 @@ export interface Extension {
   readonly due?: string;
   /** Days by the course's clock, added to the date that the student would have without it. */
   readonly extraDays?: number;
+  /** Only `course extend` gives hours. */
+  readonly extraHours?: number;
 }
 
 export interface SectionPolicy {
@@ -123,6 +125,8 @@ export interface Policy {
   readonly typeErrors: {readonly each: number; readonly most: number};
   readonly quiz?: ExtraPolicy;
   readonly hunt?: ExtraPolicy;
+  /** The course's own columns by name. `course adjust` fills them. */
+  readonly columns?: Readonly<Record<string, {readonly points: number; readonly title?: string}>>;
 }
 
 export const DEFAULT_POLICY: Policy = {

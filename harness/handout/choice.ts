@@ -47,20 +47,20 @@ export interface OwnedFile {
 export function choose(
   labs: string | undefined, unlocked: readonly string[] = [], comments: Comments = 'brief',
 ): Choice {
-  const chosen = labs === undefined ? coreLabs() : namesIn(labs).map(named => {
+  const chosen = labs === undefined ? coreLabs() : labNamesIn(labs).map(named => {
     const {lab, part} = findNamed(named);
     if (part === undefined) return lab;
     throw new UnknownLab(`labs are handed out whole: say ${lab.number}, not ${named}`);
   });
   return {
     labs: allLabs().filter(lab => chosen.some(({number}) => number === lab.number)),
-    unlocked: unlocked.flatMap(namesIn).map(findNamed),
+    unlocked: unlocked.flatMap(labNamesIn).map(findNamed),
     comments, assistant: 'tutor',
   };
 }
 
 /** '1-3,5' names labs 1, 2, 3 and 5. */
-function namesIn(text: string): readonly string[] {
+export function labNamesIn(text: string): readonly string[] {
   return text.split(',').map(word => word.trim()).flatMap(word => {
     const [, first, last] = /^(\d+)-(\d+)$/.exec(word) ?? [];
     if (first === undefined || last === undefined) return [word];

@@ -99,6 +99,7 @@ function addGradeCommand(program: Command): void {
     .argument('<folders...>', 'folders of results, or their journals', addNamed)
     .option('--policy <file>', 'points and dates (default: as in the last run)')
     .option('--roster <file>', 'correct who handed in what: CSV, as grade takes it')
+    .option('--lab <lab>', 'the lab that the roster corrects (default: the last graded)', collect)
     .action(lazily(() =>
       require('./grade-merge') as typeof import('./grade-merge'), 'gradeMergeCommand'));
   grade.command('compact')
@@ -108,6 +109,25 @@ function addGradeCommand(program: Command): void {
       require('./grade-compact') as typeof import('./grade-compact'), 'gradeCompactCommand'));
   addReportingOptions(merge)
     .addHelpText('after', '\nThrough npm: npm run grade -- merge results-*/ --out results/');
+  addUndoCommands(grade);
+}
+
+function addUndoCommands(grade: Command): void {
+  const load = (): typeof import('./grade-undo') =>
+    require('./grade-undo') as typeof import('./grade-undo');
+  grade.command('history')
+    .description('list the gradings and merges in a folder of results')
+    .option('--out <folder>', 'the results', 'results')
+    .action(lazily(load, 'gradeHistoryCommand'));
+  addReportingOptions(grade.command('undo'))
+    .description('take back the last grading or merge')
+    .argument('[number]', 'another act, by its number in grade history')
+    .action(lazily(load, 'gradeUndoCommand'));
+  addReportingOptions(grade.command('forget'))
+    .description('remove one student from a folder of results, for good')
+    .argument('<student>', 'an id, an e-mail, a name, or a submission')
+    .option('--yes', 'do not ask in a terminal')
+    .action(lazily(load, 'gradeForgetCommand'));
 }
 
 function addReportingOptions(command: Command): Command {

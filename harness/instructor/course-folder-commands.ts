@@ -5,6 +5,10 @@
  */
 import type {Command} from 'commander';
 import {lazily} from '../cli/command-words';
+import {collect} from '../cli/options';
+import {addNamed} from '../cli/star-names';
+
+const STUDENT = 'an id, an e-mail, a name, or a submission';
 
 export function addCourseFolderCommands(program: Command): void {
   const course = program.command('course')
@@ -14,9 +18,17 @@ export function addCourseFolderCommands(program: Command): void {
     .argument('<folder>', 'a new or empty folder')
     .option('--name <text>', 'the course\'s name (default: the folder\'s)')
     .option('--zone <zone>', 'the time zone of due dates (default: this machine\'s)')
+    .option('--platform <name>', 'canvas, moodle, gradescope or other')
+    .option('--students <file>', 'the class as CSV, such as the platform\'s export')
+    .option('--due <lab=date>', 'such as "1=2026-10-16 23:59"; once for each lab', collect)
+    .option('--policy <file>', 'start with the settings of this policy')
+    .option('--from <results>', 'take over a folder of results, with its policy and its students')
     .action(lazily(() =>
       require('./course-new') as typeof import('./course-new'), 'courseNewCommand'));
   addReleaseCommand(course);
+  addGradingCommands(course);
+  addCorrectingCommands(course);
+  addHistoryCommands(course);
 }
 
 function addReleaseCommand(course: Command): void {
@@ -29,6 +41,74 @@ function addReleaseCommand(course: Command): void {
     .option('--no-proof', 'only build it')
     .action(lazily(() =>
       require('./course-release') as typeof import('./course-release'), 'courseReleaseCommand'));
+}
+
+function addGradingCommands(course: Command): void {
+  const load = (): typeof import('./course-grade') =>
+    require('./course-grade') as typeof import('./course-grade');
+  addCourseCommand(course, 'grade')
+    .description('grade a download, and write the reports and the gradebook')
+    .argument('<labs>', 'the lab that it was handed in for, or several: 3, or 1-2')
+    .argument('<download>', 'a zip or a folder: the platform\'s download, or one submission')
+    .option('--roster <file>', 'groups and times of this download, as CSV: file, id, submitted_at')
+    .option('--moodle <file>', 'fill in this grading worksheet, and take the times from it')
+    .option('--only <name>', 'grade this submission only; may be given more than once', collect)
+    .option('--dry-run', 'only list who would be graded, and on which files')
+    .option('--force', 'grade unchanged submissions again, too')
+    .option('--jobs <count>', 'submissions graded at the same time (default: one per core)')
+    .option('--shard <i/n>', 'grade the i-th of n parts of the class; then: course merge')
+    .option('--verdicts <folder>', 'keep known verdicts there, not in results/')
+    .option('--require-sandbox', 'grade only if a secure sandbox is available')
+    .option('--sandbox-at-most <tier>', 'use a sandbox of this tier at most: 1, 2, 3 or 4')
+    .option('--plain', 'no colours, no bar, ASCII only')
+    .action(lazily(load, 'courseGradeCommand'));
+  addCourseCommand(course, 'merge')
+    .description('take in the grades of shards, or of an assistant\'s copy of the course')
+    .argument('[folders...]', 'copies of the course, or their results', addNamed, [])
+    .action(lazily(load, 'courseMergeCommand'));
+  addCourseCommand(course, 'report')
+    .description('write the reports again, after an edit of course.json or students.csv')
+    .action(lazily(load, 'courseReportCommand'));
+}
+
+function addCorrectingCommands(course: Command): void {
+  const load = (): typeof import('./course-adjust') =>
+    require('./course-adjust') as typeof import('./course-adjust');
+  addCourseCommand(course, 'adjust')
+    .description('add or take off points by hand, or fill in a column of your own')
+    .argument('<student>', `${STUDENT}; or a CSV file with id, points and reason`)
+    .argument('<lab>', 'a lab, or a column of course.json')
+    .argument('[points]', '+2 or -0.5; in a column, 8 sets the points')
+    .argument('[reason...]', 'the student sees it')
+    .action(lazily(load, 'courseAdjustCommand'));
+  addCourseCommand(course, 'extend')
+    .description('give a student, and their group, more time for a lab')
+    .argument('<student>', STUDENT)
+    .argument('<lab>', 'the lab')
+    .argument('<time...>', '3d, 12h, or a date such as 2026-11-30 23:59')
+    .action(lazily(load, 'courseExtendCommand'));
+}
+
+function addHistoryCommands(course: Command): void {
+  const status = (): typeof import('./course-status') =>
+    require('./course-status') as typeof import('./course-status');
+  const undo = (): typeof import('./course-undo') =>
+    require('./course-undo') as typeof import('./course-undo');
+  addCourseCommand(course, 'status')
+    .description('show what is released, due and graded, and what needs a look')
+    .action(lazily(status, 'courseStatusCommand'));
+  addCourseCommand(course, 'history')
+    .description('list the releases and the acts of the term')
+    .action(lazily(status, 'courseHistoryCommand'));
+  addCourseCommand(course, 'undo')
+    .description('take back the last grading, merge, adjustment or extension')
+    .argument('[number]', 'another act, by its number in course history')
+    .action(lazily(undo, 'courseUndoCommand'));
+  addCourseCommand(course, 'forget')
+    .description('remove one student\'s data from the course\'s files, for good')
+    .argument('<student>', STUDENT)
+    .option('--yes', 'do not ask in a terminal')
+    .action(lazily(undo, 'courseForgetCommand'));
 }
 
 /** Adds a command that works on an existing course. */

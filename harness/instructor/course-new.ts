@@ -1,24 +1,156 @@
 /**
- * `flotilla course new`: makes the folder of a course.
+ * `flotilla course new`: makes the folder of a course. In a terminal it asks for what no flag says.
  *
- * Read next: course-folder/new-course.ts.
+ * Promises: every answer is checked before the first file is written.
+ * Read next: course-folder/new-course.ts; course-folder/take-over.ts.
  */
+import fs from 'node:fs';
+import readline from 'node:readline/promises';
+import {EXIT} from '../cli/exit-codes';
 import {leave} from '../cli/leave';
-import {writeNewCourse} from '../course-folder/new-course';
+import {readStudentsFile} from '../course-folder/class-list';
+import {openCourse, PLATFORMS} from '../course-folder/course';
+import {refuseUsedFolder, writeNewCourse} from '../course-folder/new-course';
+import {
+  policySettings, readOldResults, takeOverResults, writePointLists,
+} from '../course-folder/take-over';
 import {isTimeZone} from '../grade/lists/calendar';
+import type {Policy} from '../grade/policy';
+import {pointsByStudent} from '../grade/run/point-changes';
 import {WrongUse} from '../system/wrong-use';
+import {counted} from '../world/text-layout';
+import {dueDateFrom} from './course-adjust';
+import {CourseChange} from './course-reports';
+import {policyAsked, wholeLab} from './grade-options';
 
 export interface NewCourseOptions {
   readonly name?: string;
   readonly zone?: string;
+  readonly platform?: string;
+  readonly students?: string;
+  /** Each is a lab and a date: '1=2026-10-16 23:59'. */
+  readonly due?: readonly string[];
+  readonly policy?: string;
+  readonly from?: string;
 }
 
+type Asked = 'name' | 'zone' | 'platform' | 'students';
+
+const NAME_LENGTH_MAX = 200;
+
+/** Each check throws an error whose name is 'WrongUse'. */
+const CHECKS: Readonly<Record<Asked, (answer: string) => unknown>> = {
+  name: name => name.trim() !== '' && name.length <= NAME_LENGTH_MAX ||
+    refuse(`the name must have 1 to ${NAME_LENGTH_MAX} characters`),
+  zone: zone => isTimeZone(zone) || refuse(`"${zone}" is no time zone, such as Europe/Berlin`),
+  platform: word => PLATFORMS.some(one => one === word) ||
+    refuse(`the platform is one of ${PLATFORMS.join(', ')}, not "${word}"`),
+  students: readStudentsFile,
+};
+
 export async function courseNewCommand(folder: string, options: NewCourseOptions): Promise<void> {
-  const {name, zone = Intl.DateTimeFormat().resolvedOptions().timeZone} = options;
-  if (!isTimeZone(zone)) {
-    throw new WrongUse(`--zone takes a time zone such as Europe/Berlin, not "${zone}"`);
-  }
-  writeNewCourse(folder, {...name === undefined ? {} : {name}, timeZone: zone});
-  process.stdout.write(`The course is in ${folder}: course.json, students.csv and tests/.\n`);
+  refuseUsedFolder(folder);
+  const isAsking = process.stdin.isTTY && process.stdout.isTTY && options.from === undefined;
+  const terminal = isAsking
+    ? readline.createInterface({input: process.stdin, output: process.stdout}) : undefined;
+  const stop = (): Promise<never> => leave(EXIT.interrupted);
+  terminal?.on('SIGINT', stop);
+  const answers = terminal === undefined ? options
+    : await askAboutCourse(options, question => terminal.question(question).catch(stop));
+  terminal?.close();
+  makeCourse(folder, answers);
   await leave(0);
+}
+
+/** Repeats a question until its answer can be used. An empty answer takes the default. */
+export async function askAboutCourse(
+  options: NewCourseOptions, ask: (question: string) => Promise<string>,
+): Promise<NewCourseOptions> {
+  const questions: Readonly<Record<Asked, string>> = {
+    name: 'Name of the course (Enter: that of the folder): ',
+    zone: `Time zone of its due dates (Enter: ${machineZone()}): `,
+    platform: `Platform: ${PLATFORMS.join(', ')} (Enter: other): `,
+    students: 'CSV file with the class, such as the platform\'s export (Enter: later): ',
+  };
+  const answers: Partial<Record<Asked, string>> = {};
+  for (const key of ['name', 'zone', 'platform', 'students'] as const) {
+    let mistake = '';
+    while (options[key] === undefined && answers[key] === undefined) {
+      const typed = (await ask(mistake + questions[key])).trim().replace(/^(["'])(.*)\1$/, '$2');
+      const answer = key === 'platform' ? typed.toLowerCase() : typed;
+      if (answer === '') break;
+      mistake = mistakeIn(key, answer);
+      if (mistake === '') answers[key] = answer;
+    }
+  }
+  return {...options, ...answers};
+}
+
+function mistakeIn(key: Asked, answer: string): string {
+  try {
+    CHECKS[key](answer);
+    return '';
+  } catch (error) {
+    if (error instanceof Error && error.name === 'WrongUse') return `${error.message}\n`;
+    throw error;
+  }
+}
+
+/** @throws WrongUse */
+export function makeCourse(folder: string, options: NewCourseOptions): void {
+  for (const key of ['name', 'zone', 'platform', 'students'] as const) {
+    if (options[key] !== undefined) CHECKS[key](options[key]);
+  }
+  const {name, platform, students} = options;
+  const old = options.from === undefined ? undefined : readOldResults(options.from);
+  const policy = policyFor(options, old?.policy);
+  const paths = writeNewCourse(folder, {
+    ...name === undefined ? {} : {name}, ...platform === undefined ? {} : {platform},
+    ...policySettings(policy),
+  });
+  writePointLists(paths, policy);
+  if (old !== undefined) takeOverResults(paths, old);
+  if (students !== undefined) fs.writeFileSync(paths.studentsFile, fs.readFileSync(students));
+  const count = readStudentsFile(paths.studentsFile).members.length;
+  print(`The course is in ${folder}: course.json, tests/, and students.csv with ` +
+    `${counted(count, 'student')}. Keep it private: course.json has the secret of hidden seeds.`);
+  if (old === undefined) {
+    print(`Next: cd ${folder}, then npx flotilla course release 1`);
+    return;
+  }
+  if (policy.hiddenSeeds.secret === '') {
+    print('The course has a new secret, so a lab that is graded again runs on other hidden seeds.');
+  }
+  const before = pointsByStudent(old.grades);
+  const change = new CourseChange(openCourse({course: folder}), {before});
+  change.finish(change.record(), `Took over ${options.from}.`, () => false);
+}
+
+function policyFor(
+  {zone, due = [], policy: file}: NewCourseOptions, old: Policy | undefined,
+): Policy {
+  const base = file === undefined && old !== undefined ? old : policyAsked(file);
+  // A zone changes how days are counted, so old results get one only on request.
+  const timeZone = zone ?? base.timeZone ?? (old === undefined ? machineZone() : undefined);
+  const policy = {...base, ...timeZone === undefined ? {} : {timeZone}};
+  const dated = due.map(text => {
+    const [, lab, date] = /^(\w+)=(.+)$/.exec(text) ??
+      refuse(`--due takes a lab and a date, such as "1=2026-10-16 23:59", not "${text}"`);
+    const {number} = wholeLab(lab!, '--due');
+    return [number, {...base.labs[number], due: dueDateFrom(date!, '--due', policy)}] as const;
+  });
+  return {...policy, labs: {...base.labs, ...Object.fromEntries(dated)}};
+}
+
+function machineZone(): string {
+  const {timeZone = ''} = Intl.DateTimeFormat().resolvedOptions();
+  return isTimeZone(timeZone) ? timeZone : 'UTC';
+}
+
+function refuse(message: string): never {
+  throw new WrongUse(message);
+}
+
+function print(line: string): void {
+  process.stdout.write(`${line}\n`);
 }

@@ -9,6 +9,8 @@
 import path from 'node:path';
 import {studentsOf} from '../grade/grade';
 import {addAbsentMembers} from '../grade/run/absent-members';
+import {newAct} from '../grade/run/acts';
+import {classGradesInFolder} from '../grade/run/class-grades';
 import {journalFile, journalsIn, lockResults} from '../grade/run/journal';
 import type {JournalLine} from '../grade/run/journal';
 import {settleBy} from '../grade/run/last-policy';
@@ -16,15 +18,17 @@ import type {PolicyFrom} from '../grade/run/last-policy';
 import {journalFilesOf, merge} from '../grade/run/merge';
 import type {Merged} from '../grade/run/merge';
 import {gatherInto} from '../grade/run/one-journal';
+import {pointsByStudent} from '../grade/run/point-changes';
 import {linesOfRoster} from '../grade/run/roster-correction';
 import {tidy} from '../report/look';
 import {counted} from '../world/text-layout';
 import {FolderInUse} from '../system/folder-lock';
 import {refuseLostPoints} from './extra-notes';
-import {policyAsked} from './grade-options';
+import {labsAsked, policyAsked, policyEditedSince} from './grade-options';
 import {report, sayWhatIsNext} from './grade-report';
 import {setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
+import {mergedScope, movesSince} from './moved-elsewhere';
 import {leave} from '../cli/leave';
 import {naming, notesOnStudents} from '../grade/run/who-is-who';
 import {WrongUse} from '../system/wrong-use';
@@ -32,6 +36,7 @@ import {WrongUse} from '../system/wrong-use';
 export interface MergeCommandOptions extends ReportingOptions {
   readonly policy?: string;
   readonly roster?: string;
+  readonly lab?: readonly string[];
 }
 
 export async function gradeMergeCommand(
@@ -40,24 +45,37 @@ export async function gradeMergeCommand(
   const named = folders.flatMap(journalFilesOf);
   const reporting = setUpReporting(options);
   const file = journalFile(reporting.outFolder);
-  const from = options.policy === undefined ? undefined
+  const {outFolder} = reporting;
+  const asked = options.policy === undefined ? undefined
     : {policy: policyAsked(options.policy), policyFile: options.policy};
-  if (from !== undefined) refuseLostPoints(from.policy, from.policyFile, reporting.outFolder);
-  const sources = [...new Set([...journalsIn(reporting.outFolder), ...named]
-    .map(one => path.resolve(one)))];
+  if (asked !== undefined) refuseLostPoints(asked.policy, asked.policyFile, outFolder);
+  if (options.lab !== undefined && options.roster === undefined) {
+    throw new WrongUse('--lab says which lab a roster corrects: give --roster, too');
+  }
+  const labs = options.lab && labsAsked(options.lab).map(({number}) => number);
+  const sources = [...new Set([...journalsIn(outFolder), ...named].map(one => path.resolve(one)))];
+  const before = pointsByStudent(classGradesInFolder(outFolder));
   try {
-    const first = merge(sources, {...from, outFolder: reporting.outFolder});
-    const lines = options.roster === undefined ? [] : linesOfRoster(options.roster, first);
+    const first = merge(sources, {...asked, outFolder});
+    const edited = asked === undefined ? policyEditedSince(first.run, outFolder) : undefined;
+    const from = asked ?? edited;
+    const lines = options.roster === undefined ? [] : linesOfRoster(options.roster, first, labs);
+    const scope = before.length === 0 ? undefined : mergedScope(file, sources);
     keep(file, sources, {from, lines});
     const {notes, missingShards} = first;
-    const merged = lines.length === 0 ? first
-      : {...merge([file], {...from, outFolder: reporting.outFolder}), notes, missingShards};
+    const isWhole = lines.length === 0 && edited === undefined &&
+      !first.handIns.acts.some(({type}) => type === 'undo');
+    const merged = isWhole ? first : {...merge([file], {...from, outFolder}), notes, missingShards};
     const strangers = from === undefined ? []
       : notesOnStudents(from.policy, merged.grades.map(grade =>
         ({names: merged.namesOf(grade), students: studentsOf(grade)})));
     const idle = lines.length === 0 ? [] : naming('In the roster, but nothing was handed in',
       merged.grades.filter(one => one.handedInNothing === true).map(one => one.submission));
-    await leave(tell(merged, reporting, [...idle, ...strangers]));
+    const moves = scope && movesSince(before, merged, {scope});
+    await leave(tell(merged, reporting, {
+      first: [...edited?.notes ?? [], ...idle, ...strangers],
+      last: moves === undefined ? [] : [...moves.lines, moves.verdict],
+    }));
   } catch (error) {
     if (error instanceof FolderInUse) {
       throw new WrongUse(`another run is writing to ${reporting.outShown}/ (${error.message})`);
@@ -72,25 +90,29 @@ function keep(
     readonly from: PolicyFrom | undefined; readonly lines: readonly JournalLine[];
   },
 ): void {
+  const act = newAct({type: 'merge'});
   const unlock = lockResults(file);
   try {
-    gatherInto(file, sources, lines);
+    gatherInto(file, sources, lines, act);
     addAbsentMembers(file, lines.flatMap(line => (line.kind === 'people' ? line.members : []))
-      .filter(({handedInNothing}) => handedInNothing === true));
+      .filter(({handedInNothing}) => handedInNothing === true), act);
   } finally {
     unlock();
   }
-  if (from !== undefined) settleBy([file], from);
+  if (from !== undefined) settleBy([file], from, act);
 }
 
 /** The exit code. */
-function tell(merged: Merged, reporting: Reporting, rosterNotes: readonly string[]): number {
+function tell(merged: Merged, reporting: Reporting, {first, last}: {
+  readonly first: readonly string[]; readonly last: readonly string[];
+}): number {
   const {grades, absent, notes, missingShards} = merged;
   const {length} = grades.filter(grade => grade.handedInNothing !== true);
   print(`Merged: ${counted(length, 'submission')} of ${length + absent.length}`);
-  for (const note of [...notes, ...rosterNotes]) print(tidy(note, reporting.look));
+  for (const note of [...notes, ...first]) print(tidy(note, reporting.look));
   if (missingShards.length > 0) print(`Missing shards: ${missingShards.join(', ')}`);
   const code = report(merged, reporting);
+  for (const line of last) print(tidy(line, reporting.look));
   sayWhatIsNext(merged, reporting);
   return missingShards.length + absent.length > 0 ? 1 : code;
 }

@@ -4,10 +4,11 @@
  * Promises: what is wrong with one is said in one line, before anything is graded.
  * Read next: grade-setup.ts; grade-one-setup.ts; gradescope.ts.
  */
+import path from 'node:path';
 import {DEFAULT_POLICY, worthOf} from '../grade/policy';
 import type {Policy} from '../grade/policy';
 import {readPolicy} from '../grade/policy-file';
-import {lastPolicyIn} from '../grade/run/last-policy';
+import {editedPolicy, lastPolicyIn} from '../grade/run/last-policy';
 import type {PolicyFrom} from '../grade/run/last-policy';
 import {allLabs, findNamed} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
@@ -69,6 +70,17 @@ export function policyHere(file: string | undefined, outFolder: string): PolicyH
     return {policy, policyFile: file, notes: []};
   }
   const last = lastPolicyIn(outFolder);
-  return last === undefined ? {policy: DEFAULT_POLICY, notes: []}
-    : {...last, notes: ['Policy: as in the last run; --policy names another']};
+  if (last === undefined) return {policy: DEFAULT_POLICY, notes: []};
+  return policyEditedSince(last, outFolder) ??
+    {...last, notes: ['Policy: as in the last run; --policy names another']};
+}
+
+/** The last policy's file as it is now; undefined unless it was edited. */
+export function policyEditedSince(last: PolicyFrom, outFolder: string): PolicyHere | undefined {
+  const edited = editedPolicy(last);
+  if (edited?.policyFile === undefined) return undefined;
+  const file = path.relative(process.cwd(), edited.policyFile);
+  refuseLostPoints(edited.policy, file, outFolder);
+  const note = `Policy: ${file} has changed since the last run, and counts as it is now`;
+  return {...edited, notes: [note]};
 }

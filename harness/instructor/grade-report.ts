@@ -40,7 +40,8 @@ export function report(
   const {look, former} = reporting;
   const say = (line: string): void => print(tidy(line, look));
   const {grades} = classGrades;
-  const shown = grades.filter(({submission}) => only?.has(submission) !== false);
+  const shown = grades.filter(grade => only === undefined ||
+    classGrades.rowOf(grade)?.handIns.some(({submission}) => only.has(submission)));
   print('');
   for (const line of gradeTable(shown, labsIn(classGrades))) say(line);
   if (shown.length < grades.length) {
@@ -48,7 +49,7 @@ export function report(
   }
   print('');
   const notGraded = grades.filter(({slips}) => slips.length > 0);
-  for (const line of remarksOn(classGrades, notGraded)) say(line);
+  for (const line of remarksOnClass(classGrades)) say(line);
   if (classGrades.run.shard === undefined) writeAll(classGrades, reporting, say);
   else say(howToMerge(reporting, classGrades.run.shard));
   if (former !== undefined) {
@@ -118,10 +119,9 @@ function howToMerge({outFolder, outShown}: Reporting, {count}: Shard): string {
     `npm run grade -- merge ${folders} --out results`;
 }
 
-function remarksOn(
-  classGrades: ClassGrades, notGraded: readonly Grade[],
-): readonly string[] {
+export function remarksOnClass(classGrades: ClassGrades): readonly string[] {
   const {absent, others, grades} = classGrades;
+  const notGraded = grades.filter(({slips}) => slips.length > 0);
   return [
     ...others.length === 0 ? [] : [
       `Graded by another kit or policy than the rest: ${nameList(others)}. Grade again without ` +

@@ -26,6 +26,8 @@ export interface ReportingOptions {
   readonly format?: readonly string[];
   readonly canvas?: string;
   readonly canvasColumn?: readonly string[];
+  /** Names of the course's own columns, which `canvasColumn` may name like labs. */
+  readonly ownColumns?: readonly string[];
   readonly moodle?: string;
   readonly moodleLab?: string;
   readonly compare?: string;
@@ -80,7 +82,7 @@ function makersAsked({format = [], canvas, moodle}: ReportingOptions): readonly 
 }
 
 function filesFrom(options: ReportingOptions): Reporting['files'] {
-  const {canvas, canvasColumn = [], moodle, moodleLab} = options;
+  const {canvas, canvasColumn = [], moodle, moodleLab, ownColumns} = options;
   if (canvas === undefined && canvasColumn.length > 0) {
     throw new WrongUse('--canvas-column is a column of a gradebook: name that with --canvas');
   }
@@ -90,7 +92,9 @@ function filesFrom(options: ReportingOptions): Reporting['files'] {
   }
   return {
     ...canvas === undefined ? {} : {canvas: checked(checkCanvas, {
-      text: readGivenFile(canvas, 'list'), columns: canvasColumn.map(columnFrom),
+      text: readGivenFile(canvas, 'list'),
+      columns: canvasColumn.map(text => columnFrom(text, ownColumns)),
+      isForTerm: ownColumns !== undefined,
     })},
     ...moodle === undefined ? {} : {moodle: checked(checkMoodle, {
       text: readGivenFile(moodle, 'list'),
@@ -99,10 +103,10 @@ function filesFrom(options: ReportingOptions): Reporting['files'] {
   };
 }
 
-function columnFrom(text: string): CanvasColumn {
+function columnFrom(text: string, ownColumns: readonly string[] = []): CanvasColumn {
   const [, lab, title] = /^(\w+)=(.+)$/.exec(text) ?? [];
-  return lab === undefined || title === undefined
-    ? {title: text} : {title, ...partFrom(lab, '--canvas-column')};
+  if (lab === undefined || title === undefined) return {title: text};
+  return {title, ...ownColumns.includes(lab) ? {column: lab} : partFrom(lab, '--canvas-column')};
 }
 
 function partFrom(word: string, option: string): GradePart {

@@ -7,10 +7,20 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import {studentsOf} from '../grade/grade';
 import {isCalled} from '../grade/intake/class-folder';
 import type {Submission} from '../grade/intake/submission';
 import {SAMPLE_LABS, samplesFolder} from '../grade/make-samples';
 import {studentsListedIn} from '../grade/reports/formats/gradebook-people';
+import {newAct} from '../grade/run/acts';
+import type {ActLine} from '../grade/run/acts';
+import {notesOnSharedAddresses, refuseContradictions} from '../grade/run/contradictions';
+import {HandIns} from '../grade/run/hand-ins';
+import {journalsIn} from '../grade/run/journal';
+import {isSampleRun} from '../grade/run/sample-runs';
+import {worthOf} from '../grade/policy';
+import type {Lab} from '../scenario/labs';
+import type {Member} from '../grade/run/journal';
 import type {ClassOptions} from '../grade/run/grade-class';
 import {parseShard, shardFrom} from '../grade/run/shards';
 import {tidy} from '../report/look';
@@ -56,41 +66,55 @@ export interface Setup extends Reporting {
   readonly notes: readonly string[];
 }
 
-export function setUp(named: string | undefined, options: GradeOptions): Setup {
+/** The facts that `course grade` adds to the options of `grade`. */
+export interface CourseSource {
+  readonly classList: readonly Member[];
+  /** The download as the instructor named it. */
+  readonly shown: string;
+  /** The one submission to grade, whatever else its folder holds. */
+  readonly alone?: Submission;
+}
+
+export function setUp(
+  named: string | undefined, given: GradeOptions, course?: CourseSource,
+): Setup {
   const samples = samplesFolder();
   const folder = named === undefined ? samples : path.resolve(named);
+  const isSample = folder === samples;
+  const options = isSample ? besideRealClass(given) : given;
   const {policy: asked, notes: ofPolicy, ...from} =
     policyHere(options.policy, path.resolve(options.out));
   const {submissions: known, notes, absent, elsewhere, unknown} = whoIsWho(
-    submissionsNamed(named, folder), {folder, roster: options.roster, policy: asked});
+    course?.alone === undefined ? submissionsNamed(course?.shown ?? named, folder) : [course.alone],
+    {folder, roster: options.roster, policy: asked});
   const only = onlyThose(known, options.only);
   const shard = options.shard === undefined ? shardFrom(process.env) : parseShard(options.shard);
   const policy = withOwnNames(asked, known);
-  const jobs = options.jobs === undefined
-    ? os.availableParallelism() : wholeNumber(options.jobs, '--jobs', 1, JOBS_MOST);
-  const labs = labsAsked(options.lab ?? (folder === samples ? SAMPLE_LABS : undefined));
-  const sandbox = {
-    require: options.requireSandbox === true, ...tierAtMost(options.sandboxAtMost),
-  };
+  const labs = labsAsked(options.lab ?? (isSample ? SAMPLE_LABS : undefined));
+  const workers = workersAsked(options);
   const reporting = setUpReporting(options);
   const {submissions, notes: ofTimes} = withWorksheet(known, reporting.files.moodle, policy);
+  const listed = studentsListedIn(reporting.files, known);
+  refuseContradictions(known, listed, 'the gradebook');
+  refuseContradictions(known, course?.classList ?? [], 'students.csv');
   const said = [
-    ...ofPolicy, ...notesOnWorth(options.lab, policy), ...notesOnFolder(folder, known),
+    ...ofPolicy, ...notesOnWorth(options.lab, policy),
+    ...course?.alone === undefined ? notesOnFolder(folder, known) : [],
     ...notesOnCopies(known), ...notes,
     ...naming('In the roster, but nothing was handed in', absent.map(({name}) => name)),
     ...naming('Handed in, but not in the roster', unknown),
-    ...notesOnStudents(policy, submissions.map(namedAs)), ...ofTimes,
-    ...notesOnTimes(submissions, labs, policy),
+    ...notesOnSharedAddresses([...known, ...absent].flatMap(studentsOf)),
+    ...course ? [] : notesOnStudents(policy, [...submissions, ...listed].map(namedAs)),
+    ...ofTimes, ...notesOnTimes(submissions, labs, policy),
   ];
   return {
     ...reporting, files: {...reporting.files, uploads: uploadNames(known)}, submissions, folder,
     folderShown: path.relative(process.cwd(), folder) || '.',
-    isSample: folder === samples,
+    isSample,
     run: {
-      ...from, labs, policy, outFolder: reporting.outFolder, jobs, sandbox,
-      force: options.force === true,
+      ...from, labs, policy, outFolder: reporting.outFolder, ...workers, listed, isSample,
+      act: gradingAct(course?.shown ?? folder, labs.filter(lab => worthOf(policy, lab) > 0)),
       ...options.roster === undefined ? {} : {missing: [...absent, ...elsewhere]},
-      listed: studentsListedIn(reporting.files, known),
       ...options.verdicts === undefined || options.dryRun === true
         ? {} : {verdictsFolder: verdictsFrom(options.verdicts)},
       ...shard === undefined ? {} : {shard}, ...only === undefined ? {} : {only},
@@ -100,6 +124,29 @@ export function setUp(named: string | undefined, options: GradeOptions): Setup {
       ...said.map(line => tidy(line, reporting.look)),
     ],
   };
+}
+
+function workersAsked(options: GradeOptions): Pick<ClassOptions, 'jobs' | 'sandbox' | 'force'> {
+  return {
+    jobs: options.jobs === undefined
+      ? os.availableParallelism() : wholeNumber(options.jobs, '--jobs', 1, JOBS_MOST),
+    sandbox: {require: options.requireSandbox === true, ...tierAtMost(options.sandboxAtMost)},
+    force: options.force === true,
+  };
+}
+
+function gradingAct(download: string, labs: readonly Lab[]): ActLine {
+  const source = path.basename(path.resolve(download));
+  return newAct({type: 'grade', labs: labs.map(({number}) => number), source});
+}
+
+/** The samples go to a folder of their own if the results hold a real class. */
+function besideRealClass(options: GradeOptions): GradeOptions {
+  const {out} = options;
+  const isFolder = fs.statSync(out, {throwIfNoEntry: false})?.isDirectory() === true;
+  const handIns = new HandIns();
+  for (const file of isFolder ? journalsIn(out) : []) handIns.read(file);
+  return handIns.runs.every(isSampleRun) ? options : {...options, out: path.join(out, 'samples')};
 }
 
 /** File names by submission, as they lie in the folder: platforms take answers under them. */

@@ -8,18 +8,24 @@
  */
 import os from 'node:os';
 import path from 'node:path';
+import {classGradesInFolder} from '../grade/run/class-grades';
 import {earlierRounds} from '../grade/run/earlier-attempts';
 import {gradeClass, Stopped} from '../grade/run/grade-class';
 import type {GradedClass} from '../grade/run/grade-class';
+import {pointsByStudent} from '../grade/run/point-changes';
+import {labsWorthPoints} from '../grade/run/run-line';
 import {RunningPage, watchedBy} from '../grade/run/running-page';
 import {NotSecure} from '../grade/run/sandbox-tier';
 import {counted} from '../world/text-layout';
 import {FolderInUse} from '../system/folder-lock';
+import {notesOnSuggestions} from './course-notes';
 import {tellDryRun} from './grade-dry-run';
 import {GradeProgress} from './grade-progress';
 import {report, reportMoved, sayWhatIsNext} from './grade-report';
 import {setUp} from './grade-setup';
 import type {GradeOptions, Setup} from './grade-setup';
+import {gradedScope, movesSince} from './moved-elsewhere';
+import {tidy} from '../report/look';
 import {leave} from '../cli/leave';
 import {nameList} from '../grade/run/name-list';
 import {WrongUse} from '../system/wrong-use';
@@ -42,15 +48,31 @@ export async function gradeCommand(
     await tellDryRun(setup);
     await leave(0);
   }
-  const classGrades = await run(setup);
+  const before = setup.run.shard !== undefined ? []
+    : pointsByStudent(classGradesInFolder(setup.outFolder, {withSamples: setup.isSample}));
+  const classGrades = await runGrading(setup);
   const {only} = setup.run;
   const code = report(
     classGrades, options.questions === true ? await withQuestions(setup, classGrades) : setup,
     only === undefined ? {} : {only});
   if (setup.run.shard === undefined) reportMoved(classGrades.moved, setup);
+  if (setup.run.shard === undefined) {
+    const names = gradedNames(setup);
+    const {lines, verdict} =
+      movesSince(before, classGrades, {scope: gradedScope(labsWorthPoints(setup.run), names)});
+    const said = [...notesOnSuggestions(classGrades, names), ...lines];
+    for (const line of [...said, ...before.length === 0 ? [] : [verdict]]) {
+      print(tidy(line, setup.look));
+    }
+  }
   if (similarity) await compareCode(setup, past);
   sayWhatIsNext(classGrades, setup, {isInEarnest: !setup.isSample});
   await leave(code);
+}
+
+/** The names of the submissions that a run looks at. */
+export function gradedNames({submissions, run}: Setup): ReadonlySet<string> {
+  return run.only ?? new Set(submissions.map(({name}) => name));
 }
 
 async function withQuestions(setup: Setup, {grades}: GradedClass): Promise<Setup> {
@@ -73,7 +95,7 @@ function comparing(): typeof import('./similarity') {
 }
 
 /** Ends the process when the run was stopped or could not write. */
-async function run(setup: Setup): Promise<GradedClass> {
+export async function runGrading(setup: Setup): Promise<GradedClass> {
   const stopper = new AbortController();
   const caught = {signal: undefined as NodeJS.Signals | undefined};
   for (const signal of SIGNALS) {

@@ -22,6 +22,7 @@ export const part: Part = {
     .addInstructorsCommands(program),
   decidesVerdicts: ['harness/grade/engine', 'harness/grade/sandbox', 'harness/grade/verdicts'],
   nondeterministic: {
+    'harness/course-folder/course-journal.ts': 'It dates the journal.',
     'harness/course-folder/new-course.ts': 'It draws the secret of a new course.',
     'harness/grade/engine/renewable-host.ts':
       'It notices a process that stays silent.',

@@ -58,6 +58,8 @@ export interface Submission {
   readonly students?: readonly Student[];
   /** ISO 8601: what the roster or the platform says; if absent, its newest file says. */
   readonly submittedAt?: string;
+  /** True if a roster says so, and not the platform. */
+  readonly isTimeByRoster?: true;
   /** The same for single labs, by number: it counts more there than `submittedAt`. */
   readonly submittedAtByLab?: Readonly<Record<string, string>>;
   /** The platform's own verdict, where it gives one and no time. */

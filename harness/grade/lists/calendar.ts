@@ -51,6 +51,12 @@ export function daysLater(
   return momentWith(latest, offsetMs(latest, timeZone) / MINUTE_MS);
 }
 
+export function hoursLater(iso: string, hours: number, timeZone: string | undefined): string {
+  const ms = Date.parse(iso) + hours * 60 * MINUTE_MS;
+  const offset = timeZone === undefined ? minutesIn(iso) : offsetMs(ms, timeZone) / MINUTE_MS;
+  return momentWith(ms, offset);
+}
+
 export function isTimeZone(name: string): boolean {
   // Some versions of Node.js take an offset for a time zone, which knows no summer time.
   if (!/^[A-Za-z]/.test(name)) return false;

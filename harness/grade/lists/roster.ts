@@ -115,7 +115,10 @@ function notesOnSeveral(roster: string, submissions: readonly Submission[]): rea
 /** The list counts more than what a platform says, but takes nobody out of a platform's group. */
 function withEntry(submission: Submission, {name: _file, ...about}: Entry): Submission {
   const student = {...submission.student, ...about.student};
-  const whole = {...submission, ...about, ...Object.keys(student).length === 0 ? {} : {student}};
+  const whole: Submission = {
+    ...submission, ...about, ...Object.keys(student).length === 0 ? {} : {student},
+    ...about.submittedAt === undefined ? {} : {isTimeByRoster: true},
+  };
   const {student: own} = about;
   if (own === undefined || about.students !== undefined || submission.students === undefined) {
     return whole;

@@ -51,7 +51,7 @@ const GUESSES_TOLD = 3;
 const NO_WORDS = /\p{L}[¡-³µ¶¸-¿×÷]\p{L}|[À-ÖØ-öø-ÿŒœŠšŸŽž]{5}/u;
 
 export class Table {
-  private readonly changes = new Map<RawRow, Map<number, string>>();
+  private readonly changes = new Map<RawRow, Map<number, string> | undefined>();
 
   private constructor(
     private readonly text: ListText, private readonly delimiter: string,
@@ -87,13 +87,20 @@ export class Table {
     this.changes.set(own, changes.set(column, value));
   }
 
+  /** Leaves the row out when the table is written. */
+  remove(row: number): void {
+    this.changes.set(this.rows[row] as RawRow, undefined);
+  }
+
   write(): Buffer {
     const {units} = this.text;
     let written = '';
     let end = 0;
     for (const [row, changes] of [...this.changes].sort(([a], [b]) => a.start - b.start)) {
-      written += units.slice(end, row.start) + changed(row.raw, changes, this.delimiter);
+      written += units.slice(end, row.start);
       end = row.start + row.raw.length;
+      if (changes !== undefined) written += changed(row.raw, changes, this.delimiter);
+      else if (row.raw.endsWith('\r') && units[end] === '\n') end++;
     }
     return this.text.write(written + units.slice(end));
   }

@@ -8,7 +8,7 @@
  */
 import {SAFETY_PROPERTIES} from '../../world/lab-failure';
 import {gradedExtras} from '../extras';
-import {exactPoints, roundPoints} from '../grade';
+import {exactPoints, pointsByHand, roundPoints} from '../grade';
 import type {Grade, LabGrade, ScenarioGrade} from '../grade';
 import type {Visibility} from '../policy';
 
@@ -40,7 +40,8 @@ export function feedbackOf(grade: Grade, seen: ReadonlySet<Visibility> = IN_THE_
   });
   const parts = [...labs, ...gradedExtras(whole)];
   const points = roundPoints(sum(parts.map(part => part.points)));
-  const lost = sum(late.map(one => one.points)) + whole.typePenalty;
+  const lost = sum(late.map(one => one.points)) + whole.typePenalty -
+    pointsByHand({...whole, labs, late});
   return {
     ...whole, labs, late, points, pointsMost: roundPoints(sum(parts.map(part => part.pointsMost))),
     total: whole.override?.points ?? Math.max(0, roundPoints(points - lost)),

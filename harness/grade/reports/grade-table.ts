@@ -6,10 +6,10 @@
  */
 import {alignColumns, cut} from '../../world/text-layout';
 import type {Lab} from '../../scenario/labs';
-import {extrasOfClass, worthOfExtras} from '../extras';
-import {settledPoints, roundPoints} from '../grade';
+import {columnPoints, columnsOfClass, extrasOfClass, worthOfExtras} from '../extras';
+import {pointsByHand, settledPoints, roundPoints} from '../grade';
 import type {Grade, LabGrade} from '../grade';
-import {labsInWords, unsafeLabs} from './remarks';
+import {labsInWords, signed, unsafeLabs} from './remarks';
 
 const NOTE_WIDTH = 70;
 const NEVER = '-';
@@ -19,24 +19,27 @@ export function gradeTable(grades: readonly Grade[], all: readonly Lab[]): reado
   const isElective = ({elective}: Lab): boolean => elective !== undefined;
   const labs = [...all.filter(lab => !isElective(lab)), ...all.filter(isElective)];
   const extras = extrasOfClass(grades);
+  const columns = columnsOfClass(grades);
   const most = roundPoints(labs.reduce((sum, lab) => sum + lab.points, worthOfExtras(grades)));
   const isUnsafe = grades.some(grade => unsafeLabs(grade).length > 0);
   const nameOf = (lab: Lab): string =>
     `${lab.number} ${lab.name}${isElective(lab) ? ' (elective)' : ''} /${lab.points}`;
   const header = [
     'submission', ...labs.map(nameOf), ...extras.map(one => `${one.kind} /${one.pointsMost}`),
-    `total /${most}`,
+    ...columns.map(({name, pointsMost}) => `${name} /${pointsMost}`), `total /${most}`,
     ...isUnsafe ? ['safety broken'] : [],
   ];
   const rows = grades.map(grade => [
     grade.submission, ...labs.map(lab => showLab(grade, lab.number)),
     ...extras.map(({kind}) => String(grade[kind]?.points ?? NEVER)),
+    ...columns.map(({name}) => String(columnPoints(grade, name) ?? NEVER)),
     String(settledPoints(grade) ?? NEVER),
     ...isUnsafe ? [labsInWords(unsafeLabs(grade))] : [], noteOn(grade),
   ]);
   return [
     ...alignColumns([header, ...rows],
-      ['left', ...[...labs, ...extras].map(() => 'right' as const), 'right', 'left', 'left']),
+      ['left', ...[...labs, ...extras, ...columns].map(() => 'right' as const), 'right', 'left',
+        'left']),
     ...grades.some(grade => grade.labs.some(isWithStandIns))
       ? ['* with stand-ins for earlier labs, which gave more points'] : [],
     ...grades.some(grade => grade.labs.length > 0 && grade.notGraded !== undefined)
@@ -57,14 +60,18 @@ function isWithStandIns({counted}: LabGrade): boolean {
 
 /** What an instructor wants to know first. */
 function noteOn(grade: Grade): string {
-  const words = heldBack(grade) ?? newsOf(grade) ?? [latenessOf(grade), failuresOf(grade)]
-    .filter(one => one !== '').join('; ');
+  const words = heldBack(grade) ?? newsOf(grade) ??
+    [latenessOf(grade), byHand(grade), failuresOf(grade)].filter(one => one !== '').join('; ');
   return cut(words, NOTE_WIDTH);
 }
 
 function latenessOf({late}: Grade): string {
   const lost = roundPoints(late.reduce((sum, {points}) => sum + points, 0));
   return lost > 0 ? `late: -${lost}` : '';
+}
+
+function byHand(grade: Grade): string {
+  return grade.adjustments === undefined ? '' : `by hand: ${signed(pointsByHand(grade))}`;
 }
 
 function heldBack({held}: Grade): string | undefined {

@@ -66,6 +66,7 @@ export function remarksOn(grade: Grade): readonly string[] {
     ...grade.release === undefined ? [] : [`Written in release ${grade.release} of the labs.`],
     ...labs.flatMap(capInWords),
     ...ownDueDates.map(dueDateInWords),
+    ...adjustmentsInWords(grade),
     ...excused.length === 0 ? [] : [`Excused, and not counted: ${labsInWords(excused)}.`],
     ...labs.length === 0 || notGraded.length === 0 ? [] : [
       `Never graded, and not in the total: ${labsInWords(notGraded)}.`,
@@ -101,6 +102,15 @@ export function checksumLines({digest, labs}: Pick<Grade, 'digest' | 'labs'>): r
     ...[...others].map(other => `The hand-in with checksum ${other} counts for ${
       labsInWords(labs.filter(({checksum}) => checksum === other).map(({lab}) => lab))}.`),
   ];
+}
+
+export function adjustmentsInWords({adjustments = []}: Grade): readonly string[] {
+  return adjustments.map(({lab, points, reason}) =>
+    `Lab ${lab}: ${signed(points)} from the instructor (${reason}).`);
+}
+
+export function signed(points: number): string {
+  return points > 0 ? `+${points}` : String(points);
 }
 
 /** Also where nothing was late: the date of the class would mislead its reader. */

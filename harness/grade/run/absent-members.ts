@@ -5,21 +5,23 @@
  * time, so that it outranks no correction and no policy.
  * Read next: roster-correction.ts; telling-runs.ts.
  */
+import type {ActLine} from './acts';
 import {withoutTimes} from './compact';
 import {HandIns} from './hand-ins';
 import type {Member} from './journal';
 import {gatherInto} from './one-journal';
-import {newestOfEachLab} from './telling-runs';
+import {runsWithMembers} from './telling-runs';
 
 /** The caller has locked the journal. @throws CannotWrite */
-export function addAbsentMembers(file: string, absent: readonly Member[]): void {
+export function addAbsentMembers(file: string, absent: readonly Member[], act?: ActLine): void {
   if (absent.length === 0) return;
   const handIns = new HandIns();
   handIns.read(file);
-  const runs = newestOfEachLab(handIns.runs);
+  const runs = runsWithMembers(handIns.runs);
   const known = new Set(runs.flatMap(({members}) => members.map(({name}) => name)));
   const added = absent.filter(({name}) => !known.has(name));
-  const run = runs.at(-1);
+  const run = runs.findLast(({isClassList}) => isClassList !== true);
   if (run === undefined || added.length === 0) return;
-  gatherInto(file, [], [withoutTimes({...run, members: [...run.members, ...added]})]);
+  const {merge: _merge, ...line} = withoutTimes({...run, members: [...run.members, ...added]});
+  gatherInto(file, [], [line], act);
 }

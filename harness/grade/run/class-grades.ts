@@ -17,14 +17,15 @@ import {filesOf, HandIns} from './hand-ins';
 import type {HandIn} from './hand-ins';
 import {journalFile} from './journal';
 import type {Member, RunLine} from './journal';
-import {rowsOf} from './people';
+import {People, splitRow} from './people';
 import type {Row} from './people';
+import {PersonalActs} from './personal-acts';
 import {ExtraResults} from './extra-results';
 import {gradeOf, gradeOfNobody, wholeGradeOf} from './row-grade';
-import type {ClassLab} from './row-grade';
+import type {Class, ClassLab} from './row-grade';
 import {shareOf} from './shards';
 import {StudentRules} from './student-rules';
-import {excusedByStudent, newestOfEachLab, policyThatStands, wholeRuns} from './telling-runs';
+import {excusedByStudent, policyThatStands, runsWithMembers, wholeRuns} from './telling-runs';
 
 export interface ClassGrades {
   /** What was asked last. */
@@ -39,6 +40,9 @@ export interface ClassGrades {
   readonly others: readonly string[];
   /** Names in the lists of an exam or a hunt that fit nobody, or several students. */
   readonly extraStrangers: ExtraResults['strangers'];
+  readonly people: People;
+  /** The row that one of the grades was made from. */
+  rowOf(grade: Grade): Row | undefined;
   /** One of the grades with all there is to know, read from its journal. */
   whole(grade: Grade): Grade;
   /** All names under which the student of a grade has handed in, the newest first. */
@@ -51,34 +55,48 @@ export interface ClassGrades {
 export function classGradesIn(file: string): ClassGrades {
   const handIns = new HandIns();
   handIns.read(file);
-  const runs = newestOfEachLab(handIns.runs);
   const isOfShard = file !== journalFile(path.dirname(file));
-  return classGradesOf(
-    isOfShard ? runs : wholeRuns(runs, policyThatStands(handIns.runs)), handIns);
+  return isOfShard
+    ? classGradesOf(runsWithMembers(handIns.runs), handIns) : wholeClassGrades(handIns);
+}
+
+/** The grades in a folder's own journal; undefined if no run has begun there. */
+export function classGradesInFolder(
+  folder: string, {withSamples = false} = {},
+): ClassGrades | undefined {
+  const handIns = new HandIns();
+  handIns.read(journalFile(folder));
+  if (!withSamples) handIns.dropSamples();
+  return handIns.runs.length === 0 ? undefined : wholeClassGrades(handIns);
+}
+
+export function wholeClassGrades(handIns: HandIns): ClassGrades {
+  const {runs} = handIns;
+  return classGradesOf(wholeRuns(runsWithMembers(runs), policyThatStands(runs)), handIns);
 }
 
 /** @param runs those that say who is in the class, the newest last; at least one. */
 export function classGradesOf(runs: readonly RunLine[], handIns: HandIns): ClassGrades {
   const run = runs.at(-1);
   if (run === undefined) throw new Error('no run has begun');
-  const all = runs.flatMap(one => one.members);
-  const members = new Map(all.map(member => [member.name, member]));
-  const labs = labsOf(runs, handIns, run.policy);
+  const members = new Map(runs.toSorted((a, b) => Number(!a.isClassList) - Number(!b.isClassList))
+    .flatMap(one => one.members).map(member => [member.name, member]));
   const common = new CommonValues();
-  const rows = rowsOf(runs, handIns).filter(({names}) => names.some(name => members.has(name)));
-  const of = {
-    run, labs, excused: excusedByStudent([...runs, ...handIns.lists], rows),
-    rules: new StudentRules(run.policy, rows), extras: new ExtraResults(run.policy, rows),
-  };
+  const people = new People(runs, handIns);
+  const teams = people.rows.filter(({names}) => names.some(name => members.has(name)));
+  const of = classOf(runs, {handIns, people, teams});
+  const {labs} = of;
+  const rows = teams.flatMap(team => (of.acts.adjustmentsFor(team).length > 0 ||
+    team.students.some(student => of.extras.hasOwnLine(student)) ? splitRow(team) : [team]));
   const known = new Map(rows.filter(hasHandIns).map(row => [row.name, row]));
   const rowOf = new Map(rows.map(row => [row.name, row]));
   const unknown = rows.filter(row => !hasHandIns(row));
   const isNobody = ({names}: Row): boolean =>
-    names.every(name => members.get(name)?.handedInNothing === true);
+    names.every(name => members.get(name)?.handedInNothing === true || of.labsByName.has(name));
   const nobody = run.shard === undefined ? unknown.filter(isNobody) : [];
   const mine = new Set(shareOf(handedIn(run.members), run.shard));
   return {
-    run, labs,
+    run, labs, people, rowOf: ({submission}) => rowOf.get(submission),
     grades: [
       ...[...known.values()].map(row => gradeOf(row, of, common)),
       ...nobody.map(row => gradeOfNobody(row, of)),
@@ -93,6 +111,20 @@ export function classGradesOf(runs: readonly RunLine[], handIns: HandIns): Class
     },
     filesGraded: ({submission}, lab) => gradedFiles(known.get(submission)?.handIns ?? [], lab),
     namesOf: ({submission}) => rowOf.get(submission)?.names ?? [],
+  };
+}
+
+function classOf(runs: readonly RunLine[], {handIns, people, teams}: {
+  readonly handIns: HandIns; readonly people: People; readonly teams: readonly Row[];
+}): Class {
+  const run = runs.at(-1)!;
+  return {
+    run, labs: labsOf(runs, handIns, run.policy),
+    excused: excusedByStudent([...runs, ...handIns.lists], teams),
+    rules: new StudentRules(run.policy, teams), extras: new ExtraResults(run.policy, teams),
+    acts: new PersonalActs(handIns.acts, people),
+    labsByName: new Map(handIns.submissions.map(name =>
+      [name, handIns.of(name).flatMap(({asked}) => asked)])),
   };
 }
 
@@ -115,7 +147,7 @@ function gradedFiles(handIns: readonly HandIn[], lab: number): string {
 }
 
 function hasHandIns({handIns}: Row): boolean {
-  return handIns.length > 0;
+  return handIns.some(({grading}) => grading !== undefined);
 }
 
 /** Names in the folder of submissions, which shards share out. */

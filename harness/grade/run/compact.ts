@@ -3,7 +3,7 @@
  *
  * Promises: what stands is all there: every grading that a lab's newest policy may still choose,
  * and every time at which something was handed in. A journal is replaced only when the new one is
- * on the disk, whole.
+ * on the disk, whole. Afterwards only points by hand and extensions can still be undone.
  * Read next: hand-ins.ts, which says what is outdated.
  */
 import fs from 'node:fs';
@@ -12,14 +12,15 @@ import {rename} from '../../system/held-files.js';
 import {removeFolder} from '../../system/remove-folder.js';
 import {syncFolder} from '../../system/sync-folder';
 import {VERDICTS, forgetOtherKits} from '../verdicts/store';
+import type {ActLine} from './acts';
 import type {HandIn} from './hand-ins';
 import {HandIns} from './hand-ins';
-import {CannotWrite, lockResults} from './journal';
+import {CannotWrite, lineText, lockResults} from './journal';
 import type {JournalLine, PeopleLine, RunLine} from './journal';
 import {verdictRoomsDigest} from './kit-digest';
 import {lineAt} from './journal-lines';
 import {SpentMemory} from './spent-memory';
-import {inTime, newestOfEachLab, policyThatStands} from './telling-runs';
+import {inTime, policyThatStands, runsWithMembers} from './telling-runs';
 
 export interface Compacted {
   readonly bytesBefore: number;
@@ -42,10 +43,10 @@ export function compactJournal(file: string): Compacted {
 }
 
 /** Runs that say who is in the class, and the run that was given the policy. */
-function runsThatStand({runs}: HandIns): readonly RunLine[] {
+export function runsThatStand({runs}: HandIns): readonly RunLine[] {
   const policy = policyThatStands(runs);
   const given = runs.findLast(run => run.policyDigest === policy?.policyDigest);
-  const telling = newestOfEachLab(runs);
+  const telling = runsWithMembers(runs);
   return inTime(runs).filter(run => run === given || telling.includes(run));
 }
 
@@ -57,7 +58,7 @@ export function writeJournal(file: string, lines: Iterable<JournalLine>): void {
     try {
       const spent = new SpentMemory();
       for (const line of lines) {
-        const text = `${JSON.stringify(line)}\n`;
+        const text = lineText(line, file);
         fs.writeFileSync(handle, text);
         spent.add(text.length);
       }
@@ -73,14 +74,27 @@ export function writeJournal(file: string, lines: Iterable<JournalLine>): void {
   }
 }
 
-/** Runs first, since they say who is in the class, and then what was handed in. */
+/**
+ * Runs first, since they say who is in the class, and then what was handed in.
+ *
+ * @param kept the hand-ins to write, if they are not all.
+ */
 export function* linesThatStand(
-  runs: readonly RunLine[], handIns: HandIns,
+  runs: readonly RunLine[], handIns: HandIns, kept = handIns.all,
 ): Generator<JournalLine> {
-  for (const run of runs) yield withoutTimes(run);
-  yield* listsBeside(runs, handIns);
-  const newest = new Set(handIns.submissions.map(name => handIns.of(name).at(-1)));
-  for (const handIn of handIns.all) yield lineOf(handIn, newest.has(handIn));
+  yield* handIns.acts.map(finalAct);
+  for (const run of runs) yield withoutStamps(withoutTimes(run));
+  for (const list of listsBeside(runs, handIns)) yield withoutStamps(list);
+  const newest = new Set(handIns.submissions.map(name => handIns.of(name).at(-1)?.position));
+  for (const handIn of kept) yield withoutStamps(lineOf(handIn, newest.has(handIn.position)));
+}
+
+function finalAct({merge: _merge, ...act}: ActLine): ActLine {
+  return act.type === 'adjust' || act.type === 'extend' ? act : {...act, isFinal: true};
+}
+
+function withoutStamps<Line extends JournalLine>(line: Line): Line {
+  return {...line, act: undefined, merge: undefined};
 }
 
 /** Words of other runs and lists about people, which the register needs. */
@@ -91,6 +105,7 @@ function* listsBeside(
   for (const line of inTime([...all, ...lists])) {
     const key = JSON.stringify(line.members);
     if (line.kind === 'run' && (line.members.length === 0 || known.has(key))) continue;
+    if (line.kind === 'run' && line.isClassList === true) continue;
     known.add(key);
     if (line.kind === 'people') yield line;
     else {
@@ -105,7 +120,8 @@ function* listsBeside(
 /** Times stand with what was handed in, as later journals have them. */
 export function withoutTimes(run: RunLine): RunLine {
   return {
-    ...run, schema: 2, members: run.members.map(({submittedAt: _former, ...member}) => member),
+    ...run, schema: run.schema === 1 ? 2 : run.schema,
+    members: run.members.map(({submittedAt: _former, ...member}) => member),
   };
 }
 
@@ -116,7 +132,7 @@ function lineOf(handIn: HandIn, isNewest: boolean): JournalLine {
     if (line.kind !== 'found') return line;
     const whole = new Map(line.found.labs.map(lab => [lab.lab, lab]));
     return {
-      ...line, stated,
+      ...line, submission, stated, ...handIn.isOldFormat ? {} : {labs: handIn.assignment},
       found: {
         ...line.found,
         labs: labs.map(lab => ({...lab, ...whole.get(lab.lab), points: lab.points})),
@@ -124,7 +140,7 @@ function lineOf(handIn: HandIn, isNewest: boolean): JournalLine {
     };
   }
   return {
-    kind: 'seen', ...at === undefined ? {} : {at}, submission, stated, labs: asked, digest,
-    labFiles, ...refused === undefined ? {} : {refused},
+    kind: 'seen', ...handIn.isOldFormat ? {} : {schema: 4}, ...at === undefined ? {} : {at},
+    submission, stated, labs: asked, digest, labFiles, ...refused === undefined ? {} : {refused},
   };
 }

@@ -8,7 +8,7 @@
  * Read next: ../lists/calendar.ts, for days; late-days.ts, which counts from these dates.
  */
 import type {OwnDueDate} from '../grade';
-import {daysLater} from '../lists/calendar';
+import {daysLater, hoursLater} from '../lists/calendar';
 import {dueDatesIn} from '../policy';
 import type {Policy, StudentPolicy} from '../policy';
 
@@ -28,8 +28,11 @@ export function ownDueDates(
       ? usual : latest(sections.map(section => dueIn(section, lab, policy)));
     if (base === undefined) return [];
     const extended = latest([base, ...entries.flatMap(({labs: own}) => {
-      const {due, extraDays = 0} = own?.[lab] ?? {};
-      return [...due === undefined ? [] : [due], daysLater(base, extraDays, policy.timeZone)];
+      const {due, extraDays = 0, extraHours} = own?.[lab] ?? {};
+      return [
+        ...due === undefined ? [] : [due], daysLater(base, extraDays, policy.timeZone),
+        ...extraHours === undefined ? [] : [hoursLater(base, extraHours, policy.timeZone)],
+      ];
     })]) ?? base;
     if (isLater(extended, base)) return [{lab, dueAt: extended, because: 'extension'}];
     return usual === undefined || Date.parse(base) !== Date.parse(usual)

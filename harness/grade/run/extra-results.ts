@@ -2,12 +2,14 @@
  * The answers of each row of a class, found by the names in the lists of an exam and a hunt.
  *
  * A line may name a submission, also one of an earlier download, or else a student by id, email or
- * full name. A group has one row, so its members share what any of them has.
+ * full name. A group has one row, so its members share what any of them has, except that a line
+ * called 'team1 / s17' is that member's alone.
  * Promises: pure. A name that may be two students is nobody's, and `strangers` has it.
  * Read next: settle.ts, which makes points of it; ../lists/extra-points.ts, which reads a file.
  */
 import {EXTRAS} from '../extras';
 import type {ExtraAnswers, ExtraKind} from '../extras';
+import type {Student} from '../grade';
 import {stemOf} from '../intake/open-file-tree';
 import type {Policy, ExtraLine} from '../policy';
 import {plainKey} from '../reports/formats/name-keys';
@@ -20,7 +22,7 @@ export type AnswersByKind = {readonly [kind in ExtraKind]?: ExtraAnswers};
 export class ExtraResults {
   /** Names that fit nobody, or several students. */
   readonly strangers: {[kind in ExtraKind]?: readonly string[]} = {};
-  private readonly answers = new Map<Named, AnswersByKind>();
+  private readonly answers = new Map<Named | Student, AnswersByKind>();
 
   /** @param all everybody in the class: only they show whether a name is one student's. */
   constructor(policy: Pick<Policy, ExtraKind>, all: readonly Named[]) {
@@ -33,12 +35,19 @@ export class ExtraResults {
     }
   }
 
-  of(row: Named): AnswersByKind {
-    return this.answers.get(row) ?? {};
+  /** @param member adds the lines of this member of the row. */
+  of(row: Named | Student, member?: Student): AnswersByKind {
+    return {...this.answers.get(row), ...member === undefined ? {} : this.answers.get(member)};
+  }
+
+  hasOwnLine(member: Student): boolean {
+    return this.answers.has(member);
   }
 
   /** The best of several lines for one row counts. */
-  private give(kind: ExtraKind, {right, questions}: ExtraLine, rows: readonly Named[]): boolean {
+  private give(
+    kind: ExtraKind, {right, questions}: ExtraLine, rows: readonly (Named | Student)[],
+  ): boolean {
     for (const row of rows) {
       const former = this.of(row)[kind];
       if (former === undefined || former.right / former.questions < right / questions) {
@@ -67,8 +76,19 @@ class RowsByName {
     }
   }
 
-  called(names: readonly string[]): readonly Named[] {
+  called(names: readonly string[]): readonly (Named | Student)[] {
+    const member = names.flatMap(name => this.memberCalled(name))[0];
+    if (member !== undefined) return [member];
     return names.map(name => this.rowsCalled(name)).find(rows => rows.length > 0) ?? [];
+  }
+
+  private memberCalled(name: string): readonly Student[] {
+    const [, word] = / \/ (.+)$/.exec(name) ?? [];
+    if (word === undefined) return [];
+    const members = this.rowsCalled(word).flatMap(({students}) => students).filter(student =>
+      [student.id, student.email, student.name]
+        .some(one => plainKey(one ?? '') === plainKey(word)));
+    return members.length === 1 ? members : [];
   }
 
   private rowsCalled(name: string): readonly Named[] {

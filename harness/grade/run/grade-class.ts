@@ -18,6 +18,7 @@ import type {Absent} from '../lists/roster';
 import {DEFAULT_POLICY, digestOf} from '../policy';
 import type {Policy} from '../policy';
 import {VERDICTS} from '../verdicts/store';
+import type {ActLine} from './acts';
 import {classGradesIn} from './class-grades';
 import type {ClassGrades} from './class-grades';
 import {gradeAlone} from './grade-alone';
@@ -56,6 +57,10 @@ export interface ClassOptions extends PolicyFrom {
   readonly force?: boolean;
   /** Where verdicts are known from, and kept; beside the results if absent. */
   readonly verdictsFolder?: string;
+  /** The act that this run is, so that it can be undone. */
+  readonly act?: ActLine;
+  /** True if the submissions are the kit's own samples. */
+  readonly isSample?: boolean;
   /** Stops the run. */
   readonly signal?: AbortSignal;
   readonly watcher?: RunWatcher;
@@ -64,7 +69,11 @@ export interface ClassOptions extends PolicyFrom {
   readonly scenarios?: readonly string[];
   readonly kitDigest?: string;
   readonly patienceMs?: number;
+  /** Replaces the workers and the search for a sandbox. */
+  readonly grader?: {readonly pool: Pool; readonly sandbox: SandboxReport};
 }
+
+type Pool = Pick<WorkerPool, 'prepare' | 'run' | 'stop'>;
 
 /** Told what happens, as it happens. */
 export interface RunWatcher {
@@ -102,7 +111,7 @@ export async function gradeClass(
   submissions: readonly Submission[], options: ClassOptions,
 ): Promise<GradedClass> {
   const {jobs, workerFile, patienceMs} = options;
-  const pool = new WorkerPool({
+  const pool = options.grader?.pool ?? new WorkerPool({
     jobs, ...workerFile === undefined ? {} : {workerFile},
     ...patienceMs === undefined ? {} : {patienceMs},
   });
@@ -116,21 +125,23 @@ export async function gradeClass(
 }
 
 async function gradeWith(
-  pool: WorkerPool, submissions: readonly Submission[], options: ClassOptions,
+  pool: Pool, submissions: readonly Submission[], options: ClassOptions,
 ): Promise<GradedClass> {
   const file = journalFile(options.outFolder, options.shard);
   const sandbox = options.sandbox ?? {require: false};
-  const report = await sandboxReport(sandbox);
+  const report = options.grader?.sandbox ?? await sandboxReport(sandbox);
   const unlock = lockResults(file);
   try {
-    if (options.shard === undefined) gatherFolder(file);
+    if (options.shard === undefined) gatherFolder(file, options.act);
     const known = new HandIns();
     const {wholeBytes, damaged} = known.read(file);
+    if (options.isSample !== true) known.dropSamples();
     const former = inTime(known.runs);
     const run = runLineOf(submissions, options, former);
-    const journal = new Journal(file, wholeBytes);
+    const journal = new Journal(file, wholeBytes, options.act);
     try {
-      if (!isSameRun(former.at(-1), run)) journal.append(run);
+      if (!isRepeated(run, former)) journal.append(run);
+      else if (options.act !== undefined) journal.prepare(run);
       const list = listOf(options.listed, known);
       if (list !== undefined) journal.append(list);
       await new ClassRun({run, journal, report, sandbox, known, pool}, options).grade(
@@ -143,6 +154,12 @@ async function gradeWith(
   } finally {
     unlock();
   }
+}
+
+/** A run that repeats the last one and finds nothing new leaves nothing to undo. */
+function isRepeated(run: RunLine, former: readonly RunLine[]): boolean {
+  return isSameRun(former.findLast(({isClassList}) => isClassList !== true), run) &&
+    former.at(-1)?.policyDigest === run.policyDigest;
 }
 
 /** Whoever goes back to the defaults changes the points of a whole class. */
@@ -167,7 +184,7 @@ interface Means {
   readonly sandbox: SandboxOptions;
   /** What was handed in and graded before this run. */
   readonly known: HandIns;
-  readonly pool: WorkerPool;
+  readonly pool: Pool;
 }
 
 class ClassRun {
@@ -217,7 +234,7 @@ class ClassRun {
       throw new CannotWrite('cannot unpack submissions', new Error(answer.why));
     }
     const {submission} = task;
-    const {run: {runDigest, kitDigest: digest}, journal} = this.means;
+    const {run: {runDigest, kitDigest: digest, labs}, journal} = this.means;
     const about = {at: new Date().toISOString(), submission: submission.name,
       stated: statedOf(submission)};
     if (answer.kind === 'known') {
@@ -227,7 +244,8 @@ class ClassRun {
     }
     const {found, key} = answer.kind === 'graded' ? answer
       : {found: this.notGraded(answer.why), key: 'slipped'};
-    journal.append({kind: 'found', ...about, key, runDigest, kitDigest: digest, found});
+    journal.append(
+      {kind: 'found', schema: 4, ...about, labs, key, runDigest, kitDigest: digest, found});
     watcher?.onGraded?.(gradeAlone(found, submission, this.options));
   }
 
@@ -238,7 +256,7 @@ class ClassRun {
   ): void {
     const {run: {labs}, journal, known} = this.means;
     if (!isNews(known.of(about.submission), labs, {...bytes, ...about})) return;
-    journal.append({kind: 'seen', ...about, labs, ...bytes});
+    journal.append({kind: 'seen', schema: 4, ...about, labs, ...bytes});
   }
 
   /** Not graded, and not for anything its student did. */
@@ -252,11 +270,13 @@ class ClassRun {
 }
 
 export function statedOf(submission: Submission): Stated {
-  const {platformName, submittedAt, submittedAtByLab} = submission;
+  const {platformName, submittedAt, submittedAtByLab, isTimeByRoster, attemptAt} = submission;
   const students = studentsOf(submission);
   return {
     ...platformName === undefined ? {} : {platformName},
     ...students.length === 0 ? {} : {students}, ...submittedAt === undefined ? {} : {submittedAt},
     ...submittedAtByLab === undefined ? {} : {submittedAtByLab},
+    ...isTimeByRoster === undefined ? {} : {isTimeByRoster},
+    ...attemptAt === undefined ? {} : {attemptAt},
   };
 }

@@ -11,12 +11,15 @@ import path from 'node:path';
 import {allLabs} from '../../scenario/labs';
 import type {LabFiles, LabFound, RunFound, ScenarioFound, SubmissionFound} from '../found';
 import type {Policy} from '../policy';
+import {isCancelled, undoneIds} from './acts';
+import type {ActLine} from './acts';
 import {CommonValues} from './common-values';
 import type {
   FoundLine, JournalLine, PeopleLine, RunLine, SeenLine, Stated,
 } from './journal';
-import {readLines} from './journal-lines';
+import {readActLines, readLines} from './journal-lines';
 import type {Place, ReadJournal} from './journal-lines';
+import {isSampleRun} from './sample-runs';
 import {wholeDigest} from './schema-1';
 
 /** What grading a submission came to, its labs apart; `slips` are those of its labs, too. */
@@ -40,6 +43,11 @@ export interface HandIn {
   readonly refused?: string;
   /** By number: those that were asked for then. */
   readonly asked: readonly number[];
+  /** Equals `asked`, except that a refused hand-in has the labs of its run. */
+  readonly assignment: readonly number[];
+  /** True before schema 4, when its names and times counted for all labs. */
+  readonly isOldFormat: boolean;
+  readonly isSample: boolean;
   /** Absent if it was only seen, having been graded before. */
   readonly grading?: Grading;
   /** Those that no newer grading of the same files replaces. */
@@ -72,12 +80,15 @@ export class HandIns {
   readonly runs: RunLine[] = [];
   /** Lists of people, who may have handed in nothing. */
   readonly lists: PeopleLine[] = [];
+  /** Acts that are not undone, in the order in which they were read. */
+  readonly acts: ActLine[] = [];
   /** The folder of the first journal: runs of others say so. */
   home: string | undefined;
   /** Lines that were read: merged results hold some of them twice. */
   private readonly known = new Set<string>();
   private readonly bySubmission = new Map<string, readonly HandIn[]>();
   private readonly common = new CommonValues();
+  private readonly allActs: ActLine[] = [];
   private count = 0;
 
   /** In the order of time; those without one as they were read. */
@@ -96,7 +107,20 @@ export class HandIns {
     return this.bySubmission.get(submission) ?? [];
   }
 
-  /** Reads a journal behind those that were read before, except the lines that they had, too. */
+  /** Removes the kit's samples, which never count beside a real class. */
+  dropSamples(): void {
+    this.runs.splice(0, this.runs.length, ...this.runs.filter(run => !isSampleRun(run)));
+    for (const [name, handIns] of this.bySubmission) {
+      const real = handIns.filter(({isSample}) => !isSample);
+      if (real.length === 0) this.bySubmission.delete(name);
+      else this.bySubmission.set(name, real);
+    }
+  }
+
+  /**
+   * Reads a journal after those that were read before. It skips the lines that they had, too, and
+   * the lines of acts that were undone.
+   */
   read(file: string, {before, onNew}: ReadingOptions = {}): ReadHandIns {
     let former: FormerRun | undefined;
     let runs = 0;
@@ -104,14 +128,19 @@ export class HandIns {
     const folder = path.dirname(path.resolve(file));
     this.home ??= folder;
     const isHome = this.home === folder;
+    this.allActs.push(...readActLines(file).filter(({id}) => !this.known.has(id)));
+    const undone = undoneIds(this.allActs);
     const about = readLines(file, (read, place) => {
+      if (isCancelled(read, undone)) return;
       const line = isHome ? read : mergedFrom(folder, read);
       const key = lineKey(line);
       if (line.kind === 'run') runs++;
       if (this.known.has(key) || before !== undefined && (line.at ?? '') >= before) return;
+      if (line.kind === 'act' && own.has(key)) return;
       own.add(key);
       onNew?.(line);
       if (line.kind === 'people') this.lists.push(line);
+      else if (line.kind === 'act') this.acts.push(line);
       else if (line.kind !== 'run') this.add(line, place, former);
       else {
         this.runs.push(line);
@@ -119,6 +148,7 @@ export class HandIns {
       }
     });
     for (const key of own) this.known.add(key);
+    if (this.runs.some(isSampleRun) && !this.runs.every(isSampleRun)) this.dropSamples();
     return {...about, runs};
   }
 
@@ -146,8 +176,12 @@ export class HandIns {
     }
     const submittedAt = former?.times.get(submission);
     const stated = submittedAt === undefined ? line.stated : {submittedAt, ...line.stated};
-    const position = this.count++;
-    const about = {submission, position, ...line.at === undefined ? {} : {at: line.at}, stated};
+    const graded = line.kind === 'found' ? line.found.labs.map(({lab}) => lab) : [];
+    const about = {
+      submission, position: this.count++, ...line.at === undefined ? {} : {at: line.at}, stated,
+      assignment: graded.length > 0 ? graded : line.labs ?? run?.labs ?? [],
+      isOldFormat: line.schema === undefined, isSample: run !== undefined && isSampleRun(run),
+    };
     const {refused} = line.kind === 'found' ? line.found : line;
     const handIn: HandIn = line.kind === 'found' ? this.graded(line, place, {...about, former})
       : {...about, asked: line.labs, digest: line.digest, labFiles: line.labFiles, labs: []};
@@ -157,7 +191,7 @@ export class HandIns {
 
   private graded(
     {found, key, kitDigest, runDigest}: FoundLine, place: Place,
-    {former, ...about}: Pick<HandIn, 'submission' | 'position' | 'at' | 'stated'> & {
+    {former, ...about}: Omit<HandIn, 'asked' | 'digest' | 'labFiles' | 'labs'> & {
       readonly former: FormerRun | undefined;
     },
   ): HandIn {
@@ -210,7 +244,8 @@ function lineKey(line: JournalLine): string {
     return JSON.stringify([kind, at, labs, shard, kitDigest, policyDigest,
       members.map(({name}) => name)]);
   }
-  if (kind === 'people') return JSON.stringify(line);
+  if (kind === 'act') return line.id;
+  if (kind === 'people') return JSON.stringify([kind, at, line.isCorrection, line.members]);
   const {digest, labs} = line.kind === 'found' ? line.found : line;
   return JSON.stringify([line.submission, digest,
     at ?? labs.map(lab => (typeof lab === 'number' ? lab : lab.lab))]);

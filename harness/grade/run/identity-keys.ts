@@ -7,10 +7,17 @@ import type {Student} from '../grade';
 import type {PlatformName} from '../intake/submission';
 import {plainKey} from '../reports/formats/name-keys';
 
+/** People type these into a cell for which they have no value. */
+export const PLACEHOLDER = /^(?:[^\p{L}\p{N}]*|n\/a|n\.a\.?|none|null|unknown|tbd|#n\/a)$/iu;
+
 /** The surest first. */
 export function certainKeysOf({id, email, canvasId}: Student): readonly string[] {
   return Object.entries({email, canvas: canvasId, id}).flatMap(([kind, value]) =>
-    (value === undefined ? [] : [`${kind} ${plainKey(value)}`]));
+    (value === undefined || PLACEHOLDER.test(value) ? [] : [`${kind} ${plainKey(value)}`]));
+}
+
+export function isAddress(text: string): boolean {
+  return /\S@\S/.test(text);
 }
 
 /**

@@ -6,6 +6,9 @@
  * Read next: hand-ins.ts, which keeps what matters of them.
  */
 import fs from 'node:fs';
+import path from 'node:path';
+import {ACT_START} from './acts';
+import type {ActLine} from './acts';
 import {SCHEMA_MOST} from './journal';
 import type {JournalLine} from './journal';
 import {foundLineFrom} from './schema-1';
@@ -43,13 +46,29 @@ export function readLines(
     number++;
     const line = parse(text.toString('utf8'));
     if (line === undefined) damaged.push(number);
-    else if ('schema' in line && line.schema > SCHEMA_MOST) {
+    else if ((line.schema ?? 0) > SCHEMA_MOST) {
       throw new NewerResults(`${file} was written by a newer version of the kit (schema ` +
         `${line.schema}, and this one reads ${SCHEMA_MOST}): use that version here`);
-    } else visit(line, {file, start, bytes: text.length});
+    } else visit(withWholePath(line, file), {file, start, bytes: text.length});
     start += text.length + 1;
   }
   return {wholeBytes: start, damaged};
+}
+
+/** All acts of a journal, also those that were undone. */
+export function readActLines(file: string): readonly ActLine[] {
+  const acts: ActLine[] = [];
+  for (const text of wholeLinesIn(file)) {
+    const isAct = text.subarray(0, ACT_START.length).equals(ACT_START);
+    const line = isAct ? parse(text.toString('utf8')) : undefined;
+    if (line?.kind === 'act') acts.push(line);
+  }
+  return acts;
+}
+
+function withWholePath(line: JournalLine, file: string): JournalLine {
+  return line.kind !== 'run' || line.policyFile === undefined
+    ? line : {...line, policyFile: path.resolve(path.dirname(file), line.policyFile)};
 }
 
 /** @throws Error if the file has changed since the place was told. */
@@ -105,7 +124,7 @@ function parse(text: string): JournalLine | undefined {
   try {
     const line = JSON.parse(text) as JournalLine | GradeLine;
     if (line.kind === 'grade') return foundLineFrom(line);
-    const isKnown = ['run', 'found', 'seen', 'people'].includes(line.kind);
+    const isKnown = ['run', 'found', 'seen', 'people', 'act'].includes(line.kind);
     // A newer kit may have kinds of its own, and they have a schema.
     return isKnown || (line as {schema?: number}).schema! > SCHEMA_MOST ? line : undefined;
   } catch {

@@ -15,13 +15,22 @@ import type {LabFiles, SubmissionFound} from '../found';
 import type {Student} from '../grade';
 import type {PlatformName} from '../intake/submission';
 import type {Policy} from '../policy';
+import {COURSE_FILE} from '../policy-file';
+import type {ActLine, ActStamps} from './acts';
 import type {Shard} from './shards';
 
 /** Written when a run begins: what it was asked to do. */
-export interface RunLine {
+export interface RunLine extends ActStamps {
   readonly kind: 'run';
-  /** 1 in journals of kit 0.1.0 before they kept what was found: schema-1.ts reads them. */
-  readonly schema: 1 | 2;
+  /**
+   * 1 in journals of kit 0.1.0 before they kept what was found: schema-1.ts reads them. Before 4,
+   * a run replaced the members of earlier runs of its labs. Since then it only adds members.
+   */
+  readonly schema: 1 | 2 | 4;
+  /** True if the run graded the kit's own samples. */
+  readonly isSample?: true;
+  /** True if the line only records a course's class list and policy. It has no labs. */
+  readonly isClassList?: true;
   /** ISO 8601: when the run began. Schema 1 does not say. */
   readonly at?: string;
   readonly kit: string;
@@ -53,6 +62,10 @@ export interface Member {
   readonly handedInNothing?: boolean;
   /** Numbers of labs from which the roster excuses them; absent if it says nothing of that. */
   readonly excused?: readonly number[];
+  /** In a class list: the student's other names on platforms, such as a login. */
+  readonly accounts?: readonly string[];
+  /** In a correction since schema 4: the labs that it is for. */
+  readonly labs?: readonly number[];
   /** Schema 1 only: ISO 8601. Later journals say it beside what was handed in. */
   readonly submittedAt?: string;
 }
@@ -64,11 +77,19 @@ export interface Stated {
   /** ISO 8601. */
   readonly submittedAt?: string;
   readonly submittedAtByLab?: Readonly<Record<string, string>>;
+  /** True if `submittedAt` comes from a roster. A platform's time never replaces such a time. */
+  readonly isTimeByRoster?: true;
+  /** Tells a platform's attempts apart, even if they have the same bytes. */
+  readonly attemptAt?: string;
 }
 
 /** Written when a submission is finished. */
-export interface FoundLine {
+export interface FoundLine extends ActStamps {
   readonly kind: 'found';
+  /** Absent in earlier schemas, where names and times counted for all labs. */
+  readonly schema?: 4;
+  /** The labs of its run. Absent in earlier schemas. */
+  readonly labs?: readonly number[];
   /** ISO 8601: when its grading was over. */
   readonly at?: string;
   readonly submission: string;
@@ -81,8 +102,9 @@ export interface FoundLine {
 }
 
 /** Written when somebody handed in, or is said to have handed in, what was graded before. */
-export interface SeenLine {
+export interface SeenLine extends ActStamps {
   readonly kind: 'seen';
+  readonly schema?: 4;
   readonly at?: string;
   readonly submission: string;
   readonly stated: Stated;
@@ -94,20 +116,20 @@ export interface SeenLine {
 }
 
 /** Written when a list names people: a platform's gradebook, or a roster given to a merge. */
-export interface PeopleLine {
+export interface PeopleLine extends ActStamps {
   readonly kind: 'people';
-  readonly schema: 3;
+  readonly schema: 3 | 4;
   readonly at?: string;
-  /** True for a roster that corrects: it counts for all hand-ins with the names it gives. */
+  /** True for a roster that corrects: it also counts for earlier hand-ins. */
   readonly isCorrection?: true;
   /** A member without a submission has the name ''. */
   readonly members: readonly Member[];
 }
 
 /** The newest schema that this kit reads. */
-export const SCHEMA_MOST = 3;
+export const SCHEMA_MOST = 4;
 
-export type JournalLine = RunLine | FoundLine | SeenLine | PeopleLine;
+export type JournalLine = RunLine | FoundLine | SeenLine | PeopleLine | ActLine;
 
 /** The disk is full, or the folder cannot be written to: nothing to do with any submission. */
 export class CannotWrite extends Error {
@@ -152,13 +174,23 @@ export function lockResults(file: string): () => void {
   }
 }
 
+/** The text of a line. A course's journal holds no absolute path, so its folder can be moved. */
+export function lineText(line: JournalLine, file: string): string {
+  const policyFile = `../${COURSE_FILE}`;
+  const isOfCourse = line.kind === 'run' && line.policyFile !== undefined &&
+    fs.existsSync(path.join(path.dirname(file), policyFile));
+  return `${JSON.stringify(isOfCourse ? {...line, policyFile} : line)}\n`;
+}
+
 /** Appends to a journal. One process at a time. */
 export class Journal {
   private readonly handle: number;
   private bytes: number;
+  private readonly opening: JournalLine[];
 
-  /** @throws CannotWrite */
-  constructor(private readonly file: string, wholeBytes: number) {
+  /** @param act stamps all lines. Its own line is written with the first. @throws CannotWrite */
+  constructor(private readonly file: string, wholeBytes: number, private readonly act?: ActLine) {
+    this.opening = act === undefined ? [] : [act];
     try {
       this.handle = fs.openSync(file, 'a');
       // A torn last line would spoil the next one.
@@ -170,6 +202,11 @@ export class Journal {
     this.bytes = wholeBytes;
   }
 
+  /** Writes this line only if another one follows. */
+  prepare(line: JournalLine): void {
+    this.opening.push(line);
+  }
+
   /** It is on the disk when this returns. @throws CannotWrite, and then nothing of it is there. */
   append(line: JournalLine): void {
     this.appendAll([line]);
@@ -179,13 +216,22 @@ export class Journal {
   appendAll(lines: Iterable<JournalLine>): void {
     const before = this.bytes;
     try {
-      for (const line of lines) this.write(Buffer.from(`${JSON.stringify(line)}\n`));
+      for (const line of [...this.opening, ...lines]) {
+        this.write(Buffer.from(lineText(this.stamped(line), this.file)));
+      }
       fs.fsyncSync(this.handle);
+      this.opening.length = 0;
     } catch (error) {
       fs.ftruncateSync(this.handle, before);
       this.bytes = before;
       throw new CannotWrite(`cannot write ${this.file}`, error);
     }
+  }
+
+  private stamped(line: JournalLine): JournalLine {
+    const {act} = this;
+    return act === undefined || line.kind === 'act' || line.merge === act.id
+      ? line : {...line, act: act.id};
   }
 
   private write(text: Buffer): void {

@@ -64,8 +64,9 @@ export function isNews(
 }
 
 function isSame(one: Stated, other: Stated): boolean {
-  const said = ({students, submittedAt, submittedAtByLab = {}}: Stated): string => JSON.stringify([
-    students ?? [], submittedAt ?? null, Object.entries(submittedAtByLab).sort(),
+  const said = (stated: Stated): string => JSON.stringify([
+    stated.students ?? [], stated.submittedAt, stated.isTimeByRoster,
+    Object.entries(stated.submittedAtByLab ?? {}).sort(),
   ]);
   return said(one) === said(other);
 }

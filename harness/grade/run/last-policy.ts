@@ -11,12 +11,13 @@ import {allLabs} from '../../scenario/labs';
 import type {ExtraKind} from '../extras';
 import {DEFAULT_POLICY, digestOf, withoutSecret} from '../policy';
 import type {Policy} from '../policy';
-import {readRules} from '../policy-file';
+import {readPolicy, readRules} from '../policy-file';
+import type {ActLine} from './acts';
 import {HandIns} from './hand-ins';
 import {Journal, journalsIn, lockResults} from './journal';
 import type {RunLine} from './journal';
 import {readLines} from './journal-lines';
-import {inTime, newestOfEachLab, policyThatStands} from './telling-runs';
+import {inTime, policyThatStands} from './telling-runs';
 import type {PolicyLine} from './telling-runs';
 
 /** A policy, and the file it was read from, if any. */
@@ -43,6 +44,31 @@ export function lastPolicyIn(folder: string): PolicyFrom | undefined {
   if (last === undefined || last.policyDigest === digestOf(DEFAULT_POLICY)) return undefined;
   const {policyFile} = last;
   return {policy: withItsSecret(last), ...policyFile === undefined ? {} : {policyFile}};
+}
+
+/**
+ * Reads the file of the last policy again, so that an edit is never ignored. Returns undefined if
+ * the file is gone or says the same.
+ *
+ * @throws PolicyMistakes, ListMistake
+ */
+export function editedPolicy({policy, policyFile}: PolicyFrom): PolicyFrom | undefined {
+  if (policyFile === undefined || !fs.existsSync(policyFile)) return undefined;
+  const edited = withRecordedNames(readPolicy(policyFile, allLabs()), policy);
+  const isSame = digestOf(withoutSecret(edited)) === digestOf(withoutSecret(policy));
+  return isSame ? undefined : {policy: edited, policyFile};
+}
+
+/** A run records 'ada' for the policy's 'ada.zip', and that difference is no edit. */
+function withRecordedNames(edited: Policy, recorded: Policy): Policy {
+  const renamed = Object.keys(recorded.students).filter(name => !(name in edited.students));
+  const partsOf = (name: string): readonly string[] => name.split(/[^\p{L}\p{N}]+/u);
+  const students = Object.entries(edited.students).map(([file, entry]) => [
+    file in recorded.students || file.includes('@') ? file
+      : renamed.find(name => partsOf(name).every(part => partsOf(file).includes(part))) ?? file,
+    entry,
+  ]);
+  return {...edited, students: Object.fromEntries(students)};
 }
 
 /** Whether the results in a folder have points of this kind. */
@@ -101,14 +127,14 @@ function secretIn(file: string | undefined): readonly string[] {
  *
  * @throws CannotWrite, FolderInUse, and then none of them has changed.
  */
-export function settleBy(files: readonly string[], from: PolicyFrom): void {
+export function settleBy(files: readonly string[], from: PolicyFrom, act?: ActLine): void {
   const unlocks: (() => void)[] = [];
   try {
     for (const file of files) unlocks.push(lockResults(file));
     const newest = files.flatMap(file => {
       const handIns = new HandIns();
       const {wholeBytes} = handIns.read(file);
-      const run = newestOfEachLab(handIns.runs).at(-1);
+      const run = inTime(handIns.runs).at(-1);
       return run === undefined ? [] : [{file, wholeBytes, run}];
     });
     // The newest run stays the newest: it says who is in the class.
@@ -116,10 +142,13 @@ export function settleBy(files: readonly string[], from: PolicyFrom): void {
       Number((a.run.at ?? '') < (b.run.at ?? '')));
     const now = Date.now();
     newest.forEach(({file, wholeBytes, run}, n) => {
-      const journal = new Journal(file, wholeBytes);
+      const journal = new Journal(file, wholeBytes, act);
       const at = new Date(now + n).toISOString();
       try {
-        journal.append({...run, at, ...policyLine(from), policyAt: at});
+        const {act: _act, merge: _merge, ...unstamped} = run;
+        // Since schema 4 a run keeps its time, so that its roster outranks no later correction.
+        const dated = run.schema >= 4 ? unstamped : {...unstamped, at};
+        journal.append({...dated, ...policyLine(from), policyAt: at});
       } finally {
         journal.close();
       }

@@ -16,7 +16,9 @@ import {journalsIn} from './journal';
 import type {RunLine} from './journal';
 import {policyLine, policyMergedBy} from './last-policy';
 import type {PolicyFrom} from './last-policy';
-import {inTime, newestOfEachLab, policyThatStands, wholeRuns} from './telling-runs';
+import {
+  inTime, newestOfEachLab, policyThatStands, runsWithMembers, wholeRuns,
+} from './telling-runs';
 import type {PolicyLine} from './telling-runs';
 
 /** These results do not belong together, or are none. One line. */
@@ -25,7 +27,7 @@ export class CannotMerge extends Error {
 }
 
 export interface Merged extends ClassGrades {
-  /** One of each lab, of all shards. */
+  /** The runs that say who is in the class, with the shards of each joined. */
   readonly runs: readonly RunLine[];
   readonly handIns: HandIns;
   /** Shards of which no journal is there: '2 of 5'. */
@@ -56,12 +58,14 @@ export function merge(folders: readonly string[], options: MergeOptions = {}): M
   }
   const splits = splitsOf(parts);
   notes.push(...splits.flatMap(noteUnseen));
-  const newest = newestOfEachLab(handIns.runs);
-  const runs = wholeRuns(newest, policyFor(handIns, options, notes));
+  const runs = wholeRuns(runsWithMembers(handIns.runs), policyFor(handIns, options, notes));
   const classGrades = classGradesOf(runs, handIns);
-  if (splits.length > 0 && classGrades.others.length > 0) {
+  const shared = new Set(splits.flat().flatMap(({run}) => handedIn(run.members)));
+  const others = classGrades.grades.filter(grade => classGrades.others.includes(grade.submission) &&
+    classGrades.namesOf(grade).some(name => shared.has(name))).map(({submission}) => submission);
+  if (others.length > 0) {
     throw new CannotMerge('graded by another kit or policy than the rest: ' +
-      `${classGrades.others.join(', ')}; grade them again`);
+      `${others.join(', ')}; grade them again`);
   }
   return {...classGrades, runs, handIns, missingShards: splits.flatMap(missingOf), notes};
 }
@@ -78,7 +82,7 @@ export function journalFilesOf(named: string): readonly string[] {
 function partsIn(file: string, handIns: HandIns, notes: string[]): readonly Part[] {
   const own: RunLine[] = [];
   const {damaged, runs} = handIns.read(file, {onNew: line => {
-    if (line.kind === 'run') own.push(line);
+    if (line.kind === 'run' && line.isClassList !== true) own.push(line);
   }});
   if (damaged.length > 0) {
     notes.push(`${file}: lines ${damaged.join(', ')} cannot be read and are ignored`);

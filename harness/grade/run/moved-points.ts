@@ -17,7 +17,7 @@ import type {ClassGrades} from './class-grades';
 import {HandIns} from './hand-ins';
 import type {RunLine} from './journal';
 import {writeWhole} from './reports';
-import {inTime, newestOfEachLab} from './telling-runs';
+import {inTime, runsWithMembers} from './telling-runs';
 
 /** Points of one lab of one submission. */
 export interface MovedPoints {
@@ -63,13 +63,14 @@ export function movedPointsIn(
 function formerGrades(
   file: string, runs: readonly RunLine[], run: RunLine,
 ): ClassGrades | undefined {
-  const known = inTime(runs);
+  const known = inTime(runs).filter(({isClassList}) => isClassList !== true);
   const last = known.findLastIndex(({kitDigest}) => kitDigest !== run.kitDigest);
   if (last === -1) return undefined;
   const former = new HandIns();
   const before = known[last + 1]?.at ?? run.at;
   former.read(file, before === undefined ? {} : {before});
-  return classGradesOf(newestOfEachLab(former.runs)
+  if (former.runs.length === 0) return undefined;
+  return classGradesOf(runsWithMembers(former.runs)
     .map(one => ({...one, policy: run.policy, policyDigest: run.policyDigest})), former);
 }
 

@@ -8,13 +8,16 @@
  * Read next: register.ts; class-grades.ts.
  */
 import type {Student} from '../grade';
+import type {StudentReference} from './acts';
 import {inOrder} from './hand-in-order';
 import type {HandIn, HandIns} from './hand-ins';
+import {certainKeysOf} from './identity-keys';
 import type {RunLine} from './journal';
 import {Register} from './register';
 import type {Person} from './register';
 import {Sightings} from './sightings';
-import {inTime} from './telling-runs';
+import type {OwnedPart} from './sightings';
+import {classListsIn, inTime} from './telling-runs';
 
 /** What a report has a row for: a student, or several who handed in everything together. */
 export interface Row {
@@ -22,65 +25,125 @@ export interface Row {
   readonly name: string;
   /** All names of its submissions, the newest first; but for it, none that is another row's now. */
   readonly names: readonly string[];
+  readonly people: readonly Person[];
   readonly students: readonly Student[];
   readonly handIns: readonly HandIn[];
   /** Names of other rows that may be the same student's: only a roster can tell. */
   readonly maybeAlso: readonly string[];
+  /** The group's row, if this member has a row apart because of points of their own. */
+  readonly team?: Row;
 }
 
 interface Seen {
   readonly person: Person;
   /** Of submissions, the newest last. */
   readonly names: Set<string>;
-  readonly handIns: readonly HandIn[];
+  readonly handIns: HandIn[];
 }
 
-/** @param telling runs that say who is in the class. */
-export function rowsOf(telling: readonly RunLine[], handIns: HandIns): readonly Row[] {
-  const {all} = handIns;
-  const numbers = new Map(all.map((handIn, n) => [handIn, n]));
-  const rows = new Map<string, Seen[]>();
-  for (const seen of peopleIn(telling, handIns, all)) {
-    const key = seen.handIns.length === 0 ? JSON.stringify([...seen.names])
-      : seen.handIns.map(one => numbers.get(one)).join();
-    rows.set(key, [...rows.get(key) ?? [], seen]);
+/** Names that Canvas and Moodle give to submissions while they hide the students. */
+const ANONYMOUS = /^(?:anon_[A-Za-z0-9]+$|Participant_\d+_)/;
+
+export class People {
+  readonly rows: readonly Row[];
+  /** Students whom the instructor has taken off the class list. They have no row. */
+  readonly removed: ReadonlySet<Person>;
+  /** Students on the newest class list. */
+  readonly listed: ReadonlySet<Person>;
+  /** The owners of each hand-in, in the order of time. */
+  readonly owners = new Map<HandIn, readonly Person[]>();
+  readonly sightings: Sightings;
+  readonly register: Register;
+  private readonly seen = new Map<Person, Seen>();
+
+  /** @param telling runs that say who is in the class. */
+  constructor(telling: readonly RunLine[], handIns: HandIns) {
+    this.sightings = new Sightings(handIns);
+    this.register = new Register(this.sightings.lists);
+    const classLists = classListsIn(handIns.runs).map(run => run.members.flatMap(member =>
+      this.register.peopleBehind(this.sightings.ofMember(member, run))));
+    this.listed = new Set(classLists.at(-1));
+    this.removed = new Set(classLists.flat().filter(person => !this.listed.has(person)));
+    this.seeAll(telling, handIns);
+    this.rows = this.makeRows(inTime(handIns.runs).flatMap(({at}) => at ?? []));
   }
-  return withNames([...rows.values()]);
-}
 
-function peopleIn(
-  telling: readonly RunLine[], handIns: HandIns, all: readonly HandIn[],
-): readonly Seen[] {
-  const sightings = new Sightings(handIns);
-  const register = new Register(sightings.lists);
-  const found = new Map<Person, Seen & {readonly handIns: HandIn[]}>();
-  const see = (person: Person, name: string): {readonly handIns: HandIn[]} => {
-    const seen = found.get(person) ?? {person, names: new Set<string>(), handIns: []};
-    found.set(person, seen);
+  /** Finds the students whom an act names. */
+  find({student, submission}: StudentReference): readonly Person[] {
+    if (student !== undefined && certainKeysOf(student).length > 0) {
+      return this.register.peopleBehind({submission, students: [student], isAbsent: true});
+    }
+    const named = [...this.seen.values()].filter(({names}) => names.has(submission))
+      .map(({person}) => person);
+    return named.length < 2 || student?.name === undefined
+      ? named : named.filter(person => person.student?.name === student.name);
+  }
+
+  /** Everybody who was ever seen, with the names of their submissions, the newest first. */
+  get everybody(): ReadonlyMap<Person, readonly string[]> {
+    return new Map([...this.seen].map(([person, {names}]) => [person, [...names].reverse()]));
+  }
+
+  private seeAll(telling: readonly RunLine[], handIns: HandIns): void {
+    const handedIn = new Set(handIns.submissions);
+    // A newer line about a single student corrects the older line with the same name.
+    const newest = new Map(telling.flatMap(run => run.members.map(member =>
+      [JSON.stringify([run.isClassList, member.name, member.students]), {member, run}] as const)));
+    // Names under which something was handed in are newer than any other.
+    for (const {member, run} of newest.values()) {
+      const isAbsent = member.handedInNothing === true && run.schema >= 4;
+      if (handedIn.has(member.name) && !isAbsent) continue;
+      for (const person of this.register.peopleBehind(this.sightings.ofMember(member, run))) {
+        this.see(person, member.name);
+      }
+    }
+    const byName = new Map<string, HandIn[]>();
+    for (const {handIn, sighting} of withoutRevealed(this.sightings.parts)) {
+      const people = this.register.peopleBehind(sighting);
+      this.owners.set(handIn, people);
+      for (const person of people) this.see(person, handIn.submission).handIns.push(handIn);
+      byName.set(handIn.submission, [...byName.get(handIn.submission) ?? [], handIn]);
+    }
+    for (const {labs, members} of telling) {
+      const ofRun = members.filter(member => member.handedInNothing !== true).flatMap(({name}) =>
+        byName.get(name)?.findLast(one => one.assignment.some(lab => labs.includes(lab))) ?? []);
+      for (const handIn of ofRun) {
+        for (const person of this.owners.get(handIn) ?? []) this.see(person, handIn.submission);
+      }
+    }
+  }
+
+  private see(person: Person, name: string): Seen {
+    const seen = this.seen.get(person) ?? {person, names: new Set<string>(), handIns: []};
+    this.seen.set(person, seen);
     seen.names.delete(name);
     seen.names.add(name);
     return seen;
-  };
-  const members = telling.flatMap(run => run.members);
-  const handedIn = new Set(handIns.submissions);
-  // Names under which something was handed in are newer than any other.
-  for (const member of members.filter(({name}) => !handedIn.has(name))) {
-    for (const person of register.peopleBehind(sightings.ofMember(member))) {
-      see(person, member.name);
+  }
+
+  /** @param begun ISO 8601: when each run began, in order. */
+  private makeRows(begun: readonly string[]): readonly Row[] {
+    const numbers = new Map([...this.owners.keys()].map((handIn, n) => [handIn, n]));
+    const rows = new Map<string, Seen[]>();
+    for (const seen of this.seen.values()) {
+      if (this.removed.has(seen.person)) continue;
+      const key = seen.handIns.length === 0 ? JSON.stringify([...seen.names])
+        : seen.handIns.map(one => numbers.get(one)).join();
+      const handIns = [...inOrder(seen.handIns, begun)];
+      rows.set(key, [...rows.get(key) ?? [], {...seen, handIns}]);
     }
+    return withNames([...rows.values()]);
   }
-  const behind = new Map<string, Set<Person>>();
-  for (const handIn of all) {
-    const people = register.peopleBehind(sightings.ofHandIn(handIn));
-    for (const person of people) see(person, handIn.submission).handIns.push(handIn);
-    behind.set(handIn.submission, new Set([...behind.get(handIn.submission) ?? [], ...people]));
-  }
-  for (const {name, handedInNothing} of members) {
-    if (handedInNothing === true) continue;
-    for (const person of behind.get(name) ?? []) see(person, name);
-  }
-  const begun = inTime(handIns.runs).flatMap(({at}) => at ?? []);
-  return [...found.values()].map(seen => ({...seen, handIns: inOrder(seen.handIns, begun)}));
+}
+
+/** An anonymous hand-in is dropped once the same bytes have come again with a name. */
+function withoutRevealed(parts: readonly OwnedPart[]): readonly OwnedPart[] {
+  const keysOf = ({digest, refused, assignment}: HandIn): readonly string[] =>
+    assignment.map(lab => `${lab} ${digest} ${refused}`);
+  const named = new Set(parts.map(({handIn}) => handIn)
+    .filter(one => !one.isOldFormat && !ANONYMOUS.test(one.submission)).flatMap(keysOf));
+  return parts.filter(({handIn, sighting}) => !ANONYMOUS.test(handIn.submission) ||
+    sighting.students.length > 0 || !keysOf(handIn).every(key => named.has(key)));
 }
 
 /**
@@ -96,24 +159,32 @@ function withNames(rows: readonly (readonly Seen[])[]): readonly Row[] {
     sharing.set(name, [...sharing.get(name) ?? [], people[0]!.person.student ?? {}]);
   }
   const nameOf = new Map(named.flatMap(({people, names: [name = '']}) => {
-    const own = ownWord(people[0]!.person.student ?? {}, sharing.get(name)!);
-    const shown = own === undefined ? name : `${name} (${own})`;
+    const shown = nameApart(name, people[0]!.person.student ?? {}, sharing.get(name)!);
     return people.map(({person}) => [person, shown] as const);
   }));
   return named.map(({people, names}) => ({
     name: nameOf.get(people[0]!.person)!, handIns: people[0]!.handIns,
     names: names.filter((name, n) => n === 0 || !sharing.has(name)),
+    people: people.map(({person}) => person),
     students: people.flatMap(({person}) => person.student ?? []),
     maybeAlso: people.flatMap(({person}) =>
       [...person.maybeAlso].flatMap(other => nameOf.get(other) ?? [])),
   })).sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Words that tell a student from others whose row has the same name; undefined if none do. */
-function ownWord(student: Student, all: readonly Student[]): string | undefined {
-  if (all.length < 2) return undefined;
+/** Gives each member of a group a row of their own. */
+export function splitRow(team: Row): readonly Row[] {
+  if (team.people.length < 2) return [team];
+  return team.people.map(person => ({
+    ...team, team, people: [person], students: person.student === undefined ? [] : [person.student],
+    name: nameApart(team.names[0] ?? '', person.student ?? {}, team.students),
+  }));
+}
+
+/** Adds a word that tells a student from the others whose rows have this name, if there is one. */
+function nameApart(name: string, student: Student, all: readonly Student[]): string {
   const keys = ['name', 'id', 'email', 'canvasId'] as const;
   const own = keys.find(key => student[key] !== undefined &&
     all.filter(one => one[key] === student[key]).length === 1);
-  return own === undefined ? undefined : student[own];
+  return all.length < 2 || own === undefined ? name : `${name} (${student[own]})`;
 }

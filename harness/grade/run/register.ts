@@ -2,12 +2,13 @@
  * The register of people: every number, address and name that was ever seen for a student.
  *
  * It is worked out from the journal each time, so a corrected roster mends it for the whole term.
- * Promises: a number or an address makes two sightings one student. A name does so only if one
- * student has it: two who handed in side by side, or who have different numbers, stay two.
+ * Promises: different ids are different people, unless a newer list corrects the id of the same
+ * student. An address that one list gives to two ids identifies nobody. A name joins two sightings
+ * only if one student has it: two who handed in side by side stay two.
  * Read next: sightings.ts, which says what is looked up here; people.ts.
  */
 import type {Student} from '../grade';
-import {haveNoNameInCommon} from '../reports/formats/name-keys';
+import {haveNoNameInCommon, isSameName} from '../reports/formats/name-keys';
 import {certainKeysOf, fullNameKey, isFullName} from './identity-keys';
 import type {Sighting, SightingList} from './sightings';
 
@@ -24,9 +25,13 @@ export class Person {
   /** Others who may be the same person, as far as names tell. */
   readonly maybeAlso = new Set<Person>();
 
+  /** Submissions that only a name has given to this person. */
+  readonly matchedByName = new Set<string>();
+
   absorb(other: Person): void {
     if (other.student !== undefined) this.student = {...other.student, ...this.student};
     for (const key of other.keys) this.keys.add(key);
+    for (const name of other.matchedByName) this.matchedByName.add(name);
     for (const name of other.fullNames) this.fullNames.add(name);
     for (const list of other.namedIn) this.namedIn.add(list);
     for (const list of other.handedIn) this.handedIn.add(list);
@@ -35,9 +40,12 @@ export class Person {
 
 export class Register {
   private readonly byKey = new Map<string, Person>();
+  private readonly sharedAddresses: ReadonlySet<string>;
 
   /** @param lists the newest first: where two contradict each other, the newer one counts. */
   constructor(lists: readonly SightingList[]) {
+    this.sharedAddresses = new Set(lists.flatMap(({sightings}) =>
+      sharedAddressKeys(sightings.flatMap(({students}) => students))));
     for (const list of lists) {
       for (const sighting of list.sightings) this.note(sighting, list);
     }
@@ -46,13 +54,23 @@ export class Register {
 
   /** The people behind one submission: several if it is a group's. */
   peopleBehind(sighting: Sighting): readonly Person[] {
-    const found = keysOfEach(sighting).map(({certain, byName}) =>
-      [...certain, ...byName].map(key => this.byKey.get(key)).find(one => one !== undefined));
+    const found = this.keysOf(sighting).map(keys => this.candidates(keys)[0] ??
+      [...keys.certain, ...keys.byName].map(key => this.byKey.get(key)).find(Boolean));
     return [...new Set(found)].filter(one => one !== undefined);
   }
 
+  private keysOf(sighting: Sighting): readonly Keys[] {
+    return keysOfEach(sighting).map(keys =>
+      ({...keys, certain: keys.certain.filter(key => !this.sharedAddresses.has(key))}));
+  }
+
+  private candidates(keys: Keys): readonly Person[] {
+    return [...new Set(keys.certain.flatMap(key => this.byKey.get(key) ?? []))]
+      .filter(person => !contradicts(person, keys));
+  }
+
   private note(sighting: Sighting, list: SightingList): void {
-    for (const keys of keysOfEach(sighting)) {
+    for (const keys of this.keysOf(sighting)) {
       const {student, certain, byName} = keys;
       const person = this.ownerOf(keys, list);
       if (student !== undefined) person.student = {...student, ...person.student};
@@ -65,9 +83,9 @@ export class Register {
     }
   }
 
-  private ownerOf({student, certain, byName}: Keys, list: SightingList): Person {
-    const [first, ...others] = new Set(certain.flatMap(key => this.byKey.get(key) ?? [])
-      .filter(person => !contradicts(person, student, certain)));
+  private ownerOf(keys: Keys, list: SightingList): Person {
+    const {certain, byName} = keys;
+    const [first, ...others] = this.candidates(keys);
     if (first === undefined) {
       const named = this.byKey.get(byName[0] ?? '');
       const fits = named !== undefined && !differ(named.keys, certain) &&
@@ -75,7 +93,7 @@ export class Register {
       return fits ? named : new Person();
     }
     for (const other of others) {
-      if (!areTwo(first, other)) this.join(first, other);
+      if (!areTwo(first, other) && !differ(first.keys, other.keys, ['id'])) this.join(first, other);
     }
     return first;
   }
@@ -105,6 +123,7 @@ export class Register {
         const [first, ...others] = group as [Person, ...Person[]];
         const isOne = group.every(one =>
           group.every(other => one === other || maybeSame(one, other)));
+        if (isOne) noteMatchesByName(group);
         if (isOne) for (const other of others) this.join(first, other);
         else for (const one of group) noteDoubts(one, group);
       }
@@ -139,24 +158,52 @@ function keysOfEach({submission, students, account, byPlatform}: Sighting): read
     certain: [
       ...certainKeysOf(student), ...isAlone && account !== undefined ? [account] : [],
     ],
-    byName: student.name === undefined || submission === ''
-      ? byName : [`called ${student.name}\0${submission}`],
+    byName: student.name !== undefined && submission !== ''
+      ? [`called ${student.name}\0${submission}`]
+      : isAlone || certainKeysOf(student).length === 0 ? byName : [],
   }));
 }
 
-/** A number that a list gives to two students with other names and addresses is a mistake in it. */
-function contradicts(
-  person: Person, student: Student | undefined, certain: readonly string[],
-): boolean {
-  const [one = '', other = ''] = [person.student?.name, student?.name];
-  return haveNoNameInCommon(one, other) && differ(person.keys, certain);
+/** The keys of the addresses that a list gives to students with different ids. */
+export function sharedAddressKeys(students: readonly Student[]): readonly string[] {
+  const idByAddress = new Map<string, string>();
+  return students.flatMap(student => {
+    const keys = certainKeysOf(student);
+    const [address, id] = ['email ', 'id '].map(kind => keys.find(key => key.startsWith(kind)));
+    if (address === undefined || id === undefined) return [];
+    if (!idByAddress.has(address)) idByAddress.set(address, id);
+    return idByAddress.get(address) === id ? [] : [address];
+  });
 }
 
+function noteMatchesByName(group: readonly Person[]): void {
+  const isListed = ({student}: Person): boolean => (student?.id ?? student?.email) !== undefined;
+  const listed = group.find(isListed);
+  for (const key of group.filter(one => !isListed(one)).flatMap(({keys}) => [...keys])) {
+    if (key.startsWith('submission ')) listed?.matchedByName.add(key.slice('submission '.length));
+  }
+}
+
+/**
+ * A number that a list gives to two students with other names and addresses is a mistake in it.
+ * Another id is another person, unless the name or the submission shows that it was corrected.
+ */
+function contradicts(person: Person, {student, certain, byName}: Keys): boolean {
+  const [one = '', other = ''] = [person.student?.name, student?.name];
+  if (haveNoNameInCommon(one, other)) return differ(person.keys, certain);
+  return differ(person.keys, certain, ['id']) && !isSameName(one, other) &&
+    !byName.some(key => person.keys.has(key));
+}
+
+const KEY_KINDS = ['id', 'email', 'canvas', 'account'] as const;
+
 /** Whether both have a number, or an address, and not the same. */
-function differ(one: ReadonlySet<string>, other: Iterable<string>): boolean {
+function differ(
+  one: ReadonlySet<string>, other: Iterable<string>, kinds: readonly string[] = KEY_KINDS,
+): boolean {
   const kindOf = (key: string): string => key.slice(0, key.indexOf(' '));
   const others = [...other];
-  return ['id', 'email', 'canvas', 'account'].some(kind => {
+  return kinds.some(kind => {
     const own = others.filter(key => kindOf(key) === kind);
     return own.length > 0 && !own.some(key => one.has(key)) &&
       [...one].some(key => kindOf(key) === kind);

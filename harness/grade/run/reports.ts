@@ -16,6 +16,7 @@ import type {ReportContext, ReportMaker} from '../reports/formats/report-maker';
 import {htmlReport} from '../reports/html/html-report';
 import type {ClassGrades} from './class-grades';
 import {CannotWrite} from './journal';
+import {SAMPLE_NAMES} from './sample-runs';
 import {SpentMemory} from './spent-memory';
 
 /** By the name that `--format` takes. */
@@ -70,6 +71,11 @@ export function writeReports(
   return {counts, setAside: tidied(outFolder, names, formerNames)};
 }
 
+/** Removes all reports. The grades' own files go to the folder of former ones. */
+export function clearReports(outFolder: string): void {
+  tidied(outFolder, new Set(), new Set());
+}
+
 /** @param formerNames of submissions whose students have a report under their newest name. */
 function tidied(
   outFolder: string, names: ReadonlySet<string>, formerNames: ReadonlySet<string>,
@@ -119,6 +125,10 @@ function setFormerAside(outFolder: string, names: ReadonlySet<string>): readonly
     if (!file.endsWith('.json') || names.has(file)) return [];
     const submission = submissionIn(path.join(outFolder, file));
     if (submission === undefined) return [];
+    if (SAMPLE_NAMES.has(submission)) {
+      removeNow(path.join(outFolder, file));
+      return [];
+    }
     fs.mkdirSync(path.join(outFolder, FORMER), {recursive: true});
     rename(path.join(outFolder, file), path.join(outFolder, FORMER, file));
     return [submission];

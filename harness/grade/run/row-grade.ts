@@ -8,6 +8,7 @@ import {worthOfExtras} from '../extras';
 import type {LabFound} from '../found';
 import {roundPoints} from '../grade';
 import type {Grade} from '../grade';
+import type {StudentPolicy} from '../policy';
 import type {CommonValues} from './common-values';
 import type {Grading, HandIn} from './hand-ins';
 import type {RunLine} from './journal';
@@ -15,6 +16,7 @@ import {lineAt} from './journal-lines';
 import type {Place} from './journal-lines';
 import type {Row} from './people';
 import type {ExtraResults} from './extra-results';
+import type {PersonalActs} from './personal-acts';
 import {sectionsIn} from './sections';
 import {settle} from './settle';
 import type {Settled, Unsettled} from './settle';
@@ -37,6 +39,9 @@ export interface Class {
   /** The rules of the run's policy for single students. */
   readonly rules: StudentRules;
   readonly extras: ExtraResults;
+  readonly acts: PersonalActs;
+  /** The labs that were handed in under each submission's name, by anybody. */
+  readonly labsByName: ReadonlyMap<string, readonly number[]>;
 }
 
 /** Of a row with hand-ins, without long texts and pictures, and sharing what others have, too. */
@@ -120,15 +125,32 @@ function describedBy(handIns: readonly HandIn[]): Grading {
   return good.findLast(({digest}) => digest === newest) ?? good.at(-1) ?? gradings.at(-1)!;
 }
 
+/** The policy's entries for a row. Extensions are looked up for each lab by itself. */
+function entriesFor(row: Row, {labs, rules, acts, labsByName}: Class): readonly StudentPolicy[] {
+  const team = row.team ?? row;
+  const extensions = labs.flatMap(({lab}) => {
+    const names = new Set([
+      ...row.handIns.filter(({asked}) => asked.includes(lab)).map(({submission}) => submission),
+      ...row.names.filter(name => labsByName.get(name)?.includes(lab) !== true),
+    ]);
+    const students = acts.partnersIn(row, lab).flatMap(({student}) => student ?? []);
+    return [
+      ...rules.extensionsFor({names: [...names], students}, lab), ...acts.extensionsFor(row, lab),
+    ];
+  });
+  return [...rules.entriesFor(team).map(({labs: _extensions, ...entry}) => entry), ...extensions];
+}
+
 function settledFor(
   row: Row, {labs, typeErrors = []}: Partial<Unsettled> & Pick<Unsettled, 'labs'>, of: Class,
 ): Settled & Pick<Grade, 'notGraded'> {
-  const {run: {policy}, labs: ofClass, excused, rules, extras} = of;
+  const {run: {policy}, labs: ofClass, excused, extras, acts} = of;
+  const team = row.team ?? row;
   const settled = settle({
-    entries: rules.entriesFor(row), sectionsFor: lab => sectionsIn(row, lab), typeErrors,
+    entries: entriesFor(row, of), sectionsFor: lab => sectionsIn(team, lab), typeErrors,
     excused: row.names.map(name => excused.get(name)).find(one => one !== undefined) ?? [],
     labs: labs.filter(([first]) => ofClass.some(({lab}) => lab === first?.found.lab)),
-    answers: extras.of(row),
+    answers: extras.of(team, row.students[0]), adjustments: acts.adjustmentsFor(row),
   }, policy);
   const expected = ofClass.filter(({lab}) => settled.excused?.includes(lab) !== true);
   const missing = expected.filter(({lab}) => settled.labs.every(one => one.lab !== lab));

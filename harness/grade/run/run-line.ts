@@ -18,32 +18,24 @@ export function labsWorthPoints({labs, policy}: ClassOptions): readonly number[]
   return labs.filter(lab => worthOf(policy, lab) > 0).map(({number}) => number);
 }
 
-/** @param former runs and lists: what the last roster said stands where there is none now. */
+/** @param former runs and lists: excused labs stay so until a roster says otherwise. */
 export function runLineOf(
   submissions: readonly Submission[], options: ClassOptions,
   former: readonly (RunLine | PeopleLine)[],
 ): RunLine {
   const {policy, shard, missing} = options;
   const excusedBefore = excusedIn(former);
-  const names = new Set(submissions.map(({name}) => name));
   return {
-    kind: 'run', schema: 2, at: new Date().toISOString(), kit: kitBuild(),
+    kind: 'run', schema: 4, at: new Date().toISOString(), kit: kitBuild(),
     kitDigest: options.kitDigest ?? kitDigest(),
     ...policyLine(options), runDigest: runDigestOf(policy),
     labs: labsWorthPoints(options),
-    ...shard === undefined ? {} : {shard},
+    ...shard === undefined ? {} : {shard}, ...options.isSample === true ? {isSample: true} : {},
     members: [
       ...submissions.map(one => memberFrom(one, excusedBefore.get(one.name))),
-      ...missing?.map(one => ({...one, handedInNothing: true})) ??
-        absentBefore(former).filter(({name}) => !names.has(name)),
+      ...missing?.map(one => ({...one, handedInNothing: true})) ?? [],
     ],
   };
-}
-
-/** Students who had handed in nothing when a roster was last given. */
-function absentBefore(former: readonly (RunLine | PeopleLine)[]): readonly Member[] {
-  return former.map(({members}) => members.filter(one => one.handedInNothing === true))
-    .findLast(members => members.length > 0) ?? [];
 }
 
 function memberFrom(
@@ -69,6 +61,7 @@ export function listOf(
 }
 
 export function isSameRun(former: RunLine | undefined, run: RunLine): boolean {
-  return former !== undefined &&
-    JSON.stringify({...former, at: ''}) === JSON.stringify({...run, at: ''});
+  const text = (line: RunLine): string =>
+    JSON.stringify({...line, at: '', act: undefined, merge: undefined});
+  return former !== undefined && text(former) === text(run);
 }

@@ -9,9 +9,10 @@
 import {EXTRAS, gradedExtras} from '../extras';
 import type {ExtraGrades, ExtraKind} from '../extras';
 import type {LabFound} from '../found';
-import {roundPoints} from '../grade';
+import {pointsByHand, roundPoints} from '../grade';
 import type {Grade, LabGrade} from '../grade';
 import type {Policy, StudentPolicy} from '../policy';
+import type {Adjustment} from './acts';
 import {ownDueDates, withDueDates} from './due-dates';
 import type {AnswersByKind} from './extra-results';
 import {countLateDays} from './late-days';
@@ -35,16 +36,16 @@ export interface Unsettled {
   readonly excused?: readonly number[];
   /** The student's lines in the lists of an exam and a hunt. */
   readonly answers?: AnswersByKind;
+  /** Points by hand, the oldest first. */
+  readonly adjustments?: readonly Adjustment[];
 }
 
 export type Settled = Pick<Grade,
   'labs' | 'excused' | 'points' | 'pointsMost' | ExtraKind | 'typePenalty' | 'late' | 'daysLeft' |
-  'hoursLeft' | 'ownDueDates' | 'held' | 'override' | 'total'>;
+  'hoursLeft' | 'ownDueDates' | 'held' | 'override' | 'total' | 'columns' | 'adjustments'>;
 
-export function settle(
-  {entries, sectionsFor, labs, typeErrors, excused: byRoster = [], answers = {}}: Unsettled,
-  policy: Policy,
-): Settled {
+export function settle(unsettled: Unsettled, policy: Policy): Settled {
+  const {entries, sectionsFor, labs, typeErrors, excused: byRoster = [], answers = {}} = unsettled;
   const {excused: byPolicy = [], excusedDays = 0, override, held} = together(entries);
   const excused = [...new Set([...byRoster, ...byPolicy])].sort((a, b) => a - b);
   const graded = labs.map(handIns => handIns.map(({found, ...when}) =>
@@ -55,7 +56,9 @@ export function settle(
     graded.filter(([first]) => first !== undefined && !excused.includes(first.grade.lab)),
     withDueDates(policy, own), excusedDays);
   const settled = counted.map(one => withHistory(one, graded));
-  const extras = settleExtras(answers, policy);
+  const extras = {
+    ...settleExtras(answers, policy), ...settleByHand(unsettled.adjustments ?? [], excused, policy),
+  };
   const parts = [...settled, ...gradedExtras(extras)];
   const points = roundPoints(sum(parts.map(part => part.points)));
   const {each, most} = policy.typeErrors;
@@ -68,7 +71,28 @@ export function settle(
     ...timeLeft,
     ...own.length === 0 ? {} : {ownDueDates: own}, ...held === undefined ? {} : {held},
     ...override === undefined ? {} : {override},
-    total: override?.points ?? Math.max(0, roundPoints(points - lost)),
+    total: override?.points ??
+      Math.max(0, roundPoints(points - lost + pointsByHand({labs: settled, late, ...extras}))),
+  };
+}
+
+/** A column counts for a student once they have points in it. */
+function settleByHand(
+  all: readonly Adjustment[], excused: readonly number[], policy: Policy,
+): Pick<Grade, 'columns' | 'adjustments'> {
+  const adjustments = all.flatMap(({lab, points, reason}) =>
+    (lab === undefined || excused.includes(lab) || policy.labs[lab]?.points === 0
+      ? [] : [{lab, points, reason}]));
+  const columns = Object.entries(policy.columns ?? {}).flatMap(([name, column]) => {
+    const own = all.filter(one => one.column === name);
+    return own.length === 0 ? [] : [{
+      name, title: column.title ?? name, pointsMost: column.points,
+      points: Math.max(0, roundPoints(sum(own.map(({points}) => points)))),
+      reason: own.map(({reason}) => reason).filter(reason => reason !== '').join('; '),
+    }];
+  });
+  return {
+    ...adjustments.length === 0 ? {} : {adjustments}, ...columns.length === 0 ? {} : {columns},
   };
 }
 

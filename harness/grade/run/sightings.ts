@@ -1,19 +1,22 @@
 /**
- * Where students were seen: in runs, on lists, and in what is known of each hand-in.
+ * Says whose each hand-in is, from the claims that runs and lists make about a submission's name.
  *
- * Promises: a list that is corrected counts for what was handed in before, too: for the same bytes,
- * for a name that a platform uses only once, and wherever a merge was given the correction.
+ * Promises: a claim holds for the labs of its own assignment. A later claim overrules it only for
+ * the same labs, and only if it is a correction or is about the same bytes. A hand-in without any
+ * claim is looked up in the class list, and then in the assignment before it.
+ * Claims in journals before schema 4 hold for all labs of those journals, as they always did.
  * Read next: register.ts, which finds out who is who.
  */
 import {studentsOf} from '../grade';
 import type {Student} from '../grade';
 import type {PlatformName} from '../intake/submission';
+import {ClassLookup} from './class-lookup';
 import type {HandIn, HandIns} from './hand-ins';
 import {
   accountKey, fullNameKey, isForOneAssignment, platformNameIn, studentBy,
 } from './identity-keys';
-import type {Member} from './journal';
-import {inTime} from './telling-runs';
+import type {Member, PeopleLine, RunLine} from './journal';
+import {classListsIn, inTime} from './telling-runs';
 
 /** One submission, or a line of a list, and the students it is said to be of. */
 export interface Sighting {
@@ -27,86 +30,163 @@ export interface Sighting {
   readonly account?: string;
   /** Whether nothing was handed in under this name. */
   readonly isAbsent: boolean;
+  /** True if only a similar name, or the group of another lab, suggests these students. */
+  readonly isSuggested?: boolean;
 }
 
 export interface SightingList {
   readonly sightings: readonly Sighting[];
 }
 
+/** A hand-in, cut down to the labs for which it has the same owners. */
+export interface OwnedPart {
+  readonly handIn: HandIn;
+  readonly sighting: Sighting;
+}
+
+interface Claim {
+  readonly students: readonly Student[];
+  /** ISO 8601. It is empty before schema 4, so that those claims count as made together. */
+  readonly at: string;
+  /** Absent if the claim holds for all labs. */
+  readonly labs?: readonly number[];
+  readonly digest?: string;
+  readonly isCorrection?: boolean;
+}
+
+/** A name in a run, a list or a hand-in, with its own claim. `students` may be empty. */
+interface Mention extends Claim {
+  readonly submission: string;
+  readonly platformName: PlatformName | undefined;
+  readonly isAbsent: boolean;
+}
+
+type Owners = Pick<Sighting, 'students' | 'isSuggested'>;
+
 export class Sightings {
   /** The newest first. */
   readonly lists: readonly SightingList[];
-  private readonly corrected = new Map<string, readonly Student[]>();
-  private readonly byBytes = new Map<string, readonly Student[]>();
-  private readonly newest = new Map<string, readonly Student[]>();
-  private readonly teams = new Map<string, readonly Student[]>();
+  /** In the order of time. */
+  readonly parts: readonly OwnedPart[];
+  private readonly claimsByName = new Map<string, Claim[]>();
+  private readonly claimsByTeam = new Map<string, Claim[]>();
+  private readonly classLookup: ClassLookup;
 
   constructor({runs, lists, all}: Pick<HandIns, 'runs' | 'lists' | 'all'>) {
-    for (const handIn of all) {
-      const students = named(handIn.stated.students ?? []);
-      this.learn(handIn.submission, handIn.stated.platformName, students);
-      if (students.length > 0) this.byBytes.set(bytesKey(handIn), students);
-    }
-    const told = inTime([...runs, ...lists]);
-    for (const line of told) {
-      for (const member of line.members) {
-        const students = named(studentsOf(member));
-        this.learn(member.name, member.platformName, students);
-        const isCorrection = line.kind === 'people' && line.isCorrection === true;
-        if (isCorrection && students.length > 0) this.corrected.set(member.name, students);
-      }
-    }
+    const classLists = classListsIn(runs);
+    this.classLookup = new ClassLookup(classLists.map(({members}) => members));
+    const told = inTime([...runs.filter(run => run.isClassList !== true), ...lists]);
+    const mentions = [
+      ...all.map(handInMention),
+      ...told.flatMap(line => line.members.map(member => memberMention(member, line))),
+    ];
+    for (const mention of mentions.sort(compareClaims)) this.learn(mention);
+    this.parts = all.flatMap(handIn => this.partsOf(handIn));
     this.lists = [
-      ...told.toReversed().map(({members}) =>
-        ({sightings: members.map(one => this.ofMember(one))})),
-      ...all.toReversed().map(one => ({sightings: [this.ofHandIn(one)]})),
+      // The class list is the instructor's own word, so it counts before all others.
+      ...[...told, ...classLists].toReversed().map(line =>
+        ({sightings: line.members.map(member => this.ofMember(member, line))})),
+      ...this.parts.toReversed().map(({sighting}) => ({sightings: [sighting]})),
     ];
   }
 
-  ofMember(member: Member): Sighting {
-    const students = studentsOf(member);
-    return this.sighting(member.name, member.platformName ?? canvasNameIn(students), {
-      students: named(students), isAbsent: member.handedInNothing === true,
+  ofMember(member: Member, line: RunLine | PeopleLine): Sighting {
+    if (line.kind === 'run' && line.isClassList === true) {
+      return {submission: member.name, students: studentsOf(member), isAbsent: true};
+    }
+    const mention = memberMention(member, line);
+    return sightingFrom(mention, this.ownersOf(mention, mention.labs?.at(-1)));
+  }
+
+  private partsOf(handIn: HandIn): readonly OwnedPart[] {
+    const mention = handInMention(handIn);
+    const owners = handIn.assignment.map(lab => ({lab, ...this.ownersOf(mention, lab)}));
+    const byStudents = new Map(owners.map(one => [JSON.stringify(one.students), one]));
+    if (byStudents.size < 2) {
+      const only = owners[0] ?? this.ownersOf(mention, undefined);
+      return [{handIn, sighting: sightingFrom(mention, only)}];
+    }
+    return [...byStudents].map(([key, owner]) => {
+      const own = owners.filter(one => JSON.stringify(one.students) === key).map(({lab}) => lab);
+      const part = {
+        ...handIn, assignment: own, asked: handIn.asked.filter(lab => own.includes(lab)),
+        labs: handIn.labs.filter(({lab}) => own.includes(lab)),
+      };
+      return {handIn: part, sighting: sightingFrom(mention, owner)};
     });
   }
 
-  ofHandIn(handIn: HandIn): Sighting {
-    const {submission, stated: {students = [], platformName}} = handIn;
-    return this.sighting(submission, platformName ?? canvasNameIn(students), {
-      students: this.byBytes.get(bytesKey(handIn)) ?? named(students), isAbsent: false,
-    });
+  private learn(mention: Mention): void {
+    const {submission, students, platformName} = mention;
+    if (students.length > 0) append(this.claimsByName, submission, mention);
+    if (students.length > 1 && platformName?.name !== undefined) {
+      append(this.claimsByTeam, fullNameKey(platformName.name), mention);
+    }
   }
 
-  private learn(
-    submission: string, platformName: PlatformName | undefined, students: readonly Student[],
-  ): void {
-    if (students.length > 0) this.newest.set(submission, students);
-    const {name} = platformName ?? platformNameIn(submission) ?? {};
-    if (students.length > 1 && name !== undefined) this.teams.set(fullNameKey(name), students);
-  }
-
-  private sighting(
-    submission: string, platformName: PlatformName | undefined,
-    {students, isAbsent}: Pick<Sighting, 'students' | 'isAbsent'>,
-  ): Sighting {
-    const by = platformName ?? platformNameIn(submission);
-    const own = this.corrected.get(submission) ??
-      (by !== undefined && isForOneAssignment(by) ? this.newest.get(submission) : undefined) ??
-      (students.length > 0 ? students : this.newest.get(submission)) ?? [];
-    if (by === undefined) return {submission, students: own, isAbsent};
-    const {name} = by;
-    const team = name === undefined ? undefined : this.teams.get(fullNameKey(name));
-    const account = accountKey(by);
-    return {
-      submission, students: own.length > 0 ? own : team ?? [], isAbsent,
-      byPlatform: studentBy(by), ...name === undefined ? {} : {name},
-      ...account === undefined ? {} : {account},
-    };
+  private ownersOf(mention: Mention, lab: number | undefined): Owners {
+    const {submission, platformName, students, at, digest} = mention;
+    const claims = this.claimsByName.get(submission) ?? [];
+    const covers = ({labs}: Claim): boolean =>
+      (labs === undefined ? at === '' : lab === undefined || labs.includes(lab));
+    const isUnique = platformName !== undefined && isForOneAssignment(platformName);
+    const overruling = claims.findLast(claim => claim.at >= at && (isUnique || covers(claim) &&
+      (claim.isCorrection === true || digest !== undefined && claim.digest === digest)));
+    const claim = overruling ?? (students.length > 0 ? mention : claims.findLast(covers));
+    if (claim !== undefined) return {students: claim.students};
+    const listed = this.classLookup.find(submission);
+    if (listed !== undefined) return listed;
+    const ofTeam = this.claimsByTeam.get(fullNameKey(platformName?.name ?? '')) ?? [];
+    // A student keeps the name of a folder. A later group says nothing about an earlier lab.
+    const nearest = claims.findLast(one => one.at <= at) ??
+      claims.find(one => one.students.length === 1) ?? ofTeam.findLast(one => one.at <= at);
+    const found = nearest?.students ?? [];
+    return {students: found, isSuggested: found.length > 1 && !isUnique};
   }
 }
 
-function bytesKey({submission, digest}: HandIn): string {
-  return `${submission}\0${digest}`;
+function handInMention(handIn: HandIn): Mention {
+  const {submission, digest, isOldFormat, assignment, stated} = handIn;
+  const {students = [], platformName = canvasNameIn(students)} = stated;
+  return {
+    submission, digest, students: named(students), isAbsent: false,
+    platformName: platformName ?? platformNameIn(submission),
+    ...isOldFormat ? {at: ''} : {at: handIn.at ?? '', labs: assignment},
+  };
+}
+
+function memberMention(member: Member, line: RunLine | PeopleLine): Mention {
+  const students = studentsOf(member);
+  const labs = line.kind === 'run' ? line.labs : member.labs;
+  return {
+    submission: member.name, students: named(students), isAbsent: member.handedInNothing === true,
+    platformName: member.platformName ?? canvasNameIn(students) ?? platformNameIn(member.name),
+    isCorrection: line.kind === 'people' && line.isCorrection === true,
+    ...line.schema < 4 || labs === undefined ? {at: ''} : {at: line.at ?? '', labs},
+  };
+}
+
+/** A correction counts more than other claims that were made at the same time. */
+function compareClaims(one: Claim, other: Claim): number {
+  return Number(one.at > other.at) - Number(one.at < other.at) ||
+    Number(one.isCorrection === true) - Number(other.isCorrection === true);
+}
+
+function sightingFrom(
+  {submission, platformName, isAbsent}: Mention, {students, isSuggested = false}: Owners,
+): Sighting {
+  const sighting = {submission, students, isAbsent, isSuggested};
+  if (platformName === undefined) return sighting;
+  const {name} = platformName;
+  const account = accountKey(platformName);
+  return {
+    ...sighting, byPlatform: studentBy(platformName), ...name === undefined ? {} : {name},
+    ...account === undefined ? {} : {account},
+  };
+}
+
+function append(claims: Map<string, Claim[]>, key: string, claim: Claim): void {
+  if (key !== '') claims.set(key, [...claims.get(key) ?? [], claim]);
 }
 
 /** Students of whom more is known than their number on Canvas. */

@@ -41,6 +41,17 @@ export class StudentRules {
       .flatMap(name => this.policy.students[name] ?? []);
   }
 
+  /**
+   * The extensions of one lab. A submission's name only reaches the students who used it for that
+   * lab, and a student's own entry reaches their partners in it.
+   */
+  extensionsFor({names, students}: Named, lab: number): readonly StudentPolicy[] {
+    return [
+      ...names.flatMap(name => this.entriesFor({names: [name], students: []})),
+      ...this.entriesFor({names: [], students}),
+    ].flatMap(({labs = {}}) => (labs[lab] === undefined ? [] : [{labs: {[lab]: labs[lab]}}]));
+  }
+
   /** Names in the policy that fit several students, and so change nothing. */
   get unclearNames(): readonly string[] {
     return Object.keys(this.policy.students).filter(name =>
@@ -65,7 +76,8 @@ export class StudentRules {
   private isOneStudent(name: string): boolean {
     const [first, ...others] = this.peopleByKey.get(keyOf(name)) ?? [];
     return first !== undefined && !this.keysOfSubmissions.has(name) &&
-      others.every(other => isSame(first.id, other.id) || isSame(first.email, other.email));
+      others.every(other => (first.id !== undefined && other.id !== undefined
+        ? isSame(first.id, other.id) : isSame(first.email, other.email)));
   }
 }
 

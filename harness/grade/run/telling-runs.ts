@@ -16,10 +16,24 @@ export function inTime<Line extends RunLine | PeopleLine>(lines: readonly Line[]
 }
 
 /**
- * A run over a folder says who is there for its labs: who has left the folder since has left the
- * class, unless the newest run of another lab had them. Shards of a run each say so. So do runs
- * that were merged from other results, since assistants may grade a part of the class each.
+ * The runs whose members are in the class. A run only ever adds members, except before schema 4:
+ * of those runs only the newest of each lab count, so that old results keep their class.
  */
+export function runsWithMembers(all: readonly RunLine[]): readonly RunLine[] {
+  const old = new Set(newestOfEachLab(all.filter(({schema}) => schema < 4)));
+  const classLists = new Set(classListsIn(all));
+  return inTime(all).filter(run =>
+    (run.isClassList === true ? classLists.has(run) : run.schema >= 4 || old.has(run)));
+}
+
+/** All versions of a course's class list, the newest last. An assistant's do not replace them. */
+export function classListsIn(runs: readonly RunLine[]): readonly RunLine[] {
+  const all = inTime(runs.filter(({isClassList}) => isClassList === true));
+  const own = all.filter(({mergedFrom}) => mergedFrom === undefined);
+  return own.length > 0 ? own : all;
+}
+
+/** The newest run of each lab: one of each shard, and one of each folder that was merged. */
 export function newestOfEachLab(all: readonly RunLine[]): readonly RunLine[] {
   const runs = inTime(all);
   const newest = new Map<string, RunLine>();
@@ -35,7 +49,7 @@ export function wholeRuns(runs: readonly RunLine[], by?: PolicyLine): readonly R
   const whole = new Map<string, RunLine>();
   runs.forEach((run, n) => {
     const {shard, mergedFrom: _from, ...rest} = run;
-    const key = shard === undefined ? `run ${n}` : `labs ${run.labs.join()}`;
+    const key = shard === undefined ? `run ${n}` : `labs ${run.labs.join()} ${run.schema >= 4}`;
     const members = new Map<string, Member>();
     for (const member of [...whole.get(key)?.members ?? [], ...run.members]) {
       members.set(member.name, member);

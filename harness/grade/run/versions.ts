@@ -3,8 +3,9 @@
  *
  * A version is the files that matter for a lab. Handing in others around them makes no new one, so
  * who hands in lab 5 in December is not late for lab 1.
- * Promises: pure. A version came in when it first did. A list's word counts more than the times of
- * files, and a list's word on a single lab counts most.
+ * Promises: pure. A version came in when it first did. A list's time belongs to the labs that were
+ * graded with it, and a newer list corrects it. It counts more than the times of files, and a
+ * list's time for a single lab counts most.
  * Read next: engine/lab-files.ts; late-days.ts, which says which version counts.
  */
 import type {LabFound} from '../found';
@@ -59,17 +60,30 @@ function keysIn(handIns: readonly HandIn[]): (handIn: HandIn, lab: number) => st
 function cameIn(
   lab: number, handIns: readonly HandIn[],
 ): Pick<Version, 'submittedAt' | 'isByFileTimes'> {
-  const ofLab = handIns.findLast(({stated}) => stated.submittedAtByLab?.[lab] !== undefined);
+  const timed = handIns.filter(handIn => {
+    const {stated: {submittedAt: at, submittedAtByLab}, asked, isOldFormat} = handIn;
+    return submittedAtByLab?.[lab] !== undefined || at !== undefined &&
+      (isOldFormat || asked.includes(lab)) && !isOfLater(handIn, at, handIns[0]);
+  });
+  const standing = timed.filter((one, n) => !timed.slice(n + 1).some(next => corrects(next, one)));
+  const ofLab = standing.findLast(({stated}) => stated.submittedAtByLab?.[lab] !== undefined);
   const own = ofLab?.stated.submittedAtByLab?.[lab];
   if (own !== undefined) return {submittedAt: own, isByFileTimes: false};
   const written = earliest(handIns.flatMap(({labFiles}) => labFiles[lab]?.writtenAt ?? []));
-  const stated = earliest(handIns.flatMap(handIn => {
-    const at = handIn.stated.submittedAt;
-    return at === undefined || isOfLater(handIn, at, handIns[0]) ? [] : [at];
-  }));
+  const stated = earliest(standing.flatMap(handIn => handIn.stated.submittedAt ?? []));
   if (stated !== undefined) return {submittedAt: stated, isByFileTimes: false};
   return written === undefined
     ? {isByFileTimes: false} : {submittedAt: written, isByFileTimes: true};
+}
+
+/** Whether a newer list dates the very same hand-in again. A platform never corrects a roster. */
+function corrects(newer: HandIn, older: HandIn): boolean {
+  const isByRoster = ({stated}: HandIn): boolean =>
+    stated.isTimeByRoster === true || stated.submittedAtByLab !== undefined;
+  const isSameAttempt = older.isOldFormat || newer.stated.attemptAt === older.stated.attemptAt;
+  return !newer.isOldFormat && newer.submission === older.submission && isSameAttempt &&
+    newer.digest === older.digest && newer.asked.every(lab => older.asked.includes(lab)) &&
+    (isByRoster(newer) || !isByRoster(older) && !older.isOldFormat);
 }
 
 /**

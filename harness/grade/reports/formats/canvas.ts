@@ -37,7 +37,7 @@ export function checkCanvas({text, columns}: CanvasGradebook): void {
 }
 
 function filledIn(
-  grades: readonly Grade[], {text, columns}: CanvasGradebook, {tell}: ReportContext,
+  grades: readonly Grade[], {text, columns, isForTerm}: CanvasGradebook, {tell}: ReportContext,
 ): Buffer {
   const table = readGradebook(text, FORM);
   for (const note of table.notes) tell(note);
@@ -65,6 +65,7 @@ function filledIn(
     const most = mostOf(grades, column);
     const possible = table.cell(possibleRow(table), position);
     // Canvas takes what it is given; that 8 of 10 became 8 of 100 is seen too late.
+    if (most === 0 && isForTerm) continue;
     if (possible !== '' && Number(possible.replace(',', '.')) !== most) {
       tell(`canvas.csv: "${column.title}" is out of ${possible} in Canvas, and the points are ` +
         `out of ${most}`);

@@ -13,7 +13,7 @@ import {gradedExtras} from '../../extras';
 import type {GradedExtra} from '../../extras';
 import type {Grade} from '../../grade';
 import {roundPoints} from '../../grade';
-import {unfinishedLines} from '../remarks';
+import {adjustmentsInWords, unfinishedLines} from '../remarks';
 import {groupText, groupsOf, reasonOf} from './groups';
 import type {ScenarioGroup} from './groups';
 import {oneLine, plainText, TEXT_MOST, withoutCommands} from './plain-text';
@@ -131,7 +131,7 @@ function adjustments(feedback: Grade, groups: readonly ScenarioGroup[]): readonl
   const why = override !== undefined
     ? [`Your instructor has set ${override.points} points: ${oneLine(override.why)}`]
     : [
-      ...late.map(lateLine),
+      ...late.map(lateLine), ...adjustmentsInWords(feedback).map(line => oneLine(line)),
       ...typePenalty === 0 ? [] : [`${typeErrors.length} type errors: ${typePenalty} points off`],
     ];
   return [test({

@@ -7,11 +7,12 @@
  * Read next: canvas.ts, moodle.ts, for gradebooks.
  */
 import {stringify} from 'csv-stringify/sync';
-import {extrasOfClass} from '../../extras';
+import {columnPoints, columnsOfClass, extrasOfClass} from '../../extras';
 import type {ExtraGrade} from '../../extras';
+import {pointsByHand, roundPoints} from '../../grade';
 import type {Grade, LabGrade, Student} from '../../grade';
 import {fileNamesOf} from '../html/file-names';
-import {labsInWords, unsafeLabs} from '../remarks';
+import {adjustmentsInWords, labsInWords, unsafeLabs} from '../remarks';
 import {membersOf} from './match-students';
 import {plainCell} from './plain-text';
 import type {ReportMaker} from './report-maker';
@@ -32,6 +33,8 @@ export const gradesCsv: ReportMaker = {
 function csvOf(grades: readonly Grade[]): string {
   const labs = labsOf(grades);
   const extras = extrasOfClass(grades);
+  const columns = columnsOfClass(grades);
+  const isAdjusted = grades.some(({adjustments}) => adjustments !== undefined);
   const header = [
     'submission', 'student id', 'student name', 'student email',
     ...labs.map(({lab, name, pointsMost}) => `lab ${lab} ${name} (of ${pointsMost})`),
@@ -43,12 +46,18 @@ function csvOf(grades: readonly Grade[]): string {
     'tutor group', 'feedback page', 'held back',
     ...extras.flatMap(({kind, countTitles}) =>
       [kind, ...['most', ...countTitles].map(title => `${kind} ${title}`)]),
+    ...columns.map(({name, pointsMost}) => `${name} (of ${pointsMost})`),
+    ...isAdjusted ? ['by hand', 'reasons'] : [],
   ];
   const pages = fileNamesOf(grades.map(({submission}) => submission));
   return stringify([header.map(cell => plainCell(cell)), ...grades.flatMap((grade, n) =>
     membersOf(grade).map(student => {
       const cells = row(grade, student, labs);
-      const last = extras.flatMap(({kind}) => extraCells(grade[kind]));
+      const last = [
+        ...extras.flatMap(({kind}) => extraCells(grade[kind])),
+        ...columns.map(({name}) => columnPoints(grade, name) ?? ''),
+        ...isAdjusted ? [pointsByHand(grade), plainCell(adjustmentsInWords(grade).join(' '))] : [],
+      ];
       return grade.held === undefined ? [...cells, `${pages[n]}.html`, '', ...last]
         : [...cells.map((cell, column) => (
           KEPT_WHEN_HELD.has(header[column] ?? '') ? cell : '')), '', 'yes', ...last.map(() => '')];
@@ -74,7 +83,8 @@ function row(
     plainCell(student?.email ?? ''),
     ...labs.map(({lab}) => grade.labs.find(one => one.lab === lab)?.points ?? ''),
     grade.points, grade.pointsMost, grade.typePenalty,
-    grade.late.reduce((sum, {points}) => sum + points, 0), override?.points ?? '', grade.total,
+    roundPoints(grade.late.reduce((sum, {points}) => sum + points, 0)),
+    override?.points ?? '', grade.total,
     count('passed'), count('failed'), count('not written'),
     plainCell(refused ?? ''), plainCell(override?.why ?? ''), grade.slips.length,
     grade.sandbox.tier, hash(grade.digest), hash(grade.policy), plainCell(grade.kit),

@@ -7,7 +7,7 @@
  * Read next: id-columns.ts, for numbers that may stand in several columns; canvas.ts, moodle.ts.
  */
 import {counted} from '../../../world/text-layout';
-import {extrasOfClass} from '../../extras';
+import {columnPoints, columnsOfClass, extrasOfClass} from '../../extras';
 import {gradebookPoints} from '../../grade';
 import type {Grade, Student} from '../../grade';
 import {IdColumns} from './id-columns';
@@ -16,7 +16,8 @@ import {oneLine} from './plain-text';
 import type {GradePart} from './report-maker';
 
 /** What is known of a submission's students, graded or not. */
-export type HandedIn = Pick<Grade, 'submission' | 'student' | 'students' | 'handedInNothing'>;
+export type HandedIn = Pick<Grade,
+  'submission' | 'student' | 'students' | 'handedInNothing' | 'adjustments' | 'columns'>;
 
 /** What a row says of its student. */
 export interface StudentRow {
@@ -47,7 +48,9 @@ export function matchStudents<One extends HandedIn>(
   const finder = new RowFinder(grades, rows);
   const wanted = new Map<number, One[]>();
   const unmatched: string[] = [];
-  for (const grade of grades.filter(({handedInNothing}) => handedInNothing !== true)) {
+  for (const grade of grades) {
+    const hasPointsByHand = (grade.adjustments ?? grade.columns) !== undefined;
+    if (grade.handedInNothing === true && !hasPointsByHand) continue;
     const found = new Set(rowsOfDownload(grade));
     // The platform's own word on a single student needs no second.
     const isSure = found.size > 0 && grade.students === undefined;
@@ -72,7 +75,10 @@ export function matchStudents<One extends HandedIn>(
  * The points of a grade for a gradebook. It keeps its total where further submissions may be the
  * same student's: the total would be too low.
  */
-export function surePoints(grade: Grade, {lab, extra}: GradePart): number | undefined {
+export function surePoints(grade: Grade, {lab, extra, column}: GradePart): number | undefined {
+  if (column !== undefined) {
+    return grade.held === undefined ? columnPoints(grade, column) : undefined;
+  }
   if (extra !== undefined) {
     const {points, answers} = grade[extra] ?? {};
     // Missing answers are 0 points only if no other submission may have them.
@@ -188,8 +194,8 @@ export function tellHeld(
     listed(held.map(({submission}) => submission)));
 }
 
-export function isTotal({lab, extra}: GradePart): boolean {
-  return lab === undefined && extra === undefined;
+export function isTotal({lab, extra, column}: GradePart): boolean {
+  return (lab ?? extra ?? column) === undefined;
 }
 
 /** @returns undefined unless the part is an exam or a hunt that counts for nobody. */
@@ -199,7 +205,10 @@ export function whyUncounted(grades: readonly Grade[], {extra}: GradePart): stri
 }
 
 /** The maximum of a part for a student who was graded in everything; 0 if nobody was. */
-export function mostOf(grades: readonly Grade[], {lab, extra}: GradePart): number {
+export function mostOf(grades: readonly Grade[], {lab, extra, column}: GradePart): number {
+  if (column !== undefined) {
+    return columnsOfClass(grades).find(({name}) => name === column)?.pointsMost ?? 0;
+  }
   if (extra !== undefined) {
     return extrasOfClass(grades).find(({kind}) => kind === extra)?.pointsMost ?? 0;
   }

@@ -8,7 +8,7 @@
  */
 import {stringify} from 'csv-stringify/sync';
 import {counted} from '../../../world/text-layout';
-import {extrasOfClass} from '../../extras';
+import {columnPoints, columnsOfClass, extrasOfClass} from '../../extras';
 import {gradebookPoints} from '../../grade';
 import type {Grade, Student} from '../../grade';
 import type {Table} from '../../lists/table';
@@ -71,14 +71,16 @@ function importFile(grades: readonly Grade[], {tell}: ReportContext): string {
       `Moodle has: see ${listed(lacking.map(({lab}) => `lab ${lab}`))}`);
   }
   const extras = extrasOfClass(graded);
+  const columns = columnsOfClass(graded);
   return stringify([
     ['Email address', 'ID number', 'Full name',
       ...labs.map(({lab, title}) => plainCell(`Lab ${lab} ${title}`)), 'Total',
-      ...extras.map(({heading}) => heading)],
+      ...extras.map(({heading}) => heading), ...columns.map(({title}) => plainCell(title))],
     ...sure!.map(({grade, student}) => [
       plainCell(student.email ?? ''), plainCell(student.id ?? ''), plainCell(student.name ?? ''),
       ...labs.map(({lab}) => gradebookPoints(grade, lab) ?? '-'), gradebookPoints(grade),
       ...extras.map(({kind}) => grade[kind]?.points ?? '-'),
+      ...columns.map(({name}) => columnPoints(grade, name) ?? '-'),
     ]),
   ]);
 }

@@ -54,12 +54,16 @@ export interface CanvasGradebook {
   /** Bytes are given back as they were, in whatever encoding; text is UTF-8. */
   readonly text: string | Uint8Array;
   readonly columns: readonly CanvasColumn[];
+  /** True if `columns` also names labs that are still to be graded. */
+  readonly isForTerm?: boolean;
 }
 
 /** The points that a gradebook takes: those of a lab, of an exam or a hunt, or else the total. */
 export interface GradePart {
   readonly lab?: number;
   readonly extra?: ExtraKind;
+  /** The name of one of the course's own columns. */
+  readonly column?: string;
 }
 
 export interface CanvasColumn extends GradePart {

@@ -9,7 +9,9 @@ import {gradedExtras} from '../../extras';
 import {roundPoints} from '../../grade';
 import type {Grade, LabGrade, Lateness} from '../../grade';
 import {datesInWords, daysInWords} from '../../lateness';
-import {checksumLines, costlyFunctionOf, remarksOn, unfinishedLines} from '../remarks';
+import {
+  adjustmentsInWords, checksumLines, costlyFunctionOf, remarksOn, unfinishedLines,
+} from '../remarks';
 import {oneLine} from './plain-text';
 
 const LISTED_MOST = 20;
@@ -22,7 +24,10 @@ export interface SummaryOptions {
 export function summaryOf(grade: Grade, {showsTotal}: SummaryOptions): string {
   const {refused, typeErrors, passedOver, slips, override} = grade;
   if (refused !== undefined) {
-    return withOverride(grade, showsTotal, [`Nothing was graded: ${oneLine(refused)}.`]);
+    return withOverride(grade, showsTotal, [
+      `Nothing was graded: ${oneLine(refused)}.`,
+      ...adjustmentsInWords(grade).map(line => oneLine(line)),
+    ]);
   }
   return withOverride(grade, showsTotal, [
     ...unfinishedLines(grade).flatMap(line => [oneLine(line), '']),

@@ -7,6 +7,7 @@
 import {gradedExtras} from '../../extras';
 import type {Grade, LabGrade} from '../../grade';
 import {freeTime, momentInWords} from '../../lateness';
+import {adjustmentsInWords} from '../remarks';
 import {sectionsOf} from './class-filters';
 import type {Entry} from './class-view';
 import {FLAG_WORDS} from './flags';
@@ -28,6 +29,8 @@ export function notesOn(entry: Entry): Content {
     if (answers === undefined) lines.push(`${kind}: ${result}`);
   }
   if (grade.release !== undefined) lines.push(`release ${grade.release}`);
+  lines.push(...adjustmentsInWords(grade).map(line => brief(line, 90)));
+  for (const {title, points} of grade.columns ?? []) lines.push(`${title}: ${pointsText(points)}`);
   if (override !== undefined) lines.push('overridden by the instructor');
   if (first !== undefined) {
     const {lab, scenario} = first;

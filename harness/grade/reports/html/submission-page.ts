@@ -7,11 +7,12 @@
  */
 import {gradedExtras} from '../../extras';
 import type {GradedExtra} from '../../extras';
+import {pointsByHand} from '../../grade';
 import type {Grade, LabGrade, Lateness} from '../../grade';
 import {datesInWords, daysInWords, momentInWords} from '../../lateness';
 import type {AskedAbout} from '../../questions/ask-submission';
 import {feedbackOf} from '../feedback';
-import {checksumLines, costlyFunctionOf, remarksOn} from '../remarks';
+import {checksumLines, costlyFunctionOf, remarksOn, signed} from '../remarks';
 import {handInsInWords} from './class-notes';
 import type {Entry} from './class-view';
 import {nameOf} from './class-view';
@@ -141,6 +142,9 @@ function sumsSection(grade: Grade): Content {
   if (grade.typePenalty > 0) {
     deductions.push(sumRow(countOf(grade.typeErrors.length, 'type error'),
       `−${pointsText(grade.typePenalty)}`));
+  }
+  if (grade.adjustments !== undefined) {
+    deductions.push(sumRow('From the instructor', signed(pointsByHand(grade)).replace('-', '−')));
   }
   if (grade.override !== undefined) {
     deductions.push(sumRow("Set by the instructor instead",

@@ -27,6 +27,7 @@ describe('a roster', () => {
       'kim.zip,17,"Kim, A.",kim@x.edu,2026-11-01T23:59:00+01:00,b\nmax,18,Max,,,\nlee,,,,,\n');
     expect(submissions[0]).to.deep.equal({
       name: 'kim', path: '/class/kim.zip', submittedAt: '2026-11-01T23:59:00+01:00',
+      isTimeByRoster: true,
       student: {id: '17', name: 'Kim, A.', email: 'kim@x.edu', section: 'b'},
     });
     expect(submissions[1]).to.deep.equal(CLASS[1]);
@@ -44,6 +45,7 @@ describe('a roster', () => {
       'kim,2026-11-01T10:00Z,,2026-12-01T10:00Z\nlee,,,\n');
     expect(submissions[0]).to.deep.equal({
       ...CLASS[0], submittedAt: '2026-12-01T10:00Z', submittedAtByLab: {1: '2026-11-01T10:00Z'},
+      isTimeByRoster: true,
     });
     expect(submissions[1]).to.deep.equal(CLASS[1]);
   });
@@ -52,7 +54,7 @@ describe('a roster', () => {
     const {submissions, notes} = listed('file;submitted_at_1;submitted_at\n' +
       'kim;46329,87778;46330,87847\n', CourseClock.of({timeZone: 'Europe/Berlin', labs: {}}));
     expect(submissions[0]).to.deep.equal({
-      ...CLASS[0], submittedAt: '2026-11-04T21:05:00+01:00',
+      ...CLASS[0], submittedAt: '2026-11-04T21:05:00+01:00', isTimeByRoster: true,
       submittedAtByLab: {1: '2026-11-03T21:04:00+01:00'},
     });
     expect(notes.filter(note => note.includes('numbers are read as dates'))).to.have.length(1);
@@ -63,7 +65,7 @@ describe('a roster', () => {
       'Submitted At;Excused Labs;Shoe size;E-mail 2\n' +
       'kim.zip;17;Kim;Ahn;kim@x.edu;2026-11-01T10:00Z;3 5;38;k@x.edu\n');
     expect(kim).to.deep.equal({
-      ...CLASS[0], submittedAt: '2026-11-01T10:00Z', excused: [3, 5],
+      ...CLASS[0], submittedAt: '2026-11-01T10:00Z', isTimeByRoster: true, excused: [3, 5],
       student: {id: '17', name: 'Kim Ahn', email: 'kim@x.edu'},
     });
     expect(notes).to.deep.equal(

@@ -36,21 +36,18 @@ describe('a corrected roster', () => {
   });
 });
 
-describe('a run without a roster', () => {
+describe('a later run', () => {
   const max = {name: 'Max M', student: {name: 'Max M'}, handedInNothing: true};
-  const former: RunLine = {...madeRun(['kim']), members: [{name: 'kim'}, max]};
-  const membersOf = (names: readonly string[], change = {}): RunLine['members'] => runLineOf(
-    names.map(name => ({name, path: name})),
-    {labs: [], outFolder: '', jobs: 1, policy: DEFAULT_POLICY, ...change}, [former]).members;
+  const former: RunLine = {...madeRun(['kim']), schema: 4, members: [{name: 'kim'}, max]};
 
-  it('keeps students who had handed in nothing, until they do', () => {
-    expect(membersOf(['kim'])).to.deep.equal([{name: 'kim'}, max]);
-    expect(membersOf(['kim', 'Max M'])).to.deep.equal([{name: 'kim'}, {name: 'Max M'}]);
-  });
-
-  it('is another thing than one with a roster that does not name them', () => {
-    expect(membersOf(['kim'], {missing: []})).to.deep.equal([{name: 'kim'}]);
-  });
+  for (const [which, roster] of [['without', {}], ['with', {missing: []}]] as const) {
+    it(`${which} a roster keeps the students who had handed in nothing`, () => {
+      const run = runLineOf([{name: 'kim', path: 'kim'}],
+        {labs: [], outFolder: '', jobs: 1, policy: DEFAULT_POLICY, ...roster}, [former]);
+      const {grades} = standingFrom(former, foundLine('kim', [foundLab(1)]), run);
+      expect(grades.map(({submission}) => submission)).to.deep.equal(['Max M', 'kim']);
+    });
+  }
 });
 
 describe('two gradings of a class', () => {

@@ -1,0 +1,130 @@
+/**
+ * Reads a course's students.csv, which may be typed by hand or exported by a platform.
+ *
+ * Promises: columns that it does not know are ignored. Two lines that give one id to different
+ * students are refused. A student may have a line for each tutor group.
+ * Read next: course-journal.ts, which records the list; grade/run/class-lookup.ts.
+ */
+import path from 'node:path';
+import type {Student} from '../grade/grade';
+import {readGivenFile} from '../grade/lists/given-file';
+import {ListMistake} from '../grade/lists/list-mistake';
+import {SECTIONS} from '../grade/lists/roster';
+import {Table} from '../grade/lists/table';
+import {ROSTER_TITLES, rosterColumn} from '../grade/lists/titles';
+import {haveNoNameInCommon, plainKey} from '../grade/reports/formats/name-keys';
+import {notesOnSharedAddresses} from '../grade/run/contradictions';
+import {isAddress, PLACEHOLDER} from '../grade/run/identity-keys';
+import type {Member} from '../grade/run/journal';
+import type {CoursePaths} from './course';
+
+export interface ClassList {
+  readonly members: readonly Member[];
+  /** Lines for the instructor about the list itself. */
+  readonly notes: readonly string[];
+  /** True if the file is a gradebook of Canvas, which can be filled in. */
+  readonly isFromCanvas: boolean;
+}
+
+/** One line of a list of students. */
+export interface ListedLine {
+  readonly student: Student;
+  /** Other names that a submission of the student may have. */
+  readonly accounts: readonly string[];
+}
+
+const ACCOUNT_TITLES = [
+  'SIS Login ID', 'login', 'username', 'user name', 'account', 'github', 'github username',
+  'Anmeldename', ...ROSTER_TITLES.file,
+];
+
+/** @throws ListMistake */
+export function readClassList(course: Pick<CoursePaths, 'studentsFile'>): readonly Student[] {
+  return readStudentsFile(course.studentsFile).members.flatMap(({student}) => student ?? []);
+}
+
+/** @throws ListMistake */
+export function readStudentsFile(file: string): ClassList {
+  const what = path.relative(process.cwd(), file);
+  const table = readStudentTable(file);
+  if (!table.header.some(isStudentTitle)) {
+    throw new ListMistake(`${what}: it needs a column "id", "email" or "name"; it has ` +
+      `${table.header.join(', ') || 'no columns'}`);
+  }
+  const members = new Map<string, Member & {readonly line: number}>();
+  table.rows.forEach(({line}, row) => {
+    const {student, accounts} = studentInRow(table, row);
+    const name = student.id ?? student.email ?? accounts[0] ?? student.name;
+    if (name === undefined || isFromCanvas(table) && isCanvasOwn(student)) return;
+    const key = student.canvasId ?? plainKey(name);
+    const known = members.get(key);
+    if (known?.student !== undefined && areTwoStudents(known.student, student)) {
+      throw new ListMistake(`${what}:${line}: "${name}" is another student on line ${known.line}`);
+    }
+    members.set(key, {
+      line, name, student: withSections(known?.student, student), handedInNothing: true,
+      ...accounts.length === 0 ? {} : {accounts},
+    });
+  });
+  const students = [...members.values()].flatMap(({student}) => student ?? []);
+  return {
+    members: [...members.values()].map(({line: _line, ...member}) => member),
+    notes: [...table.notes, ...notesOnSharedAddresses(students)], isFromCanvas: isFromCanvas(table),
+  };
+}
+
+/** Reads any CSV file whose rows are students. @throws ListMistake */
+export function readStudentTable(file: string): Table {
+  const what = path.relative(process.cwd(), file);
+  return Table.read(readGivenFile(what, 'list'),
+    {what, isHeader: titles => titles.some(isStudentTitle)});
+}
+
+function isStudentTitle(title: string): boolean {
+  return ['id', 'email', 'name', 'lastName', 'file'].includes(rosterColumn(title)?.column ?? '');
+}
+
+function isFromCanvas(table: Table): boolean {
+  return table.columnOf('Student', 'LastName') === 0 &&
+    ['ID', 'Section'].every(title => table.columnOf(title) >= 0) &&
+    (table.columnOf('SIS Login ID', 'SIS User ID') >= 0 ||
+      table.header.some(title => /\(\d+\)$/.test(title)));
+}
+
+/** Canvas adds rows for the points possible and for its test student. */
+function isCanvasOwn({canvasId, name}: Student): boolean {
+  return canvasId === undefined || name === 'Test Student';
+}
+
+export function studentInRow(table: Table, row: number): ListedLine {
+  const cell = (...titles: readonly string[]): string => {
+    const text = table.cell(row, table.columnOf(...titles)).normalize('NFC');
+    return PLACEHOLDER.test(text) ? '' : text;
+  };
+  const accounts = [...new Set(ACCOUNT_TITLES.map(title => cell(title)))].filter(one => one !== '');
+  const parts = [cell(...ROSTER_TITLES.firstName), cell(...ROSTER_TITLES.lastName)];
+  const name = cell(...ROSTER_TITLES.name) || parts.filter(part => part !== '').join(' ');
+  const facts = {
+    id: cell(...ROSTER_TITLES.id), name, section: cell(...ROSTER_TITLES.section),
+    email: cell(...ROSTER_TITLES.email) || (accounts.find(isAddress) ?? ''),
+    ...isFromCanvas(table) ? {
+      id: cell('SIS User ID'), canvasId: cell('ID'),
+      name: name.replace(/^([^,]+), *([^,]+)$/, '$2 $1'),
+    } : {},
+  };
+  const known = Object.entries(facts).filter(([, value]) => value !== '');
+  return {student: Object.fromEntries(known), accounts};
+}
+
+function areTwoStudents(one: Student, other: Student): boolean {
+  const addresses = new Set([one.email, other.email].flatMap(email => email ?? []).map(plainKey));
+  return addresses.size > 1 || haveNoNameInCommon(one.name ?? '', other.name ?? '');
+}
+
+function withSections(known: Student | undefined, student: Student): Student {
+  const sections = new Set([known?.section, student.section]
+    .flatMap(one => one?.split(SECTIONS) ?? []));
+  return {
+    ...known, ...student, ...sections.size === 0 ? {} : {section: [...sections].join(SECTIONS)},
+  };
+}

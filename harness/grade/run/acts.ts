@@ -1,0 +1,87 @@
+/**
+ * The acts of a term: gradings, merges, points by hand, extensions, and taking one of them back.
+ *
+ * An act is one line of the journal. The other lines that it writes carry its id. An undo is an
+ * act, too: it names the act that it cancels, and readers skip every line of that act.
+ * Read next: undo.ts; hand-ins.ts, which skips the lines.
+ */
+import crypto from 'node:crypto';
+import type {Student} from '../grade';
+import type {Extension} from '../policy';
+
+/** The ids of the acts that put a line into the journal. Earlier kits wrote none. */
+export interface ActStamps {
+  readonly act?: string;
+  /** The act that brought the line here from another journal. */
+  readonly merge?: string;
+}
+
+/** A student as an act names them. The submission counts only without an id or an e-mail. */
+export interface StudentReference {
+  readonly student?: Student;
+  readonly submission: string;
+}
+
+/** Points by hand, for either a lab or one of the course's own columns. */
+export interface Adjustment {
+  readonly lab?: number;
+  readonly column?: string;
+  readonly points: number;
+  readonly reason: string;
+}
+
+export interface AdjustEntry extends Adjustment {
+  readonly who: StudentReference;
+  /** True if the points replace the column's earlier ones. Otherwise they are added. */
+  readonly replaces?: true;
+}
+
+export interface ExtendEntry {
+  readonly who: StudentReference;
+  readonly lab: number;
+  readonly extension: Extension;
+}
+
+export type ActDetails =
+  | {readonly type: 'grade'; readonly labs: readonly number[]; readonly source: string}
+  | {readonly type: 'merge'}
+  | {readonly type: 'adjust'; readonly entries: readonly AdjustEntry[]}
+  | ({readonly type: 'extend'} & ExtendEntry)
+  | {readonly type: 'undo'; readonly undoes: string}
+  /** `kept` has the due dates that partners had through the forgotten student. */
+  | {readonly type: 'forget'; readonly kept: readonly ExtendEntry[]};
+
+export type ActLine = ActDetails & Pick<ActStamps, 'merge'> & {
+  readonly kind: 'act';
+  readonly schema: 4;
+  readonly id: string;
+  /** ISO 8601. */
+  readonly at: string;
+  /** True if the act cannot be undone, because the journal was rewritten after it. */
+  readonly isFinal?: true;
+};
+
+const ID_BYTES = 6;
+
+/** Readers find an act's line by this start, without parsing the other lines. */
+export const ACT_START = Buffer.from('{"kind":"act"');
+
+export function newAct(details: ActDetails): ActLine {
+  const id = crypto.randomBytes(ID_BYTES).toString('hex');
+  return {kind: 'act', schema: 4, id, at: new Date().toISOString(), ...details};
+}
+
+/** @param acts in the journal's order. An undo that was undone itself cancels nothing. */
+export function undoneIds(acts: readonly ActLine[]): ReadonlySet<string> {
+  const undone = new Set<string>();
+  for (const act of acts.toReversed()) {
+    if (act.type === 'undo' && !isCancelled(act, undone)) undone.add(act.undoes);
+  }
+  return undone;
+}
+
+export function isCancelled(
+  {id, act, merge}: ActStamps & {readonly id?: string}, undone: ReadonlySet<string>,
+): boolean {
+  return [id, act, merge].some(one => one !== undefined && undone.has(one));
+}

@@ -1,0 +1,88 @@
+/**
+ * The words that identify a student who is being forgotten, and the tests that use them.
+ *
+ * Read next: forget.ts; course-folder/forget-files.ts.
+ */
+import type {Student} from '../grade';
+import type {Policy} from '../policy';
+import {EXTRAS} from '../extras';
+import {stemOf} from '../intake/open-file-tree';
+import {nameKey, plainKey} from '../reports/formats/name-keys';
+import {certainKeysOf, isFullName} from './identity-keys';
+import type {People} from './people';
+import type {Person} from './register';
+
+/** Shorter words, such as the id 17, also occur in texts by chance. */
+const DISTINCT = /^(?:\d{5,}|(?=.*\D).{3,})$/;
+
+export class ForgottenStudent {
+  /** Names of the submissions that are this student's alone. */
+  readonly submissions: ReadonlySet<string>;
+  private readonly words: ReadonlySet<string>;
+  /** Absent if another student has the same name. */
+  private readonly fullName: string | undefined;
+
+  constructor(readonly person: Person, private readonly people: People) {
+    const others = [...people.everybody].filter(([other]) => other !== person);
+    const taken = new Set(others.flatMap(([, names]) => names));
+    this.submissions = new Set(people.everybody.get(person)?.filter(name => !taken.has(name)));
+    const {name = ''} = person.student ?? {};
+    const hasNamesake =
+      others.some(([{student}]) => nameKey(student?.name ?? '') === nameKey(name));
+    this.fullName = name === '' || hasNamesake ? undefined : name;
+    const keys = [...person.keys].filter(key => /^(?:id|email|canvas) /.test(key));
+    this.words = new Set([...keys.map(key => key.replace(/^\S+ /, '')), ...this.submissions]
+      .map(plainKey));
+  }
+
+  /** Whether a list's line with these facts is about this student. */
+  is(student: Student, submission = ''): boolean {
+    if (certainKeysOf(student).length > 0) {
+      return this.people.find({student, submission}).includes(this.person);
+    }
+    return this.isCalled(submission) || this.isCalled(student.name ?? '');
+  }
+
+  /** Whether the whole word names this student, also as a member: 'team1 / s17'. */
+  isCalled(word: string): boolean {
+    return [word, stemOf(word), word.replace(/^.* \/ /, '')].some(one =>
+      this.words.has(plainKey(one)) ||
+      this.fullName !== undefined && nameKey(one) === nameKey(this.fullName));
+  }
+
+  /** Whether a group's name contains a word of this student: 's17+s18'. */
+  isPartOf(submission: string): boolean {
+    return this.pattern([...this.words, this.person.student?.name ?? '']).test(submission);
+  }
+
+  isMentionedIn(text: string): boolean {
+    return this.mentions().test(text);
+  }
+
+  withoutMentions(text: string): string {
+    return this.isCalled(text) ? '(forgotten)' : text.replace(this.mentions(), '(forgotten)');
+  }
+
+  withoutEntries(policy: Policy): Policy {
+    const students = Object.entries(policy.students).filter(([name]) => !this.isCalled(name));
+    const lists = EXTRAS.flatMap(({kind}) => {
+      const list = policy[kind];
+      const lines = list?.lines?.filter(({names}) => !names.some(name => this.isCalled(name)));
+      return lines === undefined ? [] : [[kind, {...list, lines}] as const];
+    });
+    return {...policy, students: Object.fromEntries(students), ...Object.fromEntries(lists)};
+  }
+
+  private mentions(): RegExp {
+    const {fullName = ''} = this;
+    return this.pattern([...this.words, isFullName(fullName) ? fullName : '']
+      .filter(word => DISTINCT.test(word)));
+  }
+
+  private pattern(words: readonly string[]): RegExp {
+    const escaped = words.filter(word => word !== '').sort((a, b) => b.length - a.length)
+      .map(word => word.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
+    return new RegExp(
+      `(?<![\\p{L}\\p{N}])(?:${escaped.join('|') || '(?!)'})(?![\\p{L}\\p{N}])`, 'giu');
+  }
+}

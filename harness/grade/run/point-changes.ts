@@ -1,0 +1,118 @@
+/**
+ * Compares each student's points before and after a command.
+ *
+ * Promises: a student is found again by id, e-mail, name or submission, in this order, so a renamed
+ * row is no change. Every cell that a gradebook could get is compared.
+ * Read next: instructor/moved-elsewhere.ts, which prints the changes.
+ */
+import {gradedExtras} from '../extras';
+import {roundPoints, settledPoints} from '../grade';
+import type {Grade} from '../grade';
+import type {StudentReference} from './acts';
+import type {ClassGrades} from './class-grades';
+import {certainKeysOf} from './identity-keys';
+import type {Person} from './register';
+
+export interface StudentPoints {
+  readonly who: StudentReference;
+  /** 'Ada Lovelace (s17)'. */
+  readonly label: string;
+  readonly keys: readonly string[];
+  /** Names of the student's submissions. */
+  readonly submissions: readonly string[];
+  /** Points by 'lab 1', 'quiz' or the name of a column. */
+  readonly cells: ReadonlyMap<string, number>;
+  readonly total: number | undefined;
+  readonly isHeld: boolean;
+  readonly ownDueDates: NonNullable<Grade['ownDueDates']>;
+}
+
+/** One side is absent if the student has joined the class, or left it. */
+export interface StudentPair {
+  readonly before?: StudentPoints;
+  readonly after?: StudentPoints;
+}
+
+export interface PointChange {
+  readonly student: StudentPoints;
+  /** A key of `cells`, or 'total' if the cells do not explain the change of the total. */
+  readonly cell: string;
+  readonly before: number | undefined;
+  readonly after: number | undefined;
+}
+
+const KEY_KINDS = ['id ', 'email ', 'canvas ', 'name ', 'submission '];
+
+export function pointsByStudent(classGrades: ClassGrades | undefined): readonly StudentPoints[] {
+  return classGrades?.grades.flatMap(grade => {
+    const {people = [], handIns = [], names = []} = classGrades.rowOf(grade) ?? {};
+    const submissions = [...new Set([...names, ...handIns.map(({submission}) => submission)])];
+    return people.map(person => ({
+      who: referenceTo(person, names), label: studentLabel(person, names), submissions,
+      keys: [
+        ...certainKeysOf(person.student ?? {}), ...submissions.map(name => `submission ${name}`),
+        ...person.student?.name === undefined ? [] : [`name ${person.student.name}`],
+      ],
+      cells: cellsIn(grade), total: settledPoints(grade), isHeld: grade.held !== undefined,
+      ownDueDates: grade.ownDueDates ?? [],
+    }));
+  }) ?? [];
+}
+
+/** @param names of the student's submissions, the newest first. */
+export function referenceTo({student}: Person, [name = '']: readonly string[]): StudentReference {
+  if (student === undefined) return {submission: name};
+  return {student, submission: certainKeysOf(student).length > 0 ? '' : name};
+}
+
+export function studentLabel(
+  {student = {}}: Pick<StudentReference, 'student'> | Person, [submission]: readonly string[],
+): string {
+  const word = student.id ?? student.email ?? (submission || student.canvasId) ?? '';
+  return student.name === undefined || student.name === word ? word : `${student.name} (${word})`;
+}
+
+function cellsIn(grade: Grade): ReadonlyMap<string, number> {
+  const labs = new Set([...grade.labs, ...grade.adjustments ?? []].map(({lab}) => lab));
+  return new Map([
+    ...[...labs].map(lab => [`lab ${lab}`, settledPoints(grade, lab) ?? 0] as const),
+    ...gradedExtras(grade).map(({kind, points}) => [kind, points] as const),
+  ]);
+}
+
+export function pairStudents(
+  before: readonly StudentPoints[], after: readonly StudentPoints[],
+): readonly StudentPair[] {
+  const unpaired = new Set(before);
+  const partners = new Map<StudentPoints, StudentPoints>();
+  const byKey = new Map<string, StudentPoints[]>();
+  for (const one of before) {
+    for (const key of one.keys) byKey.set(key, [...byKey.get(key) ?? [], one]);
+  }
+  const hasId = ({keys}: StudentPoints): boolean => keys.some(key => key.startsWith('id '));
+  for (const kind of KEY_KINDS) {
+    for (const one of after.filter(student => !partners.has(student))) {
+      const found = one.keys.filter(key => key.startsWith(kind))
+        .flatMap(key => byKey.get(key) ?? []).find(other => unpaired.has(other) &&
+          (kind === 'id ' || kind === 'email ' || !hasId(one) || !hasId(other)));
+      if (found !== undefined && unpaired.delete(found)) partners.set(one, found);
+    }
+  }
+  return [
+    ...after.map(one => (partners.has(one) ? {before: partners.get(one)!, after: one}
+      : {after: one})),
+    ...[...unpaired].map(one => ({before: one})),
+  ];
+}
+
+export function changesIn({before, after}: StudentPair): readonly PointChange[] {
+  const student = (after ?? before)!;
+  const cells = new Set([...before?.cells.keys() ?? [], ...after?.cells.keys() ?? []]);
+  const changes = [...cells]
+    .map(cell => ({student, cell, before: before?.cells.get(cell), after: after?.cells.get(cell)}))
+    .filter(change => change.before !== change.after);
+  const explained = changes.reduce((sum, one) => sum + (one.after ?? 0) - (one.before ?? 0), 0);
+  const rest = roundPoints((after?.total ?? 0) - (before?.total ?? 0) - explained);
+  return rest === 0 ? changes
+    : [...changes, {student, cell: 'total', before: before?.total, after: after?.total}];
+}

@@ -1,0 +1,96 @@
+/**
+ * Lists the acts of a journal, and takes one back.
+ *
+ * Promises: an undo only appends a line. A grading cannot be undone while a later grading of the
+ * same lab builds on it.
+ * Read next: acts.ts.
+ */
+import {WrongUse} from '../../system/wrong-use';
+import {isCancelled, newAct, undoneIds} from './acts';
+import type {ActLine} from './acts';
+import {HandIns} from './hand-ins';
+import {Journal, lockResults} from './journal';
+import {readActLines} from './journal-lines';
+import {absorbShards} from './one-journal';
+
+export interface HistoryEntry {
+  /** From 1. */
+  readonly number: number;
+  readonly act: ActLine;
+  readonly isUndone: boolean;
+}
+
+/** The oldest first. */
+export function historyIn(file: string): readonly HistoryEntry[] {
+  const all = readActLines(file);
+  const undone = undoneIds(all);
+  return [...new Map(all.map(act => [`${act.id} ${act.merge}`, act])).values()]
+    .map((act, n) => ({number: n + 1, act, isUndone: isCancelled(act, undone)}));
+}
+
+/**
+ * Cancels the act with this number, or else the newest one that still counts.
+ *
+ * @throws WrongUse, CannotWrite, FolderInUse
+ */
+export function undoAct(file: string, number: number | undefined): HistoryEntry {
+  const unlock = lockResults(file);
+  try {
+    absorbShards(file, newAct({type: 'merge'}));
+    const history = historyIn(file);
+    const entry = chooseEntry(history, number);
+    const undo = newAct({type: 'undo', undoes: entry.act.id});
+    const handIns = new HandIns();
+    const {wholeBytes} = handIns.read(file);
+    refuseIfBuiltOn(handIns, history, undo);
+    appendAct(file, wholeBytes, undo);
+    return entry;
+  } finally {
+    unlock();
+  }
+}
+
+/** The caller has locked the journal. @throws CannotWrite */
+export function appendAct(file: string, wholeBytes: number, act: ActLine): void {
+  const journal = new Journal(file, wholeBytes);
+  try {
+    journal.append(act);
+  } finally {
+    journal.close();
+  }
+}
+
+function chooseEntry(history: readonly HistoryEntry[], number: number | undefined): HistoryEntry {
+  const entry = number === undefined
+    ? history.findLast(({act, isUndone}) =>
+      !isUndone && act.type !== 'undo' && act.merge === undefined)
+    : history[number - 1];
+  if (entry === undefined) {
+    throw new WrongUse(number === undefined
+      ? 'there is nothing to undo' : `there is no act ${number}: history lists them`);
+  }
+  if (entry.isUndone) throw new WrongUse(`act ${entry.number} is undone already`);
+  if (entry.act.type === 'forget') {
+    throw new WrongUse('forget cannot be undone. To undo earlier points by hand or an extension, ' +
+      'give its number from history');
+  }
+  if (entry.act.isFinal !== true) return entry;
+  throw new WrongUse(`act ${entry.number} cannot be undone, because forget or compact has ` +
+    'rewritten the journal since');
+}
+
+function refuseIfBuiltOn(
+  {runs}: HandIns, history: readonly HistoryEntry[], undo: ActLine,
+): void {
+  const undone = undoneIds([...history.map(({act}) => act), undo]);
+  const lostLabs = new Set<number>();
+  for (const run of runs) {
+    const lab = run.labs.find(one => lostLabs.has(one));
+    if (isCancelled(run, undone)) for (const one of run.labs) lostLabs.add(one);
+    else if (lab !== undefined) {
+      const later = history.find(({act}) => act.id === (run.merge ?? run.act));
+      throw new WrongUse(`lab ${lab} was graded again since: undo ` +
+        `${later === undefined ? 'that' : `act ${later.number}`} first`);
+    }
+  }
+}

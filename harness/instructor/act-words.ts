@@ -1,0 +1,62 @@
+/**
+ * Describes the acts of a journal, for `history`, `undo` and the commands that record them.
+ *
+ * Read next: grade/run/acts.ts.
+ */
+import {momentInWords} from '../grade/lateness';
+import {momentWith, offsetMs} from '../grade/lists/calendar';
+import type {Extension} from '../grade/policy';
+import {signed} from '../grade/reports/remarks';
+import type {ActLine, AdjustEntry, StudentReference} from '../grade/run/acts';
+import {studentLabel} from '../grade/run/point-changes';
+import type {HistoryEntry} from '../grade/run/undo';
+import {alignColumns, counted} from '../world/text-layout';
+
+const MINUTE_MS = 60_000;
+
+/** @param history gives an undo the number of the act that it cancels. */
+export function actInWords(act: ActLine, history: readonly HistoryEntry[] = []): string {
+  switch (act.type) {
+    case 'grade': return `Graded lab ${act.labs.join(', ')} from ${act.source}`;
+    case 'merge': return 'Merged results';
+    case 'adjust': return adjustmentInWords(act.entries);
+    case 'extend':
+      return `Extended lab ${act.lab} for ${whoInWords(act.who)} ${timeInWords(act.extension)}`;
+    case 'forget': return 'Forgot a student';
+    case 'undo': {
+      const number = history.findLast(entry => entry.act.id === act.undoes)?.number;
+      return number === undefined ? 'Undid an earlier act' : `Undid act ${number}`;
+    }
+  }
+}
+
+export function historyLines(
+  history: readonly HistoryEntry[], timeZone: string | undefined,
+): readonly string[] {
+  if (history.length === 0) return ['No act has been recorded yet.'];
+  return alignColumns(history.map(({number, act, isUndone}) => {
+    const ms = Date.parse(act.at);
+    return [
+      String(number), momentInWords(momentWith(ms, offsetMs(ms, timeZone) / MINUTE_MS)),
+      `${act.merge === undefined ? '' : '  merged: '}${actInWords(act, history)}` +
+        (isUndone ? ' (undone)' : ''),
+    ];
+  }), ['right', 'left', 'left']);
+}
+
+function adjustmentInWords(entries: readonly AdjustEntry[]): string {
+  const [{who, lab, column, points, reason, replaces}] = entries as [AdjustEntry];
+  const part = column ?? `lab ${lab}`;
+  if (entries.length > 1) return `Adjusted ${part} for ${counted(entries.length, 'student')}`;
+  const change = replaces === true ? `to ${points}` : `by ${signed(points)}`;
+  return `Adjusted ${part} for ${whoInWords(who)} ${change}${reason === '' ? '' : `: ${reason}`}`;
+}
+
+function whoInWords(who: StudentReference): string {
+  return studentLabel(who, [who.submission]);
+}
+
+function timeInWords({due, extraDays = 0, extraHours}: Extension): string {
+  if (due !== undefined) return `to ${momentInWords(due)}`;
+  return `by ${extraHours === undefined ? counted(extraDays, 'day') : counted(extraHours, 'hour')}`;
+}

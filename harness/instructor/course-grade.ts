@@ -1,0 +1,190 @@
+/**
+ * `flotilla course grade`, `course merge` and `course report`: `grade` with a course's settings.
+ *
+ * Promises: a shard writes only its own journal, so any number of them may share the folder.
+ * Read next: grade.ts, which does the grading; course-reports.ts.
+ */
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import {leave} from '../cli/leave';
+import {readStudentsFile} from '../course-folder/class-list';
+import {openCourse} from '../course-folder/course';
+import type {CourseFolder, CourseOption} from '../course-folder/course';
+import {openDownload} from '../course-folder/download';
+import {worthOf} from '../grade/policy';
+import {newAct} from '../grade/run/acts';
+import type {ClassGrades} from '../grade/run/class-grades';
+import {journalFile, lockResults} from '../grade/run/journal';
+import {journalFilesOf, merge} from '../grade/run/merge';
+import {absorbShards, gatherInto, shardJournalsBeside} from '../grade/run/one-journal';
+import {labsWorthPoints} from '../grade/run/run-line';
+import {labNamesIn} from '../handout/choice';
+import {removeFolder} from '../system/remove-folder.js';
+import {WrongUse} from '../system/wrong-use';
+import {counted} from '../world/text-layout';
+import {notesOnClass} from './course-notes';
+import {canvasGradebook, CourseChange, reportingOptionsFor} from './course-reports';
+import {gradedNames, runGrading} from './grade';
+import {tellDryRun} from './grade-dry-run';
+import {labsAsked} from './grade-options';
+import {report, reportMoved} from './grade-report';
+import {setUp} from './grade-setup';
+import type {GradeOptions, Setup} from './grade-setup';
+import {gradedScope, mergedScope} from './moved-elsewhere';
+
+export type CourseGradeOptions = CourseOption & Omit<GradeOptions, 'out' | 'lab' | 'policy'>;
+
+export interface GradeRequest extends CourseGradeOptions {
+  /** '1', '1-2' or 'log,network'. */
+  readonly labs: string;
+  readonly download: string;
+}
+
+export async function courseGradeCommand(
+  labs: string, download: string, options: CourseGradeOptions,
+): Promise<void> {
+  await leave(await gradeCourse(openCourse(options), {...options, labs, download}));
+}
+
+/** Returns the exit code. @param grade is replaced in tests. */
+export async function gradeCourse(
+  course: CourseFolder, request: GradeRequest, grade = runGrading,
+): Promise<number> {
+  const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-download-'));
+  const clean = (): boolean => removeFolder(scratch);
+  process.once('exit', clean);
+  try {
+    const setup = await setUpCourse(course, request, scratch);
+    const change = new CourseChange(course, {reporting: setup});
+    change.say(`${counted(setup.submissions.length, 'submission')} in ${request.download}`);
+    for (const note of setup.notes) change.say(note);
+    if (request.dryRun === true) return await tellDryRun(setup).then(() => 0);
+    if (setup.run.shard !== undefined) {
+      const {grades} = await grade(setup);
+      change.say('This shard is done. When all are: npx flotilla course merge');
+      return grades.some(({slips}) => slips.length > 0) ? 1 : 0;
+    }
+    takeInShards(course);
+    change.record();
+    const {moved} = await grade(setup);
+    const grades = change.record();
+    const code = report(grades, setup, {only: gradedNames(setup)});
+    reportMoved(moved, setup);
+    const labs = labsWorthPoints(setup.run);
+    const notes = [...notesOnClass(grades, gradedNames(setup)), ...notesOnCanvas(course, setup)];
+    for (const note of notes) change.say(note);
+    change.tellMoves(grades, countsInWords(grades, labs),
+      {scope: gradedScope(labs, gradedNames(setup))});
+    return code;
+  } finally {
+    process.removeListener('exit', clean);
+    clean();
+  }
+}
+
+async function setUpCourse(
+  course: CourseFolder, {labs, download, ...options}: GradeRequest, scratch: string,
+): Promise<Setup> {
+  const asked = labsAsked(labNamesIn(labs));
+  const free = asked.find(lab => worthOf(course.policy, lab) === 0);
+  if (free !== undefined) {
+    throw new WrongUse(`lab ${free.number} is worth 0 points: set labs.${free.number}.points in ` +
+      'course.json');
+  }
+  const lab = asked.map(({number}) => String(number));
+  const {members, notes} = readStudentsFile(course.studentsFile);
+  const {folder, alone, notes: ofZip} = await openDownload(download, scratch);
+  const setup = setUp(folder, {
+    ...reportingOptionsFor(course), ...options, lab,
+    policy: path.relative(process.cwd(), course.file),
+    ...options.moodle !== undefined && lab.length === 1 ? {moodleLab: lab[0]!} : {},
+  }, {classList: members, shown: download, ...alone === undefined ? {} : {alone}});
+  return {...setup, notes: [...notes, ...ofZip, ...setup.notes]};
+}
+
+function notesOnCanvas(course: CourseFolder, {files, run}: Setup): readonly string[] {
+  if (canvasGradebook(course) === undefined) {
+    return course.settings.platform !== 'canvas' ? []
+      : ['To get canvas.csv, export the gradebook from Canvas and save it as students.csv'];
+  }
+  const columns = files.canvas?.columns ?? [];
+  return labsWorthPoints(run).filter(lab => !columns.some(column => column.lab === lab))
+    .map(lab => `No column of the Canvas gradebook is called "Lab ${lab}": name it in ` +
+      `course.json, as in "gradebook": {"columns": {"${lab}": "Its title (901)"}}`);
+}
+
+function countsInWords(grades: ClassGrades, labs: readonly number[]): string {
+  const counts = {graded: 0, refused: 0, 'handed in nothing': 0};
+  for (const grade of grades.grades) {
+    const {people = [], handIns = []} = grades.rowOf(grade) ?? {};
+    const hasHandedIn = handIns.some(({assignment}) => assignment.some(lab => labs.includes(lab)));
+    if (grade.labs.some(({lab}) => labs.includes(lab))) counts.graded += people.length;
+    else if (labs.every(lab => grade.excused?.includes(lab))) continue;
+    else counts[hasHandedIn ? 'refused' : 'handed in nothing'] += people.length;
+  }
+  const words = Object.entries(counts).filter(([what, count]) => count > 0 || what === 'graded')
+    .map(([what, count]) => `${count} ${what}`);
+  return `${labs.length === 1 ? 'Lab' : 'Labs'} ${labs.join(', ')}: ${words.join(', ')}.`;
+}
+
+/** @param others journals from elsewhere. */
+function takeInShards({resultsFolder}: CourseFolder, others: readonly string[] = []): void {
+  const file = journalFile(resultsFolder);
+  const act = newAct({type: 'merge'});
+  const unlock = lockResults(file);
+  try {
+    absorbShards(file, act);
+    gatherInto(file, others, [], act);
+  } finally {
+    unlock();
+  }
+}
+
+export async function courseMergeCommand(
+  folders: readonly string[], options: CourseOption,
+): Promise<void> {
+  await leave(mergeIntoCourse(openCourse(options), folders));
+}
+
+/** Returns the exit code. @param folders of results, or copies of the course. */
+export function mergeIntoCourse(course: CourseFolder, folders: readonly string[]): number {
+  const change = new CourseChange(course);
+  const file = journalFile(course.resultsFolder);
+  const others = folders.flatMap(folder => journalFilesOf(
+    fs.existsSync(path.join(folder, 'course.json')) ? path.join(folder, 'results') : folder));
+  const all = [...new Set([...shardJournalsBeside(file), ...others.map(one => path.resolve(one))])]
+    .filter(one => one !== file);
+  if (all.length === 0) {
+    throw new WrongUse('there is nothing to merge: no shard has left a journal in results/, and ' +
+      'no other folder was named');
+  }
+  const shards = all.filter(one => path.basename(one) !== path.basename(file));
+  const {missingShards = [], notes = []} = shards.length === 0 ? {} : merge(shards);
+  for (const note of notes) change.say(note);
+  if (missingShards.length > 0) {
+    change.say(`Missing shards: ${missingShards.join(', ')}. Nothing was merged.`);
+    return 1;
+  }
+  const scope = mergedScope(file, all);
+  takeInShards(course, all.filter(one => path.dirname(one) !== course.resultsFolder));
+  const grades = change.record();
+  const code = report(grades, change.reporting);
+  for (const note of notesOnClass(grades)) change.say(note);
+  change.tellMoves(grades, `Merged ${counted(all.length, 'journal')}.`, {scope});
+  return grades.absent.length > 0 ? 1 : code;
+}
+
+export async function courseReportCommand(options: CourseOption): Promise<void> {
+  await leave(reportCourse(openCourse(options)));
+}
+
+/** Returns the exit code. */
+export function reportCourse(course: CourseFolder): number {
+  const change = new CourseChange(course);
+  const grades = change.record();
+  const code = report(grades, change.reporting);
+  for (const note of notesOnClass(grades)) change.say(note);
+  change.tellMoves(grades, 'The reports are up to date.', {scope: () => false});
+  return code;
+}
