@@ -9,16 +9,22 @@
  */
 import type {Json} from './json';
 
-/** What a program may do; each call becomes one effect, in order. */
-export interface GuestContext {
+/**
+ * A program acts through its context. Each call becomes one effect, in order.
+ *
+ * A program may name the types of the messages that it sends, of its settings, and of its records.
+ */
+export interface GuestContext<
+  Sent = unknown, Settings = {readonly [key: string]: Json}, Stored = Json,
+> {
   /** The name of this box, such as 'S1'. */
   readonly self: string;
   /** All boxes of the same kind, this one included. */
   readonly servers: readonly string[];
   /** What the scenario fixes for every box: numbers in ms, counts, switches. */
-  readonly settings: {readonly [key: string]: Json};
+  readonly settings: Settings;
   /** The records that survived, oldest first. Empty on the first boot. */
-  readonly disk: readonly Json[];
+  readonly disk: readonly Stored[];
   /** Bytes of the text of these records. */
   readonly diskBytes: number;
   /** 0 on the first boot, one more after each restart. */
@@ -28,7 +34,7 @@ export interface GuestContext {
   /** Seeded from (seed, box, incarnation): uniform in [0, 1). */
   random(): number;
 
-  send(to: string, message: unknown): void;
+  send(to: string, message: Sent): void;
   /** Returns the bytes of the record's text. */
   append(record: unknown): number;
   sync(): void;
@@ -52,9 +58,9 @@ export interface GuestContext {
   loadAgain(module: string): object;
 }
 
-/** A running program. */
-export interface Guest {
-  receive(from: string, message: Json): void;
+/** A running program. It may name the type of the messages that it receives. */
+export interface Guest<Received = Json> {
+  receive(from: string, message: Received): void;
   call(callId: number, method: string, args: Json): void;
   /**
    * The input has run, a timer's callback among them, and so have its microtasks: the place to let

@@ -10,6 +10,36 @@
 export type Json =
   | null | boolean | number | string | readonly Json[] | {readonly [key: string]: Json};
 
+/**
+ * `T` with `never` in the place of each part that is not JSON. An interface of plain data fits its
+ * own `Plain`, although it never fits `Json`: TypeScript gives interfaces no index signature.
+ */
+export type Plain<T> =
+  T extends Json ? T
+    : T extends (...values: never[]) => unknown ? never
+      : T extends readonly unknown[] ? {readonly [Index in keyof T]: Plain<T[Index]>}
+        // A field that is undefined is left out of the text.
+        : T extends object ? {readonly [Key in keyof T]: Plain<T[Key]> | (T[Key] & undefined)}
+          : never;
+
+/** JSON can be read as `T` only if the caller names `T`, and `T` is plain. */
+type JsonFor<T> =
+  Json extends T ? never
+    : [T] extends [Plain<T>] ? Json | Readonly<Record<string, unknown>> : never;
+
+/**
+ * Gives a value the type that it has on the other side of a box, and does nothing else.
+ *
+ * `acrossBox(order)` is `Json`, and `acrossBox<Order>(json)` is an `Order`. The compiler refuses a
+ * type that JSON cannot carry, such as one with a Map or a function. Nothing checks that the JSON
+ * really is an `Order`, so check the shape of a student's values first.
+ */
+export function acrossBox<T>(value: T & NoInfer<Plain<T>>): Json;
+export function acrossBox<T = Json>(json: JsonFor<T>): NoInfer<T>;
+export function acrossBox(value: unknown): unknown {
+  return value;
+}
+
 /** A value was not plain JSON. `path` leads to it: `entries[0].command.value`. */
 export class NotJson extends Error {
   override readonly name = 'NotJson';

@@ -8,6 +8,7 @@
 require('../host/register.js');
 const simulator = require('./index.ts');
 
+exports.acrossBox = simulator.acrossBox;
 exports.CALM = simulator.CALM;
 exports.InProcessHost = simulator.InProcessHost;
 exports.LabFailure = simulator.LabFailure;

@@ -9,7 +9,8 @@ export type {
 } from '../host/box';
 export type {Guest, GuestContext, Program} from '../host/guest';
 export {InProcessHost} from '../host/in-process-host';
-export type {Json} from '../host/json';
+export {acrossBox} from '../host/json';
+export type {Json, Plain} from '../host/json';
 export {ProcessHost} from '../host/process-host';
 export type {ProcessHostOptions} from '../host/process-host';
 export type {Call} from './calls';

@@ -11,16 +11,18 @@ import * as solution from '#solution/global-snapshots/snapshots';
 import type {TokenServer} from '#solution/global-snapshots/snapshots';
 import type {Guest, GuestContext} from '../../host/guest';
 import type {Json} from '../../host/json';
-import {toWire} from '../../host/json';
+import {acrossBox, toWire} from '../../host/json';
 import {Contract} from './contract';
 import {canSend, LinkCounts} from './links';
 import type {Content, Message, Order, Place} from './links';
 
-export function boot(context: GuestContext): Guest {
+type TokenContext = GuestContext<Message, object, Place>;
+
+export function boot(context: TokenContext): Guest<Message> {
   return new TokenProgram(context);
 }
 
-class TokenProgram implements Guest {
+class TokenProgram implements Guest<Message> {
   private readonly server: TokenServer;
   private readonly contract: Contract;
   private readonly links = new LinkCounts();
@@ -31,8 +33,8 @@ class TokenProgram implements Guest {
   /** The state as it was reported last. */
   private told = '';
 
-  constructor(private readonly context: GuestContext) {
-    const {tokens, linksFrom, linksTo} = context.disk[0] as object as Place;
+  constructor(private readonly context: TokenContext) {
+    const {tokens, linksFrom, linksTo} = context.disk[0]!;
     const contract = this.contract = new Contract({linksFrom, linksTo});
     this.server = {
       id: context.self, linksFrom: Object.freeze(linksFrom), linksTo: Object.freeze(linksTo),
@@ -49,8 +51,7 @@ class TokenProgram implements Guest {
     };
   }
 
-  receive(from: string, given: Json): void {
-    const message = given as object as Message;
+  receive(from: string, message: Message): void {
     if (!this.links.takes(from, message)) return;
     const {server, contract} = this;
     if (message.type === 'Tokens') {
@@ -65,7 +66,7 @@ class TokenProgram implements Guest {
   call(callId: number, method: string, given: Json): void {
     const {context, server, contract} = this;
     switch (method) {
-      case 'sendTokens': return this.sendTokens(callId, given as object as Order);
+      case 'sendTokens': return this.sendTokens(callId, acrossBox<Order>(given));
       case 'startSnapshot': {
         const {snapshot} = given as {readonly snapshot: string};
         if (this.isFirst(snapshot)) {

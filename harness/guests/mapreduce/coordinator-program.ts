@@ -18,11 +18,13 @@ import type {Done, DoTask, JobSettings, WorkerStarted} from './messages';
 
 type Rule = 'workerStarted' | 'taskDone' | 'onTick';
 
-export function boot(context: GuestContext): Guest {
+type CoordinatorContext = GuestContext<DoTask, JobSettings>;
+
+export function boot(context: CoordinatorContext): Guest<WorkerStarted | Done> {
   return new CoordinatorProgram(context);
 }
 
-class CoordinatorProgram implements Guest {
+class CoordinatorProgram implements Guest<WorkerStarted | Done> {
   private readonly settings: JobSettings;
   private readonly coordinator: Coordinator;
   /** The latest life of each worker. */
@@ -34,8 +36,8 @@ class CoordinatorProgram implements Guest {
   private readonly waiting: number[] = [];
   private readonly ticking: ReturnType<typeof setInterval> | undefined;
 
-  constructor(private readonly context: GuestContext) {
-    const {maps, reduces, hasTicks} = this.settings = context.settings as object as JobSettings;
+  constructor(private readonly context: CoordinatorContext) {
+    const {maps, reduces, hasTicks} = this.settings = context.settings;
     this.coordinator = {
       memory: rules.startJob(maps, reduces),
       get nowMs() { return Date.now(); },
@@ -45,8 +47,7 @@ class CoordinatorProgram implements Guest {
     if (hasTicks) this.ticking = setInterval(() => this.run('onTick'), TICK_MS);
   }
 
-  receive(from: string, message: Json): void {
-    const given = message as object as WorkerStarted | Done;
+  receive(from: string, given: WorkerStarted | Done): void {
     if (given.type === 'WorkerStarted') this.started(from, given);
     else this.run('taskDone', () => rules.taskDone(this.coordinator, from, withoutType(given)));
   }

@@ -14,16 +14,18 @@ import {JOBS} from './jobs';
 import {COORDINATOR} from './messages';
 import type {Done, DoTask, JobSettings, WorkerStarted} from './messages';
 
-export function boot(context: GuestContext): Guest {
+type WorkerContext = GuestContext<WorkerStarted | Done, JobSettings>;
+
+export function boot(context: WorkerContext): Guest<DoTask> {
   return new WorkerProgram(context);
 }
 
-class WorkerProgram implements Guest {
+class WorkerProgram implements Guest<DoTask> {
   private readonly settings: JobSettings;
   private readonly tasks: DoTask[] = [];
 
-  constructor(private readonly context: GuestContext) {
-    this.settings = context.settings as object as JobSettings;
+  constructor(private readonly context: WorkerContext) {
+    this.settings = context.settings;
     this.start();
   }
 
@@ -32,8 +34,8 @@ class WorkerProgram implements Guest {
     this.context.send(COORDINATOR, started);
   }
 
-  receive(_from: string, message: Json): void {
-    this.tasks.push(message as object as DoTask);
+  receive(_from: string, message: DoTask): void {
+    this.tasks.push(message);
     if (this.tasks.length === 1) this.begin();
   }
 

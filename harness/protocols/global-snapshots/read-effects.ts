@@ -10,6 +10,7 @@ import {refuseBox} from '../../cluster/refuse-box';
 import type {Speaker} from '../../cluster/refuse-box';
 import type {Message} from '../../guests/global-snapshots/links';
 import type {BoxId, WireText} from '../../host/box';
+import {acrossBox} from '../../host/json';
 
 type Unread = Readonly<Record<string, unknown>>;
 
@@ -28,8 +29,8 @@ export function readMessage(text: WireText, to: BoxId, speaker: Speaker): Messag
   const message: unknown = JSON.parse(text);
   if (isObject(message) && isCount(message['number'])) {
     const {type, count, snapshot} = message;
-    if (type === 'Tokens' && isCount(count)) return message as object as Message;
-    if (type === 'Marker' && typeof snapshot === 'string') return message as object as Message;
+    if (type === 'Tokens' && isCount(count)) return acrossBox<Message>(message);
+    if (type === 'Marker' && typeof snapshot === 'string') return acrossBox<Message>(message);
   }
   return refuseBox(speaker, {
     did: `sent ${to}`, what: message, rule: 'servers send tokens and markers only',
@@ -44,11 +45,11 @@ export function readChanged(text: WireText, speaker: Speaker): Changed {
   const parts = Object.entries(changed).filter(([name]) => name.startsWith('snapshot '))
     .map(([name, part]) => [name.slice('snapshot '.length), part] as const);
   const isRight = (tokens === undefined || Number.isSafeInteger(tokens)) &&
-    parts.every(([, part]) => isPart(part));
+    parts.every((named): named is readonly [string, Part] => isPart(named[1]));
   if (!isRight) return refuse(changed, speaker);
   return {
     ...tokens === undefined ? {} : {tokens: tokens as number},
-    parts: parts as unknown[] as Changed['parts'],
+    parts,
   };
 }
 

@@ -5,6 +5,7 @@
  * Read next: scenario/protocol.ts; paxos-rules.ts, which judges each step.
  */
 import {ShapeWatch, behindShapes} from '../../cluster/shape-watch';
+import {acrossBox} from '../../host/json';
 import type {Json} from '../../host/json';
 import type {Searched} from '../../scenario/protocol';
 import {PaxosRules} from './paxos-rules';
@@ -37,17 +38,16 @@ export function searchedPaxos(servers: readonly string[]): Searched {
       : [JSON.stringify(Object.assign({}, ...disk.map(record => JSON.parse(record) as object)))],
     goals: [LEARNED, TAKEN_OVER],
     goalsOf: ({after}) => {
-      const {learned, value, wanted} = after.state as object as Known;
+      const {learned, value, wanted} = acrossBox<Known>(after.state);
       return [
         ...learned === null ? [] : [LEARNED],
         ...value === null || value === wanted ? [] : [TAKEN_OVER],
       ];
     },
     factsOf: ({after}) => {
-      const {learned} = after.state as object as Known;
+      const {learned} = acrossBox<Known>(after.state);
       return learned === null ? [] : [{learned}];
     },
-    clash: (one, other) =>
-      (one as object as Known).learned !== (other as object as Known).learned,
+    clash: (one, other) => acrossBox<Known>(one).learned !== acrossBox<Known>(other).learned,
   };
 }

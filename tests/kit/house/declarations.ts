@@ -23,7 +23,8 @@ export function declarationsOf(file: string): Declarations {
     head: /^\/\*\*[\s\S]*?\*\//.exec(text)?.[0] ?? '',
     exportedNames: exported.map(statement =>
       ('name' in statement ? (statement.name as ts.Node).getText() : statement.getText())),
-    exportedFunctions: exported.filter(ts.isFunctionDeclaration)
+    // The overloads of a function have no body, and are not further functions.
+    exportedFunctions: exported.filter(ts.isFunctionDeclaration).filter(({body}) => body)
       .flatMap(({name}) => name?.text ?? []),
     signatures: exported.flatMap(statement => (ts.isClassDeclaration(statement)
       ? statement.members.filter(member => !isPrivate(member))

@@ -3,13 +3,16 @@
  */
 import type {Guest, GuestContext} from '../../../../harness/host/guest';
 
-export function boot(context: GuestContext): Guest {
+interface Message {
+  readonly type: 'Ask' | 'Yes';
+}
+
+export function boot(context: GuestContext<Message>): Guest<Message> {
   const {self: own} = context;
   let votedFor: string | null = null;
   const voters: Record<string, true> = {};
   return {
-    receive: (from, message) => {
-      const {type} = message as {readonly type: string};
+    receive: (from, {type}) => {
       if (type === 'Yes') voters[from] = true;
       if (type !== 'Ask' || votedFor !== null) return;
       votedFor = from;
