@@ -47,9 +47,9 @@ const WRITTEN_BY_SYSTEM = [
     message: 'Use IN_GROUP of system/process-group.ts: Windows has no groups.',
   },
   {
-    selector: ':function' +
-      ':has(CallExpression[callee.property.name="openSync"] > Literal[value="r"])' +
-      ':has(CallExpression[callee.property.name="fsyncSync"])',
+    // Selectors are matched from right to left, so the costly :has() is seldom tried.
+    selector: ':function:has(CallExpression[callee.property.name="fsyncSync"]) ' +
+      'CallExpression[callee.property.name="openSync"] > Literal[value="r"]',
     message: 'Use system/sync-folder.ts: Windows syncs nothing that was opened for reading.',
   },
   {

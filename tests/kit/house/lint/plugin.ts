@@ -1,7 +1,7 @@
 /**
  * The kit's own ESLint rules, as the plugin `flotilla`. eslint.config.mjs says where each applies.
  *
- * Read next: real-time.ts, casts.ts.
+ * Read next: ../lint-rules.spec.ts, which has examples of each.
  */
 import {digestKitFiles} from '../../../../harness/parts/build';
 import {listKitFiles, toKitPath} from '../../../../harness/parts/kit-files';
@@ -27,8 +27,8 @@ export const plugin = {
     'max-function-lines': maxFunctionLines,
     'no-default-export': refuseSelector(
       'ExportDefaultDeclaration, TSExportAssignment, ' +
-      ':matches(ExportSpecifier, ExportAllDeclaration) > ' +
-      '.exported:matches([name="default"], [value="default"])',
+      ':matches(ExportSpecifier, ExportAllDeclaration)' +
+      ':matches([exported.name="default"], [exported.value="default"])',
       'Export it by name, so that it has the same name everywhere.'),
     'no-double-cast': noDoubleCast,
     'no-focused-test': refuseSelector(

@@ -35,7 +35,7 @@ export const noModuleVariable = defineRule({
       context.report({node, messageId: 'variable'});
     }
   },
-  ':matches(AssignmentExpression > .left, UpdateExpression > .argument)[type="MemberExpression"]':
+  'AssignmentExpression > MemberExpression.left, UpdateExpression > MemberExpression':
     (node: TSESTree.MemberExpression) => {
       if (writesModuleLiteral(node, context)) context.report({node, messageId: 'variable'});
     },
