@@ -132,7 +132,9 @@ interface WrittenExam {
   readonly keptCount: number;
 }
 
-function nextSteps({sheets, secret, count, labs}: Exam, {out, list, keptCount}: WrittenExam): string {
+function nextSteps(
+  {sheets, secret, count, labs}: Exam, {out, list, keptCount}: WrittenExam,
+): string {
   const late = keptCount === 0 ? [] : sheets.slice(keptCount);
   return [
     '',

@@ -11,7 +11,9 @@ import {PlayServer} from '../../../harness/play/play-server';
 import {readStory} from '../../../harness/protocols';
 import {findSubject} from '../../../harness/scenario/subject';
 import type {AnyAct, Story} from '../../../harness/stories/story';
-import {isThere, launch, violationsOf, visit, skipWithoutBrowser} from '../grade/reports/html/browser';
+import {
+  isThere, launch, skipWithoutBrowser, violationsOf, visit,
+} from '../grade/reports/html/browser';
 
 const LECTURE = path.join(root, 'harness/play/lectures/split-vote.story');
 
