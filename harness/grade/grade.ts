@@ -156,6 +156,8 @@ export interface Lateness {
   readonly penalty?: {readonly share: number; readonly of: 'worth' | 'earned'};
   /** True where only the files' own times say when it was handed in. */
   readonly isByFileTimes?: boolean;
+  /** True if Canvas marks it late and gives no time. `submittedAt` is then the earliest one. */
+  readonly isTimeUnknown?: boolean;
   /** The course's time zone, by which days are counted; absent if the policy names none. */
   readonly timeZone?: string;
 }

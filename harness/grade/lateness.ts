@@ -44,9 +44,11 @@ export function freeTime({late, daysLeft, hoursLeft}: Grade): FreeTime {
 }
 
 /** 'handed in 16 November 2026, 02:12 UTC+01:00, due 14 November 2026, 23:59 UTC+01:00'. */
-export function datesInWords({submittedAt, dueAt, isByFileTimes, timeZone}: Lateness): string {
+export function datesInWords(lateness: Lateness): string {
+  const {submittedAt, dueAt, isByFileTimes, isTimeUnknown, timeZone} = lateness;
   const [handedIn, due] = [submittedAt, dueAt].map(iso => (timeZone === undefined
     ? momentInWords(iso, dueAt) : momentInWords(iso, inTimeZone(iso, timeZone))));
+  if (isTimeUnknown === true) return `marked late by Canvas, which gives no time; due ${due}`;
   const told = `handed in ${handedIn}, due ${due}`;
   return isByFileTimes === true ? `${told}; only the files' own times say so` : told;
 }

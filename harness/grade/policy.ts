@@ -107,6 +107,8 @@ export interface Policy {
   readonly safety?: {readonly labAtMost?: number};
   /** By whose clock days are counted: 'Europe/Berlin'. */
   readonly timeZone?: string;
+  /** Describes the downloads of a platform that the kit does not know: '{email}_{file}'. */
+  readonly fileNames?: string;
   /** For public tests, for hidden ones, and by name ('5-random-five'). */
   readonly reveal: {
     readonly public: Reveal; readonly hidden: Reveal;

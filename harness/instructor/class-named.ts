@@ -10,6 +10,7 @@ import path from 'node:path';
 import {strayIn, submissionsIn} from '../grade/intake/class-folder';
 import {downloadsIn, platformsAlike} from '../grade/intake/downloads';
 import {isNearCode} from '../grade/intake/near-names';
+import {groupedBy} from '../grade/intake/platforms/platform';
 import type {Submission} from '../grade/intake/submission';
 import {LAB_FILES} from '../grade/intake/taken';
 import {nameList} from '../grade/run/name-list';
@@ -21,12 +22,20 @@ import {WrongUse} from '../system/wrong-use';
 const LAB_FOLDERS = new Set([...LAB_FILES].filter(file => file.includes('/'))
   .map(file => file.slice(0, file.indexOf('/'))));
 
+const EMAIL = /[^\s_@]+@[\p{L}\p{N}.-]+/u;
+const DESCRIBE_NAMES =
+  'If a platform wrote these names, describe them: --file-names "{email}_{version}_{file}"';
+
 /** Advice for commands that have no way to take a single submission. */
 export const ONE_IN_A_FOLDER = 'put it into a folder, and name that folder';
 
-/** @param adviceForOne replaces the advice of `grade` on a single submission. @throws WrongUse */
+/**
+ * @param adviceForOne replaces the advice of `grade` on a single submission.
+ * @param pattern describes the names of a platform that the kit does not know.
+ * @throws WrongUse
+ */
 export function submissionsNamed(
-  named: string | undefined, folder: string, adviceForOne?: string,
+  named: string | undefined, folder: string, adviceForOne?: string, pattern?: string,
 ): readonly Submission[] {
   if (!fs.existsSync(folder)) {
     throw new WrongUse(
@@ -37,14 +46,19 @@ export function submissionsNamed(
       'download of a class, unzip it; if it is one submission, ' +
       (adviceForOne ?? 'flotilla grade-one takes it'));
   }
-  const all = submissionsIn(folder);
-  const code = strayIn(folder).filter(isNearCode);
+  const all = submissionsIn(folder, pattern);
+  if (pattern !== undefined && !all.some(isByPattern)) {
+    throw new WrongUse(`no name in "${named}" fits the pattern "${pattern}": there are ` +
+      nameList(fs.readdirSync(folder)));
+  }
+  const code = strayIn(folder, pattern).filter(isNearCode);
   const others = all.filter(({path: place, uploads}) =>
     uploads !== undefined || !LAB_FOLDERS.has(path.basename(place)));
   const labFiles = code.filter(file => LAB_FILES.has(file));
-  if (code.length > 0 && (others.length < 2 || labFiles.length > 1)) {
+  if (pattern === undefined && code.length > 0 && (others.length < 2 || labFiles.length > 1)) {
     throw new WrongUse(howToName(code) ?? `"${named}" looks like one submission: ` +
-      (adviceForOne ?? 'name the folder it is in, and --only, or use flotilla grade-one'));
+      (adviceForOne ?? 'name the folder it is in, and --only, or use flotilla grade-one' +
+        (code.some(file => EMAIL.test(file)) ? `. ${DESCRIBE_NAMES}` : '')));
   }
   const classes = all.filter(({path: place}) => isClass(place)).map(({name}) => name);
   if (classes.length > 0 && classes.length * 2 >= all.length) {
@@ -57,9 +71,9 @@ export function submissionsNamed(
 
 /** Files and folders that are nobody's, or that a platform may have named otherwise. */
 export function notesOnFolder(
-  folder: string, submissions: readonly Submission[],
+  folder: string, submissions: readonly Submission[], pattern?: string,
 ): readonly string[] {
-  const stray = strayIn(folder);
+  const stray = strayIn(folder, pattern);
   const code = stray.filter(isNearCode);
   const unread = submissions.filter(({platformName}) => platformName === undefined)
     .map(({path: place}) => path.basename(place));
@@ -67,10 +81,23 @@ export function notesOnFolder(
     ...code.length === 0 ? [] : [howToName(code) ?? 'Not graded, since nothing says whose they ' +
       `are: ${nameList(code)}. Put each into a folder with its student's name`],
     ...naming('Ignored, because they are no submissions', stray.filter(file => !isNearCode(file))),
+    ...pattern === undefined
+      ? naming(`${DESCRIBE_NAMES}. Until then these count as several students`, sameEmail(unread))
+      : naming(`Each a submission of its own, because "${pattern}" does not fit`, unread),
     ...platformsAlike(unread).filter(({isDistinct}) => isDistinct).map(({title, example, alike}) =>
       `Each a submission of its own, since ${title} writes names like "${example}": ` +
       nameList(unread.filter(name => alike.test(name)))),
   ];
+}
+
+function isByPattern({platformName}: Submission): boolean {
+  return platformName?.platform === 'pattern';
+}
+
+/** Finds names that have an email address in common, as the versions of one student do. */
+function sameEmail(names: readonly string[]): readonly string[] {
+  const byEmail = groupedBy(names, name => EMAIL.exec(name)?.[0] ?? name);
+  return [...byEmail.values()].filter(same => same.length > 1).flat();
 }
 
 /** Undefined if the names remind of no platform. */

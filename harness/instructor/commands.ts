@@ -80,6 +80,7 @@ function addGradeCommand(program: Command): void {
     .option('--policy <file>', `points and dates, see ${POLICY_PAGE} (default: as in the last run)`)
     .option('--roster <file>', 'the class as CSV: file, id, name, email, section, submitted_at, ' +
       'excused')
+    .option('--file-names <pattern>', 'names of an unknown platform: "{email}_{version}_{file}"')
     .option('--only <name>', 'grade this submission only; may be given more than once', collect)
     .option('--lab <lab>', 'grade this lab only; may be given more than once', collect)
     .option('--dry-run', 'only list who would be graded, and on which files')

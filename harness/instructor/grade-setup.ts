@@ -47,6 +47,7 @@ export interface GradeOptions extends ReportingOptions {
   readonly shard?: string;
   readonly policy?: string;
   readonly roster?: string;
+  readonly fileNames?: string;
   readonly requireSandbox?: boolean;
   readonly sandboxAtMost?: string;
   readonly similarity?: boolean;
@@ -84,8 +85,10 @@ export function setUp(
   const options = isSample ? besideRealClass(given) : given;
   const {policy: asked, notes: ofPolicy, ...from} =
     policyHere(options.policy, path.resolve(options.out));
+  const pattern = options.fileNames ?? asked.fileNames;
   const {submissions: known, notes, absent, elsewhere, unknown} = whoIsWho(
-    course?.alone === undefined ? submissionsNamed(course?.shown ?? named, folder) : [course.alone],
+    course?.alone === undefined
+      ? submissionsNamed(course?.shown ?? named, folder, undefined, pattern) : [course.alone],
     {folder, roster: options.roster, policy: asked});
   const only = onlyThose(known, options.only);
   const shard = options.shard === undefined ? shardFrom(process.env) : parseShard(options.shard);
@@ -99,7 +102,7 @@ export function setUp(
   refuseContradictions(known, course?.classList ?? [], 'students.csv');
   const said = [
     ...ofPolicy, ...notesOnWorth(options.lab, policy),
-    ...course?.alone === undefined ? notesOnFolder(folder, known) : [],
+    ...course?.alone === undefined ? notesOnFolder(folder, known, pattern) : [],
     ...notesOnCopies(known), ...notes,
     ...naming('In the roster, but nothing was handed in', absent.map(({name}) => name)),
     ...naming('Handed in, but not in the roster', unknown),

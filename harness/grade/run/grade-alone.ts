@@ -12,6 +12,7 @@ import type {Submission} from '../intake/submission';
 import {digestOf, worthOf} from '../policy';
 import type {Policy} from '../policy';
 import {ExtraResults} from './extra-results';
+import {timeWithoutList} from './hand-in-times';
 import {settle} from './settle';
 import {StudentRules} from './student-rules';
 
@@ -36,11 +37,9 @@ export function gradeAlone(
     ...excused === undefined ? {} : {excused},
     labs: labs.map(lab => {
       const stated = submittedAtByLab?.[lab.lab] ?? submittedAt;
-      const when = stated ?? labFiles[lab.lab]?.writtenAt;
-      return [{
-        found: lab, ...when === undefined ? {} : {submittedAt: when},
-        isByFileTimes: stated === undefined,
-      }];
+      const time = stated === undefined
+        ? timeWithoutList([submission.isMarkedLate], [labFiles[lab.lab]]) : {submittedAt: stated};
+      return [{found: lab, ...time}];
     }),
   }, policy);
   return {

@@ -273,6 +273,7 @@ export function statedOf(submission: Submission): Stated {
   const {platformName, submittedAt, submittedAtByLab, isTimeByRoster, attemptAt} = submission;
   const students = studentsOf(submission);
   return {
+    ...submission.isMarkedLate === undefined ? {} : {isMarkedLate: submission.isMarkedLate},
     ...platformName === undefined ? {} : {platformName},
     ...students.length === 0 ? {} : {students}, ...submittedAt === undefined ? {} : {submittedAt},
     ...submittedAtByLab === undefined ? {} : {submittedAtByLab},

@@ -72,6 +72,8 @@ export interface Member {
 
 /** What the roster or the platform says of a hand-in. */
 export interface Stated {
+  /** The platform's own verdict, where it gives one and no time. */
+  readonly isMarkedLate?: boolean;
   readonly platformName?: PlatformName;
   readonly students?: readonly Student[];
   /** ISO 8601. */

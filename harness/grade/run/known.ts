@@ -68,5 +68,5 @@ function isSame(one: Stated, other: Stated): boolean {
     stated.students ?? [], stated.submittedAt, stated.isTimeByRoster,
     Object.entries(stated.submittedAtByLab ?? {}).sort(),
   ]);
-  return said(one) === said(other);
+  return said(one) === said(other) && one.isMarkedLate === other.isMarkedLate;
 }

@@ -14,14 +14,11 @@ import {lateRuleFrom} from '../late-rule';
 import type {LateRule} from '../late-rule';
 import {daysLate, hoursLate} from '../lists/calendar';
 import type {Policy} from '../policy';
+import type {HandInTime} from './hand-in-times';
 
-/** A lab as it was handed in at one time. */
-export interface HandedIn {
+/** A lab as it was handed in at one time. Without a time it is not late. */
+export interface HandedIn extends HandInTime {
   readonly grade: LabGrade;
-  /** ISO 8601; without it nothing is late. */
-  readonly submittedAt?: string;
-  /** Whether only the files' own times say so. */
-  readonly isByFileTimes?: boolean;
 }
 
 /** Time that costs nothing, in the unit of the course's rule. */
@@ -132,7 +129,7 @@ interface Payment {
 }
 
 function delayOf(handedIn: HandedIn, policy: Policy, {unit}: LateRule): Delay | undefined {
-  const {grade, submittedAt, isByFileTimes = false} = handedIn;
+  const {grade, submittedAt, isByFileTimes = false, isTimeUnknown} = handedIn;
   const days = daysLateOf(handedIn, policy);
   const dueAt = policy.labs[grade.lab]?.due;
   if (days === 0 || dueAt === undefined || submittedAt === undefined) return undefined;
@@ -140,7 +137,7 @@ function delayOf(handedIn: HandedIn, policy: Policy, {unit}: LateRule): Delay | 
   return {
     grade, units: unit === 'hour' ? hoursLate(submittedAt, {dueAt, graceMinutes}) : days,
     facts: {
-      lab: grade.lab, submittedAt, dueAt, daysLate: days,
+      lab: grade.lab, submittedAt, dueAt, daysLate: days, ...isTimeUnknown ? {isTimeUnknown} : {},
       ...isByFileTimes ? {isByFileTimes} : {}, ...timeZone === undefined ? {} : {timeZone},
     },
   };

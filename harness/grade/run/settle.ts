@@ -15,6 +15,7 @@ import type {Policy, StudentPolicy} from '../policy';
 import type {Adjustment} from './acts';
 import {ownDueDates, withDueDates} from './due-dates';
 import type {AnswersByKind} from './extra-results';
+import {withMoment} from './hand-in-times';
 import {countLateDays} from './late-days';
 import type {HandedIn} from './late-days';
 import {labGrade} from './settle-lab';
@@ -48,10 +49,10 @@ export function settle(unsettled: Unsettled, policy: Policy): Settled {
   const {entries, sectionsFor, labs, typeErrors, excused: byRoster = [], answers = {}} = unsettled;
   const {excused: byPolicy = [], excusedDays = 0, override, held} = together(entries);
   const excused = [...new Set([...byRoster, ...byPolicy])].sort((a, b) => a - b);
-  const graded = labs.map(handIns => handIns.map(({found, ...when}) =>
-    ({...when, grade: labGrade(found, policy)})));
   const own = ownDueDates({entries, sectionsFor}, policy,
-    graded.flatMap(([first]) => first?.grade.lab ?? []).filter(lab => !excused.includes(lab)));
+    labs.flatMap(([first]) => first?.found.lab ?? []).filter(lab => !excused.includes(lab)));
+  const graded = labs.map(handIns => handIns.map(({found, ...when}) =>
+    ({...withMoment(when, found.lab, {policy, own}), grade: labGrade(found, policy)})));
   const {counted, late, ...timeLeft} = countLateDays(
     graded.filter(([first]) => first !== undefined && !excused.includes(first.grade.lab)),
     withDueDates(policy, own), excusedDays);
@@ -129,7 +130,7 @@ function withHistory(
   return {
     ...counted.grade,
     handIns: inOrder.map(one => ({
-      ...one.submittedAt === undefined ? {} : {submittedAt: one.submittedAt},
+      ...one.submittedAt === undefined || one.isTimeUnknown ? {} : {submittedAt: one.submittedAt},
       points: one.grade.points, isCounted: one === counted,
     })),
   };

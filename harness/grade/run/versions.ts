@@ -11,14 +11,13 @@
 import type {LabFound} from '../found';
 import type {Grading, HandIn} from './hand-ins';
 import {filesOf, replaces} from './hand-ins';
+import {timeWithoutList} from './hand-in-times';
+import type {HandInTime} from './hand-in-times';
 import {wholeDigest} from './schema-1';
 
-export interface Version {
+export interface Version extends HandInTime {
   readonly found: LabFound;
   readonly grading: Grading;
-  /** ISO 8601, if it is known. */
-  readonly submittedAt?: string;
-  /** Whether only the files' own times say so. */
   readonly isByFileTimes: boolean;
 }
 
@@ -59,7 +58,7 @@ function keysIn(handIns: readonly HandIn[]): (handIn: HandIn, lab: number) => st
 /** @param handIns those with the same files of this lab, in the order of time. */
 function cameIn(
   lab: number, handIns: readonly HandIn[],
-): Pick<Version, 'submittedAt' | 'isByFileTimes'> {
+): Omit<Version, 'found' | 'grading'> {
   const timed = handIns.filter(handIn => {
     const {stated: {submittedAt: at, submittedAtByLab}, asked, isOldFormat} = handIn;
     return submittedAtByLab?.[lab] !== undefined || at !== undefined &&
@@ -69,11 +68,11 @@ function cameIn(
   const ofLab = standing.findLast(({stated}) => stated.submittedAtByLab?.[lab] !== undefined);
   const own = ofLab?.stated.submittedAtByLab?.[lab];
   if (own !== undefined) return {submittedAt: own, isByFileTimes: false};
-  const written = earliest(handIns.flatMap(({labFiles}) => labFiles[lab]?.writtenAt ?? []));
   const stated = earliest(standing.flatMap(handIn => handIn.stated.submittedAt ?? []));
   if (stated !== undefined) return {submittedAt: stated, isByFileTimes: false};
-  return written === undefined
-    ? {isByFileTimes: false} : {submittedAt: written, isByFileTimes: true};
+  return timeWithoutList(
+    handIns.filter(({asked}) => asked.includes(lab)).map(one => one.stated.isMarkedLate),
+    handIns.map(({labFiles}) => labFiles[lab]));
 }
 
 /** Whether a newer list dates the very same hand-in again. A platform never corrects a roster. */

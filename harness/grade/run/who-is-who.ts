@@ -82,8 +82,20 @@ export function notesOnTimes(
     return submittedAt === undefined && due.some(({number}) =>
       submittedAtByLab[number] === undefined && !free.includes(number));
   });
-  return naming('Late or not by the times of their files alone, since no roster (submitted_at) ' +
-    'says when these were handed in', timeless.map(({name}) => name));
+  const marked = (mark: boolean | undefined): readonly string[] =>
+    timeless.filter(({isMarkedLate}) => isMarkedLate === mark).map(({name}) => name);
+  const column = due.length === 1 ? `submitted_at_${due[0]!.number}` : 'submitted_at';
+  return [
+    ...naming('Late or not by the times of their files alone, since no roster (submitted_at) ' +
+      'says when these were handed in', marked(undefined)),
+    ...marked(undefined).length === timeless.length ? [] : [
+      'Canvas\' own mark says who is late, by the due date that is set there. If Canvas has a ' +
+        'late policy too, it takes a second penalty off these points: use only one of the two',
+    ],
+    ...naming('Canvas marks these late but gives no time, so they count as late by the least ' +
+      `amount. SpeedGrader shows the time: put it into a roster (file, ${column}) and run this ` +
+      'again, which grades nobody again', marked(true)),
+  ];
 }
 
 /** Who unpacks a second download over the first would grade the older files, and not see it. */

@@ -16,7 +16,8 @@ import {
   isTotal, listed, matchStudents, membersOf, mostOf, surePoints, tellDoubts, tellExcused, tellKept,
   tellUnmatched, whyUncounted,
 } from './match-students';
-import type {RowsOfDownload, StudentRow} from './match-students';
+import type {Matched, RowsOfDownload, StudentRow} from './match-students';
+import {isNameWithin} from './name-keys';
 import {UnusableFile} from './report-maker';
 import type {CanvasColumn, CanvasGradebook, ReportContext, ReportMaker} from './report-maker';
 
@@ -71,9 +72,26 @@ function filledIn(
         `out of ${most}`);
     }
   }
+  tellLoneMembers(matched, students, tell);
   tellKept(matched, 'canvas.csv', tell);
   tellUnmatched(matched, 'canvas.csv', tell);
   return table.write();
+}
+
+/** Canvas names a group's download by the group, with the number of one member. */
+function tellLoneMembers(
+  {grades}: Matched, rows: readonly StudentRow[], tell: ReportContext['tell'],
+): void {
+  const groups = rows.flatMap(({row, shown, number}) => {
+    const {submission = '', students} = grades.get(row) ?? {};
+    const [, name, owner] = /^(.+)_(\d+)$/.exec(submission) ?? [];
+    const isGroup = owner === number && students === undefined && !isNameWithin(shown, name ?? '');
+    return isGroup ? [`${submission} (${shown})`] : [];
+  });
+  if (groups.length === 0) return;
+  tell(`canvas.csv: ${listed(groups)}: these look like groups, and Canvas names only one member. ` +
+    'For the others to get points, give a roster (--roster) with a line for each member: file, ' +
+    'email');
 }
 
 /** Canvas's number of a student is what the column ID holds, and no other column. */

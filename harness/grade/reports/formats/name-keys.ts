@@ -32,6 +32,14 @@ export function isSameName(one: string, other: string): boolean {
   return few!.length > 0 && few!.every(part => many!.includes(part));
 }
 
+/** Whether 'quillnora' has a part of 'Quill, Nora'. Names in different scripts are taken to fit. */
+export function isNameWithin(name: string, joined: string): boolean {
+  const letters = (text: string): string => plainKey(text).normalize('NFD').replace(/[^a-z]/g, '');
+  const parts = partsOf(name).map(letters).filter(part => part.length > 1);
+  return parts.length === 0 || !isLatin(joined) ||
+    parts.some(part => letters(joined).includes(part));
+}
+
 function partsOf(text: string): string[] {
   return plainKey(text).replace(/['’`]/g, '').split(/[\s,._()-]+/).filter(part => part !== '');
 }
