@@ -27,8 +27,10 @@ export interface GradescopeOptions {
 
 export async function gradescopeCommand(options: GradescopeOptions): Promise<void> {
   const minutes = wholeNumber(options.minutes, '--minutes', MINUTES_LEAST, MINUTES_MOST);
-  const labs = labsAsked(options.lab);
+  const asked = labsAsked(options.lab);
   const policy = policyAsked(options.policy);
+  // Electives without points would only use up the container's time.
+  const labs = asked.filter(lab => options.lab !== undefined || worthOf(policy, lab) > 0);
   const zip = autograderZip({
     labs: labs.map(({number}) => number), seconds: minutes * 60,
     requireSandbox: options.requireSandbox === true, policy,

@@ -9,6 +9,7 @@ import {removeFolder} from '../../../../harness/system/remove-folder.js';
 interface Folder {
   readonly what: string;
   readonly files: readonly string[];
+  readonly pattern?: string;
   readonly refused?: RegExp;
   readonly notes?: RegExp;
 }
@@ -31,6 +32,12 @@ const FOLDERS: readonly Folder[] = [
   {what: 'a class and a folder that Moodle named, cut off', files: [...CLASS,
     'Ada_501_assignsubmission/log.ts'],
   notes: /^Each a submission of its own, since Moodle writes names like .*: Ada_501_assignsubm/},
+  {what: 'versions of an unknown platform', files: ['a@x.edu_1_lab.zip', 'a@x.edu_2_lab.zip'],
+    notes: /--file-names .* several students: a@x\.edu_1_lab\.zip, a@x\.edu_2_lab\.zip$/},
+  {what: 'a name beside the pattern', files: ['a@x.edu_1_log.ts', 'ben.zip'],
+    pattern: '{email}_{version}_{file}', notes: /^Each a .* does not fit: ben\.zip$/},
+  {what: 'no name of the pattern', files: CLASS, pattern: '{email}_{file}',
+    refused: /fits the pattern "\{email\}_\{file\}": there are ada, ben, eve$/},
   {what: 'a class', files: CLASS, notes: /^$/},
 ];
 
@@ -39,14 +46,15 @@ describe('the folder of a class', () => {
   beforeEach(() => { folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-named-')); });
   afterEach(() => removeFolder(folder));
 
-  for (const {what, files, refused, notes = /^/} of FOLDERS) {
+  for (const {what, files, pattern, refused, notes = /^/} of FOLDERS) {
     it(`may hold ${what}`, () => {
       for (const file of files) {
         fs.mkdirSync(path.dirname(path.join(folder, file)), {recursive: true});
         fs.writeFileSync(path.join(folder, file), 'x');
       }
       const told = (): string =>
-        notesOnFolder(folder, submissionsNamed(folder, folder)).join('\n');
+        notesOnFolder(folder, submissionsNamed(folder, folder, undefined, pattern), pattern)
+          .join('\n');
       if (refused === undefined) expect(told()).to.match(notes);
       else expect(told).to.throw(refused);
     });

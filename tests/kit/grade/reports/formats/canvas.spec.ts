@@ -43,6 +43,13 @@ function of(submission: string, student: Grade['student'] = {}): Grade {
 }
 
 describe('Canvas gradebooks', () => {
+  it('say in one line that a group needs a roster, where one member has its points', () => {
+    const {told} = fill(
+      [of('otters_11', {canvasId: '11'}), of('oneilcatherine_13', {canvasId: '13'})]);
+    expect(told.filter(line => line.includes('--roster')).join('\n'))
+      .to.match(/^canvas\.csv: otters_11 \(Lovelace, Ada\): these look like groups.*$/);
+  });
+
   it('take the points of each student, and change nothing else', () => {
     const {text, told} = fill([
       of('one', {id: 'ada@example.org'}), of('two', {id: 'u-george'}), of('13'),

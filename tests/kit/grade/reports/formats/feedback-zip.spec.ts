@@ -84,6 +84,16 @@ describe('feedback.zip', () => {
     expect(text.indexOf('*/')).to.equal(text.length - '*/\n'.length);
   });
 
+  it('answers other endings, too, and gives the true reason where it cannot', () => {
+    const uploads = {
+      a_1: ['a_1_2_log.ts.txt'], b_3: ['b_3_4_skeleton.rar'], c_5: ['c_5_6_report.pdf'],
+      Default: ['Default group_assignsubmission_file'],
+    };
+    const {files, told} = zipped(Object.keys(uploads).map(ada), uploads);
+    expect([...files.keys()]).to.include.members([...uploads.a_1, ...uploads.b_3]);
+    expect(told.join('\n')).to.match(/^.*such as a PDF.*: c_5\n.*Moodle drops .*: Default$/);
+  });
+
   it('holds nothing of a grade that is held back, and says who gets no page', () => {
     const [one, two] = ['A_1_assignsubmission_file', 'B_2_assignsubmission_file'];
     const both = {[one]: [one], [two]: [two]};
