@@ -73,8 +73,8 @@ describe('a copy with labs 1 and 2', () => {
     expect(flotilla).to.include({role: 'student', kit: kitVersion()});
     expect(scripts).to.have.all.keys('test', 'replay', 'coverage');
     expect(dependencies).to.include.keys('mocha', 'chai', 'typescript', '@types/chai');
-    expect(dependencies).to.include.keys('sinon', '@types/sinon');
-    expect(dependencies).to.not.have.any.keys('terser', 'fflate', 'ioredis', 'yauzl');
+    expect(dependencies).to.include.keys('sinon', '@types/sinon', 'fflate');
+    expect(dependencies).to.not.have.any.keys('terser', 'ioredis', 'yauzl');
     const {packages} = JSON.parse(textOf(copy, 'package-lock.json')) as {packages: object};
     expect(packages).to.not.have.any.keys('node_modules/terser', 'node_modules/ioredis');
   });
