@@ -150,7 +150,7 @@ function withoutAbsentLabs(section: string, choice: Choice): string {
 /** Rows of commands end with what holds for electives. */
 function withoutElectives(row: string, {labs}: Choice): string {
   return labs.some(({elective}) => elective !== undefined)
-    ? row : row.replace(/ (?:but electives|Electives \d[^|]*)(?= \|)/, '');
+    ? row : row.replace(/ except electives| Electives \d[^|]*(?= \|)/, '');
 }
 
 /** What a student should know of a copy that is not the whole course. */

@@ -85,11 +85,9 @@ export function setUp(
   const options = isSample ? besideRealClass(given) : given;
   const {policy: asked, notes: ofPolicy, ...from} =
     policyHere(options.policy, path.resolve(options.out));
-  const pattern = options.fileNames ?? asked.fileNames;
+  const listing = listFolder(named, folder, {course, pattern: given.fileNames ?? asked.fileNames});
   const {submissions: known, notes, absent, elsewhere, unknown} = whoIsWho(
-    course?.alone === undefined
-      ? submissionsNamed(course?.shown ?? named, folder, undefined, pattern) : [course.alone],
-    {folder, roster: options.roster, policy: asked});
+    listing.submissions, {folder, roster: options.roster, policy: asked});
   const only = onlyThose(known, options.only);
   const shard = options.shard === undefined ? shardFrom(process.env) : parseShard(options.shard);
   const policy = withOwnNames(asked, known);
@@ -101,8 +99,7 @@ export function setUp(
   refuseContradictions(known, listed, 'the gradebook');
   refuseContradictions(known, course?.classList ?? [], 'students.csv');
   const said = [
-    ...ofPolicy, ...notesOnWorth(options.lab, policy),
-    ...course?.alone === undefined ? notesOnFolder(folder, known, pattern) : [],
+    ...ofPolicy, ...notesOnWorth(options.lab, policy), ...listing.notes,
     ...notesOnCopies(known), ...notes,
     ...naming('In the roster, but nothing was handed in', absent.map(({name}) => name)),
     ...naming('Handed in, but not in the roster', unknown),
@@ -127,6 +124,15 @@ export function setUp(
       ...said.map(line => tidy(line, reporting.look)),
     ],
   };
+}
+
+function listFolder(
+  named: string | undefined, folder: string,
+  {course, pattern}: {course: CourseSource | undefined; pattern: string | undefined},
+): Pick<Setup, 'submissions' | 'notes'> {
+  if (course?.alone !== undefined) return {submissions: [course.alone], notes: []};
+  const submissions = submissionsNamed(course?.shown ?? named, folder, undefined, pattern);
+  return {submissions, notes: notesOnFolder(folder, submissions, pattern)};
 }
 
 function workersAsked(options: GradeOptions): Pick<ClassOptions, 'jobs' | 'sandbox' | 'force'> {

@@ -6,7 +6,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {CLASS, studentCalled} from './whole-term-class';
+import {CLASS, DUE, studentCalled} from './whole-term-class';
 import type {Assignment, TermHandIn, TermStudent} from './whole-term-class';
 
 const FILES: Readonly<Record<number, string>> =
@@ -16,10 +16,11 @@ const FILES: Readonly<Record<number, string>> =
 type Named = (handIn: TermHandIn, number: number, folder: string) => string;
 
 const PLATFORMS: Readonly<Record<Assignment['platform'], Named>> = {
-  canvas({who: [id]}, number) {
+  canvas({who: [id], at}, number) {
     const {name, canvasId} = studentCalled(id!);
     const [first, last] = name.toLowerCase().split(' ');
-    return `${last}${first}_${canvasId}_${number}_`;
+    // Only lab 1 comes from Canvas.
+    return `${last}${first}_${at > DUE[1]! ? 'LATE_' : ''}${canvasId}_${number}_`;
   },
   moodle: ({who: [id]}, number) =>
     `${studentCalled(id!).name}_${number}_assignsubmission_file/`,
