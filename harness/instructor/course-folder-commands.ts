@@ -27,6 +27,7 @@ export function addCourseFolderCommands(program: Command): void {
       require('./course-new') as typeof import('./course-new'), 'courseNewCommand'));
   addReleaseCommand(course);
   addGradingCommands(course);
+  addExamCommand(course);
   addCorrectingCommands(course);
   addHistoryCommands(course);
 }
@@ -69,6 +70,18 @@ function addGradingCommands(course: Command): void {
   addCourseCommand(course, 'report')
     .description('write the reports again, after an edit of course.json or students.csv')
     .action(lazily(load, 'courseReportCommand'));
+}
+
+function addExamCommand(course: Command): void {
+  addCourseCommand(course, 'exam')
+    .description('make a sheet for each student, with questions about their own code')
+    .argument('<download>', 'a zip or a folder with the submissions')
+    .option('--labs <labs>', 'ask about these labs only: 3-5, or log,election')
+    .option('--questions <count>', 'questions on a sheet, 1 to 20 (default: 4)')
+    .option('--roster <file>', 'groups of this download, as CSV: file, id')
+    .option('--out <folder>', 'the exam\'s folder (default: exam/ in the course)')
+    .action(lazily(() =>
+      require('./course-exam') as typeof import('./course-exam'), 'courseExamCommand'));
 }
 
 function addCorrectingCommands(course: Command): void {

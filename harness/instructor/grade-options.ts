@@ -10,8 +10,10 @@ import type {Policy} from '../grade/policy';
 import {readPolicy} from '../grade/policy-file';
 import {editedPolicy, lastPolicyIn} from '../grade/run/last-policy';
 import type {PolicyFrom} from '../grade/run/last-policy';
-import {allLabs, findNamed} from '../scenario/labs';
+import {courseSpecFiles} from '../scenario/course-tests';
+import {allLabs, findNamed, folderOf} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
+import {registry} from '../scenario/registry';
 import {refuseLostPoints} from './extra-notes';
 import {POLICY_PAGE} from './policy-page';
 import {WrongUse} from '../system/wrong-use';
@@ -23,7 +25,15 @@ export const OPEN_SEEDS = 'Anybody who has the kit can work out the hidden seeds
 /** `--lab`, by number, name or file; all labs without it. */
 export function labsAsked(named: readonly string[] | undefined): readonly Lab[] {
   const numbers = named?.map(name => wholeLab(name, '--lab').number);
-  return allLabs().filter(({number}) => numbers?.includes(number) !== false);
+  const labs = allLabs().filter(({number}) => numbers?.includes(number) !== false);
+  for (const lab of labs) loadCourseTests(lab);
+  return labs;
+}
+
+/** A course's test that does not load stops the run before anybody is graded. @throws WrongUse */
+function loadCourseTests(lab: Lab): void {
+  if (courseSpecFiles(folderOf(lab)).length > 0) registry.scenariosOf(lab);
+  if (courseSpecFiles(`hidden/${folderOf(lab)}`).length > 0) registry.hiddenScenariosOf(lab);
 }
 
 /** Labs that `--lab` names and that count nothing, as electives do without points in a policy. */

@@ -14,6 +14,7 @@ import type {ScenarioDefinition} from '../scenario/definition';
 import {RepeatedLoop} from '../scenario/repeated-loop';
 import {describeScenario, resultOf} from '../scenario/results';
 import type {ResultOptions} from '../scenario/results';
+import {WrongUse} from '../system/wrong-use';
 import {scenariosOf} from './own-scenarios';
 import type {TestRun} from './test-run';
 
@@ -23,7 +24,8 @@ export function scenariosWithoutMocha(
 ): readonly ScenarioDefinition[] | undefined {
   try {
     return scenariosOf(words, {named, subject});
-  } catch {
+  } catch (error) {
+    if (error instanceof WrongUse) throw error;
     // Mocha is to load them all itself. What it cannot load either, it will say.
     for (const file of named.flatMap(specFilesOf)) delete require.cache[file];
     return undefined;

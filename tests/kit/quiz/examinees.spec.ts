@@ -3,6 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import {withListedStudents} from '../../../harness/course-folder/exam-students';
 import type {Submission} from '../../../harness/grade/intake/submission';
 import {examWithSheets, writeExam} from '../../../harness/grade/questions/exam';
 import {examineesAmong} from '../../../harness/grade/questions/examinees';
@@ -52,6 +53,19 @@ describe('the people in an exam', () => {
   it('stay one group where an earlier kit has printed one sheet for them', () => {
     expect(examineesAmong(CLASS, [{submission: 'team1'}]).map(({name}) => name))
       .to.deep.equal(['team1', 'submission_71']);
+  });
+
+  it('are found in a course\'s class list, and never by a name against an id', () => {
+    const members = [ADA, BEN, {id: 's3', name: 'Cleo Cho', canvasId: '7'}]
+      .map(student => ({name: student.name, student}));
+    const found = withListedStudents([
+      {name: 's1+ben@x.example', path: ''}, {name: 'otters', path: ''},
+      {name: 'choc_7', path: '', student: {canvasId: '7'}},
+      {name: 'other', path: '', student: {id: 's9', name: 'Cleo Cho'}}, {name: 'x', path: ''},
+    ], members, [{names: ['otters'], students: [{id: 's3'}, {id: 's1'}]}]);
+    expect(found.submissions.map(({students = []}) => students.map(one => one.id ?? one.name)))
+      .to.deep.equal([['s1', 'Ben Bo'], ['s3', 's1'], ['s3'], ['s9'], []]);
+    expect(found.strangers).to.deep.equal(['other', 'x']);
   });
 
   it('are all asked about the same labs, also if one comes late', () => {

@@ -10,6 +10,7 @@ import {kitDigest} from '../../../harness/grade/run/kit-digest';
 import {digestFrom} from '../../../harness/grade/verdicts/spec-digest';
 import {allCourseTests, publicCourseTests} from '../../../harness/handout/course-test-files';
 import {writeFiles} from '../../../harness/handout/write-copy';
+import {labsAsked} from '../../../harness/instructor/grade-options';
 import {courseTestsFolder, useCourseTests} from '../../../harness/scenario/course-tests';
 import {allLabs, findLab} from '../../../harness/scenario/labs';
 import {Registry, registry} from '../../../harness/scenario/registry';
@@ -99,7 +100,7 @@ describe('a course\'s own tests', () => {
     ];
     for (const [tests, reason] of rows) {
       courseWith(tests);
-      expect(ownNames).to.throw(reason).that.includes({name: 'WrongUse'})
+      expect(() => labsAsked(['1'])).to.throw(reason).that.includes({name: 'WrongUse'})
         .and.has.property('message').that.does.not.include('\n');
     }
     const twice = new Registry();

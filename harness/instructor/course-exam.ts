@@ -1,0 +1,46 @@
+/**
+ * `flotilla course exam`: sheets in the course's exam/, with names and ids from its class list.
+ *
+ * Read next: exam.ts, which makes the sheets; course-folder/exam-students.ts.
+ */
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import {readStudentsFile} from '../course-folder/class-list';
+import {openCourse} from '../course-folder/course';
+import type {CourseOption} from '../course-folder/course';
+import {openDownload} from '../course-folder/download';
+import {withListedStudents} from '../course-folder/exam-students';
+import {readKeptExam} from '../grade/questions/kept-exam';
+import {classGradesInFolder} from '../grade/run/class-grades';
+import {whoIsWho} from '../grade/run/who-is-who';
+import {removeFolder} from '../system/remove-folder.js';
+import {ONE_IN_A_FOLDER, submissionsNamed} from './class-named';
+import {makeSheets, unlisted} from './exam';
+import type {ExamOptions} from './exam';
+
+type CourseExamOptions = CourseOption & Pick<ExamOptions, 'labs' | 'questions' | 'roster' | 'out'>;
+
+export async function courseExamCommand(
+  download: string, options: CourseExamOptions,
+): Promise<void> {
+  const course = openCourse(options);
+  const {members} = readStudentsFile(course.studentsFile);
+  const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-download-'));
+  process.once('exit', () => removeFolder(scratch));
+  const {folder, alone, notes} = await openDownload(download, scratch);
+  const known = whoIsWho(
+    alone === undefined ? submissionsNamed(download, folder, ONE_IN_A_FOLDER) : [alone],
+    {folder, roster: options.roster, policy: course.policy});
+  const {submissions, strangers} = withListedStudents(
+    known.submissions, members, classGradesInFolder(course.resultsFolder)?.people.rows ?? []);
+  for (const line of [...notes, ...known.notes, ...unlisted(strangers)]) {
+    process.stdout.write(`${line}\n`);
+  }
+  const out = options.out ??
+    (path.relative(process.cwd(), path.join(course.folder, 'exam')) || '.');
+  // A second run can only add sheets, so it may take the exam's secret without being asked.
+  const secret = readKeptExam(out)?.secret;
+  await makeSheets(
+    {named: download, submissions}, out, {...options, ...secret === undefined ? {} : {secret}});
+}
