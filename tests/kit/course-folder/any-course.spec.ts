@@ -1,0 +1,230 @@
+/**
+ * Draws whole terms. After each command, the gradebook must equal the model's, and each grade that
+ * moved must have been printed. TERMS=500 draws more terms, and TERM_SEED=2 draws others.
+ *
+ * Read next: term-model.ts.
+ */
+import {expect} from 'chai';
+import fc from 'fast-check';
+import fs from 'node:fs';
+import sinon from 'sinon';
+import {adjustPoints, extendDueDate} from '../../../harness/instructor/course-adjust';
+import {mergeIntoCourse} from '../../../harness/instructor/course-grade';
+import {forgetInCourse, undoInCourse} from '../../../harness/instructor/course-undo';
+import {TermModel} from './term-model';
+import type {ModelAct, Submitted} from './term-model';
+import {
+  dueOn, emailOf, handedInOn, idOf, LABS, NAMES, printedBy, TrialCourse,
+} from './trial-course';
+
+const TERMS = Number(process.env['TERMS'] ?? 6);
+const SEED = Number(process.env['TERM_SEED'] ?? 36);
+
+type Grading = Extract<ModelAct, {type: 'grade'}>;
+
+class Term {
+  readonly trial = new TrialCourse();
+  readonly model = new TermModel();
+  /** The right grading, by the step in which it was made with a wrong roster. */
+  readonly corrections = new Map<readonly ModelAct[], Grading>();
+  private readonly downloads = new Map<number, number>();
+  private reported = new Map<string, number | undefined>();
+
+  /** Downloads of different labs get the same versions, so some of them have the same bytes. */
+  download(lab: number, submitted: readonly Submitted[]): Grading {
+    const version = (this.downloads.get(lab) ?? 0) + 1;
+    this.downloads.set(lab, version);
+    const download = `lab-${lab}-${version}`;
+    for (const {name, points, day} of submitted) {
+      const own = name.startsWith('team') ? '' : download;
+      this.trial.handIn(`${download}/${name}`, points, {day, version: `${version} ${own}`});
+    }
+    return {type: 'grade', lab, download, submitted};
+  }
+
+  grade({lab, download, submitted}: Grading, shard?: string): Promise<string> {
+    const roster = this.trial.write('roster.csv', ['file,id,submitted_at', ...submitted.flatMap(
+      ({name, members, day}) => members.map(who => `${name},${idOf(who)},${handedInOn(day)}`)),
+    ].join('\n'));
+    return this.trial.grade(lab, download, {roster, ...shard === undefined ? {} : {shard}});
+  }
+
+  /** @param graded its first grades are in a table, and not in the list of changes. */
+  check(printed: string, graded?: Grading): void {
+    const {model, reported} = this;
+    const cells = model.students.flatMap(who =>
+      LABS.map(lab => ({who, lab, key: `${who} ${lab}`, now: model.points(who, lab)})));
+    expect(this.trial.gradebook()).to.deep.equal(Object.fromEntries(model.students.map(who => {
+      const labs = cells.filter(cell => cell.who === who).map(({now}) => now);
+      const total = labs.reduce((sum, one) => (one === undefined ? sum : (sum ?? 0) + one));
+      return [idOf(who), [...labs, total].join()];
+    })));
+    for (const {who, lab, key, now} of cells) {
+      const before = reported.get(key);
+      const isInTable = before === undefined && lab === graded?.lab;
+      const start = `${NAMES[who]} (${idOf(who)})  lab ${lab}: `;
+      if (before === now) expect(printed).to.not.include(start);
+      else if (!isInTable) {
+        expect(printed).to.include(`${start}${before ?? 'none'} -> ${now ?? 'none'}`);
+      }
+      if (before !== now && graded !== undefined && lab !== graded.lab) {
+        expect(printed).to.not.include('Nobody else');
+      }
+    }
+    this.reported = new Map(cells.map(({key, now}) => [key, now]));
+  }
+}
+
+type TermCommand = fc.AsyncCommand<Term, undefined>;
+
+/** @param run is skipped if `isPossible` says no. */
+function command<Drawn>(
+  name: string, drawn: fc.Arbitrary<Drawn>, run: (term: Term, drawn: Drawn) => Promise<void>,
+  isPossible: (term: Readonly<Term>, drawn: Drawn) => boolean = () => true,
+): fc.Arbitrary<TermCommand> {
+  return drawn.map(value => ({
+    check: term => isPossible(term, value), run: term => run(term, value),
+    toString: () => `${name} ${JSON.stringify(value)}`,
+  }));
+}
+
+const upTo = (max: number, min = 0): fc.Arbitrary<number> => fc.integer({min, max});
+const lab = fc.constantFrom(...LABS);
+const work = fc.record({points: upTo(9, 6), day: upTo(3)});
+const personal = fc.record({lab, who: upTo(4), amount: upTo(3), work});
+/** Each student joins one of three teams, or hands in nothing. */
+const teams = fc.record({
+  lab, joined: fc.array(upTo(3), {minLength: 5, maxLength: 5}), works: fc.tuple(work, work, work),
+});
+
+type Teams = typeof teams extends fc.Arbitrary<infer Value> ? Value : never;
+
+function submittedBy({model}: Readonly<Term>, {joined, works}: Teams): readonly Submitted[] {
+  return works.map((one, n) => (
+    {...one, name: `team${n}`, members: model.students.filter(who => joined[who] === n)}))
+    .filter(({members}) => members.length > 0);
+}
+
+const hasTeams = (term: Readonly<Term>, drawn: Teams): boolean =>
+  submittedBy(term, drawn).length > 0;
+const isInClass = ({model}: Readonly<Term>, {who}: {readonly who: number}): boolean =>
+  model.students.includes(who);
+
+/** A correction is possible while the wrong grading is the newest of its lab. */
+function openCorrection({model, corrections}: Readonly<Term>): Grading | undefined {
+  const step = model.steps.findLast(acts => acts.some(({type}) => type === 'grade'));
+  return step === undefined ? undefined : corrections.get(step);
+}
+
+const GRADINGS = [
+  command('download', teams, async (term, drawn) => {
+    const grading = term.download(drawn.lab, submittedBy(term, drawn));
+    term.model.steps.push([grading]);
+    term.check(await term.grade(grading), grading);
+  }, hasTeams),
+
+  command('wrong roster', teams, async (term, drawn) => {
+    const right = term.download(drawn.lab, submittedBy(term, drawn));
+    const wrong = {...right, submitted: right.submitted.map((one, n, all) =>
+      ({...one, day: (one.day + 2) % 4, members: all.at(n - 1)!.members}))};
+    term.model.steps.push([wrong]);
+    term.corrections.set(term.model.steps.at(-1)!, right);
+    term.check(await term.grade(wrong), wrong);
+  }, hasTeams),
+
+  command('right roster', fc.constant(''), async term => {
+    const right = openCorrection(term)!;
+    term.model.steps.push([right]);
+    term.check(await term.grade(right), right);
+  }, term => openCorrection(term) !== undefined),
+
+  command('latecomer', personal, async (term, {lab: number, who, amount, work: own}) => {
+    const name = amount % 2 === 0 ? idOf(who) : emailOf(who);
+    const grading = term.download(number, [{...own, name, members: [who]}]);
+    term.model.steps.push([grading]);
+    term.check(await term.trial.grade(number, `${grading.download}/${name}`), grading);
+  }, isInClass),
+
+  command('shards', teams, async (term, drawn) => {
+    const grading = term.download(drawn.lab, submittedBy(term, drawn));
+    for (const shard of ['2/2', '1/2']) await term.grade(grading, shard);
+    term.model.steps.push([grading]);
+    term.check(await printedBy(() => mergeIntoCourse(term.trial.open(), [])), grading);
+  }, hasTeams),
+
+  command('assistant', teams, async (term, drawn) => {
+    const {trial} = term;
+    const grading = term.download(drawn.lab, submittedBy(term, drawn));
+    const [home, copy] = [trial.folder, trial.at(`copy-${grading.download}`)];
+    fs.cpSync(home, trial.folder = copy, {recursive: true});
+    await term.grade(grading);
+    const who = term.model.students[0]!;
+    await printedBy(() => adjustPoints(trial.open(),
+      {student: idOf(who), part: String(drawn.lab), points: '+1', reason: 'a good question'}));
+    trial.folder = home;
+    term.model.steps.push([grading, {type: 'adjust', lab: drawn.lab, who, points: 1}]);
+    term.check(await printedBy(() => mergeIntoCourse(trial.open(), [copy])), grading);
+  }, hasTeams),
+];
+
+const CORRECTIONS = [
+  command('adjust', personal, async (term, {lab: number, who, amount}) => {
+    const points = [-9, -1, 1, 2][amount]!;
+    term.model.steps.push([{type: 'adjust', lab: number, who, points}]);
+    term.check(await printedBy(() => adjustPoints(term.trial.open(), {
+      student: NAMES[who]!, part: String(number), points: `${points > 0 ? '+' : ''}${points}`,
+      reason: 'oral check',
+    })));
+  }, isInClass),
+
+  command('extend', personal, async (term, {lab: number, who, amount: days}) => {
+    term.model.steps.push([{type: 'extend', lab: number, who, days}]);
+    term.check(await printedBy(() => extendDueDate(term.trial.open(),
+      {student: emailOf(who), lab: String(number), time: `${days}d`})));
+  }, isInClass),
+
+  // No command runs here. The next one must use the edited file, and print what it moves.
+  command('release with a new date', personal, async ({model, trial}, {lab: number, amount}) => {
+    model.dueDays[number] = amount;
+    trial.edit({labs: Object.fromEntries(LABS.map(one =>
+      [one, {points: 10, due: dueOn(model.dueDays[one]!)}]))});
+  }),
+
+  command('undo', fc.constant(''), async term => {
+    term.model.steps.pop();
+    term.check(await printedBy(() => undoInCourse(term.trial.open())));
+  }, ({model}) => model.steps.length > 0),
+
+  command('forget', personal, async (term, {who}) => {
+    term.model.forget(who);
+    const printed = await printedBy(() => forgetInCourse(term.trial.open(), idOf(who)));
+    term.check(printed);
+    expect(printed).to.include('Nobody else\'s points moved').and.not.include('still mention');
+    for (const word of [idOf(who), emailOf(who), NAMES[who]!]) {
+      expect(term.trial.read('results/journal.jsonl')).to.not.include(word);
+    }
+  }, (term, drawn) => isInClass(term, drawn) && term.model.students.length > 2),
+];
+
+describe('any term of a course', () => {
+  afterEach(() => sinon.restore());
+
+  it('has the grades of the model after each command, and prints each that moved', async () => {
+    // Each look at the clock is a second later, so that no two lines have the same time.
+    const clock = sinon.useFakeTimers({now: Date.parse('2021-01-01'), toFake: ['Date']});
+    const {toISOString} = Date.prototype;
+    sinon.stub(Date.prototype, 'toISOString').callsFake(function tick(this: Date) {
+      clock.setSystemTime(clock.now + 1_000);
+      return toISOString.call(this);
+    });
+    const commands = fc.commands([...GRADINGS, ...CORRECTIONS], {maxCommands: 25, size: 'max'});
+    await fc.assert(fc.asyncProperty(commands, async drawn => {
+      const term = new Term();
+      try {
+        await fc.asyncModelRun(() => ({model: term, real: undefined}), drawn);
+      } finally {
+        term.trial.remove();
+      }
+    }), {seed: SEED, numRuns: TERMS, includeErrorInReport: true});
+  }).timeout(TERMS * 20_000);
+});

@@ -1,0 +1,189 @@
+/** The commands of a course, one case at a time. any-course.spec.ts draws whole terms. */
+import {expect} from 'chai';
+import {strToU8, unzipSync, zipSync} from 'fflate';
+import {spawnSync} from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import {journalFile} from '../../../harness/grade/run/journal';
+import {historyIn} from '../../../harness/grade/run/undo';
+import {adjustPoints, extendDueDate} from '../../../harness/instructor/course-adjust';
+import {mergeIntoCourse, reportCourse} from '../../../harness/instructor/course-grade';
+import {askAboutCourse} from '../../../harness/instructor/course-new';
+import {statusLines} from '../../../harness/instructor/course-status';
+import {forgetInCourse, undoInCourse} from '../../../harness/instructor/course-undo';
+import {printedBy, TrialCourse} from './trial-course';
+
+describe('a course', () => {
+  let trial: TrialCourse;
+  beforeEach(() => {
+    trial = new TrialCourse({columns: {design: {points: 5, title: 'Design document'}}});
+    trial.handIn('lab1/s100', 8);
+    trial.handIn('lab1/ben@school.example', 6, {day: 2});
+    trial.handIn('lab1/s102+s103', 7);
+  });
+  afterEach(() => trial.remove());
+
+  const adjust = (student: string, part: string, points?: string, reason = ''): Promise<string> =>
+    printedBy(() => adjustPoints(trial.open(), {student, part, points, reason}));
+  const undo = (number?: number): Promise<string> =>
+    printedBy(() => undoInCourse(trial.open(), number));
+  const refusal = (command: Promise<string>): Promise<string> =>
+    command.then(() => 'not refused', (error: Error) => `${error.name}: ${error.message}`);
+  const zipOf = (files: Readonly<Record<string, string>>): Uint8Array => zipSync(Object.fromEntries(
+    Object.entries(files).map(([name, text]) => [name, strToU8(text)])), {mtime: '2020-11-01'});
+
+  it('finds students by id, e-mail and group, and ends with one line', async () => {
+    expect((await trial.grade(1, 'lab1')).trim().split('\n').at(-1)).to.match(
+      /^Lab 1: 4 graded, 1 handed in nothing\. Nobody else's points moved\. Upload .*canvas\.csv$/);
+    expect(trial.gradebook()).to.deep.equal(
+      {s100: '8,,,8', s101: '4,,,4', s102: '7,,,7', s103: '7,,,7', s104: ',,,'});
+  });
+
+  it('grades a zip, lists matches by name, and unpacks nothing outside', async () => {
+    trial.write('lab2.zip', zipOf({
+      'export/Eve Stone_501_assignsubmission_file/log.ts': '// 9',
+      'export/Nina New_502_assignsubmission_file/log.ts': '// 5', '../escaped.ts': '',
+    }));
+    expect(await trial.grade(2, 'lab2.zip')).to.include('unusable names: ../escaped.ts')
+      .and.match(/name alone.*\n {2}Eve Stone_501_assignsubmission_file: Eve Stone \(s104\)/)
+      .and.include('not in students.csv: Nina New');
+    expect(trial.gradebook()['s104']).to.equal(',9,,9');
+    trial.write('broken.zip', 'no zip');
+    expect(await refusal(trial.grade(2, 'broken.zip'))).to.match(/^WrongUse: cannot unpack/);
+  });
+
+  it('stops before it writes if a roster contradicts the class list', async () => {
+    const roster = trial.write('roster.csv', 'file,id,email\ns100,s100,ben@school.example\n');
+    expect(await refusal(trial.grade(1, 'lab1', {roster})))
+      .to.match(/contradicts .* s100 is both Ben Moog \(s101\) and Ada Lovelace \(s100\)/);
+    expect(fs.readdirSync(path.join(trial.folder, 'results'))).to.deep.equal([]);
+  });
+
+  it('shows the reason for points by hand to that student alone', async () => {
+    await trial.grade(1, 'lab1');
+    await adjust('cleo', '1', '+2', 'oral <check>');
+    await adjust('cleo', 'design', '3');
+    await adjust(trial.write('design.csv', 'id;points;reason\ns102;4,5;clear\ns104;2;\n'), 'design');
+    expect(trial.gradebook()).to.include({s102: '9,,,13.5', s103: '7,,,7', s104: ',,,2'});
+    const pages = fs.readdirSync(path.join(trial.folder, 'results/feedback'))
+      .map(name => trial.read(`results/feedback/${name}`)).filter(page => page.includes('oral'));
+    expect(pages).to.have.length(1);
+    expect(pages[0]).to.include('Lab 1: +2 from the instructor (oral &lt;check&gt;)')
+      .and.include('Design document').and.include('Cleo Ash');
+  });
+
+  for (const [words, said] of [
+    [['zed', '1', '+1', 'why'], 'no student is called "zed"'],
+    [['ada', '1', '2', 'why'], 'written as +2'], [['ada', '1', '+2'], 'give a reason'],
+    [['ada', '1', '+20', 'why'], 'more than the 10'], [['ada', 'essay', '2'], 'nor a column'],
+  ] as const) {
+    it(`refuses adjust ${words.join(' ')}`, async () => {
+      expect(await refusal(adjust(words[0], words[1], words[2], words[3])))
+        .to.match(/^WrongUse/).and.include(said);
+    });
+  }
+
+  it('extends by hours or to a date, and uses a hold from the edited file', async () => {
+    await trial.grade(1, 'lab1');
+    for (const [time, cells] of [['23h', '5,,,5'], ['2020-11-12', '6,,,6'], ['0d', '4,,,4']]) {
+      await printedBy(() => extendDueDate(trial.open(), {student: 'ben', lab: '1', time: time!}));
+      expect(trial.gradebook()['s101'], time).to.equal(cells);
+    }
+    trial.edit({students: {s101: {held: 'ask him'}}});
+    expect(statusLines(trial.open()).join('\n')).to.include('older than your edits')
+      .and.match(/^1 log +10 +- +10 Nov 2020.* 4 +1 +1$/m);
+    expect(await adjust('ada', '1', '+1', 'why')).to.include('Held back now: Ben Moog');
+    expect(trial.gradebook()['s101']).to.equal(',,,');
+  });
+
+  it('drops a student whose line is deleted, and gives the points back with it', async () => {
+    await trial.grade(1, 'lab1');
+    const list = trial.read('students.csv');
+    trial.write('course/students.csv', list.replace(/Ada.*\r\n/, ''));
+    expect(await printedBy(() => reportCourse(trial.open())))
+      .to.include('No longer in the class: Ada').and.include('lab 1: 8 -> none');
+    trial.write('course/students.csv', list.replace('s100', 's999'));
+    await printedBy(() => reportCourse(trial.open()));
+    expect(trial.gradebook()['s999'], 'also under a corrected id').to.equal('8,,,8');
+  });
+
+  it('undoes an act by its number, but no grading that a later one builds on', async () => {
+    await trial.grade(1, 'lab1');
+    await trial.grade(1, 'lab1');
+    await adjust('ada', '1', '+1', 'why');
+    await trial.grade(1, path.relative(trial.root, trial.handIn('s104', 9)));
+    expect(historyIn(journalFile(trial.open().resultsFolder)).map(({act}) => act.type))
+      .to.deep.equal(['grade', 'adjust', 'grade']);
+    expect(await refusal(undo(1))).to.include('undo act 3 first');
+    await undo(2);
+    expect(trial.gradebook()).to.include({s100: '8,,,8', s104: '9,,,9'});
+    await undo(4);
+    expect(trial.gradebook()['s100']).to.equal('9,,,9');
+  });
+
+  it('lets no copy bring back an undone act, and merges nothing of too few shards', async () => {
+    await trial.grade(1, 'lab1');
+    await adjust('ada', '1', '+1', 'why');
+    fs.cpSync(trial.folder, trial.at('copy'), {recursive: true});
+    await undo();
+    await printedBy(() => mergeIntoCourse(trial.open(), [trial.at('copy')]));
+    await trial.grade(2, 'lab1', {shard: '1/2'});
+    expect(await printedBy(() => expect(mergeIntoCourse(trial.open(), [])).to.equal(1)))
+      .to.include('Missing shards: 2 of 2');
+    expect(trial.gradebook()['s100']).to.equal('8,,,8');
+  });
+
+  it('forgets a student in lists, settings and downloads, and names what is left', async () => {
+    trial.edit({students: {'cleo@school.example': {labs: {1: {extraDays: 1}}}}});
+    trial.handIn('course/lab2/s102', 5);
+    trial.handIn('course/lab2/s100', 5);
+    trial.write('course/lab2.zip', zipOf({'s102/log.ts': '// 5', 's100/log.ts': '// 5'}));
+    trial.write('course/notes.txt', 'Talk to Cleo Ash.');
+    await trial.grade(1, 'lab1');
+    await trial.grade(2, 'course/lab2');
+    await adjust('dan', '1', '-1', 'copied from Cleo Ash');
+    const {s102: _cleo, ...others} = trial.gradebook();
+    expect(await printedBy(async () =>
+      expect(await forgetInCourse(trial.open(), 'cleo')).to.equal(1))).to.match(/hand:\n {2}notes.txt\n$/);
+    expect(trial.gradebook()).to.deep.equal(others);
+    const files = fs.readdirSync(trial.folder, {recursive: true, encoding: 'utf8'})
+      .filter(name => fs.statSync(path.join(trial.folder, name)).isFile());
+    expect(files.filter(name => /s102|cleo/i.test(name + trial.read(name))))
+      .to.deep.equal(['notes.txt']);
+    expect(unzipSync(fs.readFileSync(trial.at('course/lab2.zip')))).to.have.keys('s100/log.ts');
+    expect(await refusal(undo())).to.include('forget cannot be undone');
+  });
+
+  it('forgets nobody if a partner\'s grade would change', async () => {
+    trial.edit({students: {s102: {override: {points: 1, why: 'the group copied'}}}});
+    await trial.grade(1, 'lab1');
+    const journal = trial.read('results/journal.jsonl');
+    expect(await refusal(printedBy(() => forgetInCourse(trial.open(), 's102'))))
+      .to.include('would change the grade of Dan Roe');
+    expect(trial.read('results/journal.jsonl')).to.equal(journal);
+  });
+
+  it('can be moved, and its launcher still finds the kit', async () => {
+    await trial.grade(1, 'lab1');
+    expect(trial.read('results/journal.jsonl')).to.not.include(path.basename(trial.root));
+    fs.mkdirSync(trial.at('deeper'));
+    fs.renameSync(trial.folder, trial.folder = trial.at('deeper/moved'));
+    const {bin} = JSON.parse(trial.read('package.json')) as {bin: {flotilla: string}};
+    const {stdout, stderr} = spawnSync(process.execPath,
+      [bin.flotilla, 'course', 'adjust', 'ada', '1', '-0.5', 'no', 'tests'],
+      {cwd: trial.folder, encoding: 'utf8'});
+    expect(stdout + stderr).to.include('by -0.5: no tests. Nobody else\'s points moved.');
+    expect(trial.gradebook()['s100']).to.equal('7.5,,,7.5');
+  });
+
+  it('asks again after a wrong answer, and not for what a flag says', async () => {
+    const typed = ['Berlin', 'Europe/Berlin', 'Canvas', ''];
+    const asked: string[] = [];
+    const answers = await askAboutCourse({name: 'Raft'}, async question => {
+      asked.push(question);
+      return typed.shift()!;
+    });
+    expect(answers).to.deep.equal({name: 'Raft', zone: 'Europe/Berlin', platform: 'canvas'});
+    expect(asked[1]).to.match(/^"Berlin" is no time zone/);
+  });
+});

@@ -1,0 +1,74 @@
+/**
+ * The grades of a term by the rules of docs/course.md, in a few lines of arithmetic.
+ *
+ * It imports nothing of the kit, so it cannot repeat one of its mistakes. Students are numbers, and
+ * times are days. Each lab is worth 10 points, and each late day costs one.
+ */
+
+export interface Submitted {
+  readonly name: string;
+  readonly members: readonly number[];
+  readonly points: number;
+  readonly day: number;
+}
+
+export type ModelAct =
+  /** Gradings with the same `download` are about the same files. */
+  | {
+    readonly type: 'grade'; readonly lab: number; readonly download: string;
+    readonly submitted: readonly Submitted[];
+  }
+  | {readonly type: 'adjust'; readonly lab: number; readonly who: number; readonly points: number}
+  | {readonly type: 'extend'; readonly lab: number; readonly who: number; readonly days: number};
+
+export class TermModel {
+  students = [0, 1, 2, 3, 4];
+  readonly dueDays: Record<number, number> = {1: 0, 2: 0, 3: 0};
+  /** Each step is undone as a whole. A merge may have several acts. */
+  readonly steps: (readonly ModelAct[])[] = [];
+  /** The acts before the last forget. */
+  private settled: readonly ModelAct[] = [];
+  private readonly keptDays = new Map<string, number>();
+
+  points(who: number, lab: number): number | undefined {
+    const own = this.handedIn(who, lab);
+    const byHand = this.acts(lab).flatMap(act =>
+      (act.type === 'adjust' && act.who === who ? [act.points] : []));
+    if (own.length + byHand.length === 0) return undefined;
+    const due = this.dueDay(who, lab);
+    const inTime = own.findLast(({day}) => day <= due)?.points ?? 0;
+    const late = own.filter(({day}) => day > due).map(({points, day}) => points - (day - due));
+    return Math.max(0, byHand.reduce((sum, one) => sum + one, Math.max(inTime, ...late)));
+  }
+
+  forget(who: number): void {
+    const dates = (): readonly (readonly [string, number])[] => this.students.flatMap(other =>
+      [1, 2, 3].filter(lab => this.handedIn(other, lab).length > 0)
+        .map(lab => [`${other} ${lab}`, this.dueDay(other, lab)] as const));
+    this.students = this.students.filter(other => other !== who);
+    const before = new Map(dates());
+    this.settled = [...this.settled, ...this.steps.splice(0).flat()]
+      .filter(act => act.type === 'grade' || act.who !== who);
+    for (const [key, day] of dates()) {
+      if (before.get(key) !== day) this.keptDays.set(key, before.get(key)!);
+    }
+  }
+
+  private acts(lab: number): readonly ModelAct[] {
+    return [...this.settled, ...this.steps.flat()].filter(act => act.lab === lab);
+  }
+
+  private handedIn(who: number, lab: number): readonly Submitted[] {
+    const downloads = new Map(this.acts(lab).flatMap(act =>
+      (act.type === 'grade' ? [[act.download, act.submitted] as const] : [])));
+    return [...downloads.values()].flat().filter(({members}) => members.includes(who));
+  }
+
+  private dueDay(who: number, lab: number): number {
+    const extensions = new Map(this.acts(lab).flatMap(act =>
+      (act.type === 'extend' ? [[act.who, act.days] as const] : [])));
+    const group = [who, ...this.handedIn(who, lab).flatMap(({members}) => members)];
+    return Math.max(this.keptDays.get(`${who} ${lab}`) ?? 0,
+      ...group.map(member => this.dueDays[lab]! + (extensions.get(member) ?? 0)));
+  }
+}

@@ -1,0 +1,135 @@
+/**
+ * A course in a temporary folder, whose commands run in this process with a fake worker.
+ *
+ * Intake, lists, the journal and the reports are the product's. The worker runs no code: it reads
+ * the points of a submission from its first line.
+ */
+import {parse} from 'csv-parse/sync';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import sinon from 'sinon';
+import {openCourse} from '../../../harness/course-folder/course';
+import type {CourseFolder} from '../../../harness/course-folder/course';
+import {writeNewCourse} from '../../../harness/course-folder/new-course';
+import {labFilesOf} from '../../../harness/grade/engine/lab-files';
+import {take} from '../../../harness/grade/intake/submission';
+import {runDigestOf} from '../../../harness/grade/policy';
+import {gradeClass} from '../../../harness/grade/run/grade-class';
+import type {ClassOptions, GradedClass} from '../../../harness/grade/run/grade-class';
+import {keyOf} from '../../../harness/grade/run/known';
+import {gradeCourse} from '../../../harness/instructor/course-grade';
+import type {GradeRequest} from '../../../harness/instructor/course-grade';
+import type {Setup} from '../../../harness/instructor/grade-setup';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {foundLab, foundLine} from '../grade/run/made-grades';
+
+export const NAMES = ['Ada Lovelace', 'Ben Moog', 'Cleo Ash', 'Dan Roe', 'Eve Stone'] as const;
+export const LABS = [1, 2, 3] as const;
+
+export const idOf = (student: number): string => `s10${student}`;
+export const emailOf = (student: number): string =>
+  `${NAMES[student]!.split(' ')[0]!.toLowerCase()}@school.example`;
+/** Labs are due at noon of day 0, and students hand in at eleven. */
+export const dueOn = (day: number): string => `2020-11-${10 + day}T12:00:00+01:00`;
+export const handedInOn = (day: number): string => `2020-11-${10 + day}T11:00:00+01:00`;
+
+const GRADER: NonNullable<ClassOptions['grader']> = {
+  sandbox: {tier: 1, name: 'fake', isSecure: true},
+  pool: {
+    prepare: () => undefined, stop: () => undefined,
+    async run(tasks, {labs, policy, kitDigest}, onAnswer) {
+      for (const task of tasks) {
+        const taken = await take(task.submission);
+        const bytes = {digest: taken.digest, labFiles: labFilesOf(taken)};
+        const key = keyOf(taken.digest, {kitDigest, runDigest: runDigestOf(policy), tier: 1});
+        const [, points = 0] = /^\/\/ (\d+)/.exec(String([...taken.texts.values()][0])) ?? [];
+        const {found} =
+          foundLine('', labs.map(lab => foundLab(lab, Number(points))), {found: bytes});
+        onAnswer(task,
+          task.keysDone.includes(key) ? {kind: 'known', ...bytes} : {kind: 'graded', found, key});
+      }
+    },
+  },
+};
+
+export function gradeWithFake({submissions, run}: Setup): Promise<GradedClass> {
+  return gradeClass(submissions, {...run, grader: GRADER, kitDigest: 'code 1'});
+}
+
+/** Runs a command, and returns what it has printed. */
+export async function printedBy(command: () => unknown): Promise<string> {
+  const write = sinon.stub(process.stdout, 'write').returns(true);
+  try {
+    await command();
+    return write.args.map(([text]) => String(text)).join('');
+  } finally {
+    write.restore();
+  }
+}
+
+export class TrialCourse {
+  readonly root = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-trial-'));
+  folder = path.join(this.root, 'course');
+
+  /** Its class list is a gradebook of Canvas, so its grades can be read from canvas.csv. */
+  constructor(settings: object = {}) {
+    const {studentsFile} = writeNewCourse(this.folder, {
+      timeZone: 'Europe/Berlin', late: {penaltyPerDay: 0.1},
+      labs: Object.fromEntries(LABS.map(lab => [lab, {points: 10, due: dueOn(0)}])),
+      gradebook: {columns: {total: 'Raft'}}, ...settings,
+    });
+    fs.writeFileSync(studentsFile, [
+      'Student,ID,SIS User ID,SIS Login ID,Section,Lab 1 (91),Lab 2 (92),Lab 3 (93),Raft',
+      '    Points Possible,,,,,10,10,10,30',
+      ...NAMES.map((name, n) => `${name},${4100 + n},${idOf(n)},${emailOf(n)},Raft,,,,`), '',
+    ].join('\r\n'));
+  }
+
+  open(): CourseFolder {
+    return openCourse({course: this.folder});
+  }
+
+  at(name: string): string {
+    return path.join(this.root, name);
+  }
+
+  write(name: string, text: string | Uint8Array): string {
+    fs.mkdirSync(path.dirname(this.at(name)), {recursive: true});
+    fs.writeFileSync(this.at(name), text);
+    return this.at(name);
+  }
+
+  read(name: string): string {
+    return fs.readFileSync(path.join(this.folder, name), 'utf8');
+  }
+
+  edit(settings: object): void {
+    const all = {...JSON.parse(this.read('course.json')) as object, ...settings};
+    fs.writeFileSync(path.join(this.folder, 'course.json'), JSON.stringify(all));
+  }
+
+  /** Writes a submission that earns these points in any lab. */
+  handIn(folder: string, points: number, {day = 0, version = ''} = {}): string {
+    const written = new Date(handedInOn(day));
+    for (const file of ['log.ts', 'framing.ts', 'replication.ts']) {
+      fs.utimesSync(this.write(`${folder}/${file}`, `// ${points} ${version}\n`), written, written);
+    }
+    return this.at(folder);
+  }
+
+  grade(lab: number, download: string, more: Partial<GradeRequest> = {}): Promise<string> {
+    const request = {labs: String(lab), download: this.at(download), ...more};
+    return printedBy(() => gradeCourse(this.open(), request, gradeWithFake));
+  }
+
+  /** The cells of labs 1 to 3 and the total, by the student's id: '8,,,8'. */
+  gradebook(): Readonly<Record<string, string>> {
+    const rows: readonly string[][] = parse(this.read('results/canvas.csv'));
+    return Object.fromEntries(rows.slice(2).map(row => [row[2], row.slice(5).join()]));
+  }
+
+  remove(): void {
+    removeFolder(this.root);
+  }
+}
