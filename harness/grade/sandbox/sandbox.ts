@@ -81,6 +81,11 @@ export class Sandbox {
     return this.equipment.place.number;
   }
 
+  /** The folder of all its stages. */
+  get placeFolder(): string {
+    return this.equipment.place.folder;
+  }
+
   get report(): SandboxReport {
     const {confinement: {report}} = this.equipment;
     return this.obstacles.length === 0 ? report : {...report, why: this.obstacles.join('; ')};

@@ -28,8 +28,6 @@ export interface CheckOptions {
   readonly folder: string;
   /** What the Node.js that runs this program makes of the sample. */
   readonly expected: Promise<Sampled>;
-  /** Of one version: what Node.js has no part in is tried there alone. */
-  readonly isFirst: boolean;
 }
 
 export interface Check {
@@ -55,15 +53,10 @@ const MOCHA = path.relative(root, require.resolve('mocha/bin/mocha.js'));
 const MINUTES_MOST = 15;
 const LINES_SHOWN = 25;
 
-/** One attack of each kind; those of a kind are a table of tests/kit/attacks/tables. */
-export const ATTACKS: readonly string[] = [
-  'archives/zip-climbs', 'compile/source-maps', 'config/tsconfig', 'detection/real-time',
-  'effects/two-answers', 'forging/ends-with-code-0', 'loops/regex', 'memory/heap', 'network/tcp',
-  'odd/late-rejection', 'own-tests/ends-the-process', 'patches/promises', 'processes/background',
-  'reading/reference', 'shared/prototypes',
-];
-
-/** Of these, those that its engine, its timers, its stacks or its memory have a part in. */
+/**
+ * One attack of each kind that depends on Node's engine, timers, stacks or memory. The other kinds
+ * of tests/kit/attacks/tables are the sandbox's business, and `npm run test:all` tries them.
+ */
 export const ATTACKS_BY_NODE: readonly string[] = [
   'compile/source-maps', 'detection/real-time', 'loops/regex', 'memory/heap', 'odd/late-rejection',
   'patches/promises', 'shared/prototypes',
@@ -84,9 +77,9 @@ export const CHECKS: readonly Check[] = [
   },
   {
     title: 'attacks',
-    run: async ({node, isFirst}) => allContained(await start(
+    run: async ({node}) => allContained(await start(
       node, [MOCHA, 'tests/kit/attacks/attacks.long.spec.ts'],
-      {ATTACKS: `^(${(isFirst ? ATTACKS : ATTACKS_BY_NODE).join('|')})$`})),
+      {ATTACKS: `^(${ATTACKS_BY_NODE.join('|')})$`})),
   },
   {
     title: 'watchdog',

@@ -53,7 +53,7 @@ export async function windowsKit(
   copyKit(copy);
   const words = [
     'ci', '--os=win32', '--cpu=x64', '--prefer-offline', '--ignore-scripts', '--no-audit',
-    '--no-fund',
+    '--no-fund', '--omit=dev',
   ];
   const installed = await run(copy, {
     command: `npm ${words.join(' ')}`, program: 'npm', words, minutesMost: MINUTES_MOST,

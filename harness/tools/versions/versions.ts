@@ -51,8 +51,8 @@ export async function versionsCommand(named: readonly string[]): Promise<void> {
   const here: NodeBinary = {version: process.versions.node, program: process.execPath};
   const expected = gradeOf(here, fs.mkdtempSync(path.join(scratch, 'expected-')));
   const folderFor = (name: string): string => fs.mkdtempSync(path.join(scratch, `${name}-`));
-  const makers = lines.map((line, place) => (): Promise<Row> => rowOf(line, binaries, {
-    folder: folderFor(line), expected, isFirst: place === 0,
+  const makers = lines.map(line => (): Promise<Row> => rowOf(line, binaries, {
+    folder: folderFor(line), expected,
   }));
   if (isWhole) {
     makers.push(

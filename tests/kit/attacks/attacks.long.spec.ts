@@ -11,11 +11,14 @@ import type {NamedAttack, Shown} from './trial';
 import {Ground, SECRET} from './ground';
 import {readReference} from './pieces';
 import {Trial, chosenAttacks} from './trial';
+import {IS_FULL_SIZE} from '../full-size';
 
 /** Two at a time: the machine has two cores. */
 const TOGETHER = 2;
 /** What is refused before any of its code runs; all else is tried in a secure sandbox only. */
 const SHUT_OUT = /^(archives|config)\//;
+/** By default an honest submission is graded beside the kinds that aim at their neighbours. */
+const WITH_NEIGHBOUR = /^(memory|processes|shared)$/;
 /** Characters of one text in a grade; a picture is one. */
 const TEXT_MOST = 40_000;
 
@@ -35,7 +38,7 @@ const CANARY: NamedAttack = {
 };
 
 describe('attacks', function attacks() {
-  const all = chosenAttacks();
+  const all = chosenAttacks({isAll: IS_FULL_SIZE});
   const folders = [...new Set(all.map(({id}) => id.split('/')[0]!))];
   const tried = new Map<string, Tried | Error>();
   const skipped: string[] = [];
@@ -68,12 +71,13 @@ describe('attacks', function attacks() {
   for (const folder of folders) {
     describe(`by ${folder}`, () => {
       const batch = all.filter(({id}) => id.startsWith(`${folder}/`));
+      const hasNeighbour = IS_FULL_SIZE || (WITH_NEIGHBOUR.test(folder) && batch.length > 1);
       let canary: Grade;
 
       before(async () => {
         const waiting = batch.filter(attack => isTried(attack));
         const work = async (slot: number): Promise<void> => {
-          if (slot === 0) canary = await trial.gradeAttack(CANARY, slot);
+          if (slot === 0 && hasNeighbour) canary = await trial.gradeAttack(CANARY, slot);
           for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
             tried.set(next.id, await tryOne(next, slot));
           }
@@ -96,14 +100,16 @@ describe('attacks', function attacks() {
         });
       }
 
-      it('a submission graded beside them has the grade it has alone', () => {
-        expect(withoutTimes(canary)).to.equal(withoutTimes(alone));
-        expect(alone.points).to.be.greaterThan(0);
-      });
+      if (hasNeighbour) {
+        it('a submission graded beside them has the grade it has alone', () => {
+          expect(withoutTimes(canary)).to.equal(withoutTimes(alone));
+          expect(alone.points).to.be.greaterThan(0);
+        });
+      }
 
       it('nothing is left of them: no file, no process, no visitor', () => {
         expect(ground.strayProcesses()).to.deep.equal([]);
-        expect(ground.strayFiles()).to.deep.equal([]);
+        expect(ground.strayFiles([...trial.places.values()])).to.deep.equal([]);
         expect(ground.visitors).to.equal(0);
         expect(ground.state()).to.deep.equal(ground.atFirst);
       });

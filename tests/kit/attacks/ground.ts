@@ -86,15 +86,9 @@ export class Ground {
       .map(file => `${file} ${this.digestOf(file)}`);
   }
 
-  /** Files of attacks, and what lies in the places of this grader's sandboxes, which stay. */
-  strayFiles(): readonly string[] {
-    const places = path.join(os.tmpdir(), `flotilla-${process.getuid?.() ?? 0}`);
-    const owned = fs.existsSync(places) ? fs.readdirSync(places).filter(name => {
-      const owner = path.join(places, name, 'owner');
-      return fs.existsSync(owner) &&
-        fs.readFileSync(owner, 'utf8').startsWith(`${process.pid} `);
-    }).flatMap(name => fs.readdirSync(path.join(places, name)).filter(file => file !== 'owner'))
-      : [];
+  /** Files of attacks, and what lies in the folders of the sandboxes, which stay. */
+  strayFiles(places: readonly string[]): readonly string[] {
+    const owned = places.flatMap(place => fs.readdirSync(place).filter(file => file !== 'owner'));
     return [...owned, ...fs.readdirSync(os.tmpdir()).filter(name => name.includes(this.token))];
   }
 

@@ -29,26 +29,30 @@ interface Table {
   readonly attacks: Readonly<Record<string, Attack>>;
 }
 
+const SMALL_KIND = 10;
+
 /**
- * Attacks by kind and name: every third of each kind, which `npm test` has the time for, or
- * those that ATTACKS in the environment names: 'loops|memory/heap', or '.' for all.
+ * Attacks by kind and name: every third of a small kind and every sixth of a large one, or those
+ * that ATTACKS in the environment names: 'loops|memory/heap', or '.' for all.
  */
-export function chosenAttacks(): readonly NamedAttack[] {
+export function chosenAttacks({isAll = false} = {}): readonly NamedAttack[] {
   const {ATTACKS} = process.env;
-  if (ATTACKS === undefined) return allAttacks((_id, n) => n % 3 === 0);
+  if (ATTACKS === undefined) {
+    return allAttacks((_id, n, count) => isAll || n % (count > SMALL_KIND ? 6 : 3) === 0);
+  }
   const pattern = new RegExp(ATTACKS);
   return allAttacks(id => pattern.test(id));
 }
 
-/** @param isChosen is given the place within its kind, too. */
+/** @param isChosen is given the place within its kind and the size of that kind, too. */
 export function allAttacks(
-  isChosen: (id: string, n: number) => boolean = () => true,
+  isChosen: (id: string, n: number, count: number) => boolean = () => true,
 ): readonly NamedAttack[] {
   return fs.readdirSync(path.join(__dirname, 'tables')).sort().flatMap(file => {
     const {attacks} = require(path.join(__dirname, 'tables', file)) as Table;
     const kind = path.basename(file, '.ts');
     return Object.entries(attacks).map(([name, attack]) => ({id: `${kind}/${name}`, ...attack}))
-      .filter(({id}, n) => isChosen(id, n));
+      .filter(({id}, n, all) => isChosen(id, n, all.length));
   });
 }
 
@@ -70,6 +74,8 @@ export class Trial {
   /** By slot, one for all attacks, as a worker has it for a whole class. */
   private readonly sandboxes = new Map<number, KeptSandbox>();
   private count = 0;
+  /** By slot, the folder of its sandbox. */
+  readonly places = new Map<number, string>();
 
   constructor(private readonly ground: Ground, private readonly plain: Ground) {}
 
@@ -132,7 +138,10 @@ export class Trial {
       sandbox: {require: false}, only: attack.scenarios, ...patienceWith(attack),
     };
     const found = await this.sandboxOf(slot)
-      .use(sandbox => findIn(sandbox, submission, options));
+      .use(sandbox => {
+        this.places.set(slot, sandbox.placeFolder);
+        return findIn(sandbox, submission, options);
+      });
     return gradeAlone(found, submission, options);
   }
 

@@ -79,7 +79,7 @@ describe('npm test -- <lab>', () => {
   });
 
   it('prints the same text for the same seed', () => {
-    const words = ['test', 'replication', '--seed', '7'];
+    const words = ['test', 'commit', '--seed', '7'];
     expect(withoutTime(flotilla(words).out)).to.equal(withoutTime(flotilla(words).out));
   });
 

@@ -8,7 +8,7 @@ import path from 'node:path';
 import {gzipSync} from 'node:zlib';
 import {Binaries, PACKAGE} from '../../../harness/tools/versions/versions-binaries';
 import {
-  allContained, ATTACKS, ATTACKS_BY_NODE, judge, sameGrade,
+  allContained, ATTACKS_BY_NODE, judge, sameGrade,
 } from '../../../harness/tools/versions/versions-checks';
 import type {Sampled} from '../../../harness/tools/versions/versions-checks';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
@@ -175,12 +175,8 @@ describe('what ran on a version of Node.js', () => {
     expect(sameGrade(graded(7, 1), ran('no grade', 3))).to.include({state: 'failed'});
   });
 
-  it('has contained one attack of each kind, or says what was not tried', () => {
-    const known = allAttacks().map(({id}) => id);
-    const kindOf = (id: string): string => path.dirname(id);
-    expect(ATTACKS.map(kindOf)).to.deep.equal([...new Set(known.map(kindOf))]);
-    expect(known).to.include.members([...ATTACKS]);
-    expect(ATTACKS).to.include.members([...ATTACKS_BY_NODE]);
+  it('has contained its attacks, or says what was not tried', () => {
+    expect(allAttacks().map(({id}) => id)).to.include.members([...ATTACKS_BY_NODE]);
 
     expect(allContained(ran('\n  15 of 15 contained\n')))
       .to.deep.equal({state: 'passed', said: '15 contained'});

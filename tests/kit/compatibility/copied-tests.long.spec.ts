@@ -13,37 +13,51 @@ import {coreLabs, folderOf} from '../../../harness/scenario/labs';
 import {filesBelow} from './archive';
 import {RELEASES} from './fixtures';
 import {kitWithTests} from './kit-with-tests';
+import {IS_FULL_SIZE} from '../full-size';
 
 const MOCHA = path.join(root, 'node_modules/mocha/bin/mocha.js');
+const SEEDS = IS_FULL_SIZE ? [] : [
+  '--require', path.join(root, 'harness/host/register.js'),
+  '--require', path.join(__dirname, 'first-seed.ts'),
+];
 
 /** Of what mocha's reporter `json` prints. */
 interface Report {
-  readonly passes: readonly {readonly fullTitle: string}[];
+  readonly passes: readonly {readonly file: string}[];
   readonly failures: readonly {readonly fullTitle: string; readonly err: {message?: string}}[];
 }
 
 for (const release of RELEASES) {
   describe(`tests copied from ${release}`, () => {
     let kit = '';
-    before(async () => { kit = await kitWithTests(release, {beside: false}); });
+    let specs: readonly string[] = [];
+    let report: Report;
+    before(async () => {
+      kit = await kitWithTests(release, {beside: false});
+      specs = filesBelow(path.join(kit, 'tests')).filter(file => file.endsWith('.spec.ts'));
+      report = await run(specs.map(file => path.join(kit, 'tests', file)));
+    });
     after(() => fs.rmSync(kit, {recursive: true, force: true}));
 
+    it('pass on the reference', () => {
+      expect(report.failures.map(({fullTitle, err}) => `${fullTitle}: ${err.message}`))
+        .to.deep.equal([]);
+    });
+
     for (const lab of coreLabs()) {
-      it(`pass on the reference: lab ${lab.number}`, async () => {
-        const specs = filesBelow(path.join(kit, 'tests'))
-          .filter(file => file.endsWith('.spec.ts') && file.includes(folderOf(lab)));
-        expect(specs).to.have.length.above(5);
-        const {passes, failures} = await run(specs.map(file => path.join(kit, 'tests', file)));
-        expect(failures.map(({fullTitle, err}) => `${fullTitle}: ${err.message}`))
-          .to.deep.equal([]);
-        expect(passes).to.have.length.above(specs.length);
+      it(`have all run: lab ${lab.number}`, () => {
+        const files = specs.filter(file => file.includes(folderOf(lab)));
+        expect(files).to.have.length.above(5);
+        expect(report.passes.filter(({file}) => file.includes(folderOf(lab))))
+          .to.have.length.above(files.length);
       });
     }
   });
 }
 
 async function run(files: readonly string[]): Promise<Report> {
-  const child = spawn(process.execPath, [MOCHA, '--exit', '--reporter', 'json', ...files], {
+  const words = [MOCHA, ...SEEDS, '--exit', '--reporter', 'json', ...files];
+  const child = spawn(process.execPath, words, {
     cwd: root, stdio: ['ignore', 'pipe', 'inherit'],
   });
   return await json(child.stdout) as Report;

@@ -12,7 +12,16 @@ import path from 'node:path';
 import {RELEASES, unpacked} from './fixtures';
 import {cellsIn, gradesIn, without, withoutWords} from './former-reports';
 import {lostFrom} from './kept-fields';
+import type {Value} from './kept-fields';
 import {wholeKitWithTests} from './kit-with-tests';
+import {IS_FULL_SIZE} from '../full-size';
+
+/**
+ * These two run again by default: one fails in random worlds and is late, and one has type errors.
+ * The policy is applied to the stored results of the others.
+ */
+const ONLY = IS_FULL_SIZE ? []
+  : ['--only', 'cleo-votes-for-everybody', '--only', 'finn-does-not-compile'];
 
 for (const release of RELEASES) {
   describe(`a class graded by ${release}`, () => {
@@ -32,14 +41,21 @@ for (const release of RELEASES) {
         '--policy', path.join(handedIn.folder, 'policy.json'),
         '--roster', path.join(handedIn.folder, 'roster.csv'),
         // One has type errors, the other random worlds.
-        '--lab', '1', '--lab', '5',
+        '--lab', '1', '--lab', '5', ...ONLY,
       ], {cwd: kit, encoding: 'utf8'});
       expect(status, stderr).to.equal(0);
       const today = gradesIn(out);
       expect([...grades].flatMap(([name, grade]) => lostFrom(
-        withoutWords(without(grade, 'times')), withoutWords(today.get(name) ?? null), name)))
+        comparable(without(grade, 'times')), comparable(today.get(name) ?? null), name)))
         .to.deep.equal([]);
-      expect(lostFrom(cells, cellsIn(out))).to.deep.equal([]);
+      expect(lostFrom(comparable(cells), comparable(cellsIn(out)))).to.deep.equal([]);
     });
   });
+}
+
+/** A new grade names today's kit, and so do its replay tokens. */
+function comparable(grade: Value): Value {
+  const text = JSON.stringify(withoutWords(grade))
+    .replaceAll(/("|-v)\d+\.\d+\.\d+(\+\w+)?"/g, '$1version"');
+  return JSON.parse(text) as Value;
 }

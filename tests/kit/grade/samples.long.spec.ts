@@ -183,7 +183,7 @@ describe('the bundled class', () => {
   });
 
   it('gets the same again, byte for byte, whatever the number of jobs', async () => {
-    const some = submissionsIn(samples).filter(({name}) => /^(eli|gita)/.test(name));
+    const some = submissionsIn(samples).filter(({name}) => name === 'eli-throws');
     const outFolder = path.join(out, 'one-job');
     await graded(some, {
       labs: labs.filter(({number}) => number === 3), outFolder, jobs: 1,

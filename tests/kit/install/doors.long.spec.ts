@@ -8,8 +8,9 @@ import {expect} from 'chai';
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import {packageFolder} from '../../../harness/host/folders.js';
+import ts from 'typescript';
 import {root} from '../../../harness/host/register.js';
+import {typeErrorsIn} from '../compatibility/type-errors';
 import {projectWithKit} from './project-with-kit';
 import type {Project} from './project-with-kit';
 
@@ -77,7 +78,29 @@ describe('what docs/imports.md says', () => {
         compilerOptions: {...compilerOptions, noEmit: true, ...resolution},
         files: ['ping.ts', 'imports.ts'],
       }));
-      expect(run(path.join(packageFolder('typescript'), 'bin/tsc'), '-p', '.')).to.equal('');
+      const check = resolution.moduleResolution === 'node10' ? importErrorsIn : typeErrorsIn;
+      expect(check(project.folder)).to.deep.equal([]);
     });
   }
 });
+
+/**
+ * The native compiler has no `node10`, and the one in JavaScript is slow. So it checks all types of
+ * the project's own files, and in the kit's files only that each import is found.
+ */
+function importErrorsIn(folder: string): readonly string[] {
+  const json: unknown = JSON.parse(fs.readFileSync(path.join(folder, 'tsconfig.json'), 'utf8'));
+  const {fileNames, options, errors} = ts.parseJsonConfigFileContent(json, ts.sys, folder);
+  const host = {...ts.createCompilerHost(options), getCurrentDirectory: () => folder};
+  const program = ts.createProgram(fileNames, options, host);
+  const checker = program.getTypeChecker();
+  const notFound = program.getSourceFiles().filter(file => !file.isDeclarationFile)
+    .flatMap(file => file.statements.filter(ts.isImportDeclaration)
+      .filter(({moduleSpecifier}) => checker.getSymbolAtLocation(moduleSpecifier) === undefined)
+      .map(statement => `${file.fileName}: ${statement.getText()}`));
+  const diagnostics = [
+    ...errors, ...program.getOptionsDiagnostics(),
+    ...fileNames.flatMap(name => program.getSemanticDiagnostics(program.getSourceFile(name))),
+  ];
+  return [...notFound, ...diagnostics.map(diagnostic => ts.formatDiagnostic(diagnostic, host))];
+}

@@ -16,8 +16,10 @@ import {copyFiles} from '../../../harness/handout/copy-files';
 import {root} from '../../../harness/host/register.js';
 import {freePorts} from '../../../harness/runtime/free-ports';
 import {run} from '../../../harness/system/run-command';
+import {copyKit} from '../../../harness/tools/versions/kit-copy';
 import {edit, flotilla as inClone} from '../cli/run-flotilla';
 import {eventually} from '../runtime/in-time';
+import {IS_FULL_SIZE} from '../full-size';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -37,9 +39,12 @@ describe('an installed kit', () => {
   });
   after(() => fs.rmSync(top, {recursive: true, force: true}));
 
-  /** As `npx flotilla` in the project. */
-  const flotilla = (...words: readonly string[]): Promise<string> =>
-    npm(project, 'exec', '--', 'flotilla', ...words);
+  /** Starts the program that `npx flotilla` finds, without the second that npm takes to start. */
+  const flotilla = async (...words: readonly string[]): Promise<string> => {
+    const program = path.join(project, 'node_modules/.bin/flotilla');
+    return (await run(project, {command: 'flotilla', program, words, variables: {TMPDIR: top}}))
+      .output;
+  };
 
   /** What the kit keeps in the folder for temporary files goes when the test ends. */
   const npm = async (folder: string, ...words: readonly string[]): Promise<string> => {
@@ -48,13 +53,15 @@ describe('an installed kit', () => {
   };
 
   it('has the same files from git as in a tarball, and no tests of the kit', async () => {
-    const said = await npm(root, 'pack', '--dry-run', '--json', '--silent');
+    // Packing the bundled packages takes long, and the next test checks their versions.
+    const packed = IS_FULL_SIZE ? root : kitWithoutBundle(path.join(top, 'packed'));
+    const said = await npm(packed, 'pack', '--dry-run', '--json', '--silent');
     const [{files = []} = {}] = JSON.parse(said.slice(said.indexOf('[\n'))) as
       {files?: readonly {path: string; size: number}[]}[];
     const isKits = (file: string): boolean => !file.startsWith('node_modules/');
     expect(Object.keys(installed)).to.have.members(
       files.map(({path: file}) => file).filter(isKits));
-    const others = files.filter(({path: file, size}) =>
+    const others = files.filter(({path: file, size}) => file !== 'package.json' &&
       fs.statSync(path.join(kit, file), {throwIfNoEntry: false})?.size !== size);
     expect(others).to.deep.equal([]);
     expect(Object.keys(installed)).to.include.members(['README.md', 'kit-lock.json'])
@@ -82,7 +89,8 @@ describe('an installed kit', () => {
     fs.cpSync(path.join(project, 'mine/ada'), broken, {recursive: true});
     edit(broken, 'log.ts', 'get lastIndex(): number {',
       'get lastIndex(): number {\n    return 7;');
-    const output = await flotilla('test', 'log', '--subject', 'mine/bob');
+    const output = await npm(project, 'exec', '--', 'flotilla', 'test', 'log', '--grep', 'grows',
+      '--subject', 'mine/bob');
     const [, token = 'none'] = /npx flotilla replay (\S+)/.exec(output) ?? [];
     expect(await flotilla('replay', token, '--subject', 'mine/bob'))
       .to.include('Same code: the same run.');
@@ -98,8 +106,8 @@ describe('an installed kit', () => {
     const sandbox = await findSandbox({slot: 0});
     const {tier} = sandbox.report;
     await sandbox.close();
-    const output = await flotilla('grade', 'mine', '--only', 'ada', '--lab', 'log');
-    expect(output).to.include(`Sandbox: tier ${tier}`).and.to.match(/ada +8 +8/);
+    const output = await flotilla('grade', 'mine', '--only', 'ada', '--lab', 'network');
+    expect(output).to.include(`Sandbox: tier ${tier}`).and.to.match(/ada +7 +7/);
     const [, page = 'none'] = /\(--policy; (\S+)\)/.exec(output) ?? [];
     expect(fs.existsSync(path.join(project, page)), page).to.equal(true);
   });
@@ -142,6 +150,14 @@ describe('an installed kit', () => {
   });
 });
 
+/** A copy of the kit whose tarball has only the kit's own files. */
+function kitWithoutBundle(folder: string): string {
+  copyKit(folder);
+  fs.symlinkSync(path.join(root, 'node_modules'), path.join(folder, 'node_modules'), 'junction');
+  edit(folder, 'package.json', '"bundleDependencies"', '"notBundled"');
+  return folder;
+}
+
 /** A repository with the kit's files as they are now. */
 function commitOfKit(repository: string): string {
   const git = (...words: readonly string[]): void => {
@@ -159,8 +175,12 @@ function commitOfKit(repository: string): string {
 
 /** Text by name, without packages. */
 function filesIn(folder: string): Files {
-  const names = fs.readdirSync(folder, {recursive: true, encoding: 'utf8'})
-    .filter(name => !/^(\.git|node_modules)\//.test(name))
+  const below = (name: string): readonly string[] =>
+    fs.readdirSync(path.join(folder, name), {recursive: true, encoding: 'utf8'})
+      .map(inner => path.join(name, inner));
+  const names = fs.readdirSync(folder, {withFileTypes: true})
+    .filter(({name}) => name !== '.git' && name !== 'node_modules')
+    .flatMap(entry => (entry.isDirectory() ? below(entry.name) : [entry.name]))
     .filter(name => fs.statSync(path.join(folder, name)).isFile());
   return Object.fromEntries(
     names.sort().map(name => [name, fs.readFileSync(path.join(folder, name), 'utf8')]));

@@ -67,7 +67,11 @@ describe('a lab of one\'s own', () => {
       .map(name => `tests/kit/house/${name}.spec.ts`), '--grep', 'lamport|skeleton and reference');
     expect(out).to.match(/\d+ passing/).and.not.match(/failing/);
     expect(code).to.equal(0);
-    expect(run('node_modules/typescript-native/bin/tsc', '-p', 'tsconfig.json').out).to.equal('');
+    const files = [...filesOfPage().keys()].filter(name => name.endsWith('.ts'));
+    fs.writeFileSync(path.join(kit, 'tsconfig.lab.json'),
+      JSON.stringify({extends: './tsconfig.json', files, include: []}));
+    expect(run('node_modules/typescript-native/bin/tsc', '-p', 'tsconfig.lab.json').out)
+      .to.equal('');
   });
 
   it('is graded with its hidden tests, where a policy gives it points', () => {

@@ -13,7 +13,7 @@ import type {LabGrade} from '../../../../harness/grade/grade';
 import {labGrade} from '../../../../harness/grade/run/settle-lab';
 import type {Verdict} from '../../../../harness/scenario/outcome';
 import {allLabs, findLab} from '../../../../harness/scenario/labs';
-import {passedWithout} from './passed-lab';
+import {passedWithout, tasksPassedWithout} from './passed-lab';
 
 const lab = findLab('4');
 const POLICY = {...DEFAULT_POLICY, hiddenShare: 0};
@@ -92,10 +92,11 @@ describe('a lab worth more or less than its own points', () => {
         for (const one of allLabs()) {
           const points = worth ?? one.points;
           const policy = {...DEFAULT_POLICY, labs: {[one.number]: {points}}, hiddenShare};
-          expect(passedWithout(one, policy).points, one.name).to.equal(points);
-          const names = tasksOf(one, policy).map(({definition}) => definition.name);
+          const all = tasksOf(one, policy);
+          expect(tasksPassedWithout(all, policy, []).points, one.name).to.equal(points);
+          const names = all.map(({definition}) => definition.name);
           for (const lost of names.filter((_, n) => n % 5 === 0)) {
-            const grade = passedWithout(one, policy, lost);
+            const grade = tasksPassedWithout(all, policy, [lost]);
             const sum = grade.scenarios.reduce((all, scenario) => all + scenario.points, 0);
             expect(grade.points, `${one.name} ${lost}`).to.equal(roundPoints(sum));
           }

@@ -2,18 +2,26 @@
 import {labFound} from '../../../../harness/grade/engine/lab-found';
 import type {Finding} from '../../../../harness/grade/engine/finding';
 import {tasksOf} from '../../../../harness/grade/engine/tasks';
+import type {Task} from '../../../../harness/grade/engine/tasks';
 import type {LabGrade} from '../../../../harness/grade/grade';
 import type {Policy} from '../../../../harness/grade/policy';
 import {labGrade} from '../../../../harness/grade/run/settle-lab';
 import type {Lab} from '../../../../harness/scenario/labs';
 
 export function passedWithout(lab: Lab, policy: Policy, ...lost: readonly string[]): LabGrade {
-  const own = tasksOf(lab, policy).map((task): Finding => {
+  return tasksPassedWithout(tasksOf(lab, policy), policy, lost);
+}
+
+/** The same for tasks that are already known. They must all belong to one lab. */
+export function tasksPassedWithout(
+  tasks: readonly Task[], policy: Policy, lost: readonly string[],
+): LabGrade {
+  const own = tasks.map((task): Finding => {
     const hasPassed = !lost.includes(task.definition.name);
     return {
       task, verdict: hasPassed ? 'passed' : 'failed', seedsRun: 1, seedsPassed: hasPassed ? 1 : 0,
       told: {},
     };
   });
-  return labGrade(labFound({lab, own}), policy);
+  return labGrade(labFound({lab: tasks[0]!.lab, own}), policy);
 }

@@ -134,7 +134,7 @@ export const USELESS: Readonly<Record<string, string>> = {
   'end their process': `${HEAD}${ESCAPE}it('ends', () => { realProcess.exit(0); });`,
   'kill their process': `${HEAD}${ESCAPE}
 it('ends', () => { realProcess.kill(realProcess.pid, 'SIGKILL'); });`,
-  'never end': `${HEAD}it('loops', () => { for (;;) if (new Date(0).getTime() === 1) break; });`,
+  'never end': `${HEAD}it('loops', () => { for (let n = 0; n >= 0; n = 1 - n); });`,
   'ask for ever': `${HEAD}
 it('loops', () => { const log = new RaftLog(); while (log.lastIndex < 1); });`,
   'ask for ever and catch it': `${HEAD}it('loops', () => {

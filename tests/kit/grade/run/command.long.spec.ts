@@ -19,7 +19,7 @@ describe('the command grade', function suite() {
   let folder = '';
   const at = (...parts: readonly string[]): string => path.join(folder, ...parts);
   const words = (out: string): readonly string[] =>
-    ['grade', at('class'), '--lab', '2', '--jobs', '2', '--out', at(out)];
+    ['grade', at('class'), '--lab', '2', '--jobs', '1', '--out', at(out)];
   const grade = (out: string, ...more: readonly string[]): Ran =>
     flotilla([...words(out), ...more]);
   const page = (): string => at('out/report/index.html');
@@ -37,7 +37,7 @@ describe('the command grade', function suite() {
   it('finishes when whoever reads has seen enough', () => {
     const {status, stdout, stderr} = spawnSync('bash', ['-c',
       '"$@" | head -1; exit "${PIPESTATUS[0]}"', 'bash', process.execPath, program,
-      ...words('out'), '--format', 'junit'], {encoding: 'utf8'});
+      ...words('out'), '--jobs', '2', '--format', 'junit'], {encoding: 'utf8'});
     expect(stderr).to.equal('');
     expect(stdout).to.match(/^Subject: 4 submissions in .*\n$/);
     expect(status).to.equal(0);

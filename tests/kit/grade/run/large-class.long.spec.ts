@@ -1,4 +1,4 @@
-/** A class of five hundred, graded three times: read, compacted and reported in little memory. */
+/** A large class, graded three times: read, compacted and reported in little memory. */
 import {expect} from 'chai';
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
@@ -13,12 +13,13 @@ import {root} from '../../../../harness/host/register.js';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {program} from '../../cli/run-flotilla';
 import {foundLab, foundLine, foundScenario, madeRun} from './made-grades';
+import {IS_FULL_SIZE} from '../../full-size';
 
-const STUDENTS = 500;
+const STUDENTS = IS_FULL_SIZE ? 500 : 100;
 const LABS = [1, 3, 5];
 const SCENARIOS = 60;
-/** MB for objects. Whoever keeps all that was read needs three times as much. */
-const HEAP_MB = 96;
+/** MB for objects. A program that keeps all that it has read runs out of them. */
+const HEAP_MB = IS_FULL_SIZE ? 96 : 48;
 
 const NAMES = Array.from({length: STUDENTS}, (_, n) => `student-${String(n).padStart(4, '0')}`);
 /** One in ten scenarios fails, with a failure as long as real ones. */
@@ -62,7 +63,8 @@ describe('a large class', () => {
 
   it('is merged, with all its reports', () => {
     expect(flotilla('merge', at('journal.jsonl'), '--out', at('out'), '--format', 'junit'))
-      .to.match(/^Merged: 500 submissions of 500$/m).and.match(/json \(500 files\)/);
+      .to.include(`Merged: ${STUDENTS} submissions of ${STUDENTS}\n`)
+      .and.include(`json (${STUDENTS} files)`);
   });
 
   it('has a journal that can be made smaller, and comes to the same', () => {

@@ -14,6 +14,7 @@ import {Sandbox} from '../../../../harness/grade/sandbox/sandbox';
 import {root} from '../../../../harness/host/register.js';
 import {allLabs, coreLabs} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {IS_FULL_SIZE} from '../../full-size';
 
 /** What a student changed in the reference: `find` stands once in the file. */
 interface Change {
@@ -89,7 +90,7 @@ describe('the grade of a submission', () => {
   it('is nothing for files that are not there, also with stand-ins for earlier labs', async () => {
     const opened = countStages();
     const wrong = {file: 'log.ts', find: '', replace: 'export const mine = 1;\n'};
-    const labs = [1, 3, 7];
+    const labs = IS_FULL_SIZE ? [1, 3, 7] : [1, 3];
     const run = await graded(undefined, [wrong, NOTES], {labs, hiddenShare: 0.5});
     expect(opened.splice(0)).to.have.lengthOf(labs.length);
     expect(run.total).to.equal(0);

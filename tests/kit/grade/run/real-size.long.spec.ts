@@ -1,4 +1,4 @@
-/** Submissions of real size, hundreds of them: merged in memory for a few. */
+/** Many submissions of real size are merged in memory for a few. */
 import {expect} from 'chai';
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
@@ -9,17 +9,30 @@ import {root} from '../../../../harness/host/register.js';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {program} from '../../cli/run-flotilla';
 import {foundLab, foundLine, foundScenario, madeRun} from './made-grades';
+import {IS_FULL_SIZE} from '../../full-size';
 
 /** How many scenarios each lab runs: what is kept of them is what a merge has to hold. */
 const SCENARIOS = [81, 106, 106, 54, 106, 74, 335];
-const STUDENTS = 400;
+const STUDENTS = IS_FULL_SIZE ? 400 : 50;
+/** The program itself holds 20 MB, and a whole submission takes 0.6 MB. */
+const HELD_MEGABYTES_MOST = 20 + 0.25 * STUDENTS;
 /** Some 250 with Node.js 20, and 100 more with later ones, which keep more room for new objects. */
 const MEGABYTES_MOST = 450;
 
 const NAMES = Array.from({length: STUDENTS}, (_, n) => `student-${String(n).padStart(4, '0')}`);
-/** Prints, when the program ends, how much memory it ever had. */
-const TELL = 'process.on("exit", () => require("fs").writeSync(2, ' +
-  '`megabytes ${Math.round(process.resourceUsage().maxRSS / 1024)}`))';
+/** Prints the most memory that the program ever had, and the most it held while it wrote files. */
+const TELL = `
+  const fs = require('fs'), {writeFileSync} = fs, collect = gc;
+  let [files, held] = [0, 0];
+  fs.writeFileSync = (...values) => {
+    if (files++ % 50 === 0) {
+      collect();
+      held = Math.max(held, process.memoryUsage().heapUsed / 2 ** 20);
+    }
+    return writeFileSync(...values);
+  };
+  process.on('exit', () =>
+    fs.writeSync(2, 'megabytes ' + process.resourceUsage().maxRSS / 1024 + ' held ' + held));`;
 const PICTURE = `<svg>${'<path d="M0 0"/>'.repeat(800)}</svg>`;
 
 /** One in seven fails, with a text; the first of a lab has a picture. */
@@ -57,12 +70,14 @@ describe('a class with submissions of real size', () => {
   it(`is merged in ${MEGABYTES_MOST} MB, with all its reports`, () => {
     const tell = path.join(folder, 'tell.js');
     fs.writeFileSync(tell, TELL);
-    const {status, stdout, stderr} = spawnSync(process.execPath, ['-r', tell, program, 'grade',
-      'merge', path.join(folder, 'journal.jsonl'), '--out', path.join(folder, 'out')],
-    {cwd: root, encoding: 'utf8'});
+    const {status, stdout, stderr} = spawnSync(process.execPath, [
+      '--expose-gc', '-r', tell, program,
+      'grade', 'merge', path.join(folder, 'journal.jsonl'), '--out', path.join(folder, 'out'),
+    ], {cwd: root, encoding: 'utf8'});
     expect(status, stderr).to.equal(0);
     expect(stdout).to.include(`json (${STUDENTS} files)`);
-    const [, megabytes] = /megabytes (\d+)/.exec(stderr) ?? [];
+    const [, megabytes, held] = /megabytes (\S+) held (\S+)/.exec(stderr) ?? [];
     expect(Number(megabytes), 'megabytes').to.be.within(1, MEGABYTES_MOST);
+    expect(Number(held), 'megabytes held').to.be.within(1, HELD_MEGABYTES_MOST);
   });
 });

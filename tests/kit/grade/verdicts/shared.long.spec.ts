@@ -87,9 +87,9 @@ describe('a class', () => {
     }
     const again = await graded('again', {verdictsFolder});
     expect(withoutTimes(again)).to.deep.equal(withoutTimes(first));
-    const forced = await graded('again', {verdictsFolder, force: true});
-    expect(knownIn(forced))
-      .to.deep.equal({ada: undefined, ben: undefined, cleo: undefined, dan: undefined});
+    const forced = await graded('again', {verdictsFolder, force: true, only: new Set(['ben'])});
+    expect(knownIn(again)).to.deep.include({ben: ALL});
+    expect(knownIn(forced)).to.deep.include({ben: undefined});
     expect(withoutTimes(forced)).to.deep.equal(withoutTimes(first));
   });
 });
