@@ -1,18 +1,20 @@
 /**
  * The code that a students' copy takes from the kit, and the packages that this code needs.
  *
- * The copy gets whole parts, as they declare it. From `tests/` it gets the labs' spec files and the
- * files that these name. Anything else in those folders stays with the instructor.
+ * The declarations decide which parts the copy gets. It also gets the labs' spec files and the
+ * files that these name. A file that no code imports or names is a leftover, such as a draft of a
+ * solution, and stays with the instructor wherever it lies.
  * Promises: a file for students that imports one for instructors is an error.
  * Read next: copy-files.ts; parts/declaration.ts.
  */
 import path from 'node:path';
 import {allParts, findOwner, neededParts, ownedFiles} from '../parts/all-parts';
 import type {KitPath, Part} from '../parts/declaration';
-import {importedFiles, importedNames} from '../parts/imports';
-import {isKitFile, isScript, readKitFile, toKitPath} from '../parts/kit-files';
+import {importedFiles, importedNames, resolveImport} from '../parts/imports';
+import {isKitFile, isScript, listKitFiles, readKitFile, toKitPath} from '../parts/kit-files';
+import {PLACEHOLDERS} from '../protocols/given-files';
 import {courseTestName} from '../scenario/course-tests';
-import {specFilesOf} from '../scenario/labs';
+import {folderOf, specFilesOf} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
 
 export interface CopiedCode {
@@ -21,8 +23,11 @@ export interface CopiedCode {
   readonly packages: readonly string[];
 }
 
-/** Notes, backups and editors' files beside the code stay with the instructor. */
-const PART_FILE = /\/(\w[\w.-]*\.(ts|js|json|story|css|html)|README\.md)$/;
+/** Node.js starts at these. The kit finds declarations and placeholders by their places. */
+const ENTRY_POINTS = ['flotilla/command', '#raft'];
+const FOUND_BY_PLACE = new RegExp(`/part\\.ts$|^${PLACEHOLDERS}/.*\\.ts$`);
+/** Scenarios name the programs for boxes from this folder. */
+const PROGRAMS = 'harness/guests';
 const KEPT_BACK = /^(reference|tests\/(kit|hidden))\//;
 const QUOTED_FILE = /['"`]([\w./-]+\.\w+)['"`]/g;
 
@@ -35,15 +40,18 @@ export function partsInCopy(labs: readonly Lab[]): readonly Part[] {
 /** @param further files of the kit that the course's own tests import. */
 export function copiedCode(labs: readonly Lab[], further: readonly KitPath[] = []): CopiedCode {
   const parts = partsInCopy(labs);
+  const owned = new Set(parts.flatMap(ownedFiles));
   const files = new Set([
-    ...parts.flatMap(ownedFiles).filter(file => PART_FILE.test(file)),
+    ...ENTRY_POINTS.flatMap(name => resolveImport(name, '') ?? []),
+    ...[...owned].filter(file => FOUND_BY_PLACE.test(file)),
+    ...labs.flatMap(lab => [...electivePrograms(lab), `labs/${folderOf(lab)}/lab.ts`]),
     ...labs.flatMap(lab => specFilesOf({lab}))
       .filter(file => courseTestName(file) === undefined).map(toKitPath),
     ...further,
   ]);
   // Iterating over a set also visits the items that are added meanwhile.
   for (const file of files) {
-    for (const needed of neededFiles(file)) {
+    for (const needed of neededFiles(file, owned)) {
       if (isForInstructors(needed)) throw new Error(`${file} is handed out, and needs ${needed}`);
       if (/^(harness|tests)\//.test(needed)) files.add(needed);
     }
@@ -56,13 +64,22 @@ export function isForInstructors(file: KitPath): boolean {
   return KEPT_BACK.test(file) || (findOwner(file)?.part.audience ?? 'students') !== 'students';
 }
 
-/** A test may also name a program or a data file in quotes, beside itself or from the root. */
-function neededFiles(file: KitPath): readonly KitPath[] {
-  const imported = importedFiles(file, {withTypes: true});
-  if (!file.startsWith('tests/') || !isScript(file)) return imported;
-  const quoted = [...readKitFile(file).matchAll(QUOTED_FILE)].flatMap(([, name = '']) =>
-    [path.posix.join(path.posix.dirname(file), name), path.posix.normalize(name)]);
-  return [...imported, ...quoted.filter(isKitFile)];
+function electivePrograms({elective}: Lab): readonly KitPath[] {
+  return elective === undefined ? [] : listKitFiles(`${PROGRAMS}/${elective}`).filter(isScript);
+}
+
+/**
+ * Lists a file's imports, and the programs and data files that it names in quotes.
+ * @param owned the files of the copy's parts. The harness may name others, and does without them.
+ */
+function neededFiles(file: KitPath, owned: ReadonlySet<KitPath>): readonly KitPath[] {
+  if (!isScript(file)) return [];
+  const quoted = [...readKitFile(file).matchAll(QUOTED_FILE)]
+    .flatMap(([, name = '']) => [path.posix.dirname(file), '', PROGRAMS]
+      .map(folder => path.posix.join(folder, name)))
+    .filter(named => (file.startsWith('tests/') ? isKitFile(named) : owned.has(named)));
+  const needed = [...importedFiles(file, {withTypes: true}), ...quoted];
+  return [...needed, ...needed.map(one => one.replace(/\.js$/, '.d.ts')).filter(isKitFile)];
 }
 
 function neededPackages(files: Iterable<KitPath>, parts: readonly Part[]): readonly string[] {
