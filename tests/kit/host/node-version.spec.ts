@@ -59,7 +59,8 @@ describe('the version of Node.js', () => {
     // Names that begin with `node:` are not known to it.
     expect(read('harness/host/node-version.js')).not.to.include('node:');
     for (const program of PROGRAMS) {
-      expect(/require\('(.+?)'\)/.exec(read(program))?.[1], program).to.match(/\/register\.js$/);
+      expect(/require\('(.+?)'\)/.exec(read(program))?.[1], program)
+        .to.match(/\/(register|node-version)\.js$/);
     }
   });
 
