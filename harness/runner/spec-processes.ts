@@ -10,7 +10,6 @@ import type {ChildProcess} from 'node:child_process';
 import path from 'node:path';
 import {root} from '../host/register.js';
 import type {PlainTest} from '../report/plain-test';
-import {counted} from '../world/text-layout';
 import {isLong, testedPart} from './spec-choice';
 import type {SentTest} from './spec-process';
 
@@ -59,7 +58,7 @@ export class SpecProcesses {
   private readonly waiting: Job[] = [];
   private readonly results: readonly Promise<readonly PlainTest[]>[];
   private finished = 0;
-  private failed = 0;
+  private readonly failedFiles: string[] = [];
   private readonly running = new Set<string>();
   private readonly secondsByFile = new Map<string, number>();
 
@@ -68,7 +67,7 @@ export class SpecProcesses {
       this.waiting.push({
         file, done: tests => {
           this.finished++;
-          this.failed += tests.filter(({state}) => state === 'failed').length;
+          if (tests.some(({state}) => state === 'failed')) this.failedFiles.push(file);
           this.running.delete(file);
           const part = testedPart(file)?.name;
           resolve(part === undefined ? tests : tests.map(test => ({...test, part})));
@@ -115,10 +114,10 @@ export class SpecProcesses {
   }
 
   progress(): string {
-    const failed = this.failed === 0 ? '' : `, with ${counted(this.failed, 'failure')}`;
-    const running = [...this.running].map(file => path.basename(file, '.spec.ts')).join(', ');
-    return `${this.finished} of ${this.results.length} files of the kit's tests are done${failed}` +
-      (running === '' ? '' : `; running: ${running}`);
+    const listed = (label: string, files: readonly string[]): string => (files.length === 0 ? ''
+      : `; ${label}: ${files.map(file => path.basename(file, '.spec.ts')).join(', ')}`);
+    return `${this.finished} of ${this.results.length} files of the kit's tests are done` +
+      listed('failed', this.failedFiles) + listed('running', [...this.running]);
   }
 }
 

@@ -57,7 +57,8 @@ describe('tests beside', () => {
     expect(beside.progress())
       .to.equal('0 of 2 files of the kit\'s tests are done; running: sound.ts');
     await working;
-    expect(beside.progress()).to.equal('2 of 2 files of the kit\'s tests are done, with 1 failure');
+    expect(beside.progress())
+      .to.equal('2 of 2 files of the kit\'s tests are done; failed: sound.ts');
   });
 
   it('name the files that took longest, for whoever wants them to be shorter', () => {
