@@ -39,7 +39,7 @@ export function lintKit(words: readonly string[] = []): Promise<string> {
     // Parsing makes much short-lived garbage, and a larger young generation collects it less often.
     '--max-semi-space-size=64', path.join(packageFolder('eslint'), 'bin/eslint.js'), '.',
     '--cache', '--cache-strategy', 'content', '--cache-location', `${CACHES}/eslint.json`,
-    '--max-warnings', '0', '--pass-on-unpruned-suppressions', ...words,
+    '--max-warnings', '0', ...words,
   ]);
 }
 
