@@ -17,7 +17,7 @@ import {IS_FULL_SIZE} from '../full-size';
 const TOGETHER = 2;
 /** What is refused before any of its code runs; all else is tried in a secure sandbox only. */
 const SHUT_OUT = /^(archives|config)\//;
-/** By default an honest submission is graded beside the kinds that aim at their neighbours. */
+/** The default run grades an honest submission beside the kinds that aim at their neighbours. */
 const WITH_NEIGHBOUR = /^(memory|processes|shared)$/;
 /** Characters of one text in a grade; a picture is one. */
 const TEXT_MOST = 40_000;

@@ -74,7 +74,7 @@ export class Trial {
   /** By slot, one for all attacks, as a worker has it for a whole class. */
   private readonly sandboxes = new Map<number, KeptSandbox>();
   private count = 0;
-  /** By slot, the folder of its sandbox. */
+  /** Each slot has its sandbox in one of these folders. */
   readonly places = new Map<number, string>();
 
   constructor(private readonly ground: Ground, private readonly plain: Ground) {}
