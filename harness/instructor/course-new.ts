@@ -15,6 +15,7 @@ import {
   policySettings, readOldResults, takeOverResults, writePointLists,
 } from '../course-folder/take-over';
 import {isTimeZone} from '../grade/lists/calendar';
+import {readGivenFile} from '../grade/lists/given-file';
 import type {Policy} from '../grade/policy';
 import {pointsByStudent} from '../grade/run/point-changes';
 import {WrongUse} from '../system/wrong-use';
@@ -110,7 +111,7 @@ export function makeCourse(folder: string, options: NewCourseOptions): void {
   });
   writePointLists(paths, policy);
   if (old !== undefined) takeOverResults(paths, old);
-  if (students !== undefined) fs.writeFileSync(paths.studentsFile, fs.readFileSync(students));
+  if (students !== undefined) fs.writeFileSync(paths.studentsFile, readGivenFile(students, 'list'));
   const count = readStudentsFile(paths.studentsFile).members.length;
   print(`The course is in ${folder}: course.json, tests/, and students.csv with ` +
     `${counted(count, 'student')}. Keep it private: course.json has the secret of hidden seeds.`);

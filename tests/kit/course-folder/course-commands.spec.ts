@@ -1,4 +1,4 @@
-/** The commands of a course, one case at a time. any-course.spec.ts draws whole terms. */
+/** The commands of a course, one case at a time. any-course.long.spec.ts draws whole terms. */
 import {expect} from 'chai';
 import {strToU8, unzipSync, zipSync} from 'fflate';
 import {spawnSync} from 'node:child_process';
@@ -8,7 +8,7 @@ import {journalFile} from '../../../harness/grade/run/journal';
 import {historyIn} from '../../../harness/grade/run/undo';
 import {adjustPoints, extendDueDate} from '../../../harness/instructor/course-adjust';
 import {mergeIntoCourse, reportCourse} from '../../../harness/instructor/course-grade';
-import {askAboutCourse} from '../../../harness/instructor/course-new';
+import {askAboutCourse, makeCourse} from '../../../harness/instructor/course-new';
 import {statusLines} from '../../../harness/instructor/course-status';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/course-undo';
 import {printedBy, TrialCourse} from './trial-course';
@@ -63,7 +63,8 @@ describe('a course', () => {
     await trial.grade(1, 'lab1');
     await adjust('cleo', '1', '+2', 'oral <check>');
     await adjust('cleo', 'design', '3');
-    await adjust(trial.write('design.csv', 'id;points;reason\ns102;4,5;clear\ns104;2;\n'), 'design');
+    const list = trial.write('design.csv', 'id;points;reason\ns102;4,5;clear\ns104;2;\n');
+    await adjust(list, 'design');
     expect(trial.gradebook()).to.include({s102: '9,,,13.5', s103: '7,,,7', s104: ',,,2'});
     const pages = fs.readdirSync(path.join(trial.folder, 'results/feedback'))
       .map(name => trial.read(`results/feedback/${name}`)).filter(page => page.includes('oral'));
@@ -91,7 +92,7 @@ describe('a course', () => {
     }
     trial.edit({students: {s101: {held: 'ask him'}}});
     expect(statusLines(trial.open()).join('\n')).to.include('older than your edits')
-      .and.match(/^1 log +10 +- +10 Nov 2020.* 4 +1 +1$/m);
+      .and.match(/^1 log +10 +- +10 November 2020, 12:00 UTC\+01:00 +4 +1 +1$/m);
     expect(await adjust('ada', '1', '+1', 'why')).to.include('Held back now: Ben Moog');
     expect(trial.gradebook()['s101']).to.equal(',,,');
   });
@@ -143,8 +144,9 @@ describe('a course', () => {
     await trial.grade(2, 'course/lab2');
     await adjust('dan', '1', '-1', 'copied from Cleo Ash');
     const {s102: _cleo, ...others} = trial.gradebook();
-    expect(await printedBy(async () =>
-      expect(await forgetInCourse(trial.open(), 'cleo')).to.equal(1))).to.match(/hand:\n {2}notes.txt\n$/);
+    const printed = await printedBy(async () =>
+      expect(await forgetInCourse(trial.open(), 'cleo')).to.equal(1));
+    expect(printed).to.match(/hand:\n {2}notes.txt\n$/);
     expect(trial.gradebook()).to.deep.equal(others);
     const files = fs.readdirSync(trial.folder, {recursive: true, encoding: 'utf8'})
       .filter(name => fs.statSync(path.join(trial.folder, name)).isFile());
@@ -174,6 +176,13 @@ describe('a course', () => {
       {cwd: trial.folder, encoding: 'utf8'});
     expect(stdout + stderr).to.include('by -0.5: no tests. Nobody else\'s points moved.');
     expect(trial.gradebook()['s100']).to.equal('7.5,,,7.5');
+  });
+
+  it('is not made with a class list that is larger than a roster may be', () => {
+    const students = trial.write('huge.csv', 'id,name,email\n');
+    fs.truncateSync(students, 32 * 1024 * 1024 + 1);
+    expect(() => makeCourse(trial.at('new'), {students})).to.throw('at most 32 MB');
+    expect(fs.existsSync(trial.at('new'))).to.equal(false);
   });
 
   it('asks again after a wrong answer, and not for what a flag says', async () => {

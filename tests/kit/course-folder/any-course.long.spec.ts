@@ -226,5 +226,5 @@ describe('any term of a course', () => {
         term.trial.remove();
       }
     }), {seed: SEED, numRuns: TERMS, includeErrorInReport: true});
-  }).timeout(TERMS * 20_000);
+  });
 });
