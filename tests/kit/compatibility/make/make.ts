@@ -8,6 +8,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {pack} from '../archive';
 import {makeResults} from './class';
+import {makeClassWithRoster} from './class-with-roster';
 import {writeCommands} from './commands';
 import {makeDataFolders} from './data-folder';
 import {declareRaft} from './raft-types';
@@ -34,6 +35,10 @@ const MAKERS = {
   terms: async (release: Release, {work}: Places) => {
     await makeTerms(release, work);
     return ['terms'];
+  },
+  roster: async (release: Release, {work}: Places) => {
+    await makeClassWithRoster(release, work);
+    return ['roster'];
   },
   raft: async (release: Release, {work}: Places) => {
     declareRaft(release, {work: path.join(work, 'declared'), target: path.join(work, 'raft')});

@@ -1,0 +1,66 @@
+/**
+ * A stored course folder, and results that a course takes over, open with the totals that they had.
+ *
+ * Read next: make/course.ts and make/class-with-roster.ts, which say who handed in what.
+ */
+import {expect} from 'chai';
+import {parse} from 'csv-parse/sync';
+import fs from 'node:fs';
+import path from 'node:path';
+import {openCourse} from '../../../harness/course-folder/course';
+import {currentGrades} from '../../../harness/course-folder/course-journal';
+import {studentsOf} from '../../../harness/grade/grade';
+import {classGradesIn} from '../../../harness/grade/run/class-grades';
+import type {ClassGrades} from '../../../harness/grade/run/class-grades';
+import {journalFile} from '../../../harness/grade/run/journal';
+import {historyIn} from '../../../harness/grade/run/undo';
+import {reportCourse} from '../../../harness/instructor/course-grade';
+import {makeCourse} from '../../../harness/instructor/course-new';
+import {undoInCourse} from '../../../harness/instructor/course-undo';
+import {printedBy} from '../course-folder/trial-course';
+import {unpacked} from './fixtures';
+
+function totalsById({grades}: ClassGrades): Readonly<Record<string, number>> {
+  return Object.fromEntries(grades.flatMap(grade =>
+    studentsOf(grade).map(({id}) => [id, grade.total])));
+}
+
+describe('a course folder with a journal of schema 4', () => {
+  const stored = unpacked('schema-4', 'course');
+
+  it('writes the gradebook that it had, and can still undo an act', async () => {
+    const course = openCourse({course: stored.folder});
+    const gradebook = path.join(course.resultsFolder, 'canvas.csv');
+    const before = fs.readFileSync(gradebook, 'utf8');
+    fs.rmSync(gradebook);
+    await printedBy(() => reportCourse(course));
+    expect(fs.readFileSync(gradebook, 'utf8')).to.equal(before);
+    expect(totalsById(currentGrades(course))).to.include({s100: 10, s101: 5, s102: 7, s103: 7});
+    expect(historyIn(journalFile(course.resultsFolder))
+      .map(({act, isUndone}) => (isUndone ? `undone ${act.type}` : act.type)))
+      .to.deep.equal(['grade', 'adjust', 'extend', 'undone adjust', 'undo']);
+
+    await printedBy(() => undoInCourse(course));
+    expect(totalsById(currentGrades(course))).to.include({s100: 10, s101: 4});
+  });
+});
+
+describe('results that f6ca0da4 graded with a roster', () => {
+  const stored = unpacked('f6ca0da4', 'roster');
+  const TOTALS = {s100: 6, s101: 0};
+
+  it('open with the totals that they had', () => {
+    const rows: readonly Record<string, string>[] =
+      parse(fs.readFileSync(path.join(stored.folder, 'grades.csv')), {columns: true, bom: true});
+    expect(Object.fromEntries(rows.map(row => [row['student id'], Number(row['total'])])))
+      .to.deep.equal(TOTALS);
+    expect(totalsById(classGradesIn(journalFile(stored.folder)))).to.deep.equal(TOTALS);
+  });
+
+  it('keep their totals when a course takes them over', async () => {
+    const course = path.join(stored.folder, 'course');
+    expect(await printedBy(() => makeCourse(course, {from: stored.folder})))
+      .to.include('2 students').and.include('Nobody else\'s points moved');
+    expect(totalsById(currentGrades(openCourse({course})))).to.deep.equal(TOTALS);
+  });
+});

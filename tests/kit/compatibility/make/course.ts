@@ -1,0 +1,35 @@
+/**
+ * Makes the fixture of a course folder with today's kit and a fake worker.
+ *
+ * Its journal has a grading, points by hand, an extension, and more points that were undone.
+ * Read next: ../README.md, which says how to call it; ../courses.spec.ts, which reads it.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {adjustPoints, extendDueDate} from '../../../../harness/instructor/course-adjust';
+import {undoInCourse} from '../../../../harness/instructor/course-undo';
+import {TrialCourse} from '../../course-folder/trial-course';
+import {filesBelow, pack} from '../archive';
+import {fixture} from '../fixtures';
+
+const KEPT = ['course.json', 'students.csv', 'results/journal.jsonl', 'results/canvas.csv'];
+
+async function makeCourseFixture(archive: string): Promise<void> {
+  const trial = new TrialCourse();
+  trial.handIn('lab1/s100', 8);
+  trial.handIn('lab1/s101', 6, {day: 2});
+  trial.handIn('lab1/s102+s103', 7);
+  await trial.grade(1, 'lab1');
+  await adjustPoints(trial.open(), {student: 'ada', part: '1', points: '+2', reason: 'oral check'});
+  await extendDueDate(trial.open(), {student: 'ben', lab: '1', time: '1d'});
+  await adjustPoints(trial.open(), {student: 'dan', part: '1', points: '-3', reason: 'a mistake'});
+  undoInCourse(trial.open());
+  for (const name of filesBelow(trial.folder)) {
+    if (!KEPT.includes(name)) fs.rmSync(path.join(trial.folder, name));
+  }
+  fs.mkdirSync(path.dirname(archive), {recursive: true});
+  await pack(trial.folder, archive);
+  trial.remove();
+}
+
+void makeCourseFixture(fixture(process.argv[2]!, 'course.tar.br'));
