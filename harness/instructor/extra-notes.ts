@@ -5,6 +5,7 @@
  * policy was read is told.
  * Read next: grade/lists/extra-points.ts; grade/run/extra-results.ts.
  */
+import fs from 'node:fs';
 import path from 'node:path';
 import {EXTRAS} from '../grade/extras';
 import type {Extra} from '../grade/extras';
@@ -46,8 +47,7 @@ function notesOnList(
     : `${file} has no ${handedIn} yet`;
   return [
     ...hasChanged(list, policyFile) ? [
-      `${heading}: ${file} has changed since the policy was read. Name the policy again ` +
-        '(--policy) to count it as it is now.',
+      `${heading}: ${file} has changed since the policy was read. ${howToCount(policyFile)}`,
     ] : lines?.length ? [] : [`${heading}: ${whyEmpty}, so it counts nothing.`],
     ...strangers.length === 0 ? [] : [
       `In ${file}, but nobody in the class, or several students: ${nameList(strangers)}`,
@@ -56,6 +56,13 @@ function notesOnList(
       `In ${file}, but without points, because "right" is empty: ${nameList(unfilled)}`,
     ],
   ];
+}
+
+/** Each run reads the policy's file again. `grade undo` and `grade forget` do not. */
+function howToCount(policyFile: string | undefined): string {
+  return policyFile !== undefined && fs.existsSync(policyFile)
+    ? 'The next grading or merge counts it as it is now.'
+    : 'The policy\'s file is gone: name another with --policy.';
 }
 
 /** Results do not keep such lines, so they are looked up in the file while it can be read. */

@@ -3,6 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import {editedPolicy} from '../../../../harness/grade/run/last-policy';
 import {notesOnExtras, refuseLostPoints} from '../../../../harness/instructor/extra-notes';
 import {EXTRAS} from '../../../../harness/grade/extras';
 import type {Grade} from '../../../../harness/grade/grade';
@@ -131,7 +132,11 @@ describe('a file with points of an exam', () => {
     expect(read().quiz?.lines).to.deep.equal([line('ada'), line('zoe', 1)]);
     expect(notesBy(read())).to.deep.equal(
       ['In exam/points.csv, but nobody in the class, or several students: zoe']);
-    expect(notesBy(before)[0]).to.match(/has changed since the policy was read\. Name the policy/);
+    expect(notesBy(before)[0]).to.match(/has changed since the policy was read\. The next grading/);
+    const policyFile = path.join(folder, 'policy.json');
+    expect(editedPolicy({policy: before, policyFile})?.policy.quiz?.lines).to.have.length(2);
+    fs.rmSync(policyFile);
+    expect(notesBy(before)[0]).to.include('file is gone: name another with --policy');
 
     write('exam/points.csv', 'submission,right,questions\n');
     expect(notesBy(read())).to.deep.equal(
