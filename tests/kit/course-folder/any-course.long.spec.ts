@@ -28,18 +28,28 @@ class Term {
   /** The right grading, by the step in which it was made with a wrong roster. */
   readonly corrections = new Map<readonly ModelAct[], Grading>();
   private readonly downloads = new Map<number, number>();
+  private sharedVersions = 0;
   private reported = new Map<string, number | undefined>();
 
-  /** Downloads of different labs get the same versions, so some of them have the same bytes. */
-  download(lab: number, submitted: readonly Submitted[]): Grading {
+  /**
+   * Downloads of different labs get the same versions, so some of them have the same bytes.
+   *
+   * @param shared replaces the version, so that two downloads surely have the same bytes.
+   */
+  download(lab: number, submitted: readonly Submitted[], shared?: string): Grading {
     const version = (this.downloads.get(lab) ?? 0) + 1;
     this.downloads.set(lab, version);
     const download = `lab-${lab}-${version}`;
     for (const {name, points, day} of submitted) {
       const own = name.startsWith('team') ? '' : download;
-      this.trial.handIn(`${download}/${name}`, points, {day, version: `${version} ${own}`});
+      this.trial.handIn(`${download}/${name}`, points,
+        {day, version: `${shared ?? version} ${own}`});
     }
     return {type: 'grade', lab, download, submitted};
+  }
+
+  newSharedVersion(): string {
+    return `shared ${this.sharedVersions++}`;
   }
 
   grade({lab, download, submitted}: Grading, shard?: string): Promise<string> {
@@ -121,6 +131,17 @@ const GRADINGS = [
     const grading = term.download(drawn.lab, submittedBy(term, drawn));
     term.model.steps.push([grading]);
     term.check(await term.grade(grading), grading);
+  }, hasTeams),
+
+  command('the same files for two labs', teams, async (term, drawn) => {
+    const shared = term.newSharedVersion();
+    const first = submittedBy(term, drawn);
+    const second = first.map(one => ({...one, day: 3 - one.day}));
+    for (const [number, submitted] of [[drawn.lab, first], [drawn.lab % 3 + 1, second]] as const) {
+      const grading = term.download(number, submitted, shared);
+      term.model.steps.push([grading]);
+      term.check(await term.grade(grading), grading);
+    }
   }, hasTeams),
 
   command('wrong roster', teams, async (term, drawn) => {
