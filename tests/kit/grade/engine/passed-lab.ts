@@ -12,7 +12,7 @@ export function passedWithout(lab: Lab, policy: Policy, ...lost: readonly string
   return tasksPassedWithout(tasksOf(lab, policy), policy, lost);
 }
 
-/** Runs tasks that are already known. They must all belong to one lab. */
+/** Makes the grade for tasks that are already known. They must all belong to one lab. */
 export function tasksPassedWithout(
   tasks: readonly Task[], policy: Policy, lost: readonly string[],
 ): LabGrade {
