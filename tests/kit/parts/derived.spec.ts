@@ -49,7 +49,7 @@ describe('a students\' copy', () => {
     expect(error).to.equal(undefined);
     const hidden = Object.keys(config['search.exclude']);
     const shown = files.filter(file => !hidden.some(folder => file.startsWith(`${folder}/`)));
-    expect(shown.filter(file => !/^(tests|harness\/raft)\//.test(file))).to.deep.equal([]);
+    expect(shown.filter(file => !/^(labs|tests|harness\/raft)\//.test(file))).to.deep.equal([]);
     expect(shown).to.include('harness/raft/state.ts')
       .and.to.not.include('harness/raft/given/placeholders/election.ts');
     expect(config).to.include.keys('typescript.preferences.importModuleSpecifier');
