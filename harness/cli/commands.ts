@@ -16,8 +16,7 @@ const HEADINGS: Readonly<Record<Audience, string>> = {
  * edit, so these start without loading the other parts, and no other part may add options to them.
  */
 export function addCommands(program: Command, named?: string): void {
-  program.commandsGroup(HEADINGS.students)
-    .helpCommand('help [command]', 'show a command\'s options');
+  program.commandsGroup(HEADINGS.students);
   addCourseCommands(program);
   if (program.commands.some(command => command.name() === named)) return;
   const {allParts} = require('../parts/all-parts') as typeof import('../parts/all-parts');
@@ -25,4 +24,7 @@ export function addCommands(program: Command, named?: string): void {
     program.commandsGroup(HEADINGS[part.audience]);
     part.addCommands?.(program);
   }
+  // This comes last, because commands with subcommands would inherit its heading.
+  program.commandsGroup(HEADINGS.students)
+    .helpCommand('help [command]', 'show a command\'s options');
 }

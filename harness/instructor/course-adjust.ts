@@ -23,6 +23,7 @@ import {naming} from '../grade/run/who-is-who';
 import {UnknownLab} from '../scenario/labs';
 import {WrongUse} from '../system/wrong-use';
 import {actInWords} from './act-words';
+import {notesOnExcess} from './course-notes';
 import {CourseChange} from './course-reports';
 import {wholeLab} from './grade-options';
 
@@ -66,6 +67,7 @@ export function adjustPoints(course: CourseFolder, request: AdjustRequest): void
     ...grades, grades: grades.grades.filter(({override}) => override !== undefined),
   }).filter(isNamed).map(({label}) => label);
   for (const note of naming('An override in course.json keeps the total', fixed)) change.say(note);
+  for (const note of notesOnExcess(grades)) change.say(note);
   change.finish(grades, `${actInWords(act)}.`,
     (student, moved) => [cell, 'total'].includes(moved) && isNamed(student));
 }

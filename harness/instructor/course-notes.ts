@@ -3,10 +3,12 @@
  *
  * Read next: course-status.ts; grade/run/people.ts.
  */
-import {studentsOf} from '../grade/grade';
+import {settledPoints, studentsOf} from '../grade/grade';
+import {worthOf} from '../grade/policy';
 import type {ClassGrades} from '../grade/run/class-grades';
 import {studentLabel} from '../grade/run/point-changes';
 import {naming, notesOnStudents} from '../grade/run/who-is-who';
+import {findLab} from '../scenario/labs';
 
 /** @param names of the submissions that a run has just graded. */
 export function notesOnClass(grades: ClassGrades, names?: ReadonlySet<string>): readonly string[] {
@@ -25,6 +27,16 @@ export function notesOnClass(grades: ClassGrades, names?: ReadonlySet<string>): 
     ...notesOnStudents(grades.run.policy,
       grades.grades.map(grade => ({names: grades.namesOf(grade), students: studentsOf(grade)}))),
   ];
+}
+
+/** More than a lab's points may be a bonus, or an adjustment that was entered twice. */
+export function notesOnExcess({grades, run: {policy}}: ClassGrades): readonly string[] {
+  return grades.flatMap(grade => [...new Set(grade.adjustments?.map(({lab}) => lab))]
+    .flatMap(lab => {
+      const [points = 0, worth] = [settledPoints(grade, lab), worthOf(policy, findLab(`${lab}`))];
+      return points <= worth ? []
+        : `With adjustments, ${grade.submission} has ${points} of ${worth} points in lab ${lab}`;
+    }));
 }
 
 /** A name alone is only a suggestion, so the instructor gets to see each match. */

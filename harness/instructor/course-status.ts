@@ -25,7 +25,7 @@ import {listReleases} from '../handout/releases';
 import {allLabs} from '../scenario/labs';
 import {alignColumns, counted, cut, escapeControls} from '../world/text-layout';
 import {historyLines} from './act-words';
-import {notesOnClass} from './course-notes';
+import {notesOnClass, notesOnExcess} from './course-notes';
 import {remarksOnClass} from './grade-report';
 import {movesSince} from './moved-elsewhere';
 
@@ -93,7 +93,7 @@ function needsALook(course: CourseFolder, grades: ClassGrades): readonly string[
     ],
     ...shards.length === 0 ? [] : [`${counted(shards.length, 'shard')} to merge: course merge`],
     ...readStudentsFile(course.studentsFile).notes, ...notesOnClass(grades),
-    ...remarksOnClass(grades),
+    ...notesOnExcess(grades), ...remarksOnClass(grades),
     ...naming('Held back', grades.grades.filter(({held}) => held !== undefined)
       .map(({submission}) => submission)),
     ...grades.grades.flatMap(grade => flagsOf(grade).slice(0, 1)
