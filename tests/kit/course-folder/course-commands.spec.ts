@@ -61,9 +61,9 @@ describe('a course', () => {
 
   it('says when adjustments add up to more than a lab is worth', async () => {
     await trial.grade(1, 'lab1');
-    expect(await adjust('cleo', '1', '+1', 'oral check')).to.not.include('With adjustments');
-    const note = /With adjustments, .* has 9 of 8 points in lab 1/;
-    expect(await adjust('cleo', '1', '+1', 'oral check')).to.match(note);
+    expect(await adjust('cleo', '1', '+2', 'oral check')).to.not.include('With adjustments');
+    const note = /With adjustments, .* has 11 of 10 points in lab 1/;
+    expect(await adjust('cleo', '1', '+2', 'oral check')).to.match(note);
     expect(statusLines(trial.open()).join('\n')).to.match(note);
   });
 

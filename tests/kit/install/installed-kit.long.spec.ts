@@ -12,7 +12,7 @@ import path from 'node:path';
 import {Redis} from 'ioredis';
 import {findSandbox} from '../../../harness/grade/sandbox/sandbox';
 import {choose} from '../../../harness/handout/choice';
-import {copyFiles} from '../../../harness/handout/copy-files';
+import {nextRelease} from '../../../harness/handout/next-release';
 import {root} from '../../../harness/host/register.js';
 import {freePorts} from '../../../harness/runtime/free-ports';
 import {run} from '../../../harness/system/run-command';
@@ -114,7 +114,8 @@ describe('an installed kit', () => {
 
   it('makes the students\' copy that a clone makes, and proves it', async () => {
     await flotilla('handout', '--labs', 'log', '--proof', 'quick', '--out', 'students');
-    const expected = [...copyFiles(choose('log'))].map(([file, data]) => [file, data.toString()]);
+    const expected = [...nextRelease(choose('log')).files]
+      .map(([file, data]) => [file, data.toString()]);
     expect(filesIn(path.join(project, 'students'))).to.deep.equal(Object.fromEntries(expected));
   });
 

@@ -67,6 +67,13 @@ function countStages(): string[] {
   return opened;
 }
 
+/** The two submissions differ in a file, so only their checksums may differ. */
+function expectSameLabs(one: Grade, other: Grade): void {
+  const withoutChecksums = ({labs}: Grade) => labs.map(lab => ({...lab, checksum: ''}));
+  expect(withoutChecksums(one)).to.deep.equal(withoutChecksums(other));
+  expect(one.labs[0]?.checksum).to.not.equal(other.labs[0]?.checksum);
+}
+
 describe('the grade of a submission', () => {
   after(() => removeFolder(folder));
   afterEach(() => { Sandbox.prototype.open = open; });
@@ -83,7 +90,7 @@ describe('the grade of a submission', () => {
 
     const untouched = await graded('skeleton', [], {labs: ALL, hiddenShare: 0.5});
     expect(opened.splice(0), 'which need not be run').to.have.lengthOf(1);
-    expect(untouched.labs).to.deep.equal(run.labs);
+    expectSameLabs(untouched, run);
     expect(untouched.total).to.equal(0);
   });
 
@@ -96,7 +103,7 @@ describe('the grade of a submission', () => {
     expect(run.total).to.equal(0);
     const without = await graded(undefined, [wrong], {labs, hiddenShare: 0.5});
     expect(opened.splice(0)).to.have.lengthOf(1);
-    expect(without.labs).to.deep.equal(run.labs);
+    expectSameLabs(without, run);
   });
 
   it('has no points for servers that talk behind the network\'s back', async () => {
