@@ -127,9 +127,10 @@ describe('similar submissions', () => {
     fs.writeFileSync(path.join(folder, 'binary', 'log.ts'), Buffer.from([0xff, 0xfe, 0x00, 0x80]));
     fs.mkdirSync(path.join(folder, 'nothing'));
     const report = await similarityReport({submissions: folder});
-    expect(report.notCompared.map(({name}) => name)).to.have.members(['huge', 'binary', 'nothing']);
+    expect(report.notCompared.map(({name}) => name)).to.have.members(['huge', 'nothing']);
     expect(namesOf(report)[0]).to.equal('ann and bob');
-    expect(similarityLines(report).join('\n')).to.match(/Not compared: binary: .*UTF-8/);
+    expect(namesOf(report).join()).to.not.include('binary');
+    expect(similarityLines(report).join('\n')).to.match(/Not compared: huge: .*bytes/);
   });
 
   it('are found where something is divided, which looks as if a pattern began', () => {
