@@ -25,7 +25,8 @@ async function run(file: string): Promise<void> {
   await new Promise<void>(resolve => {
     const runner = mocha.run(() => resolve());
     runner.on('pass', test => send(test, 'passed'));
-    runner.on('fail', (test, error) => send(test, 'failed', error as Error));
+    // Mocha's own listener would turn the compared values into text first.
+    runner.prependListener('fail', (test, error) => send(test, 'failed', error as Error));
     runner.on('pending', test => send(test, 'skipped'));
   });
   // A run that stays goes on listening for rejections, and each passes them on to all others.
@@ -62,9 +63,10 @@ function plainError(
   if (typeof actual === 'string' && typeof expected === 'string' && expected.includes('\n')) {
     return {...plain, actual, expected};
   }
-  const [got, wanted] = [actual, expected]
-    .map(value => inspect(value, {depth: 4, breakLength: Infinity, compact: true}));
-  return {...plain, message: `${message}\ngot     ${got}\nwanted  ${wanted}`};
+  const values = Object.entries({got: actual, wanted: expected})
+    .filter(([, value]) => value !== undefined)
+    .map(([label, value]) => `${label}: ${inspect(value, {depth: 4, breakLength: Infinity})}`);
+  return {...plain, message: [message, ...values].join('\n')};
 }
 
 /** Mocha wants a reporter; this one sends instead of printing. */

@@ -25,7 +25,6 @@ import type {Subject} from '../scenario/subject';
 import type {TypeError} from '../scenario/type-check';
 import {FirstRandomFailure} from './first-random-failure';
 import {runScenarios, scenariosWithoutMocha} from './lab-run';
-import {loadedMocha} from './mocha-run';
 import type {TestOptions} from './test-options';
 import {noSuchTitle} from './test-list';
 import {TraceWriter} from './trace-writer';
@@ -185,6 +184,7 @@ async function runWithMocha(
 async function runMocha(
   files: readonly string[], options: TestOptions, reporterOptions: ReporterOptions,
 ): Promise<boolean> {
+  const {loadedMocha} = require('./mocha-run') as typeof import('./mocha-run');
   const mocha = await loadedMocha(files, {
     reporter: path.join(root, 'harness/report/mocha-cli-reporter.ts'), reporterOptions,
     ...(options.grep === undefined ? {} : {fgrep: options.grep}),
