@@ -10,6 +10,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {buildFolder} from '../host/folders.js';
 import {removeFolder} from '../system/remove-folder.js';
+import {writeSharedFile} from '../system/write-shared-file';
 import type {Keep} from './own-code';
 
 const DAY_MS = 24 * 60 * 60 * 1000;
@@ -27,7 +28,7 @@ export const keepFiles: Keep = texts => {
   }
   return Object.fromEntries(Object.entries(texts).map(([name, text]) => {
     const file = path.join(folder, name);
-    fs.writeFileSync(file, text);
+    writeSharedFile(file, text);
     return [name, file];
   }));
 };

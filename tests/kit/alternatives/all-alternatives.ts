@@ -11,7 +11,7 @@ import {folderOf} from '../../../harness/scenario/labs';
 import type {Lab} from '../../../harness/scenario/labs';
 import type {Subject} from '../../../harness/scenario/subject';
 import {editedText} from '../mutants/edited-text';
-import {writeIfChanged} from '../mutants/write-if-changed';
+import {writeSharedFile} from '../../../harness/system/write-shared-file';
 import {EDITED} from './edited';
 
 const reference = path.join(root, 'reference');
@@ -34,7 +34,7 @@ export function filesOfAlternative(alternative: string): Readonly<Record<string,
   for (const [file, changes] of Object.entries(edits)) {
     const text = fs.readFileSync(path.join(reference, file), 'utf8');
     const laid = files[file] = path.join(buildFolder, 'alternatives', alternative, file);
-    writeIfChanged(laid,
+    writeSharedFile(laid,
       editedText(text, changes, `${alternative} does not fit reference/${file}`));
   }
   return files;

@@ -13,7 +13,7 @@ import type {Lab} from '../../../harness/scenario/labs';
 import type {Subject} from '../../../harness/scenario/subject';
 import {filesOfAlternative} from '../alternatives/all-alternatives';
 import {editedText} from '../mutants/edited-text';
-import {writeIfChanged} from '../mutants/write-if-changed';
+import {writeSharedFile} from '../../../harness/system/write-shared-file';
 import type {Freedom} from './freedom';
 import {freedoms as globalSnapshots} from './global-snapshots';
 import {freedoms as mapReduce} from './mapreduce';
@@ -49,7 +49,7 @@ export function layOver(...freedoms: readonly Freedom[]): Subject {
   const folder = path.join(buildFolder, 'freedoms', digest.slice(0, 16));
   const overlay: Record<string, string> = {};
   for (const [file, text] of texts) {
-    writeIfChanged(overlay[file] = path.join(folder, file), text);
+    writeSharedFile(overlay[file] = path.join(folder, file), text);
   }
   return {name: 'skeleton', folder: reference, overlay};
 }

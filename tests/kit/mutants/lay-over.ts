@@ -10,7 +10,7 @@ import {compileAhead, root} from '../../../harness/host/register.js';
 import type {Subject} from '../../../harness/scenario/subject';
 import {editedText} from './edited-text';
 import type {Mutant} from './mutant';
-import {writeIfChanged} from './write-if-changed';
+import {writeSharedFile} from '../../../harness/system/write-shared-file';
 
 /** A table, or a file for one alone. */
 type MutantFile = {readonly mutants: readonly Mutant[]} | {readonly mutant: Mutant};
@@ -49,6 +49,6 @@ export function layOver(mutant: Mutant): Subject {
     mutant.edits.map(({find, replace}) => [find, replace]),
     `${mutant.id} does not fit reference/${mutant.file}`);
   const file = path.join(buildFolder, 'mutants', `${mutant.lab}-${mutant.id}`, mutant.file);
-  writeIfChanged(file, text);
+  writeSharedFile(file, text);
   return {name: 'skeleton', folder: reference, overlay: {[mutant.file]: file}};
 }

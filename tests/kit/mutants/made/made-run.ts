@@ -12,7 +12,7 @@ import path from 'node:path';
 import {buildFolder} from '../../../../harness/host/folders.js';
 import {compileAhead, root} from '../../../../harness/host/register.js';
 import {allLabs, needsOf} from '../../../../harness/scenario/labs';
-import {writeIfChanged} from '../write-if-changed';
+import {writeSharedFile} from '../../../harness/system/write-shared-file';
 import {digestOf} from './made-mutants';
 import type {MadeMutant} from './made-mutants';
 import {withProbes} from './probes';
@@ -115,6 +115,6 @@ function byFile(mutants: readonly MadeMutant[]): ReadonlyMap<string, readonly Ma
 /** The file that takes the place of the reference's. Equal texts share one, compiled once. */
 export function layOver(file: string, text: string): string {
   const laid = path.join(buildFolder, 'mutants/made', digestOf([text]), file);
-  writeIfChanged(laid, text);
+  writeSharedFile(laid, text);
   return laid;
 }
