@@ -46,11 +46,10 @@ const OF_MESSAGES: ReadonlySet<RuleId> = new Set<RuleId>([
   'confirms-what-it-has',
 ]);
 
-const BEHIND: Readonly<Record<RuleId, readonly string[]>> = {
+const BEHIND: Partial<Readonly<Record<RuleId, readonly string[]>>> = {
   // A follower's answers.
   'accepts-from-the-beginning': ['handleAppendEntries'],
   'accepts-what-matches': ['handleAppendEntries'],
-  'refuses-what-does-not-match': ['handleAppendEntries'],
   'hints-are-true': ['handleAppendEntries'],
   'hints-only-with-a-refusal': ['handleAppendEntries'],
   'confirms-what-the-request-named': ['handleAppendEntries'],

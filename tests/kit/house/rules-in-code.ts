@@ -21,7 +21,7 @@ export interface RuleInCode {
 
 const ID = /^[a-z0-9]+(?:-[a-z0-9]+)+$/;
 /** Functions that take the id of a rule first. */
-const TELLERS = /(?:^|\.)(?:complain|fail)$/;
+const TELLERS = /(?:^|\.)(?:complain|fail|refuse)$/;
 /** Rules in the kit's own tests test something else. */
 const LEFT_OUT = /^tests\/kit\/|\/variants\//;
 
@@ -51,7 +51,7 @@ function idIn(node: ts.Node): string | undefined {
   if (!ts.isStringLiteral(node) || !ID.test(node.text)) return undefined;
   const {parent} = node;
   const isNamed = ts.isPropertyAssignment(parent) && parent.initializer === node &&
-    (nameOf(parent) === 'rule' || nameOf(parent) === 'id' && has(parent.parent, 'rule'));
+    (nameOf(parent) === 'rule' || nameOf(parent) === 'id' && valueOf(parent.parent, 'rule'));
   const isConstant = ts.isVariableDeclaration(parent) && parent.type?.getText() === 'RuleId';
   const isTold = ts.isCallExpression(parent) && parent.arguments[0] === node &&
     TELLERS.test(parent.expression.getText());
@@ -119,11 +119,6 @@ function constant(value: ts.Expression): ts.Expression {
     .flatMap(({declarationList}) => declarationList.declarations)
     .find(({name}) => name.getText() === value.text);
   return declared?.initializer ?? value;
-}
-
-function has(object: ts.Node, name: string): boolean {
-  return ts.isObjectLiteralExpression(object) &&
-    object.properties.some(property => nameOf(property) === name);
 }
 
 function nameOf({name}: ts.ObjectLiteralElementLike): string | undefined {

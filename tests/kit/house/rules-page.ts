@@ -10,6 +10,7 @@ import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
 import {wrap} from '../../../harness/world/text-layout';
 import {allLabs} from '../../../harness/scenario/labs';
+import {listedProtection} from '../../../harness/scenario/protection';
 import type {FailureParts} from '../../../harness/world/lab-failure';
 import {rulesInCode} from './rules-in-code';
 import type {RuleInCode} from './rules-in-code';
@@ -25,8 +26,14 @@ const HEAD = `# Rules
 What the kit can find broken. [Results in JSON](grading.md#the-reports) name the \`rule\` of each
 failure, so you can count what a class gets wrong. An id never changes, its words may.
 
-Beside each id stands where the rule comes from. Below it: why it matters, a failure of a wrong
-solution, and the question that students are asked.
+Each id is followed by what the rule protects, and by its source. Below it: why it matters, a
+failure of a wrong solution, and the question that students are asked.
+
+- **data**: breaking the rule loses, doubles or changes a write, gives a stale answer, or makes two
+  leaders or two holders of a lock. The lab is marked "safety broken", and a [policy](policy.md) may
+  cap its points.
+- **progress**: the system stops, or it runs out of time or memory one day.
+- **nothing**: the slip wastes a round or a few bytes, or it is only bookkeeping.
 
 \`UPDATE_GOLDENS=1 npx mocha tests/kit/mutants/mutants.long.spec.ts\` writes this page.
 `;
@@ -59,8 +66,12 @@ function entryOf(rule: RuleInCode, example: FailureParts | undefined): string {
   const {source = rule.source, text = rule.text} = example?.why ?? {};
   const claim = example?.claim ?? rule.claim;
   const hint = example?.hint;
+  const protection = listedProtection(rule.id) ?? example?.protects;
   return [
-    `**\`${rule.id}\`**${source === undefined ? '' : ` · ${plain(source)}`}`,
+    [
+      `**\`${rule.id}\`**`, ...protection === undefined ? [] : [`protects ${protection}`],
+      ...source === undefined ? [] : [plain(source)],
+    ].join(' · '),
     ...text === undefined ? [] : ['', ...wrap(plain(text), WIDTH)],
     ...claim === undefined ? [] : ['', ...wrap(plain(claim), WIDTH - 2).map(line => `> ${line}`)],
     ...hint === undefined ? []

@@ -5,6 +5,8 @@
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
+import {listedProtection} from '../../../harness/scenario/protection';
+import {RULE_TABLE} from '../../../harness/scenario/rule-table';
 import {rulesInCode} from './rules-in-code';
 import {RULES_PAGE} from './rules-page';
 
@@ -14,6 +16,19 @@ describe('rules', () => {
   it('have an id each', () => {
     expect(ids.length).to.be.above(300);
     expect(ids.filter((id, n) => ids.indexOf(id) !== n), 'named in two places').to.deep.equal([]);
+  });
+
+  it('are listed once in the table of what they protect, which has no other ids', () => {
+    const listed = RULE_TABLE.flatMap(group => Object.values(group).flat());
+    expect(listed.filter((id, n) => listed.indexOf(id) !== n), 'listed twice').to.deep.equal([]);
+    expect(listed.filter(id => !ids.includes(id)), 'in no code').to.deep.equal([]);
+  });
+
+  it('say in docs/rules.md what they protect', () => {
+    const page = fs.readFileSync(RULES_PAGE, 'utf8');
+    const outdated = ids.filter(id => listedProtection(id) !== undefined &&
+      !page.includes(`**\`${id}\`** · protects ${listedProtection(id)}`));
+    expect(outdated).to.deep.equal([]);
   });
 
   it('are all in docs/rules.md', () => {

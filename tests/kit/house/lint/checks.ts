@@ -10,7 +10,8 @@ import {root} from '../../../../harness/host/register.js';
 import type {KitPath} from '../../../../harness/parts/declaration';
 import {typeCheckers} from '../../../../harness/system/native-compiler.js';
 
-export const PROJECTS: readonly KitPath[] = ['tsconfig.json', 'tsconfig.reference.json'];
+export const PROJECTS: readonly KitPath[] =
+  ['tsconfig.json', 'tsconfig.reference.json', 'tsconfig.rules.json'];
 
 /** No tsconfig file names a cache, because students' copies and `flotilla test` inherit it. */
 const CACHES = 'build/check';

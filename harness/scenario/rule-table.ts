@@ -1,0 +1,299 @@
+/**
+ * Every rule of the kit, by what it protects.
+ *
+ * - data: breaking it loses, doubles or changes a write, gives a stale or wrong answer, or makes
+ *   two leaders or two holders of a lock. The policy may cap the lab's points.
+ * - progress: the system stops, or it runs out of time or memory one day.
+ * - nothing: the slip costs a round or a few bytes, or it is only bookkeeping.
+ *
+ * A rule is listed by the harm that breaking it does alone. Other rules report what may follow.
+ * The compiler refuses a rule of the kit that is missing here: see tsconfig.rules.json.
+ * Read next: protection.ts.
+ */
+export const RULE_TABLE = [
+  // Raft, in every lab
+  {
+    data: [
+      'answers-with-a-fitting-outcome', 'appends-after-a-match', 'applies-its-log',
+      'applies-once-in-order', 'applies-what-is-committed', 'candidate-enters-a-new-term',
+      'commits-by-majority', 'commits-what-it-has', 'commits-what-the-leader-committed',
+      'confirmed-match-index', 'confirms-a-snapshot-it-has', 'confirms-an-installed-snapshot',
+      'confirms-what-it-has', 'confirms-what-was-sent', 'counts-its-own-term',
+      'entries-stay-as-they-are', 'ignores-earlier-leaders', 'keeps-acknowledged-entries',
+      'keeps-commands-over-a-restart', 'keeps-committed-entries', 'keeps-entries-over-a-restart',
+      'last-applied-up-to-commit-index', 'leader-commits-first', 'leader-completeness',
+      'leader-only-appends', 'leads-by-majority', 'linearizable-history',
+      'log-changes-by-the-leader', 'log-matching', 'names-its-last-entry',
+      'names-the-last-included-entry', 'names-the-previous-entry', 'never-goes-back',
+      'no-leader-without-a-majority', 'one-leader', 'one-vote', 'own-client-id',
+      'reads-are-confirmed-by-a-majority', 'reads-show-what-was-applied', 'refuses-earlier-terms',
+      'remembers-its-term', 'remembers-its-vote', 'remembers-the-vote-it-tells',
+      'remembers-what-it-synced', 'removes-only-conflicts', 'same-command-at-an-index',
+      'same-command-everywhere', 'sends-the-entries-that-follow', 'snapshot-is-the-state',
+      'snapshot-keeps-what-follows', 'snapshot-knows-its-last-term', 'snapshot-never-changes',
+      'snapshot-never-goes-back', 'snapshot-of-applied-entries', 'stores-what-was-sent',
+      'success-means-equal-logs', 'synced-before-counted', 'synced-before-sent', 'true-match-index',
+      'votes-for-up-to-date-logs',
+    ],
+    progress: [
+      'agreement-in-time', 'all-logs-become-equal', 'candidate-wins-with-a-majority',
+      'client-gets-an-answer', 'enters-later-terms', 'gets-there-in-time', 'holds-what-it-must',
+      'known-shapes', 'leader-takes-commands', 'names-itself', 'no-storm-of-messages',
+      'one-term-among-connected', 'sends-its-commit-index', 'sends-what-its-role-sends',
+      'servers-come-to-rest',
+    ],
+    nothing: [
+      'history-too-long-to-judge', 'match-index-rises', 'next-index-beyond-match-index',
+      'sends-its-current-term', 'sends-nothing-to-itself',
+    ],
+  },
+  // Any code
+  {
+    data: [
+      'same-commands-same-state',
+    ],
+    progress: [
+      'events-come-to-an-end', 'few-effects-of-an-input', 'files-are-there', 'files-can-be-read',
+      'finishes-each-input', 'handles-its-rejections', 'imports-what-it-may', 'keeps-the-contract',
+      'needs-only-messages-disk-and-clock', 'object-answers', 'only-the-kit-answers',
+      'process-answers', 'process-of-tests-answers', 'process-of-tests-goes-on',
+      'results-of-tests-can-be-read', 'sends-to-known-servers', 'survives-every-input',
+      'tests-are-steady', 'tests-finish', 'tests-finish-on-a-broken-log', 'timers-take-time',
+      'worlds-reach-their-goals',
+    ],
+    nothing: [
+      'error-of-the-kit',
+    ],
+  },
+  // Lab 0: States
+  {
+    data: [
+      'one-road-has-red',
+    ],
+    progress: [
+      'all-deadlocks', 'all-reachable-states', 'colours-change-with-ticks',
+      'colours-last-as-long-as-agreed', 'crossing-begins-with-green', 'crossing-comes-round',
+      'crossing-has-few-states', 'deadlocks-are-final', 'explores-any-model',
+      'exploring-throws-nothing', 'green-yellow-red', 'next-state-is-a-function',
+      'no-way-where-none-is', 'only-reachable-states', 'somebody-may-go', 'states-are-a-list',
+      'states-are-json', 'states-have-two-colours', 'way-is-a-list-of-events', 'way-is-found',
+      'way-leads-into-a-trap', 'way-leads-to-the-goal',
+    ],
+    nothing: [
+      'each-state-once', 'nearest-states-first', 'no-question-twice', 'shortest-way',
+      'states-begin-with-the-first',
+    ],
+  },
+  // Lab 1: The log
+  {
+    data: [
+      'all-entries-are-added', 'answers-follow-from-entries', 'conflict-cuts-the-rest',
+      'consistency-check', 'entries-are-added-once', 'entries-are-stored-as-they-came',
+      'leader-wins-a-conflict', 'log-changes-by-its-methods', 'log-gives-the-right-answer',
+      'log-has-no-hole', 'log-holds-what-it-must', 'methods-of-the-log-agree',
+      'new-entries-are-added', 'only-a-conflict-cuts', 'refusal-changes-nothing',
+      'returned-arrays-are-the-callers',
+    ],
+    progress: [
+      'entries-from-is-an-array', 'log-refuses-bad-arguments', 'log-throws-nothing',
+      'quick-answers-in-a-long-log', 'takes-a-long-request',
+    ],
+    nothing: [
+      'log-names-bad-arguments', 'tests-accept-correct-logs', 'tests-accept-correct-logs-again',
+      'tests-find-any-broken-log', 'tests-find-broken-logs',
+    ],
+  },
+  // Lab 2: The network
+  {
+    data: [
+      'decoders-share-nothing', 'frames-come-back-in-order', 'frames-in-any-chunks',
+      'frames-keep-their-bytes', 'frames-own-their-memory', 'network-former-endpoint-is-dead',
+      'network-gives-own-copies', 'network-invents-nothing', 'network-sends-what-it-was',
+    ],
+    progress: [
+      'frames-at-once', 'frames-cost-no-others', 'frames-have-length-and-json',
+      'frames-too-long-are-not-kept', 'frames-too-long-are-refused-at-once', 'network-asks-twice',
+      'network-cannot-cut-what-arrived', 'network-controls-hold-from-then-on',
+      'network-cuts-add-up', 'network-cuts-at-sending', 'network-cuts-links',
+      'network-cuts-one-way', 'network-cuts-outlive-restarts', 'network-decides-when-due',
+      'network-delivers-once', 'network-draws-each-on-its-own', 'network-draws-for-each-message',
+      'network-hands-out-json', 'network-heals', 'network-heals-links-only',
+      'network-is-asynchronous', 'network-is-calm-again', 'network-keeps-nothing-for-the-absent',
+      'network-keeps-the-order', 'network-leaves-nothing-to-chance',
+      'network-leaves-the-unnamed-alone', 'network-refused-changes-nothing', 'network-reorders',
+      'network-repeatable', 'network-restart-begins-afresh', 'network-sets-no-timer',
+      'network-takes-any-json', 'network-takes-its-chance', 'network-throws-nothing',
+      'networks-share-nothing',
+    ],
+    nothing: [
+      'frames-refuse-what-is-no-json', 'network-copies-have-own-delays',
+      'network-copies-its-settings', 'network-delays-are-uniform', 'network-log-adds-up',
+      'network-log-is-replaced', 'network-refuses-bad-arguments', 'network-tells-the-log',
+    ],
+  },
+  // Lab 3: Replication
+  {
+    data: [
+      'confirms-what-the-request-named', 'entries-leave-no-gap', 'holds-what-the-leader-sent',
+      'keeps-what-it-acknowledged', 'own-network-carries-raft', 'refuses-an-earlier-leader',
+      'refuses-entries-without-a-match', 'refuses-heartbeats-without-a-match',
+    ],
+    progress: [
+      'accepts-from-the-beginning', 'accepts-what-matches', 'adopts-later-terms',
+      'answers-its-leader', 'counts-successes-of-its-term', 'follows-in-a-later-term',
+      'hears-from-its-leader', 'hints-are-true', 'match-index-by-successes',
+      'names-what-it-refuses', 'next-index-by-refusals', 'one-vote-for-each-term',
+      'sends-from-next-index-on', 'stays-what-it-is',
+    ],
+    nothing: [
+      'answers-in-its-term', 'few-append-entries', 'forgets-what-belongs-to-a-term',
+      'hints-only-with-a-refusal', 'late-refusals-change-nothing', 'new-leader-begins-with-a-guess',
+      'remembers-the-leader-of-its-term', 'sends-all-entries',
+    ],
+  },
+  // Lab 4: Commit
+  {
+    data: [],
+    progress: [
+      'applies-all-that-is-committed', 'follower-learns-what-is-committed',
+      'leader-commits-in-time', 'possible-winner',
+    ],
+    nothing: [],
+  },
+  // Lab 5: Election
+  {
+    data: [
+      'keeps-its-vote-for-itself', 'sends-as-an-elected-leader',
+    ],
+    progress: [
+      'counts-votes', 'resets-its-election-timer', 'resets-its-timer-when-it-stands',
+      'some-leader-stays', 'voter-answers-by-the-rules',
+    ],
+    nothing: [
+      'asks-only-for-missing-votes',
+    ],
+  },
+  // Lab 6: Timing
+  {
+    data: [
+      'applies-by-majority-only', 'commands-follow-each-other', 'leader-keeps-its-commands',
+      'only-leaders-allow-reads',
+    ],
+    progress: [
+      'election-timer-starts-afresh', 'few-timers-ring', 'heartbeats-in-time',
+      'leader-allows-reads', 'leader-is-never-silent', 'leader-stays',
+      'nobody-stands-beside-a-leader', 'process-lives-long', 'quick-commands', 'reads-are-answered',
+      'reads-are-forgotten', 'reads-wait-side-by-side', 'timeouts-are-drawn-anew',
+      'timeouts-in-range',
+    ],
+    nothing: [
+      'few-messages', 'heartbeats-at-once', 'reads-add-no-entries', 'timeouts-are-spread',
+    ],
+  },
+  // Lab 7: The key/value system
+  {
+    data: [
+      'appends-once', 'client-id-for-each-life', 'client-repeats-its-question',
+      'commands-survive-restarts', 'committed-commands-stay', 'driver-keeps-silent-without-disk',
+      'driver-syncs-first', 'driver-takes-one-input-at-a-time', 'driver-writes-in-order',
+      'has-the-last-included-entry', 'indexes-survive-crashes-of-all',
+      'keeps-what-follows-the-snapshot', 'last-applied-is-true', 'log-goes-on-behind-a-snapshot',
+      'no-write-is-lost', 'no-write-is-lost-at-all', 'one-outcome-of-one-request',
+      'operations-have-their-outcome', 'refuses-snapshots-of-a-replaced-leader',
+      'restarts-behind-its-snapshot', 'service-does-not-do', 'service-never-goes-back',
+      'state-survives-restarts', 'transport-invents-nothing', 'transport-keeps-connections-apart',
+      'transport-knows-who-speaks', 'two-of-five-decide-nothing',
+    ],
+    progress: [
+      'agreement-on-all-commands', 'all-entries-reach-the-service', 'answers-a-snapshot',
+      'applies-the-snapshot', 'client-asks-again', 'client-does-not-flood',
+      'cluster-answers-in-time', 'confirms-the-snapshot', 'consistency-check-behind-a-snapshot',
+      'driver-fails-once', 'driver-loses-no-input', 'driver-rings-in-time',
+      'driver-sends-after-the-sync', 'driver-sends-in-order', 'driver-stops', 'driver-sync-is-due',
+      'driver-takes-inputs-in-order', 'driver-waits-for-its-start', 'enters-the-term-of-a-snapshot',
+      'follows-no-replaced-leader', 'follows-who-sends-a-snapshot', 'late-answers-count',
+      'little-on-the-disk', 'log-begins-behind-the-snapshot', 'log-forgets-what-it-discards',
+      'log-refuses-what-it-cannot-discard', 'no-snapshot-each-time', 'outcome-in-time',
+      'replaced-leader-resets-no-timer', 'restarts-as-a-follower', 'restored-by-a-snapshot',
+      'service-forgets-old-requests', 'service-leaves-other-keys-alone',
+      'snapshot-resets-the-timer', 'snapshot-up-to-the-right-index', 'snapshots-pay-for-themselves',
+      'snapshots-throw-nothing', 'stores-little', 'transport-bounds-its-queue', 'transport-closes',
+      'transport-delivers-once-in-order', 'transport-forgets-connections',
+      'transport-keeps-nothing-for-the-absent', 'transport-opens-by-a-message',
+      'transport-reads-any-pieces', 'transport-sends-long-messages', 'transport-skips-bad-frames',
+      'transport-speaks-one-way', 'transport-speaks-the-format', 'transport-takes-long-messages',
+      'transport-tries-again',
+    ],
+    nothing: [
+      'answers-a-replaced-leader-in-its-term', 'answers-a-snapshot-in-its-term',
+      'client-follows-each-hint', 'client-reads-add-no-entries', 'client-stays-with-the-leader',
+      'client-stays-with-who-answered', 'driver-one-sync-for-many', 'driver-sends-at-once',
+      'few-effects', 'few-snapshots', 'knows-who-sent-the-snapshot', 'little-work-for-the-disk',
+      'no-snapshot-below-the-limit', 'quick-operations', 'refusals-name-the-leader',
+      'results-count-for-their-leader', 'small-snapshots', 'transport-one-connection',
+      'transport-pauses',
+    ],
+  },
+  // Lab 8: Global snapshots
+  {
+    data: [
+      'marker-comes-first', 'no-token-is-lost', 'part-has-its-tokens-at-the-cut',
+      'part-has-what-was-under-way', 'part-of-a-known-snapshot', 'part-waits-for-all-markers',
+    ],
+    progress: [
+      'marker-of-a-known-snapshot', 'one-part-of-a-server', 'snapshot-comes-to-an-end',
+    ],
+    nothing: [
+      'one-marker-on-a-link',
+    ],
+  },
+  // Lab 9: Paxos
+  {
+    data: [
+      'asks-after-promises-of-a-majority', 'keeps-its-promise', 'learns-by-majority',
+      'learns-no-value-too-early', 'learns-what-is-chosen', 'new-ballot-number',
+      'one-value-in-a-ballot', 'one-value-is-chosen', 'one-value-is-learned', 'own-ballot-numbers',
+      'same-value-is-learned', 'takes-over-accepted-values', 'tells-what-it-accepted',
+      'value-was-proposed',
+    ],
+    progress: [
+      'acceptor-answers', 'asks-for-the-right-value', 'ballots-come-to-a-value',
+      'starts-later-ballots',
+    ],
+    nothing: [],
+  },
+  // Lab 10: MapReduce
+  {
+    data: [
+      'each-split-counts-once', 'partition-is-a-number', 'reduce-after-all-maps',
+      'result-of-one-program', 'workers-agree-on-partitions',
+    ],
+    progress: [
+      'job-comes-to-an-end',
+    ],
+    nothing: [
+      'keys-are-spread', 'no-task-done-twice', 'nobody-is-idle', 'one-task-at-a-time',
+      'time-to-answer',
+    ],
+  },
+  // Lab 11: Shards
+  {
+    data: [
+      'begun-is-finished', 'command-done-once', 'drop-after-arrival', 'finds-what-was-done',
+      'gives-back-its-own', 'hands-on-what-it-got', 'next-before-current', 'one-group-serves',
+      'one-holder-at-a-time', 'operation-done-once', 'repeat-changes-nothing',
+      'same-answer-to-each-mover', 'tells-the-outcome',
+    ],
+    progress: [
+      'arrives-before-current', 'done-when-current', 'each-shard-has-a-group',
+      'late-movers-get-nothing', 'next-before-moves', 'numbers-go-up-by-one',
+      'right-group-is-asked', 'same-for-everybody', 'shard-is-served',
+    ],
+    nothing: [
+      'asks-now-and-then', 'few-moves', 'forgets-what-left', 'nobody-keeps-what-left',
+      'spread-evenly',
+    ],
+  },
+] as const;
+
+export type KitRuleId = (typeof RULE_TABLE)[number]['data' | 'progress' | 'nothing'][number];
