@@ -18,5 +18,6 @@ exports.lab = scenario.lab;
 exports.scenario = scenario.scenario;
 exports.section = scenario.section;
 exports.seedsUpTo = scenario.seedsUpTo;
+exports.sharedScenarios = scenario.sharedScenarios;
 exports.table = scenario.table;
 exports.wordsOf = scenario.wordsOf;

@@ -3,7 +3,9 @@
  *
  * Read next: language.ts.
  */
-export {hiddenLab, lab, scenario, section, seedsUpTo, table, wordsOf} from './language';
+export {
+  hiddenLab, lab, scenario, section, seedsUpTo, sharedScenarios, table, wordsOf,
+} from './language';
 export type {Row} from './language';
 export type {ScenarioOptions, Scene} from './definition';
 export {LabFailure} from '../world/lab-failure';

@@ -84,6 +84,16 @@ function checkCourseScenario(file: string, name: string, {points}: ScenarioOptio
   throw new WrongUse(`the course's tests/${file}: the scenario "${name}" needs ${mistake}`);
 }
 
+/**
+ * Scenarios that several labs run. Each lab calls the result inside its own `lab`, and may pass its
+ * own `scenario`, which changes their options.
+ */
+export function sharedScenarios(
+  state: (scenarioOfLab: typeof scenario) => void,
+): (scenarioOfLab?: typeof scenario) => void {
+  return (scenarioOfLab = scenario) => state(scenarioOfLab);
+}
+
 /** A row of a table says why it must come out as it does. */
 export interface Row {
   readonly because: string;

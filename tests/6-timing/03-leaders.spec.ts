@@ -6,64 +6,11 @@
 import {lab, scenario, section} from '../../harness/scenario';
 import {RETURNS, STAYS, TOLD} from './because';
 import {forbidElections} from './candidacies';
+import {goLabs3A} from './go-3a';
 import {expectToldAtOnce, HeartbeatGaps} from './heartbeats';
-import {electionPause, shortPause} from './pauses';
 
 lab(6, 'timing', () => {
-  section('Go labs', '3A', () => {
-    scenario('InitialElection: a leader is elected, and stays', {
-      points: 0.4, servers: 3, name: 'initial-election',
-    }, async ({cluster}) => {
-      await cluster.checkOneLeader();
-      await cluster.runFor(50);
-      cluster.checkTerm();
-      forbidElections(cluster, STAYS);
-
-      await electionPause(cluster);
-      await electionPause(cluster);
-
-      cluster.checkTerm();
-      await cluster.checkOneLeader();
-    });
-
-    scenario('ReElection: a leader is replaced, and there is none without a majority', {
-      points: 0.3, servers: 3, name: 're-election',
-    }, async ({cluster}) => {
-      const first = await cluster.checkOneLeader();
-      cluster.isolate(first);
-      await cluster.checkOneLeader();
-      cluster.heal();
-      await shortPause(cluster);
-      const second = await cluster.checkOneLeader();
-
-      const [companion, third] = cluster.others(second);
-      cluster.partition([third!]);
-      await electionPause(cluster);
-      await electionPause(cluster);
-      cluster.checkNoLeader();
-
-      cluster.partition([companion!, third!]);
-      await cluster.checkOneLeader();
-      cluster.heal();
-      await shortPause(cluster);
-      await cluster.checkOneLeader();
-    });
-
-    scenario('ManyElections: four of seven always find a leader', {
-      points: 0.3, servers: 7, name: 'many-elections',
-    }, async ({cluster, chance}) => {
-      await cluster.checkOneLeader();
-      for (let round = 1; round < 10; round++) {
-        const away = [1, 2, 3].map(() => chance.pick(cluster.servers));
-        cluster.isolate(...new Set(away));
-        await shortPause(cluster);
-        await cluster.checkOneLeader();
-        cluster.heal();
-      }
-      await shortPause(cluster);
-      await cluster.checkOneLeader();
-    });
-  });
+  goLabs3A();
 
   section('§5.2', 'staying the leader', () => {
     scenario('in a calm network no election begins within 100 heartbeats', {

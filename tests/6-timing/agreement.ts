@@ -4,7 +4,7 @@
  * Paper: §5.3.
  * Promises: indexes are compared with each other, never with a number, since a new leader may put
  * an entry of its own into the log, that does nothing.
- * Read next: 04-agreement.spec.ts.
+ * Read next: go-3b.ts.
  */
 import type {Submitted} from '../../harness/protocols/raft/cluster/cluster';
 import type {TimedCluster} from '../../harness/protocols/raft/cluster/timed-cluster';

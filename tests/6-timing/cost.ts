@@ -49,11 +49,10 @@ export class Traffic {
 
   constructor(private readonly scene: Pick<Scene, 'cluster' | 'world'>) {
     this.restart();
-    scene.cluster.listen(({to, message}) => {
-      if (message.type.endsWith('Results')) return;
+    scene.cluster.listenToRequests((to, entries) => {
       const sent = this.to(to);
       sent.requests++;
-      if (message.type === 'AppendEntries') sent.entries += message.entries.length;
+      sent.entries += entries;
     });
   }
 
@@ -80,7 +79,8 @@ export class Traffic {
       claim: `Too many ${unit}: ${total}, at most ${Math.floor(most)} allowed for ${what}.`,
       facts: [...this.sent].filter(([, {requests}]) => requests > 0)
         .map(([who, {requests, entries}]) => ({
-          who, what: `was sent ${requests} requests with ${entries} entries in all`,
+          who, what: `was sent ${requests} requests${
+            this.scene.cluster.readsMessages ? ` with ${entries} entries in all` : ''}`,
         })),
       why, functions, ...asks === undefined ? {} : {hint: asks},
     });

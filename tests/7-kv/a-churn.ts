@@ -3,14 +3,14 @@
  *
  * Source: Go labs, ReliableChurn and UnreliableChurn: three clients, twenty rounds of 0.7 s.
  * Promises: whatever a client has seen applied at an index is there in the end, on every server.
- * Read next: a-04-go-labs.spec.ts.
+ * Read next: a-go-3c.ts.
  */
 import type {TimedCluster} from '../../harness/protocols/raft/cluster/timed-cluster';
 import type {Command} from '../../harness/raft/messages';
 import {LabFailure} from '../../harness/scenario';
 import type {Scene} from '../../harness/scenario';
 import {
-  bringBack, cutOff, ELECTION_MS, offerToAll, restartAll, rounds,
+  bringBack, cutOff, ELECTION_MS, offerToLeaders, restartAll, rounds,
 } from './a-go-labs';
 
 const CLIENTS = 3;
@@ -45,12 +45,12 @@ class ChurnClient {
   private async submit(): Promise<void> {
     const {cluster} = this;
     const command = `client ${this.number}, ${++this.submitted}`;
-    const taker = await offerToAll(cluster, cluster.servers, command);
-    if (taker === null) {
+    const taken = await offerToLeaders(cluster, cluster.servers, command);
+    if (taken === null) {
       this.nextAtMs = cluster.nowMs + 79 + this.number * 17;
       return;
     }
-    this.waiting = {index: cluster.view(taker).log.length, command};
+    this.waiting = {index: taken.index, command};
     this.looks = 0;
     this.look(this.waiting);
   }

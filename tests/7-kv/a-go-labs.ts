@@ -5,7 +5,7 @@
  * rounds, `npm run bench -- go-labs` all of them.
  * Promises: a server is connected if it is up and the test has not cut it off, as in Go; two
  * connected servers always reach each other.
- * Read next: a-churn.ts; a-04-go-labs.spec.ts.
+ * Read next: a-churn.ts; a-go-3c.ts.
  */
 import type {TimedCluster} from '../../harness/protocols/raft/cluster/timed-cluster';
 import type {Command, ServerId} from '../../harness/raft/messages';
@@ -47,13 +47,21 @@ function reconnect(cluster: TimedCluster, connected: readonly ServerId[]): void 
 export async function offerToAll(
   cluster: TimedCluster, servers: readonly ServerId[], command: Command,
 ): Promise<ServerId | null> {
-  let taker: ServerId | null = null;
+  return (await offerToLeaders(cluster, servers, command))?.server ?? null;
+}
+
+/** Does the same, and also returns the index at which that server put the command. */
+export async function offerToLeaders(
+  cluster: TimedCluster, servers: readonly ServerId[], command: Command,
+): Promise<{readonly server: ServerId; readonly index: number} | null> {
+  let taken = null;
   for (const server of servers) {
     const {isUp, state} = cluster.view(server);
     if (!isUp || state.role !== 'leader') continue;
-    if (await cluster.offer(server, command) !== null) taker = server;
+    const submitted = await cluster.offer(server, command);
+    if (submitted !== null) taken = {server, index: submitted.index};
   }
-  return taker;
+  return taken;
 }
 
 /** Go's pause between two rounds: mostly short, and now and then as long as an election. */

@@ -43,6 +43,8 @@ const ONE_LEADER_WITHIN_TIMEOUTS = 10;
 
 export class Cluster extends Boxes<RaftMessage> {
   readonly settings: Settings;
+  /** False in lab 12, where messages are the student's own. */
+  readonly readsMessages: boolean = true;
   /** Servers in whose name the test has spoken: what they hold themselves says nothing. */
   readonly playedByTest = new Set<ServerId>();
   protected readonly doings = new Doings();
@@ -96,6 +98,14 @@ export class Cluster extends Boxes<RaftMessage> {
   listen(listener: (sent: SentMessage) => void): () => void {
     return this.watch.add({
       sent: ({id: from}, to, message, atMs) => listener({from, to, message, atMs}),
+    });
+  }
+
+  /** Hears every message that asks for results, with the number of entries in it. */
+  listenToRequests(listener: (to: ServerId, entries: number) => void): () => void {
+    return this.listen(({to, message}) => {
+      if (message.type.endsWith('Results')) return;
+      listener(to, message.type === 'AppendEntries' ? message.entries.length : 0);
     });
   }
 

@@ -6,7 +6,7 @@ import type {RuleContext} from './rule';
 
 const FUNCTION_LINES_MAX = 50;
 /** A group is as long as its tests. ESLint's `max-lines-per-function` cannot exempt them. */
-const TEST_GROUPS = ['describe', 'lab', 'hiddenLab', 'section'];
+const TEST_GROUPS = ['describe', 'lab', 'hiddenLab', 'section', 'sharedScenarios'];
 
 export const maxFunctionLines = defineRule({
   long: `This function has {{lines}} lines. The limit is ${FUNCTION_LINES_MAX}.`,
