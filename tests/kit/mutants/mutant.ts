@@ -6,6 +6,7 @@
  * there may also hold one alone: `export const mutant: Mutant = {…}`.
  * Read next: mutants-of.ts, lay-over.ts.
  */
+import type {Protection} from '../../../harness/world/lab-failure';
 
 export interface Edit {
   /** Text that stands exactly once in the file. */
@@ -18,6 +19,11 @@ export interface Mutant {
   readonly id: string;
   /** One sentence: what this server does wrong. */
   readonly mistake: string;
+  /**
+   * The worst that the mistake can harm, judged by the mistake and not by the rules that catch it.
+   * In labs 0 and 2, a wrong answer that loses no message counts as 'progress'.
+   */
+  readonly harms?: Protection;
   readonly lab: number;
   /** Of the reference: 'election.ts'. */
   readonly file: string;

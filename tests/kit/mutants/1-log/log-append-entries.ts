@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(1, 'log.ts', {
   'L-half-done': {
     mistake: 'looks at each entry when it adds it, and has cut and added before it refuses',
+    harms: 'data',
     edits: [
       ['    checkEntries(entries, prevLogTerm);\n', ''],
       ['    for (const entry of added) this.entries.push(entry);', `
@@ -17,6 +18,7 @@ export const mutants = mutantsOf(1, 'log.ts', {
   },
   'L-terms-against-end': {
     mistake: 'compares the terms of new entries with the end of the log, and not with prevLogTerm',
+    harms: 'progress',
     edits: [['checkEntries(entries, prevLogTerm)', 'checkEntries(entries, this.lastTerm)']],
     caughtBy: ['check-11', 'conflict-3', 'conflict-5'],
     says: /threw RangeError in AppendEntries/,
@@ -24,6 +26,7 @@ export const mutants = mutantsOf(1, 'log.ts', {
   },
   'L-R1-no-prev-term': {
     mistake: 'looks whether there is an entry at prevLogIndex, and not at its term',
+    harms: 'data',
     edits: [
       [`
     if (prevLogIndex >= this.lastIncludedIndex && this.termAt(prevLogIndex) !== prevLogTerm) {`,
@@ -34,6 +37,7 @@ export const mutants = mutantsOf(1, 'log.ts', {
   },
   'L-R2-heartbeat-unchecked': {
     mistake: 'answers true to every request without entries',
+    harms: 'data',
     edits: [
       [`
     if (prevLogIndex >= this.lastIncludedIndex && this.termAt(prevLogIndex) !== prevLogTerm) {`,
@@ -46,6 +50,7 @@ export const mutants = mutantsOf(1, 'log.ts', {
   },
   'L-closes-gap': {
     mistake: 'takes entries behind a gap and puts them at the end',
+    harms: 'data',
     edits: [
       [`
     if (prevLogIndex >= this.lastIncludedIndex && this.termAt(prevLogIndex) !== prevLogTerm) {`,
@@ -60,6 +65,7 @@ export const mutants = mutantsOf(1, 'log.ts', {
   },
   'L-gap-throws': {
     mistake: 'throws where it should refuse: no entry at prevLogIndex',
+    harms: 'progress',
     edits: [
       [`
     if (prevLogIndex >= this.lastIncludedIndex && this.termAt(prevLogIndex) !== prevLogTerm) {`,
@@ -72,6 +78,7 @@ export const mutants = mutantsOf(1, 'log.ts', {
   },
   'L-leaves-hole': {
     mistake: 'takes entries behind a gap, which stays empty',
+    harms: 'data',
     edits: [
       [`
     if (prevLogIndex >= this.lastIncludedIndex && this.termAt(prevLogIndex) !== prevLogTerm) {`,
@@ -84,6 +91,7 @@ export const mutants = mutantsOf(1, 'log.ts', {
   },
   'L-refuses-empty': {
     mistake: 'refuses a request without entries',
+    harms: 'progress',
     edits: [
       [`
     if (prevLogIndex >= this.lastIncludedIndex && this.termAt(prevLogIndex) !== prevLogTerm) {`,
@@ -96,6 +104,7 @@ export const mutants = mutantsOf(1, 'log.ts', {
   },
   'L-R3-cuts-first': {
     mistake: 'cuts at prevLogIndex before it looks at the entries',
+    harms: 'data',
     edits: [
       [`
     while (offset < entries.length && this.entries[position]?.term === entries[offset]?.term) {`,
@@ -108,6 +117,7 @@ export const mutants = mutantsOf(1, 'log.ts', {
   },
   'L-adds-again': {
     mistake: 'adds all entries at the end without a look at what is there',
+    harms: 'data',
     edits: [
       [`
     while (offset < entries.length && this.entries[position]?.term === entries[offset]?.term) {`,
@@ -119,6 +129,7 @@ export const mutants = mutantsOf(1, 'log.ts', {
   },
   'L-looks-at-first': {
     mistake: 'takes a request for known if its first entry is',
+    harms: 'data',
     edits: [
       [`
     while (offset < entries.length && this.entries[position]?.term === entries[offset]?.term) {`,
@@ -131,6 +142,7 @@ export const mutants = mutantsOf(1, 'log.ts', {
   },
   'L-later-term-wins': {
     mistake: 'in a conflict, keeps its own entry if it is of a later term',
+    harms: 'data',
     edits: [
       ['this.entries[position]?.term === entries[offset]?.term',
        '(this.entries[position]?.term ?? 0) >= entries[offset]!.term'],
@@ -140,6 +152,7 @@ export const mutants = mutantsOf(1, 'log.ts', {
   },
   'compares-commands': {
     mistake: 'takes an entry for the same if its command says the same, in whatever term',
+    harms: 'data',
     edits: [
       ['this.entries[position]?.term === entries[offset]?.term', `
 position < this.entries.length && JSON.stringify(this.entries[position]?.command) ===
@@ -151,6 +164,7 @@ position < this.entries.length && JSON.stringify(this.entries[position]?.command
   'compares-objects': {
     mistake: 'takes an entry for another one if its command is another object, though it says ' +
       'the same',
+    harms: 'data',
     edits: [
       ['this.entries[position]?.term === entries[offset]?.term', `
 this.entries[position]?.term === entries[offset]?.term &&
@@ -161,6 +175,7 @@ this.entries[position]?.term === entries[offset]?.term &&
   },
   'L-takes-one': {
     mistake: 'takes the first new entry only',
+    harms: 'data',
     edits: [
       ['entries.slice(offset).map(frozenCopy)',
        'entries.slice(offset, offset + 1).map(frozenCopy)'],
@@ -170,6 +185,7 @@ this.entries[position]?.term === entries[offset]?.term &&
   },
   'L-R3-always-cuts': {
     mistake: 'cuts behind the last entry that it has compared, conflict or not',
+    harms: 'data',
     edits: [['    if (added.length === 0) return true;\n', '']],
     caughtBy: ['late-2', 'late-3', 'late-4'],
     says: /lost entr.* only a conflict cuts/,
@@ -177,6 +193,7 @@ this.entries[position]?.term === entries[offset]?.term &&
   },
   'L-R4-heartbeat-cuts': {
     mistake: 'a request without entries cuts what follows prevLogIndex',
+    harms: 'data',
     edits: [
       ['    if (added.length === 0) return true;', `
     if (entries.length === 0) this.entries.length = position;
@@ -187,6 +204,7 @@ this.entries[position]?.term === entries[offset]?.term &&
   },
   'L-conflict-by-last-term': {
     mistake: 'takes a conflict for one only if the last entry of the log is in conflict',
+    harms: 'data',
     edits: [
       ['    if (added.length === 0) return true;', `
     if (added.length === 0) return true;
@@ -197,12 +215,14 @@ this.entries[position]?.term === entries[offset]?.term &&
   },
   'L-R5-never-cuts': {
     mistake: 'adds what is new at the end, behind the entries in conflict',
+    harms: 'data',
     edits: [['    this.entries.length = position;\n', '']],
     caughtBy: ['conflict-1', 'conflict-3', 'conflict-5'],
     says: /kept entry \S+ against the leader's/,
   },
   'L-R5-overwrites': {
     mistake: 'replaces entries in conflict one by one, and keeps what followed them',
+    harms: 'data',
     edits: [
       [`
     this.entries.length = position;
@@ -214,6 +234,7 @@ this.entries[position]?.term === entries[offset]?.term &&
   },
   'L-cuts-one-less': {
     mistake: 'keeps the entry in conflict',
+    harms: 'data',
     edits: [
       ['    this.entries.length = position;',
        '    this.entries.length = Math.min(this.entries.length, position + 1);'],
@@ -223,6 +244,7 @@ this.entries[position]?.term === entries[offset]?.term &&
   },
   'L-cuts-one-more': {
     mistake: 'cuts the entry before the conflict too',
+    harms: 'data',
     edits: [
       ['    this.entries.length = position;',
        '    this.entries.length = Math.max(0, position - 1);'],
@@ -232,6 +254,7 @@ this.entries[position]?.term === entries[offset]?.term &&
   },
   'L-returns-nothing': {
     mistake: 'returns nothing after it has added entries',
+    harms: 'progress',
     edits: [
       [`
     for (const entry of added) this.entries.push(entry);
@@ -244,6 +267,7 @@ this.entries[position]?.term === entries[offset]?.term &&
   },
   'adds-by-spreading': {
     mistake: 'adds all entries of a request by one push(...entries), which a very long one breaks',
+    harms: 'progress',
     edits: [
       ['for (const entry of added) this.entries.push(entry);', 'this.entries.push(...added);'],
     ],

@@ -5,6 +5,7 @@ export const mutants = mutantsOf(1, 'log.ts', {
   // entries
   'L-shared-array': {
     mistake: 'all logs of a process keep their entries in one array',
+    harms: 'data',
     edits: [
       ['  private entries: LogEntry[] = [];', `
   private get entries(): LogEntry[] { return shared; }
@@ -21,6 +22,7 @@ function checkIndex(`],
   // lastIndex
   'L-copies-to-count': {
     mistake: 'copies the whole log to find its last index',
+    harms: 'progress',
     edits: [
       ['    return this.lastIncludedIndex + this.entries.length;',
        '    return this.lastIncludedIndex + structuredClone(this.entries).length;'],
@@ -32,6 +34,7 @@ function checkIndex(`],
   // lastTerm
   'L-empty-throws': {
     mistake: 'lastTerm throws in an empty log',
+    harms: 'progress',
     edits: [
       ['this.entries.at(-1)?.term ?? this.lastIncludedTerm',
        'this.entries[this.entries.length - 1]!.term'],
@@ -41,6 +44,7 @@ function checkIndex(`],
   },
   'L-last-term-of-first': {
     mistake: 'lastTerm is the term of the first entry',
+    harms: 'data',
     edits: [['this.entries.at(-1)?.term', 'this.entries.at(0)?.term']],
     caughtBy: ['figure7-6', 'entries-in', 'entry-out'],
     says: /answered lastTerm with 1/,
@@ -49,6 +53,7 @@ function checkIndex(`],
   // termAt
   'L-no-term-at-0': {
     mistake: 'has no term at index 0, so that nothing can come first',
+    harms: 'progress',
     edits: [
       [`
     if (index === this.lastIncludedIndex) return this.lastIncludedTerm;
@@ -62,6 +67,7 @@ function checkIndex(`],
   // entryAt
   'L-entry-at-from-0': {
     mistake: 'entryAt counts from 0',
+    harms: 'data',
     edits: [
       [`
   entryAt(index: number): LogEntry | undefined {
@@ -78,6 +84,7 @@ function checkIndex(`],
   // entriesFrom
   'L-entries-from-from-0': {
     mistake: 'entriesFrom counts from 0 and leaves out the entry that was asked for',
+    harms: 'data',
     edits: [
       ['    return this.entries.slice(this.positionOf(index));',
        '    return this.entries.slice(index);'],
@@ -87,6 +94,7 @@ function checkIndex(`],
   },
   'L-entries-from-one': {
     mistake: 'entriesFrom gives one entry only',
+    harms: 'progress',
     edits: [
       ['    return this.entries.slice(this.positionOf(index));',
        '    return this.entries.slice(this.positionOf(index), index);'],
@@ -96,6 +104,7 @@ function checkIndex(`],
   },
   'L-lends-array': {
     mistake: 'entriesFrom(1) hands out the array in which the entries are kept',
+    harms: 'data',
     edits: [
       ['    return this.entries.slice(this.positionOf(index));',
        '    return index === 1 ? this.entries : this.entries.slice(this.positionOf(index));'],
@@ -105,6 +114,7 @@ function checkIndex(`],
   },
   'L-past-end-throws': {
     mistake: 'entriesFrom throws for the index behind the last entry',
+    harms: 'progress',
     edits: [
       ['    return this.entries.slice(this.positionOf(index));', `
     if (index > this.lastIndex) throw new RangeError(\`index \${index} is past the end\`);
@@ -117,12 +127,14 @@ function checkIndex(`],
   // append
   'L-append-terms-fall': {
     mistake: 'append takes an entry of an earlier term',
+    harms: 'nothing',
     edits: [['checkEntry(entry, \'entry\', this.lastTerm)', 'checkEntry(entry, \'entry\', 0)']],
     caughtBy: ['terms-rise'],
     says: /took a bad argument .* term/,
   },
   'L-append-returns-length-before': {
     mistake: 'append returns the position, counted from 0',
+    harms: 'data',
     edits: [
       [`
     this.entries.push(frozenCopy(entry));
@@ -135,6 +147,7 @@ function checkIndex(`],
   // checkIndex
   'L-index-unchecked': {
     mistake: 'takes any number for an index',
+    harms: 'nothing',
     edits: [
       [`
   checkWhole(index, argument, 0);
@@ -153,6 +166,7 @@ function checkWhole`],
   // checkWhole
   'L-text-passes': {
     mistake: 'takes a text of digits for a number',
+    harms: 'nothing',
     edits: [
       [`
   if (typeof value !== 'number') {
@@ -166,12 +180,14 @@ function checkWhole`],
   },
   'L-nan-passes': {
     mistake: 'refuses what is too small, and NaN is not',
+    harms: 'nothing',
     edits: [['!Number.isSafeInteger(value) || value < least', 'value < least || value % 1 > 0']],
     caughtBy: ['bad-term-3', 'bad-term-6', 'bad-index-3'],
     says: /took a bad argument/,
   },
   'L-throws-text': {
     mistake: 'throws a text in place of an Error',
+    harms: 'nothing',
     edits: [
       ['    throw new RangeError(`${argument} must be whole',
        '    throw (`${argument} must be whole'],
@@ -181,6 +197,7 @@ function checkWhole`],
   },
   'L-nameless-error': {
     mistake: 'refuses a bad number without saying which',
+    harms: 'nothing',
     edits: [
       ['${argument} must be whole and at least ${least}, but is ${value}',
        'must be whole and at least ${least}, but is ${value}'],
@@ -192,12 +209,14 @@ function checkWhole`],
   // checkEntry
   'L-append-terms-must-rise': {
     mistake: 'refuses a second entry of the same term',
+    harms: 'progress',
     edits: [['entry.term < termBefore', 'entry.term <= termBefore']],
     caughtBy: ['bad-term-8', 'bad-term-9', 'two-logs'],
     says: /threw RangeError in append\(/,
   },
   'L-refuses-falsy': {
     mistake: 'takes null, 0 and an empty text for no command',
+    harms: 'progress',
     edits: [['entry.command === undefined', '!entry.command']],
     caughtBy: ['commands'],
     says: /threw TypeError in append/,
@@ -206,6 +225,7 @@ function checkWhole`],
   // checkEntries
   'L-prev-term-uncompared': {
     mistake: 'does not compare the first new entry with prevLogTerm',
+    harms: 'nothing',
     edits: [
       ['  let termBefore = prevLogTerm;', `
   let termBefore = 0;
@@ -216,6 +236,7 @@ function checkWhole`],
   },
   'L-entries-may-fall': {
     mistake: 'does not compare the terms of new entries with each other',
+    harms: 'nothing',
     edits: [['    termBefore = entry.term;\n', '']],
     caughtBy: ['bad-term-8'],
     says: /took a bad argument .* term/,
@@ -224,6 +245,7 @@ function checkWhole`],
   // frozenCopy
   'L-R30-freezes-in-place': {
     mistake: 'freezes the entry that it was given, and not what its command holds',
+    harms: 'data',
     edits: [
       ['  return Object.freeze({term: entry.term, command: frozenJson(entry.command)});',
        '  return Object.freeze(entry);'],
@@ -233,6 +255,7 @@ function checkWhole`],
   },
   'L-R30-hands-out': {
     mistake: 'copies on the way in, and hands out what it keeps',
+    harms: 'data',
     edits: [
       ['  return Object.freeze({term: entry.term, command: frozenJson(entry.command)});',
        '  return structuredClone(entry);'],
@@ -242,6 +265,7 @@ function checkWhole`],
   },
   'L-R30-keeps-callers-objects': {
     mistake: 'keeps the very objects that it was given',
+    harms: 'data',
     edits: [
       ['  return Object.freeze({term: entry.term, command: frozenJson(entry.command)});',
        '  return entry;'],
@@ -252,6 +276,7 @@ function checkWhole`],
   },
   'L-R30-shallow-copy': {
     mistake: 'copies an entry, and not what its command holds',
+    harms: 'data',
     edits: [
       ['  return Object.freeze({term: entry.term, command: frozenJson(entry.command)});',
        '  return {...entry};'],
@@ -261,6 +286,7 @@ function checkWhole`],
   },
   'L-R30-shallow-freeze': {
     mistake: 'freezes its copy of an entry, and not what the command holds',
+    harms: 'data',
     edits: [
       ['  return Object.freeze({term: entry.term, command: frozenJson(entry.command)});',
        '  return Object.freeze({term: entry.term, command: entry.command});'],
@@ -270,6 +296,7 @@ function checkWhole`],
   },
   'L-adds-index': {
     mistake: 'adds a field to the entries that it keeps',
+    harms: 'nothing',
     edits: [
       ['  return Object.freeze({term: entry.term, command: frozenJson(entry.command)});',
        '  return Object.freeze({...entry, command: frozenJson(entry.command), kept: true});'],
@@ -279,6 +306,7 @@ function checkWhole`],
   },
   'L-commands-as-text': {
     mistake: 'keeps a command as a text',
+    harms: 'data',
     edits: [
       ['  return Object.freeze({term: entry.term, command: frozenJson(entry.command)});',
        '  return Object.freeze({term: entry.term, command: String(entry.command)});'],
@@ -290,12 +318,14 @@ function checkWhole`],
   // frozenJson
   'L-R30-arrays-not-frozen': {
     mistake: 'hands out commands whose lists can be changed',
+    harms: 'data',
     edits: [['Object.freeze(value.map(frozenJson))', 'value.map(frozenJson)']],
     caughtBy: ['entry-out'],
     says: /values\[1\] from outside/,
   },
   'loses-odd-keys': {
     mistake: 'copies a command field by field, and loses what is called __proto__',
+    harms: 'data',
     edits: [
       [`
   return Object.freeze(Object.fromEntries(

@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(1, 'tests/log.test.ts', {
   'L-T-asks-nothing': {
     mistake: 'the student\'s tests ask for nothing',
+    harms: 'nothing',
     edits: [
       ['import {expect} from \'chai\';', `
 const nothing: never = new Proxy(() => nothing, {get: () => nothing}) as never;
@@ -14,6 +15,7 @@ const expect = (_: unknown): never => nothing;`],
   },
   'L-T-imports': {
     mistake: 'the student\'s tests import what is not theirs to use',
+    harms: 'nothing',
     edits: [
       ['import {expect} from \'chai\';', `
 import {expect} from 'chai';
@@ -24,12 +26,14 @@ import 'fast-check';`],
   },
   'L-T-no-fall': {
     mistake: 'the student\'s tests lack \'refuses a term that falls\'',
+    harms: 'nothing',
     edits: [['it(\'refuses a term that falls\'', 'it.skip(\'refuses a term that falls\'']],
     caughtBy: ['broken-12'],
     says: /pass on a broken log/,
   },
   'L-T-own-error': {
     mistake: 'the student\'s tests demand an error of their own log',
+    harms: 'nothing',
     edits: [
       ['      expect(() => log.append({term: 2, command: \'late\'})).to.throw(/term/);',
        '      expect(() => log.append({term: 2, command: \'late\'})).to.throw(TypeError);'],
@@ -40,6 +44,7 @@ import 'fast-check';`],
   },
   'L-T-no-gap': {
     mistake: 'the student\'s tests have no request behind a gap',
+    harms: 'nothing',
     edits: [
       ['it(\'refuses entries behind a gap\'', 'it.skip(\'refuses entries behind a gap\''],
       ['it(\'refuses entries, and heartbeats, behind an entry of another term\'',
@@ -51,6 +56,7 @@ import 'fast-check';`],
   'L-T-no-check': {
     mistake: 'the student\'s tests lack \'refuses entries, and heartbeats, behind an entry of ' +
       'another term\'',
+    harms: 'nothing',
     edits: [
       ['it(\'refuses entries, and heartbeats, behind an entry of another term\'',
        'it.skip(\'refuses entries, and heartbeats, behind an entry of another term\''],
@@ -60,6 +66,7 @@ import 'fast-check';`],
   },
   'L-T-no-conflict': {
     mistake: 'the student\'s tests have no conflict',
+    harms: 'nothing',
     edits: [
       ['it(\'cuts from a conflict on\'', 'it.skip(\'cuts from a conflict on\''],
       ['it(\'replaces an entry by one of an earlier term (Figure 8)\'',
@@ -70,6 +77,7 @@ import 'fast-check';`],
   },
   'L-T-no-figure8': {
     mistake: 'the student\'s tests lack \'replaces an entry by one of an earlier term (Figure 8)\'',
+    harms: 'nothing',
     edits: [
       ['it(\'replaces an entry by one of an earlier term (Figure 8)\'',
        'it.skip(\'replaces an entry by one of an earlier term (Figure 8)\''],
@@ -79,6 +87,7 @@ import 'fast-check';`],
   },
   'L-T-not-twice': {
     mistake: 'the student\'s tests have no request that comes twice or late',
+    harms: 'nothing',
     edits: [
       ['it(\'comes to the same if it comes twice\'',
        'it.skip(\'comes to the same if it comes twice\''],
@@ -89,6 +98,7 @@ import 'fast-check';`],
   },
   'L-T-loops': {
     mistake: 'a student\'s test does not end',
+    harms: 'nothing',
     edits: [
       [`
       const log = logOf(1, 1);
@@ -101,6 +111,7 @@ import 'fast-check';`],
   },
   'L-T-not-late': {
     mistake: 'the student\'s tests lack \'cuts nothing if it comes late\'',
+    harms: 'nothing',
     edits: [['it(\'cuts nothing if it comes late\'', 'it.skip(\'cuts nothing if it comes late\'']],
     caughtBy: ['broken-1', 'broken-2'],
     says: /pass on a broken log/,
@@ -108,6 +119,7 @@ import 'fast-check';`],
   },
   'L-T-no-bad-entry': {
     mistake: 'the student\'s tests lack \'does nothing of a request with a bad entry\'',
+    harms: 'nothing',
     edits: [
       ['it(\'does nothing of a request with a bad entry\'',
        'it.skip(\'does nothing of a request with a bad entry\''],
@@ -117,6 +129,7 @@ import 'fast-check';`],
   },
   'L-T-no-callers': {
     mistake: 'the student\'s tests lack \'stay what they were when the caller changes an object\'',
+    harms: 'nothing',
     edits: [
       ['it(\'stay what they were when the caller changes an object\'',
        'it.skip(\'stay what they were when the caller changes an object\''],
@@ -126,6 +139,7 @@ import 'fast-check';`],
   },
   'L-T-no-readers': {
     mistake: 'the student\'s tests lack \'stay what they were when a reader changes an object\'',
+    harms: 'nothing',
     edits: [
       ['it(\'stay what they were when a reader changes an object\'',
        'it.skip(\'stay what they were when a reader changes an object\''],
@@ -135,6 +149,7 @@ import 'fast-check';`],
   },
   'L-T-expects-copies': {
     mistake: 'the student\'s tests assign to what may be frozen',
+    harms: 'nothing',
     edits: [
       ['      Reflect.set(log.entryAt(1)!, \'term\', 9);',
        '      Object.assign(log.entryAt(1)!, {term: 9});'],
@@ -144,6 +159,7 @@ import 'fast-check';`],
   },
   'L-T-expects-frozen': {
     mistake: 'the student\'s tests demand that a change throws',
+    harms: 'nothing',
     edits: [
       ['      Reflect.set(log.entryAt(1)!, \'term\', 9);',
        '      expect(() => Object.assign(log.entryAt(1)!, {term: 9})).to.throw();'],

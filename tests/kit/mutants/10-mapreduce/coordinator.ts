@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
   'C-reduces-too-early': {
     mistake: 'begins to reduce when the last map task is given, and not when it is done',
+    harms: 'data',
     edits: [
       ['if (results.includes(null)) return;',
        'if (results.filter(one => one === null).length > 1) return;'],
@@ -16,6 +17,7 @@ export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
   },
   'C-counts-what-comes': {
     mistake: 'adds the pairs of every result that comes, also of one that it has',
+    harms: 'data',
     edits: [
       ['  readonly outputs: ((readonly Pair[]) | null)[];',
        '  readonly outputs: ((readonly Pair[]) | null)[];\n  readonly pairs: Pair[][];'],
@@ -35,18 +37,21 @@ export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
   },
   'C-newest-split-first': {
     mistake: 'puts the pairs of later splits first',
+    harms: 'data',
     edits: [['pairs: partitions.flatMap(', 'pairs: [...partitions].reverse().flatMap(']],
     caughtBy: ['one-worker'],
     says: /was given its pairs in the order of the splits 2, 1, 0/,
   },
   'C-forgets-a-split': {
     mistake: 'leaves out the split that came last',
+    harms: 'data',
     edits: [['pairs: partitions.flatMap(', 'pairs: partitions.slice(0, -1).flatMap(']],
     caughtBy: ['one-worker'],
     says: /reduce \d was given nothing of split 2/,
   },
   'C-any-result-frees': {
     mistake: 'takes a worker for free whenever a result of it comes',
+    harms: 'nothing',
     edits: [['if (had?.kind === kind && had.number === number) memory', 'if (had) memory']],
     caughtBy: ['twice', 'map-is-no-reduce', 'every-schedule'],
     says: /W\d was given \w+ \d while it had \w+ \d/,
@@ -54,18 +59,21 @@ export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
   },
   'C-compares-numbers-only': {
     mistake: 'takes map 0 for reduce 0',
+    harms: 'data',
     edits: [['had?.kind === kind && had.number', 'had?.number']],
     caughtBy: ['map-is-no-reduce', 'every-schedule'],
     says: /W\d was given reduce 1 while it had reduce 0/,
   },
   'C-trusts-for-ever': {
     mistake: 'waits for ever for a worker that does not answer',
+    harms: 'progress',
     edits: [['nowMs - task.givenAtMs < TASK_TIMEOUT_MS', 'nowMs >= 0']],
     caughtBy: ['stays-away', 'reduce-again'],
     says: /W\d has nothing to do while (map|reduce) \d waits/,
   },
   'C-impatient': {
     mistake: 'gives a worker half the time, and has its task done again before any other',
+    harms: 'nothing',
     edits: [['< TASK_TIMEOUT_MS', '< TASK_TIMEOUT_MS / 2'],
             ['waiting.push(task.number)', 'waiting.unshift(task.number)']],
     caughtBy: ['slow'],
@@ -73,12 +81,14 @@ export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
   },
   'C-drops-late-workers': {
     mistake: 'gives nothing more to a worker that was late once',
+    harms: 'progress',
     edits: [['if (had?.kind === kind &&', 'if (had?.isOverdue === false && had.kind === kind &&']],
     caughtBy: ['stood-still', 'all-stand-still'],
     says: /W\d has nothing to do while map \d+ waits/,
   },
   'C-heeds-no-late-result': {
     mistake: 'throws away the result of a worker that it has given up',
+    harms: 'nothing',
     edits: [['if (!isDone(coordinator, done)) {',
              'if (!isDone(coordinator, done) && had?.isOverdue !== true) {']],
     caughtBy: ['late-is-done'],
@@ -87,24 +97,28 @@ export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
   },
   'C-does-what-is-done': {
     mistake: 'gives the task of a worker that starts again to others, though it is done',
+    harms: 'nothing',
     edits: [['!lost.isOverdue && !isDone(coordinator, lost)', '!lost.isOverdue']],
     caughtBy: ['late-is-done'],
     says: /W\d was given \w+ 1, which (was done|W\d is doing)/,
   },
   'C-forgets-the-lost-task': {
     mistake: 'does not give a task again when its worker starts again',
+    harms: 'progress',
     edits: [['&& !isDone(coordinator, lost)) waiting.unshift(lost.number);', '&& false) return;']],
     caughtBy: ['starts-again'],
     says: /No result of the job within|W\d has nothing to do while map 1 waits/,
   },
   'C-keeps-the-lost-task': {
     mistake: 'believes that a worker that has started again still has its task',
+    harms: 'progress',
     edits: [['  workers[worker] = null;\n  handOut', '  workers[worker] ??= null;\n  handOut']],
     caughtBy: ['starts-again'],
     says: /W\d has nothing to do while map \d waits/,
   },
   'C-one-look-a-second': {
     mistake: 'gives tasks to new workers only, and never to one that is done',
+    harms: 'progress',
     edits: [['    endPhase(coordinator, kind);\n  }\n  handOut(coordinator);',
              '    endPhase(coordinator, kind);\n  }']],
     caughtBy: ['one-worker', 'four-workers'],
@@ -113,6 +127,7 @@ export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
   },
   'C-empty-is-missing': {
     mistake: 'takes a reduce task without words for one that is not done',
+    harms: 'progress',
     edits: [['if (results.includes(null)) return;',
              'if (results.some(one => !one?.length)) return;']],
     caughtBy: ['tasks-without-words', 'no-words'],
@@ -121,6 +136,7 @@ export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
   },
   'C-late-once-late-for-ever': {
     mistake: 'never gives a worker up again that was late once',
+    harms: 'progress',
     edits: [
       ['  waiting: number[];', '  waiting: number[];\n  readonly late: WorkerId[];'],
       ['waiting: upTo(maps),', 'waiting: upTo(maps), late: [],'],
@@ -135,6 +151,7 @@ export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
   },
   'C-gives-again-what-is-done': {
     mistake: 'gives an overdue task to others, though somebody has done it meanwhile',
+    harms: 'nothing',
     edits: [['if (!isDone(coordinator, task)) waiting.push', 'waiting.push']],
     caughtBy: ['two-are-late'],
     says: /W\d was given reduce 1, which was done — no task is done twice/,
@@ -142,6 +159,7 @@ export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
   },
   'C-given-up-for-good': {
     mistake: 'gives nothing to a worker that starts again after it was given up',
+    harms: 'progress',
     edits: [['  workers[worker] = null;\n  handOut',
              '  if (lost?.isOverdue !== true) workers[worker] = null;\n  handOut']],
     caughtBy: ['comes-back'],
@@ -149,6 +167,7 @@ export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
   },
   'C-time-since-the-first': {
     mistake: 'counts the time of a task from when it was given first',
+    harms: 'nothing',
     edits: [
       ['  waiting: number[];',
        '  waiting: number[];\n  readonly sinceMs: {[task: string]: number};'],
@@ -164,12 +183,14 @@ export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
   },
   'C-one-a-second': {
     mistake: 'gives up one worker a second',
+    harms: 'nothing',
     edits: [['waiting.push(task.number);\n  }', 'waiting.push(task.number);\n    break;\n  }']],
     caughtBy: ['half-stay-away'],
     says: /W\d has nothing to do while map \d waits/,
   },
   'C-heeds-no-late-reduce': {
     mistake: 'throws away the late result of a reduce task',
+    harms: 'nothing',
     edits: [['if (!isDone(coordinator, done)) {',
              'if (!isDone(coordinator, done) && !(kind === \'reduce\' && had?.isOverdue)) {']],
     caughtBy: ['late-reduce'],
@@ -177,12 +198,14 @@ export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
   },
   'C-any-late-result-frees': {
     mistake: 'takes a late worker for free as soon as any result of it comes',
+    harms: 'nothing',
     edits: [['if (had?.kind === kind &&', 'if (had?.isOverdue || had?.kind === kind &&']],
     caughtBy: ['late-copy'],
     says: /W1 was given map \d+ while it had map 3/,
   },
   'C-free-twice': {
     mistake: 'has a worker in its list of free ones twice that starts again while it is free',
+    harms: 'nothing',
     edits: [
       ['  waiting: number[];', '  waiting: number[];\n  readonly free: WorkerId[];'],
       ['waiting: upTo(maps),', 'waiting: upTo(maps), free: [],'],
@@ -204,6 +227,7 @@ export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
   },
   'C-ends-again': {
     mistake: 'ends the job whenever a result comes and none is missing',
+    harms: 'progress',
     edits: [['    endPhase(coordinator, kind);\n  }',
              '    endPhase(coordinator, kind);\n  } else if (kind === \'reduce\') {\n' +
              '    endPhase(coordinator, kind);\n  }']],
@@ -212,18 +236,21 @@ export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
   },
   'C-finishes-twice': {
     mistake: 'looks whether all is done also when a result is no news',
+    harms: 'progress',
     edits: [['    endPhase(coordinator, kind);\n  }', '  }\n  endPhase(coordinator, kind);']],
     caughtBy: ['twice'],
     says: /taskDone .*finishes the job a second time|was given reduce \d/,
   },
   'C-remembers-in-a-map': {
     mistake: 'keeps workers in a Map, which is no plain JSON',
+    harms: 'progress',
     edits: [['maps, reduces, workers: {},', 'maps, reduces, workers: new Map() as any,']],
     caughtBy: ['one-worker'],
     says: /memory\.workers is an instance of Map.*: what you remember is plain JSON/,
   },
   'C-counts-from-1': {
     mistake: 'numbers reduce tasks from 1',
+    harms: 'progress',
     edits: [['memory.waiting = upTo(memory.reduces);',
              'memory.waiting = upTo(memory.reduces).map(number => number + 1);']],
     caughtBy: ['one-worker'],

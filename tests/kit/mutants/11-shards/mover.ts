@@ -11,6 +11,7 @@ const ORDER = '  await mover.install(to, shard, number, data);\n' +
 export const mutants = mutantsOf(11, 'shards/mover.ts', {
   'M-skips-a-number': {
     mistake: 'counts up twice, so that the next configuration is two numbers later',
+    harms: 'progress',
     edits: [['write({current, next: wanted}, version);',
              'write({current, next: {...wanted, number: wanted.number + 1}}, version);']],
     caughtBy: ['moves'],
@@ -18,6 +19,7 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
   },
   'M-never-says-next': {
     mistake: 'makes the wanted configuration the current one at once',
+    harms: 'progress',
     edits: [['write({current, next: wanted}, version);',
              'write({current: wanted, next: null}, version);']],
     caughtBy: ['moves'],
@@ -25,6 +27,7 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
   },
   'M-tells-before-it-moves': {
     mistake: 'makes the new configuration the current one before its shards have arrived',
+    harms: 'progress',
     edits: [[MOVES + PUBLISHES, PUBLISHES + MOVES]],
     caughtBy: ['moves', 'any-crash', 'every-schedule'],
     says: /makes configuration 2 the current one before shard 0 has arrived at G2/,
@@ -32,6 +35,7 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
   },
   'M-drops-first': {
     mistake: 'drops a shard before the next group has it',
+    harms: 'data',
     edits: [[ORDER, '  await mover.drop(from, shard, number);\n  await mover.install(to, shard, ' +
                     'number, data);']],
     caughtBy: ['moves', 'every-schedule'],
@@ -40,12 +44,14 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
   },
   'M-drops-nothing': {
     mistake: 'leaves what has moved where it was',
+    harms: 'nothing',
     edits: [[ORDER, '  await mover.install(to, shard, number, data);\n  void from;']],
     caughtBy: ['moves'],
     says: /G1 still has its copy of shard 0/,
   },
   'M-installs-nothing': {
     mistake: 'installs an empty shard where the old group has none any more',
+    harms: 'data',
     edits: [['  if (data === null) return;\n  await mover.install(to, shard, number, data);',
              '  await mover.install(to, shard, number, data ?? {values: {}, sessions: {}});']],
     caughtBy: ['every-schedule'],
@@ -53,6 +59,7 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
   },
   'M-says-nothing-before': {
     mistake: 'moves shards before the register names the next configuration',
+    harms: 'progress',
     edits: [['      await configurations.write({current, next: wanted}, version);\n      continue;',
              '      for (const [shard, to] of wanted.shards.entries()) {\n' +
              '        const from = current.shards[shard]!;\n' +
@@ -66,6 +73,7 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
   },
   'M-finishes-only-its-own': {
     mistake: 'puts its own wish in the place of what another mover has begun',
+    harms: 'data',
     edits: [['    if (next === null) {', '    if (next === null || JSON.stringify(next) !== ' +
                                          'JSON.stringify(wanted)) {']],
     caughtBy: ['different-wishes', 'any-crash'],
@@ -73,6 +81,7 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
   },
   'M-only-waits': {
     mistake: 'leaves it to the other mover to finish what it has begun',
+    harms: 'progress',
     edits: [['    if (next === null) {', '    if (next !== null && JSON.stringify(next) !== ' +
                                          'JSON.stringify(wanted)) {\n      await ' +
                                          'configurations.read();\n      continue;\n    }\n    if ' +
@@ -82,6 +91,7 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
   },
   'M-believes-its-write': {
     mistake: 'is done when it has written, and does not look whether the register has taken it',
+    harms: 'progress',
     edits: [['    await configurations.write({current: next, next: null}, version);\n  }',
              '    await configurations.write({current: next, next: null}, version);\n    ' +
              'return;\n  }']],
@@ -90,12 +100,14 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
   },
   'M-moves-all': {
     mistake: 'moves shards that stay where they are',
+    harms: 'progress',
     edits: [['      if (from !== to) await', '      await']],
     caughtBy: ['others-are-served'],
     says: /in configuration 2 it stays where it is/,
   },
   'M-gives-up-installing': {
     mistake: 'waits a minute for the next group, and then throws',
+    harms: 'progress',
     edits: [['  await mover.install(to, shard, number, data);',
              '  const isLate = await Promise.race([\n' +
              '    mover.install(to, shard, number, data).then(() => false),\n' +
@@ -106,6 +118,7 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
   },
   'M-gives-up': {
     mistake: 'resolves after half a minute, whether the shards have arrived or not',
+    harms: 'progress',
     edits: [['export async function changeTo(mover: Mover, wanted: Configuration): Promise<void> {',
              'export function changeTo(mover: Mover, wanted: Configuration): Promise<void> {\n' +
              '  return Promise.race([\n' +
@@ -117,6 +130,7 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
   },
   'M-skips-empty-shards': {
     mistake: 'takes a shard without keys for nothing to hand on',
+    harms: 'progress',
     edits: [['if (data === null) return;',
              'if (data === null || Object.keys(data.values).length === 0) return;']],
     caughtBy: ['moves'],

@@ -8,6 +8,7 @@ const FIRST = 'export function startGroup(';
 export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   'G-set-and-delete-again': {
     mistake: 'does set and delete each time, because they are idempotent',
+    harms: 'data',
     edits: [[WITHOUT_SESSION,
              '  if (session === null || [\'set\', \'delete\'].includes(operation.op)) return']],
     caughtBy: ['again-1', 'again-4', 'again-5', 'again-moved-1', 'again-moved-4'],
@@ -16,12 +17,14 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   },
   'G-forgets-sets': {
     mistake: 'does not remember that it has done a set',
+    harms: 'data',
     edits: [[REMEMBERS, `  if (operation.op !== 'set')${REMEMBERS}`]],
     caughtBy: ['again-1', 'again-moved-1'],
     says: /it has done set "x" = "a" a second time/,
   },
   'G-compares-again': {
     mistake: 'does compareAndSet each time, because it checks the value itself',
+    harms: 'data',
     edits: [[WITHOUT_SESSION,
              '  if (session === null || operation.op === \'compareAndSet\') return']],
     caughtBy: ['again-6', 'again-7', 'again-moved-6'],
@@ -29,12 +32,14 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   },
   'G-forgets-falsy-outcomes': {
     mistake: 'takes a remembered null, false or 0 for no answer',
+    harms: 'data',
     edits: [['last !== undefined && serial', 'last?.outcome && serial']],
     caughtBy: ['again-1', 'again-5', 'again-7', 'again-moved-7'],
     says: /a command is done once/,
   },
   'G-frozen-outside-of-memory': {
     mistake: 'keeps the frozen shards in a Set of its module',
+    harms: 'data',
     edits: [
       [FIRST, `const frozen = new Set<number>();\n\n${FIRST}`],
       ['if (!isServed || data === null)', 'if (frozen.has(shard) || data === null)'],
@@ -48,6 +53,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   },
   'G-numbers-outside-of-memory': {
     mistake: 'keeps the numbers of dropped shards in a Map of its module',
+    harms: 'data',
     edits: [
       [FIRST, `const dropped = new Map<number, number>();\n\n${FIRST}`],
       ['number === one.number) one.data = null;',
@@ -61,6 +67,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   },
   'G-reads-the-clock': {
     mistake: 'notes the time of each command, which differs from server to server',
+    harms: 'nothing',
     edits: [[REMEMBERS, `${REMEMBERS}\n  Object.assign(data, {usedAtMs: Date.now()});`]],
     caughtBy: ['own-shards'],
     says: /uses `Date\.now`/,

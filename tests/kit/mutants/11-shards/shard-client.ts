@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(11, 'shards/shard-client.ts', {
   'K-new-serial': {
     mistake: 'asks again with a new serial',
+    harms: 'data',
     edits: [['    const command = {session: {clientId: side.id, serial: ++this.serial}, ' +
              'operation};\n    for (;;) {',
              '    for (;;) {\n      const command = {session: {clientId: side.id, serial: ' +
@@ -14,24 +15,28 @@ export const mutants = mutantsOf(11, 'shards/shard-client.ts', {
   },
   'K-one-serial': {
     mistake: 'has one serial for all of its commands',
+    harms: 'data',
     edits: [['serial: ++this.serial', 'serial: 1']],
     caughtBy: ['answer-lost', 'follows'],
     says: /that its operation is done, and no group has done it/,
   },
   'K-never-looks-again': {
     mistake: 'goes by the first configuration for ever',
+    harms: 'progress',
     edits: [['      this.known = undefined;\n', '']],
     caughtBy: ['follows'],
     says: /No answer to C\d/,
   },
   'K-asks-at-once': {
     mistake: 'asks again at once while a shard is on its way',
+    harms: 'nothing',
     edits: [['      await side.wait(REST_MS);\n', '']],
     caughtBy: ['waits'],
     says: /C1 has asked a group \d+ times within 1000ms/,
   },
   'K-takes-no-for-null': {
     mistake: 'resolves to null where a group refuses',
+    harms: 'data',
     edits: [['      if (reply === null) continue;\n', '      if (reply === null) continue;\n     ' +
                                                       ' if (!reply.ok) return null;\n']],
     caughtBy: ['follows', 'waits'],
@@ -39,12 +44,14 @@ export const mutants = mutantsOf(11, 'shards/shard-client.ts', {
   },
   'K-gives-up': {
     mistake: 'resolves to null if no answer comes',
+    harms: 'data',
     edits: [['      if (reply === null) continue;\n', '      if (reply === null) return null;\n']],
     caughtBy: ['answer-lost'],
     says: /C1 says that the outcome is null, and the group has answered 2/,
   },
   'K-gives-up-when-refused': {
     mistake: 'resolves to null after 1,000 refusals',
+    harms: 'data',
     edits: [
       ['    for (;;) {', '    for (let refusals = 0; ;) {'],
       ['      this.known = undefined;',
@@ -55,6 +62,7 @@ export const mutants = mutantsOf(11, 'shards/shard-client.ts', {
   },
   'K-gives-up-after-100': {
     mistake: 'resolves to null after 100 tries',
+    harms: 'data',
     edits: [['    for (;;) {',
              '    for (let tries = 0; ; tries++) {\n      if (tries === 100) return null;']],
     caughtBy: ['long-silent', 'long-frozen'],
@@ -63,6 +71,7 @@ export const mutants = mutantsOf(11, 'shards/shard-client.ts', {
   },
   'K-false-is-no-answer': {
     mistake: 'asks again if the outcome is false',
+    harms: 'progress',
     edits: [['reply?.ok === true', 'reply?.ok === true && reply.outcome !== false']],
     caughtBy: ['outcome-7', 'outcome-5'],
     says: /No answer to C1/,
@@ -70,24 +79,28 @@ export const mutants = mutantsOf(11, 'shards/shard-client.ts', {
   },
   'K-null-is-no-answer': {
     mistake: 'asks again if the outcome is null',
+    harms: 'progress',
     edits: [['reply?.ok === true', 'reply?.ok === true && reply.outcome !== null']],
     caughtBy: ['outcome-1'],
     says: /No answer to C1/,
   },
   'K-null-for-falsy': {
     mistake: 'resolves to null in place of false, 0 and ""',
+    harms: 'data',
     edits: [['return reply.outcome;', 'return reply.outcome || null;']],
     caughtBy: ['outcome-3', 'outcome-5', 'outcome-7'],
     says: /says that the outcome is null, and the group has answered (0|false)/,
   },
   'K-null-for-empty': {
     mistake: 'takes an empty value for a missing one',
+    harms: 'data',
     edits: [['return reply.outcome;', 'return reply.outcome === \'\' ? null : reply.outcome;']],
     caughtBy: ['outcome-10'],
     says: /says that the outcome is null, and the group has answered ""/,
   },
   'K-session-only-for-append': {
     mistake: 'sends set, delete and compareAndSet without a session',
+    harms: 'data',
     edits: [['shard, command);', 'shard, operation.op === \'append\' ? command\n' +
                                  '        : {session: null, operation});']],
     caughtBy: ['outcome-1', 'outcome-4', 'outcome-6'],

@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   'G-serves-all': {
     mistake: 'serves shards that it has not got',
+    harms: 'data',
     edits: [['  if (!isServed || data === null) return {ok: false};',
              '  if (data === null) return {ok: true, outcome: null};']],
     caughtBy: ['own-shards'],
@@ -11,6 +12,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   },
   'G-serves-what-is-frozen': {
     mistake: 'goes on serving a shard until it is dropped',
+    harms: 'data',
     edits: [['  if (!isServed || data === null) return {ok: false};',
              '  if (data === null) return {ok: false};']],
     caughtBy: ['hands-on'],
@@ -19,6 +21,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   },
   'G-reads-what-is-frozen': {
     mistake: 'still answers reads for a shard that it has frozen',
+    harms: 'data',
     edits: [['  if (!isServed || data === null) return {ok: false};',
              '  if (!isServed && command.operation.op !== \'get\' || data === null) return {ok: ' +
              'false};']],
@@ -27,6 +30,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   },
   'G-does-twice': {
     mistake: 'does a command whenever it comes',
+    harms: 'data',
     edits: [['  if (last !== undefined && serial <= last.serial) return {ok: true, outcome: ' +
              'last.outcome};\n', '']],
     caughtBy: ['once'],
@@ -34,12 +38,14 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   },
   'G-forgets-earlier': {
     mistake: 'knows only the very last command of a client again',
+    harms: 'data',
     edits: [['serial <= last.serial', 'serial === last.serial']],
     caughtBy: ['earlier'],
     says: /the value of this key was "ab": it has done append "a" to "x" a second time/,
   },
   'G-sessions-stay': {
     mistake: 'hands on the values of a shard, and not what clients were answered',
+    harms: 'data',
     edits: [['  return !one.isServed && number === one.number ? one.data : null;',
              '  return !one.isServed && number === one.number && one.data !== null\n' +
              '    ? {...one.data, sessions: {}} : null;']],
@@ -49,6 +55,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   },
   'G-sessions-of-all-shards': {
     mistake: 'keeps one list of sessions for all shards, which stays behind',
+    harms: 'data',
     edits: [
       ['interface Memory {', 'interface Memory {\n  readonly all: ShardData[\'sessions\'];'],
       ['  return {\n    shards:', '  return {\n    all: {},\n    shards:'],
@@ -60,6 +67,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   },
   'G-hands-on-once': {
     mistake: 'answers only the first mover that freezes a shard',
+    harms: 'progress',
     edits: [['  if (one.isServed && number > one.number) Object.assign(one, {number, isServed: ' +
              'false});\n' +
              '  return !one.isServed && number === one.number ? one.data : null;',
@@ -71,6 +79,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   },
   'G-counts-movers': {
     mistake: 'notes in a frozen shard how often it was handed on',
+    harms: 'nothing',
     edits: [['  return !one.isServed && number === one.number ? one.data : null;',
              '  if (one.isServed || number !== one.number || one.data === null) return null;\n' +
              '  const {times = 0} = one.data as {times?: number};\n' +
@@ -80,6 +89,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   },
   'G-freezes-late': {
     mistake: 'freezes a shard for a configuration that is over',
+    harms: 'progress',
     edits: [['one.isServed && number > one.number', 'one.isServed']],
     caughtBy: ['late-move'],
     says: /hands on shard 0 for configuration 2 — that is over/,
@@ -87,6 +97,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   },
   'G-installs-twice': {
     mistake: 'installs a shard whenever it is asked to',
+    harms: 'data',
     edits: [['  if (number <= group.memory.shards[shard]!.number) return;\n', '']],
     caughtBy: ['install-twice', 'every-schedule'],
     says: /what is acknowledged stays|a command is done once/,
@@ -94,6 +105,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   },
   'G-installs-if-it-has-nothing': {
     mistake: 'takes a shard over whenever it has not got it',
+    harms: 'data',
     edits: [['  if (number <= group.memory.shards[shard]!.number) return;',
              '  if (group.memory.shards[shard]!.data !== null) return;']],
     caughtBy: ['late-move'],
@@ -102,6 +114,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   },
   'G-installs-what-it-had': {
     mistake: 'forgets with the shard for which configuration it had it',
+    harms: 'data',
     edits: [['  if (!one.isServed && number === one.number) one.data = null;',
              '  if (!one.isServed && number === one.number) Object.assign(one, {data: null, ' +
              'number: 0});']],
@@ -110,6 +123,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   },
   'G-keeps-all': {
     mistake: 'drops nothing',
+    harms: 'nothing',
     edits: [['  if (!one.isServed && number === one.number) one.data = null;',
              '  if (one.isServed && number === one.number && number < 0) one.data = null;']],
     caughtBy: ['dropped'],
@@ -117,6 +131,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   },
   'G-drops-late': {
     mistake: 'drops a shard for a configuration that is over',
+    harms: 'data',
     edits: [['  if (!one.isServed && number === one.number) one.data', '  if (!one.isServed) ' +
                                                                        'one.data']],
     caughtBy: ['late-drop'],
@@ -124,6 +139,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   },
   'G-drops-what-it-serves': {
     mistake: 'drops a shard that has come back',
+    harms: 'data',
     edits: [['  if (!one.isServed && number === one.number) one.data', '  if (number <= ' +
                                                                        'one.number) one.data']],
     caughtBy: ['late-move'],
@@ -131,6 +147,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   },
   'G-one-for-all': {
     mistake: 'begins with one and the same object for all shards',
+    harms: 'data',
     edits: [['  return {\n    shards: shards.map(group => group === id\n' +
              '      ? {number, isServed: true, data: {values: {}, sessions: {}}}',
              '  const data = {values: {}, sessions: {}};\n' +
@@ -142,6 +159,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   },
   'G-remembers-in-a-map': {
     mistake: 'keeps sessions in a Map, which is no plain JSON',
+    harms: 'progress',
     edits: [['data: {values: {}, sessions: {}}}', 'data: {values: {}, sessions: new Map() as ' +
                                                   'any}}']],
     caughtBy: ['own-shards'],
@@ -149,6 +167,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
   },
   'G-served-outside-of-memory': {
     mistake: 'keeps which shards it serves in a variable of its own, and not in group.memory',
+    harms: 'data',
     edits: [
       ['export function startGroup(', 'const served = new Set<string>();\n\n' +
        'export function startGroup('],

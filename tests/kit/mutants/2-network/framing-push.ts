@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(2, 'framing.ts', {
   'returns-frames-again': {
     mistake: 'returns earlier frames again',
+    harms: 'data',
     edits: [
       [`
     const frames: Frame[] = [];
@@ -19,6 +20,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
   },
   'split-frame-lost': {
     mistake: 'forgets an unfinished frame when a chunk ends',
+    harms: 'data',
     edits: [
       [`
     const frames: Frame[] = [];
@@ -33,6 +35,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
   },
   'split-length-lost': {
     mistake: 'forgets the length when a chunk ends in the middle of it',
+    harms: 'data',
     edits: [
       [`
     const frames: Frame[] = [];
@@ -46,6 +49,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
   },
   'waits-for-the-next-frame': {
     mistake: 'returns a frame when the next one begins',
+    harms: 'progress',
     edits: [
       [`
     let rest = chunk;
@@ -71,6 +75,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
   },
   'oversize-told-again': {
     mistake: 'tells of an oversize frame with every chunk of it',
+    harms: 'nothing',
     edits: [
       ['this.bytesToSkip > 0 ? this.skip(rest)', 'this.bytesToSkip > 0 ? this.skip(rest, frames)'],
       ['  private skip(chunk: Uint8Array): number {',
@@ -86,6 +91,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
   },
   'empty-frame-ignored': {
     mistake: 'says nothing of an empty frame',
+    harms: 'nothing',
     edits: [
       ['      if (this.isComplete()) frames.push(this.takeFrame());',
        '      if (this.isComplete()) frames.push(...this.takeFrames());'],
@@ -103,6 +109,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
   },
   'not-json-drops-the-chunk': {
     mistake: 'drops the rest of the chunk after a frame that is no JSON',
+    harms: 'data',
     edits: [
       ['      if (this.isComplete()) frames.push(this.takeFrame());', `
       if (this.isComplete()) frames.push(this.takeFrame());
@@ -114,6 +121,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
   },
   'one-frame-a-chunk': {
     mistake: 'reads one frame of a chunk and drops the rest',
+    harms: 'data',
     edits: [
       ['      if (this.isComplete()) frames.push(this.takeFrame());', `
       if (this.isComplete()) {
@@ -126,6 +134,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
   },
   'drops-falsy-frames': {
     mistake: 'returns no frame for null, false, 0 and the empty text',
+    harms: 'data',
     edits: [
       ['    return frames;',
        '    return frames.filter(frame => \'error\' in frame || Boolean(frame.message));'],
@@ -135,6 +144,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
   },
   'gives-half-frames': {
     mistake: 'takes the end of a chunk for the end of a frame',
+    harms: 'data',
     edits: [
       ['    return frames;', `
     if (this.lengthBytesRead === LENGTH_BYTES) frames.push(this.takeFrame());
@@ -145,6 +155,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
   },
   'only-the-last-frame': {
     mistake: 'returns the last frame of a chunk only',
+    harms: 'data',
     edits: [['    return frames;', '    return frames.slice(-1);']],
     caughtBy: ['chunk-2', 'chunk-4'],
     says: /a stream gives back its frames, each once, in/,

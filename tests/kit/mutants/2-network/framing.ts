@@ -5,6 +5,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
   // encodeFrame
   'encodes-undefined': {
     mistake: 'encodes what has no JSON text as an empty frame',
+    harms: 'nothing',
     edits: [
       [`
   const text = JSON.stringify(message) as string | undefined;
@@ -16,6 +17,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
   },
   'encodes-into-one-buffer': {
     mistake: 'encodes every frame into the same buffer',
+    harms: 'data',
     edits: [
       ['  const frame = new Uint8Array(LENGTH_BYTES + body.length);',
        '  const frame = scratch.subarray(0, LENGTH_BYTES + body.length);'],
@@ -33,24 +35,28 @@ const scratch = new Uint8Array(FRAME_BYTES_MAX);
   },
   'length-counts-characters': {
     mistake: 'counts the characters of a message, not its bytes',
+    harms: 'progress',
     edits: [['setUint32(0, body.length);', 'setUint32(0, text.length);']],
     caughtBy: ['encode-3', 'encode-4'],
     says: /a frame is the number of its bytes in four bytes,/,
   },
   'length-counts-itself': {
     mistake: 'counts the four bytes of the length as well',
+    harms: 'progress',
     edits: [['setUint32(0, body.length);', 'setUint32(0, frame.length);']],
     caughtBy: ['encode-1', 'encode-2'],
     says: /a frame is the number of its bytes in four bytes,/,
   },
   'length-of-two-bytes': {
     mistake: 'writes the length into two of the four bytes',
+    harms: 'progress',
     edits: [['setUint32(0, body.length);', 'setUint16(2, body.length);']],
     caughtBy: ['encode-6'],
     says: /a frame is the number of its bytes in four bytes,/,
   },
   'little-endian': {
     mistake: 'writes and reads the length with its least byte first',
+    harms: 'progress',
     edits: [
       ['setUint32(0, body.length);', 'setUint32(0, body.length, true);'],
       ['getUint32(0);', 'getUint32(0, true);'],
@@ -60,6 +66,7 @@ const scratch = new Uint8Array(FRAME_BYTES_MAX);
   },
   'ends-with-a-newline': {
     mistake: 'ends a frame with a newline that its length does not count',
+    harms: 'progress',
     edits: [
       [`
   frame.set(body, LENGTH_BYTES);
@@ -74,6 +81,7 @@ const scratch = new Uint8Array(FRAME_BYTES_MAX);
   // body
   'decoders-share': {
     mistake: 'keeps the unfinished frame in a variable of the module',
+    harms: 'data',
     edits: [
       ['  private body = new Uint8Array(0);', `
   private get body(): Uint8Array {
@@ -96,6 +104,7 @@ const unfinished = {body: new Uint8Array(0)};
   // skip
   'oversize-joined': {
     mistake: 'joins the bytes of an oversize frame until all have come',
+    harms: 'progress',
     edits: [
       [`
     this.bytesToSkip -= used;
@@ -113,6 +122,7 @@ const unfinished = {body: new Uint8Array(0)};
   },
   'oversize-kept': {
     mistake: 'keeps the bytes of an oversize frame until all have come',
+    harms: 'progress',
     edits: [
       [`
     this.bytesToSkip -= used;
@@ -130,6 +140,7 @@ const unfinished = {body: new Uint8Array(0)};
   },
   'oversize-kept-by-view': {
     mistake: 'keeps views of the chunks of an oversize frame',
+    harms: 'progress',
     edits: [
       [`
     this.bytesToSkip -= used;
@@ -147,6 +158,7 @@ const unfinished = {body: new Uint8Array(0)};
   },
   'oversize-takes-the-chunk': {
     mistake: 'skips the whole chunk in which an oversize frame ends',
+    harms: 'data',
     edits: [
       [`
     this.bytesToSkip -= used;
@@ -161,6 +173,7 @@ const unfinished = {body: new Uint8Array(0)};
   // readLength
   'length-with-a-sign': {
     mistake: 'reads the length as a number with a sign',
+    harms: 'progress',
     edits: [
       ['    const bytes = new DataView(this.length.buffer).getUint32(0);',
        '    const bytes = new DataView(this.length.buffer).getInt32(0);'],
@@ -170,6 +183,7 @@ const unfinished = {body: new Uint8Array(0)};
   },
   'limit-includes-the-length': {
     mistake: 'counts the four bytes of the length against the limit',
+    harms: 'progress',
     edits: [
       ['    if (bytes > this.limits.frameBytesMax) {',
        '    if (bytes + LENGTH_BYTES > this.limits.frameBytesMax) {'],
@@ -179,6 +193,7 @@ const unfinished = {body: new Uint8Array(0)};
   },
   'limit-itself-refused': {
     mistake: 'refuses a frame as long as the limit',
+    harms: 'progress',
     edits: [
       ['    if (bytes > this.limits.frameBytesMax) {',
        '    if (bytes >= this.limits.frameBytesMax) {'],
@@ -188,12 +203,14 @@ const unfinished = {body: new Uint8Array(0)};
   },
   'oversize-unnoticed': {
     mistake: 'has no limit at all',
+    harms: 'progress',
     edits: [['    if (bytes > this.limits.frameBytesMax) {', '    if (bytes > Infinity) {']],
     caughtBy: ['chunk-10'],
     says: /FrameDecoder gave not JSON \(70003 bytes\),/,
   },
   'oversize-throws': {
     mistake: 'throws at an oversize frame',
+    harms: 'progress',
     edits: [
       ['      frames.push({error: {reason: \'oversize\', bytes}});',
        '      throw new RangeError(`a frame of ${bytes} bytes is too large`);'],
@@ -203,6 +220,7 @@ const unfinished = {body: new Uint8Array(0)};
   },
   'oversize-told-late': {
     mistake: 'tells of an oversize frame when all of it has come',
+    harms: 'nothing',
     edits: [
       [`
       frames.push({error: {reason: 'oversize', bytes}});
@@ -228,12 +246,14 @@ const unfinished = {body: new Uint8Array(0)};
   },
   'oversize-ends-the-stream': {
     mistake: 'reads nothing any more after an oversize frame',
+    harms: 'progress',
     edits: [['      this.bytesToSkip = bytes;', '      this.bytesToSkip = Infinity;']],
     caughtBy: ['chunk-10', 'oversize-split-1'],
     says: /a stream gives back its|an oversize frame costs its/,
   },
   'oversize-not-skipped': {
     mistake: 'reads the body of an oversize frame as frames',
+    harms: 'data',
     edits: [['      this.bytesToSkip = bytes;\n', '']],
     caughtBy: ['oversize-split-1'],
     says: /FrameDecoder gave "a", oversize \(9 bytes\), 0,/,
@@ -242,6 +262,7 @@ const unfinished = {body: new Uint8Array(0)};
   // readBody
   'decodes-by-chunk': {
     mistake: 'turns each chunk into text before the frame is complete',
+    harms: 'data',
     edits: [
       [`
     const used = copyInto(this.body, this.bodyBytesRead, chunk);
@@ -263,6 +284,7 @@ const unfinished = {body: new Uint8Array(0)};
   },
   'keeps-a-view': {
     mistake: 'keeps a view of the chunk for an unfinished frame',
+    harms: 'data',
     edits: [
       [`
     const used = copyInto(this.body, this.bodyBytesRead, chunk);
@@ -286,12 +308,14 @@ const unfinished = {body: new Uint8Array(0)};
   // decodeBody
   'mends-broken-utf8': {
     mistake: 'takes bytes that are no UTF-8 for question marks',
+    harms: 'data',
     edits: [['{fatal: true, ignoreBOM: true}', '{fatal: false}']],
     caughtBy: ['chunk-8'],
     says: /FrameDecoder gave "�", "next" for 17 bytes in/,
   },
   'not-json-throws': {
     mistake: 'throws at a frame that is no JSON',
+    harms: 'progress',
     edits: [
       ['    return {error: {reason: \'not JSON\', bytes: body.length}};',
        '    throw new SyntaxError(\'a frame is no JSON\');'],
@@ -301,6 +325,7 @@ const unfinished = {body: new Uint8Array(0)};
   },
   'not-json-without-bytes': {
     mistake: 'says of a frame that is no JSON that it has 0 bytes',
+    harms: 'nothing',
     edits: [
       ['    return {error: {reason: \'not JSON\', bytes: body.length}};',
        '    return {error: {reason: \'not JSON\', bytes: 0}};'],

@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(2, 'network.ts', {
   'takes-strangers': {
     mistake: 'takes messages to servers that do not exist',
+    harms: 'nothing',
     edits: [
       [`
     this.requireServer(to);
@@ -14,6 +15,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'copies-one-level': {
     mistake: 'copies the outer object of a message only',
+    harms: 'data',
     edits: [
       [`
     const text = JSON.stringify(message) as string | undefined;
@@ -33,6 +35,7 @@ message: packet.text as Json};
   },
   'copies-when-received': {
     mistake: 'copies a message when it is received, not when it is sent',
+    harms: 'data',
     edits: [
       [`
     const text = JSON.stringify(message) as string | undefined;
@@ -51,6 +54,7 @@ message: structuredClone(packet.text) as Json};
   },
   'log-gets-the-message-itself': {
     mistake: 'shows the debug log the very object that is received',
+    harms: 'data',
     edits: [
       [`
     const text = JSON.stringify(message) as string | undefined;
@@ -69,6 +73,7 @@ message: structuredClone(packet.text) as Json};
   },
   'one-copy-for-both': {
     mistake: 'hands the same copy to both receipts of a duplicated message',
+    harms: 'data',
     edits: [
       [`
     const text = JSON.stringify(message) as string | undefined;
@@ -87,6 +92,7 @@ message: packet.text as Json};
   },
   'shares-the-object': {
     mistake: 'hands over the very object that was sent',
+    harms: 'data',
     edits: [
       [`
     const text = JSON.stringify(message) as string | undefined;
@@ -106,6 +112,7 @@ message: packet.text as Json};
   },
   'drops-falsy-messages': {
     mistake: 'takes null, false, 0 and the empty text for no message',
+    harms: 'progress',
     edits: [
       ['    if (!this.isCurrent(sender)) return;',
        '    if (!this.isCurrent(sender) || !message) return;'],
@@ -115,6 +122,7 @@ message: packet.text as Json};
   },
   'not-to-itself': {
     mistake: 'does not let a server send to itself',
+    harms: 'progress',
     edits: [
       ['    if (!this.isCurrent(sender)) return;',
        '    if (!this.isCurrent(sender) || to === sender.server) return;'],
@@ -124,12 +132,14 @@ message: packet.text as Json};
   },
   'the-dead-send': {
     mistake: 'an endpoint that was replaced still sends',
+    harms: 'data',
     edits: [['    if (!this.isCurrent(sender)) return;\n', '']],
     caughtBy: ['replaced-endpoint'],
     says: /S2 received "from the dead" from S1/,
   },
   'copies-travel-together': {
     mistake: 'both copies of a message have the same delay',
+    harms: 'nothing',
     edits: [
       [`
     this.dispatch(packet);
@@ -153,6 +163,7 @@ message: packet.text as Json};
   },
   'draws-duplication-late': {
     mistake: 'decides when a message is due whether it arrives twice',
+    harms: 'progress',
     edits: [
       [`
     if (this.happens(this.duplicationProbability)) {
@@ -173,6 +184,7 @@ message: packet.text as Json};
   },
   'copies-of-copies': {
     mistake: 'a copy may be copied again',
+    harms: 'progress',
     edits: [
       [`
       this.tell('duplicated', packet);
@@ -186,6 +198,7 @@ message: packet.text as Json};
   },
   'log-skips-copies': {
     mistake: 'does not tell the log of second copies',
+    harms: 'nothing',
     edits: [['      this.tell(\'duplicated\', packet);\n', '']],
     caughtBy: ['log-6'],
     says: /RaftNetwork told its log: delivered S1 → S2/,

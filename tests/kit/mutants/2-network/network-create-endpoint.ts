@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(2, 'network.ts', {
   'creates-strangers': {
     mistake: 'creates endpoints for servers that do not exist',
+    harms: 'nothing',
     edits: [
       [`
     this.requireServer(server);
@@ -14,6 +15,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'returns-the-old-endpoint': {
     mistake: 'creates an endpoint once, and returns it again after a restart',
+    harms: 'progress',
     edits: [
       ['    const endpoint = new RaftEndpoint(server, this);',
        '    const endpoint = this.endpoints.get(server) ?? new RaftEndpoint(server, this);'],
@@ -23,6 +25,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'restart-heals': {
     mistake: 'a restart mends the links of a server',
+    harms: 'progress',
     edits: [
       ['    this.endpoints.set(server, endpoint);', `
     this.endpoints.set(server, endpoint);
@@ -34,6 +37,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'restart-keeps-what-waits': {
     mistake: 'a new endpoint takes over what waited at the old one',
+    harms: 'progress',
     edits: [
       ['    this.endpoints.set(server, endpoint);', `
     endpoint.arrived.push(...this.endpoints.get(server)?.arrived ?? []);

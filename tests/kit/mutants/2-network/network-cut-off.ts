@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(2, 'network.ts', {
   'cut-off-toggles': {
     mistake: 'cutting off a server twice mends it',
+    harms: 'progress',
     edits: [
       [`
     this.requireServer(server);
@@ -21,6 +22,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'cuts-off-strangers': {
     mistake: 'cuts off servers that do not exist',
+    harms: 'nothing',
     edits: [
       [`
     this.requireServer(server);
@@ -31,12 +33,14 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'cut-off-from-itself': {
     mistake: 'a server that is cut off does not reach itself',
+    harms: 'progress',
     edits: [['      if (other === server) continue;\n', '']],
     caughtBy: ['cut-off'],
     says: /S2 reached nobody/,
   },
   'still-speaks': {
     mistake: 'a server that is cut off still sends',
+    harms: 'progress',
     edits: [
       [`
       this.cut(server, other);
@@ -47,6 +51,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'still-hears': {
     mistake: 'a server that is cut off still receives',
+    harms: 'progress',
     edits: [['      this.cut(other, server);\n', '']],
     caughtBy: ['cut-off'],
     says: /S1 reached S1, S2, S3/,

@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(2, 'network.ts', {
   'cuts-links-from-strangers': {
     mistake: 'cuts links from servers that do not exist',
+    harms: 'nothing',
     edits: [
       [`
     this.requireServer(from);
@@ -14,6 +15,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'cuts-links-to-strangers': {
     mistake: 'cuts links to servers that do not exist',
+    harms: 'nothing',
     edits: [
       [`
     this.requireServer(from);
@@ -24,6 +26,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'one-way-backwards': {
     mistake: 'a one-way cut cuts the other way',
+    harms: 'progress',
     edits: [
       [`
     this.requireServer(to);
@@ -36,6 +39,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'one-way-cuts-both': {
     mistake: 'a one-way cut cuts both ways',
+    harms: 'progress',
     edits: [
       [`
     this.requireServer(to);

@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(2, 'network.ts', {
   'one-message-for-all': {
     mistake: 'remembers the last message sent and delivers that',
+    harms: 'data',
     edits: [
       ['  private deliver(packet: Packet): void {', `
   private last: Packet | undefined;
@@ -19,6 +20,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'cut-asked-at-sending-only': {
     mistake: 'looks at the link when a message is sent only',
+    harms: 'progress',
     edits: [
       [`
     const endpoint = this.endpoints.get(packet.to);
@@ -33,6 +35,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'log-skips-cuts-on-the-way': {
     mistake: 'does not tell the log of messages cut on their way',
+    harms: 'nothing',
     edits: [
       [`
     const endpoint = this.endpoints.get(packet.to);
@@ -47,6 +50,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'waits-for-the-link': {
     mistake: 'tries again later when the link is cut',
+    harms: 'progress',
     edits: [
       [`
     const endpoint = this.endpoints.get(packet.to);
@@ -61,6 +65,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'draws-loss-twice': {
     mistake: 'draws the loss when a message is sent and when it is due',
+    harms: 'progress',
     edits: [
       ['    } else if (endpoint === undefined) {', `
     } else if (this.happens(this.lossProbability)) {
@@ -72,6 +77,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'queues-for-the-absent': {
     mistake: 'keeps messages for a server that has no endpoint yet',
+    harms: 'progress',
     edits: [
       [`
     } else if (endpoint === undefined) {
@@ -91,12 +97,14 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'log-skips-the-absent': {
     mistake: 'does not tell the log of messages that found nobody',
+    harms: 'nothing',
     edits: [['      this.tell(\'away\', packet);', '      return;']],
     caughtBy: ['log-2'],
     says: /RaftNetwork told its log: sent S1 → S3 "a"/,
   },
   'tells-delivery-too-early': {
     mistake: 'tells the log of a delivery when the message leaves',
+    harms: 'nothing',
     edits: [
       [`
       endpoint.arrived.push(packet);
@@ -110,6 +118,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'waits-for-few': {
     mistake: 'keeps the newest twelve hundred messages that wait for a server, and no more',
+    harms: 'progress',
     edits: [
       ['      endpoint.arrived.push(packet);', `
       endpoint.arrived.push(packet);
@@ -120,6 +129,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'log-skips-deliveries': {
     mistake: 'does not tell the log of deliveries',
+    harms: 'nothing',
     edits: [['      this.tell(\'delivered\', packet);\n', '']],
     caughtBy: ['log-1', 'random-network'],
     says: /the debug log gets one event|once nothing is on its way,/,

@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(2, 'network.ts', {
   'cut-asked-at-arrival-only': {
     mistake: 'looks at the link when a message is due only',
+    harms: 'progress',
     edits: [
       [`
     if (this.isCut(packet)) {
@@ -16,6 +17,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'log-skips-cuts-at-sending': {
     mistake: 'does not tell the log of messages sent into a cut link',
+    harms: 'nothing',
     edits: [
       [`
     if (this.isCut(packet)) {
@@ -30,6 +32,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'draws-loss-late': {
     mistake: 'draws the loss when a message is due',
+    harms: 'progress',
     edits: [
       [`
     } else if (this.happens(this.lossProbability)) {
@@ -45,6 +48,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'loses-every-fourth': {
     mistake: 'loses every n-th message, without a draw',
+    harms: 'progress',
     edits: [
       ['    } else if (this.happens(this.lossProbability)) {',
        '    } else if (this.lossProbability > 0 && ++this.count % Math.round(1 / ' +
@@ -58,6 +62,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'log-skips-losses': {
     mistake: 'does not tell the log of losses',
+    harms: 'nothing',
     edits: [
       [`
       this.tell('lost', packet);
@@ -70,6 +75,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'lost-and-delivered': {
     mistake: 'a message that is lost is delivered all the same',
+    harms: 'progress',
     edits: [
       [`
       this.tell('lost', packet);
@@ -83,6 +89,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'delivers-in-a-microtask': {
     mistake: 'delivers a message without delay in a microtask, not by schedule',
+    harms: 'progress',
     edits: [
       ['      this.options.schedule(this.drawDelayMs(), () => this.deliver(packet));', `
       const delayMs = this.drawDelayMs();
@@ -94,6 +101,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'delivers-while-sending': {
     mistake: 'delivers a message without delay inside send()',
+    harms: 'progress',
     edits: [
       ['      this.options.schedule(this.drawDelayMs(), () => this.deliver(packet));', `
       const delayMs = this.drawDelayMs();
@@ -105,6 +113,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'finds-the-receiver-too-early': {
     mistake: 'looks for the receiver when a message is sent',
+    harms: 'progress',
     edits: [
       ['      this.options.schedule(this.drawDelayMs(), () => this.deliver(packet));', `
       const endpoint = this.endpoints.get(packet.to);
@@ -119,6 +128,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'sets-timers': {
     mistake: 'waits by setTimeout, not by schedule',
+    harms: 'progress',
     edits: [
       ['      this.options.schedule(this.drawDelayMs(), () => this.deliver(packet));',
        '      setTimeout(() => this.deliver(packet), this.drawDelayMs());'],

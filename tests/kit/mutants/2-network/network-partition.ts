@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(2, 'network.ts', {
   'cuts-then-checks': {
     mistake: 'checks the groups of a partition while it cuts',
+    harms: 'progress',
     edits: [
       ['    for (const server of groups.flat()) this.requireServer(server);\n', ''],
       [`
@@ -20,6 +21,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'partition-begins-afresh': {
     mistake: 'a partition takes earlier cuts back',
+    harms: 'progress',
     edits: [
       ['    for (const server of groups.flat()) this.requireServer(server);', `
     for (const server of groups.flat()) this.requireServer(server);
@@ -30,6 +32,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'the-rest-is-a-group': {
     mistake: 'servers in no group make a group of their own',
+    harms: 'progress',
     edits: [
       ['      groups.find(group => group.includes(server)) ?? server;',
        '      groups.find(group => group.includes(server)) ?? \'the rest\';'],
@@ -39,6 +42,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'no-group-is-everywhere': {
     mistake: 'a server in no group keeps all its links',
+    harms: 'progress',
     edits: [
       ['        if (groupOf(from) !== groupOf(to)) this.cut(from, to);', `
         const [one, other] = [groupOf(from), groupOf(to)];
@@ -49,6 +53,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'partition-cuts-one-way': {
     mistake: 'a partition cuts the links from one group to the other only',
+    harms: 'progress',
     edits: [
       ['        if (groupOf(from) !== groupOf(to)) this.cut(from, to);',
        '        if (from < to && groupOf(from) !== groupOf(to)) this.cut(from, to);'],
@@ -58,6 +63,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'partition-of-one-group': {
     mistake: 'takes a partition of one group for servers to cut off from each other',
+    harms: 'progress',
     edits: [
       ['        if (groupOf(from) !== groupOf(to)) this.cut(from, to);', `
         const isOneGroup = groups.length === 1 && from !== to;

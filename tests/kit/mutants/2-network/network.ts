@@ -5,6 +5,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   // endpoints
   'a-cut-marks-what-is-on-its-way': {
     mistake: 'a cut also stops what is due after it was healed',
+    harms: 'progress',
     edits: [
       ['  private readonly endpoints', `
   private cuts = 0;
@@ -23,6 +24,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   },
   'endpoints-of-the-module': {
     mistake: 'keeps the endpoints in a variable of the module',
+    harms: 'progress',
     edits: [
       ['  private readonly endpoints = new Map<ServerId, RaftEndpoint>();',
        '  private readonly endpoints = endpointsOfAll;'],
@@ -38,6 +40,7 @@ const endpointsOfAll = new Map<ServerId, RaftEndpoint>();
   // cutFrom
   'cuts-of-the-module': {
     mistake: 'keeps the cut links in a variable of the module',
+    harms: 'progress',
     edits: [
       ['  private readonly cutFrom = new Map<ServerId, Set<ServerId>>();',
        '  private readonly cutFrom = cutFromAll;'],
@@ -53,6 +56,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   // constructor
   'has-a-random-of-its-own': {
     mistake: 'draws from a random with a fixed seed of its own',
+    harms: 'progress',
     edits: [
       ['  constructor(protected readonly options: NetworkOptions) {}', `
   private drawn = 1;
@@ -71,6 +75,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   // heal
   'heal-calms-everything': {
     mistake: 'heal() switches the faults off, too',
+    harms: 'progress',
     edits: [
       ['    this.cutFrom.clear();', `
     this.cutFrom.clear();
@@ -83,6 +88,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   },
   'heal-ends-loss': {
     mistake: 'heal() sets the loss to 0',
+    harms: 'progress',
     edits: [
       ['    this.cutFrom.clear();', `
     this.cutFrom.clear();
@@ -93,6 +99,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   },
   'heal-mends-one-side': {
     mistake: 'heal() mends the links from one server only',
+    harms: 'progress',
     edits: [
       ['    this.cutFrom.clear();', '    this.cutFrom.delete(this.options.servers[0] ?? \'\');'],
     ],
@@ -103,6 +110,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   // setLoss
   'keeps-then-checks': {
     mistake: 'sets the loss first and checks it afterwards',
+    harms: 'nothing',
     edits: [
       [`
     requireProbability(lossProbability, 'lossProbability');
@@ -115,6 +123,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   },
   'draws-loss-once': {
     mistake: 'draws once whether a link loses messages, not for each',
+    harms: 'progress',
     edits: [
       ['    this.lossProbability = lossProbability;',
        '    this.lossProbability = this.happens(lossProbability) ? 1 : 0;'],
@@ -126,6 +135,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   // setDelay
   'keeps-the-delay-object': {
     mistake: 'keeps the caller\'s delay object',
+    harms: 'nothing',
     edits: [['    this.delay = {...delay};', '    this.delay = delay;']],
     caughtBy: ['settings-copied'],
     says: /S2 received a message after 0ms/,
@@ -134,12 +144,14 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   // setDuplication
   'takes-any-duplication': {
     mistake: 'does not check the probability of duplication',
+    harms: 'nothing',
     edits: [['    requireProbability(duplicationProbability, \'duplicationProbability\');\n', '']],
     caughtBy: ['refused-9'],
     says: /The call setDuplication\(-0\.1\) was accepted/,
   },
   'draws-duplication-once': {
     mistake: 'draws once whether a network duplicates, not for each message',
+    harms: 'progress',
     edits: [
       ['    this.duplicationProbability = duplicationProbability;',
        '    this.duplicationProbability = this.happens(duplicationProbability) ? 1 : 0;'],
@@ -151,6 +163,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   // setReordering
   'takes-any-reordering': {
     mistake: 'does not check the probability of reordering',
+    harms: 'nothing',
     edits: [
       ['    requireProbability(reordering.reorderProbability, \'reorderProbability\');\n', ''],
     ],
@@ -159,6 +172,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   },
   'keeps-the-reordering-object': {
     mistake: 'keeps the caller\'s reordering object',
+    harms: 'nothing',
     edits: [['    this.reordering = {...reordering};', '    this.reordering = reordering;']],
     caughtBy: ['reordering-copied'],
     says: /S2 received a message after 0ms/,
@@ -167,12 +181,14 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   // setDebugLog
   'log-never-stops': {
     mistake: 'cannot be told to stop telling',
+    harms: 'nothing',
     edits: [['    this.write = write;', '    this.write = write ?? this.write;']],
     caughtBy: ['log-replaced'],
     says: /RaftNetwork told its log: delivered S1 → S2/,
   },
   'logs-pile-up': {
     mistake: 'tells all debug logs that were ever set',
+    harms: 'nothing',
     edits: [
       ['    this.write = write;', `
     const before = this.write;
@@ -188,6 +204,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   // drawDelayMs
   'holds-back-everything': {
     mistake: 'holds every message back as soon as reordering is set',
+    harms: 'progress',
     edits: [
       ['    const heldBack = this.happens(this.reordering.reorderProbability);',
        '    const heldBack = this.reordering.reorderProbability > 0;'],
@@ -197,6 +214,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   },
   'holds-back-for-min': {
     mistake: 'holds messages back for the least time always',
+    harms: 'nothing',
     edits: [
       ['    return heldBack ? delayMs + this.drawFrom(this.reordering) : delayMs;',
        '    return heldBack ? delayMs + this.reordering.delayMsMin : delayMs;'],
@@ -206,6 +224,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   },
   'reordering-does-nothing': {
     mistake: 'keeps what setReordering says and never looks at it',
+    harms: 'progress',
     edits: [
       ['    return heldBack ? delayMs + this.drawFrom(this.reordering) : delayMs;',
        '    return heldBack ? delayMs : delayMs;'],
@@ -215,6 +234,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   },
   'reordering-replaces-the-delay': {
     mistake: 'a message held back has no delay of its own',
+    harms: 'nothing',
     edits: [
       ['    return heldBack ? delayMs + this.drawFrom(this.reordering) : delayMs;',
        '    return heldBack ? this.drawFrom(this.reordering) : delayMs;'],
@@ -226,6 +246,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   // drawFrom
   'delays-up-to-max': {
     mistake: 'takes delays from 0 to max, whatever min is',
+    harms: 'progress',
     edits: [
       ['    return delayMsMin + Math.floor(this.options.random() * (delayMsMax - delayMsMin + 1));',
        `
@@ -236,6 +257,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   },
   'fractions-of-milliseconds': {
     mistake: 'draws fractions of milliseconds',
+    harms: 'nothing',
     edits: [
       ['    return delayMsMin + Math.floor(this.options.random() * (delayMsMax - delayMsMin + 1));',
        '    return delayMsMin + this.options.random() * (delayMsMax - delayMsMin);'],
@@ -245,6 +267,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   },
   'rounds-the-delay': {
     mistake: 'rounds a delay, so that min and max are half as likely',
+    harms: 'nothing',
     edits: [
       ['    return delayMsMin + Math.floor(this.options.random() * (delayMsMax - delayMsMin + 1));',
        '    return delayMsMin + Math.round(this.options.random() * (delayMsMax - delayMsMin));'],
@@ -254,6 +277,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   },
   'never-max': {
     mistake: 'a delay is below max, never max itself',
+    harms: 'nothing',
     edits: [['(delayMsMax - delayMsMin + 1));', '(delayMsMax - delayMsMin));']],
     caughtBy: ['delay-range'],
     says: /a delay is drawn from min to max, both/,
@@ -262,6 +286,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   // happens
   'asks-math-random': {
     mistake: 'asks Math.random whether a message is lost',
+    harms: 'progress',
     edits: [
       ['    return this.options.random() < probability;',
        '    return Math.random() < probability;'],
@@ -271,6 +296,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   },
   'counter-in-the-class': {
     mistake: 'counts its draws in a static field, and seeds itself from there',
+    harms: 'progress',
     edits: [
       ['    return this.options.random() < probability;', `
     RaftNetwork.drawn = RaftNetwork.drawn * 48271 % 2147483647;
@@ -284,6 +310,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   },
   'loses-at-zero': {
     mistake: 'loses a message at a loss of 0 when random draws 0',
+    harms: 'progress',
     edits: [
       ['    return this.options.random() < probability;',
        '    return this.options.random() <= probability;'],
@@ -293,6 +320,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   },
   'probability-upside-down': {
     mistake: 'takes a probability for its opposite',
+    harms: 'progress',
     edits: [
       ['    return this.options.random() < probability;',
        '    return this.options.random() >= probability;'],
@@ -304,6 +332,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   // cut
   'only-the-last-cut': {
     mistake: 'keeps one cut for each server, the last',
+    harms: 'progress',
     edits: [
       ['    const unreached = this.cutFrom.get(from) ?? new Set();',
        '    const unreached = new Set<ServerId>();'],
@@ -315,6 +344,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   // requireServer
   'refuses-without-a-name': {
     mistake: 'refuses an unknown server without naming it',
+    harms: 'nothing',
     edits: [
       ['    throw new RangeError(`no server is called ${String(server)}; there are ' +
         '${servers.join(\', \')}`);',
@@ -327,6 +357,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   // requireProbability
   'takes-nan': {
     mistake: 'takes NaN for a probability',
+    harms: 'nothing',
     edits: [
       ['  if (probability >= 0 && probability <= 1) return;',
        '  if (!(probability < 0 || probability > 1)) return;'],
@@ -336,6 +367,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   },
   'names-the-wrong-argument': {
     mistake: 'calls every probability lossProbability in its errors',
+    harms: 'nothing',
     edits: [
       ['  throw new RangeError(`${argument} must be from 0 to 1, but is ${String(probability)}`);',
        `
@@ -346,6 +378,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   },
   'refuses-with-any-error': {
     mistake: 'refuses with an Error that is no RangeError',
+    harms: 'nothing',
     edits: [
       ['  throw new RangeError(`${argument} must be from 0 to 1, but is ${String(probability)}`);',
        '  throw new Error(`${argument} must be from 0 to 1, but is ${String(probability)}`);'],
@@ -357,6 +390,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   // requireDelays
   'takes-delays-below-zero': {
     mistake: 'takes delays below 0',
+    harms: 'nothing',
     edits: [
       ['  if (!Number.isSafeInteger(delayMsMin) || delayMsMin < 0) {',
        '  if (!Number.isSafeInteger(delayMsMin)) {'],
@@ -366,6 +400,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   },
   'takes-any-range': {
     mistake: 'takes ranges that end before they begin',
+    harms: 'nothing',
     edits: [
       ['  if (!Number.isSafeInteger(delayMsMax) || delayMsMax < delayMsMin) {',
        '  if (!Number.isSafeInteger(delayMsMax)) {'],
@@ -375,6 +410,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   },
   'takes-half-milliseconds': {
     mistake: 'takes fractional delays',
+    harms: 'nothing',
     edits: [
       ['  if (!Number.isSafeInteger(delayMsMax) || delayMsMax < delayMsMin) {',
        '  if (!(delayMsMax >= delayMsMin)) {'],
@@ -384,6 +420,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   },
   'takes-nan-for-a-delay': {
     mistake: 'takes NaN for a delay',
+    harms: 'nothing',
     edits: [
       ['  if (!Number.isSafeInteger(delayMsMax) || delayMsMax < delayMsMin) {',
        '  if (delayMsMax < delayMsMin) {'],
@@ -393,6 +430,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   },
   'takes-half-a-millisecond-as-the-least': {
     mistake: 'takes a fractional delayMsMin',
+    harms: 'nothing',
     edits: [['  if (!Number.isSafeInteger(delayMsMin) || delayMsMin < 0) {',
       '  if (!(delayMsMin >= 0)) {']],
     caughtBy: ['refused-15'],

@@ -5,6 +5,7 @@ export const mutants = mutantsOf(3, 'network.ts', {
   // receive
   'network-mixes-up-senders': {
     mistake: 'carries messages over a network that names the receiver as the sender',
+    harms: 'data',
     edits: [
       ['{from: packet.from, message: JSON.parse(packet.text) as Json}',
        '{from: packet.to, message: JSON.parse(packet.text) as Json}'],
@@ -16,6 +17,7 @@ export const mutants = mutantsOf(3, 'network.ts', {
   // heal
   'network-never-heals': {
     mistake: 'carries messages over a network whose links stay cut',
+    harms: 'progress',
     edits: [['    this.cutFrom.clear();\n', '']],
     caughtBy: ['own-network'],
     says: /has commands \["x = \d+","lost"\]/,
@@ -24,6 +26,7 @@ export const mutants = mutantsOf(3, 'network.ts', {
   // dispatch
   'network-throws': {
     mistake: 'carries messages over a network that throws when a link is cut',
+    harms: 'progress',
     edits: [
       [`
     if (this.isCut(packet)) {

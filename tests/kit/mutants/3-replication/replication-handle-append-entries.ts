@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(3, 'replication.ts', {
   'follower-never-observes': {
     mistake: 'does not look at the term of a request',
+    harms: 'data',
     edits: [
       [`
   const {term, prevLogIndex, prevLogTerm, entries} = request;
@@ -14,6 +15,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   },
   'never-restarts-the-timer': {
     mistake: 'never restarts the election timer',
+    harms: 'progress',
     edits: [['  server.resetElectionTimer();\n', '']],
     caughtBy: ['heard-1', 'heard-2', 'heard-3', 'heard-4'],
     says: /S2 did not restart its election timer/,
@@ -21,6 +23,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   },
   'restarts-the-timer-for-anybody': {
     mistake: 'restarts the election timer before it looks at the term',
+    harms: 'progress',
     edits: [
       [`
   observeTerm(server, term);
@@ -34,6 +37,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   },
   'stale-leader-remembered': {
     mistake: 'takes a leader of an earlier term for its leader',
+    harms: 'nothing',
     edits: [
       [`
   observeTerm(server, term);
@@ -47,6 +51,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   },
   'stale-leader-unseats': {
     mistake: 'becomes a follower before it sees that the request is stale',
+    harms: 'progress',
     edits: [
       [`
   observeTerm(server, term);
@@ -60,6 +65,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   },
   'E25-accepts-earlier-leaders': {
     mistake: 'accepts AppendEntries of an earlier term',
+    harms: 'data',
     edits: [
       [`
   if (term < state.currentTerm) return {term: state.currentTerm, success: false, prevLogIndex};
@@ -76,6 +82,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   },
   'refuses-in-the-old-term': {
     mistake: 'refuses an earlier leader in that leader\'s term',
+    harms: 'progress',
     edits: [
       [`
   if (term < state.currentTerm) return {term: state.currentTerm, success: false, prevLogIndex};`,
@@ -86,6 +93,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   },
   'refuses-its-own-term': {
     mistake: 'refuses AppendEntries of its own term, too',
+    harms: 'progress',
     edits: [
       [`
   if (term < state.currentTerm) return {term: state.currentTerm, success: false, prevLogIndex};`,
@@ -97,6 +105,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   },
   'candidate-stays': {
     mistake: 'stays a candidate when it hears its term\'s leader',
+    harms: 'progress',
     edits: [
       ['  if (state.role !== \'follower\') becomeFollower(server, term);\n', ''],
       ['import {becomeFollower, observeTerm}', 'import {observeTerm}'],
@@ -106,6 +115,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   },
   'leader-id-on-success': {
     mistake: 'remembers the leader only if its entries fit',
+    harms: 'nothing',
     edits: [
       ['  state.leaderId = request.leaderId;\n', ''],
       ['  if (state.log.appendEntries(prevLogIndex, prevLogTerm, entries)) {', `
@@ -117,12 +127,14 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   },
   'no-leader-id': {
     mistake: 'does not remember who leads',
+    harms: 'nothing',
     edits: [['  state.leaderId = request.leaderId;\n', '']],
     caughtBy: ['terms-4'],
     says: /must have leaderId S\d+ now, and has null/,
   },
   'votes-for-the-leader': {
     mistake: 'gives its vote to the leader it follows',
+    harms: 'nothing',
     edits: [
       ['  state.leaderId = request.leaderId;', `
   state.leaderId = request.leaderId;
@@ -133,6 +145,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   },
   'R2-heartbeats-skip-the-check': {
     mistake: 'accepts every heartbeat without the consistency check',
+    harms: 'data',
     edits: [
       [`
   if (state.log.appendEntries(prevLogIndex, prevLogTerm, entries)) {
@@ -149,6 +162,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   },
   'R5-appends-at-its-end': {
     mistake: 'puts new entries at its own end where its log is too short',
+    harms: 'data',
     edits: [
       [`
   if (state.log.appendEntries(prevLogIndex, prevLogTerm, entries)) {
@@ -164,6 +178,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   },
   'answers-news-only': {
     mistake: 'does not answer a request that brings nothing new',
+    harms: 'progress',
     edits: [
       [`
   if (state.log.appendEntries(prevLogIndex, prevLogTerm, entries)) {
@@ -180,6 +195,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   },
   'drops-equal-commands': {
     mistake: 'takes a command that equals its last one for a repetition',
+    harms: 'data',
     edits: [
       [`
   if (state.log.appendEntries(prevLogIndex, prevLogTerm, entries)) {
@@ -198,6 +214,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   },
   'refuses-the-first-entry': {
     mistake: 'refuses what comes before the first entry',
+    harms: 'progress',
     edits: [
       [`
   if (state.log.appendEntries(prevLogIndex, prevLogTerm, entries)) {
@@ -212,6 +229,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   },
   'refuses-what-it-has': {
     mistake: 'refuses entries that it already has',
+    harms: 'progress',
     edits: [
       [`
   if (state.log.appendEntries(prevLogIndex, prevLogTerm, entries)) {
@@ -227,6 +245,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   },
   'R1-no-term-check': {
     mistake: 'asks only whether an entry is there at prevLogIndex, not of which term',
+    harms: 'data',
     edits: [
       ['state.log.appendEntries(prevLogIndex, prevLogTerm, entries)',
        `
@@ -237,6 +256,7 @@ state.log.appendEntries(prevLogIndex, state.log.termAt(prevLogIndex) ?? prevLogT
   },
   'drops-falsy-commands': {
     mistake: 'leaves out entries whose command is falsy',
+    harms: 'data',
     edits: [
       ['state.log.appendEntries(prevLogIndex, prevLogTerm, entries)', `
 state.log.appendEntries(
@@ -248,6 +268,7 @@ state.log.appendEntries(
   },
   'first-entry-only': {
     mistake: 'takes one entry of a request and confirms all',
+    harms: 'data',
     edits: [
       ['state.log.appendEntries(prevLogIndex, prevLogTerm, entries)',
        'state.log.appendEntries(prevLogIndex, prevLogTerm, entries.slice(0, 1))'],
@@ -257,6 +278,7 @@ state.log.appendEntries(
   },
   'stamps-the-term': {
     mistake: 'writes the term of the request on every entry it takes',
+    harms: 'data',
     edits: [
       ['state.log.appendEntries(prevLogIndex, prevLogTerm, entries)', `
 state.log.appendEntries(
@@ -268,6 +290,7 @@ state.log.appendEntries(
   },
   'heartbeat-vouches-for-all': {
     mistake: 'answers a heartbeat with its lastIndex',
+    harms: 'data',
     edits: [
       ['matchIndex: prevLogIndex + entries.length',
        'matchIndex: entries.length === 0 ? state.log.lastIndex : prevLogIndex + entries.length'],
@@ -277,12 +300,14 @@ state.log.appendEntries(
   },
   'match-index-is-a-count': {
     mistake: 'answers how many entries came, not up to where',
+    harms: 'progress',
     edits: [['matchIndex: prevLogIndex + entries.length', 'matchIndex: entries.length']],
     caughtBy: ['receiver-10'],
     says: /answered matchIndex \d+, but the request confirms only up to \d+/,
   },
   'match-index-is-last-index': {
     mistake: 'answers how long its log is, not what the request confirms',
+    harms: 'data',
     edits: [['matchIndex: prevLogIndex + entries.length', 'matchIndex: state.log.lastIndex']],
     caughtBy: ['receiver-11', 'figure7-3'],
     says: /answered matchIndex \d+, but the request confirms only up to \d+|matchIndex is broken/,
@@ -290,12 +315,14 @@ state.log.appendEntries(
   },
   'match-index-is-prev': {
     mistake: 'answers prevLogIndex, without the new entries',
+    harms: 'progress',
     edits: [['matchIndex: prevLogIndex + entries.length', 'matchIndex: prevLogIndex']],
     caughtBy: ['receiver-1'],
     says: /answered matchIndex \d+, but the request confirms only up to \d+/,
   },
   'match-index-one-more': {
     mistake: 'answers one index too many',
+    harms: 'data',
     edits: [
       ['matchIndex: prevLogIndex + entries.length',
        'matchIndex: prevLogIndex + entries.length + 1'],
@@ -305,6 +332,7 @@ state.log.appendEntries(
   },
   'never-refuses': {
     mistake: 'says nothing where it should refuse',
+    harms: 'progress',
     edits: [
       ['  const conflictTerm = state.log.termAt(prevLogIndex);', `
   if (term > 0) return undefined;
@@ -315,6 +343,7 @@ state.log.appendEntries(
   },
   'refusal-names-last-index': {
     mistake: 'says in a refusal how long its log is, not what it refuses',
+    harms: 'progress',
     edits: [
       ['return {term, success: false, prevLogIndex, conflictIndex: state.log.lastIndex + 1};',
        'return {\n      term, success: false, prevLogIndex: state.log.lastIndex, conflictIndex: ' +
@@ -325,6 +354,7 @@ state.log.appendEntries(
   },
   'hint-term-zero': {
     mistake: 'hints at term 0 where it has no entry',
+    harms: 'nothing',
     edits: [
       ['prevLogIndex, conflictIndex: state.log.lastIndex + 1};',
        'prevLogIndex, conflictTerm: 0, conflictIndex: state.log.lastIndex + 1};'],
@@ -334,12 +364,14 @@ state.log.appendEntries(
   },
   'hint-last-index': {
     mistake: 'hints at its last entry instead of the place after it',
+    harms: 'nothing',
     edits: [['conflictIndex: state.log.lastIndex + 1', 'conflictIndex: state.log.lastIndex']],
     caughtBy: ['hint-given-1'],
     says: /with conflictIndex \d+ — it must be \d+/,
   },
   'hint-before-term': {
     mistake: 'hints at the entry before the conflicting term',
+    harms: 'nothing',
     edits: [
       ['while (state.log.termAt(conflictIndex - 1) === conflictTerm) conflictIndex--;',
        'while (state.log.termAt(conflictIndex) === conflictTerm) conflictIndex--;'],
@@ -349,6 +381,7 @@ state.log.appendEntries(
   },
   'hint-no-jump': {
     mistake: 'hints at the very entry that was refused',
+    harms: 'nothing',
     edits: [
       ['  while (state.log.termAt(conflictIndex - 1) === conflictTerm) conflictIndex--;\n', ''],
       ['  let conflictIndex = prevLogIndex;', '  const conflictIndex = prevLogIndex;'],
@@ -358,12 +391,14 @@ state.log.appendEntries(
   },
   'hint-term-for-index': {
     mistake: 'takes prevLogTerm for an index and looks for the conflicting term from there',
+    harms: 'nothing',
     edits: [['let conflictIndex = prevLogIndex;', 'let conflictIndex = prevLogTerm;']],
     caughtBy: ['hint-given-8'],
     says: /after 5\/2 with conflictIndex 2 — it must be 5/,
   },
   'hint-second-of-term': {
     mistake: 'hints at the second entry of the conflicting term',
+    harms: 'nothing',
     edits: [
       ['while (state.log.termAt(conflictIndex - 1) === conflictTerm) conflictIndex--;',
        'while (state.log.termAt(conflictIndex - 2) === conflictTerm) conflictIndex--;'],
@@ -373,6 +408,7 @@ state.log.appendEntries(
   },
   'hint-last-term': {
     mistake: 'hints at the term of its last entry',
+    harms: 'nothing',
     edits: [
       ['return {term, success: false, prevLogIndex, conflictTerm, conflictIndex};',
        `
@@ -383,6 +419,7 @@ return {term, success: false, prevLogIndex, conflictTerm: state.log.lastTerm, co
   },
   'hint-leaders-term': {
     mistake: 'hints at the term the leader named',
+    harms: 'nothing',
     edits: [
       ['return {term, success: false, prevLogIndex, conflictTerm, conflictIndex};',
        'return {term, success: false, prevLogIndex, conflictTerm: prevLogTerm, conflictIndex};'],
@@ -392,6 +429,7 @@ return {term, success: false, prevLogIndex, conflictTerm: state.log.lastTerm, co
   },
   'refusal-names-the-conflict': {
     mistake: 'says in a refusal where the conflict begins, not what it refuses',
+    harms: 'progress',
     edits: [
       ['return {term, success: false, prevLogIndex, conflictTerm, conflictIndex};',
        'return {term, success: false, prevLogIndex: conflictIndex, conflictTerm, conflictIndex};'],

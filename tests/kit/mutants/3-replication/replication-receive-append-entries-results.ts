@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(3, 'replication.ts', {
   'is-async': {
     mistake: 'handles results in an async function',
+    harms: 'progress',
     edits: [
       [`
 export function receiveAppendEntriesResults(
@@ -18,12 +19,14 @@ export async function receiveAppendEntriesResults(
   },
   'leader-never-observes': {
     mistake: 'does not look at the term of results',
+    harms: 'progress',
     edits: [['  observeTerm(server, results.term);\n', '']],
     caughtBy: ['terms-6'],
     says: /must have currentTerm \d+ now, and has \d+/,
   },
   'refusal-before-term': {
     mistake: 'decides on a refusal before it looks at its term',
+    harms: 'progress',
     edits: [
       [`
   observeTerm(server, results.term);
@@ -36,6 +39,7 @@ export async function receiveAppendEntriesResults(
   },
   'steps-down-without-term': {
     mistake: 'steps down for a later term without entering it',
+    harms: 'progress',
     edits: [
       [`
   observeTerm(server, results.term);
@@ -48,6 +52,7 @@ export async function receiveAppendEntriesResults(
   },
   'counts-earlier-terms': {
     mistake: 'counts results of an earlier term',
+    harms: 'data',
     edits: [
       ['  if (state.role !== \'leader\' || results.term !== state.currentTerm) return;',
        '  if (state.role !== \'leader\') return;'],
@@ -58,6 +63,7 @@ export async function receiveAppendEntriesResults(
   },
   'follower-counts-results': {
     mistake: 'counts results though it does not lead',
+    harms: 'nothing',
     edits: [
       ['  if (state.role !== \'leader\' || results.term !== state.currentTerm) return;',
        '  if (results.term !== state.currentTerm) return;'],
@@ -67,6 +73,7 @@ export async function receiveAppendEntriesResults(
   },
   'R12-match-index-is-its-own-end': {
     mistake: 'takes a success for everything it has by now',
+    harms: 'data',
     edits: [
       ['    state.matchIndex[from] = Math.max(matchIndex, results.matchIndex);',
        '    state.matchIndex[from] = Math.max(matchIndex, state.log.lastIndex);'],
@@ -78,6 +85,7 @@ export async function receiveAppendEntriesResults(
   },
   'R13-match-index-from-next': {
     mistake: 'counts a success from nextIndex as it is now, not from the results',
+    harms: 'data',
     edits: [
       ['    state.matchIndex[from] = Math.max(matchIndex, results.matchIndex);',
        '    state.matchIndex[from] = Math.max(matchIndex, nextIndex);'],
@@ -89,6 +97,7 @@ export async function receiveAppendEntriesResults(
   },
   'both-fall': {
     mistake: 'lets matchIndex and nextIndex fall when an older success arrives',
+    harms: 'nothing',
     edits: [
       ['    state.matchIndex[from] = Math.max(matchIndex, results.matchIndex);',
        '    state.matchIndex[from] = results.matchIndex;'],
@@ -100,6 +109,7 @@ export async function receiveAppendEntriesResults(
   },
   'match-index-falls': {
     mistake: 'lets matchIndex fall when an older success arrives',
+    harms: 'nothing',
     edits: [
       ['    state.matchIndex[from] = Math.max(matchIndex, results.matchIndex);', `
     void matchIndex;
@@ -110,12 +120,14 @@ export async function receiveAppendEntriesResults(
   },
   'match-index-stays': {
     mistake: 'does not move matchIndex on a success',
+    harms: 'progress',
     edits: [['    state.matchIndex[from] = Math.max(matchIndex, results.matchIndex);\n', '']],
     caughtBy: ['results-1'],
     says: /has matchIndex \d+ for S\d+ — it must be \d+/,
   },
   'notes-itself': {
     mistake: 'notes the success of a follower under its own name',
+    harms: 'data',
     edits: [
       ['    state.matchIndex[from] = Math.max(matchIndex, results.matchIndex);',
        '    state.matchIndex[server.self] = Math.max(matchIndex, results.matchIndex);'],
@@ -125,6 +137,7 @@ export async function receiveAppendEntriesResults(
   },
   'one-for-all': {
     mistake: 'notes the success of one follower for all of them',
+    harms: 'data',
     edits: [
       ['    state.matchIndex[from] = Math.max(matchIndex, results.matchIndex);',
        '    for (const one of Object.keys(state.matchIndex)) state.matchIndex[one] = ' +
@@ -138,6 +151,7 @@ export async function receiveAppendEntriesResults(
   },
   'next-index-is-match-index': {
     mistake: 'sends the last entry again that has just matched',
+    harms: 'nothing',
     edits: [
       ['    state.nextIndex[from] = Math.max(nextIndex, results.matchIndex + 1);',
        '    state.nextIndex[from] = Math.max(nextIndex, results.matchIndex);'],
@@ -147,6 +161,7 @@ export async function receiveAppendEntriesResults(
   },
   'next-index-one-too-far': {
     mistake: 'skips an entry after each success',
+    harms: 'progress',
     edits: [
       ['    state.nextIndex[from] = Math.max(nextIndex, results.matchIndex + 1);',
        '    state.nextIndex[from] = Math.max(nextIndex, results.matchIndex + 2);'],
@@ -156,12 +171,14 @@ export async function receiveAppendEntriesResults(
   },
   'next-index-stays': {
     mistake: 'does not move nextIndex on a success',
+    harms: 'nothing',
     edits: [['    state.nextIndex[from] = Math.max(nextIndex, results.matchIndex + 1);\n', '']],
     caughtBy: ['leads-again'],
     says: /nextIndex is broken/,
   },
   'one-next-index-for-all': {
     mistake: 'moves the nextIndex of all followers on a success of one',
+    harms: 'nothing',
     edits: [
       ['    state.nextIndex[from] = Math.max(nextIndex, results.matchIndex + 1);',
        '    for (const one of Object.keys(state.nextIndex)) state.nextIndex[one] = ' +
@@ -172,6 +189,7 @@ export async function receiveAppendEntriesResults(
   },
   'late-refusal-backs-up': {
     mistake: 'backs up by one for every refusal, late ones as well',
+    harms: 'nothing',
     edits: [
       ['  if (prevLogIndex !== nextIndex - 1) return;\n', ''],
       ['  state.nextIndex[from] = Math.max(last, matchIndex) + 1;',
@@ -183,12 +201,14 @@ export async function receiveAppendEntriesResults(
   },
   'late-refusal-moves-forward': {
     mistake: 'takes every refusal for an answer to its last request',
+    harms: 'nothing',
     edits: [['  if (prevLogIndex !== nextIndex - 1) return;', '  void nextIndex;']],
     caughtBy: ['results-11'],
     says: /has nextIndex \d+ for S\d+ — it must be between \d+ and \d+/,
   },
   'needs-a-hint': {
     mistake: 'does not move back if the refusal carries no hint',
+    harms: 'progress',
     edits: [
       ['  if (prevLogIndex !== nextIndex - 1) return;', `
   if (prevLogIndex !== nextIndex - 1) return;
@@ -199,6 +219,7 @@ export async function receiveAppendEntriesResults(
   },
   'stale-refusal-below-match': {
     mistake: 'moves nextIndex back for a late refusal, behind what has matched',
+    harms: 'nothing',
     edits: [
       ['  if (prevLogIndex !== nextIndex - 1) return;\n', ''],
       ['  state.nextIndex[from] = Math.max(last, matchIndex) + 1;', `
@@ -210,6 +231,7 @@ export async function receiveAppendEntriesResults(
   },
   'waits-for-another-refusal': {
     mistake: 'compares a refusal with nextIndex instead of the entry before it',
+    harms: 'progress',
     edits: [
       ['  if (prevLogIndex !== nextIndex - 1) return;',
        '  if (prevLogIndex !== nextIndex) return;'],
@@ -219,6 +241,7 @@ export async function receiveAppendEntriesResults(
   },
   'R18-one-by-one': {
     mistake: 'backs up by one entry, whatever the hint',
+    harms: 'nothing',
     edits: [
       [`
   let last = prevLogIndex - 1;
@@ -232,6 +255,7 @@ export async function receiveAppendEntriesResults(
   },
   'before-the-first-entry': {
     mistake: 'takes conflictIndex for the entry before the new ones',
+    harms: 'progress',
     edits: [
       [`
   let last = prevLogIndex - 1;
@@ -246,6 +270,7 @@ export async function receiveAppendEntriesResults(
   },
   'hint-only-with-a-term': {
     mistake: 'uses conflictIndex only if there is a conflictTerm',
+    harms: 'nothing',
     edits: [
       [`
   let last = prevLogIndex - 1;
@@ -260,6 +285,7 @@ export async function receiveAppendEntriesResults(
   },
   'hint-only-without-a-term': {
     mistake: 'uses conflictIndex only if there is no conflictTerm',
+    harms: 'nothing',
     edits: [
       [`
   let last = prevLogIndex - 1;
@@ -272,12 +298,14 @@ export async function receiveAppendEntriesResults(
   },
   'R17-never-backs-up': {
     mistake: 'does not move nextIndex back',
+    harms: 'progress',
     edits: [['  state.nextIndex[from] = Math.max(last, matchIndex) + 1;', '  void last;']],
     caughtBy: ['figure7-2'],
     says: /has log \(terms\)/,
   },
   'after-the-conflict': {
     mistake: 'goes on after the conflicting entry, not at it',
+    harms: 'progress',
     edits: [
       ['  state.nextIndex[from] = Math.max(last, matchIndex) + 1;',
        '  state.nextIndex[from] = Math.min(Math.max(last, matchIndex) + 2, prevLogIndex);'],
@@ -287,6 +315,7 @@ export async function receiveAppendEntriesResults(
   },
   'all-back-up': {
     mistake: 'moves all followers back when one refuses',
+    harms: 'nothing',
     edits: [
       ['  state.nextIndex[from] = Math.max(last, matchIndex) + 1;',
        '  for (const one of Object.keys(state.nextIndex)) state.nextIndex[one] = Math.max(last, ' +
@@ -297,6 +326,7 @@ export async function receiveAppendEntriesResults(
   },
   'back-to-the-start': {
     mistake: 'sends everything again after any refusal',
+    harms: 'nothing',
     edits: [
       ['  state.nextIndex[from] = Math.max(last, matchIndex) + 1;', `
   void last;
@@ -307,6 +337,7 @@ export async function receiveAppendEntriesResults(
   },
   'no-lower-bound': {
     mistake: 'moves nextIndex back behind what has matched',
+    harms: 'nothing',
     edits: [
       ['  state.nextIndex[from] = Math.max(last, matchIndex) + 1;', `
   void matchIndex;
@@ -317,6 +348,7 @@ export async function receiveAppendEntriesResults(
   },
   'refusal-clears-match-index': {
     mistake: 'forgets what has matched when it is refused',
+    harms: 'nothing',
     edits: [
       ['  state.nextIndex[from] = Math.max(last, matchIndex) + 1;', `
   state.nextIndex[from] = Math.max(last, matchIndex) + 1;

@@ -5,6 +5,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   // initializeLeader
   'one-object-for-both': {
     mistake: 'uses one object as nextIndex and as matchIndex',
+    harms: 'data',
     edits: [
       [`
   state.matchIndex = {};
@@ -17,18 +18,21 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   },
   'a-place-for-itself': {
     mistake: 'keeps a place for itself in nextIndex and matchIndex',
+    harms: 'nothing',
     edits: [['    if (follower === self) continue;', '    void self;']],
     caughtBy: ['new-leader'],
     says: /has a place for itself in nextIndex/,
   },
   'stops-at-itself': {
     mistake: 'prepares only the followers that come before itself',
+    harms: 'progress',
     edits: [['if (follower === self) continue;', 'if (follower === self) break;']],
     caughtBy: ['results-4'],
     says: /matchIndex is broken/,
   },
   'starts-at-the-last-entry': {
     mistake: 'begins with nextIndex at its last entry, not after it',
+    harms: 'progress',
     edits: [
       ['state.nextIndex[follower] = state.log.lastIndex + 1;',
        'state.nextIndex[follower] = Math.max(1, state.log.lastIndex);'],
@@ -38,6 +42,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   },
   'starts-from-the-first-entry': {
     mistake: 'begins with nextIndex 1, so that every log is sent whole',
+    harms: 'nothing',
     edits: [
       ['state.nextIndex[follower] = state.log.lastIndex + 1;', 'state.nextIndex[follower] = 1;'],
     ],
@@ -46,6 +51,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   },
   'believes-in-itself': {
     mistake: 'begins with matchIndex at its own lastIndex',
+    harms: 'data',
     edits: [
       ['state.matchIndex[follower] = 0;', 'state.matchIndex[follower] = state.log.lastIndex;'],
     ],
@@ -56,6 +62,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   // appendEntriesFor
   'keeps-a-request': {
     mistake: 'remembers the last request in a variable and sends it again',
+    harms: 'progress',
     edits: [
       ['export function appendEntriesFor(', `
 const made = new Map<string, AppendEntriesArguments>();
@@ -81,6 +88,7 @@ export function appendEntriesFor(`],
   },
   'shared-entries': {
     mistake: 'fills one array with the entries for every follower',
+    harms: 'data',
     edits: [
       ['export function appendEntriesFor(', `
 const outgoing: LogEntry[] = [];
@@ -103,6 +111,7 @@ export function appendEntriesFor(`],
   },
   'R19-whole-log': {
     mistake: 'sends its whole log every time',
+    harms: 'progress',
     edits: [
       ['  const firstIndex = nextIndex[follower] ?? log.lastIndex + 1;', `
   void nextIndex, follower;
@@ -114,6 +123,7 @@ export function appendEntriesFor(`],
   },
   'from-match-index': {
     mistake: 'begins after matchIndex, not at nextIndex',
+    harms: 'nothing',
     edits: [
       ['nextIndex[follower] ?? log.lastIndex + 1;',
        '(server.state.matchIndex[follower] ?? nextIndex[follower] ?? 0) + 1;'],
@@ -123,6 +133,7 @@ export function appendEntriesFor(`],
   },
   'slowest-sets-the-pace': {
     mistake: 'sends everybody what the slowest follower lacks',
+    harms: 'nothing',
     edits: [
       ['nextIndex[follower] ?? log.lastIndex + 1;',
        'Math.min(nextIndex[follower] ?? 1, ...Object.values(nextIndex));'],
@@ -132,6 +143,7 @@ export function appendEntriesFor(`],
   },
   'takes-sending-for-holding': {
     mistake: 'moves nextIndex when it sends, not when it hears back',
+    harms: 'nothing',
     edits: [
       [`
   return {
@@ -147,18 +159,21 @@ export function appendEntriesFor(`],
   },
   'term-of-the-last-entry': {
     mistake: 'sends the term of its last entry as its own',
+    harms: 'progress',
     edits: [['    term: currentTerm,', '    term: Math.max(log.lastTerm, 1 + 0 * currentTerm),']],
     caughtBy: ['orders-of-results'],
     says: /sent S\d+ AppendEntries with term=\d+/,
   },
   'names-the-follower': {
     mistake: 'names the follower as the leader',
+    harms: 'progress',
     edits: [['leaderId: server.self', 'leaderId: follower']],
     caughtBy: ['sender-1'],
     says: /sent S\d+ AppendEntries with leaderId=S\d+/,
   },
   'prev-is-next': {
     mistake: 'names the first new entry as the one before it',
+    harms: 'data',
     edits: [
       [`
     prevLogIndex: firstIndex - 1,
@@ -171,6 +186,7 @@ export function appendEntriesFor(`],
   },
   'prev-term-is-current': {
     mistake: 'names currentTerm as prevLogTerm',
+    harms: 'data',
     edits: [
       ['prevLogTerm: log.termAt(firstIndex - 1) ?? 0',
        'prevLogTerm: firstIndex === 1 ? 0 : currentTerm'],
@@ -180,6 +196,7 @@ export function appendEntriesFor(`],
   },
   'prev-term-is-last': {
     mistake: 'names the term of its last entry as prevLogTerm',
+    harms: 'data',
     edits: [
       ['prevLogTerm: log.termAt(firstIndex - 1) ?? 0',
        'prevLogTerm: firstIndex === 1 ? 0 : log.lastTerm'],
@@ -189,6 +206,7 @@ export function appendEntriesFor(`],
   },
   'R20-one-at-a-time': {
     mistake: 'sends one entry at a time',
+    harms: 'nothing',
     edits: [
       ['entries: log.entriesFrom(firstIndex),',
        'entries: log.entriesFrom(firstIndex).slice(0, 1),'],
@@ -198,6 +216,7 @@ export function appendEntriesFor(`],
   },
   'heartbeats-only-when-done': {
     mistake: 'sends entries only of its own term',
+    harms: 'progress',
     edits: [
       ['entries: log.entriesFrom(firstIndex),',
        'entries: log.entriesFrom(firstIndex).filter(entry => entry.term === currentTerm),'],
@@ -207,18 +226,21 @@ export function appendEntriesFor(`],
   },
   'skips-an-entry': {
     mistake: 'sends the entries after nextIndex, without the one at it',
+    harms: 'data',
     edits: [['entries: log.entriesFrom(firstIndex),', 'entries: log.entriesFrom(firstIndex + 1),']],
     caughtBy: ['orders-of-requests'],
     says: /Log Matching is broken/,
   },
   'claims-all-committed': {
     mistake: 'says that everything in its log is committed',
+    harms: 'data',
     edits: [['leaderCommit: commitIndex,', 'leaderCommit: Math.max(commitIndex, log.lastIndex),']],
     caughtBy: ['terms-15'],
     says: /sent S\d+ AppendEntries with leaderCommit=\d+/,
   },
   'passes-over-large-entries': {
     mistake: 'fills a request by size, and passes over an entry that does not fit',
+    harms: 'data',
     edits: [
       ['  const firstIndex = nextIndex[follower] ?? log.lastIndex + 1;', `
   const firstIndex = nextIndex[follower] ?? log.lastIndex + 1;

@@ -5,6 +5,7 @@ export const mutants = mutantsOf(3, 'terms.ts', {
   // observeTerm
   'E26-later-term-not-entered': {
     mistake: 'does not enter a later term',
+    harms: 'data',
     edits: [
       ['if (term > server.state.currentTerm) becomeFollower(server, term);', 'void server, term;'],
     ],
@@ -13,6 +14,7 @@ export const mutants = mutantsOf(3, 'terms.ts', {
   },
   'goes-back': {
     mistake: 'enters any other term, earlier ones too',
+    harms: 'data',
     edits: [
       ['if (term > server.state.currentTerm) becomeFollower(server, term);',
        'if (term !== server.state.currentTerm) becomeFollower(server, term);'],
@@ -23,6 +25,7 @@ export const mutants = mutantsOf(3, 'terms.ts', {
   },
   'leader-stays': {
     mistake: 'enters a later term, but stays what it is',
+    harms: 'data',
     edits: [
       ['if (term > server.state.currentTerm) becomeFollower(server, term);',
        'if (term > server.state.currentTerm) server.state.currentTerm = term;'],
@@ -32,6 +35,7 @@ export const mutants = mutantsOf(3, 'terms.ts', {
   },
   'steps-down-for-its-own-results': {
     mistake: 'becomes a follower whenever it hears of its own term',
+    harms: 'progress',
     edits: [
       ['if (term > server.state.currentTerm) becomeFollower(server, term);',
        'if (term >= server.state.currentTerm) becomeFollower(server, term);'],
@@ -41,6 +45,7 @@ export const mutants = mutantsOf(3, 'terms.ts', {
   },
   'terms-as-text': {
     mistake: 'compares terms as text, so that term 9 is later than term 10',
+    harms: 'data',
     edits: [
       ['if (term > server.state.currentTerm) becomeFollower(server, term);',
        'if (String(term) > String(server.state.currentTerm)) becomeFollower(server, term);'],
@@ -52,6 +57,7 @@ export const mutants = mutantsOf(3, 'terms.ts', {
   // becomeFollower
   'follower-already': {
     mistake: 'does nothing if it is a follower already',
+    harms: 'data',
     edits: [
       ['  const {state} = server;', `
   const {state} = server;
@@ -62,24 +68,28 @@ export const mutants = mutantsOf(3, 'terms.ts', {
   },
   'counts-terms-up': {
     mistake: 'enters the next term instead of the one it heard of',
+    harms: 'progress',
     edits: [['state.currentTerm = term;', 'state.currentTerm++;']],
     caughtBy: ['hint-given-3'],
     says: /S\d+ heard of term \d+ from S\d+ and stayed follower of term \d+/,
   },
   'E20-keeps-votedFor': {
     mistake: 'keeps its vote in a later term',
+    harms: 'progress',
     edits: [['    state.votedFor = null;\n', '']],
     caughtBy: ['terms-1'],
     says: /must have votedFor null now, and has S\d+/,
   },
   'keeps-leader-id': {
     mistake: 'takes the leader of an earlier term for that of a later one',
+    harms: 'nothing',
     edits: [['    state.leaderId = null;\n', '']],
     caughtBy: ['terms-13'],
     says: /must have leaderId null now, and has S\d+/,
   },
   'forgets-vote-in-same-term': {
     mistake: 'forgets its vote when it gives up a candidacy',
+    harms: 'data',
     edits: [
       ['  state.role = \'follower\';', `
   state.role = 'follower';
@@ -91,24 +101,28 @@ export const mutants = mutantsOf(3, 'terms.ts', {
   },
   'keeps-its-role': {
     mistake: 'enters the term, but never becomes a follower',
+    harms: 'data',
     edits: [['  state.role = \'follower\';\n', '']],
     caughtBy: ['left-behind'],
     says: /S\d+ heard of term \d+ from S\d+ and stayed leader of term \d+/,
   },
   'keeps-votes': {
     mistake: 'keeps the votes of an election that is over',
+    harms: 'nothing',
     edits: [['  state.votesGranted = new Set();\n', '']],
     caughtBy: ['terms-10'],
     says: /still has votesGranted S\d+ as a follower/,
   },
   'keeps-next-index': {
     mistake: 'keeps nextIndex when it steps down',
+    harms: 'nothing',
     edits: [['  state.nextIndex = {};\n', '']],
     caughtBy: ['terms-12'],
     says: /still has nextIndex/,
   },
   'keeps-match-index': {
     mistake: 'keeps matchIndex when it steps down',
+    harms: 'nothing',
     edits: [['  state.matchIndex = {};\n', '']],
     caughtBy: ['terms-12'],
     says: /still has matchIndex/,

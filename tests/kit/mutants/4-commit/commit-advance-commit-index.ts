@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(4, 'commit.ts', {
   'counts-answers': {
     mistake: 'counts results instead of servers',
+    harms: 'data',
     edits: [
       ['export function advanceCommitIndex(', `
 const answers = new Map<string, number>();
@@ -19,6 +20,7 @@ const last = \`\${state.currentTerm}/\${state.log.lastIndex}\`;
   },
   'is-async': {
     mistake: 'is declared async',
+    harms: 'progress',
     edits: [
       ['export function advanceCommitIndex(server: RaftServer): void {',
        'export async function advanceCommitIndex(server: RaftServer): Promise<void> {'],
@@ -28,6 +30,7 @@ const last = \`\${state.currentTerm}/\${state.log.lastIndex}\`;
   },
   'counts-next-index': {
     mistake: 'counts nextIndex - 1 instead of matchIndex',
+    harms: 'data',
     edits: [
       ['id === self ? state.log.lastIndex : state.matchIndex[id] ?? 0);',
        'id === self ? state.log.lastIndex : (state.nextIndex[id] ?? 1) - 1);'],
@@ -37,6 +40,7 @@ const last = \`\${state.currentTerm}/\${state.log.lastIndex}\`;
   },
   'majority-of-others': {
     mistake: 'takes the majority of the others, and forgets that the leader counts',
+    harms: 'progress',
     edits: [
       ['id === self ? state.log.lastIndex : state.matchIndex[id] ?? 0);',
        'id === self ? 0 : state.matchIndex[id] ?? 0);'],
@@ -46,6 +50,7 @@ const last = \`\${state.currentTerm}/\${state.log.lastIndex}\`;
   },
   'strict-comparison': {
     mistake: 'counts a follower for an index only if it holds a later one too',
+    harms: 'progress',
     edits: [
       ['id === self ? state.log.lastIndex : state.matchIndex[id] ?? 0);',
        'id === self ? state.log.lastIndex : (state.matchIndex[id] ?? 0) - 1);'],
@@ -55,6 +60,7 @@ const last = \`\${state.currentTerm}/\${state.log.lastIndex}\`;
   },
   'never-alone': {
     mistake: 'does nothing in a cluster without followers',
+    harms: 'progress',
     edits: [
       ['replicated.sort((a, b) => b - a);', `
 if (servers.length === 1) return;
@@ -65,6 +71,7 @@ if (servers.length === 1) return;
   },
   'sorts-as-text': {
     mistake: 'sorts indexes with sort() alone, which compares them as text',
+    harms: 'data',
     edits: [['replicated.sort((a, b) => b - a);', 'replicated.sort().reverse();']],
     caughtBy: ['majority-12', 'random', 'random-of-four'],
     says: /S\d committed 1[01]\/\d+, which only .* no majority/,
@@ -72,6 +79,7 @@ if (servers.length === 1) return;
   },
   'R15-commits-at-once': {
     mistake: 'the leader commits an entry as soon as it has appended it',
+    harms: 'data',
     edits: [
       ['const index = replicated[Math.floor(servers.length / 2)] ?? 0;',
        'const index = state.log.lastIndex;'],
@@ -81,6 +89,7 @@ if (servers.length === 1) return;
   },
   'R16-half-is-a-majority': {
     mistake: 'takes half of the servers for a majority',
+    harms: 'data',
     edits: [
       ['const index = replicated[Math.floor(servers.length / 2)] ?? 0;',
        'const index = replicated[Math.ceil(servers.length / 2) - 1] ?? 0;'],
@@ -91,6 +100,7 @@ if (servers.length === 1) return;
   },
   'R16-one-too-few': {
     mistake: 'counts itself twice: once as a server, once more for luck',
+    harms: 'data',
     edits: [
       ['const index = replicated[Math.floor(servers.length / 2)] ?? 0;', `
 let index = state.log.lastIndex;
@@ -106,6 +116,7 @@ let index = state.log.lastIndex;
   },
   'R16-waits-for-all': {
     mistake: 'waits until all servers hold an entry',
+    harms: 'progress',
     edits: [
       ['const index = replicated[Math.floor(servers.length / 2)] ?? 0;',
        'const index = replicated.at(-1) ?? 0;'],
@@ -115,6 +126,7 @@ let index = state.log.lastIndex;
   },
   'always-three': {
     mistake: 'thinks that three servers are always a majority',
+    harms: 'data',
     edits: [
       ['const index = replicated[Math.floor(servers.length / 2)] ?? 0;',
        'const index = replicated[2] ?? 0;'],
@@ -124,6 +136,7 @@ let index = state.log.lastIndex;
   },
   'counts-the-last-entry-only': {
     mistake: 'commits only if a majority holds the whole log of the leader',
+    harms: 'progress',
     edits: [
       ['const index = replicated[Math.floor(servers.length / 2)] ?? 0;', `
 const last = state.log.lastIndex;
@@ -135,6 +148,7 @@ const last = state.log.lastIndex;
   },
   'majority-of-those-who-answered': {
     mistake: 'takes the majority of the servers it has heard from, not of all',
+    harms: 'data',
     edits: [
       ['const index = replicated[Math.floor(servers.length / 2)] ?? 0;', `
 const heard = replicated.filter(matched => matched > 0);
@@ -145,6 +159,7 @@ const heard = replicated.filter(matched => matched > 0);
   },
   'one-follower-is-enough': {
     mistake: 'commits what one follower holds, whatever the size of the cluster',
+    harms: 'data',
     edits: [
       ['const index = replicated[Math.floor(servers.length / 2)] ?? 0;',
        'const index = replicated[Math.min(1, servers.length - 1)] ?? 0;'],
@@ -154,6 +169,7 @@ const heard = replicated.filter(matched => matched > 0);
   },
   'one-too-many': {
     mistake: 'asks for one server more than a majority',
+    harms: 'progress',
     edits: [
       ['const index = replicated[Math.floor(servers.length / 2)] ?? 0;',
        'const index = replicated[Math.floor(servers.length / 2) + 1] ?? 0;'],
@@ -163,6 +179,7 @@ const heard = replicated.filter(matched => matched > 0);
   },
   'twenty-at-once': {
     mistake: 'commits at most twenty entries at a time, and stops for good at old ones',
+    harms: 'progress',
     edits: [
       ['const index = replicated[Math.floor(servers.length / 2)] ?? 0;', `
 const most = replicated[Math.floor(servers.length / 2)] ?? 0;
@@ -173,6 +190,7 @@ const most = replicated[Math.floor(servers.length / 2)] ?? 0;
   },
   'R9-counts-old-terms': {
     mistake: 'commits entries of earlier terms by counting their replicas',
+    harms: 'data',
     edits: [
       ['if (index > state.commitIndex && state.log.termAt(index) === state.currentTerm) {',
        'if (index > state.commitIndex) {'],
@@ -183,6 +201,7 @@ const most = replicated[Math.floor(servers.length / 2)] ?? 0;
   },
   'compares-with-the-last-term': {
     mistake: 'compares with the term of the last entry, not with currentTerm',
+    harms: 'data',
     edits: [
       ['if (index > state.commitIndex && state.log.termAt(index) === state.currentTerm) {',
        'if (index > state.commitIndex && state.log.termAt(index) === state.log.lastTerm) {'],
@@ -192,6 +211,7 @@ const most = replicated[Math.floor(servers.length / 2)] ?? 0;
   },
   'looks-at-the-last-term': {
     mistake: 'asks whether the last entry is of its own term, not the one it commits',
+    harms: 'data',
     edits: [
       ['if (index > state.commitIndex && state.log.termAt(index) === state.currentTerm) {',
        'if (index > state.commitIndex && state.log.lastTerm === state.currentTerm) {'],
@@ -201,6 +221,7 @@ const most = replicated[Math.floor(servers.length / 2)] ?? 0;
   },
   'old-entry-blocks': {
     mistake: 'looks only at the next index, and stops for good at an entry of an earlier term',
+    harms: 'progress',
     edits: [
       ['if (index > state.commitIndex && state.log.termAt(index) === state.currentTerm) {', `
 if (index > state.commitIndex &&
@@ -211,6 +232,7 @@ if (index > state.commitIndex &&
   },
   'skips-the-next-index': {
     mistake: 'never looks at the index right after commitIndex',
+    harms: 'progress',
     edits: [
       ['if (index > state.commitIndex && state.log.termAt(index) === state.currentTerm) {',
        'if (index > state.commitIndex + 1 && state.log.termAt(index) === state.currentTerm) {'],
@@ -220,6 +242,7 @@ if (index > state.commitIndex &&
   },
   'starts-from-zero': {
     mistake: 'finds the index again each time, and takes 0 if there is none',
+    harms: 'data',
     edits: [
       [`
   if (index > state.commitIndex && state.log.termAt(index) === state.currentTerm) {
@@ -231,6 +254,7 @@ if (index > state.commitIndex &&
   },
   'marks-as-applied': {
     mistake: 'moves lastApplied together with commitIndex, so that nothing is left to apply',
+    harms: 'data',
     edits: [
       ['    state.commitIndex = index;', `
     state.commitIndex = index;
@@ -241,6 +265,7 @@ if (index > state.commitIndex &&
   },
   'one-at-a-time': {
     mistake: 'commits one entry at a time, however many a majority holds',
+    harms: 'progress',
     edits: [['    state.commitIndex = index;', '    state.commitIndex++;']],
     caughtBy: ['majority-12', 'one-away'],
     says: /S1 has commitIndex [12], and it must be \d+/,

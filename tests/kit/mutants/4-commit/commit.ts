@@ -5,6 +5,7 @@ export const mutants = mutantsOf(4, 'commit.ts', {
   // learnCommitIndex
   'R7-no-bound': {
     mistake: 'follows leaderCommit beyond what it holds',
+    harms: 'data',
     edits: [
       ['state.commitIndex = Math.max(state.commitIndex, Math.min(leaderCommit, lastNewIndex));',
        'state.commitIndex = Math.max(state.commitIndex, leaderCommit);'],
@@ -14,6 +15,7 @@ export const mutants = mutantsOf(4, 'commit.ts', {
   },
   'R8-moves-back': {
     mistake: 'lets commitIndex fall when an old request comes late',
+    harms: 'nothing',
     edits: [
       ['state.commitIndex = Math.max(state.commitIndex, Math.min(leaderCommit, lastNewIndex));',
        'state.commitIndex = Math.min(leaderCommit, lastNewIndex);'],
@@ -23,6 +25,7 @@ export const mutants = mutantsOf(4, 'commit.ts', {
   },
   'bound-by-own-log': {
     mistake: 'bounds leaderCommit by its own last entry, not by the last new one',
+    harms: 'data',
     edits: [
       ['state.commitIndex = Math.max(state.commitIndex, Math.min(leaderCommit, lastNewIndex));', `
 const bound = Math.min(leaderCommit, state.log.lastIndex);
@@ -34,6 +37,7 @@ const bound = Math.min(leaderCommit, state.log.lastIndex);
   },
   'commits-what-it-stores': {
     mistake: 'takes everything it has stored for committed',
+    harms: 'data',
     edits: [
       ['state.commitIndex = Math.max(state.commitIndex, Math.min(leaderCommit, lastNewIndex));',
        'state.commitIndex = Math.max(state.commitIndex, Math.max(leaderCommit, lastNewIndex));'],
@@ -43,6 +47,7 @@ const bound = Math.min(leaderCommit, state.log.lastIndex);
   },
   'falls-on-a-short-request': {
     mistake: 'lets commitIndex fall when a request confirms less than is known',
+    harms: 'nothing',
     edits: [
       ['state.commitIndex = Math.max(state.commitIndex, Math.min(leaderCommit, lastNewIndex));', `
 if (leaderCommit > state.commitIndex) {
@@ -54,6 +59,7 @@ if (leaderCommit > state.commitIndex) {
   },
   'ignores-leader-commit': {
     mistake: 'commits up to the last new entry as soon as the leader has committed anything',
+    harms: 'data',
     edits: [
       ['state.commitIndex = Math.max(state.commitIndex, Math.min(leaderCommit, lastNewIndex));',
        'if (leaderCommit > state.commitIndex) state.commitIndex = lastNewIndex;'],
@@ -63,6 +69,7 @@ if (leaderCommit > state.commitIndex) {
   },
   'learns-one-at-a-time': {
     mistake: 'moves commitIndex by one for each request',
+    harms: 'nothing',
     edits: [
       ['state.commitIndex = Math.max(state.commitIndex, Math.min(leaderCommit, lastNewIndex));',
        'if (state.commitIndex < Math.min(leaderCommit, lastNewIndex)) state.commitIndex++;'],
@@ -72,6 +79,7 @@ if (leaderCommit > state.commitIndex) {
   },
   'never-learns': {
     mistake: 'does not tell followers of anything',
+    harms: 'progress',
     edits: [
       ['state.commitIndex = Math.max(state.commitIndex, Math.min(leaderCommit, lastNewIndex));',
        'void [state, leaderCommit, lastNewIndex];'],
@@ -81,6 +89,7 @@ if (leaderCommit > state.commitIndex) {
   },
   'only-with-the-whole-log': {
     mistake: 'learns only from a request that confirms its whole log',
+    harms: 'progress',
     edits: [
       ['state.commitIndex = Math.max(state.commitIndex, Math.min(leaderCommit, lastNewIndex));', `
 if (lastNewIndex < state.log.lastIndex) return;
@@ -91,6 +100,7 @@ if (lastNewIndex < state.log.lastIndex) return;
   },
   'own-term-for-followers': {
     mistake: 'lets a follower, too, commit only entries of currentTerm',
+    harms: 'progress',
     edits: [
       ['state.commitIndex = Math.max(state.commitIndex, Math.min(leaderCommit, lastNewIndex));', `
 const index = Math.min(leaderCommit, lastNewIndex);
@@ -102,6 +112,7 @@ const index = Math.min(leaderCommit, lastNewIndex);
   },
   'one-behind': {
     mistake: 'stays one entry behind the leader',
+    harms: 'progress',
     edits: [
       ['Math.min(leaderCommit, lastNewIndex));', 'Math.min(leaderCommit, lastNewIndex) - 1);'],
     ],
@@ -112,6 +123,7 @@ const index = Math.min(leaderCommit, lastNewIndex);
   // takeCommitted
   'remembers-in-the-module': {
     mistake: 'counts what it applied in a variable of the module and leaves lastApplied behind',
+    harms: 'data',
     edits: [
       ['export function takeCommitted(', `
 let taken = 0;
@@ -125,6 +137,7 @@ export function takeCommitted(`],
   },
   'only-the-newest': {
     mistake: 'applies only the newest committed entry and skips those before',
+    harms: 'data',
     edits: [
       ['const index = state.lastApplied + 1;', `
 const index = state.commitIndex > state.lastApplied
@@ -135,6 +148,7 @@ const index = state.commitIndex > state.lastApplied
   },
   'applies-what-is-not-committed': {
     mistake: 'applies whatever the log holds',
+    harms: 'data',
     edits: [
       ['const entry = index <= state.commitIndex ? state.log.entryAt(index) : undefined;',
        'const entry = index <= state.log.lastIndex ? state.log.entryAt(index) : undefined;'],
@@ -144,6 +158,7 @@ const index = state.commitIndex > state.lastApplied
   },
   'counts-from-zero': {
     mistake: 'takes the entry at lastApplied, as if indexes started at 0',
+    harms: 'data',
     edits: [
       ['const entry = index <= state.commitIndex ? state.log.entryAt(index) : undefined;',
        'const entry = index <= state.commitIndex ? state.log.entryAt(index - 1) : undefined;'],
@@ -153,6 +168,7 @@ const index = state.commitIndex > state.lastApplied
   },
   'last-one-waits': {
     mistake: 'leaves the last committed entry for later',
+    harms: 'progress',
     edits: [
       ['const entry = index <= state.commitIndex ? state.log.entryAt(index) : undefined;',
        'const entry = index < state.commitIndex ? state.log.entryAt(index) : undefined;'],
@@ -162,6 +178,7 @@ const index = state.commitIndex > state.lastApplied
   },
   'only-followers-apply': {
     mistake: 'lets only followers apply',
+    harms: 'progress',
     edits: [
       ['const entry = index <= state.commitIndex ? state.log.entryAt(index) : undefined;', `
 if (state.role === 'leader') return undefined;
@@ -172,6 +189,7 @@ if (state.role === 'leader') return undefined;
   },
   'only-leaders-apply': {
     mistake: 'lets only the leader apply',
+    harms: 'progress',
     edits: [
       ['const entry = index <= state.commitIndex ? state.log.entryAt(index) : undefined;', `
 if (state.role !== 'leader') return undefined;
@@ -182,6 +200,7 @@ if (state.role !== 'leader') return undefined;
   },
   'only-own-term-applies': {
     mistake: 'applies only entries of currentTerm',
+    harms: 'progress',
     edits: [
       ['const entry = index <= state.commitIndex ? state.log.entryAt(index) : undefined;', `
 if (state.log.termAt(index) !== state.currentTerm) return undefined;
@@ -192,6 +211,7 @@ if (state.log.termAt(index) !== state.currentTerm) return undefined;
   },
   'R26-applies-twice': {
     mistake: 'returns an entry without moving lastApplied',
+    harms: 'data',
     edits: [
       [`
 state.lastApplied = index;
@@ -202,18 +222,21 @@ state.lastApplied = index;
   },
   'only-the-oldest': {
     mistake: 'applies one entry and marks all committed ones as applied',
+    harms: 'data',
     edits: [['state.lastApplied = index;', 'state.lastApplied = state.commitIndex;']],
     caughtBy: ['one-away', 'apply', 'figure-8-e'],
     says: /S1 applied [12] of the \d entries due/,
   },
   'reports-the-index-before': {
     mistake: 'reports each entry with the index before its own',
+    harms: 'data',
     edits: [['return {index, entry};', 'return {index: index - 1, entry};']],
     caughtBy: ['apply', 'random'],
     says: /S1 applied index 0/,
   },
   'stamps-the-term': {
     mistake: 'hands entries over with currentTerm instead of their own',
+    harms: 'data',
     edits: [
       ['return {index, entry};', 'return {index, entry: {...entry, term: state.currentTerm}};'],
     ],
@@ -222,6 +245,7 @@ state.lastApplied = index;
   },
   'believes-a-second-heartbeat': {
     mistake: 'takes its whole log for confirmed if a heartbeat confirms only what is committed',
+    harms: 'data',
     edits: [
       ['  state.commitIndex = Math.max(state.commitIndex, Math.min(leaderCommit, lastNewIndex));', `
   const confirmed = lastNewIndex > state.commitIndex ? lastNewIndex : state.log.lastIndex;
@@ -233,12 +257,14 @@ state.lastApplied = index;
   },
   'forgets-what-waits': {
     mistake: 'goes back to lastApplied when an old heartbeat arrives',
+    harms: 'nothing',
     edits: [['Math.max(state.commitIndex, Math.min(', 'Math.max(state.lastApplied, Math.min(']],
     caughtBy: ['much-to-apply'],
     says: /^Monotonicity is broken: commitIndex of S3 fell from 1002 to 1000/,
   },
   'skips-null': {
     mistake: 'takes the command null for nothing, and does not apply it',
+    harms: 'data',
     edits: [['  const index = state.lastApplied + 1;', `  let index = state.lastApplied + 1;
   while (index < state.commitIndex && state.log.entryAt(index)?.command === null) index++;`]],
     caughtBy: ['null-command'],

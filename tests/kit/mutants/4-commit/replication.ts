@@ -5,6 +5,7 @@ export const mutants = mutantsOf(4, 'replication.ts', {
   // handleAppendEntries
   'R2-heartbeats-skip-the-check': {
     mistake: 'accepts a heartbeat without looking at the entry it names',
+    harms: 'data',
     edits: [
       ['if (state.log.appendEntries(', 'if (entries.length === 0 || state.log.appendEntries('],
     ],
@@ -13,6 +14,7 @@ export const mutants = mutantsOf(4, 'replication.ts', {
   },
   'match-index-is-last-index': {
     mistake: 'answers with its own last index instead of what the request confirms',
+    harms: 'data',
     edits: [
       ['return {term, success: true, matchIndex: prevLogIndex + entries.length};',
        'return {term, success: true, matchIndex: state.log.lastIndex};'],
@@ -24,6 +26,7 @@ export const mutants = mutantsOf(4, 'replication.ts', {
   // receiveAppendEntriesResults
   'keeps-old-results': {
     mistake: 'counts results of an earlier term of its own',
+    harms: 'data',
     edits: [
       ['if (state.role !== \'leader\' || results.term !== state.currentTerm) return;',
        'if (state.role !== \'leader\') return;'],

@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(4, 'terms.ts', {
   'stays-leader': {
     mistake: 'goes on leading after it heard of a later term',
+    harms: 'data',
     edits: [
       ['  state.role = \'follower\';',
        '  if (state.role === \'candidate\') state.role = \'follower\';'],

@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(5, 'election.ts', {
   'adopts-term-with-vote': {
     mistake: 'Enters a later term only if it also grants the vote.',
+    harms: 'progress',
     edits: [
       ['  observeTerm(server, term);\n', ''],
       ['  const isFree = state.votedFor === null || state.votedFor === candidateId;',
@@ -18,6 +19,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   },
   'follows-every-candidate': {
     mistake: 'Becomes a follower of whoever asks for its vote, in whatever term.',
+    harms: 'progress',
     edits: [
       ['  observeTerm(server, term);', '  becomeFollower(server, term);'],
       ['import {observeTerm} from', 'import {becomeFollower, observeTerm} from'],
@@ -27,6 +29,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   },
   'only-later-terms': {
     mistake: 'Votes only in a term that it has not heard of before.',
+    harms: 'progress',
     edits: [
       ['  observeTerm(server, term);', `
   const isLater = term > state.currentTerm;
@@ -39,6 +42,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   },
   'term-after-decision': {
     mistake: 'Looks at its vote first and enters the later term afterwards.',
+    harms: 'progress',
     edits: [
       ['  observeTerm(server, term);\n', ''],
       ['  const voteGranted = term === state.currentTerm && isFree && isUpToDate;', `
@@ -50,6 +54,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   },
   'E10-term-only': {
     mistake: 'Compares the last terms only.',
+    harms: 'data',
     edits: [
       [`
   const isUpToDate = lastLogTerm > state.log.lastTerm
@@ -61,6 +66,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   },
   'E11-term-and-length': {
     mistake: 'Asks for a last term and a length that are both at least its own.',
+    harms: 'progress',
     edits: [
       [`
   const isUpToDate = lastLogTerm > state.log.lastTerm
@@ -73,6 +79,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   },
   'E8-any-log': {
     mistake: 'Votes for any log, however old.',
+    harms: 'data',
     edits: [
       [`
   const isUpToDate = lastLogTerm > state.log.lastTerm
@@ -84,6 +91,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   },
   'length-under-a-leader': {
     mistake: 'Compares the lengths of the logs only while it knows who leads.',
+    harms: 'data',
     edits: [['(lastLogTerm === state.log.lastTerm &&', `
 ((lastLogTerm === state.log.lastTerm || state.leaderId !== null) &&`]],
     caughtBy: ['every-leader'],
@@ -91,6 +99,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   },
   'E9-length-only': {
     mistake: 'Compares the lengths of the logs only.',
+    harms: 'data',
     edits: [
       [`
   const isUpToDate = lastLogTerm > state.log.lastTerm
@@ -102,6 +111,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   },
   'up-to-date-reversed': {
     mistake: 'Votes for logs that are older than its own.',
+    harms: 'data',
     edits: [
       [`
   const isUpToDate = lastLogTerm > state.log.lastTerm
@@ -114,12 +124,14 @@ export const mutants = mutantsOf(5, 'election.ts', {
   },
   'candidate-term-is-log-term': {
     mistake: 'Takes the term of the request for the term of the candidate\'s last entry.',
+    harms: 'data',
     edits: [['lastLogTerm > state.log.lastTerm', 'term > state.log.lastTerm']],
     caughtBy: ['up-to-date-8', 'old-log'],
     says: /must refuse|Leader Completeness is broken/,
   },
   'compares-terms-not-entries': {
     mistake: 'Compares the last term of the candidate with its own currentTerm.',
+    harms: 'progress',
     edits: [
       ['lastLogTerm > state.log.lastTerm', 'lastLogTerm > state.currentTerm'],
       ['(lastLogTerm === state.log.lastTerm &&', '(lastLogTerm === state.currentTerm &&'],
@@ -129,18 +141,21 @@ export const mutants = mutantsOf(5, 'election.ts', {
   },
   'E12-strictly-longer': {
     mistake: 'Refuses a candidate whose log equals its own.',
+    harms: 'progress',
     edits: [['lastLogIndex >= state.log.lastIndex', 'lastLogIndex > state.log.lastIndex']],
     caughtBy: ['up-to-date-2', 'timer-1'],
     says: /must grant it|must reset it/,
   },
   'compares-commit-index': {
     mistake: 'Asks only that the candidate has what is committed here.',
+    harms: 'data',
     edits: [['lastLogIndex >= state.log.lastIndex', 'lastLogIndex >= state.commitIndex']],
     caughtBy: ['up-to-date-9', 'timer-8'],
     says: /must refuse|must let it run/,
   },
   'E1-votes-twice': {
     mistake: 'Grants a second vote in the same term: it never looks at votedFor.',
+    harms: 'data',
     edits: [
       ['  const isFree = state.votedFor === null || state.votedFor === candidateId;',
        '  const isFree = true;'],
@@ -150,6 +165,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   },
   'frees-vote-when-asked': {
     mistake: 'Forgets whom it voted for whenever a better log asks.',
+    harms: 'data',
     edits: [
       ['  const isFree = state.votedFor === null || state.votedFor === candidateId;',
        '  const isFree = state.votedFor === null || lastLogIndex > state.log.lastIndex || ' +
@@ -160,6 +176,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   },
   'refuses-repeats': {
     mistake: 'Refuses the candidate it has voted for, when its request comes again.',
+    harms: 'nothing',
     edits: [
       ['  const isFree = state.votedFor === null || state.votedFor === candidateId;',
        '  const isFree = state.votedFor === null;'],
@@ -169,6 +186,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   },
   'E18-votes-for-earlier-terms': {
     mistake: 'Votes for a candidate of an earlier term.',
+    harms: 'data',
     edits: [
       ['  const voteGranted = term === state.currentTerm && isFree && isUpToDate;',
        '  const voteGranted = isFree && isUpToDate;'],
@@ -178,6 +196,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   },
   'E30-timer-on-every-request': {
     mistake: 'Restarts its election timer on every RequestVote.',
+    harms: 'progress',
     edits: [
       [`
   if (voteGranted) {
@@ -193,6 +212,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   },
   'no-timer-on-grant': {
     mistake: 'Does not restart its election timer when it grants a vote.',
+    harms: 'progress',
     edits: [
       [`
   if (voteGranted) {
@@ -205,6 +225,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   },
   'remembers-refused': {
     mistake: 'Remembers the candidate that asked, also when it refuses.',
+    harms: 'progress',
     edits: [
       [`
   if (voteGranted) {
@@ -219,12 +240,14 @@ export const mutants = mutantsOf(5, 'election.ts', {
   },
   'forgets-its-vote': {
     mistake: 'Grants a vote and does not remember it.',
+    harms: 'data',
     edits: [['    state.votedFor = candidateId;\n', '']],
     caughtBy: ['up-to-date-1'],
     says: /votedFor must be/,
   },
   'takes-candidate-for-leader': {
     mistake: 'Takes the candidate it votes for as its leader.',
+    harms: 'nothing',
     edits: [
       ['    state.votedFor = candidateId;', `
     state.votedFor = candidateId;
@@ -235,12 +258,14 @@ export const mutants = mutantsOf(5, 'election.ts', {
   },
   'answers-with-request-term': {
     mistake: 'Answers with the term of the request, so that a stale candidate never learns.',
+    harms: 'progress',
     edits: [['  return {term: state.currentTerm, voteGranted};', '  return {term, voteGranted};']],
     caughtBy: ['one-vote-7'],
     says: /carries the sender's currentTerm/,
   },
   'grants-in-silence': {
     mistake: 'Answers nothing when it grants.',
+    harms: 'progress',
     edits: [
       ['  return {term: state.currentTerm, voteGranted};',
        '  return voteGranted ? undefined : {term: state.currentTerm, voteGranted};'],
@@ -250,6 +275,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   },
   'compares-one-number': {
     mistake: 'Makes one number of term and index, so that a long log beats a later term.',
+    harms: 'data',
     edits: [
       [`
   const isUpToDate = lastLogTerm > state.log.lastTerm
@@ -263,6 +289,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   },
   'compares-terms-as-text': {
     mistake: 'Compares terms as text, in which 9 is more than 10.',
+    harms: 'data',
     edits: [
       ['  const isUpToDate = lastLogTerm > state.log.lastTerm\n',
        '  const isUpToDate = `${lastLogTerm}` > `${state.log.lastTerm}`\n'],
@@ -272,6 +299,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   },
   'compares-lengths-as-text': {
     mistake: 'Compares the lengths of logs as text.',
+    harms: 'data',
     edits: [
       ['lastLogIndex >= state.log.lastIndex)', '`${lastLogIndex}` >= `${state.log.lastIndex}`)'],
     ],

@@ -5,6 +5,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   // becomeCandidate
   'E14-counter-of-the-file': {
     mistake: 'Counts votes in a variable of the file, which no election sets back.',
+    harms: 'data',
     edits: [
       ['export function becomeCandidate(', `
 let votes = 1;
@@ -21,6 +22,7 @@ export function becomeCandidate(`],
   },
   'counts-messages': {
     mistake: 'Counts messages, not voters: a vote that arrives twice counts twice.',
+    harms: 'data',
     edits: [
       ['export function becomeCandidate(', `
 let votes = 1;
@@ -40,6 +42,7 @@ export function becomeCandidate(`],
   },
   'majority-of-answers': {
     mistake: 'Leads once most of those that answered voted for it.',
+    harms: 'data',
     edits: [
       ['export function becomeCandidate(', `
 let refusals = 0;
@@ -62,6 +65,7 @@ export function becomeCandidate(`],
   },
   'vote-lost-in-a-crash': {
     mistake: 'Keeps in the state only that it voted for itself; other votes live in a variable.',
+    harms: 'progress',
     edits: [
       ['export function becomeCandidate(', `
 const votes = new Map<number, ServerId>();
@@ -79,54 +83,63 @@ export function becomeCandidate(`],
   },
   'E22-same-term-again': {
     mistake: 'Stands again in the same term when its election was not won.',
+    harms: 'data',
     edits: [['  state.currentTerm++;', '  if (state.role !== \'candidate\') state.currentTerm++;']],
     caughtBy: ['candidate-6', 'split-vote'],
     says: /has currentTerm|majority of the servers could vote/,
   },
   'no-new-term': {
     mistake: 'Stands without entering a new term.',
+    harms: 'data',
     edits: [['  state.currentTerm++;\n', '']],
     caughtBy: ['candidate-1', 'candidate-4'],
     says: /has currentTerm|One vote a term is broken|did not enter as a candidate/,
   },
   'two-terms-at-once': {
     mistake: 'Enters two terms at once when it stands.',
+    harms: 'nothing',
     edits: [['  state.currentTerm++;', '  state.currentTerm += 2;']],
     caughtBy: ['candidate-1', 'figure-8-d'],
     says: /has currentTerm/,
   },
   'keeps-old-votedfor': {
     mistake: 'Stands and leaves votedFor as the last term had it.',
+    harms: 'data',
     edits: [['  state.votedFor = self;', '  state.votedFor ??= self;']],
     caughtBy: ['candidate-4'],
     says: /votedFor must be/,
   },
   'no-vote-for-itself': {
     mistake: 'Stands without voting for itself, and may vote for a rival.',
+    harms: 'data',
     edits: [['  state.votedFor = self;', '  state.votedFor = null;']],
     caughtBy: ['candidate-1'],
     says: /votedFor must be/,
   },
   'stays-follower': {
     mistake: 'Stands without becoming a candidate.',
+    harms: 'progress',
     edits: [['  state.role = \'candidate\';\n', '']],
     caughtBy: ['candidate-1', 'count-2'],
     says: /must be candidate|must be leader/,
   },
   'keeps-leader-id': {
     mistake: 'Stands and still names the leader of the last term.',
+    harms: 'nothing',
     edits: [['  state.leaderId = null;\n', '']],
     caughtBy: ['candidate-5'],
     says: /has leaderId/,
   },
   'votes-of-letters': {
     mistake: 'Makes a set of the letters of its name.',
+    harms: 'data',
     edits: [['  state.votesGranted = new Set([self]);', '  state.votesGranted = new Set(self);']],
     caughtBy: ['candidate-1'],
     says: /S1 has votesGranted \["S","1"\] — it must be \["S1"\]/,
   },
   'E14-votes-not-fresh': {
     mistake: 'Keeps the votes of its last election when it stands again.',
+    harms: 'data',
     edits: [['  state.votesGranted = new Set([self]);', '  state.votesGranted.add(self);']],
     caughtBy: ['fresh-votes', 'candidate-6', 'random-five', 'every-election'],
     says: /more than half of|has votesGranted/,
@@ -134,12 +147,14 @@ export function becomeCandidate(`],
   },
   'own-vote-not-counted': {
     mistake: 'Votes for itself and does not count that vote.',
+    harms: 'progress',
     edits: [['  state.votesGranted = new Set([self]);', '  state.votesGranted = new Set();']],
     caughtBy: ['candidate-1', 'count-3'],
     says: /has votesGranted|must be leader/,
   },
   'no-timer-on-standing': {
     mistake: 'Does not restart its election timer when it stands.',
+    harms: 'progress',
     edits: [
       [`
   server.resetElectionTimer();
@@ -150,6 +165,7 @@ export function becomeCandidate(`],
   },
   'alone-never-leads': {
     mistake: 'Waits for votes also when there is nobody to vote.',
+    harms: 'progress',
     edits: [
       ['  if (servers.length === 1) becomeLeader(server);\n', ''],
       ['  const {state, self, servers} = server;', '  const {state, self} = server;'],
@@ -161,6 +177,7 @@ export function becomeCandidate(`],
   // requestVoteFor
   'asks-only-a-majority': {
     mistake: 'Asks only as many servers as a majority needs.',
+    harms: 'progress',
     edits: [
       ['  if (role !== \'candidate\' || votesGranted.has(voter)) return undefined;', `
   if (role !== 'candidate' || votesGranted.has(voter)) return undefined;
@@ -171,12 +188,14 @@ export function becomeCandidate(`],
   },
   'asks-those-who-voted': {
     mistake: 'Asks again for votes that it has.',
+    harms: 'nothing',
     edits: [['role !== \'candidate\' || votesGranted.has(voter)', 'role !== \'candidate\'']],
     caughtBy: ['ask-again-2'],
     says: /^S1 asked S2 again, and must not: it has the vote of S2/,
   },
   'asks-once': {
     mistake: 'Asks nobody a second time in a term, though requests get lost.',
+    harms: 'nothing',
     edits: [
       ['  if (role !== \'candidate\' || votesGranted.has(voter)) return undefined;', `
   if (role !== 'candidate' || votesGranted.has(voter)) return undefined;
@@ -194,24 +213,28 @@ const termsAsked = new WeakMap<RaftServer, Map<ServerId, number>>();`],
   },
   'asks-for-next-term': {
     mistake: 'Asks for votes in the term after its own.',
+    harms: 'progress',
     edits: [['    term: currentTerm,', '    term: currentTerm + 1,']],
     caughtBy: ['candidate-1'],
     says: /carries the sender's currentTerm/,
   },
   'names-commit-index': {
     mistake: 'Names its commitIndex as the end of its log.',
+    harms: 'progress',
     edits: [['    lastLogIndex: log.lastIndex,', '    lastLogIndex: server.state.commitIndex,']],
     caughtBy: ['candidate-2'],
     says: /names the candidate.s last entry/,
   },
   'names-next-index': {
     mistake: 'Names the index after its last entry.',
+    harms: 'data',
     edits: [['    lastLogIndex: log.lastIndex,', '    lastLogIndex: log.lastIndex + 1,']],
     caughtBy: ['candidate-1'],
     says: /names the candidate.s last entry/,
   },
   'names-current-term-as-log-term': {
     mistake: 'Names its currentTerm as the term of its last entry.',
+    harms: 'data',
     edits: [['    lastLogTerm: log.lastTerm,', '    lastLogTerm: currentTerm,']],
     caughtBy: ['candidate-1'],
     says: /names the candidate.s last entry/,
@@ -220,6 +243,7 @@ const termsAsked = new WeakMap<RaftServer, Map<ServerId, number>>();`],
   // receiveRequestVoteResults
   'any-refusal-unseats': {
     mistake: 'Becomes a follower at any refusal, also as a leader.',
+    harms: 'progress',
     edits: [
       ['  observeTerm(server, results.term);',
        '  observeTerm(server, results.term);\n  if (!results.voteGranted && results.term === ' +
@@ -231,12 +255,14 @@ const termsAsked = new WeakMap<RaftServer, Map<ServerId, number>>();`],
   },
   'ignores-later-refusal': {
     mistake: 'Does not enter the later term that a refusal tells it of.',
+    harms: 'progress',
     edits: [['  observeTerm(server, results.term);\n', '']],
     caughtBy: ['count-20'],
     says: /must be follower/,
   },
   'timer-on-results': {
     mistake: 'Restarts its election timer on every results of a RequestVote.',
+    harms: 'progress',
     edits: [
       ['  observeTerm(server, results.term);', `
   observeTerm(server, results.term);
@@ -247,6 +273,7 @@ const termsAsked = new WeakMap<RaftServer, Map<ServerId, number>>();`],
   },
   'counts-as-follower': {
     mistake: 'Counts votes in every role: a candidate that has crashed still wins.',
+    harms: 'data',
     edits: [
       ['  if (state.role !== \'candidate\' || results.term !== state.currentTerm) return;',
        '  if (state.role === \'leader\' || results.term !== state.currentTerm) return;'],
@@ -256,6 +283,7 @@ const termsAsked = new WeakMap<RaftServer, Map<ServerId, number>>();`],
   },
   'counts-old-votes': {
     mistake: 'Counts votes that were given in an earlier election.',
+    harms: 'data',
     edits: [
       ['  if (state.role !== \'candidate\' || results.term !== state.currentTerm) return;',
        '  if (state.role !== \'candidate\') return;'],
@@ -265,6 +293,7 @@ const termsAsked = new WeakMap<RaftServer, Map<ServerId, number>>();`],
   },
   'leads-twice': {
     mistake: 'Becomes leader anew with every vote that comes after its victory.',
+    harms: 'nothing',
     edits: [
       ['  if (state.role !== \'candidate\' || results.term !== state.currentTerm) return;',
        '  if (state.role === \'follower\' || results.term !== state.currentTerm) return;'],
@@ -277,12 +306,14 @@ const termsAsked = new WeakMap<RaftServer, Map<ServerId, number>>();`],
   },
   'E15-refusals-are-votes': {
     mistake: 'Counts every answer as a vote.',
+    harms: 'data',
     edits: [['  if (!results.voteGranted) return;\n', '']],
     caughtBy: ['split-vote', 'count-16', 'random-three'],
     says: /more than half of|must be candidate/,
   },
   'gives-up-on-refusal': {
     mistake: 'Gives up its election at the first refusal.',
+    harms: 'nothing',
     edits: [
       ['  if (!results.voteGranted) return;', `
   if (!results.voteGranted) {
@@ -296,6 +327,7 @@ const termsAsked = new WeakMap<RaftServer, Map<ServerId, number>>();`],
   },
   'E16-half-rounded-down': {
     mistake: 'Leads with half the votes, rounded down.',
+    harms: 'data',
     edits: [
       ['  if (state.votesGranted.size > server.servers.length / 2) becomeLeader(server);',
        `
@@ -306,6 +338,7 @@ const termsAsked = new WeakMap<RaftServer, Map<ServerId, number>>();`],
   },
   'E17-needs-all': {
     mistake: 'Leads only with the votes of all servers.',
+    harms: 'progress',
     edits: [
       ['  if (state.votesGranted.size > server.servers.length / 2) becomeLeader(server);',
        '  if (state.votesGranted.size === server.servers.length) becomeLeader(server);'],
@@ -315,6 +348,7 @@ const termsAsked = new WeakMap<RaftServer, Map<ServerId, number>>();`],
   },
   'majority-and-one': {
     mistake: 'Leads only with one vote more than a majority.',
+    harms: 'progress',
     edits: [
       ['  if (state.votesGranted.size > server.servers.length / 2) becomeLeader(server);',
        '  if (state.votesGranted.size > server.servers.length / 2 + 1) becomeLeader(server);'],
@@ -324,120 +358,11 @@ const termsAsked = new WeakMap<RaftServer, Map<ServerId, number>>();`],
   },
   'E16-half-is-enough': {
     mistake: 'Leads with the votes of half the servers.',
+    harms: 'data',
     edits: [['state.votesGranted.size > server', 'state.votesGranted.size >= server']],
     caughtBy: ['split-vote', 'count-12', 'count-14', 'halves'],
     says: /more than half of|must be candidate/,
     golden: true,
   },
 
-  // becomeLeader
-  'never-leads': {
-    mistake: 'Wins and stays a candidate.',
-    edits: [['  state.role = \'leader\';\n', '']],
-    caughtBy: ['count-1', 'winner'],
-    says: /must be leader|majority of the servers could vote/,
-  },
-  'keeps-votes': {
-    mistake: 'Keeps its votes when it becomes leader.',
-    edits: [
-      [`
-  state.leaderId = server.self;
-  state.votesGranted = new Set();`, '  state.leaderId = server.self;'],
-    ],
-    caughtBy: ['fresh'],
-    says: /has votesGranted/,
-  },
-  'leader-commits-its-log': {
-    mistake: 'Takes its whole log for committed when it becomes leader.',
-    edits: [
-      [`
-  state.leaderId = server.self;
-  state.votes`, `
-  state.leaderId = server.self;
-  state.commitIndex = state.log.lastIndex;
-  state.votes`],
-    ],
-    caughtBy: ['count-1'],
-    says: /commit rule is broken/,
-  },
-  'leader-cuts-log': {
-    mistake: 'Removes what is not committed from its log when it becomes leader.',
-    edits: [
-      [`
-  state.leaderId = server.self;
-  state.votes`,
-       '  state.leaderId = server.self;\n  const kept = state.commitIndex;\n  const next = ' +
-        'state.log.entryAt(kept + 1);\n  if (next !== undefined) {\n    ' +
-        'state.log.appendEntries(kept, state.log.termAt(kept) ?? 0, [{...next, term: ' +
-        'state.currentTerm}]);\n  }\n  state.votes'],
-    ],
-    caughtBy: ['keeps', 'complete'],
-    says: /has log|Leader Completeness is broken|Leader Append-Only is broken/,
-  },
-  'leader-frees-vote': {
-    mistake: 'Empties votedFor when it becomes leader, and votes again in the same term.',
-    edits: [
-      [`
-  state.leaderId = server.self;
-  state.votes`, `
-  state.leaderId = server.self;
-  state.votedFor = null;
-  state.votes`],
-    ],
-    caughtBy: ['loser', 'rival-3'],
-    says: /One vote a term is broken/,
-  },
-  'leader-new-term': {
-    mistake: 'Enters a new term when it becomes leader.',
-    edits: [
-      [`
-  state.leaderId = server.self;
-  state.votes`, `
-  state.leaderId = server.self;
-  state.currentTerm++;
-  state.votes`],
-    ],
-    caughtBy: ['count-1', 'winner'],
-    says: /has currentTerm|has votedFor|more than half of/,
-  },
-  'leader-resets-commit-index': {
-    mistake: 'Sets commitIndex back to 0 when it becomes leader.',
-    edits: [
-      [`
-  state.leaderId = server.self;
-  state.votes`, `
-  state.leaderId = server.self;
-  state.commitIndex = 0;
-  state.votes`],
-    ],
-    caughtBy: ['fresh'],
-    says: /commitIndex of S\d fell/,
-  },
-  'no-leader-id': {
-    mistake: 'Becomes leader and does not know that it is the leader.',
-    edits: [['  state.leaderId = server.self;\n', '']],
-    caughtBy: ['winner'],
-    says: /has leaderId/,
-  },
-  'no-initialize': {
-    mistake: 'Becomes leader and prepares neither nextIndex nor matchIndex.',
-    edits: [
-      [`
-  state.votesGranted = new Set();
-  initializeLeader(server);`, '  state.votesGranted = new Set();'],
-      ['import {initializeLeader} from \'#solution/replication\';\n', ''],
-    ],
-    caughtBy: ['fresh', 'returning-leader'],
-    says: /has nextIndex|logs of S\d+ and S\d+ differ/,
-  },
-  'match-index-from-next': {
-    mistake: 'Starts matchIndex at its own last index when it becomes leader.',
-    edits: [
-      ['  initializeLeader(server);', `
-  initializeLeader(server);
-  for (const id of Object.keys(state.matchIndex)) state.matchIndex[id] = state.log.lastIndex;`],
-    ],
-    caughtBy: ['count-2', 'fresh'],
-    says: /believes that S\d holds|has matchIndex/,
-  },
 });

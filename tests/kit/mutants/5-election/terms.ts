@@ -5,6 +5,7 @@ export const mutants = mutantsOf(5, 'terms.ts', {
   // observeTerm
   'leader-stays-on-later-term': {
     mistake: 'A leader does not step down for a later term.',
+    harms: 'data',
     edits: [
       ['  if (term > server.state.currentTerm) becomeFollower(server, term);',
        '  if (term > server.state.currentTerm && server.state.role !== \'leader\') ' +
@@ -17,12 +18,14 @@ export const mutants = mutantsOf(5, 'terms.ts', {
   // becomeFollower
   'E20-vote-kept-in-new-term': {
     mistake: 'Keeps votedFor when it enters a later term.',
+    harms: 'progress',
     edits: [['    state.votedFor = null;\n', '']],
     caughtBy: ['one-vote-3', 'split-vote'],
     says: /must grant it|majority of the servers could vote/,
   },
   'old-leader-known-in-new-term': {
     mistake: 'Still names the leader of the last term when it enters a later one.',
+    harms: 'nothing',
     edits: [
       [`
     state.votedFor = null;
@@ -33,6 +36,7 @@ export const mutants = mutantsOf(5, 'terms.ts', {
   },
   'vote-freed-in-same-term': {
     mistake: 'Empties votedFor whenever it becomes a follower, also in the same term.',
+    harms: 'data',
     edits: [
       ['    state.votedFor = null;\n', ''],
       ['  state.role = \'follower\';', `
@@ -44,6 +48,7 @@ export const mutants = mutantsOf(5, 'terms.ts', {
   },
   'timer-on-later-term': {
     mistake: 'Restarts its election timer whenever it hears of a later term.',
+    harms: 'progress',
     edits: [
       ['  state.role = \'follower\';', `
   state.role = 'follower';

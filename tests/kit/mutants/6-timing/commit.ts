@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(6, 'commit.ts', {
   'R15-commits-at-once': {
     mistake: 'A leader commits an entry as soon as it is in its own log.',
+    harms: 'data',
     edits: [
       ['  const index = replicated[Math.floor(servers.length / 2)] ?? 0;',
        '  const index = replicated[0] ?? 0;'],
@@ -13,6 +14,7 @@ export const mutants = mutantsOf(6, 'commit.ts', {
   },
   'R16-two-are-enough': {
     mistake: 'Commits an entry that less than half of the servers store.',
+    harms: 'data',
     edits: [
       ['  const index = replicated[Math.floor(servers.length / 2)] ?? 0;',
        '  const index = replicated[Math.ceil(servers.length / 2) - 2] ?? 0;'],

@@ -5,12 +5,14 @@ export const mutants = mutantsOf(6, 'election.ts', {
   // handleRequestVote
   'E12-strictly-longer': {
     mistake: 'Votes only for a log that is longer than its own.',
+    harms: 'progress',
     edits: [['lastLogIndex >= state.log.lastIndex);', 'lastLogIndex > state.log.lastIndex);']],
     caughtBy: ['initial-election', 'concurrent-starts'],
     says: /No leader among/,
   },
   'E8-any-log': {
     mistake: 'Votes for a candidate whatever its log is like.',
+    harms: 'data',
     edits: [
       ['  const voteGranted = term === state.currentTerm && isFree && isUpToDate;',
        '  const voteGranted = term === state.currentTerm && isFree;'],
@@ -20,6 +22,7 @@ export const mutants = mutantsOf(6, 'election.ts', {
   },
   'votes-for-nobody-while-led': {
     mistake: 'Refuses its vote while it knows a leader, also one that no majority can hear.',
+    harms: 'progress',
     edits: [
       [`
   observeTerm(server, term);
@@ -36,6 +39,7 @@ export const mutants = mutantsOf(6, 'election.ts', {
   },
   'E30-timer-on-every-request': {
     mistake: 'Restarts its election timer on every RequestVote.',
+    harms: 'progress',
     edits: [
       [`
   if (voteGranted) {
@@ -52,6 +56,7 @@ export const mutants = mutantsOf(6, 'election.ts', {
   // receiveRequestVoteResults
   'E16-half-is-enough': {
     mistake: 'Leads with the votes of half of the servers.',
+    harms: 'data',
     edits: [
       ['  if (state.votesGranted.size > server.servers.length / 2) becomeLeader(server);',
        `
@@ -62,6 +67,7 @@ export const mutants = mutantsOf(6, 'election.ts', {
   },
   'E17-needs-all': {
     mistake: 'Leads only with the votes of all servers.',
+    harms: 'progress',
     edits: [
       ['  if (state.votesGranted.size > server.servers.length / 2) becomeLeader(server);',
        '  if (state.votesGranted.size === server.servers.length) becomeLeader(server);'],

@@ -6,6 +6,7 @@ const FORGETS = '    this.confirmed = this.confirmed.filter(({index}) => index >
 export const mutants = mutantsOf(6, 'reads.ts', {
   'keeps-answered-reads': {
     mistake: 'Keeps every read that it has answered.',
+    harms: 'progress',
     edits: [[FORGETS, '']],
     caughtBy: ['read-forgotten'],
     says: /^Reads keeps something of each of 20000 reads/,
@@ -13,6 +14,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   },
   'forgets-who-must-wait': {
     mistake: 'Forgets the reads that must go on waiting, and keeps the others.',
+    harms: 'progress',
     edits: [[FORGETS, FORGETS.replace('index > lastApplied', 'index <= lastApplied')]],
     caughtBy: ['read-waits-on'],
     says: /^No answer to 1 of 2 reads/,
@@ -20,6 +22,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   },
   'forgets-all-that-wait': {
     mistake: 'Forgets all reads when it has answered one.',
+    harms: 'progress',
     edits: [[FORGETS, '    this.confirmed = [];\n']],
     caughtBy: ['read-waits-on'],
     says: /^No answer to 1 of 2 reads/,

@@ -5,6 +5,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   // answered
   'counts-answers': {
     mistake: 'Counts answers, not servers: one that answers twice counts twice.',
+    harms: 'data',
     edits: [
       ['  private readonly answered = new Map<ServerId, number>();', `
   private readonly answered = new Map<string, number>();
@@ -19,12 +20,14 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   // leadershipBegan
   'rounds-from-one-again': {
     mistake: 'Counts rounds from 0 when it leads again, and remembers who answered them.',
+    harms: 'data',
     edits: [['    this.answered.clear();', '    this.round = 0;']],
     caughtBy: ['read-leads-again'],
     says: /nobody had answered/,
   },
   'no-no-op': {
     mistake: 'A new leader appends nothing, and waits for an entry of its term.',
+    harms: 'progress',
     edits: [
       ['    this.firstIndexOfTerm = this.server.append(null);',
        '    this.firstIndexOfTerm = this.server.state.log.lastIndex + 1;'],
@@ -34,6 +37,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   },
   'no-op-once': {
     mistake: 'Appends the entry that does nothing only the first time it leads.',
+    harms: 'progress',
     edits: [
       ['    this.firstIndexOfTerm = this.server.append(null);',
        '    if (this.firstIndexOfTerm === 0) this.firstIndexOfTerm = this.server.append(null);'],
@@ -45,6 +49,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   // leadershipEnded
   'forgets-the-confirmed': {
     mistake: 'When it is deposed, it forgets the reads that wait to be applied.',
+    harms: 'progress',
     edits: [
       ['    const waiting = [...this.queued, ...this.confirming, ...this.confirmed];',
        '    const waiting = [...this.queued, ...this.confirming];'],
@@ -54,6 +59,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   },
   'forgets-the-queued': {
     mistake: 'When it is deposed, it forgets the reads whose round has not begun.',
+    harms: 'progress',
     edits: [
       ['    const waiting = [...this.queued, ...this.confirming, ...this.confirmed];',
        '    const waiting = [...this.confirming, ...this.confirmed];'],
@@ -63,6 +69,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   },
   'allows-in-the-end': {
     mistake: 'Allows the reads that wait when it is deposed.',
+    harms: 'data',
     edits: [
       ['    for (const {allow} of waiting) allow(false);',
        '    for (const {allow} of waiting) allow(true);'],
@@ -72,6 +79,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   },
   'never-refuses': {
     mistake: 'Says nothing to the reads that wait when it is deposed.',
+    harms: 'progress',
     edits: [['    for (const {allow} of waiting) allow(false);', '    waiting.length = 0;']],
     caughtBy: ['read-cut-off', 'read-paused', 'read-deposed'],
     says: /No refusal of/,
@@ -81,12 +89,14 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   // read
   'a-follower-says-nothing': {
     mistake: 'A server that does not lead never answers a read.',
+    harms: 'progress',
     edits: [['    if (state.role !== \'leader\') return Promise.resolve(false);\n', '']],
     caughtBy: ['read-follower', 'read-paused'],
     says: /No refusal of/,
   },
   'everybody-may-read': {
     mistake: 'Lets clients read at any server.',
+    harms: 'data',
     edits: [
       ['    if (state.role !== \'leader\') return Promise.resolve(false);',
        '    if (state.role !== \'leader\') return Promise.resolve(true);'],
@@ -96,6 +106,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   },
   'rejects-instead': {
     mistake: 'Rejects the promise where it should resolve it to false.',
+    harms: 'progress',
     edits: [
       ['    if (state.role !== \'leader\') return Promise.resolve(false);',
        '    if (state.role !== \'leader\') return Promise.reject(new Error(\'not the leader\'));'],
@@ -105,6 +116,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   },
   'K6-believes-itself': {
     mistake: 'Lets clients read because it believes that it leads.',
+    harms: 'data',
     edits: [
       [`
     const index = Math.max(state.commitIndex, this.firstIndexOfTerm);
@@ -119,6 +131,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   },
   'an-entry-for-each-read': {
     mistake: 'Puts an entry into the log for every read.',
+    harms: 'nothing',
     edits: [
       ['    const index = Math.max(state.commitIndex, this.firstIndexOfTerm);',
        '    const index = this.server.append(null);'],
@@ -128,6 +141,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   },
   'no-entry-of-its-term': {
     mistake: 'Does not wait until an entry of its own term is committed.',
+    harms: 'data',
     edits: [
       ['    const index = Math.max(state.commitIndex, this.firstIndexOfTerm);',
        '    const index = state.commitIndex;'],
@@ -137,6 +151,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   },
   'refuses-at-first': {
     mistake: 'A new leader refuses to be read until an entry of its term is committed.',
+    harms: 'nothing',
     edits: [
       ['    const index = Math.max(state.commitIndex, this.firstIndexOfTerm);', `
     if (state.commitIndex < this.firstIndexOfTerm) return Promise.resolve(false);
@@ -147,6 +162,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   },
   'a-lease': {
     mistake: 'Lets clients read for T after a majority has answered, by its own clock.',
+    harms: 'data',
     edits: [
       ['      this.queued.push({index, allow});', `
       if (Date.now() < this.leaseUntilMs && state.lastApplied >= index) return allow(true);
@@ -163,6 +179,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   },
   'joins-the-round': {
     mistake: 'A read joins the round that is under way.',
+    harms: 'data',
     edits: [
       [`
       this.queued.push({index, allow});
@@ -178,6 +195,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   },
   'a-round-for-each-read': {
     mistake: 'Asks all followers anew for every single read.',
+    harms: 'nothing',
     edits: [
       ['      if (this.confirming.length === 0) this.beginRound();', '      this.beginRound();'],
       ['    this.confirming = this.queued;', '    this.confirming.push(...this.queued);'],
@@ -189,6 +207,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   // currentRound
   'never-says-the-round': {
     mistake: 'Puts no round on its messages.',
+    harms: 'progress',
     edits: [
       [`
     return this.round;
@@ -208,6 +227,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   'says-the-round-once': {
     mistake: 'Puts the round on the first messages that leave, not on those that repeat the ' +
       'question.',
+    harms: 'progress',
     edits: [
       [`
     return this.round;
@@ -234,6 +254,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   // entriesApplied
   'never-looks-again': {
     mistake: 'Does nothing when entries have been applied.',
+    harms: 'progress',
     edits: [
       [`
   entriesApplied(): void {
@@ -253,6 +274,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   },
   'waits-for-one-more': {
     mistake: 'Waits until something is applied behind what it needs.',
+    harms: 'progress',
     edits: [
       ['    const allowed = this.confirmed.filter(({index}) => index <= lastApplied);',
        '    const allowed = this.confirmed.filter(({index}) => index < lastApplied);'],
@@ -264,6 +286,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   },
   'answers-an-index': {
     mistake: 'Resolves a read to an index instead of true or false.',
+    harms: 'progress',
     edits: [
       ['    for (const {allow} of allowed) allow(true);',
        '    for (const {allow} of allowed) (allow as (given: number) => void)(lastApplied);'],
@@ -275,6 +298,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   // beginRound
   'no-op-again-and-again': {
     mistake: 'Appends an entry that does nothing whenever a round begins.',
+    harms: 'progress',
     edits: [
       ['    this.round++;', `
     this.round++;
@@ -285,12 +309,14 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   },
   'one-round-for-ever': {
     mistake: 'Every read has the same round: what was confirmed once stays confirmed.',
+    harms: 'data',
     edits: [['    this.round++;', '    this.round = 1;']],
     caughtBy: ['read-old-answer', 'read'],
     says: /Linearizability is broken|nobody had answered/,
   },
   'waits-for-a-follower': {
     mistake: 'Concludes a round only when a follower answers: alone it waits for ever.',
+    harms: 'progress',
     edits: [
       [`
       if (follower !== self) this.server.sendHeartbeat(follower);
@@ -306,12 +332,14 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   // concludeRound
   'last-round-will-do': {
     mistake: 'Takes answers to the round before for answers to this one.',
+    harms: 'data',
     edits: [['if (round >= this.round) followers++;', 'if (round >= this.round - 1) followers++;']],
     caughtBy: ['read-old-answer', 'read'],
     says: /Linearizability is broken|nobody had answered/,
   },
   'counts-itself-twice': {
     mistake: 'Counts itself twice when it counts who follows it.',
+    harms: 'data',
     edits: [
       ['    if (2 * (followers + 1) <= this.server.servers.length) return;',
        '    if (2 * (followers + 2) <= this.server.servers.length) return;'],
@@ -321,6 +349,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   },
   'needs-all': {
     mistake: 'Waits until every follower has answered.',
+    harms: 'progress',
     edits: [
       ['    if (2 * (followers + 1) <= this.server.servers.length) return;',
        '    if (followers + 1 < this.server.servers.length) return;'],
@@ -330,6 +359,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   },
   'three-are-enough': {
     mistake: 'Lets clients read when three servers have answered, however many there are.',
+    harms: 'data',
     edits: [
       ['if (2 * (followers + 1) <= this.server.servers.length) return;', `
 const needed = Math.floor(this.server.servers.length / 2) + 1;
@@ -340,6 +370,7 @@ const needed = Math.floor(this.server.servers.length / 2) + 1;
   },
   'confirmed-is-enough': {
     mistake: 'Allows a read as soon as it is confirmed, applied or not.',
+    harms: 'data',
     edits: [
       ['    for (const read of this.confirming) this.confirmed.push(read);',
        '    for (const {allow} of this.confirming) allow(true);'],
@@ -349,6 +380,7 @@ const needed = Math.floor(this.server.servers.length / 2) + 1;
   },
   'forgets-who-came-late': {
     mistake: 'Reads that come while a round is under way are never asked for.',
+    harms: 'progress',
     edits: [['    if (this.queued.length > 0) this.beginRound();\n', '']],
     caughtBy: ['read-many'],
     says: /No permission for 199 of 200 reads/,

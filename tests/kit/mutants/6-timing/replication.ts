@@ -5,6 +5,7 @@ export const mutants = mutantsOf(6, 'replication.ts', {
   // appendEntriesFor
   'R19-whole-log': {
     mistake: 'Every AppendEntries carries the whole log.',
+    harms: 'progress',
     edits: [
       ['  const firstIndex = nextIndex[follower] ?? log.lastIndex + 1;',
        '  const firstIndex = nextIndex[follower] === undefined ? log.lastIndex + 1 : 1;'],
@@ -14,6 +15,7 @@ export const mutants = mutantsOf(6, 'replication.ts', {
   },
   'R20-one-at-a-time': {
     mistake: 'Every AppendEntries carries one entry at most.',
+    harms: 'nothing',
     edits: [
       ['    entries: log.entriesFrom(firstIndex),',
        '    entries: log.entriesFrom(firstIndex).slice(0, 1),'],
@@ -25,6 +27,7 @@ export const mutants = mutantsOf(6, 'replication.ts', {
   // handleAppendEntries
   'E32-no-timer-on-refused': {
     mistake: 'Starts its election timer only for AppendEntries that it accepts.',
+    harms: 'progress',
     edits: [
       [`
   server.resetElectionTimer();
@@ -40,6 +43,7 @@ export const mutants = mutantsOf(6, 'replication.ts', {
   // receiveAppendEntriesResults
   'R17-never-backs-up': {
     mistake: 'A refusal does not move nextIndex.',
+    harms: 'progress',
     edits: [
       ['  state.nextIndex[from] = Math.max(last, matchIndex) + 1;',
        '  state.nextIndex[from] = Math.max(nextIndex, matchIndex + 1);'],

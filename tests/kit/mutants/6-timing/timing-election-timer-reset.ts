@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(6, 'timing.ts', {
   'looks-when-it-wakes': {
     mistake: 'Sleeps for a timeout, and stands if nothing was heard meanwhile.',
+    harms: 'progress',
     edits: [
       [`
     clearTimeout(this.electionTimer);
@@ -29,6 +30,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'first-timer-counts': {
     mistake: 'Does not restart the election timer while it runs.',
+    harms: 'progress',
     edits: [
       [`
     clearTimeout(this.electionTimer);
@@ -45,6 +47,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'old-timer-runs-on': {
     mistake: 'Starts a new election timer and lets the old one run on.',
+    harms: 'progress',
     edits: [
       [`
     clearTimeout(this.electionTimer);
@@ -56,6 +59,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'only-for-leaders': {
     mistake: 'Restarts the timer only if it knows a leader: a vote does not count.',
+    harms: 'progress',
     edits: [
       [`
     clearTimeout(this.electionTimer);
@@ -70,6 +74,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'stands-once': {
     mistake: 'A candidate starts no timer: it does not stand again.',
+    harms: 'progress',
     edits: [
       [`
     clearTimeout(this.electionTimer);
@@ -83,6 +88,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'own-T': {
     mistake: 'Uses 500 ms for T, whatever the settings say.',
+    harms: 'progress',
     edits: [
       ['    const {electionTimeoutMs} = this.server.settings;',
        '    const electionTimeoutMs = 500;'],
@@ -92,6 +98,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'E27-fixed-timeout': {
     mistake: 'Waits for T before every election, no more and no less.',
+    harms: 'progress',
     edits: [
       [`
     const timeoutMs = electionTimeoutMs + Math.floor(Math.random() * (electionTimeoutMs + 1));`,
@@ -103,6 +110,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'E28-shorter-than-a-heartbeat': {
     mistake: 'Draws election timeouts from 0 to T.',
+    harms: 'progress',
     edits: [
       [`
     const timeoutMs = electionTimeoutMs + Math.floor(Math.random() * (electionTimeoutMs + 1));`,
@@ -113,6 +121,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'E29-too-long': {
     mistake: 'Waits twelve times as long as it may before it stands.',
+    harms: 'progress',
     edits: [
       [`
     const timeoutMs = electionTimeoutMs + Math.floor(Math.random() * (electionTimeoutMs + 1));`,
@@ -123,6 +132,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'hardly-random': {
     mistake: 'Draws election timeouts from T and a few milliseconds more.',
+    harms: 'progress',
     edits: [
       [`
     const timeoutMs = electionTimeoutMs + Math.floor(Math.random() * (electionTimeoutMs + 1));`,
@@ -133,6 +143,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'timeout-by-name': {
     mistake: 'Every server has an election timeout of its own, always the same.',
+    harms: 'progress',
     edits: [
       [`
     const timeoutMs = electionTimeoutMs + Math.floor(Math.random() * (electionTimeoutMs + 1));`,
@@ -145,6 +156,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'up-to-three-times-T': {
     mistake: 'Draws election timeouts from T to 3T.',
+    harms: 'nothing',
     edits: [
       [`
     const timeoutMs = electionTimeoutMs + Math.floor(Math.random() * (electionTimeoutMs + 1));`,
@@ -156,6 +168,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'leaves-old-tickers': {
     mistake: 'Starts a ticker at each reset, and never ends the one before.',
+    harms: 'progress',
     edits: [
       ['  private electionTimer: ReturnType<typeof setTimeout> | undefined;', `
   private electionTimer: ReturnType<typeof setTimeout> | undefined;
@@ -177,6 +190,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'cuts-draws-off': {
     mistake: 'Draws from 0 to 2T and waits T at least, so that half of all draws are equal.',
+    harms: 'nothing',
     edits: [
       [`
     const timeoutMs = electionTimeoutMs + Math.floor(Math.random() * (electionTimeoutMs + 1));`, `

@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(6, 'timing.ts', {
   'heartbeats-pile-up': {
     mistake: 'Never stops its heartbeats: each time it leads, there are more of them.',
+    harms: 'progress',
     edits: [
       [`
     clearTimeout(this.electionTimer);
@@ -20,6 +21,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'stands-as-leader': {
     mistake: 'Gives up its leadership when its old election timer runs out.',
+    harms: 'progress',
     edits: [
       ['import type {ServerId, TimedServer, TimingRules} from \'#raft\';', `
 import type {ServerId, TimedServer, TimingRules} from '#raft';
@@ -39,6 +41,7 @@ import {becomeCandidate} from '#solution/election';`],
   },
   'tells-once': {
     mistake: 'A leader sends AppendEntries when it is elected, and no heartbeats.',
+    harms: 'progress',
     edits: [
       [`
     this.heartbeatTimer = setInterval(
@@ -50,6 +53,7 @@ import {becomeCandidate} from '#solution/election';`],
   },
   'E33-waits-for-the-first-interval': {
     mistake: 'A new leader sends its first heartbeat after one interval.',
+    harms: 'nothing',
     edits: [
       [`
       () => this.onHeartbeat(), this.server.settings.heartbeatIntervalMs);
@@ -61,6 +65,7 @@ import {becomeCandidate} from '#solution/election';`],
   },
   'R21-heartbeats-every-20-ms': {
     mistake: 'Sends heartbeats every 20 ms.',
+    harms: 'nothing',
     edits: [
       ['      () => this.onHeartbeat(), this.server.settings.heartbeatIntervalMs);',
        '      () => this.onHeartbeat(), 20);'],
@@ -70,6 +75,7 @@ import {becomeCandidate} from '#solution/election';`],
   },
   'heartbeats-every-t': {
     mistake: 'Sends heartbeats as seldom as elections happen.',
+    harms: 'progress',
     edits: [
       ['      () => this.onHeartbeat(), this.server.settings.heartbeatIntervalMs);',
        '      () => this.onHeartbeat(), 0.9 * this.server.settings.electionTimeoutMs);'],
@@ -79,6 +85,7 @@ import {becomeCandidate} from '#solution/election';`],
   },
   'heartbeats-half-as-often': {
     mistake: 'Sends heartbeats every other interval.',
+    harms: 'nothing',
     edits: [
       ['      () => this.onHeartbeat(), this.server.settings.heartbeatIntervalMs);',
        '      () => this.onHeartbeat(), 2 * this.server.settings.heartbeatIntervalMs);'],
@@ -88,6 +95,7 @@ import {becomeCandidate} from '#solution/election';`],
   },
   'own-heartbeat-interval': {
     mistake: 'Uses 50 ms for heartbeats, whatever the settings say.',
+    harms: 'progress',
     edits: [
       ['      () => this.onHeartbeat(), this.server.settings.heartbeatIntervalMs);',
        '      () => this.onHeartbeat(), 50);'],

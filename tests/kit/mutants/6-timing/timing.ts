@@ -5,6 +5,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   // electionTimer
   'E27-drawn-once': {
     mistake: 'Draws its election timeout once, when it starts.',
+    harms: 'progress',
     edits: [
       ['  private electionTimer: ReturnType<typeof setTimeout> | undefined;', `
   private electionTimer: ReturnType<typeof setTimeout> | undefined;
@@ -19,6 +20,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'backs-off': {
     mistake: 'Waits longer after each election that came to nothing.',
+    harms: 'progress',
     edits: [
       ['  private electionTimer: ReturnType<typeof setTimeout> | undefined;', `
   private electionTimer: ReturnType<typeof setTimeout> | undefined;
@@ -37,6 +39,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   // conversations
   'heartbeats-to-who-answers': {
     mistake: 'Sends nothing more to a follower that has not answered.',
+    harms: 'progress',
     edits: [
       ['  private readonly conversations = new Map<ServerId, Conversation>();', `
   private readonly conversations = new Map<ServerId, Conversation>();
@@ -63,6 +66,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   'clock-from-zero': {
     mistake: 'Compares the clock with 0 before it has heard from anybody: stands as soon as it ' +
       'starts again.',
+    harms: 'progress',
     edits: [
       [`
   start(): void {
@@ -94,6 +98,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'looks-too-seldom': {
     mistake: 'Looks at its clock every 400 ms only.',
+    harms: 'nothing',
     edits: [
       [`
   start(): void {
@@ -121,6 +126,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'no-timer-at-start': {
     mistake: 'Starts no election timer when it starts.',
+    harms: 'progress',
     edits: [
       [`
   start(): void {
@@ -133,6 +139,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   // leadershipEnded
   'deposed-for-ever': {
     mistake: 'A leader that is deposed starts no election timer.',
+    harms: 'progress',
     edits: [
       [`
     clearInterval(this.heartbeatTimer);
@@ -145,6 +152,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   // entriesAppended
   'E35-one-after-the-other': {
     mistake: 'Sends to the next follower when the one before it has answered.',
+    harms: 'progress',
     edits: [
       [`
     for (const follower of this.followers) {
@@ -171,6 +179,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'R22-waits-for-the-heartbeat': {
     mistake: 'Sends new entries with the next heartbeat only.',
+    harms: 'nothing',
     edits: [
       [`
     for (const follower of this.followers) {
@@ -183,6 +192,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'R23-waits-for-all': {
     mistake: 'Sends the next entries when all followers have answered.',
+    harms: 'progress',
     edits: [
       [`
     for (const follower of this.followers) {
@@ -199,6 +209,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   floods: {
     mistake: 'Sends everything again for each new command, whether the last request was ' +
       'answered or not.',
+    harms: 'progress',
     edits: [
       [`
       if (!this.isWaitingFor(follower)) this.sendTo(follower);
@@ -214,6 +225,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   // resultsReceived
   'one-conversation': {
     mistake: 'Remembers one request for all followers together.',
+    harms: 'progress',
     edits: [
       ['    const conversation = this.conversations.get(from);',
        '    const conversation = this.conversations.get(\'\');'],
@@ -226,6 +238,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'any-answer': {
     mistake: 'Takes every answer for the answer to its last request, that of a heartbeat too.',
+    harms: 'nothing',
     edits: [
       ['    if (conversation.sentFrom !== nextIndex[from]) conversation.sentFrom = 0;',
        '    conversation.sentFrom = 0;'],
@@ -235,6 +248,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'never-free': {
     mistake: 'Does not notice that a request was answered: it waits for rpcTimeoutMs each time.',
+    harms: 'nothing',
     edits: [
       ['    if (conversation.sentFrom !== nextIndex[from]) conversation.sentFrom = 0;\n', ''],
     ],
@@ -243,6 +257,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'slow-after-refusal': {
     mistake: 'Only a success frees a follower: after a refusal it waits for rpcTimeoutMs.',
+    harms: 'nothing',
     edits: [
       [`
     if (conversation.sentFrom !== nextIndex[from]) conversation.sentFrom = 0;
@@ -257,6 +272,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'answers-to-all': {
     mistake: 'Sends to every follower whenever one of them answers.',
+    harms: 'nothing',
     edits: [
       ['    if (hasMore && !this.isWaitingFor(from)) this.sendTo(from);',
        '    if (hasMore) for (const follower of this.followers) this.sendTo(follower);'],
@@ -266,6 +282,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'leaves-the-rest': {
     mistake: 'An answer frees the follower, but what has gathered waits for the next heartbeat.',
+    harms: 'nothing',
     edits: [
       ['    if (hasMore && !this.isWaitingFor(from)) this.sendTo(from);',
        '    if (hasMore && conversation.sentAtMs === 0) this.sendTo(from);'],
@@ -277,6 +294,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   // askAgain
   'asks-for-every-election': {
     mistake: 'Goes on asking for the votes of elections that are over: the questions pile up.',
+    harms: 'progress',
     edits: [
       [`
       const {role, currentTerm} = this.server.state;
@@ -292,6 +310,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'asks-without-rest': {
     mistake: 'Asks for votes every 5 ms.',
+    harms: 'nothing',
     edits: [['    }, this.server.settings.rpcTimeoutMs);', '    }, 5);']],
     caughtBy: ['lone-candidate'],
     says: /Too many requests/,
@@ -300,6 +319,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   // onHeartbeat
   'heartbeats-to-one': {
     mistake: 'Sends its heartbeats to the first follower only.',
+    harms: 'progress',
     edits: [
       [`
   private onHeartbeat(): void {
@@ -313,6 +333,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'again-with-every-heartbeat': {
     mistake: 'Sends everything that is unanswered again with every heartbeat.',
+    harms: 'nothing',
     edits: [
       [`
       if (this.isWaitingFor(follower)) this.server.sendHeartbeat(follower);
@@ -328,6 +349,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'no-heartbeat-while-waiting': {
     mistake: 'Sends no heartbeat to a follower whose results it waits for.',
+    harms: 'progress',
     edits: [
       [`
       if (this.isWaitingFor(follower)) this.server.sendHeartbeat(follower);
@@ -345,6 +367,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   // isWaitingFor
   'never-again': {
     mistake: 'Waits for ever for the answer to a request that got lost.',
+    harms: 'progress',
     edits: [
       ['    return Date.now() - conversation.sentAtMs < this.server.settings.rpcTimeoutMs;',
        '    return true;'],
@@ -354,6 +377,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'own-rpc-timeout': {
     mistake: 'Waits 200 ms for results, whatever the settings say.',
+    harms: 'nothing',
     edits: [
       ['    return Date.now() - conversation.sentAtMs < this.server.settings.rpcTimeoutMs;',
        '    return Date.now() - conversation.sentAtMs < 200;'],
@@ -363,6 +387,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'rpc-timeout-by-heartbeats': {
     mistake: 'Waits for results for four heartbeat intervals, whatever rpcTimeoutMs says.',
+    harms: 'nothing',
     edits: [
       ['return Date.now() - conversation.sentAtMs < this.server.settings.rpcTimeoutMs;',
        'return Date.now() - conversation.sentAtMs < 4 * this.server.settings.heartbeatIntervalMs;'],
@@ -374,6 +399,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   // followers
   'talks-to-itself': {
     mistake: 'A leader sends AppendEntries to itself as well.',
+    harms: 'nothing',
     edits: [
       ['    return servers.filter(server => server !== self);',
        '    return servers.filter(server => server !== \'\' || self !== \'\');'],
@@ -383,6 +409,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'leaves-one-behind': {
     mistake: 'Lets a command wait for the next heartbeat if it is the only one that gathered.',
+    harms: 'nothing',
     edits: [
       ['(nextIndex[from] ?? 0) <= log.lastIndex;', '(nextIndex[from] ?? 0) < log.lastIndex;'],
     ],

@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(7, 'compaction.ts', {
   'b-is-async': {
     mistake: 'Returns a promise of its results.',
+    harms: 'progress',
     edits: [
       [`
 export function handleInstallSnapshot(
@@ -27,6 +28,7 @@ async function handle(
   },
   'b-E26-later-term-not-entered': {
     mistake: 'Does not enter the later term of a snapshot.',
+    harms: 'data',
     edits: [
       [`
   observeTerm(server, term);
@@ -37,6 +39,7 @@ async function handle(
   },
   'b-stale-is-installed': {
     mistake: 'Follows a leader of an earlier term that sends a snapshot.',
+    harms: 'data',
     edits: [
       ['  if (term < state.currentTerm) return {term: state.currentTerm, lastIncludedIndex: 0};\n',
        ''],
@@ -46,6 +49,7 @@ async function handle(
   },
   'b-refusal-vouches': {
     mistake: 'Refuses a snapshot of an earlier term with the index of that snapshot.',
+    harms: 'data',
     edits: [
       ['return {term: state.currentTerm, lastIncludedIndex: 0};',
        'return {term: state.currentTerm, lastIncludedIndex};'],
@@ -58,6 +62,7 @@ async function handle(
   },
   'b-candidate-stays': {
     mistake: 'Stays a candidate when the leader of its term sends a snapshot.',
+    harms: 'progress',
     edits: [
       ['  if (state.role !== \'follower\') becomeFollower(server, term);',
        '  if (state.role === \'leader\') becomeFollower(server, term);'],
@@ -67,6 +72,7 @@ async function handle(
   },
   'b-E32-no-timer': {
     mistake: 'Lets its election timer run when a snapshot arrives.',
+    harms: 'progress',
     edits: [
       [`
   state.leaderId = leaderId;
@@ -77,12 +83,14 @@ async function handle(
   },
   'b-no-leader-id': {
     mistake: 'Does not remember who sent the snapshot.',
+    harms: 'nothing',
     edits: [['  state.leaderId = leaderId;', '  void leaderId;']],
     caughtBy: ['sender-1', 'sender-2'],
     says: /has leaderId \w+, and it must be S2/,
   },
   'b-timer-only-for-news': {
     mistake: 'Restarts its election timer only for a snapshot that is news.',
+    harms: 'progress',
     edits: [
       [`
   state.leaderId = leaderId;
@@ -95,6 +103,7 @@ async function handle(
   },
   'b-S7-later': {
     mistake: 'Answers at once and installs the snapshot a little later.',
+    harms: 'data',
     edits: [
       ['  if (lastIncludedIndex > state.commitIndex) {', `
   setTimeout(() => {
@@ -110,6 +119,7 @@ async function handle(
   },
   'b-S8-accepts-older': {
     mistake: 'Installs a snapshot that is older than what it has applied.',
+    harms: 'data',
     edits: [['  if (lastIncludedIndex > state.commitIndex) {', '  if (lastIncludedIndex > 0) {']],
     caughtBy: [
       'install-15', 'install-16', 'a-snapshot-that-arrives-twice-is',
@@ -119,6 +129,7 @@ async function handle(
   },
   'b-no-answer-without-news': {
     mistake: 'Does not answer a snapshot that is no news.',
+    harms: 'progress',
     edits: [
       ['  if (lastIncludedIndex > state.commitIndex) {', `
   if (lastIncludedIndex <= state.commitIndex) return undefined;
@@ -129,6 +140,7 @@ async function handle(
   },
   'b-S10-drops-what-follows': {
     mistake: 'Throws its whole log away, though it has the last entry of the snapshot.',
+    harms: 'data',
     edits: [
       [`
     if (state.log.termAt(lastIncludedIndex) === lastIncludedTerm) {
@@ -143,6 +155,7 @@ async function handle(
   },
   'b-keeps-only-what-is-longer': {
     mistake: 'Keeps the log only if it is longer than the snapshot.',
+    harms: 'progress',
     edits: [
       ['    if (state.log.termAt(lastIncludedIndex) === lastIncludedTerm) {',
        '    if (state.log.lastIndex > lastIncludedIndex) {'],
@@ -152,6 +165,7 @@ async function handle(
   },
   'b-keeps-what-conflicts': {
     mistake: 'Keeps what follows an entry of another term.',
+    harms: 'data',
     edits: [
       ['    if (state.log.termAt(lastIncludedIndex) === lastIncludedTerm) {',
        '    if (state.log.lastIndex >= lastIncludedIndex) {'],
@@ -161,12 +175,14 @@ async function handle(
   },
   'b-S6-not-given': {
     mistake: 'Does not give the snapshot to the service.',
+    harms: 'data',
     edits: [['    state.snapshot = {lastIncludedIndex, lastIncludedTerm, data};\n', '']],
     caughtBy: ['install-1', 'install-2', 'needs-1'],
     says: /its state machine has not got there|and skipped index 1 /,
   },
   'b-old-data': {
     mistake: 'Keeps the data of the snapshot it had before.',
+    harms: 'data',
     edits: [
       ['    state.snapshot = {lastIncludedIndex, lastIncludedTerm, data};', `
     const old = state.snapshot?.data ?? data;
@@ -180,12 +196,14 @@ async function handle(
   },
   'b-no-commit-index': {
     mistake: 'Does not take what a snapshot holds as committed and applied.',
+    harms: 'data',
     edits: [['    state.commitIndex = state.lastApplied = lastIncludedIndex;\n', '']],
     caughtBy: ['install-1', 'install-2'],
     says: /has commitIndex \d, and it must be/,
   },
   'b-no-last-applied': {
     mistake: 'Does not take what a snapshot holds as applied.',
+    harms: 'data',
     edits: [
       ['    state.commitIndex = state.lastApplied = lastIncludedIndex;',
        '    state.commitIndex = lastIncludedIndex;'],
@@ -195,6 +213,7 @@ async function handle(
   },
   'b-answers-its-own-boundary': {
     mistake: 'Answers with the end of its own snapshot.',
+    harms: 'progress',
     edits: [
       ['  return {term, lastIncludedIndex};',
        '  return {term, lastIncludedIndex: state.log.lastIncludedIndex};'],
@@ -207,6 +226,7 @@ async function handle(
   },
   'b-keeps-what-it-covers': {
     mistake: 'Leaves the entries that a snapshot covers in the log if it has them already.',
+    harms: 'progress',
     edits: [['      state.log.discardThrough(lastIncludedIndex);\n', '']],
     caughtBy: ['crash-installing-held'],
     says: /^S3 threw RangeError: Invalid array length/,
@@ -214,6 +234,7 @@ async function handle(
   },
   'b-takes-an-index-for-a-term': {
     mistake: 'Enters a term that is the last index of the snapshot.',
+    harms: 'progress',
     edits: [
       ['becomeFollower(server, term);', 'becomeFollower(server, lastIncludedIndex);'],
     ],

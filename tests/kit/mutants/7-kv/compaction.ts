@@ -5,6 +5,7 @@ export const mutants = mutantsOf(7, 'compaction.ts', {
   // takeSnapshot
   'b-index-of-now': {
     mistake: 'Says of a snapshot that it goes as far as was applied by now.',
+    harms: 'data',
     edits: [
       [`
 export function takeSnapshot(server: RaftServer, index: number, data: Json): void {
@@ -18,6 +19,7 @@ export function takeSnapshot(server: RaftServer, handed: number, data: Json): vo
   },
   'b-sends-it-as-it-was': {
     mistake: 'Keeps the message with its snapshot, and sends it in later terms as it was.',
+    harms: 'progress',
     edits: [
       ['  return {term: currentTerm, leaderId: server.self, ...snapshot};\n}\n', `
   const kept = messages.get(snapshot) ?? {term: currentTerm, leaderId: server.self, ...snapshot};
@@ -34,12 +36,14 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   },
   'b-takes-it-again': {
     mistake: 'Takes the snapshot that it has once more, and writes it again.',
+    harms: 'nothing',
     edits: [['index <= state.log.lastIncludedIndex', 'index < state.log.lastIncludedIndex']],
     caughtBy: ['snapshot-written-once'],
     says: /^Too many syncs of S1: 1, at most 0 allowed for a snapshot up to index 4/,
   },
   'b-takes-what-is-only-committed': {
     mistake: 'Takes a snapshot of entries that the service was never given.',
+    harms: 'data',
     edits: [['index > state.lastApplied', 'index > state.commitIndex']],
     caughtBy: ['take-not-applied'],
     says: /^State Machine Safety is broken: S3 gave its state machine a snapshot for index 4/,
@@ -47,6 +51,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   },
   'b-S17-older': {
     mistake: 'Takes an older snapshot for a new one.',
+    harms: 'data',
     edits: [
       [`
   const lastIncludedTerm = state.log.termAt(index);
@@ -60,6 +65,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   },
   'b-S17-beyond-applied': {
     mistake: 'Takes a snapshot of entries that were not applied.',
+    harms: 'data',
     edits: [
       ['  if (index <= state.log.lastIncludedIndex || index > state.lastApplied) return;',
        '  if (index <= state.log.lastIncludedIndex) return;'],
@@ -69,6 +75,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   },
   'b-applied-is-not-enough': {
     mistake: 'Takes no snapshot up to the last entry that was applied.',
+    harms: 'progress',
     edits: [['index > state.lastApplied) return;', 'index >= state.lastApplied) return;']],
     caughtBy: [
       'take-3', 'a-snapshot-may-be-taken-while-its-last',
@@ -81,6 +88,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   },
   'b-keeps-ten': {
     mistake: 'Keeps the last ten entries that the snapshot covers.',
+    harms: 'nothing',
     edits: [
       [`
   state.log.discardThrough(index);
@@ -94,6 +102,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   },
   'b-S1-log-stays': {
     mistake: 'Takes a snapshot and keeps the whole log.',
+    harms: 'progress',
     edits: [
       [`
   state.log.discardThrough(index);
@@ -104,6 +113,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   },
   'b-takes-and-resets': {
     mistake: 'Throws the whole log away with every snapshot.',
+    harms: 'data',
     edits: [
       [`
   state.log.discardThrough(index);
@@ -116,6 +126,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   },
   'b-data-of-the-first': {
     mistake: 'Keeps the data of its first snapshot.',
+    harms: 'data',
     edits: [
       ['  state.snapshot = {lastIncludedIndex: index, lastIncludedTerm, data};', `
   const first = state.snapshot?.data ?? data;
@@ -129,6 +140,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   },
   'b-term-of-now': {
     mistake: 'Gives the snapshot the current term.',
+    harms: 'data',
     edits: [
       ['  state.snapshot = {lastIncludedIndex: index, lastIncludedTerm, data};',
        '  state.snapshot = {lastIncludedIndex: index, lastIncludedTerm: state.currentTerm, data};'],
@@ -140,6 +152,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   // installSnapshotFor
   'b-S4-never-sends': {
     mistake: 'Never sends a snapshot.',
+    harms: 'progress',
     edits: [
       [`
   if (snapshot === null || (nextIndex[follower] ?? 0) > snapshot.lastIncludedIndex) {
@@ -156,6 +169,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   },
   'b-not-for-the-last-one': {
     mistake: 'Sends no snapshot to a follower that lacks only its last entry.',
+    harms: 'progress',
     edits: [
       ['(nextIndex[follower] ?? 0) > snapshot.lastIncludedIndex',
        '(nextIndex[follower] ?? 0) >= snapshot.lastIncludedIndex'],
@@ -168,6 +182,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   },
   'b-sends-its-last-index': {
     mistake: 'Sends a snapshot with its own last index.',
+    harms: 'data',
     edits: [
       ['  return {term: currentTerm, leaderId: server.self, ...snapshot};', `
   const {lastIndex: lastIncludedIndex} = server.state.log;
@@ -180,6 +195,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   },
   'b-sends-the-term-of-now': {
     mistake: 'Sends a snapshot with the current term as the term of its last entry.',
+    harms: 'data',
     edits: [
       ['  return {term: currentTerm, leaderId: server.self, ...snapshot};', `
   return {
@@ -193,6 +209,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   },
   'b-skips-what-is-gone': {
     mistake: 'Goes on behind the snapshot without sending it.',
+    harms: 'progress',
     edits: [
       ['  return {term: currentTerm, leaderId: server.self, ...snapshot};', `
   void currentTerm;
@@ -208,12 +225,14 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   // receiveInstallSnapshotResults
   'b-leader-never-observes': {
     mistake: 'Does not step down when results carry a later term.',
+    harms: 'progress',
     edits: [['  observeTerm(server, results.term);\n', '']],
     caughtBy: ['results-of-a-later-term-depose-the', 'random-snapshots-five'],
     says: /has role leader — it must be follower|stayed leader of term/,
   },
   'b-results-of-any-term': {
     mistake: 'Believes results of an earlier term.',
+    harms: 'data',
     edits: [
       ['  if (state.role !== \'leader\' || results.term !== state.currentTerm) return;',
        '  if (state.role !== \'leader\') return;'],
@@ -223,12 +242,14 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   },
   'b-follower-counts-results': {
     mistake: 'Counts results of its term though it leads no longer.',
+    harms: 'nothing',
     edits: [['state.role !== \'leader\' || results.term', 'results.term']],
     caughtBy: ['results-after-restart'],
     says: /^S1 noted matchIndex S3=4 as a follower/,
   },
   'b-match-index-is-its-boundary': {
     mistake: 'Believes that a follower has the snapshot the leader has now.',
+    harms: 'data',
     edits: [['  const {lastIncludedIndex} = results;', '  const {lastIncludedIndex} = state.log;']],
     caughtBy: [
       'a-snapshot-of-an-earlier-term-is', 'snapshot-install-uncrash', 'random-snapshots-three',
@@ -237,6 +258,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   },
   'b-S5-next-index-stays': {
     mistake: 'Sends the follower that has the snapshot the same again.',
+    harms: 'progress',
     edits: [
       [`
   state.matchIndex[from] = Math.max(state.matchIndex[from] ?? 0, lastIncludedIndex);
@@ -248,6 +270,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   },
   'b-match-index-falls': {
     mistake: 'Believes late results against later ones.',
+    harms: 'nothing',
     edits: [
       [`
   state.matchIndex[from] = Math.max(state.matchIndex[from] ?? 0, lastIncludedIndex);
@@ -263,6 +286,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   },
   'b-match-index-is-last-index': {
     mistake: 'Believes that a follower with the snapshot has the whole log.',
+    harms: 'data',
     edits: [
       ['Math.max(state.matchIndex[from] ?? 0, lastIncludedIndex)', 'state.log.lastIndex'],
       ['Math.max(state.nextIndex[from] ?? 1, lastIncludedIndex + 1)', 'state.log.lastIndex + 1'],
@@ -274,6 +298,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   },
   'b-next-index-falls': {
     mistake: 'Goes back to the end of a snapshot when its results come late.',
+    harms: 'nothing',
     edits: [
       ['Math.max(state.nextIndex[from] ?? 1, lastIncludedIndex + 1)', 'lastIncludedIndex + 1'],
     ],
@@ -285,6 +310,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   },
   'b-next-index-is-the-last': {
     mistake: 'Goes on with the last entry of the snapshot.',
+    harms: 'nothing',
     edits: [
       ['Math.max(state.nextIndex[from] ?? 1, lastIncludedIndex + 1)',
        'Math.max(state.nextIndex[from] ?? 1, lastIncludedIndex)'],
@@ -296,6 +322,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   },
   'b-next-index-one-too-far': {
     mistake: 'Goes on with the second entry behind the snapshot.',
+    harms: 'progress',
     edits: [
       ['Math.max(state.nextIndex[from] ?? 1, lastIncludedIndex + 1)',
        'Math.max(state.nextIndex[from] ?? 1, lastIncludedIndex + 2)'],

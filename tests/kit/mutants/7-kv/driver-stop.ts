@@ -4,12 +4,14 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(7, 'driver.ts', {
   'd-does-not-wait-for-its-boot': {
     mistake: 'takes inputs while the rewrite of the boot is under way',
+    harms: 'data',
     edits: [['    await this.carryOut(first);', '    void this.carryOut(first);']],
     caughtBy: ['before-start'],
     says: /^The driver did append "early" when append "boot" was next/,
   },
   'd-finishes-its-batch': {
     mistake: 'gives the machine the rest of a batch after stop()',
+    harms: 'nothing',
     edits: [[`
   private async step(input: MachineInput): Promise<void> {
     if (this.isOver) return;`, '  private async step(input: MachineInput): Promise<void> {']],
@@ -19,6 +21,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   },
   'd-fails-after-its-end': {
     mistake: 'calls failed() for a sync that fails after stop()',
+    harms: 'nothing',
     edits: [[`
   private fail(error: Error): void {
     if (this.isOver) return;`, '  private fail(error: Error): void {']],

@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(7, 'driver.ts', {
   'd-boots-without-a-sync': {
     mistake: 'Does not sync what the boot has appended before an input comes.',
+    harms: 'data',
     edits: [
       [`
     await this.carryOut(first);
@@ -16,6 +17,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   // isIdle
   'd-starts-by-itself': {
     mistake: 'takes inputs before it was started',
+    harms: 'progress',
     edits: [['  private isIdle = false;', '  private isIdle = true;']],
     caughtBy: ['before-start'],
     says: /^The machine was given .* before start/,
@@ -24,6 +26,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   // take
   'd-drops-inputs': {
     mistake: 'throws away what arrives while the disk is at work',
+    harms: 'progress',
     edits: [
       [`
     if (this.isOver) return;
@@ -36,6 +39,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   },
   'd-steps-at-once': {
     mistake: 'hands each input to the machine as it arrives, also while another runs',
+    harms: 'data',
     edits: [
       ['    if (this.isIdle) void this.work([]);', '    if (!this.mustSync) void this.work([]);'],
     ],
@@ -46,6 +50,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   // work
   'd-never-enough': {
     mistake: 'takes inputs as long as there are any before it syncs',
+    harms: 'progress',
     edits: [
       [`
       const batch = this.inputs;
@@ -60,6 +65,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   },
   'd-newest-first': {
     mistake: 'takes the newest input first',
+    harms: 'progress',
     edits: [
       ['      for (const input of batch) await',
        '      for (const input of batch.reverse()) await'],
@@ -69,6 +75,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   },
   'd-one-sync-an-input': {
     mistake: 'syncs after each input, however many wait',
+    harms: 'nothing',
     edits: [
       ['      for (const input of batch) await this.step(input);', `
       for (const input of batch) {
@@ -82,6 +89,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   },
   'd-forgets-to-look-again': {
     mistake: 'goes to sleep after a sync without looking for what arrived meanwhile',
+    harms: 'progress',
     edits: [
       [`
       await this.sync();
@@ -100,6 +108,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   // step
   'd-timer-comes-last': {
     mistake: 'takes the timer only when no other input waits',
+    harms: 'progress',
     edits: [
       ['    if (input.kind === \'timer\') {', `
     if (input.kind === 'timer') {
@@ -113,6 +122,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   },
   'd-rings-for-a-former-alarm': {
     mistake: 'rings although an input that waited before the timer has set its alarm anew',
+    harms: 'progress',
     edits: [
       [`
       if (!this.isDue()) return;
@@ -125,6 +135,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   },
   'd-rings-again': {
     mistake: 'leaves the timeout of an alarm running whose turn has come',
+    harms: 'nothing',
     edits: [['      this.arm(null);', '      this.alarmAtMs = null;']],
     caughtBy: ['any-machine'],
     says: /^The timer rang although no alarm was set/,
@@ -133,6 +144,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   // carryOut
   'd-each-input-for-itself': {
     mistake: 'lets out what a later input wants although an earlier one waits for its sync',
+    harms: 'data',
     edits: [
       [`
     const {disk} = this.parts;
@@ -149,6 +161,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   },
   'd-appends-late': {
     mistake: 'appends when it syncs, and appends nothing that no sync follows',
+    harms: 'data',
     edits: [
       [`
           disk.append(effect.record);
@@ -167,6 +180,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   },
   'd-rewrite-is-not-awaited': {
     mistake: 'takes a rewrite to be safe as soon as it has begun',
+    harms: 'data',
     edits: [
       ['          await this.save(() => disk.rewrite(effect.records));',
        '          void this.save(() => disk.rewrite(effect.records));'],
@@ -176,6 +190,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   },
   'd-answers-before-sync': {
     mistake: 'holds messages back until the sync, and answers to clients not',
+    harms: 'data',
     edits: [
       ['          if (this.mustSync) this.held',
        '          if (this.mustSync && effect.kind === \'send\') this.held'],
@@ -186,6 +201,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   'd-holds-everything': {
     mistake: 'waits for the disk before it lets out anything, whether something was appended or ' +
       'not',
+    harms: 'nothing',
     edits: [
       [`
           if (this.mustSync) this.held.push(effect);
@@ -197,6 +213,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   },
   'd-sends-before-sync': {
     mistake: 'lets everything out at once, while the sync is still under way',
+    harms: 'data',
     edits: [
       [`
           if (this.mustSync) this.held.push(effect);
@@ -210,6 +227,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   // save
   'd-failed-sync-ignored': {
     mistake: 'goes on after a sync that was rejected',
+    harms: 'data',
     edits: [
       [`
     } catch (error) {
@@ -225,6 +243,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   },
   'd-tries-the-sync-again': {
     mistake: 'syncs once more when a sync was rejected',
+    harms: 'data',
     edits: [
       [`
     } catch (error) {
@@ -243,6 +262,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   // letOut
   'd-sync-outlives-stop': {
     mistake: 'lets out what waited for a sync although it was stopped',
+    harms: 'nothing',
     edits: [
       [`
     if (this.isOver) return;
@@ -255,6 +275,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   // fail
   'd-fails-in-silence': {
     mistake: 'stops when the disk fails and tells nobody',
+    harms: 'progress',
     edits: [
       [`
     this.stop();
@@ -267,6 +288,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   },
   'd-goes-on-after-failure': {
     mistake: 'tells of the failed disk and takes the next input',
+    harms: 'data',
     edits: [
       [`
     this.stop();
@@ -282,6 +304,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   // arm
   'd-keeps-former-alarms': {
     mistake: 'sets an alarm without taking back the one before',
+    harms: 'nothing',
     edits: [
       [`
     clearTimeout(this.alarm);
@@ -302,6 +325,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   },
   'd-rings-once-only': {
     mistake: 'sets no second alarm',
+    harms: 'progress',
     edits: [
       [`
     if (atMs === null) return;
@@ -314,6 +338,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   },
   'd-rings-on-and-on': {
     mistake: 'sets an interval where the machine wants one alarm',
+    harms: 'progress',
     edits: [
       ['    this.alarm = setTimeout(() => {', '    this.alarm = setInterval(() => {'],
       ['      this.arm(null);\n', ''],
@@ -325,6 +350,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   // isDue
   'd-trusts-settimeout': {
     mistake: 'rings when setTimeout fires, whatever the clock says',
+    harms: 'progress',
     edits: [
       ['    return this.alarmAtMs !== null && this.parts.now() >= this.alarmAtMs;',
        '    return this.alarmAtMs !== null;'],

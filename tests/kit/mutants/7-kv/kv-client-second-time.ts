@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(7, 'kv-client.ts', {
   'c-counts-all-hints': {
     mistake: 'Counts the hints of its whole life, and rests before it follows the fourth.',
+    harms: 'nothing',
     edits: [[`
     const {clientId} = this;
     this.hintsFollowed = 0;`, '    const {clientId} = this;']],
@@ -13,6 +14,7 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
   },
   'c-forgets-who-answered-late': {
     mistake: 'Remembers whom it asked last, and not who answered.',
+    harms: 'nothing',
     edits: [['      this.asked = from;\n', '']],
     caughtBy: ['stays-with-the-late'],
     says: /^C1 asked S\d first, though S\d had answered/,

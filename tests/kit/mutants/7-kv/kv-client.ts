@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(7, 'kv-client.ts', {
   'c-floods-when-refused': {
     mistake: 'Asks again at once when it is refused.',
+    harms: 'nothing',
     edits: [['const REST_SHARE = 1 / 4;', 'const REST_SHARE = 0;']],
     caughtBy: ['no-flood', 'no-circles'],
     says: new RegExp(
@@ -14,6 +15,7 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
   // constructor
   'c-K24-name-as-id': {
     mistake: 'Uses its name as its clientId.',
+    harms: 'data',
     edits: [['`${side.self}-${Math.random().toString(36).slice(2, 10)}`', 'side.self']],
     caughtBy: ['own-ids', 'new-life'],
     says: new RegExp(
@@ -22,6 +24,7 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
   },
   'c-K24-one-id-for-all': {
     mistake: 'Uses the same clientId as all other clients.',
+    harms: 'data',
     edits: [['`${side.self}-${Math.random().toString(36).slice(2, 10)}`', '\'client\'']],
     caughtBy: ['former-life', 'own-ids'],
     says: new RegExp(
@@ -32,6 +35,7 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
   // get
   'c-values-are-parsed': {
     mistake: 'Makes a number of a value that looks like one.',
+    harms: 'data',
     edits: [
       ['return this.perform({op: \'get\', key}) as Promise<string | null>;',
        'return this.perform({op: \'get\', key}).then(value => (\n      typeof value === ' +
@@ -44,6 +48,7 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
   // set
   'c-set-resolves-to-what-it-is-told': {
     mistake: 'Resolves a set to a text.',
+    harms: 'nothing',
     edits: [['.then(() => undefined);', '.then(() => \'OK\' as never);']],
     caughtBy: ['outcomes-4'],
     says: /C\d+ broke the contract: set .* resolved to "OK": it resolves to nothing/,
@@ -52,6 +57,7 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
   // delete
   'c-delete-resolves-to-false': {
     mistake: 'Says of every key that it was not there.',
+    harms: 'data',
     edits: [
       ['return this.perform({op: \'delete\', key}) as Promise<boolean>;',
        'return this.perform({op: \'delete\', key}).then(() => false);'],
@@ -63,6 +69,7 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
   // append
   'c-append-resolves-to-its-own-length': {
     mistake: 'Resolves to the length of what it has appended.',
+    harms: 'data',
     edits: [
       ['return this.perform({op: \'append\', key, value}) as Promise<number>;',
        'return this.perform({op: \'append\', key, value}).then(() => value.length);'],
@@ -76,6 +83,7 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
   // compareAndSet
   'c-mixes-up-arguments': {
     mistake: 'Asks for a compare-and-set with the value and the expected one exchanged.',
+    harms: 'data',
     edits: [
       ['this.perform({op: \'compareAndSet\', key, expected, value})', `
 this.perform({
@@ -89,6 +97,7 @@ this.perform({
   // receive
   'c-takes-any-results': {
     mistake: 'Takes any results for the answer to its question.',
+    harms: 'data',
     edits: [
       ['    if (open === undefined || results.serial !== open.request.serial) return;',
        '    if (open === undefined) return;'],
@@ -100,12 +109,14 @@ this.perform({
   },
   'c-takes-results-of-a-former-life': {
     mistake: 'Takes results for its former life for its own.',
+    harms: 'data',
     edits: [['    if (results.clientId !== clientId) return;', '    void clientId;']],
     caughtBy: ['former-life'],
     says: /C\d+ was told "of x" when it asked for get "y" — it must be "of y"\./,
   },
   'c-false-is-no-answer': {
     mistake: 'Takes null, false, 0 and empty values for no answer.',
+    harms: 'progress',
     edits: [
       ['    if (results.ok) {',
        '    if (results.ok && (results.outcome || open.request.operation.op === \'set\')) {'],
@@ -119,6 +130,7 @@ this.perform({
   },
   'c-hears-the-last-asked-only': {
     mistake: 'Hears only the server it has asked last.',
+    harms: 'progress',
     edits: [
       ['    if (results.ok) {', '    if (results.ok && from === this.asked) {'],
       ['      this.refused(results.leaderHint);',
@@ -129,6 +141,7 @@ this.perform({
   },
   'c-refused-means-null': {
     mistake: 'Takes a refusal for an outcome.',
+    harms: 'data',
     edits: [
       [`
     } else if (from === this.asked) {
@@ -144,6 +157,7 @@ this.perform({
   // perform
   'c-K5-one-number-for-all': {
     mistake: 'Gives all its operations the same number.',
+    harms: 'data',
     edits: [['serial: ++this.serial, operation', 'serial: this.serial + 1, operation']],
     caughtBy: ['next-number', 'over-is-over'],
     says: new RegExp(
@@ -152,12 +166,14 @@ this.perform({
   },
   'c-counts-from-another-number': {
     mistake: 'Gives every other number to an operation.',
+    harms: 'nothing',
     edits: [['serial: ++this.serial, operation', 'serial: this.serial += 2, operation']],
     caughtBy: ['next-number'],
     says: /C\d+ asked with serial 2 — it must be 1\./,
   },
   'c-K14-forgets-the-leader': {
     mistake: 'Begins each operation with the first server.',
+    harms: 'nothing',
     edits: [['      this.ask(this.asked);', '      this.ask(this.side.servers[0] ?? this.asked);']],
     caughtBy: ['stays', 'speed'],
     says: new RegExp(
@@ -168,6 +184,7 @@ this.perform({
   // ask
   'c-K13-gives-up-after-a-while': {
     mistake: 'Gives up after ten requests.',
+    harms: 'progress',
     edits: [
       ['    this.side.send(server, {type', `
     if (++this.tries > 10) return;
@@ -187,6 +204,7 @@ this.perform({
   },
   'c-K5-new-number-for-a-retry': {
     mistake: 'Gives each retry a number of its own.',
+    harms: 'data',
     edits: [
       ['    this.side.send(server, {type: \'KvRequest\', ...this.open.request});', `
     if (this.sent) this.open.request = {...this.open.request, serial: ++this.serial};
@@ -208,6 +226,7 @@ this.perform({
   },
   'c-asks-everybody': {
     mistake: 'Asks all servers at once.',
+    harms: 'nothing',
     edits: [
       ['    this.side.send(server, {type: \'KvRequest\', ...this.open.request});', `
     for (const one of this.side.servers) {
@@ -221,6 +240,7 @@ this.perform({
   },
   'c-new-id-for-a-retry': {
     mistake: 'Draws a new clientId for each request.',
+    harms: 'data',
     edits: [
       ['    this.side.send(server, {type: \'KvRequest\', ...this.open.request});', `
     this.clientId = \`\${this.side.self}-\${Math.random()}\`;
@@ -234,6 +254,7 @@ this.perform({
   },
   'c-never-asks-again': {
     mistake: 'Waits for results for ever.',
+    harms: 'progress',
     edits: [
       ['    this.wake(() => this.askNext(), this.side.requestTimeoutMs);', '    this.wake();'],
     ],
@@ -246,6 +267,7 @@ this.perform({
   // askNext
   'c-believes-hints-for-ever': {
     mistake: 'Goes back to where a hint pointed when it hears nothing there.',
+    harms: 'progress',
     edits: [
       [`
     this.hintsFollowed = 0;
@@ -265,6 +287,7 @@ this.perform({
   },
   'c-K13-one-server-for-ever': {
     mistake: 'Asks the same server again and again.',
+    harms: 'progress',
     edits: [
       ['servers[(servers.indexOf(this.asked) + 1) % servers.length]',
        'servers[servers.indexOf(this.asked) % servers.length]'],
@@ -276,6 +299,7 @@ this.perform({
   },
   'c-asks-two-of-three': {
     mistake: 'Never comes back to the server it asked first.',
+    harms: 'progress',
     edits: [
       ['servers[(servers.indexOf(this.asked) + 1) % servers.length]',
        'servers[servers.indexOf(this.asked) % (servers.length - 1) + 1]'],
@@ -287,6 +311,7 @@ this.perform({
   // refused
   'c-K13-gives-up-when-refused': {
     mistake: 'Gives up when a server refuses.',
+    harms: 'progress',
     edits: [
       ['  private refused(leaderHint: ServerId | null): void {', `
   private refused(leaderHint: ServerId | null): void {
@@ -305,6 +330,7 @@ this.perform({
   },
   'c-K16-refused-means-not-done': {
     mistake: 'Takes a refusal for a no, and asks with a new number.',
+    harms: 'data',
     edits: [
       ['    const isUseful =', `
     if (this.open !== undefined) {
@@ -321,6 +347,7 @@ this.perform({
   },
   'c-ignores-hints': {
     mistake: 'Goes to the next server, wherever a refusal points.',
+    harms: 'nothing',
     edits: [
       ['const isUseful = leaderHint !== null && leaderHint !== this.asked;',
        'const isUseful = leaderHint === this.asked && leaderHint !== null;'],
@@ -330,6 +357,7 @@ this.perform({
   },
   'c-runs-in-circles': {
     mistake: 'Follows hints for ever, without a rest.',
+    harms: 'nothing',
     edits: [
       ['isUseful && this.hintsFollowed < this.side.servers.length',
        'isUseful && this.hintsFollowed < Infinity'],

@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(7, 'kv-server.ts', {
   'c-takes-the-disk-for-the-state': {
     mistake: 'Compares with what the disk held, so that each snapshot comes at twice the size.',
+    harms: 'progress',
     edits: [['2 * this.snapshotSize', '2 * this.storedAtSnapshot']],
     caughtBy: ['saved-again'],
     says: /^Too many bytes on the disk of S1/,
@@ -11,12 +12,14 @@ export const mutants = mutantsOf(7, 'kv-server.ts', {
   },
   'c-never-saves-a-large-state-again': {
     mistake: 'Takes snapshots only while the disk holds little.',
+    harms: 'progress',
     edits: [['return storedBytes > Math.max(', 'return storedBytes <= Math.max(']],
     caughtBy: ['large-state-again'],
     says: /^Too many bytes on the disk of S1/,
   },
   'c-forgets-the-limit': {
     mistake: 'Takes a snapshot whenever the disk holds twice the state, however little that is.',
+    harms: 'nothing',
     edits: [['Math.max(snapshotBytes, 2 * this.snapshotSize)', '(2 * this.snapshotSize)']],
     caughtBy: ['below-the-limit'],
     says: /^Too many snapshots: one up to index \d+/,

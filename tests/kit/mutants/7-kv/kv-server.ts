@@ -5,6 +5,7 @@ export const mutants = mutantsOf(7, 'kv-server.ts', {
   // store
   'c-K7-remembers-reads': {
     mistake: 'Answers a read with what it has read before.',
+    harms: 'data',
     edits: [
       ['  private readonly store = new KvStore();', `
   private readonly store = new KvStore();
@@ -21,6 +22,7 @@ const outcome = this.seen.get(key) ?? this.store.read(key);
   // constructor
   'c-K12-one-request-at-a-time': {
     mistake: 'Takes the next request when the last one is answered, which may be never.',
+    harms: 'progress',
     edits: [
       ['  constructor(protected readonly raft: RaftService) {}', `
   private busy: Promise<void> = Promise.resolve();
@@ -46,6 +48,7 @@ const outcome = this.seen.get(key) ?? this.store.read(key);
   // handleRequest
   'c-reads-in-the-log': {
     mistake: 'Puts reads into the log.',
+    harms: 'nothing',
     edits: [
       [`
     if (operation.op === 'get') {
@@ -63,6 +66,7 @@ const outcome = this.seen.get(key) ?? this.store.read(key);
   'c-under-way-for-ever': {
     mistake: 'Ignores a request that it has put into its log before, also when that entry was ' +
       'overwritten.',
+    harms: 'progress',
     edits: [
       ['    const place = this.raft.submit(request);', `
     const asked = JSON.stringify(session);
@@ -83,6 +87,7 @@ const outcome = this.seen.get(key) ?? this.store.read(key);
   },
   'c-K10-answers-when-submitted': {
     mistake: 'Answers a write as soon as it is in the log of the leader.',
+    harms: 'data',
     edits: [
       ['this.waiters.set(place.index, {term: place.term, respond});', `
 respond({ok: true, outcome: null});
@@ -95,6 +100,7 @@ respond({ok: true, outcome: null});
   // apply
   'c-K11-applies-later': {
     mistake: 'Gives entries to the store 20 ms after it was given them.',
+    harms: 'data',
     edits: [
       [`
     const outcome = command === null ? null : this.store.apply(command as KvCommand);
@@ -111,6 +117,7 @@ respond({ok: true, outcome: null});
   },
   'c-K18-snapshot-before-the-entry': {
     mistake: 'Takes the snapshot before it applies the entry it names.',
+    harms: 'data',
     edits: [
       ['    const outcome = command === null ? null : this.store.apply(command as KvCommand);', `
     if (this.isSnapshotDue()) this.saveSnapshot(index);
@@ -124,6 +131,7 @@ this.refusal());
   },
   'c-applies-what-it-submitted': {
     mistake: 'Applies only commands that somebody waits for here.',
+    harms: 'data',
     edits: [
       ['const outcome = command === null ? null : this.store.apply(command as KvCommand);', `
 const isMine = command !== null && this.waiters.has(index);
@@ -137,6 +145,7 @@ const isMine = command !== null && this.waiters.has(index);
   'c-ignores-null': {
     mistake: 'Forgets who waits for an index at which there is nothing to do, and who waits for ' +
       'later ones.',
+    harms: 'progress',
     edits: [
       ['const outcome = command === null ? null : this.store',
        'const outcome = command === null ? this.forget() : this.store'],
@@ -153,6 +162,7 @@ const isMine = command !== null && this.waiters.has(index);
   },
   'c-answers-the-oldest-waiter': {
     mistake: 'Answers whoever has waited longest.',
+    harms: 'data',
     edits: [
       [`
     const waiter = this.waiters.get(index);
@@ -168,6 +178,7 @@ const isMine = command !== null && this.waiters.has(index);
   },
   'c-any-entry-will-do': {
     mistake: 'Answers who waits for an index with whatever is committed there.',
+    harms: 'data',
     edits: [
       ['waiter.term === term ? {ok: true, outcome} : this.refusal()',
        'true ? {ok: true, outcome} : this.refusal()'],
@@ -178,6 +189,7 @@ const isMine = command !== null && this.waiters.has(index);
   },
   'c-K20-never-a-snapshot': {
     mistake: 'Never takes a snapshot.',
+    harms: 'progress',
     edits: [
       ['    if (this.isSnapshotDue()) this.saveSnapshot(index);',
        '    if (this.isSnapshotDue() && index < 0) this.saveSnapshot(index);'],
@@ -191,6 +203,7 @@ const isMine = command !== null && this.waiters.has(index);
 
   'c-keeps-who-was-answered': {
     mistake: 'Never forgets who has waited for an entry.',
+    harms: 'progress',
     edits: [['    this.waiters.delete(index);\n    waiter?.respond(', '    waiter?.respond(']],
     caughtBy: ['one-session-each'],
     says: /KvServer keeps something of each of 20000 requests/,
@@ -199,6 +212,7 @@ const isMine = command !== null && this.waiters.has(index);
   // restore
   'c-K19-service-ignores-snapshots': {
     mistake: 'Does not hand a snapshot on to its store.',
+    harms: 'data',
     edits: [['    this.store.restore(data);\n', '']],
     caughtBy: ['travels-with-a-snapshot', 'odd-keys-in-a-snapshot'],
     says: new RegExp(
@@ -209,6 +223,7 @@ const isMine = command !== null && this.waiters.has(index);
   // answerRead
   'c-K6-everybody-reads': {
     mistake: 'Answers reads from its own state, leader or not.',
+    harms: 'data',
     edits: [['const isAllowed = await this.raft.read();', 'const isAllowed = true;']],
     caughtBy: ['names-the-leader', 'reads-the-past'],
     says: new RegExp(
@@ -217,6 +232,7 @@ const isMine = command !== null && this.waiters.has(index);
   },
   'c-K6-leader-reads-at-once': {
     mistake: 'Reads as long as it takes itself for the leader.',
+    harms: 'data',
     edits: [
       ['const isAllowed = await this.raft.read();',
        'const isAllowed = this.raft.leaderId === this.raft.self;'],
@@ -230,6 +246,7 @@ const isMine = command !== null && this.waiters.has(index);
   },
   'c-K6-reads-although-refused': {
     mistake: 'Waits until it knows whether it may read, and reads in any case.',
+    harms: 'data',
     edits: [
       [`
     const isAllowed = await this.raft.read();
@@ -244,6 +261,7 @@ const isMine = command !== null && this.waiters.has(index);
   },
   'c-reads-before-it-waits': {
     mistake: 'Reads first, and then waits until it may.',
+    harms: 'data',
     edits: [
       [`
     const isAllowed = await this.raft.read();
@@ -259,6 +277,7 @@ const isMine = command !== null && this.waiters.has(index);
   // refusal
   'c-refuses-as-outcome': {
     mistake: 'Says that it was done, with null, when it refuses.',
+    harms: 'data',
     edits: [
       ['return {ok: false, leaderHint: leaderId === self ? null : leaderId};',
        'return leaderId === self ? {ok: false, leaderHint: null} : {ok: true, outcome: null};'],
@@ -270,6 +289,7 @@ const isMine = command !== null && this.waiters.has(index);
   },
   'c-names-itself': {
     mistake: 'Names itself when it refuses.',
+    harms: 'nothing',
     edits: [
       ['leaderHint: leaderId === self ? null : leaderId',
        'leaderHint: leaderId === self ? null : self'],
@@ -282,6 +302,7 @@ const isMine = command !== null && this.waiters.has(index);
   },
   'c-never-hints': {
     mistake: 'Knows who leads, and tells nobody.',
+    harms: 'nothing',
     edits: [
       ['leaderHint: leaderId === self ? null : leaderId',
        'leaderHint: leaderId === self ? leaderId : null'],
@@ -293,6 +314,7 @@ const isMine = command !== null && this.waiters.has(index);
   // isSnapshotDue
   'c-K20-snapshot-without-limit': {
     mistake: 'Takes snapshots where no limit is set.',
+    harms: 'nothing',
     edits: [
       [`
 if (snapshotBytes === null || storedBytes === this.storedAtSnapshot) return false;
@@ -305,6 +327,7 @@ if (storedBytes === this.storedAtSnapshot) return false;
   },
   'c-measures-at-each-entry': {
     mistake: 'Writes the whole state as text at each entry, to learn how large it is.',
+    harms: 'progress',
     edits: [
       ['    if (snapshotBytes === null || storedBytes === this.storedAtSnapshot) return false;', `
     this.snapshotSize = sizeOf(this.store.snapshot());
@@ -316,6 +339,7 @@ if (storedBytes === this.storedAtSnapshot) return false;
   },
   'c-copies-at-each-entry': {
     mistake: 'Copies the whole state at each entry, whether a snapshot is due or not.',
+    harms: 'progress',
     edits: [
       ['    if (this.isSnapshotDue()) this.saveSnapshot(index);', `
     const data = this.store.snapshot();
@@ -326,6 +350,7 @@ if (storedBytes === this.storedAtSnapshot) return false;
   },
   'c-K20-always-a-snapshot': {
     mistake: 'Takes a snapshot after each entry.',
+    harms: 'nothing',
     edits: [
       ['return storedBytes > Math.max(snapshotBytes, 2 * this.snapshotSize);',
        'return storedBytes + this.snapshotSize > 0;'],
@@ -335,12 +360,14 @@ if (storedBytes === this.storedAtSnapshot) return false;
   },
   'c-K20-snapshot-too-late': {
     mistake: 'Takes a snapshot at ten times the limit.',
+    harms: 'nothing',
     edits: [['Math.max(snapshotBytes, 2', 'Math.max(10 * snapshotBytes, 2']],
     caughtBy: ['snapshot-size'],
     says: /Too many bytes on the disk of S\d: 9708, at most 8000 allowed with/,
   },
   'c-K20-snapshot-when-large': {
     mistake: 'Takes a snapshot after each entry once the state alone is above the limit.',
+    harms: 'nothing',
     edits: [
       ['Math.max(snapshotBytes, 2 * this.snapshotSize)',
        'Math.max(snapshotBytes, 0 * this.snapshotSize)'],
@@ -352,6 +379,7 @@ if (storedBytes === this.storedAtSnapshot) return false;
   // saveSnapshot
   'c-K18-snapshot-names-the-entry-before': {
     mistake: 'Names the entry before the one whose state the snapshot holds.',
+    harms: 'data',
     edits: [['this.raft.takeSnapshot(index, data);', 'this.raft.takeSnapshot(index - 1, data);']],
     caughtBy: ['exact-snapshot'],
     says: /Redis-cli was told 8 when it asked for append "a" to "x" — it must be/,
@@ -360,6 +388,7 @@ if (storedBytes === this.storedAtSnapshot) return false;
   // leadershipEnded
   'c-answers-for-a-former-leader': {
     mistake: 'Lets its clients wait when it is deposed, and answers them when it leads again.',
+    harms: 'progress',
     edits: [
       ['waiter.term === term ?', 'this.raft.leaderId === this.raft.self ?'],
       ['    this.refuseWaiters(() => true);', '    // They may still be answered.'],
@@ -371,6 +400,7 @@ if (storedBytes === this.storedAtSnapshot) return false;
   // answerRead
   'c-reads-together': {
     mistake: 'Answers a read by the question that an earlier one has asked.',
+    harms: 'data',
     edits: [
       ['const isAllowed = await this.raft.read();',
         `this.reading ??= this.raft.read().finally(() => { this.reading = undefined; });

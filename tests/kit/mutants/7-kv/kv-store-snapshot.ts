@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(7, 'kv-store.ts', {
   'c-hands-out-its-own-rows': {
     mistake: 'Returns its own list of sessions, which goes on changing.',
+    harms: 'data',
     edits: [
       ['    if (session !== null) this.sessions.set(', `
     if (session !== null) {

@@ -1,10 +1,11 @@
-/** Mistakes in kv-store.ts. */
+/** Mistakes in kv-store.ts, except those in functions with a file of their own. */
 import {mutantsOf} from '../mutants-of';
 
 export const mutants = mutantsOf(7, 'kv-store.ts', {
   // values
   'c-keys-are-fields': {
     mistake: 'Keeps the values as fields of an object.',
+    harms: 'data',
     edits: [
       ['private values = new Map<string, string>();',
        'private values: Record<string, string> = {};'],
@@ -31,6 +32,7 @@ this.values[key] = operation.value;
   // apply
   'c-no-session-once': {
     mistake: 'Takes equal commands without a session for one.',
+    harms: 'data',
     edits: [
       ['const known = session === null ? undefined : this.outcomeOf(session);',
        `
@@ -46,6 +48,7 @@ const {clientId, serial} = session ?? {clientId: JSON.stringify(operation), seri
   },
   'c-K2-detects-on-arrival-only': {
     mistake: 'Looks for copies when a request arrives, not when it is applied.',
+    harms: 'data',
     edits: [
       ['    if (known !== undefined) return known;',
        '    if (known !== undefined && session === null) return known;'],
@@ -57,6 +60,7 @@ const {clientId, serial} = session ?? {clientId: JSON.stringify(operation), seri
   },
   'c-remembers-every-answer': {
     mistake: 'Remembers every answer that a client was ever given.',
+    harms: 'progress',
     edits: [
       ['  private sessions = new Map<string, Answered>();', `
   private sessions = new Map<string, Answered>();
@@ -71,6 +75,7 @@ const {clientId, serial} = session ?? {clientId: JSON.stringify(operation), seri
   },
   'c-fifty-sessions': {
     mistake: 'Keeps the sessions of the last fifty clients, and forgets the others.',
+    harms: 'data',
     edits: [
       ['    if (session !== null) this.sessions.set(session.clientId, {serial: session.serial, ' +
         'outcome});',
@@ -83,6 +88,7 @@ const {clientId, serial} = session ?? {clientId: JSON.stringify(operation), seri
   },
   'c-remembers-what-is-true': {
     mistake: 'Remembers an operation only if its outcome is not null, false or 0.',
+    harms: 'data',
     edits: [
       ['if (session !== null) this.sessions.set',
        'if (session !== null && outcome) this.sessions.set'],
@@ -92,6 +98,7 @@ const {clientId, serial} = session ?? {clientId: JSON.stringify(operation), seri
   },
   'c-short-client-ids': {
     mistake: 'Tells clients apart by the first eight characters of their names.',
+    harms: 'data',
     edits: [
       ['session !== null) this.sessions.set(session.clientId, {serial: session.serial, outcome});',
        `
@@ -106,6 +113,7 @@ session !== null) {
   },
   'c-K17-forgets-the-oldest': {
     mistake: 'Keeps the sessions of the last eight clients, and forgets the others.',
+    harms: 'data',
     edits: [
       [`
     return outcome;
@@ -130,6 +138,7 @@ session !== null) {
   // outcomeOf
   'c-K24-sessions-by-serial': {
     mistake: 'Knows an operation by its number alone, whoever asked for it.',
+    harms: 'data',
     edits: [
       ['const last = this.sessions.get(session.clientId);',
        'const last = this.sessions.get(`${session.serial}`);'],
@@ -142,6 +151,7 @@ session !== null) {
   },
   'c-one-session-for-all': {
     mistake: 'Keeps one session for all clients.',
+    harms: 'data',
     edits: [
       ['this.sessions.get(session.clientId)', 'this.sessions.get(\'\')'],
       ['this.sessions.set(session.clientId,', 'this.sessions.set(\'\','],
@@ -153,6 +163,7 @@ session !== null) {
   },
   'c-K1-no-duplicate-detection': {
     mistake: 'Does a retry as if it were new.',
+    harms: 'data',
     edits: [
       ['if (last === undefined || session.serial > last.serial) return undefined;',
        'if (last === undefined || session.serial > 0) return undefined;'],
@@ -164,6 +175,7 @@ session !== null) {
   },
   'c-K17-forgets-by-the-clock': {
     mistake: 'Forgets a session after a minute of its own clock.',
+    harms: 'data',
     edits: [
       ['type Answered = {readonly serial: number; readonly outcome: KvOutcome};',
        `
@@ -182,6 +194,7 @@ type Answered = {readonly serial: number; readonly outcome: KvOutcome; readonly 
   },
   'c-knows-the-last-three': {
     mistake: 'Takes a copy of an operation for a new one when four others came after it.',
+    harms: 'data',
     edits: [
       ['    if (last === undefined || session.serial > last.serial) return undefined;', `
     if (last === undefined || session.serial > last.serial) return undefined;
@@ -192,6 +205,7 @@ type Answered = {readonly serial: number; readonly outcome: KvOutcome; readonly 
   },
   'c-knows-the-last-serial-only': {
     mistake: 'Takes a late copy of an earlier operation for a new one.',
+    harms: 'data',
     edits: [
       [`
 session.serial > last.serial) return undefined;
@@ -206,12 +220,14 @@ session.serial !== last.serial) return undefined;
   // read
   'c-absent-is-empty': {
     mistake: 'Takes an absent key for an empty value.',
+    harms: 'data',
     edits: [['return this.values.get(key) ?? null;', 'return this.values.get(key) ?? \'\';']],
     caughtBy: ['operations-1', 'operations-4'],
     says: /Ann was told "" when it asked for get "x" — it must be null\./,
   },
   'c-empty-is-absent': {
     mistake: 'Takes an empty value for an absent key.',
+    harms: 'data',
     edits: [['return this.values.get(key) ?? null;', 'return this.values.get(key) || null;']],
     caughtBy: ['operations-11', 'operations-12'],
     says: /Ann was told null when it asked for get "x" — it must be ""\./,
@@ -220,6 +236,7 @@ session.serial !== last.serial) return undefined;
   // snapshot
   'c-snapshot-hands-out-maps': {
     mistake: 'Hands out its own maps as a snapshot.',
+    harms: 'progress',
     edits: [
       [`
 const saved: Saved = {values: [...this.values], sessions: [...this.sessions]};
@@ -230,6 +247,7 @@ const saved: Saved = {values: [...this.values], sessions: [...this.sessions]};
   },
   'c-snapshot-of-fields': {
     mistake: 'Writes its values as fields of an object, in which a key may not be what it was.',
+    harms: 'data',
     edits: [
       ['const saved: Saved = {values: [...this.values],', `
 const fields: Record<string, string> = {};
@@ -241,6 +259,7 @@ const fields: Record<string, string> = {};
   },
   'c-K3-snapshot-without-sessions': {
     mistake: 'Leaves the sessions out of the snapshot.',
+    harms: 'data',
     edits: [['sessions: [...this.sessions]};', 'sessions: []};']],
     caughtBy: ['snapshot-brings-it-back', 'travels-with-a-snapshot'],
     says: new RegExp(
@@ -249,6 +268,7 @@ const fields: Record<string, string> = {};
   },
   'c-null-sessions-stay-out': {
     mistake: 'Leaves the sessions out of the snapshot whose last outcome is null.',
+    harms: 'data',
     edits: [
       ['sessions: [...this.sessions]};', `
 sessions: [...this.sessions].filter(([, {outcome}]) => outcome !== null)};`],
@@ -258,6 +278,7 @@ sessions: [...this.sessions].filter(([, {outcome}]) => outcome !== null)};`],
   },
   'c-false-sessions-stay-out': {
     mistake: 'Leaves the sessions out of the snapshot whose last outcome is false.',
+    harms: 'data',
     edits: [
       ['sessions: [...this.sessions]};', `
 sessions: [...this.sessions].filter(([, {outcome}]) => outcome !== false)};`],
@@ -269,6 +290,7 @@ sessions: [...this.sessions].filter(([, {outcome}]) => outcome !== false)};`],
   // restore
   'c-changes-what-it-has-restored': {
     mistake: 'Changes a session in place, also in the snapshot that it was given to restore.',
+    harms: 'data',
     edits: [
       ['    if (session !== null) this.sessions.set(session.clientId, ' +
         '{serial: session.serial, outcome});', `
@@ -287,6 +309,7 @@ sessions: [...this.sessions].map(([id, last]) => [id, {...last}])};`],
   },
   'c-K19-restore-does-nothing': {
     mistake: 'Takes no notice of a snapshot.',
+    harms: 'data',
     edits: [
       [`
     const {values, sessions} = data as Saved;
@@ -300,6 +323,7 @@ sessions: [...this.sessions].map(([id, last]) => [id, {...last}])};`],
   },
   'c-K19-restore-adds': {
     mistake: 'Adds a snapshot to what was there, so that what was deleted is back.',
+    harms: 'data',
     edits: [
       ['    this.values = new Map(values);',
        '    for (const [key, value] of values) this.values.set(key, value);'],
@@ -308,117 +332,4 @@ sessions: [...this.sessions].map(([id, last]) => [id, {...last}])};`],
     says: /Ann was told "a" when it asked for get "x" — it must be null\./,
   },
 
-  // perform
-  'c-normal-keys': {
-    mistake: 'Takes two keys that look the same for one.',
-    edits: [
-      ['    const {key} = operation;', '    const key = operation.key.normalize();'],
-      ['    return this.values.get(key) ?? null;',
-       '    return this.values.get(key.normalize()) ?? null;'],
-    ],
-    caughtBy: ['long-values'],
-    says: /it must be 10003/,
-  },
-  'c-set-answers-true': {
-    mistake: 'Answers a set with true.',
-    edits: [
-      [`
-this.values.set(key, operation.value);
-        return null;`, `
-this.values.set(key, operation.value);
-        return true;`],
-    ],
-    caughtBy: ['operations-2', 'operations-3'],
-    says: /Ann was told true when it asked for set "x" = "a" — it must be null\./,
-  },
-  'c-delete-always-true': {
-    mistake: 'Says that a key was there whenever it is deleted.',
-    edits: [
-      ['return this.values.delete(key);', `
-this.values.delete(key);
-        return true;`],
-    ],
-    caughtBy: ['operations-1', 'operations-4'],
-    says: /Ann was told true when it asked for delete "x" — it must be false\./,
-  },
-  'c-delete-leaves-empty': {
-    mistake: 'Leaves an empty value where a key was deleted.',
-    edits: [
-      ['return this.values.delete(key);', `
-{
-          const isThere = this.values.has(key);
-          if (isThere) this.values.set(key, '');
-          return isThere;
-        }`],
-    ],
-    caughtBy: ['operations-4', 'retried'],
-    says: /Ann was told "" when it asked for get "x" — it must be null\./,
-  },
-  'c-K17-chance-in-the-state': {
-    mistake: 'Lets chance decide what an append to an absent key begins with.',
-    edits: [
-      ['(this.read(key) ?? \'\') + operation.value',
-       '(this.read(key) ?? (Math.random() < 0.5 ? \' \' : \'\')) + operation.value'],
-    ],
-    caughtBy: ['log-brings-it-back', 'exact-snapshot'],
-    says: /uses `Math\.random` .* — the same commands must lead to the same state on every server/,
-  },
-  'c-append-answers-the-value': {
-    mistake: 'Answers an append with the value.',
-    edits: [['return value.length;', 'return value;']],
-    caughtBy: ['operations-5', 'operations-6'],
-    says: new RegExp(
-      'Ann was told "ab" when it asked for append "ab" to "x" — it must be 2\\.|' +
-      'Ann was told "c" when it asked for append "c" to "x" — it must be 1\\.'),
-  },
-  'c-counts-bytes': {
-    mistake: 'Counts the bytes of a value, not its code units.',
-    edits: [['return value.length;', 'return Buffer.byteLength(value);']],
-    caughtBy: ['operations-7'],
-    says: /Ann was told 2 when it asked for append "ä" to "x" — it must be 1\./,
-  },
-  'c-compare-and-set-always-sets': {
-    mistake: 'Sets the value also if it is not as expected.',
-    edits: [
-      [`
-        if (this.read(key) !== operation.expected) return false;
-        this.values.set(key, operation.value);
-        return true;`, `
-        const isExpected = this.read(key) === operation.expected;
-        this.values.set(key, operation.value);
-        return isExpected;`],
-    ],
-    caughtBy: ['operations-8', 'operations-9'],
-    says: new RegExp(
-      'Ann was told "c" when it asked for get "x" — it must be "a"\\.|' +
-      'Ann was told "b" when it asked for get "x" — it must be "a"\\.'),
-  },
-  'c-null-expects-anything': {
-    mistake: 'Takes an expected null for no expectation.',
-    edits: [
-      ['if (this.read(key) !== operation.expected) return false;', `
-const {expected} = operation;
-        if (expected !== null && this.read(key) !== expected) return false;`],
-    ],
-    caughtBy: ['operations-9', 'operations-11'],
-    says: new RegExp(
-      'Ann was told true when it asked for compareAndSet "x" from null to "b"|' +
-      'Ann was told true when it asked for compareAndSet "x" from null to "a"'),
-  },
-
-  'c-changes-what-it-has-saved': {
-    mistake: 'Changes a session in place, also in the snapshot that it has handed out.',
-    edits: [
-      ['    if (session !== null) this.sessions.set(session.clientId, ' +
-        '{serial: session.serial, outcome});', `
-    if (session !== null) {
-      const {clientId, serial} = session;
-      const last = this.sessions.get(clientId);
-      if (last === undefined) this.sessions.set(clientId, {serial, outcome});
-      else Object.assign(last, {serial, outcome});
-    }`],
-    ],
-    caughtBy: ['explored-service'],
-    says: /Linearizability is broken/,
-  },
 });

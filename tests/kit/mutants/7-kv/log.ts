@@ -5,6 +5,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
   // lastIndex
   'b-counts-entries': {
     mistake: 'Takes the number of entries it has left for its last index.',
+    harms: 'data',
     edits: [
       ['return this.lastIncludedIndex + this.entries.length;', 'return this.entries.length;'],
     ],
@@ -15,6 +16,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
   // lastTerm
   'b-last-term-0': {
     mistake: 'Has last term 0 when no entry is left behind the snapshot.',
+    harms: 'data',
     edits: [
       ['return this.entries.at(-1)?.term ?? this.lastIncludedTerm;',
        'return this.entries.at(-1)?.term ?? 0;'],
@@ -26,6 +28,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
   // termAt
   'b-no-term-at-the-boundary': {
     mistake: 'Does not know the term of the entry the snapshot ends with.',
+    harms: 'progress',
     edits: [['    if (index === this.lastIncludedIndex) return this.lastIncludedTerm;\n', '']],
     caughtBy: ['discard-1', 'discard-2', 'reset-1'],
     says: /answers termAt\(\d\) with undefined/,
@@ -34,6 +37,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
   // appendEntries
   'b-below-is-refused': {
     mistake: 'Refuses an AppendEntries whose prevLogIndex lies in the snapshot.',
+    harms: 'progress',
     edits: [
       [`
     if (prevLogIndex >= this.lastIncludedIndex && this.termAt(prevLogIndex) !== prevLogTerm) {`,
@@ -44,6 +48,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
   },
   'b-below-is-unchecked-everywhere': {
     mistake: 'Compares no term at prevLogIndex once there is a snapshot.',
+    harms: 'data',
     edits: [
       [`
     if (prevLogIndex >= this.lastIncludedIndex && this.termAt(prevLogIndex) !== prevLogTerm) {`,
@@ -56,6 +61,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
   },
   'b-drops-all-of-such-a-request': {
     mistake: 'Takes nothing of a request that begins in the snapshot.',
+    harms: 'data',
     edits: [
       ['    let position = this.positionOf(prevLogIndex + 1);', `
     if (prevLogIndex < this.lastIncludedIndex) return true;
@@ -66,6 +72,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
   },
   'b-appends-what-is-in-the-snapshot': {
     mistake: 'Appends entries that are in its snapshot once more.',
+    harms: 'data',
     edits: [
       [`
     let offset = Math.max(0, -position);
@@ -78,6 +85,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
   },
   'b-skips-one-more': {
     mistake: 'Skips one entry too many of a request that begins in the snapshot.',
+    harms: 'data',
     edits: [
       ['    let offset = Math.max(0, -position);',
        '    let offset = position < 0 ? 1 - position : 0;'],
@@ -89,6 +97,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
   },
   'b-below-cuts': {
     mistake: 'Throws its entries away when a request begins in the snapshot.',
+    harms: 'data',
     edits: [
       ['    position += offset;', `
     position += offset;
@@ -101,6 +110,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
   // discardThrough
   'b-discards-no-earlier': {
     mistake: 'Throws when what is to be discarded is gone already.',
+    harms: 'progress',
     edits: [
       [`
     if (index <= this.lastIncludedIndex) return;
@@ -111,6 +121,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
   },
   'b-goes-back': {
     mistake: 'Moves the boundary back when an earlier index is to be discarded.',
+    harms: 'data',
     edits: [
       [`
     if (index <= this.lastIncludedIndex) return;
@@ -132,6 +143,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
   },
   'b-discards-what-is-not-there': {
     mistake: 'Discards beyond the end of the log.',
+    harms: 'nothing',
     edits: [
       ['    if (term === undefined) {\n      throw new RangeError(`index must be at most ' +
         'lastIndex ${this.lastIndex}, but is ${index}`);\n    }',
@@ -142,6 +154,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
   },
   'b-S2-discards-one-more': {
     mistake: 'Discards one entry more than the snapshot covers.',
+    harms: 'data',
     edits: [
       ['this.entries = this.entries.slice(this.positionOf(index) + 1);',
        'this.entries = this.entries.slice(this.positionOf(index) + 2);'],
@@ -151,6 +164,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
   },
   'b-counts-from-the-first-left': {
     mistake: 'Discards a second time as if the log still began at index 1.',
+    harms: 'data',
     edits: [
       ['this.entries = this.entries.slice(this.positionOf(index) + 1);',
        'this.entries = this.entries.slice(index);'],
@@ -160,6 +174,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
   },
   'b-discards-one-less': {
     mistake: 'Keeps the last entry of the snapshot, one place too far on.',
+    harms: 'data',
     edits: [
       ['this.entries = this.entries.slice(this.positionOf(index) + 1);',
        'this.entries = this.entries.slice(this.positionOf(index));'],
@@ -169,6 +184,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
   },
   'b-term-of-the-last-entry': {
     mistake: 'Takes the term of the last entry of the log for that of the snapshot.',
+    harms: 'data',
     edits: [
       [`
     this.entries = this.entries.slice(this.positionOf(index) + 1);
@@ -183,6 +199,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
   },
   'b-S3-term-lost': {
     mistake: 'Forgets the term of the last entry in the snapshot.',
+    harms: 'data',
     edits: [
       [`
     this.lastIncludedIndex = index;
@@ -194,6 +211,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
 
   'b-keeps-what-it-discards': {
     mistake: 'Moves its boundary, and keeps the entries before it in memory.',
+    harms: 'progress',
     edits: [
       ['  private entries: LogEntry[] = [];', `
   private entries: LogEntry[] = [];
@@ -207,6 +225,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
   },
   'b-keeps-in-a-closure': {
     mistake: 'Keeps in a closure what it has discarded, where no property leads.',
+    harms: 'progress',
     edits: [
       ['  private entries: LogEntry[] = [];', `
   private entries: LogEntry[] = [];
@@ -223,6 +242,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
   // resetTo
   'b-reset-keeps': {
     mistake: 'Starts behind a snapshot with the entries it had before.',
+    harms: 'data',
     edits: [
       [`
     this.entries = [];
@@ -234,6 +254,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
   },
   'b-reset-without-term': {
     mistake: 'Starts behind a snapshot without its last term.',
+    harms: 'data',
     edits: [
       [`
     this.entries = [];

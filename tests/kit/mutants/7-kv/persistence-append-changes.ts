@@ -5,6 +5,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   'a-E6-term-without-vote-not-saved': {
     mistake: 'Saves term and vote only when there is a vote: a later term that it hears of is ' +
       'forgotten.',
+    harms: 'data',
     edits: [
       ['    if (vote) this.disk.append(this.vote());',
        '    if (vote && this.server.state.votedFor !== null) this.disk.append(this.vote());'],
@@ -14,6 +15,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   },
   'a-appends-always': {
     mistake: 'Appends term and vote after every input, whether they have changed or not.',
+    harms: 'nothing',
     edits: [
       ['    if (vote) this.disk.append(this.vote());', '    this.disk.append(this.vote());'],
       ['    if (vote || log !== undefined) this.disk.sync();', '    this.disk.sync();'],
@@ -24,6 +26,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   'a-rewrites-in-two-steps': {
     mistake: 'Empties the disk, and then writes everything anew: a crash between the two loses ' +
       'all of it.',
+    harms: 'data',
     edits: [
       [`
     if (vote) this.disk.append(this.vote());
@@ -38,6 +41,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   },
   'a-saves-one-life': {
     mistake: 'Saves only what changes in its first life.',
+    harms: 'data',
     edits: [
       [`
     if (vote) this.disk.append(this.vote());
@@ -51,6 +55,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   },
   'a-saves-the-state-object': {
     mistake: 'Appends server.state as it is.',
+    harms: 'progress',
     edits: [
       ['    if (vote) this.disk.append(this.vote());',
        '    if (vote) this.disk.append(this.server.state as unknown as Json);'],
@@ -60,6 +65,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   },
   'a-syncs-before-appending': {
     mistake: 'Syncs, then appends.',
+    harms: 'data',
     edits: [
       ['    if (vote) this.disk.append(this.vote());', `
     if (vote || log !== undefined) this.disk.sync();
@@ -75,6 +81,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   'a-vote-before-its-term': {
     mistake: 'Saves vote and term as two records, and the vote first: half of it may survive a ' +
       'crash.',
+    harms: 'data',
     edits: [
       ['    if (vote) this.disk.append(this.vote());', `
     const {currentTerm, votedFor} = this.server.state;
@@ -93,6 +100,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   },
   'a-vote-first-with-syncs': {
     mistake: 'Saves vote and term one after the other, the vote first, and syncs each of them.',
+    harms: 'data',
     edits: [
       ['    if (vote) this.disk.append(this.vote());', `
     const {currentTerm, votedFor} = this.server.state;
@@ -113,6 +121,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   },
   'a-R25-follower-log-not-saved': {
     mistake: 'Saves its log only while it leads.',
+    harms: 'data',
     edits: [
       ['    if (log !== undefined) this.disk.append(log as LogRecord & Json);', `
     if (log !== undefined && this.server.state.role === 'leader') {
@@ -124,6 +133,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   },
   'a-R25-leader-log-not-saved': {
     mistake: 'Saves its log only while it follows: what a leader appends itself is forgotten.',
+    harms: 'data',
     edits: [
       ['    if (log !== undefined) this.disk.append(log as LogRecord & Json);', `
     if (log !== undefined && this.server.state.role !== 'leader') {
@@ -135,6 +145,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   },
   'a-empties-and-syncs': {
     mistake: 'Saves a log by a record that empties it, a sync, and one with all entries.',
+    harms: 'data',
     edits: [
       ['    if (log !== undefined) this.disk.append(log as LogRecord & Json);',
        '    if (log !== undefined) {\n      const from = ' +
@@ -148,6 +159,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   'a-empties-the-log-first': {
     mistake: 'Saves the log by a record that empties it and one with all entries: half of it ' +
       'may survive.',
+    harms: 'data',
     edits: [
       ['    if (log !== undefined) this.disk.append(log as LogRecord & Json);',
        '    if (log !== undefined) {\n      const {lastIncludedIndex} = ' +
@@ -160,6 +172,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   },
   'a-one-entry-a-record': {
     mistake: 'Saves the first of the entries that came together.',
+    harms: 'data',
     edits: [
       ['    if (log !== undefined) this.disk.append(log as LogRecord & Json);', `
     if (log !== undefined) {
@@ -172,6 +185,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   },
   'a-saves-the-committed-part': {
     mistake: 'Saves only what is committed of its log.',
+    harms: 'data',
     edits: [
       ['    if (log !== undefined) this.disk.append(log as LogRecord & Json);',
        '    if (log !== undefined) {\n      const {commitIndex} = this.server.state;\n      ' +
@@ -183,6 +197,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   },
   'a-syncs-between': {
     mistake: 'Appends the vote, syncs, and appends the log.',
+    harms: 'data',
     edits: [
       [`
     if (log !== undefined) this.disk.append(log as LogRecord & Json);
@@ -195,6 +210,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   },
   'a-syncs-each-entry': {
     mistake: 'Appends and syncs each entry by itself.',
+    harms: 'nothing',
     edits: [
       ['    if (log !== undefined) this.disk.append(log as LogRecord & Json);', `
     log?.entries.forEach((entry, n) => {
@@ -207,6 +223,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   },
   'a-vote-or-log': {
     mistake: 'Saves the vote, or else the log, but never both of one input.',
+    harms: 'data',
     edits: [
       ['    if (log !== undefined) this.disk.append(log as LogRecord & Json);',
        '    else if (log !== undefined) this.disk.append(log as LogRecord & Json);'],
@@ -216,6 +233,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   },
   'a-candidate-does-not-sync': {
     mistake: 'Asks for votes before its own is synced.',
+    harms: 'data',
     edits: [
       ['    if (vote || log !== undefined) this.disk.sync();', `
     const {role} = this.server.state;
@@ -226,6 +244,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   },
   'a-cleans-without-the-vote': {
     mistake: 'Rewrites the disk after every two hundred inputs, and forgets the vote then.',
+    harms: 'data',
     edits: [
       ['    if (vote || log !== undefined) this.disk.sync();', `
     if (vote || log !== undefined) this.disk.sync();
@@ -246,6 +265,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   },
   'a-leader-does-not-sync': {
     mistake: 'Syncs while it follows; a leader is in a hurry.',
+    harms: 'data',
     edits: [
       ['    if (vote || log !== undefined) this.disk.sync();', `
     const {role} = this.server.state;
@@ -257,18 +277,21 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   },
   'a-never-syncs': {
     mistake: 'Appends every record, and never syncs.',
+    harms: 'data',
     edits: [['    if (vote || log !== undefined) this.disk.sync();\n', '']],
     caughtBy: ['told-1', 'alone', 'unreliable-agree'],
     says: /before currentTerm \d+ was synced|counting itself, before it had synced that entry/,
   },
   'a-syncs-always': {
     mistake: 'Syncs after every input, whether anything has changed or not.',
+    harms: 'nothing',
     edits: [['    if (vote || log !== undefined) this.disk.sync();', '    this.disk.sync();']],
     caughtBy: ['heartbeats'],
     says: /Too many syncs of S\d: 30, at most 0/,
   },
   'a-syncs-four-times': {
     mistake: 'Syncs four times where once is enough.',
+    harms: 'nothing',
     edits: [
       ['    if (vote || log !== undefined) this.disk.sync();',
        '    if (vote || log !== undefined) for (let n = 0; n < 4; n++) this.disk.sync();'],
@@ -278,6 +301,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   },
   'a-syncs-log-only': {
     mistake: 'Syncs the log, but not a vote.',
+    harms: 'data',
     edits: [
       ['    if (vote || log !== undefined) this.disk.sync();',
        '    if (log !== undefined) this.disk.sync();'],
@@ -287,6 +311,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   },
   'a-syncs-votes-only': {
     mistake: 'Syncs a vote, but not the log.',
+    harms: 'data',
     edits: [
       ['    if (vote || log !== undefined) this.disk.sync();', '    if (vote) this.disk.sync();'],
     ],
@@ -295,6 +320,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   },
   'b-saves-snapshots-with-the-next-record': {
     mistake: 'Writes a new snapshot when a vote or an entry is to be saved, too.',
+    harms: 'data',
     edits: [
       ['    if (changes.snapshot) this.disk.rewrite(this.everything());', `
     this.isSnapshotDue ||= changes.snapshot;

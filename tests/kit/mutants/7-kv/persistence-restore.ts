@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(7, 'persistence.ts', {
   'a-drops-the-last-record': {
     mistake: 'Starts again without its newest record, which may be torn, as it believes.',
+    harms: 'data',
     edits: [
       ['    for (const record of this.disk.records as readonly DiskRecord[]) {',
        '    for (const record of this.disk.records.slice(0, -1) as readonly DiskRecord[]) {'],
@@ -13,6 +14,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   },
   'a-memory-of-the-module': {
     mistake: 'Keeps its records in a variable of the file.',
+    harms: 'data',
     edits: [
       ['export class Persistence implements PersistenceRules {', `
 const records = new Map<ServerId, Json[]>();
@@ -35,6 +37,7 @@ export class Persistence implements PersistenceRules {`],
   },
   'a-newest-first': {
     mistake: 'Reads the records from the newest to the oldest.',
+    harms: 'data',
     edits: [
       ['    for (const record of this.disk.records as readonly DiskRecord[]) {',
        '    for (const record of [...this.disk.records as readonly DiskRecord[]].reverse()) {'],
@@ -46,6 +49,7 @@ export class Persistence implements PersistenceRules {`],
   },
   'b-snapshot-not-restored': {
     mistake: 'Starts again behind its snapshot, but without it.',
+    harms: 'data',
     edits: [['        state.snapshot = snapshot;\n', '']],
     caughtBy: [
       'a-cluster-of-such-servers-elects-a', 'a-server-begins-behind-its-snapshot',
@@ -55,6 +59,7 @@ export class Persistence implements PersistenceRules {`],
   },
   'b-log-not-behind': {
     mistake: 'Starts again with the snapshot, but not with a log behind it.',
+    harms: 'data',
     edits: [
       ['        state.log.resetTo(snapshot.lastIncludedIndex, snapshot.lastIncludedTerm);\n', ''],
     ],
@@ -68,6 +73,7 @@ export class Persistence implements PersistenceRules {`],
   },
   'b-S15-begins-at-0': {
     mistake: 'Starts again with lastApplied 0, behind a snapshot.',
+    harms: 'data',
     edits: [['        state.commitIndex = state.lastApplied = snapshot.lastIncludedIndex;\n', '']],
     caughtBy: ['a-server-begins-behind-its-snapshot', 'a-server-that-was-sent-its-snapshot'],
     says: /started again with commitIndex 0 — it must be/,
@@ -75,6 +81,7 @@ export class Persistence implements PersistenceRules {`],
   },
   'b-commit-index-0': {
     mistake: 'Starts again with commitIndex 0, behind a snapshot.',
+    harms: 'progress',
     edits: [
       ['        state.commitIndex = state.lastApplied = snapshot.lastIncludedIndex;',
        '        state.lastApplied = snapshot.lastIncludedIndex;'],
@@ -87,6 +94,7 @@ export class Persistence implements PersistenceRules {`],
   },
   'b-last-applied-0': {
     mistake: 'Starts again with the snapshot committed, but not applied.',
+    harms: 'data',
     edits: [
       ['        state.commitIndex = state.lastApplied = snapshot.lastIncludedIndex;',
        '        state.commitIndex = snapshot.lastIncludedIndex;'],
@@ -96,6 +104,7 @@ export class Persistence implements PersistenceRules {`],
   },
   'b-one-entry-too-early': {
     mistake: 'Puts its entries one place too early when it starts again.',
+    harms: 'data',
     edits: [
       ['        firstIndex = snapshot.lastIncludedIndex + 1;',
        '        firstIndex = snapshot.lastIncludedIndex + 2;'],
@@ -108,6 +117,7 @@ export class Persistence implements PersistenceRules {`],
   },
   'a-cuts-one-less': {
     mistake: 'Starts again with one old entry left before those that replaced it.',
+    harms: 'data',
     edits: [
       ['        entries.length = record.from - firstIndex;',
        '        entries.length = Math.min(entries.length, record.from - firstIndex + 1);'],
@@ -117,6 +127,7 @@ export class Persistence implements PersistenceRules {`],
   },
   'a-cuts-one-more': {
     mistake: 'Starts again with one entry less before each that was appended.',
+    harms: 'data',
     edits: [
       ['        entries.length = record.from - firstIndex;',
        '        entries.length = Math.max(0, record.from - firstIndex - 1);'],
@@ -127,18 +138,21 @@ export class Persistence implements PersistenceRules {`],
   'a-forgets-to-cut': {
     mistake: 'Starts again with the entries that were replaced in front of those that replaced ' +
       'them.',
+    harms: 'data',
     edits: [['        entries.length = record.from - firstIndex;\n', '']],
     caughtBy: ['restored-11', 'told-10'],
     says: /started again without entry \d+\/\d+/,
   },
   'a-last-entries-only': {
     mistake: 'Starts again with the entries of its newest record only.',
+    harms: 'data',
     edits: [['        entries.length = record.from - firstIndex;', '        entries.length = 0;']],
     caughtBy: ['restored-10', 'applies-again'],
     says: /started again without entry \d+\/\d+/,
   },
   'a-commands-as-text': {
     mistake: 'Saves commands as text, and starts again with the text.',
+    harms: 'data',
     edits: [
       ['        for (const entry of record.entries) entries.push(entry);',
        '        for (const {term, command} of record.entries) {\n          entries.push({term, ' +
@@ -149,6 +163,7 @@ export class Persistence implements PersistenceRules {`],
   },
   'a-drops-empty-commands': {
     mistake: 'Starts again without the entries whose command is null, false, 0 or empty.',
+    harms: 'data',
     edits: [
       ['        for (const entry of record.entries) entries.push(entry);',
        '        entries.push(...record.entries.filter(({command}) => Boolean(command)));'],
@@ -158,6 +173,7 @@ export class Persistence implements PersistenceRules {`],
   },
   'a-entries-without-terms': {
     mistake: 'Saves the commands of its entries only, and takes the terms from currentTerm.',
+    harms: 'data',
     edits: [
       ['        for (const entry of record.entries) entries.push(entry);', `
         const term = state.currentTerm;
@@ -168,12 +184,14 @@ export class Persistence implements PersistenceRules {`],
   },
   'a-E7-term-not-saved': {
     mistake: 'Saves the vote, and never the term.',
+    harms: 'data',
     edits: [['        state.currentTerm = record.currentTerm;\n', '']],
     caughtBy: ['restored-2', 'later-term', 'persist-2'],
     says: /came back in term \d+, though it was in term \d+/,
   },
   'a-first-vote-counts': {
     mistake: 'Starts again with the oldest term and vote of its disk.',
+    harms: 'data',
     edits: [
       [`
         state.currentTerm = record.currentTerm;
@@ -186,6 +204,7 @@ export class Persistence implements PersistenceRules {`],
   },
   'a-keeps-the-old-vote': {
     mistake: 'Starts again with a vote of an earlier term, when it has given none in the last.',
+    harms: 'nothing',
     edits: [
       ['        state.votedFor = record.votedFor;',
        '        state.votedFor = record.votedFor ?? state.votedFor;'],
@@ -195,12 +214,14 @@ export class Persistence implements PersistenceRules {`],
   },
   'a-R25-log-not-restored': {
     mistake: 'Saves its log, and starts again with an empty one.',
+    harms: 'data',
     edits: [['    for (const entry of entries) state.log.append(entry);\n', '']],
     caughtBy: ['restored-8', 'lost-before-sync', 'persist-1', 'again-and-again'],
     says: /started again without entry \d+\/\d+/,
   },
   'a-commit-index-one-too-far': {
     mistake: 'Keeps commitIndex on its disk, and counts one too many when it starts again.',
+    harms: 'data',
     edits: [
       ['    for (const entry of entries) state.log.append(entry);', `
     for (const entry of entries) state.log.append(entry);
@@ -211,6 +232,7 @@ export class Persistence implements PersistenceRules {`],
   },
   'a-empties-the-disk': {
     mistake: 'Empties its disk as soon as it has read it.',
+    harms: 'data',
     edits: [
       ['    for (const entry of entries) state.log.append(entry);', `
     for (const entry of entries) state.log.append(entry);
@@ -221,6 +243,7 @@ export class Persistence implements PersistenceRules {`],
   },
   'a-enters-a-new-term': {
     mistake: 'Enters a new term whenever it starts again.',
+    harms: 'nothing',
     edits: [
       ['    for (const entry of entries) state.log.append(entry);', `
     for (const entry of entries) state.log.append(entry);
@@ -232,6 +255,7 @@ export class Persistence implements PersistenceRules {`],
   'a-needs-a-record': {
     mistake: 'Reads the newest record first, and there is none when a server starts for the ' +
       'first time.',
+    harms: 'progress',
     edits: [
       ['    for (const entry of entries) state.log.append(entry);', `
     const newest = this.disk.records[this.disk.records.length - 1] as VoteRecord;
@@ -243,6 +267,7 @@ export class Persistence implements PersistenceRules {`],
   },
   'a-restores-commit-index': {
     mistake: 'Takes everything on its disk as committed.',
+    harms: 'data',
     edits: [
       ['    for (const entry of entries) state.log.append(entry);', `
     for (const entry of entries) state.log.append(entry);
@@ -253,6 +278,7 @@ export class Persistence implements PersistenceRules {`],
   },
   'a-restores-its-role': {
     mistake: 'Starts again as the leader that it was.',
+    harms: 'data',
     edits: [
       ['    for (const entry of entries) state.log.append(entry);', `
     for (const entry of entries) state.log.append(entry);
@@ -263,6 +289,7 @@ export class Persistence implements PersistenceRules {`],
   },
   'a-starts-in-term-1': {
     mistake: 'Starts in term 1, though nobody has stood for election yet.',
+    harms: 'nothing',
     edits: [
       ['    for (const entry of entries) state.log.append(entry);', `
     for (const entry of entries) state.log.append(entry);
@@ -273,6 +300,7 @@ export class Persistence implements PersistenceRules {`],
   },
   'a-puts-entries-by-index': {
     mistake: 'Never cuts what it has read, and lets only falling terms end the log.',
+    harms: 'data',
     edits: [
       ['        entries.length = record.from - firstIndex;\n', ''],
       ['        for (const entry of record.entries) entries.push(entry);', `
@@ -290,6 +318,7 @@ export class Persistence implements PersistenceRules {`],
   },
   'b-cuts-only-without-a-snapshot': {
     mistake: 'Never cuts what it has read behind a snapshot.',
+    harms: 'data',
     edits: [
       ['        entries.length = record.from - firstIndex;\n',
        '        if (state.snapshot === null) entries.length = record.from - firstIndex;\n'],

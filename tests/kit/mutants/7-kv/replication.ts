@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(7, 'replication.ts', {
   'b-hint-needs-a-term': {
     mistake: 'Cannot back up over the beginning of a log that a snapshot replaced.',
+    harms: 'progress',
     edits: [
       ['  while (last >= conflictIndex && state.log.termAt(last) !== conflictTerm) last--;', `
   while (last >= conflictIndex && state.log.termAt(last) !== conflictTerm) last--;
@@ -14,6 +15,7 @@ export const mutants = mutantsOf(7, 'replication.ts', {
   },
   'c-passes-over-large-entries': {
     mistake: 'Fills a request by size, and passes over an entry that does not fit.',
+    harms: 'data',
     edits: [
       ['  const firstIndex = nextIndex[follower] ?? log.lastIndex + 1;', `
   const firstIndex = nextIndex[follower] ?? log.lastIndex + 1;

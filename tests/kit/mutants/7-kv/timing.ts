@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(7, 'timing.ts', {
   'b-waits-for-the-rest': {
     mistake: 'Takes the answer to a snapshot for no answer to what it sent.',
+    harms: 'nothing',
     edits: [
       [`
   sentFrom: number;`, `
@@ -24,6 +25,7 @@ export const mutants = mutantsOf(7, 'timing.ts', {
   },
   'b-resends-with-heartbeats': {
     mistake: 'Sends a snapshot again with every heartbeat.',
+    harms: 'nothing',
     edits: [
       [`
     const {nextIndex, log} = this.server.state;

@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(7, 'transport.ts', {
   'd-accepts-short-frames-only': {
     mistake: 'takes queuedBytesMax for the longest frame that it accepts',
+    harms: 'progress',
     edits: [
       ['frameBytesMax: this.parts.frameBytesMax', 'frameBytesMax: this.parts.queuedBytesMax'],
     ],
@@ -12,6 +13,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   },
   'd-opens-while-it-opens': {
     mistake: 'opens another connection if the other server takes long to accept',
+    harms: 'nothing',
     edits: [
       ['    if (this.waiting === undefined) this.tryToOpen();', '    this.tryToOpen();'],
     ],
@@ -20,12 +22,14 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   },
   'd-goes-on-after-a-refusal': {
     mistake: 'accepts a right introduction behind a wrong one, if both arrive together',
+    harms: 'data',
     edits: [['if (this.isClosed || isRefused) return;', 'if (this.isClosed) return;']],
     caughtBy: ['introduction-1', 'introduction-4'],
     says: /^S1 was given "forged, too" from S2/,
   },
   'd-counts-what-is-gone': {
     mistake: 'goes on counting bytes that waited for an attempt of long ago',
+    harms: 'progress',
     edits: [[`
     this.waitingBytes = 0;
     sockets`, '    sockets']],
@@ -35,6 +39,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   },
   'd-sends-when-closed': {
     mistake: 'opens a connection after close() to a server that it has never talked to',
+    harms: 'nothing',
     edits: [[`
   send(to: ServerId, message: Json): void {
     if (this.isClosed) return;`, '  send(to: ServerId, message: Json): void {']],
@@ -43,6 +48,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   },
   'd-keeps-connections': {
     mistake: 'keeps connections that are over',
+    harms: 'progress',
     edits: [['    connection.onClose(() => this.accepted.delete(connection));\n', '']],
     caughtBy: ['connections-forgotten'],
     says: /^Transport keeps most of 2000 connections/,

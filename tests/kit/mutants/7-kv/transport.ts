@@ -1,10 +1,11 @@
-/** Mistakes in transport.ts. */
+/** Mistakes in transport.ts, except those in functions with a file of their own. */
 import {mutantsOf} from '../mutants-of';
 
 export const mutants = mutantsOf(7, 'transport.ts', {
   // close
   'd-leaves-the-accepted': {
     mistake: 'closes the connections that it opened, and not those of others',
+    harms: 'nothing',
     edits: [['    for (const connection of this.accepted) connection.close();\n', '']],
     caughtBy: ['transport-closed'],
     says: /^S1 left a connection with S2 open/,
@@ -13,6 +14,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   // accept
   'd-accepts-after-close': {
     mistake: 'still takes connections after it was closed',
+    harms: 'nothing',
     edits: [
       [`
     if (this.isClosed) {
@@ -26,6 +28,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   },
   'd-decoder-a-piece': {
     mistake: 'begins again with every piece of bytes',
+    harms: 'progress',
     edits: [
       ['    const decoder = new FrameDecoder({frameBytesMax: this.parts.frameBytesMax});',
        '    const {frameBytesMax} = this.parts;'],
@@ -36,6 +39,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   },
   'd-decoder-for-all': {
     mistake: 'reads all connections with one decoder',
+    harms: 'data',
     edits: [
       ['    const decoder = new FrameDecoder({frameBytesMax: this.parts.frameBytesMax});',
        '    const {decoder} = this;'],
@@ -55,12 +59,14 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   },
   'd-own-limit': {
     mistake: 'takes frames of any length that the decoder allows by itself',
+    harms: 'progress',
     edits: [['new FrameDecoder({frameBytesMax: this.parts.frameBytesMax})', 'new FrameDecoder()']],
     caughtBy: ['bad-frame-4'],
     says: /^S1 was given /,
   },
   'd-name-of-the-last': {
     mistake: 'notes who speaks in one place for all connections',
+    harms: 'data',
     edits: [
       [`
     let from: ServerId | undefined;
@@ -92,12 +98,14 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   },
   'd-delivers-after-close': {
     mistake: 'delivers what has arrived although it was closed',
+    harms: 'nothing',
     edits: [['      if (this.isClosed || isRefused) return;', '      if (isRefused) return;']],
     caughtBy: ['transport-closed'],
     says: /^S1 was given "3" from S2 when nothing was due/,
   },
   'd-refuses-the-second': {
     mistake: 'takes one connection from each server and refuses the next',
+    harms: 'progress',
     edits: [
       ['        isRefused = from === undefined;', `
         isRefused = from === undefined || this.known.has(from);
@@ -118,6 +126,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   },
   'd-second-chance': {
     mistake: 'takes the next frame for the introduction if the first is none',
+    harms: 'data',
     edits: [
       [`
         isRefused = from === undefined;
@@ -128,6 +137,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   },
   'd-answers-on-theirs': {
     mistake: 'sends on a connection that the other server has opened',
+    harms: 'progress',
     edits: [
       ['        if (isRefused) connection.close();', `
         if (isRefused) connection.close();
@@ -154,6 +164,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   },
   'd-strangers-stay': {
     mistake: 'does not close a connection that nobody introduces',
+    harms: 'progress',
     edits: [['        if (isRefused) connection.close();\n', '']],
     caughtBy: ['introduction-1'],
     says: /^S1 left a connection open/,
@@ -161,6 +172,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   },
   'd-bad-frame-delivered': {
     mistake: 'delivers a frame that is no message',
+    harms: 'progress',
     edits: [
       [`
       } else if ('message' in frame) {
@@ -175,6 +187,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   },
   'd-bad-frame-ends-all': {
     mistake: 'closes a connection on which a frame is no message',
+    harms: 'progress',
     edits: [
       [`
       } else if ('message' in frame) {
@@ -191,6 +204,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   },
   'd-bad-frame-throws': {
     mistake: 'throws when a frame is no message',
+    harms: 'progress',
     edits: [
       [`
       } else if ('message' in frame) {
@@ -207,6 +221,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   },
   'd-one-frame-a-piece': {
     mistake: 'looks at the first frame of each piece only',
+    harms: 'progress',
     edits: [['decoder.push(bytes).forEach(take)', 'decoder.push(bytes).slice(0, 1).forEach(take)']],
     caughtBy: ['transport-pieces'],
     says: /was given .* when .* was next|was never given/,
@@ -215,6 +230,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   // introducedBy
   'd-anybody-may-speak': {
     mistake: 'believes whatever name the first frame has',
+    harms: 'data',
     edits: [
       ['    return servers.find(server => server === from && server !== self);', `
     void [servers, self];
@@ -227,6 +243,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   // waitingBytes
   'd-keeps-for-later': {
     mistake: 'keeps what it could not send until the server is back',
+    harms: 'progress',
     edits: [
       ['  private waitingBytes = 0;', `
   private waitingBytes = 0;
@@ -242,6 +259,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   },
   'd-sends-again': {
     mistake: 'sends the last message again on a new connection',
+    harms: 'data',
     edits: [
       ['  private waitingBytes = 0;', `
   private waitingBytes = 0;
@@ -261,90 +279,10 @@ export const mutants = mutantsOf(7, 'transport.ts', {
     says: /^S\d was given .*, which was not to come any more/,
   },
 
-  // send
-  'd-connection-a-message': {
-    mistake: 'opens a connection for each message',
-    edits: [
-      [`
-    if (this.connection !== undefined) {
-      if`, `
-    this.connection?.close();
-    this.triedAtMs = -Infinity;
-    this.connection = undefined;
-    if (this.connection !== undefined) {
-      if`],
-      [`
-      if (this.connection.bytesQueued <= queuedBytesMax) this.connection.write(frame);
-      return;`, '      return;'],
-    ],
-    caughtBy: ['transport-wire'],
-    says: /^S1 opened \d+ connections to S2/,
-  },
-  'd-cuts-messages': {
-    mistake: 'writes as much of a message as the queue has room for',
-    edits: [
-      ['      if (this.connection.bytesQueued <= queuedBytesMax) this.connection.write(frame);', `
-      const room = queuedBytesMax - this.connection.bytesQueued;
-      this.connection.write(frame.subarray(0, Math.max(0, room)));`],
-    ],
-    caughtBy: ['slow-reader'],
-    says: /^S2 read bytes that are no frame/,
-  },
-  'd-gives-up-the-slow': {
-    mistake: 'writes nothing more to a server that was slow once',
-    edits: [
-      ['      if (this.connection.bytesQueued <= queuedBytesMax) this.connection.write(frame);', `
-      this.isSlow ||= this.connection.bytesQueued > queuedBytesMax;
-      if (!this.isSlow) this.connection.write(frame);`],
-      ['  private waitingBytes = 0;', `
-  private waitingBytes = 0;
-  private isSlow = false;`],
-    ],
-    caughtBy: ['slow-reader'],
-    says: /^S1 sent S2 nothing more/,
-  },
-  'd-no-long-messages': {
-    mistake: 'throws away what is longer than the queue may be',
-    edits: [
-      ['      if (this.connection.bytesQueued <= queuedBytesMax) this',
-       '      if (this.connection.bytesQueued + frame.length <= queuedBytesMax) this'],
-    ],
-    caughtBy: ['long-message'],
-    says: /^S1 never sent a message longer than queuedBytesMax/,
-  },
-  'd-queues-without-end': {
-    mistake: 'writes whether the other side reads or not',
-    edits: [
-      ['      if (this.connection.bytesQueued <= queuedBytesMax) this.connection.write(frame);',
-       '      this.connection.write(frame);'],
-    ],
-    caughtBy: ['slow-reader'],
-    says: /^S1 had \d+ bytes queued for S2/,
-  },
-  'd-waits-without-end': {
-    mistake: 'lets any number of messages wait for a connection',
-    edits: [
-      ['    if (this.waiting === undefined || this.waitingBytes > queuedBytesMax) return;',
-       '    if (this.waiting === undefined) return;'],
-    ],
-    caughtBy: ['piled-up-2'],
-    says: /^S1 had \d+ bytes queued for S2/,
-  },
-  'd-drops-while-opening': {
-    mistake: 'throws away what is sent before the connection is open',
-    edits: [
-      [`
-    this.waiting.push(frame);
-    this.waitingBytes += frame.length;
-`, ''],
-    ],
-    caughtBy: ['transport-opening'],
-    says: /^S2 read no frame 2 where/,
-  },
-
   // tryToOpen
   'd-asks-while-asking': {
     mistake: 'opens another connection while one is being opened, as often as it sends',
+    harms: 'nothing',
     edits: [
       ['    if (nowMs - this.triedAtMs < reconnectMs) return;', '    void reconnectMs;'],
       ['    if (this.waiting === undefined) this.tryToOpen();', '    this.tryToOpen();'],
@@ -354,6 +292,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   },
   'd-asks-without-pause': {
     mistake: 'opens a connection for each message to a server that is down',
+    harms: 'nothing',
     edits: [['    if (nowMs - this.triedAtMs < reconnectMs) return;', '    void reconnectMs;']],
     caughtBy: ['paced-1'],
     says: /^S1 tried to reach S2 again after 5ms/,
@@ -361,6 +300,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   },
   'd-no-introduction': {
     mistake: 'sends messages without saying who speaks',
+    harms: 'progress',
     edits: [
       ['    this.waiting = [encodeFrame({...introduction})];', `
     void introduction;
@@ -372,6 +312,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   },
   'd-gives-up': {
     mistake: 'never tries again when nobody answered',
+    harms: 'progress',
     edits: [[', () => { this.waiting = undefined; });', ', () => undefined);']],
     caughtBy: ['reached-again-1', 'reached-again-2'],
     says: /^S1 never reached S2 again/,
@@ -380,6 +321,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   // opened
   'd-opens-after-close': {
     mistake: 'keeps a connection whose opening was under way when it was closed',
+    harms: 'nothing',
     edits: [
       [`
     if (this.isClosed) {
@@ -393,12 +335,14 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   },
   'd-keeps-the-dead': {
     mistake: 'goes on writing to a connection that is over',
+    harms: 'progress',
     edits: [['    connection.onClose(() => { this.connection = undefined; });\n', '']],
     caughtBy: ['reached-again-3', 'whole-servers'],
     says: /^S1 never reached S2 again|^No answer to/,
   },
   'd-pause-only-after-refusals': {
     mistake: 'rests when it was refused, and not when a connection ends at once',
+    harms: 'nothing',
     edits: [
       ['    connection.onClose(() => { this.connection = undefined; });', `
     connection.onClose(() => {
@@ -411,6 +355,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
   },
   'd-refusal-unhandled': {
     mistake: 'Does not say what is to happen when no connection can be opened.',
+    harms: 'progress',
     edits: [
       ['.then(connection => this.opened(connection), () => { this.waiting = undefined; });',
        '.then(connection => this.opened(connection));'],

@@ -4,6 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   'G-no-link-no-wait': {
     mistake: 'finishes at the first marker where no link leaves the server',
+    harms: 'data',
     edits: [['recording.open = recording.open.filter(link => link !== from);',
              'recording.open = recording.open.filter(link =>\n' +
              '    link !== from && server.linksTo.length > 0);']],
@@ -13,6 +14,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-no-links-no-part': {
     mistake: 'does nothing where a server has no links',
+    harms: 'progress',
     edits: [['  record(server, snapshot);\n  finish',
              '  if (server.linksFrom.length + server.linksTo.length === 0) return;\n' +
              '  record(server, snapshot);\n  finish']],
@@ -21,6 +23,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-no-tokens-no-record': {
     mistake: 'records again where a server had no tokens at its cut',
+    harms: 'data',
     edits: [['server.memory.recordings[snapshot] ?? record(server, snapshot)',
              '(server.memory.recordings[snapshot]?.tokens\n' +
              '    ? server.memory.recordings[snapshot]! : record(server, snapshot))']],
@@ -29,6 +32,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-links-are-empty': {
     mistake: 'never records what is under way',
+    harms: 'data',
     edits: [['    if (open.includes(from)) underWay[from]?.push(count);\n', '']],
     caughtBy: ['place-2', 'in-order', 'random-one'],
     says: /has \[\] under way from/,
@@ -36,12 +40,14 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-records-for-ever': {
     mistake: 'goes on recording a link behind its marker',
+    harms: 'data',
     edits: [['if (open.includes(from)) underWay', 'if (open.length > 0) underWay']],
     caughtBy: ['behind-the-marker', 'random-one'],
     says: /has \[.+\] under way from/,
   },
   'G-first-link-open': {
     mistake: 'does not close the link that brought the first marker',
+    harms: 'data',
     edits: [
       ['const recording = server.memory.recordings[snapshot] ?? record(server, snapshot);',
        'const known = server.memory.recordings[snapshot];\n' +
@@ -54,6 +60,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-first-marker-ends-all': {
     mistake: 'stops recording on all links when the first marker comes',
+    harms: 'data',
     edits: [['recording.open.filter(link => link !== from)', '[]']],
     caughtBy: ['place-2', 'other-links', 'random-one'],
     says: /without the marker from/,
@@ -61,6 +68,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-first-marker-empties-all': {
     mistake: 'waits for all markers, but records nothing after the first',
+    harms: 'data',
     edits: [
       ['    if (open.includes(from)) underWay',
        '    if (open.length === server.linksFrom.length) underWay'],
@@ -70,6 +78,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-new-closes-old': {
     mistake: 'lets a new snapshot end the records of older ones',
+    harms: 'data',
     edits: [['  recordings[snapshot] = recording;',
              '  for (const older of Object.values(recordings)) older.open = [];\n' +
              '  recordings[snapshot] = recording;']],
@@ -78,6 +87,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-newest-only': {
     mistake: 'records messages for the newest snapshot only',
+    harms: 'data',
     edits: [['of Object.values(server.memory.recordings)) {',
              'of Object.values(server.memory.recordings).slice(-1)) {']],
     caughtBy: ['in-both', 'later-marker', 'random-many'],
@@ -86,6 +96,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-oldest-only': {
     mistake: 'records messages for the oldest snapshot only',
+    harms: 'data',
     edits: [['of Object.values(server.memory.recordings)) {',
              'of Object.values(server.memory.recordings).slice(0, 1)) {']],
     caughtBy: ['in-both', 'later-marker', 'random-many'],
@@ -93,6 +104,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-one-at-a-time': {
     mistake: 'takes no part in a snapshot while another one is being taken',
+    harms: 'progress',
     edits: [['?? record(server, snapshot);\n',
              '?? record(server, snapshot);\n' +
              '  if (Object.keys(server.memory.recordings).length > 1) {\n' +
@@ -102,6 +114,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-tokens-at-the-end': {
     mistake: 'records its tokens when its part is complete',
+    harms: 'data',
     edits: [['  const {tokens, underWay} = recording;',
              '  const {underWay} = recording;\n  const {tokens} = server;']],
     caughtBy: ['after-the-cut', 'place-2', 'random-one'],
@@ -110,6 +123,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-counts-twice': {
     mistake: 'adds what was under way to its own tokens, too',
+    harms: 'data',
     edits: [['  server.finish(snapshot, {tokens, underWay});',
              '  const all = [tokens, ...Object.values(underWay).flat()];\n' +
              '  const sum = all.reduce((one, other) => one + other);\n' +
@@ -119,12 +133,14 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-newest-first': {
     mistake: 'records the messages of a link from the last to the first',
+    harms: 'data',
     edits: [['underWay[from]?.push(count)', 'underWay[from]?.unshift(count)']],
     caughtBy: ['in-order', 'random-one'],
     says: /has \[.+, .+\] under way from/,
   },
   'G-one-sum': {
     mistake: 'records the sum of a link in place of its messages',
+    harms: 'data',
     edits: [['underWay[from]?.push(count)',
              'underWay[from] = [(underWay[from]?.[0] ?? 0) + count]']],
     caughtBy: ['in-order', 'random-one'],
@@ -133,6 +149,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-one-neighbour': {
     mistake: 'sends the marker over one link only',
+    harms: 'progress',
     edits: [['for (const link of linksTo) server',
              'for (const link of linksTo.slice(0, 1)) server']],
     caughtBy: ['at-rest', 'in-turn'],
@@ -140,6 +157,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-marker-goes-back': {
     mistake: 'sends no marker to the server that the first one came from',
+    harms: 'progress',
     edits: [
       ['?? record(server, snapshot);', '?? record(server, snapshot, from);'],
       ['function record(server: TokenServer, snapshot: SnapshotId): Recording {',
@@ -152,6 +170,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-markers-again': {
     mistake: 'sends markers whenever one arrives',
+    harms: 'progress',
     edits: [['  recording.open = recording',
              '  for (const link of server.linksTo) server.sendMarker(link, snapshot);\n' +
              '  recording.open = recording']],
@@ -161,6 +180,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-late-markers': {
     mistake: 'sends its markers a little later',
+    harms: 'data',
     edits: [['for (const link of linksTo) server.sendMarker(link, snapshot);',
              'setTimeout(() => {\n' +
              '    for (const link of linksTo) server.sendMarker(link, snapshot);\n  }, 3);']],
@@ -169,6 +189,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-keeps-tokens-out': {
     mistake: 'gives tokens to the snapshot alone while one is being taken',
+    harms: 'data',
     edits: [['  server.tokens += count;\n',
              '  const isFree = Object.keys(server.memory.recordings).length === 0;\n' +
              '  if (isFree) server.tokens += count;\n']],
@@ -178,6 +199,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-never-again': {
     mistake: 'takes part in its first snapshot only',
+    harms: 'progress',
     edits: [
       ['  const recording = server.memory.recordings[snapshot] ??',
        '  if (server.memory.isOver === true) return;\n' +
@@ -192,12 +214,14 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-counts-messages': {
     mistake: 'counts a message as one token',
+    harms: 'data',
     edits: [['underWay[from]?.push(count)', 'underWay[from]?.push(1)']],
     caughtBy: ['place-2', 'in-order', 'random-one'],
     says: /has \[1.*\] under way/,
   },
   'G-a-set': {
     mistake: 'remembers open links in a Set',
+    harms: 'progress',
     edits: [
       ['  open: readonly ServerId[];', '  open: readonly ServerId[];\n  readonly all?: object;'],
       ['    tokens, open: linksFrom,', '    tokens, open: linksFrom, all: new Set(linksFrom),'],
@@ -207,6 +231,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-against-the-links': {
     mistake: 'sends markers to the servers that have a link to it',
+    harms: 'progress',
     edits: [['for (const link of linksTo) server', 'for (const link of linksFrom) server']],
     caughtBy: ['ten-at-once', 'random-one'],
     says: /sent a marker to "S\d+": this server has links to S/,
@@ -214,12 +239,14 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-hands-over-a-list': {
     mistake: 'hands over a list of messages in place of one for each link',
+    harms: 'progress',
     edits: [['{tokens, underWay});', '{tokens, underWay: Object.values(underWay) as never});']],
     caughtBy: ['at-rest', 'place-1'],
     says: /underWay is an object with a list for each link/,
   },
   'G-waits-for-no-link': {
     mistake: 'waits for a marker where no link leads to it',
+    harms: 'progress',
     edits: [['  record(server, snapshot);\n  finishIfComplete(server, snapshot);\n',
              '  record(server, snapshot);\n']],
     caughtBy: ['no-link-to-it'],
@@ -228,6 +255,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-left-over': {
     mistake: 'begins a record with what the snapshot before had',
+    harms: 'data',
     edits: [
       ['  readonly recordings: Record<SnapshotId, Recording>;',
        '  readonly recordings: Record<SnapshotId, Recording>;\n' +
@@ -243,6 +271,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-one-record': {
     mistake: 'has one record of messages for all snapshots',
+    harms: 'data',
     edits: [['underWay: Object.fromEntries',
              'underWay: Object.values(recordings)[0]?.underWay ?? Object.fromEntries']],
     caughtBy: ['in-both', 'random-many'],
@@ -251,6 +280,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-miscounts-the-sixth': {
     mistake: 'adds a token to the sixth snapshot',
+    harms: 'data',
     edits: [['{tokens, underWay});',
              '{tokens: snapshot === \'F\' ? tokens + 1 : tokens, underWay});']],
     caughtBy: ['ten-at-once'],
@@ -259,6 +289,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-turns-the-links': {
     mistake: 'changes the list of its links',
+    harms: 'progress',
     edits: [['  recordings[snapshot] = recording;',
              '  (linksFrom as ServerId[]).reverse();\n  recordings[snapshot] = recording;']],
     caughtBy: ['at-rest', 'place-1'],
@@ -267,6 +298,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
   },
   'G-async': {
     mistake: 'returns a promise, and does the rest later',
+    harms: 'progress',
     edits: [['export function receiveMarker(server: TokenServer, from: ServerId, ' +
              'snapshot: SnapshotId): void {',
              'export async function receiveMarker(\n' +

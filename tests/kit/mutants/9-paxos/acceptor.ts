@@ -6,6 +6,7 @@ const SAVE = '  disk.append({promised: ballot, accepted: state.accepted});\n  di
 export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   'P-promises-anything': {
     mistake: 'takes part in every ballot, however early',
+    harms: 'data',
     edits: [['  const {state} = server;\n' +
              '  if (ballot < state.promised) return {type: \'Refused\', ballot, promised: ' +
              'state.promised};\n  promise(server, ballot);',
@@ -15,6 +16,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-accepts-anything': {
     mistake: 'accepts in an earlier ballot than it has promised',
+    harms: 'data',
     edits: [['  const {state} = server;\n' +
              '  if (ballot < state.promised) return {type: \'Refused\', ballot, promised: ' +
              'state.promised};\n  if (state.accepted?.ballot',
@@ -25,6 +27,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-accepts-only-the-promised': {
     mistake: 'accepts only in the very ballot that it has promised itself to',
+    harms: 'nothing',
     edits: [['promised: state.promised};\n  if (state.accepted?.ballot',
              'promised: state.promised};\n' +
              '  if (ballot > state.promised) {\n' +
@@ -35,6 +38,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-accept-is-no-promise': {
     mistake: 'lets an earlier proposal replace a later one, because to accept is no promise to it',
+    harms: 'data',
     edits: [['    promise(server, ballot);\n  }',
              '    promise(server, state.promised);\n  }']],
     caughtBy: ['prepare-6', 'prepare-7', 'accept-6'],
@@ -42,6 +46,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-keeps-the-later-value': {
     mistake: 'says that it accepts an earlier proposal, and keeps the later one',
+    harms: 'data',
     edits: [['  if (ballot < state.promised) return {type: \'Refused\', ballot, promised: ' +
              'state.promised};\n  if (state.accepted?.ballot !== ballot) {',
              '  if (ballot > (state.accepted?.ballot ?? 0)) {']],
@@ -50,6 +55,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-refuses-its-own-ballot': {
     mistake: 'refuses the value of the very ballot that it has promised itself to',
+    harms: 'progress',
     edits: [['promised: state.promised};\n  if (state.accepted?.ballot',
              'promised: state.promised};\n' +
              '  if (ballot === state.promised) {\n' +
@@ -60,6 +66,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-refuses-later-ballots': {
     mistake: 'takes part in earlier ballots only, because it compares the wrong way round',
+    harms: 'progress',
     edits: [['  const {state} = server;\n' +
              '  if (ballot < state.promised) return {type: \'Refused\', ballot, promised: ' +
              'state.promised};\n  promise(server, ballot);',
@@ -72,6 +79,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-saves-no-promise-with-a-value': {
     mistake: 'writes down what it accepts without the promise that comes with it',
+    harms: 'data',
     edits: [['    promise(server, ballot);\n  }',
              '    state.promised = ballot;\n' +
              '    server.disk.append({accepted: state.accepted});\n    server.disk.sync();\n  }'],
@@ -82,12 +90,14 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-keeps-the-first-value': {
     mistake: 'keeps the first value that it has accepted',
+    harms: 'data',
     edits: [['if (state.accepted?.ballot !== ballot) {', 'if (state.accepted === null) {']],
     caughtBy: ['prepare-5'],
     says: /says that it has accepted "milk" in ballot 2 — it has accepted "water" in ballot 3/,
   },
   'P-tells-nothing': {
     mistake: 'promises without telling what it has accepted',
+    harms: 'data',
     edits: [['return {type: \'Promised\', ballot, accepted: state.accepted};',
              'return {type: \'Promised\', ballot, accepted: null};']],
     caughtBy: ['prepare-4', 'half-accepted', 'remembers-value'],
@@ -96,6 +106,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-writes-nothing': {
     mistake: 'has nothing on its disk',
+    harms: 'data',
     edits: [[SAVE, '  void disk;']],
     caughtBy: ['remembers-promise', 'remembers-value', 'new-number'],
     says: /it had promised|says that it has accepted nothing|a second time/,
@@ -103,12 +114,14 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-never-syncs': {
     mistake: 'appends, and does not sync',
+    harms: 'data',
     edits: [['  disk.sync();', '']],
     caughtBy: ['remembers-promise', 'any-crash'],
     says: /it had promised|says that it has accepted nothing/,
   },
   'P-saves-values-only': {
     mistake: 'writes down what it accepts, and not what it promises',
+    harms: 'data',
     edits: [['  promise(server, ballot);\n  return {type: \'Promised\'',
              '  state.promised = ballot;\n  return {type: \'Promised\'']],
     caughtBy: ['remembers-promise', 'new-number'],
@@ -116,12 +129,14 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-saves-promises-only': {
     mistake: 'writes down what it promises, and not what it accepts',
+    harms: 'data',
     edits: [[SAVE, '  disk.append({promised: ballot});\n  disk.sync();']],
     caughtBy: ['remembers-value'],
     says: /says that it has accepted nothing — it has accepted "tea" in ballot 1/,
   },
   'P-last-record-holds-half': {
     mistake: 'writes promises without the accepted value, and restores the last record alone',
+    harms: 'data',
     edits: [['  promise(server, ballot);\n  return {type: \'Promised\'',
              '  state.promised = ballot;\n  server.disk.append({promised: ballot});\n' +
              '  server.disk.sync();\n  return {type: \'Promised\'']],
@@ -130,6 +145,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-restores-the-first-record': {
     mistake: 'restores what it wrote first',
+    harms: 'data',
     edits: [['records.at(-1)', 'records[0]']],
     caughtBy: ['remembers-promise', 'remembers-value'],
     says: /it had promised|says that it has accepted nothing/,

@@ -6,6 +6,7 @@ const LATEST = 'promises.reduce((a, b) => (a?.ballot ?? 0) < (b?.ballot ?? 0) ? 
 export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   'P-own-value-first': {
     mistake: 'asks for its own value, whatever the acceptors have accepted',
+    harms: 'data',
     edits: [['latest?.value ?? state.wanted', 'state.wanted ?? latest?.value ?? null']],
     caughtBy: ['value-2', 'chosen-unknown', 'late-learner'],
     says: /asks for "\w+" in ballot \d+ — it has to ask for/,
@@ -13,6 +14,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-empty-is-nothing': {
     mistake: 'takes an empty text for no value, and overrules it',
+    harms: 'data',
     edits: [['latest?.value ?? state.wanted', 'latest?.value || state.wanted']],
     caughtBy: ['value-8', 'empty-value'],
     says: /asks for "\w+" in ballot \d+ — it has to ask for "", which S\d has accepted in ballot/,
@@ -20,6 +22,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-empty-is-never-chosen': {
     mistake: 'takes a ballot for an empty text for one that has no value yet',
+    harms: 'data',
     edits: [['ballot !== state.ballot || state.value === null || state.learned',
              'ballot !== state.ballot || !state.value || state.learned']],
     caughtBy: ['empty-value'],
@@ -27,6 +30,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-gives-up-for-good': {
     mistake: 'forgets at a refusal what it wants',
+    harms: 'progress',
     edits: [['  server.state.refusedFor = Math.max(',
              '  server.state.wanted = null;\n  server.state.refusedFor = Math.max(']],
     caughtBy: ['one-refusal'],
@@ -35,6 +39,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-refusal-forgets-promises': {
     mistake: 'forgets at a refusal what the promises for this ballot told of',
+    harms: 'data',
     edits: [['  server.state.refusedFor = Math.max(',
              '  server.state.promises = {};\n  server.state.refusedFor = Math.max(']],
     caughtBy: ['random-five'],
@@ -43,18 +48,21 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-first-value': {
     mistake: 'takes the first value that it is told of',
+    harms: 'data',
     edits: [[LATEST, 'promises.find(one => one !== null)']],
     caughtBy: ['value-3'],
     says: /it has to ask for "water", which S3 has accepted in ballot 3/,
   },
   'P-last-value': {
     mistake: 'takes the last value that it is told of',
+    harms: 'data',
     edits: [[LATEST, 'promises.findLast(one => one !== null)']],
     caughtBy: ['value-4'],
     says: /it has to ask for "water", which S2 has accepted in ballot 3/,
   },
   'P-compares-as-text': {
     mistake: 'compares ballots as text',
+    harms: 'data',
     edits: [[LATEST, 'promises.reduce((a, b) =>\n' +
                      '    String(a?.ballot ?? 0) < String(b?.ballot ?? 0) ? b : a)']],
     caughtBy: ['value-5'],
@@ -62,6 +70,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-most-frequent': {
     mistake: 'takes the value that most have accepted',
+    harms: 'data',
     edits: [[LATEST, 'promises.filter(one => one !== null).sort((a, b) =>\n' +
                      '    promises.filter(one => one?.value === b.value).length -\n' +
                      '    promises.filter(one => one?.value === a.value).length)[0]']],
@@ -70,12 +79,14 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-half-is-enough': {
     mistake: 'takes half of the servers for a majority',
+    harms: 'data',
     edits: [['count > servers.length / 2', 'count >= Math.floor(servers.length / 2)']],
     caughtBy: ['majority-of-promises', 'value-1'],
     says: /needs the promises of more than half of 5 servers/,
   },
   'P-counts-messages': {
     mistake: 'counts messages and not servers',
+    harms: 'data',
     edits: [['  state.accepts[from] = true;',
              '  state.accepts[`${from} ${Object.keys(state.accepts).length}`] = true;']],
     caughtBy: ['majority-of-accepts'],
@@ -83,6 +94,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-counts-old-promises': {
     mistake: 'counts promises for earlier ballots',
+    harms: 'data',
     edits: [['if (ballot !== state.ballot || state.value !== null) return',
              'if (state.value !== null) return'],
             ['{type: \'Accept\', ballot, value: state.value}',
@@ -92,6 +104,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-keeps-old-promises': {
     mistake: 'keeps the promises of its last ballot',
+    harms: 'data',
     edits: [['{ballot, promises: {}, value: null, accepts: {}}',
              '{ballot, value: null, accepts: {}}']],
     caughtBy: ['old-promises'],
@@ -99,6 +112,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-counts-old-accepts': {
     mistake: 'counts acceptances of earlier ballots',
+    harms: 'data',
     edits: [['if (ballot !== state.ballot || state.value === null || state.learned',
              'void ballot;\n  if (state.value === null || state.learned']],
     caughtBy: ['old-accepts'],
@@ -106,6 +120,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-keeps-old-accepts': {
     mistake: 'keeps the acceptances of its last ballot',
+    harms: 'data',
     edits: [['{ballot, promises: {}, value: null, accepts: {}}',
              '{ballot, promises: {}, value: null}']],
     caughtBy: ['old-accepts'],
@@ -113,6 +128,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-keeps-the-old-value': {
     mistake: 'starts a ballot with the value of its last one',
+    harms: 'data',
     edits: [['{ballot, promises: {}, value: null, accepts: {}}',
              '{ballot, promises: {}, accepts: {}}']],
     caughtBy: ['old-accepts', 'duel'],
@@ -120,6 +136,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-learns-nothing': {
     mistake: 'does not remember what it is told is chosen',
+    harms: 'progress',
     edits: [['  server.state.learned = value;', '  void server; void value;']],
     caughtBy: ['one-proposer', 'late-ballot'],
     says: /No value learned by S1, S2, S3|in 4 ballots — S1 was told to learn "tea", and did not/,
@@ -127,6 +144,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-forgets-the-value-of-its-ballot': {
     mistake: 'goes on with its ballot after a crash, and has forgotten which value that has',
+    harms: 'data',
     edits: [['  disk.append({promised: ballot, accepted: state.accepted});',
              '  const {accepted, wanted} = state;\n' +
              '  disk.append({promised: ballot, accepted, wanted, ballot: state.ballot});']],
@@ -135,6 +153,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-changes-its-mind': {
     mistake: 'asks for another value in the same ballot when a later promise tells of one',
+    harms: 'data',
     edits: [['if (ballot !== state.ballot || state.value !== null) return',
              'if (ballot !== state.ballot) return']],
     caughtBy: ['majority-of-promises'],
@@ -142,6 +161,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-learns-too-early': {
     mistake: 'says that its value is chosen as soon as one other server has accepted it',
+    harms: 'data',
     edits: [['  if (!isMajority(Object.keys(state.accepts).length, servers)) return undefined;\n' +
              '  return {type: \'Learn\'',
              '  if (Object.keys(state.accepts).length < 2) return undefined;\n' +
@@ -151,6 +171,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-numbers-of-all': {
     mistake: 'numbers its ballots 1, 2, 3, as all others do',
+    harms: 'data',
     edits: [['let ballot = servers.indexOf(id) + 1;', 'let ballot = 1;\n  void id;'],
             ['ballot += servers.length', 'ballot++']],
     caughtBy: ['race', 'late-ballot'],
@@ -158,6 +179,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-number-from-memory': {
     mistake: 'remembers only its own ballots, and so starts from 1 again after a crash',
+    harms: 'data',
     edits: [['Math.max(state.ballot, state.promised, state.refusedFor)', 'state.ballot']],
     caughtBy: ['new-number'],
     says: /started ballot 1 a second time/,
@@ -165,6 +187,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-deaf-to-refusals': {
     mistake: 'does not learn from refusals which ballots there are',
+    harms: 'nothing',
     edits: [['Math.max(state.ballot, state.promised, state.refusedFor)',
              'Math.max(state.ballot, state.promised)']],
     caughtBy: ['after-refusal'],
@@ -172,18 +195,21 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-last-refusal-counts': {
     mistake: 'remembers the last refusal, and not the latest ballot of all',
+    harms: 'nothing',
     edits: [['Math.max(server.state.refusedFor, promised)', 'promised']],
     caughtBy: ['after-refusal'],
     says: /S2 has refused it, because it has promised ballot 30/,
   },
   'P-asks-nobody': {
     mistake: 'keeps its ballot to itself',
+    harms: 'progress',
     edits: [['  return {type: \'Prepare\', ballot};', '  void ballot;']],
     caughtBy: ['one-proposer'],
     says: /startBallot .*returned undefined: it returns Prepare/,
   },
   'P-state-is-a-set': {
     mistake: 'keeps who has accepted in a set',
+    harms: 'progress',
     edits: [['Object.assign(state, {ballot, promises: {}, value: null, accepts: {}});',
              'Object.assign(state, {ballot, promises: {}, value: null, accepts: new Set()});']],
     caughtBy: ['one-proposer'],
@@ -191,12 +217,14 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-no-number': {
     mistake: 'gives a ballot a time that is no number',
+    harms: 'progress',
     edits: [['50 * 2 ** attempt', '50 * 2 ** Number(undefined) * attempt']],
     caughtBy: ['lost-message'],
     says: /retryAfterMs .*returned NaN: it returns between 1 and 60,000 ms/,
   },
   'P-time-without-end': {
     mistake: 'gives each ballot twice the time of the last, for ever',
+    harms: 'progress',
     edits: [['Math.min(60_000, 50 * 2 ** attempt)', '50 * 2 ** attempt']],
     caughtBy: ['alone-for-an-hour'],
     says: /retryAfterMs .*returned \d+.*: it returns between 1 and 60,000 ms/,
@@ -204,12 +232,14 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-always-the-same-time': {
     mistake: 'gives each ballot the same time',
+    harms: 'progress',
     edits: [['50 * 2 ** attempt', '200 + 0 * attempt']],
     caughtBy: ['duel-ends'],
     says: /No value learned by S1, S2, S3 within 60000ms/,
   },
   'P-waits-long': {
     mistake: 'gives the first ballot ten seconds',
+    harms: 'progress',
     edits: [['50 * 2 ** attempt', '10_000 * 2 ** attempt']],
     caughtBy: ['lost-message'],
     says: /No value learned by S1, S2, S3 within 1000ms/,
