@@ -6,6 +6,7 @@
  * As in Node.js, a timeout takes 1 ms at least; only setImmediate is due at the instant it is set.
  * Read next: timer-list.ts; environment.ts, which hands the functions to the program.
  */
+import {TimerChains} from './timer-chains';
 import {TimerList} from './timer-list';
 import type {Callback, Timer} from './timer-list';
 
@@ -54,6 +55,7 @@ class BoxTimer {
 
 export class BoxClock {
   nowMs = 0;
+  readonly chains = new TimerChains();
   private readonly pending = new TimerList();
   private readonly timers = new WeakMap<object, Timer>();
   /** Timers whose number the program asked for. */
@@ -79,8 +81,10 @@ export class BoxClock {
 
   /** Fires the first timer that is due, if one is. */
   fireOne(): void {
-    const next = this.nextAtMs;
-    if (next !== null && next <= this.nowMs) this.pending.fire();
+    const {first} = this.pending;
+    if (first === undefined || first.atMs > this.nowMs) return;
+    this.chains.noteRing(first);
+    this.pending.fire();
   }
 
   setTimeout(callback: Callback, delayMs: number, ...values: unknown[]): object {
@@ -117,8 +121,10 @@ export class BoxClock {
 
   private handle(timer: Timer, delayMs: number): object {
     const number = ++this.setSoFar;
+    this.chains.noteSet(timer);
     const refresh = (): void => {
       this.noticeChain(delayMs);
+      this.chains.noteSet(timer);
       this.pending.refresh(timer, this.nowMs);
     };
     const handle: BoxTimer = new BoxTimer(refresh, () => {

@@ -17,7 +17,9 @@ import {cleanStacks, faultAt, faultOf} from './faults';
 import type {Guest, GuestContext, Program} from './guest';
 import {NotJson, toWire} from './json';
 import type {Json} from './json';
+import type {GuardedBox} from './loop-guard';
 import type {ModuleLoader} from './module-loader';
+import {CHAINS_MOST} from './timer-chains';
 
 /**
  * Effects of one input; more is a flood, and the box is stopped. Answers to calls do not count:
@@ -51,7 +53,8 @@ export interface BoxRunnerOptions {
 
 const readText = (text: WireText): Json => JSON.parse(text) as Json;
 
-export class BoxRunner {
+export class BoxRunner implements GuardedBox {
+  stretch = 0;
   private readonly clock = new BoxClock();
   private guest: Guest | undefined;
   private effects: Effect[] = [];
@@ -89,6 +92,7 @@ export class BoxRunner {
     // Mocha lifts the limit, and a program may change it; both would show in what is printed.
     Error.stackTraceLimit = STACK_FRAMES;
     this.settled = 0;
+    this.stretch++;
     this.clock.begin(input.nowMs, input.kind === 'timer');
     try {
       this.give(input);
@@ -119,6 +123,7 @@ export class BoxRunner {
   /** The effects of the input that was begun, once its microtasks are drained. */
   finish(): readonly Effect[] {
     const {effects} = this;
+    this.stopIfTimersMultiply();
     const atMs = this.dead ? null : this.nextAtMs();
     if (atMs !== this.armedAtMs) {
       this.armedAtMs = atMs;
@@ -128,6 +133,17 @@ export class BoxRunner {
     this.effectCount = 0;
     return effects;
   }
+
+  private stopIfTimersMultiply(): void {
+    if (this.spec.isRealTime === true) return;
+    const stack = this.clock.chains.endInput(this.hasSent);
+    if (stack === undefined) return;
+    const text = `has more than ${CHAINS_MOST} timers running that each send something and set ` +
+      'the next one';
+    this.stop(faultAt('timers', text, stack, this.spec));
+  }
+
+  private readonly hasSent = (): boolean => this.effects.some(({kind}) => kind === 'send');
 
   /** When the box wants its next input: at the first deadline, or now. */
   private nextAtMs(): number | null {
@@ -143,11 +159,17 @@ export class BoxRunner {
   /** Stops the box because an input did not end; see watchdog.ts for what `stack` holds. */
   failStuck(stack: string, text: string): void {
     const [loop = '', last = ''] = stack.split('\n\n');
-    const fault = faultAt('loop', text, loop, this.spec);
-    this.stop(fault.file === null ? faultAt('loop', text, last, this.spec) : fault);
+    const atLoop = faultAt('loop', text, loop, this.spec);
+    const fault = atLoop.file === null ? faultAt('loop', text, last, this.spec) : atLoop;
+    this.stop(fault);
+    this.loader.guardLoop(this.spec, fault);
   }
 
-  private stop(fault: Fault): void {
+  get isStopped(): boolean {
+    return this.dead;
+  }
+
+  stop(fault: Fault): void {
     if (this.dead) return;
     this.dead = true;
     this.effects.push(fault);
@@ -180,7 +202,7 @@ export class BoxRunner {
       log: (line: string) => this.log(line),
     };
     this.environment = environmentOf(owner, this.spec.provides);
-    const program = this.loader.load(this.spec, this.environment, this.clock) as Program;
+    const program = this.loader.load(this.spec, this.environment, this.clock, this) as Program;
     this.guest = program.boot(this.contextOf(input));
   }
 
@@ -250,14 +272,18 @@ export class BoxRunner {
         log: log === undefined ? null : toWire(log, 'log'),
       }),
       log: line => this.log(line),
-      progress: this.options.progress,
+      progress: () => {
+        this.stretch++;
+        this.options.progress();
+      },
       loadAgain: module => this.loadAgain(module),
     };
   }
 
   private loadAgain(module: string): object {
     const {spec, environment, clock} = this;
-    return this.loader.load({...spec, program: spec.modules[module]!.file}, environment, clock);
+    const program = spec.modules[module]!.file;
+    return this.loader.load({...spec, program}, environment, clock, this);
   }
 
   private bytesOf(records: readonly WireText[]): number {

@@ -80,6 +80,8 @@ export type FaultKind =
   | 'loop'
   /** Timers of no delay that set each other for ever. */
   | 'storm'
+  /** Timers that send and set further timers, more and more of them. */
+  | 'timers'
   /** More effects in answer to one input than any honest answer has. */
   | 'flood'
   /** `todo()`. */
@@ -101,6 +103,8 @@ export interface Fault {
   readonly stack: readonly string[];
   /** For 'not written': which function of which lab. */
   readonly todo?: {readonly lab: number; readonly functionName: string};
+  /** For 'loop': whether it was stopped early, since it was endless before. */
+  readonly isKnownLoop?: boolean;
   /** For 'contract': whether a value is no plain JSON. */
   readonly isOfJson?: boolean;
   /** For 'import' and 'missing': what was imported, '#solution/log'. */

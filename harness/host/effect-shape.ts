@@ -8,8 +8,8 @@
 import type {Effect, Fault, FaultKind} from './box';
 
 const FAULTS: ReadonlySet<string> = new Set<FaultKind>([
-  'throw', 'rejection', 'import', 'chance', 'contract', 'loop', 'storm', 'flood', 'not written',
-  'syntax', 'missing',
+  'throw', 'rejection', 'import', 'chance', 'contract', 'loop', 'storm', 'timers', 'flood',
+  'not written', 'syntax', 'missing',
 ]);
 const TEXT_LIMIT = 16 * 1024 * 1024;
 /** A printed line, and what is told of a fault; a box cuts them long before. */
@@ -123,6 +123,7 @@ function checkFault(fields: Fields): Fault {
     ...(todo === undefined ? {} : {todo: {
       lab: count(todo, 'lab'), functionName: text(todo, 'functionName', FAULT_LIMIT),
     }}),
+    ...(fields['isKnownLoop'] === true ? {isKnownLoop: true} : {}),
     ...(fields['isOfJson'] === true ? {isOfJson: true} : {}),
     ...(fields['module'] === undefined ? {} : {module: text(fields, 'module', FAULT_LIMIT)}),
   };

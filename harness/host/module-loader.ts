@@ -11,11 +11,13 @@ import fs from 'node:fs';
 import Module from 'node:module';
 import path from 'node:path';
 import vm from 'node:vm';
-import type {BoxSpec, ModuleSource} from './box';
+import type {BoxSpec, Fault, ModuleSource} from './box';
 import {builtin} from './box-builtins';
 import type {BoxClock} from './box-clock';
 import {packageFor} from './box-packages';
 import {PARAMETERS} from './environment';
+import {LoopGuard, TURN} from './loop-guard';
+import type {GuardedBox} from './loop-guard';
 import {MARKS} from './reach';
 import type {Reach} from './reach';
 import {runInRealm} from './realm';
@@ -85,20 +87,30 @@ interface Table {
   readonly files: string;
 }
 
+/** A file in which an endless loop was found. */
+interface GuardedFile {
+  readonly line: number;
+  readonly guard: LoopGuard;
+  readonly factory: Factory;
+}
+
 export class ModuleLoader {
   private readonly factories = new Map<string, Factory>();
   /** By the files of a table, the programs that were compiled with them. */
   private readonly prepared = new Map<string, Set<string>>();
   private readonly shared = new Map<string, {exports: object}>();
+  /** By the files of a table, so that a loop counts only for one lab of one subject. */
+  private readonly guarded = new Map<string, Map<string, GuardedFile>>();
   private readonly tables = new WeakMap<BoxSpec['modules'], Table>();
 
   /** @param reach notes what runs of students' files. */
   constructor(private readonly reach?: Reach) {}
 
   /** Evaluates a box's program and all it imports, and returns the program's exports. */
-  load(spec: BoxSpec, environment: readonly unknown[], clock: BoxClock): object {
+  load(spec: BoxSpec, environment: readonly unknown[], clock: BoxClock, box?: GuardedBox): object {
     const loaded = new Map<string, {exports: object}>();
-    const {sources} = this.tableOf(spec);
+    const {sources, files} = this.tableOf(spec);
+    const guardedFiles = box === undefined ? undefined : this.guarded.get(files);
 
     const evaluate = (file: string): object => {
       const known = loaded.get(file) ?? this.shared.get(file);
@@ -106,9 +118,10 @@ export class ModuleLoader {
       const module = {exports: {}};
       loaded.set(file, module);
       const source = sources.get(file);
-      const instantiate = this.factoryOf(file, source)(
+      const guarded = guardedFiles?.get(file);
+      const instantiate = (guarded?.factory ?? this.factoryOf(file, source))(
         ...source?.isStateMachine === true ? environmentWithoutChance(environment) : environment,
-        this.reach?.marks);
+        this.reach?.marks, box && guarded?.guard.counterFor(box));
       const importFrom = (name: string): unknown => {
         const target = resolve(name, file, source, spec);
         if (typeof target === 'string') return evaluate(target);
@@ -146,6 +159,21 @@ export class ModuleLoader {
     for (const file of sources.keys()) visit(file);
   }
 
+  /** Boxes with the same files that boot from now on count the turns of this loop. */
+  guardLoop(spec: BoxSpec, found: Fault): void {
+    const {sources, files} = this.tableOf(spec);
+    const source = [...sources.values()].find(({shownAs}) => shownAs === found.file);
+    // A file that notes what runs has its statements numbered once.
+    if (source === undefined || found.line === null || this.reach !== undefined) return;
+    const guardedFiles = this.guarded.get(files) ?? new Map<string, GuardedFile>();
+    this.guarded.set(files, guardedFiles);
+    const known = guardedFiles.get(source.file);
+    if (known?.line === found.line) return known.guard.noteSlowTurns();
+    const guard = new LoopGuard(found);
+    const factory = compileFactory(source.file, guard.insertInto(codeOf(source.file)));
+    guardedFiles.set(source.file, {line: found.line, guard, factory});
+  }
+
   private tableOf({modules}: BoxSpec): Table {
     let table = this.tables.get(modules);
     if (table === undefined) {
@@ -179,11 +207,15 @@ function makeFactory(
 ): Factory {
   const isStudents = source !== undefined && !file.startsWith(kitFolder + path.sep);
   if (isStudents) refuseForbidden(file, source);
-  const head = `(function(${PARAMETERS.join(',')},${MARKS}){` +
-    'return function(exports,require,module,__filename,__dirname){"use strict";';
   const code = codeOf(file);
   const watched = isStudents && reach !== undefined ? reach.watch(source.shownAs, code) : code;
-  const script = new vm.Script(`${head}${watched}\n}})`, {
+  return compileFactory(file, watched);
+}
+
+function compileFactory(file: string, code: string): Factory {
+  const head = `(function(${PARAMETERS.join(',')},${MARKS},${TURN}){` +
+    'return function(exports,require,module,__filename,__dirname){"use strict";';
+  const script = new vm.Script(`${head}${code}\n}})`, {
     filename: file, columnOffset: -head.length,
   });
   return runInRealm(script) as Factory;

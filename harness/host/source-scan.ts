@@ -105,10 +105,16 @@ function wordsOfV8(code: string): string | undefined {
 
 /** Where a place in the compiled code stands in the .ts file. */
 function lineInSource(code: string, place: Position | undefined): number | null {
+  return place === undefined ? null : sourceLines(code)(place);
+}
+
+/** Finds the lines of the .ts file for places in the compiled code; null without a source map. */
+export function sourceLines(code: string): (place: Position) => number | null {
   const map = inlineMapOf(code);
-  if (place === undefined || map === undefined) return null;
-  const entry = map.findEntry(place.line - 1, place.column);
-  return 'originalLine' in entry ? entry.originalLine + 1 : null;
+  return ({line, column}) => {
+    const entry = map?.findEntry(line - 1, column) ?? {};
+    return 'originalLine' in entry ? Number(entry.originalLine) + 1 : null;
+  };
 }
 
 function inlineMapOf(code: string): SourceMap | undefined {

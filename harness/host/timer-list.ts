@@ -18,6 +18,10 @@ export interface Timer {
   atMs: number;
   /** Tells apart those that are due at the same ms; the lower fires first. */
   order: number;
+  /** Rings of chains before it was set; see timer-chains.ts. */
+  linksBefore: number;
+  /** Holds the stack at which it was set, if that was kept. */
+  origin: Error | undefined;
 }
 
 export class TimerList {
@@ -29,6 +33,11 @@ export class TimerList {
     return this.pending[0]?.atMs ?? null;
   }
 
+  /** The timer that fires next. */
+  get first(): Timer | undefined {
+    return this.pending[0];
+  }
+
   set(
     callback: Callback, values: unknown[],
     {nowMs, delayMs, isRepeated = false}: {
@@ -36,8 +45,10 @@ export class TimerList {
     },
   ): Timer {
     refuseNoFunction(callback);
-    const timer: Timer =
-      {callback, values, delayMs: wholeOf(delayMs), isRepeated, atMs: 0, order: 0};
+    const timer: Timer = {
+      callback, values, delayMs: wholeOf(delayMs), isRepeated, atMs: 0, order: 0, linksBefore: 0,
+      origin: undefined,
+    };
     this.put(timer, nowMs + timer.delayMs);
     return timer;
   }

@@ -17,7 +17,7 @@ import {paintFor, tidy} from './look';
 import {notWrittenLines} from './not-written';
 import type {PlainTest} from './plain-test';
 import type {NotRun, ReportEnd} from './report-ending';
-import {endingLines, failuresInFull, inShortLines} from './report-ending';
+import {endingLines, failuresInFull, failureTexts, inShortLines} from './report-ending';
 import {partLines, passedLabLine} from './run-summary';
 import type {SummaryLine} from './run-summary';
 
@@ -35,6 +35,8 @@ export interface LabReportOptions extends Look {
   readonly labNames?: ReadonlyMap<number, string>;
   /** Where the picture of a failure was written, if it was. */
   readonly tracePathOf?: (result: ScenarioResult) => string | null;
+  /** Adds what takes further runs to a failure that will be told in full, and writes its trace. */
+  readonly complete?: (result: ScenarioResult) => Promise<ScenarioResult>;
 }
 
 /** A failure that was told, and the same in few steps. */
@@ -143,7 +145,7 @@ export class LabReport {
   ): Promise<void> {
     this.finishTests();
     this.areFailuresTold = true;
-    this.print(...failuresInFull(this.failures, this.options, fixFirst));
+    this.print(...failuresInFull(await this.completedFailures(fixFirst), this.options, fixFirst));
     const short = await inShort?.(this.options);
     const told = this.failures.find(({result}) => result !== undefined && result === short?.result);
     if (short === undefined || told === undefined) return;
@@ -156,6 +158,16 @@ export class LabReport {
     const {options, results, plainTests, failures} = this;
     if (!this.areFailuresTold) this.print(...failuresInFull(failures, options, end.fixFirst));
     this.print(...endingLines({results, plainTests, notRun: this.left, end, options}));
+  }
+
+  private async completedFailures(fixFirst?: FixFirst): Promise<readonly NumberedFailure[]> {
+    const {failures, options: {complete}} = this;
+    if (complete === undefined || failures.length === 0) return failures;
+    const completed = [...failures];
+    for (const {number, result} of failureTexts().failuresToTell(failures, fixFirst)) {
+      if (result !== undefined) completed[number - 1] = {number, result: await complete(result)};
+    }
+    return completed;
   }
 
   private finishTests(): void {

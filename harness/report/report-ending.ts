@@ -54,7 +54,7 @@ interface Ending {
 }
 
 /** Loads the text of failures: a run without any need not wait for it. */
-function failureTexts(): typeof import('./told-failures') {
+export function failureTexts(): typeof import('./told-failures') {
   return require('./told-failures') as typeof import('./told-failures');
 }
 

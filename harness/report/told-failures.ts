@@ -26,21 +26,41 @@ const BESIDE_STORY_LINES = 24;
 
 type Group = readonly [NumberedFailure, ...NumberedFailure[]];
 
+/** The failures that are told in full, in their order. */
+export function failuresToTell(
+  failures: readonly NumberedFailure[], fixFirst?: FixFirst,
+): readonly NumberedFailure[] {
+  return groupsByRoom(failures, fixFirst).inFull.map(([told]) => told);
+}
+
+function groupsByRoom(
+  failures: readonly NumberedFailure[], fixFirst: FixFirst | undefined,
+): {readonly inFull: readonly Group[]; readonly inLines: readonly Group[]} {
+  const isThrough = (failure: NumberedFailure): boolean => ranSuspect(failure, fixFirst);
+  const [first, ...others] = failures.filter(isThrough);
+  const cause: readonly Group[] = first === undefined ? [] : [[first, ...others]];
+  const groups = [...cause, ...groupFailures(failures.filter(one => !isThrough(one)))];
+  const plain = groups.filter(([{result}]) => result === undefined);
+  const scenarios = groups.filter(([{result}]) => result !== undefined);
+  return {
+    inFull: [...plain, ...scenarios.slice(0, IN_FULL)].sort(([a], [b]) => a.number - b.number),
+    inLines: scenarios.slice(IN_FULL),
+  };
+}
+
+function ranSuspect({result}: NumberedFailure, fixFirst: FixFirst | undefined): boolean {
+  return fixFirst?.kind === 'function' &&
+    fixFirst.through.some(({lab, name}) => result?.lab === lab && result.name === name);
+}
+
 /** The blocks of text, with an empty line to come between them. */
 export function toldFailures(
   failures: readonly NumberedFailure[], options: LabReportOptions, fixFirst?: FixFirst,
 ): readonly (readonly string[])[] {
-  const through = fixFirst?.kind === 'function' ? fixFirst.through : [];
-  const isThrough = ({result}: NumberedFailure): boolean =>
-    through.some(({lab, name}) => result?.lab === lab && result.name === name);
-  const [first, ...others] = failures.filter(isThrough);
-  const cause: readonly Group[] = first === undefined ? [] : [[first, ...others]];
-  const hasStory = first !== undefined && failures.some(({result}) => (result?.seedsRun ?? 0) > 1);
-  const groups = [...cause, ...groupFailures(failures.filter(one => !isThrough(one)))];
-  const plain = groups.filter(([{result}]) => result === undefined);
-  const scenarios = groups.filter(([{result}]) => result !== undefined);
-  const inFull = [...plain, ...scenarios.slice(0, IN_FULL)]
-    .sort(([a], [b]) => a.number - b.number);
+  const isThrough = (failure: NumberedFailure): boolean => ranSuspect(failure, fixFirst);
+  const hasStory = failures.some(isThrough) &&
+    failures.some(({result}) => (result?.seedsRun ?? 0) > 1);
+  const {inFull, inLines} = groupsByRoom(failures, fixFirst);
   return [
     ...inFull.map(([told, ...alike]) => [
       ...failureLines(told, options, hasStory ? BESIDE_STORY_LINES : BRIEF_LINES),
@@ -49,7 +69,7 @@ export function toldFailures(
           ? {inWhatWay: `where ${nameIn(fixFirst.place)} ran`} : {},
       }).map(line => line && `     ${line}`),
     ]),
-    linesOfOthers(scenarios.slice(IN_FULL), options),
+    linesOfOthers(inLines, options),
   ];
 }
 

@@ -7,7 +7,7 @@
 import type {Look} from '../report/look';
 import {isRandom} from '../scenario/definition';
 import type {ScenarioDefinition} from '../scenario/definition';
-import {endedInLoop} from '../scenario/loops';
+import {isCostly} from '../scenario/loops';
 import type {ScenarioResult} from '../scenario/outcome';
 import type {FailingSeed} from './told-in-short';
 
@@ -17,7 +17,7 @@ export class FirstRandomFailure {
   constructor(private readonly from: Pick<FailingSeed, 'subject' | 'host'>) {}
 
   note(definition: ScenarioDefinition, result: ScenarioResult): void {
-    if (result.verdict !== 'failed' || !isRandom(definition) || endedInLoop(result.shown)) return;
+    if (result.verdict !== 'failed' || !isRandom(definition) || isCostly(result.shown)) return;
     this.first ??= {definition, result};
   }
 

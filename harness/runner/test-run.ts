@@ -20,6 +20,7 @@ import {registry} from '../scenario/registry';
 import type {ScenarioDefinition} from '../scenario/definition';
 import type {FixFirst} from '../scenario/fix-first';
 import type {ScenarioResult} from '../scenario/outcome';
+import {explained} from '../scenario/results';
 import type {ResultOptions} from '../scenario/results';
 import type {Subject} from '../scenario/subject';
 import type {TypeError} from '../scenario/type-check';
@@ -60,15 +61,16 @@ export async function runTests(run: TestRun): Promise<boolean> {
   const {subject, seeds, options, typesChecked, clockMs} = run;
   const watchdog = Watchdog.start();
   const host = new InProcessHost({watchdog});
-  const traces = new TraceWriter({subject, host, all: options.trace === true});
+  const all = options.trace === true;
+  const traces = new TraceWriter({subject, host, all});
   const random = new FirstRandomFailure({subject, host});
   const results: Ran[] = [];
   const running: ResultOptions = {
-    subject, host, seeds,
-    onResult: (definition, result) => {
+    subject, host, seeds, explain: false,
+    onResult: async (definition, result) => {
       results.push({definition, result});
       random.note(definition, result);
-      return traces.write(definition, result);
+      if (all) await traces.write(definition, result);
     },
   };
   let suspect: FixFirst | undefined;
@@ -76,6 +78,7 @@ export async function runTests(run: TestRun): Promise<boolean> {
     subject: `${subject.name}${options.subject === undefined ? ' (from package.json)' : ''}`,
     labNames: new Map(allLabs().map(lab => [lab.number, lab.name])),
     tracePathOf: result => traces.pathOf(result),
+    complete: result => completed(results.find(one => one.result === result)!, running, traces),
     typeErrors: () => typesChecked, clockMs, isWhole: isWholeLab(options),
     isSummary: isSummary(run),
     // One failure alone says little of what others have in common.
@@ -101,6 +104,16 @@ export async function runTests(run: TestRun): Promise<boolean> {
     await host.close();
     void watchdog?.stop();
   }
+}
+
+/** A failure with the faults that it needs, and with its trace written. */
+async function completed(
+  {definition, result}: Ran, running: ResultOptions, traces: TraceWriter,
+): Promise<ScenarioResult> {
+  const shown = await explained(definition, result.shown, {...running, explain: true});
+  const whole = {...result, shown};
+  await traces.write(definition, whole);
+  return whole;
 }
 
 /** Whether nothing was asked for but the tests of a lab. */

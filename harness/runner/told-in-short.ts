@@ -18,7 +18,7 @@ import {ranHere} from '../scenario/suspect-step';
 import {replayCommandFor} from '../scenario/token';
 import {TURNED, turnOfRun} from '../scenario/turning-point';
 import {keepStory} from './story-file';
-import {keepTrace} from './trace-writer';
+import {fitted, keepTrace} from './trace-writer';
 
 export interface FailingSeed {
   readonly subject: Subject;
@@ -70,7 +70,8 @@ async function calmedLines(
     trace.noteBehind(turn.steps - 1, {kind: 'note', atMs: turn.atMs, box: turn.box, text: TURNED});
   }
   const name = `${definition.lab}-${definition.name}-s${run.seed}.html`;
-  const picture = keepTrace(name, tracePicture(resultOfRun(definition, outcome), trace));
+  const picture =
+    keepTrace(name, fitted(trace, kept => tracePicture(resultOfRun(definition, outcome), kept)));
   return renderCalmed({outcome, causes, turningPoint}, {
     ...look, replay: replayCommandFor(failure.token, failure.subject),
     ...picture === null ? {} : {picture},

@@ -1,8 +1,9 @@
 /**
- * Writes traces: a picture and a text in columns for each failure, or for every claim.
+ * Writes traces: a picture and a text in columns, for a failure or for every claim.
  *
- * Promises: a failing world is run once more with every step kept. A folder that cannot be written
- * to is no reason to fail a test.
+ * Promises: a long world is run once more with every step kept, unless that is costly. A file that
+ * would be too large holds the end of its trace. A folder that cannot be written to is no reason to
+ * fail a test.
  * Read next: report/trace-columns.ts, report/trace-picture.ts.
  */
 import fs from 'node:fs';
@@ -11,10 +12,12 @@ import type {Host} from '../host/box';
 import {userFolder} from '../host/folders.js';
 import {PLAIN} from '../report/look';
 import type {ScenarioDefinition} from '../scenario/definition';
-import type {ScenarioResult} from '../scenario/outcome';
+import {isCostly} from '../scenario/loops';
+import type {Outcome, ScenarioResult} from '../scenario/outcome';
 import {runSeed} from '../scenario/run';
 import type {Subject} from '../scenario/subject';
 import {kitVersion, writeToken} from '../scenario/token';
+import type {Trace} from '../world/trace';
 import {digestOf, noteDigest} from './subject-digest';
 
 export interface TraceWriterOptions {
@@ -27,6 +30,10 @@ export interface TraceWriterOptions {
 /** A trace of more steps than this is of no use to a person as a picture: then its end is drawn. */
 const STEPS_IN_PICTURE = 4_000;
 const STEPS_AT_END = 500;
+/** A run tells three failures and one short run, in seven files: less than 20 MB in all. */
+const FILE_BYTES_MOST = 2_800_000;
+/** More steps never fit, and would be written out in vain. */
+const STEPS_IN_FILE = 20_000;
 
 export class TraceWriter {
   private readonly paths = new Map<ScenarioResult, string>();
@@ -41,25 +48,43 @@ export class TraceWriter {
   async write(definition: ScenarioDefinition, result: ScenarioResult): Promise<void> {
     if (result.verdict === 'not written') return;
     if (result.verdict === 'passed' && !this.options.all) return;
-    const {subject, host} = this.options;
     const {lab, name} = definition;
     const {seed} = result.shown;
-    const {trace} = await runSeed(definition, {subject, host, seed, wholeTrace: true});
+    const trace = await this.fullestTrace(definition, result.shown);
     const token = writeToken({lab, name, seed, off: [], version: kitVersion()});
-    noteDigest(token, digestOf(subject, lab));
+    noteDigest(token, digestOf(this.options.subject, lab));
     // Most runs draw nothing.
     const {renderTrace} =
       require('../report/trace-columns') as typeof import('../report/trace-columns');
     const {tracePicture} =
       require('../report/trace-picture') as typeof import('../report/trace-picture');
-    const text = `${renderTrace(trace, PLAIN).join('\n')}\n`;
-    const written = keepTrace(`${token}.txt`, text);
-    const picture = keepTrace(`${token}.html`, trace.length <= STEPS_IN_PICTURE
-      ? tracePicture(result, trace)
-      : tracePicture(result, trace.last(STEPS_AT_END), {whole: `${token}.txt`}));
+    const asText = (kept: Trace): string => `${renderTrace(kept, PLAIN).join('\n')}\n`;
+    const written = keepTrace(`${token}.txt`,
+      this.options.all ? asText(trace) : fitted(trace, asText));
+    const drawn = trace.length <= STEPS_IN_PICTURE ? trace : trace.last(STEPS_AT_END);
+    const picture = keepTrace(`${token}.html`, fitted(drawn, kept =>
+      tracePicture(result, kept, kept === trace ? {} : {whole: `${token}.txt`})));
     const shown = picture ?? written;
     if (shown !== null) this.paths.set(result, shown);
   }
+
+  private async fullestTrace(definition: ScenarioDefinition, outcome: Outcome): Promise<Trace> {
+    const {subject, host, all} = this.options;
+    const kept = outcome.failure?.trace;
+    const isWhole = kept?.length === kept?.steps.length;
+    if (kept !== undefined && (isWhole || !all && isCostly(outcome))) return kept;
+    return (await runSeed(definition, {subject, host, seed: outcome.seed, wholeTrace: true})).trace;
+  }
+}
+
+/** The text of a trace, or of as much of its end as fits into one file. */
+export function fitted(trace: Trace, asText: (kept: Trace) => string): string {
+  const {length} = trace.steps;
+  if (length > STEPS_IN_FILE) return fitted(trace.last(STEPS_IN_FILE), asText);
+  const text = asText(trace);
+  const share = FILE_BYTES_MOST / Buffer.byteLength(text);
+  if (share >= 1 || length <= 1) return text;
+  return fitted(trace.last(Math.max(1, Math.floor(0.9 * share * length))), asText);
 }
 
 /** Where it was written, relative to the project; null if it could not be. */

@@ -34,6 +34,7 @@ interface Rule {
   readonly id: RuleId;
   readonly rule: string;
   readonly why: string;
+  readonly hint?: string;
 }
 
 const RULES: Readonly<Record<Told, Rule>> = {
@@ -78,6 +79,14 @@ const RULES: Readonly<Record<Told, Rule>> = {
     id: 'timers-take-time',
     rule: 'timers without delay must not set each other for ever',
     why: 'Virtual time stands still as long as there is more work at the same instant.',
+  },
+  timers: {
+    id: 'timers-do-not-multiply',
+    rule: 'a timer that is no longer needed must be cleared',
+    why: 'Setting a new timer does not stop the old one, even in the same variable. Both ring, ' +
+      'both set another, and soon the timers are all that runs.',
+    hint: 'The line below set one of them. Which clearTimeout or clearInterval stops it when the ' +
+      'next one is set, or when its purpose is over?',
   },
   flood: {
     id: 'few-effects-of-an-input',
@@ -135,16 +144,18 @@ export class FaultWatch implements Observer {
   effect(box: BoxId, effect: Effect, input: Input): void {
     if (effect.kind !== 'fault') return;
     if (effect.fault === 'not written') throw new NotWrittenFault(missingOf(effect));
+    const {hint} = ruleOf(box, effect.fault);
     throw new LabFailure({
-      kind: 'contract', cause: 'fault',
-      rule: idOf(effect, effect.fault), form: patternOf(halvesOf(effect.text)[0]),
+      kind: 'contract', cause: 'fault', rule: idOf(effect, effect.fault),
+      // A loop is the same loop, whether it was waited for or stopped early.
+      form: effect.fault === 'loop' ? '' : patternOf(halvesOf(effect.text)[0]),
       claim: claimOf(box, effect, effect.fault),
       facts: [{who: box, what: `was handling ${nameOf(input)}`, atMs: this.now()}],
       why: {
         source: (box === OBJECT ? null : this.section) ?? effect.file ?? 'HANDOUT.md',
         text: this.whyOf(box, effect, effect.fault),
       },
-      stack: effect.stack,
+      ...hint === undefined ? {} : {hint}, stack: effect.stack,
     });
   }
 

@@ -4,7 +4,16 @@
  * Read next: host/watchdog.ts, which stops it.
  */
 import type {Effect} from '../host/box';
+import type {RuleId} from '../world/lab-failure';
 import type {Outcome} from './outcome';
+
+/** Inputs and effects of a run that is too long to be run again and again. */
+const EVENTS_MOST = 50_000;
+/** Rules that stop a run in which something multiplies. Their failures name the cause. */
+const RUNAWAYS: ReadonlySet<RuleId | undefined> = new Set<RuleId>([
+  'timers-do-not-multiply', 'timers-take-time', 'few-effects-of-an-input', 'no-storm-of-messages',
+  'events-come-to-an-end',
+]);
 
 /** Whether a box did what takes too much CPU time. Such a fault is the last that it does. */
 export function isLoop(effect: Effect | undefined): boolean {
@@ -12,9 +21,25 @@ export function isLoop(effect: Effect | undefined): boolean {
 }
 
 /** Whether a loop was the last that happened in a run. */
-export function endedInLoop({failure}: Outcome): boolean {
+export function endedInLoop(outcome: Outcome): boolean {
+  return isLoop(lastEffect(outcome));
+}
+
+/** Whether a run ended in a loop that took all the CPU time an input may have. */
+export function waitedForLoop(outcome: Outcome): boolean {
+  const effect = lastEffect(outcome);
+  return effect?.kind === 'fault' && isLoop(effect) && effect.isKnownLoop !== true;
+}
+
+/** Whether a run is too costly to repeat for the sake of a better report. */
+export function isCostly(outcome: Outcome): boolean {
+  return outcome.events > EVENTS_MOST || endedInLoop(outcome) ||
+    RUNAWAYS.has(outcome.failure?.parts.rule);
+}
+
+function lastEffect({failure}: Outcome): Effect | undefined {
   const last = failure?.trace.steps.findLast(({kind}) => kind === 'effect');
-  return last?.kind === 'effect' && isLoop(last.effect);
+  return last?.kind === 'effect' ? last.effect : undefined;
 }
 
 /** Whether a run was ended by the end of its process, which others may have brought near. */

@@ -1,9 +1,11 @@
 /**
  * Ends a lab whose code does not end: each scenario more would take as long, and say the same.
  *
+ * Most loops are waited for once (host/loop-guard.ts). This is for those that have no turns to
+ * count, such as a regular expression that tries everything.
  * Read next: loops.ts.
  */
-import {endedInLoop} from './loops';
+import {waitedForLoop} from './loops';
 import type {ScenarioResult} from './outcome';
 
 /** Scenarios that may end in the same loop before the rest of their lab is left out. */
@@ -16,7 +18,7 @@ export class RepeatedLoop {
 
   note({lab, shown}: ScenarioResult): void {
     const place = shown.failure?.parts.stack?.[0];
-    if (place === undefined || !endedInLoop(shown)) return;
+    if (place === undefined || !waitedForLoop(shown)) return;
     const key = `${lab} ${place}`;
     const count = (this.counts.get(key) ?? 0) + 1;
     this.counts.set(key, count);

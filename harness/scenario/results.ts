@@ -10,7 +10,7 @@ import type {Host} from '../host/box';
 import {partNamed} from './labs';
 import {hasCases} from './definition';
 import type {ScenarioDefinition} from './definition';
-import {endedInLoop, wasEnded} from './loops';
+import {isCostly, wasEnded} from './loops';
 import type {Outcome, ScenarioResult} from './outcome';
 import {runSeed} from './run';
 import type {RunOptions, SeedRun} from './run';
@@ -110,16 +110,16 @@ async function runSeeds(
 }
 
 /**
- * Adds which kinds of fault the failing seed needs. A loop names its line, and each further run of
- * it would take all the time that a loop is given.
+ * Adds which kinds of fault the failing seed needs. A loop or a runaway names its line, and each
+ * further run of it would take long.
  */
-async function explained(
+export async function explained(
   definition: ScenarioDefinition, outcome: Outcome, options: ResultOptions,
 ): Promise<Outcome> {
   const {failure} = outcome;
   const faults = definition.options.faults ?? [];
   if (failure === undefined || faults.length === 0 || options.explain === false) return outcome;
-  if (endedInLoop(outcome)) return outcome;
+  if (isCostly(outcome)) return outcome;
   const without = async (off: readonly string[]): Promise<Outcome> => {
     const run: RunOptions = {
       subject: options.subject, host: options.host, seed: outcome.seed, off,
@@ -200,6 +200,7 @@ function missedGoals(
       parts, atMs: first.virtualMs, servers: [], trace: runs[0]!.trace, needs: [],
       token: writeToken({lab, name, seed: first.seed, off: [], version: kitVersion()}),
       conditions: null,
+      ...options.subject.named === undefined ? {} : {subject: options.subject.named},
     },
   };
 }

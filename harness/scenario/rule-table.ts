@@ -58,7 +58,8 @@ export const RULE_TABLE = [
       'needs-only-messages-disk-and-clock', 'object-answers', 'only-the-kit-answers',
       'process-answers', 'process-of-tests-answers', 'process-of-tests-goes-on',
       'results-of-tests-can-be-read', 'sends-to-known-servers', 'survives-every-input',
-      'tests-are-steady', 'tests-finish', 'tests-finish-on-a-broken-log', 'timers-take-time',
+      'tests-are-steady', 'tests-finish', 'tests-finish-on-a-broken-log',
+      'timers-do-not-multiply', 'timers-take-time',
       'worlds-reach-their-goals',
     ],
     nothing: [

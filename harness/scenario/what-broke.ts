@@ -5,11 +5,8 @@
  * Read next: short-run.ts.
  */
 import {brokenRule} from '../world/broken-rule';
-import {endedInLoop} from './loops';
+import {isCostly} from './loops';
 import type {Outcome} from './outcome';
-
-/** Inputs and effects of a run that is too long to be run again and again. */
-const EVENTS_MOST = 50_000;
 
 /** Nobody waits for a loop, or for a flood of messages, to be found some hundred times. */
 export class TakesTooLong extends Error {
@@ -18,7 +15,7 @@ export class TakesTooLong extends Error {
 
 /** Undefined if nothing failed. @throws TakesTooLong */
 export function whatBroke(outcome: Outcome): string | undefined {
-  if (endedInLoop(outcome) || outcome.events > EVENTS_MOST) throw new TakesTooLong();
+  if (isCostly(outcome)) throw new TakesTooLong();
   if (outcome.failure === undefined) return undefined;
   const {parts} = outcome.failure;
   return [brokenRule(parts), parts.instance ?? ''].join(' ').trim();

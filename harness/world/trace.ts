@@ -106,7 +106,7 @@ export class Trace {
   /** The same trace, of which no more than the last steps are kept. */
   last(count: number): Trace {
     const last = new Trace(count);
-    last.kept.push(...this.kept.slice(-count));
+    for (const step of this.kept.slice(-count)) last.kept.push(step);
     last.count = this.count;
     last.notation = this.notation;
     return last;

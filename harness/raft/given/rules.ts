@@ -44,9 +44,13 @@ const INSTALL_SNAPSHOT_FOR = named('compaction', 'installSnapshotFor');
 const HANDLE_INSTALL_SNAPSHOT = named('compaction', 'handleInstallSnapshot');
 const RECEIVE_INSTALL_SNAPSHOT = named('compaction', 'receiveInstallSnapshotResults');
 
+/** Snapshots in a row that takeSnapshot may drop, though each is new and of applied entries. */
+const DROPPED_SNAPSHOTS_MOST = 50;
+
 export class Rules {
   /** The function that was called last: whatever is wrong with the state now, it was there. */
   lastCalled = APPEND;
+  private droppedSnapshots = 0;
 
   constructor(private readonly server: RaftServer, private readonly yours: Solution) {}
 
@@ -156,10 +160,21 @@ export class Rules {
 
   // Lab 7b.
 
+  /** A service whose snapshot is dropped makes another one at each entry, of its whole state. */
   takeSnapshot(index: number, data: Json): void {
+    const {state} = this.server;
+    const before = state.snapshot;
+    const isNew = index > (before?.lastIncludedIndex ?? 0) && index <= state.lastApplied;
     this.lastCalled = TAKE_SNAPSHOT;
     const nothing: unknown = this.yours.compaction.takeSnapshot(this.server, index, data);
     refusePromise(nothing, TAKE_SNAPSHOT);
+    if (state.snapshot !== before) this.droppedSnapshots = 0;
+    else if (isNew && ++this.droppedSnapshots > DROPPED_SNAPSHOTS_MOST) {
+      throw new ContractError(
+        `takeSnapshot dropped more than ${DROPPED_SNAPSHOTS_MOST} snapshots in a row, the last at `
+          + `index ${index}: a newer snapshot of applied entries becomes state.snapshot.`,
+        TAKE_SNAPSHOT);
+    }
   }
 
   installSnapshotFor(follower: ServerId): InstallSnapshotArguments | undefined {

@@ -45,11 +45,13 @@ describe('a submission with an endless loop in lab 4, graded lab by lab', () => 
       .and.not.include('not your fault');
   });
 
-  it('waits for the same loop in full only three times', () => {
+  it('waits for the same loop in full only once', () => {
     const reasons = JSON.stringify(sofar.find(({labs}) => labs.length === 2)!.labs[1]!.scenarios
       .map(({reason}) => reason));
-    expect([/after 0\.5 s/g, /after 0\.2 s/g].map(limit => reasons.match(limit)?.length))
-      .to.deep.equal([3, LOOPING - 3]);
+    const [inFull = 0, early = 0] =
+      [/after 0\.5 s/g, /stopped early/g].map(limit => reasons.match(limit)?.length);
+    expect(inFull).to.equal(1);
+    expect(early).to.be.at.least(2);
   });
 
   it('gets the points of lab 5 with stand-ins, and is finished in the end', () => {

@@ -53,8 +53,8 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     clearTimeout(this.electionTimer);
     const {electionTimeoutMs}`, '    const {electionTimeoutMs}'],
     ],
-    caughtBy: ['timer-1', 'timer-5', 'calm'],
-    says: /had to reset its election timer|nobody stands while/,
+    caughtBy: ['timer-1', 'timer-5', 'calm', 'restart'],
+    says: /had to reset its election timer|nobody stands while|32 timers .*timing\.ts:\d+/,
     golden: true,
   },
   'only-for-leaders': {

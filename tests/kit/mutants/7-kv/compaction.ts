@@ -111,6 +111,13 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
     caughtBy: ['snapshot-basic', 'snapshot-install', 'snapshot-install-unreliable'],
     says: /Too many bytes stored/,
   },
+  'b-drops-snapshots': {
+    mistake: 'Does nothing with a snapshot, so the service makes a new one at each entry.',
+    harms: 'progress',
+    edits: [['  if (lastIncludedTerm === undefined) return;', '  if (index > 0) return;']],
+    caughtBy: ['snapshot-rpc'],
+    says: /takeSnapshot \(skeleton\/compaction\.ts:\d+\) dropped more than 50 snapshots in a row/,
+  },
   'b-takes-and-resets': {
     mistake: 'Throws the whole log away with every snapshot.',
     harms: 'data',

@@ -11,6 +11,13 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
       'Too many requests: 1001, at most 200 allowed for 1 operation in 2000ms\\.|' +
       'Too many requests: 1430, at most 400 allowed for 1 operation in 2000ms\\.'),
   },
+  'c-old-timers-run-on': {
+    mistake: 'Sets a new timer for each request, and never clears the one before.',
+    harms: 'progress',
+    edits: [['    clearTimeout(this.timer);\n', '']],
+    caughtBy: ['no-flood', 'no-circles'],
+    says: /^C1 has more than 32 timers running .*\(skeleton\/kv-client\.ts:\d+\)/,
+  },
 
   // constructor
   'c-K24-name-as-id': {
