@@ -16,7 +16,7 @@ import {becomeFollower, observeTerm} from '#solution/terms';
  * The service hands over its state after the entry at `index`: the log may forget all up to there
  * (§7).
  *
- * It becomes state.snapshot, and the log begins behind it (your discardThrough of lab 1). The
+ * It becomes state.snapshot, and the log begins after it (your discardThrough in log.ts). The
  * service may call this while it is being given that very entry, or much later. A snapshot that is
  * no later than the one this server has is of no use, and one of entries that were never given to
  * the service cannot be: both change nothing.
@@ -65,7 +65,7 @@ export function installSnapshotFor(
  * - Its log has the entry at lastIncludedIndex, of lastIncludedTerm: what follows it stays, and is
  *   still good. Danger: S2 has acknowledged entry 8; a snapshot up to 5, sent long ago, arrives; S2
  *   throws its whole log away; S1 has counted S2 for entry 8, which is now nowhere but on S1.
- * - Anything else: the whole log goes (resetTo of lab 1).
+ * - Anything else: the whole log goes (resetTo in log.ts).
  * In the last two the snapshot is now this server's own, and what it holds is committed and
  * applied: commitIndex and lastApplied move to lastIncludedIndex. server.ts hands it to the
  * service.
@@ -102,7 +102,7 @@ export function handleInstallSnapshot(
  *
  * They count as results of AppendEntries do: only for the leader of the term they carry. The
  * follower now equals this log up to results.lastIncludedIndex, so matchIndex and nextIndex rise to
- * it, if that is news, and never fall.
+ * it, if that is higher, and never fall.
  */
 export function receiveInstallSnapshotResults(
   server: RaftServer, from: ServerId, results: InstallSnapshotResults,

@@ -1,7 +1,7 @@
 /**
  * What runs a server: one queue for messages, calls and its timer, and one input at a time.
  *
- * Source: course notes, "single-threaded driver"; Figure 2, "Persistent state on all servers".
+ * Source: labs/7-kv/d-runtime.md, "Before you start"; Figure 2, "State".
  * Promises: nothing leaves before what it depends on is on the disk, and a slow disk makes a server
  * slow to answer, not slow to work: many inputs share one sync.
  * Read next: harness/raft/runtime-interfaces.ts, the contract; then `npm run cluster`.

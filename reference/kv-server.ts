@@ -40,8 +40,8 @@ export class KvServer implements Service {
    *   asked (end of §8). The store alone is not enough. Danger: S1 leads and is cut off from the
    *   others, but not from C1; S2 is elected, and sets x to 2; C1 asks S1, whose store says 1.
    *
-   * A refusal is not a no. It says "I do not lead", never "it was not done": the entry may be in
-   * the log, and be committed by another leader.
+   * A refusal only means "I do not lead", never "it was not done". The entry of the request may be
+   * in the log, and be committed by another leader.
    */
   handleRequest(request: KvCommand, respond: (answer: KvAnswer) => void): void {
     const {session, operation} = request;

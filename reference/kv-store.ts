@@ -33,7 +33,7 @@ export class KvStore {
    * A command may stand in the log twice: its client was not answered in time and asked another
    * server. So the store remembers for each clientId the last serial it has applied, and what came
    * of it: the same serial again changes nothing and has the same outcome; an earlier one is a late
-   * copy, whose client has long been answered: it changes nothing, and null will do. A command
+   * copy, whose client has long been answered: it changes nothing, and may return null. A command
    * without a session is applied each time.
    *
    * Danger: C1's append is in the log of S1, and S1 crashes before it can answer; C1 asks S2, which

@@ -104,10 +104,10 @@ export function handleAppendEntries(
  * The leader is sent the results of an AppendEntries, perhaps late or twice (§5.3; Figure 2).
  *
  * Results may answer a request of long ago. They count only if this server is the leader of the
- * very term they carry: a server that lost and won again knows nothing from its first time.
+ * very term they carry: if it lost and won again, results from its first time mean nothing.
  *
  * A success says that the follower equals this log up to results.matchIndex: matchIndex rises to
- * it, if it is news, and nextIndex follows. Neither falls when an older success arrives late.
+ * it, if it is higher, and nextIndex follows. Neither falls when an older success arrives late.
  *
  * A refusal says that the entry at results.prevLogIndex does not match. If appendEntriesFor would
  * name another entry now, nextIndex has moved since, and the refusal answers an older request:

@@ -75,7 +75,7 @@ export class Timing implements TimingRules {
 
   /**
    * This server leads no longer: it sends no more heartbeats, and it needs an election timer again,
-   * since learning of a later term has started none.
+   * because stepping down has not started one.
    */
   leadershipEnded(): void {
     clearInterval(this.heartbeatTimer);
@@ -86,11 +86,11 @@ export class Timing implements TimingRules {
    * This leader has new entries, one or more. Followers should have them soon, not only with the
    * next heartbeat: a client waits for each of them (§5.3).
    *
-   * But a follower that has not answered the last request yet gets no other one for each new
-   * command. server.sendAppendEntries sends all entries from nextIndex on, and only results move
-   * nextIndex: a hundred commands, each sent at once, would cross to that follower a hundred times,
-   * twice, thrice. While one request is under way, let the commands gather; the answer to it, or
-   * rpcTimeoutMs without one, is the time to send what has gathered, all in one.
+   * server.sendAppendEntries sends all entries from nextIndex on, and only results move nextIndex.
+   * Send them at once to each follower that is not busy. A follower is busy while a request that
+   * carried entries is unanswered, for at most rpcTimeoutMs. A request without entries does not
+   * make it busy. A busy follower gets only server.sendHeartbeat, and the new entries wait.
+   * Otherwise the first of a hundred commands is sent a hundred times.
    */
   entriesAppended(): void {
     for (const follower of this.followers) {
@@ -100,10 +100,10 @@ export class Timing implements TimingRules {
 
   /**
    * A follower has answered in this term, and your rules of lab 3 have moved nextIndex and
-   * matchIndex. If it still lacks entries, this is the moment to send them.
-   *
-   * An answer need not belong to the last request: heartbeats are answered too, and the network
-   * may deliver an answer twice.
+   * matchIndex. An answer need not belong to the last request: heartbeats are answered too, and the
+   * network may deliver an answer twice. The follower stays busy until its nextIndex differs from
+   * the one at which you sent the entries. If the follower is not busy and still lacks entries,
+   * send them now.
    */
   resultsReceived(from: ServerId): void {
     const {nextIndex, log} = this.server.state;

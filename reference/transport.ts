@@ -1,7 +1,7 @@
 /**
  * Messages between real servers: connections that break, over the frames of lab 2.
  *
- * Source: course notes, "the network".
+ * Source: labs/7-kv/d-runtime.md, "Before you start"; §2.
  * Promises: what is delivered was sent, whole, by the server that it is said to be from, and is
  * delivered once. A message may be lost, as Raft allows (§2): nothing is kept for a server that is
  * away, and nothing piles up for one that is slow.
@@ -23,7 +23,7 @@ export class Transport {
   private isClosed = false;
 
   /**
-   * Listens for connections of other servers, and delivers what arrives (course notes).
+   * Listens for connections of other servers, and delivers what arrives.
    *
    * - A connection brings bytes in any pieces: each needs a FrameDecoder of its own, with
    *   parts.frameBytesMax as its limit.

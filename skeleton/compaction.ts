@@ -16,7 +16,7 @@ import {
  * The service hands over its state after the entry at `index`: the log may forget all up to there
  * (§7).
  *
- * It becomes state.snapshot, and the log begins behind it (your discardThrough of lab 1). The
+ * It becomes state.snapshot, and the log begins after it (your discardThrough in log.ts). The
  * service may call this while it is being given that very entry, or much later. A snapshot that is
  * no later than the one this server has is of no use, and one of entries that were never given to
  * the service cannot be: both change nothing.
@@ -50,8 +50,8 @@ export function installSnapshotFor(
  * arrives now, and S2, in term 3 too, refuses it with term 3 and index 8; S1 counts S2, which has
  * none of these entries, for all eight.
  *
- * Is the snapshot news? If it is, it is now this server's own, and what it holds is committed and
- * applied. server.ts hands it to the service. Nothing goes back to an older state.
+ * If the snapshot goes beyond commitIndex, it is now this server's own, and what it holds is
+ * committed and applied. server.ts hands it to the service. Nothing goes back to an older state.
  *
  * And how much of the log is still good? Danger: S2 has acknowledged entry 8; a snapshot up to 5,
  * sent long ago, arrives; S2 throws its whole log away; S1 has counted S2 for entry 8, which is now
@@ -63,7 +63,7 @@ export function installSnapshotFor(
 export function handleInstallSnapshot(
   server: RaftServer, request: InstallSnapshotArguments,
 ): InstallSnapshotResults | undefined {
-  // TODO(lab 7): is it news, and what of the log is still good behind it (§7, Figure 13)?
+  // TODO(lab 7): is it needed, and which entries after it are still good (§7, Figure 13)?
   return todo(7, 'handleInstallSnapshot', server, request);
 }
 

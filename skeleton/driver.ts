@@ -1,7 +1,7 @@
 /**
  * What runs a server: one queue for messages, calls and its timer, and one input at a time.
  *
- * Source: course notes, "single-threaded driver"; Figure 2, "Persistent state on all servers".
+ * Source: labs/7-kv/d-runtime.md, "Before you start"; Figure 2, "State".
  * Promises: nothing leaves before what it depends on is on the disk, and a slow disk makes a server
  * slow to answer, not slow to work: many inputs share one sync.
  * Read next: harness/raft/runtime-interfaces.ts, the contract; then `npm run cluster`.
@@ -36,13 +36,13 @@ export class Driver {
    * called once. Inputs that arrived before wait for it.
    */
   start(effects: readonly MachineEffect[]): void {
-    // TODO(lab 7): how is an effect of each kind carried out, and what waits (course notes)?
+    // TODO(lab 7): how is an effect of each kind carried out, and what waits (rules 2 and 3)?
     return todo(7, 'Driver.start', effects);
   }
 
   /** A message has arrived. It is an input: it waits for its turn (rule 1). */
   receive(from: string, message: Json): void {
-    // TODO(lab 7): who takes it, if the machine or the disk is at work (course notes)?
+    // TODO(lab 7): who takes it, if the machine or the disk is at work (rules 1 and 4)?
     return todo(7, 'Driver.receive', from, message);
   }
 
@@ -52,7 +52,7 @@ export class Driver {
    * carried out: that call waits for its turn, too.
    */
   call(callId: number, method: string, args: Json): void {
-    // TODO(lab 7): is anything different from a message (course notes)?
+    // TODO(lab 7): is anything different from a message (rule 1)?
     return todo(7, 'Driver.call', callId, method, args);
   }
 
@@ -61,7 +61,7 @@ export class Driver {
    * way may come to its end, and nobody is told.
    */
   stop(): void {
-    // TODO(lab 7): what may still be under way, and what becomes of it (course notes)?
+    // TODO(lab 7): what may still be under way, and what becomes of it?
     return todo(7, 'Driver.stop');
   }
 }

@@ -26,8 +26,8 @@ export class KvServer implements Service {
    * A read makes no entry (end of §8). Danger: S1 leads and is cut off from the others, but not
    * from C1; S2 is elected, and sets x to 2; C1 asks S1, whose store says 1.
    *
-   * A refusal is not a no. It says "I do not lead", never "it was not done": the entry may be in
-   * the log, and be committed by another leader.
+   * A refusal only means "I do not lead", never "it was not done". The entry of the request may be
+   * in the log, and be committed by another leader.
    */
   handleRequest(request: KvCommand, respond: (answer: KvAnswer) => void): void {
     // TODO(lab 7): what is answered now, and what must wait, for what (§8)?

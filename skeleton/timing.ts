@@ -71,8 +71,8 @@ export class Timing implements TimingRules {
    * next heartbeat: a client waits for each of them (§5.3).
    *
    * Danger: server.sendAppendEntries sends all entries from nextIndex on, and only results move
-   * nextIndex; a hundred commands, each sent at once, cross to a follower a hundred times, twice,
-   * thrice.
+   * nextIndex. If a hundred commands come together and each is sent at once, a follower gets the
+   * first of them a hundred times.
    */
   entriesAppended(): void {
     // TODO(lab 6): who gets the new entries now, and who is still busy with the last (§5.3)?

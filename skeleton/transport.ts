@@ -1,7 +1,7 @@
 /**
  * Messages between real servers: connections that break, over the frames of lab 2.
  *
- * Source: course notes, "the network".
+ * Source: labs/7-kv/d-runtime.md, "Before you start"; §2.
  * Promises: what is delivered was sent, whole, by the server that it is said to be from, and is
  * delivered once. A message may be lost, as Raft allows (§2): nothing is kept for a server that is
  * away, and nothing piles up for one that is slow.
@@ -20,7 +20,7 @@ export class Transport {
   // What else a transport keeps is yours to choose.
 
   /**
-   * Listens for connections of other servers, and delivers what arrives (course notes).
+   * Listens for connections of other servers, and delivers what arrives.
    *
    * - A connection brings bytes in any pieces: each needs a FrameDecoder of its own, with
    *   parts.frameBytesMax as its limit.
@@ -31,7 +31,7 @@ export class Transport {
    * - When a connection is over, nothing of it is kept: there will be many.
    */
   constructor(protected readonly parts: TransportParts) {
-    // TODO(lab 7): what is the first thing to be read from a connection (course notes)?
+    // TODO(lab 7): what is the first thing to be read from a connection?
     return todo(7, 'Transport', parts);
   }
 
@@ -49,7 +49,7 @@ export class Transport {
    * - When a connection is over, the next message needs a new one.
    */
   send(to: ServerId, message: Json): void {
-    // TODO(lab 7): which connection takes it, and if there is none, or it is full (course notes)?
+    // TODO(lab 7): which connection takes it, and if there is none, or it is full?
     return todo(7, 'Transport.send', to, message);
   }
 
@@ -58,7 +58,7 @@ export class Transport {
    * here on, not even the rest of a piece of bytes that has already arrived.
    */
   close(): void {
-    // TODO(lab 7): which connections are there, and which may still come (course notes)?
+    // TODO(lab 7): which connections are there, and which may still come?
     return todo(7, 'Transport.close');
   }
 }

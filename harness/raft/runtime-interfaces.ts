@@ -1,7 +1,7 @@
 /**
  * Sockets, files and the machine between them: the contract of lab 7d.
  *
- * Source: course notes, "single-threaded driver".
+ * Source: labs/7-kv/d-runtime.md, "Before you start".
  * Promises: these are small enough to be simulated in tests and real in `npm run cluster`.
  * Given. You need not change this file.
  * Read next: skeleton/transport.ts, skeleton/driver.ts.

@@ -66,7 +66,7 @@ export interface Lab {
   readonly files: readonly LabFile[];
   /** In order; absent if the lab is one piece. */
   readonly parts?: readonly LabPart[];
-  /** Sections and figures its tests may cite beside the paper's own: 'course notes'. */
+  /** Sections and figures its tests may cite beside the paper's own: 'Go labs'. */
   readonly sources: readonly string[];
   /** Read it with `needsOf`: a lab.ts of an earlier release does not say it. */
   readonly needs?: LabNeeds;

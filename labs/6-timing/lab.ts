@@ -14,6 +14,6 @@ export const lab: Lab = {
     {file: 'timing.ts', functions: ['Timing']},
     {file: 'reads.ts', functions: ['Reads']},
   ],
-  sources: ['course notes', 'Go labs'],
+  sources: ['Go labs'],
   needs: {labs: [1, 2, 3, 4, 5], time: 'timers', records: 'kit'},
 };

@@ -43,6 +43,6 @@ export const lab: Lab = {
       files: ['transport.ts', 'driver.ts'], handout: 'd-runtime.md',
     },
   ],
-  sources: ['course notes', 'Go labs'],
+  sources: ['Go labs', 'the transport', 'the driver'],
   needs: {labs: [1, 2, 3, 4, 5, 6], time: 'timers', records: 'student'},
 };

@@ -91,7 +91,7 @@ export function receiveToken(server: TokenServer, from: ServerId, count: number)
  * A marker has arrived.
  *
  * - If it is the first of this snapshot, the snapshot has reached this server: this is its cut.
- * - Each marker ends the record of its link: what comes behind it was sent later.
+ * - Each marker ends the record of its link: what comes after it was sent later.
  * - With the last one, this server's part is complete.
  *
  * Danger: markers of one snapshot come at different times, each over its own link.

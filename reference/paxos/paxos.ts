@@ -137,9 +137,9 @@ export function startBallot(server: PaxosServer): Prepare {
 /**
  * An acceptor is asked to take part in a ballot.
  *
- * It refuses if it has promised itself to a later ballot. Otherwise it promises: from now on it
- * takes part in no earlier one. The proposer relies on that. It is about to choose a value by
- * what the acceptors have accepted so far, and nothing may be added to that behind its back.
+ * It refuses if it has given its promise to a later ballot. Otherwise it promises: from now on it
+ * takes part in no earlier one. The proposer relies on that. It is about to choose a value by what
+ * the acceptors have accepted so far, and nothing may be added to that behind its back.
  *
  * The promise must be on the disk, appended and synced, before this returns.
  *
@@ -179,7 +179,7 @@ export function receivePromised(
 /**
  * An acceptor is asked to accept the value of a ballot.
  *
- * It refuses if it has promised itself to a later ballot, and accepts otherwise. It need not have
+ * It refuses if it has given its promise to a later ballot, and accepts otherwise. It need not have
  * heard the Prepare. To accept is also a promise: it takes part in no earlier ballot from now on.
  *
  * What it accepts must be on the disk, appended and synced, before this returns.

@@ -84,7 +84,7 @@ export function workerStarted(coordinator: Coordinator, worker: WorkerId): void 
  * Danger: W1 does task 3, gets task 5, and its result of task 3 arrives again. W1 is not free.
  */
 export function taskDone(coordinator: Coordinator, worker: WorkerId, done: TaskDone): void {
-  // TODO(lab 10): is this news? Is the worker free? Is the job at its end?
+  // TODO(lab 10): was the task done before? Is the worker free? Is the job finished?
   return todo(10, 'taskDone', coordinator, worker, done);
 }
 

@@ -89,7 +89,7 @@ export function freeze(group: Group, shard: number, number: number): ShardData |
  * Danger: the request comes twice, and a client has written something in between.
  */
 export function install(group: Group, shard: number, number: number, data: ShardData): void {
-  // TODO(lab 11): is this news?
+  // TODO(lab 11): has the group seen this request, or a later one, before?
   return todo(11, 'install', group, shard, number, data);
 }
 

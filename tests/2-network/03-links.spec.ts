@@ -1,7 +1,7 @@
 /**
  * Tables of links: which a partition cuts, and when a cut stops a message.
  *
- * Paper: §2. `groups` are written as in the course notes: 'S1 S2 | S3'.
+ * Paper: §2. `groups` are written with a bar between them: 'S1 S2 | S3'.
  */
 import {lab, section, table} from '../../harness/scenario';
 import type {Row} from '../../harness/scenario/language';

@@ -83,7 +83,7 @@ lab('7a', 'persistence', () => {
     }, [NOTHING_YET, ...LIVES], (scene, row) => restore(scene, row, 'later'));
   });
 
-  section('§5.1', 'in the middle of it', () => {
+  section('Figure 2', 'in the middle of it', () => {
     table('a server that crashes right after its answer remembers it', {
       points: 1, servers: 3, name: 'told',
     }, LIVES, (scene, row) => restore(scene, row, 'when its last answer leaves'));

@@ -1,7 +1,7 @@
 /**
  * What persistence may cost: bounds in syncs and bytes, whatever the records are like.
  *
- * Paper: §5.1; Figure 2, "State". A disk that is waited for is the slowest thing in the machine.
+ * Paper: Figure 2, "State". A disk that is waited for is the slowest thing in the machine.
  */
 import {lab, scenario, section} from '../../harness/scenario';
 import type {Because} from '../../harness/scenario';
@@ -19,7 +19,7 @@ const ONE_SYNC: Because = {
 };
 
 lab('7a', 'persistence', () => {
-  section('§5.1', 'what it costs', () => {
+  section('Figure 2', 'what it costs', () => {
     scenario('heartbeats write nothing to the disk', {
       points: 0.2, servers: 3, name: 'heartbeats',
     }, async scene => {

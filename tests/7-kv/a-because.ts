@@ -13,7 +13,7 @@ export const ONE_VOTE: Because = {
 };
 
 export const LATER_TERM: Because = {
-  source: '§5.1; Figure 2, "State"',
+  source: 'Figure 2, "State"',
   text: 'currentTerm is persistent: a server that forgot a later term would follow a leader that ' +
     'was replaced long ago.',
 };

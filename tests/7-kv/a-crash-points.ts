@@ -80,7 +80,7 @@ function tooMany(counted: readonly Effect['kind'][], {fewerThan}: Points): never
         `${of('rewrite')} rewrites`,
     }],
     why: {
-      source: '§5.1; Figure 2, "State"',
+      source: 'Figure 2, "State"',
       text: 'Only what has changed must be saved. Here somebody crashes after each effect in ' +
         'turn, and that takes as many worlds as there are effects.',
     },

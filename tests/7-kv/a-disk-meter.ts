@@ -1,7 +1,7 @@
 /**
  * What servers ask of their disks, counted: records, syncs, bytes.
  *
- * Paper: §5.1; Figure 2, "State".
+ * Paper: Figure 2, "State".
  * Promises: a rewrite counts as a sync, since it waits for the disk as one does. How many records a
  * server needs for what, and of which form, is its own affair.
  * Read next: a-03-cost.spec.ts.

@@ -127,7 +127,7 @@ function expectSame(
     claim: `${SELF} ${start} with ${what} ${String(found)} — ${rule}.`,
     facts: factsOf(cluster.view(SELF), cluster.nowMs),
     why: {
-      source: '§5.1; Figure 2, "State"',
+      source: 'Figure 2, "State"',
       text: 'currentTerm, votedFor and log[] are persistent state: a server that has crashed ' +
         'goes on as if it had only been slow.',
     },

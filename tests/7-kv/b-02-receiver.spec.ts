@@ -61,7 +61,7 @@ const senders: SenderCase[] = [
   {role: 'follower',  currentTerm: 3, term: 3, sender: 'leader',   snapshot: '4/3',
     because: 'a new snapshot comes from the leader of its term'},
   {role: 'follower',  currentTerm: 3, term: 3, sender: 'leader',   snapshot: '2/1',
-    because: 'the snapshot is no news, but it comes from the leader of its term'},
+    because: 'it needs nothing of the snapshot, but the sender leads its term'},
   {role: 'follower',  currentTerm: 3, term: 5, sender: 'leader',   snapshot: '4/3',
     because: 'the leader of a later term has a snapshot for it'},
   {role: 'candidate', currentTerm: 4, term: 4, sender: 'leader',   snapshot: '4/3',

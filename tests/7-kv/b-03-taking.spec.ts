@@ -27,7 +27,7 @@ interface TakeCase extends Row {
 }
 
 const taking: TakeCase[] = [
-  {index: 3, then: 3, because: 'one more entry is news'},
+  {index: 3, then: 3, because: 'it covers one more entry'},
   {index: 4, then: 4, because: 'it was applied, and the service took its time'},
   {index: 6, then: 6, because: 'it is the last entry that was applied'},
   {index: 2, then: 2, because: 'it has that snapshot already'},

@@ -243,7 +243,7 @@ const REFUSED: Because = {
 };
 
 const FOLLOWS: Because = {
-  source: '§5.2; Figure 13, steps 1 and 8; Figure 2, "Rules for Servers"',
+  source: '§5.2, §7; Figure 2, "Rules for Servers"',
   text: 'Only the leader of a term sends snapshots in it. To the follower it is a message from ' +
     'its leader like any other: a candidate of that term has lost, and a follower resets its ' +
     'election timer.',

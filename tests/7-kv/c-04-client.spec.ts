@@ -205,7 +205,7 @@ lab('7c', 'service', () => {
       });
     });
 
-    scenario('a client follows the tenth hint of its life as soon as the first', {
+    scenario('a client still follows hints at once after many operations', {
       ...ONE, points: 0.05, name: 'hints-again',
     }, async scene => {
       const servers = new PlayedServers(scene);

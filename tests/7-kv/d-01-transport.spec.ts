@@ -45,7 +45,7 @@ const wrongIntroductions: readonly Introduction[] = [
 ];
 
 lab('7d', 'runtime', () => {
-  section('course notes', 'messages over connections', () => {
+  section('the transport', 'messages over connections', () => {
     scenario('messages arrive once, in the order sent', {
       points: 0.1, seeds: seedsUpTo(2), name: 'transport-arrives',
     }, async scene => {
@@ -107,7 +107,7 @@ lab('7d', 'runtime', () => {
     });
   });
 
-  section('course notes', 'who speaks, and what', () => {
+  section('the transport', 'who speaks, and what', () => {
     scenario('two connections do not mix', {
       points: 0.1, name: 'connections-apart',
     }, async scene => {

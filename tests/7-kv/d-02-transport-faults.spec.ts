@@ -33,7 +33,7 @@ const waysToPileUp: readonly Away[] = [
 ];
 
 lab('7d', 'runtime', () => {
-  section('course notes', 'servers that are away', () => {
+  section('the transport', 'servers that are away', () => {
     table('a server that is away is called once per reconnectMs', {
       points: 0.05, name: 'paced',
     }, waysToBeAway, async (scene, {manners}) => {
@@ -144,7 +144,7 @@ lab('7d', 'runtime', () => {
     });
   });
 
-  section('course notes', 'servers that are slow', () => {
+  section('the transport', 'servers that are slow', () => {
     scenario('messages for a server that does not read are thrown away', {
       points: 0.1, name: 'slow-reader',
     }, async scene => {
@@ -195,7 +195,7 @@ lab('7d', 'runtime', () => {
     });
   });
 
-  section('course notes', 'the end of a transport', () => {
+  section('the transport', 'the end of a transport', () => {
     scenario('after close() nothing is delivered, and no connection is left', {
       points: 0.03, name: 'transport-closed',
     }, async scene => {
@@ -227,13 +227,13 @@ lab('7d', 'runtime', () => {
     });
   });
 
-  section('course notes', 'the end of a connection', () => {
+  section('the transport', 'the end of a connection', () => {
     scenario('connections that are over are forgotten', {
       points: 0.02, name: 'connections-forgotten',
     }, expectForgottenConnections);
   });
 
-  section('course notes', 'any faults', () => {
+  section('the transport', 'any faults', () => {
     scenario('after any fault messages are delivered at most once, in order', {
       points: 0.05, seeds: seedsUpTo(3), name: 'transport-faults',
     }, async scene => {

@@ -34,7 +34,7 @@ const write = (callId: number): readonly MachineEffect[] =>
 const read = (callId: number): readonly MachineEffect[] => [result(callId)];
 
 lab('7d', 'runtime', () => {
-  section('course notes', 'one input after the other', () => {
+  section('the driver', 'one input after the other', () => {
     scenario('the machine\'s effects are carried out in their order', {
       points: 0.1, name: 'driver-order',
     }, async scene => {
@@ -136,7 +136,7 @@ lab('7d', 'runtime', () => {
     });
   });
 
-  section('course notes', 'many inputs, one sync', () => {
+  section('the driver', 'many inputs, one sync', () => {
     scenario('twenty calls that arrive during a sync share the next one', {
       points: 0.15, name: 'group-commit',
     }, async scene => {

@@ -62,7 +62,7 @@ const stops: readonly StopCase[] = [
 ];
 
 lab('7d', 'runtime', () => {
-  section('course notes', 'the timer', () => {
+  section('the driver', 'the timer', () => {
     table('the timer rings when its alarm is due, and not before', {
       points: 0.15, name: 'alarm',
     }, alarms, async (scene, {boot, then, timers = [], clockRate = 1, rings}) => {
@@ -100,7 +100,7 @@ lab('7d', 'runtime', () => {
     });
   });
 
-  section('course notes', 'a disk that fails', () => {
+  section('the driver', 'a disk that fails', () => {
     table('after a disk error nothing leaves the server', {
       points: 0.1, name: 'failing-disk',
     }, failures, async (scene, {failsAt, inputs}) => {
@@ -117,7 +117,7 @@ lab('7d', 'runtime', () => {
     });
   });
 
-  section('course notes', 'the end', () => {
+  section('the driver', 'the end', () => {
     scenario('after stop() nothing leaves and no timer rings', {
       points: 0.02, name: 'after-stop',
     }, async scene => {
@@ -146,7 +146,7 @@ lab('7d', 'runtime', () => {
     });
   });
 
-  section('course notes', 'any machine', () => {
+  section('the driver', 'any machine', () => {
     scenario('the driver keeps the rules for any machine and any order of inputs', {
       points: 0.05, seeds: seedsUpTo(4), name: 'any-machine',
     }, async scene => {

@@ -34,7 +34,7 @@ export interface Finding {
   readonly event?: number;
 }
 
-const SOURCE = 'course notes';
+const SOURCE = 'labs/7-kv/d-runtime.md, "Before you start"';
 
 /** What a box of this lab is asked; the answer comes at once. @throws LabFailure */
 export async function ask<T>(

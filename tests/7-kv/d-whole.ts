@@ -14,7 +14,7 @@ const PATIENCE_MS = 300;
 /** How long a cluster with a majority may take to answer, elections included. */
 const DEADLINE_MS = 10_000;
 
-const WHY = 'A majority is up and its connections can be opened (§5.4.3): then an operation is ' +
+const WHY = 'While a majority is up and its servers can reach each other, every operation is ' +
   'done, however many servers have crashed and come back.';
 
 const HINT = 'Do the tests of the transport and of the driver all pass? If so: which server ' +
@@ -53,7 +53,7 @@ export class WholeCluster {
       facts: this.servers.map(server => (
         {who: server, what: world.isUp(server) ? 'is up' : 'has crashed'}
       )),
-      why: {source: 'course notes', text: WHY}, hint: HINT,
+      why: {source: '§2', text: WHY}, hint: HINT,
     });
   }
 

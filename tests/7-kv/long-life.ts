@@ -109,7 +109,7 @@ export async function expectForgottenConnections(
       {who: 'S1', what: 'held on to more than a quarter of them at the end'},
     ],
     why: {
-      source: 'course notes',
+      source: 'labs/7-kv/d-runtime.md, "Before you start"',
       text: 'A server that restarts again and again opens a new connection each time. If the ' +
         'others keep the old ones, they have no memory left one day.',
     },

@@ -22,7 +22,7 @@ async function work({cluster}: Scene, {from, count}: {from: number; count: numbe
 }
 
 hiddenLab('7a', 'persistence', () => {
-  section('§5.1', 'long lives', () => {
+  section('Figure 2', 'long lives', () => {
     scenario('five hundred commands are all there after a restart', {
       points: 1, servers: 3, name: 'five-hundred', mustReach: ['restart'],
     }, async scene => {

@@ -8,7 +8,7 @@ import {appendRecord, changed, send, suffix} from './effects';
 import {expectFailure} from './expect-failure';
 import type {History} from './history';
 
-const SOURCE = '§5.1; Figure 2, "State"';
+const SOURCE = 'Figure 2, "State"';
 
 function alone(): History {
   const durable = new DurableLogs();

@@ -8,7 +8,7 @@ import {expectFailure} from './expect-failure';
 import {History} from './history';
 import type {Results} from './history';
 
-const SOURCE = '§5.1; Figure 2, "State"';
+const SOURCE = 'Figure 2, "State"';
 /** Nothing in it that the kit could read. */
 const record = appendRecord({of: 'my own'});
 const rewrite: Effect = {kind: 'rewrite', records: ['"all of it"']};

@@ -166,7 +166,7 @@ describe('installing a snapshot', () => {
           'S3: sent InstallSnapshotResults of term 3 to S1, t=20ms',
           `S3: has on its disk currentTerm 3, votedFor null, log ${log || 'empty'}`,
         ],
-        source: '§5.1; Figure 2, "State"',
+        source: 'Figure 2, "State"',
       });
     });
   }
@@ -211,7 +211,7 @@ describe('installing a snapshot', () => {
       facts: [
         'S3: acknowledged index 4 to S1, t=20ms', 'S3: started again with the log empty, t=40ms',
       ],
-      source: '§5.1; Figure 2, "State"',
+      source: 'Figure 2, "State"',
     });
   });
 

@@ -10,7 +10,7 @@ const COORDINATOR = 'mapreduce/coordinator.ts';
 const WORKER = 'mapreduce/worker.ts';
 
 const BACKUP = {
-  page: RULES, says: 'you may give a free worker one that somebody is doing: a backup task',
+  page: RULES, says: 'you may give a free worker a task that is already running',
 };
 
 export const freedoms: readonly Freedom[] = [

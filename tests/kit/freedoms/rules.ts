@@ -42,7 +42,7 @@ export const freedoms: readonly Freedom[] = [
       `    const heldBack = this.happens(this.reordering.reorderProbability);
     const delayMs = this.drawFrom(this.delay);`,
     ]]},
-    allowedBy: {page: 'labs/2-network/README.md', says: 'You may ask for chance in any order'},
+    allowedBy: {page: 'labs/2-network/README.md', says: 'You may draw random numbers in any order'},
   },
   {
     id: 'draws-more', change: 'a network draws twice for each question, and takes the second',
@@ -50,7 +50,7 @@ export const freedoms: readonly Freedom[] = [
       '    return this.options.random() < probability;',
       '    this.options.random();\n    return this.options.random() < probability;',
     ]]},
-    allowedBy: {page: 'labs/2-network/README.md', says: 'You may ask for chance in any order'},
+    allowedBy: {page: 'labs/2-network/README.md', says: 'You may draw random numbers in any order'},
   },
   {
     id: 'refuses-without-hint', change: 'a refusal of AppendEntries carries no hint',

@@ -6,7 +6,7 @@
 import type {Freedom} from './freedom';
 
 const PAGE = 'labs/11-shards/README.md';
-const WAITS = {page: PAGE, says: 'It may wait up to a second between two questions'};
+const WAITS = {page: PAGE, says: 'It may wait up to a second between two attempts'};
 const READS_AGAIN = {page: PAGE, says: 'a client may send it without a session'};
 
 /** The client waits after every try. `duration` is code that can use `tries`. */
@@ -89,7 +89,7 @@ export const freedoms: readonly Freedom[] = [
   lockWaits('lock-backs-off', 'Math.min(10 * 2 ** tries, 1_000)'),
   {
     ...lockWaits('lock-backs-off-for-ever', '10 * 2 ** tries'),
-    forbiddenBy: {page: PAGE, says: 'so give a backoff that limit'},
+    forbiddenBy: {page: PAGE, says: 'so limit any backoff to one second'},
   },
   {
     id: 'mover-waits', change: 'a mover waits a second after a write that the register refused',

@@ -25,7 +25,7 @@ export const freedoms: readonly Freedom[] = [
       }
 `],
     ]},
-    allowedBy: {page: RULES, says: 'You may use a ticker of 10 ms or a timer for each deadline'},
+    allowedBy: {page: RULES, says: 'You may use one timer per deadline, or a ticker'},
   },
   {
     id: 'beats-then-steps-down', of: '6-timing/hears-its-leader',
@@ -160,7 +160,7 @@ export const freedoms: readonly Freedom[] = [
   {
     id: 'asks-once', change: 'a candidate asks each server once in a term',
     edits: {'timing.ts': [['    this.askAgain(this.server.state.currentTerm);\n', '']]},
-    allowedBy: {page: RULES, says: 'A candidate may ask again for a vote that it has not got'},
+    allowedBy: {page: RULES, says: 'A candidate may ask again for a vote that it has not received'},
   },
   {
     id: 'asks-every-heartbeat', change: 'a candidate asks again with every heartbeat interval',

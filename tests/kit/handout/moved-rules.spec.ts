@@ -26,12 +26,6 @@ const REWORDED: readonly Reworded[] = [
     says: 'What this log holds beyond lastNewIndex may be left over from another leader',
   },
   {
-    claim: 'a hundred commands, each sent at once, would cross to that follower a hundred times, ' +
-      'twice, thrice',
-    page: 'skeleton/timing.ts',
-    says: 'a hundred commands, each sent at once, cross to a follower a hundred times',
-  },
-  {
     claim: 'when it did, this server was the leader it followed, whether or not the entries ' +
       'matched',
     page: 'labs/6-timing/README.md',
@@ -45,7 +39,8 @@ const REWORDED: readonly Reworded[] = [
   },
   {
     claim: 'the proposer starts a new ballot, and forgets who took part in its last one',
-    page: 'labs/9-paxos/README.md', says: 'The proposer forgets who took part in its last one',
+    page: 'labs/9-paxos/README.md',
+    says: 'The proposer forgets who took part in its previous ballot',
   },
 ];
 

@@ -72,8 +72,16 @@ function saidBeside(node: ts.Node): Omit<RuleInCode, 'id' | 'file'> {
     ...rule === undefined || rule === node || !/ /.test(wordsOf(rule)) ? {}
       : {claim: `… — ${wordsOf(rule)}.`},
     ...said('claim', claim), ...said('source', reason && valueOf(reason, 'source')),
-    ...said('text', reason && (valueOf(reason, 'text') ?? valueOf(reason, 'why'))),
+    ...said('text', reason && (valueOf(reason, 'text') ?? reasonIn(reason))),
   };
+}
+
+/** The field `why`: a text, or the key of a text in the file's table `WHY`. */
+function reasonIn(object: ts.Node): ts.Expression | undefined {
+  const why = valueOf(object, 'why');
+  if (why === undefined || !ts.isStringLiteral(why) || why.text.includes(' ')) return why;
+  const table = declaredIn(object.getSourceFile(), 'WHY');
+  return table && valueOf(ts.isAsExpression(table) ? table.expression : table, why.text);
 }
 
 /** `refuse(claim, …)` and `broken(property, what, …)` of the checks. */
@@ -115,10 +123,13 @@ function valueOf(object: ts.Node, name: string): ts.Expression | undefined {
 
 function constant(value: ts.Expression): ts.Expression {
   if (!ts.isIdentifier(value)) return value;
-  const declared = value.getSourceFile().statements.filter(ts.isVariableStatement)
+  return declaredIn(value.getSourceFile(), value.text) ?? value;
+}
+
+function declaredIn(file: ts.SourceFile, constantName: string): ts.Expression | undefined {
+  return file.statements.filter(ts.isVariableStatement)
     .flatMap(({declarationList}) => declarationList.declarations)
-    .find(({name}) => name.getText() === value.text);
-  return declared?.initializer ?? value;
+    .find(({name}) => name.getText() === constantName)?.initializer;
 }
 
 function nameOf({name}: ts.ObjectLiteralElementLike): string | undefined {

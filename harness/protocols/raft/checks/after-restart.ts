@@ -23,7 +23,7 @@ export function afterRestart(durable: DurableLogs): RaftCheck {
         fact(id, `synced ${lost.before}`, disk.syncedAtMs),
         fact(id, `restarted with ${lost.after}`, atMs),
       ], {
-        rule: 'remembers-what-it-synced', form: lost.field, source: '§5.1; Figure 2, "State"',
+        rule: 'remembers-what-it-synced', form: lost.field, source: 'Figure 2, "State"',
         text: 'Others rely on what this server told them before the crash: the terms it has ' +
           'seen, the vote it gave, the entries it stores.',
       });

@@ -1,7 +1,7 @@
 /**
  * A server that starts again still has every entry that others rely on it for.
  *
- * Paper: §5.1; Figure 2, "State": the log is persistent.
+ * Paper: Figure 2, "State": the log is persistent.
  * Promises: owed is what the server acknowledged to a leader, and what it committed as a leader
  * that had to count itself, as soon as anybody could know; nothing else. What others were never
  * told may be forgotten. Which form its records have does not matter. Terms are for monotonic.ts,
@@ -127,7 +127,7 @@ function forgot({id, log}: ServerView, owed: Owed, index: number, atMs: number):
       fact(id, `started again with the log ${drawTerms(log.map(({term}) => term))}`, atMs),
     ], {
       rule: 'keeps-entries-over-a-restart', form: patternOf(owed.because),
-      source: '§5.1; Figure 2, "State"',
+      source: 'Figure 2, "State"',
       text: 'The leader counts an acknowledged entry towards its majority. If a restart loses ' +
         'the entry, a committed entry may no longer be on a majority.',
       functions: ['persistence.restore', 'persistence.answer'],

@@ -26,7 +26,7 @@ export function syncedBeforeSent(durable: DurableLogs): RaftCheck {
         {who: id, what: `sent ${message.type} of term ${message.term} to ${to}`, atMs},
         {who: id, what: onDisk(durable.of(id))},
       ], {
-        rule: 'synced-before-sent', form, source: '§5.1; Figure 2, "State"',
+        rule: 'synced-before-sent', form, source: 'Figure 2, "State"',
         text: 'The server may crash after the message and before the sync. When it restarts, it ' +
           'has forgotten what it told the others.',
         ...whereToLook(durable.of(id), 'the message leaves'),

@@ -25,7 +25,7 @@ export const groups: readonly Group[] = [
       'backup task.',
     sentence: {
       file: 'labs/10-mapreduce/README.md',
-      text: 'When none waits, you may give a free worker one that somebody is doing',
+      text: 'If no task is waiting, you may give a free worker a task that is already running',
     },
     survivors: {
       workerStarted: [

@@ -7,7 +7,7 @@ import type {Group} from '../listed';
 
 const UP_TO_YOU = {
   file: 'labs/11-shards/README.md',
-  text: 'It may wait up to a second between two questions',
+  text: 'It may wait up to a second between two attempts',
 };
 const WAITS = 'await client.wait(Math.min(LEASE_MS - ageMs, LEASE_MS / 10)…';
 const FREEZES = 'if (one.isServed && number > one.number) Object.assign(one,…';

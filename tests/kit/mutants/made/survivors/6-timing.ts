@@ -24,7 +24,7 @@ export const groups: readonly Group[] = [
     because: 'A follower that was busy in an earlier term still counts as busy for that time.',
     sentence: {
       file: 'labs/6-timing/README.md',
-      text: 'rpcTimeoutMs without one, is the time to send what has gathered',
+      text: 'carried entries is unanswered, for at most rpcTimeoutMs',
     },
     survivors: {
       'Timing.leadershipBegan': [
@@ -147,7 +147,7 @@ export const groups: readonly Group[] = [
     because: 'The round leaves with the next heartbeats.',
     sentence: {
       file: 'labs/6-timing/README.md',
-      text: 'In a calm network a read is answered within 3 intervals.',
+      text: 'In a network without faults, a read is answered within 3 intervals.',
     },
     survivors: {
       'Reads.beginRound': [

@@ -113,7 +113,7 @@ export const groups: readonly Group[] = [
     because: 'An earlier serial has the outcome of a later one.',
     sentence: {
       file: 'labs/7-kv/c-service.md',
-      text: 'it changes nothing, and null will do',
+      text: 'it changes nothing, and may return null',
     },
     survivors: {
       'KvStore.outcomeOf': [
@@ -181,8 +181,8 @@ export const groups: readonly Group[] = [
     because: 'It follows one hint more, or fewer, before it rests.',
     sentence: {
       file: 'labs/7-kv/c-service.md',
-      text: 'Two servers may send you back and forth until they have learned better, so that ' +
-        'needs a rest too.',
+      text: 'Two servers may send you back and forth until they learn who leads, so that case ' +
+        'needs a pause too.',
     },
     survivors: {
       'KvClient.askNext': [
@@ -208,7 +208,7 @@ export const groups: readonly Group[] = [
     because: 'It rests for a whole timeout.',
     sentence: {
       file: 'labs/7-kv/c-service.md',
-      text: 'go on to the next server, but rest before',
+      text: 'pause, and then go on to the next server',
     },
     survivors: {
       'KvClient.refused': [

@@ -100,7 +100,7 @@ export const groups: readonly Group[] = [
     because: 'It syncs more often than it is asked to.',
     sentence: {
       file: 'labs/7-kv/d-runtime.md',
-      text: 'Everything passes that does what the comments say.',
+      text: 'Any code that does what the comments say passes.',
     },
     survivors: {
       'Driver.carryOut': [
@@ -138,7 +138,7 @@ export const groups: readonly Group[] = [
     because: 'It looks at its clock all the time, and rings no earlier.',
     sentence: {
       file: 'labs/7-kv/d-runtime.md',
-      text: 'Everything passes that does what the comments say.',
+      text: 'Any code that does what the comments say passes.',
     },
     survivors: {
       'Driver.arm': [
