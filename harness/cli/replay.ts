@@ -17,7 +17,7 @@ import type {ScenarioDefinition} from '../scenario/definition';
 import {resultOfRun} from '../scenario/results';
 import {runSeed} from '../scenario/run';
 import {findSubject} from '../scenario/subject';
-import {kitVersion, readToken, replaysExactly} from '../scenario/token';
+import {kitVersion, replaysExactly} from '../scenario/token';
 import type {Token} from '../scenario/token';
 import {passedOverLines} from '../stories/passed-over-acts';
 import type {AnyAct, Story} from '../stories/story';
@@ -26,6 +26,7 @@ import {shortLines} from '../runner/first-random-failure';
 import {leave} from './leave';
 import {digestOf, writtenDigest} from '../runner/subject-digest';
 import {isStoryFile, storyIn} from '../runner/story-file';
+import {tokenIn} from '../runner/token-file';
 import {scenarioNamed, sparedBy} from '../runner/token-run';
 import {WrongUse} from '../system/wrong-use';
 
@@ -33,7 +34,7 @@ export async function replayCommand(
   text: string, options: {readonly subject?: string; readonly plain?: boolean},
 ): Promise<void> {
   const story = isStoryFile(text) ? storyIn(text) : undefined;
-  const token = story === undefined ? readToken(text) : tokenOf(story);
+  const token = story === undefined ? tokenIn(text) : tokenOf(story);
   if (token === undefined) {
     const example = `5-random-five-s7-v${kitVersion()}`;
     throw new WrongUse(`"${text}" is no replay token; one looks like ${example}`);
@@ -64,7 +65,7 @@ export async function replayCommand(
     print(`${definition.title}: ${outcome.notWritten.functionName}() is not written yet`);
   } else {
     const {failure} = outcome;
-    const shown = story === undefined || failure === undefined
+    const shown = failure === undefined || story === undefined && token.spared === undefined
       ? outcome : {...outcome, failure: {...failure, token: text}};
     print(...renderFailure(resultOfRun(definition, shown), look));
     const {seed, off} = token;

@@ -23,6 +23,7 @@ import type {AnyAct, Story} from '../stories/story';
 import {refuseAbsentLabs} from '../cli/absent-labs';
 import {wholeNumber} from '../cli/options';
 import {isStoryFile, storyIn} from '../runner/story-file';
+import {tokenIn} from '../runner/token-file';
 import {scenarioNamed, sparedBy} from '../runner/token-run';
 import {WrongUse} from '../system/wrong-use';
 
@@ -43,7 +44,7 @@ export interface Playable {
 export async function whatToPlay(
   word: string, options: AskedServers, code: LiveOptions,
 ): Promise<Playable> {
-  const token = readToken(word);
+  const token = tokenIn(word);
   if (token !== undefined) return failingRunOf(token, code);
   if (isStoryFile(word)) return {story: storyIn(word)};
   const sent = stateSent(word);

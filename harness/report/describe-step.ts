@@ -35,7 +35,8 @@ type Said = Omit<StepLine, 'step' | 'brief'> & {readonly brief?: string};
 export class StepDescriber {
   private readonly views = new Map<string, BoxView>();
   private readonly down = new Set<string>();
-  private readonly looks = new Set<string>();
+  /** Methods of the calls that are not answered yet, by box and number. */
+  private readonly methods = new Map<string, string>();
 
   /** @param complete false when the trace has lost its beginning, so nothing is known yet. */
   constructor(private readonly complete: boolean, readonly notation: Notation = usual.notation) {}
@@ -87,9 +88,8 @@ export class StepDescriber {
       case 'timer': return line('dull', box, 'timer');
       case 'call': {
         // What a script does is told by the acts of the test that wrote it.
-        const isLook = input.method === 'inspect' || input.method === 'run';
-        if (isLook) this.looks.add(`${box} ${input.callId}`);
-        const kind = isLook ? 'dull' : 'other';
+        this.methods.set(`${box} ${input.callId}`, input.method);
+        const kind = isLook(input.method) ? 'dull' : 'other';
         return line(kind, box, `call ${input.method} ${cut(input.arguments, JSON_SHOWN)}`);
       }
     }
@@ -144,8 +144,11 @@ export class StepDescriber {
   }
 
   private answer(box: string, callId: number, text: string): Said {
-    const isLook = this.looks.delete(`${box} ${callId}`);
-    return line(isLook || text === 'returned null' ? 'dull' : 'other', box, text);
+    const method = this.methods.get(`${box} ${callId}`) ?? '';
+    this.methods.delete(`${box} ${callId}`);
+    const said = line(isLook(method) || text === 'returned null' ? 'dull' : 'other', box, text);
+    // Among a few steps, the call may not be there.
+    return {...said, brief: `${method} ${text}`.trim()};
   }
 
   private change(box: string, fieldsText: string, logText: string | null): Said {
@@ -187,6 +190,10 @@ export class StepDescriber {
     }
     return view;
   }
+}
+
+function isLook(method: string): boolean {
+  return method === 'inspect' || method === 'run';
 }
 
 function line(kind: LineKind, box: string, text: string): Said {

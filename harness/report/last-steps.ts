@@ -5,18 +5,26 @@
  * handled, what the test did and what the checks noticed; then what the servers named in the facts
  * have printed, and their latest steps. A message is one step: sending it, with what became of it.
  * Heartbeats come last. In labs 3 to 5, the message that a named server got or sent when the rule
- * broke is always there, with the one that it answers.
+ * broke is always there, with the one that it answers. In other labs runs are long: the steps that
+ * the claim speaks of are there however old they are, and repeated ones are folded.
  * Promises: steps stay in their order; the same trace gives the same choice.
- * Read next: render-failure.ts.
+ * Read next: deciding-steps.ts; repeated-steps.ts; render-failure.ts.
  */
+import {needsOf} from '../scenario/labs';
+import type {FailureReport} from '../scenario/outcome';
 import type {Fact} from '../world/lab-failure';
 import type {Step, Trace} from '../world/trace';
+import {withClientNames} from './client-names';
+import {decidingSteps} from './deciding-steps';
+import type {Claimed} from './deciding-steps';
 import type {StepLine} from './describe-step';
 import {oneLineFor} from './joined-steps';
 import {StepDescriber} from './describe-step';
 import type {Flights} from './message-flights';
 import {findFlights, neverArrived} from './message-flights';
 import {fieldsOf} from '../world/notation';
+import type {Cue} from '../world/notation';
+import {foldedLines} from './repeated-steps';
 import {boxesOf} from './trace-story';
 
 /** How far back a step counts that is neither a fact nor an act; it counts less the older it is. */
@@ -29,6 +37,15 @@ const OLD = 15;
 const CRASH = 60;
 /** The message that a failure is about, and the one that it answers. */
 const KEY_MESSAGE = 92;
+/** The first step that the claim speaks of. Each further one counts a little less. */
+const DECIDING = 91;
+/** The last cut, hold or restart, and a leader that was elected after it. */
+const UPHEAVAL = 81;
+const OBSTACLES: readonly unknown[] = ['isolate', 'partition', 'cut', 'hold', 'pause', 'restart'];
+/** Stories hold all messages, and then deliver each by an act of its own. */
+const BY_HAND = 'hold messages';
+/** Acts that only end what the test did before. */
+const TIDYING = /^(?:hold nothing|lose messages|the network is calm)$/;
 
 export interface ShownStep extends StepLine {
   /** A check's note on this very step, or the loss of this message. */
@@ -39,53 +56,116 @@ interface Weighed {
   readonly line: StepLine;
   readonly weight: number;
   readonly position: number;
+  /** Whether its line stands for several, and tells their fate. */
+  readonly isFolded?: boolean;
 }
 
-export function lastSteps(
-  trace: Trace, facts: readonly Fact[],
-  {most, untilMs = Infinity, hasInputAtHand = false, isUntimed = false}: {
-    readonly most: number; readonly untilMs?: number;
-    /** Whether the last input was being handled when it broke. */
-    readonly hasInputAtHand?: boolean;
-    /** Labs 3 to 5: each message is there for a reason, and the kit writes to the disk. */
-    readonly isUntimed?: boolean;
-  },
+export interface StepChoice {
+  readonly most: number;
+  readonly untilMs?: number;
+  /** Whether the last input was being handled when it broke. */
+  readonly hasInputAtHand?: boolean;
+  /** Labs 3 to 5: each message is there for a reason, and the kit writes to the disk. */
+  readonly isUntimed?: boolean;
+  /** The failure's claim and rule, which say what the steps must show. */
+  readonly about?: Claimed;
+}
+
+/** The few steps that show why a failure of this lab came about, in their order. */
+export function stepsThatMatter(
+  {trace, parts}: Pick<FailureReport, 'trace' | 'parts'>, lab: number, most: number,
 ): ShownStep[] {
+  const {labs, time} = needsOf(lab);
+  return lastSteps(withClientNames(trace), parts.facts ?? [], {
+    most, untilMs: parts.brokeAtMs ?? Infinity, about: parts,
+    isUntimed: labs.length > 1 && time === 'tests',
+    hasInputAtHand: parts.isOfLastInput ?? (parts.kind === 'safety' || parts.cause === 'fault'),
+  });
+}
+
+export function lastSteps(trace: Trace, facts: readonly Fact[], choice: StepChoice): ShownStep[] {
+  const {most, untilMs = Infinity, isUntimed = false, about = {claim: '', facts}} = choice;
   const steps = stepsUntil(trace, untilMs);
-  const atHand = hasInputAtHand ? inputAtHand(steps) : undefined;
   const describer = new StepDescriber(trace.length === trace.steps.length, trace.notation);
   const flights = findFlights(steps);
+  const fateOf = (line: StepLine): string => lossOf(line, flights);
+  let all = weighSteps(steps, facts, {...choice, describer, flights});
+  if (!isUntimed) {
+    const folded = foldedLines(all.map(({line}) => line), {notation: describer.notation, fateOf});
+    all = all.flatMap(each => {
+      if (!folded.has(each.line) || each.weight >= KEY_MESSAGE) return [each];
+      const line = folded.get(each.line);
+      return line === undefined ? [] : [{...each, line, isFolded: true}];
+    });
+  }
+  const recent = withoutOld('act', withoutOld('print', withoutEcho(all)));
+  const {cues} = describer.notation;
+  const told = isUntimed ? recent : withDeciding(recent, {about, most, cues});
+  const merged = mergeNotes(joinAlike(told.filter(({weight}) => weight > 0)));
+  const best = [...merged].sort((a, b) => b.weight - a.weight || b.position - a.position);
+  return best.slice(0, most).sort((a, b) => a.position - b.position)
+    .map(({line, aside, isFolded}) => ({...line, aside: aside || (isFolded ? '' : fateOf(line))}));
+}
+
+/** Every step that could be told. Those that are too old have no weight. */
+function weighSteps(
+  steps: readonly Step[], facts: readonly Fact[],
+  {hasInputAtHand = false, isUntimed = false, describer, flights}: StepChoice & {
+    readonly describer: StepDescriber; readonly flights: Flights;
+  },
+): readonly Weighed[] {
+  const atHand = hasInputAtHand ? inputAtHand(steps) : undefined;
   const named = new Set(facts.length > 0
     ? facts.flatMap(fact => fact.who.split(/[^\w]+/))
     : boxesOf(steps));
-  const weighed: Weighed[] = [];
   const acts = new Set(steps.flatMap(step => step.kind === 'act' ? actsOn(step) : []));
   const booting = new Set<string>();
   const crashes = crashesAtWork(steps);
   const keys = isUntimed ? keyMessages(steps, {facts, named, flights, atHand}) : new Set<Step>();
-  steps.forEach((step, position) => {
+  return steps.flatMap((step, position): Weighed[] => {
     const line = describer.describe(step);
     noteBoot(step, booting);
-    if (step === atHand) {
-      weighed.push({line, weight: 99, position});
-      return;
-    }
-    if (isToldElsewhere(line, flights)) return;
+    if (step === atHand) return [{line, weight: 99, position}];
+    if (isToldElsewhere(line, flights)) return [];
     const now = `${line.who} ${step.atMs}`;
-    if (line.kind === 'crash' && acts.has(now) && !crashes.has(now)) return;
-    if (line.kind === 'change' && booting.has(line.who)) return;
+    if (line.kind === 'crash' && acts.has(now) && !crashes.has(now)) return [];
+    if (line.kind === 'change' && booting.has(line.who)) return [];
+    if (!isUntimed && step.kind === 'act' && TIDYING.test(step.text)) return [];
     const near = Math.max(0, 1 - (steps.length - position) / WINDOW);
     const isLastWork = isDiskWork(step) && crashes.has(now);
     const isKitsWork = isDiskWork(step) && isUntimed;
     const weight = keys.has(step) ? KEY_MESSAGE : isLastWork ? CRASH : isKitsWork ? 0
       : weigh({line, facts, named, near, describer});
-    if (weight > 0) weighed.push({line, weight, position});
+    return weight > 0 || !isUntimed ? [{line, weight, position}] : [];
   });
-  const told = withoutOld('act', withoutOld('print', withoutEcho(weighed)));
-  const merged = mergeNotes(joinAlike(told));
-  const best = [...merged].sort((a, b) => b.weight - a.weight || b.position - a.position);
-  return best.slice(0, most).sort((a, b) => a.position - b.position)
-    .map(({line, aside}) => ({...line, aside: aside || lossOf(line, flights)}));
+}
+
+/** Raises the steps that the claim speaks of. Two lines are left for all else. */
+function withDeciding(
+  all: readonly Weighed[], {about, most, cues}: {
+    readonly about: Claimed; readonly most: number; readonly cues: readonly Cue[] | undefined;
+  },
+): readonly Weighed[] {
+  const told = all.map(each => {
+    const {step, brief, boxes, kind} = each.line;
+    return {
+      each, atMs: step.atMs, text: brief, isChange: kind === 'change',
+      boxes: step.kind === 'act' ? step.act?.boxes ?? [] : boxes,
+    };
+  });
+  const deciding = decidingSteps(told, about, cues).slice(0, Math.max(1, most - 2));
+  const obstacle = all.findLast(({line: {step}}) =>
+    step.kind === 'act' && OBSTACLES.includes(step.act?.kind) && step.text !== BY_HAND);
+  const election = all.findLast(({line, position}) => line.kind === 'change' &&
+    position > (obstacle?.position ?? Infinity) && /→ leader\b/.test(line.brief));
+  const last = all.findLast(({line}) => line.kind !== 'note');
+  const isSentLast = last?.line.kind === 'message' &&
+    about.claim.startsWith(`${last.line.boxes[0]} sent `);
+  const raised = new Map<Weighed | undefined, number>([
+    [obstacle, UPHEAVAL], [election, UPHEAVAL], [last, isSentLast ? DECIDING : 0],
+    ...deciding.map(({each}, n) => [each, DECIDING - n / most] as const),
+  ]);
+  return all.map(each => ({...each, weight: Math.max(each.weight, raised.get(each) ?? 0)}));
 }
 
 interface Break {
@@ -232,7 +312,8 @@ function joinAlike(weighed: readonly Weighed[]): readonly Weighed[] {
   const all: Weighed[] = [];
   for (const each of weighed) {
     const at = all.findLastIndex(({line}) => line.who === each.line.who && line.kind !== 'other');
-    const line = at === -1 ? undefined : oneLineFor(all[at]!.line, each.line);
+    const isDeciding = [each, all[at]].some(one => (one?.weight ?? 0) > DECIDING - 1);
+    const line = at === -1 || isDeciding ? undefined : oneLineFor(all[at]!.line, each.line);
     if (line === undefined) all.push(each);
     else all[at] = {...all[at]!, line};
   }

@@ -8,13 +8,12 @@
  * Read next: last-steps.ts, server-table.ts.
  */
 import {ERROR_OF_KIT} from '../scenario/kit-error';
-import {needsOf} from '../scenario/labs';
 import {handoutOf} from '../scenario/outcome';
 import type {FailureReport, ScenarioResult} from '../scenario/outcome';
 import {playCommandFor, replayCommandFor} from '../scenario/token';
 import type {Fact, FailureKind, FailureParts} from '../world/lab-failure';
 import type {ShownStep} from './last-steps';
-import {lastSteps} from './last-steps';
+import {stepsThatMatter} from './last-steps';
 import type {Look, Paint} from './look';
 import {paintFor, tidy} from './look';
 import {serverTable} from './server-table';
@@ -157,13 +156,7 @@ class FailureWriter {
 
   private steps(most: number): string[] {
     if (this.report.parts.code !== undefined) return [];
-    const {trace, parts} = this.report;
-    const {labs, time} = needsOf(this.result.lab);
-    const shown = lastSteps(trace, this.facts, {
-      most, untilMs: parts.brokeAtMs ?? Infinity,
-      isUntimed: labs.length > 1 && time === 'tests',
-      hasInputAtHand: parts.isOfLastInput ?? (parts.kind === 'safety' || parts.cause === 'fault'),
-    });
+    const shown = stepsThatMatter(this.report, this.result.lab, most);
     if (shown.length === 0) return [];
     return [this.heading('The last steps'), ...indent(this.stepLines(shown))];
   }

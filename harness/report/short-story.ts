@@ -1,10 +1,11 @@
 /**
- * A short run as text: an act a line, what came of it, and where it turned.
+ * A short run as text: an act a line, and what came of it.
  *
  * Promises: the same story gives the same text; at most 95 characters a line.
  * Read next: scenario/short-run.ts, where short runs are found.
  */
-import type {CalmedRun, ShortRun} from '../scenario/short-run';
+import type {FailureReport} from '../scenario/outcome';
+import type {ShortRun} from '../scenario/short-run';
 import {withoutDigest} from '../stories/message-names';
 import {playCommandFor} from '../scenario/token';
 import {writeAct, writeLog} from '../stories/story';
@@ -14,24 +15,12 @@ import type {Look, Paint} from './look';
 import {paintFor, tidy} from './look';
 import {FAILURE_WIDTH} from './render-failure';
 import {changesTold} from './describe-step';
-import type {Cause} from './short-trace';
-import {alignColumns, counted, cut, wrap} from '../world/text-layout';
+import {causesOf, chosenCauses} from './short-trace';
+import {alignColumns, counted, cut, cutAtWord, wrap} from '../world/text-layout';
 
-const TURN = '← turning point';
-const TURNED_THERE =
-  'After the turning point it could hardly be avoided: most other ways to go on fail too.';
 const HARM_LINES_MOST = 3;
 /** Of a run that is no story. */
 const STEPS_MOST = 14;
-/** Before its turning point, and behind it, if that is far from the end. */
-const AROUND = 3;
-
-/** A calmed run, and the steps that led to its failure (short-trace.ts). */
-export interface ToldCalmed extends Pick<CalmedRun, 'outcome'> {
-  readonly causes: readonly Cause[];
-  /** The place among them after which the failure could hardly be avoided; -1 if none is. */
-  readonly turningPoint: number;
-}
 
 export interface ShortOptions extends Look {
   /** What brings it back: 'npx flotilla replay traces/5-random-s7.story'. */
@@ -88,39 +77,26 @@ function harmLines(harm: readonly string[] = []): readonly string[] {
 
 /** The same of a run that is no story: labs 6 and 7, and failures of what a lab ends with. */
 export function renderCalmed(
-  {outcome, causes, turningPoint}: ToldCalmed, {replay, picture, ...look}: ShortOptions,
+  {parts, trace}: Pick<FailureReport, 'parts' | 'trace'>, {replay, picture, ...look}: ShortOptions,
 ): string[] {
   const paint = paintFor(look);
   const clean = (text: string): string => tidy(text, look);
   const mark = look.plain ? '...' : '…';
-  const claim = wrap(clean(outcome.failure!.parts.claim), FAILURE_WIDTH)
-    .map(line => paint.bold(paint.red(line)));
-  const told = toldOf(causes.length, turningPoint);
-  const rows = told.map(n => n === null ? [mark] : [
-    `t=${causes[n]!.atMs}ms`, clean(causes[n]!.text), clean(causes[n]!.result),
-  ]);
-  const lines = alignColumns(rows, ['right']).map((line, row) => {
-    const width = FAILURE_WIDTH - 2;
-    if (told[row] !== turningPoint) return cut(line, width, mark);
-    const turn = clean(TURN);
-    return paint.bold(`${cut(line, width - turn.length - 2, mark)}  ${turn}`);
+  const claim = wrap(clean(parts.claim), FAILURE_WIDTH).map(line => paint.bold(paint.red(line)));
+  const causes = causesOf(trace, parts);
+  const chosen = chosenCauses(causes, {parts, trace}, STEPS_MOST);
+  const rows = chosen.map((cause, n) => {
+    const isAfterGap = causes[causes.indexOf(cause) - 1] !== chosen[n - 1];
+    return [isAfterGap ? mark : '', `t=${cause.atMs}ms`, clean(cause.text), clean(cause.result)];
   });
+  const left = causes.length - chosen.length;
+  const gaps = left === 0 ? '' : ` (${counted(left, 'step')} left out at ${mark})`;
+  const lines = alignColumns(rows, ['left', 'right'])
+    .map(line => cutAtWord(left === 0 ? line : `  ${line}`, FAILURE_WIDTH, mark));
   return [
-    paint.bold('The same failure with less around it'), '', ...lines.map(line => `  ${line}`), '',
-    ...claim, '', ...turningPoint === -1 ? [] : [TURNED_THERE, ''],
+    `${paint.bold('The same failure with less around it')}${gaps}`, '', ...lines, '', ...claim, '',
     ...endOf(replay, picture, paint),
   ];
-}
-
-/** Which of so many steps are told: the last ones, and those around the turning point. */
-function toldOf(count: number, turningPoint: number): readonly (number | null)[] {
-  const from = (first: number, length: number): readonly number[] =>
-    Array.from({length}, (_, n) => first + n);
-  const last = Math.max(0, count - STEPS_MOST);
-  if (turningPoint === -1 || turningPoint >= last) return from(last, count - last);
-  const first = Math.max(0, turningPoint - AROUND);
-  const around = from(first, turningPoint + AROUND - first + 1);
-  return [...around, null, ...from(last + around.length + 1, STEPS_MOST - around.length - 1)];
 }
 
 function endOf(replay: string, picture: string | undefined, paint: Paint): string[] {

@@ -8,6 +8,7 @@
  * Read next: trace-picture.ts.
  */
 import type {Trace} from '../world/trace';
+import {withClientNames} from './client-names';
 import {StepDescriber} from './describe-step';
 import type {StepLine} from './describe-step';
 import type {Look, Paint} from './look';
@@ -22,7 +23,7 @@ const LEGEND = ['. down', 'o--> sent', 'v arrives', '--x lost', '* something hap
 
 /** The lines of a trace, its header first. */
 export function renderTrace(trace: Trace, look: Look): string[] {
-  const {steps} = trace;
+  const {steps} = withClientNames(trace);
   const boxes = boxesOf(steps);
   const flights = findFlights(steps);
   const complete = trace.length === steps.length;

@@ -6,7 +6,6 @@
 import type {Host} from '../host/box';
 import type {Look} from '../report/look';
 import {renderCalmed, renderShort} from '../report/short-story';
-import {causesOf} from '../report/short-trace';
 import {tracePicture} from '../report/trace-picture';
 import type {ScenarioDefinition} from '../scenario/definition';
 import type {Outcome} from '../scenario/outcome';
@@ -16,8 +15,8 @@ import {calmedRunOf, shortRunOf} from '../scenario/short-run';
 import type {Subject} from '../scenario/subject';
 import {ranHere} from '../scenario/suspect-step';
 import {replayCommandFor} from '../scenario/token';
-import {TURNED, turnOfRun} from '../scenario/turning-point';
 import {keepStory} from './story-file';
+import {shortReplay} from './token-file';
 import {fitted, keepTrace} from './trace-writer';
 
 export interface FailingSeed {
@@ -63,17 +62,11 @@ async function calmedLines(
   const failure = calmed?.outcome.failure;
   if (calmed === undefined || failure === undefined) return undefined;
   const {outcome, trace} = calmed;
-  const causes = causesOf(trace.steps, failure.parts, trace.notation);
-  const turningPoint = await turnOfRun(definition, calmed, {...run, places: causes});
-  const turn = causes[turningPoint];
-  if (turn !== undefined) {
-    trace.noteBehind(turn.steps - 1, {kind: 'note', atMs: turn.atMs, box: turn.box, text: TURNED});
-  }
-  const name = `${definition.lab}-${definition.name}-s${run.seed}.html`;
-  const picture =
-    keepTrace(name, fitted(trace, kept => tracePicture(resultOfRun(definition, outcome), kept)));
-  return renderCalmed({outcome, causes, turningPoint}, {
-    ...look, replay: replayCommandFor(failure.token, failure.subject),
-    ...picture === null ? {} : {picture},
-  });
+  const name = `${definition.lab}-${definition.name}-s${run.seed}`;
+  // The seed's own token brings back the same failure, with all that was around it.
+  const token = shortReplay(failure.token, name) ?? failing.failure?.token ?? '';
+  const replay = replayCommandFor(token, failure.subject);
+  const picture = keepTrace(`${name}.html`,
+    fitted(trace, kept => tracePicture(resultOfRun(definition, outcome), kept, {replay})));
+  return renderCalmed(failure, {...look, replay, ...picture === null ? {} : {picture}});
 }

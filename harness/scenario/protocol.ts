@@ -199,7 +199,7 @@ export interface Protocol<Asked extends object, Verbs extends object> {
   hasServers?(asked: Asked): boolean;
   /** Whether a scenario runs on labs that its own may use, but does not need; no if absent. */
   usesEarlierLabs?(asked: Asked): boolean;
-  /** How long a run may go on that is tried in another way, in ms; 2000 if absent. */
+  /** @deprecated Nothing reads it. Protocols of earlier releases may still have it. */
   patienceMs?(asked: Asked): number;
   /** Adds boxes to the world, and observers that hold them to the protocol's rules. */
   setStage(ground: Ground, asked: Asked): Stage<Verbs>;

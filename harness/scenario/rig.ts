@@ -20,7 +20,7 @@ import {checkMix, specsOf} from './mixed-cluster';
 import {conditionsOf, freshWorld, openWorld} from './open-world';
 import type {ServerRow} from './outcome';
 import type {Stage} from './protocol';
-import type {OtherWay, RunOptions} from './run';
+import type {RunOptions} from './run';
 import {OBJECT, ScriptedObject} from './scripted-object';
 import {StudentTests, TESTS_SEED, runsKnownOn} from './student-tests';
 import {PROGRAMS, modulesOf} from './subject';
@@ -65,7 +65,6 @@ export class Rig {
       again: others.again,
       everySchedule: bounds => this.searchAll(bounds, run, others.tryOut),
     };
-    if (run.otherWay !== undefined) this.turnAt(run.otherWay, run);
   }
 
   /** Boots what the scenario names. */
@@ -97,16 +96,6 @@ export class Rig {
   /** What each server has been doing, for a failure that has no other facts. */
   whatAllDid(): readonly Fact[] {
     return this.stage.whatAllDid();
-  }
-
-  private turnAt({steps, seed}: OtherWay, {sparing}: RunOptions): void {
-    const {world, scene: {chance}} = this;
-    world.whenThereAre(steps, () => {
-      world.drawAnew(seed);
-      chance.drawAnew(seed);
-      world.network.off = new Set(['loss', 'duplication', 'reordering']);
-      sparing?.makePeace();
-    });
   }
 
   private async play(lines: string): Promise<void> {

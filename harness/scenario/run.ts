@@ -36,8 +36,6 @@ export interface RunOptions {
   readonly off?: readonly string[];
   /** Acts and single faults that do not happen; for this run alone. */
   readonly sparing?: Sparing;
-  /** Up to a step the same run, and from there on another one. */
-  readonly otherWay?: OtherWay;
   /** The Go labs' scenarios as long as they are there. */
   readonly fullLength?: boolean;
   /** Keep every step, not only the last ones. */
@@ -48,14 +46,6 @@ export interface RunOptions {
   readonly servedTests?: ServedStudentTests;
   /** Sees the world before anything happens in it: digests, counters, recorders. */
   readonly prepare?: (world: World) => void;
-}
-
-/** How a run goes on that was the same until then: with all its faults, and other chances. */
-export interface OtherWay {
-  /** So many steps of the trace stay as they were. */
-  readonly steps: number;
-  /** The seed of what comes then. */
-  readonly seed: number;
 }
 
 /** An outcome, and which goals the run reached. */

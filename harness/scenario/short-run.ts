@@ -4,7 +4,7 @@
  *
  * Promises: it breaks the same rule, whichever servers it is about. A fixed number of runs, inputs
  * and effects at most, never seconds, and the same failure gives the same short run.
- * Read next: shortener.ts; sparing.ts; turning-point.ts.
+ * Read next: shortener.ts; sparing.ts.
  */
 import {StoryPlayer} from '../stories/play-story';
 import type {Harm} from '../stories/play-story';

@@ -37,7 +37,7 @@ export type Spares = Readonly<Record<string, (...given: string[]) => unknown>>;
 const nothing = (): undefined => undefined;
 const soon = (): Promise<null> => Promise.resolve(null);
 
-/** Verbs that hurt somebody: in peace they do not happen. */
+/** Verbs that hurt somebody. */
 const HARMS: Spares = {
   crash: nothing, crashAfter: nothing, pause: nothing, isolate: nothing, partition: nothing,
   cutOneWay: nothing, answerLate: nothing, driftClock: nothing, connect: nothing,
@@ -64,7 +64,6 @@ export class Sparing {
   readonly faults: Counter;
   /** For the run's token. */
   readonly code: string;
-  private isPeace = false;
 
   constructor(spared: Spared) {
     this.acts = new Counter(spared.acts);
@@ -72,19 +71,9 @@ export class Sparing {
     this.code = writeSpared(spared);
   }
 
-  /** From now on nobody is hurt, and all else happens. */
-  makePeace(): void {
-    this.isPeace = true;
-  }
-
   /** Of the next fault of a message. */
   isFaultSpared(): boolean {
-    return this.faults.isNextSpared() && !this.isPeace;
-  }
-
-  private isActSpared(name: string): boolean {
-    const isSpared = this.acts.isNextSpared();
-    return this.isPeace ? Object.hasOwn(HARMS, name) : isSpared;
+    return this.faults.isNextSpared();
   }
 
   /**
@@ -103,7 +92,7 @@ export class Sparing {
         if (typeof value !== 'function' || typeof name !== 'string') return value;
         const [spare, isAble] = [spares[name], able[name]];
         return (...given: string[]): unknown => {
-          if (spare !== undefined && this.isActSpared(name)) return spare(...given);
+          if (spare !== undefined && this.acts.isNextSpared()) return spare(...given);
           const named = isAble === undefined ? given : given.filter(isAble);
           // It is not called for nobody.
           if (isAble !== undefined && named.length === 0) return Promise.resolve();

@@ -45,15 +45,10 @@ export function fractionOf(mixed: number): number {
 
 /** A stream of draws that belongs to one purpose of one world. */
 export class Chance {
-  private generator;
+  private readonly generator;
 
-  constructor(seed: number, private readonly name: string) {
+  constructor(seed: number, name: string) {
     this.generator = xoroshiro128plus(mix(seed, nameNumber(name)));
-  }
-
-  /** From now on it draws what the stream of this name and another seed would. */
-  drawAnew(seed: number): void {
-    this.generator = xoroshiro128plus(mix(seed, nameNumber(this.name)));
   }
 
   /** Uniform in [0, 1). */

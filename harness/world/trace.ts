@@ -70,13 +70,6 @@ export class Trace {
     if (this.kept.length > 2 * this.capacity) this.kept.splice(0, this.kept.length - this.capacity);
   }
 
-  /** Puts a note behind a step that is there; its number is halfway to that of the next. */
-  noteBehind(sequence: number, note: Extract<NewStep, {kind: 'note'}>): void {
-    const next = this.kept.findIndex(step => step.sequence > sequence);
-    this.kept.splice(next === -1 ? this.kept.length : next, 0, {...note, sequence: sequence + 0.5});
-    this.count++;
-  }
-
   /**
    * The test begins to wait. Call what is returned if it does so in vain: then this place gets a
    * line, whose number is halfway between those of its neighbours.
@@ -101,6 +94,15 @@ export class Trace {
   /** The steps still kept, oldest first. */
   get steps(): readonly Step[] {
     return this.kept;
+  }
+
+  /** The same trace, with each step told otherwise. */
+  map(change: (step: Step) => Step): Trace {
+    const changed = new Trace(this.capacity);
+    for (const step of this.kept) changed.kept.push(change(step));
+    changed.count = this.count;
+    changed.notation = this.notation;
+    return changed;
   }
 
   /** The same trace, of which no more than the last steps are kept. */

@@ -11,15 +11,11 @@ import type {RaftOptions, RaftVerbs} from './options';
 import {setRaftStage} from './stage';
 import {raftStories} from './stories/own-stories';
 
-/** A run that has not failed so many election timeouts after another did is fine. */
-const PATIENCE_TIMEOUTS = 4;
-
 type Asked = RaftOptions & {readonly module?: string};
 
 export const raft: Protocol<Asked, RaftVerbs> & {readonly stories: OwnStories<RaftOptions>} = {
   notation: raftNotation, section: '§2', stories: raftStories,
   hasServers: ({servers}) => servers !== undefined,
-  patienceMs: options => PATIENCE_TIMEOUTS * settingsWith(options).electionTimeoutMs,
   settingsOf: options => {
     const {servers, module, snapshotEvery, snapshotBytes, requestTimeoutMs} = options;
     if (servers === undefined && module !== undefined) return {};

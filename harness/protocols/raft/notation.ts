@@ -8,7 +8,7 @@
 import {kvCommand, kvRequest, kvResults} from './describe-kv';
 import {packet} from './describe-packet';
 import {ServerChanges} from './server-changes';
-import type {BoxView, Fields, Lane, Notation} from '../../world/notation';
+import type {BoxView, Cue, Fields, Lane, Notation} from '../../world/notation';
 import {shortValue} from '../../world/notation';
 import {counted} from '../../world/text-layout';
 
@@ -33,6 +33,20 @@ const MESSAGES: Readonly<Record<string, Describe>> = {
   Packet: packet,
 };
 
+const RESTART = /\bboot|restart|started again|came back/;
+
+const CUES: readonly Cue[] = [
+  {said: /\breads?\b/, shown: /\bread at\b/},
+  {said: /\b(allowed|refused|let) .*\bread\b/, shown: /\bread returned\b|answers a read/},
+  {said: /\breads?\b.* (confirm|answered|waits)/, shown: /\bround\b/},
+  {said: /snapshot/i, shown: /\bsnapshot\b/},
+  {said: /snapshot/i, shown: /InstallSnapshot/},
+  {said: RESTART, shown: /\bcrash|\brestart/},
+  {said: RESTART, shown: /\bsnapshot\b|\brewrites\b/},
+  {said: /\bsync|\bdisk\b/, shown: /^sync$|^rewrites\b|^append \W/},
+  {said: /\bstood for election\b|heard nothing|\bheartbeats?\b/, shown: /\bheartbeats\b/},
+];
+
 export const raftNotation: Notation = {
   legend: ['L leader', 'C candidate', '| anyone else'],
   pictureLegend: [
@@ -50,7 +64,9 @@ export const raftNotation: Notation = {
     const known = new ServerChanges();
     return step => known.of(step);
   },
-  isRoutine,
+  isRoutine, cues: CUES,
+  isHeartbeat: message => message['type'] === 'AppendEntries' && isRoutine(message),
+  change: (field, index) => field === 'lastIncludedIndex' ? `snapshot up to index ${index}` : null,
   blankState: box => !/^S\d+$/.test(box) ? {} : {
     currentTerm: 0, votedFor: null, commitIndex: 0, lastApplied: 0, nextIndex: {}, matchIndex: {},
     role: 'follower', leaderId: null, votesGranted: [], electionTimerResets: 0,

@@ -21,7 +21,8 @@ export class ServerChanges {
     if (step.kind !== 'effect' || step.effect.kind !== 'changed') return [];
     const {box, effect} = step;
     const before = this.known.get(box) ?? {role: 'follower', term: 0, log: []};
-    const {currentTerm, role, votedFor, commitIndex} = fieldsOf(effect.fields) ?? {};
+    const {currentTerm, role, votedFor, commitIndex, lastIncludedIndex} =
+      fieldsOf(effect.fields) ?? {};
     const after: Known = {
       role: typeof role === 'string' ? role : before.role,
       term: typeof currentTerm === 'number' ? currentTerm : before.term,
@@ -29,6 +30,7 @@ export class ServerChanges {
     };
     this.known.set(box, after);
     return [
+      ...typeof lastIncludedIndex === 'number' ? [`has a snapshot up to ${lastIncludedIndex}`] : [],
       ...roleSaid(before, after, votedFor), ...logSaid(before.log, after.log),
       ...typeof commitIndex === 'number' && commitIndex > 0
         ? [`has committed up to ${commitIndex}`] : [],

@@ -10,14 +10,12 @@ import {Game} from '../../../harness/play/game';
 import {runBefore} from '../../../harness/play/run-before';
 import {PLAIN} from '../../../harness/report/look';
 import {renderCalmed} from '../../../harness/report/short-story';
-import {causesOf} from '../../../harness/report/short-trace';
 import {LabSearch} from '../../../harness/scenario/explored-lab';
 import {findLab} from '../../../harness/scenario/labs';
 import type {ScenarioResult} from '../../../harness/scenario/outcome';
 import {resultOf} from '../../../harness/scenario/results';
 import {calmedRunOf} from '../../../harness/scenario/short-run';
 import {findSubject} from '../../../harness/scenario/subject';
-import {turnOfRun} from '../../../harness/scenario/turning-point';
 import {withoutDigest} from '../../../harness/stories/message-names';
 import {writeAct} from '../../../harness/stories/story';
 import {randomVote, voteOf} from './small-vote';
@@ -57,7 +55,7 @@ describe('a protocol of a hundred lines', () => {
     ]);
   });
 
-  it('has its random worlds shortened, with the step after which all was lost', async () => {
+  it('has its random worlds shortened, to the steps that led to the failure', async () => {
     const seeds = Array.from({length: 20}, (_, n) => n + 1);
     const definition = {...voteOf(randomVote, {faults: ['crashes']}), seeds};
     const {shown} = await resultOf(definition, {subject, host});
@@ -66,12 +64,10 @@ describe('a protocol of a hundred lines', () => {
 
     const run = {subject, host, seed: shown.seed};
     const calmed = (await calmedRunOf(definition, shown, run))!;
-    const {outcome, trace, spared} = calmed;
+    const {outcome, spared} = calmed;
     expect(spared.acts.kept.length).to.be.below(spared.acts.upTo / 2);
-    const causes = causesOf(trace.steps, outcome.failure!.parts, trace.notation);
-    const turningPoint = await turnOfRun(definition, calmed, {...run, places: causes});
-    const text = renderCalmed({outcome, causes, turningPoint}, {...PLAIN, replay: ''}).join('\n');
-    expect(text).to.match(/S\d crashes +<- turning point/);
+    const text = renderCalmed(outcome.failure!, {...PLAIN, replay: ''}).join('\n');
+    expect(text).to.match(/S\d crashes\n/);
   });
 
   it('can be played, from any moment of a run', async () => {

@@ -10,7 +10,6 @@ import {InProcessHost} from '../../../harness/host/in-process-host';
 import {PLAIN} from '../../../harness/report/look';
 import {renderFailure} from '../../../harness/report/render-failure';
 import {renderCalmed, renderShort} from '../../../harness/report/short-story';
-import {causesOf} from '../../../harness/report/short-trace';
 import {findLab} from '../../../harness/scenario/labs';
 import {scenarioOf} from '../../../harness/scenario/played-story';
 import {registry} from '../../../harness/scenario/registry';
@@ -19,7 +18,6 @@ import {runSeed} from '../../../harness/scenario/run';
 import {calmedRunOf, shortRunOf} from '../../../harness/scenario/short-run';
 import {findSubject} from '../../../harness/scenario/subject';
 import {replayCommandFor} from '../../../harness/scenario/token';
-import {turnOfRun} from '../../../harness/scenario/turning-point';
 import {whatBroke} from '../../../harness/scenario/what-broke';
 import {writeAct} from '../../../harness/stories/story';
 import {allMutants, compileAll, layOver} from '../mutants/lay-over';
@@ -153,28 +151,29 @@ const TOLD: readonly Told[] = [
 const CALMED: readonly Told[] = [
   {
     lab: 6, mutant: 'needs-all', scenario: 'random-three', golden: true, isLong: true,
-    turns: /^partition /, because: 'from now on a follower does not answer',
+    turns: /ms +partition /, because: 'from now on a follower does not answer',
   },
   {
     lab: 6, mutant: 'E8-any-log', scenario: 'random-three',
-    turns: /^the timer of S1 rings$/, because: 'it stands with a log shorter than that of a voter',
+    turns: /RequestVote t\d+ +S\d votes/, because: 'it stands with a shorter log than a voter has',
   },
   {
-    lab: 6, mutant: 'R17-never-backs-up', scenario: 'random-three',
-    turns: /^the timer of S2 rings$/, because: 'it will lead, and a follower lacks entries',
+    lab: 6, mutant: 'K6-believes-itself', scenario: 'random-three',
+    turns: /read at (S\d) +\1 answers a read/, because: 'the read is allowed as it is asked for',
   },
   {
     lab: 7, mutant: 'a-R25-log-not-restored', scenario: 'random-lost',
-    turns: /^S1 crashes$/, because: 'it has acknowledged entries, and will start without them',
+    turns: /S\d crashes$/m, because: 'it has acknowledged entries, and will start without them',
   },
   {
     lab: 7, mutant: 'b-S1-log-stays', scenario: 'random-snapshots-three', golden: true,
-    isLong: true, turns: /^S1 crashes$/,
+    isLong: true, turns: /(S\d) rewrites its disk[^]*\1 restarts/,
     because: 'it has a snapshot on its disk, and cannot start with it',
   },
   {
     lab: 7, mutant: 'c-K2-detects-on-arrival-only', scenario: 'random-service-three', golden: true,
-    turns: /^C2 → S1 +KvRequest #2 append/, because: 'a copy of the request is under way',
+    turns: /applies ("[^"]+") as (\d+)\b[^]*applies \1 as (?!\2\b)/,
+    because: 'a copy of the request is applied too',
   },
 ];
 
@@ -192,15 +191,12 @@ describe('short runs', () => {
       const run = {subject, host, seed: plain.shown.seed};
       const calmed = (await calmedRunOf(definition, plain.shown, run))!;
       if (told.isLong === true) expect(calmed.outcome.events).to.be.below(plain.shown.events / 2);
-      const {outcome, trace} = calmed;
-      const causes = causesOf(trace.steps, outcome.failure!.parts);
-      const turningPoint = await turnOfRun(definition, calmed, {...run, places: causes});
-      expect(turningPoint, 'no turning point').to.not.equal(-1);
-      expect(causes[turningPoint]!.text).to.match(told.turns);
-      if (told.golden !== true) return;
+      const failure = calmed.outcome.failure!;
       const look = {...PLAIN, plain: false};
-      const replay = replayCommandFor(outcome.failure!.token);
-      const text = renderCalmed({outcome, causes, turningPoint}, {...look, replay});
+      const replay = replayCommandFor(`traces/${lab}-${scenario}-s${run.seed}.replay`);
+      const text = renderCalmed(failure, {...look, replay});
+      expect(text.join('\n')).to.match(told.turns);
+      if (told.golden !== true) return;
       expectGolden([...renderFailure(plain, look), '', ...text, ''].join('\n'),
         `short-${mutant}.txt`);
     });

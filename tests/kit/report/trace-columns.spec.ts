@@ -119,7 +119,7 @@ describe('the description of a step', () => {
       .changed('S1', {lastIncludedIndex: 10, lastIncludedTerm: 3});
 
     expect(lastText(story)).to.equal(
-      'S1  lastIncludedIndex 0 → 10, lastIncludedTerm 0 → 3');
+      'S1  snapshot up to index 10, lastIncludedTerm 0 → 3');
   });
 
   it('tells of a table only what changed', () => {

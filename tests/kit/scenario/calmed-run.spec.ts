@@ -26,7 +26,7 @@ describe('a random world of lab 7 that fails', () => {
     expect(whatBroke(calmed.outcome)).to.equal(whatBroke(outcome));
     expect(calmed.outcome.events).to.be.below(outcome.events / 2);
     const {parts, token} = calmed.outcome.failure!;
-    expect(causesOf(calmed.trace.steps, parts)).to.have.length.within(1, 14);
+    expect(causesOf(calmed.trace, parts)).to.have.length.within(1, 14);
 
     const spared = readSpared(readToken(token)!.spared!)!;
     const again = await runSeed(definition, {

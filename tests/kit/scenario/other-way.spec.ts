@@ -4,7 +4,6 @@ import {InProcessHost} from '../../../harness/host/in-process-host';
 import {findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {runSeed} from '../../../harness/scenario/run';
-import type {OtherWay} from '../../../harness/scenario/run';
 import {findSubject} from '../../../harness/scenario/subject';
 
 describe('a run that goes on otherwise', () => {
@@ -12,10 +11,11 @@ describe('a run that goes on otherwise', () => {
   const subject = findSubject('reference');
   after(() => host.close());
 
-  async function stepsOf(otherWay?: OtherWay): Promise<readonly string[]> {
+  async function stepsOf(turn?: {steps: number; seed: number}): Promise<readonly string[]> {
     const definition = registry.find(findLab('6'), 'random-three');
     const {outcome, trace} = await runSeed(definition, {
-      subject, host, seed: 3, wholeTrace: true, ...otherWay === undefined ? {} : {otherWay},
+      subject, host, seed: 3, wholeTrace: true,
+      prepare: world => turn && world.whenThereAre(turn.steps, () => world.drawAnew(turn.seed)),
     });
     expect(outcome.verdict).to.equal('passed');
     return trace.steps.map(step => JSON.stringify(step));

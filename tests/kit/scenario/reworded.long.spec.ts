@@ -18,7 +18,6 @@ import type * as Run from '../../../harness/scenario/run';
 import {calmedRunOf, shortRunOf} from '../../../harness/scenario/short-run';
 import {findSubject} from '../../../harness/scenario/subject';
 import type {Subject} from '../../../harness/scenario/subject';
-import {turnOfRun} from '../../../harness/scenario/turning-point';
 import {writeStory} from '../../../harness/stories/story';
 import {Trace} from '../../../harness/world/trace';
 import {allMutants, layOver} from '../mutants/lay-over';
@@ -84,19 +83,18 @@ describe('in other words', () => {
     });
   }
 
-  it('lab 7 keeps the same faults, and turns at the same step', async () => {
+  it('lab 7 keeps the same faults, and the same steps', async () => {
     const definition = registry.find(findLab('7'), 'random-lost');
     const options = {subject: subjectOf(7, 'a-R25-log-not-restored'), host};
     const [own, others] = await inBothWords(async () => {
       const {shown} = await resultOf(definition, {...options, explain: false});
       const all = {...options, seed: shown.seed};
       const calmed = (await calmedRunOf(definition, shown, all))!;
-      const places = causesOf(calmed.trace.steps, calmed.outcome.failure!.parts)
-        .map(({atMs, steps}) => ({atMs, steps}));
-      const turningPoint = await turnOfRun(definition, calmed, {...all, places});
-      return {spared: calmed.spared, places, turningPoint};
+      const steps = causesOf(calmed.trace, calmed.outcome.failure!.parts)
+        .map(({atMs, box}) => ({atMs, box}));
+      return {spared: calmed.spared, steps};
     });
-    expect(own.turningPoint).to.not.equal(-1);
+    expect(own.steps).to.not.deep.equal([]);
     expect(others).to.deep.equal(own);
   });
 

@@ -3,7 +3,7 @@
  *
  * Promises: only what could happen in a random world of the lab, messages most of the time; the
  * same chance gives the same acts.
- * Read next: scenario/turning-point.ts.
+ * Read next: scenario/explored-lab.ts.
  */
 import {commits, elects} from '../../../scenario/labs';
 import {nameOfMessage} from '../../../stories/message-names';
