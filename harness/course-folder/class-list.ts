@@ -16,7 +16,6 @@ import {haveNoNameInCommon, plainKey} from '../grade/reports/formats/name-keys';
 import {notesOnSharedAddresses} from '../grade/run/contradictions';
 import {isAddress, PLACEHOLDER} from '../grade/run/identity-keys';
 import type {Member} from '../grade/run/journal';
-import type {CoursePaths} from './course';
 
 export interface ClassList {
   readonly members: readonly Member[];
@@ -24,6 +23,7 @@ export interface ClassList {
   readonly notes: readonly string[];
   /** True if the file is a gradebook of Canvas, which can be filled in. */
   readonly isFromCanvas: boolean;
+  readonly titles: readonly string[];
 }
 
 /** One line of a list of students. */
@@ -39,11 +39,6 @@ const ACCOUNT_TITLES = [
 ];
 
 /** @throws ListMistake */
-export function readClassList(course: Pick<CoursePaths, 'studentsFile'>): readonly Student[] {
-  return readStudentsFile(course.studentsFile).members.flatMap(({student}) => student ?? []);
-}
-
-/** @throws ListMistake */
 export function readStudentsFile(file: string): ClassList {
   const what = path.relative(process.cwd(), file);
   const table = readStudentTable(file);
@@ -52,10 +47,11 @@ export function readStudentsFile(file: string): ClassList {
       `${table.header.join(', ') || 'no columns'}`);
   }
   const members = new Map<string, Member & {readonly line: number}>();
-  table.rows.forEach(({line}, row) => {
-    const {student, accounts} = studentInRow(table, row);
+  const isCanvas = isFromCanvas(table);
+  studentsInTable(table).forEach(({student, accounts}, row) => {
+    const {line} = table.rows[row]!;
     const name = student.id ?? student.email ?? accounts[0] ?? student.name;
-    if (name === undefined || isFromCanvas(table) && isCanvasOwn(student)) return;
+    if (name === undefined || isCanvas && isCanvasOwn(student)) return;
     const key = student.canvasId ?? plainKey(name);
     const known = members.get(key);
     if (known?.student !== undefined && areTwoStudents(known.student, student)) {
@@ -69,7 +65,8 @@ export function readStudentsFile(file: string): ClassList {
   const students = [...members.values()].flatMap(({student}) => student ?? []);
   return {
     members: [...members.values()].map(({line: _line, ...member}) => member),
-    notes: [...table.notes, ...notesOnSharedAddresses(students)], isFromCanvas: isFromCanvas(table),
+    notes: [...table.notes, ...notesOnSharedAddresses(students)], isFromCanvas: isCanvas,
+    titles: table.header,
   };
 }
 
@@ -96,24 +93,31 @@ function isCanvasOwn({canvasId, name}: Student): boolean {
   return canvasId === undefined || name === 'Test Student';
 }
 
-export function studentInRow(table: Table, row: number): ListedLine {
-  const cell = (...titles: readonly string[]): string => {
-    const text = table.cell(row, table.columnOf(...titles)).normalize('NFC');
-    return PLACEHOLDER.test(text) ? '' : text;
+/** Returns a line for each row of the table. */
+export function studentsInTable(table: Table): readonly ListedLine[] {
+  const column = (...titles: readonly string[]): readonly string[] => {
+    const index = table.columnOf(...titles);
+    return table.rows.map((_, row) => table.cell(row, index).normalize('NFC'))
+      .map(text => (PLACEHOLDER.test(text) ? '' : text));
   };
-  const accounts = [...new Set(ACCOUNT_TITLES.map(title => cell(title)))].filter(one => one !== '');
-  const parts = [cell(...ROSTER_TITLES.firstName), cell(...ROSTER_TITLES.lastName)];
-  const name = cell(...ROSTER_TITLES.name) || parts.filter(part => part !== '').join(' ');
-  const facts = {
-    id: cell(...ROSTER_TITLES.id), name, section: cell(...ROSTER_TITLES.section),
-    email: cell(...ROSTER_TITLES.email) || (accounts.find(isAddress) ?? ''),
-    ...isFromCanvas(table) ? {
-      id: cell('SIS User ID'), canvasId: cell('ID'),
-      name: name.replace(/^([^,]+), *([^,]+)$/, '$2 $1'),
-    } : {},
-  };
-  const known = Object.entries(facts).filter(([, value]) => value !== '');
-  return {student: Object.fromEntries(known), accounts};
+  const isCanvas = isFromCanvas(table);
+  const accountColumns = ACCOUNT_TITLES.filter(title => table.columnOf(title) >= 0)
+    .map(title => column(title));
+  const nameParts = [column(...ROSTER_TITLES.firstName), column(...ROSTER_TITLES.lastName)];
+  const [names, emails] = [column(...ROSTER_TITLES.name), column(...ROSTER_TITLES.email)];
+  const ids = isCanvas ? column('SIS User ID') : column(...ROSTER_TITLES.id);
+  const [sections, canvasIds] = [column(...ROSTER_TITLES.section), isCanvas ? column('ID') : []];
+  return table.rows.map((_, row) => {
+    const accounts = [...new Set(accountColumns.flatMap(cells => cells[row] || []))];
+    const name = names[row] || nameParts.flatMap(cells => cells[row] || []).join(' ');
+    const facts = {
+      id: ids[row], name: isCanvas ? name.replace(/^([^,]+), *([^,]+)$/, '$2 $1') : name,
+      section: sections[row], email: emails[row] || accounts.find(isAddress),
+      canvasId: canvasIds[row],
+    };
+    const known = Object.entries(facts).filter(([, value]) => value);
+    return {student: Object.fromEntries(known), accounts};
+  });
 }
 
 function areTwoStudents(one: Student, other: Student): boolean {

@@ -12,12 +12,16 @@ import {pipeline} from 'node:stream/promises';
 import {promisify} from 'node:util';
 import yauzl from 'yauzl';
 import type {Entry, Options, ZipFile} from 'yauzl';
+import {hasUniversalTime} from '../grade/intake/zip-file';
+import type {CourseClock} from '../grade/lists/course-clock';
 import {WrongUse} from '../system/wrong-use';
 
 export interface ZipEntry {
   /** With '/' between folders. A folder's own entry ends with '/'. */
   readonly name: string;
   readonly modifiedAt: Date;
+  /** True if `modifiedAt` is the time on a clock, written as if it were UTC. */
+  readonly isWallTime: boolean;
   readonly isLink: boolean;
   open(): Promise<NodeJS.ReadableStream>;
 }
@@ -26,19 +30,22 @@ const GIGABYTES_MAX = 8;
 const ENTRIES_MAX = 1_000_000;
 const [FILE_KIND, LINK] = [0o170000, 0o120000];
 
-/** Returns the names that were left out. @throws WrongUse */
-export async function unzipClass(file: string, folder: string): Promise<readonly string[]> {
+/** Returns the names that were left out. @param clock dates wall times. @throws WrongUse */
+export async function unzipClass(
+  file: string, folder: string, clock?: CourseClock,
+): Promise<readonly string[]> {
   const skipped: string[] = [];
-  await visitZip(file, async ({name, modifiedAt, isLink, open}) => {
-    const parts = name.split('/').filter(part => part !== '' && part !== '.');
+  await visitZip(file, async ({name, modifiedAt, isWallTime, isLink, open}) => {
+    const parts = partsOfName(name);
     if (parts[0] === '__MACOSX' || parts.length === 0) return;
     if (isLink || parts.includes('..') || name.includes('\0')) return void skipped.push(name);
-    const place = path.join(folder, ...parts.map(allowedName));
+    const place = unpackedPath(folder, name);
     try {
       fs.mkdirSync(name.endsWith('/') ? place : path.dirname(place), {recursive: true});
       if (name.endsWith('/')) return;
       await pipeline(await open(), fs.createWriteStream(place));
-      fs.utimesSync(place, modifiedAt, modifiedAt);
+      const at = isWallTime && clock ? new Date(clock.momentAt(modifiedAt.getTime())) : modifiedAt;
+      fs.utimesSync(place, at, at);
     } catch (error) {
       // One student's odd name must not stop the class.
       const {code = ''} = error as NodeJS.ErrnoException;
@@ -47,6 +54,14 @@ export async function unzipClass(file: string, folder: string): Promise<readonly
     }
   });
   return skipped;
+}
+
+export function unpackedPath(folder: string, name: string): string {
+  return path.join(folder, ...partsOfName(name).map(allowedName));
+}
+
+function partsOfName(name: string): readonly string[] {
+  return name.split('/').filter(part => part !== '' && part !== '.');
 }
 
 function allowedName(name: string): string {
@@ -64,6 +79,7 @@ export async function visitZip(
     for (const entry of await listEntries(opened)) {
       await visit({
         name: entryName(entry), modifiedAt: entry.getLastModDate({timezone: 'UTC'}),
+        isWallTime: !hasUniversalTime(entry),
         isLink: ((entry.externalFileAttributes >>> 16) & FILE_KIND) === LINK,
         open: () => new Promise((resolve, reject) => opened.openReadStream(entry,
           (error, stream) => (error ? reject(error) : resolve(stream)))),

@@ -6,6 +6,7 @@
  * leaves it alone.
  * Read next: grade/run/journal.ts; class-list.ts.
  */
+import fs from 'node:fs';
 import {runDigestOf} from '../grade/policy';
 import type {ActLine} from '../grade/run/acts';
 import {wholeClassGrades} from '../grade/run/class-grades';
@@ -16,40 +17,83 @@ import type {RunLine} from '../grade/run/journal';
 import {policyLine} from '../grade/run/last-policy';
 import {classListsIn, inTime, policyThatStands} from '../grade/run/telling-runs';
 import {kitBuild} from '../parts/build';
-import {readStudentsFile} from './class-list';
+import {computedOnce} from '../system/computed-once';
 import type {CourseFolder} from './course';
 
-/** The grades by today's files. Nothing is written. */
-export function currentGrades(course: CourseFolder): ClassGrades {
-  const handIns = new HandIns();
-  handIns.read(journalFile(course.resultsFolder));
-  handIns.dropSamples();
-  handIns.runs.push(...changedFiles(course, handIns));
-  return wholeClassGrades(handIns);
+interface JournalState {
+  /** It changes whenever the file does. */
+  readonly stamp: string;
+  readonly wholeBytes: number;
+  readonly handIns: HandIns;
+  grades(): ClassGrades | undefined;
 }
 
-/** Records the files if they have changed, and then the act. @throws CannotWrite, FolderInUse */
-export function recordCourse(course: CourseFolder, act?: ActLine): void {
-  const file = journalFile(course.resultsFolder);
-  const unlock = lockResults(file);
-  try {
-    const handIns = new HandIns();
-    const {wholeBytes} = handIns.read(file);
-    const lines = [...changedFiles(course, handIns), ...act === undefined ? [] : [act]];
-    if (lines.length === 0) return;
-    const journal = new Journal(file, wholeBytes);
+/** A course's journal during one command. It is read again only after it has changed. */
+export class CourseJournal {
+  readonly file: string;
+  private state: JournalState | undefined;
+
+  constructor(private readonly course: CourseFolder) {
+    this.file = journalFile(course.resultsFolder);
+  }
+
+  /** The grades that the reports were made from; undefined if nothing is recorded yet. */
+  recordedGrades(): ClassGrades | undefined {
+    return this.read().grades();
+  }
+
+  /** The grades by today's files. Nothing is written. */
+  currentGrades(): ClassGrades {
+    const edits = changedFiles(this.course, this.read().handIns);
+    if (edits.length === 0) return this.recordedGrades()!;
+    const {handIns} = readJournal(this.file, '');
+    handIns.runs.push(...edits);
+    return wholeClassGrades(handIns);
+  }
+
+  /** Records the files if they have changed, and then the act. @throws CannotWrite, FolderInUse */
+  record(act?: ActLine): void {
+    const unlock = lockResults(this.file);
     try {
-      journal.appendAll(lines);
+      const {wholeBytes, handIns} = this.read();
+      const lines = [...changedFiles(this.course, handIns), ...act === undefined ? [] : [act]];
+      if (lines.length === 0) return;
+      const journal = new Journal(this.file, wholeBytes);
+      try {
+        journal.appendAll(lines);
+      } finally {
+        journal.close();
+      }
     } finally {
-      journal.close();
+      unlock();
     }
-  } finally {
-    unlock();
+  }
+
+  private read(): JournalState {
+    const {ino, size, mtimeMs} = fs.statSync(this.file, {throwIfNoEntry: false}) ?? {};
+    const stamp = `${ino} ${size} ${mtimeMs}`;
+    if (this.state?.stamp !== stamp) this.state = readJournal(this.file, stamp);
+    return this.state;
   }
 }
 
+/** The grades by today's files. Nothing is written. */
+export function currentGrades(course: CourseFolder): ClassGrades {
+  return new CourseJournal(course).currentGrades();
+}
+
+function readJournal(file: string, stamp: string): JournalState {
+  const handIns = new HandIns();
+  const {wholeBytes} = handIns.read(file);
+  handIns.dropSamples();
+  return {
+    stamp, wholeBytes, handIns,
+    grades: computedOnce(() => (handIns.runs.length === 0 ? undefined : wholeClassGrades(handIns))),
+  };
+}
+
 function changedFiles(course: CourseFolder, {runs}: HandIns): readonly RunLine[] {
-  const {members} = readStudentsFile(course.studentsFile);
+  const {members} = course.classList();
   const policy = policyLine({policy: course.policy, policyFile: course.file});
   const list = classListsIn(runs).at(-1);
   const isSame = policyThatStands(runs)?.policyDigest === policy.policyDigest &&

@@ -10,7 +10,10 @@ import {readJson} from '../grade/lists/json-text';
 import type {Policy} from '../grade/policy';
 import {COURSE_FILE, readPolicy} from '../grade/policy-file';
 import {allLabs} from '../scenario/labs';
+import {computedOnce} from '../system/computed-once';
 import {WrongUse} from '../system/wrong-use';
+import {readStudentsFile} from './class-list';
+import type {ClassList} from './class-list';
 import {refreshKitLink} from './kit-link';
 
 export const PLATFORMS = ['canvas', 'moodle', 'gradescope', 'other'] as const;
@@ -49,6 +52,8 @@ export interface CourseFolder extends CoursePaths {
   readonly name: string;
   readonly settings: CourseSettings;
   readonly policy: Policy;
+  /** Reads students.csv on the first call. @throws ListMistake */
+  classList(): ClassList;
 }
 
 /** The option that all `course` commands take, except `new`. */
@@ -85,5 +90,8 @@ export function openCourse({course}: CourseOption = {}): CourseFolder {
   refreshKitLink(paths.folder);
   const policy = readPolicy(path.relative(process.cwd(), paths.file), allLabs());
   const settings = readJson(fs.readFileSync(paths.file)) as CourseSettings;
-  return {...paths, name: settings.name ?? path.basename(paths.folder), settings, policy};
+  return {
+    ...paths, name: settings.name ?? path.basename(paths.folder), settings, policy,
+    classList: computedOnce(() => readStudentsFile(paths.studentsFile)),
+  };
 }

@@ -2,27 +2,40 @@
  * Removes a forgotten student from the files of a course, other than its journal.
  *
  * Promises: lists lose the student's rows and keep every other byte. Downloads that lie in the
- * course folder lose the student's own submissions. Files that it cannot edit are only reported.
+ * course folder lose the student's own submissions, and exams lose their sheet. A group's
+ * submission stays. Files that it cannot edit are only reported.
  * Read next: grade/run/forget.ts, which rewrites the journal.
  */
 import {Zip, ZipDeflate} from 'fflate';
 import fs from 'node:fs';
+import os from 'node:os';
 import path from 'node:path';
-import {buffer} from 'node:stream/consumers';
-import {submissionsIn} from '../grade/intake/class-folder';
+import {downloadsIn} from '../grade/intake/downloads';
 import {readJson} from '../grade/lists/json-text';
-import {ListMistake} from '../grade/lists/list-mistake';
 import type {Policy} from '../grade/policy';
+import {writeExam} from '../grade/questions/exam';
+import {EXAM_FILE} from '../grade/questions/exam-files';
+import {readKeptExam} from '../grade/questions/kept-exam';
 import type {ForgottenStudent} from '../grade/run/forgotten-student';
+import {isFullName} from '../grade/run/identity-keys';
 import {writeWhole} from '../grade/run/reports';
-import {removeNow} from '../system/remove-folder.js';
+import {universalTimeField} from '../submission/hand-in-zip';
+import {removeFolder, removeNow} from '../system/remove-folder.js';
 import {decodeSavedText} from '../system/saved-text';
 import {WrongUse} from '../system/wrong-use';
-import {readStudentTable, studentInRow} from './class-list';
-import {visitZip} from './class-zip';
-import type {CoursePaths} from './course';
+import {readStudentTable, studentsInTable} from './class-list';
+import {unpackedPath, unzipClass, visitZip} from './class-zip';
+import type {CourseFolder} from './course';
 import {LINK_FOLDER} from './kit-link';
 
+interface Forgetting {
+  readonly student: ForgottenStudent;
+  readonly fileNames: string | undefined;
+  /** True for the course's own files and folders, which stay whatever a submission is called. */
+  isOwn(place: string): boolean;
+}
+
+const ZIP = /\.zip$/i;
 /** These folders hold code, and no data of students. */
 const CODE_FOLDERS = new Set(['.git', 'node_modules', 'student-kit', LINK_FOLDER]);
 const SEARCHED_BYTES_MAX = 64 * 2 ** 20;
@@ -31,30 +44,49 @@ const CANVAS_UPLOAD = /^(.+?)_(?:LATE_)?(\d+)_\d+_/;
 
 /** Returns the files that it has changed or removed, from the course's folder. */
 export async function forgetInFiles(
-  course: CoursePaths, student: ForgottenStudent,
+  course: CourseFolder, student: ForgottenStudent,
 ): Promise<readonly string[]> {
   const changed = forgetInSettings(course.file, student) ? [course.file] : [];
-  const isOwn = (place: string): boolean =>
+  const isOwn = (place: string): boolean => place.startsWith(course.testsFolder + path.sep) ||
     [course.resultsFolder, course.testsFolder, course.file, course.studentsFile].includes(place);
+  const forgetting = {student, fileNames: course.policy.fileNames, isOwn};
+  changed.push(...forgetBelow(course.folder, forgetting));
   for (const place of walkCourse(course.folder)) {
-    if (!isOwn(place) && !place.startsWith(course.testsFolder + path.sep) &&
-      isNamedAfter(path.basename(place), student)) {
-      removeNow(place);
-      changed.push(place);
-    } else if (fs.statSync(place).isDirectory()) changed.push(...forgetUploads(place, student));
-    else if (await forgetInFile(place, student)) changed.push(place);
+    if (ZIP.test(place) && await forgetInZip(place, forgetting)) changed.push(place);
   }
   return changed.map(file => path.relative(course.folder, file));
 }
 
-/** Lists the files in a folder whose name or text still mentions the student. */
-export function filesMentioning(folder: string, student: ForgottenStudent): readonly string[] {
-  return [...walkCourse(folder)].filter(place => {
+/** Lists the files in a folder whose name or text mentions the student. In a zip, names count. */
+export async function filesMentioning(
+  folder: string, student: ForgottenStudent,
+): Promise<readonly string[]> {
+  const found: string[] = [];
+  for (const place of walkCourse(folder)) {
     const stats = fs.statSync(place);
-    return student.isMentionedIn(path.basename(place)) || stats.isFile() &&
-      stats.size <= SEARCHED_BYTES_MAX && !place.endsWith('.zip') &&
-      student.isMentionedIn(decodeSavedText(fs.readFileSync(place)));
-  }).map(file => path.relative(folder, file));
+    const texts = !stats.isFile() ? [] : ZIP.test(place) ? await namesInZip(place)
+      : stats.size > SEARCHED_BYTES_MAX ? [] : [decodeSavedText(fs.readFileSync(place))];
+    if (student.isMentionedIn([path.basename(place), ...texts].join('\n'))) found.push(place);
+  }
+  return found.map(file => path.relative(folder, file));
+}
+
+/** Edits everything below a folder, except zips. Returns what it has changed or removed. */
+function forgetBelow(folder: string, forgetting: Forgetting): readonly string[] {
+  const {student, isOwn} = forgetting;
+  const changed = [...forgetUploads(folder, forgetting)];
+  for (const place of walkCourse(folder)) {
+    if (!isOwn(place) && isNamedAfter(path.basename(place), student)) {
+      removeNow(place);
+      changed.push(place);
+    } else if (fs.statSync(place).isDirectory()) {
+      changed.push(...forgetUploads(place, forgetting));
+      if (ifReadable(() => forgetInExam(place, student))) changed.push(place);
+    } else if (/\.[ct]sv$/i.test(place) && ifReadable(() => forgetInList(place, student))) {
+      changed.push(place);
+    }
+  }
+  return changed;
 }
 
 /** A folder comes before its contents, so the caller may remove it. Links are not followed. */
@@ -77,24 +109,41 @@ function isNamedAfter(name: string, {submissions}: ForgottenStudent): boolean {
 }
 
 /** Some platforms keep a submission as several files with long names. */
-function forgetUploads(folder: string, {submissions}: ForgottenStudent): readonly string[] {
-  const files = submissionsIn(folder).filter(({name}) => submissions.has(name))
-    .flatMap(({uploads = [], attempts = []}) =>
-      [...uploads, ...attempts.flatMap(one => one.uploads)])
+function forgetUploads(folder: string, {student, fileNames}: Forgetting): readonly string[] {
+  const files = downloadsIn(folder, fs.readdirSync(folder, {withFileTypes: true}), fileNames)
+    .filter(({name}) => !student.ofOthers.has(name))
+    .filter(({name, platformName}) => student.isCalled(name) ||
+      isFullName(platformName?.name ?? '') && student.isCalled(platformName!.name!))
+    .flatMap(({uploads, ignored = [], attempts = []}) =>
+      [...uploads, ...ignored, ...attempts.flatMap(one => one.uploads)])
     .map(upload => upload.path);
   for (const file of files) removeNow(file);
   return [...new Set(files)];
 }
 
-async function forgetInFile(file: string, student: ForgottenStudent): Promise<boolean> {
+/** A file that cannot be read stays as it is, and the search for mentions reports it. */
+function ifReadable(edit: () => boolean): boolean {
   try {
-    if (/\.zip$/i.test(file)) return await forgetInZip(file, student);
-    return /\.[ct]sv$/i.test(file) && forgetInList(file, student);
+    return edit();
   } catch (error) {
-    // The search for mentions reports a file that cannot be read.
-    if (error instanceof ListMistake || error instanceof WrongUse) return false;
+    if (error instanceof Error && error.name === 'WrongUse') return false;
     throw error;
   }
+}
+
+function forgetInExam(folder: string, student: ForgottenStudent): boolean {
+  const exam = fs.existsSync(path.join(folder, EXAM_FILE)) ? readKeptExam(folder) : undefined;
+  const own = exam?.sheets.filter(({submission, studentId = submission}) =>
+    student.isCalled(submission) || student.isCalled(studentId)) ?? [];
+  if (exam === undefined || own.length === 0) return false;
+  const sheets = exam.sheets.filter(sheet => !own.includes(sheet));
+  writeExam(folder, {...exam, sheets}, sheets.length);
+  for (const {file} of own) {
+    for (const name of [`pages/${file}.html`, `answers-${file}.csv`]) {
+      removeNow(path.join(folder, name));
+    }
+  }
+  return true;
 }
 
 function forgetInSettings(file: string, student: ForgottenStudent): boolean {
@@ -109,32 +158,59 @@ function forgetInSettings(file: string, student: ForgottenStudent): boolean {
 
 function forgetInList(file: string, student: ForgottenStudent): boolean {
   const table = readStudentTable(file);
-  const rows = table.rows.map((_, row) => row).filter(row => {
-    const line = studentInRow(table, row);
-    return [...line.accounts, ''].some(account => student.is(line.student, account));
-  });
+  const rows = studentsInTable(table).flatMap((line, row) =>
+    ([...line.accounts, ''].some(account => student.is(line.student, account)) ? [row] : []));
   for (const row of rows) table.remove(row);
   if (rows.length > 0) writeWhole(file, table.write());
   return rows.length > 0;
 }
 
-async function forgetInZip(file: string, student: ForgottenStudent): Promise<boolean> {
-  const isTheirs = (name: string): boolean => name.split('/').slice(0, 2)
-    .some(part => isNamedAfter(part, student) || student.isMentionedIn(part));
+/** A file that is no readable zip has no names. */
+async function namesInZip(file: string): Promise<readonly string[]> {
   const names: string[] = [];
-  await visitZip(file, async ({name}) => void names.push(name));
-  if (!names.some(isTheirs)) return false;
+  try {
+    if (fs.statSync(file).isFile()) await visitZip(file, async ({name}) => void names.push(name));
+  } catch (error) {
+    if (!(error instanceof WrongUse)) throw error;
+  }
+  return names;
+}
+
+/** The zip is unpacked, so that it loses the same files as a folder would. */
+async function forgetInZip(file: string, forgetting: Forgetting): Promise<boolean> {
+  const {student} = forgetting;
+  const parts = (await namesInZip(file)).flatMap(name => name.split('/'));
+  if (!parts.some(part => isNamedAfter(part, student) || student.isMentionedIn(part))) return false;
+  const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-download-'));
+  try {
+    await unzipClass(file, scratch);
+    if (forgetBelow(scratch, forgetting).length === 0) return false;
+    writeWhole(file, await zipAgain(file, scratch));
+    return true;
+  } catch (error) {
+    if (error instanceof WrongUse) return false;
+    throw error;
+  } finally {
+    removeFolder(scratch);
+  }
+}
+
+/** Packs the entries of a zip that are still in the folder, with the times that they had. */
+async function zipAgain(file: string, folder: string): Promise<Buffer> {
   const chunks: Uint8Array[] = [];
   const zip = new Zip((_error, chunk) => chunks.push(chunk));
-  await visitZip(file, async ({name, modifiedAt, isLink, open}) => {
-    if (isTheirs(name) || isLink) return;
+  const left = new Set(fs.readdirSync(folder, {recursive: true, encoding: 'utf8'})
+    .map(name => path.join(folder, name)));
+  await visitZip(file, async ({name, modifiedAt, isWallTime}) => {
+    const place = unpackedPath(folder, name);
+    if (!left.has(place) || !fs.statSync(place).isFile()) return;
     const entry = new ZipDeflate(name);
-    // The library writes local times, and the kit reads a zip's times as UTC.
+    // The library writes local times, and the kit has read this one as UTC.
     entry.mtime = modifiedAt.getTime() + modifiedAt.getTimezoneOffset() * 60_000;
+    if (!isWallTime) entry.extra = universalTimeField(modifiedAt.getTime());
     zip.add(entry);
-    entry.push(await buffer(await open()), true);
+    entry.push(fs.readFileSync(place), true);
   });
   zip.end();
-  writeWhole(file, Buffer.concat(chunks));
-  return true;
+  return Buffer.concat(chunks);
 }

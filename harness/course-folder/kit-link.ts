@@ -12,13 +12,14 @@ import {courseSchema} from '../grade/policy-file';
 export const LINK_FOLDER = '.flotilla';
 
 const KIT = path.resolve(__dirname, '../..');
+const PATHS_FILE = 'kit-paths.txt';
+const PATHS_MAX = 12;
 
 export function refreshKitLink(courseFolder: string): void {
   const folder = path.join(courseFolder, LINK_FOLDER);
   const contents = {
     'flotilla.js': fs.readFileSync(path.join(__dirname, 'launcher.js'), 'utf8'),
-    // The first path survives a move of both folders, the second a move of the course alone.
-    'kit-paths.txt': `${path.relative(courseFolder, KIT)}\n${KIT}\n`,
+    [PATHS_FILE]: kitPaths(courseFolder).map(line => `${line}\n`).join(''),
     'course.schema.json': `${JSON.stringify(courseSchema(), undefined, 2)}\n`,
   };
   try {
@@ -33,4 +34,13 @@ export function refreshKitLink(courseFolder: string): void {
     const {code = ''} = error as NodeJS.ErrnoException;
     if (!['EACCES', 'EPERM', 'EROFS'].includes(code)) throw error;
   }
+}
+
+/** Earlier paths stay, because machines with the kit in other places may share the course. */
+function kitPaths(courseFolder: string): readonly string[] {
+  const file = path.join(courseFolder, LINK_FOLDER, PATHS_FILE);
+  const earlier = fs.existsSync(file) ? fs.readFileSync(file, 'utf8').split(/\r?\n/) : [];
+  // The first path survives a move of both folders, the second a move of the course alone.
+  return [...new Set([path.relative(courseFolder, KIT), KIT, ...earlier])]
+    .filter(line => line !== '').slice(0, PATHS_MAX);
 }

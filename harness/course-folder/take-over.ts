@@ -17,10 +17,12 @@ import {plainCell} from '../grade/reports/formats/plain-text';
 import {wholeClassGrades} from '../grade/run/class-grades';
 import type {ClassGrades} from '../grade/run/class-grades';
 import {HandIns} from '../grade/run/hand-ins';
+import {isFullName} from '../grade/run/identity-keys';
 import {journalFile} from '../grade/run/journal';
 import {lastPolicyIn, SecretUnknown} from '../grade/run/last-policy';
 import {CannotMerge, journalFilesOf} from '../grade/run/merge';
 import {gatherInto} from '../grade/run/one-journal';
+import type {People} from '../grade/run/people';
 import type {CoursePaths} from './course';
 
 export interface OldResults {
@@ -90,11 +92,18 @@ export function writePointLists({folder}: CoursePaths, policy: Policy): void {
 export function takeOverResults(course: CoursePaths, {journals, grades}: OldResults): void {
   fs.mkdirSync(course.resultsFolder);
   gatherInto(journalFile(course.resultsFolder), journals);
-  const students = grades.people.rows.flatMap(row => row.students)
-    .filter(({id, email}) => (id ?? email) !== undefined);
-  const unique = new Map(students.map(student => [student.id ?? student.email, student]));
-  fs.writeFileSync(course.studentsFile, stringify([
-    ['id', 'name', 'email', 'section'],
-    ...[...unique.values()].map(({id, name, email, section}) => [id, name, email, section]),
-  ]));
+  fs.writeFileSync(course.studentsFile, stringify(classTable(grades.people)));
+}
+
+/** A student without an id or an e-mail is listed under the name of their own submission. */
+function classTable({rows, everybody}: People): (readonly (string | undefined)[])[] {
+  const allNames = [...everybody.values()].flat();
+  const lines = rows.flatMap(({people}) => people).flatMap(person => {
+    const {id, name, email, section} = person.student ?? {};
+    const login = (id ?? email) !== undefined ? undefined : everybody.get(person)
+      ?.find(own => allNames.indexOf(own) === allNames.lastIndexOf(own));
+    const key = id ?? email ?? login ?? (isFullName(name ?? '') ? name : undefined);
+    return key === undefined ? [] : [[key, [id, name, email, section, login]] as const];
+  });
+  return [['id', 'name', 'email', 'section', 'login'], ...new Map(lines).values()];
 }

@@ -116,6 +116,11 @@ export function samplesFolder(place = buildFolder): string {
   return folder;
 }
 
+/** Says whether this is the folder of the samples, without building them. */
+export function isSamplesFolder(folder: string): boolean {
+  return folder === path.join(buildFolder, 'samples');
+}
+
 function holds(folder: string, samples: ReadonlyMap<string, Buffer>): boolean {
   if (!fs.existsSync(folder)) return false;
   const files = fs.readdirSync(folder, {recursive: true, withFileTypes: true})

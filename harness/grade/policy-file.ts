@@ -5,15 +5,17 @@
  * right there; what the file leaves out has its default, field by field.
  * Read next: docs/policy.md; policy.schema.json, which editors read too.
  */
-import type {ErrorObject} from 'ajv';
+import type {ErrorObject, ValidateFunction} from 'ajv';
 import fs from 'node:fs';
 import path from 'node:path';
 import {COURSE_PREFIX, useCourseTests} from '../scenario/course-tests';
 import type {Lab} from '../scenario/labs';
 import {registry} from '../scenario/registry';
+import {computedOnce} from '../system/computed-once';
 import {EXTRAS} from './extras';
 import {roundPoints} from './grade';
 import {isTimeZone} from './lists/calendar';
+import {CourseClock} from './lists/course-clock';
 import {readGivenFile, UnreadableFile} from './lists/given-file';
 import {JsonMistake, readJson, TooDeep} from './lists/json-text';
 import {readExtraPoints} from './lists/extra-points';
@@ -38,10 +40,17 @@ type Loose = {readonly [field: string]: unknown};
 export const COURSE_FILE = 'course.json';
 
 const MOMENT = /^\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d)$/;
+/** A due date by the course's clock. A day without a time ends at 23:59. */
+export const WALL_TIME = /^(\d{4}-\d\d-\d\d)(?:[ T](\d\d:\d\d)(:\d\d)?)?$/;
 /** What the schema takes for one. */
 const LAB_NUMBER = /^(?:0|[1-9][0-9]?)$/;
 const VALUE_SHOWN = 60;
 const MISTAKES_SHOWN = 50;
+
+const policySchema = computedOnce(() => readSchema('policy'));
+const settingsSchema = computedOnce(() => readSchema('course-settings'));
+const policyValidator = computedOnce(() => compileSchema(policySchema()));
+const courseValidator = computedOnce(() => compileSchema(courseSchema()));
 
 /**
  * Reads a policy, with the lists of points that it names and that are there.
@@ -69,23 +78,24 @@ export function readRules(file: string, labs: readonly Lab[]): Policy {
   const isCourse = path.basename(file) === COURSE_FILE;
   // A course's settings may name its own scenarios, and its points are those of all its tests.
   if (isCourse) useCourseTests(path.join(path.dirname(file), 'tests'));
-  const misfits = [...mistakesIn(found, isCourse ? courseSchema() : readSchema('policy'))];
+  addOffsetsToDueDates(found);
+  const misfits = [...mistakesIn(found, isCourse ? courseValidator() : policyValidator())];
   const mistakes = [
     ...misfits, ...strangersIn(found, labs),
     ...misfits.length > 0 ? [] : lateRuleMistakes(recordAt(found, 'late')),
   ];
   if (mistakes.length > 0) throw new PolicyMistakes(file, mistakes);
-  const others = ['$schema', ...Object.keys(readSchema('course-settings'))];
+  const others = ['$schema', ...Object.keys(settingsSchema())];
   const settings = Object.entries(found as Loose).filter(([name]) => !others.includes(name));
   return merged(DEFAULT_POLICY as Policy & Loose, Object.fromEntries(settings));
 }
 
 /** The schema of course.json: all settings of a policy, and those that only a course has. */
 export function courseSchema(): Loose {
-  const policy = readSchema('policy');
+  const policy = policySchema();
   return {
     ...policy, title: 'A course on Flotilla: see docs/course.md',
-    properties: {...readSchema('course-settings'), ...recordAt(policy, 'properties')},
+    properties: {...settingsSchema(), ...recordAt(policy, 'properties')},
   };
 }
 
@@ -96,6 +106,21 @@ function readSchema(name: 'policy' | 'course-settings'): Loose {
 /** An ISO 8601 moment that says its offset: a deadline without one is another one elsewhere. */
 export function isMoment(text: string): boolean {
   return MOMENT.test(text) && !Number.isNaN(Date.parse(text));
+}
+
+/** Only a policy with a time zone may leave the offsets out. Wrong dates stay as they are. */
+function addOffsetsToDueDates(found: unknown): void {
+  const timeZone = isRecord(found) ? found['timeZone'] : undefined;
+  if (typeof timeZone !== 'string' || !isTimeZone(timeZone)) return;
+  const clock = CourseClock.of({timeZone, labs: {}})!;
+  for (const lab of labSettingsIn(found).flatMap(({settings}) => Object.values(settings))) {
+    if (!isRecord(lab) || typeof lab['due'] !== 'string') continue;
+    const [, day, time = '23:59', seconds = ''] = WALL_TIME.exec(lab['due']) ?? [];
+    const wall = new Date(`${day}T${time}${seconds}Z`);
+    if (day !== undefined && wall.getUTCDate() === Number(day.slice(-2))) {
+      Object.assign(lab, {due: clock.momentAt(wall.getTime())});
+    }
+  }
 }
 
 function parse(file: string): unknown {
@@ -109,13 +134,17 @@ function parse(file: string): unknown {
   }
 }
 
-function mistakesIn(found: unknown, schema: Loose): ReadonlySet<string> {
+function compileSchema(schema: Loose): ValidateFunction {
   // Loaded only where there is a policy.
   const {Ajv} = require('ajv') as typeof import('ajv');
-  const ajv = new Ajv({allErrors: true, verbose: true});
+  // The kit's tests check the schema itself, which takes longer than checking a policy.
+  const ajv = new Ajv({allErrors: true, verbose: true, validateSchema: false});
   ajv.addFormat('moment', isMoment);
   ajv.addFormat('timeZone', isTimeZone);
-  const validate = ajv.compile(schema);
+  return ajv.compile(schema);
+}
+
+function mistakesIn(found: unknown, validate: ValidateFunction): ReadonlySet<string> {
   return new Set(validate(found) ? [] : (validate.errors ?? []).map(inWords));
 }
 

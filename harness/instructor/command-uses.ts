@@ -17,14 +17,14 @@ interface CommandUse {
 const USES: Readonly<Record<'quiz' | 'hunt', readonly CommandUse[]>> = {
   quiz: [
     {
-      selectedBy: 'exam', options: ['questions', 'secret', 'roster', 'labs', 'out'],
+      selectedBy: 'exam', options: ['questions', 'secret', 'roster', 'fileNames', 'labs', 'out'],
       takesLab: false,
     },
     {selectedBy: 'answers', options: ['out'], takesLab: false},
     {options: ['subject', 'questions', 'seed', 'plain', 'port'], takesLab: true},
   ],
   hunt: [
-    {selectedBy: 'grade', options: ['out'], takesLab: true},
+    {selectedBy: 'grade', options: ['fileNames', 'out'], takesLab: true},
     {options: ['subject', 'plain', 'port'], takesLab: true},
   ],
 };
@@ -36,9 +36,10 @@ export function refuseIgnoredOptions(
   const uses = USES[command];
   const given = new Map<string, unknown>(Object.entries(options));
   const use = uses.find(({selectedBy}) => selectedBy === undefined || given.has(selectedBy))!;
-  for (const [name, value] of given) {
-    if (name !== use.selectedBy && !use.options.includes(name)) {
-      const owners = uses.filter(one => one.options.includes(name))
+  for (const [key, value] of given) {
+    const name = key.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`);
+    if (key !== use.selectedBy && !use.options.includes(key)) {
+      const owners = uses.filter(one => one.options.includes(key))
         .map(({selectedBy}) => `--${selectedBy}`);
       throw new WrongUse(use.selectedBy === undefined ? `--${name} needs ${owners.join(' or ')}`
         : `--${name} does not go with --${use.selectedBy}: leave one of them out`);

@@ -6,7 +6,7 @@
 import type {Command} from 'commander';
 import {lazily} from '../cli/command-words';
 import {collect} from '../cli/options';
-import {addCourseFolderCommands} from './course-folder-commands';
+import {addCourseFolderCommands, FILE_NAMES} from './course-folder-commands';
 import {addPlatformCommands} from './platform-commands';
 import {POLICY_PAGE} from './policy-page';
 import {addNamed} from '../cli/star-names';
@@ -24,6 +24,7 @@ export function addInstructorsCommands(program: Command): void {
     .description('rank submissions by the code they share: a list to look at, never a verdict')
     .argument('<folder>', 'a folder that holds a folder, a zip or a tarball per submission')
     .option('--past <folders...>', 'such folders of former classes, to compare with')
+    .option('--file-names <pattern>', FILE_NAMES)
     .option('--top <count>', 'how many pairs to list', '20')
     .option('--csv <file>', 'write the list as CSV too')
     .action(lazily(() =>
@@ -40,6 +41,7 @@ function addExam(program: Command): void {
   quiz
     ?.option('--exam <folder>', 'make a sheet for each submission in this folder, about its code')
     .option('--roster <file>', 'with --exam: names, ids and groups, as CSV that grade takes')
+    .option('--file-names <pattern>', `with --exam: ${FILE_NAMES}`)
     .option('--labs <labs>', 'with --exam: ask about these labs only: 3-5, or log,election')
     .option('--secret <text>', 'with --exam: the same sheets again, or one for a late student')
     .option('--answers <file>', 'count answers to such sheets: a CSV file, or a folder of them')
@@ -50,6 +52,7 @@ function addExam(program: Command): void {
 function addHunts(program: Command): void {
   program.commands.find(command => command.name() === 'hunt')
     ?.option('--grade <folder>', 'count what the stories in these submissions catch')
+    .option('--file-names <pattern>', `with --grade: ${FILE_NAMES}`)
     .option('--out <folder>', 'with --grade: where the points go (default: hunt)')
     .action(lazily(() =>
       require('./hunt-in-kit') as typeof import('./hunt-in-kit'), 'huntInKitCommand'));
@@ -80,7 +83,7 @@ function addGradeCommand(program: Command): void {
     .option('--policy <file>', `points and dates, see ${POLICY_PAGE} (default: as in the last run)`)
     .option('--roster <file>', 'the class as CSV: file, id, name, email, section, submitted_at, ' +
       'excused')
-    .option('--file-names <pattern>', 'names of an unknown platform: "{email}_{version}_{file}"')
+    .option('--file-names <pattern>', FILE_NAMES)
     .option('--only <name>', 'grade this submission only; may be given more than once', collect)
     .option('--lab <lab>', 'grade this lab only; may be given more than once', collect)
     .option('--dry-run', 'only list who would be graded, and on which files')

@@ -4,10 +4,9 @@
  * Read next: grade/run/personal-acts.ts, which says what they do to a grade.
  */
 import {leave} from '../cli/leave';
-import {readStudentTable, studentInRow} from '../course-folder/class-list';
+import {readStudentTable, studentsInTable} from '../course-folder/class-list';
 import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';
-import {currentGrades} from '../course-folder/course-journal';
 import {momentInWords} from '../grade/lateness';
 import {CourseClock} from '../grade/lists/course-clock';
 import {readMoments} from '../grade/lists/moments';
@@ -54,7 +53,7 @@ export async function courseAdjustCommand(
 /** @throws WrongUse */
 export function adjustPoints(course: CourseFolder, request: AdjustRequest): void {
   const change = new CourseChange(course);
-  const {people} = currentGrades(course);
+  const {people} = change.journal.currentGrades();
   const target = targetNamed(request.part, course.policy);
   const lines = /\.csv$/i.test(request.student) ? linesInList(request, people, target)
     : [{...findInClass(people, request.student), points: pointsFrom(request, target)}];
@@ -115,10 +114,10 @@ function linesInList(
   if (extra !== undefined) throw new WrongUse(`${file} has the points: leave out "${extra}"`);
   const table = readStudentTable(file);
   const [points, reason] = [table.columnOf('points'), table.columnOf('reason', 'comment')];
-  const lines = table.rows.flatMap(({line}, row) => {
+  const lines = studentsInTable(table).flatMap(({student, accounts}, row) => {
     const text = table.cell(row, points);
     if (text === '') return [];
-    const {student: {id, email, name = ''}, accounts} = studentInRow(table, row);
+    const [{id, email, name = ''}, {line}] = [student, table.rows[row]!];
     // Spreadsheets drop a plus sign.
     const signed = 'lab' in target && /^\d/.test(text) ? `+${text}` : text;
     try {
@@ -130,6 +129,8 @@ function linesInList(
       throw error instanceof WrongUse ? new WrongUse(`${file}:${line}: ${error.message}`) : error;
     }
   });
+  const twice = lines.find(({person}, n) => lines.findIndex(one => one.person === person) < n);
+  if (twice !== undefined) throw new WrongUse(`${file} has two lines for ${twice.label}`);
   if (lines.length > 0) return lines;
   throw new WrongUse(`${file} has no points: it needs the columns id, points and reason`);
 }
@@ -159,7 +160,7 @@ export async function courseExtendCommand(
 /** @throws WrongUse */
 export function extendDueDate(course: CourseFolder, request: ExtendRequest): void {
   const change = new CourseChange(course);
-  const {who, label} = findInClass(currentGrades(course).people, request.student);
+  const {who, label} = findInClass(change.journal.currentGrades().people, request.student);
   const {number: lab} = wholeLab(request.lab, 'extend');
   const dates = dueDatesIn(course.policy, lab);
   if (dates.length === 0) {

@@ -6,11 +6,11 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {readStudentsFile} from '../course-folder/class-list';
 import {openCourse} from '../course-folder/course';
 import type {CourseOption} from '../course-folder/course';
 import {openDownload} from '../course-folder/download';
 import {withListedStudents} from '../course-folder/exam-students';
+import {CourseClock} from '../grade/lists/course-clock';
 import {readKeptExam} from '../grade/questions/kept-exam';
 import {classGradesInFolder} from '../grade/run/class-grades';
 import {whoIsWho} from '../grade/run/who-is-who';
@@ -19,18 +19,21 @@ import {ONE_IN_A_FOLDER, submissionsNamed} from './class-named';
 import {makeSheets, unlisted} from './exam';
 import type {ExamOptions} from './exam';
 
-type CourseExamOptions = CourseOption & Pick<ExamOptions, 'labs' | 'questions' | 'roster' | 'out'>;
+type CourseExamOptions =
+  CourseOption & Pick<ExamOptions, 'labs' | 'questions' | 'roster' | 'fileNames' | 'out'>;
 
 export async function courseExamCommand(
   download: string, options: CourseExamOptions,
 ): Promise<void> {
   const course = openCourse(options);
-  const {members} = readStudentsFile(course.studentsFile);
+  const {members} = course.classList();
   const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-download-'));
   process.once('exit', () => removeFolder(scratch));
-  const {folder, alone, notes} = await openDownload(download, scratch);
+  const {fileNames = course.policy.fileNames} = options;
+  const {folder, alone, notes} =
+    await openDownload(download, scratch, {fileNames, clock: CourseClock.of(course.policy)});
   const known = whoIsWho(
-    alone === undefined ? submissionsNamed(download, folder, ONE_IN_A_FOLDER) : [alone],
+    alone === undefined ? submissionsNamed(download, folder, ONE_IN_A_FOLDER, fileNames) : [alone],
     {folder, roster: options.roster, policy: course.policy});
   const {submissions, strangers} = withListedStudents(
     known.submissions, members, classGradesInFolder(course.resultsFolder)?.people.rows ?? []);

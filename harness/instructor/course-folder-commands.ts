@@ -8,6 +8,7 @@ import {lazily} from '../cli/command-words';
 import {collect} from '../cli/options';
 import {addNamed} from '../cli/star-names';
 
+export const FILE_NAMES = 'names of an unknown platform: "{email}_{version}_{file}"';
 const STUDENT = 'an id, an e-mail, a name, or a submission';
 
 export function addCourseFolderCommands(program: Command): void {
@@ -53,6 +54,7 @@ function addGradingCommands(course: Command): void {
     .argument('<download>', 'a zip or a folder: the platform\'s download, or one submission')
     .option('--roster <file>', 'groups and times of this download, as CSV: file, id, submitted_at')
     .option('--moodle <file>', 'fill in this grading worksheet, and take the times from it')
+    .option('--file-names <pattern>', FILE_NAMES)
     .option('--only <name>', 'grade this submission only; may be given more than once', collect)
     .option('--dry-run', 'only list who would be graded, and on which files')
     .option('--force', 'grade unchanged submissions again, too')
@@ -79,6 +81,7 @@ function addExamCommand(course: Command): void {
     .option('--labs <labs>', 'ask about these labs only: 3-5, or log,election')
     .option('--questions <count>', 'questions on a sheet, 1 to 20 (default: 4)')
     .option('--roster <file>', 'groups of this download, as CSV: file, id')
+    .option('--file-names <pattern>', FILE_NAMES)
     .option('--out <folder>', 'the exam\'s folder (default: exam/ in the course)')
     .action(lazily(() =>
       require('./course-exam') as typeof import('./course-exam'), 'courseExamCommand'));

@@ -8,10 +8,10 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {leave} from '../cli/leave';
-import {readStudentsFile} from '../course-folder/class-list';
 import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';
 import {openDownload} from '../course-folder/download';
+import {CourseClock} from '../grade/lists/course-clock';
 import {worthOf} from '../grade/policy';
 import {newAct} from '../grade/run/acts';
 import type {ClassGrades} from '../grade/run/class-grades';
@@ -66,7 +66,7 @@ export async function gradeCourse(
       return grades.some(({slips}) => slips.length > 0) ? 1 : 0;
     }
     takeInShards(course);
-    change.record();
+    change.journal.record();
     const {moved} = await grade(setup);
     const grades = change.record();
     const code = report(grades, setup, {only: gradedNames(setup)});
@@ -93,8 +93,10 @@ async function setUpCourse(
       'course.json');
   }
   const lab = asked.map(({number}) => String(number));
-  const {members, notes} = readStudentsFile(course.studentsFile);
-  const {folder, alone, notes: ofZip} = await openDownload(download, scratch);
+  const {members, notes} = course.classList();
+  const {fileNames = course.policy.fileNames} = options;
+  const {folder, alone, notes: ofZip} =
+    await openDownload(download, scratch, {fileNames, clock: CourseClock.of(course.policy)});
   const setup = setUp(folder, {
     ...reportingOptionsFor(course), ...options, lab,
     policy: path.relative(process.cwd(), course.file),
@@ -185,6 +187,6 @@ export function reportCourse(course: CourseFolder): number {
   const grades = change.record();
   const code = report(grades, change.reporting);
   for (const note of notesOnClass(grades)) change.say(note);
-  change.tellMoves(grades, 'The reports are up to date.', {scope: () => false});
+  change.tellMoves(grades, 'The reports are up to date.');
   return code;
 }

@@ -5,6 +5,7 @@
  * Read next: course-folder/new-course.ts; course-folder/take-over.ts.
  */
 import fs from 'node:fs';
+import os from 'node:os';
 import readline from 'node:readline/promises';
 import {EXIT} from '../cli/exit-codes';
 import {leave} from '../cli/leave';
@@ -16,7 +17,9 @@ import {
 } from '../course-folder/take-over';
 import {isTimeZone} from '../grade/lists/calendar';
 import {readGivenFile} from '../grade/lists/given-file';
+import {dueDatesIn} from '../grade/policy';
 import type {Policy} from '../grade/policy';
+import {WALL_TIME} from '../grade/policy-file';
 import {pointsByStudent} from '../grade/run/point-changes';
 import {WrongUse} from '../system/wrong-use';
 import {counted} from '../world/text-layout';
@@ -38,6 +41,7 @@ export interface NewCourseOptions {
 type Asked = 'name' | 'zone' | 'platform' | 'students';
 
 const NAME_LENGTH_MAX = 200;
+const DUE_EXAMPLE = '"labs": {"1": {"due": "2026-10-16 23:59"}}';
 
 /** Each check throws an error whose name is 'WrongUse'. */
 const CHECKS: Readonly<Record<Asked, (answer: string) => unknown>> = {
@@ -77,14 +81,22 @@ export async function askAboutCourse(
   for (const key of ['name', 'zone', 'platform', 'students'] as const) {
     let mistake = '';
     while (options[key] === undefined && answers[key] === undefined) {
-      const typed = (await ask(mistake + questions[key])).trim().replace(/^(["'])(.*)\1$/, '$2');
-      const answer = key === 'platform' ? typed.toLowerCase() : typed;
+      const answer = answerFrom(key, await ask(mistake + questions[key]));
       if (answer === '') break;
       mistake = mistakeIn(key, answer);
       if (mistake === '') answers[key] = answer;
     }
   }
   return {...options, ...answers};
+}
+
+/** No shell reads an answer, but people type paths as for one, or drag a file into the window. */
+function answerFrom(key: Asked, typed: string): string {
+  const answer = typed.trim().replace(/^(["'])(.*)\1$/, '$2');
+  if (key === 'platform') return answer.toLowerCase();
+  if (key !== 'students' || fs.existsSync(answer)) return answer;
+  const unescaped = process.platform === 'win32' ? answer : answer.replace(/\\(.)/g, '$1');
+  return unescaped.replace(/^~(?=[\\/])/, () => os.homedir());
 }
 
 function mistakeIn(key: Asked, answer: string): string {
@@ -116,6 +128,7 @@ export function makeCourse(folder: string, options: NewCourseOptions): void {
   print(`The course is in ${folder}: course.json, tests/, and students.csv with ` +
     `${counted(count, 'student')}. Keep it private: course.json has the secret of hidden seeds.`);
   if (old === undefined) {
+    if (dueDatesIn(policy).length === 0) print(`Due dates go into course.json: ${DUE_EXAMPLE}`);
     print(`Next: cd ${folder}, then npx flotilla course release 1`);
     return;
   }
@@ -124,7 +137,7 @@ export function makeCourse(folder: string, options: NewCourseOptions): void {
   }
   const before = pointsByStudent(old.grades);
   const change = new CourseChange(openCourse({course: folder}), {before});
-  change.finish(change.record(), `Took over ${options.from}.`, () => false);
+  change.finish(change.record(), `Took over ${options.from}.`);
 }
 
 function policyFor(
@@ -138,7 +151,10 @@ function policyFor(
     const [, lab, date] = /^(\w+)=(.+)$/.exec(text) ??
       refuse(`--due takes a lab and a date, such as "1=2026-10-16 23:59", not "${text}"`);
     const {number} = wholeLab(lab!, '--due');
-    return [number, {...base.labs[number], due: dueDateFrom(date!, '--due', policy)}] as const;
+    const moment = dueDateFrom(date!, '--due', policy);
+    // People copy this line for the next lab, and an offset would be wrong after summer time.
+    const isByClock = timeZone !== undefined && WALL_TIME.test(date!);
+    return [number, {...base.labs[number], due: isByClock ? date! : moment}] as const;
   });
   return {...policy, labs: {...base.labs, ...Object.fromEntries(dated)}};
 }

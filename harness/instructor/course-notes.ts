@@ -10,6 +10,8 @@ import {studentLabel} from '../grade/run/point-changes';
 import {naming, notesOnStudents} from '../grade/run/who-is-who';
 import {findLab} from '../scenario/labs';
 
+const IF_WRONG = 'if one is wrong, grade again with --roster';
+
 /** @param names of the submissions that a run has just graded. */
 export function notesOnClass(grades: ClassGrades, names?: ReadonlySet<string>): readonly string[] {
   const {listed, removed, everybody} = grades.people;
@@ -18,10 +20,11 @@ export function notesOnClass(grades: ClassGrades, names?: ReadonlySet<string>): 
   const labels = (isMeant: (person: typeof graded[number][0]) => boolean): readonly string[] =>
     graded.filter(([person]) => owners.has(person) && isMeant(person))
       .map(([person, own]) => studentLabel(person, own));
+  const strangers = labels(person => !listed.has(person) && !removed.has(person));
   return [
     ...listed.size === 0 ? ['students.csv lists nobody, so the class is whoever has handed in']
-      : naming('Handed in, but not in students.csv',
-        labels(person => !listed.has(person) && !removed.has(person))),
+      : naming('Handed in, but not in students.csv', strangers)
+        .flatMap(line => [line, '  Add them there, or name their students with --roster']),
     ...naming('Taken off students.csv, and so in no report', labels(person => removed.has(person))),
     ...names === undefined ? [] : notesOnSuggestions(grades, names),
     ...notesOnStudents(grades.run.policy,
@@ -44,12 +47,20 @@ export function notesOnSuggestions(
   {people}: ClassGrades, names: ReadonlySet<string>,
 ): readonly string[] {
   const newest = new Map(people.sightings.parts.map(part => [part.handIn.submission, part]));
-  const matches = [...newest].filter(([name]) => names.has(name)).flatMap(([name, part]) => {
-    const owners = people.owners.get(part.handIn) ?? [];
-    const isByName = part.sighting.isSuggested === true ||
+  const graded = [...newest].filter(([name]) => names.has(name));
+  const matches = graded.flatMap(([name, {handIn, sighting}]) => {
+    const owners = people.owners.get(handIn) ?? [];
+    const isByName = sighting.isSuggested === true ||
+      sighting.isCarriedOver === true && owners.length > 1 ||
       owners.some(({matchedByName}) => matchedByName.has(name));
     return isByName ? [`  ${name}: ${owners.map(one => studentLabel(one, [])).join(', ')}`] : [];
   });
-  return matches.length === 0 ? []
-    : ['Matched by name alone (if one is wrong, grade again with --roster):', ...matches];
+  // A platform's account is the same student's in every lab.
+  const carried = graded.filter(([, {sighting: {isCarriedOver, students, account}}]) =>
+    isCarriedOver === true && students.length === 1 && account === undefined);
+  return [
+    ...naming(`The same students as under these names in another lab (${IF_WRONG})`,
+      carried.map(([name]) => name)),
+    ...matches.length === 0 ? [] : [`Matched by name alone (${IF_WRONG}):`, ...matches],
+  ];
 }

@@ -8,6 +8,7 @@ import {openCourse} from '../course-folder/course';
 import type {CourseOption} from '../course-folder/course';
 import {listReleases} from '../handout/releases';
 import {WrongUse} from '../system/wrong-use';
+import {notesOnOffsets} from './grade-options';
 import {handOut} from './handout';
 import type {HandoutOptions} from './handout';
 
@@ -20,6 +21,7 @@ export async function courseReleaseCommand(
   if (labs.length === 0 && listReleases(studentKitFolder).length === 0) {
     throw new WrongUse('nothing is released yet: name the first labs, as in course release 1-2');
   }
+  for (const note of notesOnOffsets(policy)) process.stdout.write(`${note}\n`);
   await handOut({
     ...handout, ...labs.length === 0 ? {} : {labs: labs.join(',')},
     out: path.relative(process.cwd(), studentKitFolder) || studentKitFolder,

@@ -6,11 +6,10 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {readStudentsFile, readStudentTable} from '../course-folder/class-list';
+import {readStudentTable} from '../course-folder/class-list';
 import type {CourseFolder} from '../course-folder/course';
-import {recordCourse} from '../course-folder/course-journal';
+import {CourseJournal} from '../course-folder/course-journal';
 import type {ActLine} from '../grade/run/acts';
-import {classGradesInFolder} from '../grade/run/class-grades';
 import type {ClassGrades} from '../grade/run/class-grades';
 import {changesIn, pairStudents, pointsByStudent} from '../grade/run/point-changes';
 import type {StudentPoints} from '../grade/run/point-changes';
@@ -20,7 +19,7 @@ import {allLabs} from '../scenario/labs';
 import {setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {movesSince} from './moved-elsewhere';
-import type {Scope} from './moved-elsewhere';
+import type {MoveOptions, Scope} from './moved-elsewhere';
 
 /** The first of these files that a command has written is the one to upload. */
 const GRADEBOOKS = ['moodle-worksheet.csv', 'canvas.csv', 'moodle.csv'];
@@ -40,16 +39,18 @@ export function reportingOptionsFor(course: CourseFolder): ReportingOptions {
 
 export function canvasGradebook(course: CourseFolder): string | undefined {
   const {folder, settings, studentsFile} = course;
-  const {isFromCanvas} = readStudentsFile(studentsFile);
+  const {isFromCanvas} = course.classList();
   const file = settings.gradebook?.file;
   if (file !== undefined) return path.resolve(folder, file);
   return isFromCanvas ? studentsFile : undefined;
 }
 
 /** A lab without a setting takes the one assignment whose title has its number: 'Lab 3 (901)'. */
-function canvasColumns({settings}: CourseFolder, gradebook: string): readonly string[] {
-  const named = settings.gradebook?.columns ?? {};
-  const titles = readStudentTable(gradebook).header.filter(title => /\(\d+\)$/.test(title));
+function canvasColumns(course: CourseFolder, gradebook: string): readonly string[] {
+  const named = course.settings.gradebook?.columns ?? {};
+  const header = gradebook === course.studentsFile
+    ? course.classList().titles : readStudentTable(gradebook).header;
+  const titles = header.filter(title => /\(\d+\)$/.test(title));
   const found = allLabs().flatMap(({number}) => {
     const pattern = new RegExp(`\\blab\\s*0?${number}(?![\\w.]\\w|\\w)`, 'i');
     const [title, ...others] = titles.filter(one => pattern.test(one));
@@ -69,41 +70,43 @@ interface ChangeOptions {
 /** One command's change to a course: it remembers the points before, and reports at the end. */
 export class CourseChange {
   readonly reporting: Reporting;
+  readonly journal: CourseJournal;
   private readonly before: readonly StudentPoints[];
 
   /** @throws WrongUse */
-  constructor(private readonly course: CourseFolder, {reporting, before}: ChangeOptions = {}) {
+  constructor(course: CourseFolder, {reporting, before}: ChangeOptions = {}) {
     this.reporting = reporting ?? setUpReporting(reportingOptionsFor(course));
-    this.before = before ?? pointsByStudent(classGradesInFolder(course.resultsFolder));
+    this.journal = new CourseJournal(course);
+    this.before = before ?? pointsByStudent(this.journal.recordedGrades());
   }
 
   /** The points that have moved in the journal so far, before today's files are recorded. */
-  scopeOfJournal(): Scope {
-    const now = pointsByStudent(classGradesInFolder(this.course.resultsFolder));
+  scopeOfJournal(): Scope | undefined {
+    const now = pointsByStudent(this.journal.recordedGrades());
     const moved = new Set(pairStudents(this.before, now).flatMap(changesIn)
       .map(({student, cell}) => `${student.label} ${cell}`));
-    return ({label}, cell) => moved.has(`${label} ${cell}`);
+    return moved.size === 0 ? undefined : ({label}, cell) => moved.has(`${label} ${cell}`);
   }
 
   /** Prints the points that edits of the course's files have moved. */
   tellMovesOfEdits(grades: ClassGrades): void {
-    for (const line of movesSince(this.before, grades, {scope: () => false}).lines) this.say(line);
+    for (const line of movesSince(this.before, grades).lines) this.say(line);
   }
 
   /** Records today's files and the act, and returns the grades that count now. */
   record(act?: ActLine): ClassGrades {
-    recordCourse(this.course, act);
-    return classGradesInFolder(this.course.resultsFolder)!;
+    this.journal.record(act);
+    return this.journal.recordedGrades()!;
   }
 
   /** Writes all reports, and prints each grade that moved and then one last line. */
-  finish(grades: ClassGrades, summary: string, scope: Scope): void {
+  finish(grades: ClassGrades, summary: string, scope?: Scope): void {
     const {outFolder, makers, files} = this.reporting;
     writeReports(grades, {outFolder, makers, context: {...files, tell: () => undefined}});
     this.tellMoves(grades, summary, {scope, listsFirstGrades: true});
   }
 
-  tellMoves(grades: ClassGrades, summary: string, options: Parameters<typeof movesSince>[2]): void {
+  tellMoves(grades: ClassGrades, summary: string, options?: MoveOptions): void {
     const {outFolder, outShown} = this.reporting;
     const {lines, verdict} = movesSince(this.before, grades, options);
     const upload = GRADEBOOKS.find(name => fs.existsSync(path.join(outFolder, name)));

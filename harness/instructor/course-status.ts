@@ -5,20 +5,19 @@
  * Read next: course-notes.ts; act-words.ts.
  */
 import {leave} from '../cli/leave';
-import {readStudentsFile} from '../course-folder/class-list';
 import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';
-import {currentGrades} from '../course-folder/course-journal';
+import {CourseJournal} from '../course-folder/course-journal';
 import {settledPoints} from '../grade/grade';
 import type {Grade} from '../grade/grade';
 import {momentInWords} from '../grade/lateness';
 import {worthOf} from '../grade/policy';
 import {flagsOf} from '../grade/reports/html/flags';
-import {classGradesInFolder} from '../grade/run/class-grades';
 import type {ClassGrades} from '../grade/run/class-grades';
 import {journalFile} from '../grade/run/journal';
 import {shardJournalsBeside} from '../grade/run/one-journal';
 import {pointsByStudent} from '../grade/run/point-changes';
+import type {StudentPoints} from '../grade/run/point-changes';
 import {historyIn} from '../grade/run/undo';
 import {naming} from '../grade/run/who-is-who';
 import {listReleases} from '../handout/releases';
@@ -26,6 +25,7 @@ import {allLabs} from '../scenario/labs';
 import {alignColumns, counted, cut, escapeControls} from '../world/text-layout';
 import {historyLines} from './act-words';
 import {notesOnClass, notesOnExcess} from './course-notes';
+import {notesOnOffsets} from './grade-options';
 import {remarksOnClass} from './grade-report';
 import {movesSince} from './moved-elsewhere';
 
@@ -45,8 +45,9 @@ export async function courseHistoryCommand(options: CourseOption): Promise<void>
 }
 
 export function statusLines(course: CourseFolder): readonly string[] {
-  const grades = currentGrades(course);
-  const looks = needsALook(course, grades);
+  const journal = new CourseJournal(course);
+  const grades = journal.currentGrades();
+  const looks = needsALook(course, grades, pointsByStudent(journal.recordedGrades()));
   return [
     `${course.name}: ${counted(pointsByStudent(grades).length, 'student')}`, '',
     ...labTable(course, grades), '',
@@ -81,10 +82,10 @@ function labTable(course: CourseFolder, grades: ClassGrades): readonly string[] 
     ['left', 'right', 'left', 'left', 'right', 'right', 'right']);
 }
 
-function needsALook(course: CourseFolder, grades: ClassGrades): readonly string[] {
-  const recorded = pointsByStudent(classGradesInFolder(course.resultsFolder));
-  const edits =
-    recorded.length === 0 ? [] : movesSince(recorded, grades, {scope: () => true}).lines;
+function needsALook(
+  course: CourseFolder, grades: ClassGrades, recorded: readonly StudentPoints[],
+): readonly string[] {
+  const edits = recorded.length === 0 ? [] : movesSince(recorded, grades).lines;
   const shards = shardJournalsBeside(journalFile(course.resultsFolder));
   return [
     ...edits.length === 0 ? [] : [
@@ -92,7 +93,7 @@ function needsALook(course: CourseFolder, grades: ClassGrades): readonly string[
       ...edits.map(line => `  ${line}`),
     ],
     ...shards.length === 0 ? [] : [`${counted(shards.length, 'shard')} to merge: course merge`],
-    ...readStudentsFile(course.studentsFile).notes, ...notesOnClass(grades),
+    ...notesOnOffsets(course.policy), ...course.classList().notes, ...notesOnClass(grades),
     ...notesOnExcess(grades), ...remarksOnClass(grades),
     ...naming('Held back', grades.grades.filter(({held}) => held !== undefined)
       .map(({submission}) => submission)),

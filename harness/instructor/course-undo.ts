@@ -47,8 +47,8 @@ export async function courseForgetCommand(
 
 /** Returns the exit code: 1 if files still mention the student. @throws WrongUse */
 export async function forgetInCourse(course: CourseFolder, word: string): Promise<number> {
-  const {label} = findStudent(currentGrades(course).people, word);
   const edits = new CourseChange(course);
+  const {label} = findStudent(edits.journal.currentGrades().people, word);
   edits.tellMovesOfEdits(edits.record());
   const student = forgetInResults(journalFile(course.resultsFolder), word);
   const changed = await forgetInFiles(course, student);
@@ -59,7 +59,7 @@ export async function forgetInCourse(course: CourseFolder, word: string): Promis
   if (fs.existsSync(path.join(course.folder, '.git'))) {
     change.say('The history of the course\'s git repository still has the data.');
   }
-  const left = filesMentioning(course.folder, student);
+  const left = await filesMentioning(course.folder, student);
   if (left.length === 0) return 0;
   change.say('These files still mention the student. Edit or delete them by hand:');
   for (const file of left) change.say(`  ${file}`);

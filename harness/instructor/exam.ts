@@ -24,6 +24,7 @@ import {choose} from '../handout/choice';
 import {counted} from '../world/text-layout';
 import {ONE_IN_A_FOLDER, submissionsNamed} from './class-named';
 import {refuseIgnoredOptions} from './command-uses';
+import {fileNamesAsked} from './grade-options';
 import {leave} from '../cli/leave';
 import {wholeNumber} from '../cli/options';
 import {checkPointsFolder} from './points-folder';
@@ -39,6 +40,7 @@ export interface ExamOptions extends QuizOptions {
   readonly out?: string;
   readonly secret?: string;
   readonly roster?: string;
+  readonly fileNames?: string;
   readonly labs?: string;
 }
 
@@ -54,7 +56,7 @@ export async function examCommand(word: string | undefined, options: ExamOptions
   if (answers !== undefined) return countAnswers(out, answers);
   if (exam === undefined) return quizCommand(word, options);
   const folder = path.resolve(exam);
-  const found = submissionsNamed(exam, folder, ONE_IN_A_FOLDER);
+  const found = submissionsNamed(exam, folder, ONE_IN_A_FOLDER, fileNamesAsked(options.fileNames));
   const {submissions, unknown, notes} = whoIsWho(found, {
     // Times in a roster need a clock, although an exam does not use them.
     folder, roster: options.roster, policy: {...DEFAULT_POLICY, timeZone: 'UTC'},

@@ -10,6 +10,7 @@ import {Refused, take} from '../grade/intake/submission';
 import type {Submission, Taken} from '../grade/intake/submission';
 import {momentInWords} from '../grade/lateness';
 import {isGradedAlready} from '../grade/run/graded-already';
+import {labsWorthPoints} from '../grade/run/run-line';
 import {shareOf} from '../grade/run/shards';
 import {tidy} from '../report/look';
 import {alignColumns, counted, cut} from '../world/text-layout';
@@ -39,7 +40,7 @@ export async function tellDryRun({submissions, run, look}: Setup): Promise<void>
       ['left', 'left', 'left', 'left', 'left']),
     '', ...problemsIn(all, files),
     `Nothing was run or written. Without --dry-run ${counted(all.length, 'submission')} would be ` +
-      `looked at for lab ${labs.map(({number}) => number).join(', ')}`,
+      `looked at for lab ${labsWorthPoints(run).join(', ') || 'none'}`,
   ];
   for (const line of lines) process.stdout.write(`${tidy(line, look)}\n`);
 }

@@ -5,9 +5,11 @@
  * Read next: grade-setup.ts; grade-one-setup.ts; gradescope.ts.
  */
 import path from 'node:path';
-import {DEFAULT_POLICY, worthOf} from '../grade/policy';
+import {findCourseFolder} from '../course-folder/course';
+import {minutesIn, momentWith, offsetMs} from '../grade/lists/calendar';
+import {DEFAULT_POLICY, dueDatesIn, worthOf} from '../grade/policy';
 import type {Policy} from '../grade/policy';
-import {readPolicy} from '../grade/policy-file';
+import {COURSE_FILE, readPolicy, readRules} from '../grade/policy-file';
 import {editedPolicy, lastPolicyIn} from '../grade/run/last-policy';
 import type {PolicyFrom} from '../grade/run/last-policy';
 import {courseSpecFiles} from '../scenario/course-tests';
@@ -46,6 +48,18 @@ export function notesOnWorth(
     `set labs.${number}.points in a policy (--policy; ${POLICY_PAGE}).`);
 }
 
+/** Finds due dates whose offset is that of the other season, so that they are an hour off. */
+export function notesOnOffsets(policy: Policy): readonly string[] {
+  const {timeZone} = policy;
+  return [...new Set(timeZone === undefined ? [] : dueDatesIn(policy))].flatMap(due => {
+    const ms = Date.parse(due);
+    const minutes = offsetMs(ms, timeZone) / 60_000;
+    if (due.endsWith('Z') || Math.abs(minutes - minutesIn(due)) !== 60) return [];
+    return [`The due date ${due} is ${momentWith(ms, minutes).slice(11, 16)} in ${timeZone}. ` +
+      'For a time by that clock, leave the offset out'];
+  });
+}
+
 /** Warns that a grader which sees one hand-in cannot count free time over the whole course. */
 export function notesOnFreeTime({late: {daysFree, hoursFree = 0}}: Policy): readonly string[] {
   if (daysFree + hoursFree === 0) return [];
@@ -65,6 +79,18 @@ export function wholeLab(named: string, option: string): Lab {
 /** `--policy`. */
 export function policyAsked(file: string | undefined): Policy {
   return file === undefined ? DEFAULT_POLICY : readPolicy(file, allLabs());
+}
+
+/** The course.json around the current folder, for commands that have no `--course`. */
+export function courseFileAround(): string | undefined {
+  const folder = findCourseFolder(process.cwd());
+  return folder === undefined ? undefined : path.relative('.', path.join(folder, COURSE_FILE));
+}
+
+/** `--file-names`, or else the pattern of the course around the current folder. */
+export function fileNamesAsked(pattern: string | undefined): string | undefined {
+  const file = pattern === undefined ? courseFileAround() : undefined;
+  return file === undefined ? pattern : readRules(file, allLabs()).fileNames;
 }
 
 export interface PolicyHere extends PolicyFrom {

@@ -45,7 +45,7 @@ export function report(
   print('');
   for (const line of gradeTable(shown, labsIn(classGrades))) say(line);
   if (shown.length < grades.length) {
-    print(`and ${counted(grades.length - shown.length, 'other')}, as they were`);
+    print(`and ${counted(grades.length - shown.length, 'other')}, not graded in this run`);
   }
   print('');
   const notGraded = grades.filter(({slips}) => slips.length > 0);

@@ -10,7 +10,7 @@ import path from 'node:path';
 import {studentsOf} from '../grade/grade';
 import {isCalled} from '../grade/intake/class-folder';
 import type {Submission} from '../grade/intake/submission';
-import {SAMPLE_LABS, samplesFolder} from '../grade/make-samples';
+import {isSamplesFolder, SAMPLE_LABS, samplesFolder} from '../grade/make-samples';
 import {studentsListedIn} from '../grade/reports/formats/gradebook-people';
 import {newAct} from '../grade/run/acts';
 import type {ActLine} from '../grade/run/acts';
@@ -25,7 +25,7 @@ import type {ClassOptions} from '../grade/run/grade-class';
 import {parseShard, shardFrom} from '../grade/run/shards';
 import {tidy} from '../report/look';
 import {notesOnFolder, submissionsNamed} from './class-named';
-import {labsAsked, notesOnWorth, policyHere} from './grade-options';
+import {labsAsked, notesOnOffsets, notesOnWorth, policyHere} from './grade-options';
 import {setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {nameList} from '../grade/run/name-list';
@@ -60,6 +60,8 @@ export interface Setup extends Reporting {
   readonly submissions: readonly Submission[];
   readonly folder: string;
   readonly folderShown: string;
+  /** The pattern by which the folder's names were read. */
+  readonly fileNames: string | undefined;
   /** Whether they are the kit's own, which nobody grades in earnest. */
   readonly isSample: boolean;
   readonly run: ClassOptions;
@@ -79,13 +81,13 @@ export interface CourseSource {
 export function setUp(
   named: string | undefined, given: GradeOptions, course?: CourseSource,
 ): Setup {
-  const samples = samplesFolder();
-  const folder = named === undefined ? samples : path.resolve(named);
-  const isSample = folder === samples;
+  const isSample = named === undefined || isSamplesFolder(path.resolve(named));
+  const folder = isSample ? samplesFolder() : path.resolve(named);
   const options = isSample ? besideRealClass(given) : given;
   const {policy: asked, notes: ofPolicy, ...from} =
     policyHere(options.policy, path.resolve(options.out));
-  const listing = listFolder(named, folder, {course, pattern: given.fileNames ?? asked.fileNames});
+  const {fileNames = asked.fileNames} = given;
+  const listing = listFolder(named, folder, {course, pattern: fileNames});
   const {submissions: known, notes, absent, elsewhere, unknown} = whoIsWho(
     listing.submissions, {folder, roster: options.roster, policy: asked});
   const only = onlyThose(known, options.only);
@@ -99,7 +101,7 @@ export function setUp(
   refuseContradictions(known, listed, 'the gradebook');
   refuseContradictions(known, course?.classList ?? [], 'students.csv');
   const said = [
-    ...ofPolicy, ...notesOnWorth(options.lab, policy), ...listing.notes,
+    ...ofPolicy, ...notesOnWorth(options.lab, policy), ...notesOnOffsets(policy), ...listing.notes,
     ...notesOnCopies(known), ...notes,
     ...naming('In the roster, but nothing was handed in', absent.map(({name}) => name)),
     ...naming('Handed in, but not in the roster', unknown),
@@ -109,8 +111,7 @@ export function setUp(
   ];
   return {
     ...reporting, files: {...reporting.files, uploads: uploadNames(known)}, submissions, folder,
-    folderShown: path.relative(process.cwd(), folder) || '.',
-    isSample,
+    folderShown: path.relative(process.cwd(), folder) || '.', fileNames, isSample,
     run: {
       ...from, labs, policy, outFolder: reporting.outFolder, ...workers, listed, isSample,
       act: gradingAct(course?.shown ?? folder, labs.filter(lab => worthOf(policy, lab) > 0)),

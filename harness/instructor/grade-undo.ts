@@ -4,6 +4,7 @@
  * Read next: course-undo.ts, which does the same for a course.
  */
 import fs from 'node:fs';
+import path from 'node:path';
 import readline from 'node:readline/promises';
 import {leave} from '../cli/leave';
 import {wholeNumber} from '../cli/options';
@@ -11,12 +12,14 @@ import {filesMentioning} from '../course-folder/forget-files';
 import {classGradesInFolder} from '../grade/run/class-grades';
 import {findStudent} from '../grade/run/find-student';
 import {forgetInResults} from '../grade/run/forget';
+import type {ForgottenStudent} from '../grade/run/forgotten-student';
 import {journalFile} from '../grade/run/journal';
 import {pointsByStudent} from '../grade/run/point-changes';
 import type {StudentPoints} from '../grade/run/point-changes';
 import {clearReports} from '../grade/run/reports';
 import {historyIn, undoAct} from '../grade/run/undo';
 import {tidy} from '../report/look';
+import {decodeSavedText} from '../system/saved-text';
 import {WrongUse} from '../system/wrong-use';
 import {escapeControls} from '../world/text-layout';
 import {actInWords, historyLines} from './act-words';
@@ -24,6 +27,7 @@ import {report} from './grade-report';
 import {setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {movesSince} from './moved-elsewhere';
+import type {Scope} from './moved-elsewhere';
 
 const ACTS_MAX = 1_000_000;
 
@@ -55,10 +59,19 @@ export async function gradeForgetCommand(
   const {label} = findStudent(classGradesInFolder(options.out)?.people, word);
   await confirmForgetting(label, options);
   const student = forgetInResults(file, word);
-  reportAgain(pointsByStudent(classGradesInFolder(options.out)), reporting, `Forgot ${label}.`);
-  const left = filesMentioning(options.out, student);
+  const after = classGradesInFolder(options.out);
+  reportAgain(pointsByStudent(after), reporting, `Forgot ${label}.`, () => false);
+  const left = [
+    ...await filesMentioning(options.out, student), ...policyNaming(student, after?.run.policyFile),
+  ];
   for (const name of left) process.stdout.write(`Still mentioned in ${escapeControls(name)}\n`);
   await leave(left.length === 0 ? 0 : 1);
+}
+
+/** The next run reads the policy's file again, and would record the student's entry. */
+function policyNaming(student: ForgottenStudent, file: string | undefined): readonly string[] {
+  return file !== undefined && fs.existsSync(file) &&
+    student.isMentionedIn(decodeSavedText(fs.readFileSync(file))) ? [path.relative('.', file)] : [];
 }
 
 export function actNumberFrom(text: string | undefined): number | undefined {
@@ -84,12 +97,12 @@ function journalIn(folder: string): string {
 }
 
 function reportAgain(
-  before: readonly StudentPoints[], reporting: Reporting, summary: string,
+  before: readonly StudentPoints[], reporting: Reporting, summary: string, scope?: Scope,
 ): void {
   const grades = classGradesInFolder(reporting.outFolder);
   if (grades === undefined) clearReports(reporting.outFolder);
   else report(grades, reporting);
-  const {lines, verdict} = movesSince(before, grades, {scope: () => true, listsFirstGrades: true});
+  const {lines, verdict} = movesSince(before, grades, {scope});
   for (const line of [...lines, `${summary} ${verdict}`]) {
     process.stdout.write(`${tidy(line, reporting.look)}\n`);
   }

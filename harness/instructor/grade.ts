@@ -40,8 +40,8 @@ export async function gradeCommand(
   if (past.length > 0 && !similarity) {
     throw new WrongUse('--past names former classes to compare code with: give --similarity, too');
   }
-  for (const folder of past) comparing().requireSubmissions(folder);
   const setup = setUp(named, options);
+  for (const folder of past) comparing().requireSubmissions(folder, setup.fileNames);
   print(`Subject: ${counted(setup.submissions.length, 'submission')} in ${setup.folderShown}`);
   for (const note of setup.notes) print(note);
   if (options.dryRun === true) {
@@ -81,11 +81,11 @@ async function withQuestions(setup: Setup, {grades}: GradedClass): Promise<Setup
 }
 
 async function compareCode(
-  {folder, outFolder, outShown}: Setup, past: readonly string[],
+  {folder, fileNames, outFolder, outShown}: Setup, past: readonly string[],
 ): Promise<void> {
   print('');
   const csv = path.join(outFolder, 'similarity.csv');
-  await comparing().tellSimilarity({folder, past, top: PAIRS_TOLD, csv});
+  await comparing().tellSimilarity({folder, past, fileNames, top: PAIRS_TOLD, csv});
   print(`The list is in ${outShown}/similarity.csv`);
 }
 

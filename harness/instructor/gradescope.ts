@@ -6,9 +6,12 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {hasOpenSeeds, worthOf} from '../grade/policy';
+import {COURSE_FILE} from '../grade/policy-file';
 import {autograderZip} from '../grade/reports/formats/gradescope/autograder-zip';
 import {counted} from '../world/text-layout';
-import {labsAsked, notesOnFreeTime, notesOnWorth, OPEN_SEEDS, policyAsked} from './grade-options';
+import {
+  courseFileAround, labsAsked, notesOnFreeTime, notesOnWorth, OPEN_SEEDS, policyAsked,
+} from './grade-options';
 import {leave} from '../cli/leave';
 import {wholeNumber} from '../cli/options';
 import {WrongUse} from '../system/wrong-use';
@@ -27,8 +30,10 @@ export interface GradescopeOptions {
 
 export async function gradescopeCommand(options: GradescopeOptions): Promise<void> {
   const minutes = wholeNumber(options.minutes, '--minutes', MINUTES_LEAST, MINUTES_MOST);
+  const policyFile = options.policy ?? courseFileAround();
+  // The policy comes first, because a course.json says where the course's own tests are.
+  const policy = policyAsked(policyFile);
   const asked = labsAsked(options.lab);
-  const policy = policyAsked(options.policy);
   // Electives without points would only use up the container's time.
   const labs = asked.filter(lab => options.lab !== undefined || worthOf(policy, lab) > 0);
   const zip = autograderZip({
@@ -52,6 +57,10 @@ export async function gradescopeCommand(options: GradescopeOptions): Promise<voi
     ? 'With --require-sandbox nobody is graded then: try one submission first.'
     : 'Students\' code could then reach the network and tamper with its own run. For grades that ' +
       'must hold, export the submissions and use flotilla grade.'));
+  if (policyFile !== undefined && path.basename(policyFile) === COURSE_FILE) {
+    print(`It has the settings of ${policyFile} and the course's own tests, but nothing of ` +
+      'course adjust and course extend.');
+  }
   for (const note of notesOnFreeTime(policy)) print(note);
   for (const note of notesOnWorth(options.lab, policy)) print(note);
   if (hasOpenSeeds(policy)) print(OPEN_SEEDS);

@@ -15,6 +15,7 @@ import type {Lab} from '../scenario/labs';
 import {counted} from '../world/text-layout';
 import {ONE_IN_A_FOLDER, submissionsNamed} from './class-named';
 import {refuseIgnoredOptions} from './command-uses';
+import {fileNamesAsked} from './grade-options';
 import {huntAmong, labToHunt} from '../hunt/hunt-command';
 import type {HuntCommandOptions} from '../hunt/hunt-command';
 import {leave} from '../cli/leave';
@@ -25,6 +26,7 @@ import {WrongUse} from '../system/wrong-use';
 
 export interface HuntInKitOptions extends HuntCommandOptions {
   readonly grade?: string;
+  readonly fileNames?: string;
   readonly out?: string;
 }
 
@@ -33,9 +35,9 @@ export function huntInKitCommand(
 ): Promise<void> {
   refuseIgnoredOptions('hunt', word, options);
   const words = [...word === undefined ? [] : [word], ...more];
-  const {grade, out = 'hunt'} = options;
+  const {grade} = options;
   return grade === undefined ? huntAmong(huntedLab, words, options)
-    : gradeHunts(grade, out, words);
+    : gradeHunts(grade, words, options);
 }
 
 /**
@@ -59,9 +61,12 @@ export function labsToCount(words: readonly string[]): readonly Lab[] {
   return all.filter(({number}) => words.length === 0 || named.includes(number));
 }
 
-async function gradeHunts(named: string, out: string, words: readonly string[]): Promise<void> {
+async function gradeHunts(
+  named: string, words: readonly string[], {out = 'hunt', fileNames}: HuntInKitOptions,
+): Promise<void> {
   const labs = labsToCount(words);
-  const submissions = submissionsNamed(named, path.resolve(named), ONE_IN_A_FOLDER);
+  const submissions =
+    submissionsNamed(named, path.resolve(named), ONE_IN_A_FOLDER, fileNamesAsked(fileNames));
   checkPointsFolder('hunt', out);
   const hunts: readonly GradedHunt[] = labs.map(lab => ({lab, hunted: huntedLab(lab)}));
   const host = new InProcessHost({watchdog: Watchdog.start()});

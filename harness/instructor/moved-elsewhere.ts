@@ -21,6 +21,13 @@ export interface Moves {
   readonly verdict: string;
 }
 
+export interface MoveOptions {
+  /** Absent for a command that names no student. */
+  readonly scope?: Scope | undefined;
+  /** True for a command that prints no table of grades. */
+  readonly listsFirstGrades?: boolean;
+}
+
 export function gradedScope(labs: readonly number[], names: ReadonlySet<string>): Scope {
   return ({submissions}, cell) => submissions.some(name => names.has(name)) &&
     (cell === 'total' || labs.some(lab => cell === `lab ${lab}`));
@@ -40,26 +47,34 @@ export function mergedScope(file: string, others: readonly string[]): Scope {
   return gradedScope([...labs], names);
 }
 
-/** @param listsFirstGrades true for commands that print no table of grades. */
 export function movesSince(
   before: readonly StudentPoints[], after: ClassGrades | undefined,
-  {scope, listsFirstGrades = false}: {readonly scope: Scope; readonly listsFirstGrades?: boolean},
+  {scope, listsFirstGrades = false}: MoveOptions = {},
 ): Moves {
   const pairs = pairStudents(before, pointsByStudent(after));
   const changes = pairs.flatMap(changesIn);
-  const named = changes.filter(({student, cell}) => scope(student, cell));
-  const others = changes.filter(({student, cell}) => !scope(student, cell));
+  const named = changes.filter(({student, cell}) => scope?.(student, cell) === true);
+  const others = changes.filter(({student, cell}) => scope?.(student, cell) !== true);
   const shown = named.filter(change => listsFirstGrades || change.before !== undefined);
   const count = new Set(others.map(({student}) => student)).size;
+  const listed = (title: string, some: readonly PointChange[]): readonly string[] =>
+    (some.length === 0 ? [] : [title, ...some.map(changeInWords)]);
   return {
     lines: [
-      ...before.length === 0 ? [] : classChanges(pairs),
-      ...shown.length === 0 ? [] : ['Changed:', ...shown.map(changeInWords)],
-      ...others.length === 0 ? [] : ['Also moved:', ...others.map(changeInWords)],
+      ...before.length === 0 ? [] : classChanges(pairs), ...listed('Changed:', shown),
+      ...listed(scope === undefined ? 'Changed:' : 'Also moved:', others),
     ],
-    verdict: count === 0 ? 'Nobody else\'s points moved.'
-      : `Other points of ${counted(count, 'student')} moved, too: see above.`,
+    verdict: verdictInWords(count, scope),
   };
+}
+
+function verdictInWords(count: number, scope: Scope | undefined): string {
+  const students = counted(count, 'student');
+  if (scope === undefined) {
+    return count === 0 ? 'Nobody\'s points moved.' : `The points of ${students} moved: see above.`;
+  }
+  return count === 0 ? 'Nobody else\'s points moved.'
+    : `Other points of ${students} moved, too: see above.`;
 }
 
 function classChanges(pairs: readonly StudentPair[]): readonly string[] {

@@ -29,7 +29,7 @@ export function addPlatformCommands(program: Command): void {
     .description('build the autograder zip for Gradescope; it holds the reference')
     .requiredOption('--out <file>', 'the zip')
     .option('--lab <lab>', 'grade this lab only; may be given more than once', collect)
-    .option('--policy <file>', 'points, dates, and what students see')
+    .option('--policy <file>', 'points, dates, and what students see (in a course: course.json)')
     .option('--minutes <count>', 'the time limit set on Gradescope', '10')
     .option('--require-sandbox', 'grade only if a secure sandbox is available')
     .action(lazily(() =>

@@ -12,43 +12,49 @@ import {similarityCsv, similarityLines} from '../similarity/similarity-text';
 import {leave} from '../cli/leave';
 import {wholeNumber} from '../cli/options';
 import {WrongUse} from '../system/wrong-use';
+import {submissionsNamed} from './class-named';
+import {fileNamesAsked} from './grade-options';
 
 export interface SimilarityCommandOptions {
   readonly past?: readonly string[];
   readonly top: string;
   /** A file. */
   readonly csv?: string;
+  readonly fileNames?: string;
 }
 
 export async function similarityCommand(
-  folder: string, {past = [], top, csv}: SimilarityCommandOptions,
+  folder: string, {past = [], top, csv, fileNames: given}: SimilarityCommandOptions,
 ): Promise<void> {
   const count = wholeNumber(top, '--top', 1, 10_000);
-  for (const each of [folder, ...past]) requireSubmissions(each);
-  await tellSimilarity({folder, past, top: count, ...csv === undefined ? {} : {csv}});
+  const fileNames = fileNamesAsked(given);
+  for (const each of [folder, ...past]) requireSubmissions(each, fileNames);
+  if (given !== undefined) submissionsNamed(folder, folder, undefined, given);
+  await tellSimilarity({folder, past, fileNames, top: count, ...csv === undefined ? {} : {csv}});
   await leave(0);
 }
 
 export interface Asked {
   readonly folder: string;
   readonly past: readonly string[];
+  readonly fileNames: string | undefined;
   readonly top: number;
   readonly csv?: string;
 }
 
 /** Prints the list, and writes it if it has somewhere to go. @throws WrongUse */
-export async function tellSimilarity({folder, past, top, csv}: Asked): Promise<void> {
-  const report = await similarityReport({submissions: folder, past}, {top});
+export async function tellSimilarity({folder, past, fileNames, top, csv}: Asked): Promise<void> {
+  const report = await similarityReport({submissions: folder, past, fileNames}, {top});
   if (csv !== undefined) write(csv, similarityCsv(report));
   process.stdout.write(similarityLines(report).map(line => `${line}\n`).join(''));
 }
 
 /** @throws WrongUse */
-export function requireSubmissions(folder: string): void {
+export function requireSubmissions(folder: string, fileNames: string | undefined): void {
   if (!fs.existsSync(folder) || !fs.statSync(folder).isDirectory()) {
     throw new WrongUse(`there is no folder "${folder}"`);
   }
-  if (submissionsIn(folder).length > 0) return;
+  if (submissionsIn(folder, fileNames).length > 0) return;
   throw new WrongUse(`no submission (a folder, a zip or a tarball) is in "${folder}"`);
 }
 

@@ -28,6 +28,8 @@ export interface SimilarityFolders {
   readonly submissions: string;
   /** The same of former classes. */
   readonly past?: readonly string[];
+  /** The pattern for the names of a platform that the kit does not know. */
+  readonly fileNames?: string | undefined;
 }
 
 export interface SimilarityOptions {
@@ -54,13 +56,13 @@ const TOP = 20;
 const SHARED_LEAST = 5;
 
 export async function similarityReport(
-  {submissions, past = []}: SimilarityFolders, {top = TOP}: SimilarityOptions = {},
+  {submissions, past = [], fileNames}: SimilarityFolders, {top = TOP}: SimilarityOptions = {},
 ): Promise<SimilarityReport> {
   const reader = new Reader();
-  await reader.read(submissionsIn(submissions), 'class');
+  await reader.read(submissionsIn(submissions, fileNames), 'class');
   for (const folder of past) {
     const prefix = `${path.basename(path.resolve(folder))}/`;
-    await reader.read(submissionsIn(folder), 'past', prefix);
+    await reader.read(submissionsIn(folder, fileNames), 'past', prefix);
   }
   reader.readReference();
   const {documents, notCompared} = reader;

@@ -68,7 +68,11 @@ function zipEntry(
   name: string, bytes: Buffer, modifiedMs: number,
 ): readonly [string, Zippable[string]] {
   const mtime = Math.min(Math.max(modifiedMs, EARLIEST_MS), LATEST_MS);
-  const universal = Buffer.from([1, 0, 0, 0, 0]);
-  universal.writeInt32LE(Math.floor(mtime / 1000), 1);
-  return [`skeleton/${name}`, [bytes, {mtime, extra: {[UNIVERSAL_TIME]: universal}}]];
+  return [`skeleton/${name}`, [bytes, {mtime, extra: universalTimeField(mtime)}]];
+}
+
+export function universalTimeField(ms: number): Record<number, Uint8Array> {
+  const field = Buffer.from([1, 0, 0, 0, 0]);
+  field.writeInt32LE(Math.floor(Math.min(ms, LATEST_MS) / 1000), 1);
+  return {[UNIVERSAL_TIME]: field};
 }

@@ -100,13 +100,17 @@ function visitAll(
   });
 }
 
+/** Without such a field, an entry has only the time on the clock of whoever packed it. */
+export function hasUniversalTime({extraFields}: Entry): boolean {
+  return extraFields.some(({id}) => UNIVERSAL_TIMES.includes(id));
+}
+
 function describe(entry: Entry): HandedIn {
-  const isUniversal = entry.extraFields.some(({id}) => UNIVERSAL_TIMES.includes(id));
   const item: HandedIn = {
     name: entry.fileName, bytes: entry.uncompressedSize,
     // Old zips know no time zone: every machine must read the same.
     modifiedAt: entry.getLastModDate({timezone: 'UTC'}).getTime(),
-    ...isUniversal ? {} : {isWallTime: true},
+    ...hasUniversalTime(entry) ? {} : {isWallTime: true},
   };
   const not = whatElse(entry);
   return not === undefined ? item : {...item, not};

@@ -10,6 +10,9 @@
 const MINUTE_MS = 60_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;
 
+/** Making a format takes a hundred times as long as using it. */
+const offsetFormats = new Map<string, Intl.DateTimeFormat>();
+
 export interface Deadline {
   /** ISO 8601. */
   readonly dueAt: string;
@@ -61,7 +64,7 @@ export function isTimeZone(name: string): boolean {
   // Some versions of Node.js take an offset for a time zone, which knows no summer time.
   if (!/^[A-Za-z]/.test(name)) return false;
   try {
-    new Intl.DateTimeFormat('en', {timeZone: name});
+    offsetFormat(name);
     return true;
   } catch {
     return false;
@@ -70,9 +73,15 @@ export function isTimeZone(name: string): boolean {
 
 /** How far the clocks of a time zone are ahead of UTC at a moment. */
 export function offsetMs(ms: number, timeZone: string | undefined): number {
-  if (timeZone === undefined) return 0;
-  const shown = new Intl.DateTimeFormat('en', {timeZone, timeZoneName: 'longOffset'}).format(ms);
-  return minutesIn(shown) * MINUTE_MS;
+  return timeZone === undefined ? 0 : minutesIn(offsetFormat(timeZone).format(ms)) * MINUTE_MS;
+}
+
+/** @throws RangeError if there is no such time zone. */
+function offsetFormat(timeZone: string): Intl.DateTimeFormat {
+  const format = offsetFormats.get(timeZone) ??
+    new Intl.DateTimeFormat('en', {timeZone, timeZoneName: 'longOffset'});
+  offsetFormats.set(timeZone, format);
+  return format;
 }
 
 /** ISO 8601, by an offset in minutes: '2026-11-03T21:04:00+01:00'. */

@@ -52,6 +52,7 @@ const NO_WORDS = /\p{L}[¡-³µ¶¸-¿×÷]\p{L}|[À-ÖØ-öø-ÿŒœŠšŸŽž]
 
 export class Table {
   private readonly changes = new Map<RawRow, Map<number, string> | undefined>();
+  private readonly headerKeys: readonly string[];
 
   private constructor(
     private readonly text: ListText, private readonly delimiter: string,
@@ -60,7 +61,9 @@ export class Table {
     readonly rows: readonly Row[],
     /** What an instructor should know of how it was read, a line each. */
     readonly notes: readonly string[],
-  ) {}
+  ) {
+    this.headerKeys = header.map(titleKey);
+  }
 
   /** @throws ListMistake */
   static read(bytes: Uint8Array, form: ListForm): Table {
@@ -74,7 +77,7 @@ export class Table {
   /** The position of the column with one of these titles; -1 if there is none. */
   columnOf(...titles: readonly string[]): number {
     const keys = titles.map(titleKey);
-    return this.header.findIndex(cell => keys.includes(titleKey(cell)));
+    return this.headerKeys.findIndex(key => keys.includes(key));
   }
 
   cell(row: number, column: number): string {
@@ -126,7 +129,8 @@ function isFilled({cells}: Row): boolean {
 function layoutOf(text: ListText, {what, isHeader}: ListForm): Layout {
   const [, said] = SEPARATOR_LINE.exec(text.units) ?? [];
   let failure: Error | undefined;
-  const layouts = (said === undefined ? DELIMITERS : [said]).flatMap(delimiter => {
+  const possible = DELIMITERS.filter(one => one === ',' || text.units.includes(one));
+  const layouts = (said === undefined ? possible : [said]).flatMap(delimiter => {
     try {
       const rows = rowsOf(text, delimiter);
       return [{

@@ -59,7 +59,11 @@ export type ActLine = ActDetails & Pick<ActStamps, 'merge'> & {
   readonly at: string;
   /** True if the act cannot be undone, because the journal was rewritten after it. */
   readonly isFinal?: true;
+  /** Its number in the history. A rewrite records it, because it drops earlier acts. */
+  readonly number?: number;
 };
+
+export type NumberedAct = ActLine & {readonly number: number};
 
 const ID_BYTES = 6;
 
@@ -78,6 +82,15 @@ export function undoneIds(acts: readonly ActLine[]): ReadonlySet<string> {
     if (act.type === 'undo' && !isCancelled(act, undone)) undone.add(act.undoes);
   }
   return undone;
+}
+
+/** Gives each act its number in the history. Numbers from another journal do not count here. */
+export function withNumbers(acts: readonly ActLine[]): readonly NumberedAct[] {
+  let number = 0;
+  return [...new Map(acts.map(act => [`${act.id} ${act.merge}`, act])).values()].map(act => {
+    number = Math.max(number + 1, act.merge === undefined ? act.number ?? 0 : 0);
+    return {...act, number};
+  });
 }
 
 export function isCancelled(

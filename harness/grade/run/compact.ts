@@ -82,7 +82,8 @@ export function writeJournal(file: string, lines: Iterable<JournalLine>): void {
 export function* linesThatStand(
   runs: readonly RunLine[], handIns: HandIns, kept = handIns.all,
 ): Generator<JournalLine> {
-  yield* handIns.acts.map(finalAct);
+  const standing = new Set(handIns.acts.map(({id, merge}) => `${id} ${merge}`));
+  yield* handIns.history.filter(({id, merge}) => standing.has(`${id} ${merge}`)).map(finalAct);
   for (const run of runs) yield withoutStamps(withoutTimes(run));
   for (const list of listsBeside(runs, handIns)) yield withoutStamps(list);
   const newest = new Set(handIns.submissions.map(name => handIns.of(name).at(-1)?.position));

@@ -25,6 +25,7 @@ import {HandIns} from './hand-ins';
 import type {HandIn} from './hand-ins';
 import {lockResults} from './journal';
 import type {JournalLine, Member, PeopleLine, RunLine} from './journal';
+import {withPolicyEdit} from './last-policy';
 import {MOVED_POINTS} from './moved-points';
 import {nameList} from './name-list';
 import {absorbShards} from './one-journal';
@@ -49,7 +50,8 @@ export function forgetInResults(file: string, word: string): ForgottenStudent {
     const others = pointsByStudent(grades).filter(one => one.label !== label);
     writeJournal(draft, new Rewrite(student, grades.people).lines(handIns));
     const {pairs, wholeBytes} = compareWith(draft, others);
-    appendAct(draft, wholeBytes, newAct({type: 'forget', kept: pairs.flatMap(lostDueDates)}));
+    const act = newAct({type: 'forget', kept: pairs.flatMap(lostDueDates)});
+    appendAct(draft, wholeBytes, {...act, number: (handIns.history.at(-1)?.number ?? 0) + 1});
     refuseMoves(compareWith(draft, others).pairs, label);
     rename(draft, file);
     syncFolder(folder);
@@ -110,7 +112,7 @@ class Rewrite {
       else {
         const members = line.members.flatMap(member => this.member(member, line));
         yield line.kind === 'people' ? {...line, members}
-          : {...line, members, policy: this.student.withoutEntries(line.policy)};
+          : {...line, members, ...withPolicyEdit(line, one => this.student.withoutEntries(one))};
       }
     }
   }

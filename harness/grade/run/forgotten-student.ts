@@ -18,14 +18,18 @@ const DISTINCT = /^(?:\d{5,}|(?=.*\D).{3,})$/;
 export class ForgottenStudent {
   /** Names of the submissions that are this student's alone. */
   readonly submissions: ReadonlySet<string>;
+  /** Names of the submissions that others have handed in, alone or with this student. */
+  readonly ofOthers: ReadonlySet<string>;
   private readonly words: ReadonlySet<string>;
   /** Absent if another student has the same name. */
   private readonly fullName: string | undefined;
+  private readonly mentions: RegExp;
 
   constructor(readonly person: Person, private readonly people: People) {
     const others = [...people.everybody].filter(([other]) => other !== person);
-    const taken = new Set(others.flatMap(([, names]) => names));
-    this.submissions = new Set(people.everybody.get(person)?.filter(name => !taken.has(name)));
+    this.ofOthers = new Set(others.flatMap(([, names]) => names));
+    this.submissions =
+      new Set(people.everybody.get(person)?.filter(name => !this.ofOthers.has(name)));
     const {name = ''} = person.student ?? {};
     const hasNamesake =
       others.some(([{student}]) => nameKey(student?.name ?? '') === nameKey(name));
@@ -33,6 +37,11 @@ export class ForgottenStudent {
     const keys = [...person.keys].filter(key => /^(?:id|email|canvas) /.test(key));
     this.words = new Set([...keys.map(key => key.replace(/^\S+ /, '')), ...this.submissions]
       .map(plainKey));
+    // The folder 'ada' is this student's, but the word in a text may be another Ada's first name.
+    const othersWords =
+      new Set(others.flatMap(([{student}]) => nameKey(student?.name ?? '').split(' ')));
+    this.mentions = this.pattern([...this.words, isFullName(name) ? this.fullName ?? '' : '']
+      .filter(word => DISTINCT.test(word) && !othersWords.has(word)));
   }
 
   /** Whether a list's line with these facts is about this student. */
@@ -56,11 +65,11 @@ export class ForgottenStudent {
   }
 
   isMentionedIn(text: string): boolean {
-    return this.mentions().test(text);
+    return text.search(this.mentions) >= 0;
   }
 
   withoutMentions(text: string): string {
-    return this.isCalled(text) ? '(forgotten)' : text.replace(this.mentions(), '(forgotten)');
+    return this.isCalled(text) ? '(forgotten)' : text.replace(this.mentions, '(forgotten)');
   }
 
   withoutEntries(policy: Policy): Policy {
@@ -71,12 +80,6 @@ export class ForgottenStudent {
       return lines === undefined ? [] : [[kind, {...list, lines}] as const];
     });
     return {...policy, students: Object.fromEntries(students), ...Object.fromEntries(lists)};
-  }
-
-  private mentions(): RegExp {
-    const {fullName = ''} = this;
-    return this.pattern([...this.words, isFullName(fullName) ? fullName : '']
-      .filter(word => DISTINCT.test(word)));
   }
 
   private pattern(words: readonly string[]): RegExp {

@@ -142,7 +142,7 @@ async function gradeWith(
     try {
       if (!isRepeated(run, former)) journal.append(run);
       else if (options.act !== undefined) journal.prepare(run);
-      const list = listOf(options.listed, known);
+      const list = listOf(options.listed, run.labs, known);
       if (list !== undefined) journal.append(list);
       await new ClassRun({run, journal, report, sandbox, known, pool}, options).grade(
         chosenOf(submissions, options), damaged);

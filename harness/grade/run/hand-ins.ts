@@ -11,8 +11,8 @@ import path from 'node:path';
 import {allLabs} from '../../scenario/labs';
 import type {LabFiles, LabFound, RunFound, ScenarioFound, SubmissionFound} from '../found';
 import type {Policy} from '../policy';
-import {isCancelled, undoneIds} from './acts';
-import type {ActLine} from './acts';
+import {isCancelled, undoneIds, withNumbers} from './acts';
+import type {ActLine, NumberedAct} from './acts';
 import {CommonValues} from './common-values';
 import type {
   FoundLine, JournalLine, PeopleLine, RunLine, SeenLine, Stated,
@@ -96,6 +96,11 @@ export class HandIns {
     return [...this.bySubmission.values()].flat().sort((a, b) =>
       Number((a.at ?? '') > (b.at ?? '')) - Number((a.at ?? '') < (b.at ?? '')) ||
       a.position - b.position);
+  }
+
+  /** All acts, also those that were undone. */
+  get history(): readonly NumberedAct[] {
+    return withNumbers(this.allActs);
   }
 
   /** Names of all submissions. */

@@ -12,8 +12,12 @@ export const PLACEHOLDER = /^(?:[^\p{L}\p{N}]*|n\/a|n\.a\.?|none|null|unknown|tb
 
 /** The surest first. */
 export function certainKeysOf({id, email, canvasId}: Student): readonly string[] {
-  return Object.entries({email, canvas: canvasId, id}).flatMap(([kind, value]) =>
-    (value === undefined || PLACEHOLDER.test(value) ? [] : [`${kind} ${plainKey(value)}`]));
+  return [certainKey('email', email), certainKey('canvas', canvasId), certainKey('id', id)]
+    .filter(key => key !== undefined);
+}
+
+function certainKey(kind: string, value: string | undefined): string | undefined {
+  return value === undefined || PLACEHOLDER.test(value) ? undefined : `${kind} ${plainKey(value)}`;
 }
 
 export function isAddress(text: string): boolean {
@@ -52,7 +56,7 @@ export function studentBy({platform, name, number}: PlatformName): Student {
   return name === undefined ? {} : {name};
 }
 
-/** Earlier kits kept only what a download is called. */
+/** Reads the name of a Moodle download, where a list or an old journal has nothing else. */
 export function platformNameIn(submission: string): PlatformName | undefined {
   const [, name, number] = /^(.+?)(?:_(\d+))?_assignsubmission_/.exec(submission) ?? [];
   return name === undefined ? undefined : {

@@ -9,6 +9,7 @@ import crypto from 'node:crypto';
 import path from 'node:path';
 import {digestKitFiles} from '../../parts/build';
 import {courseTestsFolder, listCourseTests} from '../../scenario/course-tests';
+import {computedOnce} from '../../system/computed-once';
 import {digestFrom} from '../verdicts/spec-digest';
 import {owningElective, verdictFiles} from '../verdicts/verdict-files';
 
@@ -23,8 +24,8 @@ export function kitDigest(): string {
 }
 
 /** The kit's share in the name of each verdict. An elective's verdicts add its own files. */
-export function verdictRoomsDigest(): string {
+export const verdictRoomsDigest = computedOnce((): string => {
   const shared = verdictFiles()
     .filter(file => !IN_VERDICT_NAME.test(file) && owningElective(file) === undefined);
   return digestKitFiles([...shared, 'package.json', 'tsconfig.json']);
-}
+});

@@ -100,14 +100,27 @@ export function policyMergedBy(
   return {policy, policyDigest, policyAt, ...policyFile === undefined ? {} : {policyFile}};
 }
 
-function withItsSecret({policy, policyDigest, policyFile}: PolicyLine): Policy {
+/** Edits a recorded policy. Its digest follows, because that is how the secret is recognised. */
+export function withPolicyEdit(
+  line: PolicyLine, edit: (policy: Policy) => Policy,
+): Pick<PolicyLine, 'policy' | 'policyDigest'> {
+  const policy = edit(line.policy);
+  const whole = digestOf(policy) === digestOf(line.policy) ? undefined : findWholePolicy(line);
+  return {policy, policyDigest: whole === undefined ? line.policyDigest : digestOf(edit(whole))};
+}
+
+function findWholePolicy({policy, policyDigest, policyFile}: PolicyLine): Policy | undefined {
   const secrets = [
     policy.hiddenSeeds.secret, DEFAULT_POLICY.hiddenSeeds.secret, ...secretIn(policyFile),
   ];
-  const whole = secrets
-    .map(secret => ({...policy, hiddenSeeds: {...policy.hiddenSeeds, secret}}))
+  return secrets.map(secret => ({...policy, hiddenSeeds: {...policy.hiddenSeeds, secret}}))
     .find(one => digestOf(one) === policyDigest);
+}
+
+function withItsSecret(line: PolicyLine): Policy {
+  const whole = findWholePolicy(line);
   if (whole !== undefined) return whole;
+  const {policyFile} = line;
   throw new SecretUnknown('the last run here used a policy with a secret. Results do not ' +
     `keep the secret${policyFile === undefined ? '' : `, and ${policyFile} no longer has it`}: ` +
     'name the policy with --policy');

@@ -50,14 +50,20 @@ function memberFrom(
   };
 }
 
-/** Undefined if there is nothing on it that the journal does not have. */
+/**
+ * The line for a gradebook's students. Returns undefined if the journal says the same already.
+ *
+ * @param labs those of the run. A worksheet names the students of a download for these only.
+ */
 export function listOf(
-  members: readonly Member[] = [], {lists}: Pick<HandIns, 'lists'>,
+  listed: readonly Member[] = [], labs: readonly number[], {lists}: Pick<HandIns, 'lists'>,
 ): PeopleLine | undefined {
-  const text = JSON.stringify(members);
-  const isKnown = members.length === 0 || lists.some(list => JSON.stringify(list.members) === text);
-  return isKnown
-    ? undefined : {kind: 'people', schema: 3, at: new Date().toISOString(), members};
+  const members = listed.map(member => (member.name === '' ? member : {...member, labs}));
+  const labsIn = (some: readonly Member[]): string => String(some.find(one => one.labs)?.labs);
+  const newest = lists.findLast(list =>
+    list.isCorrection !== true && labsIn(list.members) === labsIn(members));
+  return members.length === 0 || JSON.stringify(newest?.members) === JSON.stringify(members)
+    ? undefined : {kind: 'people', schema: 4, at: new Date().toISOString(), members};
 }
 
 export function isSameRun(former: RunLine | undefined, run: RunLine): boolean {

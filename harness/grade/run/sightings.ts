@@ -3,19 +3,19 @@
  *
  * Promises: a claim holds for the labs of its own assignment. A later claim overrules it only for
  * the same labs, and only if it is a correction or is about the same bytes. A hand-in without any
- * claim is looked up in the class list, and then in the assignment before it.
- * Claims in journals before schema 4 hold for all labs of those journals, as they always did.
- * Read next: register.ts, which finds out who is who.
+ * claim is looked up in the class list. Failing that, its name means what it meant in another lab,
+ * and the run says so. In a course that never holds for a group.
+ * Read next: register.ts, which finds out who is who; old-claims.ts, for earlier kits' journals.
  */
 import {studentsOf} from '../grade';
 import type {Student} from '../grade';
+import {groupedBy} from '../intake/platforms/platform';
 import type {PlatformName} from '../intake/submission';
 import {ClassLookup} from './class-lookup';
 import type {HandIn, HandIns} from './hand-ins';
-import {
-  accountKey, fullNameKey, isForOneAssignment, platformNameIn, studentBy,
-} from './identity-keys';
+import {accountKey, isForOneAssignment, platformNameIn, studentBy} from './identity-keys';
 import type {Member, PeopleLine, RunLine} from './journal';
+import {OldClaims, oldMention} from './old-claims';
 import {classListsIn, inTime} from './telling-runs';
 
 /** One submission, or a line of a list, and the students it is said to be of. */
@@ -30,8 +30,10 @@ export interface Sighting {
   readonly account?: string;
   /** Whether nothing was handed in under this name. */
   readonly isAbsent: boolean;
-  /** True if only a similar name, or the group of another lab, suggests these students. */
+  /** True if only a similar name suggests these students. */
   readonly isSuggested?: boolean;
+  /** True if only another lab's list gives these students to the submission's name. */
+  readonly isCarriedOver?: boolean;
 }
 
 export interface SightingList {
@@ -44,43 +46,46 @@ export interface OwnedPart {
   readonly sighting: Sighting;
 }
 
-interface Claim {
+/** A name in a run, a list or a hand-in. It is a claim if it names students. */
+export interface Mention {
+  readonly submission: string;
   readonly students: readonly Student[];
-  /** ISO 8601. It is empty before schema 4, so that those claims count as made together. */
+  readonly platformName: PlatformName | undefined;
+  readonly isAbsent: boolean;
+  /** ISO 8601. */
   readonly at: string;
-  /** Absent if the claim holds for all labs. */
+  /** Absent in an old line. */
   readonly labs?: readonly number[];
   readonly digest?: string;
   readonly isCorrection?: boolean;
+  /** True before schema 4. */
+  readonly isOld?: true;
 }
 
-/** A name in a run, a list or a hand-in, with its own claim. `students` may be empty. */
-interface Mention extends Claim {
-  readonly submission: string;
-  readonly platformName: PlatformName | undefined;
-  readonly isAbsent: boolean;
-}
-
-type Owners = Pick<Sighting, 'students' | 'isSuggested'>;
+export type Owners = Pick<Sighting, 'students' | 'isSuggested' | 'isCarriedOver'>;
 
 export class Sightings {
   /** The newest first. */
   readonly lists: readonly SightingList[];
   /** In the order of time. */
   readonly parts: readonly OwnedPart[];
-  private readonly claimsByName = new Map<string, Claim[]>();
-  private readonly claimsByTeam = new Map<string, Claim[]>();
+  private readonly claimsByName: ReadonlyMap<string, readonly Mention[]>;
+  private readonly oldClaims: OldClaims;
   private readonly classLookup: ClassLookup;
+  private readonly courseBeganAt: string | undefined;
 
   constructor({runs, lists, all}: Pick<HandIns, 'runs' | 'lists' | 'all'>) {
     const classLists = classListsIn(runs);
     this.classLookup = new ClassLookup(classLists.map(({members}) => members));
+    this.courseBeganAt = classLists[0]?.at;
     const told = inTime([...runs.filter(run => run.isClassList !== true), ...lists]);
-    const mentions = [
+    const claims = [
       ...all.map(handInMention),
       ...told.flatMap(line => line.members.map(member => memberMention(member, line))),
-    ];
-    for (const mention of mentions.sort(compareClaims)) this.learn(mention);
+    ].filter(({submission, students}) => submission !== '' && students.length > 0)
+      .sort(compareClaims);
+    this.claimsByName = groupedBy(claims, ({submission}) => submission);
+    this.oldClaims = new OldClaims(claims.filter(({isOld}) => isOld));
     this.parts = all.flatMap(handIn => this.partsOf(handIn));
     this.lists = [
       // The class list is the instructor's own word, so it counts before all others.
@@ -116,66 +121,74 @@ export class Sightings {
     });
   }
 
-  private learn(mention: Mention): void {
-    const {submission, students, platformName} = mention;
-    if (students.length > 0) append(this.claimsByName, submission, mention);
-    if (students.length > 1 && platformName?.name !== undefined) {
-      append(this.claimsByTeam, fullNameKey(platformName.name), mention);
-    }
+  private ownersOf(mention: Mention, lab: number | undefined): Owners {
+    const claims = this.claimsByName.get(mention.submission) ?? [];
+    const covers = ({labs}: Mention): boolean =>
+      (labs === undefined ? mention.isOld === true : lab === undefined || labs.includes(lab));
+    const overruling = claims.findLast(claim => claim.at >= mention.at &&
+      (covers(claim) ? corrects(claim, mention) : namesOtherDownload(claim, mention)));
+    const own = mention.isOld ? this.oldClaims.ownersOf(mention)
+      : mention.students.length > 0 ? mention : undefined;
+    return overruling ?? own ?? claims.findLast(covers) ??
+      this.classLookup.find(mention.submission) ?? this.carriedOver(mention, claims);
   }
 
-  private ownersOf(mention: Mention, lab: number | undefined): Owners {
-    const {submission, platformName, students, at, digest} = mention;
-    const claims = this.claimsByName.get(submission) ?? [];
-    const covers = ({labs}: Claim): boolean =>
-      (labs === undefined ? at === '' : lab === undefined || labs.includes(lab));
-    const isUnique = platformName !== undefined && isForOneAssignment(platformName);
-    const overruling = claims.findLast(claim => claim.at >= at && (isUnique || covers(claim) &&
-      (claim.isCorrection === true || digest !== undefined && claim.digest === digest)));
-    const claim = overruling ?? (students.length > 0 ? mention : claims.findLast(covers));
-    if (claim !== undefined) return {students: claim.students};
-    const listed = this.classLookup.find(submission);
-    if (listed !== undefined) return listed;
-    const ofTeam = this.claimsByTeam.get(fullNameKey(platformName?.name ?? '')) ?? [];
-    // A student keeps the name of a folder. A later group says nothing about an earlier lab.
-    const nearest = claims.findLast(one => one.at <= at) ??
-      claims.find(one => one.students.length === 1) ?? ofTeam.findLast(one => one.at <= at);
-    const found = nearest?.students ?? [];
-    return {students: found, isSuggested: found.length > 1 && !isUnique};
+  /** Plain `grade` has always taken the last roster for a run without one. */
+  private carriedOver({at}: Mention, claims: readonly Mention[]): Owners {
+    const {students = []} = claims.findLast(one => one.at <= at) ??
+      claims.find(one => one.students.length === 1) ?? {};
+    const isInCourse = this.courseBeganAt !== undefined && at > this.courseBeganAt;
+    return students.length === 0 || students.length > 1 && isInCourse
+      ? {students: []} : {students, isCarriedOver: true};
   }
 }
 
+function corrects(claim: Mention, {digest}: Mention): boolean {
+  return claim.isCorrection === true || digest !== undefined && claim.digest === digest;
+}
+
+/**
+ * One roster may have lines for the downloads of several assignments. Such a line counts for a name
+ * that a platform uses only once. Moodle uses a group's name again, whoever is in the group.
+ */
+function namesOtherDownload(claim: Mention, {platformName, students}: Mention): boolean {
+  if (platformName === undefined || !isForOneAssignment(platformName)) return false;
+  const isGroup = Math.max(claim.students.length, students.length) > 1;
+  return (claim.isAbsent || claim.isCorrection === true) &&
+    !(isGroup && platformName.platform === 'moodle');
+}
+
 function handInMention(handIn: HandIn): Mention {
-  const {submission, digest, isOldFormat, assignment, stated} = handIn;
-  const {students = [], platformName = canvasNameIn(students)} = stated;
-  return {
-    submission, digest, students: named(students), isAbsent: false,
-    platformName: platformName ?? platformNameIn(submission),
-    ...isOldFormat ? {at: ''} : {at: handIn.at ?? '', labs: assignment},
-  };
+  const {submission, digest, isOldFormat, assignment, at = '', stated} = handIn;
+  const {students = [], platformName} = stated;
+  const mention = {submission, digest, platformName, students: named(students), isAbsent: false};
+  return isOldFormat ? oldMention(mention, students) : {...mention, at, labs: assignment};
 }
 
 function memberMention(member: Member, line: RunLine | PeopleLine): Mention {
   const students = studentsOf(member);
   const labs = line.kind === 'run' ? line.labs : member.labs;
-  return {
+  const mention = {
     submission: member.name, students: named(students), isAbsent: member.handedInNothing === true,
-    platformName: member.platformName ?? canvasNameIn(students) ?? platformNameIn(member.name),
+    // A list gives only the name of a download.
+    platformName: member.platformName ?? platformNameIn(member.name),
     isCorrection: line.kind === 'people' && line.isCorrection === true,
-    ...line.schema < 4 || labs === undefined ? {at: ''} : {at: line.at ?? '', labs},
   };
+  return line.schema < 4 || labs === undefined
+    ? oldMention(mention, students) : {...mention, at: line.at ?? '', labs};
 }
 
 /** A correction counts more than other claims that were made at the same time. */
-function compareClaims(one: Claim, other: Claim): number {
+function compareClaims(one: Mention, other: Mention): number {
   return Number(one.at > other.at) - Number(one.at < other.at) ||
     Number(one.isCorrection === true) - Number(other.isCorrection === true);
 }
 
 function sightingFrom(
-  {submission, platformName, isAbsent}: Mention, {students, isSuggested = false}: Owners,
+  {submission, platformName, isAbsent}: Mention,
+  {students, isSuggested = false, isCarriedOver = false}: Owners,
 ): Sighting {
-  const sighting = {submission, students, isAbsent, isSuggested};
+  const sighting = {submission, students, isAbsent, isSuggested, isCarriedOver};
   if (platformName === undefined) return sighting;
   const {name} = platformName;
   const account = accountKey(platformName);
@@ -185,17 +198,7 @@ function sightingFrom(
   };
 }
 
-function append(claims: Map<string, Claim[]>, key: string, claim: Claim): void {
-  if (key !== '') claims.set(key, [...claims.get(key) ?? [], claim]);
-}
-
 /** Students of whom more is known than their number on Canvas. */
 function named(students: readonly Student[]): readonly Student[] {
   return students.filter(({id, email, name}) => (id ?? email ?? name) !== undefined);
-}
-
-/** Earlier kits kept Canvas' number of a student, and not where it was from. */
-function canvasNameIn([student, ...others]: readonly Student[]): PlatformName | undefined {
-  return student?.canvasId === undefined || others.length > 0
-    ? undefined : {platform: 'canvas', number: student.canvasId};
 }

@@ -6,7 +6,7 @@
  * Read next: acts.ts.
  */
 import {WrongUse} from '../../system/wrong-use';
-import {isCancelled, newAct, undoneIds} from './acts';
+import {isCancelled, newAct, undoneIds, withNumbers} from './acts';
 import type {ActLine} from './acts';
 import {HandIns} from './hand-ins';
 import {Journal, lockResults} from './journal';
@@ -14,7 +14,7 @@ import {readActLines} from './journal-lines';
 import {absorbShards} from './one-journal';
 
 export interface HistoryEntry {
-  /** From 1. */
+  /** From 1. It never changes, so a rewritten journal has gaps. */
   readonly number: number;
   readonly act: ActLine;
   readonly isUndone: boolean;
@@ -24,8 +24,8 @@ export interface HistoryEntry {
 export function historyIn(file: string): readonly HistoryEntry[] {
   const all = readActLines(file);
   const undone = undoneIds(all);
-  return [...new Map(all.map(act => [`${act.id} ${act.merge}`, act])).values()]
-    .map((act, n) => ({number: n + 1, act, isUndone: isCancelled(act, undone)}));
+  return withNumbers(all)
+    .map(act => ({number: act.number, act, isUndone: isCancelled(act, undone)}));
 }
 
 /**
@@ -64,7 +64,7 @@ function chooseEntry(history: readonly HistoryEntry[], number: number | undefine
   const entry = number === undefined
     ? history.findLast(({act, isUndone}) =>
       !isUndone && act.type !== 'undo' && act.merge === undefined)
-    : history[number - 1];
+    : history.find(one => one.number === number);
   if (entry === undefined) {
     throw new WrongUse(number === undefined
       ? 'there is nothing to undo' : `there is no act ${number}: history lists them`);

@@ -13,6 +13,7 @@ import {isCalled} from '../intake/class-folder';
 import {stemOf} from '../intake/open-file-tree';
 import {numberedBeside} from '../intake/platforms/canvas';
 import type {Submission} from '../intake/submission';
+import {lateRuleInWords} from '../late-rule';
 import {withAttemptTimes} from '../lists/attempt-times';
 import {CourseClock} from '../lists/course-clock';
 import {withPlatformExport} from '../lists/platform-export';
@@ -84,17 +85,20 @@ export function notesOnTimes(
   });
   const marked = (mark: boolean | undefined): readonly string[] =>
     timeless.filter(({isMarkedLate}) => isMarkedLate === mark).map(({name}) => name);
+  // Without a late rule the kit takes nothing off, so the mark and the time make no difference.
+  const isMarkUsed = marked(undefined).length < timeless.length &&
+    lateRuleInWords(policy.late).length > 0;
   const column = due.length === 1 ? `submitted_at_${due[0]!.number}` : 'submitted_at';
   return [
     ...naming('Late or not by the times of their files alone, since no roster (submitted_at) ' +
       'says when these were handed in', marked(undefined)),
-    ...marked(undefined).length === timeless.length ? [] : [
+    ...!isMarkUsed ? [] : [
       'Canvas\' own mark says who is late, by the due date that is set there. If Canvas has a ' +
         'late policy too, it takes a second penalty off these points: use only one of the two',
+      ...naming('Canvas marks these late but gives no time, so they count as late by the least ' +
+        `amount. SpeedGrader shows the time: put it into a roster (file, ${column}) and run ` +
+        'this again, which grades nobody again', marked(true)),
     ],
-    ...naming('Canvas marks these late but gives no time, so they count as late by the least ' +
-      `amount. SpeedGrader shows the time: put it into a roster (file, ${column}) and run this ` +
-      'again, which grades nobody again', marked(true)),
   ];
 }
 

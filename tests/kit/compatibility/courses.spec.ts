@@ -60,7 +60,7 @@ describe('results that f6ca0da4 graded with a roster', () => {
   it('keep their totals when a course takes them over', async () => {
     const course = path.join(stored.folder, 'course');
     expect(await printedBy(() => makeCourse(course, {from: stored.folder})))
-      .to.include('2 students').and.include('Nobody else\'s points moved');
+      .to.include('2 students').and.include('Nobody\'s points moved');
     expect(totalsById(currentGrades(openCourse({course})))).to.deep.equal(TOTALS);
   });
 });

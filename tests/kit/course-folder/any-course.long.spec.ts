@@ -2,12 +2,19 @@
  * Draws whole terms. After each command, the gradebook must equal the model's, and each grade that
  * moved must have been printed. TERMS=500 draws more terms, and TERM_SEED=2 draws others.
  *
+ * A release here does what it does to grades: it moves a due date or corrects a test, and later
+ * submissions name it. handout/releases.long.spec.ts has the students' side.
  * Read next: term-model.ts.
  */
 import {expect} from 'chai';
 import fc from 'fast-check';
 import fs from 'node:fs';
+import {isDeepStrictEqual} from 'node:util';
 import sinon from 'sinon';
+import {currentGrades} from '../../../harness/course-folder/course-journal';
+import {journalFile} from '../../../harness/grade/run/journal';
+import {ALWAYS, REPORT_MAKERS} from '../../../harness/grade/run/reports';
+import {historyIn} from '../../../harness/grade/run/undo';
 import {adjustPoints, extendDueDate} from '../../../harness/instructor/course-adjust';
 import {mergeIntoCourse} from '../../../harness/instructor/course-grade';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/course-undo';
@@ -17,16 +24,21 @@ import {
   dueOn, emailOf, handedInOn, idOf, LABS, NAMES, printedBy, TrialCourse,
 } from './trial-course';
 
-const TERMS = Number(process.env['TERMS'] ?? 6);
+const TERMS = Number(process.env['TERMS'] ?? 100);
 const SEED = Number(process.env['TERM_SEED'] ?? 36);
+/** One term in so many writes all reports. The others write only the gradebook. */
+const WHOLE_EVERY = 40;
 
 type Grading = Extract<ModelAct, {type: 'grade'}>;
 
 class Term {
   readonly trial = new TrialCourse();
   readonly model = new TermModel();
-  /** The right grading, by the step in which it was made with a wrong roster. */
-  readonly corrections = new Map<readonly ModelAct[], Grading>();
+  /** The download of each step that graded one, with its right roster. */
+  readonly gradings = new Map<readonly ModelAct[], Grading>();
+  /** The number that `history` gave each adjustment when it was made. */
+  readonly numbers = new Map<ModelAct, number>();
+  release = 1;
   private readonly downloads = new Map<number, number>();
   private sharedVersions = 0;
   private reported = new Map<string, number | undefined>();
@@ -44,6 +56,7 @@ class Term {
       const own = name.startsWith('team') ? '' : download;
       this.trial.handIn(`${download}/${name}`, points,
         {day, version: `${shared ?? version} ${own}`});
+      this.trial.write(`${download}/${name}/release-${this.release}.md`, '');
     }
     return {type: 'grade', lab, download, submitted};
   }
@@ -57,6 +70,14 @@ class Term {
       ({name, members, day}) => members.map(who => `${name},${idOf(who)},${handedInOn(day)}`)),
     ].join('\n'));
     return this.trial.grade(lab, download, {roster, ...shard === undefined ? {} : {shard}});
+  }
+
+  /** Gives the model a grading by today's tests, and the acts that came with it. */
+  expectGraded(grading: Grading, ...others: readonly ModelAct[]): void {
+    const lost = this.trial.corrections[grading.lab] ?? 0;
+    const submitted = grading.submitted.map(one => ({...one, points: one.points - lost}));
+    this.model.steps.push([{...grading, submitted}, ...others]);
+    this.gradings.set(this.model.steps.at(-1)!, grading);
   }
 
   /** @param graded its first grades are in a table, and not in the list of changes. */
@@ -120,16 +141,19 @@ const hasTeams = (term: Readonly<Term>, drawn: Teams): boolean =>
 const isInClass = ({model}: Readonly<Term>, {who}: {readonly who: number}): boolean =>
   model.students.includes(who);
 
-/** A correction is possible while the wrong grading is the newest of its lab. */
-function openCorrection({model, corrections}: Readonly<Term>): Grading | undefined {
-  const step = model.steps.findLast(acts => acts.some(({type}) => type === 'grade'));
-  return step === undefined ? undefined : corrections.get(step);
+/** The newest download, if grading it again makes a difference: a wrong roster, or new tests. */
+function outdatedDownload({model, gradings, trial}: Readonly<Term>): Grading | undefined {
+  const step = model.steps.findLast(([first]) => first?.type === 'grade') ?? [];
+  const right = gradings.get(step);
+  const lost = trial.corrections[right?.lab ?? 0] ?? 0;
+  const today = right?.submitted.map(one => ({...one, points: one.points - lost}));
+  return isDeepStrictEqual(step[0], {...right, submitted: today}) ? undefined : right;
 }
 
 const GRADINGS = [
   command('download', teams, async (term, drawn) => {
     const grading = term.download(drawn.lab, submittedBy(term, drawn));
-    term.model.steps.push([grading]);
+    term.expectGraded(grading);
     term.check(await term.grade(grading), grading);
   }, hasTeams),
 
@@ -139,7 +163,7 @@ const GRADINGS = [
     const second = first.map(one => ({...one, day: 3 - one.day}));
     for (const [number, submitted] of [[drawn.lab, first], [drawn.lab % 3 + 1, second]] as const) {
       const grading = term.download(number, submitted, shared);
-      term.model.steps.push([grading]);
+      term.expectGraded(grading);
       term.check(await term.grade(grading), grading);
     }
   }, hasTeams),
@@ -148,28 +172,30 @@ const GRADINGS = [
     const right = term.download(drawn.lab, submittedBy(term, drawn));
     const wrong = {...right, submitted: right.submitted.map((one, n, all) =>
       ({...one, day: (one.day + 2) % 4, members: all.at(n - 1)!.members}))};
-    term.model.steps.push([wrong]);
-    term.corrections.set(term.model.steps.at(-1)!, right);
+    term.expectGraded(wrong);
+    term.gradings.set(term.model.steps.at(-1)!, right);
     term.check(await term.grade(wrong), wrong);
   }, hasTeams),
 
-  command('right roster', fc.constant(''), async term => {
-    const right = openCorrection(term)!;
-    term.model.steps.push([right]);
+  command('the same download again', fc.constant(''), async term => {
+    const right = outdatedDownload(term)!;
+    term.expectGraded(right);
     term.check(await term.grade(right), right);
-  }, term => openCorrection(term) !== undefined),
+  }, term => outdatedDownload(term) !== undefined),
 
   command('latecomer', personal, async (term, {lab: number, who, amount, work: own}) => {
     const name = amount % 2 === 0 ? idOf(who) : emailOf(who);
     const grading = term.download(number, [{...own, name, members: [who]}]);
-    term.model.steps.push([grading]);
+    term.expectGraded(grading);
     term.check(await term.trial.grade(number, `${grading.download}/${name}`), grading);
+    const {grades} = currentGrades(term.trial.open());
+    expect(grades.find(({student}) => student?.id === idOf(who))?.release).to.equal(term.release);
   }, isInClass),
 
   command('shards', teams, async (term, drawn) => {
     const grading = term.download(drawn.lab, submittedBy(term, drawn));
     for (const shard of ['2/2', '1/2']) await term.grade(grading, shard);
-    term.model.steps.push([grading]);
+    term.expectGraded(grading);
     term.check(await printedBy(() => mergeIntoCourse(term.trial.open(), [])), grading);
   }, hasTeams),
 
@@ -183,7 +209,7 @@ const GRADINGS = [
     await printedBy(() => adjustPoints(trial.open(),
       {student: idOf(who), part: String(drawn.lab), points: '+1', reason: 'a good question'}));
     trial.folder = home;
-    term.model.steps.push([grading, {type: 'adjust', lab: drawn.lab, who, points: 1}]);
+    term.expectGraded(grading, {type: 'adjust', lab: drawn.lab, who, points: 1});
     term.check(await printedBy(() => mergeIntoCourse(trial.open(), [copy])), grading);
   }, hasTeams),
 ];
@@ -191,12 +217,20 @@ const GRADINGS = [
 const CORRECTIONS = [
   command('adjust', personal, async (term, {lab: number, who, amount}) => {
     const points = [-9, -1, 1, 2][amount]!;
-    term.model.steps.push([{type: 'adjust', lab: number, who, points}]);
+    const act = {type: 'adjust', lab: number, who, points} as const;
+    term.model.steps.push([act]);
     term.check(await printedBy(() => adjustPoints(term.trial.open(), {
       student: NAMES[who]!, part: String(number), points: `${points > 0 ? '+' : ''}${points}`,
       reason: 'oral check',
     })));
+    term.numbers.set(act, historyIn(journalFile(term.trial.at('course/results'))).at(-1)!.number);
   }, isInClass),
+
+  command('undo the oldest adjustment', fc.constant(''), async term => {
+    const [act, number] = [...term.numbers].find(([one]) => term.model.counts(one))!;
+    term.model.cancel(act);
+    term.check(await printedBy(() => undoInCourse(term.trial.open(), number)));
+  }, ({model, numbers}) => [...numbers.keys()].some(act => model.counts(act))),
 
   command('extend', personal, async (term, {lab: number, who, amount: days}) => {
     term.model.steps.push([{type: 'extend', lab: number, who, days}]);
@@ -204,8 +238,16 @@ const CORRECTIONS = [
       {student: emailOf(who), lab: String(number), time: `${days}d`})));
   }, isInClass),
 
+  // Points move only when a download is graded again.
+  command('release with a corrected test', lab, async (term, number) => {
+    term.release++;
+    term.trial.corrections[number] = (term.trial.corrections[number] ?? 0) + 1;
+  }, ({trial}, number) => (trial.corrections[number] ?? 0) < 3),
+
   // No command runs here. The next one must use the edited file, and print what it moves.
-  command('release with a new date', personal, async ({model, trial}, {lab: number, amount}) => {
+  command('release with a new date', personal, async (term, {lab: number, amount}) => {
+    const {model, trial} = term;
+    term.release++;
     model.dueDays[number] = amount;
     trial.edit({labs: Object.fromEntries(LABS.map(one =>
       [one, {points: 10, due: dueOn(model.dueDays[one]!)}]))});
@@ -234,18 +276,26 @@ describe('any term of a course', () => {
     // Each look at the clock is a second later, so that no two lines have the same time.
     const clock = sinon.useFakeTimers({now: Date.parse('2021-01-01'), toFake: ['Date']});
     const {toISOString} = Date.prototype;
-    sinon.stub(Date.prototype, 'toISOString').callsFake(function tick(this: Date) {
+    sinon.replace(Date.prototype, 'toISOString', function tick(this: Date) {
       clock.setSystemTime(clock.now + 1_000);
       return toISOString.call(this);
     });
+    let count = 0;
+    for (const maker of REPORT_MAKERS.filter(({name}) => ALWAYS.has(name))) {
+      const key = maker.files === undefined ? 'write' : 'files';
+      const write = maker[key]!;
+      sinon.replace(maker, key, (grades, context) =>
+        new Map(count % WHOLE_EVERY === 1 ? write(grades, context) : []));
+    }
     const commands = fc.commands([...GRADINGS, ...CORRECTIONS], {maxCommands: 25, size: 'max'});
     await fc.assert(fc.asyncProperty(commands, async drawn => {
       const term = new Term();
+      count++;
       try {
         await fc.asyncModelRun(() => ({model: term, real: undefined}), drawn);
       } finally {
         term.trial.remove();
       }
-    }), {seed: SEED, numRuns: TERMS, includeErrorInReport: true});
+    }), {seed: SEED, numRuns: TERMS, includeErrorInReport: true, endOnFailure: true});
   });
 });

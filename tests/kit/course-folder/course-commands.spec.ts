@@ -4,6 +4,9 @@ import {strToU8, unzipSync, zipSync} from 'fflate';
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
+import {dueDatesIn} from '../../../harness/grade/policy';
+import {writeExam} from '../../../harness/grade/questions/exam';
+import {readKeptExam} from '../../../harness/grade/questions/kept-exam';
 import {journalFile} from '../../../harness/grade/run/journal';
 import {historyIn} from '../../../harness/grade/run/undo';
 import {adjustPoints, extendDueDate} from '../../../harness/instructor/course-adjust';
@@ -11,7 +14,7 @@ import {mergeIntoCourse, reportCourse} from '../../../harness/instructor/course-
 import {askAboutCourse, makeCourse} from '../../../harness/instructor/course-new';
 import {statusLines} from '../../../harness/instructor/course-status';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/course-undo';
-import {printedBy, TrialCourse} from './trial-course';
+import {NAMES, printedBy, TrialCourse} from './trial-course';
 
 describe('a course', () => {
   let trial: TrialCourse;
@@ -73,6 +76,8 @@ describe('a course', () => {
     await adjust('cleo', 'design', '3');
     const list = trial.write('design.csv', 'id;points;reason\ns102;4,5;clear\ns104;2;\n');
     await adjust(list, 'design');
+    expect(await refusal(adjust(trial.write('twice.csv', 'id,points\ns102,1\ns102,2'), 'design')))
+      .to.include('has two lines for Cleo Ash');
     expect(trial.gradebook()).to.include({s102: '9,,,13.5', s103: '7,,,7', s104: ',,,2'});
     const pages = fs.readdirSync(path.join(trial.folder, 'results/feedback'))
       .map(name => trial.read(`results/feedback/${name}`)).filter(page => page.includes('oral'));
@@ -164,6 +169,49 @@ describe('a course', () => {
     expect(await refusal(undo())).to.include('forget cannot be undone');
   });
 
+  it('forgets a student\'s exam sheet, and keeps the others\' answers', async () => {
+    await trial.grade(1, 'lab1');
+    const questions = [{
+      lab: 1, asks: 'Which?', choices: ['this', 'that'].map(text => ({text, because: ''})),
+      right: 0, happens: [], decidedIn: ['append'], picture: [],
+    }];
+    const sheets = ['s100', 's101'].map((id, n) => ({
+      submission: id, exam: 'KXW', file: id, who: NAMES[n]!, studentId: id, codeDigest: '',
+      questions,
+    }));
+    writeExam(trial.at('course/exam'), {id: 'KXW', secret: 'any', count: 1, sheets});
+    trial.write('course/exam/answers.csv', 'submission,exam,1\ns100,KXW,a\ns101,KXW,b\n');
+    await printedBy(async () => expect(await forgetInCourse(trial.open(), 'ada')).to.equal(0));
+    expect(trial.read('exam/answers.csv')).to.equal('submission,exam,1\ns101,KXW,b\n');
+    expect(readKeptExam(trial.at('course/exam'))?.sheets).to.deep.equal(sheets.slice(1));
+  });
+
+  it('reads a due date by its own clock, and names an offset of the other season', () => {
+    trial.edit({labs: {
+      1: {due: '2026-10-16 18:00'}, 2: {due: '2026-11-30'}, 3: {due: '2026-12-07T23:59+02:00'},
+    }});
+    expect(dueDatesIn(trial.open().policy).slice(0, 2))
+      .to.deep.equal(['2026-10-16T18:00:00+02:00', '2026-11-30T23:59:00+01:00']);
+    expect(statusLines(trial.open()).filter(line => line.includes('The due date')).join())
+      .to.match(/^ +The due date 2026-12-07T23:59\+02:00 is 22:59 in Europe\/Berlin[^:]*$/);
+    trial.edit({labs: {1: {due: '2026-02-30 12:00'}}});
+    expect(() => trial.open()).to.throw('labs.1.due: takes a moment');
+  });
+
+  it('says "nobody else" only after a command that named somebody', async () => {
+    await trial.grade(1, 'lab1');
+    expect(await printedBy(() => reportCourse(trial.open()))).to.include('Nobody\'s points moved.');
+    trial.edit({late: {}});
+    expect(await printedBy(() => reportCourse(trial.open())))
+      .to.include('Changed:\n  Ben Moog').and.include('The points of 1 student moved');
+  });
+
+  it('keeps the way to the kit of another machine that shares the folder', () => {
+    trial.write('course/.flotilla/kit-paths.txt', '/elsewhere/kit\n');
+    trial.open();
+    expect(trial.read('.flotilla/kit-paths.txt')).to.match(/^(?:.+\n){2}\/elsewhere\/kit\n$/);
+  });
+
   it('forgets nobody if a partner\'s grade would change', async () => {
     trial.edit({students: {s102: {override: {points: 1, why: 'the group copied'}}}});
     await trial.grade(1, 'lab1');
@@ -194,13 +242,16 @@ describe('a course', () => {
   });
 
   it('asks again after a wrong answer, and not for what a flag says', async () => {
-    const typed = ['Berlin', 'Europe/Berlin', 'Canvas', ''];
+    const students = trial.write('my class.csv', 'id\ns1\n');
+    const dragged = process.platform === 'win32' ? `"${students}"` : students.replace(' ', '\\ ');
+    const typed = ['Berlin', 'Europe/Berlin', 'Canvas', dragged];
     const asked: string[] = [];
     const answers = await askAboutCourse({name: 'Raft'}, async question => {
       asked.push(question);
       return typed.shift()!;
     });
-    expect(answers).to.deep.equal({name: 'Raft', zone: 'Europe/Berlin', platform: 'canvas'});
+    expect(answers)
+      .to.deep.equal({name: 'Raft', zone: 'Europe/Berlin', platform: 'canvas', students});
     expect(asked[1]).to.match(/^"Berlin" is no time zone/);
   });
 });

@@ -1,5 +1,10 @@
 /** The five rules hold for plain `grade`, too. */
 import {expect} from 'chai';
+import fs from 'node:fs';
+import path from 'node:path';
+import {openCourse} from '../../../harness/course-folder/course';
+import {currentGrades} from '../../../harness/course-folder/course-journal';
+import {forgetInResults} from '../../../harness/grade/run/forget';
 import {SAMPLE_NAMES} from '../../../harness/grade/run/sample-runs';
 import {classGradesInFolder} from '../../../harness/grade/run/class-grades';
 import {journalFile} from '../../../harness/grade/run/journal';
@@ -7,10 +12,11 @@ import {merge} from '../../../harness/grade/run/merge';
 import {gatherInto} from '../../../harness/grade/run/one-journal';
 import {pointsByStudent} from '../../../harness/grade/run/point-changes';
 import {linesOfRoster} from '../../../harness/grade/run/roster-correction';
+import {makeCourse} from '../../../harness/instructor/course-new';
 import {setUp} from '../../../harness/instructor/grade-setup';
 import type {GradeOptions, Setup} from '../../../harness/instructor/grade-setup';
 import {foundLab, foundLine, madeRun, standingFrom} from '../grade/run/made-grades';
-import {dueOn, gradeWithFake, handedInOn, TrialCourse} from './trial-course';
+import {dueOn, gradeWithFake, handedInOn, printedBy, TrialCourse} from './trial-course';
 
 describe('plain grade', () => {
   let trial: TrialCourse;
@@ -86,6 +92,44 @@ describe('plain grade', () => {
     policy({students: {a: {held: 'ask her'}}});
     expect((await grade('class', 2)).notes.join()).to.include('policy.json has changed');
     expect(classGradesInFolder(trial.at('results'))?.grades[0]?.held).to.equal('ask her');
+  });
+
+  it('goes on with its policy after a student with an entry in it is forgotten', async () => {
+    for (const name of ['class/ada', 'class/ben']) trial.handIn(name, 8);
+    const hiddenSeeds = {secret: 'nobody knows this'};
+    await grade('class', 1, {policy: policy({hiddenSeeds, students: {ada: {excusedDays: 1}}})});
+    forgetInResults(journalFile(trial.at('results')), 'ada');
+    policy({hiddenSeeds});
+    trial.handIn('late/cleo', 5);
+    expect((await grade('late', 1)).run.policy.hiddenSeeds).to.include(hiddenSeeds);
+  });
+
+  it('can be taken over by a course, which lists students without ids by their names', async () => {
+    trial.handIn('class/ada', 8);
+    trial.handIn('class/Ben Moog_501_assignsubmission_file', 3);
+    trial.write('class/ashcleo_4102_9001_log.ts', '// 5');
+    trial.handIn('class/team', 6);
+    await grade('class', 1,
+      {roster: trial.write('roster.csv', 'file,name\nteam,Dan Roe\nteam,Eve Stone\n')});
+    const before = points();
+    const course = trial.at('taken');
+    expect(await printedBy(() => makeCourse(course, {from: trial.at('results')})))
+      .to.include('with 5 students').and.include('Nobody\'s points').and.not.include('the class');
+    const taken = (): readonly string[] => pointsByStudent(currentGrades(openCourse({course})))
+      .map(({label, cells}) => [label, ...cells.values()].join(' ')).sort();
+    expect(taken().map(line => line.at(-1)).sort())
+      .to.deep.equal(before.map(line => line.at(-1)).sort());
+    const list = path.join(course, 'students.csv');
+    fs.writeFileSync(list, fs.readFileSync(list, 'utf8').replace(',,,,ada', 's1,Ada King,,,ada'));
+    expect(taken()).to.have.length(5).and.include('Ada King (s1) 8');
+  });
+
+  it('warns of Canvas\' own late policy only if the kit has one, too', async () => {
+    trial.write('class/lovelaceada_LATE_4100_9001_log.ts', '// 8');
+    const notes = async (more: object): Promise<string> =>
+      (await grade('class', 1, {policy: policy(more)})).notes.join();
+    expect(await notes({})).to.include('second penalty');
+    expect(await notes({late: {}})).to.not.include('Canvas');
   });
 
   it('drops an anonymous row once the same files come with a name', async () => {

@@ -54,6 +54,17 @@ export class TermModel {
     }
   }
 
+  /** Takes back an earlier act that was a step by itself. */
+  cancel(act: ModelAct): void {
+    const step = this.steps.findIndex(acts => acts.includes(act));
+    if (step >= 0) this.steps.splice(step, 1);
+    this.settled = this.settled.filter(other => other !== act);
+  }
+
+  counts(act: ModelAct): boolean {
+    return this.acts(act.lab).includes(act);
+  }
+
   private acts(lab: number): readonly ModelAct[] {
     return [...this.settled, ...this.steps.flat()].filter(act => act.lab === lab);
   }

@@ -8,7 +8,6 @@ import {parse} from 'csv-parse/sync';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import sinon from 'sinon';
 import {openCourse} from '../../../harness/course-folder/course';
 import type {CourseFolder} from '../../../harness/course-folder/course';
 import {writeNewCourse} from '../../../harness/course-folder/new-course';
@@ -24,8 +23,13 @@ import type {Setup} from '../../../harness/instructor/grade-setup';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {foundLab, foundLine} from '../grade/run/made-grades';
 
+type Corrections = Readonly<Record<number, number>>;
+
 export const NAMES = ['Ada Lovelace', 'Ben Moog', 'Cleo Ash', 'Dan Roe', 'Eve Stone'] as const;
 export const LABS = [1, 2, 3] as const;
+
+/** A folder in memory spares the journal's syncs. */
+const SCRATCH = fs.existsSync('/dev/shm') ? '/dev/shm' : os.tmpdir();
 
 export const idOf = (student: number): string => `s10${student}`;
 export const emailOf = (student: number): string =>
@@ -34,43 +38,56 @@ export const emailOf = (student: number): string =>
 export const dueOn = (day: number): string => `2020-11-${10 + day}T12:00:00+01:00`;
 export const handedInOn = (day: number): string => `2020-11-${10 + day}T11:00:00+01:00`;
 
-const GRADER: NonNullable<ClassOptions['grader']> = {
-  sandbox: {tier: 1, name: 'fake', isSecure: true},
-  pool: {
+/** @param corrections counts the corrected tests by lab. Each costs every submission a point. */
+function fakePool(corrections: Corrections): NonNullable<ClassOptions['grader']>['pool'] {
+  return {
     prepare: () => undefined, stop: () => undefined,
     async run(tasks, {labs, policy, kitDigest}, onAnswer) {
       for (const task of tasks) {
         const taken = await take(task.submission);
-        const bytes = {digest: taken.digest, labFiles: labFilesOf(taken)};
+        const all = labFilesOf(taken);
+        const labFiles = Object.fromEntries(labs.map(lab => [lab, all[lab]!]));
+        const bytes = {digest: taken.digest, labFiles};
         const key = keyOf(taken.digest, {kitDigest, runDigest: runDigestOf(policy), tier: 1});
         const [, points = 0] = /^\/\/ (\d+)/.exec(String([...taken.texts.values()][0])) ?? [];
-        const {found} =
-          foundLine('', labs.map(lab => foundLab(lab, Number(points))), {found: bytes});
+        const {release} = taken;
+        const {found} = foundLine('',
+          labs.map(lab => foundLab(lab, Math.max(0, Number(points) - (corrections[lab] ?? 0)))),
+          {found: {...bytes, ...release === undefined ? {} : {release}}});
         onAnswer(task,
           task.keysDone.includes(key) ? {kind: 'known', ...bytes} : {kind: 'graded', found, key});
       }
     },
-  },
-};
+  };
+}
 
-export function gradeWithFake({submissions, run}: Setup): Promise<GradedClass> {
-  return gradeClass(submissions, {...run, grader: GRADER, kitDigest: 'code 1'});
+export function gradeWithFake(
+  {submissions, run}: Setup, corrections: Corrections = {},
+): Promise<GradedClass> {
+  const count = Object.values(corrections).reduce((sum, one) => sum + one, 0);
+  return gradeClass(submissions, {
+    ...run, kitDigest: `code ${1 + count}`,
+    grader: {sandbox: {tier: 1, name: 'fake', isSecure: true}, pool: fakePool(corrections)},
+  });
 }
 
 /** Runs a command, and returns what it has printed. */
 export async function printedBy(command: () => unknown): Promise<string> {
-  const write = sinon.stub(process.stdout, 'write').returns(true);
+  const printed: string[] = [];
+  const {write} = process.stdout;
+  process.stdout.write = text => printed.push(String(text)) > 0;
   try {
     await command();
-    return write.args.map(([text]) => String(text)).join('');
+    return printed.join('');
   } finally {
-    write.restore();
+    process.stdout.write = write;
   }
 }
 
 export class TrialCourse {
-  readonly root = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-trial-'));
+  readonly root = fs.mkdtempSync(path.join(SCRATCH, 'flotilla-trial-'));
   folder = path.join(this.root, 'course');
+  readonly corrections: Record<number, number> = {};
 
   /** Its class list is a gradebook of Canvas, so its grades can be read from canvas.csv. */
   constructor(settings: object = {}) {
@@ -120,7 +137,8 @@ export class TrialCourse {
 
   grade(lab: number, download: string, more: Partial<GradeRequest> = {}): Promise<string> {
     const request = {labs: String(lab), download: this.at(download), ...more};
-    return printedBy(() => gradeCourse(this.open(), request, gradeWithFake));
+    return printedBy(() =>
+      gradeCourse(this.open(), request, setup => gradeWithFake(setup, this.corrections)));
   }
 
   /** The cells of labs 1 to 3 and the total, by the student's id: '8,,,8'. */

@@ -13,10 +13,10 @@ import {removeFolder} from '../../../harness/system/remove-folder.js';
 
 const ALLOWED = {
   quiz: [
-    'exam questions secret roster labs out', 'answers out', 'subject questions seed plain',
-    'subject questions seed port',
+    'exam questions secret roster fileNames labs out', 'answers out',
+    'subject questions seed plain', 'subject questions seed port',
   ],
-  hunt: ['grade out', 'subject plain', 'subject port'],
+  hunt: ['grade fileNames out', 'subject plain', 'subject port'],
 };
 
 function commandNamed(name: string): Command {
@@ -54,7 +54,7 @@ describe('options of quiz and hunt', () => {
         const refusal = await refusalOf(() =>
           refuseIgnoredOptions(name, undefined, Object.fromEntries(given.map(one => [one, '1']))));
         expect(refusal === undefined, given.join()).to.equal(isAllowed);
-        if (!isAllowed) expect(refusal).to.match(/^--\w+ (needs|does not go with) --[a-z]/);
+        if (!isAllowed) expect(refusal).to.match(/^--[a-z-]+ (needs|does not go with) --[a-z]/);
         expect(refusal ?? '').to.not.include('undefined');
       }
     });

@@ -1,4 +1,5 @@
 /** A policy file is checked whole; what it leaves out has its default. */
+import {Ajv} from 'ajv';
 import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -7,12 +8,13 @@ import {
   DEFAULT_POLICY, digestOf, revealOf, runDigestOf, visibilityOf, worthOf,
 } from '../../../../harness/grade/policy';
 import type {Policy} from '../../../../harness/grade/policy';
-import {PolicyMistakes, readPolicy} from '../../../../harness/grade/policy-file';
+import {courseSchema, PolicyMistakes, readPolicy} from '../../../../harness/grade/policy-file';
 import {root} from '../../../../harness/host/register.js';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 
 const LABS = allLabs().map(({number}) => number).join(', ');
+const SUCH_AS = 'such as "2026-11-30T23:59:00+01:00", or with timeZone "2026-11-30 23:59"';
 
 describe('a policy file', () => {
   let folder = '';
@@ -34,6 +36,10 @@ describe('a policy file', () => {
       return (error as PolicyMistakes).lines;
     }
   }
+
+  it('is checked by a valid schema, which a course\'s contains', () => {
+    expect(new Ajv().validateSchema(courseSchema())).to.equal(true);
+  });
 
   it('changes only the fields that it has', () => {
     const policy = read(JSON.stringify({
@@ -58,9 +64,9 @@ describe('a policy file', () => {
     [{labs: {99: {points: 1}}}, `labs.99: there is no lab 99; the labs are ${LABS}`],
     [{labs: {5: {points: -1}}}, 'labs.5.points: takes a number of points, 0 or more, not -1'],
     [{labs: {5: {due: '2026-11-30T23:59:00'}}}, 'labs.5.due: takes a moment with its offset, ' +
-      'such as "2026-11-30T23:59:00+01:00", not "2026-11-30T23:59:00"'],
+      `${SUCH_AS}, not "2026-11-30T23:59:00"`],
     [{labs: {5: {due: '2026-13-30T23:59:00Z'}}}, 'labs.5.due: takes a moment with its offset, ' +
-      'such as "2026-11-30T23:59:00+01:00", not "2026-13-30T23:59:00Z"'],
+      `${SUCH_AS}, not "2026-13-30T23:59:00Z"`],
     [{seeds: 0}, 'seeds: takes a whole number from 1 to 10000, not 0'],
     [{hiddenSeeds: {secret: 'x'}}, 'hiddenSeeds.secret: takes a text of 8 characters or more ' +
       'that nobody can guess, not "x"'],
@@ -82,7 +88,7 @@ describe('a policy file', () => {
     [{students: {kim: {held: true}}}, 'students.kim.held: takes a text that says why the grade ' +
       'is held back, not true'],
     [{sections: {Tuesday: {labs: {2: {due: 'Friday'}}}}}, 'sections.Tuesday.labs.2.due: takes a ' +
-      'moment with its offset, such as "2026-11-30T23:59:00+01:00", not "Friday"'],
+      `moment with its offset, ${SUCH_AS}, not "Friday"`],
     [{sections: {Tuesday: {labs: {99: {due: '2026-11-30T23:59:00Z'}}}}},
       `sections.Tuesday.labs.99: there is no lab 99; the labs are ${LABS}`],
     [{students: {kim: {excused: [99]}}},

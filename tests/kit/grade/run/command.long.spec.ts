@@ -87,7 +87,7 @@ describe('the command grade', function suite() {
 
   it('shows the rows of those it was asked for, and reports on all', () => {
     const {out} = grade('out', '--only', 'gus');
-    expect(out).to.match(/^submission .*\ngus .*\nand 3 others, as they were$/m);
+    expect(out).to.match(/^submission .*\ngus .*\nand 3 others, not graded in this run$/m);
     expect(out.endsWith(`\nOpen ${page()}\n`), out).to.equal(true);
     const csv = fs.readFileSync(at('out/grades.csv'), 'utf8');
     expect(EVERYBODY.filter(name => csv.includes(name))).to.deep.equal(EVERYBODY);

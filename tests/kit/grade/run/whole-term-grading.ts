@@ -69,9 +69,9 @@ async function gradeRound(
   const known = new HandIns();
   known.read(file);
   const {at, gradebooks = {}} = grading;
-  const lines: JournalLine[] =
-    [{...runLineOf(submissions, options, inTime(known.runs)), at}];
-  const list = listOf(studentsListedIn(gradebooks, submissions), known);
+  const run = {...runLineOf(submissions, options, inTime(known.runs)), at};
+  const lines: JournalLine[] = [run];
+  const list = listOf(studentsListedIn(gradebooks, submissions), run.labs, known);
   if (list !== undefined) lines.push({...list, at});
   for (const submission of submissions) {
     if (only?.has(submission.name) === false) continue;
