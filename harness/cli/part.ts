@@ -25,6 +25,7 @@ export const part: Part = {
     ['harness/cli'],
   ],
   needs: ['simulator'],
+  pages: ['docs/glossary.md', 'docs/test-cluster.md'],
   addCommands: program => (require('./course-commands') as typeof import('./course-commands'))
     .addCourseCommands(program),
   packages: ['@types/mocha', '@types/node', 'chai', 'fast-check', 'nyc', 'sinon'],

@@ -56,7 +56,10 @@ export function copiedCode(labs: readonly Lab[], further: readonly KitPath[] = [
       if (/^(harness|tests)\//.test(needed)) files.add(needed);
     }
   }
-  const pages = [...files].map(file => `${path.posix.dirname(file)}/README.md`).filter(isKitFile);
+  const pages = [
+    ...parts.flatMap(part => part.pages ?? []),
+    ...[...files].map(file => `${path.posix.dirname(file)}/README.md`).filter(isKitFile),
+  ];
   return {files: [...new Set([...files, ...pages])].sort(), packages: neededPackages(files, parts)};
 }
 

@@ -43,7 +43,7 @@ npm ci
 
 If your clone pulls from a repository of your own, add the course's address and \`main\` to the
 first command. If git objects to a file outside \`skeleton/\`, you or npm have changed that file.
-Take the change back (\`git restore package-lock.json\`), and pull again.
+Undo the change (\`git restore package-lock.json\`), and pull again.
 
 **With the zip.** Unpack the newest zip over your copy, so that its files replace those of the same
 name. Then run \`npm ci\` and \`npm test\`. The first run adds the new labs' files to \`skeleton/\`
@@ -87,7 +87,7 @@ function introduction(text: string, {labs}: Choice): string {
   return `# Your labs
 
 The kit tests your code in a simulated network. It loses and delays messages, and crashes servers.
-When you ask for the same run again, it does exactly the same.
+Any run can be repeated exactly.
 
 ${text.slice(text.indexOf('## '))}`;
 }
@@ -169,7 +169,7 @@ function absentNotes(choice: Choice): readonly string[] {
   return [
     `${absent.length === 1 ? `Lab ${list} is` : `Labs ${list} are`} not part of this copy.`,
     ...needed.length === 0 ? [] : [
-      'What your labs need of labs before them that are not here is\n' +
+      'Your labs need some files of those labs. They are\n' +
       '  in `harness/raft/finished/`, compiled.',
     ],
   ];
@@ -207,8 +207,8 @@ npm test -- ${first?.name ?? ''}
 ${rows.join('\n')}
 ${notes(choice) === '' ? '' : `\n${notes(choice).trimEnd()}\n`}
 You edit files in \`skeleton/\`. \`npx flotilla hand-in\` packs them into the zip that you upload.
-Keep your copy in a private repository: others shall have the pleasure, too.
+Keep your copy in a private repository, so that others can solve the labs themselves.
 ${assistantNote(choice)}
-This is kit ${kitBuild()} (\`npx flotilla --version\`). Say so when you report something.
+This is kit ${kitBuild()} (\`npx flotilla --version\`). Mention it when you report a problem.
 ${UPDATING}`;
 }

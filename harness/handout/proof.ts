@@ -52,7 +52,9 @@ export async function prove(files: CopyFiles, options: ProofOptions): Promise<vo
 }
 
 /** What can be seen without running anything. @throws NotProved */
-export function proveContents(files: CopyFiles, {choice, released, tell}: ProofOptions): void {
+export function proveContents(
+  files: CopyFiles, {choice, released, tell}: Pick<ProofOptions, 'choice' | 'released' | 'tell'>,
+): void {
   const leaks = leaksIn(files, choice)
     .filter(({file}) => !file.startsWith('skeleton/') || released?.has(file) !== true);
   if (leaks.length > 0) {

@@ -16,6 +16,7 @@ export function addInstructorsCommands(program: Command): void {
   program.enablePositionalOptions();
   addExam(program);
   addHunts(program);
+  addLearnCommand(program);
   addCourseFolderCommands(program);
   addHandoutCommand(program);
   addGradeCommand(program);
@@ -56,6 +57,13 @@ function addHunts(program: Command): void {
     .option('--out <folder>', 'with --grade: where the points go (default: hunt)')
     .action(lazily(() =>
       require('./hunt-in-kit') as typeof import('./hunt-in-kit'), 'huntInKitCommand'));
+}
+
+function addLearnCommand(program: Command): void {
+  program.command('learn').helpGroup('For students:')
+    .description('make a copy with all labs and no solutions, to learn without a course')
+    .argument('<folder>', 'a new folder outside the kit, such as ../my-raft')
+    .action(lazily(() => require('./learn') as typeof import('./learn'), 'learnCommand'));
 }
 
 function addHandoutCommand(program: Command): void {

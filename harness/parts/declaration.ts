@@ -32,6 +32,8 @@ export interface Part {
   readonly addCommands?: (program: Command) => void;
   /** Packages that it uses without importing them, such as programs that it starts. */
   readonly packages?: readonly string[];
+  /** Its pages in `docs/`. A students' copy that has the part has these, too. */
+  readonly pages?: readonly KitPath[];
   /** Programs for boxes, with their support code. The grader's sandbox gets these files. */
   readonly inSandbox?: readonly KitPath[];
   /** Exceptions to `inSandbox`: files that only the trusted side runs. */

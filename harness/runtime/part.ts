@@ -11,6 +11,7 @@ export const part: Part = {
   layers: [['harness/runtime']],
   needs: ['course'],
   onlyWithLab: 7,
+  pages: ['docs/cluster.md', 'docs/cluster-design.md'],
   addCommands: program => (require('./commands') as typeof import('./commands'))
     .addClusterCommand(program),
   nondeterministic: {'harness/runtime': 'These servers run on real clocks and sockets.'},

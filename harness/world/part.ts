@@ -16,6 +16,7 @@ export const part: Part = {
     ['harness/linearizability', 'harness/search'],
   ],
   needs: [],
+  pages: ['docs/linearizability.md'],
   packages: ['typescript-native'],
   inSandbox: ['harness/host'],
   outsideSandbox: [

@@ -1,7 +1,7 @@
 /**
  * How long the Go labs sleep, in election timeouts: with T = 500 ms these are Go's own numbers.
  *
- * Read next: 03-leaders.spec.ts; harness/protocols/raft/cluster/README.md.
+ * Read next: 03-leaders.spec.ts; docs/test-cluster.md.
  */
 import type {TimedCluster} from '../../harness/protocols/raft/cluster/timed-cluster';
 

@@ -3,7 +3,7 @@
  *
  * Promises: the histories are the same in every run, and right; the bench fails if a check says
  * anything else.
- * Read next: linearizability/README.md.
+ * Read next: docs/linearizability.md.
  */
 import {checkLinearizable} from '../../linearizability/check';
 import {HistoryRecorder} from '../../linearizability/history';

@@ -3,7 +3,7 @@
  *
  * Promises: figures are medians of several runs on this machine, now; nothing is tested here, since
  * a timed test fails on a busy machine.
- * Read next: README.md, which quotes these figures.
+ * Read next: docs/figures.md, which quotes these figures.
  */
 import os from 'node:os';
 import type {Host} from '../../host/box';

@@ -1,7 +1,7 @@
 /**
  * The checks of the Go labs, on servers whose reports are made up: what each accepts and refuses.
  *
- * Read next: ../../../harness/protocols/raft/cluster/README.md, which states the rules.
+ * Read next: docs/test-cluster.md, which states the rules.
  */
 import {expect} from 'chai';
 import {Cluster} from '../../../harness/protocols/raft/cluster/cluster';

@@ -1,7 +1,7 @@
 /**
  * `one`, `wait` and a second world, on the reference's servers of lab 6; and what failures say.
  *
- * Read next: ../../../harness/protocols/raft/cluster/README.md, which states the rules.
+ * Read next: docs/test-cluster.md, which states the rules.
  */
 import {expect} from 'chai';
 import {selfTalk} from '../../../harness/protocols/raft/cluster/self-talk';

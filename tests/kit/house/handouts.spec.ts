@@ -58,7 +58,7 @@ const FOREIGN: readonly Foreign[] = [
 ];
 
 describe('a command in a handout', () => {
-  for (const page of [...pages, 'harness/runtime/README.md']) {
+  for (const page of [...pages, 'docs/cluster.md']) {
     it(`can be typed on Windows: ${page}`, () => {
       const sections = fs.readFileSync(path.join(root, page), 'utf8').split(/^#+ /m);
       expect(sections.flatMap(onlyElsewhere)).to.deep.equal([]);

@@ -32,6 +32,13 @@ describe('pages', () => {
     expect(broken).to.deep.equal([]);
   });
 
+  it('of the manual are all in docs/, and in its index', () => {
+    const index = read('docs/README.md');
+    const unlisted = pages.filter(page => /^(docs|harness)\//.test(page))
+      .filter(page => page !== 'docs/README.md' && !index.includes(`(${page.slice(5)})`));
+    expect(unlisted).to.deep.equal([]);
+  });
+
   it('name files that are there', () => {
     const missing = pages.filter(page => /^(docs\/architecture|HANDOUT|labs\/)/.test(page))
       .flatMap(page => [...read(page).matchAll(FILE)].map(([, file = '']) => file)

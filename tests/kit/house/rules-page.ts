@@ -23,17 +23,17 @@ const ANY_CODE = 'Any code';
 
 const HEAD = `# Rules
 
-What the kit can find broken. [Results in JSON](grading.md#the-reports) name the \`rule\` of each
-failure, so you can count what a class gets wrong. An id never changes, its words may.
+These are the rules that the tests check. [JSON results](formats.md) name the \`rule\` of each
+failure, so you can count what a class gets wrong. A rule's wording may change, but its id does not.
 
-Each id is followed by what the rule protects, and by its source. Below it: why it matters, a
-failure of a wrong solution, and the question that students are asked.
+Each entry gives the id, what the rule protects, and its source. Then come why it matters, a sample
+failure, and the hint that students get. A rule protects one of these:
 
 - **data**: breaking the rule loses, doubles or changes a write, gives a stale answer, or makes two
   leaders or two holders of a lock. The lab is marked "safety broken", and a [policy](policy.md) may
   cap its points.
-- **progress**: the system stops, or it runs out of time or memory one day.
-- **nothing**: the slip wastes a round or a few bytes, or it is only bookkeeping.
+- **progress**: the system stops, or eventually runs out of time or memory.
+- **nothing**: the mistake wastes a round or a few bytes, or affects only bookkeeping.
 
 \`UPDATE_GOLDENS=1 npx mocha tests/kit/mutants/mutants.long.spec.ts\` writes this page.
 `;

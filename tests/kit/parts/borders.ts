@@ -8,6 +8,7 @@ export function missingPaths(parts: readonly Part[]): readonly string[] {
   return parts.flatMap(part => [
     ...part.layers.flat(), ...part.inSandbox ?? [], ...part.outsideSandbox ?? [],
     ...part.decidesVerdicts ?? [], ...Object.keys(part.nondeterministic ?? {}), ...part.tests ?? [],
+    ...part.pages ?? [],
   ].filter(place => !existsInKit(place)).map(place => `${part.name} names ${place}`));
 }
 

@@ -10,7 +10,7 @@ import {editorSettings} from '../../../harness/handout/editor-settings';
 import {root} from '../../../harness/host/register.js';
 import {kitBuild, withoutBuild} from '../../../harness/parts/build';
 import {importedFiles} from '../../../harness/parts/imports';
-import {listKitFiles} from '../../../harness/parts/kit-files';
+import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
 import {sandboxFiles} from '../../../harness/parts/sandbox-files';
 import {testedPart} from '../../../harness/runner/spec-choice';
 import {findLab} from '../../../harness/scenario/labs';
@@ -43,13 +43,24 @@ describe('a students\' copy', () => {
     expect(packages).to.not.include.oneOf(['redis-parser', 'terser']);
   });
 
+  for (const labs of [[1, 2], [1, 7]]) {
+    it(`with labs ${labs.join(' and ')} has its parts' pages, and all that they link to`, () => {
+      const pages = copiedCode(labsNamed(...labs)).files.filter(file => file.startsWith('docs/'));
+      const linked = pages.flatMap(page => [...readKitFile(page).matchAll(/\]\(([^)#]+)/g)])
+        .map(([, link]) => `docs/${link}`);
+      expect(pages).to.include.members(['docs/glossary.md', 'docs/test-cluster.md', ...linked]);
+      expect(pages.includes('docs/cluster.md')).to.equal(labs.includes(7));
+    });
+  }
+
   it('lets the editor search harness/raft/ and no other folder of the harness', () => {
     const {files} = copiedCode(labsNamed(1, 7));
     const {config, error} = ts.parseConfigFileTextToJson('settings.json', editorSettings(files));
     expect(error).to.equal(undefined);
     const hidden = Object.keys(config['search.exclude']);
     const shown = files.filter(file => !hidden.some(folder => file.startsWith(`${folder}/`)));
-    expect(shown.filter(file => !/^(labs|tests|harness\/raft)\//.test(file))).to.deep.equal([]);
+    expect(shown.filter(file => !/^(docs|labs|tests|harness\/raft)\//.test(file)))
+      .to.deep.equal([]);
     expect(shown).to.include('harness/raft/state.ts')
       .and.to.not.include('harness/raft/given/placeholders/election.ts');
     expect(config).to.include.keys('typescript.preferences.importModuleSpecifier');

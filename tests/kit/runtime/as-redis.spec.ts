@@ -136,7 +136,7 @@ describe('Redis clients are answered as by Redis', () => {
     const limit = String(VALUE_BYTES_MAX);
     expect(await server.reply('config', 'get', 'proto-max-bulk-len'))
       .to.equal(`*2\r\n$18\r\nproto-max-bulk-len\r\n$${limit.length}\r\n${limit}\r\n`);
-    const readme = fs.readFileSync(path.join(root, 'harness/runtime/README.md'), 'utf8');
+    const readme = fs.readFileSync(path.join(root, 'docs/cluster.md'), 'utf8');
     expect(readme).to.include(`each at most ${VALUE_BYTES_MAX / 2 ** 20} MiB`);
   });
 

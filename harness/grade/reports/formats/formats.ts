@@ -4,7 +4,7 @@
  * Those for instructors get whole grades; those that students see get what they may see by then.
  * Gradescope holds back hidden tests itself, so it is told all of them, each as far as the policy
  * reveals it; the others show at once whatever they are told.
- * Read next: README.md, for people; report-maker.ts, for what a format is.
+ * Read next: docs/formats.md, for people; report-maker.ts, for what a format is.
  */
 import type {Grade} from '../../grade';
 import {AT_ONCE, feedbackOf, releasedOf, revealed} from '../feedback';

@@ -4,7 +4,7 @@
  * Promises: the import file has a row for each student who is known and has a grade, and for nobody
  * else; in a worksheet only the column Grade changes, and only where Moodle says it can be changed;
  * a refusal changes nothing; whoever could not be placed is told.
- * Read next: README.md, for what to choose in Moodle.
+ * Read next: docs/formats.md, for what to choose in Moodle.
  */
 import {stringify} from 'csv-stringify/sync';
 import {counted} from '../../../world/text-layout';

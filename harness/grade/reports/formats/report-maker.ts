@@ -3,7 +3,7 @@
  *
  * Promises: a maker is a pure function of grades and context, so that the end of a run and a merge
  * of shards write the same bytes. It opens no file and knows no clock.
- * Read next: formats.ts, the list of them; README.md.
+ * Read next: formats.ts, the list of them; docs/formats.md.
  */
 import type {ExtraKind} from '../../extras';
 import type {Grade} from '../../grade';

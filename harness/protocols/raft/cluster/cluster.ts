@@ -4,7 +4,7 @@
  * In labs 3 to 5 nothing is timed: a test appoints leaders or asks for elections, tells leaders to
  * replicate, and lets messages be delivered.
  * Promises: server names are S1…Sn and tests never do arithmetic on them.
- * Read next: cluster/boxes.ts, for the verbs that all protocols have; README.md, for the
+ * Read next: cluster/boxes.ts, for the verbs that all protocols have; docs/test-cluster.md, for the
  * rules of the checks; tests/3-replication for how it reads in use.
  */
 import type {Command, RaftMessage, ServerId} from '../../../raft/messages';

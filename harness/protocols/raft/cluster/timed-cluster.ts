@@ -1,7 +1,7 @@
 /**
  * Verbs for servers that act by themselves, from lab 6 on: `one` and `wait` of the Go labs, reads.
  *
- * README.md, beside this file, states the rule of each, its numbers, and what differs from Go.
+ * docs/test-cluster.md states the rule of each, its numbers, and what differs from Go.
  * Promises: all waiting is in virtual time and ends; a verb that gives up says what every server
  * was doing.
  * Read next: tests/6-timing for how they read in use.

@@ -1,0 +1,46 @@
+/**
+ * `flotilla learn`: a copy without solutions for someone who has no course.
+ *
+ * Promises: the copy has every lab and the hunts. An existing copy is never changed.
+ * Read next: handout.ts, which makes copies for a class and updates them.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {EXIT} from '../cli/exit-codes';
+import {leave} from '../cli/leave';
+import {choose} from '../handout/choice';
+import {nextRelease} from '../handout/next-release';
+import {NotProved, proveContents} from '../handout/proof';
+import {beginAt, writeCopy} from '../handout/write-copy';
+import {allLabs} from '../scenario/labs';
+import {WrongUse} from '../system/wrong-use';
+
+export async function learnCommand(folder: string): Promise<void> {
+  const typed = /\s/.test(folder) ? `"${folder}"` : folder;
+  const building = beginAt(folder);
+  process.once('exit', () => building.clean());
+  for (const signal of ['SIGINT', 'SIGTERM'] as const) {
+    process.once(signal, () => void leave(EXIT.interrupted));
+  }
+  if (building.last !== undefined) {
+    throw new WrongUse(`"${folder}" is already a copy of the kit. Name a new folder, or update ` +
+      `this one: npx flotilla handout --out ${typed}`);
+  }
+  process.stdout.write('Making a copy with all labs and no solutions.\n');
+  const choice = {...choose(allLabs().map(({number}) => number).join()), hasHunts: true};
+  const release = nextRelease(choice, undefined);
+  try {
+    proveContents(release.files, {choice, tell: () => undefined});
+  } catch (error) {
+    if (!(error instanceof NotProved)) throw error;
+    process.stderr.write(`flotilla: the copy was not made, because ${error.message}\n`);
+    await leave(EXIT.failed);
+  }
+  writeCopy(release, building);
+  building.finish();
+  // Only a class needs the zip.
+  fs.rmSync(`${path.resolve(folder)}.zip`);
+  process.stdout.write(`It is ready. Read HANDOUT.md there, and start with:\n\n  cd ${typed}\n` +
+    '  npm ci\n  npm test -- log\n');
+  await leave(EXIT.passed);
+}
