@@ -88,9 +88,9 @@ export class GroupService implements Service {
     for (const respond of all) respond(this.refusal());
   }
 
+  /** The front end ignores a hint that names this server. */
   private refusal(): KvAnswer {
-    const {leaderId, self} = this.raft;
-    return {ok: false, leaderHint: leaderId === self ? null : leaderId};
+    return {ok: false, leaderHint: this.raft.leaderId};
   }
 
   private answer(question: GroupQuestion, atMs: number): GroupAnswer {
