@@ -22,4 +22,4 @@ export const HAS_REFERENCE = existsInKit('reference');
 
 /** The help text of --subject. */
 export const SUBJECT = HAS_REFERENCE
-  ? 'whose code: skeleton, reference, or a folder' : 'whose code: skeleton, or a folder';
+  ? 'the code to run: skeleton, reference, or a folder' : 'the code to run: skeleton, or a folder';

@@ -8,7 +8,7 @@ import type {Audience} from '../parts/declaration';
 import {addCourseCommands} from './course-commands';
 
 const HEADINGS: Readonly<Record<Audience, string>> = {
-  students: 'For students:', instructors: 'For instructors:', makers: 'For makers of the kit:',
+  students: 'For students:', instructors: 'For instructors:', makers: 'For maintainers:',
 };
 
 /**

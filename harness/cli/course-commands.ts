@@ -8,42 +8,43 @@ import {HAS_REFERENCE, lazily, SUBJECT} from './command-words';
 
 export function addCourseCommands(program: Command): void {
   const test = program.command('test')
-    .description('test the subject on some labs, or on all of them')
-    .argument('[labs...]', 'a number, a name or a file: 5, election, 5-election, terms')
+    .description('run the tests of some labs (default: all except electives)')
+    .argument('[labs...]', 'a number, name or file, such as 5, election or terms')
     .option('--subject <subject>', SUBJECT)
-    .option('--grep <text>', 'run only claims whose title contains this text')
-    .option('--seed <number>', 'run random worlds on this seed only')
-    .option('--seeds <count>', 'run random worlds on seeds 1 to count')
-    .option('--list', 'run nothing: print the claims and their points')
-    .option('--watch', 'run again whenever a file of the subject is saved')
-    .option('--verbose', 'list every test (default without a lab: one line for each lab)')
-    .option('--trace', 'write the whole trace of every claim to traces/')
+    .option('--grep <text>', 'run only tests whose title contains this text')
+    .option('--seed <number>', 'run random tests with this seed only')
+    .option('--seeds <count>', 'run random tests with seeds 1 to count')
+    .option('--list', 'list the tests and their points, without running them')
+    .option('--watch', 'run again whenever you save a file')
+    .option('--verbose', 'show every test, even if you name no lab')
+    .option('--trace', 'write every test\'s full trace to traces/')
     .option('--plain', 'no colours, ASCII only')
-    .addHelpText('after', '\nThrough npm: npm test -- election --seed 7')
+    .addHelpText('after', '\nWith npm: npm test -- election --seed 7')
     .action(lazily(() => require('./test') as typeof import('./test'), 'testCommand'));
   if (HAS_REFERENCE) {
-    test.option('--all', 'run the long tests too').option('--rest', 'run only what --all adds');
+    test.option('--all', 'also run electives, hidden and long tests')
+      .option('--rest', 'run only what --all adds');
   }
   program.command('replay')
-    .description('run a failing world again and print its whole trace')
-    .argument('<token>', 'as a failure prints it: 5-random-five-s7-v0.2.0, or a .story file')
+    .description('repeat a failed run, and print every step')
+    .argument('<token>', 'a token such as 5-random-five-s7-v0.2.0, or a .story file')
     .option('--subject <subject>', SUBJECT)
     .option('--plain', 'no colours, ASCII only')
     .action(lazily(() => require('./replay') as typeof import('./replay'), 'replayCommand'));
   program.command('explore')
-    .description('search the schedules of a small cluster for one that breaks a rule')
-    .argument('<lab>', 'a number or a name: 5, election, 7a')
+    .description('model checking: search for an order of events that breaks a rule')
+    .argument('<lab>', 'a number or name, such as 5, election or 7a')
     .option('--subject <subject>', SUBJECT)
-    .option('--servers <count>', 'labs 3 to 5: how many servers, 1 to 5 (default: 3)')
-    .option('--elections <count>', 'lab 5: how often servers stand for election (default: 2)')
-    .option('--commands <count>', 'labs 3 to 5: how many commands leaders are given (default: 2)')
+    .option('--servers <count>', 'labs 3 to 5: number of servers, 1 to 5 (default: 3)')
+    .option('--elections <count>', 'lab 5: maximum number of elections (default: 2)')
+    .option('--commands <count>', 'labs 3 to 5: maximum number of commands (default: 2)')
     .option('--crashes <count>',
-      'labs 3 to 5: how often servers crash and start again (default: 1)')
+      'labs 3 to 5: maximum number of crashes (default: 1)')
     .option('--states <count>',
-      'except labs 6 and 7: stop after this many states (default: 1000000)')
-    .option('--seeds <count>', 'labs 6 and 7: how many runs are drawn (default: 200)')
+      'stop after this many states; not for labs 6 and 7 (default: 1000000)')
+    .option('--seeds <count>', 'labs 6 and 7: number of random runs (default: 200)')
     .option('--every-crash <count>',
-      'labs 6 and 7: in how many of them a crash is tried after every step (default: 3)')
+      'labs 6 and 7: number of runs to repeat with a crash after each step (default: 3)')
     .option('--plain', 'no colours, ASCII only')
     .action(lazily(() => require('./explore') as typeof import('./explore'), 'exploreCommand'));
   addRun(program);
@@ -52,9 +53,9 @@ export function addCourseCommands(program: Command): void {
 
 function addHandIn(program: Command): void {
   program.command('hand-in')
-    .description('write the zip to hand in, and show its checksum and its points at home')
-    .argument('[labs...]', 'the labs whose tests run (default: all but electives)')
-    .option('--out <file>', 'where the zip goes (default: hand-in.zip)')
+    .description('write the zip to hand in, and show its checksum and public test points')
+    .argument('[labs...]', 'the labs to test (default: all except electives)')
+    .option('--out <file>', 'the zip to write (default: hand-in.zip)')
     .option('--subject <subject>', 'the folder to pack (default: skeleton)')
     .option('--plain', 'ASCII only')
     .addHelpText('after', '\nThe zip always holds all graded files, whichever labs you name.')
@@ -63,13 +64,13 @@ function addHandIn(program: Command): void {
 
 function addRun(program: Command): void {
   program.command('coverage')
-    .description('run a lab and show which lines of the subject ran (nyc)')
-    .argument('[labs...]', 'a number, a name or a file')
+    .description('run a lab, and show which of your lines its tests reached')
+    .argument('[labs...]', 'a lab\'s number, name or file')
     .option('--subject <subject>', SUBJECT)
     .action(lazily(() => require('./coverage') as typeof import('./coverage'), 'coverageCommand'));
   program.command('run')
-    .description('run one TypeScript file, or your own tests, with the imports of the labs')
-    .argument('<file>', 'skeleton/scratch.ts; if it ends with .test.ts, its tests run')
-    .option('--subject <subject>', 'whose code #solution is (default: that around the file)')
+    .description('run a TypeScript file of yours, which may import the labs\' code')
+    .argument('<file>', 'such as skeleton/scratch.ts; a .test.ts file runs as tests')
+    .option('--subject <subject>', 'the folder that #solution imports (default: the file\'s)')
     .action(lazily(() => require('./run') as typeof import('./run'), 'runCommand'));
 }

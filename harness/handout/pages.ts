@@ -92,8 +92,14 @@ Any run can be repeated exactly.
 ${text.slice(text.indexOf('## '))}`;
 }
 
+/** Students start with the first core lab, even if the copy has lab 0. */
+function startingLab({labs}: Choice): Lab | undefined {
+  return labs.find(({elective}) => elective === undefined) ?? labs[0];
+}
+
 /** The first lab of the copy in place of the one that the page shows. */
-function startSection(section: string, {labs: [first]}: Choice): string {
+function startSection(section: string, choice: Choice): string {
+  const first = startingLab(choice);
   if (first === undefined || section.includes(`npm test -- ${first.name}\n`)) return section;
   return section.replace(/^(npm test -- ).*$/m, `$1${first.name}`)
     .replace(/labs\/\d[\w-]*\/README\.md/g, `labs/${folderOf(first)}/README.md`)
@@ -190,7 +196,7 @@ function unlockedNotes(choice: Choice): readonly string[] {
 }
 
 export function studentReadme(choice: Choice): string {
-  const {labs: [first]} = choice;
+  const first = startingLab(choice);
   const rows = choice.labs.map(lab =>
     `- [Lab ${lab.number}: ${lab.title}](labs/${folderOf(lab)}/README.md), ${
       choice.course?.[lab.number]?.points ?? lab.points} points`);

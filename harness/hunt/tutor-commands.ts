@@ -16,39 +16,38 @@ export function addTutorCommands(program: Command): void {
 
 function addPlay(program: Command): void {
   program.command('play')
-    .description('play with a cluster in a browser: messages, timers and crashes come by hand')
-    .argument('<what>', 'a lab, a token that a failure prints, a .story file, or a story of a ' +
-      'lecture, such as figure-8')
+    .description('control a cluster\'s messages, timers and crashes in a browser')
+    .argument('<what>', 'a lab, a replay token, a .story file, or a lecture story such as figure-8')
     .option('--subject <subject>', SUBJECT)
-    .option('--servers <count>', 'how many servers, 1 to 9 (default: 3)')
-    .option('--port <port>', 'where the page is served, on this machine only (default: any)')
-    .option('--plain', 'in the terminal: an act a line')
+    .option('--servers <count>', 'number of servers, 1 to 9 (default: 3)')
+    .option('--port <port>', 'the local port for the page (default: any free one)')
+    .option('--plain', 'play in the terminal, one action per line')
     .action(lazily(() =>
       require('../play/play-command') as typeof import('../play/play-command'), 'playCommand'));
 }
 
 function addQuiz(program: Command): void {
   program.command('quiz')
-    .description('answer questions about your own code: what does it do now?')
-    .argument('[lab]', 'a number or a name: 3, commit, 5-election')
+    .description('answer questions about what your own code does')
+    .argument('[lab]', 'a number or name, such as 3 or commit')
     .option('--subject <subject>', SUBJECT)
-    .option('--questions <count>', 'how many, 1 to 50 (default: 5)')
-    .option('--seed <number>', 'the same questions again, 1 to 999999 (default: others each time)')
-    .option('--plain', 'in the terminal, and not in a browser')
-    .option('--port <port>', 'where the page is served, on this machine only (default: any)')
+    .option('--questions <count>', 'number of questions, 1 to 50 (default: 5)')
+    .option('--seed <number>', 'repeat a quiz by its seed, 1 to 999999 (default: a new quiz)')
+    .option('--plain', 'ask in the terminal instead of a browser')
+    .option('--port <port>', 'the local port for the page (default: any free one)')
     .action(lazily(() =>
       require('../quiz/quiz-command') as typeof import('../quiz/quiz-command'), 'quizCommand'));
 }
 
 function addHunt(program: Command): void {
   program.command('hunt')
-    .description('make servers fail that have a mistake which is not shown')
-    .argument('[lab]', 'a number or a name: 3, commit, 5-election')
+    .description('find a hidden mistake by making the servers fail')
+    .argument('[lab]', 'a number or name, such as 3 or commit')
     .argument('[what...]', 'the number of a mistake (default: the first that you have not ' +
       'caught), and a .story file')
-    .option('--subject <subject>', 'whose tests/ has the stories that caught one')
-    .option('--plain', 'in the terminal: an act a line')
-    .option('--port <port>', 'where the page is served, on this machine only (default: any)')
+    .option('--subject <subject>', 'the folder whose tests/ keeps your successful stories')
+    .option('--plain', 'play in the terminal, one action per line')
+    .option('--port <port>', 'the local port for the page (default: any free one)')
     .action(lazily(() =>
       require('./hunt-command') as typeof import('./hunt-command'), 'huntCommand'));
 }

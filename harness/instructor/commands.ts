@@ -22,16 +22,16 @@ export function addInstructorsCommands(program: Command): void {
   addGradeCommand(program);
   addPlatformCommands(program);
   program.command('similarity')
-    .description('rank submissions by the code they share: a list to look at, never a verdict')
-    .argument('<folder>', 'a folder that holds a folder, a zip or a tarball per submission')
-    .option('--past <folders...>', 'such folders of former classes, to compare with')
+    .description('list pairs of submissions that share code, for you to review')
+    .argument('<folder>', 'a folder with one folder, zip or tarball per submission')
+    .option('--past <folders...>', 'also compare with these folders from earlier classes')
     .option('--file-names <pattern>', FILE_NAMES)
-    .option('--top <count>', 'how many pairs to list', '20')
-    .option('--csv <file>', 'write the list as CSV too')
+    .option('--top <count>', 'number of pairs to list', '20')
+    .option('--csv <file>', 'also write the list as CSV')
     .action(lazily(() =>
       require('./similarity') as typeof import('./similarity'), 'similarityCommand'));
   program.command('samples')
-    .description('say where the bundled submissions are')
+    .description('print the folder of the sample submissions')
     .action(lazily(() => require('./samples') as typeof import('./samples'), 'samplesCommand'));
 }
 
@@ -40,21 +40,21 @@ function addExam(program: Command): void {
   const questions = quiz?.options.find(({long}) => long === '--questions');
   if (questions !== undefined) questions.description += '; with --exam, 1 to 20 (default: 4)';
   quiz
-    ?.option('--exam <folder>', 'make a sheet for each submission in this folder, about its code')
-    .option('--roster <file>', 'with --exam: names, ids and groups, as CSV that grade takes')
+    ?.option('--exam <folder>', 'make an exam sheet for each submission in this folder')
+    .option('--roster <file>', 'with --exam: a CSV file with names, ids and groups')
     .option('--file-names <pattern>', `with --exam: ${FILE_NAMES}`)
     .option('--labs <labs>', 'with --exam: ask about these labs only: 3-5, or log,election')
-    .option('--secret <text>', 'with --exam: the same sheets again, or one for a late student')
-    .option('--answers <file>', 'count answers to such sheets: a CSV file, or a folder of them')
+    .option('--secret <text>', 'with --exam: recreate an exam, or add a late student')
+    .option('--answers <file>', 'score exam answers from a CSV file, or a folder of them')
     .option('--out <folder>', 'with --exam or --answers: the exam\'s folder (default: exam)')
     .action(lazily(() => require('./exam') as typeof import('./exam'), 'examCommand'));
 }
 
 function addHunts(program: Command): void {
   program.commands.find(command => command.name() === 'hunt')
-    ?.option('--grade <folder>', 'count what the stories in these submissions catch')
+    ?.option('--grade <folder>', 'count the mistakes that each submission\'s stories catch')
     .option('--file-names <pattern>', `with --grade: ${FILE_NAMES}`)
-    .option('--out <folder>', 'with --grade: where the points go (default: hunt)')
+    .option('--out <folder>', 'with --grade: the folder for the points (default: hunt)')
     .action(lazily(() =>
       require('./hunt-in-kit') as typeof import('./hunt-in-kit'), 'huntInKitCommand'));
 }
@@ -68,59 +68,59 @@ function addLearnCommand(program: Command): void {
 
 function addHandoutCommand(program: Command): void {
   program.command('handout')
-    .description('build the students\' copy, and prove that it works and holds no solutions')
-    .option('--out <folder>', 'a new folder, or an earlier copy, which gets the next release')
-    .option('--labs <labs>', 'hand out part of the course: 1-3, or 1,2,5, or log,network')
-    .option('--unlock <labs...>', 'put the finished files of a lab into it: log, 3, 7a')
+    .description('build the students\' copy, and check that it works and has no solutions')
+    .option('--out <folder>', 'a new folder, or an existing copy to update')
+    .option('--labs <labs>', 'the labs to include: 1-3, or 1,2,5, or log,network')
+    .option('--unlock <labs...>', 'include the solutions of these labs: log, 3, 7a')
     .option('--comments <length>', 'comments in the skeleton: brief or full (default: brief)')
     .option('--assistant <part>',
-      'coding assistants are asked to be a tutor, or free, or none: nothing (default: tutor)')
-    .option('--hunts', 'let students hunt planted mistakes, on unreadable builds of the reference')
+      'the instructions for coding assistants: tutor, free or none (default: tutor)')
+    .option('--hunts', 'include hunts, which use obfuscated builds of the reference')
     .option('--policy <file>', 'show the points and due dates of this policy')
-    .option('--proof <extent>', 'what to run on it: all labs, or quick', 'all')
-    .option('--no-proof', 'only build it')
-    .addHelpText('after', '\nThrough npm: npm run handout -- --out ../student-kit')
+    .option('--proof <extent>', 'how much of the copy to test: all or quick', 'all')
+    .option('--no-proof', 'skip the checks of the copy')
+    .addHelpText('after', '\nWith npm: npm run handout -- --out ../student-kit')
     .action(lazily(() => require('./handout') as typeof import('./handout'), 'handoutCommand'));
 }
 
 function addGradeCommand(program: Command): void {
   const grade = program.command('grade').enablePositionalOptions()
-    .description('grade a folder of submissions; without one, the bundled samples')
-    .argument('[folder]', 'a folder that holds a folder, a zip or a tarball per submission')
-    .option('--jobs <count>', 'submissions graded at the same time (default: one per core)')
+    .description('grade a folder of submissions (default: the sample class)')
+    .argument('[folder]', 'a folder with one folder, zip or tarball per submission')
+    .option('--jobs <count>', 'submissions to grade at once (default: one per core)')
     .option('--policy <file>', `points and dates, see ${POLICY_PAGE} (default: as in the last run)`)
     .option('--roster <file>', 'the class as CSV: file, id, name, email, section, submitted_at, ' +
       'excused')
     .option('--file-names <pattern>', FILE_NAMES)
-    .option('--only <name>', 'grade this submission only; may be given more than once', collect)
-    .option('--lab <lab>', 'grade this lab only; may be given more than once', collect)
+    .option('--only <name>', 'grade only this submission; can be repeated', collect)
+    .option('--lab <lab>', 'grade only this lab; can be repeated', collect)
     .option('--dry-run', 'only list who would be graded, and on which files')
-    .option('--force', 'grade unchanged submissions again, too, and find every verdict anew')
-    .option('--verdicts <folder>', 'keep known verdicts there, for several folders of results')
-    .option('--similarity', 'rank pairs by the code they share: a list to look at, no verdict')
-    .option('--past <folders...>', 'with --similarity: submissions of former classes')
+    .option('--force', 'also grade unchanged submissions, and ignore cached verdicts')
+    .option('--verdicts <folder>', 'cache verdicts here, to share them between results folders')
+    .option('--similarity', 'also list pairs that share code, for you to review')
+    .option('--past <folders...>', 'with --similarity: submissions of earlier classes')
     .option('--questions', 'add three questions to ask in person to each submission\'s page')
-    .option('--shard <i/n>', 'grade the i-th of n parts of the class; then: grade merge')
+    .option('--shard <i/n>', 'grade part i of n; combine the parts with grade merge')
     .option('--require-sandbox', 'grade only if a secure sandbox is available')
-    .option('--sandbox-at-most <tier>', 'use a sandbox of this tier at most: 1, 2, 3 or 4')
+    .option('--sandbox-at-most <tier>', 'use no better sandbox than this tier, 1 (best) to 4')
     .action(lazily(() => require('./grade') as typeof import('./grade'), 'gradeCommand'));
   addReportingOptions(grade)
-    .addHelpText('after', '\nThrough npm: npm run grade -- submissions/ --out results/');
+    .addHelpText('after', '\nWith npm: npm run grade -- submissions/ --out results/');
   const merge = grade.command('merge')
     .description('merge the results of shards, or of runs over different labs')
     .argument('<folders...>', 'folders of results, or their journals', addNamed)
     .option('--policy <file>', 'points and dates (default: as in the last run)')
-    .option('--roster <file>', 'correct who handed in what: CSV, as grade takes it')
+    .option('--roster <file>', 'a corrected roster, in the format that grade takes')
     .option('--lab <lab>', 'the lab that the roster corrects (default: the last graded)', collect)
     .action(lazily(() =>
       require('./grade-merge') as typeof import('./grade-merge'), 'gradeMergeCommand'));
   grade.command('compact')
-    .description('remove outdated grades from large journals; no grade changes')
+    .description('shrink journals by removing outdated grades')
     .argument('<folders...>', 'folders of results, or their journals', addNamed)
     .action(lazily(() =>
       require('./grade-compact') as typeof import('./grade-compact'), 'gradeCompactCommand'));
   addReportingOptions(merge)
-    .addHelpText('after', '\nThrough npm: npm run grade -- merge results-*/ --out results/');
+    .addHelpText('after', '\nWith npm: npm run grade -- merge results-*/ --out results/');
   addUndoCommands(grade);
 }
 
@@ -129,28 +129,28 @@ function addUndoCommands(grade: Command): void {
     require('./grade-undo') as typeof import('./grade-undo');
   grade.command('history')
     .description('list the gradings and merges in a folder of results')
-    .option('--out <folder>', 'the results', 'results')
+    .option('--out <folder>', 'the folder of results', 'results')
     .action(lazily(load, 'gradeHistoryCommand'));
   addReportingOptions(grade.command('undo'))
-    .description('take back the last grading or merge')
-    .argument('[number]', 'another act, by its number in grade history')
+    .description('undo the last grading or merge')
+    .argument('[number]', 'the entry of grade history to undo (default: the last)')
     .action(lazily(load, 'gradeUndoCommand'));
   addReportingOptions(grade.command('forget'))
-    .description('remove one student from a folder of results, for good')
+    .description('permanently remove a student from a folder of results')
     .argument('<student>', 'an id, an e-mail, a name, or a submission')
-    .option('--yes', 'do not ask in a terminal')
+    .option('--yes', 'do not ask for confirmation')
     .action(lazily(load, 'gradeForgetCommand'));
 }
 
 function addReportingOptions(command: Command): Command {
   return command
-    .option('--out <folder>', 'where the results go', 'results')
-    .option('--format <names>', 'further reports, separated by commas', collect)
-    .option('--canvas <file>', 'fill in this gradebook, which Canvas exported')
+    .option('--out <folder>', 'the folder for the results', 'results')
+    .option('--format <names>', 'extra reports, such as junit,gradescope,feedback', collect)
+    .option('--canvas <file>', 'fill in this gradebook exported from Canvas')
     .option('--canvas-column <title>',
-      'its column for the total, or 5=title for lab 5; also quiz=title, hunt=title', collect)
-    .option('--moodle <file>', 'fill in this grading worksheet, which Moodle exported')
-    .option('--moodle-lab <lab>', 'with the points of this lab, or of quiz or hunt, not the total')
+      'the column for the total; use 5=title, quiz=title or hunt=title for one item', collect)
+    .option('--moodle <file>', 'fill in this grading worksheet exported from Moodle')
+    .option('--moodle-lab <lab>', 'use this lab (or quiz, or hunt) instead of the total')
     .option('--compare <folder>', 'list submissions whose points differ from these results')
-    .option('--plain', 'no colours, no bar, ASCII only');
+    .option('--plain', 'no colours or progress bar, ASCII only');
 }

@@ -8,22 +8,23 @@ import {lazily} from '../cli/command-words';
 import {collect} from '../cli/options';
 import {addNamed} from '../cli/star-names';
 
-export const FILE_NAMES = 'names of an unknown platform: "{email}_{version}_{file}"';
+export const FILE_NAMES = 'another platform\'s file names: "{email}_{version}_{file}"';
 const STUDENT = 'an id, an e-mail, a name, or a submission';
 
 export function addCourseFolderCommands(program: Command): void {
   const course = program.command('course')
     .description('run a course from one folder: release, grade, correct, undo');
   course.command('new')
-    .description('make the folder of a course')
+    .description('create a course folder')
     .argument('<folder>', 'a new or empty folder')
     .option('--name <text>', 'the course\'s name (default: the folder\'s)')
     .option('--zone <zone>', 'the time zone of due dates (default: this machine\'s)')
     .option('--platform <name>', 'canvas, moodle, gradescope or other')
     .option('--students <file>', 'the class as CSV, such as the platform\'s export')
-    .option('--due <lab=date>', 'such as "1=2026-10-16 23:59"; once for each lab', collect)
+    .option('--due <lab=date>',
+      'a due date, such as "1=2026-10-16 23:59"; can be repeated', collect)
     .option('--policy <file>', 'start with the settings of this policy')
-    .option('--from <results>', 'take over a folder of results, with its policy and its students')
+    .option('--from <results>', 'import a results folder, with its policy and students')
     .action(lazily(() =>
       require('./course-new') as typeof import('./course-new'), 'courseNewCommand'));
   addReleaseCommand(course);
@@ -36,11 +37,11 @@ export function addCourseFolderCommands(program: Command): void {
 function addReleaseCommand(course: Command): void {
   addCourseCommand(course, 'release')
     .description('give students new labs, corrected tests and new dates, in student-kit/')
-    .argument('[labs...]', 'labs to add, such as 1-2; those that students have already stay')
-    .option('--unlock <labs...>', 'give students the finished files of a lab: log, 3, 7a')
-    .option('--hunts', 'let students hunt planted mistakes, on unreadable builds of the reference')
-    .option('--proof <extent>', 'what to run on it: all labs, or quick', 'all')
-    .option('--no-proof', 'only build it')
+    .argument('[labs...]', 'labs to add, such as 1-2; labs released earlier stay')
+    .option('--unlock <labs...>', 'give students the solutions of these labs: log, 3, 7a')
+    .option('--hunts', 'include hunts, which use obfuscated builds of the reference')
+    .option('--proof <extent>', 'how much of the copy to test: all or quick', 'all')
+    .option('--no-proof', 'skip the checks of the copy')
     .action(lazily(() =>
       require('./course-release') as typeof import('./course-release'), 'courseReleaseCommand'));
 }
@@ -50,33 +51,33 @@ function addGradingCommands(course: Command): void {
     require('./course-grade') as typeof import('./course-grade');
   addCourseCommand(course, 'grade')
     .description('grade a download, and write the reports and the gradebook')
-    .argument('<labs>', 'the lab that it was handed in for, or several: 3, or 1-2')
+    .argument('<labs>', 'the lab or labs to grade, such as 3 or 1-2')
     .argument('<download>', 'a zip or a folder: the platform\'s download, or one submission')
     .option('--roster <file>', 'groups and times of this download, as CSV: file, id, submitted_at')
     .option('--moodle <file>', 'fill in this grading worksheet, and take the times from it')
     .option('--file-names <pattern>', FILE_NAMES)
-    .option('--only <name>', 'grade this submission only; may be given more than once', collect)
+    .option('--only <name>', 'grade only this submission; can be repeated', collect)
     .option('--dry-run', 'only list who would be graded, and on which files')
-    .option('--force', 'grade unchanged submissions again, too')
-    .option('--jobs <count>', 'submissions graded at the same time (default: one per core)')
-    .option('--shard <i/n>', 'grade the i-th of n parts of the class; then: course merge')
-    .option('--verdicts <folder>', 'keep known verdicts there, not in results/')
+    .option('--force', 'also grade unchanged submissions, and ignore cached verdicts')
+    .option('--jobs <count>', 'submissions to grade at once (default: one per core)')
+    .option('--shard <i/n>', 'grade part i of n; combine the parts with course merge')
+    .option('--verdicts <folder>', 'cache verdicts here instead of in results/')
     .option('--require-sandbox', 'grade only if a secure sandbox is available')
-    .option('--sandbox-at-most <tier>', 'use a sandbox of this tier at most: 1, 2, 3 or 4')
-    .option('--plain', 'no colours, no bar, ASCII only')
+    .option('--sandbox-at-most <tier>', 'use no better sandbox than this tier, 1 (best) to 4')
+    .option('--plain', 'no colours or progress bar, ASCII only')
     .action(lazily(load, 'courseGradeCommand'));
   addCourseCommand(course, 'merge')
-    .description('take in the grades of shards, or of an assistant\'s copy of the course')
+    .description('import grades from shards, or from an assistant\'s copy of the course')
     .argument('[folders...]', 'copies of the course, or their results', addNamed, [])
     .action(lazily(load, 'courseMergeCommand'));
   addCourseCommand(course, 'report')
-    .description('write the reports again, after an edit of course.json or students.csv')
+    .description('rewrite the reports, such as after editing course.json or students.csv')
     .action(lazily(load, 'courseReportCommand'));
 }
 
 function addExamCommand(course: Command): void {
   addCourseCommand(course, 'exam')
-    .description('make a sheet for each student, with questions about their own code')
+    .description('make an exam sheet for each student, about their own code')
     .argument('<download>', 'a zip or a folder with the submissions')
     .option('--labs <labs>', 'ask about these labs only: 3-5, or log,election')
     .option('--questions <count>', 'questions on a sheet, 1 to 20 (default: 4)')
@@ -91,11 +92,11 @@ function addCorrectingCommands(course: Command): void {
   const load = (): typeof import('./course-adjust') =>
     require('./course-adjust') as typeof import('./course-adjust');
   addCourseCommand(course, 'adjust')
-    .description('add or take off points by hand, or fill in a column of your own')
+    .description('add or remove points, or fill in a column of your own')
     .argument('<student>', `${STUDENT}; or a CSV file with id, points and reason`)
     .argument('<lab>', 'a lab, or a column of course.json')
-    .argument('[points]', '+2 or -0.5; in a column, 8 sets the points')
-    .argument('[reason...]', 'the student sees it')
+    .argument('[points]', 'a change such as +2 or -0.5; for a column, a value such as 8')
+    .argument('[reason...]', 'the reason, which the student sees')
     .action(lazily(load, 'courseAdjustCommand'));
   addCourseCommand(course, 'extend')
     .description('give a student, and their group, more time for a lab')
@@ -111,24 +112,24 @@ function addHistoryCommands(course: Command): void {
   const undo = (): typeof import('./course-undo') =>
     require('./course-undo') as typeof import('./course-undo');
   addCourseCommand(course, 'status')
-    .description('show what is released, due and graded, and what needs a look')
+    .description('show what is released, due and graded, and what needs attention')
     .action(lazily(status, 'courseStatusCommand'));
   addCourseCommand(course, 'history')
-    .description('list the releases and the acts of the term')
+    .description('list releases, gradings, merges, adjustments and extensions')
     .action(lazily(status, 'courseHistoryCommand'));
   addCourseCommand(course, 'undo')
-    .description('take back the last grading, merge, adjustment or extension')
-    .argument('[number]', 'another act, by its number in course history')
+    .description('undo the last grading, merge, adjustment or extension')
+    .argument('[number]', 'the entry of course history to undo (default: the last)')
     .action(lazily(undo, 'courseUndoCommand'));
   addCourseCommand(course, 'forget')
-    .description('remove one student\'s data from the course\'s files, for good')
+    .description('permanently remove a student\'s data from the course')
     .argument('<student>', STUDENT)
-    .option('--yes', 'do not ask in a terminal')
+    .option('--yes', 'do not ask for confirmation')
     .action(lazily(undo, 'courseForgetCommand'));
 }
 
 /** Adds a command that works on an existing course. */
 export function addCourseCommand(course: Command, name: string): Command {
   return course.command(name)
-    .option('--course <folder>', 'the course (default: the one around the current folder)');
+    .option('--course <folder>', 'the course folder (default: the one that you are in)');
 }

@@ -9,16 +9,16 @@ import {collect} from '../cli/options';
 
 export function addPlatformCommands(program: Command): void {
   program.command('grade-one')
-    .description('grade one submission and write one report: for Gradescope, workflows on GitHub')
+    .description('grade one submission into one report, as Gradescope and GitHub need')
     .argument('<submission>', 'a folder, a zip or a tarball')
     .requiredOption('--format <name>', 'gradescope, classroom, junit or json')
-    .requiredOption('--out <file>', 'where the report goes')
-    .option('--lab <lab>', 'grade this lab only; may be given more than once', collect)
+    .requiredOption('--out <file>', 'the report to write')
+    .option('--lab <lab>', 'grade only this lab; can be repeated', collect)
     .option('--name <name>', 'the name of the submission')
     .option('--policy <file>', 'points, dates, and what students see')
     .option('--roster <file>', 'the class as CSV, as for grade')
-    .option('--seconds <count>', 'stop after this time; the labs that are finished count')
-    .option('--metadata <file>', 'whose it is and when it was due: submission_metadata.json')
+    .option('--seconds <count>', 'stop after this many seconds; finished labs still count')
+    .option('--metadata <file>', 'Gradescope\'s submission_metadata.json, with student and dates')
     .option('--settings <file>', 'autograder.json of a Gradescope autograder')
     .option('--require-sandbox', 'grade only if a secure sandbox is available')
     .addHelpText('after', '\nThe format classroom also writes the step output "result", if ' +
@@ -26,9 +26,9 @@ export function addPlatformCommands(program: Command): void {
     .action(lazily(() =>
       require('./grade-one') as typeof import('./grade-one'), 'gradeOneCommand'));
   program.command('gradescope')
-    .description('build the autograder zip for Gradescope; it holds the reference')
-    .requiredOption('--out <file>', 'the zip')
-    .option('--lab <lab>', 'grade this lab only; may be given more than once', collect)
+    .description('build an autograder zip for Gradescope; it contains the solutions')
+    .requiredOption('--out <file>', 'the zip to write')
+    .option('--lab <lab>', 'grade only this lab; can be repeated', collect)
     .option('--policy <file>', 'points, dates, and what students see (in a course: course.json)')
     .option('--minutes <count>', 'the time limit set on Gradescope', '10')
     .option('--require-sandbox', 'grade only if a secure sandbox is available')

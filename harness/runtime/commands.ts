@@ -9,7 +9,7 @@ import {lazily, SUBJECT} from '../cli/command-words';
 export function addClusterCommand(program: Command): void {
   program.command('cluster')
     .description('start a real cluster of processes that redis-cli can talk to (lab 7)')
-    .option('--servers <count>', 'how many servers, 1 to 9 (default: 3)')
+    .option('--servers <count>', 'number of servers, 1 to 9 (default: 3)')
     .option('--subject <subject>', SUBJECT)
     .option('--data <folder>', 'where records are kept (default: cluster-data/<subject>-<count>)')
     .option('--port <port>',
@@ -20,10 +20,10 @@ export function addClusterCommand(program: Command): void {
     .option('--kill-every <time>', 'kill -9 a random server at this interval: 2s, 500ms, 1m')
     .option('--hold-unsynced', 'keep unsynced records in memory, so that kill -9 loses them')
     .option('--plain', 'print events line by line, even on a terminal')
-    .option('--check', 'kill and pause servers for half a minute, and say whether all answers ' +
-      'that clients got fit together')
-    .option('--seed <number>', 'with --check: draw other questions and faults (default: any)')
-    .addHelpText('after', '\nThrough npm: npm run cluster -- --servers 3')
+    .option('--check', 'kill and pause servers for half a minute, and check that the ' +
+      'clients\' answers are linearizable')
+    .option('--seed <number>', 'with --check: the seed for requests and faults (default: random)')
+    .addHelpText('after', '\nWith npm: npm run cluster -- --servers 3')
     .action(lazily(() =>
       require('./cluster-command') as typeof import('./cluster-command'), 'clusterCommand'));
 }

@@ -8,12 +8,12 @@ import {lazily, SUBJECT} from '../../cli/command-words';
 
 export function addSnapshotCommand(program: Command): void {
   program.command('snapshot')
-    .description('take the snapshots of a story of your own, and print them (lab 8)')
+    .description('run a story of your own, and print its global snapshots (lab 8)')
     .argument('<servers>', 'a .top file: servers, their tokens, and the links between them')
-    .argument('<events>', 'an .events file: who sends tokens, and where snapshots begin')
+    .argument('<events>', 'an .events file: token transfers and snapshot requests')
     .option('--subject <subject>', SUBJECT)
-    .option('--seed <number>', 'draw other delays of messages (default: 1)')
-    .option('--trace', 'print everything that happened, too')
+    .option('--seed <number>', 'the seed for message delays (default: 1)')
+    .option('--trace', 'also print every step')
     .option('--plain', 'no colours, ASCII only')
     .action(lazily(() =>
       require('./snapshot-command') as typeof import('./snapshot-command'), 'snapshotCommand'));

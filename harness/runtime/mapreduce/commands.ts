@@ -9,11 +9,11 @@ import {addNamed} from '../../cli/star-names';
 
 export function addMapReduceCommand(program: Command): void {
   program.command('mapreduce')
-    .description('count words, or make an index, with a process for each worker (lab 10)')
-    .argument('<files...>', 'texts', addNamed)
-    .option('--workers <count>', 'how many workers, 1 to 64 (default: 4)')
-    .option('--job <name>', 'words, or index: in which files each word is (default: words)')
-    .option('--out <file>', 'where the result goes (default: it is printed)')
+    .description('count or index words, with one process per worker (lab 10)')
+    .argument('<files...>', 'the text files to read', addNamed)
+    .option('--workers <count>', 'number of workers, 1 to 64 (default: 4)')
+    .option('--job <name>', 'words counts them, index lists each word\'s files (default: words)')
+    .option('--out <file>', 'the file for the result (default: print it)')
     .option('--subject <subject>', SUBJECT)
     .action(lazily(() =>
       require('./mapreduce-command') as typeof import('./mapreduce-command'), 'mapReduceCommand'));

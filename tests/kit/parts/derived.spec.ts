@@ -86,7 +86,7 @@ describe('--help', () => {
     expect(groups).to.have.length(3);
     expect(groups[0]).to.match(/^students:\n {2}test [^]*\n {2}play [^]*\n {2}cluster /);
     expect(groups[1]).to.match(/^instructors:\n[^]* {2}grade /);
-    expect(groups[2]).to.match(/^makers of the kit:\n[^]* {2}bench /);
+    expect(groups[2]).to.match(/^maintainers:\n[^]* {2}bench /);
   });
 });
 
