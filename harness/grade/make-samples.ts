@@ -35,10 +35,18 @@ function beyondLab(last: number): readonly string[] {
     .flatMap(({files}) => files.map(({file}) => file));
 }
 
-/** The labs that the class has begun, as `--lab` names them: the others would all say the same. */
-export const SAMPLE_LABS: readonly string[] = ['1', '2', '3', '4'];
+/** The labs that somebody in the class has begun, as `--lab` names them. */
+export const SAMPLE_LABS: readonly string[] = ['1', '2', '3', '4', '5', '6', '7'];
 
-/** A class in the middle of its term: most have reached lab 3 or 4. */
+const LAST_LAB_DUE = 4;
+const FINISHED_SAMPLE = 'ines-all-labs';
+
+/** Only one sample has begun the later labs. Running them for all would cost time for nothing. */
+export function isSampleGradedOn(name: string, lab: number): boolean {
+  return lab <= LAST_LAB_DUE || name === FINISHED_SAMPLE;
+}
+
+/** A class in the middle of its term: most have reached lab 3 or 4, and one has finished. */
 const SAMPLES: readonly Sample[] = [
   {name: 'ada-complete', from: 'reference', unwritten: beyondLab(4)},
   {name: 'ben-untouched', from: 'skeleton'},
@@ -85,6 +93,7 @@ const SAMPLES: readonly Sample[] = [
       replace: 'index > state.commitIndex',
     }],
   },
+  {name: FINISHED_SAMPLE, from: 'reference'},
 ];
 
 /** A date that is the same in every build. */

@@ -10,7 +10,7 @@ import path from 'node:path';
 import {studentsOf} from '../grade/grade';
 import {isCalled} from '../grade/intake/class-folder';
 import type {Submission} from '../grade/intake/submission';
-import {isSamplesFolder, SAMPLE_LABS, samplesFolder} from '../grade/make-samples';
+import {isSampleGradedOn, isSamplesFolder, SAMPLE_LABS, samplesFolder} from '../grade/make-samples';
 import {studentsListedIn} from '../grade/reports/formats/gradebook-people';
 import {newAct} from '../grade/run/acts';
 import type {ActLine} from '../grade/run/acts';
@@ -115,6 +115,7 @@ export function setUp(
     run: {
       ...from, labs, policy, outFolder: reporting.outFolder, ...workers, listed, isSample,
       act: gradingAct(course?.shown ?? folder, labs.filter(lab => worthOf(policy, lab) > 0)),
+      ...isSample && options.lab === undefined ? {isGradedOn: isSampleGradedOn} : {},
       ...options.roster === undefined ? {} : {missing: [...absent, ...elsewhere]},
       ...options.verdicts === undefined || options.dryRun === true
         ? {} : {verdictsFolder: verdictsFrom(options.verdicts)},

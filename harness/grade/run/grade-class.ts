@@ -32,7 +32,7 @@ import {longestFirst} from './longest-first';
 import {gatherFolder} from './one-journal';
 import {movedPointsIn} from './moved-points';
 import type {MovedPoints} from './moved-points';
-import {isSameRun, labsWorthPoints, listOf, runLineOf} from './run-line';
+import {isSameRun, labsOfSubmission, labsWorthPoints, listOf, runLineOf} from './run-line';
 import {sandboxReport} from './sandbox-tier';
 import type {Shard} from './shards';
 import {shareOf} from './shards';
@@ -53,6 +53,8 @@ export interface ClassOptions extends PolicyFrom {
   readonly listed?: readonly Member[];
   /** Names of those to grade; the others of the class stay as they stand. */
   readonly only?: ReadonlySet<string>;
+  /** Leaves out labs for some submissions. By default all are graded on every lab. */
+  readonly isGradedOn?: (name: string, lab: number) => boolean;
   /** Grades again what is graded already. */
   readonly force?: boolean;
   /** Where verdicts are known from, and kept; beside the results if absent. */
@@ -196,17 +198,20 @@ class ClassRun {
     const {policy, watcher, signal, force, scenarios} = this.options;
     const {run: {labs, kit, kitDigest: digest}, report, sandbox, known, pool} = this.means;
     const {outFolder, verdictsFolder = path.join(outFolder, VERDICTS)} = this.options;
-    const asked = {labs, standIns: policy.standIns !== false};
+    const standIns = policy.standIns !== false;
     watcher?.onStart?.({
       count: submissions.length, sandbox: report, damaged,
       isPolicyGone: isPolicyGone(policyThatStands(known.runs), policy),
     });
     const ordered = await longestFirst(submissions,
       this.options.labs.filter(({number}) => labs.includes(number)));
-    const tasks = ordered.map(submission => ({
-      kind: 'grade' as const, submission, tier: report.tier,
-      keysDone: force === true ? [] : keysDone(known.of(submission.name), asked),
-    }));
+    const tasks = ordered.map(submission => {
+      const own = labsOfSubmission(submission.name, this.options);
+      return {
+        kind: 'grade' as const, submission, labs: own, tier: report.tier,
+        keysDone: force === true ? [] : keysDone(known.of(submission.name), {labs: own, standIns}),
+      };
+    });
     const orders = {
       labs, policy, kit, kitDigest: digest, sandbox: {...sandbox, expected: report.tier},
       verdicts: {
@@ -234,7 +239,8 @@ class ClassRun {
       throw new CannotWrite('cannot unpack submissions', new Error(answer.why));
     }
     const {submission} = task;
-    const {run: {runDigest, kitDigest: digest, labs}, journal} = this.means;
+    const {run: {runDigest, kitDigest: digest}, journal} = this.means;
+    const labs = labsOfSubmission(submission.name, this.options);
     const about = {at: new Date().toISOString(), submission: submission.name,
       stated: statedOf(submission)};
     if (answer.kind === 'known') {
@@ -254,7 +260,8 @@ class ClassRun {
     {kind: _kind, ...bytes}: Extract<LastAnswer, {kind: 'known'}>,
     about: Pick<SeenLine, 'at' | 'submission' | 'stated'>,
   ): void {
-    const {run: {labs}, journal, known} = this.means;
+    const {journal, known} = this.means;
+    const labs = labsOfSubmission(about.submission, this.options);
     if (!isNews(known.of(about.submission), labs, {...bytes, ...about})) return;
     journal.append({kind: 'seen', schema: 4, ...about, labs, ...bytes});
   }

@@ -6,30 +6,27 @@
  */
 import fs from 'node:fs';
 import type {Taken} from '../intake/submission';
-import {runDigestOf, worthOf} from '../policy';
+import {runDigestOf} from '../policy';
 import type {ClassOptions} from './grade-class';
 import {HandIns} from './hand-ins';
 import {journalsIn} from './journal';
 import {kitDigest} from './kit-digest';
 import {keyOf, keysDone} from './known';
+import {labsOfSubmission} from './run-line';
 
 /** The sandbox that a run will get is not known yet. */
 const TIERS = [1, 2, 3, 4] as const;
 
-export function isGradedAlready(
-  {outFolder, policy, labs, force}: ClassOptions,
-): (name: string, taken: Taken) => boolean {
+export function isGradedAlready(options: ClassOptions): (name: string, taken: Taken) => boolean {
+  const {outFolder, policy, force} = options;
   const journals = force === true || !fs.existsSync(outFolder) ? [] : journalsIn(outFolder);
   if (journals.length === 0) return () => false;
   const known = new HandIns();
   for (const file of journals) known.read(file);
   const by = {kitDigest: kitDigest(), runDigest: runDigestOf(policy)};
-  const asked = {
-    labs: labs.filter(lab => worthOf(policy, lab) > 0).map(({number}) => number),
-    standIns: policy.standIns !== false,
-  };
+  const standIns = policy.standIns !== false;
   return (name, {digest}) => {
-    const done = keysDone(known.of(name), asked);
+    const done = keysDone(known.of(name), {labs: labsOfSubmission(name, options), standIns});
     return TIERS.some(tier => done.includes(keyOf(digest, {...by, tier})));
   };
 }

@@ -18,6 +18,11 @@ export function labsWorthPoints({labs, policy}: ClassOptions): readonly number[]
   return labs.filter(lab => worthOf(policy, lab) > 0).map(({number}) => number);
 }
 
+/** Numbers of the labs on which one submission is graded. */
+export function labsOfSubmission(name: string, options: ClassOptions): readonly number[] {
+  return labsWorthPoints(options).filter(lab => options.isGradedOn?.(name, lab) !== false);
+}
+
 /** @param former runs and lists: excused labs stay so until a roster says otherwise. */
 export function runLineOf(
   submissions: readonly Submission[], options: ClassOptions,

@@ -36,6 +36,8 @@ export interface WorkerStart {
 export interface WorkerTask {
   readonly kind: 'grade';
   readonly submission: Submission;
+  /** The numbers of its labs. The default is all labs of the run. */
+  readonly labs?: readonly number[];
   /** Keys under which it need not be graded again. */
   readonly keysDone: readonly string[];
   /** Of the sandbox that will be used: part of the key. */

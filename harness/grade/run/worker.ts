@@ -95,7 +95,7 @@ async function answer(started: Started, task: WorkerTask): Promise<WorkerAnswer>
 
 async function grade(
   {orders, sandbox: kept}: Started,
-  {submission, keysDone, tier, mayPutOff = false, foundBefore = {}}: WorkerTask,
+  {submission, labs: asked, keysDone, tier, mayPutOff = false, foundBefore = {}}: WorkerTask,
 ): Promise<WorkerAnswer> {
   const taken = await takeOrRefuse(submission);
   const by = {kitDigest: orders.kitDigest, runDigest: runDigestOf(orders.policy)};
@@ -104,7 +104,7 @@ async function grade(
   if (keysDone.includes(keyOf(digestOfBytes(bytes), {...by, tier}))) {
     return {kind: 'known', ...bytes, labFiles: isRefused ? {} : labFilesOf(taken)};
   }
-  const labs = allLabs().filter(({number}) => orders.labs.includes(number));
+  const labs = allLabs().filter(({number}) => (asked ?? orders.labs).includes(number));
   const {verdicts} = orders;
   const options = {
     ...orders, labs, workFolder: WORK_FOLDER,

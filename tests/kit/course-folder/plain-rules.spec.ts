@@ -153,6 +153,17 @@ describe('plain grade', () => {
     expect(classGradesInFolder(trial.at('results'))?.labs).to.have.length(1);
   });
 
+  it('grades one sample on labs 5 to 7, or all on the labs that are named', async () => {
+    const labsByName = async (lab: readonly string[] | undefined): Promise<readonly string[]> => {
+      const setup = setUp(undefined, {out: trial.at('results'), ...lab && {lab}});
+      const {grades} = await gradeWithFake(setup);
+      return grades.map(grade => `${grade.submission} ${grade.labs.map(one => one.lab).join('')}`);
+    };
+    expect((await labsByName(undefined)).filter(line => !line.endsWith(' 1234')))
+      .to.deep.equal(['ines-all-labs 1234567']);
+    expect(await labsByName(['5'])).to.include('ada-complete 12345');
+  });
+
   it('drops the samples from the journal of an earlier kit', () => {
     const samples = [...SAMPLE_NAMES].slice(0, 8);
     const {grades} = standingFrom(

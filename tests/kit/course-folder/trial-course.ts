@@ -42,8 +42,9 @@ export const handedInOn = (day: number): string => `2020-11-${10 + day}T11:00:00
 function fakePool(corrections: Corrections): NonNullable<ClassOptions['grader']>['pool'] {
   return {
     prepare: () => undefined, stop: () => undefined,
-    async run(tasks, {labs, policy, kitDigest}, onAnswer) {
+    async run(tasks, {labs: labsOfRun, policy, kitDigest}, onAnswer) {
       for (const task of tasks) {
+        const {labs = labsOfRun} = task;
         const taken = await take(task.submission);
         const all = labFilesOf(taken);
         const labFiles = Object.fromEntries(labs.map(lab => [lab, all[lab]!]));

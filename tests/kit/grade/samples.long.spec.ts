@@ -56,7 +56,8 @@ describe('the bundled class', () => {
 
   before(async function grade() {
     out = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-grades-'));
-    const all = submissionsIn(samples);
+    // The finished one has the same files as ada-complete in these labs.
+    const all = submissionsIn(samples).filter(({name}) => name !== 'ines-all-labs');
     for (const one of await graded(all, {labs, outFolder: out, jobs: 2})) {
       grades.set(one.submission, one);
     }
