@@ -8,7 +8,7 @@
 import type {BoxId, Effect} from '../host/box';
 import {patternOf} from '../world/broken-rule';
 import {LabFailure} from '../world/lab-failure';
-import type {Fact} from '../world/lab-failure';
+import type {Fact, FailureParts} from '../world/lab-failure';
 import type {HeldMessage} from '../world/mail';
 import {CALM} from '../world/network';
 import type {World} from '../world/world';
@@ -18,6 +18,16 @@ import type {MessagePattern, Typed} from './message-pattern';
 
 /** No test waits longer than this for messages to arrive. */
 const DELIVERY_LIMIT_MS = 60_000;
+
+export type Explanation = Pick<FailureParts, 'why' | 'hint' | 'functions'>;
+
+interface Deadline {
+  readonly withinMs: number;
+  /** The awaited thing: 'leader among S1 S2'. */
+  readonly what: string;
+  /** Called only if the time runs out. A rule that breaks meanwhile keeps its own explanation. */
+  readonly explain?: () => Explanation;
+}
 
 /** @typeParam M the messages of the protocol. */
 export abstract class Boxes<M extends Typed> {
@@ -70,10 +80,7 @@ export abstract class Boxes<M extends Typed> {
   }
 
   /** Lets time pass until a condition holds. @throws LabFailure 'progress' if it comes too late. */
-  async runUntil(
-    condition: () => boolean,
-    {withinMs, what}: {readonly withinMs: number; readonly what: string},
-  ): Promise<void> {
+  async runUntil(condition: () => boolean, {withinMs, what, explain}: Deadline): Promise<void> {
     const inVain = this.world.trace.waitsFor(what, this.nowMs);
     if (await this.world.run(this.nowMs + withinMs, condition)) return;
     inVain();
@@ -81,7 +88,7 @@ export abstract class Boxes<M extends Typed> {
       kind: 'progress', rule: 'gets-there-in-time', form: patternOf(what),
       claim: `No ${what} within ${withinMs}ms of virtual time.`,
       facts: this.whatAllDid(),
-      ...this.suspects.length === 0 ? {} : {functions: this.suspects},
+      ...this.suspects.length === 0 ? {} : {functions: this.suspects}, ...explain?.(),
     });
   }
 

@@ -17,6 +17,7 @@ import type {Notation} from '../world/notation';
 import type {Observer} from '../world/observer';
 import type {Step} from '../world/trace';
 import type {World} from '../world/world';
+import type {FailedRun} from './advice';
 import type {ServerRow} from './outcome';
 
 /** Where a stage is set: a world in which nothing has happened yet. */
@@ -191,6 +192,8 @@ export interface Protocol<Asked extends object, Verbs extends object> {
      */
     functionsBehind(parts: Partial<FailureParts>, thrownIn?: string): Behind | undefined;
   };
+  /** A failure's parts with the hint of its rule (advice.ts). Absent: checks give all hints. */
+  advise?(run: FailedRun, asked: Asked): FailureParts;
   /** Absent: nobody can search its schedules. */
   searched?(asked: Asked, part: SearchedPart): Searched;
   /** What every box is told at boot. */

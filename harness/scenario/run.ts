@@ -121,8 +121,10 @@ function failed(
   const {world: {trace, nowMs}, servers, conditions} = rig;
   const {lab, name, options} = definition;
   const {seed, subject, off = []} = run;
-  const parts = partsOf(error, rig);
-  const {blame} = protocolOf(options);
+  const {blame, advise} = protocolOf(options);
+  const found = partsOf(error, rig);
+  const parts =
+    advise?.({parts: found, lab, atMs: nowMs, steps: trace.steps, servers}, options) ?? found;
   return outcomeOf(run, rig, {
     verdict: 'failed',
     failure: {

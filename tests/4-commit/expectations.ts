@@ -11,6 +11,7 @@ import type {ServerView} from '../../harness/protocols/raft/cluster/server-view'
 import type {Command, LogEntry, ServerId} from '../../harness/raft/messages';
 import {LabFailure} from '../../harness/scenario';
 import type {Because} from '../../harness/scenario';
+import {explaining} from '../../harness/scenario/advice';
 
 /** A server, and the commitIndex it must have by now: no less, and no more. */
 export type CommitIndexes = Readonly<Record<ServerId, number>>;
@@ -68,19 +69,15 @@ function expectFollower(cluster: Cluster, {id, index}: Wanted, because: Because)
 }
 
 /**
- * Runs what makes followers learn. A check that fails meanwhile knows the rule that is broken, but
- * not what this follower was told: the question is added here.
+ * Runs what makes followers learn. A check of commitIndex knows the rule that is broken, but not
+ * what this follower was told, so the hint is added here.
  */
 export async function whileLearning(
   cluster: Cluster, wanted: Wanted, act: () => Promise<unknown>,
 ): Promise<void> {
-  try {
-    await act();
-  } catch (error) {
-    if (!(error instanceof LabFailure) || error.parts.kind !== 'safety') throw error;
-    const hint = hintOnLearning(wanted, cluster.view(wanted.id).state.commitIndex);
-    throw new LabFailure({hint, ...error.parts});
-  }
+  await explaining(
+    ['commits-what-the-leader-committed', 'leader-commits-first', 'never-goes-back'],
+    () => ({hint: hintOnLearning(wanted, cluster.view(wanted.id).state.commitIndex)}), act);
 }
 
 function hintOnLearning({id, index}: Wanted, commitIndex: number): string {

@@ -64,11 +64,11 @@ lab(5, 'election', () => {
 
       await cluster.release();
 
-      const {nextIndex, matchIndex, votesGranted} = cluster.view('S1').state;
       cluster.expectRole('S1', 'leader', WON_ALREADY);
-      cluster.expectSame('S1', 'votesGranted', votesGranted, before.votesGranted, WON_ALREADY);
-      cluster.expectSame('S1', 'nextIndex', nextIndex, before.nextIndex, WON_ALREADY);
-      cluster.expectSame('S1', 'matchIndex', matchIndex, before.matchIndex, WON_ALREADY);
+      for (const field of ['votesGranted', 'nextIndex', 'matchIndex'] as const) {
+        const now = cluster.view('S1').state[field];
+        cluster.expectUnchanged('S1', field, {before: before[field], now}, WON_ALREADY);
+      }
     });
   });
 

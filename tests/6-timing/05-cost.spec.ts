@@ -4,7 +4,7 @@
  * Paper: §5.1, §5.3; the Go labs' budgets.
  */
 import {lab, scenario, section} from '../../harness/scenario';
-import {GATHER, QUICK, REPEAT, SLOW_ONE, SPARE} from './because';
+import {ASKS_AGAIN, GATHER, QUICK, REPEAT, SLOW_ONE, SPARE} from './because';
 import {expectQuick, holdEntries, submitBurst, untilApplied} from './commands';
 import {expectNoGrowth, Traffic} from './cost';
 import {favour} from './favour';
@@ -78,7 +78,7 @@ lab(6, 'timing', () => {
       const each = 20 * electionTimeoutMs * (1 / rpcTimeoutMs + 1 / electionTimeoutMs);
       traffic.expectAtMost('requests', {
         most: 3 * 2 * each, what: `3 candidates that ask 2 others, for ${cluster.nowMs}ms`,
-        why: SPARE, functions: ['timing.electionTimerReset'],
+        why: ASKS_AGAIN, functions: ['timing.electionTimerReset'],
       });
     });
 
@@ -124,7 +124,7 @@ lab(6, 'timing', () => {
         expectQuick(cluster, leader, {
           tookMs: cluster.nowMs - fromMs, mostMs: 2 * 60 + 40,
           what: `${commands} that came during a request: two round trips of 60ms each`,
-          why: GATHER, functions: ['timing.resultsReceived'],
+          why: QUICK, functions: ['timing.resultsReceived'],
         });
       }
     });

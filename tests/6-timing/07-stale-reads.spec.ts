@@ -4,7 +4,9 @@
  * Paper: §8, §5.4.2.
  */
 import {lab, scenario, section} from '../../harness/scenario';
-import {holdEntries, untilApplied} from './commands';
+import type {Scene} from '../../harness/scenario';
+import type {ServerId} from '../../harness/raft/messages';
+import {holdEntries, holdHeartbeats, untilApplied} from './commands';
 import {favour, favourNobody} from './favour';
 import {refusal} from '../5-election/played-messages';
 import {shortPause} from './pauses';
@@ -31,23 +33,34 @@ lab(6, 'timing', () => {
     });
 
     scenario('a new leader answers no read before an entry of its term is committed', {
-      points: 0.3, servers: 3, name: 'read-new-leader',
+      points: 0.2, servers: 3, name: 'read-new-leader',
     }, async scene => {
       const {cluster} = scene;
-      await cluster.one('x', {servers: 3});
-      const first = await cluster.checkOneLeader();
-      const {index} = await cluster.submit(first, 'y');
-      await untilApplied(cluster, first, {index, withinMs: 500});
-      cluster.isolate(first);
-      holdEntries(scene);
-
-      const second = await cluster.checkOneLeader();
-      const call = cluster.beginRead(second);
+      const call = cluster.beginRead(await electBehind(scene));
       await cluster.runFor(500);
 
       cluster.hold();
       await cluster.release();
       await expectAllowed(cluster, [call], 2 * cluster.settings.rpcTimeoutMs);
+    });
+
+    // Only entries get through during the read's round. So one answer confirms the round and
+    // commits the entries, and roundAnswered is called before they are applied.
+    scenario('a new leader answers no read before an entry of its term is applied', {
+      points: 0.1, servers: 3, name: 'read-not-applied',
+    }, async scene => {
+      const {cluster} = scene;
+      const {heartbeatIntervalMs, rpcTimeoutMs} = cluster.settings;
+      const second = await electBehind(scene);
+      await cluster.runFor(10);
+      cluster.dropHeld();
+      holdHeartbeats(scene);
+      const call = cluster.beginRead(second);
+      await cluster.runFor(rpcTimeoutMs + 2 * heartbeatIntervalMs);
+
+      cluster.hold();
+      await cluster.release();
+      await expectAllowed(cluster, [call], 2 * rpcTimeoutMs);
     });
 
     scenario('reads that wait are refused when the leader steps down', {
@@ -153,3 +166,18 @@ lab(6, 'timing', () => {
     });
   });
 });
+
+/**
+ * Returns a new leader whose entries are held back. Its predecessor has applied an entry that the
+ * new leader has, but does not know to be committed.
+ */
+async function electBehind(scene: Scene): Promise<ServerId> {
+  const {cluster} = scene;
+  await cluster.one('x', {servers: 3});
+  const first = await cluster.checkOneLeader();
+  const {index} = await cluster.submit(first, 'y');
+  await untilApplied(cluster, first, {index, withinMs: 500});
+  cluster.isolate(first);
+  holdEntries(scene);
+  return cluster.checkOneLeader();
+}

@@ -30,6 +30,12 @@ export const SPARE: Because = {
     'heartbeats make nothing safer, and every server has to handle each of them.',
 };
 
+export const ASKS_AGAIN: Because = {
+  source: '§5.1, §5.2',
+  text: 'A candidate may repeat a request that got lost. Before rpcTimeoutMs has passed, the ' +
+    'answer may still be on its way.',
+};
+
 export const QUICK: Because = {
   source: '§5.3',
   text: 'A client waits for each command. If a follower has answered its last request, the ' +

@@ -6,6 +6,7 @@
  * own affair: one that looks at its clock every 10 ms may be late by as much.
  * Read next: timer-rules.ts, 01-timers.spec.ts.
  */
+import type {Explanation} from '../../harness/cluster/boxes';
 import type {TimedCluster} from '../../harness/protocols/raft/cluster/timed-cluster';
 import type {ServerId} from '../../harness/raft/messages';
 import {LabFailure} from '../../harness/scenario';
@@ -38,11 +39,11 @@ export class Candidacies {
   }
 
   /** The next one of a server that hears from nobody. @throws LabFailure 'progress' after 2T. */
-  async next(server: ServerId): Promise<Candidacy> {
+  async next(server: ServerId, explanation: Explanation = {}): Promise<Candidacy> {
     const {length} = this.of(server);
     await this.cluster.runUntil(() => this.of(server).length > length, {
       withinMs: 2 * this.cluster.settings.electionTimeoutMs + SLACK_MS,
-      what: `candidacy of ${server}, which hears from nobody,`,
+      what: `candidacy of ${server}, which hears from nobody,`, explain: () => explanation,
     });
     const next = this.of(server)[length];
     if (next === undefined) throw new Error(`${server} stood and did not stand`);
@@ -51,15 +52,10 @@ export class Candidacies {
 
   /** Waits for a server that has just heard from its leader, so that its timer began anew. */
   async nextAfterHeartbeat(server: ServerId): Promise<Candidacy> {
-    try {
-      return await this.next(server);
-    } catch (error) {
-      if (!(error instanceof LabFailure)) throw error;
-      throw new LabFailure({
-        hint: 'When a heartbeat arrives, from when on does your timer count?',
-        functions: ['timing.electionTimerReset'], ...error.parts,
-      });
-    }
+    return this.next(server, {
+      hint: 'When a heartbeat arrives, from when on does your timer count?',
+      functions: ['timing.electionTimerReset'],
+    });
   }
 }
 

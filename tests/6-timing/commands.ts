@@ -9,7 +9,6 @@ import type {RaftMessage, ServerId} from '../../harness/raft/messages';
 import {LabFailure} from '../../harness/scenario';
 import type {Because, Scene} from '../../harness/scenario';
 import {patternOf} from '../../harness/world/broken-rule';
-import {QUICK} from './because';
 
 /** Submits so many commands to a leader, all at this instant, and returns the index of the last. */
 export async function submitBurst(
@@ -21,11 +20,21 @@ export async function submitBurst(
 }
 
 /** From now on, requests that carry entries are held back; heartbeats pass. */
-export function holdEntries({world}: Scene): void {
-  world.act('hold AppendEntries with entries', {kind: 'hold', type: 'AppendEntries'});
+export function holdEntries(scene: Scene): void {
+  holdRequests(scene, 'with');
+}
+
+/** From now on, heartbeats are held back; requests that carry entries pass. */
+export function holdHeartbeats(scene: Scene): void {
+  holdRequests(scene, 'without');
+}
+
+function holdRequests({world}: Scene, entries: 'with' | 'without'): void {
+  world.act(`hold AppendEntries ${entries} entries`, {kind: 'hold', type: 'AppendEntries'});
   world.mail.hold(held => {
     const message = JSON.parse(held.message) as Partial<RaftMessage> | null;
-    return message?.type === 'AppendEntries' && message.entries?.length !== 0;
+    return message?.type === 'AppendEntries' &&
+      (message.entries?.length !== 0) === (entries === 'with');
   });
 }
 
@@ -65,14 +74,10 @@ interface Application {
 export async function untilApplied(
   cluster: TimedCluster, server: ServerId, {index, withinMs, ...more}: Application,
 ): Promise<void> {
-  try {
-    await cluster.runUntil(() => cluster.view(server).state.lastApplied >= index, {
-      withinMs, what: `index ${index} applied by ${server}`,
-    });
-  } catch (error) {
-    if (!(error instanceof LabFailure) || error.parts.kind !== 'progress') throw error;
-    throw new LabFailure({...error.parts, why: QUICK, functions: SENDING, ...more});
-  }
+  await cluster.runUntil(() => cluster.view(server).state.lastApplied >= index, {
+    withinMs, what: `index ${index} applied by ${server}`,
+    explain: () => ({functions: SENDING, ...more}),
+  });
 }
 
 const SENDING = ['timing.entriesAppended', 'timing.resultsReceived', 'timing.leadershipBegan'];

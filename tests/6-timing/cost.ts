@@ -38,7 +38,11 @@ const ONCE: Because = {
     'same follower carries the same entries again.',
 };
 
-const HINT = 'Has a follower answered its last request when the leader sends it the next one?';
+const FEW: Because = {
+  source: '§5.2, §5.3',
+  text: 'A follower needs one request per heartbeat interval, and one for each batch of entries. ' +
+    'More requests make nothing safer or faster.',
+};
 
 const FUNCTIONS = ['timing.entriesAppended', 'timing.resultsReceived', 'timing.leadershipBegan'];
 
@@ -70,8 +74,8 @@ export class Traffic {
   }
 
   expectAtMost(unit: Unit, allowance: Allowance): void {
-    const {most, what, to, why = ONCE, hint, functions = FUNCTIONS} = allowance;
-    const asks = hint ?? (unit === 'entries' ? HINT : undefined);
+    const {most, what, to, hint, functions = FUNCTIONS} = allowance;
+    const {why = unit === 'requests' ? FEW : ONCE} = allowance;
     const total = this.count(unit, to);
     if (total <= most) return;
     throw new LabFailure({
@@ -82,7 +86,7 @@ export class Traffic {
           who, what: `was sent ${requests} requests${
             this.scene.cluster.readsMessages ? ` with ${entries} entries in all` : ''}`,
         })),
-      why, functions, ...asks === undefined ? {} : {hint: asks},
+      why, functions, ...hint === undefined ? {} : {hint},
     });
   }
 

@@ -94,7 +94,10 @@ lab('7a', 'persistence', () => {
       await cluster.one('second', {servers: 2});
 
       await cluster.restart(first);
-      cluster.expectRole(first, 'follower');
+      cluster.expectRole(first, 'follower', {
+        source: 'Figure 2, "State"; Figure 4',
+        text: 'The role is not persistent. Every server starts as a follower.',
+      });
       await cluster.one('third', {servers: 3});
       cluster.expectSameLogs(second, [first]);
     });

@@ -11,6 +11,7 @@ import type {ServerView} from '../../harness/protocols/raft/cluster/server-view'
 import type {InstallSnapshotArguments, ServerId} from '../../harness/raft/messages';
 import {LabFailure} from '../../harness/scenario';
 import type {Because, Scene} from '../../harness/scenario';
+import {explaining} from '../../harness/scenario/advice';
 
 /** How far a server's latest snapshot goes; 0 if it has none. */
 export async function snapshotIndexOf({cluster, world}: Scene, server: ServerId): Promise<number> {
@@ -45,17 +46,12 @@ export async function expectSnapshot(
   });
 }
 
-/** Lets a check that fails meanwhile lead to what took the snapshot. */
+/** Lets a check of a snapshot's contents lead to the function that took it. */
 export async function whileTaking(act: () => Promise<unknown>): Promise<void> {
-  try {
-    await act();
-  } catch (error) {
-    if (!(error instanceof LabFailure)) throw error;
-    throw new LabFailure({
-      hint: 'Which number says what the service has been given: commitIndex, or lastApplied?',
-      functions: ['compaction.takeSnapshot'], ...error.parts,
-    });
-  }
+  await explaining(['snapshot-is-the-state', 'snapshot-of-applied-entries'], () => ({
+    hint: 'Which number says what the service has been given: commitIndex, or lastApplied?',
+    functions: ['compaction.takeSnapshot'],
+  }), act);
 }
 
 /** Whoever keeps more sends no snapshot in these tests, whose logs are short. */

@@ -59,13 +59,13 @@ type Complain = (rule: RuleId, what: string, why: Because, hint?: string) => nev
 
 function complaintsOf(
   {cluster}: Scene, {because, snapshot}: {readonly because: string; readonly snapshot: string},
-  before: string,
+  before: string, sender = LEADER,
 ): Complain {
   return (rule, what, why, hint) => {
     const {state, log} = cluster.view(FOLLOWER);
     const facts: Fact[] = [
       {who: FOLLOWER, what: before},
-      {who: LEADER, what: `sent InstallSnapshot lastIncluded=${snapshot}`},
+      {who: sender, what: `sent InstallSnapshot lastIncluded=${snapshot}`},
       {who: FOLLOWER, atMs: cluster.nowMs, what: `${state.role} of term ${state.currentTerm}, ` +
         `lastIncludedIndex ${state.lastIncludedIndex}, commitIndex ${state.commitIndex}, ` +
         `lastApplied ${state.lastApplied}, log to index ${log.length}`},
@@ -202,8 +202,8 @@ export async function expectHeard(scene: Scene, row: SenderCase): Promise<void> 
   const sent = await cluster.receive(FOLLOWER, 'S2', {
     ...snapshotOf(scene, LEADER, placeOf(snapshot).index), term, leaderId: 'S2',
   });
-  const complain = complaintsOf(
-    scene, row, `was ${role} of term ${before.currentTerm} when S2 sent it, with term ${term}`);
+  const was = `was ${role} of term ${before.currentTerm} when a snapshot of term ${term} arrived`;
+  const complain = complaintsOf(scene, row, was, 'S2');
   const {state} = cluster.view(FOLLOWER);
   const isTimerNew = state.electionTimerResets > before.electionTimerResets;
   if (row.sender === 'leader') {

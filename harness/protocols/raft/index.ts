@@ -3,6 +3,8 @@
  *
  * Read next: options.ts, what a scenario says of it; stage.ts, who runs.
  */
+import {withAdvice} from '../../scenario/advice';
+import {needsOf} from '../../scenario/labs';
 import type {OwnStories, Protocol} from '../../scenario/protocol';
 import {functionsBehind} from './behind-rules';
 import {raftNotation} from './notation';
@@ -25,6 +27,12 @@ export const raft: Protocol<Asked, RaftVerbs> & {readonly stories: OwnStories<Ra
     };
   },
   blame: {labs: [3, 4, 5], functionsBehind},
+  advise: (run, options) => {
+    if (needsOf(run.lab).time !== 'timers') return run.parts;
+    // Most runs pass.
+    const {RAFT_HINTS} = require('./hints') as typeof import('./hints');
+    return withAdvice({...run, settings: settingsWith(options)}, RAFT_HINTS);
+  },
   searched: (options, part) => {
     // Most scenarios search nothing.
     const {searchedRaft} =

@@ -15,9 +15,14 @@ interface Known {
 
 export class ServerChanges {
   private readonly known = new Map<string, Known>();
+  /** Servers that have restarted, and have not yet reported what they found on their disks. */
+  private readonly restarting = new Set<string>();
 
   /** Steps are to be given in their order: a change is told by what was before. */
   of(step: Step): readonly string[] {
+    if (step.kind === 'input' && step.input.kind === 'boot' && step.input.incarnation > 0) {
+      this.restarting.add(step.box);
+    }
     if (step.kind !== 'effect' || step.effect.kind !== 'changed') return [];
     const {box, effect} = step;
     const before = this.known.get(box) ?? {role: 'follower', term: 0, log: []};
@@ -29,9 +34,11 @@ export class ServerChanges {
       log: logAfter(before.log, effect.log),
     };
     this.known.set(box, after);
+    const isRestored = this.restarting.delete(box);
     return [
       ...typeof lastIncludedIndex === 'number' ? [`has a snapshot up to ${lastIncludedIndex}`] : [],
-      ...roleSaid(before, after, votedFor), ...logSaid(before.log, after.log),
+      ...isRestored ? restoredSaid(after, votedFor) : roleSaid(before, after, votedFor),
+      ...logSaid(before.log, after.log),
       ...typeof commitIndex === 'number' && commitIndex > 0
         ? [`has committed up to ${commitIndex}`] : [],
     ];
@@ -42,6 +49,12 @@ function logAfter(before: readonly number[], changed: string | null): readonly n
   const {from, entries} = (changed === null ? null : fieldsOf(changed)) ?? {};
   if (typeof from !== 'number' || !Array.isArray(entries)) return before;
   return [...before.slice(0, from - 1), ...entries.map(entry => (entry as {term: number}).term)];
+}
+
+/** A restart is no vote and no resignation: the server only finds its term and its vote again. */
+function restoredSaid({term}: Known, votedFor: unknown): readonly string[] {
+  const vote = typeof votedFor === 'string' ? `its vote for ${votedFor}` : 'no vote';
+  return term === 0 ? [] : [`is back in term ${term} with ${vote}`];
 }
 
 function roleSaid(before: Known, {role, term}: Known, votedFor: unknown): readonly string[] {

@@ -100,8 +100,9 @@ function detailsOf(view: ServerView): ServerDetails {
   return {bookkeeping: bookkeepingOf(view), log, ...snapshot};
 }
 
-/** A leader's knowledge of its followers, and a candidate's votes. */
-function bookkeepingOf({state}: ServerView): Readonly<Record<string, string>> {
+/** A leader's knowledge of its followers, and a candidate's votes. A crash loses both. */
+function bookkeepingOf({state, isUp}: ServerView): Readonly<Record<string, string>> {
+  if (!isUp) return {};
   const {role, nextIndex, matchIndex, votesGranted} = state;
   const told = (table: Readonly<Record<string, number>>): string =>
     Object.entries(table).map(([id, index]) => `${id} ${index}`).join(', ');

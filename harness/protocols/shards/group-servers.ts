@@ -161,13 +161,9 @@ export class GroupServers extends Boxes<RaftMessage> {
 
   /** Waits for the leader of a group. */
   private async leads(group: BoxId): Promise<BoxId> {
-    try {
-      await this.runUntil(() => this.leaderOf(group) !== undefined, {
-        withinMs: LEADS_WITHIN_MS, what: `leader of ${group}`,
-      });
-    } catch (error) {
-      throw withHint(error, OF_RAFT);
-    }
+    await this.runUntil(() => this.leaderOf(group) !== undefined, {
+      withinMs: LEADS_WITHIN_MS, what: `leader of ${group}`, explain: () => ({hint: OF_RAFT}),
+    });
     return this.leaderOf(group)!;
   }
 

@@ -5,10 +5,30 @@
  */
 import type {ScriptedObject} from '../../scenario/scripted-object';
 import {LabFailure} from '../../world/lab-failure';
-import type {RuleId} from '../../world/lab-failure';
 
 /** The module that runs the student's function. */
 export const options = {module: '#trial/placements'} as const;
+
+const ADVICE = {
+  'each-shard-has-a-group': {
+    why: 'Nobody serves a shard whose group has left.',
+    hint: 'What does place do with a shard whose group is no longer in the list?',
+  },
+  'spread-evenly': {
+    why: 'A group with more shards than the others has more load.',
+    hint: 'How many shards should each group end up with? Does place take shards away from a ' +
+      'group that has too many?',
+  },
+  'few-moves': {
+    why: 'The clients of a shard wait while it moves.',
+    hint: 'Does a shard stay where it is, unless its group has left or has too many? Which ' +
+      'groups get the larger shares?',
+  },
+  'same-for-everybody': {
+    why: 'Two movers that are asked for the same change must compute the same configuration.',
+    hint: 'Does the result depend on the order of the groups? How do you break ties?',
+  },
+} as const;
 
 /** @param changes the groups that there are, one time after the other. @throws LabFailure */
 export async function expectPlaced(
@@ -89,7 +109,7 @@ function inWords(placed: unknown): string {
     .join(' ')}]`;
 }
 
-function refuse(rule: RuleId, {claim, before, groups}: {
+function refuse(rule: keyof typeof ADVICE, {claim, before, groups}: {
   readonly claim: string; readonly before: readonly string[]; readonly groups: readonly string[];
 }): never {
   throw new LabFailure({
@@ -97,6 +117,7 @@ function refuse(rule: RuleId, {claim, before, groups}: {
     facts: [
       {who: 'before', what: before.join(' ')}, {who: 'groups', what: groups.join(' ')},
     ],
-    functions: ['shards/placement.place'],
+    why: {source: 'labs/11-shards/README.md, step 2', text: ADVICE[rule].why},
+    hint: ADVICE[rule].hint, functions: ['shards/placement.place'],
   });
 }

@@ -7,11 +7,18 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import {listedProtection} from '../../../harness/scenario/protection';
 import {RULE_TABLE} from '../../../harness/scenario/rule-table';
+import path from 'node:path';
+import {root} from '../../../harness/host/register.js';
+import {RAFT_HINTS} from '../../../harness/protocols/raft/hints';
+import {SHARD_HINTS} from '../../../harness/protocols/shards/hints';
 import {rulesInCode} from './rules-in-code';
 import {RULES_PAGE} from './rules-page';
 
+const OF_LATE_LABS = /^(?:tests\/(?:hidden\/)?(?:6|7|11)-|harness\/protocols\/(?:raft|shards)\/)/;
+
 describe('rules', () => {
-  const ids = rulesInCode().map(({id}) => id);
+  const rules = rulesInCode();
+  const ids = rules.map(({id}) => id);
 
   it('have an id each', () => {
     expect(ids.length).to.be.above(300);
@@ -29,6 +36,14 @@ describe('rules', () => {
     const outdated = ids.filter(id => listedProtection(id) !== undefined &&
       !page.includes(`**\`${id}\`** · protects ${listedProtection(id)}`));
     expect(outdated).to.deep.equal([]);
+  });
+
+  it('of labs 6, 7 and 11 have a hint in a table, unless their file gives hints itself', () => {
+    const tabled = new Set([...RAFT_HINTS, ...SHARD_HINTS].flatMap(table => Object.keys(table)));
+    const bare = rules.filter(({id, file}) => OF_LATE_LABS.test(file) && !tabled.has(id) &&
+      !/\bhint\b/.test(fs.readFileSync(path.join(root, file), 'utf8')));
+    expect(bare.map(({id}) => id)).to.deep.equal([]);
+    expect(ids).to.include.members([...tabled]);
   });
 
   it('are all in docs/rules.md', () => {

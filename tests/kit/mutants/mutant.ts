@@ -35,6 +35,8 @@ export interface Mutant {
   readonly caughtBy: readonly string[];
   /** What the failure's claim must say, so that a catch for the wrong reason is no catch. */
   readonly says: RegExp;
+  /** A pattern of the hint, where the kit chooses the hint by what happened in the run. */
+  readonly hint?: RegExp;
   /** Whether the whole failure text is kept as a golden file. */
   readonly golden?: boolean;
 }

@@ -7,7 +7,7 @@
  */
 import type {Mutant} from './mutant';
 
-export interface Row extends Pick<Mutant, 'mistake' | 'harms' | 'caughtBy' | 'says' | 'golden'> {
+export interface Row extends Omit<Mutant, 'id' | 'lab' | 'file' | 'edits'> {
   readonly edits: readonly (readonly [find: string, replace: string])[];
 }
 

@@ -20,6 +20,7 @@ import type {FailureParts} from '../../../harness/world/lab-failure';
 import {RULES_PAGE, rulesPage} from '../house/rules-page';
 import {allMutants, compileAll, layOver} from './lay-over';
 import type {Mutant} from './mutant';
+import {OwnTexts} from './own-texts';
 
 const goldens = path.join(__dirname, 'golden');
 
@@ -29,6 +30,8 @@ describe('mutants', () => {
   /** The first failure of each rule, by the rule's id. */
   const examples = new Map<string, FailureParts>();
   let count = 0;
+  let texts: OwnTexts;
+  before(() => { texts = new OwnTexts(); });
   before(() => compileAll(mutants));
   after(() => host.close());
 
@@ -48,6 +51,7 @@ describe('mutants', () => {
             expect(result.shown.failure?.parts.kind, 'a bug of the kit').not.to.equal('kit');
             expect(result.shown.failure?.parts.claim, name).to.match(mutant.says);
             const {parts} = result.shown.failure!;
+            expectExplained(mutant, parts, texts);
             if (!examples.has(ruleOf(parts))) examples.set(ruleOf(parts), parts);
             if (isGolden) expectGolden(mutant, result);
           }
@@ -75,6 +79,16 @@ describe('mutants', () => {
     });
   });
 });
+
+/** In these labs a rule can break in many places, so every failure needs a reason and a hint. */
+const ALWAYS_EXPLAINED = [6, 7, 11];
+
+function expectExplained(mutant: Mutant, parts: FailureParts, texts: OwnTexts): void {
+  expect(texts.foreignTexts(parts), `texts of other rules than ${parts.rule}`).to.deep.equal([]);
+  if (mutant.hint !== undefined) expect(parts.hint).to.match(mutant.hint);
+  if (!ALWAYS_EXPLAINED.includes(mutant.lab)) return;
+  expect(parts, `a failure of ${parts.rule}`).to.include.keys('why', 'hint');
+}
 
 function expectGolden(mutant: Mutant, result: ScenarioResult): void {
   const file = path.join(goldens, `${mutant.id}.txt`);

@@ -14,6 +14,7 @@ import {LabFailure} from '../../../world/lab-failure';
 import type {Fact} from '../../../world/lab-failure';
 import {LONG_REORDERING} from '../../../world/network';
 import {Boxes} from '../../../cluster/boxes';
+import type {Explanation} from '../../../cluster/boxes';
 import {diskOf} from './cluster-parts';
 import type {ClusterParts} from './cluster-parts';
 import {Doings} from './doings';
@@ -84,7 +85,11 @@ export class Cluster extends Boxes<RaftMessage> {
   ): Promise<readonly SentMessage[]> {
     const sent: SentMessage[] = [];
     const stop = this.listen(item => { if (item.from === server) sent.push(item); });
-    this.playedByTest.add(from);
+    const sender = this.servers.includes(from) ? this.view(from).state : undefined;
+    // A message that its leader could have sent does not hide that leader's real state.
+    if (sender?.role !== 'leader' || sender.currentTerm !== message.term) {
+      this.playedByTest.add(from);
+    }
     this.world.act(`give ${server} from ${from}: ${written(message)}`, {
       kind: 'give', boxes: [server, from], message,
     });
@@ -203,10 +208,16 @@ export class Cluster extends Boxes<RaftMessage> {
     await this.runUntil(() => found() !== null, {
       withinMs: ONE_LEADER_WITHIN_TIMEOUTS * this.settings.electionTimeoutMs,
       what: `leader among ${this.viewsOf(among).map(({id}) => id).join(' ')}`,
+      explain: () => this.explainNoLeader(among ?? this.connected),
     });
     const leader = found();
     if (leader === null) throw new Error('the leader of this instant is gone in the same instant');
     return leader;
+  }
+
+  /** In labs 3 to 5 the test starts the elections, so no timer can be to blame. */
+  protected explainNoLeader(_servers: readonly ServerId[]): Explanation {
+    return {};
   }
 
   /** The term that all connected servers are in. @throws LabFailure if they differ. */
@@ -272,6 +283,14 @@ export class Cluster extends Boxes<RaftMessage> {
     server: ServerId, what: string, found: unknown, wanted: unknown, because?: Because,
   ): void {
     expectHeld({server, what, found, wanted}, this.nowMs, because);
+  }
+
+  /** A value that the test has seen before must be the same now. @throws LabFailure 'contract' */
+  expectUnchanged(
+    server: ServerId, what: string,
+    {before, now}: {readonly before: unknown; readonly now: unknown}, because?: Because,
+  ): void {
+    expectHeld({server, what, found: now, wanted: before, isEarlier: true}, this.nowMs, because);
   }
 
   /** The time at which a server last heard from a leader; 0 if it never did. */

@@ -25,18 +25,23 @@ interface Held {
   readonly what: string;
   readonly found: unknown;
   readonly wanted: unknown;
+  /** `wanted` is the server's own earlier value, which need not have been right. */
+  readonly isEarlier?: boolean;
 }
 
 /** Compares as JSON. @throws LabFailure 'contract' */
 export function expectHeld(
-  {server, what, found, wanted}: Held, atMs: number, because: Because | undefined,
+  {server, what, found, wanted, isEarlier}: Held, atMs: number, because: Because | undefined,
 ): void {
   if (JSON.stringify(found) === JSON.stringify(wanted)) return;
   const {functions, ...why} = because ?? {};
   throw new LabFailure({
     kind: 'contract', rule: 'holds-what-it-must', field: what,
     found: patternOf(`${what} ${show(found)}`), form: patternOf(show(wanted)),
-    claim: `${server} has ${what} ${show(found)} — it must be ${show(wanted)}.`,
+    claim: isEarlier === true
+      ? `${server} changed ${what} from ${show(wanted)} to ${show(found)} — it must not change ` +
+        'here.'
+      : `${server} has ${what} ${show(found)} — it must be ${show(wanted)}.`,
     facts: [{who: server, what: `${what} ${show(found)}`, atMs}],
     ...because === undefined ? {} : {why: why as Because},
     ...functions === undefined ? {} : {functions},

@@ -11,7 +11,7 @@ import type {BoxId, Effect} from '../../../host/box';
 import type {RaftMessage, ServerId} from '../../../raft/messages';
 import type {Call} from '../../../world/calls';
 import {LabFailure} from '../../../world/lab-failure';
-import type {Fact} from '../../../world/lab-failure';
+import type {Fact, FailureParts} from '../../../world/lab-failure';
 import type {RaftCheck} from './raft-watch';
 import type {Applied, ServerView} from './server-view';
 
@@ -19,6 +19,8 @@ import type {Applied, ServerView} from './server-view';
 interface Seen {
   readonly index: number;
   readonly by: ServerId;
+  /** That server's currentTerm at the time. */
+  readonly term: number;
   readonly atMs: number;
 }
 
@@ -41,16 +43,23 @@ interface LastResults extends AnsweredSince {
   readonly number: number;
 }
 
-const WHY = {
+const REPLACED = {
   source: '§8',
-  text: 'A leader that was replaced may not know it yet, and a new leader may not know yet what ' +
-    'is committed. So before it allows a read, a leader commits an entry of its own term, and a ' +
-    'majority confirms, after the question, that it still leads.',
+  text: 'A leader that was replaced may not know it yet. So before it allows a read, a majority ' +
+    'must confirm that it still leads, after the read has arrived.',
 };
+const NEW_LEADER = {
+  source: '§8, §5.4.2',
+  text: 'A new leader has all committed entries, but its commitIndex may be too low. Its state ' +
+    'is only up to date when it has applied an entry of its own term.',
+};
+
+const NOT_LEADING = 'What does read() resolve to on a server that does not lead? What does ' +
+  'leadershipEnded resolve the waiting reads to?';
 
 export class ReadWatch implements RaftCheck {
   private readonly open = new Set<Asked>();
-  private latest: Seen = {index: 0, by: '', atMs: 0};
+  private latest: Seen = {index: 0, by: '', term: 0, atMs: 0};
   /** Results of AppendEntries that reached a leader of their term, numbered. */
   private results = 0;
   /** By leader and follower, the last. */
@@ -73,12 +82,12 @@ export class ReadWatch implements RaftCheck {
     return asked === undefined ? [] : this.answersTo(asked);
   }
 
-  applied({id}: ServerView, {index, atMs}: Applied): void {
-    if (index > this.latest.index) this.latest = {index, by: id, atMs};
+  applied({id, state}: ServerView, {index, atMs}: Applied): void {
+    if (index > this.latest.index) this.latest = {index, by: id, term: state.currentTerm, atMs};
   }
 
-  restored({id}: ServerView, index: number, _data: string, atMs: number): void {
-    if (index > this.latest.index) this.latest = {index, by: id, atMs};
+  restored({id, state}: ServerView, index: number, _data: string, atMs: number): void {
+    if (index > this.latest.index) this.latest = {index, by: id, term: state.currentTerm, atMs};
   }
 
   received({id, state}: ServerView, from: ServerId, message: RaftMessage): void {
@@ -119,8 +128,6 @@ export class ReadWatch implements RaftCheck {
 
   private stale(asked: Asked, server: ServerId, lastApplied: number): never {
     const {floor} = asked;
-    const {state, log} = this.view(server);
-    const isOld = log[state.commitIndex - 1]?.term !== state.currentTerm;
     throw new LabFailure({
       kind: 'safety', property: 'Linearizability', rule: 'reads-show-what-was-applied',
       claim: `Linearizability is broken: ${server} let a client read the state up to index ` +
@@ -129,10 +136,7 @@ export class ReadWatch implements RaftCheck {
         {who: floor.by, what: `was the first to apply index ${floor.index}`, atMs: floor.atMs},
         ...this.ask(asked, server),
       ],
-      why: WHY,
-      hint: isOld && state.role === 'leader'
-        ? `Which entry of term ${state.currentTerm} does ${server} know to be committed?`
-        : `How does ${server} know that nobody had replaced it when it was asked?`,
+      ...staleReadCause(this.view(server), floor, lastApplied),
       functions: ['reads.read', 'reads.roundAnswered'],
     });
   }
@@ -146,9 +150,10 @@ export class ReadWatch implements RaftCheck {
       claim: `${server} allowed a read, but ${who} had answered it since it was asked — more ` +
         `than half of ${this.servers.length} servers must first confirm that it leads, itself ` +
         'included.',
-      facts: this.ask(asked, server), why: WHY,
-      hint: 'Which round of heartbeats must be answered before a read is allowed, and by how ' +
-        'many different servers?',
+      facts: this.ask(asked, server), why: REPLACED,
+      hint: this.view(server).state.role !== 'leader' ? NOT_LEADING
+        : 'Does each read wait for a round that began after it arrived? How many different ' +
+          'servers must answer that round?',
       functions: ['reads.read', 'reads.roundAnswered'],
     });
   }
@@ -160,4 +165,22 @@ export class ReadWatch implements RaftCheck {
       {who: server, what: `allowed it, as ${role} of term ${currentTerm}`, atMs: this.now()},
     ];
   }
+}
+
+/** A read is stale because its server was replaced, or because it had not caught up. */
+function staleReadCause(
+  {id, state, log}: ServerView, floor: Seen, lastApplied: number,
+): Pick<FailureParts, 'why' | 'hint'> {
+  const {role, currentTerm, commitIndex} = state;
+  if (role !== 'leader') return {why: REPLACED, hint: NOT_LEADING};
+  if (floor.term > currentTerm) {
+    const hint = `How does ${id} know that nobody had replaced it when it was asked?`;
+    return {why: REPLACED, hint};
+  }
+  const hint = log[commitIndex - 1]?.term === currentTerm
+    ? `${id} had committed index ${commitIndex}, but applied only ${lastApplied}. Does a read ` +
+      `wait until an entry of term ${currentTerm} is applied, and not only committed?`
+    : `${id} has not committed any entry of term ${currentTerm} yet. Does it append one, and ` +
+      'does a read wait until that entry is applied?';
+  return {why: NEW_LEADER, hint};
 }

@@ -6,16 +6,15 @@
  * was doing.
  * Read next: tests/6-timing for how they read in use.
  */
+import type {Explanation} from '../../../cluster/boxes';
 import type {Command, ServerId} from '../../../raft/messages';
 import type {Call} from '../../../world/calls';
 import {patternOf} from '../../../world/broken-rule';
 import {LabFailure} from '../../../world/lab-failure';
-import type {FailureParts} from '../../../world/lab-failure';
 import {Cluster} from './cluster';
 import type {Because, Submitted} from './cluster';
 import type {ClusterParts} from './cluster-parts';
 import {expectElected} from './expectations';
-import type {Among} from './go-checks';
 import {ReadWatch} from './read-watch';
 import type {AnsweredSince} from './read-watch';
 import {selfTalk} from './self-talk';
@@ -157,16 +156,6 @@ export class TimedCluster extends Cluster {
     return answerOf(call);
   }
 
-  /** As in labs 3 to 5, but that a failure asks for the timers of those who should have stood. */
-  override async checkOneLeader(among: Among = {}): Promise<ServerId> {
-    try {
-      return await super.checkOneLeader(among);
-    } catch (error) {
-      if (!(error instanceof LabFailure) || !this.isTimed) throw error;
-      throw new LabFailure({...error.parts, ...this.noLeader(among.among ?? this.connected)});
-    }
-  }
-
   /** Which followers have answered a server since a read was asked for, which is still open. */
   answeredSince(call: Call): readonly AnsweredSince[] {
     return this.reads.answeredSince(call);
@@ -179,7 +168,9 @@ export class TimedCluster extends Cluster {
       held && JSON.stringify(this.nCommitted(index).command) === wanted);
   }
 
-  private noLeader(servers: readonly ServerId[]): Partial<FailureParts> {
+  /** From lab 6 on, a missing leader leads to the timers of those who should have stood. */
+  protected override explainNoLeader(servers: readonly ServerId[]): Explanation {
+    if (!this.isTimed) return {};
     const together = this.doings.stoodTogether(servers);
     const why = {
       source: '§5.2, §5.6',
@@ -193,7 +184,11 @@ export class TimedCluster extends Cluster {
         'leader?';
       return {why, functions, hint};
     }
-    if (together.length === 0) return {why, functions};
+    if (together.length === 0) {
+      const hint = 'Does every server without a leader start elections, again and again? If so, ' +
+        'who refuses its vote, and how many votes does your candidate wait for?';
+      return {why, functions, hint};
+    }
     const who = `${together.slice(0, -1).join(', ')} and ${together.at(-1)}`;
     const hint = `${who} stood for election at the same moment, as they had before. How does ` +
       'each server choose its next timeout?';
@@ -216,7 +211,7 @@ export class TimedCluster extends Cluster {
         text: 'While a majority of the servers can talk to each other, they have a leader, and ' +
           'it sends each command again until the others store it.',
       },
-      ...(leader === null ? this.noLeader(this.connected) : {}),
+      ...(leader === null ? this.explainNoLeader(this.connected) : {}),
     });
   }
 

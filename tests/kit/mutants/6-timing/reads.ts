@@ -202,6 +202,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     ],
     caughtBy: ['read-many'],
     says: /Too many requests/,
+    hint: /share the next round/,
   },
 
   // currentRound
@@ -327,6 +328,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     ],
     caughtBy: ['one-server'],
     says: /No permission for 1 of 1 reads/,
+    hint: /No follower will ever answer/,
   },
 
   // concludeRound

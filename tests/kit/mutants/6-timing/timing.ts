@@ -205,6 +205,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     ],
     caughtBy: ['late-follower'],
     says: /answers everything 7 s late/,
+    hint: /for each follower separately/,
   },
   floods: {
     mistake: 'Sends everything again for each new command, whether the last request was ' +
@@ -245,6 +246,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     ],
     caughtBy: ['slow-entries', 'burst'],
     says: /Too many entries/,
+    hint: /treat every answer as the one it waits for/,
   },
   'never-free': {
     mistake: 'Does not notice that a request was answered: it waits for rpcTimeoutMs each time.',
@@ -269,6 +271,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     ],
     caughtBy: ['catch-up'],
     says: /that S3 lacked/,
+    hint: /count a refusal as an answer/,
   },
   'answers-to-all': {
     mistake: 'Sends to every follower whenever one of them answers.',
@@ -314,6 +317,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     edits: [['    }, this.server.settings.rpcTimeoutMs);', '    }, 5);']],
     caughtBy: ['lone-candidate'],
     says: /Too many requests/,
+    hint: /Most requests were RequestVotes/,
   },
 
   // onHeartbeat
@@ -346,6 +350,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     ],
     caughtBy: ['late-follower'],
     says: /Too many entries/,
+    hint: /use sendHeartbeat for a busy follower/,
   },
   'no-heartbeat-while-waiting': {
     mistake: 'Sends no heartbeat to a follower whose results it waits for.',
@@ -374,6 +379,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     ],
     caughtBy: ['lost', 'settings-1'],
     says: /No index \d+ applied/,
+    hint: /never answers stop being busy/,
   },
   'own-rpc-timeout': {
     mistake: 'Waits 200 ms for results, whatever the settings say.',
@@ -415,6 +421,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     ],
     caughtBy: ['gathered'],
     says: /one command that came during a request/,
+    hint: /even if there is only one/,
     golden: true,
   },
 });

@@ -186,6 +186,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
       'random-snapshots-three',
     ],
     says: /threw RangeError: index must be above lastIncludedIndex (\d+), but is \1/,
+    hint: /installSnapshotFor/,
   },
   'b-sends-its-last-index': {
     mistake: 'Sends a snapshot with its own last index.',

@@ -71,6 +71,7 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
     ],
     caughtBy: ['outcomes-5'],
     says: /C\d+ was told false when it asked for delete "" — it must be true\./,
+    hint: /client's delete/,
   },
 
   // append
@@ -134,6 +135,7 @@ this.perform({
     says: new RegExp(
       'No answer to C\\d+, which asked for get "x", within 10000ms of virtual|' +
       'No answer to C\\d+, which asked for delete "x", within 10000ms of virtual'),
+    hint: /outcome is truthy/,
   },
   'c-hears-the-last-asked-only': {
     mistake: 'Hears only the server it has asked last.',

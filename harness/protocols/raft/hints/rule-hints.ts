@@ -1,0 +1,180 @@
+/**
+ * Hints for the rules of labs 3 to 5, when they break in lab 6 or 7.
+ *
+ * The earlier labs usually pass by then. So a hint first asks about the new code that was involved:
+ * a restart, or a snapshot.
+ * Read next: raft-run.ts.
+ */
+import type {FailedRun, HintTable} from '../../../scenario/advice';
+import {contractHint, THROWN_HINT} from '../../../scenario/code-hints';
+import {bySituation, hasSnapshot} from './raft-run';
+
+const RESTORED_LOG = 'Does restore let a later record replace the entries of earlier records, ' +
+  'from that record\'s first index on?';
+const RESTORED_STATE = 'What does restore set besides currentTerm, votedFor and the log? A ' +
+  'server starts as a follower, and only its snapshot counts as committed.';
+const OFFSET = 'After a snapshot, an entry\'s position in your array is no longer its index. ' +
+  'Does every function of log.ts allow for that, also after a second snapshot?';
+const OVERLAP = 'What does your log\'s appendEntries do with a request that starts inside the ' +
+  'snapshot? It must skip exactly the entries that the snapshot covers.';
+const INSTALL_TERM = 'Does handleInstallSnapshot check the term first, exactly as ' +
+  'handleAppendEntries does?';
+const INSTALL_KEEPS = 'Which entries does handleInstallSnapshot keep if the log has the ' +
+  'snapshot\'s last entry, and which if it does not?';
+const LAST_TERM = 'If no entry follows the snapshot, what do your log\'s lastIndex and lastTerm ' +
+  'return?';
+
+const COMMITTING = bySituation({
+  restart: RESTORED_STATE,
+  restarted: RESTORED_STATE,
+  otherwise: 'Which servers does advanceCommitIndex count, and for entries of which term? How ' +
+    'far may learnCommitIndex go?',
+});
+const APPLYING = bySituation({
+  snapshot: 'When a server installs or restores a snapshot, do you set state.snapshot, ' +
+    'commitIndex and lastApplied, all three?',
+  restarted: RESTORED_STATE,
+  otherwise: 'Does takeCommitted return the entry right after lastApplied, and only up to ' +
+    'commitIndex?',
+});
+const STORING = bySituation({
+  restart: RESTORED_LOG,
+  install: INSTALL_KEEPS,
+  snapshot: OVERLAP,
+  otherwise: 'Which entries does the request carry, and which does your log remove or add for ' +
+    'it? Only a conflict removes anything.',
+});
+const VOTING = bySituation({
+  snapshot: LAST_TERM,
+  restarted: 'Does restore bring back the term, the vote and the whole log?',
+  otherwise: 'Does handleRequestVote check both votedFor and whether the candidate\'s log is up ' +
+    'to date?',
+});
+const WINNING = 'Does a candidate count each voter once, only in its own term, and against all ' +
+  'servers of the cluster?';
+const MATCHING = bySituation({
+  installResults: 'Does receiveInstallSnapshotResults check role and term first? Does it set ' +
+    'matchIndex from results.lastIncludedIndex, and never lower it?',
+  otherwise: 'Do you set matchIndex only from a success of this term, and never lower it?',
+});
+const TERMS = bySituation({
+  install: INSTALL_TERM,
+  installResults: 'Does receiveInstallSnapshotResults call observeTerm before anything else?',
+  otherwise: 'Does the function that handles this message call observeTerm first, and then turn ' +
+    'down an earlier term?',
+});
+const SENDING = bySituation({
+  snapshot: 'Is nextIndex still within your log after a snapshot was sent? Do termAt and ' +
+    'entriesFrom allow for the entries that the snapshot has replaced?',
+  otherwise: 'Do you build this message from server.state as it is now, at the time of sending?',
+});
+
+export const RULE_HINTS: HintTable = {
+  'commits-by-majority': COMMITTING,
+  'counts-its-own-term': COMMITTING,
+  'commits-what-it-has': COMMITTING,
+  'commits-what-the-leader-committed': COMMITTING,
+  'leader-commits-first': COMMITTING,
+  'applies-by-majority-only': COMMITTING,
+  'never-goes-back': bySituation({
+    install: 'What does handleInstallSnapshot do with a snapshot that ends at or before ' +
+      'commitIndex?',
+    otherwise: 'Which line assigns that field without comparing it with its old value?',
+  }),
+  'applies-once-in-order': APPLYING,
+  'applies-what-is-committed': APPLYING,
+  'applies-its-log': APPLYING,
+  'last-applied-up-to-commit-index': APPLYING,
+  'same-command-at-an-index': STORING,
+  'same-command-everywhere': STORING,
+
+  'log-matching': STORING,
+  'stores-what-was-sent': STORING,
+  'removes-only-conflicts': STORING,
+  'appends-after-a-match': STORING,
+  'keeps-acknowledged-entries': STORING,
+  'keeps-committed-entries': STORING,
+  'log-changes-by-the-leader': STORING,
+  'confirms-what-it-has': STORING,
+  'confirms-what-was-sent': STORING,
+  'success-means-equal-logs': STORING,
+  'leader-only-appends': bySituation({
+    snapshot: `Does takeSnapshot keep the entries after its index? ${OFFSET}`,
+    otherwise: 'Which of your functions changes a leader\'s log, other than by appending to it?',
+  }),
+  'entries-stay-as-they-are': 'Does any of your code change a command or an entry after it has ' +
+    'gone into the log?',
+
+  'one-vote': VOTING,
+  'votes-for-up-to-date-logs': VOTING,
+  'remembers-the-vote-it-tells': VOTING,
+  'leader-completeness': VOTING,
+  'names-its-last-entry': VOTING,
+  'one-leader': WINNING,
+  'leads-by-majority': WINNING,
+  'no-leader-without-a-majority': WINNING,
+  'candidate-wins-with-a-majority': VOTING,
+  'candidate-enters-a-new-term': 'Does your code call sendRequestVote only while it is a ' +
+    'candidate, and startElection for each new election?',
+
+  'true-match-index': MATCHING,
+  'confirmed-match-index': MATCHING,
+  'match-index-rises': MATCHING,
+  'results-count-for-their-leader': MATCHING,
+  'next-index-beyond-match-index': bySituation({
+    installResults: 'The next entry to send is the one after results.lastIncludedIndex. And what ' +
+      'if the results are late, and nextIndex is already higher?',
+    otherwise: 'Can a late refusal move nextIndex back to matchIndex or below?',
+  }),
+  'enters-later-terms': TERMS,
+  'refuses-earlier-terms': TERMS,
+  'ignores-earlier-leaders': TERMS,
+  'one-term-among-connected': TERMS,
+  'sends-its-current-term': bySituation({
+    install: INSTALL_TERM,
+    otherwise: 'Do you read currentTerm when the message is sent, or reuse an older message?',
+  }),
+  'names-the-previous-entry': SENDING,
+  'sends-the-entries-that-follow': SENDING,
+  'sends-its-commit-index': SENDING,
+  'sends-what-its-role-sends': SENDING,
+  'names-itself': SENDING,
+  'holds-what-it-must': run => bySituation({
+    restart: RESTORED_STATE,
+    installResults: 'What should receiveInstallSnapshotResults do with these results? Does it ' +
+      'call observeTerm, and then set both matchIndex and nextIndex?',
+    ...run.parts.field === 'votedFor' ? {snapshot: LAST_TERM} : {},
+    otherwise: `Which of your functions last changed ${run.parts.field ?? 'that value'}, or ` +
+      'should have changed it?',
+  })(run),
+  'survives-every-input': run => bySituation({
+    restart: 'Does restore handle an empty disk, and every kind of record that answer writes? ' +
+      'Does a later log record replace the entries from its first index on?',
+    ...run.parts.claim.includes('lastIncludedIndex') ? {snapshot: askedForDiscarded(run)} : {},
+    otherwise: THROWN_HINT,
+  })(run),
+  'keeps-the-contract': brokenContractHint,
+};
+
+function brokenContractHint(run: FailedRun): string {
+  const {claim} = run.parts;
+  if (claim.includes('log.entries') && hasSnapshot(run)) return OVERLAP;
+  if (/plain JSON|returned a promise/.test(claim)) return contractHint(run);
+  if (claim.includes('contract: answer ')) {
+    return 'On every path through answer, do you pass each element of outgoing to send exactly ' +
+      'once, in order, before you return?';
+  }
+  return /^C\d/.test(claim)
+    ? 'Does the client resolve only when results.ok is true, with the outcome unchanged? Does ' +
+      'it keep trying in every other case?'
+    : contractHint(run);
+}
+
+/** The log throws because it is asked for an entry that a snapshot has replaced. */
+function askedForDiscarded({parts: {stack = []}}: FailedRun): string {
+  return stack.some(frame => frame.startsWith('takeCommitted'))
+    ? 'The next entry to apply is inside the snapshot. Do restore and handleInstallSnapshot ' +
+      'both move lastApplied to the end of the snapshot?'
+    : 'That entry is inside the snapshot. Does installSnapshotFor return the snapshot whenever ' +
+      'nextIndex is at or below lastIncludedIndex?';
+}

@@ -1,0 +1,187 @@
+/**
+ * Explains a missed limit of lab 6 by what the leader did: it sent too much, or it sent too late.
+ *
+ * The test cannot know the side in advance. A leader that sends too much can be late as well,
+ * because its followers elect another leader.
+ * Read next: sending.ts, which reads the trace; timing-hints.ts.
+ */
+import type {Advice} from '../../../scenario/advice';
+import {hasSnapshot} from './raft-run';
+import type {FailedRaftRun} from './raft-run';
+import {readSending} from './sending';
+import type {Finding, Sending, Trigger, Wait} from './sending';
+
+type Why = NonNullable<Advice['why']>;
+
+const TOO_MUCH: Why = {
+  source: '§5.3',
+  text: 'Only results move nextIndex, so every further request carries the same entries again. ' +
+    'Send a follower no more entries until it has answered them, or rpcTimeoutMs has passed.',
+};
+const TOO_LATE: Why = {
+  source: '§5.3',
+  text: 'A client waits for each command. If a follower lacks entries and none are on their way ' +
+    'to it, the leader has no reason to wait.',
+};
+const ONE_SLOW: Why = {
+  source: '§5.3',
+  text: 'A command is committed as soon as a majority has it. One slow follower must not hold ' +
+    'up the others, so the leader handles each follower separately.',
+};
+const LOST: Why = {
+  source: '§5.3, §5.5',
+  text: 'Messages get lost. If entries are not answered within rpcTimeoutMs, the leader sends ' +
+    'them again, until every follower has them.',
+};
+const UNHEARD: Why = {
+  source: '§5.2',
+  text: 'Entries can be slow, and this test holds them back. A follower that gets no heartbeats ' +
+    'in the meantime starts an election, and the leader loses its place.',
+};
+const STUCK: Why = {
+  source: '§5.3',
+  text: 'After a refusal the leader moves nextIndex back, until the logs match. If it repeats ' +
+    'the same request, the follower never catches up.',
+};
+
+const REPEAT_HINTS: Readonly<Record<Trigger, string>> = {
+  'timer': 'A timer sent them again. Does your heartbeat timer use sendHeartbeat for a busy ' +
+    'follower? And does the follower stay busy for rpcTimeoutMs?',
+  'command': 'A new command sent them again. Does entriesAppended skip a follower that has not ' +
+    'answered its last entries?',
+  'read': 'A read sent them again. Does a round use sendHeartbeat, which carries no entries?',
+  'its answer': 'They were sent again after an answer that did not move nextIndex, such as the ' +
+    'answer to a heartbeat. Does resultsReceived treat every answer as the one it waits for?',
+  'other answer': 'They were sent again when a different follower answered. Does resultsReceived ' +
+    'send only to the follower that has answered?',
+};
+
+const WAIT_ADVICE: Readonly<Record<Wait, Advice>> = {
+  'after heartbeat': {
+    why: TOO_LATE,
+    hint: 'The last request to that follower had no entries. Does such a request make your code ' +
+      'treat it as busy? Does entriesAppended send at once to every follower that is not?',
+  },
+  'after answer': {
+    why: TOO_LATE,
+    hint: 'That follower had answered its last entries. Does resultsReceived note that it is no ' +
+      'longer busy? Does entriesAppended then send to it at once?',
+  },
+  'gathered': {
+    why: TOO_LATE,
+    hint: 'That follower had just answered, and still lacked entries. Does resultsReceived send ' +
+      'them at once, even if there is only one?',
+  },
+  'after refusal': {
+    why: TOO_LATE,
+    hint: 'That follower had just refused, and nextIndex had moved back. Does resultsReceived ' +
+      'count a refusal as an answer, and send again at once?',
+  },
+  'other is slow': {
+    why: ONE_SLOW,
+    hint: 'A different follower had not answered yet. Do you keep track of who is busy for each ' +
+      'follower separately?',
+  },
+  'unanswered': {
+    why: LOST,
+    hint: 'When does a follower that never answers stop being busy, and which timer checks that? ' +
+      'Do you take the time from server.settings.rpcTimeoutMs?',
+  },
+};
+
+const HEARTBEAT_HINTS: Readonly<Record<Trigger, string>> = {
+  'timer': 'Most requests were heartbeats. Does exactly one timer send them, once per ' +
+    'server.settings.heartbeatIntervalMs?',
+  'command': 'Most requests had no entries and followed a command. What does entriesAppended ' +
+    'send to a busy follower? It should send nothing.',
+  'read': 'Each read sent its own heartbeats. Can reads that arrive during a round wait, and ' +
+    'share the next round?',
+  'its answer': 'Most requests had no entries and followed an answer. Does resultsReceived send ' +
+    'even if the follower lacks nothing? Does each read get its own round?',
+  'other answer': 'Most requests had no entries and followed an answer. Does each read get its ' +
+    'own round? Does resultsReceived send to all followers?',
+};
+
+/** Fewer repeats per heartbeat than this do not explain why there are too many requests. */
+const REPEATS_SHARE = 0.25;
+
+/** Advice for a limit on requests, entries or bytes. */
+export function trafficAdvice(run: FailedRaftRun): string | Advice {
+  const sending = readSending(run.steps, run.settings, run.atMs);
+  const {repeats, heartbeats, voteRequests} = sending;
+  const countsRequests = run.parts.form?.startsWith('requests') === true;
+  const repeat = mostCommon(repeats, () => 1);
+  const isRepeating = !countsRequests || repeats.length > REPEATS_SHARE * heartbeats.length;
+  if (repeat !== undefined && isRepeating) return repeatAdvice(repeat);
+  if (!countsRequests) {
+    return 'Does each request start at nextIndex? Do entriesAppended and resultsReceived both ' +
+      'skip a follower that has not answered its last entries?';
+  }
+  if (voteRequests > heartbeats.length) {
+    return 'Most requests were RequestVotes. Do you wait rpcTimeoutMs before you ask again, and ' +
+      'do you stop asking when that election is over?';
+  }
+  return HEARTBEAT_HINTS[mostCommon(heartbeats, () => 1)?.cause ?? 'timer'];
+}
+
+/** Advice for entries that came late or never. Undefined if the leaders sent them in time. */
+export function delayAdvice(run: FailedRaftRun): Advice | undefined {
+  const sending = readSending(run.steps, run.settings, run.atMs);
+  const blocked = silenceIn(sending) ?? refusalIn(sending, run);
+  if (blocked !== undefined) return blocked;
+  // A correct leader may look at its clock only now and then.
+  const waits = sending.waits.filter(({ms}) => 2 * ms > run.settings.heartbeatIntervalMs);
+  // A slow follower is to blame only if the leader never waited without one.
+  const own = waits.filter(({cause}) => cause !== 'other is slow');
+  const wait = mostCommon(own.length > 0 ? own : waits, ({ms}) => ms);
+  if (wait === undefined) return undefined;
+  const {cause, leader, follower, atMs, ms} = wait;
+  const what = cause === 'unanswered'
+    ? `sent ${follower} entries, got no answer, and did not send them again for ${ms}ms`
+    : `had entries that ${follower} lacked, and did not send them for ${ms}ms`;
+  return {...WAIT_ADVICE[cause], evidence: {who: leader, what, atMs}};
+}
+
+/** Advice for a leader that was replaced because it sent entries in place of heartbeats. */
+export function silenceAdvice(run: FailedRaftRun): Advice | undefined {
+  return silenceIn(readSending(run.steps, run.settings, run.atMs));
+}
+
+function repeatAdvice({cause, leader, follower, atMs, ms}: Finding<Trigger>): Advice {
+  const what = `sent ${follower} entries again, ${ms}ms after it had sent them without an answer`;
+  return {why: TOO_MUCH, hint: REPEAT_HINTS[cause], evidence: {who: leader, what, atMs}};
+}
+
+function silenceIn({silences: [silence]}: Sending): Advice | undefined {
+  if (silence === undefined) return undefined;
+  const {leader, follower, atMs} = silence;
+  return {
+    why: UNHEARD,
+    hint: `Every request from ${leader} carried entries. Does your heartbeat timer send a busy ` +
+      'follower server.sendHeartbeat, which carries none (step 4 of lab 6)?',
+    evidence: {
+      who: follower, atMs, what: `got no heartbeat from ${leader}, and started an election`,
+    },
+  };
+}
+
+function refusalIn({refusals: [refusal]}: Sending, run: FailedRaftRun): Advice | undefined {
+  if (refusal === undefined) return undefined;
+  const {cause: index, leader, follower, atMs, ms} = refusal;
+  const hint = hasSnapshot(run)
+    ? `Can nextIndex move back into the snapshot of ${leader}? Only then is the snapshot sent. ` +
+      `Or should ${follower} accept, because index ${index} is in its own snapshot?`
+    : 'How far does receiveAppendEntriesResults move nextIndex back after this refusal?';
+  const what = `refused every request with prevLogIndex ${index} from ${leader} for ${ms}ms`;
+  return {why: STUCK, hint, evidence: {who: follower, what, atMs}};
+}
+
+/** The last finding of the cause that weighs most in all. */
+function mostCommon<Cause>(
+  findings: readonly Finding<Cause>[], weight: (finding: Finding<Cause>) => number,
+): Finding<Cause> | undefined {
+  const totals = new Map<Cause, number>();
+  for (const one of findings) totals.set(one.cause, (totals.get(one.cause) ?? 0) + weight(one));
+  const most = Math.max(...totals.values());
+  return findings.findLast(({cause}) => totals.get(cause) === most);
+}

@@ -1,0 +1,229 @@
+/**
+ * Reads from a trace how leaders sent entries: too often, too late, or without heartbeats.
+ *
+ * Paper: §5.2, §5.3.
+ * Promises: it judges nothing. It only describes a run in which a limit was missed.
+ * Read next: sending-advice.ts, which puts the findings into words.
+ */
+import type {BoxId, Input} from '../../../host/box';
+import type {Settings} from '../../../raft/raft-server';
+import {fieldsOf} from '../../../world/notation';
+import type {Fields} from '../../../world/notation';
+import type {Step} from '../../../world/trace';
+
+export interface Finding<Cause> {
+  readonly cause: Cause;
+  readonly leader: BoxId;
+  readonly follower: BoxId;
+  readonly atMs: number;
+  /** The length of the wait, or the time since the same entries were last sent. */
+  readonly ms: number;
+}
+
+/** The input that made a leader send a request. */
+export type Trigger = 'timer' | 'command' | 'read' | 'its answer' | 'other answer';
+
+/** The state of a follower while entries for it were not sent. */
+export type Wait =
+  | 'after heartbeat' | 'after answer' | 'gathered' | 'after refusal' | 'other is slow'
+  | 'unanswered';
+
+export interface Sending {
+  /** Entries that were sent again before rpcTimeoutMs had passed. */
+  readonly repeats: Finding<Trigger>[];
+  readonly waits: Finding<Wait>[];
+  /** Requests without entries. */
+  readonly heartbeats: Finding<Trigger>[];
+  /** Elections of followers that were sent nothing but entries, which the test held back. */
+  readonly silences: Finding<'held'>[];
+  /** Followers whose last answers all refused the same prevLogIndex; `ms` is for how long. */
+  readonly refusals: Finding<number>[];
+  voteRequests: number;
+}
+
+interface Link {
+  nextIndex?: number;
+  /** The request with entries that has not been answered. */
+  underWay?: {readonly firstAtMs: number; lastAtMs: number} | undefined;
+  /** Since this time the follower has lacked entries, and none were under way. */
+  ready?: {readonly atMs: number; readonly cause: Wait} | undefined;
+  wasLastEmpty?: boolean;
+  /** Requests with entries that the test has held back since the follower last heard anything. */
+  held: number;
+  heardAtMs: number;
+  refused?: {readonly index: number; readonly firstAtMs: number; count: number} | undefined;
+}
+
+interface Leader {
+  lastIndex?: number;
+  readonly links: Map<BoxId, Link>;
+}
+
+/** A flood has thousands of longer messages, and only their type matters. */
+const PARSED_LENGTH_MAX = 2_000;
+/** Clocks may be a tenth wrong. */
+const EARLY_SHARE = 0.85;
+/** A pattern needs this many events. */
+const SEVERAL = 3;
+
+export function readSending(steps: readonly Step[], settings: Settings, endMs: number): Sending {
+  const reader = new SendingReader(settings);
+  for (const step of steps) reader.read(step);
+  return reader.end(endMs);
+}
+
+class SendingReader {
+  private readonly found: Sending = {
+    repeats: [], waits: [], heartbeats: [], silences: [], refusals: [], voteRequests: 0,
+  };
+  private readonly leaders = new Map<BoxId, Leader>();
+  private readonly inputs = new Map<BoxId, Input>();
+
+  constructor(private readonly settings: Settings) {}
+
+  read(step: Step): void {
+    if (step.kind === 'crash') this.leaders.delete(step.box);
+    if (step.kind === 'input') this.input(step.box, step.input, step.atMs);
+    if (step.kind === 'fate' && step.fate === 'held by the test' && hasEntries(step.message)) {
+      this.link(step.from, step.to).held++;
+    }
+    if (step.kind !== 'effect') return;
+    const {box, effect, atMs} = step;
+    if (effect.kind === 'changed') this.changed(box, effect, atMs);
+    if (effect.kind === 'send') this.sent(box, effect, atMs);
+  }
+
+  end(atMs: number): Sending {
+    for (const [leader, {links}] of this.leaders) {
+      for (const [follower, {refused}] of links) {
+        this.endWait(leader, follower, atMs);
+        if (refused === undefined || refused.count < SEVERAL) continue;
+        const ms = atMs - refused.firstAtMs;
+        this.found.refusals.push({cause: refused.index, leader, follower, atMs, ms});
+      }
+    }
+    return this.found;
+  }
+
+  private input(box: BoxId, input: Input, atMs: number): void {
+    this.inputs.set(box, input);
+    if (input.kind !== 'receive') return;
+    const {type, success, prevLogIndex} = shortFields(input.message);
+    if (type === 'AppendEntries') {
+      Object.assign(this.link(input.from, box), {held: 0, heardAtMs: atMs});
+    }
+    if (type !== 'AppendEntriesResults') return;
+    const link = this.link(box, input.from);
+    if (success === true || typeof prevLogIndex !== 'number') link.refused = undefined;
+    else if (link.refused?.index === prevLogIndex) link.refused.count++;
+    else link.refused = {index: prevLogIndex, firstAtMs: atMs, count: 1};
+  }
+
+  private changed(
+    box: BoxId, effect: {readonly fields: string; readonly log: string | null}, atMs: number,
+  ): void {
+    const {role, nextIndex} = fieldsOf(effect.fields) ?? {};
+    const {from, entries} = fieldsOf(effect.log ?? '{}') ?? {};
+    const leader = this.leader(box);
+    if (typeof from === 'number' && Array.isArray(entries)) {
+      leader.lastIndex = from + entries.length - 1;
+    }
+    if (role !== undefined) leader.links.clear();
+    for (const [follower, next] of Object.entries(nextIndex ?? {})) {
+      const link = this.link(box, follower);
+      if (typeof next !== 'number' || next === link.nextIndex) continue;
+      const cause = next < (link.nextIndex ?? 0) ? 'after refusal' : 'gathered';
+      const isAnswer = link.underWay !== undefined || cause === 'after refusal';
+      Object.assign(link, {nextIndex: next, underWay: undefined});
+      link.ready = isAnswer && next <= (leader.lastIndex ?? 0) ? {atMs, cause} : undefined;
+    }
+    for (const link of leader.links.values()) {
+      if (link.underWay !== undefined || (link.nextIndex ?? Infinity) > (leader.lastIndex ?? 0)) {
+        continue;
+      }
+      link.ready ??= {atMs, cause: link.wasLastEmpty === true ? 'after heartbeat' : 'after answer'};
+    }
+  }
+
+  private sent(
+    leader: BoxId, {to: follower, message}: {readonly to: BoxId; readonly message: string},
+    atMs: number,
+  ): void {
+    const {type} = shortFields(message);
+    if (type === 'RequestVote') return this.askedForVote(leader, atMs);
+    if (type !== 'AppendEntries' && type !== 'InstallSnapshot') return;
+    const link = this.link(leader, follower);
+    const request = {cause: this.trigger(leader, follower), leader, follower, atMs};
+    link.wasLastEmpty = type === 'AppendEntries' && !hasEntries(message);
+    if (link.wasLastEmpty) {
+      link.held = 0;
+      this.found.heartbeats.push({...request, ms: 0});
+      return;
+    }
+    // Entries that the follower has acknowledged need no answer.
+    if ((link.nextIndex ?? 0) > (this.leader(leader).lastIndex ?? Infinity)) return;
+    this.endWait(leader, follower, atMs);
+    const ms = atMs - (link.underWay?.lastAtMs ?? -Infinity);
+    if (ms < EARLY_SHARE * this.settings.rpcTimeoutMs) this.found.repeats.push({...request, ms});
+    link.underWay = {firstAtMs: link.underWay?.firstAtMs ?? atMs, lastAtMs: atMs};
+    link.ready = undefined;
+  }
+
+  private askedForVote(follower: BoxId, atMs: number): void {
+    this.found.voteRequests++;
+    for (const [leader, {links}] of this.leaders) {
+      const link = links.get(follower);
+      if (link === undefined || link.held < SEVERAL) continue;
+      link.held = 0;
+      this.found.silences.push({cause: 'held', leader, follower, atMs, ms: atMs - link.heardAtMs});
+    }
+  }
+
+  /** Notes how long a follower has waited for the entries that leave now. */
+  private endWait(leader: BoxId, follower: BoxId, endMs: number): void {
+    const {ready, underWay} = this.link(leader, follower);
+    const {rpcTimeoutMs, heartbeatIntervalMs} = this.settings;
+    const note = (cause: Wait, atMs: number): void => {
+      this.found.waits.push({cause, leader, follower, atMs, ms: endMs - atMs});
+    };
+    if (underWay !== undefined) {
+      const isLate = endMs - underWay.lastAtMs > rpcTimeoutMs + 1.5 * heartbeatIntervalMs;
+      if (isLate) note('unanswered', underWay.lastAtMs);
+    } else if (ready !== undefined && endMs > ready.atMs) {
+      const isOtherSlow = [...this.leader(leader).links.values()]
+        .some(other => (other.underWay?.firstAtMs ?? Infinity) <= ready.atMs);
+      note(isOtherSlow ? 'other is slow' : ready.cause, ready.atMs);
+    }
+  }
+
+  private trigger(leader: BoxId, follower: BoxId): Trigger {
+    const input = this.inputs.get(leader);
+    if (input?.kind === 'call') return input.method === 'read' ? 'read' : 'command';
+    if (input?.kind !== 'receive') return 'timer';
+    if (shortFields(input.message)['type'] === 'KvRequest') return 'command';
+    return input.from === follower ? 'its answer' : 'other answer';
+  }
+
+  private leader(box: BoxId): Leader {
+    const leader = this.leaders.get(box) ?? {links: new Map<BoxId, Link>()};
+    this.leaders.set(box, leader);
+    return leader;
+  }
+
+  private link(leader: BoxId, follower: BoxId): Link {
+    const {links} = this.leader(leader);
+    const link = links.get(follower) ?? {held: 0, heardAtMs: 0};
+    links.set(follower, link);
+    return link;
+  }
+}
+
+function shortFields(message: string): Fields {
+  if (message.length <= PARSED_LENGTH_MAX) return fieldsOf(message) ?? {};
+  return {type: /"type":"(\w+)"/.exec(message)?.[1]};
+}
+
+function hasEntries(message: string): boolean {
+  const {type, entries} = shortFields(message);
+  return type === 'AppendEntries' && !(Array.isArray(entries) && entries.length === 0);
+}

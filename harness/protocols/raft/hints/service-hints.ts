@@ -1,0 +1,73 @@
+/**
+ * Hints for the rules of lab 7c: the store, the server around it, and the client.
+ *
+ * Read next: outcome-advice.ts, for wrong outcomes.
+ */
+import type {FailedRun, HintTable} from '../../../scenario/advice';
+import {outcomeAdvice, unansweredAdvice} from './outcome-advice';
+import type {FailedRaftRun} from './raft-run';
+
+const OWN_ID = 'Does the clientId have a random part, which you draw once in the constructor?';
+const REMEMBER = 'After an answer, does the client remember which server gave it, and send the ' +
+  'next operation only to that server?';
+const NOT_YET = 'Does your server answer a write only in apply, and a read only after ' +
+  'raft.read() has resolved to true?';
+
+export const SERVICE_HINTS: HintTable<FailedRaftRun> = {
+  'operations-have-their-outcome': outcomeAdvice,
+  'linearizable-history': outcomeAdvice,
+  'appends-once': outcomeAdvice,
+  'one-outcome-of-one-request': outcomeAdvice,
+  'answers-with-a-fitting-outcome': 'Which entry did this outcome come from? Does apply compare ' +
+    'the term as well as the index before it answers a waiting request?',
+  'client-gets-an-answer': unansweredAdvice,
+  'outcome-in-time': unansweredAdvice,
+
+  'service-does-not-do': ({parts: {claim}}) => /'s get /.test(claim)
+    ? 'Does each read call raft.read() itself, wait for it, and refuse if it resolves to false?'
+    : 'Does your server answer a write only in apply, and only if the entry there has the index ' +
+      'and the term that raft.submit returned?',
+  'two-of-five-decide-nothing': NOT_YET,
+  'refusals-name-the-leader': ({parts: {claim}}) => claim.includes('"ok":true')
+    ? 'What does handleRequest answer if raft.submit returns null, or raft.read() resolves to ' +
+      'false?'
+    : 'Does a refusal carry raft.leaderId, or null if that is this server itself?',
+  'client-reads-add-no-entries': 'Does handleRequest use raft.read() for a get, instead of ' +
+    'raft.submit?',
+
+  'little-on-the-disk': 'Does apply take a snapshot whenever raft.storedBytes is above ' +
+    'raft.snapshotBytes? Which other condition of yours delays it?',
+  'small-snapshots': 'What does KvStore.snapshot contain besides the values and the last outcome ' +
+    'of each client?',
+  'no-snapshot-below-the-limit': 'Does apply compare raft.storedBytes with raft.snapshotBytes ' +
+    'before it takes a snapshot?',
+  'no-snapshot-each-time': 'If the state alone is larger than snapshotBytes, is a snapshot ' +
+    'always due? Compare storedBytes with the size of your last snapshot, too.',
+  'snapshots-pay-for-themselves': 'raft.storedBytes only changes after the input is over. Does ' +
+    'apply notice that it has just taken a snapshot?',
+
+  'own-client-id': OWN_ID,
+  'client-id-for-each-life': OWN_ID,
+  'client-asks-again': 'Does every request set a timer? When it fires, does the client move on ' +
+    'to the next server, and start over after the last one?',
+  'client-does-not-flood': 'Does the client pause after a refusal that names nobody? Does it ' +
+    'also pause when servers keep pointing to each other?',
+  'client-repeats-its-question': requestHint,
+  'client-stays-with-the-leader': REMEMBER,
+  'quick-operations': ({parts: {kind}}) => kind === 'cost' ? REMEMBER
+    : 'Does the client follow a hint at once, and start with the last leader? Does the server ' +
+      'answer in apply, without a timer?',
+  'late-answers-count': 'Does receive accept an outcome with the right serial from any server, ' +
+    'or only from the one that was asked last?',
+};
+
+function requestHint({parts: {form = ''}}: FailedRun): string {
+  if (form.startsWith('server')) {
+    return 'If a refusal has a leaderHint, does the client ask that server next, and at once?';
+  }
+  if (form.startsWith('operation')) {
+    return 'Compare the operation that your method builds with its arguments. Which field differs?';
+  }
+  return form.startsWith('clientId') ? 'Do you choose the clientId once, in the constructor?'
+    : 'Does the serial go up by one for each new operation, and stay the same for every retry?';
+}

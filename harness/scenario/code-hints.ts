@@ -1,0 +1,45 @@
+/**
+ * Hints for the rules that any code can break, whatever its protocol.
+ *
+ * Read next: advice.ts.
+ */
+import type {FailedRun, HintTable} from './advice';
+
+export const THROWN_HINT = 'Which value in that line is not what the code expects? Which of your ' +
+  'functions gave it that value?';
+
+export const CODE_HINTS: HintTable = {
+  'survives-every-input': THROWN_HINT,
+  'keeps-the-contract': contractHint,
+  'handles-its-rejections': 'Which promise is rejected there, and who awaits it? Should your ' +
+    'code return a value or try again, instead of throwing?',
+  'same-commands-same-state': 'Can you compute that value from the commands alone? Each server ' +
+    'applies them at a different time.',
+  'needs-only-messages-disk-and-clock': 'Can you do the same with a message, the disk or a timer?',
+  'finishes-each-input': 'What must change for that loop to end? Messages and timers arrive only ' +
+    'after your function has returned.',
+  'timers-take-time': 'Which delay does that timer get? Can it be 0, negative or NaN?',
+  'timers-do-not-multiply': 'When that line sets a timer, which clearTimeout or clearInterval ' +
+    'stops the previous one?',
+  'few-effects-of-an-input': 'Which loop sends or writes here, and what should end it?',
+  'events-come-to-an-end': 'Which message or timer causes more than one new message or timer?',
+  'sends-to-known-servers': 'Where does the name of the receiver come from? Can it be undefined?',
+  'known-shapes': 'Compare that value with its type, field by field. Which field differs?',
+  'servers-come-to-rest': {
+    why: {
+      source: '§5.3',
+      text: 'Messages that cause each other without end keep the servers busy for nothing.',
+    },
+    hint: 'Which answer makes your code send again, although nothing is left to send?',
+  },
+};
+
+export function contractHint({parts: {claim}}: FailedRun): string {
+  if (claim.includes('plain JSON')) {
+    return 'Plain JSON has only objects, arrays, strings, numbers, booleans and null. How can ' +
+      'you store that value with these, and where does it come from?';
+  }
+  if (claim.includes('returned a promise')) return 'Does that function have to be async?';
+  return 'The text after the colon says what the function must do. On which path through your ' +
+    'code does it do something else?';
+}

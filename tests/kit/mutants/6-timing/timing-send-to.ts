@@ -1,0 +1,24 @@
+/** Mistakes in timing.ts about which requests make a follower busy. */
+import {mutantsOf} from '../mutants-of';
+
+export const mutants = mutantsOf(6, 'timing.ts', {
+  'heartbeat-makes-busy': {
+    mistake: 'Takes a follower for busy after a request without entries.',
+    harms: 'nothing',
+    edits: [
+      ['firstIndex <= log.lastIndex ? firstIndex : 0;', 'log.lastIndex > 0 ? firstIndex : 0;'],
+    ],
+    caughtBy: ['gathered'],
+    says: /took \d+ms for/,
+    hint: /had no entries\. Does such a request make your code treat it as busy/,
+  },
+  'heartbeats-carry-entries': {
+    mistake: 'Sends its heartbeats with sendAppendEntries, also to a busy follower.',
+    harms: 'progress',
+    edits: [['this.server.sendHeartbeat(follower);', 'this.server.sendAppendEntries(follower);']],
+    caughtBy: ['slow-entries'],
+    says: /No index \d+ applied|Too many entries/,
+    hint: /heartbeat timer .*sendHeartbeat/,
+    golden: true,
+  },
+});
