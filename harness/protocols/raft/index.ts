@@ -3,7 +3,6 @@
  *
  * Read next: options.ts, what a scenario says of it; stage.ts, who runs.
  */
-import {withAdvice} from '../../scenario/advice';
 import {needsOf} from '../../scenario/labs';
 import type {OwnStories, Protocol} from '../../scenario/protocol';
 import {functionsBehind} from './behind-rules';
@@ -30,8 +29,8 @@ export const raft: Protocol<Asked, RaftVerbs> & {readonly stories: OwnStories<Ra
   advise: (run, options) => {
     if (needsOf(run.lab).time !== 'timers') return run.parts;
     // Most runs pass.
-    const {RAFT_HINTS} = require('./hints') as typeof import('./hints');
-    return withAdvice({...run, settings: settingsWith(options)}, RAFT_HINTS);
+    const {withRaftAdvice} = require('./hints') as typeof import('./hints');
+    return withRaftAdvice({...run, settings: settingsWith(options)});
   },
   searched: (options, part) => {
     // Most scenarios search nothing.

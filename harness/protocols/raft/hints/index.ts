@@ -5,8 +5,10 @@
  * Read next: timing-hints.ts, persistence-hints.ts, snapshot-hints.ts, service-hints.ts;
  * rule-hints.ts for the rules of earlier labs.
  */
+import {withAdvice} from '../../../scenario/advice';
 import type {HintTable} from '../../../scenario/advice';
 import {CODE_HINTS} from '../../../scenario/code-hints';
+import type {FailureParts} from '../../../world/lab-failure';
 import {PERSISTENCE_HINTS} from './persistence-hints';
 import type {FailedRaftRun} from './raft-run';
 import {RULE_HINTS} from './rule-hints';
@@ -17,3 +19,7 @@ import {TIMING_HINTS} from './timing-hints';
 export const RAFT_HINTS: readonly HintTable<FailedRaftRun>[] = [
   TIMING_HINTS, PERSISTENCE_HINTS, SNAPSHOT_HINTS, SERVICE_HINTS, RULE_HINTS, CODE_HINTS,
 ];
+
+export function withRaftAdvice(run: FailedRaftRun): FailureParts {
+  return withAdvice(run, RAFT_HINTS);
+}
