@@ -4,7 +4,6 @@
  * Promises: the copy has every lab and the hunts. An existing copy is never changed.
  * Read next: handout.ts, which makes copies for a class and updates them.
  */
-import fs from 'node:fs';
 import path from 'node:path';
 import {EXIT} from '../cli/exit-codes';
 import {leave} from '../cli/leave';
@@ -13,6 +12,7 @@ import {nextRelease} from '../handout/next-release';
 import {NotProved, proveContents} from '../handout/proof';
 import {beginAt, writeCopy} from '../handout/write-copy';
 import {allLabs} from '../scenario/labs';
+import {removeFolder} from '../system/remove-folder.js';
 import {WrongUse} from '../system/wrong-use';
 
 export async function learnCommand(folder: string): Promise<void> {
@@ -39,7 +39,7 @@ export async function learnCommand(folder: string): Promise<void> {
   writeCopy(release, building);
   building.finish();
   // Only a class needs the zip.
-  fs.rmSync(`${path.resolve(folder)}.zip`);
+  removeFolder(`${path.resolve(folder)}.zip`);
   process.stdout.write(`It is ready. Read HANDOUT.md there, and start with:\n\n  cd ${typed}\n` +
     '  npm ci\n  npm test -- log\n');
   await leave(EXIT.passed);

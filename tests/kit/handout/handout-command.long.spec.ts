@@ -115,7 +115,8 @@ describe('npm run handout', () => {
     expect(fs.readFileSync(at('my raft', 'README.md'), 'utf8')).to.include('npm test -- log\n');
     const again = flotilla(['learn', at('my raft')]);
     expect(again.code).to.equal(2);
-    expect(again.err).to.match(/^flotilla: .* is already a copy of the kit\..* handout --out .*\n$/);
+    expect(again.err)
+      .to.match(/^flotilla: .* is already a copy of the kit\..* handout --out .*\n$/);
     expect(fs.readdirSync(parent)).to.deep.equal(['my raft']);
   });
 
