@@ -12,6 +12,7 @@ import {inlineLittle} from '../host/inline-little';
 import {chooseLook, tidy} from '../report/look';
 import {countHomePoints} from '../runner/home-points';
 import type {LabPoints} from '../runner/home-points';
+import {percent} from '../scenario/course';
 import {findNamed, usualLabs} from '../scenario/labs';
 import {findSubject} from '../scenario/subject';
 import {packHandIn} from '../submission/hand-in-zip';
@@ -73,11 +74,12 @@ function zipFileNamed(out: string | undefined): string {
 }
 
 function pointsLine(
-  {named: {lab, part}, points, pointsMost, failed, notWritten, loop}: LabPoints,
+  {named: {lab, part}, points, pointsMost, failed, notWritten, loop, cap}: LabPoints,
 ): string {
   const name = part?.name ?? lab.name;
   const problems = [
     ...failed === 0 ? [] : [`${counted(failed, 'test')} failed`],
+    ...cap === undefined ? [] : [`capped at ${percent(cap)} because it can lose data`],
     ...loop === undefined ? [] : [`an endless loop in ${loop} stopped the others`],
     ...notWritten === 0 ? [] : [`${notWritten} not written yet`],
   ];

@@ -1,5 +1,5 @@
 /**
- * From an instructor's policy to what a student's copy says of it: points and due dates.
+ * From an instructor's policy to what a student's copy says of it: points, due dates, the cap.
  *
  * Promises: pure. The secret, the students and everything about hidden tests stay behind: no value
  * of them changes what comes out.
@@ -35,12 +35,13 @@ function courseLab(policy: Policy, lab: Lab): CourseLab {
   const isNamed = ({name}: {readonly name: string}): boolean =>
     policy.scenarioPoints?.[`${lab.number}-${name}`] !== undefined;
   const named = scenarios.filter(isNamed);
+  const {labAtMost: cap = 1} = policy.safety ?? {};
   const other = scenarios.find(one => !isNamed(one));
   return {
     points, share: other === undefined ? 0 : shareOf(other) / other.weight,
     ...named.length === 0 ? {}
       : {scenarios: Object.fromEntries(named.map(one => [one.name, shareOf(one)]))},
-    ...rest,
+    ...rest, ...cap < 1 ? {cap} : {},
   };
 }
 

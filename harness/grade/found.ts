@@ -45,6 +45,11 @@ export interface LabFound {
    * to win. 'left out': the policy wanted none.
    */
   readonly standIns: 'judged' | 'not needed' | 'left out';
+  /**
+   * True if each part is capped and stood in by itself. Older journals lack it, so their labs keep
+   * the points that they had.
+   */
+  readonly isByPart?: true;
   /** Absent if nobody can tell whose mistake the failures are. */
   readonly fixFirst?: FunctionToFix;
   /** Errors of the grader in this lab. */

@@ -7,7 +7,6 @@
  * Read next: policy.ts, which says what counts; engine/, which makes grades.
  */
 import type {Verdict} from '../scenario/outcome';
-import type {SafetyProperty} from '../world/lab-failure';
 import {gradedExtras} from './extras';
 import type {ColumnGrade, ExtraGrade} from './extras';
 import type {Reveal, Visibility} from './policy';
@@ -43,8 +42,8 @@ export interface ScenarioGrade {
   /** The first seed that failed. */
   readonly seedFailed?: number;
   readonly cause?: Cause;
-  /** The safety properties that broke in any of its seeds. */
-  readonly broke?: readonly SafetyProperty[];
+  /** The rules that protect data and broke in any of its seeds, as safety.ts names them. */
+  readonly broke?: readonly string[];
   /** The id of the rule that broke, 'one-vote'; docs/rules.md lists all of them. */
   readonly rule?: string;
   /** Which of the rule's claims it was: those with the same form say the same, names aside. */
@@ -70,7 +69,7 @@ export interface LabGrade {
   readonly pointsMost: number;
   /** The checksum of the hand-in that counts, as `flotilla hand-in` prints it. */
   readonly checksum?: string;
-  /** The better of the two runs below; `scenarios` are its scenarios. */
+  /** The better of the two runs below, part by part; `scenarios` are its scenarios. */
   readonly counted: 'own' | 'stand-ins';
   /** Points on the student's own earlier labs. */
   readonly ownPoints: number;
@@ -81,8 +80,8 @@ export interface LabGrade {
    */
   readonly standInPoints: number | null;
   readonly scenarios: readonly ScenarioGrade[];
-  /** The safety properties that its scenarios saw broken; absent if none. */
-  readonly safetyBroken?: readonly SafetyProperty[];
+  /** The rules that protect data and broke in its scenarios; absent if none. */
+  readonly safetyBroken?: readonly string[];
   /** Where the policy lets an unsafe lab earn only so much, and its scenarios came to more. */
   readonly capped?: Capped;
   /** Absent if nobody can tell, or if earlier labs were stood in. */
@@ -104,6 +103,13 @@ export interface Capped {
   readonly points: number;
   /** What the lab earns at most. */
   readonly atMost: number;
+  /** In a lab with parts each has a cap of its own. These parts came to more than theirs. */
+  readonly parts?: readonly CappedPart[];
+}
+
+export interface CappedPart extends Pick<Capped, 'points' | 'atMost'> {
+  /** Its letter, or '' for the tests that belong to no part. */
+  readonly part: string;
 }
 
 /** What one hand-in of a lab came to. */

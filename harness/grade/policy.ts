@@ -93,7 +93,7 @@ export interface ExtraLine {
 export interface Policy {
   /** By number: '5'. */
   readonly labs: Readonly<Record<string, LabPolicy>>;
-  /** How many known seeds every random scenario runs on, if not a few: see engine/tasks.ts. */
+  /** How many known seeds every random scenario runs on, if not its own: see engine/tasks.ts. */
   readonly seeds?: number;
   /** Seeds of every random scenario that nobody can know: drawn from `secret`. */
   readonly hiddenSeeds: {readonly count: number; readonly secret: string};
@@ -103,7 +103,7 @@ export interface Policy {
   readonly scenarioPoints?: Readonly<Record<string, number>>;
   /** Whether a lab may be judged with earlier labs stood in; yes if absent. */
   readonly standIns?: boolean;
-  /** Of a lab's points, the most it earns where it broke a safety property. */
+  /** The share of its points that a lab or a part keeps at most, if it harms data. */
   readonly safety?: {readonly labAtMost?: number};
   /** By whose clock days are counted: 'Europe/Berlin'. */
   readonly timeZone?: string;
@@ -130,6 +130,9 @@ export interface Policy {
   /** The course's own columns by name. `course adjust` fills them. */
   readonly columns?: Readonly<Record<string, {readonly points: number; readonly title?: string}>>;
 }
+
+/** `course new` sets `safety.labAtMost` to this. Without a policy there is no cap. */
+export const NEW_COURSE_CAP = 0.7;
 
 export const DEFAULT_POLICY: Policy = {
   labs: {},

@@ -1,5 +1,5 @@
 /**
- * The points and due dates of a course, written into the pages of a student's copy.
+ * The points, due dates and cap of a course, written into the pages of a student's copy.
  *
  * The pages are the instructor's to edit. Only numbers that are the kit's own are replaced: those
  * of tables with a column "points", and the first "8 points" of a lab's page.
@@ -7,16 +7,17 @@
  * Read next: pages.ts; ../grade/course-labs.ts, for what a course says.
  */
 import {groupsOf} from '../report/scenario-list';
-import {pointsInCourse} from '../scenario/course';
+import {capInWords, pointsInCourse} from '../scenario/course';
 import type {Course, CourseLab} from '../scenario/course';
 import {CARRIED_TESTS} from '../scenario/course-tests';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {folderOf} from '../scenario/labs';
 import type {Lab, LabPart} from '../scenario/labs';
 import {registry} from '../scenario/registry';
-import {counted} from '../world/text-layout';
+import {counted, wrap} from '../world/text-layout';
 
 const POINTS_COLUMN = /^\|.*\| points \|$/;
+const ITEM_WIDTH = 98;
 const RULE = /^\|(?: --- \|)+$/;
 
 /** The list of labs in HANDOUT.md: their points, and a column for due dates if there are any. */
@@ -38,6 +39,15 @@ export function withCourseTable(
     }).join('\n');
     return table + lateParagraph(Object.values(course).find(({late}) => late !== undefined));
   }).join('\n\n');
+}
+
+/** The course's cap ends the list "How you are graded" in HANDOUT.md. */
+export function withCourseCap(page: string, course: Course | undefined): string {
+  const cap = Object.values(course ?? {}).find(lab => lab.cap !== undefined)?.cap;
+  if (cap === undefined) return page;
+  const item = wrap(`${capInWords(cap)} The last lines of \`npm test\` say when that happens.`,
+    ITEM_WIDTH).join('\n  ');
+  return page.replace(/^## How you are graded$[^]*?\n(?=\n## )/m, list => `${list}- ${item}\n`);
 }
 
 /** A lab's page, or the page of one of its parts. */

@@ -8,6 +8,7 @@
 import {isDeepStrictEqual} from 'node:util';
 import {kitBuild} from '../parts/build';
 import type {KitPath} from '../parts/declaration';
+import {percent} from '../scenario/course';
 import {CARRIED_TESTS} from '../scenario/course-tests';
 import {folderOf} from '../scenario/labs';
 import {releaseNotesFile} from '../scenario/release-notes';
@@ -93,6 +94,8 @@ function changesSince(last: LastRelease, {choice, files, changed}: Difference): 
       ...now === undefined || now.points === (before ?? lab).points
         ? [] : [`is now worth ${now.points} points`],
       ...isDeepStrictEqual(before?.late, now?.late) ? [] : ['has a new rule for late work'],
+      ...before?.cap === now?.cap ? [] : [now?.cap === undefined ? 'has no cap any more'
+        : `now earns at most ${percent(now.cap)} of its points if it can lose data`],
     ].map(change => `Lab ${lab.number} ${change}.`);
   });
   const beside = (folder: string, sentence: (own: string) => string): readonly string[] =>

@@ -18,7 +18,7 @@ import {kitBuild} from '../parts/build';
 import {assistantNote} from './assistant-page';
 import {absentLabs, filesOf, huntedIn, isUnlocked, neededFiles} from './choice';
 import type {Choice} from './choice';
-import {withCourseTable} from './course-pages';
+import {withCourseCap, withCourseTable} from './course-pages';
 import {stillToWrite} from './finished-files';
 import {hasCluster} from './student-package';
 
@@ -53,8 +53,8 @@ and removes the kit's outdated ones. You may skip releases, and you may also sta
 const EXAMPLE_WORDS = 'random';
 
 export function handoutPage(choice: Choice): string {
-  const text = withCourseTable(
-    fs.readFileSync(path.join(root, 'HANDOUT.md'), 'utf8'), choice.course, choice.labs);
+  const page = withCourseCap(fs.readFileSync(path.join(root, 'HANDOUT.md'), 'utf8'), choice.course);
+  const text = withCourseTable(page, choice.course, choice.labs);
   const isWhole = absentLabs(choice).length === 0 && notes(choice) === '' &&
     choice.hasHunts === true;
   const copy = isWhole ? text : introduction(text, choice).split(/^(?=## )/m)

@@ -17,10 +17,11 @@ import {
 } from '../course-folder/take-over';
 import {isTimeZone} from '../grade/lists/calendar';
 import {readGivenFile} from '../grade/lists/given-file';
-import {dueDatesIn} from '../grade/policy';
+import {dueDatesIn, NEW_COURSE_CAP} from '../grade/policy';
 import type {Policy} from '../grade/policy';
 import {WALL_TIME} from '../grade/policy-file';
 import {pointsByStudent} from '../grade/run/point-changes';
+import {percent} from '../scenario/course';
 import {WrongUse} from '../system/wrong-use';
 import {counted} from '../world/text-layout';
 import {dueDateFrom} from './course-adjust';
@@ -129,6 +130,11 @@ export function makeCourse(folder: string, options: NewCourseOptions): void {
     `${counted(count, 'student')}. Keep it private: course.json has the secret of hidden seeds.`);
   if (old === undefined) {
     if (dueDatesIn(policy).length === 0) print(`Due dates go into course.json: ${DUE_EXAMPLE}`);
+    const cap = policy.safety?.labAtMost ?? 1;
+    if (cap < 1) {
+      print(`A lab that can lose data earns at most ${percent(cap)} of its points: see ` +
+        '"safety" in course.json.');
+    }
     print(`Next: cd ${folder}, then npx flotilla course release 1`);
     return;
   }
@@ -146,7 +152,9 @@ function policyFor(
   const base = file === undefined && old !== undefined ? old : policyAsked(file);
   // A zone changes how days are counted, so old results get one only on request.
   const timeZone = zone ?? base.timeZone ?? (old === undefined ? machineZone() : undefined);
-  const policy = {...base, ...timeZone === undefined ? {} : {timeZone}};
+  // Grades that are taken over stay as they are, so only a new course gets a cap.
+  const cap = old === undefined ? {safety: {labAtMost: NEW_COURSE_CAP, ...base.safety}} : {};
+  const policy = {...base, ...cap, ...timeZone === undefined ? {} : {timeZone}};
   const dated = due.map(text => {
     const [, lab, date] = /^(\w+)=(.+)$/.exec(text) ??
       refuse(`--due takes a lab and a date, such as "1=2026-10-16 23:59", not "${text}"`);

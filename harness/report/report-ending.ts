@@ -4,7 +4,7 @@
  * Promises: what to do comes last; the wall clock appears in one line only, 'Took 0.8 s'.
  * Read next: told-failures.ts.
  */
-import {courseLines} from '../scenario/course';
+import {capInCourse, courseLines} from '../scenario/course';
 import type {FixFirst} from '../scenario/fix-first';
 import {allLabs} from '../scenario/labs';
 import {headingOf} from '../scenario/outcome';
@@ -133,13 +133,20 @@ function sumLines(ending: Ending, paint: Paint): string[] {
   // A summary has given the points of each lab already, unless a lab has failed.
   const isTold = ending.options.isSummary === true && failed === 0;
   return [
-    ...[...isTold ? earned.slice(-1) : earned,
+    ...[...isTold ? earned.slice(-1) : earned, ...courseCapLines(results),
       ...courseLines([...new Set(results.map(({lab}) => lab))])]
       .map(line => tidy(line, ending.options)),
     ...end.tookMs === undefined ? [] : [`Took ${(end.tookMs / 1000).toFixed(1)} s`],
     ...unwrittenLine(unwritten, failed),
     paint.bold(failed === 0 ? paint.green(sum) : paint.red(sum)),
   ];
+}
+
+function courseCapLines(results: readonly ScenarioResult[]): readonly string[] {
+  const capped = results.filter(({lab, points}) => points > 0 && capInCourse(lab) !== undefined);
+  if (capped.length === 0) return [];
+  const {capLines} = require('./cap-lines') as typeof import('./cap-lines');
+  return capLines(capped, capInCourse(capped[0]!.lab)!);
 }
 
 function unwrittenLine(unwritten: number, failed: number): string[] {

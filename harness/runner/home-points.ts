@@ -10,8 +10,10 @@ import {buildFolder} from '../host/folders.js';
 import {InProcessHost} from '../host/in-process-host';
 import {inMacrotask} from '../host/macrotask';
 import {Watchdog} from '../host/watchdog';
+import {capInCourse} from '../scenario/course';
 import type {ScenarioDefinition} from '../scenario/definition';
 import type {NamedLab} from '../scenario/labs';
+import {protectedBy} from '../scenario/protection';
 import {registry} from '../scenario/registry';
 import {RepeatedLoop} from '../scenario/repeated-loop';
 import {resultOf} from '../scenario/results';
@@ -27,6 +29,8 @@ export interface LabPoints {
   readonly pointsMost: number;
   readonly failed: number;
   readonly notWritten: number;
+  /** The course's cap, if a rule that protects data is broken. `points` are without it. */
+  readonly cap: number | undefined;
   /** The place of an endless loop, if it kept the rest of the lab's tests from running. */
   readonly loop: string | undefined;
 }
@@ -63,18 +67,22 @@ async function countLab(named: NamedLab, options: ResultOptions): Promise<LabPoi
   const passed: ScenarioDefinition[] = [];
   const loops = new RepeatedLoop();
   let [failed, notWritten] = [0, 0];
+  let isUnsafe = false;
   for (const definition of all) {
     if (loops.placeIn(definition.lab) !== undefined) break;
     // Boxes must run outside of any promise.
     await new Promise<void>(inMacrotask);
     const result = await resultOf(definition, options);
     loops.note(result);
+    const {failure} = result.shown;
+    isUnsafe ||= failure !== undefined && protectedBy(failure.parts) === 'data';
     if (result.verdict === 'passed') passed.push(definition);
     else if (result.verdict === 'failed') failed++;
     else notWritten++;
   }
   return {
     named, points: pointsSum(passed), pointsMost: pointsSum(all), failed, notWritten,
+    cap: isUnsafe ? capInCourse(named.lab.number) : undefined,
     loop: loops.placeIn(named.lab.number),
   };
 }

@@ -20,6 +20,8 @@ export interface CourseLab {
   readonly due?: string;
   /** The course's rule for late work, in sentences. */
   readonly late?: readonly string[];
+  /** The share of its points that the lab keeps at most, if it breaks a rule that protects data. */
+  readonly cap?: number;
 }
 
 /** Keys are numbers of labs. */
@@ -57,4 +59,19 @@ export function courseLines(
   });
   const graded = labs.map(lab => course[lab]).filter(lab => lab?.points !== 0);
   return [...dates, ...graded.find(lab => lab?.late !== undefined)?.late ?? []];
+}
+
+/** Undefined if the course has no cap on this lab. */
+export function capInCourse(lab: number, course: Course = courseHere()): number | undefined {
+  return course[lab]?.cap;
+}
+
+export function capInWords(cap: number): string {
+  return 'In your course, a lab that breaks a rule which protects data earns at most ' +
+    `${percent(cap)} of its points. In a lab with parts, each part has this cap by itself.`;
+}
+
+/** '70 %'. */
+export function percent(share: number): string {
+  return `${Math.round(share * 1000) / 10} %`;
 }

@@ -29,6 +29,8 @@ export interface LabPart {
   readonly points: number;
   /** Of the lab's files, those that belong to this part. */
   readonly files: readonly string[];
+  /** Files of earlier labs and parts that have to change for this part. */
+  readonly goesOnIn?: readonly string[];
   /** In the lab's folder. */
   readonly handout: string;
 }

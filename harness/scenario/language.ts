@@ -163,7 +163,7 @@ export function wordsOf<Asked extends object, Verbs extends object>(
 /**
  * Seeds 1 to n: the fixed list a random world is tried on by default.
  *
- * @param first those of them that stand first, since a grade runs no more than the first few.
+ * @param first the seeds to run first. A grade runs only the first seed of a hidden test.
  */
 export function seedsUpTo(
   count: number, {first = []}: {readonly first?: readonly number[]} = {},

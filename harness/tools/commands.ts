@@ -13,6 +13,10 @@ export function addMakersCommands(program: Command): void {
     .option('--grep <text>', 'run only scenarios with this text in their group or title')
     .option('--freedoms', 'run the valid variants, which must all get full points')
     .option('--made', 'run generated mutants: all small changes to the reference')
+    .option('--points', 'print the share of points that mutants keep, by what they harm')
+    .option('--sample <n>', 'with --points: take medians from every n-th harmful mutant only')
+    .option('--json <file>', 'with --points: save the raw figures, and reuse those in the file')
+    .option('--fix-first', 'with --json: also note the function that "Fix first" names')
     .action(lazily(() => require('./mutants') as typeof import('./mutants'), 'mutantsCommand'));
   program.command('bench')
     .description('measure the kit\'s speed')

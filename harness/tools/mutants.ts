@@ -19,13 +19,16 @@ import {registry} from '../scenario/registry';
 import {resultOf} from '../scenario/results';
 import type {Subject} from '../scenario/subject';
 import {freedomsCommand} from './freedoms';
+import type {PointsOptions} from './mutant-points';
 import {leave} from '../cli/leave';
 import {WrongUse} from '../system/wrong-use';
 
 /** A source of mutants: the kit's own tables, or those of an earlier release. */
 export type MutantFolder = Pick<typeof kitMutants, 'allMutants' | 'layOver'>;
 
-export interface MutantsOptions {
+export interface MutantsOptions extends PointsOptions {
+  /** Prints the points that mutants keep, by what they harm. */
+  readonly points?: boolean;
   /** Runs the mutants that a machine makes, not those written by hand. */
   readonly made?: boolean;
   /** Runs only scenarios with this text in their group or title. */
@@ -35,8 +38,18 @@ export interface MutantsOptions {
 }
 
 export async function mutantsCommand(
-  labsNamed: readonly string[], {grep, made, freedoms}: MutantsOptions,
+  labsNamed: readonly string[], {grep, made, freedoms, points, ...ofPoints}: MutantsOptions,
 ): Promise<void> {
+  if (points === true) {
+    if ((grep ?? made ?? freedoms) !== undefined) {
+      throw new WrongUse('--points is a run of its own: leave out --grep, --made and --freedoms');
+    }
+    const {mutantPointsCommand} = require('./mutant-points') as typeof import('./mutant-points');
+    return mutantPointsCommand(labsNamed, ofPoints);
+  }
+  if ((ofPoints.sample ?? ofPoints.json ?? ofPoints.fixFirst) !== undefined) {
+    throw new WrongUse('--sample, --json and --fix-first need --points');
+  }
   if (made === true && freedoms === true) {
     throw new WrongUse('--made and --freedoms are two runs: leave out one of them');
   }

@@ -33,6 +33,7 @@ export const lab: Lab = {
     {
       letter: 'b', name: 'snapshots', title: 'Snapshots', points: 7,
       files: ['compaction.ts'], handout: 'b-snapshots.md',
+      goesOnIn: ['log.ts', 'replication.ts', 'timing.ts', 'persistence.ts'],
     },
     {
       letter: 'c', name: 'service', title: 'The service', points: 8,

@@ -10,7 +10,6 @@ import {renderFailure} from '../../report/render-failure';
 import {cut} from '../../world/text-layout';
 import type {FailureReport, ScenarioResult, Verdict} from '../../scenario/outcome';
 import {formOf, ruleOf} from '../../world/broken-rule';
-import type {SafetyProperty} from '../../world/lab-failure';
 import type {Cause, ScenarioGrade} from '../grade';
 import type {Difference} from './confirm';
 import type {Task} from './tasks';
@@ -27,7 +26,7 @@ export interface Seen {
   readonly mayTell: boolean;
   readonly picture: string | null;
   /** In any of its seeds; none if absent. */
-  readonly broke?: readonly SafetyProperty[];
+  readonly broke?: readonly string[];
 }
 
 export interface Finding {

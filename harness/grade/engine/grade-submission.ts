@@ -2,8 +2,9 @@
  * Grades one submission: takes its files, shuts them in, and runs every lab.
  *
  * Every lab is run with the student's own earlier labs. What fails there is run once more with
- * earlier labs stood in, if any of these lost points too, and the better of the two counts: one
- * broken lab costs one lab. A lab that was not begun wins nothing there, and is not run again.
+ * stand-ins for the earlier labs and parts that fail too, and the better of the two counts: one
+ * broken lab costs one lab. Earlier labs are run for that even if they are not graded, so a lab's
+ * score does not depend on which others are. A lab that was not begun is not run again.
  * A grader with a time limit goes lab by lab, and reports each. After an endless loop it runs later
  * labs with stand-ins first, and on the student's own labs only the tests that failed there.
  * Promises: whatever a submission does, an answer comes back; what cannot be graded says why. What
@@ -13,9 +14,8 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {standInsFor} from '../../handout/sealed/sealed-build';
+import {sealedBuild} from '../../handout/sealed/sealed-build';
 import {ProcessHost} from '../../host/process-host';
-import {protocolOf} from '../../scenario/definition';
 import {needsOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {ServedTests} from '../../scenario/served-tests';
@@ -34,7 +34,7 @@ import type {Search, VerdictsOptions} from '../verdicts/known-verdicts';
 import {postponedFinding} from './finding';
 import type {Finding} from './finding';
 import {KnownLoops, LOOPS_FOR_PROOF} from './known-loops';
-import {firstLabWith, labFilesOf} from './lab-files';
+import {labFilesOf} from './lab-files';
 import {isFull, labFound} from './lab-found';
 import type {LabFindings} from './lab-found';
 import {LimitWatch} from './limit-watch';
@@ -43,6 +43,10 @@ import type {Patience} from './process-budget';
 import {functionToFixOn} from './suspected-function';
 import {runTasks} from './run-tasks';
 import type {Grounds} from './run-tasks';
+import {
+  failingFiles, findingsInPart, followsFailedPart, isToRepeat, labsUsedBy, partsInOrder,
+  withUsedLabs,
+} from './stand-ins';
 import {tasksOf, testsSeed} from './tasks';
 import type {Task} from './tasks';
 import {isUntouchedFrom} from './untouched';
@@ -135,12 +139,17 @@ class Grading {
   private async run(folder: string, {texts}: Taken): Promise<void> {
     this.known = this.knownOf(texts);
     const fixFirst = await this.runOwn(folder, texts);
-    const open = (): readonly Lab[] => this.options.labs.filter(lab => !this.finished.has(lab));
-    for (const lab of open()) await this.runStoodIn(lab, folder);
-    for (const lab of open()) await this.runPostponed(lab, folder);
+    for (const lab of this.openLabs()) await this.runStoodIn(lab, folder, texts);
+    for (const lab of this.openLabs()) await this.runPostponed(lab, folder);
     if (fixFirst === undefined) return;
     const {lab, found} = fixFirst;
     this.findingsByLab.set(lab, {...this.findingsByLab.get(lab)!, fixFirst: found});
+  }
+
+  /** The graded labs that may still win points, and the unfinished ones that these use. */
+  private openLabs(): readonly Lab[] {
+    const isOpen = (lab: Lab): boolean => !this.finished.has(lab);
+    return withUsedLabs(this.options.labs.filter(isOpen)).filter(isOpen);
   }
 
   /** Runs the labs on the student's own files. @returns the function to fix first. */
@@ -154,11 +163,7 @@ class Grading {
     let compiled: Promise<void> | undefined;
     const compile = (): Promise<void> => compiled ??= stage.compile();
     const all: Finding[] = [];
-    for (const batch of onProgress === undefined ? [labs] : labs.map(lab => [lab])) {
-      if (batch.some(lab => this.isBehindLoop(lab, texts))) {
-        for (const lab of batch) this.postponed.add(lab);
-        continue;
-      }
+    const runLabs = async (batch: readonly Lab[]): Promise<void> => {
       all.push(...await this.findingsOf({
         basis: 'own', tasks: batch.flatMap(lab => this.tasksOf(lab)),
         find: async tasks => {
@@ -166,10 +171,17 @@ class Grading {
           return this.findOn(stage, tasks, {subject: stage.subject, mayTell: true});
         },
       }));
-      for (const lab of batch) this.noteOwn(lab, all.filter(({task}) => task.lab === lab), texts);
+      for (const lab of batch) this.noteOwn(lab, all.filter(({task}) => task.lab === lab));
+    };
+    for (const batch of onProgress === undefined ? [labs] : labs.map(lab => [lab])) {
+      if (!batch.some(lab => this.isBehindLoop(lab, texts))) await runLabs(batch);
+      else for (const lab of batch) this.postponed.add(lab);
     }
+    const ungraded = this.openLabs().filter(lab => !labs.includes(lab));
+    if (ungraded.length > 0) await runLabs(ungraded);
     this.typeErrors = await typesChecked;
-    const fixFirst = await functionToFixOn(stage, all, compile);
+    const fixFirst = await functionToFixOn(
+      stage, all.toSorted((a, b) => a.task.lab.number - b.task.lab.number), compile);
     await stage.close();
     return fixFirst;
   }
@@ -182,27 +194,41 @@ class Grading {
     return [...this.findingsByLab.values()].some(hasLoop) && !isUntouchedFrom(lab, texts);
   }
 
-  private noteOwn(lab: Lab, own: readonly Finding[], texts: Taken['texts']): void {
-    // Labs without a fault cost later ones nothing.
-    const isRight = (number: number): boolean => [...this.findingsByLab.values()]
-      .some(other => other.lab.number === number && isFull(other.own));
-    const {labs: needed, mayUse = []} = needsOf(lab.number);
-    const mayWin = !needed.every(isRight) || !mayUse.every(isRight) && own.some(isToRepeat);
-    if (!mayWin || isFull(own)) this.note({lab, own});
+  private noteOwn(lab: Lab, own: readonly Finding[]): void {
+    const mayFail = (used: Lab): boolean =>
+      !this.findingsByLab.has(used) || this.failingFilesIn(used).length > 0;
+    const mayWin = own.some(isToRepeat) && labsUsedBy(lab).some(mayFail) ||
+      followsFailedPart(lab, own);
+    if (!mayWin) this.note({lab, own});
     else if (this.options.policy.standIns === false) this.note({lab, own, isLeftOut: true});
-    else if (isUntouchedFrom(lab, texts)) this.note({lab, own, standIns: own});
     else this.note({lab, own}, {isFinished: false});
   }
 
-  private async runStoodIn(lab: Lab, folder: string): Promise<void> {
+  private failingFilesIn(lab: Lab): readonly string[] {
+    const {own = [], standIns = own} = this.findingsByLab.get(lab) ?? {};
+    return failingFiles(standIns);
+  }
+
+  /** The labs that this one uses have had their turn. Its own parts follow one another. */
+  private async runStoodIn(lab: Lab, folder: string, texts: Taken['texts']): Promise<void> {
     const own = this.findingsByLab.get(lab)?.own ??
       this.tasksOf(lab).map(task => postponedFinding(task, this.loops.place ?? ''));
-    const again = await this.findingsOf({
-      basis: 'stood in', tasks: own.filter(isToRepeat).map(({task}) => task),
-      find: tasks => this.findWithStandIns(lab, tasks, folder),
-    });
-    const standIns = withNewer(own, again);
-    this.note({lab, own, standIns}, {isFinished: !this.postponed.has(lab) || isFull(standIns)});
+    const replaced = new Set(labsUsedBy(lab).flatMap(used => this.failingFilesIn(used)));
+    let standIns: readonly Finding[] | undefined;
+    for (const part of partsInOrder(lab)) {
+      const tasks = findingsInPart(own, part).filter(isToRepeat).map(({task}) => task);
+      const files = [...replaced].sort();
+      if (tasks.length > 0 && files.length > 0) {
+        standIns = withNewer(standIns ?? own, isUntouchedFrom(lab, texts) ? []
+          : await this.findingsOf({
+            basis: `stood in for ${files.join(', ')}`, tasks,
+            find: some => this.findWithStandIns(files, some, folder),
+          }));
+      }
+      for (const file of failingFiles(findingsInPart(standIns ?? own, part))) replaced.add(file);
+    }
+    this.note({lab, own, ...standIns === undefined ? {} : {standIns}},
+      {isFinished: !this.postponed.has(lab) || isFull(standIns ?? own)});
   }
 
   /** A test that failed with stand-ins may still pass on the student's own earlier labs. */
@@ -247,11 +273,11 @@ class Grading {
 
   /** What stands in is there only for these runs, whose code is not quoted. */
   private async findWithStandIns(
-    lab: Lab, tasks: readonly Task[], folder: string,
+    files: readonly string[], tasks: readonly Task[], folder: string,
   ): Promise<readonly Finding[]> {
     const stage = await this.sandbox.open(folder);
-    const overlay = Object.fromEntries([...standInsFor(lab)].map(([file, text]) =>
-      [file, stage.add(file, text).file]));
+    const overlay = Object.fromEntries(files.map(file =>
+      [file, stage.add(file, sealedBuild(file)).file]));
     await stage.compile();
     const subject = {...stage.subject, overlay};
     const findings = await this.findOn(stage, tasks, {subject, mayTell: false});
@@ -298,9 +324,11 @@ class Grading {
   private found(): SubmissionFound {
     const {taken, typeErrors, known} = this;
     const findings = this.options.labs.flatMap(lab => this.findingsByLab.get(lab) ?? []);
+    const counts = Object.entries(known?.counts ?? {})
+      .filter(([number]) => this.options.labs.some(lab => String(lab.number) === number));
     return {
       kit: this.options.kit ?? kitBuild(), sandbox: this.sandbox.report, typeErrors,
-      ...known === undefined ? {} : {known: known.counts}, slips: [],
+      ...known === undefined ? {} : {known: Object.fromEntries(counts)}, slips: [],
       digest: taken?.digest ?? '', files: [...taken?.texts.keys() ?? []],
       passedOver: taken?.passedOver ?? [], labFiles: taken === undefined ? {} : labFilesOf(taken),
       ...remarksOnFiles(taken),
@@ -322,17 +350,4 @@ function remarksOnFiles(
 
 function withNewer(findings: readonly Finding[], newer: readonly Finding[]): readonly Finding[] {
   return findings.map(finding => newer.find(({task}) => task === finding.task) ?? finding);
-}
-
-/**
- * What failed is judged again with earlier labs stood in. But a lab may go on in a file of an
- * earlier one, and nothing can stand in for what is asked for.
- */
-function isToRepeat({verdict, task: {lab, definition: {options}}}: Finding): boolean {
-  const {module, servers} = options;
-  if (verdict === 'passed') return false;
-  const needed = needsOf(lab.number).labs;
-  if (needed.length === 0) return protocolOf(options).usesEarlierLabs?.(options) === true;
-  if (servers !== undefined || module === undefined) return true;
-  return !needed.includes(firstLabWith(`${module}.ts`));
 }

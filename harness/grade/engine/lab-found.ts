@@ -36,6 +36,7 @@ export function labFound({
     points: worthByDefault(lab), weights: weightsOf(lab),
     scenarios: own.map((finding, n) => scenarioFound(finding, standIns?.[n])),
     standIns: isLeftOut ? 'left out' : standIns === undefined ? 'not needed' : 'judged',
+    ...lab.parts === undefined ? {} : {isByPart: true},
     ...fixFirst === undefined ? {} : {fixFirst},
     ...slips.length === 0 ? {} : {slips},
   };

@@ -4,9 +4,11 @@
  * Worlds under way share lines to the process of the servers, and a line costs more than what is in
  * it. So no world is to be alone in one while others wait to begin.
  * Promises: the runs of a task are in the order of its seeds. One that stops the code, or finds it
- * not written, is the last that begins; the others of its task may be under way by then.
+ * not written, is the last that begins, and so is the fifth that fails. The others of its task may
+ * be under way by then.
  * Read next: run-tasks.ts, which runs what failed here again.
  */
+import {isRandom} from '../../scenario/definition';
 import type {SeedRun} from '../../scenario/run';
 import type {Task} from './tasks';
 
@@ -20,6 +22,9 @@ export interface Ran {
  * nothing more, and need more memory.
  */
 const WORLDS_TOGETHER = 8;
+
+/** More failing seeds of a random scenario cost time, and tell nothing new. */
+const FAILURES_MAX = 5;
 
 /** @param tasks of one lab. */
 export async function runsOf(
@@ -35,7 +40,7 @@ export async function runsOf(
       if (one.isOver) continue;
       const run = await runSeed(one.task, seed);
       one.runs[n] = run;
-      if (isStopped(run)) one.isOver = true;
+      if (isStopped(run) || hasFailedEnough(one.task, one.runs)) one.isOver = true;
       keepFirstTrace(one.runs);
     }
   };
@@ -45,6 +50,11 @@ export async function runsOf(
 
 export function isStopped({outcome}: SeedRun): boolean {
   return outcome.verdict === 'not written' || outcome.failure?.parts.cause !== undefined;
+}
+
+export function hasFailedEnough({definition}: Task, runs: readonly SeedRun[]): boolean {
+  return isRandom(definition) &&
+    runs.filter(({outcome}) => outcome.verdict === 'failed').length >= FAILURES_MAX;
 }
 
 /** The steps of a run are many; the first run's stand for all. */

@@ -18,15 +18,14 @@ import {runSeed} from '../../scenario/run';
 import type {SeedRun} from '../../scenario/run';
 import type {ServedStudentTests} from '../../scenario/student-tests';
 import type {Subject} from '../../scenario/subject';
-import {SAFETY_PROPERTIES} from '../../world/lab-failure';
-import type {SafetyProperty} from '../../world/lab-failure';
+import {safetyBrokenBy} from '../safety';
 import {confirm} from './confirm';
 import type {RecordedWorld} from './confirm';
 import {findingOf, unconfirmed} from './finding';
 import type {Finding} from './finding';
 import {FreshHost} from './fresh-host';
 import {KnownLoops} from './known-loops';
-import {isStopped, runsOf} from './lab-runs';
+import {hasFailedEnough, isStopped, runsOf} from './lab-runs';
 import type {Ran} from './lab-runs';
 import type {LimitWatch} from './limit-watch';
 import {Pictures} from './pictures';
@@ -127,7 +126,7 @@ class TaskRun {
         ...task.hasFewSeeds ? {seeds: task.seeds} : {},
       });
       const finding = findingOf(task, result, {
-        mayTell, picture: this.pictureOf(task, result), broke: brokenIn(last),
+        mayTell, picture: this.pictureOf(task, result), broke: brokenIn(result, last),
       });
       const isByLimit = limits?.boxes.count !== limitsBefore ||
         last.some(({outcome}) => this.loops.isProven(outcome)) ||
@@ -158,7 +157,7 @@ class TaskRun {
           await this.runAlone(task, seed, host);
       if (!isLast) this.loops.noteFullRun(run.outcome);
       last.push({...run, trace: isLast ? runs[0]!.trace : run.trace});
-      if (isStopped(run)) break;
+      if (isStopped(run) || hasFailedEnough(task, last)) break;
     }
     return last;
   }
@@ -255,10 +254,9 @@ class TaskRun {
   }
 }
 
-/** The safety properties that any of the runs broke, in the order of Figure 3. */
-function brokenIn(runs: readonly SeedRun[]): readonly SafetyProperty[] {
-  const broken = new Set(runs.map(({outcome}) => outcome.failure?.parts.property));
-  return SAFETY_PROPERTIES.filter(property => broken.has(property));
+function brokenIn({shown}: ScenarioResult, runs: readonly SeedRun[]): readonly string[] {
+  return safetyBrokenBy([shown, ...runs.map(({outcome}) => outcome)]
+    .flatMap(({failure}) => failure?.parts ?? []));
 }
 
 function keyOf({lab, definition}: Task, seed: number): string {

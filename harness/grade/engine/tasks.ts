@@ -17,7 +17,7 @@ export interface Task {
   readonly definition: ScenarioDefinition;
   readonly isHidden: boolean;
   readonly seeds: readonly number[];
-  /** Whether the policy asks for fewer seeds than a grade runs, so that goals may be missed. */
+  /** Whether the policy asks for so few seeds that goals may be missed. */
   readonly hasFewSeeds: boolean;
   /** Those whose runs are confirmed: the code cannot know which. */
   readonly confirmedSeeds: ReadonlySet<number>;
@@ -26,11 +26,12 @@ export interface Task {
 const SEED_MOST = 2 ** 31 - 1;
 
 /**
- * How many of a random scenario's known seeds a grade runs, if its policy does not say. Students
- * ran the public ones at home, and nobody the hidden ones; seeds that nobody knows tell more, and
- * a submission is to cost 20 s of CPU. Each list begins with the seeds that catch and reach most.
+ * A public scenario runs on all of its known seeds, so what fails at home fails in grading. Nobody
+ * ran a hidden one at home, so it gets only the first of its list, which catches and reaches most.
  */
-const KNOWN_RUN = {public: 3, hidden: 1} as const;
+const KNOWN_OF_HIDDEN = 1;
+/** With fewer known seeds than these, a scenario need not reach its goals. */
+const KNOWN_FOR_GOALS = {public: 3, hidden: 1} as const;
 /** How many of the hidden seeds a hidden test gets at most: its others are as good as hidden. */
 const SECRET_OF_HIDDEN = 1;
 /** Of the hidden seeds, known seeds and cases that run, so many are confirmed. */
@@ -57,7 +58,8 @@ function seedsOf(
     ? CASES_CONFIRMED : KNOWN_CONFIRMED[kindOf(definition)];
   return {
     seeds: [...new Set([...known, ...secret])],
-    hasFewSeeds: known.length < countOf(definition),
+    hasFewSeeds:
+      known.length < Math.min(definition.seeds.length, KNOWN_FOR_GOALS[kindOf(definition)]),
     confirmedSeeds: new Set([
       ...chosenOf(secret, SECRET_CONFIRMED, {definition, policy}),
       // Code may behave in the seeds that nobody knows, and cheat in those that everybody does.
@@ -70,14 +72,8 @@ function seedsOf(
 function knownSeedsOf(definition: ScenarioDefinition, policy: Policy): readonly number[] {
   const {seeds} = definition;
   if (!isRandom(definition)) return seeds;
-  const count = policy.seeds ?? countOf(definition);
+  const count = policy.seeds ?? (definition.isHidden === true ? KNOWN_OF_HIDDEN : seeds.length);
   return [...seeds, ...furtherSeeds(seeds, count - seeds.length)].slice(0, count);
-}
-
-/** How many known seeds a grade runs, if its policy does not say. */
-function countOf(definition: ScenarioDefinition): number {
-  const {length} = definition.seeds;
-  return isRandom(definition) ? Math.min(length, KNOWN_RUN[kindOf(definition)]) : length;
 }
 
 /** The next whole numbers that are no seeds yet. */

@@ -6,11 +6,11 @@
  * such scenario.
  * Read next: docs/policy.md, "What students see".
  */
-import {SAFETY_PROPERTIES} from '../../world/lab-failure';
 import {gradedExtras} from '../extras';
 import {exactPoints, pointsByHand, roundPoints} from '../grade';
-import type {Grade, LabGrade, ScenarioGrade} from '../grade';
+import type {CappedPart, Grade, LabGrade, ScenarioGrade} from '../grade';
 import type {Visibility} from '../policy';
+import {inSafetyOrder} from '../safety';
 
 /** What is visible once the course is over: all but what stays hidden. */
 export const IN_THE_END: ReadonlySet<Visibility> =
@@ -63,11 +63,11 @@ export function revealed(grade: Grade): Grade {
   };
 }
 
-/** Names only those properties that the scenarios tell of. */
+/** Names only those broken rules that the scenarios tell of. */
 function withBroken(
   {safetyBroken: _ofAll, ...lab}: LabGrade, scenarios: readonly ScenarioGrade[],
 ): LabGrade {
-  const broken = SAFETY_PROPERTIES.filter(one => scenarios.some(({broke}) => broke?.includes(one)));
+  const broken = inSafetyOrder(scenarios.flatMap(({broke = []}) => broke));
   return {...lab, scenarios, ...broken.length === 0 ? {} : {safetyBroken: broken}};
 }
 
@@ -76,22 +76,50 @@ function seenOf(lab: LabGrade, seen: ReadonlySet<Visibility>): LabGrade {
   const scenarios = lab.scenarios.filter(one => seen.has(one.visibility));
   if (scenarios.length === lab.scenarios.length) return lab;
   const {capped, handIns: _ofAll, ...rest} = withBroken(lab, scenarios);
-  const pointsMost = sum(scenarios.map(one => one.pointsMost));
+  const caps = capsAmong(lab, scenarios);
   const earned = capped === undefined ? sum(scenarios.map(one => one.points))
-    : sum(scenarios.map(one => (one.verdict === 'passed' ? one.pointsMost : 0)));
-  const atMost = capped !== undefined && rest.safetyBroken !== undefined
-    ? pointsMost * capped.atMost / lab.pointsMost : earned;
-  const points = roundPoints(Math.min(earned, atMost));
+    : sum(scenarios.map(worthIfPassed));
+  const points = roundPoints(earned - sum(caps.map(cap => cap.points - cap.atMost)));
+  const parts = caps.map(({part, points: before, atMost}) =>
+    ({part, points: roundPoints(before), atMost: roundPoints(atMost)}));
   return {
-    ...rest, points, ownPoints: points, standInPoints: null, pointsMost: roundPoints(pointsMost),
-    ...atMost >= earned ? {} : {
-      capped: {points: roundPoints(earned), atMost: roundPoints(atMost)},
+    ...rest, points, ownPoints: points, standInPoints: null,
+    pointsMost: roundPoints(sum(scenarios.map(one => one.pointsMost))),
+    ...caps.length === 0 ? {} : {
+      capped: {
+        points: roundPoints(earned), atMost: points, ...capped?.parts === undefined ? {} : {parts},
+      },
     },
-    scenarios: capped === undefined ? scenarios : scenarios.map(one => ({
-      ...one, points: one.verdict === 'passed'
-        ? exactPoints(one.pointsMost * Math.min(1, atMost / earned)) : 0,
-    })),
+    scenarios: capped === undefined ? scenarios : scenarios.map(one => {
+      const cap = caps.find(({part}) => isInPart(one, part, lab));
+      const factor = cap === undefined ? 1 : cap.atMost / cap.points;
+      return {...one, points: exactPoints(worthIfPassed(one) * factor)};
+    }),
   };
+}
+
+/** The caps that would take points if the lab had only these scenarios. Nothing is rounded. */
+function capsAmong(lab: LabGrade, scenarios: readonly ScenarioGrade[]): readonly CappedPart[] {
+  const {capped} = lab;
+  if (capped === undefined) return [];
+  const worthOf = (some: readonly ScenarioGrade[]): number => sum(some.map(one => one.pointsMost));
+  return (capped.parts ?? [{part: '', ...capped}]).flatMap(({part, atMost: ofAll}) => {
+    const all = lab.scenarios.filter(one => isInPart(one, part, lab));
+    const seen = all.filter(one => scenarios.includes(one));
+    const points = sum(seen.map(worthIfPassed));
+    const atMost = worthOf(seen) * ofAll / worthOf(all);
+    const isUnsafe = seen.some(({broke}) => broke !== undefined);
+    return isUnsafe && atMost < points ? [{part, points, atMost}] : [];
+  });
+}
+
+/** A cap without parts covers the whole lab. */
+function isInPart({part = ''}: ScenarioGrade, letter: string, {capped}: LabGrade): boolean {
+  return capped?.parts === undefined || part === letter;
+}
+
+function worthIfPassed({verdict, pointsMost}: ScenarioGrade): number {
+  return verdict === 'passed' ? pointsMost : 0;
 }
 
 /** @param number of a hidden test, among the submission's. */

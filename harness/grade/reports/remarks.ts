@@ -8,10 +8,11 @@
 import {checksumOf} from '../../submission/checksum';
 import {counted} from '../../world/text-layout';
 import {gradedExtras} from '../extras';
-import type {Grade, LabGrade, OwnDueDate, ScenarioGrade} from '../grade';
+import type {Capped, Grade, LabGrade, OwnDueDate, ScenarioGrade} from '../grade';
 import {freeTime, momentInWords} from '../lateness';
+import {inSafetyOrder} from '../safety';
 
-/** Numbers of labs whose tests saw a safety property broken. */
+/** Numbers of labs whose tests saw a rule broken that protects data. */
 export function unsafeLabs({labs}: Grade): readonly number[] {
   return labs.filter(({safetyBroken}) => safetyBroken !== undefined).map(({lab}) => lab);
 }
@@ -119,10 +120,13 @@ function dueDateInWords({lab, dueAt, because}: OwnDueDate): string {
     (because === 'extension' ? 'an extension.' : 'the date of the tutor group.');
 }
 
-/** Which property broke is left out where its test may not tell. */
-function capInWords({lab, capped, safetyBroken}: LabGrade): readonly string[] {
+/** The rule that broke is left out where its test may not tell. */
+function capInWords({lab, capped, safetyBroken = [], scenarios}: LabGrade): readonly string[] {
   if (capped === undefined) return [];
-  return [`Lab ${lab} earns at most ${capped.atMost} points, because its tests saw this broken: ` +
-    `${safetyBroken?.join(', ') ?? 'a safety property'}. Otherwise it would have ` +
-    `${capped.points}.`];
+  const sentence = (name: string, {points, atMost}: Capped, broken: readonly string[]): string =>
+    `Lab ${name} earns at most ${atMost} points, because its tests saw this broken: ` +
+    `${broken.join(', ') || 'a safety property'}. Otherwise it would have ${points}.`;
+  return capped.parts?.map(cap => sentence(`${lab}${cap.part}`, cap, inSafetyOrder(
+    scenarios.flatMap(({part = '', broke = []}) => (part === cap.part ? broke : [])),
+  ))) ?? [sentence(String(lab), capped, safetyBroken)];
 }

@@ -25,7 +25,7 @@ export interface MovedPoints {
   readonly lab: number;
   readonly before: number;
   readonly now: number;
-  /** 'vote-table-3 passes now'; empty if the same tests are worth other shares. */
+  /** 'vote-table-3 passes now', 'no longer capped'; empty if the same tests are worth other shares. */
   readonly because: readonly string[];
 }
 
@@ -53,7 +53,7 @@ export function movedPointsIn(
       if (before.filesGraded(was, lab.lab) !== now.filesGraded(grade, lab.lab)) return [];
       return [{
         submission: grade.submission, lab: lab.lab, before: old.points, now: lab.points,
-        because: changedTests(old, lab),
+        because: [changedCap, changedStandIns, changedTests].flatMap(find => find(old, lab)),
       }];
     });
   });
@@ -72,6 +72,23 @@ function formerGrades(
   if (former.runs.length === 0) return undefined;
   return classGradesOf(runsWithMembers(former.runs)
     .map(one => ({...one, policy: run.policy, policyDigest: run.policyDigest})), former);
+}
+
+function changedCap(old: LabGrade, {lab, capped, safetyBroken = []}: LabGrade): readonly string[] {
+  if (capped === undefined) return old.capped === undefined ? [] : ['no longer capped'];
+  const parts = capped.parts?.map(({part}) => `${lab}${part}`).join(' and ');
+  const news = safetyBroken.filter(name => old.safetyBroken?.includes(name) !== true);
+  if (old.capped === undefined) {
+    return [`${parts === undefined ? 'capped' : `${parts} capped`} now, because it broke ` +
+      (news.length > 0 ? news : safetyBroken).join(', ')];
+  }
+  return parts !== undefined && old.capped.parts === undefined
+    ? [`the cap covers only ${parts} now`] : [];
+}
+
+function changedStandIns(old: LabGrade, lab: LabGrade): readonly string[] {
+  if (old.counted === lab.counted) return [];
+  return [lab.counted === 'own' ? 'stand-ins no longer count' : 'stand-ins count now'];
 }
 
 function changedTests(old: LabGrade, lab: LabGrade): readonly string[] {

@@ -1,28 +1,28 @@
 /**
  * What a lab earned: its scenarios counted up by the policy, in the run that came to more.
  *
- * Promises: pure; points are rounded once, when they are what they count. A lab that broke a safety
- * property earns no more than the policy lets it, and its scenarios then share that.
+ * Promises: pure; points are rounded once, when they are what they count. A lab that broke a rule
+ * which protects data earns no more than the policy lets it, and its scenarios then share that. In
+ * a lab with parts, all of this holds for each part by itself.
  * Read next: ../shares.ts, for what a scenario is worth; settle.ts.
  */
-import {SAFETY_PROPERTIES} from '../../world/lab-failure';
-import type {SafetyProperty} from '../../world/lab-failure';
 import type {FormerLab, LabFound, RunFound, ScenarioFound} from '../found';
 import {exactPoints, roundPoints} from '../grade';
-import type {LabGrade, ScenarioGrade} from '../grade';
+import type {Capped, LabGrade, ScenarioGrade} from '../grade';
 import {revealOf, visibilityOf, worthOf} from '../policy';
 import type {Policy} from '../policy';
+import {inSafetyOrder} from '../safety';
 import {sharesOf} from '../shares';
 
-/** One run of all scenarios, counted up. */
+/** One run of some scenarios, counted up. */
 interface Counted {
-  /** In the order of the lab's scenarios. */
+  /** In the order of the scenarios. */
   readonly runs: readonly RunFound[];
   /** What the scenarios that passed are worth. */
   readonly shares: number;
   /** The same, but from schema 1 as it was counted then. */
   readonly points: number;
-  readonly broke: readonly SafetyProperty[];
+  readonly broke: readonly string[];
   /** What is left of the points where safety broke. */
   readonly earned: number;
 }
@@ -36,39 +36,98 @@ interface BothRuns {
   readonly standIns: Counted | undefined;
 }
 
+/** A part of a lab, or the whole of a lab that has none. */
+interface Part {
+  readonly letter: string;
+  readonly scenarios: readonly ScenarioFound[];
+  readonly worth: number;
+}
+
+interface SettledPart extends Part, BothRuns {
+  readonly better: Counted;
+}
+
+type ShareOf = (scenario: ScenarioFound) => number;
+
 export function labGrade(found: LabFound, policy: Policy): LabGrade {
   const worth = worthOf(policy, {number: found.lab, points: found.points});
   const shareOf = sharesOf(found, worth, policy);
+  const parts = splitIntoParts(found, worth, shareOf)
+    .map(part => settlePart(part, found, {policy, shareOf}));
+  const earnedIn = (run: (part: SettledPart) => Counted): number =>
+    roundPoints(parts.reduce((sum, part) => sum + run(part).earned, 0));
+  const isOwn = parts.every(({own, better}) => better === own);
+  const broke = inSafetyOrder(parts.flatMap(({better}) => better.broke));
+  const capped = capOver(parts, found);
+  const grades = new Map(parts.flatMap(({scenarios, better: {runs, shares, earned}}) => {
+    // Schema 1 kept the sum in whole cents.
+    const factor = Math.abs(earned - shares) < 0.01 ? 1 : earned / shares;
+    return scenarios.map((scenario, n) => [scenario, scenarioGrade(scenario, runs[n]!, {
+      lab: found.lab, policy, pointsMost: shareOf(scenario), factor,
+    })] as const);
+  }));
+  return {
+    lab: found.lab, name: found.name, title: found.title,
+    points: earnedIn(({better}) => better), pointsMost: worth,
+    counted: isOwn ? 'own' : 'stand-ins',
+    ...found.checksum === undefined ? {} : {checksum: found.checksum},
+    ownPoints: earnedIn(({own}) => own),
+    standInPoints: parts.every(({standIns}) => standIns === undefined)
+      ? null : earnedIn(({own, standIns}) => standIns ?? own),
+    scenarios: found.scenarios.map(scenario => grades.get(scenario)!),
+    ...broke.length === 0 ? {} : {safetyBroken: broke},
+    ...found.fixFirst === undefined || !isOwn ? {} : {fixFirst: found.fixFirst},
+    ...capped === undefined ? {} : {capped},
+  };
+}
+
+function splitIntoParts(
+  {scenarios, isByPart}: LabFound, worth: number, shareOf: ShareOf,
+): readonly Part[] {
+  if (isByPart !== true) return [{letter: '', scenarios, worth}];
+  return [...new Set(scenarios.map(({part}) => part))].map(letter => {
+    const ofPart = scenarios.filter(({part}) => part === letter);
+    return {
+      letter: letter ?? '', scenarios: ofPart,
+      worth: ofPart.reduce((sum, scenario) => sum + shareOf(scenario), 0),
+    };
+  });
+}
+
+function settlePart(
+  part: Part, found: LabFound,
+  {policy, shareOf}: {readonly policy: Policy; readonly shareOf: ShareOf},
+): SettledPart {
+  const {scenarios, worth} = part;
   const atMost = worth * (policy.safety?.labAtMost ?? 1);
   const count: Count = (runs, known) => {
     const shares = runs.reduce((sum, {verdict}, n) =>
-      sum + (verdict === 'passed' ? shareOf(found.scenarios[n]!) : 0), 0);
+      sum + (verdict === 'passed' ? shareOf(scenarios[n]!) : 0), 0);
     const points = known ?? shares;
-    const broke = SAFETY_PROPERTIES.filter(one => runs.some(run => run.broke?.includes(one)));
+    const broke = runs.flatMap(run => run.broke ?? []);
     const earned = broke.length === 0 ? points : Math.min(points, atMost);
     return {runs, shares, points, broke, earned};
   };
-  const {own, standIns} = found.former === undefined
-    ? bothRuns(found, count) : formerRuns(found, found.former, {count, worth});
-  const stoodIn = policy.standIns === false ? undefined : standIns;
-  const isOwn = stoodIn === undefined || stoodIn.earned <= own.earned;
-  const {runs, shares, points, broke, earned} = isOwn ? own : stoodIn;
-  // Schema 1 kept the sum in whole cents.
-  const factor = Math.abs(earned - shares) < 0.01 ? 1 : earned / shares;
+  const both = found.former === undefined
+    ? bothRuns({...found, scenarios}, count) : formerRuns(found, found.former, {count, worth});
+  const {own} = both;
+  const standIns = policy.standIns === false ? undefined : both.standIns;
+  const better = standIns === undefined || standIns.earned <= own.earned ? own : standIns;
+  return {...part, own, standIns, better};
+}
+
+/** Undefined if no cap has taken anything. */
+function capOver(parts: readonly SettledPart[], {isByPart}: LabFound): Capped | undefined {
+  const pointsIn = (some: readonly SettledPart[]): Pick<Capped, 'points' | 'atMost'> => ({
+    points: roundPoints(some.reduce((sum, {better}) => sum + better.points, 0)),
+    atMost: roundPoints(some.reduce((sum, {better}) => sum + better.earned, 0)),
+  });
+  const capped = parts.filter(({better}) => better.earned < better.points);
+  if (capped.length === 0) return undefined;
   return {
-    lab: found.lab, name: found.name, title: found.title,
-    points: roundPoints(earned), pointsMost: worth, counted: isOwn ? 'own' : 'stand-ins',
-    ...found.checksum === undefined ? {} : {checksum: found.checksum},
-    ownPoints: roundPoints(own.earned),
-    standInPoints: stoodIn === undefined ? null : roundPoints(stoodIn.earned),
-    scenarios: found.scenarios.map((scenario, n) => scenarioGrade(scenario, runs[n]!, {
-      lab: found.lab, policy, pointsMost: shareOf(scenario), factor,
-    })),
-    ...broke.length === 0 ? {} : {safetyBroken: broke},
-    ...found.fixFirst === undefined || !isOwn ? {} : {fixFirst: found.fixFirst},
-    ...broke.length === 0 || points <= atMost ? {} : {
-      capped: {points: roundPoints(points), atMost: roundPoints(atMost)},
-    },
+    ...pointsIn(parts),
+    ...isByPart === true
+      ? {parts: capped.map(part => ({part: part.letter, ...pointsIn([part])}))} : {},
   };
 }
 

@@ -30,8 +30,8 @@ export interface Circumstances {
   readonly specDigestOf?: typeof specDigest;
 }
 
-/** On the student's own earlier labs, or with these stood in. */
-export type Basis = 'own' | 'stood in';
+/** On the student's own files, or with stand-ins for those named: 'stood in for log.ts'. */
+export type Basis = 'own' | `stood in${string}`;
 
 /** Names the verdicts of a lab that are kept together. */
 export function placeName(

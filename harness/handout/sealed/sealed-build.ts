@@ -14,7 +14,7 @@ import {packageFolder} from '../../host/folders.js';
 import {cachedOnDisk, root} from '../../host/register.js';
 import {digestKitFiles} from '../../parts/build';
 import {listKitFiles, toKitPath} from '../../parts/kit-files';
-import {allLabs, needsOf} from '../../scenario/labs';
+import {allLabs} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {computedOnce} from '../../system/computed-once';
 
@@ -46,13 +46,6 @@ export function sealedBuild(file: string): string {
 function textsOf(files: readonly string[]): ReadonlyMap<string, string> {
   return new Map(files.map(name => path.join(reference, name))
     .map(place => [place, fs.readFileSync(place, 'utf8')]));
-}
-
-/** The builds of all files of the labs that this one needs or may use, by name: 'log.ts'. */
-export function standInsFor(lab: Lab): ReadonlyMap<string, string> {
-  const {labs, mayUse = []} = needsOf(lab.number);
-  const before = allLabs().filter(({number}) => [...labs, ...mayUse].includes(number));
-  return new Map(buildableFiles(before).map(file => [file, sealedBuild(file)]));
 }
 
 /**

@@ -62,5 +62,6 @@ describe('results that f6ca0da4 graded with a roster', () => {
     expect(await printedBy(() => makeCourse(course, {from: stored.folder})))
       .to.include('2 students').and.include('Nobody\'s points moved');
     expect(totalsById(currentGrades(openCourse({course})))).to.deep.equal(TOTALS);
+    expect(openCourse({course}).policy.safety).to.equal(undefined);
   });
 });

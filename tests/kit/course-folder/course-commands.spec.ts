@@ -4,6 +4,7 @@ import {strToU8, unzipSync, zipSync} from 'fflate';
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
+import {openCourse} from '../../../harness/course-folder/course';
 import {dueDatesIn} from '../../../harness/grade/policy';
 import {writeExam} from '../../../harness/grade/questions/exam';
 import {readKeptExam} from '../../../harness/grade/questions/kept-exam';
@@ -239,6 +240,15 @@ describe('a course', () => {
     fs.truncateSync(students, 32 * 1024 * 1024 + 1);
     expect(() => makeCourse(trial.at('new'), {students})).to.throw('at most 32 MB');
     expect(fs.existsSync(trial.at('new'))).to.equal(false);
+  });
+
+  it('caps unsafe labs at 70 % when it is new, unless its policy names another cap', async () => {
+    const policy = trial.write('uncapped.json', '{"safety": {"labAtMost": 1}}');
+    const capOf = (folder: string): unknown =>
+      openCourse({course: trial.at(folder)}).policy.safety?.labAtMost;
+    expect(await printedBy(() => makeCourse(trial.at('new'), {}))).to.include('at most 70 %');
+    expect(await printedBy(() => makeCourse(trial.at('own'), {policy}))).to.not.include('%');
+    expect([capOf('new'), capOf('own')]).to.deep.equal([0.7, 1]);
   });
 
   it('asks again after a wrong answer, and not for what a flag says', async () => {

@@ -10,8 +10,9 @@ import os from 'node:os';
 import path from 'node:path';
 import {minify_sync} from 'terser';
 import ts from 'typescript';
+import {labsUsedBy} from '../../../harness/grade/engine/stand-ins';
 import {PrivateNames} from '../../../harness/handout/sealed/private-names';
-import {sealedBuild, standInsFor} from '../../../harness/handout/sealed/sealed-build';
+import {sealedBuild} from '../../../harness/handout/sealed/sealed-build';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {root} from '../../../harness/host/register.js';
 import {Watchdog} from '../../../harness/host/watchdog';
@@ -49,10 +50,7 @@ describe('what stands in for earlier labs', function () {
     });
   }
 
-  it('stands in for all files of earlier labs, and for no other', () => {
-    expect([...standInsFor(findLab('1')).keys()]).to.deep.equal([]);
-    expect([...standInsFor(findLab('4')).keys()]).to.deep.equal(
-      ['log.ts', 'framing.ts', 'network.ts', 'terms.ts', 'replication.ts']);
+  it('is there only for files of labs', () => {
     expect(() => sealedBuild('hidden.ts')).to.throw('no file of a lab is called hidden.ts');
   });
 
@@ -108,9 +106,10 @@ describe('what stands in for earlier labs', function () {
 function stoodIn(lab: Lab, folder: string): Subject {
   fs.mkdirSync(folder, {recursive: true});
   const overlay: Record<string, string> = {};
-  for (const [file, text] of standInsFor(lab)) {
+  for (const {file} of labsUsedBy(lab).flatMap(({files}) => files)) {
+    if (file.includes('/')) continue;
     overlay[file] = path.join(folder, file);
-    fs.writeFileSync(path.join(folder, file), text);
+    fs.writeFileSync(path.join(folder, file), sealedBuild(file));
   }
   return {name: 'stood-in', folder: reference, overlay};
 }

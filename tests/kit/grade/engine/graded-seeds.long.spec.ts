@@ -1,6 +1,6 @@
 /**
- * A grade runs few of the known seeds, and these few are enough: they catch what all of them catch,
- * and what is correct reaches its goals in them.
+ * A grade runs few of the seeds of a hidden test, and these few are enough: they catch what all of
+ * them catch, and what is correct reaches its goals in them. A public test runs all of its seeds.
  *
  * Hidden seeds are left out: which they are depends on a course's secret.
  * Read next: ../../mutants/mutants.long.spec.ts and
@@ -35,9 +35,9 @@ describe('the seeds that a grade runs', function seeds() {
 
   for (const lab of allLabs()) {
     const tasks = tasksOf(lab, ONLY_KNOWN);
-    const random = tasks.filter(({definition}) => isRandom(definition));
+    const random = tasks.filter(({definition, isHidden}) => isHidden && isRandom(definition));
 
-    it(`leave out no story and no case of lab ${lab.number}`, () => {
+    it(`leave out no story, no case and no public seed of lab ${lab.number}`, () => {
       for (const {definition, seeds} of tasks) {
         if (!random.some(task => task.definition === definition)) {
           expect(seeds, definition.name).to.deep.equal(definition.seeds);

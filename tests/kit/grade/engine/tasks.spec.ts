@@ -25,14 +25,14 @@ describe('the tasks of a lab', () => {
     expect(seedsOf(withSeeds(3, 'a'))).to.deep.equal(seedsOf(withSeeds(3, 'a')));
   });
 
-  it('are a few known seeds and a few that only the secret tells, where worlds are random', () => {
+  it('are the known seeds and a few that only the secret tells, where worlds are random', () => {
     const first = seedsOf(withSeeds(3, 'a'));
     const second = seedsOf(withSeeds(3, 'b'));
     const random = tasksOf(five, DEFAULT_POLICY).filter(({definition}) => isRandom(definition));
     expect(new Set(random.map(({isHidden}) => isHidden)).size).to.equal(2);
     for (const {definition: {name, seeds}, isHidden} of random) {
       // Nobody knows the other seeds of a hidden test, either.
-      const [known, secret] = isHidden ? [1, 1] : [3, 3];
+      const [known, secret] = isHidden ? [1, 1] : [seeds.length, 3];
       const run = first.get(name)!;
       expect(run).to.have.lengthOf(known + secret);
       expect(run.slice(0, known)).to.deep.equal(seeds.slice(0, known));
@@ -40,10 +40,12 @@ describe('the tasks of a lab', () => {
     }
   });
 
-  it('are five seeds of a public test and two of a hidden one, if the policy is silent', () => {
-    const counts = tasksOf(five, DEFAULT_POLICY).filter(({definition}) => isRandom(definition))
-      .map(({isHidden, seeds}) => `${isHidden ? 'hidden' : 'public'} ${seeds.length}`);
-    expect(new Set(counts)).to.deep.equal(new Set(['public 5', 'hidden 2']));
+  it('have every seed that students run at home, if the policy is silent', () => {
+    for (const {definition, isHidden, seeds} of tasksOf(five, DEFAULT_POLICY)) {
+      if (!isHidden) expect(seeds).to.include.members([...definition.seeds]);
+      if (!isRandom(definition)) continue;
+      expect(seeds).to.have.lengthOf(isHidden ? 2 : definition.seeds.length + 2);
+    }
   });
 
   it('keep the one seed of a story', () => {
@@ -81,7 +83,7 @@ describe('the tasks of a lab', () => {
     }
   });
 
-  it('need not reach what their scenarios must, on fewer seeds than a grade runs', () => {
+  it('need not reach what their scenarios must, on fewer than three seeds', () => {
     const hasFew = (seeds?: number): boolean => tasksOf(five, withSeeds(2, 'a', seeds))
       .some(({hasFewSeeds}) => hasFewSeeds);
     expect([hasFew(), hasFew(40), hasFew(3), hasFew(2), hasFew(1)])

@@ -2,6 +2,8 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
+import type {LabFound} from '../../../../harness/grade/found';
+import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
 import {HandIns} from '../../../../harness/grade/run/hand-ins';
 import {classGradesIn} from '../../../../harness/grade/run/class-grades';
 import type {JournalLine} from '../../../../harness/grade/run/journal';
@@ -65,6 +67,28 @@ describe('points that a corrected test moved', () => {
   it('are told whole after a run that was interrupted, and none without another kit', () => {
     expect(movedBy([...before, ...after], 2)).to.deep.equal(moved);
     expect(movedBy(before, 1)).to.deep.equal([]);
+  });
+
+  it('name a cap or stand-ins, if these are the reason', () => {
+    const policy = {...DEFAULT_POLICY, safety: {labAtMost: 0.5}};
+    const lab = (broke: readonly string[], change: Partial<LabFound> = {}): LabFound =>
+      foundLab(1, 10, {...change, scenarios: [
+        foundScenario({part: 'a', weight: 4}), foundScenario({name: 'b', part: 'b', weight: 5}),
+        foundScenario({name: 'votes', part: 'a', weight: 1, verdict: 'failed', broke}),
+      ]});
+    const reasons = (old: LabFound, now: LabFound): readonly string[] => movedBy([
+      {...former, policy}, foundLine('ada', [old], {at: former.at!, kitDigest: 'code 1'}),
+      {...corrected, policy}, foundLine('ada', [now], {at: corrected.at!, kitDigest: 'code 2'}),
+    ], 1).flatMap(({because}) => because);
+    const unsafe = lab(['one-vote']);
+    expect(reasons(lab([]), unsafe)).to.deep.equal(['capped now, because it broke one-vote']);
+    expect(reasons(unsafe, lab([]))).to.deep.equal(['no longer capped']);
+    expect(reasons(unsafe, {...unsafe, isByPart: true}))
+      .to.deep.equal(['the cap covers only 1a now']);
+    const stoodIn = {verdict: 'passed', seedsRun: 1, seedsPassed: 1} as const;
+    const scenarios = lab([]).scenarios.map(one => ({...one, stoodIn}));
+    expect(reasons({...lab([]), standIns: 'judged', scenarios}, lab([])))
+      .to.deep.equal(['stand-ins no longer count', 'votes fails now']);
   });
 
   it('are in a file, as long as there are any', () => {

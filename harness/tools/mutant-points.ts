@@ -1,0 +1,129 @@
+/**
+ * `flotilla mutants --points`: the share of points that each mutant keeps, by what it harms.
+ *
+ * Promises: a sample only thins out the medians. Both goals are judged on all mutants: those that
+ * harm nothing always run in full, and those that harm data run until the cap is certain.
+ * With `--json`, each row is saved at once, and rows that the file has already are not run again.
+ * Read next: mutant-grades.ts, which measures; points-table.ts, which prints.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {allMutants, compileAll, layOver} from '../../tests/kit/mutants/lay-over';
+import type {Mutant} from '../../tests/kit/mutants/mutant';
+import {leave} from '../cli/leave';
+import {Watchdog} from '../host/watchdog';
+import {allLabs, findNamed} from '../scenario/labs';
+import {findSubject} from '../scenario/subject';
+import {WrongUse} from '../system/wrong-use';
+import {MutantGrader, unitOfMutant} from './mutant-grades';
+import type {GradedUnit} from './mutant-grades';
+import {judgeGoals, pointsTable} from './points-table';
+import type {MutantRow} from './points-table';
+
+export interface PointsOptions {
+  /** Of the mutants that harm data or progress, only every n-th runs in full. */
+  readonly sample?: string | undefined;
+  /** The file for the raw figures, with a JSON object per line. */
+  readonly json?: string | undefined;
+  /** Also notes the function that "Fix first" names. */
+  readonly fixFirst?: boolean | undefined;
+}
+
+export async function mutantPointsCommand(
+  labsNamed: readonly string[], options: PointsOptions,
+): Promise<void> {
+  const rows = await measureMutants(mutantsNamed(labsNamed), options);
+  const {isMet, lines} = judgeGoals(rows);
+  process.stdout.write(`${[...pointsTable(rows), '', ...lines].join('\n')}\n`);
+  await leave(isMet ? 0 : 1);
+}
+
+function mutantsNamed(words: readonly string[]): readonly Mutant[] {
+  const mutants = allMutants();
+  const named = words.length === 0
+    ? allLabs().map(lab => ({lab, part: undefined})) : words.map(findNamed);
+  return [...new Set(named.flatMap(({lab, part}) => mutants.filter(mutant =>
+    mutant.lab === lab.number &&
+    (part === undefined || unitOfMutant(mutant).name === `${lab.number}${part.letter}`))))];
+}
+
+/** @throws WrongUse */
+export async function measureMutants(
+  mutants: readonly Mutant[], {sample = '1', json, fixFirst = false}: PointsOptions,
+): Promise<readonly MutantRow[]> {
+  if (!/^[1-9]\d*$/.test(sample)) {
+    throw new WrongUse(`--sample takes a whole number from 1, not "${sample}"`);
+  }
+  const saved = json === undefined ? [] : readRows(json);
+  const savedRow = (mutant: Mutant): MutantRow | undefined =>
+    saved.findLast(({lab, id}) => id === mutant.id && parseInt(lab, 10) === mutant.lab);
+  compileAll(mutants.filter(mutant => savedRow(mutant) === undefined));
+  const watchdog = Watchdog.start();
+  const pass = new Pass(new MutantGrader(watchdog), fixFirst);
+  const countByKind = new Map<string, number>();
+  const rows: MutantRow[] = [];
+  for (const mutant of mutants) {
+    const {harms} = mutant;
+    const unit = unitOfMutant(mutant);
+    const count = countByKind.get(`${unit.name} ${harms}`) ?? 0;
+    countByKind.set(`${unit.name} ${harms}`, count + 1);
+    const isInSample = harms === 'nothing' || count % Number(sample) === 0;
+    const known = savedRow(mutant);
+    const isEnough = known?.kept !== undefined ||
+      !isInSample && (harms !== 'data' || known?.safetyBroken !== undefined);
+    const figures = isEnough ? known : await pass.measure(mutant, unit, isInSample);
+    const {harms: _former, ...rest} = {...figures};
+    const row = {
+      ...rest, lab: unit.name, id: mutant.id, file: mutant.file, isInSample,
+      ...harms === undefined ? {} : {harms},
+    };
+    if (!isEnough && json !== undefined) fs.appendFileSync(json, `${JSON.stringify(row)}\n`);
+    rows.push(row);
+  }
+  await watchdog?.stop();
+  return rows;
+}
+
+class Pass {
+  private readonly referenceSecondsByUnit = new Map<string, number>();
+
+  constructor(private readonly grader: MutantGrader, private readonly withFixFirst: boolean) {}
+
+  async measure(mutant: Mutant, unit: GradedUnit, isInFull: boolean): Promise<Partial<MutantRow>> {
+    const {grader, withFixFirst} = this;
+    const subject = layOver(mutant);
+    if (!isInFull) {
+      const safetyBroken = await grader.findSafetyBroken(subject, unit, mutant.caughtBy);
+      if (safetyBroken.length > 0) return {safetyBroken};
+    }
+    const referenceCpuSeconds = await this.referenceSeconds(unit);
+    return {...await grader.grade(subject, unit, {withFixFirst}), referenceCpuSeconds};
+  }
+
+  /** The reference runs twice, because the first run also warms up the compiler of Node.js. */
+  private async referenceSeconds({name, tasks}: GradedUnit): Promise<number> {
+    if (!this.referenceSecondsByUnit.has(name)) {
+      const atHome = {name, tasks: tasks.filter(({isHidden}) => !isHidden)};
+      await this.grader.grade(findSubject('reference'), atHome);
+      const {cpuSeconds} = await this.grader.grade(findSubject('reference'), atHome);
+      this.referenceSecondsByUnit.set(name, cpuSeconds);
+    }
+    return this.referenceSecondsByUnit.get(name)!;
+  }
+}
+
+/** @throws WrongUse */
+function readRows(file: string): readonly MutantRow[] {
+  if (!fs.existsSync(path.dirname(file))) {
+    throw new WrongUse(`--json: there is no folder "${path.dirname(file)}"`);
+  }
+  if (!fs.existsSync(file)) return [];
+  try {
+    const rows = fs.readFileSync(file, 'utf8').split('\n').filter(line => line.trim() !== '')
+      .map(line => JSON.parse(line) as MutantRow);
+    if (rows.every(({lab, id}) => typeof lab === 'string' && typeof id === 'string')) return rows;
+  } catch {
+    // Whatever it is, the message below fits.
+  }
+  throw new WrongUse(`--json: "${file}" holds something else than figures of mutants`);
+}

@@ -1,0 +1,107 @@
+/**
+ * The table of docs/figures.md: the share of points that mutants keep, by what they harm.
+ *
+ * Promises: pure. It also says whether the two goals are met, and names each mutant that misses.
+ * Read next: mutant-points.ts, the command; mutant-grades.ts, which measures.
+ */
+import {NEW_COURSE_CAP} from '../grade/policy';
+import {percent} from '../scenario/course';
+import type {Protection} from '../world/lab-failure';
+import type {FullGrade} from './mutant-grades';
+
+/** One line of the raw figures. Outside the sample, a mutant has at most `safetyBroken`. */
+export interface MutantRow extends Partial<FullGrade> {
+  /** '5', '7a'. */
+  readonly lab: string;
+  readonly id: string;
+  readonly file: string;
+  readonly harms?: Protection;
+  /** Medians count only these: the others were run in full because of how they did. */
+  readonly isInSample: boolean;
+  /** CPU time of the same public tests on the reference. */
+  readonly referenceCpuSeconds?: number;
+}
+
+/** Of the mutants that harm nothing, this share should keep at least so much of the points. */
+const HARMLESS_GOAL = {mutants: 0.95, kept: 0.85} as const;
+
+export function pointsTable(rows: readonly MutantRow[]): readonly string[] {
+  const head = [
+    'lab', 'harm data', 'median', 'highest', 'harm progress', 'median', 'harm nothing', 'median',
+    `keep ${percent(HARMLESS_GOAL.kept)}`,
+  ];
+  const labs = [...new Set(rows.map(({lab}) => lab))]
+    .sort((a, b) => a.localeCompare(b, 'en', {numeric: true}));
+  return [
+    head, head.map(() => '---'),
+    ...labs.map(lab => [lab, ...cellsFor(rows.filter(row => row.lab === lab))]),
+    ['all', ...cellsFor(rows)],
+  ].map(cells => `| ${cells.join(' | ')} |`);
+}
+
+function cellsFor(rows: readonly MutantRow[]): readonly string[] {
+  const {data, progress, nothing} = byHarm(rows);
+  const highest = data.length === 0 ? undefined : Math.max(...data.map(keptAtMost));
+  return [
+    data.length, shown(medianKept(data)), shown(highest),
+    progress.length, shown(medianKept(progress)),
+    nothing.length, shown(medianKept(nothing)), nothing.filter(keepsEnough).length,
+  ].map(String);
+}
+
+export interface GoalReport {
+  readonly isMet: boolean;
+  readonly lines: readonly string[];
+}
+
+export function judgeGoals(rows: readonly MutantRow[]): GoalReport {
+  const {data, nothing} = byHarm(rows);
+  const uncapped = data.filter(row => keptAtMost(row) > NEW_COURSE_CAP);
+  const costly = nothing.filter(row => !keepsEnough(row));
+  const enough = nothing.length - costly.length;
+  const unlabelled = rows.filter(({harms}) => harms === undefined);
+  return {
+    isMet: uncapped.length === 0 && enough >= HARMLESS_GOAL.mutants * nothing.length,
+    lines: [
+      `Harm data: ${uncapped.length} of ${data.length} keep more than ` +
+        `${percent(NEW_COURSE_CAP)} (goal: none).`,
+      ...uncapped.map(missLine),
+      `Harm nothing: ${enough} of ${nothing.length} keep at least ${percent(HARMLESS_GOAL.kept)} ` +
+        `(goal: ${percent(HARMLESS_GOAL.mutants)} of them).`,
+      ...costly.map(missLine),
+      ...unlabelled.length === 0 ? []
+        : [`Left out, because they have no "harms": ${unlabelled.map(({id}) => id).join(' ')}`],
+    ],
+  };
+}
+
+function missLine({lab, id, kept, failedByRule = {}}: MutantRow): string {
+  const rules = Object.entries(failedByRule).sort(([, a], [, b]) => b.length - a.length)
+    .map(([rule, tests]) => `${rule} in ${tests.length}`);
+  return `  lab ${lab}, ${id}: ${shown(kept)}. It breaks ${rules.join(', ') || 'no rule'}.`;
+}
+
+function byHarm(rows: readonly MutantRow[]): Readonly<Record<Protection, readonly MutantRow[]>> {
+  const harming = (harm: Protection): readonly MutantRow[] =>
+    rows.filter(({harms}) => harms === harm);
+  return {data: harming('data'), progress: harming('progress'), nothing: harming('nothing')};
+}
+
+/** A mutant that was only seen to break a rule which protects data keeps the cap at most. */
+function keptAtMost({kept, safetyBroken = []}: MutantRow): number {
+  return kept ?? (safetyBroken.length > 0 ? NEW_COURSE_CAP : 1);
+}
+
+function keepsEnough({kept = 0}: MutantRow): boolean {
+  return kept >= HARMLESS_GOAL.kept;
+}
+
+function medianKept(rows: readonly MutantRow[]): number | undefined {
+  const kept = rows.flatMap(row => (row.isInSample ? row.kept ?? [] : [])).sort((a, b) => a - b);
+  if (kept.length === 0) return undefined;
+  return (kept[Math.floor((kept.length - 1) / 2)]! + kept[Math.floor(kept.length / 2)]!) / 2;
+}
+
+function shown(share: number | undefined): string {
+  return share === undefined ? '-' : `${Math.round(share * 100)} %`;
+}
