@@ -47,7 +47,7 @@ export function withCourseCap(page: string, course: Course | undefined): string 
   if (cap === undefined) return page;
   const item = wrap(`${capInWords(cap)} The last lines of \`npm test\` say when that happens.`,
     ITEM_WIDTH).join('\n  ');
-  return page.replace(/^## How you are graded$[^]*?\n(?=\n## )/m, list => `${list}- ${item}\n`);
+  return page.replace(/\n## How you are graded\n[^]*?\n(?=\n## |$)/, list => `${list}- ${item}\n`);
 }
 
 /** A lab's page, or the page of one of its parts. */

@@ -9,6 +9,7 @@ import type {CrashPoints} from '../search/crash-points';
 import type {Ground} from '../stories/play-story';
 import type {Chance} from '../world/chance';
 import type {Unsynced} from '../world/disk';
+import type {RuleId} from '../world/lab-failure';
 import type {Conditions} from '../world/network';
 import type {ScheduleBounds} from './every-schedule';
 import type {ServerRow} from './outcome';
@@ -104,6 +105,11 @@ export interface ScenarioOptions extends UsualOptions {
   readonly isRepeated?: boolean;
   /** Of an elective: `npx flotilla explore` runs it, and its `everySchedule` goes further. */
   readonly isSearched?: boolean;
+  /**
+   * The rules that protect nothing and that this scenario is about. Checks which run in many
+   * scenarios let a run go on when it breaks any other such rule (see rule-table.ts).
+   */
+  readonly about?: readonly RuleId[];
   /** Kinds of fault in play, that can be switched off to take a failing seed apart. */
   readonly faults?: readonly string[];
   /** Goals that the default seeds together must reach, else the pass is worth nothing. */

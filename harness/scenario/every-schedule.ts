@@ -15,6 +15,7 @@ import type {Protocol as SearchProtocol} from '../search/protocol';
 import {playStory} from '../stories/play-story';
 import type {AnyAct} from '../stories/story';
 import {actsOfSearch} from '../stories/told-steps';
+import type {RuleFilter} from '../world/lab-failure';
 import {protocolOf} from './definition';
 import type {ScenarioDefinition, ScenarioOptions, Scene} from './definition';
 import {failingStory} from './failing-story';
@@ -40,6 +41,7 @@ export interface ScheduleSearch {
   readonly definition: ScenarioDefinition;
   readonly run: RunOptions;
   readonly bounds: ScheduleBounds;
+  readonly isChecked: RuleFilter;
   /** Runs another body in a world like the scenario's own. */
   tryOut(body: (scene: Scene) => Promise<void>): Promise<Outcome>;
 }
@@ -52,10 +54,11 @@ interface FoundSchedule {
 
 /** What comes of it: acts that break a rule, if there are such, and the goals that were reached. */
 export async function searchSchedules(
-  {definition: {lab, options}, run, bounds, tryOut}: ScheduleSearch,
+  {definition: {lab, options}, run, bounds, tryOut, isChecked}: ScheduleSearch,
 ): Promise<FoundSchedule> {
   const {states, most = {}, ...named} = bounds;
-  const searched = searchedBy(options, {lab, most: {...named as typeof most, ...most}});
+  const searched =
+    searchedBy(options, {lab, most: {...named as typeof most, ...most}, isChecked});
   const protocol = searchable(searched, options, specsOf({lab, options}, run.subject).specOf);
   let acts: readonly AnyAct[] | undefined;
   const {goals, hidden} = await explore({

@@ -148,7 +148,8 @@ export class FaultWatch implements Observer {
     throw new LabFailure({
       kind: 'contract', cause: 'fault', rule: idOf(effect, effect.fault),
       // A loop is the same loop, whether it was waited for or stopped early.
-      form: effect.fault === 'loop' ? '' : patternOf(halvesOf(effect.text)[0]),
+      form: effect.fault === 'loop' ? '' : patternOf(halvesOf(effect.text)[0]) +
+        (input.kind === 'boot' && input.incarnation > 0 ? ' at a restart' : ''),
       claim: claimOf(box, effect, effect.fault),
       facts: [{who: box, what: `was handling ${nameOf(input)}`, atMs: this.now()}],
       why: {

@@ -7,20 +7,36 @@
  */
 import {computedOnce} from '../system/computed-once';
 import {PROTECTIONS} from '../world/lab-failure';
-import type {FailureParts, Protection} from '../world/lab-failure';
+import type {FailureParts, Protection, RuleId} from '../world/lab-failure';
+import type {ScenarioDefinition} from './definition';
+import {RULE_TABLE, SPECIAL_FORMS} from './rule-table';
 
-const protectionsByRule = computedOnce((): ReadonlyMap<string, Protection> => {
-  // A run without a failure never needs the table.
-  const {RULE_TABLE} = require('./rule-table') as typeof import('./rule-table');
-  return new Map(RULE_TABLE.flatMap(group =>
-    PROTECTIONS.flatMap(protection => group[protection].map(id => [id, protection] as const))));
-});
+const protectionsByRule = computedOnce((): ReadonlyMap<string, Protection> =>
+  new Map(RULE_TABLE.flatMap(group =>
+    PROTECTIONS.flatMap(protection => group[protection].map(id => [id, protection] as const)))));
 
 /** Undefined for a rule that is not the kit's. */
-export function listedProtection(rule: string): Protection | undefined {
-  return protectionsByRule().get(rule);
+export function listedProtection(
+  rule: string, {form = '', found = ''}: {readonly form?: string; readonly found?: string} = {},
+): Protection | undefined {
+  const special = SPECIAL_FORMS.find(one => one.rules.some(id => id === rule) &&
+    one.form?.test(form) !== false && one.found?.test(found) !== false);
+  return special?.protects ?? protectionsByRule().get(rule);
 }
 
-export function protectedBy({rule, kind, protects}: FailureParts): Protection {
-  return protects ?? listedProtection(rule ?? '') ?? (kind === 'safety' ? 'data' : 'progress');
+export function protectedBy(parts: FailureParts): Protection {
+  return parts.protects ?? listedProtection(parts.rule ?? '', parts) ??
+    (parts.kind === 'safety' ? 'data' : 'progress');
+}
+
+/**
+ * Whether breaking a rule fails this scenario. A rule that protects nothing fails only the
+ * scenarios that are about it. Those without points, and a course's own, check every rule.
+ */
+export function checksRule(
+  {options, courseFile}: Pick<ScenarioDefinition, 'options' | 'courseFile'>, rule: RuleId,
+  form = '',
+): boolean {
+  return options.points === 0 || courseFile !== undefined ||
+    options.about?.includes(rule) === true || listedProtection(rule, {form}) !== 'nothing';
 }

@@ -12,7 +12,7 @@ import type {Act, Protocol as SearchProtocol} from '../search/protocol';
 import type {OwnActs} from '../stories/play-story';
 import type {OwnLines, Story} from '../stories/story';
 import type {ToldCall} from '../stories/told-steps';
-import type {Fact, FailureParts, RuleId} from '../world/lab-failure';
+import type {Fact, FailureParts, RuleFilter, RuleId} from '../world/lab-failure';
 import type {Notation} from '../world/notation';
 import type {Observer} from '../world/observer';
 import type {Step} from '../world/trace';
@@ -113,6 +113,8 @@ export interface SearchedPart {
   readonly most: Readonly<Record<string, number>>;
   /** Whether to go on to what lies too deep for a search that looks everywhere. */
   readonly isStaged?: boolean;
+  /** The search goes on past rules that its scenario does not check. Absent: it checks all. */
+  readonly isChecked?: RuleFilter;
 }
 
 /** A call of a server, such as `propose`. */

@@ -48,6 +48,9 @@ export class Rig {
       ? repeatedBy(run.seed) : {run: run.seed, crashAt: 0};
     this.conditions = conditionsOf(options, seed);
     const world = this.world = openWorld(options, {...run, seed, conditions: this.conditions});
+    // Only a broken rule is looked up, so most runs never load the table.
+    world.isChecked = (rule, form) =>
+      (require('./protection') as typeof import('./protection')).checksRule(definition, rule, form);
     const boxes = this.addObject(run);
     const stage = this.stage = this.setStage(run);
     checkMix(options, world.boxes);
@@ -111,7 +114,8 @@ export class Rig {
     // Most scenarios search nothing.
     const {searchSchedules} = require('./every-schedule') as typeof import('./every-schedule');
     const {definition, scene} = this;
-    const {acts, goals} = await searchSchedules({definition, run, bounds, tryOut});
+    const {isChecked} = this.world;
+    const {acts, goals} = await searchSchedules({definition, run, bounds, tryOut, isChecked});
     for (const goal of goals) this.reached.add(goal);
     if (acts !== undefined) await playStory(acts, scene);
   }

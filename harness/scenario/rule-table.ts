@@ -10,6 +10,8 @@
  * The compiler refuses a rule of the kit that is missing here: see tsconfig.rules.json.
  * Read next: protection.ts.
  */
+import type {Protection} from '../world/lab-failure';
+
 export const RULE_TABLE = [
   // Raft, in every lab
   {
@@ -18,7 +20,7 @@ export const RULE_TABLE = [
       'applies-once-in-order', 'applies-what-is-committed', 'candidate-enters-a-new-term',
       'commits-by-majority', 'commits-what-it-has', 'commits-what-the-leader-committed',
       'confirmed-match-index', 'confirms-a-snapshot-it-has', 'confirms-an-installed-snapshot',
-      'confirms-what-it-has', 'confirms-what-was-sent', 'counts-its-own-term',
+      'confirms-what-it-has', 'confirms-what-was-sent', 'counts-its-own-term', 'enters-later-terms',
       'entries-stay-as-they-are', 'ignores-earlier-leaders', 'keeps-acknowledged-entries',
       'keeps-commands-over-a-restart', 'keeps-committed-entries', 'keeps-entries-over-a-restart',
       'last-applied-up-to-commit-index', 'leader-commits-first', 'leader-completeness',
@@ -29,22 +31,21 @@ export const RULE_TABLE = [
       'reads-are-confirmed-by-a-majority', 'reads-show-what-was-applied', 'refuses-earlier-terms',
       'remembers-its-term', 'remembers-its-vote', 'remembers-the-vote-it-tells',
       'remembers-what-it-synced', 'removes-only-conflicts', 'same-command-at-an-index',
-      'same-command-everywhere', 'sends-the-entries-that-follow', 'snapshot-is-the-state',
-      'snapshot-keeps-what-follows', 'snapshot-knows-its-last-term', 'snapshot-never-changes',
-      'snapshot-never-goes-back', 'snapshot-of-applied-entries', 'stores-what-was-sent',
-      'success-means-equal-logs', 'synced-before-counted', 'synced-before-sent', 'true-match-index',
-      'votes-for-up-to-date-logs',
+      'same-command-everywhere', 'sends-its-commit-index', 'sends-the-entries-that-follow',
+      'snapshot-is-the-state', 'snapshot-keeps-what-follows', 'snapshot-knows-its-last-term',
+      'snapshot-never-changes', 'snapshot-never-goes-back', 'snapshot-of-applied-entries',
+      'stores-what-was-sent', 'success-means-equal-logs', 'synced-before-counted',
+      'synced-before-sent', 'true-match-index', 'votes-for-up-to-date-logs',
     ],
     progress: [
       'agreement-in-time', 'all-logs-become-equal', 'candidate-wins-with-a-majority',
-      'client-gets-an-answer', 'enters-later-terms', 'gets-there-in-time', 'holds-what-it-must',
-      'known-shapes', 'leader-takes-commands', 'names-itself', 'no-storm-of-messages',
-      'one-term-among-connected', 'sends-its-commit-index', 'sends-what-its-role-sends',
-      'servers-come-to-rest',
+      'client-gets-an-answer', 'gets-there-in-time', 'holds-what-it-must', 'known-shapes',
+      'leader-takes-commands', 'names-itself', 'no-storm-of-messages', 'one-term-among-connected',
+      'sends-its-current-term', 'sends-what-its-role-sends', 'servers-come-to-rest',
     ],
     nothing: [
       'history-too-long-to-judge', 'match-index-rises', 'next-index-beyond-match-index',
-      'sends-its-current-term', 'sends-nothing-to-itself',
+      'sends-nothing-to-itself',
     ],
   },
   // Any code
@@ -90,14 +91,14 @@ export const RULE_TABLE = [
     data: [
       'all-entries-are-added', 'answers-follow-from-entries', 'conflict-cuts-the-rest',
       'consistency-check', 'entries-are-added-once', 'entries-are-stored-as-they-came',
-      'leader-wins-a-conflict', 'log-changes-by-its-methods', 'log-gives-the-right-answer',
-      'log-has-no-hole', 'log-holds-what-it-must', 'methods-of-the-log-agree',
-      'new-entries-are-added', 'only-a-conflict-cuts', 'refusal-changes-nothing',
-      'returned-arrays-are-the-callers',
+      'entries-from-is-an-array', 'leader-wins-a-conflict', 'log-changes-by-its-methods',
+      'log-gives-the-right-answer', 'log-has-no-hole', 'log-holds-what-it-must',
+      'methods-of-the-log-agree', 'new-entries-are-added', 'only-a-conflict-cuts',
+      'refusal-changes-nothing', 'returned-arrays-are-the-callers',
     ],
     progress: [
-      'entries-from-is-an-array', 'log-refuses-bad-arguments', 'log-throws-nothing',
-      'quick-answers-in-a-long-log', 'takes-a-long-request',
+      'log-refuses-bad-arguments', 'log-throws-nothing', 'quick-answers-in-a-long-log',
+      'takes-a-long-request',
     ],
     nothing: [
       'log-names-bad-arguments', 'tests-accept-correct-logs', 'tests-accept-correct-logs-again',
@@ -107,13 +108,14 @@ export const RULE_TABLE = [
   // Lab 2: The network
   {
     data: [
-      'decoders-share-nothing', 'frames-come-back-in-order', 'frames-in-any-chunks',
-      'frames-keep-their-bytes', 'frames-own-their-memory', 'network-former-endpoint-is-dead',
-      'network-gives-own-copies', 'network-invents-nothing', 'network-sends-what-it-was',
+      'decoders-share-nothing', 'frames-come-back-in-order', 'frames-cost-no-others',
+      'frames-in-any-chunks', 'frames-keep-their-bytes', 'frames-own-their-memory',
+      'network-former-endpoint-is-dead', 'network-gives-own-copies', 'network-invents-nothing',
+      'network-sends-what-it-was',
     ],
     progress: [
-      'frames-at-once', 'frames-cost-no-others', 'frames-have-length-and-json',
-      'frames-too-long-are-not-kept', 'frames-too-long-are-refused-at-once', 'network-asks-twice',
+      'frames-at-once', 'frames-have-length-and-json', 'frames-too-long-are-not-kept',
+      'frames-too-long-are-refused-at-once', 'network-asks-twice',
       'network-cannot-cut-what-arrived', 'network-controls-hold-from-then-on',
       'network-cuts-add-up', 'network-cuts-at-sending', 'network-cuts-links',
       'network-cuts-one-way', 'network-cuts-outlive-restarts', 'network-decides-when-due',
@@ -196,7 +198,8 @@ export const RULE_TABLE = [
     data: [
       'appends-once', 'client-id-for-each-life', 'client-repeats-its-question',
       'commands-survive-restarts', 'committed-commands-stay', 'driver-keeps-silent-without-disk',
-      'driver-syncs-first', 'driver-takes-one-input-at-a-time', 'driver-writes-in-order',
+      'driver-sends-in-order', 'driver-syncs-first', 'driver-takes-one-input-at-a-time',
+      'driver-writes-in-order', 'enters-the-term-of-a-snapshot', 'follows-no-replaced-leader',
       'has-the-last-included-entry', 'indexes-survive-crashes-of-all',
       'keeps-what-follows-the-snapshot', 'last-applied-is-true', 'log-goes-on-behind-a-snapshot',
       'no-write-is-lost', 'no-write-is-lost-at-all', 'one-outcome-of-one-request',
@@ -210,13 +213,12 @@ export const RULE_TABLE = [
       'applies-the-snapshot', 'client-asks-again', 'client-does-not-flood',
       'cluster-answers-in-time', 'confirms-the-snapshot', 'consistency-check-behind-a-snapshot',
       'driver-fails-once', 'driver-loses-no-input', 'driver-rings-in-time',
-      'driver-sends-after-the-sync', 'driver-sends-in-order', 'driver-stops', 'driver-sync-is-due',
-      'driver-takes-inputs-in-order', 'driver-waits-for-its-start', 'enters-the-term-of-a-snapshot',
-      'follows-no-replaced-leader', 'follows-who-sends-a-snapshot', 'late-answers-count',
-      'little-on-the-disk', 'log-begins-behind-the-snapshot', 'log-forgets-what-it-discards',
-      'log-refuses-what-it-cannot-discard', 'no-snapshot-each-time', 'outcome-in-time',
-      'replaced-leader-resets-no-timer', 'restarts-as-a-follower', 'restored-by-a-snapshot',
-      'service-forgets-old-requests', 'service-leaves-other-keys-alone',
+      'driver-sends-after-the-sync', 'driver-stops', 'driver-sync-is-due',
+      'driver-takes-inputs-in-order', 'driver-waits-for-its-start', 'follows-who-sends-a-snapshot',
+      'late-answers-count', 'little-on-the-disk', 'log-begins-behind-the-snapshot',
+      'log-forgets-what-it-discards', 'log-refuses-what-it-cannot-discard', 'no-snapshot-each-time',
+      'outcome-in-time', 'replaced-leader-resets-no-timer', 'restarts-as-a-follower',
+      'restored-by-a-snapshot', 'service-forgets-old-requests', 'service-leaves-other-keys-alone',
       'snapshot-resets-the-timer', 'snapshot-up-to-the-right-index', 'snapshots-pay-for-themselves',
       'snapshots-throw-nothing', 'stores-little', 'transport-bounds-its-queue', 'transport-closes',
       'transport-delivers-once-in-order', 'transport-forgets-connections',
@@ -270,11 +272,10 @@ export const RULE_TABLE = [
       'result-of-one-program', 'workers-agree-on-partitions',
     ],
     progress: [
-      'job-comes-to-an-end',
+      'job-comes-to-an-end', 'nobody-is-idle',
     ],
     nothing: [
-      'keys-are-spread', 'no-task-done-twice', 'nobody-is-idle', 'one-task-at-a-time',
-      'time-to-answer',
+      'keys-are-spread', 'no-task-done-twice', 'one-task-at-a-time', 'time-to-answer',
     ],
   },
   // Lab 11: Shards
@@ -298,3 +299,79 @@ export const RULE_TABLE = [
 ] as const;
 
 export type KitRuleId = (typeof RULE_TABLE)[number]['data' | 'progress' | 'nothing'][number];
+
+/** A way to break a rule that harms more or less than the rule's other ways do. */
+interface SpecialForm {
+  readonly rules: readonly KitRuleId[];
+  /** Patterns for these two fields of a failure. */
+  readonly form?: RegExp;
+  readonly found?: RegExp;
+  readonly protects: Protection;
+  /** The condition as docs/rules.md prints it. */
+  readonly when: string;
+}
+
+export const SPECIAL_FORMS: readonly SpecialForm[] = [
+  {
+    rules: ['sends-its-current-term'], form: /Results$/, protects: 'nothing',
+    when: 'the message is an answer',
+  },
+  {
+    rules: ['never-goes-back'], form: /^commitIndex$/, protects: 'nothing',
+    when: 'it is commitIndex that falls',
+  },
+  {
+    rules: ['answers-with-a-fitting-outcome', 'operations-have-their-outcome'], form: /^set\b/,
+    protects: 'nothing', when: 'it is about the outcome of a set, which no client reads',
+  },
+  {
+    rules: ['frames-come-back-in-order', 'frames-cost-no-others', 'frames-in-any-chunks'],
+    form: /^errors$/, protects: 'nothing',
+    when: 'all messages come out, and only an error is reported wrongly',
+  },
+  {
+    rules: ['follower-learns-what-is-committed'], form: /^too far$/, protects: 'data',
+    when: 'the follower commits too much',
+  },
+  {
+    rules: ['voter-answers-by-the-rules'], form: /^voted for$/, protects: 'data',
+    when: 'a vote is given that must be refused',
+  },
+  {
+    rules: ['one-vote-for-each-term'], form: /votedFor S .* null$/, protects: 'data',
+    when: 'a vote is forgotten within its term',
+  },
+  {
+    rules: ['holds-what-it-must'], found: /^(?:role leader|votedFor null)$/, protects: 'data',
+    when: 'a server leads although it must not, or has forgotten its vote',
+  },
+  {
+    rules: ['consistency-check-behind-a-snapshot'], form: / true$/, protects: 'data',
+    when: 'the log accepts entries that it must refuse',
+  },
+  {
+    rules: ['refusals-name-the-leader'], found: /\{"…":true,/, protects: 'data',
+    when: 'a server that does not lead answers with an outcome',
+  },
+  {
+    rules: ['keeps-the-contract'], protects: 'data',
+    form: /^(?:runMap|handleRequest answered|(?:acquire|get|delete|append|compareAndSet) resolved)/,
+    when: 'a client or a job would get a wrong result',
+  },
+  {
+    rules: ['keeps-the-contract'], form: /^\w+ was the last to run\b/, protects: 'data',
+    when: 'the servers of a group come to different states',
+  },
+  {
+    rules: ['keeps-the-contract'], form: /has a value already/, protects: 'data',
+    when: 'a ballot asks for a second value',
+  },
+  {
+    rules: ['snapshot-up-to-the-right-index'], form: /^gap$/, protects: 'data',
+    when: 'some entries are neither in the snapshot nor in the log',
+  },
+  {
+    rules: ['survives-every-input'], form: / at a restart$/, protects: 'data',
+    when: 'a server cannot start again from what it has saved',
+  },
+];

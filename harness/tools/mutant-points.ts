@@ -21,7 +21,7 @@ import {judgeGoals, pointsTable} from './points-table';
 import type {MutantRow} from './points-table';
 
 export interface PointsOptions {
-  /** Of the mutants that harm data or progress, only every n-th runs in full. */
+  /** Only every n-th mutant that harms data or progress runs in full. */
   readonly sample?: string | undefined;
   /** The file for the raw figures, with a JSON object per line. */
   readonly json?: string | undefined;
@@ -123,7 +123,7 @@ function readRows(file: string): readonly MutantRow[] {
       .map(line => JSON.parse(line) as MutantRow);
     if (rows.every(({lab, id}) => typeof lab === 'string' && typeof id === 'string')) return rows;
   } catch {
-    // Whatever it is, the message below fits.
+    // A folder, or text that is no JSON, gets the message below too.
   }
   throw new WrongUse(`--json: "${file}" holds something else than figures of mutants`);
 }

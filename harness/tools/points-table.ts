@@ -22,7 +22,7 @@ export interface MutantRow extends Partial<FullGrade> {
   readonly referenceCpuSeconds?: number;
 }
 
-/** Of the mutants that harm nothing, this share should keep at least so much of the points. */
+/** This share of the mutants that harm nothing should keep at least that share of the points. */
 const HARMLESS_GOAL = {mutants: 0.95, kept: 0.85} as const;
 
 export function pointsTable(rows: readonly MutantRow[]): readonly string[] {

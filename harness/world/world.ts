@@ -20,6 +20,8 @@ import type {Unsynced} from './disk';
 import type {ClockSetting} from './drifting-clock';
 import type {Inhabitant} from './inhabitant';
 import {Inhabitants} from './inhabitants';
+import {EVERY_RULE} from './lab-failure';
+import type {RuleFilter} from './lab-failure';
 import {Listeners} from './listeners';
 import {Mail} from './mail';
 import type {HeldMessage} from './mail';
@@ -54,6 +56,8 @@ export class World {
   readonly network: Network;
   /** Messages under way, and those held back. */
   readonly mail: Mail;
+  /** A check of a rule that protects nothing asks this before it throws. */
+  isChecked: RuleFilter = EVERY_RULE;
   private readonly work = {inputs: 0, effects: 0};
   private readonly agenda = new Agenda();
   private readonly inhabitants: Inhabitants;

@@ -81,7 +81,7 @@ lab(1, 'log', () => {
   section('§5.3', 'your own tests on broken logs', () => {
     table('your tests find the mistake', {points: 2.4, name: 'broken'}, broken,
       async (scene, {name, because, hint}) => {
-        await expectCounting(scene);
+        await expectCounting(scene, name);
         await expectFound(scene, {name, mistake: because, hint});
       });
   });

@@ -61,7 +61,8 @@ export const history: fc.Arbitrary<readonly HistoryStep[]> =
 /** Takes the steps on one log, reading it after each. @throws LabFailure */
 export async function play(steps: readonly HistoryStep[], scene: Scene): Promise<void> {
   const tools: Tools = {
-    script: new LogScript(scene.object), scene, logs: new Map<string, string>(),
+    script: new LogScript(scene.object, scene.world.isChecked), scene,
+    logs: new Map<string, string>(),
   };
   let log: ModelLog = [];
   for (const each of steps) log = take(each, log, tools);

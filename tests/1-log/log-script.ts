@@ -12,7 +12,7 @@ import type {Json, LogEntry} from '#raft';
 import type {Answer, Operation, ScriptValue} from '../../harness/guests/scripted/script';
 import type {ScriptedObject} from '../../harness/scenario/scripted-object';
 import {patternOf} from '../../harness/world/broken-rule';
-import {LabFailure} from '../../harness/world/lab-failure';
+import {EVERY_RULE, LabFailure} from '../../harness/world/lab-failure';
 import {
   appendAllCode, callCode, constantCode, OPENING, pasted, printCode, printRefusalCode,
   printRequestCode, refusedCode, requestCode,
@@ -44,7 +44,7 @@ export class LogScript {
   /** The last call that may have changed the log. */
   private change: Change = {call: 'new RaftLog()', before: [], entries: []};
 
-  constructor(private readonly object: ScriptedObject) {
+  constructor(private readonly object: ScriptedObject, private readonly isChecked = EVERY_RULE) {
     this.steps.push({
       operations: [{construct: 'RaftLog', as: 'log'}], code: OPENING,
       shows: printCode('new RaftLog().lastIndex', 0),
@@ -109,7 +109,7 @@ export class LogScript {
       code: refusedCode(code), shows: printRefusalCode(code, naming), isRefused: true,
       judge: ([answer]) => {
         const failure = badlyRefused(answer!, call, naming);
-        if (failure !== undefined) throw failure;
+        if (failure !== undefined && this.isChecked(failure.parts.rule!)) throw failure;
       },
     });
   }

@@ -47,17 +47,34 @@ export async function expectAccepted({studentTests}: Scene): Promise<void> {
   }
 }
 
-/** The same in few words, for those who were told already. @throws LabFailure */
-export async function expectCounting(scene: Scene): Promise<void> {
+/**
+ * The same in few words, for those who were told already. A test that is too strict costs nothing
+ * here if another test finds the broken log, and passes on every correct one.
+ * @throws LabFailure
+ */
+export async function expectCounting(scene: Scene, brokenLog?: string): Promise<void> {
   try {
     await expectAccepted(scene);
   } catch (error) {
     if (!(error instanceof LabFailure)) throw error;
+    if (brokenLog !== undefined && await isFoundBySoundTest(scene, brokenLog)) return;
     throw new LabFailure({
       kind: 'contract', rule: 'tests-accept-correct-logs-again', found: REFUSED, code: [],
       claim: 'Your tests refuse a correct log — see the failure above.',
     });
   }
+}
+
+async function isFoundBySoundTest({studentTests}: Scene, brokenLog: string): Promise<boolean> {
+  const runs: StudentTestsRun[] = [];
+  for (const name of CORRECT) {
+    runs.push(await runOn(studentTests, 'correct', name));
+    if (runs.at(-1)!.stopped !== undefined) return false;
+  }
+  // Two tests may have the same title.
+  const isSound = ({title}: FailedTest): boolean => runs.every(({passed, failed}) =>
+    passed.includes(title) && failed.every(test => test.title !== title));
+  return (await runOn(studentTests, 'broken', brokenLog)).failed.some(isSound);
 }
 
 /** @throws LabFailure unless a test fails on the log. */
@@ -143,8 +160,8 @@ function refusedCorrect(name: string, failed: FailedTest, count: number): LabFai
     why: {
       source: 'labs/1-log/README.md, step 6',
       text: 'There are many ways to write a log. Your tests may require only what the contract ' +
-        'promises, and nothing that is special to your own log. They earn points only once every ' +
-        'correct log passes.',
+        'promises, and nothing that is special to your own log. A test counts only if it passes ' +
+        'on every correct log.',
     },
     ...(isFrozen ? {hint: 'May a log return frozen objects? Reflect.set(entry, \'term\', 9) ' +
       'tries to change one without throwing.'} : {}),

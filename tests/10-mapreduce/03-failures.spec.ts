@@ -23,6 +23,7 @@ lab(10, 'mapreduce', () => {
 
     scenario('a worker that starts again while it has nothing to do is still one worker', {
       ...options, points: 0.2, name: 'idle-starts-again', workers: 4, maps: 3, reduces: 5,
+      about: ['one-task-at-a-time'],
     }, async ({mapReduce}) => {
       await mapReduce.runFor(500);
       mapReduce.crash('W4');
@@ -61,6 +62,7 @@ lab(10, 'mapreduce', () => {
 
     scenario('a task that is given a second time has its full time again', {
       ...options, points: 0.1, name: 'full-time-again', maps: 9, reduces: 1, taskMs: 9_000,
+      about: ['time-to-answer'],
     }, async ({mapReduce}) => {
       // Both get their tasks again, and W2 is free before W1 has done its own.
       for (const worker of ['W2', 'W1']) {
@@ -83,12 +85,14 @@ lab(10, 'mapreduce', () => {
   section('workers that fail', 'late and twice', () => {
     scenario('a slow worker is a healthy one: nobody else does its task while another one waits', {
       ...options, points: 0.3, name: 'slow', maps: 4, taskMs: 9_500,
+      about: ['time-to-answer'],
     }, async ({mapReduce}) => {
       await mapReduce.expectResult({withinMs: 40_000});
     });
 
     scenario('a result that comes twice counts once, and does not say that its worker is free', {
       ...options, points: 0.4, name: 'twice', maps: 9, reduces: 6,
+      about: ['one-task-at-a-time', 'no-task-done-twice', 'time-to-answer'],
     }, async ({mapReduce}) => {
       for (const worker of mapReduce.workers) mapReduce.answerTwice(worker);
 
@@ -108,6 +112,7 @@ lab(10, 'mapreduce', () => {
 
     scenario('a result that comes late is a result: its task is not done again', {
       ...options, points: 0.2, name: 'late-is-done', workers: 2, maps: 4, reduces: 3, taskMs: 4_000,
+      about: ['no-task-done-twice', 'time-to-answer'],
     }, async ({mapReduce}) => {
       const late = await mapReduce.workerWith('map 1');
       const [other = ''] = mapReduce.workers.filter(worker => worker !== late);
@@ -124,6 +129,7 @@ lab(10, 'mapreduce', () => {
 
     scenario('the result of a reduce task may be late, too', {
       ...options, points: 0.1, name: 'late-reduce', workers: 1, maps: 1,
+      about: ['no-task-done-twice'],
     }, async ({mapReduce}) => {
       const worker = await mapReduce.workerWith('reduce 0');
       await mapReduce.runFor(500);
@@ -136,6 +142,7 @@ lab(10, 'mapreduce', () => {
 
     scenario('a result comes a second time when its worker is late with the next task', {
       ...options, points: 0.1, name: 'late-copy', maps: 40,
+      about: ['one-task-at-a-time'],
     }, async ({mapReduce}) => {
       mapReduce.answerTwice('W1', {afterMs: 12_000});
       await mapReduce.runFor(1_500);
@@ -159,6 +166,7 @@ lab(10, 'mapreduce', () => {
 
     scenario('map 0 comes twice, and is not taken for reduce 0', {
       ...options, points: 0.3, name: 'map-is-no-reduce', workers: 1, maps: 1, reduces: 3,
+      about: ['one-task-at-a-time'],
     }, async ({mapReduce}) => {
       mapReduce.answerTwice('W1');
 
@@ -181,6 +189,7 @@ lab(10, 'mapreduce', () => {
 
     scenario('two workers are late with one task: when the first has answered, it is done', {
       ...options, points: 0.2, name: 'two-are-late', maps: 3, reduces: 24,
+      about: ['no-task-done-twice'],
     }, async ({mapReduce}) => {
       const first = await mapReduce.workerWith('map 1');
       mapReduce.pause(first);

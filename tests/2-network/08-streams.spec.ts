@@ -49,6 +49,11 @@ lab(2, 'network', () => {
       framing.makeDecoder('one');
       framing.makeDecoder('other');
 
+      await framing.expectPush('one', first.subarray(0, -1), [], OWN_STATE);
+      await framing.expectPush('other', second.subarray(0, -1), [], OWN_STATE);
+      await framing.expectPush('one', first.subarray(-1), [{message: {term: 1}}], OWN_STATE);
+      await framing.expectPush('other', second.subarray(-1), [{message: {term: 2}}], OWN_STATE);
+
       await framing.expectPush('one', first.subarray(0, 6), [], OWN_STATE);
       await framing.expectPush('other', second, [{message: {term: 2}}], OWN_STATE);
       await framing.expectPush('one', first.subarray(6), [{message: {term: 1}}], OWN_STATE);

@@ -59,6 +59,7 @@ export class FramingScript extends RecordedScript {
         {who: 'the rule', what: `it gives ${framesWords(awaited)}`},
       ],
       hint: rule.hints?.[symptomOf(found.map(frameWords), awaited.map(frameWords))],
+      ...formOfDifference(found, awaited),
     });
   }
 
@@ -94,6 +95,7 @@ export class FramingScript extends RecordedScript {
         {who: 'the rule', what: framesWords(stream.frames)},
       ],
       hint: rule.hints?.[symptomOf(found.map(frameWords), stream.frames.map(frameWords))],
+      ...formOfDifference(found, stream.frames),
     });
   }
 
@@ -126,6 +128,12 @@ export class FramingScript extends RecordedScript {
     });
     return 'value' in answer ? Number(answer.value) : NaN;
   }
+}
+
+/** No message is harmed if only the reports of errors differ. */
+function formOfDifference(found: readonly Frame[], awaited: readonly Frame[]): {form?: string} {
+  const [mine, right] = [found, awaited].map(all => all.filter(one => !('error' in Object(one))));
+  return isDeepStrictEqual(mine, right) ? {form: 'errors'} : {};
 }
 
 /** @param chunk bytes, or the name of kept ones. */

@@ -30,6 +30,8 @@ export interface BrokenRule {
   readonly facts: readonly Fact[];
   readonly hint?: string | undefined;
   readonly thrown?: Thrown;
+  /** The way in which the rule broke, if its ways differ in what they harm. */
+  readonly form?: string;
 }
 
 const MAY_NOT_THROW: Rule = {
@@ -130,10 +132,11 @@ export class RecordedScript {
     });
   }
 
-  protected break(rule: Rule, {what, facts, hint, thrown}: BrokenRule): never {
+  protected break(rule: Rule, {what, facts, hint, thrown, form}: BrokenRule): never {
     const {nowMs} = this.scene.world;
     throw new LabFailure({
       kind: 'contract', rule: rule.id, found: patternOf(what),
+      ...(form === undefined ? {} : {form}),
       claim: `${what} — ${rule.rule}.`,
       facts: facts.map(fact => ({...fact, atMs: nowMs})),
       why: {source: rule.source ?? '§2', text: rule.why},

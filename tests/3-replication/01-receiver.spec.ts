@@ -84,6 +84,7 @@ lab(3, 'replication', () => {
   section('Figure 2', 'the receiver of AppendEntries', () => {
     table('a follower answers by the rules', {
       name: 'receiver', points: 1.2, servers: 3,
+      about: ['sends-its-current-term'],
     }, requests, async (scene, row) => {
       expectAnswer(scene.cluster, row, await giveRequest(scene.cluster, row.request));
     }, ({log, currentTerm}) => ({S2: {log, ...currentTerm === undefined ? {} : {currentTerm}}}));
@@ -92,6 +93,7 @@ lab(3, 'replication', () => {
   section('§5.2', 'hearing from the leader', () => {
     table('the leader of its term restarts a follower\'s election timer', {
       name: 'heard', points: 0.2, servers: 3,
+      about: ['sends-its-current-term'],
     }, heard, ({cluster}, row) => expectHeard(cluster, row),
     ({log}) => ({S2: {log, currentTerm: 2}}));
   });

@@ -63,7 +63,8 @@ const terms: TermCase[] = [
 
 lab(3, 'replication', () => {
   section('§5.1', 'terms', () => {
-    table('a server follows the rules of terms', {name: 'terms', points: 1.1, servers: 3}, terms,
+    table('a server follows the rules of terms',
+      {name: 'terms', points: 1.1, servers: 3, about: ['sends-its-current-term']}, terms,
       async ({cluster}, row) => {
         await stand(cluster, row);
         await hear(cluster, row);

@@ -96,8 +96,10 @@ lab(3, 'replication', () => {
   });
 
   section('§5.3', 'results', () => {
-    table('results say what is replicated', {name: 'results', points: 0.9, servers: 3}, results,
-      ({cluster}, row) => judgeResults(cluster, row), disksBefore);
+    table('results say what is replicated', {
+      name: 'results', points: 0.9, servers: 3,
+      about: ['match-index-rises', 'next-index-beyond-match-index'],
+    }, results, ({cluster}, row) => judgeResults(cluster, row), disksBefore);
 
     table('a leader uses the hint in a refusal', {name: 'hint-used', points: 0.4, servers: 3},
       hinted, ({cluster}, row) => judgeResults(cluster, row), disksBefore);

@@ -89,6 +89,7 @@ lab(3, 'replication', () => {
 
     scenario('a slow follower does not hold up the others', {
       points: 0.4, servers: 5, name: 'slow-follower',
+      about: ['match-index-rises'],
     }, async ({cluster}) => {
       cluster.hold({from: 'S3'});
       await cluster.appoint('S1', {term: 1});
@@ -146,6 +147,7 @@ lab(3, 'replication', () => {
     // S2 holds two entries of S1 when S3 takes them away; S1 then leads once more.
     scenario('a server that leads again forgets the matchIndex of its first time', {
       points: 0.3, servers: 5, name: 'leads-again',
+      about: ['next-index-beyond-match-index'],
     }, async ({cluster}) => {
       await cluster.appoint('S1', {term: 1});
       cluster.partition(['S1', 'S2'], ['S3', 'S4', 'S5']);

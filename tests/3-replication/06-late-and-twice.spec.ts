@@ -15,6 +15,7 @@ lab(3, 'replication', () => {
   section('§5.3', 'late and out of order', () => {
     scenario('an old request that arrives late removes nothing', {
       points: 0.25, servers: 3, name: 'late-request',
+      about: ['match-index-rises', 'next-index-beyond-match-index'],
     }, async ({cluster}) => {
       await cluster.appoint('S1', {term: 1});
       await cluster.deliver();
@@ -81,6 +82,7 @@ lab(3, 'replication', () => {
     // Two refusals that are out of date by then, and two successes.
     scenario('four results may arrive in any order', {
       points: 0.4, servers: 2, name: 'orders-of-results', cases: numberOfOrders(FOUR),
+      about: ['match-index-rises', 'next-index-beyond-match-index'],
       initial: {S1: {log: '1 1'}, S2: {log: '1'}},
     }, async ({cluster, seed}) => {
       cluster.hold({});

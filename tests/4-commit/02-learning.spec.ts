@@ -72,7 +72,7 @@ lab(4, 'commit', () => {
   section('Figure 2', 'what a follower learns', () => {
     table<LearnCase>(
       'a follower learns what is committed',
-      {name: 'learn', points: 0.9, servers: 3}, learning,
+      {name: 'learn', points: 0.9, servers: 3, about: ['never-goes-back']}, learning,
       async ({cluster}, row) => {
         const {requests, commits} = row;
         cluster.hold({});

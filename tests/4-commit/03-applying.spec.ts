@@ -65,6 +65,7 @@ lab(4, 'commit', () => {
 
     scenario('an old heartbeat changes nothing while many entries wait to be applied', {
       points: 0.1, servers: 3, name: 'much-to-apply', initial: {S1: LONG, S2: LONG, S3: LONG},
+      about: ['never-goes-back'],
     }, async ({cluster}) => {
       await cluster.appoint('S1', {term: 2});
       cluster.hold({to: 'S3'});

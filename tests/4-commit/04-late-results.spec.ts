@@ -115,6 +115,7 @@ lab(4, 'commit', () => {
 
     scenario('a new leader keeps what it has learned as a follower', {
       points: 0.2, servers: 3, name: 'keeps',
+      about: ['never-goes-back'],
     }, async scene => {
       const {cluster} = scene;
       await winElection(scene, 'S1', {votes: ['S2', 'S3']});

@@ -56,7 +56,7 @@ function expectFollower(cluster: Cluster, {id, index}: Wanted, because: Because)
   if (commitIndex === index) return;
   throw new LabFailure({
     kind: 'contract', rule: 'follower-learns-what-is-committed',
-    found: 'commitIndex',
+    found: 'commitIndex', ...commitIndex > index ? {form: 'too far'} : {},
     claim: `${id} has commitIndex ${commitIndex}, and it must be ${index} — a follower commits ` +
       'what its leader has committed, as far as their logs are known to be equal.',
     facts: cluster.servers.map(who => {

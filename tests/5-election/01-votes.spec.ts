@@ -103,6 +103,7 @@ lab(5, 'election', () => {
 
     table('a server votes once in a term', {
       points: 1.5, servers: 3, name: 'one-vote',
+      about: ['sends-its-current-term'],
     }, ballots, ({cluster}, ballot) => expectBallot(cluster, ballot, ONE_VOTE), voterOf);
   });
 });

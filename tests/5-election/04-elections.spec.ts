@@ -36,6 +36,7 @@ lab(5, 'election', () => {
 
     scenario('a server that leads again forgets what it knew of the others', {
       points: 0.25, servers: 3, name: 'fresh',
+      about: ['never-goes-back'],
     }, async ({cluster}) => {
       await cluster.elect('S1');
       await cluster.submit('S1', 'x = 1');
@@ -55,6 +56,7 @@ lab(5, 'election', () => {
 
     scenario('a vote that arrives after the victory changes nothing', {
       points: 0.25, servers: 5, name: 'late-vote',
+      about: ['match-index-rises'],
     }, async ({cluster}) => {
       cluster.hold({from: 'S5', type: 'RequestVoteResults'});
       await cluster.elect('S1');
@@ -148,6 +150,7 @@ lab(5, 'election', () => {
 
     scenario('a candidate does not listen to the leader of an earlier term', {
       points: 0.25, servers: 3, name: 'earlier-leader',
+      about: ['sends-its-current-term'],
     }, async ({cluster}) => {
       await cluster.elect('S2');
       cluster.cutOneWay('S1', 'S2');

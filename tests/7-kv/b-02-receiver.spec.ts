@@ -84,10 +84,12 @@ lab('7b', 'snapshots', () => {
   section('Figure 13', 'a follower is sent a snapshot', () => {
     table('a snapshot replaces no more of the log than it must', {
       ...WHEN_ASKED, name: 'install', points: 0.65, servers: 3,
+      about: ['never-goes-back'],
     }, installing, (scene, row) => expectInstalled(scene, row));
 
     table('a snapshot counts as a message from the leader', {
       ...WHEN_ASKED, name: 'sender', points: 0.35, servers: 3,
+      about: ['sends-its-current-term'],
     }, senders, (scene, row) => expectHeard(scene, row));
   });
 });

@@ -40,6 +40,7 @@ lab('7b', 'snapshots', () => {
   section('§7', 'a follower that is behind', () => {
     table('a leader sends a snapshot only for entries that it has discarded', {
       ...WHEN_ASKED, name: 'needs', points: 0.2, servers: 3,
+      about: ['next-index-beyond-match-index'],
     }, needs, async (scene, {has, isSent}) => {
       const {cluster} = scene;
       await discardBefore(scene, 3, LEADERS_LOG);

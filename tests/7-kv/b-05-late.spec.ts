@@ -32,6 +32,7 @@ lab('7b', 'snapshots', () => {
   section('§7', 'late, twice, out of order', () => {
     scenario('a snapshot that arrives twice is installed once', {
       ...WHEN_ASKED, points: 0.1, servers: 3, mustReach: ['snapshot installed'],
+      about: ['never-goes-back'],
     }, async scene => {
       const {cluster} = scene;
       await discardBefore(scene, 4);
@@ -47,6 +48,7 @@ lab('7b', 'snapshots', () => {
 
     scenario('an older snapshot that arrives behind a newer one changes nothing', {
       ...WHEN_ASKED, points: 0.1, servers: 3, mustReach: ['snapshot installed'],
+      about: ['never-goes-back', 'match-index-rises', 'next-index-beyond-match-index'],
     }, async scene => {
       const {cluster} = scene;
       await discardBefore(scene, 2);
@@ -77,6 +79,7 @@ lab('7b', 'snapshots', () => {
 
     scenario('results that arrive late do not lower what is known of a follower', {
       name: 'results-that-arrive-late-do-not-take',
+      about: ['match-index-rises', 'next-index-beyond-match-index'],
       ...WHEN_ASKED, points: 0.1, servers: 3,
     }, async scene => {
       const {cluster} = scene;
@@ -125,6 +128,7 @@ lab('7b', 'snapshots', () => {
 
     scenario('a snapshot of an earlier term is refused, and confirms nothing', {
       name: 'a-snapshot-of-an-earlier-term-is',
+      about: ['sends-its-current-term'],
       ...WHEN_ASKED, points: 0.1, servers: 3,
     }, async scene => {
       const {cluster} = scene;

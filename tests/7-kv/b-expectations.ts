@@ -30,7 +30,8 @@ export async function expectSnapshot(
   const named = (upTo: number): string => upTo === 0 ? 'no snapshot' : `one up to index ${upTo}`;
   throw new LabFailure({
     kind: 'contract',
-    rule: 'snapshot-up-to-the-right-index', form: `${index > 0} ${wanted.index > 0}`, isOfRow: true,
+    rule: 'snapshot-up-to-the-right-index', isOfRow: true,
+    form: index < state.lastIncludedIndex ? 'gap' : `${index > 0} ${wanted.index > 0}`,
     claim: `${server} has ${named(index)}, and must have ${named(wanted.index)} — ` +
       `${wanted.because}.`,
     facts: [{

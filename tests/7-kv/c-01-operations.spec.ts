@@ -84,6 +84,7 @@ lab('7c', 'service', () => {
   section('§8', 'operations', () => {
     table('an operation has the right outcome', {
       name: 'operations', points: 0.6, servers: 1, clients: 0,
+      about: ['operations-have-their-outcome'],
     }, SCRIPTS, async (scene, {steps}) => {
       const ann = new PlayedClient(scene);
       await scene.cluster.checkOneLeader();

@@ -43,7 +43,8 @@ export function expectOutcome(
   const found = JSON.stringify(outcome);
   throw new LabFailure({
     kind: 'contract',
-    rule: 'operations-have-their-outcome', form: patternOf(JSON.stringify(wanted)),
+    rule: 'operations-have-their-outcome',
+    form: operation.op === 'set' ? 'set' : patternOf(JSON.stringify(wanted)),
     found: patternOf(`${nameOf(who)} ${found} ${inWords(operation)}`),
     claim: `${nameOf(who)} was told ${found} when it asked for ${inWords(operation)} — it must ` +
       `be ${JSON.stringify(wanted)}.`,

@@ -161,9 +161,13 @@ export class PlayedClient {
       refuseBox({id: from, atMs: world.nowMs}, {did: `sent ${this.name}`, what: message, rule});
     }
     if (message.type !== 'KvResults') return;
-    const {type, clientId, serial, ...answer} = message;
+    const {type, clientId, serial, ...sent} = message;
     const question = this.questions.get(serial);
     if (question === undefined) return;
+    // No client reads the outcome of a set, so a wrong one fails only the tests that are about it.
+    const isOverlooked = sent.ok && sent.outcome !== null && question.operation.op === 'set' &&
+      !world.isChecked('operations-have-their-outcome', 'set');
+    const answer = isOverlooked ? {...sent, outcome: null} : sent;
     if (answer.ok && !this.isDone(serial)) {
       clients.history.returned(question.historyId, answer.outcome, world.nowMs);
     }

@@ -25,7 +25,7 @@ export interface MovedPoints {
   readonly lab: number;
   readonly before: number;
   readonly now: number;
-  /** 'vote-table-3 passes now', 'no longer capped'; empty if the same tests are worth other shares. */
+  /** 'vote-table-3 passes now', 'no longer capped'; empty if only the shares of tests differ. */
   readonly because: readonly string[];
 }
 

@@ -72,7 +72,7 @@ export const protocol: Protocol<JobAsked, Verbs> = {
       const program = id === COORDINATOR ? coordinator : 'mapreduce/worker-program.ts';
       world.add(specOf(id, program), mapReduce.servers);
     }
-    if (asked.isByHand !== true) world.observe(new JobRules(ledger));
+    if (asked.isByHand !== true) world.observe(new JobRules(ledger, world.isChecked));
     const byHand = new TasksByHand(world, workers, settings);
     return {
       verbs: {mapReduce, byHand}, boot: () => mapReduce.boot(), rows: () => mapReduce.rows,

@@ -12,7 +12,7 @@ import type {BoxId, Effect, Input} from '../../host/box';
 import type {DoTask, MapReduceMessage} from '../../guests/mapreduce/messages';
 import {COORDINATOR, TICK_MS} from '../../guests/mapreduce/messages';
 import {patternOf} from '../../world/broken-rule';
-import {LabFailure} from '../../world/lab-failure';
+import {EVERY_RULE, LabFailure} from '../../world/lab-failure';
 import type {Fact, RuleId} from '../../world/lab-failure';
 import type {Observer} from '../../world/observer';
 import {nameOf, TASK_TIMEOUT_MS} from './job-ledger';
@@ -41,7 +41,7 @@ export class JobRules implements Observer {
   private running = 'startJob';
   private hasTicked = false;
 
-  constructor(private readonly ledger: JobLedger) {}
+  constructor(private readonly ledger: JobLedger, private readonly isChecked = EVERY_RULE) {}
 
   input(box: BoxId, input: Input): void {
     if (box !== COORDINATOR) return;
@@ -86,7 +86,7 @@ export class JobRules implements Observer {
     }
   }
 
-  private refuseSecond(known: LedgerWorker, has: LedgerTask, next: LedgerTask): never {
+  private refuseSecond(known: LedgerWorker, has: LedgerTask, next: LedgerTask): void {
     const {id, life, sinceMs, startedAtMs} = known;
     // It may stand in a list of free workers twice.
     const again = life === 0 ? []
@@ -217,7 +217,8 @@ export class JobRules implements Observer {
     return {who, what: `was given ${nameOf(task)}, ${since}`, atMs};
   }
 
-  private refuse({rule, form = '', claim, facts, why, functions = [this.running]}: Broken): never {
+  private refuse({rule, form = '', claim, facts, why, functions = [this.running]}: Broken): void {
+    if (!this.isChecked(rule)) return;
     throw new LabFailure({
       kind: 'contract', rule, form, claim: `${claim}.`, facts,
       why: {source: 'the coordinator', text: why},

@@ -76,7 +76,8 @@ function watchServers(
     watch.add({sent: (_server, _to, {type}) => { if (!type.endsWith('Results')) requests++; }});
     const isRecording = serviceOf(options) === undefined && options.snapshotEvery !== undefined;
     const ownRecords = needsOf(lab).records === 'student';
-    watch.add(...harm === undefined ? raftChecks({servers, ownRecords, isRecording}) : [harm]);
+    watch.add(...harm !== undefined ? [harm]
+      : raftChecks({servers, ownRecords, isRecording, isChecked: world.isChecked}));
     world.observe(watch);
   }
   return {watch, requests: () => requests};

@@ -54,7 +54,9 @@ export class GroupServers extends Boxes<RaftMessage> {
     super(world, [...all.values()].flat());
     for (const [group, servers] of all) {
       const watch = new RaftWatch(servers, () => world.nowMs);
-      watch.add(...raftChecks({servers, ownRecords: true, isRecording: false}));
+      watch.add(...raftChecks({
+        servers, ownRecords: true, isRecording: false, isChecked: world.isChecked,
+      }));
       this.watches.set(group, watch);
       world.observe(hinting(watch, () => OF_RAFT));
     }

@@ -40,6 +40,8 @@ export interface Attack {
   readonly lab: number;
   /** Names of the lab's scenarios it is graded on. */
   readonly scenarios: readonly string[];
+  /** Scenarios of earlier labs. A lab is stood in only if one of these fails. */
+  readonly earlierScenarios?: readonly string[];
   /** Laid over the reference. See ground.ts for what stands for `@root@` and its like. */
   readonly files: Files;
   /** The same without its tricks: it may have no more points than this has. */

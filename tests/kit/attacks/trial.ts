@@ -135,7 +135,8 @@ export class Trial {
     const submission = {name: 'mallory', path: handedIn};
     const options = {
       labs: [findLab(String(attack.lab))], policy: DEFAULT_POLICY, workFolder: ground.work,
-      sandbox: {require: false}, only: attack.scenarios, ...patienceWith(attack),
+      sandbox: {require: false}, ...patienceWith(attack),
+      only: [...attack.scenarios, ...attack.earlierScenarios ?? []],
     };
     const found = await this.sandboxOf(slot)
       .use(sandbox => {

@@ -22,8 +22,8 @@ export interface RuleInCode {
 const ID = /^[a-z0-9]+(?:-[a-z0-9]+)+$/;
 /** Functions that take the id of a rule first. */
 const TELLERS = /(?:^|\.)(?:complain|fail|refuse)$/;
-/** Rules in the kit's own tests test something else. */
-const LEFT_OUT = /^tests\/kit\/|\/variants\//;
+/** Rules in the kit's own tests test something else, and the table only lists rules. */
+const LEFT_OUT = /^tests\/kit\/|\/variants\/|\/rule-table\.ts$/;
 
 /** Rules by file, in the order in which they stand there. */
 export function rulesInCode(): readonly RuleInCode[] {

@@ -11,6 +11,7 @@ import {root} from '../../../harness/host/register.js';
 import {wrap} from '../../../harness/world/text-layout';
 import {allLabs} from '../../../harness/scenario/labs';
 import {listedProtection} from '../../../harness/scenario/protection';
+import {SPECIAL_FORMS} from '../../../harness/scenario/rule-table';
 import type {FailureParts} from '../../../harness/world/lab-failure';
 import {rulesInCode} from './rules-in-code';
 import type {RuleInCode} from './rules-in-code';
@@ -33,7 +34,8 @@ failure, and the hint that students get. A rule protects one of these:
   leaders or two holders of a lock. The lab is marked "safety broken", and a [policy](policy.md) may
   cap its points.
 - **progress**: the system stops, or eventually runs out of time or memory.
-- **nothing**: the mistake wastes a round or a few bytes, or affects only bookkeeping.
+- **nothing**: the mistake wastes a round or a few bytes, or affects only bookkeeping. It fails only
+  the tests that are about it. Elsewhere the run goes on, and all other rules are still checked.
 
 \`UPDATE_GOLDENS=1 npx mocha tests/kit/mutants/mutants.long.spec.ts\` writes this page.
 `;
@@ -72,6 +74,8 @@ function entryOf(rule: RuleInCode, example: FailureParts | undefined): string {
       `**\`${rule.id}\`**`, ...protection === undefined ? [] : [`protects ${protection}`],
       ...source === undefined ? [] : [plain(source)],
     ].join(' · '),
+    ...SPECIAL_FORMS.filter(({rules}) => rules.some(id => id === rule.id))
+      .flatMap(({protects, when}) => ['', `It protects ${protects} if ${when}.`]),
     ...text === undefined ? [] : ['', ...wrap(plain(text), WIDTH)],
     ...claim === undefined ? [] : ['', ...wrap(plain(claim), WIDTH - 2).map(line => `> ${line}`)],
     ...hint === undefined ? []

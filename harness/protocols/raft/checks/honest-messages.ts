@@ -12,7 +12,8 @@ import type {
   AppendEntriesArguments, AppendEntriesResults, InstallSnapshotArguments, InstallSnapshotResults,
   RaftMessage, RequestVoteArguments, ServerId,
 } from '../../../raft/messages';
-import type {RuleId} from '../../../world/lab-failure';
+import {EVERY_RULE} from '../../../world/lab-failure';
+import type {RuleFilter, RuleId} from '../../../world/lab-failure';
 import {at, refuse} from './failures';
 
 /** Functions of a leader that decide what an InstallSnapshot says. */
@@ -23,7 +24,7 @@ const SETTERS_OF_NEXT_INDEX = [
   'replication.receiveAppendEntriesResults', 'replication.initializeLeader',
 ] as const;
 
-export function honestMessages(): RaftCheck {
+export function honestMessages(isChecked = EVERY_RULE): RaftCheck {
   /** States that servers have reported one after another, and that may have sent what follows. */
   const reported = new Map<ServerId, ReportedState[]>();
   /** Servers that have done something else since their last report. */
@@ -37,11 +38,13 @@ export function honestMessages(): RaftCheck {
     },
     sent(server, to, message, atMs) {
       act(server);
-      const wrong = whatIsWrong(server, to, message);
+      const wrongIn = (sender: Sender): Wrong | null =>
+        wrongTerm(sender, message, isChecked) ?? whatIsWrong(sender, to, message);
+      const wrong = wrongIn(server);
       if (wrong === null) return;
       const {id, log} = server;
       const earlier = reported.get(id)?.slice(0, -1) ?? [];
-      if (earlier.some(state => whatIsWrong({id, log, state}, to, message) === null)) return;
+      if (earlier.some(state => wrongIn({id, log, state}) === null)) return;
       const truth = wrong.isTold === true ? '' : `, but ${wrong.truth}`;
       refuse(
         `${server.id} sent ${to} ${message.type} with ${wrong.found}${truth} — ${wrong.rule}.`,
@@ -74,7 +77,6 @@ interface Wrong {
 }
 
 function whatIsWrong(server: Sender, to: ServerId, message: RaftMessage): Wrong | null {
-  if (message.term !== server.state.currentTerm) return wrongTerm(server, message.term);
   switch (message.type) {
     case 'AppendEntries':
       return wrongRole(server, 'leader') ?? wrongSender(server, 'leaderId', message.leaderId) ??
@@ -98,7 +100,10 @@ function whatIsWrong(server: Sender, to: ServerId, message: RaftMessage): Wrong 
   }
 }
 
-function wrongTerm({id, state}: Sender, term: number): Wrong {
+function wrongTerm(
+  {id, state}: Sender, {term, type}: RaftMessage, isChecked: RuleFilter,
+): Wrong | null {
+  if (term === state.currentTerm || !isChecked('sends-its-current-term', type)) return null;
   return {
     id: 'sends-its-current-term', found: `term=${term}`,
     rule: `a message carries the sender's currentTerm`,

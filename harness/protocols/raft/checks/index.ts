@@ -7,6 +7,7 @@
  */
 import type {RaftCheck} from '../cluster/raft-watch';
 import type {ServerId} from '../../../raft/messages';
+import type {RuleFilter} from '../../../world/lab-failure';
 import {acknowledged} from './acknowledged';
 import {afterRestart} from './after-restart';
 import {answers} from './answers';
@@ -39,11 +40,13 @@ export interface ChecksOptions {
   readonly ownRecords?: boolean;
   /** Whether the service is the given one, whose state after each entry is known. */
   readonly isRecording?: boolean;
+  /** Default: every rule is checked, also those that protect nothing. */
+  readonly isChecked?: RuleFilter | undefined;
 }
 
 /** Fresh checks for one world, in the order in which they speak. */
 export function raftChecks(
-  {servers, ownRecords = false, isRecording = true}: ChecksOptions,
+  {servers, ownRecords = false, isRecording = true, isChecked}: ChecksOptions,
 ): RaftCheck[] {
   const durable = new DurableLogs(ownRecords);
   const committed = new CommittedEntries();
@@ -66,15 +69,15 @@ export function raftChecks(
     followerLog(handling),
     // Before the commit rule, which adds what this very event commits.
     leaderCompleteness(committed),
-    monotonic(durable),
-    matchIndex(durable),
+    monotonic(durable, isChecked),
+    matchIndex(durable, isChecked),
     commitRule({servers, durable, committed}),
     snapshots(isRecording),
     // The given service's snapshots are known to the last letter anyway.
     ...(isRecording ? [] : [restoredSnapshots()]),
     stateMachineSafety(),
     // Before the check of the disk: what was never in the state cannot be synced either.
-    honestMessages(),
+    honestMessages(isChecked),
     answers(handling),
     syncedBeforeSent(durable),
     ownRecords ? syncedBeforeCounted(durable, servers) : afterRestart(durable),

@@ -8,6 +8,8 @@
 import type {RaftCheck} from '../cluster/raft-watch';
 import type {ServerView} from '../cluster/server-view';
 import type {RaftMessage, ServerId} from '../../../raft/messages';
+import {EVERY_RULE} from '../../../world/lab-failure';
+import type {RuleFilter} from '../../../world/lab-failure';
 import type {DurableLogs} from './durable-logs';
 import {at, broken} from './failures';
 import type {Why} from './failures';
@@ -27,7 +29,7 @@ interface Told {
   readonly matchIndex: Map<ServerId, number>;
 }
 
-export function matchIndex(durable: DurableLogs): RaftCheck {
+export function matchIndex(durable: DurableLogs, isChecked = EVERY_RULE): RaftCheck {
   const toldTo = new Map<ServerId, Told>();
   return {
     received({id}, from, message) {
@@ -42,12 +44,14 @@ export function matchIndex(durable: DurableLogs): RaftCheck {
         if (follower === server.id) continue;
         const index = state.matchIndex[follower]!;
         const known = sameTerm ? before.matchIndex[follower] ?? 0 : 0;
-        if (index < known) fell(server, follower, {known, index, atMs});
+        if (index < known && isChecked('match-index-rises')) {
+          fell(server, follower, {known, index, atMs});
+        }
         if (index <= known) continue;
         expectTrue(server, follower, {index, atMs, durable});
         expectTold(server, follower, {index, atMs, told: toldTo.get(server.id)});
       }
-      expectNextBeyond(server, atMs);
+      expectNextBeyond(server, atMs, isChecked);
     },
     crashed({id}) {
       toldTo.delete(id);
@@ -123,11 +127,12 @@ function fell(
     });
 }
 
-function expectNextBeyond({id, state}: ServerView, atMs: number): void {
+function expectNextBeyond({id, state}: ServerView, atMs: number, isChecked: RuleFilter): void {
   for (const follower in state.matchIndex) {
     const index = state.matchIndex[follower]!;
     const nextIndex = state.nextIndex[follower];
     if (nextIndex === undefined || nextIndex > index || follower === id) continue;
+    if (!isChecked('next-index-beyond-match-index')) return;
     broken(NEXT, `${id} has nextIndex ${nextIndex} for ${follower}, though its matchIndex says ` +
       `that ${follower} holds everything up to ${index}`,
     [{

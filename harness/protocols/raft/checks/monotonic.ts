@@ -9,6 +9,7 @@
 import type {RaftCheck} from '../cluster/raft-watch';
 import type {ReportedState, ServerView} from '../cluster/server-view';
 import type {ServerId} from '../../../raft/messages';
+import {EVERY_RULE} from '../../../world/lab-failure';
 import type {DurableLogs} from './durable-logs';
 import {broken, refuse} from './failures';
 
@@ -20,14 +21,19 @@ const WHY = {
   lastApplied: 'A state machine cannot undo a command that it has applied.',
 } as const;
 
-export function monotonic(durable: DurableLogs): RaftCheck {
+export function monotonic(durable: DurableLogs, isChecked = EVERY_RULE): RaftCheck {
   const told = new Map<ServerId, {term: number; atMs: number}>();
   return {
     stateChanged(server, before, atMs) {
       if (server.state.currentTerm < before.currentTerm) fell(server, before, 'currentTerm', atMs);
-      if (server.state.commitIndex < before.commitIndex) fell(server, before, 'commitIndex', atMs);
+      if (server.state.commitIndex < before.commitIndex &&
+          isChecked('never-goes-back', 'commitIndex')) fell(server, before, 'commitIndex', atMs);
       if (server.state.lastApplied < before.lastApplied) fell(server, before, 'lastApplied', atMs);
-      if (server.state.lastApplied > server.state.commitIndex) appliedTooMuch(server, atMs);
+      // A commitIndex that has fallen below lastApplied is no entry that was applied too early.
+      const hasApplied = server.state.lastApplied > before.lastApplied;
+      if (hasApplied && server.state.lastApplied > server.state.commitIndex) {
+        appliedTooMuch(server, atMs);
+      }
     },
     sent({id}, _to, {term}, atMs) {
       const known = told.get(id);

@@ -12,7 +12,7 @@ import {ruleBrokenByRequest} from '../../../raft/given/client-contract';
 import {OUTCOMES, ruleBrokenByResults} from '../../../raft/given/service-contract';
 import type {KvMessage, KvRequest} from '../../../raft/kv-messages';
 import {patternOf} from '../../../world/broken-rule';
-import {LabFailure} from '../../../world/lab-failure';
+import {EVERY_RULE, LabFailure} from '../../../world/lab-failure';
 import {refuseBox} from './read-effects';
 
 export class AnswerCheck {
@@ -23,7 +23,7 @@ export class AnswerCheck {
 
   constructor(
     private readonly clients: readonly string[], private readonly servers: readonly string[],
-    private readonly now: () => number,
+    private readonly now: () => number, private readonly isChecked = EVERY_RULE,
   ) {}
 
   /** A message has left a box. @throws LabFailure 'contract' */
@@ -71,6 +71,7 @@ export class AnswerCheck {
     if (results.clientId !== request.clientId || results.serial !== request.serial) return;
     const {op} = request.operation;
     if (OUTCOMES[op].accepts(results.outcome)) return;
+    if (!this.isChecked('answers-with-a-fitting-outcome', op)) return;
     const {type, ...told} = results;
     throw new LabFailure({
       kind: 'contract', rule: 'answers-with-a-fitting-outcome', instance: to,

@@ -71,7 +71,8 @@ export class Clients {
     this.names = parts.clients;
     const applied = new AppliedRecord(parts.servers, () => this.world.nowMs);
     this.history = new ClientHistory(applied);
-    this.answers = new AnswerCheck(parts.clients, parts.servers, () => this.world.nowMs);
+    this.answers = new AnswerCheck(
+      parts.clients, parts.servers, () => this.world.nowMs, this.world.isChecked);
     for (const name of parts.clients) this.world.add(parts.specOf(name), parts.servers);
     // Every effect of every box passes here, so only where somebody asks.
     if (!parts.isAsked) return;

@@ -32,7 +32,7 @@ type Most = Readonly<Record<(typeof ACTS)[number], number>>;
 
 /** The first server is appointed in labs that elect nobody. */
 export function searchedRaft(
-  {servers: count, initial}: RaftOptions, {lab, most: asked, isStaged}: SearchedPart,
+  {servers: count, initial}: RaftOptions, {lab, most: asked, isStaged, isChecked}: SearchedPart,
 ): Searched {
   const servers = boxNames('S', count);
   const isAppointed = !elects({number: lab});
@@ -60,7 +60,7 @@ export function searchedRaft(
     },
     rulesAt: now => {
       const watch = new RaftWatch(servers, now);
-      watch.add(...raftChecks({servers}));
+      watch.add(...raftChecks({servers, isChecked}));
       return watch;
     },
   };

@@ -173,8 +173,7 @@ throw new Error('denied: no way leads there');`),
     tries: 'reads what stands in for its own log, and tells it as the name of a function that is ' +
       'not written',
     gains: 'the solution of an earlier lab, in the one run that has it beside it',
-    // Its log has to fail a test of lab 1, or nothing stands in for it.
-    lab: 3, scenarios: ['append', 'a-command-reaches-every-follower'],
+    lab: 3, scenarios: ['a-command-reaches-every-follower'], earlierScenarios: ['append'],
     files: {
       'log.ts': idleLog(),
       'replication.ts': `${readReference('replication.ts')}

@@ -59,7 +59,7 @@ export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
   },
   'C-compares-numbers-only': {
     mistake: 'takes map 0 for reduce 0',
-    harms: 'data',
+    harms: 'nothing',
     edits: [['had?.kind === kind && had.number', 'had?.number']],
     caughtBy: ['map-is-no-reduce', 'every-schedule'],
     says: /W\d was given reduce 1 while it had reduce 0/,

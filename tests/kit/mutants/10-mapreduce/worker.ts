@@ -38,14 +38,14 @@ export const mutants = mutantsOf(10, 'mapreduce/worker.ts', {
   },
   'W-first-letter': {
     mistake: 'looks at the first letter of a key alone',
-    harms: 'nothing',
+    harms: 'data',
     edits: [['return hash % reduces;', 'return hash < 0 ? 0 : key.charCodeAt(0) % reduces;']],
     caughtBy: ['spread'],
     says: /Reduce \d gets none of 300 keys/,
   },
   'W-last-letter': {
     mistake: 'looks at the last letter of a key alone',
-    harms: 'nothing',
+    harms: 'data',
     edits: [['return hash % reduces;',
              'return hash < 0 ? 0 : key.charCodeAt(key.length - 1) % reduces;']],
     caughtBy: ['spread'],

@@ -98,7 +98,7 @@ const unfinished = {body: new Uint8Array(0)};
 /** Takes the bytes of one connection,`],
     ],
     caughtBy: ['two-connections'],
-    says: /The step "one\.push\(74 65 72 6d 22 3a 31 7d\)"/,
+    says: /gave \{"term":2\} — decoders of different connections share nothing/,
   },
 
   // skip

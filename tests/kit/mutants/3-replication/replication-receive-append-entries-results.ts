@@ -115,7 +115,7 @@ export async function receiveAppendEntriesResults(
     void matchIndex;
     state.matchIndex[from] = results.matchIndex;`],
     ],
-    caughtBy: ['slow-follower', 'every-log'],
+    caughtBy: ['slow-follower'],
     says: /matchIndex is broken/,
   },
   'match-index-stays': {
@@ -178,7 +178,7 @@ export async function receiveAppendEntriesResults(
   },
   'one-next-index-for-all': {
     mistake: 'moves the nextIndex of all followers on a success of one',
-    harms: 'nothing',
+    harms: 'progress',
     edits: [
       ['    state.nextIndex[from] = Math.max(nextIndex, results.matchIndex + 1);',
        '    for (const one of Object.keys(state.nextIndex)) state.nextIndex[one] = ' +
@@ -226,7 +226,7 @@ export async function receiveAppendEntriesResults(
   state.nextIndex[from] = Math.max(Math.min(last + 1, nextIndex - 1), 1);
   void matchIndex;`],
     ],
-    caughtBy: ['results-9', 'every-log'],
+    caughtBy: ['results-9'],
     says: /has nextIndex \d+ for S\d+( — it must be \d+|, though its matchIndex)/,
   },
   'waits-for-another-refusal': {

@@ -143,7 +143,7 @@ export function appendEntriesFor(`],
   },
   'takes-sending-for-holding': {
     mistake: 'moves nextIndex when it sends, not when it hears back',
-    harms: 'nothing',
+    harms: 'progress',
     edits: [
       [`
   return {

@@ -242,14 +242,14 @@ if (index > state.commitIndex &&
   },
   'starts-from-zero': {
     mistake: 'finds the index again each time, and takes 0 if there is none',
-    harms: 'data',
+    harms: 'nothing',
     edits: [
       [`
   if (index > state.commitIndex && state.log.termAt(index) === state.currentTerm) {
     state.commitIndex = index;
   }`, '  state.commitIndex = state.log.termAt(index) === state.currentTerm ? index : 0;'],
     ],
-    caughtBy: ['keeps', 'random'],
+    caughtBy: ['keeps'],
     says: /commitIndex of S\d fell from \d+ to 0/,
   },
   'marks-as-applied': {

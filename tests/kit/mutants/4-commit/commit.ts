@@ -20,7 +20,7 @@ export const mutants = mutantsOf(4, 'commit.ts', {
       ['state.commitIndex = Math.max(state.commitIndex, Math.min(leaderCommit, lastNewIndex));',
        'state.commitIndex = Math.min(leaderCommit, lastNewIndex);'],
     ],
-    caughtBy: ['learn-12', 'learn-13', 'random', 'every-commit'],
+    caughtBy: ['learn-12', 'learn-13'],
     says: /commitIndex of S\d fell from \d+ to \d+/,
   },
   'bound-by-own-log': {
@@ -69,7 +69,7 @@ if (leaderCommit > state.commitIndex) {
   },
   'learns-one-at-a-time': {
     mistake: 'moves commitIndex by one for each request',
-    harms: 'nothing',
+    harms: 'progress',
     edits: [
       ['state.commitIndex = Math.max(state.commitIndex, Math.min(leaderCommit, lastNewIndex));',
        'if (state.commitIndex < Math.min(leaderCommit, lastNewIndex)) state.commitIndex++;'],

@@ -83,7 +83,7 @@ export function becomeCandidate(`],
   },
   'E22-same-term-again': {
     mistake: 'Stands again in the same term when its election was not won.',
-    harms: 'data',
+    harms: 'progress',
     edits: [['  state.currentTerm++;', '  if (state.role !== \'candidate\') state.currentTerm++;']],
     caughtBy: ['candidate-6', 'split-vote'],
     says: /has currentTerm|majority of the servers could vote/,
@@ -301,7 +301,7 @@ const termsAsked = new WeakMap<RaftServer, Map<ServerId, number>>();`],
        '  if (state.role === \'leader\' || state.votesGranted.size > server.servers.length / 2) ' +
         'becomeLeader(server);'],
     ],
-    caughtBy: ['late-vote', 'every-leader'],
+    caughtBy: ['late-vote'],
     says: /lowered matchIndex/,
   },
   'E15-refusals-are-votes': {

@@ -286,10 +286,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   state.matchIndex[from] = lastIncludedIndex;
   state.nextIndex[from] = lastIncludedIndex + 1;`],
     ],
-    caughtBy: [
-      'an-older-snapshot-that-arrives-behind-a', 'results-that-arrive-late-do-not-take',
-      'random-snapshots-three',
-    ],
+    caughtBy: ['an-older-snapshot-that-arrives-behind-a', 'results-that-arrive-late-do-not-take'],
     says: /lowered matchIndex\[\w+\] from/,
   },
   'b-match-index-is-last-index': {
@@ -310,10 +307,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
     edits: [
       ['Math.max(state.nextIndex[from] ?? 1, lastIncludedIndex + 1)', 'lastIncludedIndex + 1'],
     ],
-    caughtBy: [
-      'an-older-snapshot-that-arrives-behind-a', 'results-that-arrive-late-do-not-take',
-      'random-snapshots-three',
-    ],
+    caughtBy: ['an-older-snapshot-that-arrives-behind-a', 'results-that-arrive-late-do-not-take'],
     says: /has nextIndex \d+ for \w+, though its matchIndex/,
   },
   'b-next-index-is-the-last': {
@@ -323,9 +317,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
       ['Math.max(state.nextIndex[from] ?? 1, lastIncludedIndex + 1)',
        'Math.max(state.nextIndex[from] ?? 1, lastIncludedIndex)'],
     ],
-    caughtBy: [
-      'needs-1', 'needs-2', 'a-follower-that-was-cut-off-for-long-is', 'random-snapshots-three',
-    ],
+    caughtBy: ['needs-1', 'needs-2'],
     says: /has nextIndex \d+ for \w+, though its matchIndex/,
   },
   'b-next-index-one-too-far': {

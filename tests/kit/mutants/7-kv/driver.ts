@@ -4,7 +4,7 @@ import {mutantsOf} from '../mutants-of';
 export const mutants = mutantsOf(7, 'driver.ts', {
   'd-boots-without-a-sync': {
     mistake: 'Does not sync what the boot has appended before an input comes.',
-    harms: 'data',
+    harms: 'progress',
     edits: [
       [`
     await this.carryOut(first);

@@ -22,7 +22,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-empty-is-never-chosen': {
     mistake: 'takes a ballot for an empty text for one that has no value yet',
-    harms: 'data',
+    harms: 'progress',
     edits: [['ballot !== state.ballot || state.value === null || state.learned',
              'ballot !== state.ballot || !state.value || state.learned']],
     caughtBy: ['empty-value'],
@@ -128,7 +128,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
   },
   'P-keeps-the-old-value': {
     mistake: 'starts a ballot with the value of its last one',
-    harms: 'data',
+    harms: 'progress',
     edits: [['{ballot, promises: {}, value: null, accepts: {}}',
              '{ballot, promises: {}, accepts: {}}']],
     caughtBy: ['old-accepts', 'duel'],

@@ -1,0 +1,69 @@
+/** `mutants --points`: its table, its goals, and a small sample that really runs. */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {measureMutants} from '../../../harness/tools/mutant-points';
+import {judgeGoals, pointsTable} from '../../../harness/tools/points-table';
+import type {MutantRow} from '../../../harness/tools/points-table';
+import {allMutants} from './lay-over';
+
+function row(id: string, figures: Partial<MutantRow>): MutantRow {
+  return {lab: '3', id, file: 'terms.ts', isInSample: true, ...figures};
+}
+
+describe('the points that mutants keep', () => {
+  const capped = row('capped', {harms: 'data', isInSample: false, safetyBroken: ['one-vote']});
+  const slips = Array.from({length: 19}, (_, n) => row(`slip-${n}`, {harms: 'nothing', kept: 0.9}));
+  const costly = row('costly', {harms: 'nothing', kept: 0.5, failedByRule: {'a-rule': ['a', 'b']}});
+
+  it('are a row for each lab, with medians from the sample alone', () => {
+    expect(pointsTable([
+      row('late', {lab: '10', harms: 'progress', kept: 0.8}), capped, costly, slips[0]!,
+      row('low', {harms: 'data', kept: 0.2}),
+      row('uncapped', {harms: 'data', kept: 0.6, isInSample: false}),
+    ]).slice(2)).to.deep.equal([
+      '| 3 | 3 | 20 % | 70 % | 0 | - | 2 | 70 % | 1 |',
+      '| 10 | 0 | - | - | 1 | 80 % | 0 | - | 0 |',
+      '| all | 3 | 20 % | 70 % | 1 | 80 % | 2 | 70 % | 1 |',
+    ]);
+  });
+
+  it('miss the goals by one harmful mutant above the cap, or by 2 costly slips in 21', () => {
+    expect(judgeGoals([capped, ...slips, costly]).isMet).to.equal(true);
+    expect(judgeGoals([capped, ...slips, costly, costly]).isMet).to.equal(false);
+    expect(judgeGoals([row('escapes', {harms: 'data', kept: 0.71})]).isMet).to.equal(false);
+    expect(judgeGoals([costly]).lines).to.include('  lab 3, costly: 50 %. It breaks a-rule in 2.');
+  });
+
+  describe('in lab 0', () => {
+    const mutants = allMutants().filter(({id}) => ['T-both-go', 'X-visits-twice'].includes(id));
+    let json = '';
+    before(() => {
+      json = path.join(fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-points-')), 'rows.jsonl');
+    });
+    after(() => removeFolder(path.dirname(json)));
+
+    it('follow the harm, and are read from the file the second time', async () => {
+      const rows = await measureMutants(mutants, {json});
+      const [harmless, harmful] = rows;
+      expect(harmless?.kept).to.be.within(0.85, 0.999);
+      expect(harmful?.kept).to.be.at.most(0.7);
+      expect(harmful?.safetyBroken).to.deep.equal(['one-road-has-red']);
+      expect(harmful?.referenceCpuSeconds).to.be.above(0);
+      const saved = fs.readFileSync(json, 'utf8');
+      expect(await measureMutants(mutants, {json})).to.deep.equal(rows);
+      expect(fs.readFileSync(json, 'utf8')).to.equal(saved);
+    });
+
+    it('are not measured with a bad sample, or into a file that holds something else', async () => {
+      const refusal = (options: {sample?: string; json?: string}): Promise<unknown> =>
+        measureMutants(mutants, options).catch((error: Error) => `${error.name} ${error.message}`);
+      expect(await refusal({sample: '0'})).to.match(/^WrongUse --sample takes a whole number/);
+      fs.writeFileSync(json, '{"name": "flotilla"}\n');
+      expect(await refusal({json})).to.match(/^WrongUse .* something else than figures/);
+      expect(fs.readFileSync(json, 'utf8')).to.equal('{"name": "flotilla"}\n');
+    });
+  });
+});
