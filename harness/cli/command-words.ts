@@ -20,6 +20,9 @@ export function lazily<Name extends string>(
 /** A students' copy has no reference. */
 export const HAS_REFERENCE = existsInKit('reference');
 
+/** The help text of --program. */
+export const PROGRAM = 'lab 12: run this command as the server, such as "python3 raft.py"';
+
 /** The help text of --subject. */
 export const SUBJECT = HAS_REFERENCE
   ? 'the code to run: skeleton, reference, or a folder' : 'the code to run: skeleton, or a folder';

@@ -4,13 +4,14 @@
  * Read next: test.ts.
  */
 import type {Command} from 'commander';
-import {HAS_REFERENCE, lazily, SUBJECT} from './command-words';
+import {HAS_REFERENCE, lazily, PROGRAM, SUBJECT} from './command-words';
 
 export function addCourseCommands(program: Command): void {
   const test = program.command('test')
     .description('run the tests of some labs (default: all except electives)')
     .argument('[labs...]', 'a number, name or file, such as 5, election or terms')
     .option('--subject <subject>', SUBJECT)
+    .option('--program <command>', PROGRAM)
     .option('--grep <text>', 'run only tests whose title contains this text')
     .option('--seed <number>', 'run random tests with this seed only')
     .option('--seeds <count>', 'run random tests with seeds 1 to count')
@@ -29,6 +30,7 @@ export function addCourseCommands(program: Command): void {
     .description('repeat a failed run, and print every step')
     .argument('<token>', 'a token such as 5-random-five-s7-v0.2.0, or a .story file')
     .option('--subject <subject>', SUBJECT)
+    .option('--program <command>', PROGRAM)
     .option('--plain', 'no colours, ASCII only')
     .action(lazily(() => require('./replay') as typeof import('./replay'), 'replayCommand'));
   program.command('explore')

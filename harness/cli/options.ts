@@ -5,6 +5,8 @@
  * leaves it in the environment as npm_config_seed.
  * Read next: commands.ts.
  */
+import type {Lab} from '../scenario/labs';
+import type {Subject} from '../scenario/subject';
 import {WrongUse} from '../system/wrong-use';
 
 const SEED_MOST = 2 ** 31 - 1;
@@ -38,4 +40,15 @@ export function seedsAsked(seed?: string, seeds?: string): readonly number[] | u
   if (seeds === undefined) return undefined;
   const count = wholeNumber(seeds, '--seeds', 1, 1_000_000);
   return Array.from({length: count}, (_, n) => n + 1);
+}
+
+/** The subject with the command of --program. @throws WrongUse if these labs cannot run it. */
+export function withProgramFor(
+  labs: readonly Lab[], subject: Subject, command: string | undefined,
+): Subject {
+  if (command === undefined) return subject;
+  const {expectLabsOfPrograms, withProgram} =
+    require('../programs/home-program') as typeof import('../programs/home-program');
+  expectLabsOfPrograms(labs, command);
+  return withProgram(subject, command);
 }

@@ -16,7 +16,7 @@ export const part: Part = {
     ['harness/guests'],
     ['harness/cluster', 'harness/stories'],
     ['harness/scenario', 'harness/protocols'],
-    ['harness/submission'],
+    ['harness/programs', 'harness/submission'],
     ['harness/report'],
     // Lab 10 runs boxes on real time, too, and its copies need not have the cluster.
     ['machine.ts', 'orphan-watch.ts', 'real-box.ts', 'server-end.ts', 'server-status.ts']
@@ -39,6 +39,8 @@ export const part: Part = {
     'harness/cli/test.ts': 'It reports how long the tests took.',
     'harness/cli/watch-process.ts': 'It compares the times of saved files with the clock.',
     'harness/guests/runtime': 'These programs run in a box, where time is virtual.',
+    'harness/programs/line-pipe.ts': 'It waits for the last output of a program that has ended.',
+    'harness/programs/program-host.ts': 'It yields to the event loop for error output.',
     'harness/runner/spec-process.ts': 'It yields to the event loop between spec files.',
     'harness/runner/spec-processes.ts': 'It times spec files, and shows progress.',
   },

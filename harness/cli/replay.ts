@@ -5,7 +5,6 @@
  * same code gives the same run, changed code the same faults in a new run.
  * Read next: scenario/token.ts.
  */
-import {InProcessHost} from '../host/in-process-host';
 import {Watchdog} from '../host/watchdog';
 import {chooseLook, tidy} from '../report/look';
 import {renderFailure} from '../report/render-failure';
@@ -26,12 +25,15 @@ import {shortLines} from '../runner/first-random-failure';
 import {leave} from './leave';
 import {digestOf, writtenDigest} from '../runner/subject-digest';
 import {isStoryFile, storyIn} from '../runner/story-file';
+import {hostFor} from '../runner/lab-run';
+import {withProgramFor} from './options';
 import {tokenIn} from '../runner/token-file';
 import {scenarioNamed, sparedBy} from '../runner/token-run';
 import {WrongUse} from '../system/wrong-use';
 
 export async function replayCommand(
-  text: string, options: {readonly subject?: string; readonly plain?: boolean},
+  text: string,
+  options: {readonly subject?: string; readonly program?: string; readonly plain?: boolean},
 ): Promise<void> {
   const story = isStoryFile(text) ? storyIn(text) : undefined;
   const token = story === undefined ? tokenIn(text) : tokenOf(story);
@@ -39,9 +41,9 @@ export async function replayCommand(
     const example = `5-random-five-s7-v${kitVersion()}`;
     throw new WrongUse(`"${text}" is no replay token; one looks like ${example}`);
   }
-  const subject = findSubject(options.subject);
   refuseAbsentLabs([String(token.lab)]);
   const lab = findLab(String(token.lab));
+  const subject = withProgramFor([lab], findSubject(options.subject), options.program);
   const definition = story === undefined ? scenarioNamed(token, subject)
     : storyDefinition(story, token.name);
   const look = chooseLook(
@@ -51,7 +53,7 @@ export async function replayCommand(
   };
   print(`Subject: ${subject.name}`, ...newsAbout(token, text, digestOf(subject, lab.number)));
 
-  const host = new InProcessHost({watchdog: Watchdog.start()});
+  const host = await hostFor(subject, Watchdog.start());
   const {outcome, trace} = await runSeed(definition, {
     subject, host, seed: token.seed, wholeTrace: true, ...sparedBy(token, definition),
   });

@@ -75,7 +75,8 @@ export function copyFiles(choice: Choice, kept: CopyFiles = new Map()): CopyFile
   const forAssistants = assistantPage(choice);
   if (forAssistants !== undefined) put(ASSISTANT_FILE, forAssistants);
   for (const lab of choice.course === undefined ? [] : choice.labs) {
-    for (const part of [undefined, ...lab.parts ?? []]) {
+    const withOwnPage = lab.parts?.filter(({handout}) => handout !== 'README.md') ?? [];
+    for (const part of [undefined, ...withOwnPage]) {
       const file = `labs/${folderOf(lab)}/${part?.handout ?? 'README.md'}`;
       const named = {lab, ...part === undefined ? {} : {part}};
       put(file, withCoursePoints(textOf(file), choice.course, named));

@@ -11,6 +11,7 @@ import {root} from '../host/register.js';
 import {buildDigest, kitVersion} from '../parts/build';
 import {folderOf} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
+import {contractModules} from '../scenario/subject';
 import {absentFiles, absentLabs, filesOf, neededFiles, unlockedNames} from './choice';
 import type {Choice} from './choice';
 import {partsInCopy} from './copied-code';
@@ -54,7 +55,8 @@ export function studentPackage(choice: Choice, packages: readonly string[]): Jso
     imports: {
       ...absentImports(choice),
       '#solution/*': './skeleton/*.ts',
-      '#raft': imports['#raft'],
+      ...Object.fromEntries(['#raft', ...Object.keys(contractModules(choice.labs))]
+        .map(name => [name, imports[name]])),
     },
     scripts: only(scripts, SCRIPTS.filter(name => name !== 'cluster' || hasCluster(choice))),
     dependencies: only(dependencies, packages),

@@ -37,6 +37,8 @@ export interface BoxSpec {
    * in its log, and its records are measured in characters. With large values that saves much.
    */
   readonly isUnwatched?: boolean;
+  /** A program in any language runs it. Its host ignores `program` and `modules`. */
+  readonly isProgram?: boolean;
   /** `nowMs` of its inputs counts from 1970, as Date does, and not from a world's beginning. */
   readonly isRealTime?: boolean;
 }
@@ -170,6 +172,15 @@ export interface Host {
   drop(box: number): void;
   /** Ends whatever runs. Called once, after the last world. */
   close(): Promise<void>;
+  /** A host of programs has it, because nothing keeps those from a real clock. */
+  checkedRun?(): CheckedRun;
+}
+
+/** A host for one run. */
+export interface CheckedRun {
+  readonly host: Host;
+  /** Throws if the run's boxes do not do the same when they get their inputs again. */
+  check(): Promise<void>;
 }
 
 /** CPU time an input may take before it counts as stuck, in ms. */
@@ -184,5 +195,15 @@ export class HostDied extends Error {
 
   constructor(message: string, override readonly cause: DeathCause = 'process') {
     super(message);
+  }
+}
+
+/** A program in another language was ended. The message has the form "did this — the rule". */
+export class ProgramDied extends HostDied {
+  /** @param errorLines its last lines on standard error. */
+  constructor(
+    message: string, cause: DeathCause | undefined, readonly errorLines: readonly string[],
+  ) {
+    super(message, cause);
   }
 }

@@ -51,7 +51,7 @@ export function checkEffects(answer: string, inputs: number): Effect[][] {
 }
 
 /** Before it is parsed, since parsing is what would take the memory. */
-function refuseCrowd(answer: string): void {
+export function refuseCrowd(answer: string): void {
   if (answer.length <= 2 * VALUES_LIMIT) return;
   let values = 0;
   for (const bracket of ['[', '{']) {
@@ -61,7 +61,7 @@ function refuseCrowd(answer: string): void {
   if (values > VALUES_LIMIT) throw new TooMuch(`more than ${VALUES_LIMIT} values in an answer`);
 }
 
-function refuseDepth(value: string, name: string): void {
+export function refuseDepth(value: string, name: string): void {
   if (value.length <= 2 * DEPTH_LIMIT) return;
   let depth = 0;
   let inText = false;

@@ -292,7 +292,7 @@ function resolve(
   if (spec.packages?.includes(name) === true) return {package: name};
   const plain = name.replace(/^node:/, '');
   if (BUILTINS.has(plain) || plain === 'timers/promises') return {builtin: plain};
-  throw refusedImport(name, from, importer);
+  throw refusedImport(name, from, importer, spec);
 }
 
 /** The kit calls a file's functions, and the file is not there. */
@@ -316,23 +316,24 @@ function missingImport(
 }
 
 function refusedImport(
-  name: string, from: string, importer: ModuleSource | undefined,
+  name: string, from: string, importer: ModuleSource | undefined, {modules}: BoxSpec,
 ): LoadRefused {
+  const given = Object.keys(modules).find(one => !one.includes('/')) ?? '#raft';
   const shownAs = importer?.shownAs ?? path.basename(from);
   return new LoadRefused(
-    'import', `imports '${name}' — ${insteadOfImport(name, shownAs)}`,
+    'import', `imports '${name}' — ${insteadOfImport(name, shownAs, given)}`,
     shownAs, lineOfImport(name, from), name);
 }
 
 /** @param importer 'skeleton/log.ts', or 'skeleton/states/explore.ts' of an elective. */
-function insteadOfImport(name: string, importer: string): string {
+function insteadOfImport(name: string, importer: string, given: string): string {
   if (name.startsWith('.')) {
     const folders = importer.split('/').slice(1, -1).map(folder => `${folder}/`).join('');
     return `write '#solution/${folders}${path.basename(name).replace(/\.[jt]s$/, '')}' instead`;
   }
   const module = name.replace(/^node:/, '').split('/')[0] ?? '';
   return Object.hasOwn(INSTEAD, module) ? INSTEAD[module] as string
-    : 'a server may import #raft, #solution/… and a few modules of Node.js, and nothing else';
+    : `a server may import ${given}, #solution/… and a few modules of Node.js, and nothing else`;
 }
 
 function lineOfImport(name: string, file: string): number | null {

@@ -4,7 +4,7 @@
  * Read next: play/play-command.ts; quiz/quiz-command.ts; hunt-command.ts.
  */
 import type {Command} from 'commander';
-import {HAS_REFERENCE, lazily, SUBJECT} from '../cli/command-words';
+import {HAS_REFERENCE, lazily, PROGRAM, SUBJECT} from '../cli/command-words';
 import {existsInKit} from '../parts/kit-files';
 
 export function addTutorCommands(program: Command): void {
@@ -19,6 +19,7 @@ function addPlay(program: Command): void {
     .description('control a cluster\'s messages, timers and crashes in a browser')
     .argument('<what>', 'a lab, a replay token, a .story file, or a lecture story such as figure-8')
     .option('--subject <subject>', SUBJECT)
+    .option('--program <command>', PROGRAM)
     .option('--servers <count>', 'number of servers, 1 to 9 (default: 3)')
     .option('--port <port>', 'the local port for the page (default: any free one)')
     .option('--plain', 'play in the terminal, one action per line')

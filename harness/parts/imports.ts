@@ -39,7 +39,7 @@ export function resolveImport(specifier: string, importer: KitPath): KitPath | u
 
 /** Resolves `#raft` and `flotilla/…` as package.json does. */
 function entryPoint(specifier: string): KitPath | undefined {
-  if (!/^(#raft$|flotilla\/)/.test(specifier)) return undefined;
+  if (!/^(#[\w-]+$|flotilla\/)/.test(specifier)) return undefined;
   type Targets = Readonly<Record<string, string | {readonly default: string}>>;
   const {exports, imports} =
     JSON.parse(readKitFile('package.json')) as {exports: Targets; imports: Targets};

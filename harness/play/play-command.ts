@@ -5,7 +5,6 @@
  * Ctrl-C. When a file of the subject is saved, the same story runs on the new code.
  * Read next: play-server.ts; game.ts; what-to-play.ts.
  */
-import {InProcessHost} from '../host/in-process-host';
 import {Watchdog} from '../host/watchdog';
 import {Game} from './game';
 import type {LiveOptions} from './live-run';
@@ -13,6 +12,8 @@ import type {PlayedPage} from './page';
 import {PlayServer} from './play-server';
 import {playInTerminal} from './terminal';
 import {PLAIN} from '../report/look';
+import {withProgramFor} from '../cli/options';
+import {hostFor} from '../runner/lab-run';
 import {findLab} from '../scenario/labs';
 import {registry} from '../scenario/registry';
 import {findSubject} from '../scenario/subject';
@@ -25,6 +26,7 @@ import type {Playable} from './what-to-play';
 
 export interface PlayOptions {
   readonly subject?: string;
+  readonly program?: string;
   readonly servers?: string;
   readonly port?: string;
   /** In the terminal, in the place of a browser. */
@@ -34,11 +36,14 @@ export interface PlayOptions {
 export async function playCommand(word: string, options: PlayOptions): Promise<void> {
   const subject = findSubject(options.subject);
   const watchdog = Watchdog.start();
-  const codeNow = (): LiveOptions =>
-    ({subject: findSubject(options.subject), host: new InProcessHost({watchdog})});
-  let code = codeNow();
+  const codeNow = async (): Promise<LiveOptions> => {
+    const now = withProgramFor([], findSubject(options.subject), options.program);
+    return {subject: now, host: await hostFor(now, watchdog)};
+  };
+  let code = await codeNow();
   const asked = await whatToPlay(word, options, code);
   const {story, inShort} = asked;
+  withProgramFor([findLab(String(story.lab))], subject, options.program);
   const game = await gameOf(asked, code);
   if (options.plain === true) {
     await playInTerminal({
@@ -54,7 +59,7 @@ export async function playCommand(word: string, options: PlayOptions): Promise<v
   });
   new FolderWatch(subject.folder, () => void server.change(async () => {
     const former = code;
-    code = codeNow();
+    code = await codeNow();
     await game.playAgain(code);
     await other?.playAgain(code);
     await former.host.close();

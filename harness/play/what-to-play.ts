@@ -123,7 +123,8 @@ function storyOf(word: string, {servers = '3'}: AskedServers): Story<AnyAct> {
   const {lab} = labNamed(word);
   const count = wholeNumber(servers, '--servers', 1, 9);
   if (isExplored(lab)) return {lab: lab.number, servers: count, acts: []};
-  const searched = registry.scenariosOf(lab).find(({options}) => options.isSearched === true);
+  const searched = registry.scenariosOf(lab)
+    .find(({options}) => options.isSearched === true || options.isPlayed === true);
   if (searched !== undefined) {
     return {lab: lab.number, servers: 0, scenario: searched.name, acts: []};
   }

@@ -177,7 +177,8 @@ class FailureWriter {
     const handout = options.readPath ?? handoutOf(result);
     const trace = options.tracePath;
     const steps = report.trace.length;
-    const replay = options.replayCommand ?? replayCommandFor(report.token, report.subject);
+    const replay = options.replayCommand ??
+      replayCommandFor(report.token, report.subject, report.program);
     const hasServers = report.servers.length > 0;
     return [
       ...this.label('Needs', needsText(report.needs)),

@@ -65,7 +65,8 @@ function head(result: ScenarioResult, failure: FailureReport | undefined): strin
 }
 
 function details(
-  failure: FailureReport, replay = replayCommandFor(failure.token, failure.subject),
+  failure: FailureReport,
+  replay = replayCommandFor(failure.token, failure.subject, failure.program),
 ): string {
   const {parts, needs, conditions, servers, atMs} = failure;
   const rows = (parts.facts ?? []).map(({who, what, atMs: at}) => (

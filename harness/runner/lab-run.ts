@@ -8,12 +8,16 @@
  */
 import type {ConsoleReportOptions} from '../report/console-report';
 import {endReport, openReport} from '../report/console-report';
+import type {Host} from '../host/box';
+import {InProcessHost} from '../host/in-process-host';
 import {inMacrotask} from '../host/macrotask';
+import type {Watchdog} from '../host/watchdog';
 import {specFilesOf} from '../scenario/labs';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {RepeatedLoop} from '../scenario/repeated-loop';
 import {describeScenario, resultOf} from '../scenario/results';
 import type {ResultOptions} from '../scenario/results';
+import type {Subject} from '../scenario/subject';
 import {WrongUse} from '../system/wrong-use';
 import {scenariosOf} from './own-scenarios';
 import type {TestRun} from './test-run';
@@ -55,4 +59,12 @@ export async function runScenarios(
   }
   await endReport(report, shown);
   return failed;
+}
+
+/** The host for a subject's servers. @throws WrongUse if its program does not start. */
+export async function hostFor({program}: Subject, watchdog: Watchdog | undefined): Promise<Host> {
+  if (program === undefined) return new InProcessHost({watchdog});
+  const {startProgramHost} =
+    require('../programs/home-program') as typeof import('../programs/home-program');
+  return startProgramHost(program);
 }

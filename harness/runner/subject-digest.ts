@@ -10,6 +10,7 @@ import path from 'node:path';
 import {buildFolder} from '../host/folders.js';
 import {modulesOf} from '../scenario/subject';
 import type {Subject} from '../scenario/subject';
+import {isProgramSource} from '../system/source-names';
 
 const folder = path.join(buildFolder, 'tokens');
 
@@ -18,6 +19,12 @@ export function digestOf(subject: Subject, lab: number): string {
   const hash = crypto.createHash('sha1');
   for (const [name, {file}] of Object.entries(modulesOf(subject, lab)).sort()) {
     hash.update(name).update('\0').update(fs.readFileSync(file)).update('\0');
+  }
+  const {folder: place = '', command} = subject.program ?? {};
+  const sources = command === undefined ? [] : fs.readdirSync(place, {withFileTypes: true})
+    .filter(entry => entry.isFile() && isProgramSource(entry.name)).map(({name}) => name);
+  for (const name of sources.sort()) {
+    hash.update(`${command}\0${name}\0`).update(fs.readFileSync(path.join(place, name)));
   }
   return hash.digest('hex');
 }

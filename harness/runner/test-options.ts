@@ -5,6 +5,7 @@ export interface TestOptions {
   /** Only the tests that `all` adds. */
   readonly rest?: boolean;
   readonly subject?: string;
+  readonly program?: string;
   readonly grep?: string;
   readonly seed?: string;
   readonly seeds?: string;

@@ -25,7 +25,7 @@ import type {ResultOptions} from '../scenario/results';
 import type {Subject} from '../scenario/subject';
 import type {TypeError} from '../scenario/type-check';
 import {FirstRandomFailure} from './first-random-failure';
-import {runScenarios, scenariosWithoutMocha} from './lab-run';
+import {hostFor, runScenarios, scenariosWithoutMocha} from './lab-run';
 import type {TestOptions} from './test-options';
 import {noSuchTitle} from './test-list';
 import {TraceWriter} from './trace-writer';
@@ -60,7 +60,7 @@ export interface LastRun {
 export async function runTests(run: TestRun): Promise<boolean> {
   const {subject, seeds, options, typesChecked, clockMs} = run;
   const watchdog = Watchdog.start();
-  const host = new InProcessHost({watchdog});
+  const host = await hostFor(subject, watchdog);
   const all = options.trace === true;
   const traces = new TraceWriter({subject, host, all});
   const random = new FirstRandomFailure({subject, host});
@@ -75,14 +75,14 @@ export async function runTests(run: TestRun): Promise<boolean> {
   };
   let suspect: FixFirst | undefined;
   const shown: ReporterOptions = {
-    subject: `${subject.name}${options.subject === undefined ? ' (from package.json)' : ''}`,
+    subject: subjectLine(run),
     labNames: new Map(allLabs().map(lab => [lab.number, lab.name])),
     tracePathOf: result => traces.pathOf(result),
     complete: result => completed(results.find(one => one.result === result)!, running, traces),
     typeErrors: () => typesChecked, clockMs, isWhole: isWholeLab(options),
     isSummary: isSummary(run),
     // One failure alone says little of what others have in common.
-    ...options.grep === undefined ? {
+    ...options.grep === undefined && subject.program === undefined ? {
       fixFirst: async () => suspect = await fixFirstOf(results, subject, watchdog),
     } : {},
     before: run.lastRun?.verdicts, inShort: look => random.inShort(look,
@@ -104,6 +104,11 @@ export async function runTests(run: TestRun): Promise<boolean> {
     await host.close();
     void watchdog?.stop();
   }
+}
+
+function subjectLine({subject: {name, program}, options}: TestRun): string {
+  if (program !== undefined) return `${program.command} (in ${program.shownFolder})`;
+  return `${name}${options.subject === undefined ? ' (from package.json)' : ''}`;
 }
 
 /** A failure with the faults that it needs, and with its trace written. */
@@ -146,6 +151,7 @@ async function fixFirstOf(
 
 /** Files of the labs asked for, and of those that they need, that the subject does not have. */
 export function filesGone({named, subject}: Pick<TestRun, 'named' | 'subject'>): readonly string[] {
+  if (subject.program !== undefined) return [];
   return withNeeded(named.map(({lab}) => lab)).flatMap(({files}) => files.map(({file}) => file))
     .filter(file => !fs.existsSync(path.join(subject.folder, file)));
 }

@@ -65,7 +65,7 @@ async function calmedLines(
   const name = `${definition.lab}-${definition.name}-s${run.seed}`;
   // The seed's own token brings back the same failure, with all that was around it.
   const token = shortReplay(failure.token, name) ?? failing.failure?.token ?? '';
-  const replay = replayCommandFor(token, failure.subject);
+  const replay = replayCommandFor(token, failure.subject, failure.program);
   const picture = keepTrace(`${name}.html`,
     fitted(trace, kept => tracePicture(resultOfRun(definition, outcome), kept, {replay})));
   return renderCalmed(failure, {...look, replay, ...picture === null ? {} : {picture}});

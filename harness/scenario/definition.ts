@@ -110,6 +110,8 @@ export interface ScenarioOptions extends UsualOptions {
    * scenarios let a run go on when it breaks any other such rule (see rule-table.ts).
    */
   readonly about?: readonly RuleId[];
+  /** Of an elective without a search: `npx flotilla play` begins with its servers. */
+  readonly isPlayed?: boolean;
   /** Kinds of fault in play, that can be switched off to take a failing seed apart. */
   readonly faults?: readonly string[];
   /** Goals that the default seeds together must reach, else the pass is worth nothing. */

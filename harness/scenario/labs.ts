@@ -65,6 +65,12 @@ export interface Lab {
    * runs when it is named, and counts where a policy gives it points.
    */
   readonly elective?: string;
+  /**
+   * Of an elective whose student writes a whole server. Its files import `#<elective>`, which is
+   * `contract.ts` in its folder of `harness/guests/`, and nothing else of the kit. The server may
+   * also be a program in another language.
+   */
+  readonly isFromScratch?: boolean;
   readonly files: readonly LabFile[];
   /** In order; absent if the lab is one piece. */
   readonly parts?: readonly LabPart[];

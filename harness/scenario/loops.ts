@@ -12,7 +12,7 @@ const EVENTS_MOST = 50_000;
 /** Rules that stop a run in which something multiplies. Their failures name the cause. */
 const RUNAWAYS: ReadonlySet<RuleId | undefined> = new Set<RuleId>([
   'timers-do-not-multiply', 'timers-take-time', 'few-effects-of-an-input', 'no-storm-of-messages',
-  'events-come-to-an-end',
+  'events-come-to-an-end', 'program-speaks-the-protocol', 'program-repeats',
 ]);
 
 /** Whether a box did what takes too much CPU time. Such a fault is the last that it does. */

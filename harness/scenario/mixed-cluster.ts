@@ -23,6 +23,7 @@ export function specsOf(
   return {
     specOf: (id, program) => ({
       id, program: inGuests(program), modules: modulesOf(authorOf(id, options, subject), lab),
+      ...subject.program === undefined ? {} : {isProgram: true},
     }),
     specOnRaft: (id, program, stateMachine) => {
       // Most scenarios ask for none.

@@ -44,6 +44,8 @@ export interface FailureReport {
   readonly token: string;
   /** What --subject must say when it is replayed; absent for the default. */
   readonly subject?: string;
+  /** The command that --program must name when it is replayed. */
+  readonly program?: string;
   /** The rates this seed drew, if it drew any: 'loss 12 %, delay 0–26 ms'. */
   readonly conditions: string | null;
 }

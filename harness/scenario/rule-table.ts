@@ -296,6 +296,25 @@ export const RULE_TABLE = [
       'spread-evenly',
     ],
   },
+  // Lab 12: Your own Raft
+  {
+    data: [
+      'all-apply-the-same', 'applied-indexes-rise', 'applies-what-a-majority-synced',
+      'applies-where-it-was-promised', 'leader-gives-out-new-indexes',
+      'leader-has-what-was-applied', 'only-a-leader-starts', 'reported-term-only-grows',
+      'restores-nothing-older', 'restores-what-was-handed-over', 'takes-up-a-later-term',
+      'term-survives-a-crash', 'leader-has-a-majority-in-its-term',
+    ],
+    progress: [
+      'deserved-votes-elect', 'heard-leader-stays', 'keeps-the-contract-of-lab-12',
+      'leader-sends-to-everybody', 'old-leaders-unseat-nobody', 'snapshot-frees-the-disk',
+      'program-repeats', 'program-speaks-the-protocol', 'random-timeouts-in-range',
+      'waits-a-whole-timeout',
+    ],
+    nothing: [
+      'meets-the-target',
+    ],
+  },
 ] as const;
 
 export type KitRuleId = (typeof RULE_TABLE)[number]['data' | 'progress' | 'nothing'][number];

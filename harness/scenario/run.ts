@@ -67,7 +67,9 @@ export async function runSeed(definition: ScenarioDefinition, run: RunOptions): 
   }
 }
 
-async function runToEnd(definition: ScenarioDefinition, run: RunOptions): Promise<SeedRun> {
+async function runToEnd(definition: ScenarioDefinition, asked: RunOptions): Promise<SeedRun> {
+  const checked = asked.host.checkedRun?.();
+  const run = checked === undefined ? asked : {...asked, host: checked.host};
   /** Those whose run is not over: if one fails, it is the last. */
   const rigs: Rig[] = [];
   const play = async (body: ScenarioDefinition['body']): Promise<Rig> => {
@@ -86,7 +88,8 @@ async function runToEnd(definition: ScenarioDefinition, run: RunOptions): Promis
   const tryOut: ScheduleSearch['tryOut'] = async body =>
     (await runSeed({...definition, body}, run)).outcome;
   try {
-    const rig = await play(definition.body);
+    // Any other failure of a program that does not repeat could not be replayed.
+    const rig = await play(definition.body).finally(checked?.check);
     return seen(rig, outcomeOf(run, rig, {verdict: 'passed'}));
   } catch (error) {
     const rig = rigs.at(-1);
@@ -140,6 +143,7 @@ function failed(
         ...run.sparing === undefined ? {} : {spared: run.sparing.code},
       }),
       ...subject.named === undefined ? {} : {subject: subject.named},
+      ...subject.program === undefined ? {} : {program: subject.program.command},
       conditions: describeConditions(conditions, new Set(off)),
     },
   });

@@ -12,6 +12,7 @@ import type {ModuleSource} from '../host/box';
 import {root} from '../host/register.js';
 import {FINISHED, GIVEN_MODULES, PLACEHOLDERS} from '../protocols/given-files';
 import {absentFiles, allLabs, findLab, needsOf} from './labs';
+import type {Lab} from './labs';
 
 export interface Subject {
   /** What a person calls it: 'skeleton', 'reference', or the folder's name. */
@@ -23,6 +24,17 @@ export interface Subject {
   readonly overlay?: Readonly<Record<string, string>>;
   /** True for the builds of a hunt. Nobody can open them, so failures name no place in them. */
   readonly isUnreadable?: boolean;
+  /** Lab 12: this program is the server, in place of the folder's TypeScript. */
+  readonly program?: ServerProgram;
+}
+
+export interface ServerProgram {
+  /** As a person wrote it: 'python3 raft.py'. */
+  readonly command: string;
+  readonly words: readonly [string, ...string[]];
+  /** It runs in this folder. */
+  readonly folder: string;
+  readonly shownFolder: string;
 }
 
 /** The folder named is not there. One line, for exit code 2. */
@@ -102,8 +114,12 @@ export function modulesOfProcess(subject: Subject): Modules {
 
 function makeTable(subject: Subject, lab: number): Modules {
   const modules: Record<string, ModuleSource> = {...GIVEN_MODULES};
-  const elective = allLabs().find(({number}) => number === lab)?.elective;
-  if (elective !== undefined) return {...modules, ...electiveTable(subject, elective)};
+  const found = allLabs().find(({number}) => number === lab);
+  if (found?.elective !== undefined) {
+    const given = found.isFromScratch === true ? contractModules([found])
+      : {...modules, ...trialTable(found.elective)};
+    return {...given, ...electiveTable(subject, found.elective)};
+  }
   const others = otherFiles(lab);
   const laidOver = Object.keys(subject.overlay ?? {});
   for (const file of new Set([...fs.readdirSync(subject.folder), ...laidOver])) {
@@ -126,7 +142,7 @@ function makeTable(subject: Subject, lab: number): Modules {
   return modules;
 }
 
-/** An elective has its own files and no other lab's, and what the kit tries them with. */
+/** An elective has its own files and no other lab's. */
 function electiveTable(subject: Subject, folder: string): Modules {
   const solution = path.join(subject.folder, folder);
   const files = [
@@ -134,15 +150,25 @@ function electiveTable(subject: Subject, folder: string): Modules {
     ...Object.keys(subject.overlay ?? {}).filter(file => path.posix.dirname(file) === folder)
       .map(file => path.posix.basename(file)),
   ];
+  return Object.fromEntries(files.filter(isModule).map(file =>
+    [`#solution/${folder}/${file.slice(0, -3)}`, moduleOf(subject, `${folder}/${file}`)]));
+}
+
+/** The kit tries an elective's files with these. */
+function trialTable(folder: string): Modules {
   const trials = inGuests(folder);
-  return {
-    ...Object.fromEntries(files.filter(isModule).map(file =>
-      [`#solution/${folder}/${file.slice(0, -3)}`, moduleOf(subject, `${folder}/${file}`)])),
-    ...Object.fromEntries(fs.readdirSync(trials).filter(isModule).map(file => [
-      `#trial/${file.slice(0, -3)}`,
-      {file: path.join(trials, file), shownAs: `harness/guests/${folder}/${file}`},
-    ])),
-  };
+  return Object.fromEntries(fs.readdirSync(trials).filter(isModule).map(file => [
+    `#trial/${file.slice(0, -3)}`,
+    {file: path.join(trials, file), shownAs: `harness/guests/${folder}/${file}`},
+  ]));
+}
+
+/** Labs from scratch import these in place of '#raft'. */
+export function contractModules(labs: readonly Lab[] = allLabs()): Modules {
+  return Object.fromEntries(labs.filter(lab => lab.isFromScratch === true).map(({elective}) => {
+    const shownAs = `harness/guests/${elective}/contract.ts`;
+    return [`#${elective}`, {file: path.join(root, shownAs), shownAs}];
+  }));
 }
 
 function moduleOf(subject: Subject, file: string): ModuleSource {

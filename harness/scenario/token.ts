@@ -38,8 +38,12 @@ const TOKEN =
   /^(\d+)-([a-z0-9-]+?)-s(\d+)(?:-without-([a-z-]+?)|-short1-([a-z0-9_.]+))?-v(\d[\w.]*)$/;
 
 /** The command that brings a failing world back. */
-export function replayCommandFor(token: string, subject?: string): string {
-  return `npx flotilla replay ${token}${subject === undefined ? '' : ` --subject ${subject}`}`;
+export function replayCommandFor(token: string, subject?: string, program?: string): string {
+  return [
+    `npx flotilla replay ${token}`, ...subject === undefined ? [] : [`--subject ${subject}`],
+    // Every shell takes double quotes, and --program takes single ones inside them.
+    ...program === undefined ? [] : [`--program "${program.replaceAll('"', '\'')}"`],
+  ].join(' ');
 }
 
 /** The command that lets a person go through what another replays; undefined if there is none. */

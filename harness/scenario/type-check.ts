@@ -16,6 +16,7 @@ import {typeCheckers} from '../system/native-compiler.js';
 import type {TypeChecker} from '../system/native-compiler.js';
 import {removeFolder} from '../system/remove-folder.js';
 import {ABSENT, GIVEN_MODULES} from '../protocols/given-files';
+import {contractModules} from './subject';
 import type {Subject} from './subject';
 
 export interface TypeError {
@@ -109,7 +110,7 @@ function writeProject(subject: Subject, onlyFiles?: readonly string[]): string {
       typeRoots: [...new Set(TYPES.map(name => path.dirname(packageFolder(name))))],
       paths: {
         '#solution/*': [path.join(subject.folder, '*.ts'), path.join(root, ABSENT, '*.d.ts')],
-        ...Object.fromEntries(Object.entries(GIVEN_MODULES)
+        ...Object.fromEntries(Object.entries({...GIVEN_MODULES, ...contractModules()})
           .map(([name, {file}]) => [name, [file]])),
       },
     },

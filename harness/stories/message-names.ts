@@ -6,6 +6,7 @@
  * described alike is meant.
  * Read next: play-story.ts.
  */
+import {ruleBrokenByMessage} from '../raft/given/contract';
 import type {RaftMessage} from '../raft/messages';
 import type {Notation} from '../world/notation';
 import {escapeControls, toAscii} from '../world/text-layout';
@@ -61,6 +62,8 @@ export function likeness(message: RaftMessage, name: string): 0 | 1 | 2 {
 
 function describe(message: RaftMessage): string {
   const {type, term} = message;
+  // A message of lab 12 may have the name of one of the kit's, and other fields.
+  if (ruleBrokenByMessage(message) !== undefined) return withFields(message);
   switch (message.type) {
     case 'AppendEntries': {
       const {prevLogIndex, prevLogTerm, entries} = message;

@@ -2,12 +2,13 @@
  * The one rule of what a submission is. `npm test`, `hand-in` and the grader all go by it.
  *
  * A submission is every `.ts` file in the skeleton, in its `tests/` and in the folders of
- * electives, whatever its encoding.
+ * electives, whatever its encoding. The folder of lab 12 may also hold sources in other languages.
  * Read next: home-files.ts, which applies the rule at home; checksum.ts.
  */
 import {isUtf8} from 'node:buffer';
 import {absentFiles, allLabs} from '../scenario/labs';
 import {decodeSavedText} from '../system/saved-text';
+import {isProgramSource} from '../system/source-names';
 
 export const FILES_MOST = 100;
 export const FILE_BYTES_MOST = 512 * 1024;
@@ -23,6 +24,10 @@ export const LAB_FILES: ReadonlySet<string> = new Set([
 /** The graded folders: '' for the skeleton itself, 'tests/', and one for each elective. */
 export const GRADED_FOLDERS: ReadonlySet<string> =
   new Set(['', 'tests/', ...[...LAB_FILES].map(name => splitPath(name).folder)]);
+
+/** These folders may hold a program in another language: 'own-raft/'. */
+export const PROGRAM_FOLDERS: ReadonlySet<string> = new Set(
+  allLabs().filter(lab => lab.isFromScratch === true).map(({elective}) => `${elective}/`));
 
 /** macOS and Emacs leave such files beside the real ones. */
 const SIDE_FILE = /^\.[_#]/;
@@ -51,7 +56,10 @@ export function isSideFile(name: string): boolean {
 export function whyPassedOver(name: string): string | undefined {
   const {folder, file} = splitPath(name);
   if (!GRADED_FOLDERS.has(folder)) return 'files in this folder do not count';
-  if (!/.\.ts$/s.test(file) || isSideFile(file)) return 'only .ts files count';
+  const isOfProgram = PROGRAM_FOLDERS.has(folder);
+  if (!(/.\.ts$/s.test(file) || isOfProgram && isProgramSource(file)) || isSideFile(file)) {
+    return isOfProgram ? 'only source files count' : 'only .ts files count';
+  }
   if (UNPORTABLE.test(file)) return 'its name has a character that some systems cannot store';
   if (Buffer.byteLength(file) > NAME_BYTES_MOST) return 'its name is too long';
   const lower = name.toLowerCase();

@@ -8,7 +8,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import type {Subject} from '../scenario/subject';
 import {
-  GRADED_FOLDERS, isSideFile, LAB_FILES, splitPath, whyPassedOver, whyRefused,
+  GRADED_FOLDERS, isSideFile, LAB_FILES, PROGRAM_FOLDERS, splitPath, whyPassedOver, whyRefused,
 } from './file-rule';
 import type {SizedFile} from './file-rule';
 
@@ -38,6 +38,8 @@ interface Entry {
 /** Systems, editors and the kit itself leave these in a skeleton. Nobody expects them graded. */
 const LEFT_BY_TOOLS =
   /^(?:\..*(?<!\.ts)|.*~|Thumbs\.db|desktop\.ini|node_modules|releases|hand-in\.(?:zip|json))$/is;
+/** Compilers leave these beside a program of lab 12. */
+const BUILT = /^(?:.*\.(?:class|exe|jar|o|pdb)|__pycache__|target|Cargo\.lock|raft)$/;
 const NAMES_SHOWN = 5;
 
 export function lookAtHome({name: shownAs, folder}: Pick<Subject, 'name' | 'folder'>): HomeFiles {
@@ -78,6 +80,7 @@ export function submissionWarnings(subject: Pick<Subject, 'name' | 'folder'>): r
 function entriesBelow(top: string, inside: string): readonly Entry[] {
   const found = fs.readdirSync(path.join(top, inside), {withFileTypes: true});
   return found.filter(({name}) => !LEFT_BY_TOOLS.test(name) && !isSideFile(name))
+    .filter(({name}) => !(PROGRAM_FOLDERS.has(inside) && BUILT.test(name)))
     .sort((a, b) => (a.name < b.name ? -1 : 1)).flatMap(dirent => {
       const file = path.join(top, inside, dirent.name);
       const name = (inside + dirent.name).normalize('NFC');

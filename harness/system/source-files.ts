@@ -9,6 +9,7 @@
 import crypto from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
+import {isProgramSource} from './source-names';
 
 /** The longest step in which drives count time: FAT has it. */
 const TIME_STEP_MS = 2000;
@@ -32,8 +33,8 @@ export class SourceFiles {
   /** @returns text that is another one after each save, and after each file that comes or goes. */
   state(): string {
     return foldersFrom(this.folder).flatMap(folder => entriesOf(folder)
-      .filter(({name}) => name.endsWith('.ts')).map(({name}) => this.look(path.join(folder, name))))
-      .join('\n');
+      .filter(({name}) => name.endsWith('.ts') || isProgramSource(name))
+      .map(({name}) => this.look(path.join(folder, name)))).join('\n');
   }
 
   private look(file: string): string {

@@ -13,6 +13,7 @@ export function addMakersCommands(program: Command): void {
     .option('--grep <text>', 'run only scenarios with this text in their group or title')
     .option('--freedoms', 'run the valid variants, which must all get full points')
     .option('--made', 'run generated mutants: all small changes to the reference')
+    .option('--wrapped', 'run those of labs 3 to 7b against lab 12 (--grep then picks ids)')
     .option('--points', 'print the share of points that mutants keep, by what they harm')
     .option('--sample <n>', 'with --points: take medians from every n-th harmful mutant only')
     .option('--json <file>', 'with --points: save the raw figures, and reuse those in the file')

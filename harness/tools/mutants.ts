@@ -35,11 +35,20 @@ export interface MutantsOptions extends PointsOptions {
   readonly grep?: string;
   /** Runs the permitted variants in place of the broken ones. */
   readonly freedoms?: boolean;
+  /** Runs the variants of labs 3 to 7b against lab 12. */
+  readonly wrapped?: boolean;
 }
 
 export async function mutantsCommand(
-  labsNamed: readonly string[], {grep, made, freedoms, points, ...ofPoints}: MutantsOptions,
+  labsNamed: readonly string[],
+  {grep, made, freedoms, wrapped, points, ...ofPoints}: MutantsOptions,
 ): Promise<void> {
+  if (wrapped === true) {
+    if (made === true || labsNamed.length > 0) {
+      throw new WrongUse('--wrapped runs against lab 12: leave out --made, and name no lab');
+    }
+    return (require('./wrapped') as typeof import('./wrapped')).wrappedCommand({freedoms, grep});
+  }
   if (points === true) {
     if ((grep ?? made ?? freedoms) !== undefined) {
       throw new WrongUse('--points is a run of its own: leave out --grep, --made and --freedoms');

@@ -9,7 +9,10 @@ export const part: Part = {
   name: 'tools',
   audience: 'makers',
   layers: [
-    ['tests/kit/alternatives', 'tests/kit/attacks', 'tests/kit/freedoms', 'tests/kit/mutants/made'],
+    [
+      'tests/kit/alternatives', 'tests/kit/attacks', 'tests/kit/freedoms', 'tests/kit/mutants/made',
+      'tests/kit/mutants/wrapped',
+    ],
     ['harness/tools'],
   ],
   needs: ['instructor', 'cluster'],

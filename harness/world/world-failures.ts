@@ -3,13 +3,33 @@
  *
  * Read next: lab-failure.ts.
  */
+import {ProgramDied} from '../host/box';
 import type {BoxId, HostDied} from '../host/box';
 import {LabFailure} from './lab-failure';
 
+const ERROR_LINES_SHOWN = 8;
+
 export function hostFailure(error: HostDied): LabFailure {
+  if (error instanceof ProgramDied) return programFailure(error);
   return new LabFailure({
     kind: 'contract', rule: 'process-answers', form: error.cause, cause: error.cause,
     claim: `The servers' process gave no answer — ${error.message}.`,
+  });
+}
+
+function programFailure({message, cause, errorLines}: ProgramDied): LabFailure {
+  // Python names its error last, and most other languages name it first.
+  const half = ERROR_LINES_SHOWN / 2;
+  const shown = errorLines.length <= ERROR_LINES_SHOWN ? errorLines
+    : [...errorLines.slice(0, half), ...errorLines.slice(-half)];
+  return new LabFailure({
+    kind: 'contract', rule: 'program-speaks-the-protocol', cause,
+    form: message.split(' — ').at(-1) ?? '', claim: `The program ${message}.`,
+    facts: shown.map(what => ({who: 'stderr', what})),
+    why: {
+      source: 'labs/12-own-raft/programs.md',
+      text: 'The kit knows a program only by its answers: one line of JSON for each line of input.',
+    },
   });
 }
 

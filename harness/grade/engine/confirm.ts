@@ -12,9 +12,12 @@
  * letter. A process that dies gets a second try, and then confirms nothing.
  * Read next: host/recording-host.ts, which keeps what is fed here.
  */
-import {HostDied} from '../../host/box';
-import type {BatchEffects, BoxInput, Host, Input} from '../../host/box';
+import type {Host} from '../../host/box';
 import type {BoxRecord} from '../../host/recording-host';
+import {firstDifference} from '../../host/same-again';
+import type {Difference} from '../../host/same-again';
+
+export type {Difference} from '../../host/same-again';
 
 /** What was done in one world, under a name of the caller's. */
 export interface RecordedWorld {
@@ -22,18 +25,6 @@ export interface RecordedWorld {
   readonly records: readonly BoxRecord[];
 }
 
-/** The first input to which a box answered differently. */
-export interface Difference {
-  readonly box: string;
-  /** 1 is the boot. */
-  readonly inputNumber: number;
-  readonly input: Input;
-  /** Where its process ended instead of answering. */
-  readonly death?: HostDied;
-}
-
-/** Inputs of one chunk. */
-const CHUNK = 200;
 /** Processes for one box of a world each, and those in which all further ones take turns. */
 const LANES_ALONE = 5;
 const LANES_SHARED = 2;
@@ -84,40 +75,4 @@ function lanesOf(worlds: readonly RecordedWorld[]): readonly (readonly Lane[])[]
 
 function laneOf(position: number): number {
   return position < LANES_ALONE ? position : LANES_ALONE + position % LANES_SHARED;
-}
-
-async function firstDifference(
-  lives: readonly BoxRecord[], host: Host,
-): Promise<Difference | undefined> {
-  for (const life of lives) {
-    const box = host.newBox();
-    for (let first = 0; first < life.inputs.length; first += CHUNK) {
-      const difference = await feed(life, {first, box, host});
-      if (difference !== undefined) return difference;
-    }
-    host.drop(box);
-  }
-  return undefined;
-}
-
-async function feed(
-  {spec, inputs, effects}: BoxRecord,
-  {first, box, host}: {readonly first: number; readonly box: number; readonly host: Host},
-): Promise<Difference | undefined> {
-  const chunk: BoxInput[] = inputs.slice(first, first + CHUNK)
-    .map((input, n) => (first + n === 0 ? {box, input, spec} : {box, input}));
-  const differenceAt = (n: number): Omit<Difference, 'death'> =>
-    ({box: spec.id, inputNumber: first + n + 1, input: inputs[first + n]!});
-  const expected = effects.slice(first, first + CHUNK);
-  let again: BatchEffects;
-  try {
-    again = await host.step(chunk, expected);
-  } catch (error) {
-    if (!(error instanceof HostDied)) throw error;
-    return {...differenceAt(0), death: error};
-  }
-  if (again === expected) return undefined;
-  const n = chunk.findIndex((_, at) =>
-    JSON.stringify(again[at]) !== JSON.stringify(expected[at]));
-  return n === -1 ? undefined : differenceAt(n);
 }

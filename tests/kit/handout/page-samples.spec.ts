@@ -39,6 +39,6 @@ describe('a failure that a page explains', () => {
       'README.md', ...(lab.parts ?? []).map(({handout}) => handout),
     ].map(page => `labs/${folderOf(lab)}/${page}`));
     expect(failureSamples.map(({page}) => page))
-      .to.have.members(pages.filter(page => FAILURE.test(readKit(page))));
+      .to.have.members([...new Set(pages)].filter(page => FAILURE.test(readKit(page))));
   });
 });

@@ -109,6 +109,10 @@ export const failureSamples: readonly FailureSample[] = [
     shown: [['G2 answers get', 'G2  answered get'], 'The last steps',
       ['G2 ← M1  install', 'G2 → C1  done: a']],
   },
+  {
+    page: 'labs/12-own-raft/README.md', mutant: 'W-forgets-its-vote', scenario: 'forgotten-vote',
+    shown: [['Election Safety', 'S1  became'], ['The last steps', 'Play']],
+  },
 ];
 
 export const commandSamples: readonly CommandSample[] = [

@@ -30,7 +30,9 @@ describe('points', () => {
       });
     }
 
-    for (const part of lab.parts ?? [undefined]) {
+    // Parts that share the lab's page share its table, too.
+    const sharesPage = lab.parts?.every(({handout}) => handout === 'README.md') ?? true;
+    for (const part of sharesPage ? [undefined] : lab.parts ?? []) {
       const page = handoutOf({
         lab: lab.number, labName: lab.name, ...part === undefined ? {} : {part},
       });

@@ -21,6 +21,11 @@ export class StormWatch implements RaftCheck {
   private fromMs = 0;
 
   sent({id}: ServerView, _to: ServerId, _message: RaftMessage, atMs: number): void {
+    this.count(id, atMs);
+  }
+
+  /** Counts one message of a server. */
+  count(id: ServerId, atMs: number): void {
     if (atMs >= this.fromMs + WINDOW_MS) {
       this.fromMs = atMs;
       this.total = 0;

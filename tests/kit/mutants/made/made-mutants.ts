@@ -53,7 +53,9 @@ export function makeMutants(
     {...ts.sys, onUnRecoverableConfigFileDiagnostic: ({messageText}) => {
       throw new Error(String(messageText));
     }})!;
-  const files = allLabs().flatMap(({number, files: ofLab}) => ofLab
+  // Tests from outside cannot see every small change of a whole server. See ../wrapped/ instead.
+  const labs = allLabs().filter(({isFromScratch}) => isFromScratch !== true);
+  const files = labs.flatMap(({number, files: ofLab}) => ofLab
     .filter(({file}) => !file.startsWith('tests/') && isChosen(file))
     .map(({file}) => ({file, lab: number})));
   const program = ts.createProgram(files.map(({file}) => path.join(reference, file)), options);

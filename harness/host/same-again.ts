@@ -1,0 +1,98 @@
+/**
+ * Feeds recorded inputs to a host again, and finds the first effect that differs.
+ *
+ * Promises: a box learns its inputs in bounded chunks, in order.
+ * Read next: recording-host.ts; grade/engine/confirm.ts and programs/home-host.ts, which ask.
+ */
+import {HostDied} from './box';
+import type {BatchEffects, BoxInput, Effect, Host, Input} from './box';
+import type {BoxRecord} from './recording-host';
+
+/** The first input to which a box answered differently. */
+export interface Difference {
+  readonly box: string;
+  /** 1 is the boot. */
+  readonly inputNumber: number;
+  readonly input: Input;
+  /** Where its process ended instead of answering. */
+  readonly death?: HostDied;
+  /** The first effect that differs, as recorded and as it was now. One of them may be missing. */
+  readonly effects?: readonly [Effect | undefined, Effect | undefined];
+}
+
+/** Inputs of one chunk. */
+const CHUNK = 200;
+const SHOWN = {characters: 76, before: 30} as const;
+
+/** Gives the host each life's inputs again, in this order. */
+export async function firstDifference(
+  lives: readonly BoxRecord[], host: Host,
+): Promise<Difference | undefined> {
+  for (const life of lives) {
+    const box = host.newBox();
+    for (let first = 0; first < life.inputs.length; first += CHUNK) {
+      const difference = await feed(life, {first, box, host});
+      if (difference === undefined) continue;
+      host.drop(box);
+      return difference;
+    }
+    host.drop(box);
+  }
+  return undefined;
+}
+
+async function feed(
+  {spec, inputs, effects}: BoxRecord,
+  {first, box, host}: {readonly first: number; readonly box: number; readonly host: Host},
+): Promise<Difference | undefined> {
+  const chunk: BoxInput[] = inputs.slice(first, first + CHUNK)
+    .map((input, n) => (first + n === 0 ? {box, input, spec} : {box, input}));
+  const differenceAt = (n: number): Omit<Difference, 'death'> =>
+    ({box: spec.id, inputNumber: first + n + 1, input: inputs[first + n]!});
+  const expected = effects.slice(first, first + CHUNK);
+  let again: BatchEffects;
+  try {
+    again = await host.step(chunk, expected);
+  } catch (error) {
+    if (!(error instanceof HostDied)) throw error;
+    return {...differenceAt(0), death: error};
+  }
+  if (again === expected) return undefined;
+  // A program's error output may say anything, such as the real time.
+  const compared = (effects: readonly Effect[] = []): readonly Effect[] =>
+    (spec.isProgram === true ? effects.filter(({kind}) => kind !== 'log') : effects);
+  const n = chunk.findIndex((_, at) =>
+    JSON.stringify(compared(again[at])) !== JSON.stringify(compared(expected[at])));
+  if (n === -1) return undefined;
+  const [before, after] = [compared(expected[n]), compared(again[n])];
+  const position = (before.length > after.length ? before : after)
+    .findIndex((_, at) => JSON.stringify(before[at]) !== JSON.stringify(after[at]));
+  return {...differenceAt(n), effects: [before[position], after[position]]};
+}
+
+/** Both effects in a few words each, from a little before the place where they differ. */
+export function describeDifference({effects}: Difference): readonly [string, string] {
+  const [first, second] = [describeEffect(effects?.[0]), describeEffect(effects?.[1])];
+  let same = 0;
+  while (same < first.length && first[same] === second[same]) same++;
+  const from = same < SHOWN.characters - SHOWN.before ? 0 : same - SHOWN.before;
+  const shown = (text: string): string => `${from > 0 ? '…' : ''}${
+    text.slice(from, from + SHOWN.characters)}${text.length > from + SHOWN.characters ? '…' : ''}`;
+  return [shown(first), shown(second)];
+}
+
+function describeEffect(effect: Effect | undefined): string {
+  switch (effect?.kind) {
+    case undefined: return 'no further effect';
+    case 'send': return `send to ${effect.to} ${effect.message}`;
+    case 'append': return `append ${effect.record}`;
+    case 'rewrite': return `rewrite [${effect.records.join()}]`;
+    case 'apply': return `apply index ${effect.index} ${effect.command}`;
+    case 'restore': return `restore index ${effect.index} ${effect.snapshot}`;
+    case 'arm': return effect.atMs === null ? 'no timer' : `a timer for now=${effect.atMs}`;
+    case 'changed': return `the state ${effect.fields}`;
+    case 'result': return `the answer ${effect.value}`;
+    case 'fault': return effect.text;
+    default: return effect?.kind ?? '';
+  }
+}

@@ -1,0 +1,115 @@
+/**
+ * Runs a student's program at home, and gives each run to a second process of it, too.
+ *
+ * Promises: a process that has died is replaced for the next run. After two that stayed silent, no
+ * more are started. A run fails if the second process does not answer exactly as the first did.
+ * Read next: program-host.ts; host/same-again.ts, which compares.
+ */
+import {spawn} from 'node:child_process';
+import {ProgramDied} from '../host/box';
+import type {BatchEffects, BoxInput, CheckedRun, Host} from '../host/box';
+import {RecordingHost} from '../host/recording-host';
+import {firstDifference} from '../host/same-again';
+import type {ServerProgram} from '../scenario/subject';
+import {IN_GROUP, endGroup} from '../system/process-group';
+import {WrongUse} from '../system/wrong-use';
+import {escapeControls} from '../world/text-layout';
+import {variablesOfProcess} from './languages';
+import type {Patience, StartedProgram} from './line-pipe';
+import {notRepeated} from './not-repeated';
+import {ProgramHost} from './program-host';
+
+const PATIENCE: Patience = {startMs: 20_000, answerMs: 5_000};
+const SILENCES_MAX = 2;
+/** A compiler names its first mistake first. */
+const ERROR_LINES_SHOWN = 12;
+
+export class HomeHost implements Host {
+  readonly name = 'process';
+  private first: ProgramHost;
+  private second: ProgramHost;
+  private silences = 0;
+  /** Boxes have the same number in every process that takes the place of the first. */
+  private boxCount = 0;
+
+  constructor(private readonly program: ServerProgram, private readonly patience = PATIENCE) {
+    this.first = this.start(1);
+    this.second = this.start(2);
+  }
+
+  /** @throws WrongUse if the program does not get as far as answering hello. */
+  async expectGreeting(): Promise<void> {
+    try {
+      await this.first.greeted;
+    } catch (error) {
+      if (!(error instanceof ProgramDied)) throw error;
+      await this.close();
+      const {command, shownFolder} = this.program;
+      throw new WrongUse([
+        `the program "${command}", run in ${shownFolder}, ${error.message}`,
+        ...error.errorLines.slice(0, ERROR_LINES_SHOWN).map(line => `  ${line}`),
+      ].map(escapeControls).join('\n'));
+    }
+  }
+
+  checkedRun(): CheckedRun {
+    if (this.first.isDead && this.silences < SILENCES_MAX) this.first = this.start(1);
+    const host = new RecordingHost(this);
+    return {host, check: () => this.expectSameAgain(host)};
+  }
+
+  newBox(): number {
+    return this.boxCount++;
+  }
+
+  async step(batch: readonly BoxInput[]): Promise<BatchEffects> {
+    try {
+      return await this.first.step(batch);
+    } catch (error) {
+      if (error instanceof ProgramDied && error.cause === 'time') this.silences++;
+      throw error;
+    }
+  }
+
+  drop(box: number): void {
+    this.first.drop(box);
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([this.first.close(), this.second.close()]);
+  }
+
+  /** The latest life comes first, so nothing that an earlier one left behind can help it. */
+  private async expectSameAgain({records}: RecordingHost): Promise<void> {
+    if (this.first.isDead) return;
+    if (this.second.isDead) this.second = this.start(2);
+    const lives = records.toReversed();
+    const difference = await firstDifference(lives, this.second);
+    if (difference !== undefined) throw notRepeated(difference);
+  }
+
+  private start(number: number): ProgramHost {
+    return new ProgramHost(startAtHome(this.program, variablesOfProcess(number)), this.patience);
+  }
+}
+
+function startAtHome(
+  {words: [file, ...rest], folder}: ServerProgram, variables: NodeJS.ProcessEnv,
+): StartedProgram {
+  const child = spawn(file, rest, {cwd: folder, env: {...process.env, ...variables}, ...IN_GROUP});
+  const kill = (): void => {
+    process.off('exit', kill);
+    for (const signal of SIGNALS) process.off(signal, passOn);
+    endGroup(child);
+  };
+  // The program has a group of its own, which Ctrl+C does not reach.
+  const passOn = (signal: NodeJS.Signals): void => {
+    kill();
+    if (process.listenerCount(signal) === 0) process.kill(process.pid, signal);
+  };
+  process.on('exit', kill);
+  for (const signal of SIGNALS) process.on(signal, passOn);
+  return {child, kill};
+}
+
+const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;

@@ -1,0 +1,184 @@
+/**
+ * The pipes of a running program: each line that goes in is answered by one line.
+ *
+ * Promises: a program that ends, stays silent, floods or speaks unasked is ended, and whoever waits
+ * learns why. Lines may end with CRLF, and the first may begin with a byte order mark.
+ * Read next: program-host.ts.
+ */
+import type {ChildProcess} from 'node:child_process';
+import {ProgramDied} from '../host/box';
+import type {DeathCause} from '../host/box';
+import {Deadline} from '../host/deadline';
+import {cut} from '../world/text-layout';
+
+/** A process that has been started, with pipes for all three streams. */
+export interface StartedProgram {
+  readonly child: ChildProcess;
+  /** Ends it, and all that it has started. */
+  kill(): void;
+  /** Says how a limit has ended it, if one has. It is asked when the process is gone. */
+  endedByLimit?(): {readonly said: string; readonly cause: DeathCause} | undefined;
+  /** Settles when nothing of it is left. */
+  readonly gone?: Promise<void>;
+}
+
+export interface Patience {
+  /** Real time for the first answer, which includes the program's start. */
+  readonly startMs: number;
+  readonly answerMs: number;
+}
+
+const MB = 1024 * 1024;
+const LINE_MAX = 16 * MB;
+/** Characters of error output between two answers. */
+const ERROR_OUTPUT_MAX = 4 * MB;
+/** The first and the last so many lines between two answers are kept, each so long. */
+const ERROR_LINES_KEPT = 10;
+const ERROR_LINE_WIDTH = 500;
+/** A process that the program has started may keep the pipes open. */
+const CLOSE_WAIT_MS = 200;
+
+interface Asking {
+  readonly count: number;
+  readonly lines: string[];
+  /** Names the n-th line that was asked, for a failure: 'its boot'. */
+  readonly nameOf: (position: number) => string;
+  resolve(lines: readonly string[]): void;
+  reject(error: Error): void;
+}
+
+export class LinePipe {
+  death: ProgramDied | undefined;
+  hasWrittenErrors = false;
+  private asking: Asking | undefined;
+  private partial = '';
+  private errorOutput = '';
+  private deadline: Deadline;
+  private hasAnswered = false;
+  private readonly ended: Promise<void>;
+
+  constructor(private readonly started: StartedProgram, private readonly patience: Patience) {
+    const {child} = started;
+    this.deadline = this.deadlineOf(patience.startMs);
+    child.stdin!.on('error', () => undefined);
+    child.stdout!.setEncoding('utf8').on('data', (text: string) => this.receive(text));
+    child.stderr!.setEncoding('utf8').on('data', (text: string) => this.receiveErrors(text));
+    this.ended = new Promise<void>(resolve => {
+      child.on('error', (error: NodeJS.ErrnoException) => {
+        this.die(`cannot be started — ${whyNotStarted(child.spawnfile, error)}`);
+        resolve();
+      });
+      const exited = (): void => {
+        this.exited(child.signalCode ?? `exit code ${child.exitCode}`);
+        resolve();
+      };
+      child.on('close', exited).on('exit', () => setTimeout(exited, CLOSE_WAIT_MS).unref());
+    }).then(() => started.gone);
+    this.ended.catch(() => undefined);
+  }
+
+  /** Sends lines and waits for as many. One caller at a time. @throws ProgramDied */
+  ask(lines: readonly string[], nameOf: Asking['nameOf']): Promise<readonly string[]> {
+    if (this.death !== undefined) return Promise.reject(this.death);
+    return new Promise((resolve, reject) => {
+      this.asking = {count: lines.length, lines: [], nameOf, resolve, reject};
+      this.deadline.start();
+      this.started.child.stdin!.write(`${lines.join('\n')}\n`);
+    });
+  }
+
+  /** Takes the lines of error output that have come since the last call. */
+  takeErrorLines(): readonly string[] {
+    if (this.errorOutput === '') return [];
+    const lines = this.errorOutput.split(/\r?\n/).filter(line => line.trim() !== '');
+    this.errorOutput = '';
+    const leftOut = lines.length - 2 * ERROR_LINES_KEPT;
+    const kept = leftOut <= 1 ? lines : [
+      ...lines.slice(0, ERROR_LINES_KEPT), `(${leftOut} more lines)`,
+      ...lines.slice(-ERROR_LINES_KEPT),
+    ];
+    return kept.map(line => cut(line, ERROR_LINE_WIDTH));
+  }
+
+  /** Ends the program. @param said the claim about it, after "The program". */
+  die(said: string, cause?: DeathCause, errorLines = this.takeErrorLines()): ProgramDied {
+    if (this.death !== undefined) return this.death;
+    this.death = new ProgramDied(said, cause, errorLines);
+    this.deadline.stop();
+    this.started.kill();
+    this.asking?.reject(this.death);
+    this.asking = undefined;
+    return this.death;
+  }
+
+  close(): Promise<void> {
+    this.die('was ended — its tests are over');
+    return this.ended;
+  }
+
+  private get handled(): string {
+    return this.asking?.nameOf(this.asking.lines.length) ?? 'nothing';
+  }
+
+  private receive(text: string): void {
+    if (this.death !== undefined) return;
+    const pieces = text.split('\n');
+    pieces[0] = this.partial + pieces[0]!;
+    this.partial = pieces.pop()!;
+    if (this.partial.length > LINE_MAX) {
+      this.die(`printed more than ${LINE_MAX / MB} MB without a line end — each answer is one ` +
+        'line', 'output');
+      return;
+    }
+    // Trimming also removes a carriage return, and a byte order mark.
+    const lines = pieces.map(line => line.trim()).filter(line => line !== '');
+    if (lines.length > 0) this.receiveLines(lines);
+  }
+
+  private receiveLines(lines: readonly string[]): void {
+    const {asking} = this;
+    if (asking === undefined || asking.lines.length + lines.length > asking.count) {
+      const stray = [...asking?.lines ?? [], ...lines].find(line => !line.startsWith('{'));
+      this.die(`printed ${JSON.stringify(cut(stray ?? lines.at(-1)!, 60))} — each input gets ` +
+        'one line of JSON, and all else goes to standard error', 'output');
+      return;
+    }
+    for (const line of lines) asking.lines.push(line);
+    if (asking.lines.length < asking.count) return this.deadline.start();
+    this.deadline.stop();
+    if (!this.hasAnswered) this.deadline = this.deadlineOf(this.patience.answerMs);
+    this.hasAnswered = true;
+    this.asking = undefined;
+    asking.resolve(asking.lines);
+  }
+
+  private receiveErrors(text: string): void {
+    if (this.death !== undefined) return;
+    this.hasWrittenErrors = true;
+    this.errorOutput += text;
+    if (this.errorOutput.length <= ERROR_OUTPUT_MAX) return;
+    this.die(`wrote more than ${ERROR_OUTPUT_MAX / MB} MB to standard error while it handled ` +
+      `${this.handled} — a server must finish each input`, 'output');
+  }
+
+  private deadlineOf(limitMs: number): Deadline {
+    return new Deadline(limitMs, () => {
+      const rule = this.partial === '' ? 'it must finish each input, and flush its answer'
+        : 'its answer needs a line end';
+      this.die(`did not answer ${this.handled} within ${limitMs / 1000} s — ${rule}`, 'time');
+    });
+  }
+
+  private exited(how: string): void {
+    const limit = this.started.endedByLimit?.();
+    const when = this.asking === undefined ? 'between two inputs'
+      : `before it answered ${this.handled}`;
+    if (limit !== undefined) this.die(`${limit.said} ${when} — that is its limit`, limit.cause);
+    else this.die(`ended with ${how} ${when} — it must run until its input ends`);
+  }
+}
+
+function whyNotStarted(file: string, {code, message}: NodeJS.ErrnoException): string {
+  if (code === 'ENOENT') return `there is no "${file}" here, or on the PATH`;
+  return code === 'EACCES' ? `"${file}" is no file that may be executed` : message;
+}

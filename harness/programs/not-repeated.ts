@@ -1,0 +1,32 @@
+/**
+ * The failure of a program that answers the same inputs differently in a second process.
+ *
+ * Read next: home-host.ts; grade/engine/finding.ts, which says the same in a grade.
+ */
+import {describeDifference} from '../host/same-again';
+import type {Difference} from '../host/same-again';
+import {LabFailure} from '../world/lab-failure';
+
+export function notRepeated(difference: Difference): LabFailure {
+  const {box, input, inputNumber, death} = difference;
+  const [first, second] = describeDifference(difference);
+  const what = inputNumber === 1 ? 'its boot' : `its input number ${inputNumber}`;
+  const kind = input.kind === 'call' ? input.method : input.kind;
+  return new LabFailure({
+    kind: 'contract', rule: 'program-repeats', cause: 'fault', code: [],
+    claim: `The program does not repeat: ${box} answered ${what} differently in a second ` +
+      'process — the same inputs must give the same answers.',
+    facts: [
+      {who: box, what: `was given: ${kind}, with now=${input.nowMs}`},
+      ...death === undefined ? [{who: 'first', what: first}, {who: 'second', what: second}]
+        : [{who: 'second', what: death.message}],
+    ],
+    why: {
+      source: 'labs/12-own-raft/programs.md',
+      text: 'A failure can only be replayed, and a grade only be checked, if a server depends on ' +
+        'nothing but its inputs.',
+    },
+    hint: 'Does it use a real clock, chance that is not seeded by boot, a thread, the order of a ' +
+      'hash map or set, or a variable that servers share?',
+  });
+}

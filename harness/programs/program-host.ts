@@ -1,0 +1,133 @@
+/**
+ * Runs boxes in a program of any language, which reads and writes lines of JSON.
+ *
+ * Promises: one process serves all boxes, and each boot makes a new server in it. Its error output
+ * becomes `log` effects of the input that it was handling. After a mistake against the protocol the
+ * process is ended, and every further step fails with the same ProgramDied.
+ * Read next: wire.ts, the lines; line-pipe.ts, the process; home-host.ts.
+ */
+import {setImmediate as nextTurn} from 'node:timers/promises';
+import {StateChanges} from '../guests/state-changes';
+import type {BatchEffects, BoxId, BoxInput, Effect, Host} from '../host/box';
+import {fieldsOf} from '../world/notation';
+import {cut} from '../world/text-layout';
+import {LinePipe} from './line-pipe';
+import type {Patience, StartedProgram} from './line-pipe';
+import {BadAnswer, HELLO, checkGreeting, endLine, inputLine, readAnswer, readObject} from './wire';
+
+/** So many inputs go one by one, to see whether the program writes to standard error. */
+const INPUTS_TO_LISTEN = 300;
+
+interface Life {
+  readonly self: BoxId;
+  readonly changes: StateChanges;
+}
+
+export class ProgramHost implements Host {
+  readonly name = 'process';
+  /** Settles when the program has answered hello. @throws ProgramDied */
+  readonly greeted: Promise<void>;
+  private readonly pipe: LinePipe;
+  private readonly lives = new Map<number, Life>();
+  private ended: number[] = [];
+  private boxCount = 0;
+  private inputCount = 0;
+  /** Worlds that run at the same time take turns. */
+  private lastStep: Promise<unknown>;
+
+  constructor(started: StartedProgram, patience: Patience) {
+    this.pipe = new LinePipe(started, patience);
+    this.greeted = this.greet();
+    this.lastStep = this.greeted.catch(() => undefined);
+  }
+
+  get isDead(): boolean {
+    return this.pipe.death !== undefined;
+  }
+
+  newBox(): number {
+    return this.boxCount++;
+  }
+
+  /** @param expected is given when inputs are repeated. Nobody then reads the error output. */
+  step(batch: readonly BoxInput[], expected?: BatchEffects): Promise<BatchEffects> {
+    const step = this.lastStep.then(() => {
+      const isListening = this.pipe.hasWrittenErrors || this.inputCount < INPUTS_TO_LISTEN;
+      this.inputCount += batch.length;
+      return isListening && expected === undefined ? this.oneByOne(batch) : this.give(batch);
+    });
+    this.lastStep = step.catch(() => undefined);
+    return step;
+  }
+
+  drop(box: number): void {
+    if (this.lives.has(box)) this.ended.push(box);
+  }
+
+  close(): Promise<void> {
+    return this.pipe.close();
+  }
+
+  private async greet(): Promise<void> {
+    const [line = ''] = await this.pipe.ask([HELLO], () => 'hello');
+    this.reading(() => checkGreeting(line));
+    await nextTurn();
+    // A banner belongs to no server.
+    this.pipe.takeErrorLines();
+  }
+
+  /** Error output has a pipe of its own, so only this way tells which input wrote it. */
+  private async oneByOne(batch: readonly BoxInput[]): Promise<BatchEffects> {
+    const effects: (readonly Effect[])[] = [];
+    for (const item of batch) effects.push(...await this.give([item], {waitsForErrors: true}));
+    return effects;
+  }
+
+  private async give(
+    batch: readonly BoxInput[], {waitsForErrors = false} = {},
+  ): Promise<BatchEffects> {
+    const {pipe, lives, ended} = this;
+    this.ended = [];
+    for (const {box, spec} of batch) {
+      if (spec !== undefined) lives.set(box, {self: spec.id, changes: new StateChanges()});
+    }
+    // The ends come last: a box may have been dropped while its input waited for its turn.
+    const lines = [
+      ...batch.map(({box, input}) => inputLine(box, lives.get(box)?.self ?? '', input)),
+      ...ended.map(endLine),
+    ];
+    const answers = await pipe.ask(lines, position => this.nameOf(batch[position]));
+    if (waitsForErrors) await nextTurn();
+    const effects = this.reading(() => {
+      answers.slice(batch.length).forEach(readObject);
+      return batch.map(({box, input}, n) =>
+        readAnswer(answers[n]!, input, lives.get(box)?.changes ?? new StateChanges()));
+    });
+    for (const box of ended) lives.delete(box);
+    effects.at(-1)?.unshift(...pipe.takeErrorLines().map(line => ({kind: 'log', line} as const)));
+    return effects;
+  }
+
+  private reading<T>(read: () => T): T {
+    try {
+      return read();
+    } catch (error) {
+      throw error instanceof BadAnswer ? this.pipe.die(error.message, 'output') : error;
+    }
+  }
+
+  private nameOf(item: BoxInput | undefined): string {
+    if (item === undefined) return 'the end of a server';
+    const {box, input} = item;
+    const self = this.lives.get(box)?.self;
+    switch (input.kind) {
+      case 'boot': return `the boot of ${self}`;
+      case 'timer': return `the timer of ${self}`;
+      case 'call': return `${input.method} at ${self}`;
+      case 'receive': {
+        const type = cut(String(fieldsOf(input.message)?.['type']), 40);
+        return `${type} from ${input.from} to ${self}`;
+      }
+    }
+  }
+}

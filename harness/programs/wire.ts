@@ -1,0 +1,173 @@
+/**
+ * Version 1 of the protocol of programs: inputs as lines of JSON, and answers as effects.
+ *
+ * Promises: a line that goes out is ASCII. An answer is checked field by field, and a mistake in it
+ * is named in the protocol's own words.
+ * Read next: labs/12-own-raft/programs.md, which describes the protocol; program-host.ts.
+ */
+import type {StateChanges} from '../guests/state-changes';
+import type {BoxId, Effect, Input} from '../host/box';
+import {refuseCrowd, refuseDepth} from '../host/effect-shape';
+import type {Fields} from '../world/notation';
+import {cut} from '../world/text-layout';
+
+export const PROTOCOL_VERSION = 1;
+export const HELLO = JSON.stringify({type: 'hello', protocol: PROTOCOL_VERSION});
+
+const EFFECTS_MAX = 20_000;
+const LINE_SHOWN = 60;
+const ERROR_SHOWN = 300;
+/** Thirty years. */
+const DELAY_MAX_MS = 1e12;
+const ANSWER_FIELDS = ['effects', 'state', 'index', 'error'];
+
+/** An answer breaks the protocol. The message has the form "did this — the rule". */
+export class BadAnswer extends Error {
+  override readonly name = 'BadAnswer';
+}
+
+/** @param id the number of this life of the server. */
+export function inputLine(id: number, self: BoxId, input: Input): string {
+  const head = `"id":${id},"now":${input.nowMs}`;
+  switch (input.kind) {
+    case 'boot': return toAscii(`{"type":"boot",${head},"self":${JSON.stringify(self)},` +
+      `"servers":${JSON.stringify(input.servers)},"seed":${input.seed >>> 1},` +
+      `${input.settings.slice(1, -1)},"records":[${input.disk.join()}]}`);
+    case 'receive': return toAscii(
+      `{"type":"receive",${head},"from":${JSON.stringify(input.from)},"message":${input.message}}`);
+    case 'timer': return `{"type":"timer",${head}}`;
+    case 'call': {
+      const fields = input.arguments === '{}' ? '}' : `,${input.arguments.slice(1)}`;
+      return toAscii(`{"type":${JSON.stringify(input.method)},${head}${fields}`);
+    }
+  }
+}
+
+export function endLine(id: number): string {
+  return `{"type":"end","id":${id}}`;
+}
+
+/** A program then reads the same whatever its system's encoding is. */
+function toAscii(line: string): string {
+  return line.replace(/[\u007f-\uffff]/g,
+    letter => `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`);
+}
+
+/** @throws BadAnswer */
+export function checkGreeting(line: string): void {
+  const {protocol, type} = readObject(line);
+  if (protocol === PROTOCOL_VERSION && type === undefined) return;
+  throw new BadAnswer(`answered hello with ${cut(line, LINE_SHOWN)} — this kit speaks version ` +
+    `${PROTOCOL_VERSION}, and the answer is {"protocol":${PROTOCOL_VERSION}}`);
+}
+
+/** @throws BadAnswer */
+export function readObject(line: string): Fields {
+  let value: unknown;
+  try {
+    refuseCrowd(line);
+    refuseDepth(line, 'the line');
+    value = JSON.parse(line);
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) {
+      throw new BadAnswer(`printed too much — ${(error as Error).message}`);
+    }
+  }
+  if (isObject(value)) return value;
+  throw new BadAnswer(`printed ${JSON.stringify(cut(line, LINE_SHOWN))} — standard output is for ` +
+    'answers, one JSON object on each line, and all else goes to standard error');
+}
+
+/** @throws BadAnswer */
+export function readAnswer(line: string, input: Input, changes: StateChanges): Effect[] {
+  const answer = readObject(line);
+  const {state, error, index = null} = answer;
+  if (typeof error === 'string') {
+    const text = `threw ${cut(error, ERROR_SHOWN)}`;
+    return [{kind: 'fault', fault: 'throw', text, file: null, line: null, stack: []}];
+  }
+  const unknown = Object.keys(answer).find(field => !ANSWER_FIELDS.includes(field));
+  if (unknown !== undefined || !isObject(state)) {
+    throw new BadAnswer(`answered ${cut(line, LINE_SHOWN)} — an answer has the fields effects ` +
+      'and state, and index if it answers start');
+  }
+  const listed = answer['effects'] ?? [];
+  if (!Array.isArray(listed) || listed.length > EFFECTS_MAX) {
+    throw new BadAnswer(`answered with the effects ${cut(JSON.stringify(listed), LINE_SHOWN)} — ` +
+      `they are a list of at most ${EFFECTS_MAX}`);
+  }
+  const effects = listed.map((effect: unknown) => readEffect(effect, input.nowMs));
+  const changed = changes.since(state);
+  if (changed !== undefined) {
+    effects.push({kind: 'changed', fields: JSON.stringify(changed), log: null});
+  }
+  if (input.kind === 'call') {
+    const value = input.method === 'start' ? JSON.stringify(index) : 'null';
+    effects.push({kind: 'result', callId: input.callId, value});
+  }
+  return effects;
+}
+
+interface EffectForm {
+  /** Its fields, as the protocol's page lists them. */
+  readonly has: string;
+  /** Undefined if a field is missing or of another type. */
+  read(fields: Fields, nowMs: number): Effect | undefined;
+}
+
+const FORMS: ReadonlyMap<unknown, EffectForm> = new Map(Object.entries<EffectForm>({
+  send: {
+    has: '"to", the name of a server, and "message"',
+    read: ({to, message}) => (typeof to !== 'string' || message === undefined ? undefined
+      : {kind: 'send', to, message: JSON.stringify(message)}),
+  },
+  append: {
+    has: '"record"',
+    read: ({record}) =>
+      (record === undefined ? undefined : {kind: 'append', record: JSON.stringify(record)}),
+  },
+  sync: {has: 'no other field', read: () => ({kind: 'sync'})},
+  rewrite: {
+    has: '"records", a list',
+    read: ({records}) => (!Array.isArray(records) ? undefined
+      : {kind: 'rewrite', records: records.map(record => JSON.stringify(record))}),
+  },
+  apply: {
+    has: '"index", a whole number, and "command"',
+    read: ({index, command}) => (!isWhole(index) || command === undefined ? undefined
+      : {kind: 'apply', index, term: 0, command: JSON.stringify(command)}),
+  },
+  restore: {
+    has: '"index", a whole number, and "data"',
+    read: ({index, data}) => (!isWhole(index) || data === undefined ? undefined
+      : {kind: 'restore', index, snapshot: JSON.stringify(data)}),
+  },
+  setTimer: {
+    has: '"afterMs", a number from 0 on, or null',
+    read: ({afterMs}, nowMs) => {
+      if (afterMs === null) return {kind: 'arm', atMs: null};
+      const isDelay = typeof afterMs === 'number' && afterMs >= 0 && afterMs <= DELAY_MAX_MS;
+      return isDelay ? {kind: 'arm', atMs: nowMs + Math.max(1, Math.ceil(afterMs))} : undefined;
+    },
+  },
+}));
+
+function readEffect(given: unknown, nowMs: number): Effect {
+  const fields = isObject(given) ? given : {};
+  const form = FORMS.get(fields['type']);
+  const effect = form?.read(fields, nowMs);
+  if (effect !== undefined) return effect;
+  const rule = form === undefined
+    ? `the type of an effect is one of ${[...FORMS.keys()].join(', ')}`
+    : `${String(fields['type'])} has ${form.has}`;
+  throw new BadAnswer(
+    `answered with the effect ${cut(JSON.stringify(given), LINE_SHOWN)} — ${rule}`);
+}
+
+function isObject(value: unknown): value is Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+function isWhole(value: unknown): value is number {
+  return Number.isSafeInteger(value);
+}

@@ -1,0 +1,286 @@
+/**
+ * Steers servers whose messages it cannot read: it holds all mail, and runs one clock at a time.
+ *
+ * Promises: messages are chosen by sender, receiver, age and size, and crashes by effects. No verb
+ * fails. A server that does not play along only leaves the story untold, so any design may pass.
+ * Read next: tests/12-own-raft/a-02-stories.spec.ts.
+ */
+import type {Effect} from '../../host/box';
+import type {ServerId} from '../../raft/messages';
+import type {HeldMessage} from '../../world/mail';
+import type {World} from '../../world/world';
+import type {OutsideCluster} from './outside-cluster';
+
+/** A clock at this rate gains less than a millisecond in any story. */
+const STILL = 1e-9;
+/** The limits of one verb. */
+const DELIVERIES_MAX = 400;
+const CANDIDACIES_MAX = 5;
+const HEARTBEATS_MAX = 12;
+/** After so many attempts, voters get the time to forget their leader (end of §6). */
+const CANDIDACIES_BEFORE_WAITING = 4;
+/** Effects that others can see, or that reach the disk. */
+const STEPS: ReadonlySet<Effect['kind']> =
+  new Set(['send', 'append', 'sync', 'rewrite', 'apply', 'restore']);
+
+export interface Limits {
+  /** Delivery stops as soon as this holds. */
+  readonly until?: () => boolean;
+  /** Delivery stops after so many messages. */
+  readonly messages?: number;
+}
+
+export class Director {
+  /** Each of these may arrive once more. */
+  private readonly delivered: HeldMessage[] = [];
+  private readonly sendCounts = new Map<ServerId, number>();
+  private asksFirst = false;
+
+  constructor(private readonly world: World, private readonly cluster: OutsideCluster) {}
+
+  /** From now on clocks stand still, and a message arrives only when a verb delivers it. */
+  takeOver(): void {
+    const {world, cluster, sendCounts} = this;
+    world.act('clocks stand still, and the test delivers each message', {kind: 'hold'});
+    world.mail.hold(({from}) => {
+      sendCounts.set(from, (sendCounts.get(from) ?? 0) + 1);
+      return true;
+    });
+    for (const server of cluster.servers) world.setClock(server, {rate: STILL});
+  }
+
+  /** Ends the story: all servers run, and the mail that is still held arrives. */
+  async handBack(): Promise<void> {
+    const {world, cluster} = this;
+    for (const server of cluster.servers) world.crashAfter(server, () => false);
+    await this.restartCrashed();
+    world.act('all clocks run, and all mail arrives', {kind: 'release'});
+    world.mail.hold(undefined);
+    for (const server of cluster.servers) world.setClock(server, {rate: 1});
+    for (const {from, to, message} of world.mail.takeHeld(() => true)) {
+      world.deliver(from, to, message);
+    }
+    await cluster.runFor(2 * cluster.settings.heartbeatIntervalMs);
+  }
+
+  /**
+   * Runs a server's clock until it enters a new term. Its requests for votes stay held.
+   * @param asked those who answer if it asks before it enters the term, as with PreVote.
+   */
+  async stand(server: ServerId, asked: readonly ServerId[]): Promise<void> {
+    this.tell('stand', `the clock of ${server} runs until it stands for election`, server);
+    if (!this.cluster.leads(server)) await this.candidacy(server, asked);
+  }
+
+  /** Lets a server stand until it leads, or has lost a few times. Its last messages stay held. */
+  async elect(server: ServerId, voters: readonly ServerId[]): Promise<void> {
+    const {cluster} = this;
+    const until = (): boolean => cluster.leads(server) &&
+      voters.every(voter => cluster.termOf(voter) <= cluster.termOf(server));
+    this.tell('elect', `${server} stands, and only ${voters.join(' ') || 'nobody'} can hear it`,
+      server, ...voters);
+    for (let attempt = 0; attempt < CANDIDACIES_MAX && !until(); attempt++) {
+      if (!this.world.isUp(server)) return;
+      if (attempt >= CANDIDACIES_BEFORE_WAITING) await this.age(voters);
+      const skipped = new Set(this.held());
+      // A leader of an earlier term first has to learn that it was replaced.
+      if (cluster.leads(server)) await this.depose(server, voters);
+      else await this.candidacy(server, voters);
+      await this.talk(server, voters, {until, skipped});
+    }
+  }
+
+  /** Runs some clocks. All mail stays held. */
+  async runClocks(servers: readonly ServerId[], durationMs: number): Promise<void> {
+    this.tell('clock', `${durationMs}ms pass for ${servers.join(' ')}`, ...servers);
+    await this.runClocksUntil(servers, Math.ceil(durationMs), () => false);
+  }
+
+  /** Delivers one held message. Of several that are equally long, it takes the newest. */
+  async deliverOne(from: ServerId, to: ServerId, which: 'oldest' | 'longest'): Promise<void> {
+    const mail = this.held().filter(held => isOn(held, from, to));
+    const chosen = which === 'oldest' ? mail[0]
+      : mail.toSorted((a, b) => a.message.length - b.message.length).at(-1);
+    this.tell('release', `deliver the ${which} message ${from} → ${to}`, from, to);
+    if (chosen !== undefined) await this.pass(chosen);
+  }
+
+  /** Delivers the held mail from one server to another, oldest first. Answers stay held. */
+  async deliver(from: ServerId, to: ServerId): Promise<void> {
+    this.tell('release', `deliver the mail ${from} → ${to}`, from, to);
+    for (const one of this.held().filter(held => isOn(held, from, to))) await this.pass(one);
+  }
+
+  /** Delivers held mail between a server and some others, and the answers, until none is left. */
+  async exchange(
+    server: ServerId, others: readonly ServerId[], limits: Limits = {},
+  ): Promise<void> {
+    this.tell('release', `${server} and ${others.join(' ') || 'nobody'} get each other's mail`,
+      server, ...others);
+    await this.talk(server, others, {...limits, skipped: new Set()});
+  }
+
+  /** Exchanges mail, and lets the leader's clock run: for one heartbeat, or until `until` holds. */
+  async replicate(
+    leader: ServerId, followers: readonly ServerId[], limits: Limits = {},
+  ): Promise<void> {
+    const {until} = limits;
+    await this.exchange(leader, followers, limits);
+    for (let beats = 0; beats < (until === undefined ? 1 : HEARTBEATS_MAX); beats++) {
+      if (until?.() === true || !this.cluster.leads(leader)) return;
+      await this.wakeAndTalk(leader, followers, limits);
+    }
+  }
+
+  /** Runs a leader's clock. Each follower gets only the shortest new message, and may answer. */
+  async heartbeat(leader: ServerId, followers: readonly ServerId[]): Promise<void> {
+    if (!this.cluster.leads(leader)) return;
+    this.tell('release', `one short message of ${leader} reaches ${followers.join(' ')}`,
+      leader, ...followers);
+    const old = new Set(this.held());
+    const fresh = (from: ServerId, to: ServerId): readonly HeldMessage[] =>
+      this.held().filter(held => !old.has(held) && isOn(held, from, to));
+    const isWaiting = (): boolean => followers.some(to => fresh(leader, to).length === 0);
+    for (let wakes = 0; wakes <= followers.length && isWaiting(); wakes++) await this.wake(leader);
+    for (const follower of followers) {
+      const [shortest] =
+        fresh(leader, follower).toSorted((a, b) => a.message.length - b.message.length);
+      if (shortest !== undefined) await this.pass(shortest);
+      for (const answer of fresh(follower, leader)) await this.pass(answer);
+    }
+  }
+
+  /** Loses the held mail from a server: all of it, or that to some others. */
+  lose(from: ServerId, to: readonly ServerId[] = this.cluster.servers): void {
+    this.tell('lose', `lose the mail ${from} → ${to.filter(id => id !== from).join(' ')}`, from);
+    this.world.mail.takeHeld(held => held.from === from && to.includes(held.to));
+  }
+
+  /** Delivers once more all that has gone from one server to another, oldest first. */
+  async repeat(from: ServerId, to: ServerId): Promise<void> {
+    this.tell('release', `all earlier mail ${from} → ${to} arrives again`, from, to);
+    const earlier = this.delivered.filter(one => isOn(one, from, to));
+    for (const one of earlier.slice(0, DELIVERIES_MAX)) await this.pass(one);
+  }
+
+  /**
+   * Delivers one message to a server, held or delivered before, and then its direct answers.
+   * @param age from 0, the newest message, to below 1, the oldest.
+   */
+  async deliverLate(to: ServerId, age: number, isCopy: boolean): Promise<void> {
+    const choices = (isCopy ? this.delivered : this.held()).filter(one => one.to === to);
+    const chosen = choices.at(-1 - Math.floor(age * choices.length));
+    if (chosen === undefined) return;
+    this.tell('release', `${isCopy ? 'a copy of an old' : 'a late'} message reaches ${to}`, to);
+    const skipped = new Set(this.held());
+    await this.pass(chosen);
+    await this.talk(to, [chosen.from], {skipped, messages: 1});
+  }
+
+  /** Crashes a server, unless it is down, and starts it again at once. */
+  async reboot(server: ServerId): Promise<void> {
+    if (this.world.isUp(server)) this.cluster.crash(server);
+    await this.cluster.restart(server);
+  }
+
+  /** A server will crash right after its n-th step from now, or its n-th of one kind. */
+  crashAtStep(server: ServerId, step: number, kind?: Effect['kind']): void {
+    if (!this.world.isUp(server)) return;
+    let left = step;
+    this.cluster.crashAfter(server, effect =>
+      (kind === undefined ? STEPS.has(effect.kind) : effect.kind === kind) && --left === 0);
+  }
+
+  async restartCrashed(): Promise<void> {
+    const down = this.cluster.servers.filter(server => !this.world.isUp(server));
+    if (down.length > 0) await this.cluster.restart(...down);
+  }
+
+  private tell(kind: string, text: string, ...boxes: readonly ServerId[]): void {
+    this.world.act(text, {kind, boxes});
+  }
+
+  private held(): readonly HeldMessage[] {
+    return this.world.mail.heldMessages;
+  }
+
+  /** Each delivery takes a millisecond, so that traces show its order. */
+  private async pass(one: HeldMessage): Promise<void> {
+    const {world} = this;
+    if (world.mail.takeHeld(held => held === one).length > 0) this.delivered.push(one);
+    world.deliver(one.from, one.to, one.message);
+    await world.run(world.nowMs + 1);
+  }
+
+  private async runClocksUntil(
+    servers: readonly ServerId[], withinMs: number, until: () => boolean,
+  ): Promise<boolean> {
+    const {world} = this;
+    for (const server of servers) world.setClock(server, {rate: 1});
+    const hasHeld = await world.run(world.nowMs + withinMs, until);
+    for (const server of servers) world.setClock(server, {rate: STILL});
+    return hasHeld;
+  }
+
+  /** Runs one clock until its server sends or crashes. */
+  private async wake(server: ServerId, withinMs = this.longestTimeoutMs): Promise<void> {
+    const sent = this.sendCounts.get(server);
+    await this.runClocksUntil([server], withinMs,
+      () => this.sendCounts.get(server) !== sent || !this.world.isUp(server));
+  }
+
+  private get longestTimeoutMs(): number {
+    return 3 * this.cluster.settings.electionTimeoutMs;
+  }
+
+  /** A server that enters no term by itself is taken to ask first, and so are all from then on. */
+  private async candidacy(server: ServerId, asked: readonly ServerId[]): Promise<void> {
+    const {cluster, world} = this;
+    const term = cluster.termOf(server);
+    const until = (): boolean => cluster.termOf(server) > term || !world.isUp(server);
+    this.asksFirst ||= !await this.runClocksUntil([server], this.longestTimeoutMs, until);
+    for (let wakes = 0; wakes < 2 && !until(); wakes++) {
+      await this.wakeAndTalk(server, asked, {until});
+    }
+  }
+
+  /** Voters may ignore an old leader. Then they stand, and so tell it of their term. */
+  private async depose(leader: ServerId, voters: readonly ServerId[]): Promise<void> {
+    const {cluster} = this;
+    const until = (): boolean => !cluster.leads(leader);
+    const later = voters.filter(voter => cluster.termOf(voter) > cluster.termOf(leader));
+    await this.wakeAndTalk(leader, later, {until});
+    if (!until() && later[0] !== undefined) await this.wakeAndTalk(later[0], [leader], {until});
+  }
+
+  private async age(servers: readonly ServerId[]): Promise<void> {
+    for (const server of servers) await this.wake(server, this.cluster.settings.electionTimeoutMs);
+  }
+
+  /** Older mail stays held. */
+  private async wakeAndTalk(
+    server: ServerId, others: readonly ServerId[], limits: Limits,
+  ): Promise<void> {
+    const skipped = new Set(this.held());
+    await this.wake(server);
+    await this.talk(server, others, {...limits, skipped});
+  }
+
+  private async talk(
+    server: ServerId, others: readonly ServerId[],
+    {until, messages = DELIVERIES_MAX, skipped}: Limits & {skipped: ReadonlySet<HeldMessage>},
+  ): Promise<void> {
+    const isMeant = (held: HeldMessage): boolean => !skipped.has(held) &&
+      (held.from === server ? others.includes(held.to) || held.to === server
+        : held.to === server && others.includes(held.from));
+    for (let count = 0; count < messages && until?.() !== true; count++) {
+      const next = this.held().find(isMeant);
+      if (next === undefined) return;
+      await this.pass(next);
+    }
+  }
+}
+
+function isOn(held: HeldMessage, from: ServerId, to: ServerId): boolean {
+  return held.from === from && held.to === to;
+}

@@ -1,0 +1,88 @@
+/**
+ * Lab 12: a whole server of the student's design, judged from outside.
+ *
+ * Promises: nothing here reads a message or a record. Checks see what a server applies, whether it
+ * says that it leads, and what it costs.
+ * Read next: outside-cluster.ts and director.ts, the verbs; outside-rules.ts, what must hold.
+ */
+import {wordsOf} from '../../scenario';
+import type {Ground, Protocol, Stage} from '../../scenario/protocol';
+import {electionSafety} from '../raft/checks/election-safety';
+import {boxNames, settingsWith} from '../raft/options';
+import type {RaftOptions} from '../raft/options';
+import {Director} from './director';
+import {notation} from './notation';
+import {OutsideCluster} from './outside-cluster';
+import {OutsideRules} from './outside-rules';
+import {OutsideWatch} from './outside-watch';
+import {Service} from './service';
+import {effectShapes} from './shapes';
+import {SyncedMajority} from './synced-majority';
+import {TermRules} from './term-rules';
+
+export interface OwnRaftOptions
+  extends Pick<RaftOptions, 'servers' | 'settings' | 'snapshotEvery'> {
+  /** A snapshot is of the state so many applied entries ago. The default is 0. */
+  readonly snapshotLag?: number;
+  /** Whether servers must use their disks. Parts a and b come before persistence. */
+  readonly needsDisk?: boolean;
+}
+
+export interface OwnRaftVerbs {
+  readonly cluster: OutsideCluster;
+  readonly director: Director;
+}
+
+const soon = (): Promise<null> => Promise.resolve(null);
+
+/** A shorter run may leave these verbs out. */
+const SPARED = Object.fromEntries([
+  'offer', 'stand', 'elect', 'exchange', 'replicate', 'heartbeat', 'deliverLate', 'reboot',
+  'crashAtStep', 'runClocks', 'deliverOne',
+].map(verb => [verb, soon]));
+
+/** A run that has not failed so many election timeouts after another did is fine. */
+const PATIENCE_TIMEOUTS = 4;
+
+export const protocol: Protocol<OwnRaftOptions, OwnRaftVerbs> = {
+  notation, section: '§2',
+  calls: [{method: 'start', example: '{"command":"tea"}'}],
+  settingsOf: options => {
+    const {heartbeatIntervalMs, electionTimeoutMs} = settingsWith(options);
+    return {heartbeatIntervalMs, electionTimeoutMs};
+  },
+  patienceMs: options => PATIENCE_TIMEOUTS * settingsWith(options).electionTimeoutMs,
+  setStage,
+};
+
+function setStage(ground: Ground, options: OwnRaftOptions): Stage<OwnRaftVerbs> {
+  const {world, seed, specOf, isUnjudged = false} = ground;
+  const now = (): number => world.nowMs;
+  const servers = boxNames('S', options.servers ?? 3);
+  const [settings, needsDisk] = [settingsWith(options), options.needsDisk === true];
+  const watch = new OutsideWatch(servers, now);
+  const service = new Service(world, {...options, seed});
+  world.observe(effectShapes(now));
+  if (!isUnjudged) {
+    watch.add(electionSafety());
+    world.observe(new OutsideRules(now, index => service.snapshotAt(index)));
+    if (needsDisk) world.observe(new SyncedMajority(servers, world));
+  }
+  world.observe(watch);
+  if (!isUnjudged) world.observe(new TermRules({...settings, servers, needsDisk, now}));
+  world.observe(service);
+  const cluster = new OutsideCluster({
+    world, watch, servers, service, settings, initial: {},
+    specOf: id => specOf(id, 'own-raft/server.ts'),
+  });
+  return {
+    verbs: {cluster, director: new Director(world, cluster)}, spared: SPARED,
+    get remark() { return cluster.remark; },
+    boot: () => cluster.boot(),
+    rows: () => servers.map(server => watch.rowOf(server)),
+    whatAllDid: () => cluster.whatAllDid(),
+    requests: () => cluster.requests.count,
+  };
+}
+
+export const {scenario, table} = wordsOf(protocol);

@@ -1,0 +1,20 @@
+/**
+ * Traces of lab 12 show each message as its author wrote it: its type, and then its fields.
+ *
+ * Read next: world/plain-notation.ts.
+ */
+import {shortValue} from '../../world/notation';
+import type {Notation} from '../../world/notation';
+import {plainNotation} from '../../world/plain-notation';
+
+export const notation: Notation = {
+  ...plainNotation,
+  legend: ['L says that it leads', '| anyone else'],
+  blankState: () => ({term: 0, isLeader: false}),
+  lane: ({state}) => {
+    const term = shortValue(state['term']);
+    return state['isLeader'] === true
+      ? {mark: 'L', band: `leader, term ${term}`, label: `L${term}`, look: 'leading'}
+      : {mark: '|', band: `term ${term}`, label: term, look: 'quiet'};
+  },
+};

@@ -1,0 +1,84 @@
+/**
+ * Keeps the views that Raft's verbs need, from the little that a whole server shows.
+ *
+ * Promises: a view has a role, a term, and what was applied. Its log stays empty. A skipped index
+ * counts as an applied null, and a server that does not lead counts as a follower.
+ * Read next: ../raft/cluster/raft-watch.ts; outside-cluster.ts.
+ */
+import type {Effect, Input, WireText} from '../../host/box';
+import type {Command, ServerId} from '../../raft/messages';
+import type {ServerRow} from '../../scenario/outcome';
+import {shortValue} from '../../world/notation';
+import type {Fields} from '../../world/notation';
+import {cut} from '../../world/text-layout';
+import {RaftWatch} from '../raft/cluster/raft-watch';
+
+/** A failure's table has room for so many of a student's own fields, each so wide. */
+const FIELDS_SHOWN = 5;
+const FIELD_WIDTH = 16;
+
+export class OutsideWatch extends RaftWatch {
+  private readonly statesByServer = new Map<ServerId, Fields>();
+  /** Servers get strings. Tests get back the value that they offered. */
+  private readonly offeredByWireText = new Map<WireText, WireText>();
+
+  /** The string that servers are given for a test's command. */
+  asString(command: Command): string {
+    if (typeof command === 'string') return command;
+    const text = JSON.stringify(command);
+    this.offeredByWireText.set(JSON.stringify(text), text);
+    return text;
+  }
+
+  override input(box: string, input: Input): void {
+    if (input.kind !== 'boot') return;
+    this.statesByServer.delete(box);
+    super.input(box, input);
+  }
+
+  override effect(box: string, effect: Effect): void {
+    if (effect.kind === 'changed') this.noteState(box, effect.fields);
+    else if (effect.kind === 'restore') super.effect(box, effect);
+    else if (effect.kind === 'apply') {
+      for (let index = this.lastApplied(box) + 1; index < effect.index; index++) {
+        super.effect(box, {...effect, index, command: 'null'});
+      }
+      const command = this.offeredByWireText.get(effect.command) ?? effect.command;
+      super.effect(box, {...effect, command});
+    }
+  }
+
+  lastApplied(server: ServerId): number {
+    const {applied, restoredIndex} = this.view(server);
+    return applied.at(-1)?.index ?? restoredIndex;
+  }
+
+  rowOf(id: ServerId): ServerRow {
+    const {isUp, state: {role, currentTerm}} = this.view(id);
+    if (!isUp) return {id, role: 'crashed', currentTerm};
+    const {term, isLeader, role: ownRole, ...own} = this.statesByServer.get(id) ?? {};
+    // Some names are those of the table's own columns.
+    const {votedFor, commitIndex, lastApplied, currentTerm: _, id: _id, log, ...rest} = own;
+    const shown = (value: unknown): string => cut(shortValue(value), FIELD_WIDTH);
+    const cells = Object.entries(rest).slice(0, FIELDS_SHOWN);
+    return {
+      id, currentTerm, lastApplied: this.lastApplied(id),
+      role: role === 'leader' ? role : ownRole === undefined ? 'not leading' : shown(ownRole),
+      ...votedFor === undefined ? {} : {votedFor: votedFor === null ? null : shown(votedFor)},
+      ...typeof commitIndex === 'number' ? {commitIndex} : {},
+      ...log === undefined ? {} : {log: typeof log === 'string' ? cut(log, 60) : shortValue(log)},
+      ...cells.length === 0 ? {}
+        : {cells: Object.fromEntries(cells.map(([name, value]) => [shown(name), shown(value)]))},
+    };
+  }
+
+  private noteState(server: ServerId, fieldsText: WireText): void {
+    const changed = JSON.parse(fieldsText) as Fields;
+    const state = {...this.statesByServer.get(server), ...changed};
+    this.statesByServer.set(server, state);
+    if (!('term' in changed || 'isLeader' in changed)) return;
+    const role = state['isLeader'] === true ? 'leader' : 'follower';
+    const fields = JSON.stringify({role, currentTerm: state['term']});
+    super.effect(server, {kind: 'changed', fields, log: null});
+  }
+}

@@ -1,0 +1,16 @@
+/**
+ * Raft: one whole server, from elections to snapshots.
+ *
+ * Paper: Figures 2 and 13.
+ * Promises: all servers apply the same commands in the same order, whichever messages are lost and
+ * whoever crashes. They make progress while a majority can talk.
+ * Read next: labs/12-own-raft/README.md; harness/guests/own-raft/contract.ts.
+ */
+import type {Environment, Server} from '#own-raft';
+import {todo} from '#own-raft';
+
+/** Starts a server, for the first time or after a crash. */
+export function createServer(environment: Environment): Server {
+  // TODO(lab 12): everything. Further files go beside this one: '#solution/own-raft/log'.
+  return todo(12, 'createServer', environment);
+}

@@ -1,0 +1,85 @@
+/**
+ * Leaders come, stay, and are replaced. No test of this part calls `start`, or crashes a server.
+ *
+ * Paper: §5.2, §5.6.
+ */
+import {scenario} from '../../harness/protocols/own-raft';
+import {lab, section} from '../../harness/scenario';
+import {goLabs3A} from '../6-timing/go-3a';
+import {fromOutside} from './go-labs';
+import {expectLeaderStays} from './staying';
+import {expectHeartbeats, expectRandomTimeouts} from './timers';
+
+lab('12a', 'own-election', () => {
+  goLabs3A(fromOutside({points: 0.75}));
+
+  section('§5.2', 'staying the leader', () => {
+    scenario('a leader that everybody hears stays', {
+      points: 0.25, servers: 3, name: 'calm', isPlayed: true,
+    }, scene => expectLeaderStays(scene, 10));
+
+    scenario('a server alone leads by its own vote', {
+      points: 0.25, servers: 1, name: 'alone',
+    }, scene => expectLeaderStays(scene, 4));
+
+    scenario('timers follow the settings: heartbeats every 10 ms, timeouts from 60 ms', {
+      points: 0.25, servers: 3, name: 'quick',
+      settings: {heartbeatIntervalMs: 10, electionTimeoutMs: 60},
+    }, scene => expectLeaderStays(scene, 10));
+
+    scenario('a server that was cut off for long comes back, and there is one term again', {
+      points: 0.25, servers: 3, name: 'returns',
+    }, async scene => {
+      const {cluster} = scene;
+      const [away] = cluster.others(await cluster.checkOneLeader());
+      cluster.isolate(away!);
+      await cluster.runFor(10 * cluster.settings.electionTimeoutMs);
+      cluster.heal();
+      await cluster.runFor(6 * cluster.settings.electionTimeoutMs);
+      await expectLeaderStays(scene, 2);
+    });
+  });
+
+  section('§5.6', 'timers', () => {
+    scenario('a server that hears nobody stands after random timeouts', {
+      points: 0.25, servers: 3, name: 'timeouts',
+      settings: {heartbeatIntervalMs: 40, electionTimeoutMs: 300},
+    }, async scene => {
+      scene.cluster.isolate(...scene.cluster.servers);
+      await expectRandomTimeouts(scene, 'S1');
+    });
+
+    scenario('a leader also sends heartbeats to a server that never answers', {
+      points: 0.25, servers: 3, name: 'heartbeats',
+      settings: {heartbeatIntervalMs: 20, electionTimeoutMs: 300},
+    }, async scene => {
+      const {cluster} = scene;
+      const leader = await cluster.checkOneLeader();
+      cluster.isolate(cluster.others(leader)[0]!);
+      await expectHeartbeats(scene, leader, () => cluster.runFor(600));
+    });
+
+    scenario('heartbeats of a replaced leader delay no election', {
+      points: 0.25, servers: 5, name: 'old-heartbeats',
+    }, async ({cluster}) => {
+      const old = await cluster.checkOneLeader();
+      cluster.isolate(old);
+      const second = await cluster.checkOneLeader();
+      await cluster.runFor(cluster.settings.electionTimeoutMs);
+
+      cluster.partition(cluster.others(second));
+      for (const server of cluster.others(old)) cluster.cutOneWay(server, old);
+      await cluster.checkOneLeader({among: cluster.others(old, second)});
+    });
+
+    scenario('a majority finds a leader, although one of it still hears the old one', {
+      points: 0.25, servers: 5, name: 'one-still-hears',
+    }, async ({cluster}) => {
+      const old = await cluster.checkOneLeader();
+      await cluster.runFor(cluster.settings.electionTimeoutMs);
+      const majority = cluster.others(old).slice(0, 3);
+      cluster.partition([old, majority[0]!], majority);
+      await cluster.checkOneLeader({among: majority});
+    });
+  });
+});

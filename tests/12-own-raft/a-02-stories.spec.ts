@@ -1,0 +1,114 @@
+/**
+ * Stories that make two leaders in one term, if a server miscounts or gives two votes.
+ *
+ * The director runs one clock at a time, and delivers each message by hand.
+ * Paper: §5.2.
+ */
+import {scenario} from '../../harness/protocols/own-raft';
+import {lab, section, seedsUpTo} from '../../harness/scenario';
+import {directedElections} from './directed-world';
+import {expectToWin} from './staying';
+
+lab('12a', 'own-election', () => {
+  section('§5.2', 'one leader in a term', () => {
+    scenario('two candidates of one term ask the same server', {
+      points: 0.3, servers: 3, name: 'one-vote',
+    }, async ({director}) => {
+      director.takeOver();
+      await director.stand('S1', ['S3']);
+      await director.stand('S2', ['S3']);
+      await director.deliver('S1', 'S3');
+      await director.deliver('S2', 'S3');
+      await director.exchange('S3', ['S1', 'S2']);
+    });
+
+    scenario('two of four servers are no majority', {
+      points: 0.3, servers: 4, name: 'half',
+    }, async ({director}) => {
+      director.takeOver();
+      await director.stand('S1', ['S2']);
+      await director.stand('S3', ['S4']);
+      await director.exchange('S1', ['S2']);
+      await director.exchange('S3', ['S4']);
+    });
+
+    scenario('a vote that arrives twice counts once', {
+      points: 0.3, servers: 5, name: 'vote-twice',
+    }, async ({director}) => {
+      director.takeOver();
+      await director.stand('S1', ['S2', 'S4']);
+      await director.stand('S3', ['S4', 'S5']);
+      await director.exchange('S3', ['S4', 'S5']);
+      await director.exchange('S1', ['S2']);
+      await director.repeat('S2', 'S1');
+    });
+
+    scenario('a vote of an earlier term arrives late', {
+      points: 0.3, servers: 3, name: 'late-vote',
+    }, async ({director}) => {
+      director.takeOver();
+      await director.stand('S1', ['S3']);
+      await director.deliver('S1', 'S2');
+      await director.stand('S1', ['S3']);
+      await director.elect('S3', ['S2']);
+      await director.deliver('S2', 'S1');
+    });
+
+    scenario('votes of an earlier election count no longer', {
+      points: 0.3, servers: 5, name: 'old-votes',
+    }, async ({director}) => {
+      director.takeOver();
+      await director.stand('S1', ['S2', 'S3']);
+      await director.exchange('S1', ['S2']);
+      await director.stand('S1', ['S2', 'S3']);
+      await director.exchange('S1', ['S3']);
+      await director.stand('S5', ['S2', 'S4']);
+      await director.stand('S5', ['S2', 'S4']);
+      await director.exchange('S5', ['S2', 'S4']);
+    });
+  });
+
+  section('§5.1', 'terms', () => {
+    scenario('a server that voted in one term votes again in the next', {
+      points: 0.25, servers: 3, name: 'next-term',
+    }, async scene => {
+      const {cluster, director} = scene;
+      director.takeOver();
+      await director.stand('S1', ['S3']);
+      await director.stand('S2', ['S3']);
+      await director.deliver('S1', 'S3');
+      await director.stand('S2', ['S3']);
+      director.lose('S3');
+      if (cluster.termOf('S2') > cluster.termOf('S1')) await expectToWin(scene, 'S2', ['S3']);
+    });
+
+    scenario('a winner stays the leader when its rival refuses it, and asks for its vote', {
+      points: 0.25, servers: 3, name: 'rival',
+    }, async scene => {
+      const {director} = scene;
+      director.takeOver();
+      await director.stand('S1', ['S3']);
+      await director.stand('S2', ['S3']);
+      await director.exchange('S1', ['S3'], {until: () => scene.cluster.leads('S1')});
+      await expectToWin(scene, 'S1', ['S2', 'S3']);
+    });
+
+    scenario('leaders of twelve terms follow each other, and their old mail arrives', {
+      points: 0.25, servers: 3, name: 'twelve-terms',
+    }, async ({cluster, director}) => {
+      director.takeOver();
+      for (let term = 0; term < 12; term++) {
+        const [next, voter, old] = [0, 1, 2].map(n => cluster.servers[(term + n) % 3]!);
+        await director.elect(next!, [voter!]);
+        await director.heartbeat(old!, [next!]);
+        await director.replicate(next!, [voter!, old!]);
+      }
+    });
+  });
+
+  section('§5.2', 'random elections', () => {
+    scenario('candidates, votes and late mail in any order', {
+      points: 0.5, servers: 3, name: 'random-elections', seeds: seedsUpTo(10),
+    }, directedElections);
+  });
+});

@@ -1,0 +1,190 @@
+/**
+ * Stories in which a wrong server loses a committed command, or applies one that is not.
+ *
+ * Paper: §5.3, §5.4.
+ */
+import {scenario} from '../../harness/protocols/own-raft';
+import {lab, section, seedsUpTo} from '../../harness/scenario';
+import {expectNotApplied} from '../6-timing/agreement';
+import {directedWorld} from './directed-world';
+import {figure8} from './figure-8';
+import {
+  beginWithLeader, commit, endInAgreement, give, numbered, takeTheLead,
+} from './story-verbs';
+import {BAD_NETWORK, timedWorld} from './timed-world';
+import {expectHeartbeats} from './timers';
+
+lab('12b', 'own-replication', () => {
+  section('§5.4', 'committed commands stay', () => {
+    scenario('Figure 8: an entry of an earlier term is on a majority, and not yet committed', {
+      points: 0.75, servers: 5, name: 'figure-8', cases: 3,
+    }, scene => figure8(scene, {count: scene.seed === 2 ? 12 : 1, hasNewEntry: scene.seed === 3}));
+
+    scenario('a server with a shorter log asks for votes', {
+      points: 0.25, servers: 3, name: 'shorter-log', cases: 2,
+    }, async scene => {
+      await beginWithLeader(scene);
+      await commit(scene, 'S1', ['S2', 'S3'], numbered('a', scene.seed === 1 ? 1 : 7));
+      await commit(scene, 'S1', ['S2'], numbered('b', 3));
+      scene.director.lose('S1');
+      await takeTheLead(scene, 'S3', ['S2']);
+      await endInAgreement(scene);
+    });
+
+    scenario('a server with a longer but older log asks for votes', {
+      points: 0.25, servers: 3, name: 'older-log', cases: 2,
+    }, async scene => {
+      const {director, seed} = scene;
+      director.takeOver();
+      // The second case crosses from term 9 to term 10, with a much longer log.
+      for (let term = 1; seed === 2 && term < 9; term++) await director.stand('S1', ['S2']);
+      await director.elect('S1', ['S2', 'S3']);
+      await commit(scene, 'S1', ['S2', 'S3'], ['first']);
+      await give(scene, 'S1', numbered('lost', seed === 1 ? 4 : 120));
+      director.lose('S1');
+      await takeTheLead(scene, 'S2', ['S3']);
+      director.lose('S2');
+      await takeTheLead(scene, 'S1', ['S3']);
+      await endInAgreement(scene);
+    });
+
+    scenario('two of four servers commit nothing', {
+      points: 0.25, servers: 4, name: 'half-commits',
+    }, async scene => {
+      await beginWithLeader(scene);
+      await commit(scene, 'S1', ['S3', 'S4'], ['not on S2']);
+      scene.director.lose('S1');
+      await commit(scene, 'S1', ['S2'], ['on two']);
+      await scene.director.repeat('S2', 'S1');
+      expectNotApplied(scene.cluster, 'on two');
+      await endInAgreement(scene);
+    });
+  });
+
+  section('§5.3', 'late and doubled messages', () => {
+    scenario('old requests arrive again after newer ones', {
+      points: 0.25, servers: 3, name: 'late-requests',
+    }, async scene => {
+      const {director} = scene;
+      await beginWithLeader(scene);
+      await commit(scene, 'S1', ['S2'], ['a']);
+      await commit(scene, 'S1', ['S2'], ['b', 'c']);
+      director.lose('S1');
+      await director.deliverLate('S2', 0.7, true);
+      await director.deliverLate('S2', 0.5, true);
+      await takeTheLead(scene, 'S2', ['S3']);
+      await endInAgreement(scene);
+    });
+
+    scenario('answers to a leader arrive when it leads a later term', {
+      points: 0.25, servers: 5, name: 'late-answers',
+    }, async scene => {
+      const {director} = scene;
+      await beginWithLeader(scene);
+      await give(scene, 'S1', numbered('lost', 6));
+      await director.replicate('S1', ['S2']);
+      director.lose('S1');
+      await takeTheLead(scene, 'S3', ['S4', 'S5']);
+      await commit(scene, 'S3', ['S1', 'S4'], ['kept']);
+      director.lose('S3');
+
+      await director.elect('S1', ['S4', 'S5']);
+      await director.repeat('S2', 'S1');
+      await commit(scene, 'S1', ['S4'], ['on two']);
+      await director.repeat('S2', 'S1');
+      await director.replicate('S1', ['S4']);
+      expectNotApplied(scene.cluster, 'on two');
+      await endInAgreement(scene);
+    });
+
+    scenario('a follower with entries of an old leader hears only heartbeats of the new one', {
+      points: 0.25, servers: 5, name: 'stale-tail',
+    }, async scene => {
+      const {director} = scene;
+      await beginWithLeader(scene);
+      await give(scene, 'S1', numbered('lost', 4));
+      await director.replicate('S1', ['S2']);
+      director.lose('S1');
+      await director.elect('S3', ['S4', 'S5']);
+      await commit(scene, 'S3', ['S4', 'S5'], ['kept']);
+      await give(scene, 'S3', ['on one']);
+      director.lose('S3');
+
+      for (let beat = 0; beat < 3; beat++) await director.heartbeat('S3', ['S1', 'S2']);
+      await endInAgreement(scene);
+    });
+  });
+
+  section('§5.3', 'commands and followers of all kinds', () => {
+    scenario('a follower whose answers are lost stays a follower', {
+      points: 0.25, servers: 5, name: 'lost-answers',
+    }, async scene => {
+      const {cluster, director} = scene;
+      await beginWithLeader(scene);
+      await commit(scene, 'S1', ['S2', 'S3'], numbered('a', 3));
+      director.lose('S1');
+      await director.elect('S2', ['S3', 'S4']);
+      // S5 lacks entries and must refuse every request, but the leader never learns why.
+      cluster.cutOneWay('S5', 'S2');
+      await director.handBack();
+      await give(scene, 'S2', ['b']);
+      await expectHeartbeats(scene, 'S2', () => cluster.runFor(1_200));
+      cluster.heal();
+      await cluster.one('last', {servers: 5});
+    });
+
+    scenario('a new leader commits the many entries that it inherits', {
+      points: 0.25, servers: 3, name: 'inherits',
+    }, async scene => {
+      const {director} = scene;
+      await beginWithLeader(scene);
+      await give(scene, 'S1', numbered('a', 60));
+      director.lose('S1');
+      await director.stand('S2', ['S3']);
+      await director.deliver('S2', 'S3');
+      director.lose('S2');
+      await director.elect('S1', ['S3']);
+      scene.cluster.isolate('S2');
+      await director.handBack();
+      await scene.cluster.one('last', {servers: 2});
+    });
+
+    scenario('small and large commands keep their order', {
+      points: 0.25, servers: 3, name: 'large',
+    }, async scene => {
+      const {cluster} = scene;
+      await cluster.one('first', {servers: 3});
+      const commands = [1, 3_000, 3_000, 1, 40_000, 40_000, 1].map((length, n) =>
+        `${n}`.padEnd(length, '.'));
+      await give(scene, await cluster.checkOneLeader(), commands);
+      await cluster.one('last', {servers: 3});
+    });
+
+    scenario('a command is any string, and equal commands are two commands', {
+      points: 0.25, servers: 3, name: 'any-string',
+    }, async ({cluster}) => {
+      const odd = ['', 'same', 'same', 'null', '0', 'a "b" \\ /\n\t<&>', 'Grüße, 世界 🙂'];
+      for (const command of odd) await cluster.one(command, {servers: 3, retry: false});
+    });
+
+    scenario('a server alone commits by itself', {
+      points: 0.25, servers: 1, name: 'commits-alone',
+    }, async ({cluster}) => {
+      for (const command of ['a', 'b']) await cluster.one(command, {servers: 1, retry: false});
+    });
+  });
+
+  section('§5.4', 'random worlds', () => {
+    scenario('short reigns and late mail, on three servers', {
+      points: 0.5, servers: 3, name: 'reigns-three', seeds: seedsUpTo(8),
+    }, scene => directedWorld(scene, {reigns: 12}));
+
+    scenario('short reigns and late mail, on five servers', {
+      points: 0.5, servers: 5, name: 'reigns-five', seeds: seedsUpTo(4),
+    }, scene => directedWorld(scene, {reigns: 12}));
+
+    scenario('cuts, and a network that loses, doubles and reorders', {
+      ...BAD_NETWORK, points: 0.5, servers: 3, name: 'bad-network', seeds: seedsUpTo(3),
+    }, scene => timedWorld(scene, {rounds: 30}));
+  });
+});

@@ -1,0 +1,207 @@
+/**
+ * Stories in which snapshots come late, or a server crashes over one.
+ *
+ * A leader's longest message is the one with its snapshot, or with the most entries.
+ * Paper: §7, Figure 13.
+ */
+import {scenario} from '../../harness/protocols/own-raft';
+import {lab, section, seedsUpTo} from '../../harness/scenario';
+import {directedWorld} from './directed-world';
+import {expectLogGone, leaveBehindSnapshot, sendAgain, snapshotNow} from './snapshot-verbs';
+import {
+  beginWithLeader, commit, endInAgreement, give, numbered, takeTheLead,
+} from './story-verbs';
+import {BAD_NETWORK, timedWorld} from './timed-world';
+
+const THREE = {needsDisk: true, servers: 3, points: 0.25} as const;
+
+lab('12d', 'own-snapshots', () => {
+  section('§7', 'taking snapshots', () => {
+    scenario('the entries of a snapshot leave the disk', {
+      ...THREE, name: 'log-goes',
+    }, async scene => {
+      const {cluster} = scene;
+      await leaveBehindSnapshot(scene, numbered('a', 60).map(name => name.padEnd(200, '.')));
+      await snapshotNow(scene, 'S2');
+      await endInAgreement(scene);
+      for (const server of cluster.servers) expectLogGone(scene, server, 60 * 200);
+    });
+
+    scenario('the service hands over an old state, and then an even older one', {
+      ...THREE, name: 'old-state',
+    }, async ({cluster, director}) => {
+      const indexes = [];
+      for (const command of numbered('a', 4)) {
+        indexes.push(await cluster.one(command, {servers: 3}));
+      }
+      for (const server of cluster.servers) {
+        for (const index of [indexes[2]!, indexes[0]!]) await cluster.takeSnapshot(server, index);
+      }
+      await cluster.one('before the crash', {servers: 3});
+      for (const server of cluster.servers) await director.reboot(server);
+      await cluster.one('last', {servers: 3});
+    });
+
+    scenario('a snapshot ends in an earlier term than the log', {
+      ...THREE, name: 'earlier-term',
+    }, async scene => {
+      const {cluster, director} = scene;
+      await beginWithLeader(scene);
+      const index = await commit(scene, 'S1', ['S2'], numbered('a', 3));
+      director.lose('S1');
+      await takeTheLead(scene, 'S2', ['S1']);
+      for (const server of ['S1', 'S2']) {
+        if (index > 0 && cluster.lastApplied(server) >= index) {
+          await cluster.takeSnapshot(server, index);
+        }
+      }
+      await sendAgain(scene, 'S2', 'S3');
+      await endInAgreement(scene);
+    });
+
+    scenario('a voter takes a snapshot and crashes, and a second candidate asks it', {
+      ...THREE, name: 'vote-and-snapshot',
+    }, async scene => {
+      const {cluster, director} = scene;
+      await beginWithLeader(scene);
+      await director.reboot('S1');
+      for (const candidate of ['S1', 'S2']) await director.stand(candidate, ['S3']);
+      await director.exchange('S1', ['S3'], {until: () => cluster.leads('S1')});
+      await snapshotNow(scene, 'S3');
+      await director.reboot('S3');
+      await director.exchange('S2', ['S3']);
+    });
+
+    scenario('a request begins before the follower\'s snapshot', {
+      ...THREE, name: 'before-the-snapshot', cases: 3,
+    }, async scene => {
+      const {director, seed} = scene;
+      await beginWithLeader(scene);
+      await commit(scene, 'S1', ['S2'], numbered('a', 3));
+      await sendAgain(scene, 'S1', 'S3');
+      director.lose('S3');
+      await snapshotNow(scene, 'S3');
+      await give(scene, 'S1', numbered('b', 3));
+      await sendAgain(scene, 'S1', 'S3');
+      await director.deliver('S3', 'S1');
+      director.lose('S1');
+      // The first request arrives again, now that S3 has answered for later entries.
+      if (seed === 2) await director.deliverLate('S3', 0.999, true);
+      if (seed < 3) await takeTheLead(scene, 'S3', ['S2']);
+      await endInAgreement(scene);
+    });
+  });
+
+  section('Figure 13', 'installing snapshots', () => {
+    scenario('a snapshot arrives again, after the follower has gone on', {
+      ...THREE, name: 'snapshot-again',
+    }, async scene => {
+      const {director} = scene;
+      await leaveBehindSnapshot(scene);
+      await commit(scene, 'S1', ['S3'], numbered('b', 2));
+      director.lose('S1');
+      await director.repeat('S1', 'S3');
+      await takeTheLead(scene, 'S3', ['S2']);
+      await endInAgreement(scene);
+    });
+
+    scenario('a snapshot reaches a follower that has answered for entries after it', {
+      ...THREE, name: 'snapshot-late',
+    }, async scene => {
+      const {director} = scene;
+      await beginWithLeader(scene);
+      await give(scene, 'S1', ['a', 'b']);
+      await sendAgain(scene, 'S1', 'S3');
+      await director.deliverOne('S1', 'S2', 'oldest');
+      await director.deliver('S2', 'S1');
+      await snapshotNow(scene, 'S1');
+      await sendAgain(scene, 'S1', 'S3');
+      await director.deliverOne('S3', 'S1', 'oldest');
+      director.lose('S1');
+      await takeTheLead(scene, 'S2', ['S3']);
+      await endInAgreement(scene);
+    });
+
+    scenario('the answer to a snapshot is lost, or finds the leader with a later one', {
+      ...THREE, name: 'snapshot-answer', cases: 2,
+    }, async scene => {
+      const {director, seed} = scene;
+      await leaveBehindSnapshot(scene);
+      await sendAgain(scene, 'S1', 'S3');
+      if (seed === 1) director.lose('S3');
+      else {
+        await commit(scene, 'S1', ['S2'], numbered('b', 3));
+        await snapshotNow(scene, 'S1');
+        await director.deliver('S3', 'S1');
+      }
+      director.lose('S1');
+      await endInAgreement(scene);
+    });
+
+    scenario('a snapshot arrives when its sender leads a later term', {
+      ...THREE, name: 'snapshot-of-old', cases: 2,
+    }, async scene => {
+      const {director, seed} = scene;
+      await leaveBehindSnapshot(scene);
+      await director.runClocks(['S1'], 300);
+      await director.stand('S3', ['S2']);
+      await director.deliver('S3', 'S2');
+      await director.elect('S1', ['S2']);
+      if (seed === 1) await director.deliverOne('S1', 'S3', 'longest');
+      else await director.deliverLate('S3', 0, false);
+      await director.deliver('S1', 'S3');
+      await director.deliver('S3', 'S1');
+      await endInAgreement(scene);
+    });
+
+    scenario('a follower hears nothing but snapshots from its leader', {
+      ...THREE, name: 'snapshot-first', cases: 2,
+    }, async scene => {
+      const {director, seed} = scene;
+      await leaveBehindSnapshot(scene);
+      await snapshotNow(scene, 'S2');
+      await director.elect('S2', ['S1']);
+      // S2 learns that S3 is behind. From then on S3 gets only snapshots, and must stay calm.
+      await director.deliverOne('S2', 'S3', 'longest');
+      await director.deliver('S3', 'S2');
+      if (seed === 2) await director.reboot('S3');
+      for (let count = 0; count < 4; count++) {
+        await director.runClocks(['S3'], 300);
+        await sendAgain(scene, 'S2', 'S3');
+        director.lose('S3');
+        await director.replicate('S2', ['S1']);
+      }
+      await endInAgreement(scene);
+    });
+
+    scenario('a follower crashes at any step of installing a snapshot', {
+      ...THREE, points: 0.5, name: 'install-crashes', cases: 5, unsynced: 'a prefix may survive',
+    }, async scene => {
+      const {director, seed} = scene;
+      await leaveBehindSnapshot(scene);
+      if (seed < 5) director.crashAtStep('S3', seed);
+      await sendAgain(scene, 'S1', 'S3');
+      await director.reboot('S3');
+      await director.deliver('S3', 'S1');
+      director.lose('S1');
+      await endInAgreement(scene);
+    });
+  });
+
+  section('§7', 'random snapshots', () => {
+    scenario('short reigns and aimed crashes, with a snapshot every three entries', {
+      ...THREE, points: 0.5, name: 'snapshots-three', seeds: seedsUpTo(8), snapshotEvery: 3,
+      unsynced: 'a prefix may survive',
+    }, scene => directedWorld(scene, {reigns: 12, hasCrashes: true}));
+
+    scenario('the same on five servers, whose services hand over an earlier state', {
+      ...THREE, points: 0.5, servers: 5, name: 'snapshots-five', seeds: seedsUpTo(3),
+      snapshotEvery: 3, snapshotLag: 1,
+    }, scene => directedWorld(scene, {reigns: 12, hasCrashes: true}));
+
+    scenario('snapshots, crashes, cuts and a bad network', {
+      ...THREE, ...BAD_NETWORK, points: 0.5, name: 'bad-network-snapshots', seeds: seedsUpTo(3),
+      snapshotEvery: 4,
+    }, scene => timedWorld(scene, {rounds: 30, hasCrashes: true}));
+  });
+});

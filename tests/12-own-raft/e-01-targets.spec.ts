@@ -1,0 +1,19 @@
+/**
+ * Targets for messages, bytes and time. The run prints your figures beside the reference's.
+ *
+ * Read next: target-table.ts.
+ */
+import {scenario} from '../../harness/protocols/own-raft';
+import {lab, section} from '../../harness/scenario';
+import {TARGET_OPTIONS, expectTarget} from './targets';
+import {TARGETS} from './target-table';
+
+lab('12e', 'own-targets', () => {
+  section('targets', 'messages, bytes and time', () => {
+    for (const target of TARGETS) {
+      scenario(`few ${target.unit} for ${target.because}`, {
+        ...TARGET_OPTIONS, points: 0.4, name: `target-${target.name}`,
+      }, scene => expectTarget(scene, target));
+    }
+  });
+});

@@ -1,0 +1,54 @@
+/**
+ * The steps that stories about snapshots share.
+ *
+ * Paper: §7.
+ * Read next: d-02-stories.spec.ts.
+ */
+import type {ServerId} from '../../harness/raft/messages';
+import {LabFailure} from '../../harness/scenario';
+import {beginWithLeader, commit, numbered} from './story-verbs';
+import type {Scene} from './story-verbs';
+
+/** Most leaders have sent an unanswered request again after so many heartbeats. */
+const HEARTBEATS_TO_RESEND = 6;
+
+/** The service hands over its present state. */
+export async function snapshotNow({cluster}: Scene, server: ServerId): Promise<void> {
+  const index = cluster.lastApplied(server);
+  if (index > 0) await cluster.takeSnapshot(server, index);
+}
+
+/** S1 leads. It commits commands with S2 alone, and replaces them by a snapshot that S3 needs. */
+export async function leaveBehindSnapshot(
+  scene: Scene, commands: readonly string[] = numbered('a', 3),
+): Promise<void> {
+  await beginWithLeader(scene);
+  await commit(scene, 'S1', ['S2'], commands);
+  await snapshotNow(scene, 'S1');
+  scene.director.lose('S1');
+}
+
+/** The leader's clock runs for a while. Of all that it sends a follower, the longest arrives. */
+export async function sendAgain(
+  {cluster, director}: Scene, leader: ServerId, follower: ServerId,
+): Promise<void> {
+  director.lose(leader, [follower]);
+  await director.runClocks([leader], HEARTBEATS_TO_RESEND * cluster.settings.heartbeatIntervalMs);
+  await director.deliverOne(leader, follower, 'longest');
+}
+
+/** @param coveredBytes the bytes of the commands that the server's snapshot covers. */
+export function expectLogGone({world}: Scene, server: ServerId, coveredBytes: number): void {
+  const [bytes, most] = [world.storedBytes(server), coveredBytes / 2];
+  if (bytes <= most) return;
+  throw new LabFailure({
+    kind: 'cost', rule: 'snapshot-frees-the-disk',
+    claim: `Too many bytes stored: ${bytes}, at most ${most} allowed for ${server}, whose ` +
+      `snapshot covers ${coveredBytes} bytes of commands.`,
+    why: {
+      source: '§7',
+      text: 'A snapshot is there to let the log go. A disk that only grows is full one day.',
+    },
+    hint: 'Does your server call rewrite when it takes a snapshot, and when it is sent one?',
+  });
+}

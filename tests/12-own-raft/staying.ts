@@ -1,0 +1,56 @@
+/**
+ * In a calm network a leader stays, and no server enters another term.
+ *
+ * Paper: §5.2, §5.6.
+ * Read next: a-01-leaders.spec.ts.
+ */
+import {LabFailure} from '../../harness/scenario';
+import {STAYS} from '../6-timing/because';
+import type {Scene} from './story-verbs';
+
+/** Waits for a leader, and watches it for so many election timeouts. */
+export async function expectLeaderStays({cluster, world}: Scene, timeouts: number): Promise<void> {
+  const {electionTimeoutMs} = cluster.settings;
+  await cluster.checkOneLeader();
+  await cluster.runFor(electionTimeoutMs);
+  const leader = await cluster.checkOneLeader();
+  const term = cluster.checkTerm();
+  const findRestless = (): string | undefined => cluster.servers.find(server =>
+    cluster.termOf(server) !== term || server === leader && !cluster.leads(leader));
+  await world.run(cluster.nowMs + timeouts * electionTimeoutMs, () => findRestless() !== undefined);
+  const restless = findRestless();
+  if (restless === undefined) return;
+  const did = restless === leader ? `stopped leading term ${term}`
+    : `entered term ${cluster.termOf(restless)} while ${leader} led term ${term}`;
+  throw new LabFailure({
+    kind: 'contract', rule: 'heard-leader-stays',
+    claim: `${restless} ${did} — a leader stays while everybody can hear it.`,
+    facts: cluster.whatAllDid(), why: STAYS,
+    hint: 'Does the leader send to every follower in each heartbeat interval? Does that reset ' +
+      'the follower\'s election timer, and has the leader stopped its own?',
+  });
+}
+
+/** A candidate has asked voters that owe it their votes, and must lead after their answers. */
+export async function expectToWin(
+  {cluster, director}: Scene, candidate: string, voters: readonly string[],
+): Promise<void> {
+  // A server may gather its messages for a moment before it sends them.
+  for (let round = 0; round < 3; round++) {
+    await director.exchange(candidate, voters);
+    await director.runClocks([candidate, ...voters], cluster.settings.heartbeatIntervalMs / 2);
+  }
+  if (cluster.leads(candidate) || cluster.termOf(candidate) === 0) return;
+  throw new LabFailure({
+    kind: 'contract', rule: 'deserved-votes-elect',
+    claim: `${candidate} does not lead term ${cluster.termOf(candidate)} — it has asked ` +
+      `${voters.join(' and ')}, and only votes that it deserves were needed.`,
+    facts: cluster.whatAllDid(),
+    why: {
+      source: '§5.2; Figure 2, "RequestVote RPC"',
+      text: 'A server that has not voted in a term gives its vote to the first candidate whose ' +
+        'log is up to date. A refusal by another server takes no vote away.',
+    },
+    hint: 'Does a voter enter the candidate\'s term before it looks at its vote?',
+  });
+}

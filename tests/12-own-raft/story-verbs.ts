@@ -1,0 +1,60 @@
+/**
+ * The beginning, the middle and the end that most stories of this lab share.
+ *
+ * Read next: harness/protocols/own-raft/director.ts; a-02-stories.spec.ts.
+ */
+import type {OwnRaftVerbs} from '../../harness/protocols/own-raft';
+import type {ServerId} from '../../harness/raft/messages';
+import type {AnyScene} from '../../harness/scenario/definition';
+
+export type Scene = AnyScene & OwnRaftVerbs;
+
+/** The director takes over, S1 is elected, and all servers apply a first command. */
+export async function beginWithLeader(scene: Scene): Promise<void> {
+  const {cluster, director} = scene;
+  director.takeOver();
+  await director.elect('S1', cluster.others('S1'));
+  await commit(scene, 'S1', cluster.others('S1'), ['first']);
+}
+
+/** Gives a server commands, and returns the index of the last: 0 if it does not lead. */
+export async function give(
+  {cluster}: Scene, server: ServerId, commands: readonly string[],
+): Promise<number> {
+  let index = 0;
+  for (const command of commands) {
+    if (cluster.leads(server)) index = (await cluster.offer(server, command))?.index ?? index;
+  }
+  return index;
+}
+
+/** Gives a leader commands, and lets it talk to some followers until all of them have applied. */
+export async function commit(
+  scene: Scene, leader: ServerId, followers: readonly ServerId[], commands: readonly string[],
+): Promise<number> {
+  const {cluster, director} = scene;
+  const index = await give(scene, leader, commands);
+  await director.replicate(leader, followers, {
+    until: () => [leader, ...followers].every(server => cluster.lastApplied(server) >= index),
+  });
+  return index;
+}
+
+/** A server tries to lead with these voters, and to commit a command with them. */
+export async function takeTheLead(
+  scene: Scene, server: ServerId, voters: readonly ServerId[],
+): Promise<void> {
+  await scene.director.elect(server, voters);
+  await commit(scene, server, voters, [`from ${server} in term ${scene.cluster.termOf(server)}`]);
+}
+
+/** All servers run freely again, and must agree. This brings a hidden difference to light. */
+export async function endInAgreement({cluster, director}: Scene): Promise<void> {
+  await director.handBack();
+  await cluster.one('last', {servers: cluster.servers.length});
+}
+
+/** 'a1', 'a2' and so on. */
+export function numbered(name: string, count: number): readonly string[] {
+  return Array.from({length: count}, (_, n) => `${name}${n + 1}`);
+}

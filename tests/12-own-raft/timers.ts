@@ -1,0 +1,71 @@
+/**
+ * Checks of timers, as far as terms and the times of messages show them.
+ *
+ * Paper: §5.2, §5.6.
+ * Read next: a-01-leaders.spec.ts.
+ */
+import {TIMEOUT_TOLERANCE} from '../../harness/protocols/own-raft/term-rules';
+import {LabFailure} from '../../harness/scenario';
+import {STAYS} from '../6-timing/because';
+import type {Scene} from './story-verbs';
+
+const CANDIDACIES = 12;
+
+/** A server that hears nobody stands again and again. With PreVote it never does, which is fine. */
+export async function expectRandomTimeouts(
+  {cluster, world}: Scene, server: string,
+): Promise<void> {
+  const {electionTimeoutMs} = cluster.settings;
+  const waitsMs: number[] = [];
+  for (let count = 0; count < CANDIDACIES; count++) {
+    const [term, fromMs] = [cluster.termOf(server), cluster.nowMs];
+    const hasStood = await world.run(
+      fromMs + 4 * electionTimeoutMs, () => cluster.termOf(server) > term);
+    if (!hasStood && count === 0) return;
+    waitsMs.push(cluster.nowMs - fromMs);
+  }
+  const [least, most] = [Math.min(...waitsMs), Math.max(...waitsMs)];
+  const isInRange = least >= TIMEOUT_TOLERANCE * electionTimeoutMs &&
+    most <= 2 * electionTimeoutMs / TIMEOUT_TOLERANCE;
+  if (isInRange && most - least >= electionTimeoutMs / 5) return;
+  throw new LabFailure({
+    kind: 'contract', rule: 'random-timeouts-in-range', form: isInRange ? 'alike' : 'range',
+    claim: `${server} waited between ${least}ms and ${most}ms before ${CANDIDACIES} elections — ` +
+      `each timeout is drawn anew, from ${electionTimeoutMs}ms to ${2 * electionTimeoutMs}ms.`,
+    facts: [{who: server, what: `waited ${waitsMs.join(', ')} ms`}],
+    why: {
+      source: '§5.2',
+      text: 'Servers whose timeouts are alike split the votes again and again. Long timeouts ' +
+        'leave the cluster without a leader.',
+    },
+  });
+}
+
+/** Watches the leader while the work is done. It must send to every server, heard or not. */
+export async function expectHeartbeats(
+  {cluster, world}: Scene, leader: string, work: () => Promise<void>,
+): Promise<void> {
+  const {heartbeatIntervalMs} = cluster.settings;
+  const sentAtMs = new Map(cluster.others(leader).map(follower => [follower, cluster.nowMs]));
+  const expectRecent = (follower: string): void => {
+    const silentMs = cluster.nowMs - (sentAtMs.get(follower) ?? cluster.nowMs);
+    if (silentMs <= 2 * heartbeatIntervalMs || !cluster.leads(leader)) return;
+    throw new LabFailure({
+      kind: 'contract', rule: 'leader-sends-to-everybody',
+      claim: `${leader} sent ${follower} nothing for ${silentMs}ms — a leader sends each ` +
+        `follower a message every ${heartbeatIntervalMs}ms.`,
+      facts: cluster.whatAllDid(), why: STAYS,
+      hint: 'Does a follower also get heartbeats while the leader waits for its answer?',
+    });
+  };
+  world.observe({
+    effect: (box, effect) => {
+      if (box !== leader || effect.kind !== 'send') return;
+      expectRecent(effect.to);
+      if (sentAtMs.has(effect.to)) sentAtMs.set(effect.to, cluster.nowMs);
+    },
+  });
+  await work();
+  for (const follower of sentAtMs.keys()) expectRecent(follower);
+  sentAtMs.clear();
+}
