@@ -17,7 +17,7 @@ export const part: Part = {
     ['harness/cluster', 'harness/stories'],
     ['harness/scenario', 'harness/protocols'],
     ['harness/programs', 'harness/submission'],
-    ['harness/report'],
+    ['harness/picture', 'harness/report'],
     // Lab 10 runs boxes on real time, too, and its copies need not have the cluster.
     ['machine.ts', 'orphan-watch.ts', 'real-box.ts', 'server-end.ts', 'server-status.ts']
       .map(file => `harness/runtime/${file}`),

@@ -244,6 +244,8 @@ export abstract class Boxes<M extends Typed> {
   /** Loses held messages like this one. */
   dropHeld(pattern: MessagePattern<M> = {}): void {
     this.world.act(`lose ${describePattern(pattern)}`, {kind: 'lose', ...patternActed(pattern)});
-    this.world.mail.takeHeld(held => matches(held, pattern));
+    for (const lost of this.world.mail.takeHeld(held => matches(held, pattern))) {
+      this.world.notice({kind: 'dropped', ...lost});
+    }
   }
 }

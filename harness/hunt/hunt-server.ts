@@ -57,13 +57,13 @@ function taskOf(hunt: Hunt, isHintAsked: boolean): Markup {
   const {isCaught, told, hint, options} = hunt;
   const [first = '', ...more] = told;
   if (isCaught) {
-    return html`<section class="remark" aria-labelledby="task"><h2 id="task">${first}</h2>
-${more.map(text => html`<p>${text}</p>`)}
-${nextToCatch(options) === undefined ? ''
-  : html`<form method="post" action="next"><button>Go on with the next</button></form>`}</section>`;
+    return html`<section class="caption" aria-labelledby="task"><div><h2 class="headline"
+id="task">${first}</h2><p>${more.join(' ')}</p></div>
+${nextToCatch(options) === undefined ? '' : html`<form method="post" action="next"><button
+class="main">Go on with the next</button></form>`}</section>`;
   }
-  return html`<section aria-labelledby="task"><h2 id="task">Make a rule break</h2>
-<p>Each of these servers has the same mistake. ${first}</p>
-${isHintAsked ? html`<p class="remark">${hint}</p>` : ''}
-<form method="post" action="hint"><button>hint</button></form></section>`;
+  return html`<section class="caption" aria-labelledby="task"><div><h2 class="headline"
+id="task">Make a rule break</h2><p>Each of these servers has the same mistake. ${first} ${
+  isHintAsked ? html`<b>${hint}</b>` : ''}</p></div>
+<form method="post" action="hint"><button>Hint</button></form></section>`;
 }

@@ -119,6 +119,8 @@ class Explanation<Input, Output, State> {
         value: isBare && end !== undefined ? model.describeState(end) : null,
         servers: applied?.({atMs: last.returnedAtMs ?? last.invokedAtMs, key}) ?? [],
       }),
+      operations: [...new Set([last, ...spokenOf(diagnosis), ...besides, ...facts])]
+        .map(({client, invokedAtMs}) => ({client, invokedAtMs})),
       why: {source: '§8', text: `${rule} ${DEFINITION}`},
       ...(hint === undefined ? {} : {hint}),
     };

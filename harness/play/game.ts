@@ -15,12 +15,18 @@ import type {Instant, RunBefore} from './run-before';
 
 export interface Place {
   readonly id: number;
-  readonly parent: Place | undefined;
+  parent: Place | undefined;
   /** What led here from the parent; absent at the beginning, and where a run went by itself. */
-  readonly act?: AnyAct;
+  act?: AnyAct;
   /** Of a run that is gone through: what happened last. */
   readonly instant?: Instant;
   readonly next: Place[];
+  /** Its virtual time, once a run has been here. */
+  atMs?: number;
+  /** Whether it belongs to the story or the run that the game began with. */
+  isGiven?: boolean;
+  /** The place in a second ending at which a lecture goes on after this one. */
+  continuesAt?: Place;
   /** What a story says of it. */
   remark?: string;
   /** What was to be seen when somebody was here last, as text. */
@@ -31,13 +37,22 @@ export interface Place {
   isOther?: boolean;
 }
 
+/** A run by itself is one line of the story up to this length, and then it pauses. */
+export const RUN_MS_MAX = 60_000;
+/** Two states are compared by their servers and their latest messages. */
+const MESSAGES_COMPARED = 200;
+
 export class Game {
   readonly beginning: Place = {id: 0, parent: undefined, next: []};
   here: Place = this.beginning;
+  /** The last places of a lecture's two endings. Empty if it has one. */
+  endings: readonly Place[] = [];
   /** Where the person wants to be: code that stops earlier may be mended. */
   private wanted: Place = this.beginning;
   private readonly places: Place[] = [this.beginning];
   private run: LiveRun | undefined;
+  /** The end of a way, as it was when a run last got there. */
+  private wayEnd: {readonly place: Place; readonly played: Played} | undefined;
 
   private constructor(
     private readonly story: Story<AnyAct>, private options: LiveOptions,
@@ -50,16 +65,53 @@ export class Game {
   ): Promise<Game> {
     const game = new Game(story, options, before);
     let place = game.beginning;
-    for (const instant of before?.instants ?? []) place = game.add(place, {instant});
-    for (const [n, act] of story.acts.entries()) {
-      place = game.placeBehind(place, act);
-      const remark = story.remarks?.[n];
-      if (remark !== undefined) place.remark = remark;
+    for (const instant of before?.instants ?? []) {
+      place = game.add(place, {instant});
+      place.atMs = Math.min(instant.atMs, before!.run.outcome.virtualMs);
     }
+    game.addActs(place, story);
+    for (const given of game.places) given.isGiven = true;
     const first = story.remarks?.[-1];
     if (first !== undefined) game.beginning.remark = first;
     await game.goTo(0);
     return game;
+  }
+
+  /** Adds a second ending to a lecture that is still at its beginning; see lectures.ts. */
+  addEnding(ending: Story<AnyAct>): void {
+    const way = this.ahead;
+    const fork = way.find(({remark}) => remark?.startsWith(ending.remarks?.[-1] ?? '') === true);
+    if (fork === undefined) throw new Error('this ending branches off at no remark of its story');
+    const places = this.addActs(fork, ending);
+    for (const place of places) place.isGiven = true;
+    // The first ending stays the way ahead.
+    for (const {next} of [fork, ...places]) {
+      const at = next.findIndex(one => way.includes(one));
+      if (at !== -1) next.push(...next.splice(at, 1));
+    }
+    this.endings = [way.at(-1)!, places.at(-1)!];
+    way.at(-1)!.continuesAt = places.find(({remark}) => remark !== undefined) ?? places.at(-1)!;
+  }
+
+  /** A story with an opening remark is a lecture: it steps from one remark to the next. */
+  get isLecture(): boolean {
+    return this.beginning.remark !== undefined;
+  }
+
+  /** The place that one step forward leads to. */
+  get nextStop(): Place | undefined {
+    const {ahead, here} = this;
+    return ahead.find(place => this.isStop(place)) ?? here.continuesAt;
+  }
+
+  get previousStop(): Place | undefined {
+    if (this.here === this.beginning) return undefined;
+    return this.wayTo().slice(0, -1).findLast(place => this.isStop(place)) ?? this.beginning;
+  }
+
+  /** Whether a step of the page ends at a place. */
+  isStop({isGiven, remark, next}: Place): boolean {
+    return !this.isLecture || isGiven !== true || remark !== undefined || next.length === 0;
   }
 
   get now(): Played {
@@ -119,6 +171,62 @@ export class Game {
     this.wanted = place;
   }
 
+  /** Lets the cluster run on. Pieces that follow each other become one act. */
+  async runFor(ms: number): Promise<void> {
+    const {here, here: {act}} = this;
+    const isLonger = act?.kind === 'run' && act.ms < RUN_MS_MAX && here.next.length === 0 &&
+      here.isGiven !== true && here.isBroken !== true;
+    if (!isLonger) return this.play({kind: 'run', ms});
+    await this.run!.play({kind: 'run', ms});
+    here.act = {kind: 'run', ms: act.ms + ms};
+    delete here.seen;
+    this.arrive(here);
+  }
+
+  /** Goes to the next stop. The acts on the way are played in the world as it is. */
+  async stepOn(): Promise<void> {
+    const {nextStop: stop, ahead} = this;
+    if (stop === undefined) return;
+    const way = ahead.slice(0, ahead.indexOf(stop) + 1);
+    if (way.length === 0 || way.some(({act}) => act === undefined)) return this.goTo(stop.id);
+    for (const {act} of way) await this.play(act!);
+  }
+
+  /** Goes to a time on the way. A run by itself is split there, and any other act is finished. */
+  async goToTime(atMs: number): Promise<void> {
+    await this.endOfWay();
+    const way = [this.beginning, ...this.wayTo(), ...this.ahead];
+    const place = way.find(one => (one.atMs ?? Infinity) >= atMs) ?? way.at(-1)!;
+    const {act, instant, parent} = place;
+    const earlyMs = (place.atMs ?? atMs) - atMs;
+    if (parent === undefined || earlyMs <= 0) return this.goTo(place.id);
+    if (act?.kind !== 'run') return this.goTo(instant === undefined ? place.id : parent.id);
+    const middle = this.add(parent, {act: {kind: 'run', ms: act.ms - earlyMs}});
+    parent.next.splice(parent.next.indexOf(place), 1);
+    middle.next.push(Object.assign(place, {parent: middle, act: {kind: 'run', ms: earlyMs}}));
+    return this.goTo(middle.id);
+  }
+
+  /** Plays the way ahead in a world of its own, so that a page can show the whole run. */
+  async endOfWay(): Promise<Played> {
+    const last = this.ahead.at(-1);
+    if (last === undefined) return this.now;
+    if (this.wayEnd?.place !== last) this.wayEnd = {place: last, played: await this.preview(last)};
+    return this.wayEnd.played;
+  }
+
+  /** The state at a place. The game stays where it is. */
+  async preview(place: Place): Promise<Played> {
+    const way = this.wayTo(place);
+    const from = way.findLast(({instant}) => instant !== undefined) ?? this.beginning;
+    const run = await this.begin(from);
+    for (const one of way.slice(way.indexOf(from) + 1)) {
+      if (run.now.ended === undefined) one.atMs = (await run.play(one.act!)).moment.atMs;
+    }
+    run.end();
+    return run.now;
+  }
+
   /** Unknown places are passed over. */
   async goTo(id: number): Promise<void> {
     const place = this.places[id];
@@ -136,27 +244,10 @@ export class Game {
     }
   }
 
-  /** Shows the last states of the way, one after the other, and comes back. */
-  async walk(most: number, show: (game: Game) => void): Promise<void> {
-    const {here} = this;
-    const way = [this.beginning, ...this.wayTo(), ...this.ahead].slice(-most);
-    await this.goTo(way[0]!.id);
-    show(this);
-    for (const place of way.slice(1)) {
-      if (this.now.ended !== undefined) break;
-      if (place.act === undefined) await this.goTo(place.id);
-      else {
-        await this.run!.play(place.act);
-        this.arrive(place);
-      }
-      show(this);
-    }
-    await this.goTo(here.id);
-  }
-
   /** The same way with other code, as far as it goes. */
   async playAgain(options: LiveOptions): Promise<void> {
     this.options = options;
+    this.wayEnd = undefined;
     await this.goTo(this.wanted.id);
   }
 
@@ -169,11 +260,22 @@ export class Game {
 
   private arrive(place: Place): void {
     const {moment, ended, broken} = this.now;
-    const seen = JSON.stringify([moment.servers, moment.mail]);
+    const seen = JSON.stringify([moment.servers, moment.mail.slice(-MESSAGES_COMPARED)]);
     place.isOther = place.seen !== undefined && place.seen !== seen;
     place.isBroken = ended !== undefined || broken?.isNew === true;
     place.seen = seen;
+    place.atMs = moment.atMs;
+    if (place.next.length === 0) this.wayEnd = {place, played: this.now};
     this.here = place;
+  }
+
+  private addActs(from: Place, {acts, remarks}: Story<AnyAct>): readonly Place[] {
+    let place = from;
+    return acts.map((act, n) => {
+      place = this.placeBehind(place, act);
+      if (remarks?.[n] !== undefined) place.remark = remarks[n];
+      return place;
+    });
   }
 
   private placeBehind(place: Place, act: AnyAct): Place {

@@ -1,7 +1,7 @@
 /**
  * What there is to see of a cluster at one moment, as plain data: servers, messages, timers.
  *
- * Read next: live-run.ts, which makes it; cluster-view.ts, which shows it.
+ * Read next: live-run.ts, which makes it; controls.ts, which offers acts for it.
  */
 import {usual} from '../protocols';
 import type {AnyScene} from '../scenario/definition';
@@ -49,6 +49,9 @@ export interface Moment {
 
 const NOTHING: Moment = {atMs: 0, hasSteadyLinks: false, servers: [], mail: [], cuts: []};
 
+/** A cluster that runs by itself has a new moment several times a second. */
+const wordsByMessage = new WeakMap<SentMessage, Pick<SeenMessage, 'name' | 'text' | 'isRoutine'>>();
+
 export function momentOf(
   scene: AnyScene | undefined, player: StoryPlayer | undefined, trace: Trace,
 ): Moment {
@@ -92,11 +95,13 @@ function seenMessage(
   sent: SentMessage, {arrived, lost}: StoryPlayer, {notation = usual.notation}: Trace,
 ): SeenMessage {
   const {from, to, message} = sent;
-  const fields = {...message};
+  const words = wordsByMessage.get(sent) ?? {
+    name: nameOfMessage(message), text: screenText(sent, notation),
+    isRoutine: notation.isRoutine({...message}),
+  };
+  wordsByMessage.set(sent, words);
   return {
-    from, to, name: nameOfMessage(message),
-    text: screenText(sent, notation),
-    isRoutine: notation.isRoutine(fields),
+    from, to, ...words,
     fate: arrived.has(sent) ? 'arrived' : lost.has(sent) ? 'lost' : 'under way',
   };
 }

@@ -1,7 +1,7 @@
 /**
  * What a person can do to a server now, as lines of a story.
  *
- * Read next: cluster-view.ts, where each is a button.
+ * Read next: controls.ts, where each is a button.
  */
 import {usual} from '../protocols';
 import type {Offer, OfferedCall} from '../scenario/protocol';
@@ -28,11 +28,14 @@ export function offersFor(
   if (!isUp) return [{says: 'start', line: `start ${id}`}];
   return [
     ...calls === undefined
-      ? usual.stories.offersFor(server.row, moment.servers.map(({row}) => row), lab)
+      ? [
+        ...usual.stories.offersFor(server.row, moment.servers.map(({row}) => row), lab),
+        ...usual.stories.readOffers?.(id, lab) ?? [],
+      ]
       : calls.filter(({servers}) => servers?.includes(id) ?? true).map(({method, example}) =>
         ({says: method, line: `${id}: ${method} ${WRITTEN}`, written: example})),
     ...timerMs === null ? []
-      : [{says: `ring its timer (in ${timerMs} ms)`, line: `a timer of ${id} rings`}],
+      : [{says: `ring timer (${timerMs} ms)`, line: `a timer of ${id} rings`}],
     ...lasting.includes(id) ? [] : [{says: 'crash', line: `crash ${id}`}],
   ];
 }

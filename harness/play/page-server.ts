@@ -13,8 +13,10 @@ import http from 'node:http';
 import type {IncomingMessage, ServerResponse} from 'node:http';
 import type {AddressInfo} from 'node:net';
 import path from 'node:path';
+import {bundleForBrowser} from '../picture/browser-bundle';
+import {PAGE_STYLE_SHEET} from '../picture/page-style';
+import {computedOnce} from '../system/computed-once';
 import {isFromForeignPage} from './foreign-pages';
-import {PLAY_STYLE} from './play-style';
 
 const HOST = '127.0.0.1';
 /** Proxies give up on answers that take long, some of them after half a minute. */
@@ -24,9 +26,11 @@ const BODY_MOST = 100_000;
 const SECURITY = "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; " +
   "connect-src 'self'; img-src data:; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
-const morph = (): string => fs.readFileSync(
-  path.join(path.dirname(require.resolve('idiomorph/dist/idiomorph.esm.js')), 'idiomorph.esm.js'),
-  'utf8');
+/** Idiomorph is a plain script, which defines its name for the one after it. */
+const pageScript = computedOnce(() => [
+  fs.readFileSync(require.resolve('idiomorph/dist/idiomorph.min.js'), 'utf8'),
+  bundleForBrowser(path.join(__dirname, 'script.js')),
+].join(';\n'));
 
 export interface Answer {
   readonly type: 'html' | 'css' | 'javascript' | 'plain';
@@ -142,11 +146,8 @@ export abstract class PageServer {
   /** Files that each page has. */
   private async answerAny(what: string, form: URLSearchParams): Promise<Answer | undefined> {
     switch (what) {
-      case 'GET style.css': return {type: 'css', text: PLAY_STYLE};
-      case 'GET script.js': return {
-        type: 'javascript', text: fs.readFileSync(path.join(__dirname, 'script.js'), 'utf8'),
-      };
-      case 'GET idiomorph.js': return {type: 'javascript', text: morph()};
+      case 'GET style.css': return {type: 'css', text: PAGE_STYLE_SHEET};
+      case 'GET script.js': return {type: 'javascript', text: pageScript()};
       default: return this.answer(what, form);
     }
   }

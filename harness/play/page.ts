@@ -2,188 +2,169 @@
  * The page that somebody plays on: the whole of it, and the part that changes with every act.
  *
  * Promises: whatever student code says is text. The page loads nothing but its style and script.
- * Read next: cluster-view.ts; play-server.ts.
+ * Read next: picture/panels.ts, the views; controls.ts; play-server.ts.
  */
+import {PAGE_META} from '../picture/file-page';
+import {packedElement} from '../picture/packed-run';
+import {
+  PRESENT_BUTTON, captionLines, gridPanel, menu, operationsPanel, ringPanel, stepsPanel, timePanel,
+} from '../picture/panels';
+import type {Showing, Transport} from '../picture/panels';
+import {NO_FILTER} from '../picture/step-rows';
+import type {StepFilter} from '../picture/step-rows';
 import {constant, html} from '../report/markup';
 import type {Content, Markup} from '../report/markup';
-import {withoutDigest} from '../stories/message-names';
-import {writeAct} from '../stories/story';
 import {addressOf} from './address';
-import {mail, servers} from './cluster-view';
+import {actForm, mailPanel, serverControls} from './controls';
 import {brokenOf, endingOf} from './ending';
+import {RUN_MS_MAX} from './game';
 import type {Game, Place} from './game';
+import type {GameMoment} from './game-timeline';
 import type {About} from './offers';
-import {ALL, picturePart} from './picture-part';
-import type {Wanted} from './picture-part';
 import {THE_END} from './run-before';
+import {goForm, otherStoryMenu, placeInWords, storyMenu} from './story-menu';
 
 export interface PlayedPage extends About {
   readonly game: Game;
   /** 'election'. */
   readonly labName: string;
-  /** Whose code: 'skeleton'. */
+  /** The name of the code: 'skeleton'. */
   readonly subject: string;
-  /** The same run in another way: whole, or in short. */
+  /** The name of a lecture: 'figure-8'. */
+  readonly lecture?: string;
+  /** The run told in another way: whole, or in short. */
   readonly other?: {readonly game: Game; readonly title: string};
-  /** What went wrong with the last thing that was asked for. */
+  /** News, or the reason why the last request did nothing. */
   readonly refused?: string;
-  /** What of the picture somebody looks for. */
-  readonly wanted?: Wanted;
+  /** The filter of the steps, for a browser without a script. */
+  readonly filter?: StepFilter;
   /** Tells the person what to do here, and how it goes. */
   readonly task?: Markup;
 }
 
 /** @param changes how often the subject's files have changed. The script asks for the next time. */
-export function wholePage(played: PlayedPage, changes: number): string {
+export function servedDocument(title: string, changes: number, content: Markup): string {
   return String(html`<!doctype html>
-<html lang="en"><head><meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="color-scheme" content="light dark"><link rel="icon" href="data:,">
-<title>${titleOf(played)} · play</title><link rel="stylesheet" href="style.css"></head>
-<body><aside class="large" aria-label="Type"><label><input type="checkbox" id="large"> large type
-</label></aside>
-<main id="game" data-changes="${changes}">${gamePart(played)}</main>
+<html lang="en"><head>${PAGE_META}
+<title>${title}</title><link rel="stylesheet" href="style.css"></head>
+<body><main class="screen playing" id="game" data-changes="${changes}">${content}</main>
 <script type="module" src="script.js"></script></body></html>
 `);
 }
 
-/** What every act changes. */
-export function gamePart(played: PlayedPage): Markup {
-  const {game, subject} = played;
-  return html`<header><h1>${titleOf(played)} <span class="quiet">${subject}</span></h1>
-${ways(played)}</header>
-${played.task ?? ''}
-${shownPart(played, false)}<div class="table">${story(game)}${otherStory(played)}</div>`;
+/** The part that every act changes. */
+export function gamePart(played: PlayedPage, now: GameMoment, isLeftToScript: boolean): Markup {
+  const {game, lasting = [], filter = NO_FILTER} = played;
+  const {moment, ended, broken} = game.now;
+  const isFixed = ended !== undefined;
+  const switchable = isFixed ? []
+    : moment.servers.map(({row}) => row.id).filter(id => !lasting.includes(id));
+  const showing: Showing = {...now, filter, isLeftToScript};
+  const hasOperations = now.timeline.operations.length > 0;
+  const {act} = game.here;
+  return html`<header>${heading(played)}${navigation(played)}</header>
+${played.task ?? ''}${caption(played)}
+<div class="board game" id="board">${
+  ringPanel(showing, {width: 420, height: 280}, serverControls(moment, {...played, isFixed}))}
+<div class="row top" id="top">${
+  gridPanel(showing, {width: hasOperations ? 500 : 860, height: 250})}${
+  operationsPanel(showing, {width: 330, height: 250})}</div>
+<div class="row low" id="low">${mailPanel(moment, isFixed)}${
+  stepsPanel(showing, {width: 440, height: 140}, 'show')}</div></div>
+${timePanel(showing, 1312, transport(game))}
+${packedElement(now.packed, {
+  cursor: now.cursor, switchable, remark: game.here.remark, isGivenAhead: isGivenAhead(game),
+  stopsRun: isFixed || broken?.isNew === true || (act?.kind === 'run' && act.ms >= RUN_MS_MAX),
+})}`;
 }
 
-/** Whoever clicks on an act of it goes on there. */
-function otherStory({other}: PlayedPage): Content {
-  if (other === undefined) return '';
-  const {game, title} = other;
-  const all = [...game.wayTo(), ...game.ahead];
-  const first = Math.max(0, all.length - PLACES_SHOWN);
-  return html`<section aria-labelledby="other"><h2 id="other">${title}</h2>
-<ol class="story" ${constant(`style="counter-reset: line ${first}"`)}>${
-  all.slice(first).map(place => html`<li>${
-    goTo(place, html`<button class="line">${wordsOf(place)}</button>`, 'other')}
-${place.remark === undefined ? '' : html`<strong>${place.remark}</strong>`}</li>`)}</ol></section>`;
+/** Whether Run follows the story. If not, the cluster runs by itself. */
+export function isGivenAhead({nextStop}: Game): boolean {
+  return nextStop?.isGiven === true;
 }
 
-/** @param isFixed whether nobody can do anything any more, as in a saved page. */
-export function shownPart(played: PlayedPage, isFixed: boolean): Markup {
-  const {game, refused, wanted = ALL} = played;
-  const {now: {moment, trace, ended}, here: {remark = ''}} = game;
-  const isOver = isFixed || ended !== undefined;
-  const names = moment.servers.map(({row}) => row.id);
-  return html`<p role="status">${refused ?? saidOf(game)}</p>
-${remark === '' ? '' : html`<p class="remark">${remark}</p>`}
-${failure(game)}
-<div class="table">${servers(moment, {...played, isFixed: isOver})}${
-  mail(moment, isOver)}</div>
-${picturePart(trace, wanted, names, isFixed)}`;
+export function titleOf({lab, labName, lecture}: PlayedPage): string {
+  return lecture?.replaceAll('-', ' ').replace(/^./, first => first.toUpperCase()) ??
+    `Lab ${lab} · ${labName}`;
 }
 
-export function titleOf({lab, labName}: PlayedPage): string {
-  return `Lab ${lab} · ${labName}`;
+export function heading(played: PlayedPage): Markup {
+  const {lab, lecture, subject} = played;
+  return html`<h1>${titleOf(played)} <span class="quiet">${
+    lecture === undefined ? '' : `lab ${lab} · `}${subject}</span></h1>`;
 }
 
-function saidOf({here, now}: Game): string {
-  if (now.moment.passedOver !== undefined) return `This was ${now.moment.passedOver}.`;
-  const {act, instant} = here;
-  const what = act === undefined && instant !== undefined && instant !== THE_END
-    ? instant.servers.join(' ') : wordsOf(here);
-  return `${what}, t=${now.moment.atMs}ms.`;
+function navigation({game, other, task}: PlayedPage): Markup {
+  const sharing = game.before !== undefined ? '' : html`<a href="test">as a test</a>
+<a href="story">as text</a><p>${task === undefined ? 'Anyone with the same code gets here by'
+    : 'Your own code gets the same story by'}</p>
+<code>npx flotilla play ${addressOf(game.told)}</code>`;
+  return html`<nav aria-label="Game">${endingButtons(game)}${
+    other === undefined ? '' : otherStoryMenu(other.game, other.title)}${storyMenu(game)}${
+    menu('save', 'Save', html`<a href="saved" download="played.html">as a page</a>`, sharing)}${
+    PRESENT_BUTTON}</nav>`;
 }
 
-function wordsOf({act, instant}: Place): string {
-  if (act !== undefined) return withoutDigest(writeAct(act));
-  if (instant === THE_END) return 'The end of the run';
-  return instant === undefined ? 'The beginning'
-    : `t=${instant.atMs}ms  ${instant.servers.join(' ')}`;
-}
-
-/** Back and on, and what concerns all servers. */
-function ways({game, task}: PlayedPage): Markup {
-  const {here, ahead: [next], now, before} = game;
-  const go = (place: Place | undefined, id: string, says: string): Markup =>
-    html`<form method="post" action="go">
-<input type="hidden" name="place" value="${place?.id ?? ''}"><button id="${id}" ${
-  constant(place === undefined ? 'disabled' : '')}>${says}</button></form>`;
-  const pass = (ms: number): Markup => html`<form method="post" action="act">
-<input type="hidden" name="line" value="${ms} ms pass"><button>${ms} ms pass</button></form>`;
-  return html`<nav aria-label="Ways">${go(here.parent, 'back', '← back')}
-${go(next, 'on', 'on →')}${now.ended === undefined ? [pass(10), pass(100), pass(1000)] : ''}
-${ended(game.ahead)}${before === undefined
-  ? html`<a href="story">as text</a> <a href="test">as a test</a>
-${task === undefined
-  ? html`<details><summary>send this state</summary><p>Whoever has the same code gets here by</p>`
-  : html`<details><summary>on your own code</summary><p>It gets the same story by</p>`}
-<p><code>npx flotilla play ${addressOf(game.told)}</code></p></details>` : ''}
-<a href="saved" download="played.html">as a page</a></nav>`;
-}
-
-function failure({now}: Game): Content {
-  const {ended, broken} = now;
-  if (broken !== undefined) {
-    return html`<section class="failure" aria-labelledby="broken">
-<h2 id="broken">A rule is broken</h2><pre tabindex="0">${brokenOf(now).join('\n')}</pre></section>`;
-  }
-  if (ended === undefined) return '';
-  const title = ended.verdict !== 'failed' ? 'Something is not written yet'
-    : ended.shown.failure?.parts.cause === undefined ? 'A rule is broken' : 'The code stopped';
-  return html`<section class="failure" aria-labelledby="broken"><h2 id="broken">${title}</h2>
-<pre tabindex="0">${endingOf(ended).join('\n')}</pre></section>`;
-}
-
-/** Of a long run those near this place are shown. */
-const PLACES_SHOWN = 25;
-
-/** The acts to here and ahead, and where other ways leave. */
-function story(game: Game): Markup {
-  const [way, ahead] = [game.wayTo(), game.ahead];
-  const first = Math.max(0, way.length - PLACES_SHOWN);
-  const line = (place: Place, isAhead: boolean): Markup => {
-    const others = (place.parent?.next ?? []).filter(one => one !== place);
-    const marks = [
-      place.isBroken === true ? 'a rule breaks here' : '',
-      place.isOther === true ? 'another state than with the code before' : '',
-    ].filter(Boolean).join(', ');
-    return html`<li class="${isAhead ? 'ahead' : ''}">${jump(place, game.here)}
-${marks === '' ? '' : html`<strong>${marks}</strong>`}
-${others.length === 0 ? ''
-  : html`<span class="quiet">or ${others.map(one => jump(one, game.here))}</span>`}</li>`;
-  };
-  return html`<section aria-labelledby="story"><h2 id="story">The story</h2>${nextOnes(game)}
-<ol class="story" start="${first + 1}" ${constant(`style="counter-reset: line ${first}"`)}>
-${way.slice(first).map(place => line(place, false))}${
-  ahead.slice(0, PLACES_SHOWN).map(place => line(place, true))}</ol>
-${ahead.length <= PLACES_SHOWN ? ''
-  : html`<p class="quiet">${ahead.length - PLACES_SHOWN} more.</p>`}</section>`;
-}
-
-/** To where a server does something next. */
-function nextOnes(game: Game): Content {
-  const names = game.now.moment.servers.map(({row}) => row.id);
-  const found = names.flatMap(name => {
-    const place = game.nextOf(name);
-    return place === undefined ? [] : [goTo(place, html`<button>next of ${name}</button>`), ' '];
+/** An ending is named after the last mark such as '(d)' that its remarks begin with. */
+function endingButtons(game: Game): Content {
+  const [first, second] = game.endings;
+  if (first === undefined || second === undefined) return '';
+  return [first, second].map(end => {
+    const start = game.wayTo(end).findLast(({remark = ''}) => /^\(\w\)/.test(remark)) ?? end;
+    return html`<span class="ending">${
+      goForm(start, html`<button>Ending ${start.remark?.slice(0, 3) ?? ''}</button>`)}</span>`;
   });
-  return found.length === 0 ? '' : html`<p>${found}</p>`;
 }
 
-/** To the end of the way ahead. */
-function ended(ahead: readonly Place[]): Content {
-  const last = ahead.at(-1);
-  return last === undefined ? '' : goTo(last, html`<button>to the end</button>`);
+function caption({game, refused, task}: PlayedPage): Content {
+  const {ended, broken, moment: {passedOver}} = game.now;
+  const {remark} = game.here;
+  const news = refused ?? (passedOver === undefined ? undefined : `This was ${passedOver}.`);
+  const lines = ended !== undefined ? endingOf(ended) : brokenOf(game.now);
+  if (lines.length > 0) {
+    const {failure} = (ended ?? broken!.result).shown;
+    const harm = broken === undefined || broken.harm.length === 0 ? undefined
+      : `And so: ${broken.harm.join('. ')}.`;
+    const below = news ?? harm ?? (ended === undefined ? 'Go on, to see what comes of it.' : '');
+    return html`<div class="caption bad" id="caption"><div role="status"><p class="headline">${
+      broken?.isNew === false ? 'Before: ' : ''}${failure?.parts.claim ?? lines.join(' ')}</p><p>${
+      below}</p></div>${failure === undefined ? ''
+      : menu('failure', 'Read all', html`<pre>${lines.join('\n')}</pre>`)}</div>`;
+  }
+  if (task !== undefined && news === undefined) return '';
+  return html`<div class="caption" id="caption"><div role="status">${
+    captionLines(remark ?? placeRemark(game.here))}${
+    news === undefined ? '' : html`<p><b>${news}</b></p>`}</div></div>`;
 }
 
-function jump(place: Place, here: Place): Markup {
-  const isHere = place === here;
-  return goTo(place, html`<button class="line" ${
-    constant(isHere ? 'aria-current="step"' : '')}>${wordsOf(place)}</button>`);
+/** Says what has happened at a place of which the story says nothing. */
+export function placeRemark(place: Place): string {
+  const {act, instant} = place;
+  if (act?.kind === 'run') {
+    return 'The cluster runs by itself. Click ✕ at a server to crash it, and ▶ to start it again.';
+  }
+  if (act !== undefined || instant === THE_END) return placeInWords(place);
+  return instant === undefined
+    ? 'The beginning. Press Run, or choose a server and give it something to do.'
+    : `The run at t=${instant.atMs}ms. Step through it, or do something else from here.`;
 }
 
-function goTo({id}: Place, button: Markup, action: 'go' | 'other' = 'go'): Markup {
-  return html`<form method="post" action="${action}"><input type="hidden" name="place" value="${id}"
->${button}</form>`;
+function transport(game: Game): Transport {
+  const {previousStop, nextStop, ahead, now: {ended, broken}} = game;
+  const button = (id: string, says: string, place: Place | undefined): Markup => html`<button
+id="${id}" ${constant(place === undefined ? 'disabled' : '')}>${says}</button>`;
+  const passing = ended !== undefined ? [] : [10, 100, 1000].map(ms =>
+    actForm(`${ms} ms pass`, html`<button class="small">${ms} ms pass</button>`));
+  const remarked = [...game.wayTo(), ...ahead].filter(({remark}) => remark !== undefined);
+  const step = game.isLecture && remarked.includes(game.here)
+    ? `step ${remarked.indexOf(game.here) + 1} of ${remarked.length} · ` : '';
+  return {
+    back: goForm(previousStop, button('back', '◀ Back', previousStop)),
+    on: goForm(undefined, button('on', 'Step ▶', nextStop), 'on'),
+    more: html`<span class="passing">${
+      goForm(ahead.at(-1), button('end', 'To the end', ahead.at(-1)))} ${
+      passing.map(form => [form, ' '])}</span>`,
+    status: step + (ended?.verdict === 'not written' ? 'something is not written yet'
+      : (ended ?? broken) === undefined ? 'all rules hold' : 'a rule is broken'),
+  };
 }

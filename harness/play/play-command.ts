@@ -1,5 +1,5 @@
 /**
- * `flotilla play <lab | token | story>`: a cluster in a browser, where all happens by hand.
+ * `flotilla play <lab | token | story>`: a cluster in a browser, by hand or by itself.
  *
  * Promises: only the person who sees the terminal gets the page's address. The page is served until
  * Ctrl-C. When a file of the subject is saved, the same story runs on the new code.
@@ -12,7 +12,7 @@ import type {PlayedPage} from './page';
 import {PlayServer} from './play-server';
 import {playInTerminal} from './terminal';
 import {PLAIN} from '../report/look';
-import {withProgramFor} from '../cli/options';
+import {wholeNumber, withProgramFor} from '../cli/options';
 import {hostFor} from '../runner/lab-run';
 import {findLab} from '../scenario/labs';
 import {registry} from '../scenario/registry';
@@ -24,17 +24,24 @@ import {servedUntilStopped} from './served-page';
 import {whatToPlay} from './what-to-play';
 import type {Playable} from './what-to-play';
 
+/** A day of virtual time is longer than any run. */
+const AT_MS_MAX = 86_400_000;
+
 export interface PlayOptions {
   readonly subject?: string;
   readonly program?: string;
   readonly servers?: string;
   readonly port?: string;
+  /** The virtual time at which to begin, in ms. */
+  readonly at?: string;
   /** In the terminal, in the place of a browser. */
   readonly plain?: boolean;
 }
 
 export async function playCommand(word: string, options: PlayOptions): Promise<void> {
   const subject = findSubject(options.subject);
+  const atMs = options.at === undefined ? undefined
+    : wholeNumber(options.at, '--at', 0, AT_MS_MAX);
   const watchdog = Watchdog.start();
   const codeNow = async (): Promise<LiveOptions> => {
     const now = withProgramFor([], findSubject(options.subject), options.program);
@@ -42,9 +49,10 @@ export async function playCommand(word: string, options: PlayOptions): Promise<v
   };
   let code = await codeNow();
   const asked = await whatToPlay(word, options, code);
-  const {story, inShort} = asked;
+  const {story, inShort, lecture} = asked;
   withProgramFor([findLab(String(story.lab))], subject, options.program);
   const game = await gameOf(asked, code);
+  if (atMs !== undefined) await game.goToTime(atMs);
   if (options.plain === true) {
     await playInTerminal({
       game, ...aboutOf(story), look: PLAIN, input: process.stdin,
@@ -54,7 +62,7 @@ export async function playCommand(word: string, options: PlayOptions): Promise<v
   }
   const other = inShort === undefined ? undefined : await gameOf(inShort, code);
   const server = new PlayServer({
-    game, subject: subject.name, ...aboutOf(story),
+    game, subject: subject.name, ...aboutOf(story), ...lecture === undefined ? {} : {lecture},
     ...other === undefined ? {} : {other: {game: other, title: 'The same in short'}},
   });
   new FolderWatch(subject.folder, () => void server.change(async () => {
@@ -72,9 +80,10 @@ export async function playCommand(word: string, options: PlayOptions): Promise<v
 }
 
 async function gameOf(
-  {story, before, isAtEnd}: Playable, code: LiveOptions,
+  {story, ending, before, isAtEnd}: Playable, code: LiveOptions,
 ): Promise<Game> {
   const game = await Game.open(story, code, before);
+  if (ending !== undefined) game.addEnding(ending);
   const last = game.ahead.at(-1);
   if (isAtEnd === true && last !== undefined) await game.goTo(last.id);
   return game;

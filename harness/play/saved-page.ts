@@ -1,64 +1,59 @@
 /**
- * A game as one file, for a lecture: every state of its way, to step through with the arrow keys.
+ * A game as one file, for a lecture: its whole way, to step through with the arrow keys.
  *
- * Promises: it needs nothing but itself, and no kit. Its only script shows one state at a time.
- * Read next: page.ts.
+ * Promises: it needs nothing but itself, and no kit. A lecture has all its endings in it.
+ * Read next: picture/file-page.ts; page.ts.
  */
-import crypto from 'node:crypto';
-import {constant, html} from '../report/markup';
-import {ARROWHEADS} from '../report/picture-svg';
-import {shownPart, titleOf} from './page';
+import {FILE_TRANSPORT, pageAsFile} from '../picture/file-page';
+import {packRuns, packedElement} from '../picture/packed-run';
+import type {ShownRun} from '../picture/packed-run';
+import {
+  PRESENT_BUTTON, captionLines, gridPanel, operationsPanel, ringPanel, stepsPanel, timePanel,
+} from '../picture/panels';
+import {NO_FILTER} from '../picture/step-rows';
+import {cursorAtTime} from '../picture/timeline';
+import type {Stop} from '../picture/timeline';
+import {html} from '../report/markup';
+import type {Game, Place} from './game';
+import {GameTimelines} from './game-timeline';
+import {heading, titleOf} from './page';
 import type {PlayedPage} from './page';
-import {PLAY_STYLE} from './play-style';
+import {placeInWords} from './story-menu';
 
-const STYLE = `${PLAY_STYLE}
-.state:not(.now) { display: none; }
-`;
-
-const SCRIPT = `
-const states = [...document.querySelectorAll('.state')];
-const show = at => {
-  const next = Math.min(Math.max(at, 0), states.length - 1);
-  states.forEach((state, n) => state.classList.toggle('now', n === next));
-  const diagram = states[next].querySelector('.diagram');
-  diagram.scrollTop = diagram.scrollHeight;
-  history.replaceState(null, '', '#' + next);
-  place.now = next;
-};
-const place = {now: 0};
-show(Number(location.hash.slice(1)) || 0);
-addEventListener('keydown', ({key}) => {
-  if (key === 'ArrowRight' || key === 'PageDown' || key === ' ') show(place.now + 1);
-  if (key === 'ArrowLeft' || key === 'PageUp') show(place.now - 1);
-});
-document.getElementById('on').addEventListener('click', () => { show(place.now + 1); });
-document.getElementById('back').addEventListener('click', () => { show(place.now - 1); });
-`;
-
-const hashOf = (text: string): string =>
-  `'sha256-${crypto.createHash('sha256').update(text).digest('base64')}'`;
-
-const SECURITY = `default-src 'none'; style-src 'unsafe-inline'; img-src data:; script-src ${
-  hashOf(SCRIPT)}`;
-
-/** A page of more is of no use, and takes long to make. */
-const STATES_MOST = 100;
-
-/** The states up to the end of the way ahead. */
 export async function savedPage(played: PlayedPage): Promise<string> {
-  const states: string[] = [];
-  await played.game.walk(STATES_MOST, game => {
-    states.push(String(html`<div class="state">${shownPart({...played, game}, true)}</div>`));
+  const {game} = played;
+  const isGiven = game.endings.length > 1 && (game.ahead.at(-1) ?? game.here).isGiven === true;
+  const runs: Required<ShownRun>[] = [];
+  const told = new Set<Place>();
+  for (const end of isGiven ? game.endings : [game.ahead.at(-1) ?? game.here]) {
+    const way = [game.beginning, ...game.wayTo(end)];
+    runs.push(await runUntil(game, end, way.filter(place => !told.has(place))));
+    for (const place of way) told.add(place);
+  }
+  const {timeline, stops} = runs[0]!;
+  const showing = {timeline, stops, cursor: cursorAtTime(timeline, 0), filter: NO_FILTER};
+  return pageAsFile(titleOf(played), html`<header>${heading(played)}<nav aria-label="View">${
+    PRESENT_BUTTON}</nav></header>
+<div class="caption"><div id="caption" role="status">${captionLines(stops[0]!.remark)}</div></div>
+<div class="board game">${ringPanel(showing, {width: 420, height: 420})}<div class="row top">${
+  gridPanel(showing, {width: 860, height: 250})}${
+  operationsPanel(showing, {width: 330, height: 250})}</div><div class="row low">${
+  stepsPanel(showing, {width: 860, height: 140})}</div></div>
+${timePanel(showing, 1312, FILE_TRANSPORT)}
+${packedElement(packRuns(runs).packed, {cursor: showing.cursor})}`);
+}
+
+/** @param places those that get a stop, if a lecturer would stop there. */
+async function runUntil(
+  game: Game, end: Place, places: readonly Place[],
+): Promise<Required<ShownRun>> {
+  const played = await game.preview(end);
+  const failure = (played.ended ?? played.broken?.result)?.shown.failure;
+  const stops = places.filter(place => game.isStop(place)).flatMap((place): Stop[] => {
+    const {atMs = Infinity, remark = placeInWords(place)} = place;
+    if (atMs > played.moment.atMs) return [];
+    const isBroken = failure !== undefined && atMs >= failure.atMs;
+    return [{atMs, remark: isBroken ? `${failure.parts.claim} ${remark}` : remark}];
   });
-  return String(html`<!doctype html>
-<html lang="en"><head><meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${constant(SECURITY)}">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="color-scheme" content="light dark"><link rel="icon" href="data:,">
-<title>${titleOf(played)}</title><style>${constant(STYLE)}</style></head>
-<body><main><header><h1>${titleOf(played)}</h1><nav aria-label="Steps">
-<button id="back">← back</button><button id="on">on →</button></nav></header>
-<svg width="0" height="0" aria-hidden="true">${constant(ARROWHEADS)}</svg>
-${constant(states.join('\n'))}</main><script>${constant(SCRIPT)}</script></body></html>
-`);
+  return {timeline: new GameTimelines().timelineOfRun(played), stops};
 }

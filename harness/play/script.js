@@ -1,70 +1,244 @@
-// Sends what a form says and puts the answer in its place; keys go along the story.
-// It runs in a browser. play-server.ts hands it out, and page.ts works without it.
-import {Idiomorph} from './idiomorph.js';
+/**
+ * The script of `play`, `hunt` and `quiz`. It sends what a form says, puts the answer in its place,
+ * and lets the cluster run. Except for Run and the moving views, the pages work without it.
+ *
+ * Read next: picture/viewer.js, which draws the views; page-server.ts, which hands it out.
+ */
+'use strict';
+const {cursorAtTime} = require('../picture/timeline');
+const {Viewer, byId, readingMs, showRunning, stepDurationMs} = require('../picture/viewer');
 
-const game = document.getElementById('game');
-const large = document.getElementById('large');
-const KEYS = {ArrowRight: 'on', PageDown: 'on', ArrowLeft: 'back', PageUp: 'back'};
-/** How long to wait when a request for changes has failed. */
+/** The time to wait when a request for changes has failed. */
 const RETRY_MS = 3000;
-/** One after the other: a key that is pressed fast counts as often. */
-const queue = {last: Promise.resolve()};
+/** Run asks for the next piece while it shows one of this real length. */
+const PIECE_MS = 300;
+const MARKED_MS = 30;
+/** These attributes are the person's, and an answer does not change them. */
+const OWN_ATTRIBUTES = ['open', 'hidden', 'aria-pressed'];
+const MORPHING = {morphStyle: 'innerHTML', callbacks: {
+  beforeNodeMorphed: old => !old.matches?.('[data-view], [data-own]'),
+  beforeAttributeUpdated: (name, node) => !OWN_ATTRIBUTES.includes(name) &&
+    !(name === 'value' && node.name === 'written' && node.typedFor === node.ariaLabel),
+}};
 
-function inTurn(work) {
-  queue.last = queue.last.then(work).catch(() => {
-    game.querySelector('[role=status]').textContent =
-      'Nobody answers. Has play ended in the terminal? Start it again, and open its new address.';
+class ServedPage {
+  game = byId('game');
+  /** Requests go out one after the other, so a key that is pressed fast counts as often. */
+  queue = Promise.resolve();
+  requests = 0;
+  latestShown = 0;
+  /** The run that is on, if any. A run that is dropped does not show its next piece. */
+  run = undefined;
+  chosen = undefined;
+  viewer = new Viewer({
+    put: (view, html) => Idiomorph.morph(view, html, {morphStyle: 'innerHTML'}),
+    onGrab: () => this.dropRun(), onMoved: () => this.goToCursor(), onKey: id => this.press(id),
   });
+
+  start() {
+    const {viewer} = this;
+    addEventListener('submit', event => this.submit(event));
+    addEventListener('click', event => this.click(event), {capture: true});
+    // Dots move, so a click on one may end beside it.
+    addEventListener('pointerdown', event => this.point(event));
+    addEventListener('input', ({target}) => { target.typedFor = target.ariaLabel; });
+    void this.inTurn(async () => {
+      await this.load();
+      if (viewer.timeline !== undefined) viewer.show(viewer.state.cursor);
+      document.body.classList.add('ready');
+    });
+    void this.followChanges();
+  }
+
+  inTurn(work) {
+    const done = this.queue.then(work);
+    this.queue = done.catch(() => {
+      this.setRunning(false);
+      this.game.querySelector('[role=status]')?.replaceChildren('Nobody answers. Has play ended ' +
+        'in the terminal? Start it again, and open its new address.');
+    });
+    return done.catch(() => undefined);
+  }
+
+  async ask(action, fields) {
+    const number = ++this.requests;
+    const answer =
+      await fetch(action, fields && {method: 'post', body: new URLSearchParams(fields)});
+    if (!answer.ok) throw new Error(`${action}: ${answer.status}`);
+    return {number, html: await answer.text()};
+  }
+
+  /** Puts an answer into the page, unless a later one is there already. It moves no view. */
+  async take(answer) {
+    if (answer === undefined || answer.number < this.latestShown) return false;
+    this.latestShown = answer.number;
+    Idiomorph.morph(this.game, answer.html, MORPHING);
+    await this.load();
+    return true;
+  }
+
+  async load() {
+    const chosen = this.showChosen();
+    await this.viewer.load();
+    this.viewer.ringOptions = {switchable: this.viewer.state.switchable, chosen};
+  }
+
+  /** Sends a request, and moves the views to where it has led. */
+  async send(action, fields) {
+    const {viewer} = this;
+    const fromMs = viewer.cursor.atMs;
+    if (!await this.take(await this.ask(action, fields)) || viewer.timeline === undefined) return;
+    const {cursor} = viewer.state;
+    const isForward = /(^|\/)(act|on|choose)$/.test(action) && cursor.atMs > fromMs;
+    if (!isForward || this.run !== undefined) viewer.show(cursor);
+    else void viewer.glide(cursor, stepDurationMs(cursor.atMs - fromMs));
+  }
+
+  /** The game follows the views. A moment within an act stays in sight. */
+  goToCursor() {
+    const {viewer, viewer: {cursor}} = this;
+    if (byId('run') === null) return Promise.resolve();
+    return this.inTurn(async () => {
+      if (!await this.take(await this.ask('time', {ms: cursor.atMs}))) return;
+      const reached = viewer.state.cursor;
+      viewer.show(viewer.cursor !== cursor ? viewer.cursor
+        : reached.event === cursor.event || reached.atMs < cursor.atMs ? reached : cursor);
+    });
+  }
+
+  setRunning(isWanted) {
+    if (isWanted === (this.run !== undefined)) return;
+    this.run = isWanted ? {isDropped: false} : undefined;
+    showRunning(isWanted);
+    if (isWanted) void this.keepRunning(this.run);
+  }
+
+  /** Stops Run at the moment that is shown. The game itself is a little further. */
+  dropRun() {
+    if (this.run === undefined) return;
+    this.run.isDropped = true;
+    this.setRunning(false);
+    this.viewer.halt();
+  }
+
+  async keepRunning(run) {
+    const {viewer} = this;
+    const askForPiece = () => this.inTurn(() =>
+      this.ask('run', {ms: Math.max(1, Math.round(viewer.speed * PIECE_MS / 1000))}));
+    const sinceOf = atMs => cursorAtTime(viewer.timeline, atMs - MARKED_MS).event;
+    for (let next = askForPiece(); next !== undefined;) {
+      const isGiven = viewer.state.isGivenAhead;
+      const answer = await next;
+      if (run.isDropped) return;
+      const isTaken = await this.take(answer);
+      const {cursor, stopsRun, isGivenAhead, remark} = viewer.state;
+      if (this.run === run && (stopsRun || (isGiven && !isGivenAhead))) this.setRunning(false);
+      next = this.run === run && !isGiven ? askForPiece() : undefined;
+      const virtualMs = Math.max(0, cursor.atMs - viewer.cursor.atMs);
+      const isTold = isGiven && remark !== undefined;
+      if (isTaken && isTold) await viewer.glide(cursor, stepDurationMs(virtualMs));
+      else if (isTaken) await viewer.glide(cursor, 1000 * virtualMs / viewer.speed, sinceOf);
+      if (isTold && this.run === run) await viewer.wait(readingMs(remark, viewer.speed));
+      if (this.run === run) next ??= askForPiece();
+    }
+    // A running page has only the latest events.
+    if (this.run === undefined && !run.isDropped) void this.inTurn(() => this.send('game'));
+  }
+
+  /** Shows the buttons of one server, at first of a leader, and returns its name. */
+  showChosen() {
+    const servers = [...this.game.querySelectorAll('.server')];
+    const shown =
+      byId(`server-${this.chosen}`) ?? this.game.querySelector('[data-role=leader]') ?? servers[0];
+    for (const server of servers) {
+      server.hidden = server !== shown;
+      byId(server.id.replace('server', 'choose')).setAttribute('aria-pressed', server === shown);
+    }
+    return shown?.id.replace('server-', '');
+  }
+
+  /** Marks the row of a message whose dot was clicked. A running cluster pauses at that moment. */
+  async pick({from, to, text}) {
+    if (this.run !== undefined) {
+      this.dropRun();
+      await this.goToCursor();
+    }
+    const begins = `${from} → ${to} ${text.replace(/…$/, '')}`;
+    const rows = [...this.game.querySelectorAll('#under-way > li')];
+    const picked = rows.find(row => row.dataset.message.startsWith(begins));
+    for (const row of rows) row.classList.toggle('picked', row === picked);
+    // The list is hidden while presenting, so there a click delivers the message.
+    if (picked?.offsetParent === null) return picked.querySelector('button')?.click();
+    picked?.scrollIntoView({block: 'nearest'});
+    picked?.querySelector('button')?.focus();
+  }
+
+  /** @returns false if the page has no use for the key. */
+  press(id) {
+    const isGame = byId('run') !== null;
+    if (id === 'run' && isGame) return this.setRunning(this.run === undefined);
+    const isOnQuizStrip = !isGame && document.activeElement.id === 'slider';
+    if (isOnQuizStrip && (id === 'on' || id === 'back')) {
+      return this.viewer.stepBy(id === 'on' ? 1 : -1);
+    }
+    if (id === 'start' ? !isGame : byId(id) === null) return false;
+    this.setRunning(false);
+    void this.inTurn(async () => {
+      if (id === 'start') return this.send('go', {place: 0});
+      const {disabled, form} = byId(id) ?? {disabled: true};
+      if (!disabled) await this.send(form.action, new FormData(form));
+    });
+  }
+
+  submit(event) {
+    const form = event.target;
+    if (form.id === 'filter') return;
+    event.preventDefault();
+    const [action, fields] = [form.action, new FormData(form)];
+    if (!action.endsWith('/act')) this.setRunning(false);
+    form.closest('.menu')?.removeAttribute('open');
+    void this.inTurn(async () => {
+      await this.send(action, fields);
+      if (action.endsWith('/next')) scrollTo(0, 0);
+    });
+  }
+
+  click(event) {
+    const button = event.target.closest('button');
+    // Two quick clicks on an act mean one.
+    if (event.detail > 1 && button?.form && !['on', 'back'].includes(button.id)) {
+      event.preventDefault();
+    }
+    if (button?.id === 'run') this.setRunning(this.run === undefined);
+    const name = event.target.closest('[data-server]')?.dataset.server;
+    if (name === undefined || event.target.closest('[data-line]') !== null) return;
+    this.chosen = name;
+    this.viewer.ringOptions = {...this.viewer.ringOptions, chosen: this.showChosen()};
+    this.viewer.draw();
+  }
+
+  point(event) {
+    const line = event.target.closest('[data-line]')?.dataset.line;
+    const position = event.target.closest('[data-flight]')?.dataset.flight;
+    const flight = this.viewer.timeline?.flights[position];
+    if (event.button !== 0 || (line ?? flight) === undefined) return;
+    event.preventDefault();
+    if (line === undefined) void this.pick(flight);
+    else void this.inTurn(() => this.send('act', {line}));
+  }
+
+  async followChanges() {
+    for (let seen = this.game.dataset.changes; ;) {
+      try {
+        const changes = await nextChange(seen);
+        if (changes !== seen) void this.inTurn(() => this.send('game'));
+        seen = changes;
+      } catch {
+        await new Promise(over => setTimeout(over, RETRY_MS));
+      }
+    }
+  }
 }
-
-async function show(request) {
-  const answer = await request;
-  Idiomorph.morph(game, await answer.text(), {morphStyle: 'innerHTML'});
-  showLatest();
-}
-
-function showLatest() {
-  const diagram = game.querySelector('.diagram');
-  if (diagram !== null) diagram.scrollTop = diagram.scrollHeight;
-}
-
-async function send(form) {
-  const opensNewScene = 'newScene' in form.dataset;
-  await show(fetch(form.action, {
-    method: form.method, body: new URLSearchParams(new FormData(form)),
-  }));
-  if (opensNewScene) scrollTo(0, 0);
-}
-
-addEventListener('submit', event => {
-  event.preventDefault();
-  inTurn(() => send(event.target));
-});
-
-// Two quick clicks mean one.
-addEventListener('click', event => {
-  if (event.detail > 1 && event.target.closest('button') !== null) event.preventDefault();
-}, {capture: true});
-
-addEventListener('keydown', event => {
-  const way = KEYS[event.key];
-  const isWriting = event.target.matches('input:not([type=checkbox]), select');
-  if (way === undefined || isWriting || event.ctrlKey || event.metaKey || event.altKey) return;
-  event.preventDefault();
-  inTurn(async () => {
-    const button = document.getElementById(way);
-    if (button?.disabled === false) await send(button.form);
-  });
-});
-
-// Cookies are kept by host alone; the port is another one at each start.
-large.checked = document.cookie.split('; ').includes('flotilla-type=large');
-large.addEventListener('change', () => {
-  const seconds = large.checked ? 400 * 24 * 60 * 60 : 0;
-  document.cookie = `flotilla-type=large; path=/; samesite=strict; max-age=${seconds}`;
-});
-
-showLatest();
 
 /** Waits for the next change of the subject's files: the same story has run on them then. */
 async function nextChange(seen) {
@@ -77,16 +251,4 @@ async function nextChange(seen) {
   return answer.text();
 }
 
-async function followChanges() {
-  for (let seen = game.dataset.changes; ;) {
-    try {
-      const changes = await nextChange(seen);
-      if (changes !== seen) inTurn(() => show(fetch('game')));
-      seen = changes;
-    } catch {
-      await new Promise(over => setTimeout(over, RETRY_MS));
-    }
-  }
-}
-
-void followChanges();
+new ServedPage().start();

@@ -42,6 +42,7 @@ const HELP = `A number delivers that message. Other lines are acts, as offered o
   again             lists the messages that have arrived or were lost
   again 1           lets one of them come again
   100 ms pass       timers ring, messages arrive
+  run for 900 ms    the cluster runs by itself, and a message takes 20 ms
   cut S1 and S2     heal S1 and S2
   back · on         along the way that was taken
   story · test      what was played, as text or as a test
@@ -78,7 +79,8 @@ async function answer(said: string, terminal: TerminalGame): Promise<string> {
     case 'test': return asTest(game, terminal);
     case 'back':
     case 'on': {
-      const place = said === 'back' ? game.here.parent : game.ahead[0];
+      const {here, ahead: [next = here.continuesAt]} = game;
+      const place = said === 'back' ? here.parent : next;
       if (place === undefined) return `The story ${said === 'back' ? 'begins' : 'ends'} here.\n`;
       await game.goTo(place.id);
       return shown(terminal);

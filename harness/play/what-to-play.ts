@@ -4,7 +4,7 @@
  * Read next: play-command.ts; scenario/short-run.ts, for a run in a few steps.
  */
 import {storyAt} from './address';
-import {BEFORE_ELECTIONS, LECTURES} from './lectures';
+import {BEFORE_ELECTIONS, ENDINGS, LECTURES} from './lectures';
 import type {LiveOptions} from './live-run';
 import {runBefore} from './run-before';
 import type {RunAsTold, RunBefore} from './run-before';
@@ -33,6 +33,10 @@ export interface AskedServers {
 
 export interface Playable {
   readonly story: Story<AnyAct>;
+  /** A second ending of a lecture. */
+  readonly ending?: Story<AnyAct>;
+  /** The name of a lecture: 'figure-8'. */
+  readonly lecture?: string;
   /** Whether to begin where the story ends. */
   readonly isAtEnd?: boolean;
   readonly before?: RunBefore;
@@ -49,18 +53,24 @@ export async function whatToPlay(
   if (isStoryFile(word)) return {story: storyIn(word)};
   const sent = stateSent(word);
   if (sent !== undefined) return {story: sent, isAtEnd: true};
-  const lecture = LECTURES.get(word);
-  if (lecture !== undefined) return {story: await lectureFor(word, lecture, code)};
+  if (LECTURES.has(word)) return {...await lectureFor(word, code), lecture: word};
   return {story: storyOf(word, options)};
 }
 
 /** Figure 8 explains a rule of lab 4, where nobody has written an election yet. */
-async function lectureFor(word: string, file: string, code: LiveOptions): Promise<Story<AnyAct>> {
-  const story = storyIn(file);
-  const other = LECTURES.get(BEFORE_ELECTIONS.get(word) ?? '');
-  if (other === undefined) return story;
-  const {outcome} = await runSeed(scenarioOf(story, word), {...code, seed: 1});
-  return outcome.verdict === 'not written' ? storyIn(other) : story;
+async function lectureFor(word: string, code: LiveOptions): Promise<Playable> {
+  const lecture = readLecture(word);
+  const other = BEFORE_ELECTIONS.get(word);
+  if (other === undefined) return lecture;
+  const {outcome} = await runSeed(scenarioOf(lecture.story, word), {...code, seed: 1});
+  return outcome.verdict === 'not written' ? readLecture(other) : lecture;
+}
+
+function readLecture(name: string): Playable {
+  const ending = ENDINGS.get(name);
+  return {
+    story: storyIn(LECTURES.get(name)!), ...ending === undefined ? {} : {ending: storyIn(ending)},
+  };
 }
 
 /** @throws WrongUse if it is cut off. */

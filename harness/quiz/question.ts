@@ -4,7 +4,7 @@
  * Promises: the answer is what the code did when it ran. Exactly one choice is right.
  * Read next: make-questions.ts, which lists the kinds of questions; draw-moment.ts.
  */
-import type {Moment} from '../play/moment';
+import type {Moment, SeenServer} from '../play/moment';
 import type {AnyAct, Story} from '../stories/story';
 import type {Chance} from '../world/chance';
 import type {DrawnMoment} from './draw-moment';
@@ -41,6 +41,8 @@ export interface ShownServers {
 /** Where there are no servers: lines that say all that is needed. */
 export interface ShownObject {
   readonly picture: readonly string[];
+  /** On a sheet: the servers that the lines begin with, for the grid, and the lines after them. */
+  readonly grid?: {readonly servers: readonly SeenServer[]; readonly notes: readonly string[]};
 }
 
 /** The picture that a question is about. */

@@ -3,15 +3,21 @@
  * happens.
  *
  * Promises: whatever student code says is text. Without its script the page works as well.
- * Read next: quiz-server.ts; play/cluster-view.ts.
+ * Read next: quiz-server.ts; picture/panels.ts.
  */
-import {mail, servers} from '../play/cluster-view';
-import {ALL, picturePart} from '../play/picture-part';
+import {packRuns, packedElement} from '../picture/packed-run';
+import {gridPanel, panel, ringPanel, stepsPanel, timePanel} from '../picture/panels';
+import {NO_FILTER} from '../picture/step-rows';
+import {cursorAtTime} from '../picture/timeline';
+import {TimelineRecorder} from '../picture/timeline-recorder';
+import {mailList} from '../play/controls';
+import {servedDocument} from '../play/page';
 import {constant, html} from '../report/markup';
-import type {Content, Markup} from '../report/markup';
+import type {Markup} from '../report/markup';
+import {serverRowsTable} from '../report/trace-picture';
 import type {Trace} from '../world/trace';
-import {pictureOf} from './picture';
-import type {Choice, Question} from './question';
+import {bookkeepingNotes, pictureOf} from './picture';
+import type {Choice, Question, ShownServers} from './question';
 import {legendFor, letterOf} from './question-text';
 
 export interface AskedPage {
@@ -27,48 +33,51 @@ export interface AskedPage {
 }
 
 export function wholeQuizPage(asked: AskedPage): string {
-  return String(html`<!doctype html>
-<html lang="en"><head><meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="color-scheme" content="light dark"><link rel="icon" href="data:,">
-<title>${asked.title} · quiz</title><link rel="stylesheet" href="style.css"></head>
-<body><aside class="large" aria-label="Type"><label><input type="checkbox" id="large"> large type
-</label></aside>
-<main id="game" data-changes="0">${quizPart(asked)}</main>
-<script type="module" src="script.js"></script></body></html>
-`);
+  return servedDocument(`${asked.title} · quiz`, 0, quizPart(asked));
 }
 
 /** All that an answer changes. */
 export function quizPart({title, questions, place, chosen, trace}: AskedPage): Markup {
   const question = questions[place];
-  const total = questions.length;
   if (question === undefined) return ending(title, questions, chosen);
-  return html`<header><h1>${title} <span class="quiet">question ${place + 1} of ${total}</span></h1>
-</header><div class="table"><div>${shownPart(question)}</div>
-<div>${questionPart(question, chosen[place])}</div></div>
-${trace === undefined ? ''
-  : picturePart(trace, ALL, [], true)}`;
+  const asked = questionPart(question, chosen[place]);
+  return html`<header><h1>${title} <span class="quiet">question ${place + 1} of ${
+    questions.length}</span></h1></header>${'picture' in question || trace === undefined
+    ? html`<div class="board quiz bare">${panel('state', {title: 'The state'},
+      html`<pre>${pictureOf(question)}</pre>`)}${asked}</div>`
+    : withViews(question, trace, asked)}`;
 }
 
-function shownPart(question: Question): Markup {
-  if ('picture' in question) return html`<pre>${pictureOf(question)}</pre>`;
-  const {moment, lab} = question;
-  return html`${servers(moment, {lab, isFixed: true})}
-${mail(moment, true)}`;
+/** After the answer the trace goes on, and the views mark what has changed since the question. */
+function withViews({moment}: ShownServers, trace: Trace, asked: Markup): Markup {
+  const timeline = new TimelineRecorder(trace).record(moment.atMs);
+  const sinceEvent = cursorAtTime(timeline, moment.atMs).event;
+  const cursor = {...cursorAtTime(timeline, timeline.endMs), sinceEvent};
+  const showing = {timeline, cursor, filter: NO_FILTER};
+  return html`<div class="board quiz" id="board"><div class="row top" id="top">${
+    ringPanel(showing, {width: 310, height: 290})}${gridPanel(showing, {width: 520, height: 290})}
+</div><div class="row low" id="low">${panel('state', {title: 'At the question'}, html`<div
+class="scroll mail" tabindex="0" role="group" aria-label="Servers and messages">${
+  serverRowsTable(moment.servers.map(({row}) => row))}${
+  bookkeepingNotes(moment).map(note => html`<pre>${note}</pre>`)}<h2>Messages under way</h2>${
+  mailList(moment, true)}</div>`)}${stepsPanel(showing, {width: 380, height: 250})}</div>${asked}
+</div>${timePanel(showing, 1312)}${packedElement(packRuns([{timeline}]).packed, {cursor})}`;
 }
 
 function questionPart(question: Question, choice: number | undefined): Markup {
   const {asks, about, choices, right} = question;
-  return html`<section aria-labelledby="question"><h2 id="question">Question</h2>
-<p role="status">${choice === undefined ? '' : choice === right ? 'Right.' : 'No.'}</p>
-${about === undefined ? ''
-  : html`<p class="quiet">${about.place}</p><pre>${about.code}</pre>`}
-<p class="remark">${asks}</p><p class="quiet">${legendFor([question])}</p>
-<ol class="choices" type="a">${choices.map((one, n) => html`<li class="${
-  choice === undefined ? '' : n === right ? 'right' : n === choice ? 'wrong' : ''}">${
-  choice === undefined ? choiceForm(one, n) : html`<pre>${one.text}</pre>`}</li>`)}</ol>
-${choice === undefined ? '' : answered(question, choice)}</section>`;
+  const verdict = (n: number): string => n === right ? 'right' : n === choice ? 'wrong' : '';
+  return panel('question', {title: 'Question'}, html`<div class="scroll" tabindex="0" role="group"
+aria-label="Question and choices">
+${about === undefined ? '' : html`<p class="quiet">${about.place}</p><pre>${about.code}</pre>`}
+<p class="asks">${asks}</p><ol class="choices">${choices.map((one, n) => html`<li>${
+  choice === undefined ? choiceForm(one, n) : html`<div class="answered ${verdict(n)}"><pre>${
+    one.text}</pre>${n === right ? html`<b>✔ the right one</b>`
+    : n === choice ? html`<b>✘ your choice</b>` : ''}</div>`}</li>`)}</ol>
+<p role="status" class="asks">${choice === undefined ? '' : choice === right ? 'Right.' : 'No.'}</p>
+${choice === undefined ? html`<p class="quiet">${legendFor([question])}</p>`
+  : answered(question, choice)}</div>${choice === undefined ? ''
+  : html`<form method="post" action="next"><button class="main" id="on">Go on</button></form>`}`);
 }
 
 function choiceForm({text}: Choice, place: number): Markup {
@@ -82,17 +91,16 @@ function answered(question: Question, choice: number): Markup {
 ${decidedIn.length === 0 ? '' : html`<p>Decided in ${decidedIn.join(', ')}.</p>`}`}
 <h3>What happens</h3><pre class="happens">${
   happens.length === 0 ? 'Nothing else.' : happens.join('\n')}</pre>
-${'story' in question ? html`<p>The picture below goes on until then.</p>` : ''}
-<form method="post" action="next" data-new-scene><button id="on">Go on</button></form>`;
+${'story' in question ? html`<p class="quiet">The views go on until then.</p>` : ''}`;
 }
 
 function ending(
   title: string, questions: readonly Question[], chosen: readonly number[],
-): Content & Markup {
+): Markup {
   const rights = questions.filter(({right}, n) => chosen[n] === right).length;
   return html`<header><h1>${title}</h1></header>
-<p class="remark" role="status">${rights} of ${questions.length} right.</p>
-<ol>${questions.map(({asks, right}, n) => html`<li>${
+<div class="caption"><p class="headline" role="status">${rights} of ${questions.length} right.</p>
+</div><ol class="choices summary">${questions.map(({asks, right}, n) => html`<li>${
   constant(chosen[n] === right ? '✔' : '✘')} ${asks}</li>`)}</ol>
 <p>For other questions, end this quiz in the terminal with Ctrl-C and start
 <code>npx flotilla quiz ${String(questions[0]?.lab)}</code>.</p>`;

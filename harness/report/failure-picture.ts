@@ -1,139 +1,115 @@
 /**
- * The picture of a failing run for a report: the last steps that matter, as one small SVG.
+ * The picture of a failing run for a report: the views at the moment of the failure, as one SVG.
  *
- * The same drawing as the page that `npm test -- --trace` writes, cut to its end: heartbeats go
- * first when there is too much of it, then the oldest steps.
  * Promises: an SVG element that needs nothing but itself, by day and by night, of at most so many
- * bytes; well-formed XML whatever the submission said; the same run gives the same bytes.
- * Read next: ../grade/reports/html/scenario-part.ts, which shows it.
+ * bytes. It is well-formed XML whatever the submission said. The same run gives the same bytes.
+ * Read next: ../grade/reports/html/scenario-part.ts, which shows it; picture/panels.ts.
  */
+import {failedTimeline} from '../picture/failed-timeline';
+import {VIEWS} from '../picture/panels';
+import type {Showing, ViewName} from '../picture/panels';
+import {clamp, element, textLine, timeText} from '../picture/shapes';
+import {NO_FILTER, stepRows} from '../picture/step-rows';
+import {LINE_HEIGHT, drawLaneNames, drawLanes, stepWords} from '../picture/steps';
+import {stripHeight} from '../picture/strip';
+import {cursorAtEvent} from '../picture/timeline';
+import {DAY_COLOURS, NIGHT_COLOURS, VIEW_STYLE} from '../picture/view-style';
 import type {ScenarioResult} from '../scenario/outcome';
-import type {StepLine} from './describe-step';
-import {fieldsOf} from '../world/notation';
-import type {Block, Picture} from './picture-blocks';
-import {layOut, place} from './picture-blocks';
-import {DRAWING_STYLE} from './picture-style';
-import {Drawing} from './picture-svg';
+import {constant} from './markup';
+import type {Content} from './markup';
 
 export const PICTURE_BYTES_MOST = 60_000;
 
-const BLOCKS_MOST = 32;
-/** Of one block. */
-const LINES_MOST = 10;
-const TEXT_CHARACTERS = 64;
-const HEADER_HEIGHT = 30;
+const WIDTH = 900;
 const PADDING = 12;
-/** Above the upper edge: only the lanes that begin there are seen. */
-const OUT_OF_SIGHT = -200;
+const INNER = WIDTH - 2 * PADDING;
+const RING_WIDTH = 280;
+const STEPS_MAX = 10;
+const STYLE = `${DAY_COLOURS}${NIGHT_COLOURS}${VIEW_STYLE}.ground { fill: var(--ground); }
+svg svg { overflow: visible; }`;
+
+/** A part of the picture, as wide as the picture is. */
+interface Band {
+  readonly height: number;
+  readonly content: Content;
+}
 
 /** Null for a result that has no trace, or nothing in it that can be drawn. */
 export function failurePicture(result: ScenarioResult): string | null {
   try {
-    return drawEnd(result);
+    return drawFailure(result);
   } catch {
     return null;
   }
 }
 
-function drawEnd(result: ScenarioResult): string | null {
-  const failure = result.shown.failure;
-  if (failure === undefined) return null;
-  const picture = layOut(failure.trace);
-  const untilMs = failure.parts.brokeAtMs ?? Infinity;
-  const facts = new Set((failure.parts.facts ?? []).map(({who, atMs}) => `${who} ${atMs ?? ''}`));
-  for (let most = BLOCKS_MOST; most > 0; most--) {
-    const end = endOf(picture, {most, untilMs});
-    if (end.blocks.length === 0) return null;
-    const drawn = draw(end, facts);
+function drawFailure({lab, shown: {failure}}: ScenarioResult): string | null {
+  if (failure === undefined || failure.trace.length === 0) return null;
+  const timeline = failedTimeline(failure, failure.trace, lab);
+  const cursor = cursorAtEvent(timeline, timeline.failedEvent!);
+  const showing = {timeline, cursor, filter: NO_FILTER};
+  const hasCluster = timeline.boxes.length > 1 || timeline.entries.length > 0;
+  const bands = hasCluster ? [
+    clusterBand(showing), viewBand(showing, 'strip', stripHeight(timeline)),
+    ...timeline.operations.some(({isBlamed}) => isBlamed)
+      ? [viewBand(showing, 'operations', 36 * Math.min(5, timeline.operations.length))] : [],
+    stepsBand(showing),
+  ] : [stepsBand({...showing, filter: {...NO_FILTER, mode: 'all'}})];
+  // A picture that is too large loses its bands from the last to the first.
+  for (let count = bands.length; count > 0; count--) {
+    const drawn = stack(bands.slice(0, count));
     if (Buffer.byteLength(drawn) <= PICTURE_BYTES_MOST) return drawn;
   }
   return null;
 }
 
-/** The last blocks of a picture, placed anew. */
-function endOf(
-  picture: Picture, {most, untilMs}: {readonly most: number; readonly untilMs: number},
-): Picture {
-  const before = picture.blocks.filter(block => block.atMs <= untilMs && block.lines.length > 0);
-  const news = before.filter(block => !isRoutine(block, picture));
-  const chosen = new Set(news.slice(-most));
-  for (const block of before.toReversed()) {
-    if (chosen.size >= most) break;
-    chosen.add(block);
-  }
-  const kept = before.filter(block => chosen.has(block));
-  for (const block of kept) {
-    block.pauseMs = 0;
-    shorten(block);
-  }
-  const height = place(kept);
-  const first = before.indexOf(kept[0]!);
-  return {
-    ...picture, height, blocks: [...laneBeginnings(before.slice(0, Math.max(0, first))), ...kept],
-    boxes: picture.boxes.filter(box => kept.some(block => concerns(block, box))),
-    blockOf: new Map(kept.flatMap(block => (
-      block.lines.map(({step}) => [step.sequence, block] as const)
-    ))),
-  };
+function viewBand(showing: Showing, name: ViewName, height: number): Band {
+  return {height, content: VIEWS[name](showing, {width: INNER, height})};
 }
 
-/** A server that says a thousand things at once is quoted: what changed, then what came first. */
-function shorten({lines}: Block): void {
-  if (lines.length <= LINES_MOST) return;
-  const striking = lines.filter(({kind}) => !['message', 'other', 'dull'].includes(kind));
-  const chosen = new Set([...striking.slice(-LINES_MOST / 2), ...lines].slice(0, LINES_MOST - 1));
-  const kept = lines.filter(line => chosen.has(line));
-  const text = `… and ${lines.length - kept.length} more steps`;
-  lines.splice(0, lines.length, ...kept, {...kept[0]!, kind: 'dull', who: '', text, brief: text});
+function clusterBand(showing: Showing): Band {
+  const servers = showing.timeline.boxes.filter(({isClient}) => !isClient).length;
+  const height = clamp(44 * servers, 220, 300);
+  return {height, content: [
+    VIEWS.ring(showing, {width: RING_WIDTH, height}),
+    element('g', {transform: `translate(${RING_WIDTH + PADDING} 0)`},
+      VIEWS.grid(showing, {width: INNER - RING_WIDTH - PADDING, height})),
+  ]};
 }
 
-/** How each lane looks where the cut is: the last block before it, moved out of sight. */
-function laneBeginnings(before: readonly Block[]): readonly Block[] {
-  const last = new Map<string, Block>();
-  for (const block of before) if (block.box !== null) last.set(block.box, block);
-  return [...last.values()].map(block => ({
-    ...block, y: OUT_OF_SIGHT, lines: [], marks: [], laneIsNew: false, pauseMs: 0, height: 0,
-  }));
-}
-
-function concerns(block: Block, box: string): boolean {
-  return block.box === box || block.lines.some(({boxes}) => boxes.includes(box));
-}
-
-/** Nothing but messages without news. */
-function isRoutine(block: Block, {describer}: Picture): boolean {
-  return block.lines.every(line => {
-    if (line.kind === 'dull') return true;
-    const fields = fieldsOf(messageOf(line) ?? '');
-    return fields !== null && describer.notation.isRoutine(fields);
+function stepsBand({timeline, cursor, filter}: Showing): Band {
+  const rows = stepRows(timeline, filter, {current: cursor.event, around: [STEPS_MAX - 1, 0]});
+  const width = Math.min(240, 40 * timeline.boxes.length);
+  const lines = rows.map((row, n) => {
+    const y = (n + 0.5) * LINE_HEIGHT;
+    const place = {x: width + 110, y, width: INNER - width - 110};
+    if ('fold' in row) return textLine(`⋯ ${row.fold}`, {...place, look: 'soft'});
+    const {atMs, box, isBlamed} = row.event;
+    const words = stepWords(row.event).filter(Boolean).join('  ·  ');
+    return [
+      textLine(timeText(atMs), {x: width + 6, y, size: 11, look: 'soft'}),
+      textLine(box, {x: width + 80, y, width: 30, look: 'name'}),
+      textLine(isBlamed === true ? `✕ ${words}` : words, isBlamed === true
+        ? {...place, size: 11, width: place.width * 0.9, look: 'was'} : {...place, size: 11}),
+    ];
   });
+  return {height: 20 + rows.length * LINE_HEIGHT, content: [
+    drawLaneNames(timeline, width), element('g', {transform: 'translate(0 20)'},
+      drawLanes(timeline, rows, {width, linesOfRow: () => 1}), lines),
+  ]};
 }
 
-function messageOf({step}: StepLine): string | null {
-  if (step.kind === 'effect' && step.effect.kind === 'send') return step.effect.message;
-  return step.kind === 'input' && step.input.kind === 'receive' ? step.input.message : null;
+function stack(bands: readonly Band[]): string {
+  let height = PADDING;
+  const placed = bands.map(band => {
+    const transform = `translate(${PADDING} ${height})`;
+    height += band.height + PADDING;
+    return element('g', {transform}, band.content);
+  });
+  const svg = element('svg', {
+    xmlns: 'http://www.w3.org/2000/svg', width: WIDTH, height, viewBox: `0 0 ${WIDTH} ${height}`,
+  }, element('style', {}, constant(STYLE)),
+  element('rect', {class: 'ground', width: WIDTH, height}), placed);
+  // An image has no tooltips, and XML knows no halves of characters.
+  return String(svg).replace(/<title>[^<]*<\/title>/g, '').replace(/\p{Surrogate}/gu, '\ufffd');
 }
-
-function draw(picture: Picture, facts: ReadonlySet<string>): string {
-  const drawing = new Drawing(picture, facts, TEXT_CHARACTERS);
-  const [width, height] = [drawing.width + 2 * PADDING, picture.height + HEADER_HEIGHT + PADDING];
-  return wellFormed([
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" `
-      + `viewBox="0 0 ${width} ${height}"><style>${STYLE}</style>`,
-    `<rect class="ground" width="${width}" height="${height}"/>`,
-    placed(drawing.header(), 2), placed(drawing.diagram(), HEADER_HEIGHT), '</svg>',
-  ].join('\n'));
-}
-
-function placed(svg: string, y: number): string {
-  return svg.replace('<svg ', `<svg x="${PADDING}" y="${y}" `);
-}
-
-/** What only a mouse finds is left out, and characters that XML does not know. */
-function wellFormed(svg: string): string {
-  return svg.replace(/<title>[^<]*<\/title>/g, '').replace(/<line class="hit"[^>]*\/>/g, '')
-    .replace(/[\ufffe\uffff\p{Surrogate}]/gu, '\ufffd');
-}
-
-const STYLE = `${DRAWING_STYLE.trim()}
-.ground { fill: var(--ground); }`;

@@ -4,7 +4,7 @@
  * A trace does not number messages, so a delivery belongs to the oldest send of the same text on
  * the same link that is still under way; equal messages are interchangeable for a reader.
  * Promises: every send, delivery and fate belongs to at most one flight.
- * Read next: last-steps.ts, trace-columns.ts, trace-picture.ts.
+ * Read next: last-steps.ts, trace-columns.ts; picture/flight-recorder.ts.
  */
 import type {Fate, Step} from '../world/trace';
 
@@ -27,13 +27,14 @@ export function findFlights(steps: readonly Step[]): Flights {
   const flights = new Map<number, Flight>();
   const underWay = new Map<string, Flight[]>();
   for (const step of steps) {
-    const flight = flightOf(step, underWay);
+    const flight = flightOfStep(step, underWay);
     if (flight !== null) flights.set(step.sequence, flight);
   }
   return flights;
 }
 
-function flightOf(step: Step, underWay: Map<string, Flight[]>): Flight | null {
+/** Steps are given in their order. `underWay` begins empty, and belongs to this function. */
+export function flightOfStep(step: Step, underWay: Map<string, Flight[]>): Flight | null {
   if (step.kind === 'effect' && step.effect.kind === 'send') {
     const {to, message} = step.effect;
     const flight = {from: step.box, to, sent: step, arrivals: [], fates: [], copies: 1};

@@ -5,7 +5,7 @@
  * where it arrives, `x` where it is lost; the text beside it says when, or why not. Other columns
  * show what the server is meanwhile: `|`, or the letter the notation gives its role.
  * Promises: ASCII throughout when the look is plain; nothing is told by colour alone.
- * Read next: trace-picture.ts.
+ * Read next: trace-picture.ts, the page of the same run.
  */
 import type {Trace} from '../world/trace';
 import {withClientNames} from './client-names';

@@ -17,7 +17,7 @@ import {ranHere} from '../scenario/suspect-step';
 import {replayCommandFor} from '../scenario/token';
 import {keepStory} from './story-file';
 import {shortReplay} from './token-file';
-import {fitted, keepTrace} from './trace-writer';
+import {keepTrace} from './trace-writer';
 
 export interface FailingSeed {
   readonly subject: Subject;
@@ -67,6 +67,6 @@ async function calmedLines(
   const token = shortReplay(failure.token, name) ?? failing.failure?.token ?? '';
   const replay = replayCommandFor(token, failure.subject, failure.program);
   const picture = keepTrace(`${name}.html`,
-    fitted(trace, kept => tracePicture(resultOfRun(definition, outcome), kept, {replay})));
+    tracePicture(resultOfRun(definition, outcome), trace, {replay}));
   return renderCalmed(failure, {...look, replay, ...picture === null ? {} : {picture}});
 }

@@ -17,6 +17,7 @@ import type {Outcome, ScenarioResult} from '../scenario/outcome';
 import {runSeed} from '../scenario/run';
 import type {Subject} from '../scenario/subject';
 import {kitVersion, writeToken} from '../scenario/token';
+import {showsTable} from '../world/notation';
 import type {Trace} from '../world/trace';
 import {digestOf, noteDigest} from './subject-digest';
 
@@ -27,9 +28,8 @@ export interface TraceWriterOptions {
   readonly all: boolean;
 }
 
-/** A trace of more steps than this is of no use to a person as a picture: then its end is drawn. */
-const STEPS_IN_PICTURE = 4_000;
-const STEPS_AT_END = 500;
+/** A page holds no more, and reading a step costs time. */
+const STEPS_IN_PICTURE = 200_000;
 /** A run tells three failures and one short run, in seven files: less than 20 MB in all. */
 const FILE_BYTES_MOST = 2_800_000;
 /** More steps never fit, and would be written out in vain. */
@@ -61,9 +61,8 @@ export class TraceWriter {
     const asText = (kept: Trace): string => `${renderTrace(kept, PLAIN).join('\n')}\n`;
     const written = keepTrace(`${token}.txt`,
       this.options.all ? asText(trace) : fitted(trace, asText));
-    const drawn = trace.length <= STEPS_IN_PICTURE ? trace : trace.last(STEPS_AT_END);
-    const picture = keepTrace(`${token}.html`, fitted(drawn, kept =>
-      tracePicture(result, kept, kept === trace ? {} : {whole: `${token}.txt`})));
+    const drawn = trace.steps.length <= STEPS_IN_PICTURE ? trace : trace.last(STEPS_IN_PICTURE);
+    const picture = keepTrace(`${token}.html`, tracePicture(result, drawn));
     const shown = picture ?? written;
     if (shown !== null) this.paths.set(result, shown);
   }
@@ -71,7 +70,8 @@ export class TraceWriter {
   private async fullestTrace(definition: ScenarioDefinition, outcome: Outcome): Promise<Trace> {
     const {subject, host, all} = this.options;
     const kept = outcome.failure?.trace;
-    const isWhole = kept?.length === kept?.steps.length;
+    // Only a run that is asked for its whole trace samples the table of servers.
+    const isWhole = kept?.length === kept?.steps.length && !showsTable(kept?.notation);
     if (kept !== undefined && (isWhole || !all && isCostly(outcome))) return kept;
     return (await runSeed(definition, {subject, host, seed: outcome.seed, wholeTrace: true})).trace;
   }

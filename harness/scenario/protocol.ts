@@ -159,6 +159,8 @@ export interface OwnStories<Asked> {
   withFewerServers(story: Story, count: number): readonly Story[];
   /** Acts that can be done to a server of such a story now. */
   offersFor(server: ServerRow, servers: readonly ServerRow[], lab: number): readonly Offer[];
+  /** Reads that a person can ask of a server. A quiz draws no such act. */
+  readOffers?(server: BoxId, lab: number): readonly Offer[];
   /** Lines of code by which a test expects a server to be as it is now. */
   expectationsOf(server: ServerRow): readonly string[];
 }

@@ -11,6 +11,7 @@ import {StoryPlayer, playStory} from '../stories/play-story';
 import {Chance} from '../world/chance';
 import type {Fact} from '../world/lab-failure';
 import type {Conditions} from '../world/network';
+import {showsTable} from '../world/notation';
 import type {World} from '../world/world';
 import {protocolOf} from './definition';
 import type {ScenarioDefinition, Scene} from './definition';
@@ -54,6 +55,7 @@ export class Rig {
     const boxes = this.addObject(run);
     const stage = this.stage = this.setStage(run);
     checkMix(options, world.boxes);
+    if (run.wholeTrace === true) this.keepRows();
     this.scene = {
       ...boxes, ...this.verbs(run), ownActs: stage.ownActs, isUntimed: stage.isUntimed,
       calls: protocolOf(options).calls?.map(({method}) => method),
@@ -99,6 +101,14 @@ export class Rig {
   /** What each server has been doing, for a failure that has no other facts. */
   whatAllDid(): readonly Fact[] {
     return this.stage.whatAllDid();
+  }
+
+  /** A picture draws the table of servers where it draws no logs. */
+  private keepRows(): void {
+    const {world, stage} = this;
+    if (!showsTable(world.trace.notation)) return;
+    const {sampleRows} = require('./row-sampler') as typeof import('./row-sampler');
+    sampleRows(world, () => stage.rows());
   }
 
   private async play(lines: string): Promise<void> {

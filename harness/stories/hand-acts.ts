@@ -22,6 +22,11 @@ export type HandAct =
   | {readonly kind: 'ring'; readonly server: BoxId}
   /** Clocks run for so long, and messages arrive in 1 ms. */
   | {readonly kind: 'pass'; readonly ms: number}
+  /** Clocks run for so long, messages take 20 ms, and servers without timers borrow the kit's. */
+  | {readonly kind: 'run'; readonly ms: number}
+  | {readonly kind: 'lose all'}
+  /** Messages between two servers arrive, and so do their answers, until none is left. */
+  | {readonly kind: 'exchange'; readonly from: BoxId; readonly server: BoxId}
   | {readonly kind: 'cut' | 'heal'; readonly from: BoxId; readonly server: BoxId};
 
 interface Form {
@@ -32,7 +37,8 @@ interface Form {
 /** Told to a person who wrote something else. */
 export const HAND_ACTS = [
   'lose S1 → S2 RequestVote t1', 'crash S1', 'crash S1 after 2 steps of its next work', 'start S1',
-  'a timer of S1 rings', '100 ms pass', 'cut S1 and S2', 'heal S1 and S2',
+  'a timer of S1 rings', '100 ms pass', 'cut S1 and S2', 'heal S1 and S2', 'run for 100 ms',
+  'S1 and S2 exchange messages', 'lose all messages',
 ] as const;
 
 export const HAND_FORMS: readonly Form[] = [
@@ -48,6 +54,12 @@ export const HAND_FORMS: readonly Form[] = [
   {pattern: /^start ([A-Z]\d*)$/, read: ([server = '']) => ({kind: 'start', server})},
   {pattern: /^a timer of ([A-Z]\d*) rings$/, read: ([server = '']) => ({kind: 'ring', server})},
   {pattern: /^(\d+) ?ms pass(?:es)?$/, read: ([ms]) => ({kind: 'pass', ms: Number(ms)})},
+  {pattern: /^run for (\d+) ?ms$/, read: ([ms]) => ({kind: 'run', ms: Number(ms)})},
+  {pattern: /^lose all messages$/, read: () => ({kind: 'lose all'})},
+  {
+    pattern: /^([A-Z]\d*) and ([A-Z]\d*) exchange messages$/,
+    read: ([from = '', server = '']) => ({kind: 'exchange', from, server}),
+  },
   {
     pattern: /^(cut|heal) ([A-Z]\d*) and ([A-Z]\d*)$/,
     read: ([kind, from = '', server = '']) =>
@@ -75,6 +87,9 @@ export function writeHandAct(act: HandAct): string {
     case 'start': return `start ${act.server}`;
     case 'ring': return `a timer of ${act.server} rings`;
     case 'pass': return `${act.ms} ms pass`;
+    case 'run': return `run for ${act.ms} ms`;
+    case 'lose all': return 'lose all messages';
+    case 'exchange': return `${act.from} and ${act.server} exchange messages`;
     case 'cut':
     case 'heal': return `${act.kind} ${act.from} and ${act.server}`;
   }
@@ -82,12 +97,13 @@ export function writeHandAct(act: HandAct): string {
 
 /** The servers that it names. */
 export function namesInHandAct(act: HandAct): readonly BoxId[] {
-  if (act.kind === 'pass') return [];
+  if (!('server' in act)) return [];
   return 'from' in act ? [act.from, act.server] : [act.server];
 }
 
 const KINDS: Readonly<Record<HandAct['kind'], true>> = {
   call: true, lose: true, crash: true, start: true, ring: true, pass: true, cut: true, heal: true,
+  run: true, 'lose all': true, exchange: true,
 };
 
 export function isHandAct<A extends {readonly kind: string}>(act: A | HandAct): act is HandAct {

@@ -28,8 +28,8 @@ export class HandClocks {
 
   /** All clocks run, and `each` is called before every millisecond. */
   async pass(ms: number, each: () => void): Promise<void> {
-    const {world, boxes} = this;
-    for (const box of boxes) world.setClock(box, {rate: 1});
+    const {world} = this;
+    this.start();
     for (let n = 0; n < ms; n++) {
       each();
       await world.run(world.nowMs + 1);
@@ -37,7 +37,11 @@ export class HandClocks {
     this.stop();
   }
 
-  private stop(): void {
+  start(): void {
+    for (const box of this.boxes) this.world.setClock(box, {rate: 1});
+  }
+
+  stop(): void {
     for (const box of this.boxes) this.world.setClock(box, {rate: STILL});
   }
 }

@@ -12,6 +12,7 @@ import type {Fact} from '../world/lab-failure';
 import type {HeldMessage} from '../world/mail';
 import type {World} from '../world/world';
 import type {RaftMessage} from '../raft/messages';
+import type {FreeRun} from './free-run';
 import type {HandAct} from './hand-acts';
 import {isHandAct} from './hand-acts';
 import {HandClocks} from './hand-clocks';
@@ -29,6 +30,8 @@ export interface OwnActs {
   /** Goes on so that a mistake does harm. False if there are not so many ways. */
   doHarm?(player: StoryPlayer, way: number): Promise<boolean>;
   readonly harm?: Harm | undefined;
+  /** Lets a millisecond pass for servers that have no timers of their own, while they run. */
+  tick?(player: StoryPlayer, world: World): Promise<void>;
 }
 
 /** The harm that a mistake has done in a run that went on behind a broken rule. */
@@ -63,6 +66,9 @@ export interface Manner {
 /** The kind of act that says that another one did not happen. */
 export const PASSED_OVER = 'passed over';
 
+/** Two servers that answer each other for ever are interrupted after so many rounds. */
+const EXCHANGE_ROUNDS_MAX = 100;
+
 export async function playStory(
   acts: readonly AnyAct[], ground: Ground, manner?: Manner,
 ): Promise<void> {
@@ -84,6 +90,7 @@ export class StoryPlayer {
   readonly lost = new Set<SentMessage>();
   private readonly boxes: AllBoxes;
   private readonly clocks: HandClocks;
+  private freeRun: FreeRun | undefined;
 
   constructor(private readonly ground: Ground, private readonly manner: Manner = {}) {
     const {world, isUntimed} = ground;
@@ -101,6 +108,8 @@ export class StoryPlayer {
 
   async play(act: AnyAct): Promise<void> {
     const {boxes, ground: {ownActs}, manner: {happened}} = this;
+    if (act.kind === 'run') return this.runFreely(act.ms);
+    this.freeRun?.stop();
     // Each act has a time of its own, by which people and pictures can name it.
     await boxes.runFor(1);
     const why = this.whyImpossible(act);
@@ -188,7 +197,9 @@ export class StoryPlayer {
     world.act(writeAct(act), {...act, boxes: serversIn(act)});
     switch (act.kind) {
       case 'call': world.call(act.server, act.method, JSON.parse(act.arguments) as object); break;
-      case 'lose': this.lost.add(this.find(act)!); break;
+      case 'lose': this.lose(this.find(act)!); break;
+      case 'lose all': for (const one of this.underWay) this.lose(one); break;
+      case 'exchange': await this.exchange(act.from, act.server); break;
       case 'crash':
         if (act.after === undefined) world.crash(act.server);
         else world.crashAfter(act.server, countdown(act.after));
@@ -202,6 +213,34 @@ export class StoryPlayer {
         world.network[act.kind](act.server, act.from);
     }
     await boxes.now();
+  }
+
+  private lose(sent: SentMessage): void {
+    const {from, to, message} = sent;
+    this.lost.add(sent);
+    this.ground.world.notice({kind: 'dropped', from, to, message: JSON.stringify(message)});
+  }
+
+  private async exchange(one: string, other: string): Promise<void> {
+    const isBetween = (sent: SentMessage): boolean =>
+      [one, other].includes(sent.from) && [one, other].includes(sent.to);
+    for (let round = 0; round < EXCHANGE_ROUNDS_MAX && this.underWay.some(isBetween); round++) {
+      if (round > 0) await this.boxes.runFor(1);
+      for (const sent of this.underWay.filter(isBetween)) this.arrive(sent);
+      await this.boxes.now();
+    }
+  }
+
+  private runFreely(durationMs: number): Promise<void> {
+    const {sent, clocks, ground: {world, ownActs, isUntimed}} = this;
+    // Few stories run by themselves.
+    const {FreeRun} = require('./free-run') as typeof import('./free-run');
+    this.freeRun ??= new FreeRun({
+      world, clocks, sent,
+      tick: () => isUntimed === true ? ownActs?.tick?.(this, world) : undefined,
+      deliver: one => { if (!this.arrived.has(one) && !this.lost.has(one)) this.arrive(one); },
+    });
+    return this.freeRun.runFor(durationMs);
   }
 
   /** Why it cannot happen now. */

@@ -33,6 +33,12 @@ export function addMakersCommands(program: Command): void {
     .addHelpText('after', '\nWith npm: npm run versions -- 28')
     .action(lazily(() =>
       require('./versions/versions') as typeof import('./versions/versions'), 'versionsCommand'));
+  program.command('screenshot')
+    .description('take the picture of the README anew: Figure 8, played on the reference')
+    .option('--out <file>', 'where the picture goes (default: docs/play.png)')
+    .option('--browser <program>', 'a Chromium or Chrome', '/usr/bin/chromium')
+    .action(lazily(() =>
+      require('./screenshot') as typeof import('./screenshot'), 'screenshotCommand'));
   program.command('soak')
     .description('run every random test with many seeds')
     .argument('[labs...]', 'a lab\'s number, name or file')

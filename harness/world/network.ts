@@ -96,6 +96,8 @@ export class Network {
   private readonly lateMs = new Map<BoxId, number>();
   /** How much longer than others a message is on its way, in ms: large ones may be. */
   slownessMs: ((message: WireText) => number) | undefined;
+  /** Hears of each link that is cut or healed. */
+  onChange: ((from: BoxId, to: BoxId, isCut: boolean) => void) | undefined;
 
   constructor(
     private seed: number, conditions: Conditions,
@@ -113,15 +115,21 @@ export class Network {
 
   /** Cuts one direction; the other stays as it is. */
   cut(from: BoxId, to: BoxId): void {
-    this.link(from, to).cut = true;
+    this.setCut(from, to, true);
   }
 
   heal(from: BoxId, to: BoxId): void {
-    this.link(from, to).cut = false;
+    this.setCut(from, to, false);
   }
 
   healAll(): void {
-    for (const links of this.links.values()) for (const link of links.values()) link.cut = false;
+    for (const [from, links] of this.links) for (const to of links.keys()) this.heal(from, to);
+  }
+
+  private setCut(from: BoxId, to: BoxId, isCut: boolean): void {
+    const link = this.link(from, to);
+    if (link.cut !== isCut) this.onChange?.(from, to, isCut);
+    link.cut = isCut;
   }
 
   /** From now on the fates of messages are those of another seed. */

@@ -5,6 +5,7 @@
  * same traces, pictures and failures.
  * Read next: plain-notation.ts, which others begin with; protocols/raft/notation.ts.
  */
+import type {PictureHints} from './picture-hints';
 import type {Step} from './trace';
 
 /** A JSON object whose fields nobody has looked at yet. */
@@ -40,8 +41,12 @@ export interface Cue {
 export interface Notation {
   /** What the marks of its lanes mean, in a few words each. */
   readonly legend: readonly string[];
-  /** The same for a picture. */
-  readonly pictureLegend: readonly string[];
+  /** The heading of its table of servers, which then takes the place of the logs in a picture. */
+  readonly tableTitle?: string;
+  /** Loads the data that pictures need to draw logs. Absent: they draw the table of servers. */
+  pictureHints?(): PictureHints;
+  /** @deprecated Pictures no longer read it. */
+  readonly pictureLegend?: readonly string[];
   /** A message of a type it knows, else null. */
   message(message: Fields, from: string): string | null;
   /** A command that its service knows, else null. */
@@ -67,9 +72,15 @@ export interface Notation {
   isBookkeeping(field: string): boolean;
   /** What a reader should notice about a change, or null. */
   remark(changed: Fields, view: BoxView): string | null;
-  /** A change to mark on the lane of a picture, in very few characters, or null: 'c2'. */
-  mark(changed: Fields): string | null;
+  /** @deprecated Pictures no longer read it. */
+  mark?(changed: Fields): string | null;
   lane(view: BoxView): Lane;
+}
+
+/** Whether pictures may draw the table of servers in the place of logs. */
+export function showsTable(notation: Notation | undefined): boolean {
+  return notation !== undefined &&
+    (notation.pictureHints === undefined || notation.tableTitle !== undefined);
 }
 
 /** The fields of a JSON object, or null if the text is anything else. */

@@ -7,7 +7,7 @@ import {shortValue} from './notation';
 import type {Notation} from './notation';
 
 export const plainNotation: Notation = {
-  legend: [], pictureLegend: [],
+  legend: [],
   message: ({type, ...fields}) => typeof type !== 'string' ? null : [
     type, ...Object.entries(fields).map(([name, value]) => `${name}=${shortValue(value)}`),
   ].join(' '),
@@ -17,6 +17,5 @@ export const plainNotation: Notation = {
   logChange: (from, entries) => `log from index ${from}: ${shortValue(entries)}`,
   isBookkeeping: () => false,
   remark: () => null,
-  mark: () => null,
   lane: () => ({mark: '|', band: '', label: '', look: 'quiet'}),
 };

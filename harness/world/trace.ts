@@ -6,6 +6,7 @@
  * Read next: report/trace-columns.ts.
  */
 import type {BoxId, Effect, Input} from '../host/box';
+import type {DatedCircumstance} from './circumstances';
 import type {Notation} from './notation';
 
 /** Why a message did not arrive, or arrived oddly. */
@@ -50,6 +51,8 @@ export type NewStep = Unnumbered<Step>;
 export class Trace {
   /** In whose words it is told; absent: Raft's. */
   notation: Notation | undefined;
+  /** Changes that are no steps, oldest first. All of them are kept. */
+  circumstances: DatedCircumstance[] = [];
   private readonly kept: Step[] = [];
   private count = 0;
 
@@ -96,12 +99,13 @@ export class Trace {
     return this.kept;
   }
 
-  /** The same trace, with each step told otherwise. */
+  /** Returns a copy in which each step is changed. */
   map(change: (step: Step) => Step): Trace {
     const changed = new Trace(this.capacity);
     for (const step of this.kept) changed.kept.push(change(step));
     changed.count = this.count;
     changed.notation = this.notation;
+    changed.circumstances = this.circumstances;
     return changed;
   }
 
@@ -111,6 +115,7 @@ export class Trace {
     for (const step of this.kept.slice(-count)) last.kept.push(step);
     last.count = this.count;
     last.notation = this.notation;
+    last.circumstances = this.circumstances;
     return last;
   }
 }

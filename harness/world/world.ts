@@ -16,6 +16,7 @@ import {Agenda, toBoxInput} from './agenda';
 import type {Due} from './agenda';
 import {Calls} from './calls';
 import type {Call, Moment} from './calls';
+import type {Circumstance} from './circumstances';
 import type {Unsynced} from './disk';
 import type {ClockSetting} from './drifting-clock';
 import type {Inhabitant} from './inhabitant';
@@ -74,6 +75,7 @@ export class World {
   constructor(private readonly options: WorldOptions) {
     this.trace = new Trace(options.traceCapacity ?? 4_000);
     this.network = new Network(options.seed, options.conditions, options);
+    this.network.onChange = (from, to, isCut) => this.notice({kind: 'link', from, to, isCut});
     this.mail = new Mail({
       network: this.network, trace: this.trace,
       now: () => this.nowMs,
@@ -151,6 +153,7 @@ export class World {
    */
   setClock(box: BoxId, setting: ClockSetting): void {
     this.inhabitants.setClock(box, setting);
+    this.notice({kind: 'clock', box, rate: setting.rate});
   }
 
   /** What the clock of a box shows, in ms. */
@@ -207,6 +210,12 @@ export class World {
   act(text: string, act?: Act): void {
     this.trace.add({atMs: this.nowMs, kind: 'act', text, ...act === undefined ? {} : {act}});
     this.turnIfDue();
+  }
+
+  /** Keeps a change that is no step of the trace, for pictures. */
+  notice(circumstance: Circumstance): void {
+    const {trace, nowMs: atMs} = this;
+    trace.circumstances.push({...circumstance, steps: trace.length, atMs});
   }
 
   /**

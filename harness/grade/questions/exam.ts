@@ -9,7 +9,7 @@ import crypto from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import {stringify} from 'csv-stringify/sync';
-import {pictureOf} from '../../quiz/picture';
+import {notesBelowServers, pictureOf} from '../../quiz/picture';
 import {letterOf} from '../../quiz/question-text';
 import type {Question} from '../../quiz/question';
 import {html} from '../../report/markup';
@@ -69,6 +69,8 @@ function asPrinted(question: Question): Question {
   return {
     lab, asks, ...about === undefined ? {} : {about}, choices, right, happens, decidedIn,
     picture: pictureOf(question).split('\n'),
+    ...'moment' in question
+      ? {grid: {servers: question.moment.servers, notes: notesBelowServers(question)}} : {},
   };
 }
 

@@ -5,16 +5,17 @@
  * four questions take two sides of A4.
  * Read next: sides.ts; exam.ts.
  */
+import {DAY_COLOURS, VIEW_STYLE} from '../../picture/view-style';
 import {constant, html} from '../../report/markup';
 import type {Content, Markup} from '../../report/markup';
-import {pictureOf} from '../../quiz/picture';
 import type {Question} from '../../quiz/question';
 import {legendFor, letterOf} from '../../quiz/question-text';
 import type {AskedAbout} from './ask-submission';
+import {printedState} from './printed-state';
 import {spreadOverSides} from './sides';
 import type {Side} from './sides';
 
-const STYLE = `
+const STYLE = `${DAY_COLOURS}${VIEW_STYLE}
 @page { size: A4; margin: 13mm 14mm; }
 :root { color-scheme: light; }
 body { font: 10.5pt/1.35 'Helvetica Neue', Arial, sans-serif; color: #111; background: #fff;
@@ -29,6 +30,8 @@ fieldset { border: 0; padding: 0; margin: 1.1em 0 0; min-width: 0; }
 legend { font-weight: 700; padding: 0; }
 pre { font: .78em/1.3 Menlo, Consolas, 'DejaVu Sans Mono', monospace; margin: .5em 0;
   white-space: pre-wrap; overflow-wrap: anywhere; }
+.logs { height: var(--em); margin: .4em 0; }
+.logs svg { display: block; height: 100%; width: auto; max-width: 100%; }
 .about { border-left: 2pt solid #555; padding-left: 2mm; }
 label { display: flex; gap: 2mm; align-items: baseline; margin: .27em 0; }
 input { font: inherit; width: .9em; height: .9em; margin: 0 .3em; flex: none; }
@@ -112,7 +115,8 @@ function sheetPart(sheet: Sheet, isToFillIn: boolean): Markup {
 data-exam="${exam}" autocomplete="off">
 <h1 class="who"><span>${who}</span><span>Questions about your code</span></h1>
 <p class="exam">Exam ${exam}</p>
-<p class="legend">${legendFor(questions)} A change of your code holds on all
+<p class="legend">${legendFor(questions)}${questions.some(one => 'grid' in one)
+  ? ' A solid frame marks a committed entry.' : ''} A change of your code holds on all
 servers, for one question. Exactly one choice is right.</p>
 ${sides.map((side, n) =>
   sidePart(side, `${who} · exam ${exam} · side ${n + 1} of ${sides.length}`))}
@@ -129,9 +133,11 @@ function sidePart({first, questions, fontPt}: Side, heading: string): Markup {
 
 function questionPart(question: Question, place: number): Markup {
   const {asks, about, choices} = question;
+  const {grid, heightEm, text} = printedState(question);
   return html`<fieldset><legend>${place + 1}. ${asks}</legend>
 ${about === undefined ? '' : html`<pre class="about">${about.code}</pre>`}
-<pre>${pictureOf(question)}</pre>
+${grid === undefined ? '' : html`<div class="logs" style="--em: ${heightEm}em">${grid}</div>`}
+${text === '' ? '' : html`<pre>${text}</pre>`}
 ${choices.map(({text}, n): Content => html`<label><input type="radio" name="${String(place)}"
 value="${letterOf(n)}"> ${letterOf(n)})<pre>${text}</pre></label>`)}</fieldset>`;
 }

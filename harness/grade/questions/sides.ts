@@ -5,8 +5,8 @@
  * document on both sides, so one side too many would put two students on every later leaf.
  * Read next: sheet.ts, whose style has the measures that are assumed here.
  */
-import {pictureOf} from '../../quiz/picture';
 import type {Question} from '../../quiz/question';
+import {printedState} from './printed-state';
 
 export interface Side {
   /** The place of its first question on the sheet. */
@@ -40,9 +40,11 @@ export function spreadOverSides(questions: readonly Question[]): readonly Side[]
 
 function heightInEm(question: Question): number {
   const {asks, about, choices} = question;
-  const blocks = [about?.code ?? [], pictureOf(question), choices.map(({text}) => text)].flat();
+  const state = printedState(question);
+  const gridEm = state.grid === undefined ? 0 : state.heightEm + BLOCK_GAP_EM;
+  const blocks = [about?.code ?? [], state.text, choices.map(({text}) => text)].flat();
   return blocks.reduce((sum, text) => sum + BLOCK_GAP_EM + wrappedHeight(text, CODE),
-    QUESTION_GAP_EM + wrappedHeight(asks, WORDS));
+    QUESTION_GAP_EM + gridEm + wrappedHeight(asks, WORDS));
 }
 
 function wrappedHeight(text: string, {columns, lineEm}: typeof CODE): number {

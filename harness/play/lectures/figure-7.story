@@ -24,9 +24,18 @@ S3 → S1  RequestVoteResults t8 granted
 S6 → S1  RequestVoteResults t8 granted
 # Four votes of seven: S1 leads term 8. Now every log has to become like its own.
 submit x to S1
-# A new command, at index 11.
-100 ms pass
-# Messages come and go. Whoever refuses is asked about an earlier place, until the logs agree there.
+# S1 appends "x" at index 11. Each follower that refuses is asked about an earlier place, until the logs agree there.
+lose all messages
 S1 sends AppendEntries
-100 ms pass
-# Entries that only followers had are gone, and what they lacked is there (§5.3).
+S1 and S2 exchange messages
+# S2 only lacked entries, and gets them. It is follower (a) of the figure.
+S1 and S3 exchange messages
+# S3 lacked seven entries. S1 has gone back to index 4 to find where they agree.
+S1 and S4 exchange messages
+# S4 had an extra entry of term 6, and loses it. Four of seven servers have "x" now.
+S1 and S5 exchange messages
+# S5 loses its two entries of term 7. They were never committed.
+S1 and S6 exchange messages
+# S6 loses two entries of term 4, and gets what it lacked.
+S1 and S7 exchange messages
+# S7 loses all its entries of terms 2 and 3. Now every log equals that of the leader (§5.3).

@@ -1,7 +1,8 @@
 lab 11, every-schedule
 # Why a configuration becomes the current one only when its shards have arrived. G1 serves shard 0. Go on with the right arrow key.
 C1: perform {"shard":0,"operation":{"op":"append","key":"x","value":"a"}}
-100 ms pass
+C1 and R exchange messages
+C1 and G1 exchange messages
 # C1 has read in the register R that G1 serves the shard, and G1 has done its command. The value of x is a.
 M1: changeTo {"number":2,"shards":["G2"]}
 M1 → R  Read id=0.1
@@ -33,5 +34,5 @@ M2 → R  Write value={"current":{"number":2,"shards":["G2"]},"next":null} versi
 R → M2  Written isWritten=true id=0.5
 # Only now configuration 2 becomes the current one.
 C1: perform {"shard":0,"operation":{"op":"append","key":"x","value":"b"}}
-100 ms pass
+run for 300 ms
 # C1 still asks G1, is refused, reads the register, and finds G2. The a was there: x is ab.

@@ -15,5 +15,7 @@ S1 → S2  Marker snapshot=A number=2
 S2 → S3  Marker snapshot=A number=1
 S2 → S3  Tokens count=1 number=2
 # S3 notes 5 tokens. The token comes after the marker, and so is not counted a second time.
-100 ms pass
+S1 and S3 exchange messages
+# S1 and S3 get each other's markers. No token was under way between them.
+S2 and S3 exchange messages
 # All markers have arrived. The snapshot has 3, 5 and 5 tokens and 2 under way: 15, as there always were.

@@ -24,7 +24,7 @@ export const notation: Notation = {
   isBookkeeping: field => field === 'memory' || field === 'taking',
   blankState: () => ({taking: []}),
   legend: ['A snapshot A is being taken here'],
-  pictureLegend: ['A: snapshot A has reached the server, and is not complete there'],
+  tableTitle: 'Tokens and snapshots',
   lane: ({state}) => {
     const names = namesIn(state['taking']);
     return names.length === 0 ? {mark: '|', band: 'no snapshot', label: '', look: 'quiet'} : {

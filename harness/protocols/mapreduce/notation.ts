@@ -9,7 +9,7 @@ import type {Fields, Lane, Notation} from '../../world/notation';
 export const notation: Notation = {
   ...plainNotation,
   legend: ['M maps', 'R reduces', '. has no task'],
-  pictureLegend: ['a band is a task'],
+  tableTitle: 'Who has which task',
   message: told,
   lane: ({state}) => laneOf(String(state['works'] ?? 'nothing')),
   // Messages say it already.

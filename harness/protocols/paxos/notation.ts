@@ -15,10 +15,7 @@ const BOOKKEEPING: ReadonlySet<string> = new Set([
 export const notation: Notation = {
   ...plainNotation,
   legend: ['B has a ballot of its own', '* has learned the value', '| anyone else'],
-  pictureLegend: [
-    'a band: the latest ballot that this server has started, or what it has learned',
-    '1:tea: the value tea in ballot 1',
-  ],
+  tableTitle: 'What each acceptor has promised',
   message: (message, from) => plainNotation.message(
     Object.fromEntries(Object.entries(message).map(([name, value]) => [name, inWords(value)])),
     from),
@@ -28,7 +25,6 @@ export const notation: Notation = {
   }),
   change: (field, after) => field === 'toItself' ? `answers itself: ${String(after)}` : null,
   isBookkeeping: field => BOOKKEEPING.has(field),
-  mark: ({accepted}) => typeof accepted === 'string' ? accepted : null,
   lane: ({state: {ballot, learned}}) => {
     if (typeof learned === 'string') {
       return {mark: '*', band: `learned ${learned}`, label: learned, look: 'leading'};

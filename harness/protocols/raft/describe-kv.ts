@@ -13,7 +13,7 @@ const VALUE_SHOWN = 30;
 
 /** 'KvRequest #3 append "a" to x (C1-k3f9)'. */
 export function kvRequest(message: Fields): string {
-  return `KvRequest #${shortValue(message['serial'])} ${operation(message['operation'])} ` +
+  return `KvRequest #${shortValue(message['serial'])} ${kvOperationText(message['operation'])} ` +
     `(${shortValue(message['clientId'])})`;
 }
 
@@ -31,10 +31,11 @@ export function kvCommand(command: unknown): string | null {
   const {session} = command;
   const who = !isFields(session) ? 'no session'
     : `${shortValue(session['clientId'])} #${shortValue(session['serial'])}`;
-  return `${operation(command['operation'])} (${who})`;
+  return `${kvOperationText(command['operation'])} (${who})`;
 }
 
-function operation(given: unknown): string {
+/** 'append "a" to x'. */
+export function kvOperationText(given: unknown): string {
   if (!isFields(given)) return shortValue(given);
   const {op, expected} = given;
   const key = shortValue(given['key']);

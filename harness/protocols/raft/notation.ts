@@ -49,11 +49,8 @@ const CUES: readonly Cue[] = [
 
 export const raftNotation: Notation = {
   legend: ['L leader', 'C candidate', '| anyone else'],
-  pictureLegend: [
-    '◆2: index 2 is applied',
-    'F4, C4, L4: a follower, candidate, leader of term 4 from here on',
-    'c2: commitIndex becomes 2', 's2: a snapshot replaces the log up to index 2',
-  ],
+  pictureHints: () =>
+    (require('./picture-hints') as typeof import('./picture-hints')).raftPictureHints,
   message: (message, from) => {
     const type = message['type'];
     if (typeof type !== 'string' || !Object.hasOwn(MESSAGES, type)) return null;
@@ -75,15 +72,8 @@ export const raftNotation: Notation = {
   logChange,
   isBookkeeping: field => BOOKKEEPING.has(field),
   remark,
-  mark: ({commitIndex, lastIncludedIndex}) => (
-    numbered('s', lastIncludedIndex) ?? numbered('c', commitIndex)
-  ),
   lane,
 };
-
-function numbered(letter: string, index: unknown): string | null {
-  return typeof index === 'number' && index > 0 ? `${letter}${index}` : null;
-}
 
 function appendEntries(message: Fields, from: string): string {
   const {type, term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit, ...rest} = message;

@@ -96,6 +96,7 @@ export const protocol: Protocol<ShardsAsked, Partial<Verbs>> = {
 
 function stageOfLock({world, specOf}: Ground, clients: readonly string[]): Stage<Partial<Verbs>> {
   const locks = new Locks(world, clients);
+  world.trace.notation = {...notation, tableTitle: 'Who has the lock'};
   for (const id of locks.servers) {
     const program = id === REGISTER ? PROGRAMS[REGISTER]! : 'lock-program.ts';
     world.add(specOf(id, `shards/${program}`), locks.servers);

@@ -8,19 +8,29 @@ import {kvModel} from '../../linearizability/kv-model';
 import {fieldsOf, shortValue} from '../../world/notation';
 import type {Fields, Notation} from '../../world/notation';
 import {plainNotation} from '../../world/plain-notation';
+import {kvOperationText} from '../raft/describe-kv';
 import {raftNotation} from '../raft/notation';
 
+const tableTitle = 'Who holds which shard';
+
 export const notation: Notation = {
-  ...plainNotation,
+  ...plainNotation, tableTitle, command: performed,
   message: message => told(message as object as ShardsMessage),
 };
 
 /** Tells worlds in which groups have servers, too: these speak Raft, and their fronts ask them. */
 export const notationWithServers: Notation = {
-  ...raftNotation,
+  ...raftNotation, tableTitle,
   message: (message, from) => told(message as object as ShardsMessage) ?? passedOn(message) ??
     raftNotation.message(message, from),
 };
+
+/** The arguments of a client's `perform`: 'append "a" to x, in shard 0'. */
+function performed(given: unknown): string | null {
+  const {shard, operation} = Object(given) as Fields;
+  return operation === undefined ? null
+    : `${kvOperationText(operation)}, in shard ${shortValue(shard)}`;
+}
 
 function passedOn({type, serial, operation, outcome}: Fields): string | null {
   const {question} = Object(operation) as {readonly question?: ShardsMessage};

@@ -10,7 +10,8 @@ import {Hunt} from '../../../harness/hunt/hunt';
 import {HuntServer} from '../../../harness/hunt/hunt-server';
 import {findLab} from '../../../harness/scenario/labs';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
-import {isThere, launch, skipWithoutBrowser} from '../grade/reports/html/browser';
+import {isThere, launch, skipWithoutBrowser, violationsOf} from '../grade/reports/html/browser';
+import {LAPTOP} from '../picture/screens';
 
 describe('the page of a hunt', function () {
   let browser: Browser;
@@ -34,7 +35,9 @@ describe('the page of a hunt', function () {
       const folder = path.join(parent, how, 'skeleton');
       const hunt = new Hunt({lab, hunted: huntedLab(lab), host, folder}, 1);
       const server = await HuntServer.open(hunt);
-      const page = await (await browser.newContext({javaScriptEnabled})).newPage();
+      const page = await (await browser.newContext({
+        javaScriptEnabled, viewport: LAPTOP, reducedMotion: 'reduce',
+      })).newPage();
       const incidents: string[] = [];
       page.on('console', message => incidents.push(message.text()));
       const click = (name: string | RegExp): Promise<void> =>
@@ -46,7 +49,7 @@ describe('the page of a hunt', function () {
 
       await page.goto(await server.listen());
       await page.getByText('mistake 1 of 5').waitFor();
-      await click('hint');
+      await click('Hint');
       await page.getByText('There is a hint after 10 more acts.').waitFor();
       await show('begins');
       await page.locator('#server-S1').getByRole('button', {name: 'lead term 3'}).click();
@@ -56,11 +59,12 @@ describe('the page of a hunt', function () {
       await page.getByRole('heading', {name: 'Caught in 3 acts.'}).waitFor();
       await page.getByText(/takes everything that it has stored for committed/).waitFor();
       await show('caught');
+      if (javaScriptEnabled) expect(await violationsOf(page)).to.deep.equal([]);
       const file = path.join(folder, 'tests/hunt-4-1.ts');
       expect(fs.readFileSync(file, 'utf8')).to.match(/lab 4, 3 servers[^]*S1 wins term 3/);
       await click('Go on with the next');
       await page.getByText('mistake 2 of 5').waitFor();
-      await page.getByText('The beginning', {exact: false}).first().waitFor();
+      await page.getByText('t = 0 ms').waitFor();
       expect(incidents).to.deep.equal([]);
       server.close();
     });

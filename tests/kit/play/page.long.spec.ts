@@ -1,21 +1,19 @@
 /** A person plays in a browser: with a mouse, with a keyboard, and on a page without the kit. */
 import {expect} from 'chai';
-import type {Browser, BrowserContext, Page} from 'playwright-core';
+import type {Browser, BrowserContext, BrowserContextOptions, Page} from 'playwright-core';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {root} from '../../../harness/host/register.js';
 import {Game} from '../../../harness/play/game';
 import {PlayServer} from '../../../harness/play/play-server';
-import {readStory} from '../../../harness/protocols';
+import {whatToPlay} from '../../../harness/play/what-to-play';
 import {findSubject} from '../../../harness/scenario/subject';
-import type {AnyAct, Story} from '../../../harness/stories/story';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {
   isThere, launch, skipWithoutBrowser, violationsOf, visit,
 } from '../grade/reports/html/browser';
-
-const LECTURE = path.join(root, 'harness/play/lectures/split-vote.story');
+import {LAPTOP, PHONE, overflowOf} from '../picture/screens';
 
 describe('the page of a game', function () {
   const host = new InProcessHost();
@@ -27,21 +25,25 @@ describe('the page of a game', function () {
     if (!isThere) return skipWithoutBrowser(this);
     browser = await launch({servedBy: '127.0.0.1'});
   });
-  afterEach(() => server?.close());
+  afterEach(async () => {
+    server?.close();
+    await Promise.all(browser.contexts().map(context => context.close()));
+  });
   after(async () => {
     await browser?.close();
     await host.close();
   });
 
   const open = async (
-    story: Story<AnyAct>, look: 'light' | 'dark' = 'light', known?: BrowserContext,
-  ): Promise<{
-    page: Page; address: string; incidents: readonly string[];
-  }> => {
+    word: string, settings: BrowserContextOptions = {}, known?: BrowserContext,
+  ): Promise<{page: Page; address: string; incidents: readonly string[]}> => {
+    const {story, ending} = await whatToPlay(word, {}, options);
     const game = await Game.open(story, options);
-    server = new PlayServer({game, subject: 'reference', lab: story.lab, labName: 'election'});
+    if (ending !== undefined) game.addEnding(ending);
+    server = new PlayServer({game, subject: 'reference', lab: story.lab, labName: word});
     const address = await server.listen();
-    const context = known ?? await browser.newContext({colorScheme: look});
+    const context = known ??
+      await browser.newContext({viewport: LAPTOP, reducedMotion: 'reduce', ...settings});
     const page = await context.newPage();
     const incidents: string[] = [];
     page.on('console', message => incidents.push(message.text()));
@@ -50,6 +52,7 @@ describe('the page of a game', function () {
       if (!request.url().startsWith(address)) incidents.push(request.url());
     });
     await page.goto(address);
+    if (settings.javaScriptEnabled !== false) await page.locator('body.ready').waitFor();
     return {page, address, incidents};
   };
   const click = async (page: Page, name: string): Promise<void> => {
@@ -59,12 +62,15 @@ describe('the page of a game', function () {
   };
 
   it('leads to a split vote by clicking, which is a test then', async () => {
-    const {page, address, incidents} = await open({lab: 5, servers: 3, acts: []});
+    const {page, address, incidents} = await open('election');
     for (const id of ['S1', 'S2', 'S3']) {
-      await page.locator(`#server-${id}`).getByRole('button', {name: 'stand for election'}).click();
-      await page.locator(`#server-${id}.rising`).waitFor();
+      await page.locator(`#ring-${id} .body`).click({force: true});
+      await page.getByRole('button', {name: 'stand for election'}).click();
+      await page.locator(`#ring-${id}.rising`).waitFor();
     }
-    await click(page, 'deliver S1 → S2 RequestVote');
+    await page.locator('.dot', {hasText: 'S1 → S2'}).click();
+    await page.locator('.picked', {hasText: 'S1 → S2'}).waitFor();
+    await page.keyboard.press('Enter');
     await click(page, 'deliver S2 → S1 RequestVote results: refused');
     const text = await (await page.request.get(`${address}test`)).text();
     expect(text).to.include('S2 → S1  RequestVoteResults t1 refused');
@@ -74,60 +80,81 @@ describe('the page of a game', function () {
     expect(incidents).to.deep.equal([]);
   });
 
-  it('is gone through by keyboard, and is a file that needs no kit', async () => {
-    const story = readStory(fs.readFileSync(LECTURE, 'utf8'));
-    const {page, address} = await open(story);
-    for (const act of story.acts.keys()) {
-      await page.keyboard.press('ArrowRight');
-      await page.locator('.remark', {hasText: story.remarks![act]!}).waitFor();
-    }
-    await page.locator('#server-S1.leading').waitFor();
-
-    const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'played-'));
-    const file = path.join(folder, 'played.html');
+  it('tells Figure 8 by keyboard with both endings, also as a file without the kit', async () => {
+    const {page, address, incidents} = await open('figure-8');
+    const stepUntil = async (shown: Page, remark: string): Promise<void> => {
+      const caption = shown.locator('#caption');
+      for (let text = await caption.innerText(); !text.includes(remark);) {
+        await shown.keyboard.press('ArrowRight');
+        await caption.filter({hasNotText: text.split('\n')[0]!}).waitFor();
+        text = await caption.innerText();
+      }
+    };
+    const file = path.join(fs.mkdtempSync(path.join(os.tmpdir(), 'played-')), 'played.html');
     fs.writeFileSync(file, await (await page.request.get(`${address}saved`)).text());
-    const {page: saved, incidents} = await visit(browser, file, {});
-    for (const _ of story.acts) await saved.keyboard.press('ArrowRight');
-    expect(await saved.locator('.now #server-S1').getAttribute('class')).to.include('leading');
-    expect(incidents).to.deep.equal([]);
-    fs.rmSync(folder, {recursive: true});
+    const saved = await visit(browser, file, {viewport: LAPTOP, reducedMotion: 'reduce'});
+    await saved.page.locator('body.ready').waitFor();
+    for (const shown of [page, saved.page]) {
+      await stepUntil(shown, 'S5 replaces "a" on S2');
+      await shown.locator('#log-S2', {hasText: '← was "a" of term 2'}).waitFor();
+      expect(await overflowOf(shown)).to.deep.equal({right: 0, bottom: 0});
+      expect(await violationsOf(shown)).to.deep.equal([]);
+      await stepUntil(shown, 'S1 commits index 3');
+      await shown.locator('#log-S1 .entry.committed').nth(2).waitFor();
+    }
+    expect([...incidents, ...saved.incidents]).to.deep.equal([]);
+    removeFolder(path.dirname(file));
   });
 
-  it('can be read by everybody, by day and by night', async () => {
-    for (const look of ['light', 'dark'] as const) {
-      const {page} = await open(readStory(fs.readFileSync(LECTURE, 'utf8')), look);
-      await click(page, 'to the end');
-      expect(await violationsOf(page)).to.deep.equal([]);
-      server?.close();
-    }
+  it('runs until it has a leader, and has another one after a click has killed it', async () => {
+    const {page, incidents} =
+      await open('timing', {reducedMotion: 'no-preference', colorScheme: 'dark'});
+    await page.locator('#speed').fill('6');
+    await page.getByRole('button', {name: 'Run'}).click();
+    const killed = await page.locator('.seat.leading').getAttribute('id');
+    await page.locator(`#${killed} .switch`).click();
+    await page.locator(`#${killed}.down`).waitFor();
+    await page.locator(`.seat.leading:not(#${killed})`).waitFor();
+    await page.getByRole('button', {name: 'Pause'}).click();
+    await click(page, 'read');
+    await page.getByRole('heading', {name: 'What clients saw'}).waitFor();
+    expect(await violationsOf(page)).to.deep.equal([]);
+
+    const strip = (await page.locator('#slider').boundingBox())!;
+    await page.mouse.click(strip.x + 60, strip.y + 30);
+    await page.locator('#on:enabled').waitFor();
+    expect(await page.locator('.seat.leading, .seat.down').count()).to.equal(0);
+    expect(await page.locator('.seat .timer').count()).to.equal(3);
+    await page.setViewportSize(PHONE);
+    expect((await overflowOf(page)).right).to.equal(0);
+    expect(incidents).to.deep.equal([]);
   });
 
   it('plays without its script, too', async () => {
-    const {address} = await open({lab: 5, servers: 3, acts: []});
-    const context = await browser.newContext({javaScriptEnabled: false});
-    const page = await context.newPage();
-    await page.goto(address);
+    const {page} = await open('election', {javaScriptEnabled: false});
     for (const id of ['S1', 'S2']) {
       await page.locator(`#server-${id}`).getByRole('button', {name: 'stand for election'}).click();
-      await page.locator(`#server-${id}.rising`).waitFor();
+      await page.locator(`#ring-${id}.rising`).waitFor();
     }
   });
 
-  it('remembers large type when play is started again, on another port', async () => {
-    const first = await open({lab: 5, servers: 3, acts: []});
-    await first.page.getByLabel('large type').check();
+  it('presents seven servers in large type, and remembers that on another port', async () => {
+    const first = await open('figure-7');
+    await first.page.keyboard.press('p');
     server?.close();
-    const context = first.page.context();
-    const again = await open({lab: 5, servers: 3, acts: []}, 'light', context);
-    expect(new URL(again.address).port).to.not.equal(new URL(first.address).port);
-    expect(await again.page.getByLabel('large type').isChecked()).to.equal(true);
-    await again.page.getByLabel('large type').uncheck();
-    await again.page.reload();
-    expect(await again.page.getByLabel('large type').isChecked()).to.equal(false);
+    const {page, address} = await open('figure-7', {}, first.page.context());
+    expect(new URL(address).port).to.not.equal(new URL(first.address).port);
+    expect(await overflowOf(page)).to.deep.equal({right: 0, bottom: 0});
+    const names = await page.locator('.seat .name, .log .name').all();
+    expect(names).to.have.length(14);
+    for (const name of names) expect((await name.boundingBox())!.height).to.be.at.least(18);
+    await page.keyboard.press('Escape');
+    await page.reload();
+    await page.locator('body.ready:not(.presenting)').waitFor();
   });
 
   it('is for nobody who has not its key, or comes from another page', async () => {
-    const {page, address} = await open({lab: 5, servers: 3, acts: []});
+    const {page, address} = await open('election');
     const statusOf = async (url: string, headers = {}): Promise<number> =>
       (await page.request.get(url, {headers})).status();
     expect(await statusOf(address)).to.equal(200);

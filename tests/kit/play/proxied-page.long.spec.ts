@@ -50,7 +50,7 @@ describe('a browser behind a proxy', function () {
         await page.goto(address);
         const before = await page.locator('.story li').count();
         await stand(page);
-        await page.locator('.story li').nth(before).waitFor();
+        await page.locator('.story li').nth(before).waitFor({state: 'attached'});
         expect(page.url()).to.equal(address);
         if (javaScriptEnabled) {
           await server.change(() => Promise.resolve('The new code has run.'));

@@ -109,13 +109,11 @@ describe('the page of a game behind a proxy', () => {
         const {status, text} = await ask(page, {...TYPED, ...PAGE});
         expect(status).to.equal(200);
         const links = [...text.matchAll(/(?:href|src|action)="([^"]*)"/g)].map(([, one]) => one!);
-        const script = await ask('script.js', SCRIPT);
-        links.push(.../from '([^']+)'/.exec(script.text)!.slice(1));
-        expect(links).to.include.members(['style.css', 'script.js', 'act', './idiomorph.js']);
+        expect(links).to.include.members(['style.css', 'script.js', 'act']);
         for (const link of links.filter(one => !one.startsWith('data:'))) {
           const {href} = new URL(link, page);
           expect(href.startsWith(page.href), href).to.equal(true);
-          if (!['act', 'go', 'show'].includes(link)) {
+          if (!['act', 'go', 'on', 'show'].includes(link)) {
             expect((await ask(href, SCRIPT)).status, href).to.equal(200);
           }
         }

@@ -7,7 +7,8 @@ import {openCode} from '../../../harness/quiz/quiz-code';
 import type {OpenCode} from '../../../harness/quiz/quiz-code';
 import {QuizServer} from '../../../harness/quiz/quiz-server';
 import {findSubject} from '../../../harness/scenario/subject';
-import {isThere, launch, skipWithoutBrowser} from '../grade/reports/html/browser';
+import {isThere, launch, skipWithoutBrowser, violationsOf} from '../grade/reports/html/browser';
+import {LAPTOP} from '../picture/screens';
 
 describe('the page of a quiz', function () {
   let browser: Browser;
@@ -32,7 +33,9 @@ describe('the page of a quiz', function () {
     const how = javaScriptEnabled ? 'with' : 'without';
     it(`asks, answers and counts ${how} its script`, async () => {
       const server = new QuizServer({title: 'Lab 5 · election', questions}, code.code);
-      const page = await (await browser.newContext({javaScriptEnabled})).newPage();
+      const page = await (await browser.newContext({
+        javaScriptEnabled, viewport: LAPTOP, reducedMotion: 'reduce',
+      })).newPage();
       const incidents: string[] = [];
       page.on('console', message => incidents.push(message.text()));
       await page.goto(await server.listen());
@@ -41,12 +44,14 @@ describe('the page of a quiz', function () {
         await page.getByText(asks).waitFor();
         // The second one is answered wrongly.
         const chosen = n === 1 ? (right + 1) % choices.length : right;
-        const drawn = await page.locator('.diagram svg').last().innerHTML();
+        const atMs = Number(await page.locator('#slider').getAttribute('aria-valuemax'));
         await page.locator('.choices button').nth(chosen).click();
         await page.getByText(n === 1 ? 'No.' : 'Right.', {exact: true}).waitFor();
         expect(await page.locator('.choices .right').innerText()).to.include(
           choices[right]!.text.split('\n')[0]);
-        expect(await page.locator('.diagram svg').last().innerHTML()).to.not.equal(drawn);
+        await page.locator(`#slider:not([aria-valuenow="${atMs}"])`).waitFor();
+        expect(await page.locator('.seat').count()).to.be.at.least(3);
+        if (n === 1 && javaScriptEnabled) expect(await violationsOf(page)).to.deep.equal([]);
         if (process.env['SHOW'] !== undefined) {
           await page.screenshot({path: `${process.env['SHOW']}/${n}.png`, fullPage: true});
         }
@@ -65,7 +70,7 @@ describe('the page of a quiz', function () {
     await page.getByText(/^The log holds \d/).waitFor();
     await page.locator('.choices button').nth(aboutLog[0]!.right).click();
     await page.getByText('Right.', {exact: true}).waitFor();
-    expect(await page.locator('.diagram').count()).to.equal(0);
+    expect(await page.locator('.view').count()).to.equal(0);
     if (process.env['SHOW'] !== undefined) {
       await page.screenshot({path: `${process.env['SHOW']}/log.png`, fullPage: true});
     }

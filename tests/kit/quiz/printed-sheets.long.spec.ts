@@ -11,7 +11,12 @@ function drawQuestion(chance: Chance): Question {
   const words = (most: number): string => 'AppendEntries WM '.repeat(chance.between(1, most));
   const lines = (most: number): readonly string[] =>
     Array.from({length: chance.between(1, most)}, () => words(8));
+  const servers = Array.from({length: chance.between(3, 7)}, (_, n) => ({
+    row: {id: `S${n + 1}`, role: 'follower'}, isUp: true, timerMs: null,
+    log: Array.from({length: chance.between(0, 11)}, () => ({term: 1, command: 'null'})),
+  }));
   return madeQuestion(words(20), {
+    ...chance.happens(0.5) ? {grid: {servers, notes: lines(20)}} : {},
     picture: lines(30), about: {place: 'log.ts:1', code: lines(3).join('\n')},
     choices: [1, 2, 3, 4].map(() => ({text: lines(4).join('\n'), because: ''})),
   });

@@ -49,7 +49,7 @@ describe('the picture of a failure', () => {
   it('is one whole SVG that shows where it broke', () => {
     const svg = failurePicture(safetyStory());
     expect(elementsOf(svg)[0]).to.equal('svg');
-    for (const text of ['State Machine Safety broke here', 'test: crash S1', '>S5<', '>L5<']) {
+    for (const text of ['State Machine Safety broke here', '✕ down', '>S5<', '♛ leader']) {
       expect(svg).to.include(text);
     }
   });
@@ -57,8 +57,7 @@ describe('the picture of a failure', () => {
   it('needs nothing but itself: no script, no link, no other file', () => {
     const svg = failurePicture(safetyStory()) ?? '';
     expect(new Set(elementsOf(svg))).to.deep.equal(new Set([
-      'svg', 'style', 'rect', 'text', 'defs', 'marker', 'path', 'pattern', 'g', 'line', 'circle',
-      'tspan',
+      'svg', 'style', 'rect', 'text', 'path', 'g', 'line', 'circle',
     ]));
     expect(svg).to.not.match(/\bhref|url\((?!#)|@import|\bon\w+=/);
     expect(svg.replace('http://www.w3.org/2000/svg', '')).to.not.include('://');
@@ -68,17 +67,24 @@ describe('the picture of a failure', () => {
     expect(failurePicture(safetyStory())).to.equal(failurePicture(safetyStory()));
   });
 
-  it('drops heartbeats before what happened', () => {
-    const svg = pictureOf(longStory(200, () => []));
-    expect(svg).to.include('>L4<').and.include('t=10ms').and.include('it broke here');
-    expect(svg).to.include('t=10010ms').and.not.include('t=5010ms');
+  it('tells by shape what became of a message', () => {
+    const story = longStory(0, () => []).timer('S1').changed('S1', {commitIndex: 1})
+      .send('S1', 'S2', heartbeat(4)).fate('S1', 'S2', heartbeat(4), 'lost')
+      .send('S1', 'S3', heartbeat(4));
+    expect(pictureOf(story)).to.match(/class="arrow \w+ lost"/).and.match(/class="arrow \w+ open"/);
   });
 
-  it('is cut to its end when too much happened, with the lanes as they were', () => {
-    const svg = pictureOf(longStory(200, round => [{term: 4, command: `put ${round}`}]));
-    expect(svg).to.include('t=10010ms').and.not.include('t=1010ms');
-    expect(svg).to.match(/<rect class="band leading" x="[\d.]+" y="-\d+"/);
-    expect(svg).to.not.include('>L4<');
+  it('folds heartbeats, and keeps what happened before them', () => {
+    const svg = pictureOf(longStory(200, () => []));
+    expect(svg).to.include('leads term 4').and.include('it broke here').and.match(/\d heartbeats/);
+  });
+
+  it('takes the state of the servers from their table if the trace has lost its beginning', () => {
+    const trace = longStory(200, () => []).trace.last(50);
+    const servers = [{id: 'S1', role: 'leader', currentTerm: 4, commitIndex: 8, log: '[7/3] 3 4'}];
+    const svg = failurePicture(failed({kind: 'safety', claim: 'It broke.'}, {trace, servers}));
+    expect(svg).to.include('S1, leader: terms 3 4, committed up to 8')
+      .and.include('snapshot up to 7');
   });
 
   it('stays below its size, whatever a server wrote', () => {
@@ -101,14 +107,14 @@ describe('the picture of a failure', () => {
       message: JSON.stringify({type: nasty, term: nasty})});
     const svg = pictureOf(story);
     expect(elementsOf(svg)).to.not.include('script');
-    expect(svg).to.include('&#60;script&#62;');
+    expect(svg).to.include('&lt;script&gt;');
   });
 
   it('ends where it broke, if that was found only later', () => {
     const trace = longStory(3, round => [{term: 4, command: `put ${round}`}]).trace;
     const parts = {kind: 'progress', claim: 'No x within 5ms of virtual time.'} as const;
     const until = failurePicture(failed({...parts, brokeAtMs: 110}, {trace}));
-    expect(until).to.include('t=110ms').and.not.include('t=160ms');
+    expect(until).to.match(/class="soft">110 ms/).and.not.match(/class="soft">160 ms/);
   });
 
   it('is none where there is nothing to draw', () => {

@@ -86,8 +86,8 @@ function figure(name: string, picture: string): Content {
   }
   const data = Buffer.from(picture).toString('base64');
   return html`<figure>${scrolling(`Picture: ${name}`, html`<img loading="lazy"
-src="data:image/svg+xml;base64,${data}" alt="Space-time diagram of the last steps of this run: one
-lane per server, time runs downwards, messages as lines between lanes. The failure text above
-tells the steps that matter in words.">`)}<figcaption>The last steps: one lane per server, time runs
-downwards; a line that ends in a cross is a message that never arrived.</figcaption></figure>`;
+src="data:image/svg+xml;base64,${data}" alt="The servers at the moment of the failure, and the
+steps that led there. The failure text above tells the same in words.">`)}<figcaption>The moment of
+the failure, and the steps that led there. A solid frame marks a committed entry. An arrow that ends
+in a cross is a message that never arrived.</figcaption></figure>`;
 }

@@ -7,18 +7,21 @@
 import type {Harm, OwnActs, StoryPlayer} from '../../../stories/play-story';
 import type {OwnAct} from '../../../stories/story';
 import type {Chance} from '../../../world/chance';
+import type {World} from '../../../world/world';
 import type {Cluster} from '../cluster/cluster';
 import type {ServerView} from '../cluster/server-view';
 import {Adversary} from './adversary';
-import {canWin} from './could-win';
+import {canWin, isUpToDate} from './could-win';
 import type {Win} from './could-win';
 import type {HarmWatch} from './harm-watch';
+import type {LentTimers} from './lent-timers';
 import {goOn} from './other-ways';
 import type {Leaders} from './other-ways';
 import {raftActIn} from './raft-acts';
 
 export class RaftActs implements OwnActs {
   private did: readonly string[] = [];
+  private timers: LentTimers | undefined;
 
   /**
    * @param leaders how leaders of the lab come to be.
@@ -49,6 +52,24 @@ export class RaftActs implements OwnActs {
 
   goOn(player: StoryPlayer, chance: Chance, acts: number): Promise<void> {
     return goOn(player, this.cluster, {chance, acts, leaders: this.leaders});
+  }
+
+  tick(player: StoryPlayer, world: World): Promise<void> {
+    const {LentTimers} = require('./lent-timers') as typeof import('./lent-timers');
+    this.timers ??=
+      new LentTimers(world, this.cluster, server => this.timeOut(server, player, world));
+    return this.timers.tick();
+  }
+
+  /** Before lab 5 a server wins at once, if those that it can reach would have elected it. */
+  private async timeOut(server: string, player: StoryPlayer, {network}: World): Promise<void> {
+    const {cluster, views} = this;
+    if (this.leaders === 'elected') return cluster.startElection(server);
+    const term = Math.max(...views.map(({state}) => state.currentTerm)) + 1;
+    const votes = views.filter(voter => voter.id !== server && voter.isUp &&
+      !network.isCut(server, voter.id) && isUpToDate(cluster.view(server), voter));
+    const win: Win = {kind: 'win', server, term, votes: votes.map(({id}) => id)};
+    if (canWin(views, win)) await this.win(win, player);
   }
 
   async doHarm(player: StoryPlayer, way: number): Promise<boolean> {

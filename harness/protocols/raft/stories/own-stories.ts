@@ -23,6 +23,8 @@ export const raftStories: OwnStories<RaftOptions> = {
   logsAtFirst: (number, servers) => elects({number}) ? undefined
     : Object.fromEntries(boxNames('S', servers).map((server, n) => [server, LOGS_AT_FIRST[n]!])),
   storyOf, lines: raftLines, offersFor, expectationsOf,
+  readOffers: (server, lab) =>
+    needsOf(lab).time === 'timers' ? [{says: 'read', line: `${server}: read`}] : [],
   withShortNames: story => shorterStories().withShortNames(story),
   withFewerServers: (story, count) => shorterStories().withFewerServers(story, count),
   revealingStory: (lab, rule) =>

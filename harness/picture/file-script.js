@@ -1,0 +1,142 @@
+/**
+ * The script of a page that is one file. It steps through a failure, or through a saved game.
+ *
+ * Read next: viewer.js; file-page.ts, which puts it into the page.
+ */
+'use strict';
+const {captionLines} = require('./panels');
+const {cursorAtEvent, cursorAtTime, lastReached} = require('./timeline');
+const {Viewer, byId, readingMs, showRunning, stepDurationMs} = require('./viewer');
+
+/** Run looks at the speed again after this much real time. */
+const PIECE_MS = 600;
+/** While it runs, changes stay marked for this much virtual time. */
+const MARKED_MS = 30;
+
+class FilePage {
+  isRunning = false;
+  /** The position of the story's current stop, and the remark that is shown. */
+  stop = 0;
+  caption = undefined;
+  viewer = new Viewer({
+    onGrab: () => this.setRunning(false), onMoved: () => this.findStop(),
+    onDraw: () => this.showWords(), onKey: id => this.press(id),
+  });
+
+  /** Undefined on the page of a failure. */
+  get stops() {
+    return this.viewer.runs[this.viewer.shown].stops;
+  }
+
+  async start() {
+    const {viewer} = this;
+    addEventListener('click', ({target}) => {
+      const button = target.closest('button');
+      if (['run', 'on', 'back', 'end'].includes(button?.id)) this.press(button.id);
+      if (button?.dataset.copy !== undefined) void copy(button);
+    });
+    addEventListener('pointerdown', ({target}) => {
+      const flight = viewer.timeline?.flights[target.closest('[data-flight]')?.dataset.flight];
+      if (flight !== undefined) this.goToSending(flight);
+    });
+    await viewer.load();
+    viewer.show(viewer.state.cursor);
+    document.body.classList.add('ready');
+  }
+
+  press(id) {
+    if (this.viewer.timeline === undefined) return;
+    this.setRunning(id === 'run' && !this.isRunning);
+    if (id === 'start' || id === 'end') this.jumpTo(id === 'end');
+    if (id !== 'on' && id !== 'back') return;
+    const by = id === 'on' ? 1 : -1;
+    if (this.stops === undefined) this.viewer.stepBy(by);
+    else void this.goToStop(by);
+  }
+
+  setRunning(isRunning) {
+    this.isRunning = isRunning;
+    showRunning(isRunning);
+    this.viewer.halt();
+    if (isRunning) void (this.stops === undefined ? this.runTime() : this.runStory());
+  }
+
+  findStop() {
+    const {cursor} = this.viewer;
+    this.stop = Math.max(0, lastReached(this.stops ?? [], ({atMs}) => atMs <= cursor.atMs));
+    this.showWords();
+  }
+
+  showWords() {
+    const remark = this.stops?.[this.stop]?.remark;
+    if (remark !== undefined && remark !== this.caption) {
+      this.caption = remark;
+      byId('caption').innerHTML = String(captionLines(remark));
+    }
+    byId('play-at')?.replaceChildren(String(Math.floor(this.viewer.cursor.atMs)));
+  }
+
+  /** Goes to a neighbouring stop of a story. After its last stop comes the next ending. */
+  goToStop(by) {
+    const {viewer} = this;
+    const [from, isAtEdge] = [viewer.cursor, this.stops[this.stop + by] === undefined];
+    if (isAtEdge && viewer.runs[viewer.shown + by] === undefined) return Promise.resolve(false);
+    if (isAtEdge) viewer.shown += by;
+    const {stops, viewer: {timeline}} = this;
+    this.stop = !isAtEdge ? this.stop + by : by > 0 ? 0 : stops.length - 1;
+    const {atMs} = stops[this.stop];
+    const sinceEvent = cursorAtTime(timeline, stops[this.stop - 1]?.atMs ?? atMs - 1).event;
+    this.showWords();
+    return viewer.glide({...cursorAtTime(timeline, atMs), sinceEvent},
+      by < 0 || isAtEdge ? 0 : stepDurationMs(atMs - from.atMs));
+  }
+
+  goToSending({sentEvent}) {
+    const {timeline} = this.viewer;
+    this.setRunning(false);
+    this.viewer.show(cursorAtEvent(timeline, Math.max(sentEvent, timeline.firstEvent)));
+    this.findStop();
+  }
+
+  jumpTo(isEnd) {
+    const {timeline, state: {cursor}} = this.viewer;
+    const atMs = this.stops?.at(isEnd ? -1 : 0).atMs;
+    this.viewer.show(atMs !== undefined ? cursorAtTime(timeline, atMs)
+      : isEnd ? cursor : cursorAtEvent(timeline, timeline.firstEvent));
+    this.findStop();
+  }
+
+  async runStory() {
+    while (this.isRunning && await this.goToStop(1)) {
+      if (!await this.viewer.wait(readingMs(this.caption, this.viewer.speed))) return;
+    }
+    this.setRunning(false);
+  }
+
+  /** Runs up to the failure. If it is there already, it starts again at the beginning. */
+  async runTime() {
+    const {viewer, viewer: {timeline, state: {cursor: last}}} = this;
+    const sinceOf = atMs => cursorAtTime(timeline, atMs - MARKED_MS).event;
+    if (viewer.cursor.atMs >= last.atMs) viewer.show(cursorAtEvent(timeline, timeline.firstEvent));
+    while (viewer.cursor.atMs < last.atMs) {
+      const atMs = viewer.cursor.atMs + viewer.speed * PIECE_MS / 1000;
+      const target = atMs < last.atMs
+        ? {...cursorAtTime(timeline, atMs), sinceEvent: sinceOf(atMs)} : last;
+      const durationMs = 1000 * (target.atMs - viewer.cursor.atMs) / viewer.speed;
+      if (!await viewer.glide(target, durationMs, sinceOf)) return;
+    }
+    viewer.show(last);
+    this.setRunning(false);
+  }
+}
+
+/** The text is selected too, because a browser may deny a file the clipboard. */
+async function copy(button) {
+  const code = byId(button.dataset.copy);
+  getSelection().selectAllChildren(code);
+  const isCopied = await navigator.clipboard?.writeText(code.textContent)
+    .then(() => true, () => false);
+  button.textContent = isCopied ? 'Copied' : 'Press Ctrl-C';
+}
+
+void new FilePage().start();

@@ -1,0 +1,88 @@
+/**
+ * Follows the messages of a trace: when each left, and when it arrived or was lost.
+ *
+ * Promises: every delivery has a flight, also a second one, and one that the test made up.
+ * Read next: report/message-flights.ts, which matches deliveries to sends.
+ */
+import type {StepLine} from '../report/describe-step';
+import {flightOfStep} from '../report/message-flights';
+import type {Flight} from '../report/message-flights';
+import {fieldsOf} from '../world/notation';
+import type {Fields, Notation} from '../world/notation';
+import type {MessageHint, PictureHints} from '../world/picture-hints';
+import {cut} from '../world/text-layout';
+import type {Step} from '../world/trace';
+import {ARRIVED} from './timeline';
+import type {Cursor, DrawnFlight} from './timeline';
+
+const TEXT_MAX = 140;
+const LOSSES: readonly string[] = ['lost', 'cut off', 'receiver is down'];
+
+export interface SeenFlight {
+  readonly flight: DrawnFlight;
+  readonly hint: MessageHint;
+  readonly isRoutine: boolean;
+}
+
+export class FlightRecorder {
+  readonly flights: DrawnFlight[] = [];
+  /** The time that held messages take from now on. Null: they wait for a person. */
+  travelMs: number | null = null;
+  private readonly underWay = new Map<string, Flight[]>();
+  private readonly seenByFlight = new WeakMap<Flight, SeenFlight>();
+
+  constructor(
+    private readonly notation: Notation, private readonly hints: PictureHints | undefined,
+  ) {}
+
+  /** Takes a send or a delivery. Any other step gives undefined. */
+  message({step, text}: StepLine, now: Cursor): SeenFlight | undefined {
+    if (step.kind === 'effect' && step.effect.kind === 'send') {
+      const {to, message} = step.effect;
+      const seen = this.begin({from: step.box, to, message, text}, now);
+      this.seenByFlight.set(flightOfStep(step, this.underWay)!, seen);
+      return seen;
+    }
+    if (step.kind !== 'input' || step.input.kind !== 'receive') return undefined;
+    const found = flightOfStep(step, this.underWay);
+    const known = found === null ? undefined : this.seenByFlight.get(found);
+    const {from, message} = step.input;
+    const seen = known !== undefined && known.flight.end === undefined ? known
+      : this.begin({from, to: step.box, message, text}, now);
+    seen.flight.end = {event: now.event, atMs: now.atMs, fate: ARRIVED};
+    return seen;
+  }
+
+  fate(step: Step & {readonly kind: 'fate'}, {event, atMs}: Cursor): SeenFlight | undefined {
+    const found = flightOfStep(step, this.underWay);
+    const seen = found === null ? undefined : this.seenByFlight.get(found);
+    if (seen === undefined) return undefined;
+    if (step.fate === 'held by the test') seen.flight.heldMs = this.travelMs;
+    if (LOSSES.includes(step.fate)) seen.flight.end ??= {event, atMs, fate: step.fate};
+    return seen;
+  }
+
+  private begin(
+    {from, to, message, text}: Readonly<Record<'from' | 'to' | 'message' | 'text', string>>,
+    {event, atMs}: Cursor,
+  ): SeenFlight {
+    const fields = fieldsOf(message) ?? {};
+    const hint = this.hintFor(fields);
+    const isRoutine = this.notation.isRoutine(fields);
+    const flight: DrawnFlight = {
+      from, to, text: cut(text, TEXT_MAX), sign: hint.sign,
+      look: hint.isAnswer ? 'answer' : isRoutine ? 'heartbeat' : 'request',
+      ...hint.term === undefined ? {} : {term: hint.term}, sentEvent: event, sentMs: atMs,
+    };
+    this.flights.push(flight);
+    return {flight, hint, isRoutine};
+  }
+
+  /** A message that the hints know nothing of is signed with the first letters of its type. */
+  private hintFor(message: Fields): MessageHint {
+    const hint = this.hints?.message(message) ?? {sign: '', isAnswer: false};
+    const {type} = message;
+    const isKnown = hint.sign !== '' || hint.term !== undefined;
+    return isKnown || typeof type !== 'string' ? hint : {...hint, sign: type.slice(0, 2)};
+  }
+}

@@ -1,0 +1,226 @@
+/**
+ * The grid of the paper: a row per server, a column per index, a colour per term.
+ *
+ * Paper: Figures 6, 7 and 8. A committed entry has a solid frame, any other a dashed one.
+ * Promises: of long logs it shows the ends, what has just changed, and what the failure names.
+ * Read next: grid-columns.ts; state-table.ts, which takes its place in protocols without logs.
+ */
+import type {Content, Markup} from '../report/markup';
+import {entriesByIndex, stateAt, stateBefore} from './frame';
+import {chooseColumns, isReplaced} from './grid-columns';
+import type {GridRow} from './grid-columns';
+import {
+  clamp, classNames, element, tenths, termColour, textLine, textWidth, tooltip, viewSvg,
+} from './shapes';
+import type {Point, Size} from './shapes';
+import type {Cursor, DrawnEntry, Timeline} from './timeline';
+
+const HEADER_HEIGHT = 20;
+const ROW_HEIGHT_MAX = 62;
+const CELL_WIDTH = {min: 27, max: 104};
+const FIELD_SIZE = 11;
+
+export interface GridOptions extends Size {
+  /** Says whether the failure speaks of an entry. */
+  readonly isBlamed?: (entry: DrawnEntry) => boolean;
+}
+
+interface Layout {
+  readonly columns: readonly number[];
+  readonly left: number;
+  readonly cellWidth: number;
+  readonly rowHeight: number;
+  readonly cellHeight: number;
+  readonly width: number;
+  readonly fields: readonly (readonly [name: string, x: number])[];
+  readonly isBlamed: (entry: DrawnEntry) => boolean;
+}
+
+export function drawGrid(timeline: Timeline, cursor: Cursor, size: Size): Markup {
+  const blamed = timeline.operations.filter(({isBlamed}) => isBlamed);
+  const commands = new Set(blamed.flatMap(({command}) => command?.id ?? []));
+  return drawGridRows(gridRowsAt(timeline, cursor), {
+    ...size, isBlamed: ({command, index, term}) => commands.has(command?.id ?? -1) ||
+      blamed.some(one => one.index === index && one.term === term),
+  });
+}
+
+export function gridRowsAt(timeline: Timeline, cursor: Cursor): readonly GridRow[] {
+  return timeline.boxes.filter(({isClient}) => !isClient).map(box => {
+    const [state, before] = [stateAt(box, cursor.event), stateBefore(box, cursor)];
+    // A log that a server reads from its disk is no news.
+    const earlier = before.look === 'absent' || before.look === 'down' ? state : before;
+    return {
+      name: box.name, state, log: entriesByIndex(timeline, state),
+      before: {log: entriesByIndex(timeline, earlier), commitIndex: earlier.commitIndex},
+    };
+  });
+}
+
+export function drawGridRows(rows: readonly GridRow[], options: GridOptions): Markup {
+  const layout = layOutGrid(rows, options);
+  const {columns, left, cellWidth, rowHeight, fields} = layout;
+  const leader = rows.filter(({state}) => state.progress !== undefined)
+    .sort((a, b) => (b.state.term ?? 0) - (a.state.term ?? 0))[0];
+  const isDense = textWidth(String(columns.at(-1)), 12) + 4 > cellWidth;
+  return viewSvg(options, rows.map(rowInWords).join('; '),
+    fields.map(([name, x]) => textLine(name, {x, y: 9, size: FIELD_SIZE, look: 'soft middle'})),
+    columns.map((index, n) => textLine(isDense && n % 2 === 1 ? '' : String(index), {
+      x: left + (n + 0.5) * cellWidth, y: 9, look: 'soft middle',
+    })),
+    columns.map((index, n) => index === (columns[n - 1] ?? 0) + 1 ? '' : element('path', {
+      class: 'gap', d: `M${tenths(left + n * cellWidth)} 2v${tenths(rows.length * rowHeight + 14)}`,
+    }, tooltip('Entries are left out here.'))),
+    rows.map((row, n) => element('g', {
+      id: `log-${row.name}`, class: classNames('log', row.state.look),
+      transform: `translate(0 ${tenths(HEADER_HEIGHT + n * rowHeight)})`,
+    }, drawLabel(row, layout), drawCells(row, layout), drawSnapshot(row, layout),
+    row === leader ? '' : drawProgress(leader?.state.progress?.[row.name], layout),
+    drawReplaced(row, layout))));
+}
+
+function layOutGrid(
+  rows: readonly GridRow[], {width, height, isBlamed = () => false}: GridOptions,
+): Layout {
+  const rowHeight = Math.min(ROW_HEIGHT_MAX, (height - HEADER_HEIGHT) / Math.max(1, rows.length));
+  const names = Object.keys(rows[0]?.fields ?? {});
+  let left = width < 560 || names.length > 0 ? 102 : rowHeight >= 30 ? 168 : 118;
+  const fields = names.map(name => {
+    const fieldWidth = textWidth(name, FIELD_SIZE) + 4;
+    left += fieldWidth;
+    return [name, left - fieldWidth / 2] as const;
+  });
+  const entries = rows.flatMap(({log}) => [...log.values()].slice(0, 30));
+  const hasLabels = entries.some(({command}) => command !== undefined);
+  const room = Math.floor((width - left - 4) / (hasLabels ? 54 : CELL_WIDTH.min));
+  const columns = chooseColumns(rows, {room: clamp(room, 2, 24), isBlamed});
+  return {
+    columns, left, fields, rowHeight, width, isBlamed,
+    cellWidth: Math.min(CELL_WIDTH.max, (width - left - 4) / columns.length),
+    cellHeight: rowHeight - clamp(rowHeight * 0.26, 7, 14),
+  };
+}
+
+function rowInWords({name, state: {role, commitIndex}, log}: GridRow): string {
+  const terms = [...log.values()].slice(0, 12).reverse().map(({term}) => term);
+  return `${name}, ${role}: ${terms.length === 0 ? 'no entries' : `terms ${terms.join(' ')}`}` +
+    `, committed up to ${commitIndex}`;
+}
+
+function drawLabel({name, state, fields = {}}: GridRow, layout: Layout): Content {
+  const {role, term, remark, look} = state;
+  const y = layout.cellHeight / 2;
+  const hasTwoLines = layout.left >= 168 && layout.fields.length === 0;
+  const more = [term === undefined ? '' : `term ${term}`, remark].filter(Boolean).join(' · ');
+  return [
+    textLine(name, {x: 2, y, size: clamp(layout.rowHeight * 0.45, 12, 17), look: 'name'}),
+    textLine(role, {
+      x: 33, y: hasTwoLines ? y - 6.5 : y, width: Math.min(layout.left, 168) - 35,
+      look: look === 'leading' ? 'strong' : 'soft',
+    }),
+    hasTwoLines ? textLine(more, {x: 33, y: y + 7.5, size: 10.5, width: 146, look: 'soft'}) : '',
+    layout.fields.map(([field, x]) => textLine(fields[field] ?? '', {x, y, look: 'middle'})),
+  ];
+}
+
+function drawCells(row: GridRow, layout: Layout): Content {
+  const {columns, left, cellWidth, cellHeight: height, isBlamed} = layout;
+  return columns.map((index, n) => {
+    const place = {x: left + n * cellWidth + 2.5, y: 0, width: cellWidth - 5, height};
+    const entry = row.log.get(index);
+    if (index <= row.state.snapshotIndex) return '';
+    if (entry === undefined) return element('rect', {...place, rx: 6, class: 'empty'});
+    const isCommitted = index <= row.state.commitIndex;
+    const news = isReplaced(row, index) ? 'replaced' : !row.before.log.has(index) ? 'new'
+      : isCommitted && index > row.before.commitIndex ? 'newly committed' : '';
+    const words = [
+      `${row.name}, index ${index}, term ${entry.term}: ${entry.text}`, entry.command?.label,
+      isCommitted ? 'committed' : 'not committed', news,
+    ];
+    return element('g', {
+      class: classNames('entry', termColour(entry.term), isCommitted && 'committed',
+        (news === 'replaced' || isBlamed(entry)) && 'blamed'),
+    }, tooltip(words.filter(Boolean).join(', ')), element('rect', {...place, rx: 6}),
+    drawEntryText(entry, place),
+    news === '' && !isBlamed(entry) ? '' : drawBadge(isBlamed(entry) ? '!' : news === 'new' ? '+'
+      : news === 'replaced' ? '↺' : '✓', {x: place.x + place.width - 3, y: 2}));
+  });
+}
+
+/** The kit names the entries of a prepared log after their places, which says nothing new. */
+function entryWords({index, term, text, command}: DrawnEntry): string {
+  return text === `${index}/${term}` ? '' : command?.label ?? text;
+}
+
+/** A cell with no room for its command, or with none to show, has its term in the middle. */
+function drawEntryText(entry: DrawnEntry, place: Point & Size): Content {
+  const {x, width, height} = place;
+  const [{term}, words] = [entry, entryWords(entry)];
+  const isTall = height >= 25;
+  const termWidth = isTall ? 0 : textWidth(String(term), 11) + 8;
+  const room = width - termWidth - 2;
+  if (words === '' || room < textWidth(words.slice(0, 5), 9.5)) {
+    return textLine(String(term), {
+      x: x + width / 2, y: height / 2, size: clamp(height * 0.48, 11, 18), look: 'term middle',
+    });
+  }
+  const termSize = clamp(height * 0.3, 9.5, 12);
+  return [
+    textLine(String(term), {
+      x: x + 4.5, y: isTall ? termSize * 0.6 + 2 : height / 2, size: termSize, look: 'term',
+    }),
+    textLine(words, {
+      x: x + (width + termWidth) / 2, y: height / 2 + (isTall ? 3.5 : 0), width: room,
+      size: clamp((room - 6) / textWidth(words, 1), 9.5, clamp(height * 0.44, 11, 19)),
+      look: 'middle',
+    }),
+  ];
+}
+
+function drawBadge(sign: string, {x, y}: Point): Markup {
+  return element('g', {class: 'badge'}, element('circle', {cx: x, cy: y, r: 7}),
+    textLine(sign, {x, y, size: 11, look: 'middle'}));
+}
+
+function drawSnapshot({state: {snapshotIndex}}: GridRow, layout: Layout): Content {
+  const {columns, left, cellWidth, cellHeight: height} = layout;
+  const width = columns.filter(index => index <= snapshotIndex).length * cellWidth - 5;
+  if (width <= 0) return '';
+  const words = `snapshot up to ${snapshotIndex}`;
+  return element('g', {class: 'snapshot'}, tooltip(words),
+    element('rect', {x: left + 2.5, y: 0, width, height, rx: 6}),
+    textLine(textWidth(words, 11) < width ? words : `≤ ${snapshotIndex}`, {
+      x: left + 2.5 + width / 2, y: height / 2, size: 11, look: 'middle',
+    }));
+}
+
+/** Below a follower's row: a dot where the leader knows it to match, an arrow where it sends. */
+function drawProgress(
+  progress: readonly [next: number, match: number] | undefined,
+  {columns, left, cellWidth, cellHeight, rowHeight}: Layout,
+): Content {
+  if (progress === undefined) return '';
+  const [next, match] = progress;
+  const y = (cellHeight + rowHeight) / 2;
+  const matched = match === 0 && columns[0] === 1 ? 0 : columns.indexOf(match) + 1 || undefined;
+  const column = columns.indexOf(next);
+  return element('g', {class: 'progress'}, tooltip(`nextIndex ${next}, matchIndex ${match}`),
+    matched === undefined ? '' : element('circle', {cx: left + matched * cellWidth, cy: y, r: 3.5}),
+    column === -1 ? '' : element('path', {
+      d: `M${tenths(left + (column + 0.5) * cellWidth)} ${tenths(y - 4)}l4.5 7h-9z`,
+    }));
+}
+
+function drawReplaced(row: GridRow, layout: Layout): Content {
+  const {columns, left, cellWidth, cellHeight, width} = layout;
+  const gone = [...row.before.log.values()]
+    .filter(({index}) => index > row.state.snapshotIndex && isReplaced(row, index)).reverse();
+  const [first] = gone;
+  if (first === undefined) return '';
+  const x = left + (columns.findLastIndex(index => row.log.has(index)) + 1) * cellWidth + 8;
+  const what = gone.length > 1 ? `${gone.length} entries are gone`
+    : `was ${entryWords(first) === '' ? '' : `"${entryWords(first)}" `}of term ${first.term}`;
+  const words = [`← ${what}`, `← ${gone.length} gone`, `−${gone.length}`]
+    .find(one => textWidth(one, 13) <= width - x) ?? '';
+  return textLine(words, {x, y: cellHeight / 2, size: 13, look: 'was'});
+}

@@ -1,0 +1,106 @@
+/**
+ * The operations of clients as bars, a row each, from the question to the answer.
+ *
+ * Paper: §8. Bars are placed by the order of their ends and not to scale, because the order alone
+ * decides whether a history is linearizable.
+ * Promises: operations that contradict each other are always shown, with their log entries.
+ * Read next: operation-recorder.ts; failed-timeline.ts, which marks them.
+ */
+import type {Content, Markup} from '../report/markup';
+import {
+  clamp, classNames, element, groupedNumber, tenths, textLine, textWidth, timeText, tooltip,
+  viewSvg,
+} from './shapes';
+import type {Size} from './shapes';
+import type {Cursor, DrawnOperation, Timeline} from './timeline';
+
+const LABEL_WIDTH = 58;
+const NONE_YET = 'No client has asked yet.';
+const ROW_HEIGHT = {min: 36, max: 52};
+
+export function drawOperations(timeline: Timeline, cursor: Cursor, size: Size): Markup {
+  const shown = chooseOperations(timeline, cursor, Math.floor(size.height / ROW_HEIGHT.min));
+  if (shown.length === 0) {
+    return viewSvg(size, NONE_YET, textLine(NONE_YET, {x: 2, y: 16, look: 'soft'}));
+  }
+  const ends = [...new Set(shown.flatMap(one => [one.startEvent, endOrder(one)]))]
+    .sort((a, b) => a - b);
+  const step = (size.width - LABEL_WIDTH - 10) / Math.max(1, ends.length - 0.5);
+  const xOf = (event: number): number => LABEL_WIDTH + step * ends.indexOf(event);
+  const rowHeight = Math.min(ROW_HEIGHT.max, size.height / Math.max(1, shown.length));
+  const passed = ends.filter(event => event < cursor.event + 1).length;
+  const nowX = LABEL_WIDTH + step * (passed - (ends.includes(cursor.event + 0.5) ? 1 : 0.5));
+  return viewSvg(size, shown.map(one => `${one.box} ${operationText(one)}`).join('; '),
+    element('path', {
+      class: 'now faint',
+      d: `M${tenths(Math.max(LABEL_WIDTH - 4, nowX))} 0v${tenths(shown.length * rowHeight)}`,
+    }),
+    shown.map((operation, n) => element('g', {
+      class: classNames('operation', operation.isBlamed && 'blamed', !operation.end && 'open'),
+      transform: `translate(0 ${tenths(n * rowHeight + (rowHeight - ROW_HEIGHT.min) / 2)})`,
+      'data-event': operation.end?.event ?? operation.startEvent,
+    }, drawBar(operation, indexesOf(timeline, operation), {
+      from: xOf(operation.startEvent), to: xOf(endOrder(operation)), width: size.width,
+    }))));
+}
+
+/** An operation may end in the event in which it began. */
+function endOrder({end}: DrawnOperation): number {
+  return end === undefined ? Infinity : end.event + 0.5;
+}
+
+/** The blamed operations come first, and then those on the same topic that are nearest in time. */
+function chooseOperations(
+  {operations}: Timeline, {event}: Cursor, room: number,
+): readonly DrawnOperation[] {
+  const blamed = operations.filter(({isBlamed}) => isBlamed);
+  const others = operations.filter(({isBlamed, topic, startEvent}) =>
+    isBlamed === undefined && startEvent <= event && topic === (blamed[0]?.topic ?? topic));
+  const distance = ({end}: DrawnOperation): number => Math.max(0, event - (end?.event ?? event));
+  const nearest = others.slice(-200).reverse().sort((a, b) => distance(a) - distance(b));
+  return [...blamed, ...nearest].slice(0, Math.max(room, blamed.length))
+    .sort((a, b) => a.startEvent - b.startEvent);
+}
+
+function operationText({text, end}: DrawnOperation): string {
+  return end === undefined ? `${text}, no answer` : `${text} → ${end.outcome}`;
+}
+
+function indexesOf({entries}: Timeline, operation: DrawnOperation): readonly number[] {
+  const {command, index, term} = operation;
+  if (command === undefined) return index === undefined || term === undefined ? [] : [index];
+  const own = entries.filter(entry => entry.command?.id === command.id);
+  return [...new Set(own.map(({index}) => index))].sort((a, b) => a - b);
+}
+
+function drawBar(
+  operation: DrawnOperation, indexes: readonly number[],
+  {from, to, width}: {readonly from: number; readonly to: number; readonly width: number},
+): Content {
+  const {box, command, startMs, end, sends, isBlamed} = operation;
+  const words = `${isBlamed === true ? '✕ ' : ''}${operationText(operation)}`;
+  const tie = indexes.length === 0 ? ''
+    : `${indexes.length === 1 ? 'entry' : 'entries'} ${indexes.slice(0, 4).join(', ')}`;
+  const times = end === undefined ? `from ${timeText(startMs)}`
+    : `${end.atMs === startMs ? '' : `${groupedNumber(startMs)}–`}${timeText(end.atMs)}`;
+  const barWidth = Math.max(8, to - from);
+  const all = [tie, sends > 1 ? `sent ${sends}×` : '', times].filter(Boolean);
+  const space = Math.max(barWidth, width - from - barWidth, from - LABEL_WIDTH) - 8;
+  const notes = all.slice(0, textWidth(all.join(' · '), 10) <= space ? 3 : 2).join(' · ');
+  const notesWidth = textWidth(notes, 10);
+  const notesX = notesWidth + 8 <= barWidth ? from + 5
+    : from + barWidth + notesWidth + 5 <= width ? from + barWidth + 5
+      : Math.max(LABEL_WIDTH, from - notesWidth - 4);
+  const room = width - LABEL_WIDTH;
+  const size = clamp(room / textWidth(words, 1.02), 10, 12.5);
+  return [
+    tooltip(`${box} ${operationText(operation)}; ${all.join(', ')}`),
+    textLine(command?.label ?? box, {x: 2, y: 25, look: 'name'}),
+    element('rect', {x: from, y: 18, width: barWidth, height: 14, rx: 4}),
+    textLine(words, {
+      x: clamp(from, LABEL_WIDTH, width - textWidth(words, size)), y: 9, size, width: room,
+      look: 'words',
+    }),
+    textLine(notes, {x: notesX, y: 25, size: 10, look: 'notes'}),
+  ];
+}

@@ -1,0 +1,122 @@
+/**
+ * The colours by day and by night, and the look of the SVG views.
+ *
+ * Promises: text has a contrast of at least 4.5 to 1 on its ground, and lines that mean something
+ * 3 to 1. Whatever a colour says is also said by a shape, a word or a number.
+ * Read next: page-style.ts, which adds the page around the views.
+ */
+
+/** Fill and edge by day, then by night. A term has the colour of its remainder by 8. */
+const TERM_COLOURS = [
+  ['#e3ecc4', '#5d7412', '#333d18', '#b4cf62'], ['#d3e4f7', '#2a67ad', '#1c3350', '#7fb3ee'],
+  ['#ffe5a6', '#8f6400', '#473714', '#edc056'], ['#f9cfe0', '#ad3468', '#4b2135', '#f28fb9'],
+  ['#c9edd6', '#1f7a48', '#173c29', '#6fd39b'], ['#ded6f8', '#6146c0', '#322959', '#b4a2f7'],
+  ['#c5ecef', '#11747d', '#143b40', '#62cfd9'], ['#fdd8c0', '#ab4c10', '#4a2b16', '#f5a46f'],
+] as const;
+
+function termRules(offset: 0 | 2): string {
+  return TERM_COLOURS.map((colours, n) =>
+    `.term-${n} { --fill: ${colours[offset]}; --edge: ${colours[offset + 1]}; }`).join('\n');
+}
+
+export const DAY_COLOURS = `
+:root { --page: #f3f5f9; --ground: #fff; --ink: #1b2230; --soft: #566174; --line: #d8dde7;
+  --faint: #f3f5f9; --grey: #e5e8ee; --accent: #5a41b8; --bad: #b9231a; --bad-ground: #fdeae8;
+  --chosen: #e8eefb; }
+.no-term { --fill: var(--faint); --edge: var(--soft); }
+${termRules(0)}
+`;
+
+export const NIGHT_COLOURS = `@media screen and (prefers-color-scheme: dark) {
+:root { --page: #0f131a; --ground: #181d27; --ink: #e8ecf3; --soft: #a3aec0; --line: #323b4b;
+  --faint: #1e2430; --grey: #2b3342; --accent: #b4a2f7; --bad: #ff958b; --bad-ground: #402020;
+  --chosen: #232f47; }
+${termRules(2)}
+}
+`;
+
+export const VIEW_STYLE = `
+svg text { fill: var(--ink); white-space: pre;
+  font-family: system-ui, -apple-system, 'Segoe UI', 'DejaVu Sans', sans-serif; }
+svg .middle { text-anchor: middle; }
+svg .soft { fill: var(--soft); }
+svg .name, svg .strong, svg .term, svg .was { font-weight: 700; }
+svg .was { fill: var(--bad); paint-order: stroke; stroke: var(--ground); stroke-width: 4px; }
+.link { stroke: var(--line); }
+.cut-link { stroke: var(--bad); fill: none; }
+.cut-link line { stroke-dasharray: 3 5; opacity: .6; }
+.cut-link path { stroke-width: 2; }
+.seat .body { fill: var(--fill); stroke: var(--edge); stroke-opacity: .35; }
+.seat.leading .body { stroke-width: 5; stroke-opacity: 1; }
+.seat.rising .body { stroke-width: 2.5; stroke-opacity: 1; stroke-dasharray: 6 4; }
+.seat.down .body, .seat.absent .body, .seat.paused .body { fill: var(--grey); stroke: var(--soft);
+  stroke-dasharray: 2 3; stroke-opacity: 1; }
+.seat.down text, .seat.absent text, .seat .role { fill: var(--soft); }
+.seat .role { paint-order: stroke; stroke: var(--ground); stroke-width: 4px; }
+.seat.leading .role, .seat.rising .role { fill: var(--edge); font-weight: 700; }
+.halo { fill: transparent; }
+.seat.chosen .halo { fill: var(--chosen); }
+.seat.blamed .halo { fill: var(--bad-ground); stroke: var(--bad); stroke-width: 1.5; }
+.timer { fill: none; stroke: var(--soft); stroke-width: 3.5; }
+.switch circle { fill: var(--ground); stroke: var(--soft); }
+.switch path { stroke: var(--ink); stroke-width: 1.8; stroke-linejoin: round; fill: var(--ink); }
+.dot circle, .dot path { fill: var(--edge); }
+.dot text { fill: var(--ground); font-weight: 700; }
+.dot.answer circle { fill: var(--ground); stroke: var(--edge); stroke-width: 2; }
+.dot.answer text { fill: var(--edge); }
+.dot.lost { --edge: var(--bad); }
+.dot circle.reach { fill: transparent; stroke: none; }
+.empty { fill: var(--faint); }
+.entry > rect { fill: var(--fill); stroke: var(--edge); stroke-width: 1.2; stroke-dasharray: 4 3; }
+.entry.committed > rect { stroke-width: 2.5; stroke-dasharray: none; }
+.entry.blamed > rect { stroke: var(--bad); stroke-width: 3; }
+.log.down .entry > rect, .log.down .field > rect { fill-opacity: .4; stroke-opacity: .6; }
+.log.down text { fill: var(--soft); }
+.badge circle { fill: var(--ink); stroke: var(--ground); stroke-width: 1.5; }
+.blamed .badge circle { fill: var(--bad); }
+.log .badge text { fill: var(--ground); font-weight: 700; }
+.snapshot rect { fill: var(--grey); stroke: var(--soft); stroke-width: 2; }
+.progress { fill: var(--ink); }
+.gap { stroke: var(--soft); stroke-dasharray: 2 3; }
+.field > rect { fill: var(--fill, var(--faint)); }
+.field.changed > rect { stroke: var(--ink); stroke-width: 2; }
+.field .term { font-weight: 400; }
+.field.unset text { fill: var(--soft); }
+.rail { stroke: var(--line); stroke-width: 2.5; }
+.span rect { fill: var(--fill, var(--grey)); stroke: var(--edge, none); }
+.span.quiet rect { stroke: var(--ground); }
+.span.leading text { font-weight: 700; }
+.span.rising rect { fill: var(--ground); stroke-dasharray: 3 2; }
+.span.paused rect { stroke: var(--soft); stroke-dasharray: 1 2; }
+.span.cut rect { fill: var(--bad); fill-opacity: .07; stroke: var(--bad); stroke-dasharray: 4 3; }
+.span.cut text { fill: var(--bad); }
+.span.operation rect, .operation.blamed rect { fill: var(--bad-ground); stroke: var(--bad);
+  stroke-width: 1.5; }
+.fact { fill: var(--bad); stroke: var(--ground); }
+.stretch { fill: var(--chosen); }
+.now { stroke: var(--ink); stroke-width: 2; }
+.now.faint { stroke: var(--soft); stroke-width: 1; stroke-dasharray: 2 3; }
+.knob { fill: var(--ink); }
+.failed-at { stroke: var(--bad); stroke-width: 4; }
+.operation rect { fill: var(--grey); stroke: var(--line); }
+.operation.open rect { stroke: var(--soft); stroke-dasharray: 4 3; }
+.operation .words { fill: var(--soft); paint-order: stroke; stroke: var(--ground);
+  stroke-width: 3px; }
+.operation .notes { fill: var(--soft); }
+.operation.blamed .words, .operation.blamed .notes { fill: var(--ink); }
+.band { stroke: var(--line); stroke-width: 2; }
+.band.leading { stroke: var(--edge); stroke-width: 8; stroke-opacity: .6; }
+.band.rising { stroke: var(--edge); stroke-width: 6; stroke-dasharray: 2 3; }
+.band.down, .band.absent, .band.paused { stroke: var(--soft); stroke-width: 1;
+  stroke-dasharray: 1 5; }
+.node { fill: var(--ground); stroke: var(--ink); stroke-width: 1.5; }
+.node.changed { fill: var(--ink); }
+.node.blamed { fill: var(--bad); stroke: var(--bad); }
+.cross { stroke: var(--bad); stroke-width: 2.5; }
+.act-line { stroke: var(--soft); stroke-dasharray: 2 3; }
+.arrow { stroke: var(--accent); fill: var(--accent); stroke-width: 1.2; }
+.arrow.heartbeat { stroke-width: .6; }
+.arrow.lost, .arrow.open { fill: none; }
+.arrow.lost { stroke: var(--bad); }
+.arrow.lost line, .arrow.open line { stroke-dasharray: 4 3; }
+`;

@@ -1,0 +1,30 @@
+/**
+ * Changes in a world that are no steps of its trace: links, clocks, and the table of servers.
+ *
+ * Only pictures read them. They have no numbers of their own, so they move no step and no token.
+ * Read next: trace.ts, which keeps them; picture/timeline-recorder.ts, which reads them.
+ */
+import type {BoxId, WireText} from '../host/box';
+
+/** A row of the table of servers, as far as pictures read it. */
+export interface SampledRow {
+  readonly id: string;
+  readonly role?: string;
+  readonly currentTerm?: number;
+  readonly cells?: Readonly<Record<string, string | number | null>>;
+}
+
+export type Circumstance =
+  | {readonly kind: 'link'; readonly from: BoxId; readonly to: BoxId; readonly isCut: boolean}
+  /** `rate` is in ms of the box per ms of the world. */
+  | {readonly kind: 'clock'; readonly box: BoxId; readonly rate: number}
+  /** A timer that the kit keeps for a server that has none. */
+  | {readonly kind: 'timer'; readonly box: BoxId; readonly inMs: number | null}
+  /** A held message that will not be delivered. */
+  | {readonly kind: 'dropped'; readonly from: BoxId; readonly to: BoxId; readonly message: WireText}
+  /** From now on held messages are delivered after this time. Null: they wait for a person. */
+  | {readonly kind: 'pace'; readonly travelMs: number | null}
+  | {readonly kind: 'row'; readonly row: SampledRow};
+
+/** `steps` counts the steps of the trace that came before it. */
+export type DatedCircumstance = Circumstance & {readonly steps: number; readonly atMs: number};

@@ -1,0 +1,125 @@
+/** The page of a failure in a real browser: from the disk, on one screen, and for everybody. */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import type {Browser, BrowserContextOptions} from 'playwright-core';
+import {InProcessHost} from '../../../harness/host/in-process-host';
+import {tracePicture} from '../../../harness/report/trace-picture';
+import type {ScenarioResult} from '../../../harness/scenario/outcome';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {
+  isThere, launch, skipWithoutBrowser, violationsOf, visit,
+} from '../grade/reports/html/browser';
+import type {Visit} from '../grade/reports/html/browser';
+import {TraceBuilder, failed} from '../report/trace-builder';
+import {FAILING_LABS, failureOfLab, longFailure} from './runs';
+import type {FailingLab} from './runs';
+import {LAPTOP, PHONE, overflowOf} from './screens';
+
+const SHOWN: Readonly<Record<FailingLab, readonly RegExp[]>> = {
+  '5': [/leads term \d+/, /Logs/], '6': [/✕ read → sees the log/, /cut off/],
+  '7c': [/entries \d+, \d+/, /cannot all be true/],
+  '9': [/What each acceptor has promised/, /1:tea/], '11': [/Who holds which shard/, /serves/],
+};
+
+describe('the page of a failure', () => {
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-failure-'));
+  const results = new Map<FailingLab, ScenarioResult>();
+  let browser: Browser;
+
+  before(async function () {
+    if (!isThere) return skipWithoutBrowser(this);
+    const host = new InProcessHost();
+    for (const lab of FAILING_LABS) results.set(lab, await failureOfLab(lab, host));
+    await host.close();
+    browser = await launch();
+  });
+  afterEach(() => Promise.all(browser.contexts().map(context => context.close())));
+  after(async () => {
+    await browser?.close();
+    removeFolder(folder);
+  });
+
+  const open = async (result: ScenarioResult, more: BrowserContextOptions = {}): Promise<Visit> => {
+    const file = path.join(folder, 'failure.html');
+    fs.writeFileSync(file, tracePicture(result));
+    const visited = await visit(browser, file, {viewport: LAPTOP, ...more});
+    if (more.javaScriptEnabled !== false) await visited.page.locator('body.ready').waitFor();
+    return visited;
+  };
+
+  for (const [n, lab] of FAILING_LABS.entries()) {
+    const colorScheme = n % 2 === 0 ? 'light' : 'dark';
+    it(`opens at the failure of lab ${lab}, fits, and passes axe in ${colorScheme}`, async () => {
+      const {page, incidents} = await open(results.get(lab)!, {colorScheme});
+      const text = await page.locator('main').textContent();
+      expect(text).to.include(results.get(lab)!.shown.failure!.parts.claim.replace(/\s+/g, ' '));
+      for (const shown of SHOWN[lab]) expect(text).to.match(shown);
+      const current = await page.locator('.steps .blamed[aria-current]').boundingBox();
+      expect(current!.y + current!.height).to.be.within(LAPTOP.height / 2, LAPTOP.height);
+      expect(await overflowOf(page)).to.deep.equal({right: 0, bottom: 0});
+      expect(await violationsOf(page)).to.deep.equal([]);
+      await page.setViewportSize(PHONE);
+      expect((await overflowOf(page)).right).to.equal(0);
+      expect(incidents).to.deep.equal([]);
+    });
+  }
+
+  it('moves all views by the strip and by keys, and gives the command to play there', async () => {
+    const {page, incidents} = await open(results.get('6')!);
+    const leaders = (): Promise<number> => page.locator('.seat.leading').count();
+    const strip = (await page.locator('#slider').boundingBox())!;
+    expect(await leaders()).to.equal(2);
+    await page.mouse.move(strip.x + strip.width / 2, strip.y + 30);
+    await page.mouse.down();
+    await page.mouse.move(strip.x + 60, strip.y + 30);
+    expect([await leaders(), await page.locator('.entry').count()]).to.deep.equal([0, 0]);
+    await page.mouse.up();
+    await page.keyboard.press('End');
+    await page.keyboard.press('ArrowLeft');
+    await page.getByText('Play from here').click();
+    const atMs = await page.locator('#slider').getAttribute('aria-valuenow');
+    expect(await page.locator('#play-command').innerText())
+      .to.match(new RegExp(`^npx flotilla play 6-read-cut-off-s\\S+ --at ${atMs}$`));
+    await page.keyboard.press('Escape');
+    await page.getByLabel('Lanes', {exact: true}).check();
+    expect(await page.locator('.arrow').count()).to.be.above(3);
+    expect(await page.locator('.stretch').count()).to.equal(1);
+    expect(incidents).to.deep.equal([]);
+  });
+
+  it('shows the moment of the failure without its script', async () => {
+    const {page} = await open(results.get('6')!, {javaScriptEnabled: false});
+    expect(await page.locator('.seat.leading').count()).to.equal(2);
+  });
+
+  it('keeps text that a server wrote as text, also when the browser draws it', async () => {
+    const nasty = '"><img src=x onerror=alert(1)></svg></script><b id=made>';
+    const {trace} = new TraceBuilder().boot(['S1', 'S2']).timer('S1')
+      .changed('S1', {role: nasty, votedFor: nasty}, {from: 1, entries: [{command: nasty}]})
+      .send('S1', 'S2', {type: nasty}).effect('S1', {kind: 'log', line: nasty});
+    const facts = [{who: nasty, what: nasty}];
+    const {page, incidents} = await open(failed({kind: 'safety', claim: nasty, facts}, {trace}));
+    await page.getByLabel('Lanes', {exact: true}).check();
+    expect(await page.locator('#view-steps').innerText()).to.include(`console.log: ${nasty}`);
+    expect(await page.locator('img, #made').count()).to.equal(0);
+    expect(incidents).to.deep.equal([]);
+  });
+
+  it('opens 100,000 steps within a second of the browser\'s time, from under 5 MB', async () => {
+    const file = path.join(folder, 'long.html');
+    fs.writeFileSync(file, tracePicture(longFailure(100_000)));
+    expect(fs.statSync(file).size).to.be.below(5_000_000);
+    const page = await (await browser.newContext({viewport: LAPTOP})).newPage();
+    const session = await page.context().newCDPSession(page);
+    // The time of the page's thread does not grow when other tests keep the machine busy.
+    await session.send('Performance.enable', {timeDomain: 'threadTicks'});
+    await page.goto(`file://${file}`);
+    await page.locator('body.ready').waitFor();
+    const {metrics} = await session.send('Performance.getMetrics');
+    expect(metrics.find(({name}) => name === 'TaskDuration')!.value).to.be.within(0.01, 1);
+    await page.keyboard.press('Home');
+    expect(await page.locator('#clock').innerText()).to.equal('t = 0 ms');
+  });
+});
