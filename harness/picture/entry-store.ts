@@ -40,7 +40,8 @@ export class EntryStore {
   }
 
   private add({term, command}: Fields, index: number, previous: number): number {
-    const {text, commandId} = this.hints?.entry(command) ?? {text: shortValue(command)};
+    const {text, commandId} = this.hints?.entry(command) ??
+      {text: command === null ? 'null' : shortValue(command)};
     const entry: DrawnEntry = {
       index, term: typeof term === 'number' ? term : 0, text: cut(text, TEXT_MAX), previous,
       ...commandId === undefined ? {} : {command: this.commandFor(commandId)},

@@ -45,7 +45,7 @@ class FilePage {
   }
 
   press(id) {
-    if (this.viewer.timeline === undefined) return;
+    if (this.viewer.timeline === undefined || byId('run') === null) return false;
     this.setRunning(id === 'run' && !this.isRunning);
     if (id === 'start' || id === 'end') this.jumpTo(id === 'end');
     if (id !== 'on' && id !== 'back') return;

@@ -39,13 +39,32 @@ interface Layout {
 export function drawGrid(timeline: Timeline, cursor: Cursor, size: Size): Markup {
   const blamed = timeline.operations.filter(({isBlamed}) => isBlamed);
   const commands = new Set(blamed.flatMap(({command}) => command?.id ?? []));
-  return drawGridRows(gridRowsAt(timeline, cursor), {
+  const rows = gridRowsAt(timeline, cursor);
+  const disputed = disputedIndexes(rows);
+  return drawGridRows(rows, {
     ...size, isBlamed: ({command, index, term}) => commands.has(command?.id ?? -1) ||
-      blamed.some(one => one.index === index && one.term === term),
+      disputed.has(index) || blamed.some(one => one.index === index && one.term === term),
   });
 }
 
-export function gridRowsAt(timeline: Timeline, cursor: Cursor): readonly GridRow[] {
+/** Indexes at which two servers have committed different entries. */
+function disputedIndexes(rows: readonly GridRow[]): ReadonlySet<number> {
+  const firstByIndex = new Map<number, DrawnEntry>();
+  const disputed = new Set<number>();
+  for (const {log, state} of rows) {
+    for (const entry of log.values()) {
+      if (entry.index > state.commitIndex) continue;
+      const first = firstByIndex.get(entry.index) ?? entry;
+      firstByIndex.set(entry.index, first);
+      // A trace that has lost its beginning knows no text of old entries.
+      const isOtherText = first.text !== entry.text && first.text !== '' && entry.text !== '';
+      if (first.term !== entry.term || isOtherText) disputed.add(entry.index);
+    }
+  }
+  return disputed;
+}
+
+function gridRowsAt(timeline: Timeline, cursor: Cursor): readonly GridRow[] {
   return timeline.boxes.filter(({isClient}) => !isClient).map(box => {
     const [state, before] = [stateAt(box, cursor.event), stateBefore(box, cursor)];
     // A log that a server reads from its disk is no news.
@@ -155,12 +174,13 @@ function entryWords({index, term, text, command}: DrawnEntry): string {
 /** A cell with no room for its command, or with none to show, has its term in the middle. */
 function drawEntryText(entry: DrawnEntry, place: Point & Size): Content {
   const {x, width, height} = place;
-  const [{term}, words] = [entry, entryWords(entry)];
+  // Servers that are seen from outside do not tell the terms of their entries.
+  const [term, words] = [entry.term === 0 ? '' : entry.term, entryWords(entry)];
   const isTall = height >= 25;
   const termWidth = isTall ? 0 : textWidth(String(term), 11) + 8;
   const room = width - termWidth - 2;
   if (words === '' || room < textWidth(words.slice(0, 5), 9.5)) {
-    return textLine(String(term), {
+    return textLine(String(term) || words.slice(0, 2), {
       x: x + width / 2, y: height / 2, size: clamp(height * 0.48, 11, 18), look: 'term middle',
     });
   }

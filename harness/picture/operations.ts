@@ -86,7 +86,8 @@ function drawBar(
   const barWidth = Math.max(8, to - from);
   const all = [tie, sends > 1 ? `sent ${sends}×` : '', times].filter(Boolean);
   const space = Math.max(barWidth, width - from - barWidth, from - LABEL_WIDTH) - 8;
-  const notes = all.slice(0, textWidth(all.join(' · '), 10) <= space ? 3 : 2).join(' · ');
+  const notes = [3, 2, 1].map(count => all.slice(0, count).join(' · '))
+    .find(text => textWidth(text, 10) <= space) ?? '';
   const notesWidth = textWidth(notes, 10);
   const notesX = notesWidth + 8 <= barWidth ? from + 5
     : from + barWidth + notesWidth + 5 <= width ? from + barWidth + 5

@@ -135,7 +135,7 @@ const PAGES = `
 .board.failure.bare { grid-template-rows: minmax(0, 1fr); }
 .facts .scroll { display: grid; gap: 7px; align-content: start; font-size: 12.5px;
   grid-template-columns: minmax(0, 1fr); }
-.facts td:nth-child(2), .facts p { overflow-wrap: anywhere; }
+.facts .sides td + td, .facts p { overflow-wrap: anywhere; }
 .board.game { grid-template: 'ring top' minmax(0, 1.6fr) 'ring low' minmax(0, 1fr) /
   minmax(0, 1fr) minmax(0, 2fr); }
 .board.game:has([value=lanes]:checked) { grid-template-rows: minmax(0, 1fr) minmax(0, 1.3fr); }

@@ -14,7 +14,8 @@ import {
 import type {Point, Size} from './shapes';
 import type {BoxState, BoxTrack, Cursor, Timeline} from './timeline';
 
-const DOTS_MAX = 80;
+/** A link has room for this many dots. It shows its latest messages. */
+const DOTS_PER_LINK = 3;
 const CLIENTS_WIDTH = 46;
 const LABEL_HEIGHT = 24;
 /** A ring of smaller servers has no room to call its followers so. */
@@ -47,7 +48,7 @@ export function drawRing(
       ...size, isBlamed: cursor.event === timeline.failedEvent &&
         timeline.blamedBoxes.includes(seat.box.name),
     }))),
-    element('g', {}, drawMessages(messages.slice(-DOTS_MAX), seats)));
+    element('g', {}, drawMessages(latestOfLinks(messages), seats)));
 }
 
 function seatsFor(boxes: readonly BoxTrack[], {width, height}: Size): readonly Seat[] {
@@ -164,6 +165,15 @@ function drawSwitch({box: {name}, x, y, radius}: Seat, {look}: BoxState): Markup
   return element('g', {class: 'switch', 'data-line': line}, tooltip(line),
     element('circle', {cx, cy, r: clamp(radius * 0.32, 7.5, 11)}),
     element('path', {d: `M${tenths(cx)} ${tenths(cy)}${sign}`}));
+}
+
+function latestOfLinks(messages: readonly MessageInFlight[]): readonly MessageInFlight[] {
+  const countsByLink = new Map<string, number>();
+  return messages.toReversed().filter(({flight: {from, to}}) => {
+    const count = (countsByLink.get(`${from} ${to}`) ?? 0) + 1;
+    countsByLink.set(`${from} ${to}`, count);
+    return count <= DOTS_PER_LINK;
+  });
 }
 
 /** Messages on one link keep their distance, so that each can be clicked. */

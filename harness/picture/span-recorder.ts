@@ -63,7 +63,8 @@ export class SpanRecorder {
 
 /** A quiet server gets a span for the first cell of its row: 'serves 0 1'. Empty: no span. */
 function spanText({look, term, role, remark, cells = {}}: BoxState): string {
-  if (look === 'quiet' || look === 'absent') {
+  if (look === 'absent') return '';
+  if (look === 'quiet') {
     const [name, value = ''] = Object.entries(cells)[0] ?? [];
     return term !== undefined || ['', '-'].includes(value) ? '' : `${name} ${value}`;
   }

@@ -69,7 +69,9 @@ export function drawStrip(timeline: Timeline, cursor: Cursor, options: StripOpti
   drawAxis(timeline, xOf, [...marks, ...failedMs.map(atMs => ({atMs, text: '✕ fails'}))]),
   lanes.map((name, n) => element('g', {
     transform: `translate(0 ${tenths(AXIS_HEIGHT + n * laneHeight)})`,
-  }, textLine(name, {x: 2, y: laneHeight / 2, size: Math.min(11, laneHeight), look: 'name'}),
+  }, textLine(name, {
+    x: 2, y: laneHeight / 2, size: Math.min(11, laneHeight), width: LEFT, look: 'name',
+  }),
   element('path', {class: 'rail', d: `M${LEFT} ${tenths(laneHeight / 2)}H${width - RIGHT}`}),
   drawSpans(spans.filter(({box}) => box === name), {xOf, endMs, laneHeight}),
   blamed.filter(({box}) => box === name).map(({atMs}) => element('path', {

@@ -158,7 +158,8 @@ export class TimelineRecorder {
   private takeInput(name: string, input: Input, line: StepLine): void {
     const isRestart = input.kind === 'boot' && input.incarnation > 0;
     const cause = input.kind === 'receive' ? `from ${input.from}: ${line.text}`
-      : input.kind === 'timer' ? 'its timer rings' : isRestart ? '' : line.text;
+      : input.kind === 'timer' ? 'its timer rings' : isRestart ? ''
+        : line.text.replace(/ \{\}$/, '');
     const event = this.begin(line.step, {
       box: name, cause,
       kind: input.kind === 'receive' ? 'message' : isRestart ? 'crash' : 'other',

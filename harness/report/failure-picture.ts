@@ -12,7 +12,7 @@ import {clamp, element, textLine, timeText} from '../picture/shapes';
 import {NO_FILTER, stepRows} from '../picture/step-rows';
 import {LINE_HEIGHT, drawLaneNames, drawLanes, stepWords} from '../picture/steps';
 import {stripHeight} from '../picture/strip';
-import {cursorAtEvent} from '../picture/timeline';
+import {WEIGHT, cursorAtEvent} from '../picture/timeline';
 import {DAY_COLOURS, NIGHT_COLOURS, VIEW_STYLE} from '../picture/view-style';
 import type {ScenarioResult} from '../scenario/outcome';
 import {constant} from './markup';
@@ -49,6 +49,7 @@ function drawFailure({lab, shown: {failure}}: ScenarioResult): string | null {
   const cursor = cursorAtEvent(timeline, timeline.failedEvent!);
   const showing = {timeline, cursor, filter: NO_FILTER};
   const hasCluster = timeline.boxes.length > 1 || timeline.entries.length > 0;
+  if (!hasCluster && timeline.events.every(({weight}) => weight === WEIGHT.idle)) return null;
   const bands = hasCluster ? [
     clusterBand(showing), viewBand(showing, 'strip', stripHeight(timeline)),
     ...timeline.operations.some(({isBlamed}) => isBlamed)

@@ -14,7 +14,7 @@ import {
 import type {Showing} from '../picture/panels';
 import {groupedNumber, timeText} from '../picture/shapes';
 import {NO_FILTER} from '../picture/step-rows';
-import {cursorAtEvent} from '../picture/timeline';
+import {WEIGHT, cursorAtEvent} from '../picture/timeline';
 import {TimelineRecorder} from '../picture/timeline-recorder';
 import {headingOf} from '../scenario/outcome';
 import type {FailureReport, ScenarioResult, ServerRow} from '../scenario/outcome';
@@ -44,6 +44,7 @@ export function tracePicture(
     : failedTimeline(failure, trace, result.lab);
   const cursor = cursorAtEvent(timeline, timeline.failedEvent ?? timeline.events.length - 1);
   const hasCluster = timeline.boxes.length > 1 || timeline.entries.length > 0;
+  const hasSteps = hasCluster || timeline.events.some(({weight}) => weight > WEIGHT.idle);
   const showing = {timeline, cursor, filter: hasCluster ? NO_FILTER : {...NO_FILTER, mode: 'all'}};
   const command = replay ??
     (failure && replayCommandFor(failure.token, failure.subject, failure.program));
@@ -54,13 +55,13 @@ export function tracePicture(
     command === undefined ? '' : commandMenus(command, hasCluster ? cursor.atMs : undefined)}${
     hasCluster ? PRESENT_BUTTON : ''}</nav></header>
 ${claimCaption(result)}
-${timePanel(showing, 1312, {
+${!hasSteps ? '' : timePanel(showing, 1312, {
   ...FILE_TRANSPORT, status: `${groupedNumber(trace.length)} steps`,
   more: html`<button type="button" class="scripted" id="end">To the ${
     failure === undefined ? 'end' : 'failure'}</button>${notice}`,
 })}
 <div class="board failure ${hasCluster ? '' : 'bare'}">${hasCluster ? upperRow(showing) : ''}
-<div class="row low">${stepsPanel(showing, {width: 810, height: 190})}${
+<div class="row low">${!hasSteps ? '' : stepsPanel(showing, {width: 810, height: 190})}${
   failure === undefined ? '' : factsPanel(failure)}</div></div>
 ${packedElement(packed, {cursor})}`);
 }
@@ -103,7 +104,8 @@ function factsPanel({parts, needs, conditions, servers, atMs}: FailureReport): M
   const said = (title: string, text: string): Content =>
     text === '' ? '' : html`<p><b>${title}</b> ${brief(text, TEXT_MAX)}</p>`;
   return panel('facts', {title: 'Facts'}, html`<div class="scroll" tabindex="0" role="group"
-aria-label="Facts of the failure">${facts.length === 0 ? '' : html`<table>${facts.map(fact =>
+aria-label="Facts of the failure">${facts.length === 0 ? '' : html`<table
+class="sides">${facts.map(fact =>
     html`<tr><td><b>${brief(fact.who, 60)}</b></td><td>${brief(fact.what, TEXT_MAX)}${
       fact.atMs === undefined ? '' : html` <span class="quiet">at ${timeText(fact.atMs)}</span>`
     }</td></tr>`)}</table>`}

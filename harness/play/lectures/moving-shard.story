@@ -34,5 +34,10 @@ M2 → R  Write value={"current":{"number":2,"shards":["G2"]},"next":null} versi
 R → M2  Written isWritten=true id=0.5
 # Only now configuration 2 becomes the current one.
 C1: perform {"shard":0,"operation":{"op":"append","key":"x","value":"b"}}
-run for 300 ms
-# C1 still asks G1, is refused, reads the register, and finds G2. The a was there: x is ab.
+C1 and G1 exchange messages
+# C1 still asks G1, and is refused.
+a timer of C1 rings
+C1 and R exchange messages
+# After a short rest C1 reads the register, and finds G2.
+C1 and G2 exchange messages
+# G2 does the command. The a was there: x is ab.

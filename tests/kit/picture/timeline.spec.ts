@@ -134,7 +134,15 @@ describe('the timeline of a run', () => {
     const story = new TraceBuilder().boot(['S1']).timer('S1').apply('S1', 1, 3, 'tea');
     const applied = new TimelineRecorder(story.trace).record();
     expect(drawn('grid', applied, cursorAtTime(applied, 0)))
-      .to.include('S1, index 1, term 3: tea, committed');
+      .to.include('S1, index 1, term 3: tea, committed').and.not.include('blamed');
+  });
+
+  it('marks an index at which two servers have committed different entries', () => {
+    const {trace} = new TraceBuilder().boot(['S1', 'S2']).timer('S1').apply('S1', 1, 3, 'tea')
+      .timer('S2').apply('S2', 1, 3, 'milk');
+    const split = new TimelineRecorder(trace).record();
+    expect(drawn('grid', split, cursorAtTime(split, 0)).match(/committed blamed/g))
+      .to.have.length(2);
   });
 });
 
