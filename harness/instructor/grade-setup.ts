@@ -115,7 +115,8 @@ export function setUp(
     run: {
       ...from, labs, policy, outFolder: reporting.outFolder, ...workers, listed, isSample,
       act: gradingAct(course?.shown ?? folder, labs.filter(lab => worthOf(policy, lab) > 0)),
-      ...isSample && options.lab === undefined ? {isGradedOn: isSampleGradedOn} : {},
+      ...isSample && options.lab === undefined
+        ? {isGradedOn: isSampleGradedOn, hasOneSeed: from.policyFile === undefined} : {},
       ...options.roster === undefined ? {} : {missing: [...absent, ...elsewhere]},
       ...options.verdicts === undefined || options.dryRun === true
         ? {} : {verdictsFolder: verdictsFrom(options.verdicts)},

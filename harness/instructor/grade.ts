@@ -44,6 +44,9 @@ export async function gradeCommand(
   for (const folder of past) comparing().requireSubmissions(folder, setup.fileNames);
   print(`Subject: ${counted(setup.submissions.length, 'submission')} in ${setup.folderShown}`);
   for (const note of setup.notes) print(note);
+  if (setup.run.hasOneSeed === true) {
+    print('To save time, random tests run on one seed here. A real class gets all seeds.');
+  }
   if (options.dryRun === true) {
     await tellDryRun(setup);
     await leave(0);

@@ -32,7 +32,9 @@ import {longestFirst} from './longest-first';
 import {gatherFolder} from './one-journal';
 import {movedPointsIn} from './moved-points';
 import type {MovedPoints} from './moved-points';
-import {isSameRun, labsOfSubmission, labsWorthPoints, listOf, runLineOf} from './run-line';
+import {
+  isSameRun, labsOfSubmission, labsWorthPoints, listOf, policyForWorkers, runLineOf,
+} from './run-line';
 import {sandboxReport} from './sandbox-tier';
 import type {Shard} from './shards';
 import {shareOf} from './shards';
@@ -55,6 +57,8 @@ export interface ClassOptions extends PolicyFrom {
   readonly only?: ReadonlySet<string>;
   /** Leaves out labs for some submissions. By default all are graded on every lab. */
   readonly isGradedOn?: (name: string, lab: number) => boolean;
+  /** Runs random scenarios on one seed. The recorded policy stays, so no class inherits this. */
+  readonly hasOneSeed?: boolean;
   /** Grades again what is graded already. */
   readonly force?: boolean;
   /** Where verdicts are known from, and kept; beside the results if absent. */
@@ -213,7 +217,8 @@ class ClassRun {
       };
     });
     const orders = {
-      labs, policy, kit, kitDigest: digest, sandbox: {...sandbox, expected: report.tier},
+      labs, policy: policyForWorkers(this.options), kit, kitDigest: digest,
+      sandbox: {...sandbox, expected: report.tier},
       verdicts: {
         folder: verdictsFolder, rooms: verdictRoomsDigest(), force: force === true,
         ...report.tier === 4 ? {seal: crypto.randomUUID()} : {},

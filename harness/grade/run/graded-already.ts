@@ -12,7 +12,7 @@ import {HandIns} from './hand-ins';
 import {journalsIn} from './journal';
 import {kitDigest} from './kit-digest';
 import {keyOf, keysDone} from './known';
-import {labsOfSubmission} from './run-line';
+import {labsOfSubmission, policyForWorkers} from './run-line';
 
 /** The sandbox that a run will get is not known yet. */
 const TIERS = [1, 2, 3, 4] as const;
@@ -23,7 +23,7 @@ export function isGradedAlready(options: ClassOptions): (name: string, taken: Ta
   if (journals.length === 0) return () => false;
   const known = new HandIns();
   for (const file of journals) known.read(file);
-  const by = {kitDigest: kitDigest(), runDigest: runDigestOf(policy)};
+  const by = {kitDigest: kitDigest(), runDigest: runDigestOf(policyForWorkers(options))};
   const standIns = policy.standIns !== false;
   return (name, {digest}) => {
     const done = keysDone(known.of(name), {labs: labsOfSubmission(name, options), standIns});

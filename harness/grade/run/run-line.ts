@@ -6,6 +6,7 @@
 import {kitBuild} from '../../parts/build';
 import type {Submission} from '../intake/submission';
 import {runDigestOf, worthOf} from '../policy';
+import type {Policy} from '../policy';
 import type {ClassOptions} from './grade-class';
 import type {HandIns} from './hand-ins';
 import type {Member, PeopleLine, RunLine} from './journal';
@@ -21,6 +22,12 @@ export function labsWorthPoints({labs, policy}: ClassOptions): readonly number[]
 /** Numbers of the labs on which one submission is graded. */
 export function labsOfSubmission(name: string, options: ClassOptions): readonly number[] {
   return labsWorthPoints(options).filter(lab => options.isGradedOn?.(name, lab) !== false);
+}
+
+/** The policy that decides which seeds are run. */
+export function policyForWorkers({policy, hasOneSeed}: ClassOptions): Policy {
+  return hasOneSeed !== true ? policy
+    : {...policy, seeds: 1, hiddenSeeds: {...policy.hiddenSeeds, count: 0}};
 }
 
 /** @param former runs and lists: excused labs stay so until a roster says otherwise. */

@@ -5,6 +5,8 @@ import path from 'node:path';
 import {openCourse} from '../../../harness/course-folder/course';
 import {currentGrades} from '../../../harness/course-folder/course-journal';
 import {forgetInResults} from '../../../harness/grade/run/forget';
+import {DEFAULT_POLICY} from '../../../harness/grade/policy';
+import {policyForWorkers} from '../../../harness/grade/run/run-line';
 import {SAMPLE_NAMES} from '../../../harness/grade/run/sample-runs';
 import {classGradesInFolder} from '../../../harness/grade/run/class-grades';
 import {journalFile} from '../../../harness/grade/run/journal';
@@ -162,6 +164,15 @@ describe('plain grade', () => {
     expect((await labsByName(undefined)).filter(line => !line.endsWith(' 1234')))
       .to.deep.equal(['ines-all-labs 1234567']);
     expect(await labsByName(['5'])).to.include('ada-complete 12345');
+  });
+
+  it('runs the samples on one seed, and a class after them on all', async () => {
+    const samples = setUp(undefined, {out: trial.at('results')});
+    expect(policyForWorkers(samples.run)).to.nested.include({'seeds': 1, 'hiddenSeeds.count': 0});
+    await gradeWithFake(samples);
+    trial.handIn('class/a', 10);
+    const real = setUp(trial.at('class'), {out: trial.at('results')});
+    expect(policyForWorkers(real.run)).to.deep.equal(DEFAULT_POLICY);
   });
 
   it('drops the samples from the journal of an earlier kit', () => {
