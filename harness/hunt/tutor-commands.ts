@@ -22,7 +22,7 @@ function addPlay(program: Command): void {
     .option('--program <command>', PROGRAM)
     .option('--servers <count>', 'number of servers, 1 to 9 (default: 3)')
     .option('--port <port>', 'the local port for the page (default: any free one)')
-    .option('--at <ms>', 'the virtual time of the run or story at which to begin')
+    .option('--at <ms>', 'start the run or story at this virtual time')
     .option('--plain', 'play in the terminal, one action per line')
     .action(lazily(() =>
       require('../play/play-command') as typeof import('../play/play-command'), 'playCommand'));

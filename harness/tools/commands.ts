@@ -13,10 +13,10 @@ export function addMakersCommands(program: Command): void {
     .option('--grep <text>', 'run only scenarios with this text in their group or title')
     .option('--freedoms', 'run the valid variants, which must all get full points')
     .option('--made', 'run generated mutants: all small changes to the reference')
-    .option('--wrapped', 'run those of labs 3 to 7b against lab 12 (--grep then picks ids)')
+    .option('--wrapped', 'run the mutants of labs 3 to 7b on lab 12; --grep then matches ids')
     .option('--points', 'print the share of points that mutants keep, by what they harm')
-    .option('--sample <n>', 'with --points: take medians from every n-th harmful mutant only')
-    .option('--json <file>', 'with --points: save the raw figures, and reuse those in the file')
+    .option('--sample <n>', 'with --points: use only every n-th harmful mutant for the medians')
+    .option('--json <file>', 'with --points: save the results in this file, and resume from it')
     .option('--fix-first', 'with --json: also note the function that "Fix first" names')
     .action(lazily(() => require('./mutants') as typeof import('./mutants'), 'mutantsCommand'));
   program.command('bench')
@@ -34,9 +34,9 @@ export function addMakersCommands(program: Command): void {
     .action(lazily(() =>
       require('./versions/versions') as typeof import('./versions/versions'), 'versionsCommand'));
   program.command('screenshot')
-    .description('take the picture of the README anew: Figure 8, played on the reference')
-    .option('--out <file>', 'where the picture goes (default: docs/play.png)')
-    .option('--browser <program>', 'a Chromium or Chrome', '/usr/bin/chromium')
+    .description('retake the README\'s picture: Figure 8, played on the reference')
+    .option('--out <file>', 'the picture to write (default: docs/play.png)')
+    .option('--browser <program>', 'the path of Chromium or Chrome', '/usr/bin/chromium')
     .action(lazily(() =>
       require('./screenshot') as typeof import('./screenshot'), 'screenshotCommand'));
   program.command('soak')
