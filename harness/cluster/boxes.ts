@@ -152,6 +152,12 @@ export abstract class Boxes<M extends Typed> {
     for (const server of servers) this.world.crash(server);
   }
 
+  /** Stops servers for good, whether they are up or not. The rest must go on without them. */
+  switchOff(...servers: readonly BoxId[]): void {
+    this.world.act(`switch ${servers.join(' ')} off for good`, {kind: 'crash', boxes: servers});
+    for (const server of servers) if (this.world.isUp(server)) this.world.crash(server);
+  }
+
   /** Boots crashed servers with what their disks hold. */
   async restart(...servers: readonly BoxId[]): Promise<void> {
     this.world.act(`restart ${servers.join(' ')}`, {kind: 'restart', boxes: servers});

@@ -84,7 +84,7 @@ export class BoxClock {
     const {first} = this.pending;
     if (first === undefined || first.atMs > this.nowMs) return;
     this.chains.noteRing(first);
-    this.pending.fire();
+    this.pending.fire(this.nowMs);
   }
 
   setTimeout(callback: Callback, delayMs: number, ...values: unknown[]): object {

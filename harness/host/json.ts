@@ -76,8 +76,13 @@ function isPlain(value: unknown, depth: number): boolean {
   }
 }
 
+/** A field of that name that holds no function is a key like any other. */
+function hasToJson(value: object): boolean {
+  return 'toJSON' in value && typeof value.toJSON === 'function';
+}
+
 function isPlainArray(value: readonly unknown[], depth: number): boolean {
-  if (Object.getPrototypeOf(value) !== Array.prototype || 'toJSON' in value) return false;
+  if (Object.getPrototypeOf(value) !== Array.prototype || hasToJson(value)) return false;
   for (let position = 0; position < value.length; position++) {
     if (!isPlain(value[position], depth + 1)) return false;
   }
@@ -87,7 +92,7 @@ function isPlainArray(value: readonly unknown[], depth: number): boolean {
 function isPlainObject(value: object, depth: number): boolean {
   const prototype: unknown = Object.getPrototypeOf(value);
   if (prototype !== Object.prototype && prototype !== null) return false;
-  if ('toJSON' in value) return false;
+  if (hasToJson(value)) return false;
   const fields = value as Record<string, unknown>;
   // This makes no list of the keys. What is inherited is seen too, and `explain` passes over it.
   for (const key in fields) {
@@ -125,7 +130,7 @@ function explainObject(value: object, path: string, above: readonly object[]): v
   if (prototype !== (isArray ? Array : Object).prototype && prototype !== null) {
     throw new NotJson(path, describeInstance(value));
   }
-  if ('toJSON' in value) {
+  if (hasToJson(value)) {
     throw new NotJson(path, `an ${isArray ? 'array' : 'object'} with a toJSON method`);
   }
   const within = [...above, value];

@@ -24,6 +24,9 @@ export interface Timer {
   origin: Error | undefined;
 }
 
+/** An interval that is later than this, after a long pause, rings once and not for each beat. */
+const CAUGHT_UP_MS_MAX = 50_000;
+
 export class TimerList {
   private readonly pending: Timer[] = [];
   private count = 0;
@@ -65,10 +68,11 @@ export class TimerList {
   }
 
   /** Fires the first. */
-  fire(): void {
+  fire(nowMs = 0): void {
     const timer = this.pending.shift();
     if (timer === undefined) return;
-    if (timer.isRepeated) this.put(timer, timer.atMs + timer.delayMs);
+    const fromMs = nowMs - timer.atMs > CAUGHT_UP_MS_MAX ? nowMs : timer.atMs;
+    if (timer.isRepeated) this.put(timer, fromMs + timer.delayMs);
     timer.callback.apply(null, timer.values);
   }
 

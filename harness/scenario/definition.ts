@@ -13,9 +13,11 @@ import type {RuleId} from '../world/lab-failure';
 import type {Conditions} from '../world/network';
 import type {ScheduleBounds} from './every-schedule';
 import type {ServerRow} from './outcome';
+import type {Past} from './past';
 import type {AnyProtocol, ServerDetails} from './protocol';
 import type {ScriptedObject} from './scripted-object';
 import type {StudentTests} from './student-tests';
+import type {Variation} from './variation';
 
 /** All that the body of a scenario may use, whatever it is about. */
 export interface AnyScene extends Ground {
@@ -35,6 +37,8 @@ export interface AnyScene extends Ground {
   ): void;
   /** The test's own draws: which server to crash, how long to wait. */
   readonly chance: Chance;
+  /** Commands, keys and sizes: awkward and large ones with `isVaried`. */
+  readonly variation: Variation;
   /** With `isRepeated`: the effects after which a server may crash. */
   readonly crashPoints: CrashPoints;
   /** Whether a kind of fault may be used in this run. */
@@ -98,6 +102,13 @@ export interface ScenarioOptions extends UsualOptions {
    * crash after which step. There are so many, seed n is case n, and none of them is left out.
    */
   readonly cases?: number;
+  /** In place of `seeds`: the scenario runs once as it is, and once after each of these. */
+  readonly pasts?: readonly Past<never, unknown>[];
+  /**
+   * Each seed has a scale of its own, and `variation` deals out awkward values. Raft's servers
+   * begin with a log and a term of that scale, and shards with such a configuration number.
+   */
+  readonly isVaried?: boolean;
   /**
    * `npx flotilla explore` runs it again and again, with a crash after every single effect. A seed
    * then says both the run and the effect (search/crash-points.ts).
@@ -143,7 +154,7 @@ export interface ScenarioDefinition extends Place {
 
 /** Whether its seeds are cases, each of which is to be run once, rather than random worlds. */
 export function hasCases({options}: ScenarioDefinition): boolean {
-  return options.cases !== undefined;
+  return options.cases !== undefined || options.pasts !== undefined;
 }
 
 /** Whether it is tried in random worlds, of which there are always more. */

@@ -11,6 +11,8 @@ import {COURSE_PREFIX, loadingCourseSpec} from './course-tests';
 import type {AnyScene, Place, ScenarioDefinition, ScenarioOptions, Scene} from './definition';
 import {findLab} from './labs';
 import {runForMocha} from './mocha-bridge';
+import {pastOfSeed} from './past';
+import type {Past} from './past';
 import type {Protocol} from './protocol';
 import {registry} from './registry';
 
@@ -106,12 +108,17 @@ export interface TableOptions extends ScenarioOptions {
   readonly name: string;
 }
 
+/** Other ways to a row's situation. The row runs once as it is, and once after each of them. */
+export interface RowPasts<Played, R> {
+  readonly pastsBefore?: (row: R) => readonly Past<Played, R>[];
+}
+
 /**
  * A pure rule, row by row: each row is a scenario of its own, so a failing row is named by its
  * reason. The table's points are shared equally.
  */
 export function table<R extends Row>(
-  title: string, options: TableOptions & {readonly initial?: never},
+  title: string, options: TableOptions & RowPasts<Scene, NoInfer<R>> & {readonly initial?: never},
   rows: readonly R[],
   body: (scene: Scene, row: R) => Promise<void>,
   initialOf?: (row: R) => ScenarioOptions['initial'],
@@ -124,15 +131,17 @@ export function table<R extends Row>(
 
 /** @param ownOptions what a row changes in the options of its table. */
 function scenarioForEachRow<R extends Row>(
-  title: string, options: TableOptions, rows: readonly R[],
+  title: string, {pastsBefore, ...options}: TableOptions & RowPasts<never, R>, rows: readonly R[],
   body: (scene: Scene, row: R) => Promise<void>,
   ownOptions: (row: R) => Partial<ScenarioOptions> = () => ({}),
 ): void {
   rows.forEach((row, n) => {
+    const pasts = pastsBefore?.(row);
     scenario(`${title}: ${row.because}`, {
       ...options, points: options.points / rows.length, name: `${options.name}-${n + 1}`,
       ...row.servers === undefined ? {} : {servers: row.servers}, ...ownOptions(row),
-    }, scene => body(scene, row));
+      ...pasts === undefined ? {} : {pasts},
+    }, scene => body(scene, pastOfSeed(pasts, scene.seed)?.row ?? row));
   });
 }
 
@@ -143,7 +152,10 @@ export interface ProtocolWords<Asked extends object, Verbs extends object> {
     body: (scene: AnyScene & Verbs) => Promise<void>,
   ): void;
   table<R extends Row>(
-    title: string, options: TableOptions & Asked & {readonly initial?: never}, rows: readonly R[],
+    title: string,
+    options: TableOptions & Asked & RowPasts<AnyScene & Verbs, NoInfer<R>> &
+      {readonly initial?: never},
+    rows: readonly R[],
     body: (scene: AnyScene & Verbs, row: R) => Promise<void>,
   ): void;
 }
@@ -173,7 +185,11 @@ export function seedsUpTo(
   return [...new Set([...first, ...all])];
 }
 
-function seedsOf({seeds, cases}: ScenarioOptions): readonly number[] {
+function seedsOf({seeds, cases, pasts}: ScenarioOptions): readonly number[] {
+  if (pasts !== undefined) {
+    if ((seeds ?? cases) !== undefined) throw new Error('a scenario with pasts has no other seeds');
+    return seedsUpTo(1 + pasts.length);
+  }
   if (cases === undefined) return seeds ?? [1];
   if (seeds !== undefined) throw new Error('a scenario has seeds or cases, and not both');
   return seedsUpTo(cases);

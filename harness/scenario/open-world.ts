@@ -29,7 +29,7 @@ export function openWorld(
   const world = new World({
     host, seed, conditions, off: new Set(run.off ?? []), isResults,
     ...sparing === undefined ? {} : {isSpared: () => sparing.isFaultSpared()},
-    settings: toldAtBoot(options), unsynced: options.unsynced ?? 'lost',
+    settings: toldAtBoot(options, seed), unsynced: options.unsynced ?? 'lost',
     traceCapacity: run.wholeTrace === true ? Infinity : 4_000,
   });
   run.prepare?.(world);
@@ -45,9 +45,9 @@ export function freshWorld(run: RunOptions, settings: object): World {
 }
 
 /** Servers are told what their protocol says, and a scripted object its module. */
-function toldAtBoot(options: ScenarioOptions): object {
+function toldAtBoot(options: ScenarioOptions, seed: number): object {
   const {module} = options;
-  const told = protocolOf(options).settingsOf?.(options) ?? {};
+  const told = protocolOf(options).settingsOf?.(options, seed) ?? {};
   if (module === undefined) return told;
   return {...told, module: module.startsWith('#') ? module : `#solution/${module}`};
 }

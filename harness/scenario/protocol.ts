@@ -201,7 +201,7 @@ export interface Protocol<Asked extends object, Verbs extends object> {
   /** Absent: nobody can search its schedules. */
   searched?(asked: Asked, part: SearchedPart): Searched;
   /** What every box is told at boot. */
-  settingsOf?(asked: Asked): object;
+  settingsOf?(asked: Asked, seed?: number): object;
   /** Whether a scenario has servers; yes if absent. */
   hasServers?(asked: Asked): boolean;
   /** Whether a scenario runs on labs that its own may use, but does not need; no if absent. */

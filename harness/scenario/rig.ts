@@ -25,6 +25,7 @@ import type {RunOptions} from './run';
 import {OBJECT, ScriptedObject} from './scripted-object';
 import {StudentTests, TESTS_SEED, runsKnownOn} from './student-tests';
 import {PROGRAMS, modulesOf} from './subject';
+import {Variation} from './variation';
 
 export interface OtherRigs extends Pick<Scene, 'again'>, Pick<ScheduleSearch, 'tryOut'> {}
 
@@ -62,6 +63,7 @@ export class Rig {
       world, seed: run.seed, rows: () => stage.rows(),
       detailsOf: server => stage.detailsOf?.(server) ?? {},
       studentTests: studentTestsOf(run), chance: new Chance(seed, 'test'),
+      variation: new Variation(options, seed),
       crashPoints: new CrashPoints(world, crashAt),
       story: lines => this.play(lines),
       allows: fault => !world.network.off.has(fault),

@@ -40,8 +40,9 @@ export const RULE_TABLE = [
     progress: [
       'agreement-in-time', 'all-logs-become-equal', 'candidate-wins-with-a-majority',
       'client-gets-an-answer', 'gets-there-in-time', 'holds-what-it-must', 'known-shapes',
-      'leader-takes-commands', 'names-itself', 'no-storm-of-messages', 'one-term-among-connected',
-      'sends-its-current-term', 'sends-what-its-role-sends', 'servers-come-to-rest',
+      'leader-takes-commands', 'long-logs-are-replicated', 'names-itself', 'no-storm-of-messages',
+      'one-term-among-connected', 'sends-its-current-term', 'sends-what-its-role-sends',
+      'servers-come-to-rest',
     ],
     nothing: [
       'history-too-long-to-judge', 'match-index-rises', 'next-index-beyond-match-index',
@@ -184,7 +185,7 @@ export const RULE_TABLE = [
     ],
     progress: [
       'election-timer-starts-afresh', 'few-timers-ring', 'heartbeats-in-time',
-      'leader-allows-reads', 'leader-is-never-silent', 'leader-stays',
+      'leader-allows-reads', 'leader-is-never-silent', 'leader-stays', 'no-read-waits-for-ever',
       'nobody-stands-beside-a-leader', 'process-lives-long', 'quick-commands', 'reads-are-answered',
       'reads-are-forgotten', 'reads-wait-side-by-side', 'timeouts-are-drawn-anew',
       'timeouts-in-range',

@@ -21,6 +21,7 @@ import {NotWrittenFault} from './fault-watch';
 import {partsOfKitError, kitErrorOf} from './kit-error';
 import {authorOf} from './mixed-cluster';
 import type {Outcome} from './outcome';
+import {PAST_SKIPPED, SkippedPast, playPast, toldWithPast, withPastOptions} from './past';
 import {Rig} from './rig';
 import type {Sparing} from './sparing';
 import type {ServedStudentTests} from './student-tests';
@@ -60,7 +61,7 @@ export interface SeedRun {
 /** Runs one seed of a scenario. Never throws: what nobody meant is a failure of the kit's. */
 export async function runSeed(definition: ScenarioDefinition, run: RunOptions): Promise<SeedRun> {
   try {
-    return await runToEnd(definition, run);
+    return await runToEnd(withPastOptions(definition, run.seed), run);
   } catch (error) {
     const outcome = kitErrorOf(definition, run.seed, error);
     return {outcome, goals: new Set(), crashPoints: 0, trace: outcome.failure!.trace};
@@ -76,6 +77,7 @@ async function runToEnd(definition: ScenarioDefinition, asked: RunOptions): Prom
     const rig = new Rig(definition, run, {again, tryOut});
     rigs.push(rig);
     await rig.boot();
+    await playPast(definition, rig.scene);
     await body(rig.scene);
     await rig.checkEnd();
     return rig;
@@ -94,7 +96,9 @@ async function runToEnd(definition: ScenarioDefinition, asked: RunOptions): Prom
   } catch (error) {
     const rig = rigs.at(-1);
     if (rig === undefined) throw error;
-    return seen(rig, failed(definition, run, rig, error));
+    if (!(error instanceof SkippedPast)) return seen(rig, failed(definition, run, rig, error));
+    rig.reached.add(PAST_SKIPPED);
+    return seen(rig, outcomeOf(run, rig, {verdict: 'passed'}));
   } finally {
     for (const {world} of rigs) world.end();
   }
@@ -126,8 +130,9 @@ function failed(
   const {seed, subject, off = []} = run;
   const {blame, advise} = protocolOf(options);
   const found = partsOf(error, rig);
-  const parts =
+  const advised =
     advise?.({parts: found, lab, atMs: nowMs, steps: trace.steps, servers}, options) ?? found;
+  const parts = toldWithPast(rig.scene.variation.toldIn(advised), options, seed);
   return outcomeOf(run, rig, {
     verdict: 'failed',
     failure: {

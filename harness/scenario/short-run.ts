@@ -61,6 +61,8 @@ export async function shortRunOf(
   }, options: ShortRunOptions,
 ): Promise<ShortRun | undefined> {
   const {lab, options: asked} = definition;
+  // A story has neither the scale nor the values of a varied world.
+  if (asked.isVaried === true) return undefined;
   const {stories} = protocolOf(asked);
   const whole = stories?.storyOf(lab, asked, failing.steps);
   const rule = whatBroke(failing.outcome);

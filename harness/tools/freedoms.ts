@@ -45,7 +45,7 @@ export async function freedomsCommand(labsNamed: readonly string[]): Promise<voi
     const fair = all.filter(({forbiddenBy}) => forbiddenBy === undefined);
     const others = all.filter(freedom => !fair.includes(freedom)).map(freedom => [freedom]);
     const options = {folder: kitFreedoms, host, seedsMost: FEW};
-    const lost = await lossesOf(lab, kitFreedoms.groupsOf(fair), options);
+    const lost = await lossesOf(lab, kitFreedoms.groupsWithAllPairs(fair), options);
     const forbidden = await lossesOf(lab, others, options);
     for (const loss of forbidden) tellForbidden(lab, loss);
     for (const loss of lost) tellLost(lab, loss);

@@ -108,6 +108,10 @@ export class Mail {
     this.holding = which;
   }
 
+  get isHolding(): boolean {
+    return this.holding !== undefined;
+  }
+
   /** The messages held back, oldest first. */
   get heldMessages(): readonly HeldMessage[] {
     return this.held;

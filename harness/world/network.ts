@@ -113,6 +113,13 @@ export class Network {
     return this.link(from, to).cut;
   }
 
+  /** Whether every message between these boxes arrives, and soon. */
+  isCalmAmong(boxes: readonly BoxId[]): boolean {
+    const {lossProbability, reorderingProbability, delayMsMax} = this.conditions;
+    return lossProbability === 0 && reorderingProbability === 0 && delayMsMax <= CALM.delayMsMax &&
+      boxes.every(from => !this.lateMs.has(from) && boxes.every(to => !this.isCut(from, to)));
+  }
+
   /** Cuts one direction; the other stays as it is. */
   cut(from: BoxId, to: BoxId): void {
     this.setCut(from, to, true);

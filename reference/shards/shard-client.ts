@@ -42,6 +42,8 @@ export class ShardClient {
    * any group, also the one that `next` names: it refuses as long as it has not got the shard. The
    * register need not be read for each operation, because most of the time nothing moves.
    *
+   * A group that has handed on all of its shards may be switched off, and never answer again.
+   *
    * Danger: G1 does the command, and its answer is lost. Then the shard moves to G2, and G2 is
    * asked the same.
    */
@@ -52,7 +54,7 @@ export class ShardClient {
       this.known ??= (await side.configurations.read()).value.current;
       const reply = await side.ask(this.known.shards[shard]!, shard, command);
       if (reply?.ok === true) return reply.outcome;
-      if (reply === null) continue;
+      // A group that is silent may have left, and be switched off for good.
       this.known = undefined;
       await side.wait(REST_MS);
     }

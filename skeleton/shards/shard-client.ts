@@ -38,6 +38,8 @@ export class ShardClient {
    * any group, also the one that `next` names: it refuses as long as it has not got the shard. The
    * register need not be read for each operation, because most of the time nothing moves.
    *
+   * A group that has handed on all of its shards may be switched off, and never answer again.
+   *
    * Danger: G1 does the command, and its answer is lost. Then the shard moves to G2, and G2 is
    * asked the same.
    */

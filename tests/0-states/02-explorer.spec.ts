@@ -3,8 +3,9 @@
  *
  * Source: skeleton/states/explore.ts.
  */
-import {lab, scenario, section, table} from '../../harness/scenario';
+import {AWKWARD_VALUES, lab, scenario, section, table} from '../../harness/scenario';
 import {Explorer} from './explorer';
+import {STEPS} from '../../harness/guests/states/models';
 
 const options = {module: '#trial/explorer'};
 
@@ -36,13 +37,20 @@ lab(0, 'states', () => {
     });
 
     scenario('what was found out about one model says nothing of the next', {
-      ...options, points: 0.2, name: 'next-model',
+      ...options, points: 0.1, name: 'next-model',
     }, async ({object}) => {
       await new Explorer(object, {model: 'vase', states: 2}).expectStates();
       await new Explorer(object, {model: 'printer', states: 5, former: 'vase'})
         .expectStates();
       await new Explorer(object, {model: 'vase', states: 2, former: 'printer'})
         .expectDeadlocks(1);
+    });
+
+    scenario('states and events may be awkward values, and there may be very many in a row', {
+      ...options, points: 0.1, name: 'varied',
+    }, async ({object}) => {
+      await new Explorer(object, {model: 'oddities', states: AWKWARD_VALUES.length}).expectStates();
+      await new Explorer(object, {model: 'stairs', states: STEPS + 1}).expectStates();
     });
   });
 

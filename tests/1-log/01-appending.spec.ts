@@ -3,7 +3,7 @@
  *
  * Paper: §5.3; Figure 2, "State"; Figure 3, Leader Append-Only.
  */
-import {lab, scenario, section} from '../../harness/scenario';
+import {AWKWARD_VALUES, lab, scenario, section} from '../../harness/scenario';
 import {LogScript} from './log-script';
 
 const options = {points: 0.1, module: 'log'};
@@ -24,9 +24,9 @@ lab(1, 'log', () => {
     });
 
     scenario('commands of every kind come back as they were', {
-      ...options, name: 'commands',
-    }, async ({object}) => {
-      const commands = [
+      ...options, name: 'commands', cases: 2,
+    }, async ({object, seed}) => {
+      const commands = seed === 2 ? AWKWARD_VALUES : [
         null, 0, '', false, [], {}, 'x = 1', [1, [2]], {put: {key: 'k', value: null}},
       ];
       const entries = commands.map(command => ({term: 3, command}));

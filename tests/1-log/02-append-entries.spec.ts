@@ -4,6 +4,7 @@
  * Paper: §5.3; Figure 2, "AppendEntries RPC", steps 2 to 4; Figures 6, 7 and 8.
  */
 import {lab, section, table} from '../../harness/scenario';
+import type {Past, Scene} from '../../harness/scenario';
 import type {ScriptedObject} from '../../harness/scenario/scripted-object';
 import {termsOf} from './log-notation';
 import {LogScript} from './log-script';
@@ -16,6 +17,8 @@ interface Request {
   /** What the log holds then; 'refused' if it holds what it held, and answers false. */
   readonly after: string;
   readonly because: string;
+  /** Brings a new log to `log` in another way than by appends. */
+  readonly reach?: (script: LogScript) => LogScript;
 }
 
 const checks: Request[] = [
@@ -100,7 +103,7 @@ const figure7 = [
 lab(1, 'log', () => {
   section('Figure 2', 'the consistency check', () => {
     table('an AppendEntries is accepted only if the entry before it matches', {
-      points: 0.6, name: 'check', module: 'log',
+      points: 0.6, name: 'check', module: 'log', pastsBefore,
     }, checks, async ({object}, row) => {
       await scriptOf(object, row).run();
     });
@@ -108,7 +111,7 @@ lab(1, 'log', () => {
 
   section('§5.3', 'conflicts', () => {
     table('new entries replace a conflicting entry and all that follow it', {
-      points: 0.5, name: 'conflict', module: 'log',
+      points: 0.5, name: 'conflict', module: 'log', pastsBefore,
     }, conflicts, async ({object}, row) => {
       await scriptOf(object, row).appendEntries(row.prev, row.entries, true).holds(row.after).run();
     });
@@ -116,7 +119,7 @@ lab(1, 'log', () => {
 
   section('§5.3', 'late and repeated requests', () => {
     table('entries that are already in the log stay, with all that follow them', {
-      points: 0.5, name: 'late', module: 'log',
+      points: 0.5, name: 'late', module: 'log', pastsBefore,
     }, late, async ({object}, row) => {
       await scriptOf(object, row).run();
     });
@@ -151,9 +154,23 @@ lab(1, 'log', () => {
   });
 });
 
-function scriptOf(object: ScriptedObject, {log, prev, entries, after}: Request): LogScript {
+/** The log was longer and was read, before a request replaced all of it. */
+function pastsBefore(row: Request): readonly Past<Scene, Request>[] {
+  if (row.log === '') return [];
+  const longer = '90 '.repeat(termsOf(row.log).length + 2).trim();
+  const reach = (script: LogScript): LogScript =>
+    script.start(longer).holds(longer).appendEntries('0/0', row.log, true).holds(row.log);
+  return [{
+    told: 'the log had held more entries, of term 90', row: {...row, reach},
+    // A log that cannot do this yet fails the table of conflicts.
+    play: ({object}) => reach(new LogScript(object)).run(),
+  }];
+}
+
+function scriptOf(object: ScriptedObject, row: Request): LogScript {
+  const {log, prev, entries, after, reach = script => script.start(log)} = row;
   const isRefused = after === 'refused';
-  return new LogScript(object).start(log)
+  return reach(new LogScript(object))
     .appendEntries(prev, entries, !isRefused).holds(isRefused ? log : after);
 }
 

@@ -3,7 +3,9 @@
  *
  * Paper: §5.3. In one process, an object that two servers share is a log in two places.
  */
-import {lab, scenario, section} from '../../harness/scenario';
+import type {Path} from '../../harness/guests/awkward-values';
+import type {Json} from '../../harness/raft/messages';
+import {AWKWARD_VALUES, lab, meddlingsWith, scenario, section} from '../../harness/scenario';
 import {LogScript} from './log-script';
 
 const options = {points: 0.1, module: 'log'};
@@ -22,7 +24,7 @@ lab(1, 'log', () => {
     });
 
     scenario('an appended command is copied with everything inside it', {
-      ...options, name: 'command-in',
+      ...options, points: 0.05, name: 'command-in',
     }, async ({object}) => {
       await new LogScript(object).keep('entry', entry).append('entry', entry)
         .spoil('entry', ['command', 'put'], null).holdsEntries([entry], 'whole')
@@ -30,6 +32,26 @@ lab(1, 'log', () => {
       await new LogScript(object).keep('entry', entry).append('entry', entry)
         .spoil('entry', ['command', 'put', 'values', 0], 9).holdsEntries([entry], 'whole')
         .run();
+    });
+
+    scenario('awkward commands are copied in and out, also if they are frozen in part', {
+      ...options, points: 0.05, name: 'awkward-copies',
+    }, async ({object}) => {
+      for (const command of AWKWARD_VALUES) {
+        const one = {term: 1, command};
+        for (const {frozen, changed} of meddlingsWith(one).slice(1)) {
+          const kept = (name: string, value: Json, at: Path): LogScript => new LogScript(object)
+            .keep(name, value).freeze(name, frozen.map(path => [...at, ...path]));
+          await kept('entry', one, []).append('entry', one).spoil('entry', changed, 'changed')
+            .holdsEntries([one], 'brief')
+            .take('taken', 'entryAt', 1).spoil('taken', changed, 'changed')
+            .holdsEntries([one], 'brief').run();
+          await kept('entries', [one], [0]).appendKept('0/0', 'entries', [one])
+            .spoil('entries', [0, ...changed], 'changed').holdsEntries([one], 'brief')
+            .take('taken', 'entriesFrom', 1).spoil('taken', [0, ...changed], 'changed')
+            .holdsEntries([one], 'brief').run();
+        }
+      }
     });
 
     scenario('the entries of an AppendEntries are copied with everything inside them', {

@@ -4,13 +4,21 @@
  * Paper: §5.3; §7 says why logs grow long.
  */
 import type {Operation} from '../../harness/guests/scripted/script';
-import {lab, scenario, section} from '../../harness/scenario';
+import {SCALES, lab, noneOneAll, scenario, section} from '../../harness/scenario';
 import {expectQuick} from './log-cost';
+import {LogScript} from './log-script';
+
+/** Requests that repeat, replace and add none, one or all entries, and one of each scale. */
+const REQUESTS = [
+  ...noneOneAll({repeated: 3, replaced: 3, added: 3}).map(counts => ({...counts, term: 1})),
+  ...SCALES.map(({count, firstNumber}) => (
+    {repeated: count, replaced: count, added: count, term: firstNumber + 1})),
+];
 
 lab(1, 'log', () => {
   section('§7', 'long logs', () => {
     scenario('reading a long log is as quick as reading a short one', {
-      points: 0.1, name: 'long-log', module: 'log',
+      points: 0.05, name: 'long-log', module: 'log',
     }, async ({object}) => {
       const entries = Array.from({length: 4_000}, (_, n) => ({term: 1 + n, command: {put: n}}));
       const questions = entries.flatMap<Operation>(({term}) => [
@@ -19,6 +27,18 @@ lab(1, 'log', () => {
       ]);
 
       await expectQuick(object, entries, questions);
+    });
+
+    scenario('a request may repeat, replace and add any number of entries', {
+      points: 0.05, name: 'any-number', module: 'log', cases: REQUESTS.length,
+    }, async ({object, seed}) => {
+      const {repeated, replaced, added, term} = REQUESTS[seed - 1]!;
+      const terms = (count: number, one: number): number[] => Array<number>(count).fill(one);
+      const held = terms(repeated + replaced, term).join(' ');
+      const sent = [...terms(repeated, term), ...terms(added, term + 1)].join(' ');
+
+      await new LogScript(object).appendEntries('0/0', held, true).holdsBriefly(held)
+        .appendEntries('0/0', sent, true).holdsBriefly(added === 0 ? held : sent).run();
     });
   });
 });

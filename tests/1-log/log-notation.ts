@@ -76,7 +76,7 @@ export function codeOf(value: Json): string {
   if (Array.isArray(value)) return `[${value.map(codeOf).join(', ')}]`;
   if (typeof value === 'object' && value !== null) {
     const fields = Object.entries(value)
-      .map(([key, field]) => `${/^[A-Za-z_]\w*$/.test(key) ? key : quoted(key)}: ${codeOf(field)}`);
+      .map(([key, field]) => `${fieldCode(key)}: ${codeOf(field)}`);
     return `{${fields.join(', ')}}`;
   }
   return typeof value === 'string' ? quoted(value) : String(value);
@@ -85,6 +85,12 @@ export function codeOf(value: Json): string {
 /** 'entry 3', 'entries 3 to 5'. */
 export function entriesNamed(first: number, last: number): string {
   return first === last ? `entry ${first}` : `entries ${first} to ${last}`;
+}
+
+/** A literal makes a field called __proto__ only with brackets. */
+function fieldCode(key: string): string {
+  if (key === '__proto__') return `['${key}']`;
+  return /^[A-Za-z_]\w*$/.test(key) ? key : quoted(key);
 }
 
 function quoted(text: string): string {

@@ -122,6 +122,14 @@ export class LogScript {
     });
   }
 
+  /** Freezes parts of a kept value, as its holder could. What is inside them stays open. */
+  freeze(name: string, paths: readonly (readonly (string | number)[])[]): this {
+    return this.step({
+      operations: paths.map(freeze => ({freeze, of: name})), shows: [], judge: () => undefined,
+      code: paths.map(path => `Object.freeze(${name}${path.map(keyCode).join('')});`),
+    });
+  }
+
   /** Calls with a kept value as last argument; `entries` are what the log gets of it. */
   append(name: string, entry: LogEntry): this {
     this.changing('append()', [entry]);

@@ -5,7 +5,7 @@
  */
 import {expectSamePartitions, expectSpread} from '../../harness/protocols/mapreduce/partitions';
 import {scenario, table} from '../../harness/protocols/mapreduce';
-import {lab, section} from '../../harness/scenario';
+import {AWKWARD_TEXTS, SCALES, lab, section} from '../../harness/scenario';
 
 const options = {workers: 2, maps: 0, reduces: 3, taskMs: 10, isByHand: true};
 const text = (...texts: readonly string[]) =>
@@ -64,10 +64,21 @@ lab(10, 'mapreduce', () => {
     });
 
     scenario('an index names files in the order in which they were read', {
-      ...options, points: 0.4, name: 'index-by-hand', job: 'index',
+      ...options, points: 0.3, name: 'index-by-hand', job: 'index',
     }, async ({byHand}) => {
       const files = ['zebra.txt', 'zebra.txt', 'ant.txt', 'monkey.txt'];
       await byHand.expectResultOf(files.map(name => ({name, text: 'gull and tide'})));
+    });
+
+    scenario('awkward keys and values are reduced like any others, however many there are', {
+      ...options, points: 0.1, name: 'awkward-pairs', job: 'index',
+    }, async ({byHand}) => {
+      const pairs = [...AWKWARD_TEXTS, ...AWKWARD_TEXTS.toReversed()]
+        .map((key, n) => [key, AWKWARD_TEXTS[n % AWKWARD_TEXTS.length]!] as const);
+      const many = Array.from({length: SCALES[0]!.count + 10}, (_, n) => ['gull', `${n}`] as const);
+
+      await byHand.expectPartitions('W1', AWKWARD_TEXTS);
+      await byHand.expectReduced('W1', [...pairs, ...many]);
     });
   });
 });

@@ -6,13 +6,14 @@
 import {scenario} from '../../harness/protocols/shards';
 import {shareLock} from '../../harness/protocols/shards/shared-lock';
 import {lab, section, seedsUpTo} from '../../harness/scenario';
+import {LOCK_WAS_HELD} from './pasts';
 
 const LEASE_MS = 1_000;
 
 lab(11, 'shards', () => {
   section('the lock', 'one holder', () => {
     scenario('a client gives the lock back, and the next one gets it', {
-      points: 0.2, name: 'next', clients: 2,
+      points: 0.2, name: 'next', clients: 2, pasts: LOCK_WAS_HELD,
     }, async ({locks}) => {
       await locks.acquire('C1', {withinMs: 100});
       const next = locks.beginAcquire('C2');
@@ -25,7 +26,7 @@ lab(11, 'shards', () => {
     });
 
     scenario('a client crashes, and the next one waits for the end of its lease', {
-      points: 0.3, name: 'holder-crashes', clients: 2,
+      points: 0.3, name: 'holder-crashes', clients: 2, pasts: LOCK_WAS_HELD,
     }, async ({locks}) => {
       await locks.acquire('C1', {withinMs: 100});
       locks.crash('C1');
@@ -35,7 +36,7 @@ lab(11, 'shards', () => {
     });
 
     scenario('a client that keeps the lock for too long has it no more', {
-      points: 0.2, name: 'gives-back-its-own', clients: 3,
+      points: 0.2, name: 'gives-back-its-own', clients: 3, pasts: LOCK_WAS_HELD,
     }, async ({locks}) => {
       await locks.acquire('C1', {withinMs: 100});
       await locks.acquire('C2', {withinMs: 2 * LEASE_MS});
@@ -55,7 +56,7 @@ lab(11, 'shards', () => {
 
   section('the lock', 'lost answers', () => {
     scenario('the register has written an id, and its answer is lost', {
-      points: 0.3, name: 'lost-answer', clients: 2,
+      points: 0.3, name: 'lost-answer', clients: 2, pasts: LOCK_WAS_HELD,
     }, async ({locks}) => {
       locks.hold({type: 'Written'});
       const first = locks.beginAcquire('C1');
@@ -78,7 +79,7 @@ lab(11, 'shards', () => {
     });
 
     scenario('a client gives the lock back so slowly that the next one has it by then', {
-      points: 0.2, name: 'late-release', clients: 3,
+      points: 0.2, name: 'late-release', clients: 3, pasts: LOCK_WAS_HELD,
     }, async ({locks}) => {
       await locks.acquire('C1', {withinMs: 100});
       locks.hold({type: 'Write', from: 'C1'});

@@ -4,12 +4,16 @@
  * Source: skeleton/shards/shard-server.ts.
  */
 import {scenario, table} from '../../harness/protocols/shards';
-import {lab, section} from '../../harness/scenario';
+import {AWKWARD_TEXTS, SCALES, lab, passTime, section} from '../../harness/scenario';
 import {get, OPERATIONS, writeOf} from './operations';
+import {SHARD_WAS_AWAY} from './pasts';
 
 const append = (value: string, key = 'x') => ({op: 'append', key, value}) as const;
 
 const options = {shards: 'G1 G2', clients: 2};
+
+/** A group is checked after each command, which takes longer the more it holds. */
+const CROWD_MAX = 260;
 
 lab(11, 'shards', () => {
   section('groups', 'commands', () => {
@@ -23,7 +27,7 @@ lab(11, 'shards', () => {
     });
 
     scenario('a command that comes twice is done once', {
-      ...options, points: 0.2, name: 'once',
+      ...options, points: 0.2, name: 'once', pasts: [SHARD_WAS_AWAY],
     }, async ({byHand}) => {
       await byHand.command({serial: 1, at: 'G1'}, append('a'));
       await byHand.command({serial: 1, at: 'G1'}, append('a'));
@@ -33,7 +37,7 @@ lab(11, 'shards', () => {
     });
 
     table('a repeat after another write changes nothing', {
-      ...options, points: 0.2, name: 'again',
+      ...options, points: 0.2, name: 'again', pastsBefore: () => [SHARD_WAS_AWAY],
     }, OPERATIONS, async ({byHand}, {before, operation, between}) => {
       await byHand.command({client: 'C2', serial: 1, at: 'G1'}, writeOf(before));
       await byHand.command({serial: 1, at: 'G1'}, operation);
@@ -56,7 +60,7 @@ lab(11, 'shards', () => {
     });
 
     scenario('an earlier command comes late, and changes nothing', {
-      ...options, points: 0.1, name: 'earlier',
+      ...options, points: 0.1, name: 'earlier', pasts: [SHARD_WAS_AWAY],
     }, async ({byHand}) => {
       await byHand.command({serial: 1, at: 'G1'}, append('a'));
       await byHand.command({serial: 4, at: 'G1'}, append('b'));
@@ -67,7 +71,7 @@ lab(11, 'shards', () => {
 
   section('groups', 'hand on', () => {
     scenario('a shard moves with its values, and its first group refuses it from then on', {
-      ...options, points: 0.3, name: 'hands-on',
+      ...options, points: 0.2, name: 'hands-on',
     }, async ({byHand}) => {
       await byHand.command({serial: 1, at: 'G1'}, append('a'));
       const data = await byHand.freeze({shard: 0, at: 'G1', number: 2});
@@ -115,12 +119,42 @@ lab(11, 'shards', () => {
     });
 
     scenario('a shard that was dropped costs no memory, and there is nothing to hand on', {
-      ...options, points: 0.3, name: 'dropped',
+      ...options, points: 0.2, name: 'dropped',
     }, async ({byHand}) => {
       await byHand.command({serial: 1, at: 'G1'}, append('a long value'));
       await byHand.move({shard: 0, number: 2}, 'G1', 'G2');
       await byHand.expectForgotten('G1', 'a long value');
       await byHand.freeze({shard: 0, at: 'G1', number: 2});
+    });
+
+    scenario('the sessions of a shard that was dropped cost no memory either', {
+      ...options, points: 0.1, name: 'dropped-sessions',
+    }, async ({byHand}) => {
+      await byHand.command({clientId: 'a client of shard 0', serial: 1, at: 'G1'}, append('a'));
+      await byHand.move({shard: 0, number: 2}, 'G1', 'G2');
+
+      await byHand.expectForgotten('G1', 'a client of shard 0', {isClientId: true});
+    });
+
+    scenario('awkward keys, a crowd of clients and late serials move with their shard', {
+      ...options, points: 0.1, name: 'crowd', cases: 2,
+    }, async ({byHand, world, seed}) => {
+      const {count, firstNumber, outageMs} = SCALES[seed - 1]!;
+      const everybody = async (n: number, at: string): Promise<void> => {
+        for (const key of AWKWARD_TEXTS) {
+          const asked = {clientId: `C:${key}`, serial: firstNumber + n, at};
+          await byHand.command(asked, append(key, key));
+        }
+      };
+      for (const n of [1, 2]) await everybody(n, 'G1');
+      await passTime(world, outageMs);
+      for (let n = 0; n < Math.min(count, CROWD_MAX); n++) {
+        await byHand.command({clientId: `guest ${n}`, serial: 1, at: 'G1'}, append('a', `${n}.`));
+      }
+
+      await byHand.move({shard: 0, number: 2}, 'G1', 'G2');
+
+      for (const n of [2, 1, 3]) await everybody(n, 'G2');
     });
   });
 

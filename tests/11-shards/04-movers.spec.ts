@@ -4,7 +4,7 @@
  * Source: skeleton/shards/mover.ts.
  */
 import {scenario} from '../../harness/protocols/shards';
-import {lab, section} from '../../harness/scenario';
+import {lab, passTime, section} from '../../harness/scenario';
 
 const append = (value: string) => ({op: 'append', key: 'x', value}) as const;
 const get = {op: 'get', key: 'x'} as const;
@@ -99,7 +99,7 @@ lab(11, 'shards', () => {
     });
 
     scenario('a mover stands still, and goes on when its shard has moved twice', {
-      points: 0.4, name: 'stands-still', shards: 'G1', movers: 2, cases: 6,
+      points: 0.3, name: 'stands-still', shards: 'G1', movers: 2, cases: 6,
     }, async ({shards, seed}) => {
       await shards.command(0, append('a'));
       const late = shards.beginMove('M1', {0: 'G2'});
@@ -110,6 +110,23 @@ lab(11, 'shards', () => {
       await shards.move('M2', {0: 'G1'});
       await shards.command(0, append('c'));
       await shards.resume('M1');
+      await shards.ends(late);
+      await shards.command(0, get);
+    });
+
+    scenario('a mover that was overtaken ends, though the old group is switched off', {
+      points: 0.1, name: 'overtaken', shards: 'G1', movers: 2, cases: 6,
+    }, async ({shards, world, seed}) => {
+      await shards.command(0, append('a'));
+      const late = shards.beginMove('M1', {0: 'G2'});
+      await shards.runFor(2 * seed);
+      shards.pause('M1');
+      await shards.move('M2', {0: 'G2'});
+      shards.switchOff('G1');
+
+      await shards.resume('M1');
+      await passTime(world, 2 * OUTAGE_MS);
+
       await shards.ends(late);
       await shards.command(0, get);
     });

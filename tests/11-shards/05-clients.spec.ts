@@ -55,13 +55,24 @@ lab(11, 'shards', () => {
 
   section('clients', 'follow', () => {
     scenario('clients follow a shard wherever it goes', {
-      points: 0.2, name: 'follows', shards: 'G1 G2', groups: 3, clients: 2,
+      points: 0.1, name: 'follows', shards: 'G1 G2', groups: 3, clients: 2,
     }, async ({shards}) => {
       for (const group of ['G2', 'G3', 'G1', 'G3']) {
         await shards.perform('C1', 0, append('a'));
         await shards.move('M1', {0: group});
         await shards.perform('C2', 0, append('b'));
       }
+      await shards.perform('C1', 0, get);
+    });
+
+    scenario('a client finds its shard when the old group is switched off', {
+      points: 0.1, name: 'old-group-is-off', shards: 'G1 G2',
+    }, async ({shards}) => {
+      await shards.perform('C1', 0, append('a'));
+      await shards.spread('M1', ['G2']);
+
+      shards.switchOff('G1');
+
       await shards.perform('C1', 0, get);
     });
 

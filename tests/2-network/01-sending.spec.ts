@@ -3,7 +3,7 @@
  *
  * Paper: §2.
  */
-import {lab, scenario, section} from '../../harness/scenario';
+import {AWKWARD_VALUES, SCALES, lab, scenario, section} from '../../harness/scenario';
 import {NetworkScript} from './network-script';
 import {
   ANY_JSON, ARRIVES, ASYNCHRONOUS, CUTS_OUTLIVE, DEAD_ENDPOINT, FRESH_ENDPOINT, IN_ORDER,
@@ -35,10 +35,11 @@ lab(2, 'network', () => {
     });
 
     scenario('any JSON is a message, also null, false, 0 and the empty text', {
-      points: 0.1, module: 'network', name: 'any-json',
+      points: 0.1, module: 'network', name: 'any-json', cases: 2,
     }, async scene => {
       const network = new NetworkScript(scene, {servers: 2});
-      const messages = [null, false, 0, '', [], {}, {term: 1, entries: [{command: 'ä'}]}];
+      const messages = scene.seed === 2 ? AWKWARD_VALUES
+        : [null, false, 0, '', [], {}, {term: 1, entries: [{command: 'ä'}]}];
 
       for (const message of messages) network.send('S1', 'S2', message);
       network.advance(0);
@@ -47,7 +48,7 @@ lab(2, 'network', () => {
     });
 
     scenario('messages that take the same time arrive in the order sent', {
-      points: 0.15, module: 'network', name: 'in-order',
+      points: 0.1, module: 'network', name: 'in-order',
     }, async scene => {
       const network = new NetworkScript(scene, {servers: 2});
       network.setDelay(10);
@@ -59,6 +60,24 @@ lab(2, 'network', () => {
 
       const messages = ['a', 'b', 'c', 'd', 'e', 'f'];
       await network.expectReceived('S2', {from: 'S1', messages}, IN_ORDER);
+    });
+
+    scenario('any number of messages arrive, however long they take', {
+      points: 0.05, module: 'network', name: 'any-scale', cases: SCALES.length,
+    }, async scene => {
+      const {count, outageMs} = SCALES[scene.seed - 1]!;
+      const network = new NetworkScript(scene, {servers: 12});
+      network.setDelay(outageMs);
+      // The name S11 begins with the name S1.
+      network.cutOff('S1');
+
+      network.sendMany('S11', 'S2', count);
+      network.advance(outageMs - 1);
+      await network.expectNothing('S2', ARRIVES);
+      network.advance(1);
+
+      const messages = Array.from({length: count}, (_, n) => n + 1);
+      await network.expectReceived('S2', {from: 'S11', messages}, ARRIVES);
     });
   });
 

@@ -3,7 +3,7 @@
  *
  * Paper: §2; servers are different machines and share nothing but messages.
  */
-import {lab, scenario, section} from '../../harness/scenario';
+import {AWKWARD_VALUES, lab, meddlingsWith, scenario, section} from '../../harness/scenario';
 import {kept} from './network-verbs';
 import {NetworkScript} from './network-script';
 import {OWN_COPY, SENT_AS_IT_WAS, SETTINGS_COPIED} from './rules';
@@ -16,7 +16,7 @@ const PLACE_IN_MESSAGE = ['message', ...PLACE];
 lab(2, 'network', () => {
   section('§2', 'copies', () => {
     scenario('a sender that changes its object afterwards does not change the message', {
-      points: 0.15, module: 'network', name: 'sender-changes',
+      points: 0.1, module: 'network', name: 'sender-changes',
     }, async scene => {
       const network = new NetworkScript(scene, {servers: 2});
       network.keep('ballot', BALLOT);
@@ -26,6 +26,24 @@ lab(2, 'network', () => {
       network.advance(0);
 
       await network.expectReceived('S2', {from: 'S1', messages: [BALLOT]}, SENT_AS_IT_WAS);
+    });
+
+    scenario('awkward messages are copied, also if they are frozen in part', {
+      points: 0.05, module: 'network', name: 'awkward-copies',
+    }, async scene => {
+      const network = new NetworkScript(scene, {servers: 2});
+      for (const message of AWKWARD_VALUES) {
+        for (const {frozen, changed} of meddlingsWith(message)) {
+          network.keep('message', message);
+          for (const path of frozen) network.freeze('message', path);
+
+          network.send('S1', 'S2', kept('message'));
+          network.change('message', changed, 'forged');
+          network.advance(0);
+
+          await network.expectReceived('S2', {from: 'S1', messages: [message]}, SENT_AS_IT_WAS);
+        }
+      }
     });
 
     scenario('a receiver that changes its message does not change the sender\'s object', {

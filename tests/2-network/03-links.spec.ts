@@ -4,6 +4,7 @@
  * Paper: §2. `groups` are written with a bar between them: 'S1 S2 | S3'.
  */
 import {lab, section, table} from '../../harness/scenario';
+import type {Past, Scene} from '../../harness/scenario';
 import type {Row} from '../../harness/scenario/language';
 import {NetworkScript} from './network-script';
 import {ASKED_TWICE, CUT, UNNAMED_IS_ALONE} from './rules';
@@ -11,6 +12,30 @@ import {ASKED_TWICE, CUT, UNNAMED_IS_ALONE} from './rules';
 interface PartitionCase extends Row {
   readonly groups: string;
   readonly reach: Readonly<Record<string, string>>;
+  readonly before?: (network: NetworkScript) => void;
+}
+
+/** The network has been cut in every way, and healed. */
+function cutAndHeal(network: NetworkScript): void {
+  network.partition([['S1', 'S3'], ['S2']]);
+  network.cutOff('S2');
+  network.cutOneWay('S3', 'S1');
+  network.send('S1', 'S2', 'lost');
+  network.advance(0);
+  network.heal();
+  network.comeUp('S1');
+}
+
+function pastsBefore(row: PartitionCase): readonly Past<Scene, PartitionCase>[] {
+  return [{
+    told: 'links had been cut and healed, and S1 had restarted', row: {...row, before: cutAndHeal},
+    // A network that cannot do this yet fails other tests.
+    play: async scene => {
+      const network = new NetworkScript(scene, {servers: 4});
+      cutAndHeal(network);
+      await network.expectReach({S1: all, S2: all, S3: all, S4: all}, CUT);
+    },
+  }];
 }
 
 const alone = {S1: 'S1', S2: 'S2', S3: 'S3', S4: 'S4'};
@@ -48,9 +73,10 @@ const cuts: readonly CutCase[] = [
 lab(2, 'network', () => {
   section('§2', 'partitions', () => {
     table('a partition cuts the links between groups', {
-      points: 0.25, module: 'network', name: 'partition',
-    }, partitions, async (scene, {groups, reach}) => {
+      points: 0.25, module: 'network', name: 'partition', pastsBefore,
+    }, partitions, async (scene, {groups, reach, before}) => {
       const network = new NetworkScript(scene, {servers: 4});
+      before?.(network);
 
       network.partition(groups === '' ? [] : groups.split(' | ').map(group => group.split(' ')));
 

@@ -3,7 +3,7 @@
  *
  * Paper: §2; for framing, the framing of lab.ts.
  */
-import {lab, scenario, section, seedsUpTo} from '../../harness/scenario';
+import {AWKWARD_VALUES, SCALES, lab, scenario, section, seedsUpTo} from '../../harness/scenario';
 import {RandomNetwork} from './random-network';
 import {RandomStreams} from './random-streams';
 
@@ -24,9 +24,24 @@ lab(2, 'network', () => {
 
   section('framing', 'random worlds', () => {
     scenario('any messages come back as they were sent, in any chunks', {
-      points: 0.15, module: 'framing', name: 'random-streams', seeds: seedsUpTo(10),
+      points: 0.1, module: 'framing', name: 'random-streams', seeds: seedsUpTo(10),
     }, async scene => {
       await new RandomStreams(scene).expectRoundTrip({tries: 5});
+    });
+
+    scenario('awkward messages come back, and so do very many and very long ones', {
+      points: 0.05, module: 'framing', name: 'varied-streams',
+    }, async scene => {
+      const streams = new RandomStreams(scene);
+      const {count} = SCALES[0]!;
+
+      for (const message of AWKWARD_VALUES) {
+        await streams.roundTrip({messages: [message], chunks: [5, 40]});
+      }
+      const many = Array.from({length: count}, (_, n) => n);
+      await streams.roundTrip({messages: many, chunks: [Infinity]});
+      // Its length needs three bytes, and it comes in more than a thousand chunks.
+      await streams.roundTrip({messages: ['é'.repeat(count * 35), 'next'], chunks: [65]});
     });
   });
 });

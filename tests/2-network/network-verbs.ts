@@ -132,6 +132,11 @@ export class NetworkVerbs extends RecordedScript {
     this.do(`makes ${as} = ${shown(value)}`, {make: {$json: value}, as});
   }
 
+  /** Freezes one array or object inside a kept value. What is inside that one stays open. */
+  freeze(name: string, at: readonly (string | number)[]): void {
+    this.do(`freezes ${[name, ...at].join('.')}`, {freeze: at, of: name});
+  }
+
   /** Changes a kept value in place, as whoever holds it could. */
   change(name: string, at: readonly (string | number)[], value: Json): void {
     this.do(`changes ${name}.${at.join('.')} to ${shown(value)}`, {set: value, at, of: name});

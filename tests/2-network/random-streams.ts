@@ -37,7 +37,7 @@ export class RandomStreams {
     if (result.failed) throw result.errorInstance;
   }
 
-  private async roundTrip({messages, chunks}: Case): Promise<void> {
+  async roundTrip({messages, chunks}: Case): Promise<void> {
     const bytes = await new EncodingScript(this.scene).encoded(messages);
     const cutting: Cutting = cuttingOf(bytes.length, chunks);
     const frames = messages.map(message => ({message}));

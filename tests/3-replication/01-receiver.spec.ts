@@ -7,6 +7,7 @@
 import {lab, section, table} from '../../harness/scenario';
 import {expectHeard} from './heard';
 import type {HeardCase} from './heard';
+import {heardPasts, hintPasts, receiverPasts} from './pasts';
 import {expectAnswer, expectHint, giveRequest} from './receiver';
 import type {HintCase, ReceiverCase} from './receiver';
 
@@ -83,7 +84,7 @@ const heard: HeardCase[] = [
 lab(3, 'replication', () => {
   section('Figure 2', 'the receiver of AppendEntries', () => {
     table('a follower answers by the rules', {
-      name: 'receiver', points: 1.2, servers: 3,
+      name: 'receiver', points: 1.2, servers: 3, pastsBefore: receiverPasts,
       about: ['sends-its-current-term'],
     }, requests, async (scene, row) => {
       expectAnswer(scene.cluster, row, await giveRequest(scene.cluster, row.request));
@@ -92,7 +93,7 @@ lab(3, 'replication', () => {
 
   section('§5.2', 'hearing from the leader', () => {
     table('the leader of its term restarts a follower\'s election timer', {
-      name: 'heard', points: 0.2, servers: 3,
+      name: 'heard', points: 0.2, servers: 3, pastsBefore: heardPasts,
       about: ['sends-its-current-term'],
     }, heard, ({cluster}, row) => expectHeard(cluster, row),
     ({log}) => ({S2: {log, currentTerm: 2}}));
@@ -100,9 +101,9 @@ lab(3, 'replication', () => {
 
   section('§5.3', 'hints in a refusal', () => {
     table('the hint in a refusal is true', {
-      name: 'hint-given', points: 0.35, servers: 3,
+      name: 'hint-given', points: 0.35, servers: 3, pastsBefore: hintPasts,
     }, hints, async (scene, row) => {
-      const request = {term: 5, prev: row.prev};
+      const request = {term: row.term ?? 5, prev: row.prev};
       expectHint(scene.cluster, row, await giveRequest(scene.cluster, request));
     }, ({log}) => ({S2: {log}}));
   });

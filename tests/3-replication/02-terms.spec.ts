@@ -6,6 +6,7 @@
  */
 import {lab, section, table} from '../../harness/scenario';
 import {ofTerm, refusal, success} from './notation';
+import {termPasts} from './pasts';
 import {disksBefore, expectStanding, hear, stand} from './terms';
 import type {TermCase} from './terms';
 
@@ -64,7 +65,10 @@ const terms: TermCase[] = [
 lab(3, 'replication', () => {
   section('§5.1', 'terms', () => {
     table('a server follows the rules of terms',
-      {name: 'terms', points: 1.1, servers: 3, about: ['sends-its-current-term']}, terms,
+      {
+        name: 'terms', points: 1.1, servers: 3, pastsBefore: termPasts,
+        about: ['sends-its-current-term'],
+      }, terms,
       async ({cluster}, row) => {
         await stand(cluster, row);
         await hear(cluster, row);

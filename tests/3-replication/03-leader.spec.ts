@@ -10,6 +10,7 @@ import {
 } from './leader';
 import type {ResultsCase, SenderCase} from './leader';
 import {ofTerm, refusal, success} from './notation';
+import {resultsPasts, senderPasts} from './pasts';
 
 const FIGURE_7 = '1 1 1 4 4 5 5 6 6 6';
 
@@ -86,7 +87,8 @@ const hinted: ResultsCase[] = [
 
 lab(3, 'replication', () => {
   section('Figure 2', 'the sender of AppendEntries', () => {
-    table('a request begins at nextIndex', {name: 'sender', points: 0.4, servers: 3}, requests,
+    table('a request begins at nextIndex',
+      {name: 'sender', points: 0.4, servers: 3, pastsBefore: senderPasts}, requests,
       async ({cluster}, row) => {
         await lead(cluster, row);
         await giveResults(cluster, row, row.before ?? []);
@@ -97,11 +99,12 @@ lab(3, 'replication', () => {
 
   section('§5.3', 'results', () => {
     table('results say what is replicated', {
-      name: 'results', points: 0.9, servers: 3,
+      name: 'results', points: 0.9, servers: 3, pastsBefore: resultsPasts,
       about: ['match-index-rises', 'next-index-beyond-match-index'],
     }, results, ({cluster}, row) => judgeResults(cluster, row), disksBefore);
 
-    table('a leader uses the hint in a refusal', {name: 'hint-used', points: 0.4, servers: 3},
-      hinted, ({cluster}, row) => judgeResults(cluster, row), disksBefore);
+    table('a leader uses the hint in a refusal',
+      {name: 'hint-used', points: 0.4, servers: 3, pastsBefore: resultsPasts}, hinted,
+      ({cluster}, row) => judgeResults(cluster, row), disksBefore);
   });
 });

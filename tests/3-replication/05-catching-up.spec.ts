@@ -3,7 +3,9 @@
  *
  * Paper: §5.3.
  */
-import {lab, scenario, section} from '../../harness/scenario';
+import {
+  AWKWARD_VALUES, entriesOf, lab, noneOneAll, scenario, section,
+} from '../../harness/scenario';
 import type {Command} from '../../harness/raft/messages';
 import {EVERY_KIND, expectGuess, expectMatchIndex} from './expectations';
 
@@ -13,6 +15,8 @@ const FIGURE_7 = {
   S4: {log: '1 1 1 4 4 5 5 6 6 6 6'}, S5: {log: '1 1 1 4 4 5 5 6 6 6 7 7'},
   S6: {log: '1 1 1 4 4 4 4'}, S7: {log: '1 1 1 2 2 2 3 3 3 3 3'},
 };
+
+const REPAIRS = noneOneAll({shared: 3, wrong: 130, missing: 130});
 
 lab(3, 'replication', () => {
   section('§5.3', 'catching up', () => {
@@ -35,14 +39,15 @@ lab(3, 'replication', () => {
     });
 
     scenario('commands of every kind of JSON arrive as they were', {
-      points: 0.2, servers: 3, name: 'json',
-    }, async ({cluster}) => {
+      points: 0.15, servers: 3, name: 'json', cases: 2,
+    }, async ({cluster, seed}) => {
+      const commands = seed === 1 ? EVERY_KIND : AWKWARD_VALUES;
       await cluster.appoint('S1', {term: 1});
 
-      for (const command of EVERY_KIND) await cluster.submit('S1', command);
+      for (const command of commands) await cluster.submit('S1', command);
       await cluster.replicateAndDeliver('S1');
 
-      for (const server of cluster.servers) cluster.expectCommands(server, EVERY_KIND);
+      for (const server of cluster.servers) cluster.expectCommands(server, commands);
     });
 
     scenario('equal commands become separate entries', {
@@ -57,6 +62,25 @@ lab(3, 'replication', () => {
       }
 
       for (const server of cluster.servers) cluster.expectCommands(server, commands);
+    });
+
+    scenario('a follower is repaired, whether none, one or all of its entries are wrong', {
+      points: 0.05, servers: 3, name: 'none-one-all', cases: REPAIRS.length,
+    }, async ({cluster, seed}) => {
+      const {shared, wrong, missing} = REPAIRS[seed - 1]!;
+      cluster.isolate('S3');
+      for (const [server, term, count] of [['S2', 2, wrong], ['S1', 3, missing]] as const) {
+        await cluster.receive(server, 'S3', {
+          type: 'AppendEntries', term, leaderId: 'S3', prevLogIndex: 0, prevLogTerm: 0,
+          entries: entriesOf('1 '.repeat(shared) + `${term} `.repeat(count)), leaderCommit: 0,
+        });
+      }
+
+      await cluster.appoint('S1', {term: 4});
+      await cluster.submit('S1', 'x = 4');
+      for (let round = 0; round < 2; round++) await cluster.replicateAndDeliver('S1');
+
+      cluster.expectSameLogs('S1', ['S2']);
     });
 
     scenario('a follower that was cut off gets what it missed', {

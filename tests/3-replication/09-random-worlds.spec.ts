@@ -4,7 +4,7 @@
  *
  * Paper: §5.3.
  */
-import {lab, scenario, section, seedsUpTo} from '../../harness/scenario';
+import {lab, passTime, scenario, section, seedsUpTo} from '../../harness/scenario';
 import type {Scene} from '../../harness/scenario';
 
 const CRUEL = {
@@ -13,20 +13,39 @@ const CRUEL = {
 };
 
 /** One leader after the other, each of a later term, with a few commands and little time. */
-async function changeLeaders({cluster, chance, allows}: Scene, terms: number): Promise<void> {
-  for (let term = 1; term <= terms; term++) {
+async function changeLeaders(scene: Scene, terms: number): Promise<void> {
+  const {cluster, chance, allows, variation} = scene;
+  const before = latestTerm(scene);
+  for (let term = before + 1; term <= before + terms; term++) {
     const leader = chance.pick(cluster.servers);
     await cluster.appoint(leader, {term});
     const crashed = chance.pick(cluster.others(leader));
     const crashes = chance.happens(0.3) && allows('crash');
     if (crashes) cluster.crash(crashed);
     for (let round = chance.between(1, 4); round > 0; round--) {
-      await cluster.offer(leader, `${leader} says ${term}, ${round}`);
+      await cluster.offer(leader, variation.value(`${leader} says ${term}, ${round}`));
       await cluster.replicate(leader);
       await cluster.runFor(chance.between(0, 40));
     }
     if (crashes) await cluster.restart(crashed);
   }
+}
+
+/** In a calm network two rounds of one more leader make all logs equal. */
+async function lastLeader(scene: Scene, term: number): Promise<void> {
+  const {cluster, chance} = scene;
+  const last = chance.pick(cluster.servers);
+  await cluster.appoint(last, {term});
+  await cluster.submit(last, 'the last word');
+  cluster.calm();
+  await cluster.deliver();
+  for (let round = 0; round < 2; round++) await cluster.replicateAndDeliver(last);
+
+  cluster.expectSameLogs(last, cluster.others(last));
+}
+
+function latestTerm({cluster}: Scene): number {
+  return Math.max(...cluster.servers.map(id => cluster.view(id).state.currentTerm));
 }
 
 lab(3, 'replication', () => {
@@ -60,21 +79,22 @@ lab(3, 'replication', () => {
     });
 
     scenario('after many leaders every log becomes equal to the last one\'s', {
-      points: 0.75, servers: 5, name: 'many-leaders', seeds: seedsUpTo(20), conditions: CRUEL,
+      points: 0.6, servers: 5, name: 'many-leaders', seeds: seedsUpTo(20), conditions: CRUEL,
       faults: ['loss', 'duplication', 'reordering', 'delay', 'crash'],
       mustReach: ['refused AppendEntries', 'entry overwritten', 'old leader deposed', 'restart'],
     }, async scene => {
-      const {cluster, chance} = scene;
       await changeLeaders(scene, 6);
-      const last = chance.pick(cluster.servers);
-      await cluster.appoint(last, {term: 7});
-      await cluster.submit(last, 'the last word');
+      await lastLeader(scene, 7);
+    });
 
-      cluster.calm();
-      await cluster.deliver();
-      for (let round = 0; round < 2; round++) await cluster.replicateAndDeliver(last);
-
-      cluster.expectSameLogs(last, cluster.others(last));
+    scenario('logs become equal with awkward commands, long logs and late terms too', {
+      points: 0.15, servers: 3, name: 'varied', seeds: seedsUpTo(3), conditions: CRUEL,
+      faults: ['loss', 'duplication', 'reordering', 'delay', 'crash'], isVaried: true,
+    }, async scene => {
+      await changeLeaders(scene, 4);
+      await passTime(scene.world, scene.variation.scale.outageMs);
+      await changeLeaders(scene, 2);
+      await lastLeader(scene, latestTerm(scene) + 1);
     });
   });
 });

@@ -11,8 +11,10 @@ import {inWords, requestOf} from './notation';
 import type {DrawnRequest} from './notation';
 
 export interface HeardCase extends Row {
-  /** What S2 holds, in term 2. */
+  /** The log of S2. */
   readonly log: string;
+  /** 2 by default. */
+  readonly currentTerm?: number;
   readonly request: DrawnRequest;
   readonly restarts: boolean;
 }
@@ -33,7 +35,7 @@ export async function expectHeard(cluster: Cluster, row: HeardCase): Promise<voi
       ? `${FOLLOWER} restarted its election timer, which had to run on — ${row.because}.`
       : `${FOLLOWER} did not restart its election timer — ${row.because}.`,
     facts: [
-      {who: FOLLOWER, what: 'follower in term 2'},
+      {who: FOLLOWER, what: `follower in term ${row.currentTerm ?? 2}`},
       {who: LEADER, what: `sent ${inWords(request, LEADER)}`, atMs: cluster.nowMs},
     ],
     why: {

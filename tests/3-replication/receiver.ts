@@ -28,6 +28,8 @@ export interface ReceiverCase extends Row {
 
 export interface HintCase extends Row {
   readonly log: string;
+  /** The request's; 5 by default. */
+  readonly term?: number;
   readonly prev: string;
   readonly hint: Hint;
 }

@@ -17,6 +17,8 @@ import type {Drawn, DrawnRequest} from './notation';
 export interface TermCase extends Row {
   /** What S1 is in term 2. */
   readonly role: Role;
+  /** After a past the term is a later one than 2. */
+  readonly term?: number;
   /** Who speaks: S2 if absent. */
   readonly from?: ServerId;
   readonly hears: DrawnRequest | Drawn;
@@ -71,10 +73,10 @@ export function disksBefore({role}: TermCase): ScenarioOptions['initial'] {
   return {[SERVER]: {log: '1', ...vote}, S2: {log: '1'}};
 }
 
-export async function stand(cluster: Cluster, {role}: TermCase): Promise<void> {
+export async function stand(cluster: Cluster, {role, term = TERM}: TermCase): Promise<void> {
   cluster.hold({});
-  if (role === 'leader') await cluster.appoint(SERVER, {term: TERM});
-  if (role === 'candidate') await cluster.nominate(SERVER, {term: TERM});
+  if (role === 'leader') await cluster.appoint(SERVER, {term});
+  if (role === 'candidate') await cluster.nominate(SERVER, {term});
 }
 
 export async function hear(cluster: Cluster, row: TermCase): Promise<void> {
@@ -94,8 +96,8 @@ export function expectStanding(cluster: Cluster, row: TermCase): void {
   if (left !== undefined) complain(cluster, row, EMPTIED, `still has ${left} as a ${state.role}`);
 }
 
-function messageOf({hears, from = 'S2'}: TermCase): RaftMessage {
-  return typeof hears === 'function' ? hears(TERM) : requestOf(hears, from);
+function messageOf({hears, from = 'S2', term = TERM}: TermCase): RaftMessage {
+  return typeof hears === 'function' ? hears(term) : requestOf(hears, from);
 }
 
 /** What only candidates and leaders keep, on a server that is neither any more. */
@@ -118,7 +120,7 @@ function complain(
     kind: 'contract', rule, form: patternOf(what), isOfRow: true,
     claim: `${SERVER} ${what} — ${row.because}.`, why,
     facts: [
-      {who: SERVER, what: `was a ${row.role} of term ${TERM}${voteOf(row)}`},
+      {who: SERVER, what: `was a ${row.role} of term ${row.term ?? TERM}${voteOf(row)}`},
       {who: row.from ?? 'S2', what: `sent ${inWords(messageOf(row), row.from ?? 'S2')}`},
       {who: SERVER, what: standing(cluster.view(SERVER).state), atMs: cluster.nowMs},
     ],

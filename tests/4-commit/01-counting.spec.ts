@@ -7,7 +7,7 @@
  */
 import type {Cluster} from '../../harness/protocols/raft/cluster/cluster';
 import {entriesOf, lab, section, table} from '../../harness/scenario';
-import type {Because, ScenarioOptions} from '../../harness/scenario';
+import type {Because, Past, ScenarioOptions, Scene} from '../../harness/scenario';
 import {expectCommitted} from './expectations';
 
 interface CountCase {
@@ -66,20 +66,22 @@ const terms: CountCase[] = [
 lab(4, 'commit', () => {
   section('§5.3', 'what a leader counts', () => {
     table<CountCase>(
-      'a leader commits what a majority has', {name: 'majority', points: 0.9}, majorities,
+      'a leader commits what a majority has',
+      {name: 'majority', points: 0.9, pastsBefore}, majorities,
       async ({cluster}, row) => {
         await hearFromAll(cluster, row);
         expectCommitted(cluster, {S1: row.commits}, {
           source: '§5.3',
-          text: 'An entry is committed once it is on a majority of the servers: more than half ' +
-            `of all of them, the leader included. Here ${row.because}.`,
+          text: 'An entry of the leader’s own term is committed once more than half of all ' +
+            `servers store it, the leader included. Here ${row.because}.`,
         });
       }, initialOf);
   });
 
   section('§5.4.2', 'which terms a leader counts', () => {
     table<CountCase>(
-      'a leader counts only entries of its own term', {name: 'own-term', points: 0.7}, terms,
+      'a leader counts only entries of its own term',
+      {name: 'own-term', points: 0.7, pastsBefore}, terms,
       async ({cluster}, row) => {
         await hearFromAll(cluster, row);
         expectCommitted(cluster, {S1: row.commits}, ownTerm(row.because));
@@ -96,11 +98,34 @@ function ownTerm(because: string): Because {
   };
 }
 
-/** S1 is told by every follower how far their logs agree; nothing else arrives. */
-async function hearFromAll(cluster: Cluster, {logs, term}: CountCase): Promise<void> {
+/** The followers have confirmed their entries before: one at a time, the last follower first. */
+function pastsBefore(row: CountCase): readonly Past<Scene, CountCase>[] {
+  return [{
+    told: 'the followers had confirmed all but their last entries, one at a time',
+    play: async ({cluster}) => {
+      const term = await appoint(cluster, row);
+      for (const follower of cluster.others('S1').toReversed()) {
+        for (let matchIndex = 1; matchIndex < cluster.view(follower).log.length; matchIndex++) {
+          await cluster.receive('S1', follower, {
+            type: 'AppendEntriesResults', term, success: true, matchIndex,
+          });
+        }
+      }
+    },
+  }];
+}
+
+/** Makes S1 the leader, unless a past has done so. Returns its term. */
+async function appoint(cluster: Cluster, {logs, term}: CountCase): Promise<number> {
   const own = term ?? entriesOf(logs[0] ?? '').at(-1)?.term ?? 0;
   cluster.hold({});
-  await cluster.appoint('S1', {term: own});
+  if (cluster.view('S1').state.role !== 'leader') await cluster.appoint('S1', {term: own});
+  return own;
+}
+
+/** S1 is told by every follower how far their logs agree; nothing else arrives. */
+async function hearFromAll(cluster: Cluster, row: CountCase): Promise<void> {
+  const own = await appoint(cluster, row);
   for (const follower of cluster.others('S1')) {
     await cluster.receive('S1', follower, {
       type: 'AppendEntriesResults', term: own, success: true,

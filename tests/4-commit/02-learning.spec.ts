@@ -5,8 +5,10 @@
  * that is looked at; what it is told was true when it was sent, and may arrive late.
  * Paper: §5.3; Figure 2, "AppendEntries RPC", receiver, step 5.
  */
+import {TERMS_LATER, pastsOfServer} from '../../harness/protocols/raft/pasts';
 import type {RaftMessage} from '../../harness/raft/messages';
 import {entriesOf, lab, section, table} from '../../harness/scenario';
+import type {Past, ScenarioOptions, Scene} from '../../harness/scenario';
 import {
   expectAppliedEntries, expectCommitted, expectLearned, whileLearning,
 } from './expectations';
@@ -29,6 +31,8 @@ interface LearnCase {
   readonly follower: string;
   readonly requests: readonly Request[];
   readonly commits: number;
+  /** The term of the requests; 2 by default. */
+  readonly term?: number;
   readonly because: string;
 }
 
@@ -72,28 +76,41 @@ lab(4, 'commit', () => {
   section('Figure 2', 'what a follower learns', () => {
     table<LearnCase>(
       'a follower learns what is committed',
-      {name: 'learn', points: 0.9, servers: 3, about: ['never-goes-back']}, learning,
+      {name: 'learn', points: 0.9, servers: 3, pastsBefore, about: ['never-goes-back']}, learning,
       async ({cluster}, row) => {
-        const {requests, commits} = row;
+        const {requests, commits, term = 2} = row;
         cluster.hold({});
         await cluster.appoint('S1', {term: 2});
         await cluster.receive('S1', 'S2', ALL_OF_IT);
         expectCommitted(cluster, {S1: 4}, {source: '§5.3', text: 'S2 holds all that S1 holds.'});
 
         await whileLearning(cluster, {id: 'S3', index: commits}, async () => {
-          for (const request of requests) await cluster.receive('S3', 'S1', messageOf(request));
+          for (const one of requests) await cluster.receive('S3', 'S1', messageOf(one, term));
         });
 
         const why = {source: 'Figure 2, "AppendEntries RPC"', text: storyOf(row)};
         expectLearned(cluster, {S3: commits}, why);
         expectAppliedEntries(cluster, 'S3', entriesOf(LEADER).slice(0, commits));
       },
-      ({follower}) => ({
-        S1: {log: LEADER, currentTerm: 2}, S2: {log: LEADER, currentTerm: 2}, S3: {log: follower},
-      }),
+      initialOf,
     );
   });
 });
+
+function initialOf({follower}: LearnCase): ScenarioOptions['initial'] {
+  return {
+    S1: {log: LEADER, currentTerm: 2}, S2: {log: LEADER, currentTerm: 2}, S3: {log: follower},
+  };
+}
+
+/** The requests come from a later term of S1, in which it has the same log. */
+function pastsBefore(row: LearnCase): readonly Past<Scene, LearnCase>[] {
+  return pastsOfServer({
+    row: {...row, term: TERMS_LATER + 1}, server: 'S3', other: 'S1', next: 'later term',
+    initial: {...initialOf(row), S3: {log: row.follower, currentTerm: TERMS_LATER}},
+    ways: ['followed', 'led', 'lost entries'],
+  });
+}
 
 /** What S3 held, what it was sent, and what follows. */
 function storyOf({follower, requests, commits, because}: LearnCase): string {
@@ -103,10 +120,10 @@ function storyOf({follower, requests, commits, because}: LearnCase): string {
     `${sent.join(', then ')}. That makes S3's commitIndex ${commits}: ${because}.`;
 }
 
-function messageOf({prevLogIndex, carries, leaderCommit}: Request): RaftMessage {
+function messageOf({prevLogIndex, carries, leaderCommit}: Request, term: number): RaftMessage {
   const log = entriesOf(LEADER);
   return {
-    type: 'AppendEntries', term: 2, leaderId: 'S1', prevLogIndex,
+    type: 'AppendEntries', term, leaderId: 'S1', prevLogIndex,
     prevLogTerm: log[prevLogIndex - 1]?.term ?? 0,
     entries: log.slice(prevLogIndex, prevLogIndex + carries), leaderCommit,
   };

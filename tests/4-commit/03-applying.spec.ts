@@ -3,7 +3,7 @@
  *
  * Paper: §5.3; Figure 2, "Rules for Servers".
  */
-import {lab, scenario, section} from '../../harness/scenario';
+import {AWKWARD_VALUES, lab, scenario, section} from '../../harness/scenario';
 import {
   expectAllApplied, expectAppliedEntries, expectCommitted, expectLearned, expectNothingCommitted,
   whileLearning,
@@ -11,7 +11,8 @@ import {
 
 const MAJORITY = {
   source: '§5.3',
-  text: 'An entry is committed once it is on more than half of all servers, and not before.',
+  text: 'An entry of the leader’s own term is committed once it is on more than half of all ' +
+    'servers, and not before.',
 };
 
 /** More entries than a server applies at once: the rest waits for its next input. */
@@ -32,11 +33,12 @@ lab(4, 'commit', () => {
       cluster.expectCommands('S1', ['x = 1', 'x = 2', 'x = 3']);
     });
 
-    scenario('null is a command like any other', {
-      points: 0.1, servers: 3, name: 'null-command',
-    }, async ({cluster}) => {
+    scenario('null and other awkward values are commands like any other', {
+      points: 0.1, servers: 3, name: 'null-command', cases: 2,
+    }, async ({cluster, seed}) => {
+      const commands = seed === 1 ? ['x = 1', null, 'x = 2'] : AWKWARD_VALUES;
       await cluster.appoint('S1', {term: 1});
-      for (const command of ['x = 1', null, 'x = 2']) await cluster.submit('S1', command);
+      for (const command of commands) await cluster.submit('S1', command);
 
       await cluster.replicateAndDeliver('S1');
       await cluster.replicateAndDeliver('S1');

@@ -3,7 +3,7 @@
  *
  * Paper: §5.4.3; Figure 3.
  */
-import {lab, scenario, section, seedsUpTo} from '../../harness/scenario';
+import {lab, passTime, scenario, section, seedsUpTo} from '../../harness/scenario';
 import type {Scene} from '../../harness/scenario';
 import {someoneWins} from './elections';
 import {expectAllApplied, isAppliedEverywhere} from './expectations';
@@ -23,7 +23,7 @@ const FAULTS = [
 lab(4, 'commit', () => {
   section('§5.4.3', 'random worlds', () => {
     scenario('every server applies the same commands under changing leaders', {
-      points: 0.8, servers: 5, name: 'random', seeds: seedsUpTo(20), conditions: CRUEL,
+      points: 0.7, servers: 5, name: 'random', seeds: seedsUpTo(20), conditions: CRUEL,
       faults: FAULTS,
       mustReach: [
         'entry committed', 'earlier-term entry committed', 'entry overwritten',
@@ -36,19 +36,27 @@ lab(4, 'commit', () => {
       faults: FAULTS,
       mustReach: ['entry committed', 'earlier-term entry committed', 'old leader deposed'],
     }, liveThroughIt);
+
+    scenario('servers apply the same with awkward commands, long logs and late terms too', {
+      points: 0.1, servers: 3, name: 'varied', seeds: seedsUpTo(3), conditions: CRUEL,
+      faults: FAULTS, isVaried: true, mustReach: ['entry committed'],
+    }, liveThroughIt);
   });
 });
 
 async function liveThroughIt(scene: Scene): Promise<void> {
-  const {cluster, chance} = scene;
+  const {cluster, chance, variation} = scene;
   await someoneWins(scene);
   for (let round = 1; round <= ROUNDS; round++) {
     await disturb(scene);
     for (const leader of leadersOf(scene)) {
-      await cluster.offer(leader, `${leader} ${round}`);
+      await cluster.offer(leader, variation.value(`${leader} ${round}`));
       await cluster.replicate(leader);
     }
     await cluster.runFor(chance.between(0, 60));
+    if (variation.isVaried && round === ROUNDS / 2) {
+      await passTime(scene.world, variation.scale.outageMs);
+    }
   }
 
   cluster.heal();

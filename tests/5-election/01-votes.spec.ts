@@ -5,6 +5,7 @@
  */
 import {lab, section, table} from '../../harness/scenario';
 import {expectBallot, granted, refused, voterOf} from './ballot';
+import {ballotPasts} from './pasts';
 
 const UP_TO_DATE = {
   why: {
@@ -57,7 +58,7 @@ lab(5, 'election', () => {
     ];
 
     table('a vote goes only to a log that is up to date', {
-      points: 1.5, servers: 3, name: 'up-to-date',
+      points: 1.5, servers: 3, name: 'up-to-date', pastsBefore: ballotPasts,
     }, ballots, ({cluster}, ballot) => expectBallot(cluster, ballot, UP_TO_DATE), voterOf);
   });
 
@@ -102,7 +103,7 @@ lab(5, 'election', () => {
     ];
 
     table('a server votes once in a term', {
-      points: 1.5, servers: 3, name: 'one-vote',
+      points: 1.5, servers: 3, name: 'one-vote', pastsBefore: ballotPasts,
       about: ['sends-its-current-term'],
     }, ballots, ({cluster}, ballot) => expectBallot(cluster, ballot, ONE_VOTE), voterOf);
   });

@@ -9,6 +9,7 @@ import type {AskingAgain} from './asking-again';
 import {candidateOf, expectCandidacy, expectSameTermRole} from './candidacy';
 import type {Candidacy, SameTerm} from './candidacy';
 import {expectOutcome, follows, leads, stands} from './count';
+import {candidacyPasts, countPasts, rivalPasts} from './pasts';
 
 lab(5, 'election', () => {
   section('§5.2', 'standing for election', () => {
@@ -23,7 +24,7 @@ lab(5, 'election', () => {
     ];
 
     table('a candidate stands in a new term, with one vote', {
-      points: 0.4, servers: 5, name: 'candidate',
+      points: 0.4, servers: 5, name: 'candidate', pastsBefore: candidacyPasts,
     }, candidacies, ({cluster}, row) => expectCandidacy(cluster, row), candidateOf);
 
     const again: AskingAgain[] = [
@@ -72,7 +73,7 @@ lab(5, 'election', () => {
     ];
 
     table('a candidate leads once a majority has voted for it', {
-      points: 1, name: 'count',
+      points: 1, name: 'count', pastsBefore: countPasts,
     }, counts, ({cluster}, row) => expectOutcome(cluster, row), () => ({
       S1: {log: '1 2', currentTerm: 3},
     }));
@@ -89,7 +90,7 @@ lab(5, 'election', () => {
     ];
 
     table('a rival of the same or an earlier term changes nothing', {
-      points: 0.5, servers: 3, name: 'rival',
+      points: 0.5, servers: 3, name: 'rival', pastsBefore: rivalPasts,
     }, rows, ({cluster}, row) => expectSameTermRole(cluster, row), () => ({
       S1: {log: '1 1', currentTerm: 3},
     }));

@@ -4,6 +4,7 @@
  * Paper: §5.2; Figure 2, "Rules for Servers", followers and candidates.
  */
 import {lab, section, table} from '../../harness/scenario';
+import {timerPasts} from './pasts';
 import {
   appendEntries, expectTimer, noVote, refusal, requestVote, runs, starts, success, vote,
 } from './timer-event';
@@ -34,7 +35,7 @@ lab(5, 'election', () => {
     ];
 
     table('the election timer restarts exactly when it must', {
-      points: 1, servers: 3, name: 'timer',
+      points: 1, servers: 3, name: 'timer', pastsBefore: timerPasts,
     }, events, ({cluster}, row) => expectTimer(cluster, row), () => ({S1: {log: '1 1'}}));
   });
 });

@@ -30,13 +30,23 @@ lab(5, 'election', () => {
     });
 
     scenario('five servers end with one leader and one log, whatever failed before', {
-      ...CRUEL, points: 0.75, servers: 5, name: 'random-five',
+      ...CRUEL, points: 0.6, servers: 5, name: 'random-five',
       mustReach: [
         're-election', 'split vote', 'old leader deposed', 'entry overwritten', 'entry committed',
         'earlier-term entry committed', 'refused AppendEntries', 'crash in the middle',
       ],
     }, async scene => {
       await cruelPhase(scene, {rounds: 20});
+      await calmPhase(scene);
+    });
+
+    scenario('one leader comes out with awkward commands, long logs and late terms too', {
+      ...CRUEL, points: 0.15, servers: 3, name: 'varied', seeds: seedsUpTo(3), isVaried: true,
+      mustReach: ['re-election'],
+    }, async scene => {
+      // The first leader was appointed, and from here on leaders need votes.
+      scene.cluster.crash('S1');
+      await cruelPhase(scene, {rounds: 16});
       await calmPhase(scene);
     });
   });

@@ -48,9 +48,10 @@ export async function expectBallot(
 ): Promise<void> {
   const request = requestOf(row);
   const before = currentTermOf(row);
+  const {votedFor} = cluster.view(VOTER).state;
   const facts = [
     {who: VOTER, what: `log ${row.voter || 'empty'}, currentTerm ${before}, ` +
-      `votedFor ${row.votedFor ?? 'nobody'}, when it was asked`},
+      `votedFor ${votedFor ?? 'nobody'}, when it was asked`},
     {who: CANDIDATE, what: `log ${drawnCandidate(row)}, asks in term ${request.term} with ` +
       `last entry ${request.lastLogIndex}/${request.lastLogTerm}`},
   ];
@@ -93,11 +94,11 @@ function otherCause(
   return row.votedFor === CANDIDATE && row.term === row.currentTerm ? ASKED_AGAIN : {};
 }
 
-function currentTermOf(row: Ballot): number {
+export function currentTermOf(row: Ballot): number {
   return row.currentTerm ?? entriesOf(row.voter).at(-1)?.term ?? 0;
 }
 
-function requestOf(row: Ballot): RequestVoteArguments {
+export function requestOf(row: Ballot): RequestVoteArguments {
   const {lastLogIndex, lastLogTerm} = lastEntryOf(row.candidate);
   const term = row.term ?? Math.max(currentTermOf(row), lastLogTerm) + 1;
   return {term, candidateId: CANDIDATE, lastLogIndex, lastLogTerm};

@@ -121,6 +121,8 @@ export interface SameTerm extends Row {
   readonly log: string;
   /** S2 asks in term 3, not 4. */
   readonly earlier?: boolean;
+  /** After a past all terms are so much later. */
+  readonly termsLater?: number;
 }
 
 const RIVAL: Because = {
@@ -130,12 +132,14 @@ const RIVAL: Because = {
 };
 
 export async function expectSameTermRole(cluster: Cluster, row: SameTerm): Promise<void> {
+  const term = 4 + (row.termsLater ?? 0);
   await cluster.startElection(SELF);
   if (row.as === 'leader') {
-    await cluster.receive(SELF, 'S3', {type: 'RequestVoteResults', term: 4, voteGranted: true});
+    await cluster.receive(SELF, 'S3', {type: 'RequestVoteResults', term, voteGranted: true});
   }
   const sent = await cluster.receive(SELF, 'S2', {
-    type: 'RequestVote', term: row.earlier === true ? 3 : 4, candidateId: 'S2', ...endOf(row.log),
+    type: 'RequestVote', term: row.earlier === true ? term - 1 : term, candidateId: 'S2',
+    ...endOf(row.log),
   });
   const granted = sent.some(({message}) =>
     message.type === 'RequestVoteResults' && message.voteGranted);
@@ -143,13 +147,13 @@ export async function expectSameTermRole(cluster: Cluster, row: SameTerm): Promi
     throw new LabFailure({
       kind: 'contract', rule: 'keeps-its-vote-for-itself', isOfRow: true,
       claim: `${SELF} granted S2 its vote — it must refuse: ${row.because}.`,
-      facts: [{who: SELF, what: `${row.as} of term 4, votedFor ${SELF}, when it was asked`}],
+      facts: [{who: SELF, what: `${row.as} of term ${term}, votedFor ${SELF}, when it was asked`}],
       why: RIVAL,
     });
   }
   cluster.expectRole(SELF, row.as, RIVAL);
   cluster.expectVotedFor(SELF, SELF, RIVAL);
-  cluster.expectTerm(SELF, 4, RIVAL);
+  cluster.expectTerm(SELF, term, RIVAL);
 }
 
 function heartbeat(leaderId: ServerId, term: number): {

@@ -18,6 +18,8 @@ export interface Count extends Row {
   readonly servers: number;
   readonly results: string;
   readonly outcome: 'leader' | 'candidate' | 'follower';
+  /** After a past all terms are so much later. */
+  readonly termsLater?: number;
 }
 
 type CountRow = Omit<Count, 'outcome'>;
@@ -37,7 +39,8 @@ export function follows(rows: readonly CountRow[]): readonly Count[] {
 
 /** Lets S1 stand in term 4, gives it the results, and looks at its role. */
 export async function expectOutcome(cluster: Cluster, row: Count): Promise<void> {
-  const arrivals = arrivalsOf(row.results);
+  const {termsLater = 0} = row;
+  const arrivals = arrivalsOf(row.results).map(one => ({...one, term: one.term + termsLater}));
   await giveResults(cluster, arrivals);
   const {role, currentTerm} = cluster.view(SELF).state;
   if (role !== row.outcome) {
@@ -46,7 +49,7 @@ export async function expectOutcome(cluster: Cluster, row: Count): Promise<void>
       claim: `${SELF} is ${role} of term ${currentTerm} — it must be ${row.outcome}: ` +
         `${row.because}.`,
       facts: [
-        {who: SELF, what: `stood in term ${TERM}, one of ${row.servers} servers`},
+        {who: SELF, what: `stood in term ${TERM + termsLater}, one of ${row.servers} servers`},
         ...arrivals.map(({from, voteGranted, term}) => (
           {who: from, what: `${voteGranted ? 'voted for it' : 'refused'} in term ${term}`})),
       ],
@@ -55,7 +58,7 @@ export async function expectOutcome(cluster: Cluster, row: Count): Promise<void>
         'a vote, is it of currentTerm, and has this voter been counted already (§5.2)?',
     });
   }
-  cluster.expectTerm(SELF, row.outcome === 'follower' ? 9 : TERM, COUNTS);
+  cluster.expectTerm(SELF, (row.outcome === 'follower' ? 9 : TERM) + termsLater, COUNTS);
 }
 
 /** Lets S1 stand in term 4, and gives it the results. */

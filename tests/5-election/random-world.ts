@@ -7,7 +7,7 @@
  * Read next: 07-random-worlds.spec.ts.
  */
 import type {Cluster} from '../../harness/protocols/raft/cluster/cluster';
-import {LabFailure} from '../../harness/scenario';
+import {LabFailure, passTime} from '../../harness/scenario';
 import type {Scene} from '../../harness/scenario';
 import type {ServerId} from '../../harness/raft/messages';
 import {CALM} from '../../harness/world/network';
@@ -25,7 +25,7 @@ const DO: Readonly<Record<typeof FAULTS[number], Fault>> = {
 
 /** Rounds of a fault or its end, of elections, of commands. */
 export async function cruelPhase(scene: Scene, {rounds}: {readonly rounds: number}): Promise<void> {
-  const {cluster, chance} = scene;
+  const {cluster, chance, variation} = scene;
   expectMajorities(cluster);
   for (let round = 0; round < rounds; round++) {
     const fault = chance.pick(FAULTS);
@@ -37,9 +37,14 @@ export async function cruelPhase(scene: Scene, {rounds}: {readonly rounds: numbe
 
     if (chance.happens(leaders(cluster).length === 0 ? 0.8 : 0.25)) await stand(scene);
     await cluster.runFor(chance.between(0, 10));
-    for (const leader of leaders(cluster)) await cluster.offer(leader, `${leader} ${round}`);
+    for (const leader of leaders(cluster)) {
+      await cluster.offer(leader, variation.value(`${leader} ${round}`));
+    }
     for (const leader of leaders(cluster)) await cluster.replicate(leader);
     await cluster.runFor(chance.between(0, 10));
+    if (variation.isVaried && round === rounds / 2) {
+      await passTime(scene.world, variation.scale.outageMs);
+    }
   }
 }
 

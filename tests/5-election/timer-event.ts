@@ -20,6 +20,10 @@ export interface TimerEvent extends Row {
   /** Its vote of term 3 is given already. */
   readonly votedFor?: 'S3';
   readonly resets: boolean;
+  /** After a past all terms are so much later. */
+  readonly termsLater?: number;
+  /** The message has come once before. */
+  readonly isRepeated?: boolean;
 }
 
 const SELF = 'S1';
@@ -28,8 +32,10 @@ const OTHER = 'S2';
 /** Brings S1 into term 3, in which S3 asked for its vote and got it or not; then the message. */
 export async function expectTimer(cluster: Cluster, row: TimerEvent): Promise<void> {
   await cluster.startElection(SELF);
+  const term = 3 + (row.termsLater ?? 0);
   const log = row.votedFor === undefined ? '' : '1 1';
-  await cluster.receive(SELF, 'S3', {...requestVote(3, log), candidateId: 'S3'});
+  await cluster.receive(SELF, 'S3', {...requestVote(term, log), candidateId: 'S3'});
+  if (row.isRepeated === true) await cluster.receive(SELF, OTHER, row.event);
   const before = cluster.view(SELF).state.electionTimerResets;
   await cluster.receive(SELF, OTHER, row.event);
   const started = cluster.view(SELF).state.electionTimerResets > before;
@@ -43,8 +49,8 @@ export async function expectTimer(cluster: Cluster, row: TimerEvent): Promise<vo
       ? `${SELF} reset its election timer — it must let it run: ${row.because}.`
       : `${SELF} let its election timer run — it must reset it: ${row.because}.`,
     facts: [
-      {who: SELF, what: `follower in term 3, log 1 1, votedFor ${row.votedFor ?? 'nobody'}, when ` +
-        'the message arrived'},
+      {who: SELF, what: `follower in term ${term}, log 1 1, ` +
+        `votedFor ${row.votedFor ?? 'nobody'}, when the message arrived`},
       {who: OTHER, what: `sent ${type} ${inWords(fields)}`, atMs: cluster.nowMs},
     ],
     why: started ? TOO_OFTEN : TOO_SELDOM,

@@ -9,6 +9,7 @@ import {
 } from '../5-election/played-messages';
 import {Candidacies} from './candidacies';
 import {afresh, expectRule, runsOn} from './timer-rules';
+import {timerPasts} from './pasts';
 
 lab(6, 'timing', () => {
   section('§5.2', 'the election timer', () => {
@@ -35,7 +36,7 @@ lab(6, 'timing', () => {
     ];
 
     table('the election timer restarts exactly when it must', {
-      points: 1.5, servers: 3, name: 'timer',
+      points: 1.5, servers: 3, name: 'timer', pastsBefore: timerPasts,
     }, rules, expectRule, ({votedFor = null}) => ({S1: {log: '1 1', currentTerm: 3, votedFor}}));
 
     scenario('a follower stands in time after the last heartbeat, whenever that came', {

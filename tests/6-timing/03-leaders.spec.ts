@@ -3,7 +3,7 @@
  *
  * Paper: §5.2; the Go labs' 3A.
  */
-import {lab, scenario, section} from '../../harness/scenario';
+import {SCALES, lab, scenario, section} from '../../harness/scenario';
 import {RETURNS, STAYS, TOLD} from './because';
 import {forbidElections} from './candidacies';
 import {goLabs3A} from './go-3a';
@@ -41,7 +41,7 @@ lab(6, 'timing', () => {
     });
 
     scenario('a leader sends heartbeats to every server, even to slow or crashed ones', {
-      points: 0.3, servers: 5, name: 'never-silent',
+      points: 0.25, servers: 5, name: 'never-silent',
     }, async ({cluster}) => {
       const leader = await cluster.checkOneLeader();
       const [down, late] = cluster.others(leader);
@@ -56,6 +56,22 @@ lab(6, 'timing', () => {
       }
 
       gaps.expectNoneLong(leader);
+    });
+
+    scenario('a leader never gives up on a follower, however many heartbeats it misses', {
+      points: 0.05, servers: 3, name: 'never-gives-up',
+    }, async ({cluster}) => {
+      const leader = await cluster.checkOneLeader();
+      const [away = ''] = cluster.others(leader);
+      cluster.crash(away);
+      await cluster.one('while it is away', {servers: 2});
+
+      const gaps = new HeartbeatGaps(cluster);
+      await cluster.runFor((SCALES[0]!.count + 10) * cluster.settings.heartbeatIntervalMs);
+      gaps.expectNoneLong(leader);
+
+      await cluster.restart(away);
+      await cluster.one('it is back', {servers: 3});
     });
 
     scenario('a server that was cut off for long comes back, and there is one leader', {

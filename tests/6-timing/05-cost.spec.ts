@@ -10,6 +10,7 @@ import {expectNoGrowth, Traffic} from './cost';
 import {favour} from './favour';
 import {expectOneTimer} from './left-timers';
 import {shortPause} from './pauses';
+import {ALL_HAVE_LED} from './pasts';
 
 const SIXTY = ['1', ...Array.from({length: 59}, () => '6')].join(' ');
 
@@ -106,7 +107,7 @@ lab(6, 'timing', () => {
     });
 
     scenario('commands that arrive during a request are sent when its answer comes', {
-      points: 0.3, servers: 3, name: 'gathered',
+      points: 0.3, servers: 3, name: 'gathered', pasts: [ALL_HAVE_LED],
       conditions: {delayMsMin: 30, delayMsMax: 30},
       settings: {heartbeatIntervalMs: 300, electionTimeoutMs: 3_000, rpcTimeoutMs: 1_000},
     }, async ({cluster}) => {
@@ -170,7 +171,7 @@ lab(6, 'timing', () => {
     });
 
     scenario('entries that get lost are sent again, and soon', {
-      points: 0.3, servers: 3, name: 'lost',
+      points: 0.3, servers: 3, name: 'lost', pasts: [ALL_HAVE_LED],
     }, async ({cluster}) => {
       await cluster.one('first', {servers: 3});
       const leader = await cluster.checkOneLeader();

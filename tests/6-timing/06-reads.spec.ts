@@ -7,12 +7,13 @@ import {lab, scenario, section} from '../../harness/scenario';
 import {NO_ENTRY, SHARED} from './because';
 import {expectNoGrowth, Traffic} from './cost';
 import {expectForgottenReads, expectWaitingRead} from './long-life';
+import {ALL_HAVE_LED, READS_ARE_OPEN} from './pasts';
 import {expectAllowed, expectRefused, readAt} from './reads';
 
 lab(6, 'timing', () => {
   section('§8', 'reads', () => {
     scenario('a read at the leader sees every write before it', {
-      points: 0.2, servers: 3, name: 'read',
+      points: 0.2, servers: 3, name: 'read', pasts: [READS_ARE_OPEN],
     }, async ({cluster}) => {
       for (let n = 0; n < 10; n++) {
         await cluster.one(`x = ${n}`, {servers: 1});
@@ -21,7 +22,7 @@ lab(6, 'timing', () => {
     });
 
     scenario('a server that does not lead refuses reads', {
-      points: 0.2, servers: 3, name: 'read-follower',
+      points: 0.2, servers: 3, name: 'read-follower', pasts: [ALL_HAVE_LED],
     }, async ({cluster}) => {
       const leader = await cluster.checkOneLeader();
       await cluster.one('x', {servers: 3});
@@ -31,7 +32,7 @@ lab(6, 'timing', () => {
     });
 
     scenario('a leader answers reads even if nobody writes in its term', {
-      points: 0.3, servers: 3, name: 'read-no-writes',
+      points: 0.3, servers: 3, name: 'read-no-writes', pasts: [ALL_HAVE_LED],
     }, async ({cluster}) => {
       await readAt(cluster, await cluster.checkOneLeader());
       await cluster.one('x', {servers: 3});
@@ -93,7 +94,7 @@ lab(6, 'timing', () => {
     });
 
     scenario('a read is answered even if the leader\'s first messages for it are lost', {
-      points: 0.2, servers: 3, name: 'read-lost',
+      points: 0.2, servers: 3, name: 'read-lost', pasts: [READS_ARE_OPEN, ALL_HAVE_LED],
     }, async ({cluster}) => {
       await cluster.one('x', {servers: 3});
       const leader = await cluster.checkOneLeader();

@@ -9,6 +9,7 @@ import type {ServerId} from '../../harness/raft/messages';
 import {holdEntries, holdHeartbeats, untilApplied} from './commands';
 import {favour, favourNobody} from './favour';
 import {refusal} from '../5-election/played-messages';
+import {ALL_HAVE_LED} from './pasts';
 import {shortPause} from './pauses';
 import {expectAllowed, expectRefused, readAt, soonMs} from './reads';
 
@@ -33,7 +34,7 @@ lab(6, 'timing', () => {
     });
 
     scenario('a new leader answers no read before an entry of its term is committed', {
-      points: 0.2, servers: 3, name: 'read-new-leader',
+      points: 0.2, servers: 3, name: 'read-new-leader', pasts: [ALL_HAVE_LED],
     }, async scene => {
       const {cluster} = scene;
       const call = cluster.beginRead(await electBehind(scene));
@@ -84,7 +85,7 @@ lab(6, 'timing', () => {
     });
 
     scenario('late results of an earlier heartbeat do not confirm a later read', {
-      points: 0.3, servers: 3, name: 'read-old-answer',
+      points: 0.3, servers: 3, name: 'read-old-answer', pasts: [ALL_HAVE_LED],
     }, async ({cluster}) => {
       await cluster.one('x', {servers: 3});
       const leader = await cluster.checkOneLeader();

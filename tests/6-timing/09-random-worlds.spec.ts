@@ -7,6 +7,7 @@ import {lab, scenario, section, seedsUpTo} from '../../harness/scenario';
 import type {ScenarioOptions} from '../../harness/scenario';
 import {seedsOf} from '../../harness/search/crash-points';
 import {DRAWN_FAULTS, playDrawnRun} from '../../harness/protocols/raft/stories/drawn-run';
+import {cutOffForLong, goOnWithoutMinority} from './absences';
 import {cruelPhase, drift, FAULTS, livelyPhase} from './random-world';
 
 const CRUEL = {
@@ -24,7 +25,7 @@ const CRUEL = {
 lab(6, 'timing', () => {
   section('Figure 3', 'random worlds', () => {
     scenario('three servers survive everything, and agree again when it is over', {
-      ...CRUEL, points: 0.3, servers: 3, name: 'random-three',
+      ...CRUEL, points: 0.25, servers: 3, name: 'random-three',
       mustReach: [
         'leader elected', 're-election', 'restart', 'refused AppendEntries',
         'earlier-term entry committed',
@@ -36,7 +37,7 @@ lab(6, 'timing', () => {
     });
 
     scenario('five servers survive everything, and agree again when it is over', {
-      ...CRUEL, points: 0.3, servers: 5, name: 'random-five',
+      ...CRUEL, points: 0.25, servers: 5, name: 'random-five',
       mustReach: [
         'leader elected', 're-election', 'restart', 'refused AppendEntries',
         'earlier-term entry committed',
@@ -45,6 +46,17 @@ lab(6, 'timing', () => {
       drift(scene);
       await cruelPhase(scene, {rounds: 14});
       await livelyPhase(scene);
+    });
+
+    scenario('servers agree with awkward commands, long logs and long absences too', {
+      ...CRUEL, points: 0.1, servers: 3, name: 'varied', seeds: seedsUpTo(3), isVaried: true,
+      mustReach: ['re-election', 'restart'],
+    }, async scene => {
+      await cruelPhase(scene, {rounds: 6});
+      await cutOffForLong(scene);
+      await cruelPhase(scene, {rounds: 4});
+      await livelyPhase(scene);
+      await goOnWithoutMinority(scene);
     });
 
     scenario('three servers agree in the end, whichever message waits and whoever crashes', {

@@ -20,7 +20,7 @@ const NEXT_INDEX: Because = {
 };
 const NO_MAJORITY: Because = {
   source: '§5.3, §5.4',
-  text: 'An entry is committed once a majority of all servers store it. The servers that can ' +
+  text: 'No entry is committed before a majority of all servers store it. The servers that can ' +
     'reach each other here are fewer.',
 };
 

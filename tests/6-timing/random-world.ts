@@ -81,10 +81,10 @@ export async function livelyPhase(scene: Scene): Promise<void> {
 
 /** Every server that takes itself for a leader is given a command, and one server is read. */
 async function askAll(scene: Scene, round: number): Promise<void> {
-  const {cluster, world, chance} = scene;
+  const {cluster, world, chance, variation} = scene;
   const able = cluster.servers.filter(id => cluster.view(id).isUp && !world.isPaused(id));
   const leaders = able.filter(id => cluster.view(id).state.role === 'leader');
-  for (const leader of leaders) await cluster.offer(leader, `${leader} ${round}`);
+  for (const leader of leaders) await cluster.offer(leader, variation.value(`${leader} ${round}`));
   const [read] = chance.shuffle(leaders.length > 0 ? leaders : able);
   if (read !== undefined && cluster.view(read).isUp) cluster.beginRead(read);
 }

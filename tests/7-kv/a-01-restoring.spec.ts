@@ -4,9 +4,10 @@
  * Paper: §5.1, §5.2; Figure 2, "State".
  */
 import type {Command} from '../../harness/raft/messages';
-import {lab, section, table} from '../../harness/scenario';
-import {asks, leads, leadsWith, refuses, restore, stands} from './a-told';
+import {AWKWARD_VALUES, lab, noneOneAll, scenario, section, table} from '../../harness/scenario';
+import {asks, leads, leadsWith, refuses, restarts, restore, stands} from './a-told';
 import type {RestoreCase} from './a-told';
+import type {Past, Scene} from '../../harness/scenario';
 
 const COMMANDS: readonly Command[] = [
   null, false, 0, '', -1.5, 'x = 1', '\u00e9 \u2028 "\\" \ud83d\ude80', [], {}, [null, [[]]],
@@ -76,16 +77,44 @@ const NOTHING_YET: RestoreCase = {
   told: [], currentTerm: 0, votedFor: null, log: '', because: 'nothing has happened yet',
 };
 
+/** Cases of a log whose end is replaced, and then one with every awkward command. */
+const EDGES: readonly RestoreCase[] = [
+  ...noneOneAll({kept: 3, replaced: 3, added: 3}).map(({kept, replaced, added}) => {
+    const [after, old, entries] = ['1 '.repeat(kept), '1 '.repeat(replaced), '2 '.repeat(added)];
+    return {
+      told: [leads('S2', 1, {entries: after + old}), leads('S3', 2, {after, entries})],
+      currentTerm: 2, votedFor: null, log: (after + (added === 0 ? old : entries)).trim(),
+      because: `${replaced} entries after ${kept} met ${added} new ones`,
+    };
+  }),
+  {
+    told: [leadsWith('S2', AWKWARD_VALUES)], currentTerm: 1, votedFor: null,
+    log: AWKWARD_VALUES.map(() => 1).join(' '), because: 'its commands are awkward',
+  },
+];
+
+/** The records of a row come from several lives. */
+function pastsBefore(row: RestoreCase): readonly Past<Scene, RestoreCase>[] {
+  return row.told.length < 2 ? [] : [{
+    told: 'S1 had started again before each of its inputs',
+    row: {...row, told: row.told.flatMap(act => [restarts, act])},
+  }];
+}
+
 lab('7a', 'persistence', () => {
   section('Figure 2', 'starting again', () => {
     table('a restarted server remembers what it has told others', {
-      points: 1, servers: 3, name: 'restored',
+      points: 0.9, servers: 3, name: 'restored', pastsBefore,
     }, [NOTHING_YET, ...LIVES], (scene, row) => restore(scene, row, 'later'));
+
+    scenario('a log comes back with any commands, and with none, one or all entries replaced', {
+      points: 0.1, servers: 3, name: 'none-one-all', cases: EDGES.length,
+    }, scene => restore(scene, EDGES[scene.seed - 1]!, 'when its last answer leaves'));
   });
 
   section('Figure 2', 'in the middle of it', () => {
     table('a server that crashes right after its answer remembers it', {
-      points: 1, servers: 3, name: 'told',
+      points: 1, servers: 3, name: 'told', pastsBefore,
     }, LIVES, (scene, row) => restore(scene, row, 'when its last answer leaves'));
   });
 });

@@ -9,6 +9,7 @@ import type {ScenarioOptions} from '../../harness/scenario';
 import {seedsOf} from '../../harness/search/crash-points';
 import {DRAWN_FAULTS, playDrawnRun} from '../../harness/protocols/raft/stories/drawn-run';
 import {calmPhase, cruelPhase, drawnConditions, FAULTS} from './a-random-world';
+import {cutOffForLong, goOnWithoutMinority} from '../6-timing/absences';
 
 const CRUEL = {
   conditions: drawnConditions,
@@ -18,7 +19,7 @@ const CRUEL = {
 lab('7a', 'persistence', () => {
   section('Figure 3', 'random worlds', () => {
     scenario('three servers keep their promises when unsynced records are lost', {
-      ...CRUEL, points: 0.2, servers: 3, seeds: seedsUpTo(10), name: 'random-lost',
+      ...CRUEL, points: 0.15, servers: 3, seeds: seedsUpTo(10), name: 'random-lost',
       mustReach: ['restart', 're-election', 'crash in the middle'],
     }, async scene => {
       await cruelPhase(scene, {rounds: 30});
@@ -26,7 +27,7 @@ lab('7a', 'persistence', () => {
     });
 
     scenario('three servers keep their promises when some unsynced records survive', {
-      ...CRUEL, points: 0.2, servers: 3, seeds: seedsUpTo(10), name: 'random-survives',
+      ...CRUEL, points: 0.15, servers: 3, seeds: seedsUpTo(10), name: 'random-survives',
       unsynced: 'a prefix may survive',
       mustReach: ['restart', 're-election', 'crash in the middle'],
     }, async scene => {
@@ -41,6 +42,17 @@ lab('7a', 'persistence', () => {
     }, async scene => {
       await cruelPhase(scene, {rounds: 40});
       await calmPhase(scene);
+    });
+
+    scenario('promises are kept with awkward commands, long logs and long absences too', {
+      ...CRUEL, points: 0.1, servers: 3, seeds: seedsUpTo(3), name: 'varied-restarts',
+      unsynced: 'a prefix may survive', isVaried: true, mustReach: ['restart', 're-election'],
+    }, async scene => {
+      await cruelPhase(scene, {rounds: 12});
+      await cutOffForLong(scene);
+      await cruelPhase(scene, {rounds: 8});
+      await calmPhase(scene);
+      await goOnWithoutMinority(scene);
     });
 
     scenario('three servers agree in the end, whichever message waits and wherever one crashes', {

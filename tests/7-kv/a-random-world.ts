@@ -53,7 +53,7 @@ export function drawnConditions(chance: Chance): Partial<Conditions> {
 
 /** Rounds of commands, and of a fault or its end. */
 export async function cruelPhase(scene: Scene, {rounds}: {readonly rounds: number}): Promise<void> {
-  const {cluster, chance} = scene;
+  const {cluster, chance, variation} = scene;
   // Each world has a fault that it likes best.
   const liked = chance.pick(FAULTS);
   for (let round = 0; round < rounds; round++) {
@@ -65,7 +65,9 @@ export async function cruelPhase(scene: Scene, {rounds}: {readonly rounds: numbe
     } else if (kind < 0.8) {
       await mend(scene, server);
     }
-    for (const leader of leaders(scene)) await cluster.offer(leader, `${leader} ${round}`);
+    for (const leader of leaders(scene)) {
+      await cluster.offer(leader, variation.value(`${leader} ${round}`));
+    }
     await cluster.runFor(chance.between(0, chance.happens(0.2) ? 900 : 60));
   }
 }

@@ -72,6 +72,11 @@ export function refuses(voter: ServerId, term: number): Act {
 /** It stands for election itself. */
 export const stands: Act = cluster => cluster.startElection(SELF);
 
+export const restarts: Act = async cluster => {
+  cluster.crash(SELF);
+  await cluster.restart(SELF);
+};
+
 function gives(from: ServerId, message: RaftMessage): Act {
   return cluster => cluster.receive(SELF, from, message);
 }

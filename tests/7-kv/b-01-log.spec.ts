@@ -6,6 +6,7 @@
 import {lab, section, table} from '../../harness/scenario';
 import {append, discard, expectLog, mayNotDiscard, request, reset} from './b-log';
 import type {LogCase} from './b-log';
+import type {Past, Scene} from '../../harness/scenario';
 
 const discarding: LogCase[] = [
   {log: '1 1 3 3', does: [discard(2)], then: '[2/1] 3 3',
@@ -63,6 +64,23 @@ const behind: LogCase[] = [
     because: 'an entry is missing in between'},
 ].map(row => ({log: '1 1 3 3 3 3', ...row, does: [discard(4), ...row.does]}));
 
+/** The rows of `behind` begin with discard(4). These come to the same log in other ways. */
+function pastsBefore(row: LogCase): readonly Past<Scene, LogCase>[] {
+  const then = row.does.slice(1);
+  return [
+    {
+      told: 'the log had been cut twice',
+      row: {...row, does: [discard(1), discard(4), ...then]},
+    },
+    {
+      told: 'a snapshot had replaced another, longer log',
+      row: {
+        ...row, log: '1 1 2 2 2 2 2', does: [reset('4/3'), append('5/3'), append('6/3'), ...then],
+      },
+    },
+  ];
+}
+
 lab('7b', 'snapshots', () => {
   section('Figure 12', 'the log behind a snapshot', () => {
     const inLog = {module: 'log'};
@@ -74,7 +92,7 @@ lab('7b', 'snapshots', () => {
       resetting, ({object}, row) => expectLog(object, row));
 
     table('requests meet a log that begins behind a snapshot',
-      {...inLog, name: 'behind', points: 0.4},
+      {...inLog, name: 'behind', points: 0.4, pastsBefore},
       behind, ({object}, row) => expectLog(object, row));
   });
 });

@@ -6,7 +6,7 @@
  * Paper: §7; Figure 13, receiver.
  */
 import {lab, section, table} from '../../harness/scenario';
-import {expectHeard, expectInstalled} from './b-receiver';
+import {expectHeard, expectInstalled, installPasts} from './b-receiver';
 import type {InstallCase, SenderCase} from './b-receiver';
 import {WHEN_ASKED} from './b-scene';
 
@@ -83,7 +83,7 @@ const senders: SenderCase[] = [
 lab('7b', 'snapshots', () => {
   section('Figure 13', 'a follower is sent a snapshot', () => {
     table('a snapshot replaces no more of the log than it must', {
-      ...WHEN_ASKED, name: 'install', points: 0.65, servers: 3,
+      ...WHEN_ASKED, name: 'install', points: 0.65, servers: 3, pastsBefore: installPasts,
       about: ['never-goes-back'],
     }, installing, (scene, row) => expectInstalled(scene, row));
 

@@ -6,9 +6,9 @@
  * Paper: §7, Figure 12; §5.4.1.
  */
 import {drawLog} from '../../harness/protocols/raft/cluster/server-view';
-import {lab, scenario, section, table} from '../../harness/scenario';
+import {lab, noneOneAll, scenario, section, table} from '../../harness/scenario';
 import type {Because, Row} from '../../harness/scenario';
-import {expectSnapshot, whileTaking} from './b-expectations';
+import {expectSnapshot, whileCatchingUp, whileTaking} from './b-expectations';
 import {expectBehind, leadWithout} from './b-restart';
 import {giveLog, lead, placeOf, snapshotOf, WHEN_ASKED} from './b-scene';
 
@@ -51,6 +51,8 @@ const votes: VoteCase[] = [
   {last: '9/2', granted: false, because: 'its log is longer, and older'},
   {last: '0/0', granted: false, because: 'its log is empty'},
 ];
+
+const AROUND_A_SNAPSHOT = noneOneAll({covered: 4, behind: 3}).slice(1);
 
 lab('7b', 'snapshots', () => {
   section('§7', 'the service hands over a snapshot', () => {
@@ -122,11 +124,11 @@ lab('7b', 'snapshots', () => {
       await cluster.receive('S3', 'S1', snapshotOf(scene, 'S1', 4));
 
       const {index, term} = placeOf(last);
-      await cluster.receive('S3', 'S2', {
-        type: 'RequestVote', term: 9, candidateId: 'S2', lastLogIndex: index, lastLogTerm: term,
-      });
+      await cluster.askForVote('S3', {
+        term: 9, candidateId: 'S2', lastLogIndex: index, lastLogTerm: term,
+      }, {isOwed: granted});
       cluster.expectVotedFor('S3', granted ? 'S2' : null, {
-        source: '§5.4.1',
+        source: '§5.4.1', functions: ['election.handleRequestVote'],
         text: `S3 has a snapshot that ends with entry 4/3, and no entry behind it. ${granted
           ? 'The candidate is at least as up to date' : 'The candidate is less up to date'}: ` +
           `${because}. lastIncludedIndex and lastIncludedTerm are the end of such a log.`,
@@ -136,7 +138,7 @@ lab('7b', 'snapshots', () => {
 
   section('Figure 2', 'a server starts again', () => {
     scenario('a server begins behind its snapshot, with the entries that follow it', {
-      ...WHEN_ASKED, points: 0.15, servers: 3, mustReach: ['restart'],
+      ...WHEN_ASKED, points: 0.1, servers: 3, mustReach: ['restart'],
     }, async scene => {
       const {cluster} = scene;
       for (const command of 'abcdef') await cluster.one(command, {servers: 3});
@@ -169,6 +171,25 @@ lab('7b', 'snapshots', () => {
       cluster.crash('S3');
       await cluster.restart('S3');
       cluster.expectSame('S3', 'log', drawLog(cluster.view('S3').log), '1 1 2', REPLACED);
+    });
+
+    scenario('a server starts again with none, one or all of its entries in its snapshot', {
+      ...WHEN_ASKED, points: 0.05, servers: 3, name: 'none-one-all-behind',
+      cases: AROUND_A_SNAPSHOT.length,
+    }, async scene => {
+      const {cluster, seed} = scene;
+      const {covered, behind} = AROUND_A_SNAPSHOT[seed - 1]!;
+      cluster.isolate('S3');
+      await lead(scene, 'S1', '1 '.repeat(covered + behind));
+      await cluster.takeSnapshot('S1', covered);
+
+      cluster.crash('S1');
+      await cluster.restart('S1');
+
+      if (covered > 0) expectBehind(scene, 'S1', {index: covered, length: covered + behind});
+      cluster.crash('S2');
+      cluster.heal();
+      await whileCatchingUp(() => cluster.one('S3 catches up', {servers: 2}));
     });
 
     scenario('a server that was sent its snapshot begins behind it too', {

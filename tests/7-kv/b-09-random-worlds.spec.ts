@@ -8,6 +8,7 @@ import type {ScenarioOptions} from '../../harness/scenario';
 import {seedsOf} from '../../harness/search/crash-points';
 import {DRAWN_FAULTS, playDrawnRun} from '../../harness/protocols/raft/stories/drawn-run';
 import {calmPhase, cruelPhase, drawnConditions, FAULTS} from './b-random-world';
+import {cutOffForLong, goOnWithoutMinority} from '../6-timing/absences';
 
 const CRUEL = {
   settings: {electionTimeoutMs: 200, heartbeatIntervalMs: 30, rpcTimeoutMs: 80},
@@ -18,7 +19,7 @@ const CRUEL = {
 lab('7b', 'snapshots', () => {
   section('Figure 3', 'random worlds', () => {
     scenario('three servers survive everything with a snapshot after every second entry', {
-      ...CRUEL, points: 0.25, servers: 3, snapshotEvery: 2, name: 'random-snapshots-three',
+      ...CRUEL, points: 0.2, servers: 3, snapshotEvery: 2, name: 'random-snapshots-three',
       // In these, wrong boundaries and a wrong nextIndex do harm; in most others they do none.
       seeds: seedsUpTo(8, {first: [1, 4, 5]}),
       mustReach: [
@@ -31,7 +32,7 @@ lab('7b', 'snapshots', () => {
     });
 
     scenario('five servers survive everything with a snapshot after every five entries', {
-      ...CRUEL, points: 0.2, servers: 5, snapshotEvery: 5, name: 'random-snapshots-five',
+      ...CRUEL, points: 0.15, servers: 5, snapshotEvery: 5, name: 'random-snapshots-five',
       // In the 4th, a leader that never steps down does harm.
       seeds: seedsUpTo(5, {first: [4]}),
       mustReach: [
@@ -41,6 +42,17 @@ lab('7b', 'snapshots', () => {
     }, async scene => {
       await cruelPhase(scene, {rounds: 25});
       await calmPhase(scene);
+    });
+
+    scenario('snapshots do no harm with awkward commands, long logs and long absences either', {
+      ...CRUEL, points: 0.1, servers: 3, snapshotEvery: 5, name: 'varied-snapshots',
+      seeds: seedsUpTo(3), isVaried: true, mustReach: ['snapshot installed', 'restart'],
+    }, async scene => {
+      await cruelPhase(scene, {rounds: 8});
+      await cutOffForLong(scene);
+      for (const command of 'abcdef') await scene.cluster.offerToAnybody(command);
+      await calmPhase(scene);
+      await goOnWithoutMinority(scene);
     });
 
     scenario('snapshots do no harm, whichever message waits and wherever a server crashes', {

@@ -55,6 +55,12 @@ export async function whileTaking(act: () => Promise<unknown>): Promise<void> {
   }), act);
 }
 
+/** Points a timeout at the code that moves nextIndex back. */
+export function whileCatchingUp(act: () => Promise<unknown>): Promise<unknown> {
+  const functions = ['replication.receiveAppendEntriesResults'];
+  return explaining(['agreement-in-time'], () => ({functions}), act);
+}
+
 /** Whoever keeps more sends no snapshot in these tests, whose logs are short. */
 function expectShortLog({id, state, log}: ServerView, index: number, atMs: number): void {
   const first = state.lastIncludedIndex + 1;

@@ -39,7 +39,7 @@ export function drawnConditions(chance: Chance): Partial<Conditions> {
 
 /** Rounds of commands, and of a fault or its end. */
 export async function cruelPhase(scene: Scene, {rounds}: {readonly rounds: number}): Promise<void> {
-  const {cluster, chance} = scene;
+  const {cluster, chance, variation} = scene;
   await cluster.checkOneLeader();
   for (let round = 0; round < rounds; round++) {
     const fault = chance.pick(FAULTS);
@@ -51,7 +51,9 @@ export async function cruelPhase(scene: Scene, {rounds}: {readonly rounds: numbe
 
     const count = chance.between(0, COMMANDS_MOST);
     for (let n = 0; n < count; n++) {
-      for (const leader of leaders(scene)) await cluster.offer(leader, `${leader} ${round}.${n}`);
+      for (const leader of leaders(scene)) {
+        await cluster.offer(leader, variation.value(`${leader} ${round}.${n}`));
+      }
     }
     await cluster.runFor(chance.between(0, ROUND_MS_MOST));
   }

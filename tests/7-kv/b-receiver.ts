@@ -11,8 +11,8 @@ import {drawLog, hasApplied} from '../../harness/protocols/raft/cluster/server-v
 import type {SentMessage} from '../../harness/cluster/message-pattern';
 import type {InstallSnapshotResults} from '../../harness/raft/messages';
 import type {Role} from '../../harness/raft/state';
-import {LabFailure} from '../../harness/scenario';
-import type {Because, Row, Scene} from '../../harness/scenario';
+import {LabFailure, inThePast} from '../../harness/scenario';
+import type {Because, Past, Row, Scene} from '../../harness/scenario';
 import {patternOf} from '../../harness/world/broken-rule';
 import type {Fact, RuleId} from '../../harness/world/lab-failure';
 import {giveLog, lead, placeOf, snapshotOf} from './b-scene';
@@ -33,6 +33,24 @@ export interface InstallCase extends Row {
   readonly keeps: string;
   /** Whether its state machine is given the snapshot; 'may': by the snapshot or by the log. */
   readonly restores: 'must' | 'may' | 'never';
+  /** A past of S3, once it has its log. */
+  readonly meanwhile?: (scene: Scene) => Promise<unknown>;
+}
+
+/** S3 has a snapshot already: its own of what it has applied, or an earlier one of S1. */
+export function installPasts(row: InstallCase): readonly Past<Scene, InstallCase>[] {
+  const {commitIndex, snapshot} = row;
+  if (commitIndex === 0 && placeOf(snapshot).index === 1) return [];
+  return [commitIndex > 0 ? {
+    told: `${FOLLOWER} had taken a snapshot up to index ${commitIndex}`,
+    row: {...row, meanwhile: ({cluster}) => cluster.takeSnapshot(FOLLOWER, commitIndex)},
+  } : {
+    told: `${FOLLOWER} had installed a snapshot up to index 2`,
+    row: {
+      ...row,
+      meanwhile: scene => scene.cluster.receive(FOLLOWER, LEADER, snapshotOf(scene, LEADER, 2)),
+    },
+  }];
 }
 
 /** Sets the scene of a row, sends S3 the snapshot, and judges what it made of it. */
@@ -41,6 +59,7 @@ export async function expectInstalled(scene: Scene, row: InstallCase): Promise<v
   await leadAlone(scene);
   const {log, commitIndex} = row;
   await giveLog(scene, FOLLOWER, {like: LEADER, log, commitIndex});
+  await inThePast(() => row.meanwhile?.(scene));
   const snapshot = snapshotOf(scene, LEADER, placeOf(row.snapshot).index);
   const sent = await cluster.receive(FOLLOWER, LEADER, snapshot);
   const complain = complaintsOf(scene, row, `held ${showLog(log)}, commitIndex ${commitIndex}`);

@@ -3,18 +3,19 @@
  *
  * Paper: §8; §7 for snapshots.
  */
-import {lab, scenario, section} from '../../harness/scenario';
+import {SCALES, lab, scenario, section} from '../../harness/scenario';
 import type {Scene} from '../../harness/scenario';
 import {crashLater, letLead} from './c-workload';
 import type {ServerId} from '../../harness/raft/messages';
 import {
-  ANY_OUTCOME, EACH_ITS_OWN, IN_THE_SNAPSHOT, NEVER_FORGOTTEN, NO_SESSION, ONCE, ONE_LOG,
-  READ_ANEW,
+  ANY_OUTCOME, CHANGED_NOTHING, EACH_ITS_OWN, IN_THE_SNAPSHOT, NEVER_FORGOTTEN, NO_SESSION, ONCE,
+  ONE_LOG, READ_ANEW,
 } from './c-because';
 import {expectOutcome} from './c-operations';
 import {append, compareAndSet, get, remove, set} from './c-operations';
 import {PlayedClient} from './c-played-client';
 import {expectForgottenRequests} from './long-life';
+import {serveCrowd} from './c-crowd';
 
 const ALONE = {servers: 1, clients: 0} as const;
 const THREE = {servers: 3, clients: 0} as const;
@@ -26,10 +27,17 @@ const FALSY = [
   {name: 'leo', operation: append('w', ''), outcome: 0},
 ] as const;
 
+/** These change nothing while x is absent. They have another outcome once x is "a". */
+const WITHOUT_EFFECT = [
+  {operation: remove('x'), outcome: false},
+  {operation: compareAndSet('x', {expected: 'a', value: 'b'}), outcome: false},
+  {operation: append('x', ''), outcome: 0},
+] as const;
+
 lab('7c', 'service', () => {
   section('§8', 'done once', () => {
     scenario('a retry of a finished operation gets the same outcome, and changes nothing', {
-      ...ALONE, points: 0.15, name: 'retried',
+      ...ALONE, points: 0.1, name: 'retried',
     }, async scene => {
       const ann = new PlayedClient(scene);
       await scene.cluster.checkOneLeader();
@@ -40,6 +48,20 @@ lab('7c', 'service', () => {
       await ann.perform('S1', {serial: 2, operation: remove('x')});
       await ann.expect('S1', {serial: 2, operation: remove('x')}, {outcome: true, because: ONCE});
       await ann.expect('S1', {serial: 3, operation: get('x')}, {outcome: null, because: ONCE});
+    });
+
+    scenario('an operation that changed nothing is remembered like any other', {
+      ...ALONE, points: 0.05, name: 'changed-nothing', cases: WITHOUT_EFFECT.length,
+    }, async scene => {
+      const [ann, bob] = [new PlayedClient(scene), new PlayedClient(scene, 'bob')];
+      const {operation, outcome} = WITHOUT_EFFECT[scene.seed - 1]!;
+      await scene.cluster.checkOneLeader();
+      await ann.perform('S1', {serial: 1, operation});
+
+      await bob.perform('S1', {serial: 1, operation: set('x', 'a')});
+
+      await ann.expect('S1', {serial: 1, operation}, {outcome, because: CHANGED_NOTHING});
+      await bob.expect('S1', {serial: 2, operation: get('x')}, {outcome: 'a', because: ONCE});
     });
 
     scenario('a retried compare-and-set does not fail because the first try succeeded', {
@@ -181,7 +203,7 @@ lab('7c', 'service', () => {
     });
 
     scenario('a session outlives the log: the snapshot brings it back', {
-      ...ALONE, points: 0.1, name: 'snapshot-brings-it-back',
+      ...ALONE, points: 0.05, name: 'snapshot-brings-it-back',
       snapshotBytes: 1_000, mustReach: ['snapshot taken', 'restart'],
     }, async scene => {
       const {cluster} = scene;
@@ -292,6 +314,11 @@ lab('7c', 'service', () => {
         await ann.expect('S1', question, {outcome: key, because: IN_THE_SNAPSHOT});
       }
     });
+
+    scenario('nothing is forgotten with awkward keys, a crowd of clients and a long silence', {
+      ...ALONE, points: 0.05, name: 'crowd', cases: 2, snapshotBytes: 4_000,
+      mustReach: ['snapshot taken', 'restart'],
+    }, scene => serveCrowd(scene, SCALES[scene.seed - 1]!));
 
     scenario('a snapshot holds exactly what was applied up to its index', {
       ...ALONE, points: 0.05, name: 'exact-snapshot',

@@ -4,7 +4,7 @@
  * Paper: §8.
  */
 import type {KvOperation, KvOutcome} from '../../harness/raft/kv-messages';
-import {LabFailure, lab, scenario, section, table} from '../../harness/scenario';
+import {LabFailure, SCALES, lab, scenario, section, table} from '../../harness/scenario';
 import type {Row, Scene} from '../../harness/scenario';
 import {patternOf} from '../../harness/world/broken-rule';
 import {
@@ -61,7 +61,7 @@ lab('7c', 'service', () => {
     });
 
     scenario('a client that hears nothing asks every server in turn, again and again', {
-      ...ONE, servers: 5, points: 0.1, name: 'hears-nothing',
+      ...ONE, servers: 5, points: 0.07, name: 'hears-nothing',
     }, async scene => {
       const servers = new PlayedServers(scene);
       scene.clients.begin('C1', append('x', 'a'));
@@ -70,6 +70,20 @@ lab('7c', 'service', () => {
         await servers.next({to: server, withinMs: 15 * TIMEOUT_MS, because: ASKS_ON});
       }
       expectOneQuestion(scene, servers);
+    });
+
+    scenario('a client never gives up, however often it has asked', {
+      servers: 1, clients: 1, requestTimeoutMs: 20, points: 0.03, name: 'never-gives-up',
+    }, async ({cluster, clients}) => {
+      const outageMs = (SCALES[0]!.count + 10) * 20;
+      cluster.crash('S1');
+      clients.begin('C1', {op: 'append', key: 'x', value: 'a'});
+      await cluster.runFor(outageMs);
+
+      await cluster.restart('S1');
+
+      // A client may wait longer after each silence.
+      await clients.finish({withinMs: 2 * outageMs});
     });
 
     scenario('after a refusal a client sends the same request again', {

@@ -9,8 +9,9 @@ import {seedsOf} from '../../harness/search/crash-points';
 import {DRAWN_FAULTS, playDrawnRun} from '../../harness/protocols/raft/stories/drawn-run';
 import type {DrawnOptions} from '../../harness/protocols/raft/stories/drawn-run';
 import {append} from './c-operations';
-import {FAULTS, calmPhase, cruelPhase} from './c-random-world';
+import {FAULTS, calmPhase, cruelPhase, readKeys, varied} from './c-random-world';
 import {BRISK, drawn} from './c-workload';
+import {cutOffForLong, loseMinority} from '../6-timing/absences';
 
 const CRUEL = {
   ...BRISK, snapshotBytes: 1_000,
@@ -25,7 +26,7 @@ const CRUEL = {
 lab('7c', 'service', () => {
   section('§8', 'random worlds', () => {
     scenario('three clients of three servers are answered as by one server, whatever fails', {
-      ...CRUEL, points: 0.25, servers: 3, clients: 3, name: 'random-service-three',
+      ...CRUEL, points: 0.2, servers: 3, clients: 3, name: 'random-service-three',
       seeds: seedsUpTo(5),
       mustReach: ['re-election', 'restart', 'snapshot taken', 'client restarted'],
     }, async scene => {
@@ -34,12 +35,29 @@ lab('7c', 'service', () => {
     });
 
     scenario('five clients of five servers are answered as by one server, whatever fails', {
-      ...CRUEL, points: 0.2, servers: 5, clients: 5, name: 'random-service-five',
+      ...CRUEL, points: 0.15, servers: 5, clients: 5, name: 'random-service-five',
       seeds: seedsUpTo(2),
       mustReach: ['re-election', 'restart', 'snapshot taken', 'client restarted'],
     }, async scene => {
       await cruelPhase(scene, {rounds: 30});
       await calmPhase(scene);
+    });
+
+    scenario('clients are answered with awkward keys, long logs and long absences too', {
+      ...CRUEL, points: 0.1, servers: 3, clients: 2, name: 'varied-service', seeds: seedsUpTo(3),
+      isVaried: true, mustReach: ['re-election', 'snapshot taken'],
+    }, async scene => {
+      const {clients} = scene;
+      await cruelPhase(scene, {rounds: 16});
+      // C1 asks in vain all the time, and its first request may have arrived.
+      if (clients.isIdle('C1')) clients.begin('C1', varied(scene, append('x', 'C1 waits ')));
+      await scene.cluster.runFor(10);
+      clients.connect('C1');
+      await cutOffForLong(scene);
+      await calmPhase(scene);
+
+      await loseMinority(scene);
+      await readKeys(scene);
     });
 
     scenario('two clients are answered as by one server, whichever message waits', {

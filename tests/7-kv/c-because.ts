@@ -13,6 +13,12 @@ export const ONCE: Because = {
     'with that outcome.',
 };
 
+export const CHANGED_NOTHING: Because = {
+  source: '§8', functions: ['kv-store.apply'],
+  text: 'An operation that changed nothing is done, too. If its outcome is not remembered, a ' +
+    'late copy takes effect after the client was told that nothing happened.',
+};
+
 export const ONE_LOG: Because = {
   source: '§8',
   text: 'A server cannot know whether a request is a copy when it arrives, because the first one ' +

@@ -10,6 +10,7 @@ import {Chance} from '../../harness/world/chance';
 import type {Scene} from '../../harness/scenario';
 import type {ServerId} from '../../harness/raft/messages';
 import {drawn} from './c-workload';
+import type {KvOperation} from '../../harness/raft/kv-messages';
 
 /** The kinds of fault in play here beside those of the network. */
 export const FAULTS = [
@@ -43,7 +44,7 @@ export async function cruelPhase(scene: Scene, {rounds}: {readonly rounds: numbe
 
     for (const client of clients.names) {
       if (!clients.isIdle(client) || !asking.chance.happens(0.6)) continue;
-      clients.begin(client, drawn(asking, client, {n: round, sharedKeys: true}));
+      clients.begin(client, varied(scene, drawn(asking, client, {n: round, sharedKeys: true})));
     }
     await cluster.runFor(chance.between(0, ROUND_MS_MOST));
   }
@@ -62,7 +63,18 @@ export async function calmPhase(scene: Scene): Promise<void> {
   await cluster.checkOneLeader();
   await cluster.restart(leader);
   await clients.each({times: 2}, client => ({op: 'append', key: 'x', value: `${client} last `}));
-  for (const key of ['x', 'y']) await clients.get(clients.names[0] ?? '', key);
+  await readKeys(scene);
+}
+
+export async function readKeys({clients, variation}: Scene): Promise<void> {
+  for (const key of ['x', 'y']) await clients.get(clients.names[0] ?? '', variation.key(key));
+}
+
+/** A value keeps its plain text at the end, so that the history can tell it from all others. */
+export function varied({variation}: Scene, operation: KvOperation): KvOperation {
+  const key = variation.key(operation.key);
+  if (!('value' in operation)) return {...operation, key};
+  return {...operation, key, value: variation.text('') + operation.value};
 }
 
 /** A server and some others on one side, the rest on the other. */

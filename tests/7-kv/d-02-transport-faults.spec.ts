@@ -2,12 +2,14 @@
  * The transport: servers that are away, slow or gone, and its own end.
  */
 import type {Manners} from '../../harness/guests/runtime/sockets';
-import {lab, scenario, section, seedsUpTo, table} from '../../harness/scenario';
+import {
+  AWKWARD_VALUES, SCALES, lab, passTime, scenario, section, seedsUpTo, table,
+} from '../../harness/scenario';
 import type {Row} from '../../harness/scenario/language';
 import {message} from '../2-network/frame-stream';
 import {lastFacts, PARTS, TransportStory, words} from './d-transport';
 import {
-  BOUNDED, CLOSED, OPENS, REACHED_AGAIN, SNAPSHOTS_TOO, SNAPSHOTS_TAKEN, THROWN_AWAY,
+  ARRIVES, BOUNDED, CLOSED, OPENS, REACHED_AGAIN, SNAPSHOTS_TOO, SNAPSHOTS_TAKEN, THROWN_AWAY,
 } from './d-transport-rules';
 import {expectForgottenConnections} from './long-life';
 import {expectBounded, expectOnWire, expectPaced, messagesIn} from './d-wire';
@@ -49,7 +51,7 @@ lab('7d', 'runtime', () => {
     });
 
     table('a server that was away is reached again', {
-      points: 0.1, name: 'reached-again',
+      points: 0.05, name: 'reached-again',
     }, waysToBeAway, async (scene, {manners}) => {
       const story = new TransportStory(scene, {real: 1, played: 1});
       story.behave('S2', manners);
@@ -141,6 +143,49 @@ lab('7d', 'runtime', () => {
           facts: lastFacts(server, (await story.seen(server)).events),
         });
       }
+    });
+
+    scenario('awkward messages arrive after a long silence, while a server stays away', {
+      points: 0.03, name: 'transport-varied',
+    }, async scene => {
+      const story = new TransportStory(scene, {real: 3});
+      await story.crash('S3');
+      for (const silenceMs of [0, SCALES[0]!.outageMs]) {
+        await passTime(scene.world, silenceMs);
+        for (const value of AWKWARD_VALUES) {
+          for (const to of ['S3', 'S2']) story.send('S1', to, value);
+          await story.pass(10);
+        }
+      }
+      await story.pass(100);
+
+      const sent = AWKWARD_VALUES.map(value => ({from: 'S1', message: value}));
+      await story.expectDelivered('S2', [...sent, ...sent], ARRIVES);
+    });
+
+    scenario('a server is reached again, however often it has refused', {
+      points: 0.02, name: 'transport-never-gives-up',
+    }, async scene => {
+      const story = new TransportStory(scene, {real: 1, played: 1});
+      const sendEvery = async (times: number, pauseMs: number): Promise<void> => {
+        story.act(`S1 sends S2 a message every ${pauseMs}ms`, {kind: 'send', boxes: ['S1', 'S2']});
+        for (let n = 0; n < times; n++) {
+          story.sendSilently('S1', 'S2', n);
+          await story.pass(pauseMs);
+        }
+      };
+      story.behave('S2', {accepts: 'refuses'});
+      await sendEvery(260, reconnectMs + 5);
+
+      // A pause may grow with each failure.
+      story.behave('S2', {});
+      await sendEvery(30, 1_000);
+
+      const came = (await story.connections('S2')).flatMap(({bytes}) => messagesIn(bytes));
+      await story.expectNo('S1', came.includes(29) ? undefined : {
+        rule: REACHED_AGAIN, what: 'S1 never reached S2 again',
+        facts: lastFacts('S1', (await story.seen('S1')).events),
+      });
     });
   });
 

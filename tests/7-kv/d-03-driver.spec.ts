@@ -3,7 +3,9 @@
  *
  * An input is written with the effects that the machine will answer it with. The disk takes 10 ms.
  */
-import {lab, scenario, section, table} from '../../harness/scenario';
+import {
+  AWKWARD_VALUES, SCALES, lab, passTime, scenario, section, table,
+} from '../../harness/scenario';
 import type {Row} from '../../harness/scenario/language';
 import type {MachineEffect} from '../../harness/raft';
 import {DriverStory} from './d-driver';
@@ -111,7 +113,7 @@ lab('7d', 'runtime', () => {
 
   section('Figure 2', 'stable storage before answering', () => {
     table('nothing leaves before its sync has resolved', {
-      points: 0.35, name: 'synced-first',
+      points: 0.3, name: 'synced-first',
     }, orders, async (scene, {inputs}) => {
       const driver = new DriverStory(scene).start();
       driver.receive('first', append('first'), sync);
@@ -131,6 +133,27 @@ lab('7d', 'runtime', () => {
       driver.call(write);
       driver.call(read);
       await driver.pass(50);
+
+      await driver.expectAllDone();
+    });
+
+    scenario('nothing leaves early or is lost, however long the disk takes', {
+      points: 0.05, name: 'slow-disk', cases: 2,
+    }, async scene => {
+      const {count, outageMs: syncMs} = SCALES[scene.seed - 1]!;
+      const driver = new DriverStory(scene, {syncMs}).start({kind: 'arm', atMs: 100 * syncMs});
+      driver.call(write);
+      await driver.pass(5);
+      for (let n = 0; n < count; n++) {
+        const value = AWKWARD_VALUES[n % AWKWARD_VALUES.length]!;
+        driver.call(callId => [
+          {kind: 'append', record: value}, sync, {kind: 'send', to: 'S2', message: value},
+          {kind: 'result', callId, value},
+        ]);
+      }
+      driver.receive('last', rewrite('snapshot'), send('done'));
+
+      for (let writes = 0; writes < 5; writes++) await passTime(scene.world, syncMs + 10);
 
       await driver.expectAllDone();
     });

@@ -4,13 +4,14 @@
  * Source: skeleton/global-snapshots/snapshots.ts.
  */
 import {scenario} from '../../harness/protocols/global-snapshots';
-import {lab, section} from '../../harness/scenario';
+import {SCALES, lab, passTime, section} from '../../harness/scenario';
 import {ring, SQUARES, TRIANGLE} from './topologies';
+import {AFTER_A_SNAPSHOT} from './pasts';
 
 lab(8, 'global-snapshots', () => {
   section('many snapshots', 'at the same time', () => {
     scenario('a message that is under way for two snapshots belongs to both', {
-      topology: TRIANGLE, points: 0.5, name: 'in-both',
+      topology: TRIANGLE, points: 0.5, name: 'in-both', pasts: [AFTER_A_SNAPSHOT],
     }, async ({system}) => {
       system.holdAll();
       await system.send('S1', 'S2', 4);
@@ -21,7 +22,7 @@ lab(8, 'global-snapshots', () => {
     });
 
     scenario('a message between two markers belongs to the later snapshot alone', {
-      topology: TRIANGLE, points: 0.5, name: 'between-markers',
+      topology: TRIANGLE, points: 0.5, name: 'between-markers', pasts: [AFTER_A_SNAPSHOT],
     }, async ({system}) => {
       system.holdAll();
       await system.startSnapshot('S1');
@@ -32,7 +33,7 @@ lab(8, 'global-snapshots', () => {
     });
 
     scenario('a snapshot that begins later leaves the links of the first one open', {
-      topology: TRIANGLE, points: 0.5, name: 'later-marker',
+      topology: TRIANGLE, points: 0.5, name: 'later-marker', pasts: [AFTER_A_SNAPSHOT],
     }, async ({system}) => {
       system.holdAll();
       await system.send('S3', 'S2', 1);
@@ -46,7 +47,7 @@ lab(8, 'global-snapshots', () => {
     });
 
     scenario('two snapshots begin before either has reached the other server', {
-      topology: TRIANGLE, points: 0.25, name: 'crossing',
+      topology: TRIANGLE, points: 0.25, name: 'crossing', pasts: [AFTER_A_SNAPSHOT],
     }, async ({system}) => {
       system.holdAll();
       await system.startSnapshot('S1');
@@ -76,7 +77,7 @@ lab(8, 'global-snapshots', () => {
     });
 
     scenario('ten servers begin a snapshot each, and never stop sending', {
-      topology: ring(10), points: 0.5, name: 'ten-at-once',
+      topology: ring(10), points: 0.25, name: 'ten-at-once',
       conditions: {delayMsMin: 1, delayMsMax: 9},
     }, async ({system}) => {
       for (const first of system.servers) {
@@ -86,6 +87,22 @@ lab(8, 'global-snapshots', () => {
         await system.startSnapshot(first);
         await system.runFor(1);
       }
+      await system.complete();
+    });
+
+    scenario('snapshots hold any number of tokens and messages, however long a marker takes', {
+      topology: {...TRIANGLE, tokens: {S1: 2 ** 33, S2: 3, S3: 5}},
+      points: 0.25, name: 'any-scale', cases: 2,
+    }, async ({system, world, seed}) => {
+      const {count, firstNumber, outageMs} = SCALES[seed - 1]!;
+      system.holdAll();
+      await system.send('S1', 'S2', firstNumber + 2);
+      for (let n = 0; n < count; n++) await system.send('S1', 'S2', 1 + n % 2);
+
+      // Few messages go with many snapshots, whose names go on behind Z.
+      for (let n = 0; n < (seed === 1 ? 1 : 30); n++) await system.startSnapshot('S2');
+      await passTime(world, outageMs);
+
       await system.complete();
     });
   });

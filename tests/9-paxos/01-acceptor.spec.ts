@@ -5,6 +5,7 @@ import {table} from '../../harness/protocols/paxos';
 import {lab, section} from '../../harness/scenario';
 import {accept, accepted, expectAnswer, prepare, promised, refused} from './messages';
 import type {Conversation} from './messages';
+import {acceptorPasts} from './pasts';
 
 const options = {servers: 3, played: ['S2', 'S3']};
 
@@ -44,7 +45,7 @@ lab(9, 'paxos', () => {
     ];
 
     table('an acceptor answers a Prepare', {
-      ...options, points: 1, name: 'prepare',
+      ...options, points: 1, name: 'prepare', pastsBefore: acceptorPasts,
     }, rows, ({paxos}, row) => expectAnswer(paxos, row));
   });
 
@@ -77,7 +78,7 @@ lab(9, 'paxos', () => {
     ];
 
     table('an acceptor answers an Accept', {
-      ...options, points: 0.8, name: 'accept',
+      ...options, points: 0.8, name: 'accept', pastsBefore: acceptorPasts,
     }, rows, ({paxos}, row) => expectAnswer(paxos, row));
   });
 });

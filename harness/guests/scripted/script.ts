@@ -51,6 +51,8 @@ export type Operation =
   | {readonly get: string; readonly on: string; readonly as?: string}
   /** Changes a named value in place, as anybody who holds it could. */
   | {readonly set: ScriptValue; readonly at: readonly (string | number)[]; readonly of: string}
+  /** Freezes one array or object inside a named value, and nothing inside that one. */
+  | {readonly freeze: readonly (string | number)[]; readonly of: string}
   | {readonly read: string}
   /** Everything `receive()` of an endpoint gives until it gives undefined, as one array. */
   | {readonly drain: string; readonly as?: string}

@@ -73,6 +73,10 @@ class ScriptRunner {
     if ('call' in operation) return this.call(operation);
     if ('get' in operation) return this.get(operation);
     if ('set' in operation) return this.set(operation);
+    if ('freeze' in operation) {
+      Object.freeze(this.partOf(operation.of, operation.freeze));
+      return {value: undefined, what: operation.of};
+    }
     if ('drain' in operation) return this.drain(operation);
     if ('read' in operation) {
       return {value: this.names.get(operation.read), what: operation.read};
@@ -123,10 +127,14 @@ class ScriptRunner {
   private set({set, at, of}: Extract<Operation, {set: unknown}>): Done {
     const last = at.at(-1);
     if (last === undefined) throw new ScriptError(`set of '${of}' says no place to set`);
-    let target = this.names.get(of) as Record<string, unknown>;
-    for (const key of at.slice(0, -1)) target = target[key] as Record<string, unknown>;
-    target[last] = this.names.decode(set);
+    this.partOf(of, at.slice(0, -1))[last] = this.names.decode(set);
     return {value: undefined, what: of};
+  }
+
+  private partOf(name: string, at: readonly (string | number)[]): Record<string, unknown> {
+    let part = this.names.get(name) as Record<string, unknown>;
+    for (const key of at) part = part[key] as Record<string, unknown>;
+    return part;
   }
 
   private drain({drain}: Extract<Operation, {drain: string}>): Done {

@@ -1,7 +1,8 @@
 /**
  * The given half of a mover: it asks registers and groups for your functions.
  *
- * Promises: a question is asked until it is answered.
+ * Promises: a question is asked until it is answered. A group that has left may be switched off,
+ * so after a long silence the question ends if another mover has finished its configuration.
  * Given. You need not change this file.
  * Read next: skeleton/shards/mover.ts.
  */
@@ -12,7 +13,9 @@ import {place} from '#solution/shards/placement';
 import type {Placement} from '#solution/shards/placement';
 import type {Configuration, ShardData} from '#solution/shards/shard-server';
 import type {Guest, GuestContext} from '../../host/guest';
+import type {Question} from './messages';
 import {Questions} from './questions';
+import type {AnswerTo} from './questions';
 import {withCheckedCalls} from './typed-calls';
 
 export function boot(context: GuestContext): Guest {
@@ -24,20 +27,22 @@ class MoverProgram implements Guest {
   private readonly mover: Mover;
   /** Configurations that it is to lead to. */
   private wanted: Json[] = [];
+  /** The latest configuration that was found finished after a long silence. */
+  private finished = -1;
 
   constructor(private readonly context: GuestContext) {
     const questions = this.questions = new Questions(context);
     this.mover = {
       configurations: questions.register(),
       freeze: async (group, shard, number) => {
-        const {data} = await questions.ask(group, {type: 'Freeze', shard, number});
+        const {data = null} = await this.askGroup(group, {type: 'Freeze', shard, number}) ?? {};
         return data as object as ShardData | null;
       },
       install: async (group, shard, number, data) => {
-        await questions.ask(group, {type: 'Install', shard, number, data: data as object as Json});
+        await this.askGroup(group, {type: 'Install', shard, number, data: data as object as Json});
       },
       drop: async (group, shard, number) => {
-        await questions.ask(group, {type: 'Drop', shard, number});
+        await this.askGroup(group, {type: 'Drop', shard, number});
       },
     };
   }
@@ -79,5 +84,17 @@ class MoverProgram implements Guest {
     // The next change depends on nothing that was heard so far.
     this.wanted = this.wanted.filter(one => one !== wanted as object);
     if (this.wanted.length === 0) this.questions.heard.length = 0;
+  }
+
+  /** Resolves to null if another mover has finished the question's configuration. */
+  private async askGroup<Q extends Question & {readonly number: number}>(
+    group: string, question: Q,
+  ): Promise<AnswerTo<Q> | null> {
+    if (question.number <= this.finished) return null;
+    return this.questions.askWhileNeeded(group, question, async () => {
+      const {current} = (await this.mover.configurations.read()).value;
+      this.finished = Math.max(this.finished, current.number);
+      return question.number > this.finished;
+    });
   }
 }

@@ -13,8 +13,10 @@ import type {Answer, Answered, Question} from './messages';
 
 /** How long to wait for an answer before a question is asked again. */
 const AGAIN_AFTER_MS = 100;
+/** After this time without an answer, a group may have been switched off. */
+const LONG_SILENCE_MS = 120_000;
 
-type AnswerTo<Q extends Question> = Extract<Answer, {readonly type: {
+export type AnswerTo<Q extends Question> = Extract<Answer, {readonly type: {
   Read: 'Stands'; Write: 'Written'; Do: 'Done'; Freeze: 'Frozen'; Install: 'Installed';
   Drop: 'Dropped';
 }[Q['type']]}>;
@@ -40,11 +42,22 @@ export class Questions {
 
   /** Asks until an answer comes. */
   async ask<Q extends Question>(to: string, question: Q): Promise<AnswerTo<Q>> {
+    return (await this.askWhileNeeded(to, question))!;
+  }
+
+  /** The same, but resolves to null if `isNeeded` says no after a long silence. */
+  async askWhileNeeded<Q extends Question>(
+    to: string, question: Q, isNeeded?: () => Promise<boolean>,
+  ): Promise<AnswerTo<Q> | null> {
+    let doubtsAtMs = this.context.now() + LONG_SILENCE_MS;
     const id = this.newId();
     const {againAfterMsMost = AGAIN_AFTER_MS} = this.context.settings as Patience;
     for (let withinMs = AGAIN_AFTER_MS; ; withinMs = Math.min(2 * withinMs, againAfterMsMost)) {
       const answer = await this.askOnce(to, question, {id, withinMs});
       if (answer !== null) return answer;
+      if (isNeeded === undefined || this.context.now() < doubtsAtMs) continue;
+      if (!await isNeeded()) return null;
+      doubtsAtMs = this.context.now() + LONG_SILENCE_MS;
     }
   }
 

@@ -5,6 +5,8 @@
  * states come to an end.
  * Read next: explorer.ts.
  */
+import {AWKWARD_VALUES} from '../awkward-values';
+
 export interface NamedModel {
   readonly initialState: unknown;
   readonly events: readonly string[];
@@ -157,13 +159,20 @@ const LOOKALIKES: readonly unknown[] = [
 ];
 
 /** Its states follow each other, and the last one is followed by the first. */
-const lookalikes = model<unknown>(LOOKALIKES[0], ['next'], state => {
-  const place = LOOKALIKES.findIndex(one => JSON.stringify(one) === JSON.stringify(state));
-  return LOOKALIKES[(place + 1) % LOOKALIKES.length];
-});
+function ring(states: readonly unknown[], event: string): NamedModel {
+  const places = new Map(states.map((state, place) => [JSON.stringify(state), place]));
+  return model<unknown>(states[0], [event], state =>
+    states[((places.get(JSON.stringify(state)) ?? -1) + 1) % states.length]);
+}
+
+export const STEPS = 1_100;
+
+/** A long way without a branch. Its length leaves time for an explorer that searches a list. */
+const stairs = model<number>(0, ['up'], step => Math.min(step + 1, STEPS));
 
 export const MODELS: Readonly<Record<string, NamedModel>> = {
-  lock, ferry, commit, vote, switches, lamps, printer, vase, field, lookalikes,
+  lock, ferry, commit, vote, switches, lamps, printer, vase, field, stairs,
+  lookalikes: ring(LOOKALIKES, 'next'), oddities: ring(AWKWARD_VALUES, ''),
   stone: model('a stone', [], state => state),
 };
 

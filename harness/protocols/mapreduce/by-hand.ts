@@ -5,7 +5,7 @@
  * Read next: map-reduce.ts, where a coordinator does it.
  */
 import type {BoxId} from '../../host/box';
-import {linesOf} from '../../guests/mapreduce/jobs';
+import {JOBS, linesOf} from '../../guests/mapreduce/jobs';
 import {COORDINATOR} from '../../guests/mapreduce/messages';
 import type {
   Done, DoTask, JobSettings, MapReduceMessage, Split,
@@ -63,6 +63,16 @@ export class TasksByHand {
       if (done.kind === 'reduce') lines.push(...done.output);
     }
     expectResultOfOneProgram(linesOf(lines), resultOfOneProgram(job, splits));
+  }
+
+  /** A worker reduces these pairs, whose keys need not be words. */
+  async expectReduced(worker: BoxId, pairs: readonly (readonly [string, string])[]): Promise<void> {
+    const done = await this.ask(worker, {type: 'DoTask', kind: 'reduce', number: 0, pairs});
+    const job = JOBS[this.settings.job];
+    const wanted = [...new Set(pairs.map(([key]) => key))].map(key => [
+      key, job.reduce(key, pairs.filter(pair => pair[0] === key).map(pair => pair[1])),
+    ] as const);
+    expectResultOfOneProgram(linesOf(done.kind === 'reduce' ? done.output : []), linesOf(wanted));
   }
 
   private async ask(worker: BoxId, task: DoTask): Promise<Done> {

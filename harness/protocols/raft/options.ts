@@ -17,6 +17,8 @@ export interface RaftVerbs {
 export interface RaftOptions {
   /** How many servers. Absent: no cluster, but the scripted object of `module`. */
   readonly servers?: number;
+  /** The servers begin with a long log and a late term: see cluster/long-start.ts. */
+  readonly isVaried?: boolean;
   /** Disks before the first boot. */
   readonly initial?: Readonly<Record<string, InitialServer>>;
   readonly settings?: Partial<Settings>;

@@ -3,9 +3,11 @@
  *
  * Read next: cluster/timed-cluster.ts, the verbs; checks/index.ts, what must hold.
  */
+import {AWKWARD_VALUES} from '../../guests/awkward-values';
 import {needsOf} from '../../scenario/labs';
 import type {ServerRow} from '../../scenario/outcome';
 import type {Ground, ServerDetails, Stage} from '../../scenario/protocol';
+import {scaleFor} from '../../scenario/scale';
 import {raftChecks} from './checks';
 import {expectLogMatching} from './checks/log-matching';
 import {CallAnswers} from './cluster/call-answers';
@@ -50,10 +52,17 @@ export function setRaftStage(ground: Ground, options: RaftOptions): Stage<RaftVe
     ownActs: new RaftActs(cluster, leadersOf(lab), harm),
     boot: async () => {
       if (options.serversPlayed !== true) await cluster.boot();
+      if (options.isVaried === true && servers.length > 0) {
+        const {startAtScale} =
+          require('./cluster/long-start') as typeof import('./cluster/long-start');
+        const commands = serviceOf(options) === 'kv' ? [] : AWKWARD_VALUES;
+        await startAtScale(cluster, world, scaleFor(ground.seed), commands);
+      }
       await clients.boot();
     },
     checkEnd: async () => {
       if (isUnjudged) return;
+      await cluster.expectNoOpenReads();
       await expectTrueReports(world, watch.views);
       expectLogMatching(watch.views, world.nowMs);
       clients.history.expectLinearizable();

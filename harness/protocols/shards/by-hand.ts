@@ -32,13 +32,15 @@ export class AskedByHand {
 
   /** A client's command. The same serial again is the same command; null stands for no session. */
   async command(
-    {client = 'C1', serial, shard = 0, at}: {
+    {client = 'C1', clientId = client, serial, shard = 0, at}: {
       readonly client?: BoxId; readonly serial: number | null; readonly shard?: number;
       readonly at: BoxId;
+      /** For more clients than the world has boxes. */
+      readonly clientId?: string;
     },
     operation: KvOperation,
   ): Promise<void> {
-    const session = serial === null ? null : {clientId: client, serial};
+    const session = serial === null ? null : {clientId, serial};
     await this.ask(client, at, {type: 'Do', shard, session, operation});
   }
 
@@ -65,7 +67,7 @@ export class AskedByHand {
   }
 
   /** The memory of a group holds this text no more. @throws LabFailure */
-  async expectForgotten(group: BoxId, text: string): Promise<void> {
+  async expectForgotten(group: BoxId, text: string, {isClientId = false} = {}): Promise<void> {
     const call = this.world.call(group, 'wholeState', {});
     await this.world.run(this.world.nowMs);
     if (call.value?.includes(text) !== true) return;
@@ -74,6 +76,9 @@ export class AskedByHand {
       claim: `${group} still remembers "${text}", which stood in a shard that it has dropped — a ` +
         'shard that has left costs no memory.',
       functions: ['shards/shard-server.drop', 'shards/shard-server.freeze'],
+      ...isClientId ? {
+        hint: 'Where does a group keep its sessions, and which of them go when a shard is dropped?',
+      } : {},
     });
   }
 

@@ -64,7 +64,7 @@ export class GroupRules {
     const {ledger} = this;
     const {session, operation} = asked;
     const told = kvModel.describeInput(operation);
-    const before = ledger.doneBefore(shard, session);
+    const before = ledger.doneBefore(shard, asked);
     if (shard.holder !== group) {
       // To repeat what it has answered is no new work.
       const isRepeated = before === 'earlier' || answer.ok && wasAnswered(before, answer.outcome);

@@ -24,6 +24,7 @@ import {shapesForShards} from './shapes';
 import {Shards} from './shards';
 import type {ShardsBoxes} from './shards';
 import {ShardsWatch} from './shards-watch';
+import {scaleFor} from '../../scenario/scale';
 
 /** Options of a scenario: which boxes there are. */
 export interface ShardsAsked {
@@ -36,6 +37,8 @@ export interface ShardsAsked {
   /** One if absent. */
   readonly clients?: number;
   readonly isSearched?: boolean;
+  /** The first configuration has the number of the seed's scale. */
+  readonly isVaried?: boolean;
   /**
    * Servers in each group, on the Raft of labs 3 to 7. Absent, or where these labs are not written:
    * a group is one box.
@@ -74,14 +77,14 @@ export const protocol: Protocol<ShardsAsked, Partial<Verbs>> = {
     },
     {method: 'ask', servers: named('C', BOXES_MOST), example: '{"group":"G2"}'},
   ],
-  settingsOf: ({shards, isSearched = false, ...asked}): ShardsSettings => ({
+  settingsOf: ({shards, isSearched = false, ...asked}, seed): ShardsSettings => ({
     first: shards === undefined ? null
-      : {current: firstOf(shards), next: null} as object as Json, isSearched,
+      : {current: firstOf(shards, asked, seed), next: null} as object as Json, isSearched,
     ...asked.serversEach === undefined ? {} : settingsOfServers(serversIn(asked)),
   }),
   usesEarlierLabs: ({serversEach}) => serversEach !== undefined,
   advise: run => withAdvice(run, SHARD_HINTS),
-  searched: ({shards = '', ...asked}) => searchedMove(firstOf(shards), boxesOf(asked)),
+  searched: ({shards = '', ...asked}) => searchedMove(firstOf(shards, {}), boxesOf(asked)),
   setStage: (ground, asked) => {
     const {world} = ground;
     passOverRejectedCalls(world);
@@ -90,7 +93,8 @@ export const protocol: Protocol<ShardsAsked, Partial<Verbs>> = {
     const shapes = new ShapeWatch(shapesForShards(count), () => world.nowMs);
     world.observe(groupServers.outside(shapes));
     return asked.shards === undefined ? stageOfLock(ground, boxesOf(asked).clients)
-      : stageOfShards(ground, {...asked, groupServers, first: firstOf(asked.shards)});
+      : stageOfShards(
+        ground, {...asked, groupServers, first: firstOf(asked.shards, asked, ground.seed)});
   },
 };
 
@@ -143,8 +147,8 @@ function serversIn({serversEach = 0, ...asked}: ShardsAsked): ServersByGroup {
   return serversInGroups(boxesOf(asked).groups, serversEach);
 }
 
-function firstOf(shards: string): Configuration {
-  return {number: FIRST_NUMBER, shards: shards.split(' ')};
+function firstOf(shards: string, {isVaried = false}: ShardsAsked, seed = 1): Configuration {
+  return {number: isVaried ? scaleFor(seed).firstNumber : FIRST_NUMBER, shards: shards.split(' ')};
 }
 
 function named(letter: string, count: number): readonly string[] {

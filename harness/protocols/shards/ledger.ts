@@ -9,7 +9,7 @@ import type {BoxId} from '../../host/box';
 import {kvModel} from '../../linearizability/kv-model';
 import type {KvState} from '../../linearizability/kv-model';
 import {REFUSED, UNKNOWN} from '../../linearizability/model';
-import type {KvOperation, KvOutcome, KvSession} from '../../raft/kv-messages';
+import type {KvCommand, KvOperation, KvOutcome, KvSession} from '../../raft/kv-messages';
 import type {Fact} from '../../world/lab-failure';
 
 /** A command as it was done for the first time. */
@@ -60,6 +60,8 @@ export interface LedgerShard {
 export class Ledger {
   configurations: Configurations;
   readonly shards: readonly LedgerShard[];
+  /** The highest serial that was done for each client, in any shard. */
+  private readonly serialsByClient = new Map<string, number>();
 
   /** @param now virtual time in ms. */
   constructor(first: Configuration, readonly now: () => number) {
@@ -71,16 +73,21 @@ export class Ledger {
     }));
   }
 
-  /** Finds the command as it was done before; undefined if it is a new one. */
+  /**
+   * Finds the command as it was done before; undefined if it is a new one. It is an earlier one if
+   * its client has gone on, in whichever shard: nobody waits for its outcome.
+   */
   doneBefore(
-    {sessions}: LedgerShard, session: KvSession | null,
+    {sessions}: LedgerShard, {session, operation}: KvCommand,
   ): DoneCommand | 'earlier' | undefined {
     if (session === null) return undefined;
     const {clientId, serial} = session;
     const done = sessions.get(clientId);
     const doneSerial = done?.serial ?? -Infinity;
-    if (serial > doneSerial) return undefined;
-    return serial === doneSerial ? done : 'earlier';
+    const hasGoneOn = serial < (this.serialsByClient.get(clientId) ?? -Infinity);
+    // A client may give up a `get`, and ask again with a new serial.
+    if (serial > doneSerial) return hasGoneOn && operation.op === 'get' ? 'earlier' : undefined;
+    return hasGoneOn ? 'earlier' : done;
   }
 
   /** Carries out a new command, and says whether this outcome is the right one. */
@@ -98,8 +105,10 @@ export class Ledger {
     if (after !== REFUSED) values.set(key, after);
     if (isRight) repeats.delete(key);
     if (session !== null) {
-      sessions.set(session.clientId, {
-        serial: session.serial, outcome, group, atMs: this.now(),
+      const {clientId, serial} = session;
+      this.serialsByClient.set(clientId, Math.max(serial, this.serialsByClient.get(clientId) ?? 0));
+      sessions.set(clientId, {
+        serial, outcome, group, atMs: this.now(),
         ...operation.op === 'get' ? {reread: new Set()} : {},
       });
     }

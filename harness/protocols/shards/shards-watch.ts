@@ -87,7 +87,7 @@ export class ShardsWatch implements Observer {
       return;
     }
     const isNew = asked.type === 'Do' && this.ledger.doneBefore(
-      this.ledger.shards[asked.shard]!, asked.session) === undefined;
+      this.ledger.shards[asked.shard]!, asked) === undefined;
     this.groups.answered(box, asked, answer);
     if (asked.type === 'Do' && answer.type === 'Done' && answer.ok) {
       this.clients.served(from, {group: box, asked, outcome: answer.outcome, isNew});

@@ -10,8 +10,9 @@ import type {Scene} from '../../scenario/definition';
 import type {Call} from '../../world/calls';
 import type {GroupServers} from './group-servers';
 import type {Shards} from './shards';
+import {passTime} from '../../scenario/scale';
 
-type Troubled = Pick<Scene, 'chance' | 'allows'> & {
+type Troubled = Pick<Scene, 'chance' | 'allows' | 'variation' | 'world'> & {
   readonly shards: Shards; readonly groupServers: GroupServers;
 };
 
@@ -22,14 +23,28 @@ const KEYS: readonly string[] = ['x', 'y'];
 export async function movesInTrouble(
   scene: Troubled, {forMs}: {readonly forMs: number},
 ): Promise<void> {
-  const {shards} = scene;
+  const {shards, variation} = scene;
   const trouble = new Trouble(scene);
   const endMs = shards.nowMs + forMs;
   while (shards.nowMs < endMs) await trouble.turn();
+  if (variation.isVaried) await trouble.outage();
   shards.calm();
   await trouble.end();
   for (const shard of shards.current.keys()) {
-    for (const key of KEYS) await shards.perform(shards.clients[0]!, shard, {op: 'get', key});
+    for (const key of KEYS) {
+      await shards.perform(shards.clients[0]!, shard, {op: 'get', key: variation.key(key)});
+    }
+  }
+}
+
+/** All groups but one leave and are switched off. Clients still know where the shards were. */
+export async function retireGroups({shards, chance, variation}: Troubled): Promise<void> {
+  const [last = '', ...leaving] = chance.shuffle(shards.groups);
+  await shards.spread(shards.movers[0]!, [last]);
+  shards.switchOff(...leaving);
+  for (const shard of shards.current.keys()) {
+    const client = shards.clients[shard % shards.clients.length]!;
+    await shards.perform(client, shard, {op: 'append', key: variation.key('x'), value: 'z'});
   }
 }
 
@@ -59,6 +74,14 @@ class Trouble {
     calls.set(mover, shards.beginSpread(mover, some.length === 0 ? shards.groups : some));
   }
 
+  /** A group is cut off for as long as the world's scale says, while others wait for it. */
+  async outage(): Promise<void> {
+    const {shards, chance, variation, world} = this.scene;
+    shards.isolate(chance.pick(shards.groups));
+    await passTime(world, variation.scale.outageMs);
+    shards.heal();
+  }
+
   /** All go on, and end what they have begun. */
   async end(): Promise<void> {
     const {down, still, scene: {shards, groupServers}} = this;
@@ -76,12 +99,12 @@ class Trouble {
   }
 
   private operation(): KvOperation {
-    const {chance} = this.scene;
-    const key = chance.pick(KEYS);
+    const {chance, variation} = this.scene;
+    const key = variation.key(chance.pick(KEYS));
     if (chance.happens(0.5)) return {op: 'append', key, value: 'a'};
     if (chance.happens(0.6)) return {op: 'get', key};
     return chance.pick<KvOperation>([
-      {op: 'set', key, value: 's'}, {op: 'delete', key},
+      {op: 'set', key, value: variation.text('s')}, {op: 'delete', key},
       {op: 'compareAndSet', key, expected: null, value: 'c'},
     ]);
   }

@@ -19,6 +19,10 @@ export interface Freedom {
   readonly of?: string;
   /** Another freedom, which makes no difference beside this one: they run apart. */
   readonly hides?: string;
+  /** Another freedom that a server cannot take beside this one, and the sentence that says so. */
+  readonly excludes?: Sentence & {readonly id: string};
+  /** The first lab in which it changes anything, if it also edits files of earlier labs. */
+  readonly firstLab?: number;
   /** The sentence that students read which allows it, if there is one. */
   readonly allowedBy?: Sentence;
   /** The sentence that forbids it after all: only then may it lose points. */

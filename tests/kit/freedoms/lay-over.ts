@@ -34,9 +34,10 @@ export function allFreedoms(): readonly Freedom[] {
 }
 
 /** Whether a lab runs one of the files that a variant changes. */
-export function isFor(lab: Lab, {of = '', edits}: Freedom): boolean {
-  if (lab.number < Number.parseInt(`0${of}`, 10)) return false;
-  const labs = [lab.number, ...needsOf(lab.number).labs];
+export function isFor(lab: Lab, {of = '', firstLab = 0, edits}: Freedom): boolean {
+  if (lab.number < Math.max(firstLab, Number.parseInt(`0${of}`, 10))) return false;
+  const {labs: needed, mayUse = []} = needsOf(lab.number);
+  const labs = [lab.number, ...needed, ...mayUse];
   return allLabs().filter(({number}) => labs.includes(number))
     .some(({files}) => files.some(({file}) => file in edits));
 }
@@ -56,28 +57,59 @@ export function layOver(...freedoms: readonly Freedom[]): Subject {
 
 /** Few groups that are laid over together: each freedom joins the first that has room for it. */
 export function groupsOf(freedoms: readonly Freedom[]): readonly (readonly Freedom[])[] {
-  const groups: {members: Freedom[]; texts: Map<string, string>}[] = [];
+  const groups: Group[] = [];
   for (const freedom of freedoms) {
-    const joined = groups.some(group => {
-      if (group.members.some(one => one.hides === freedom.id || freedom.hides === one.id)) {
-        return false;
-      }
-      const texts = new Map(group.texts);
-      try {
-        edit(texts, freedom);
-      } catch {
-        return false;
-      }
-      group.texts = texts;
-      group.members.push(freedom);
-      return true;
-    });
-    if (joined) continue;
-    const texts = new Map<string, string>();
-    edit(texts, freedom);
-    groups.push({members: [freedom], texts});
+    if (!groups.some(group => group.tryToAdd(freedom))) groups.push(new Group(freedom));
   }
   return groups.map(({members}) => members);
+}
+
+/** Groups in which any two freedoms meet that can be in one server. Each is as full as it gets. */
+export function groupsWithAllPairs(freedoms: readonly Freedom[]): readonly (readonly Freedom[])[] {
+  let apart = freedoms.flatMap(one => freedoms.filter(other => new Group(one).tryToAdd(other))
+    .map(other => [one, other] as const));
+  const groups = groupsOf(freedoms).filter(group => group.length === 1);
+  while (apart.length > 0) {
+    const group = new Group(apart[0]![0]);
+    for (const freedom of [...apart.flat(), ...freedoms]) group.tryToAdd(freedom);
+    groups.push(group.members);
+    apart = apart.filter(pair => !pair.every(one => group.members.includes(one)));
+  }
+  const isInLarger = (one: Freedom): boolean =>
+    groups.some(group => group.length > 1 && group.includes(one));
+  return groups.filter(group => group.length > 1 || !isInLarger(group[0]!));
+}
+
+class Group {
+  readonly members: Freedom[] = [];
+  private texts = new Map<string, string>();
+  private readonly tried = new Set<Freedom>();
+
+  constructor(first: Freedom) {
+    edit(this.texts, first);
+    this.members.push(first);
+    this.tried.add(first);
+  }
+
+  /** Adds a freedom if its edits fit, and no member hides or excludes it. */
+  tryToAdd(freedom: Freedom): boolean {
+    if (this.tried.has(freedom)) return false;
+    this.tried.add(freedom);
+    if (this.members.some(one => keepsOut(one, freedom) || keepsOut(freedom, one))) return false;
+    const texts = new Map(this.texts);
+    try {
+      edit(texts, freedom);
+    } catch {
+      return false;
+    }
+    this.texts = texts;
+    this.members.push(freedom);
+    return true;
+  }
+}
+
+function keepsOut({hides, excludes}: Freedom, {id}: Freedom): boolean {
+  return hides === id || excludes?.id === id;
 }
 
 function edit(texts: Map<string, string>, {id, edits, of}: Freedom): void {

@@ -26,7 +26,10 @@ describe('what students may do', () => {
   }
 
   it('stands where it is said to stand, and so does what they may not do', () => {
-    const named = [...allowed, ...freedoms.flatMap(({forbiddenBy}) => forbiddenBy ?? [])];
+    const named = [
+      ...allowed, ...freedoms.flatMap(({forbiddenBy}) => forbiddenBy ?? []),
+      ...freedoms.flatMap(({excludes}) => excludes ?? []),
+    ];
     expect(named.filter(sentence => !stands(sentence))).to.deep.equal([]);
   });
 

@@ -16,8 +16,6 @@ export const permissions: readonly Permission[] = [
   {page: 'labs/1-log/README.md', says: 'may be of later terms', shownBy: 'no permission'},
   {page: 'labs/1-log/README.md', says: 'Your tests may import', shownBy: 'the tests of own tests'},
   {page: 'labs/3-replication/README.md', says: 'may take 115,000 bytes', shownBy: BOUND},
-  {page: 'labs/6-timing/README.md', says: 'A server may refuse its vote while it hears a leader',
-    shownBy: '6-timing/hears-its-leader'},
   {page: 'labs/7-kv/a-persistence.md', shownBy: '7-kv/a-sends-early',
     says: 'A message that depends on nothing new may leave before the sync.'},
   {page: 'labs/7-kv/a-persistence.md', says: 'a record may hold 100,000 entries', shownBy: BOUND},
@@ -43,6 +41,7 @@ export const permissions: readonly Permission[] = [
   {page: 'labs/9-paxos/README.md', says: 'You may add fields.', shownBy: '9-paxos/counts-up'},
   {page: 'labs/10-mapreduce/README.md', says: 'only where workers may fail',
     shownBy: 'no permission'},
+  {page: 'labs/11-shards/README.md', says: 'may be switched off', shownBy: 'no permission'},
   {page: 'labs/11-shards/README.md', says: 'A number for each shard may stay.',
     shownBy: '11-shards/two-lists'},
 ];

@@ -15,7 +15,7 @@ function clientWaits(id: string, duration: string): Freedom {
     id, change: `a client waits ${duration} ms after each try`, allowedBy: WAITS,
     edits: {'shards/shard-client.ts': [
       ['    for (;;) {', '    for (let tries = 0; ; tries++) {'],
-      ['      if (reply === null) continue;\n', ''], ['wait(REST_MS)', `wait(${duration})`],
+      ['wait(REST_MS)', `wait(${duration})`],
     ]},
   };
 }
@@ -31,6 +31,22 @@ function lockWaits(id: string, duration: string): Freedom {
 }
 
 export const freedoms: readonly Freedom[] = [
+  {
+    id: 'forgets-earlier-outcomes',
+    change: 'a group keeps only the serial of a command whose client has gone on in another shard',
+    edits: {'shards/shard-server.ts': [[
+      '  data.sessions[clientId] = {serial, outcome};', `
+  for (const other of group.memory.shards.filter(one => one.isServed)) {
+    const known = other.data?.sessions[clientId];
+    if (known !== undefined && known.serial < serial) known.outcome = null;
+  }
+  data.sessions[clientId] = {serial, outcome};`,
+    ]]},
+    allowedBy: {
+      page: 'skeleton/shards/shard-server.ts',
+      says: 'The client of an earlier one does not wait any more',
+    },
+  },
   {
     id: 'moves-all-at-once', change: 'a mover moves all shards at the same time',
     edits: {'shards/mover.ts': [[

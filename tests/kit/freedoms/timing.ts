@@ -7,6 +7,11 @@ import type {Freedom} from './freedom';
 
 const RULES = 'labs/6-timing/README.md';
 
+const ANSWERS_OLD_LEADERS = {
+  id: 'ignores-earlier-terms', page: RULES,
+  says: 'you cannot also ignore an AppendEntries of an earlier term',
+};
+
 export const freedoms: readonly Freedom[] = [
   {
     id: 'asks-again-then-stands', of: '6-timing/ticker',
@@ -49,6 +54,52 @@ export const freedoms: readonly Freedom[] = [
 `],
     ]},
     allowedBy: {page: RULES, says: 'a leader that no majority answers must step down'},
+    excludes: ANSWERS_OLD_LEADERS,
+  },
+  {
+    id: 'deaf-beside-a-leader', firstLab: 6,
+    change: 'a server ignores candidates for T after any message of a leader, and as a leader',
+    edits: {
+      'election.ts': [
+        ['import {initializeLeader}', `
+export const deafUntilMs = new WeakMap<object, number>();
+import {initializeLeader}`],
+        ['lastLogTerm} = request;\n', `lastLogTerm} = request;
+  if (state.leaderId !== null && Date.now() < (deafUntilMs.get(state) ?? 0)) return undefined;
+`],
+      ],
+      'timing.ts': [
+        ['from \'#raft\';\n', `from '#raft';
+import {deafUntilMs} from '#solution/election';
+import {becomeFollower} from '#solution/terms';
+`],
+        ['  electionTimerReset(): void {\n', `  electionTimerReset(): void {
+    deafUntilMs.set(this.server.state, Date.now() + this.server.settings.electionTimeoutMs);
+`],
+        ['  leadershipBegan(): void {\n', `
+  private readonly answeredMs = new Map<ServerId, number>();
+
+  leadershipBegan(): void {
+    deafUntilMs.set(this.server.state, Infinity);
+    for (const follower of this.followers) this.answeredMs.set(follower, Date.now());
+`],
+        ['  resultsReceived(from: ServerId): void {\n', `  resultsReceived(from: ServerId): void {
+    this.answeredMs.set(from, Date.now());
+`],
+        ['  private onHeartbeat(): void {\n', `  private onHeartbeat(): void {
+    const {state, servers, settings} = this.server;
+    const heard = [...this.answeredMs.values()]
+      .filter(atMs => Date.now() - atMs < 2 * settings.electionTimeoutMs);
+    if (2 * (heard.length + 1) <= servers.length) {
+      becomeFollower(this.server, state.currentTerm);
+      state.leaderId = null;
+      return;
+    }
+`],
+      ],
+    },
+    allowedBy: {page: RULES, says: 'A server may refuse its vote while it hears a leader'},
+    excludes: ANSWERS_OLD_LEADERS,
   },
   {
     id: 'stands-late', change: 'the election timer runs out up to 20 ms late',
@@ -67,6 +118,8 @@ export const freedoms: readonly Freedom[] = [
   },
   {
     id: 'heartbeats-out-of-step', change: 'each follower has heartbeats at moments of its own',
+    // Its beats do not pass the place where that leader steps down.
+    hides: 'deaf-beside-a-leader',
     edits: {'timing.ts': [
       ['private heartbeatTimer: ReturnType<typeof setInterval> | undefined;',
         'private beats: ReturnType<typeof setTimeout>[] = [];'],

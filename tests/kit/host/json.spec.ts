@@ -25,6 +25,7 @@ const ACCEPTED: readonly (readonly [what: string, value: unknown, text: string])
   ['a field that is undefined, which is left out', {a: 1, b: undefined}, '{"a":1}'],
   ['an object without a prototype', Object.assign(Object.create(null), {a: 1}), '{"a":1}'],
   ['a field called __proto__', JSON.parse('{"__proto__":{"a":1}}'), '{"__proto__":{"a":1}}'],
+  ['a field called toJSON that is no method', {toJSON: 1}, '{"toJSON":1}'],
   ['a frozen object', Object.freeze({a: Object.freeze([1])}), '{"a":[1]}'],
   ['the same object twice', (shared => [shared, shared])({a: 1}), '[{"a":1},{"a":1}]'],
   ['99 levels', nested(99), `${'['.repeat(99)}1${']'.repeat(99)}`],

@@ -38,6 +38,14 @@ describe('the timers of a box', () => {
     expect(pass(9)).to.deep.equal(['every 3 at 3', 'once at 6', 'every 3 at 6', 'every 3 at 9']);
   });
 
+  it('ring once after a pause of an hour, and then keep their interval', () => {
+    set('every 3', 3, {isRepeated: true});
+
+    timers.fire(3_600_000);
+
+    expect(timers.nextAtMs).to.equal(3_600_003);
+  });
+
   it('are gone when they are cleared, wherever they stand, and by themselves', () => {
     const all = Array.from({length: 40}, (_, n) => set(String(n), n % 7));
     all.filter((_, n) => n % 3 !== 0).forEach(timer => timers.clear(timer));

@@ -16,6 +16,8 @@ const SHARE_FOUND = 0.5;
 const WORDS_IN_A_ROW = 3;
 /** These list every rule, and have no texts. */
 const LISTS = /rule-table\.ts$|behind-[\w-]*rules\.ts$/;
+/** These hints say how a seed differs from the plain test, whichever rule breaks in it. */
+const FOR_EVERY_RULE = ['harness/scenario/past.ts', 'harness/scenario/variation.ts'];
 const TAKES_A_REASON = /\bBecause\b|\bexplain\?/;
 
 export class OwnTexts {
@@ -42,7 +44,7 @@ export class OwnTexts {
     const files = this.filesByRule.get(rule) ?? this.findFiles(rule);
     this.filesByRule.set(rule, files);
     return [why?.text, hint].filter(text => text !== undefined)
-      .filter(text => !this.isWrittenIn(files, text));
+      .filter(text => !this.isWrittenIn([...files, ...FOR_EVERY_RULE], text));
   }
 
   private findFiles(rule: string): readonly string[] {

@@ -5,7 +5,6 @@
  * Promises: a violation is told with what each server had applied by then.
  * Read next: linearizability/check-history.ts.
  */
-import {expectLinearizable} from '../../../linearizability/check-history';
 import type {Moment} from '../../../linearizability/explain';
 import {HistoryRecorder} from '../../../linearizability/history';
 import {kvModel} from '../../../linearizability/kv-model';
@@ -44,14 +43,18 @@ export class ClientHistory {
 
   /** @throws LabFailure if no order of the operations explains what clients were told. */
   expectLinearizable(): void {
-    if (!this.isJudged) return;
+    const operations = this.recorder.operations();
+    if (!this.isJudged || operations.length === 0) return;
+    // Labs without clients do not load the search.
+    const {expectLinearizable} = require('../../../linearizability/check-history') as
+      typeof import('../../../linearizability/check-history');
     let brokeAtMs = 0;
     const applied = (moment: Moment): ReturnType<AppliedRecord['at']> => {
       brokeAtMs = moment.atMs;
       return this.applied.at(moment);
     };
     try {
-      expectLinearizable(this.recorder.operations(), {applied});
+      expectLinearizable(operations, {applied});
     } catch (error) {
       if (!(error instanceof LabFailure) || error.parts.kind !== 'safety') throw error;
       throw new LabFailure({...error.parts, brokeAtMs, functions: FUNCTIONS});

@@ -8,7 +8,7 @@ import type {LogEntry, ServerId} from '../../../raft/messages';
 import {patternOf} from '../../../world/broken-rule';
 import {LabFailure} from '../../../world/lab-failure';
 import type {Fact} from '../../../world/lab-failure';
-import {drawLog} from './server-view';
+import {drawLogEnd} from './server-view';
 import type {ServerView} from './server-view';
 
 /** Why an expectation must hold: printed as 'Why it matters'. */
@@ -97,7 +97,7 @@ function describeLog(log: readonly LogEntry[], index: number): string {
   const entry = log[index - 1];
   const there = entry === undefined
     ? 'nothing' : `${index}/${entry.term} ${JSON.stringify(entry.command)}`;
-  return `log ${drawLog(log) || 'empty'}; at index ${index} ${there.slice(0, 60)}`;
+  return `log ${drawLogEnd(log) || 'empty'}; at index ${index} ${there.slice(0, 60)}`;
 }
 
 function show(value: unknown): string {

@@ -76,6 +76,11 @@ export class ReadWatch implements RaftCheck {
     this.open.add({call, atMs: this.now(), after: this.results, floor: this.latest});
   }
 
+  /** Reads that are not answered, the oldest first. A crash ends those of its server. */
+  get waiting(): readonly Call[] {
+    return [...this.open].map(({call}) => call).filter(call => !call.done);
+  }
+
   /** Who has answered the server since a read was asked for that is still open. */
   answeredSince(call: Call): readonly AnsweredSince[] {
     const asked = [...this.open].find(one => one.call === call);

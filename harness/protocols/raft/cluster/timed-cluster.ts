@@ -7,7 +7,7 @@
  * Read next: tests/6-timing for how they read in use.
  */
 import type {Explanation} from '../../../cluster/boxes';
-import type {Command, ServerId} from '../../../raft/messages';
+import type {Command, RequestVoteArguments, ServerId} from '../../../raft/messages';
 import type {Call} from '../../../world/calls';
 import {patternOf} from '../../../world/broken-rule';
 import {LabFailure} from '../../../world/lab-failure';
@@ -32,6 +32,8 @@ const PAUSE_MS = 50;
 /** How often a server stands that is to lead, and how often before it lets time pass. */
 const LEAD_ATTEMPTS = 12;
 const ATTEMPTS_AT_ONCE = 4;
+/** A read that nothing holds up is answered long before this many election timeouts pass. */
+const OPEN_READ_TIMEOUTS = 4;
 /** Go's 30 polls, with pauses that double. */
 export const WAIT_WITHIN_MS = 30_000;
 
@@ -138,6 +140,39 @@ export class TimedCluster extends Cluster {
     expectElected(this.view(server), this.whatAllDid(), because);
   }
 
+  /**
+   * Asks for a vote in a candidate's name. A voter may refuse while it hears a leader (end of §6),
+   * so it is asked again an election timeout later if it ignores the term or owes the vote.
+   */
+  async askForVote(
+    voter: ServerId, request: RequestVoteArguments, {isOwed}: {readonly isOwed: boolean},
+  ): Promise<void> {
+    const ask = (term: number): Promise<unknown> =>
+      this.receive(voter, request.candidateId, {type: 'RequestVote', ...request, term});
+    await ask(request.term);
+    const {currentTerm, votedFor} = this.view(voter).state;
+    if (currentTerm >= request.term && (!isOwed || votedFor === request.candidateId)) return;
+    await this.runFor(this.settings.electionTimeoutMs + PAUSE_MS);
+    // The voter may have stood for election meanwhile.
+    await ask(Math.max(request.term, this.view(voter).state.currentTerm + 1));
+  }
+
+  /**
+   * The end of every world: no read is still waiting, unless its leader is cut off or disturbed.
+   * @throws LabFailure 'progress'
+   */
+  async expectNoOpenReads(): Promise<void> {
+    const overdue = (): Call | undefined => this.reads.waiting.find(({box}) => this.canAnswer(box));
+    if (overdue() === undefined) return;
+    const withinMs = OPEN_READ_TIMEOUTS * this.settings.electionTimeoutMs;
+    await this.world.run(this.nowMs + withinMs, () => overdue() === undefined);
+    const call = overdue();
+    if (call === undefined) return;
+    const {refuseOpenRead} = require('./open-read') as typeof import('./open-read');
+    const answers = this.answeredSince(call);
+    refuseOpenRead(call, this.view(call.box), {answers, atMs: this.nowMs});
+  }
+
   /** Asks a server for a read, and does not wait: the answer may come much later, or never. */
   beginRead(server: ServerId): Call {
     this.world.act(`read at ${server}`, {kind: 'read', boxes: [server]});
@@ -159,6 +194,15 @@ export class TimedCluster extends Cluster {
   /** Which followers have answered a server since a read was asked for, which is still open. */
   answeredSince(call: Call): readonly AnsweredSince[] {
     return this.reads.answeredSince(call);
+  }
+
+  /** A server that does not lead can refuse a read. A leader needs a majority in a calm network. */
+  private canAnswer(server: ServerId): boolean {
+    const {connected, servers, world} = this;
+    if (world.isPaused(server)) return false;
+    if (this.view(server).state.role !== 'leader') return true;
+    return connected.includes(server) && 2 * connected.length > servers.length &&
+      !world.mail.isHolding && world.network.isCalmAmong(connected);
   }
 
   private isAgreed(index: number, command: Command, servers: number): Promise<boolean> {

@@ -338,4 +338,12 @@ function checkWhole`],
     caughtBy: ['keys-of-javascript'],
     says: /RaftLog/,
   },
+  'takes-frozen-for-safe': {
+    mistake: 'keeps the caller\'s entry if that is frozen, though its command is not',
+    harms: 'data',
+    edits: [['  return Object.freeze({term: entry.term,',
+             '  return Object.isFrozen(entry) ? entry : Object.freeze({term: entry.term,']],
+    caughtBy: ['awkward-copies'],
+    says: /changed at index 1 by a change of entry\.command\[0\] from outside/,
+  },
 });

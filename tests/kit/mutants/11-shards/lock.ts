@@ -101,4 +101,14 @@ export const mutants = mutantsOf(11, 'shards/lock.ts', {
     caughtBy: ['never-gives-up'],
     says: /too busy/,
   },
+  'L-releases-at-any-price': {
+    mistake: 'looks once whether the lock is its own, and then writes until it is free',
+    harms: 'data',
+    edits: [['  if (value === client.id) await client.holder.write(null, version);', `
+  let isFree = value !== client.id || await client.holder.write(null, version);
+  while (!isFree) isFree = await client.holder.write(null, (await client.holder.read()).version);`,
+    ]],
+    caughtBy: ['late-release'],
+    says: /C1 erases the id of C2, whose lease is not over/,
+  },
 });

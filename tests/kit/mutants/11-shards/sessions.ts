@@ -72,4 +72,13 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
     caughtBy: ['own-shards'],
     says: /uses `Date\.now`/,
   },
+  'S-sessions-stay-behind': {
+    mistake: 'forgets the values of a shard that has left, and keeps its sessions',
+    harms: 'nothing',
+    edits: [['  if (!one.isServed && number === one.number) one.data = null;', `
+  if (one.isServed || number !== one.number) return;
+  Object.assign(one, {former: one.data?.sessions ?? {}, data: null});`]],
+    caughtBy: ['dropped-sessions'],
+    says: /G1 still remembers "a client of shard 0"/,
+  },
 });

@@ -27,6 +27,14 @@ export const mutants = mutantsOf(11, 'shards/shard-client.ts', {
     caughtBy: ['follows'],
     says: /No answer to C\d/,
   },
+  'K-asks-the-silent-for-ever': {
+    mistake: 'reads the register again after a refusal, but not after a silence',
+    harms: 'progress',
+    edits: [['      this.known = undefined;',
+             '      if (reply === null) continue;\n      this.known = undefined;']],
+    caughtBy: ['old-group-is-off', 'varied'],
+    says: /No answer to C\d/,
+  },
   'K-asks-at-once': {
     mistake: 'asks again at once while a shard is on its way',
     harms: 'nothing',
@@ -37,15 +45,16 @@ export const mutants = mutantsOf(11, 'shards/shard-client.ts', {
   'K-takes-no-for-null': {
     mistake: 'resolves to null where a group refuses',
     harms: 'data',
-    edits: [['      if (reply === null) continue;\n', '      if (reply === null) continue;\n     ' +
-                                                      ' if (!reply.ok) return null;\n']],
+    edits: [['      this.known = undefined;',
+             '      if (reply !== null) return null;\n      this.known = undefined;']],
     caughtBy: ['follows', 'waits'],
     says: /says that its operation is done, and no group has done it/,
   },
   'K-gives-up': {
     mistake: 'resolves to null if no answer comes',
     harms: 'data',
-    edits: [['      if (reply === null) continue;\n', '      if (reply === null) return null;\n']],
+    edits: [['      this.known = undefined;',
+             '      if (reply === null) return null;\n      this.known = undefined;']],
     caughtBy: ['answer-lost'],
     says: /C1 says that the outcome is null, and the group has answered 2/,
   },
@@ -55,7 +64,8 @@ export const mutants = mutantsOf(11, 'shards/shard-client.ts', {
     edits: [
       ['    for (;;) {', '    for (let refusals = 0; ;) {'],
       ['      this.known = undefined;',
-       '      if (++refusals === 1_000) return null;\n      this.known = undefined;'],
+       '      if (reply !== null && ++refusals === 1_000) return null;\n' +
+       '      this.known = undefined;'],
     ],
     caughtBy: ['long-frozen'],
     says: /says that its operation is done, and no group has done it/,

@@ -258,4 +258,36 @@ export function appendEntriesFor(`],
     says: /^S1 sent S2 its entry 4\/1 in the place of 3\/1/,
     golden: true,
   },
+  'stops-at-index-500': {
+    mistake: 'means to send 500 entries at most, and sends none behind index 500',
+    harms: 'progress',
+    edits: [['entries: log.entriesFrom(firstIndex),',
+             'entries: log.entriesFrom(firstIndex).filter((_, n) => firstIndex + n <= 500),']],
+    caughtBy: ['varied'],
+    says: /S2 has only 500 of the 1021 entries of S1/,
+    golden: true,
+  },
+  'long-enough-is-a-repeat': {
+    mistake: 'takes entries for a repeat if its log is as long and ends in no earlier term',
+    harms: 'data',
+    edits: [['  if (state.log.appendEntries(prevLogIndex, prevLogTerm, entries)) {', `
+  const heldTerm = state.log.termAt(prevLogIndex + entries.length) ?? -1;
+  const seemsHeld = state.log.termAt(prevLogIndex) === prevLogTerm &&
+    heldTerm >= (entries.at(-1)?.term ?? 0);
+  if (seemsHeld || state.log.appendEntries(prevLogIndex, prevLogTerm, entries)) {`]],
+    caughtBy: ['receiver-10'],
+    says: /S2 must hold log 1 2 now, and holds log 1 3/,
+  },
+  'answers-with-the-term-before': {
+    mistake: 'reads currentTerm before observeTerm, and answers a new leader with it',
+    harms: 'progress',
+    edits: [
+      ['  const {term, prevLogIndex, prevLogTerm, entries} = request;',
+       '  const {term, prevLogIndex, prevLogTerm, entries} = request;\n' +
+       '  const own = state.currentTerm;'],
+      ['return {term, success: true,', 'return {term: own, success: true,'],
+    ],
+    caughtBy: ['receiver-1'],
+    says: /S2 sent S1 AppendEntriesResults with term=0, but currentTerm is 1/,
+  },
 });

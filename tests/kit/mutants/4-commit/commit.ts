@@ -271,4 +271,11 @@ state.lastApplied = index;
     says: /^S1 applied index 3 and skipped index 2/,
     golden: true,
   },
+  'stops-at-an-empty-text': {
+    mistake: 'takes a command that is the empty text for no command',
+    harms: 'progress',
+    edits: [['if (entry === undefined) return', 'if (!entry || entry.command === "") return']],
+    caughtBy: ['null-command'],
+    says: /applied \d+ of the \d+ entries due/,
+  },
 });

@@ -306,4 +306,15 @@ export const mutants = mutantsOf(5, 'election.ts', {
     caughtBy: ['up-to-date-14'],
     says: /far longer, same last term/,
   },
+  'trusts-its-old-choice': {
+    mistake: 'does not compare logs with a candidate that had its vote in the term before',
+    harms: 'data',
+    edits: [['  observeTerm(server, term);\n  const isUpToDate =', `
+  const isKnown = state.votedFor === candidateId;
+  observeTerm(server, term);
+  const isUpToDate = isKnown ||`]],
+    caughtBy: ['up-to-date-9', 'up-to-date-10'],
+    says: /S1 voted for S2 in term 10\d — it must refuse/,
+    golden: true,
+  },
 });

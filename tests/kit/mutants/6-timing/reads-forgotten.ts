@@ -1,4 +1,4 @@
-/** Mistakes in reads.ts about which reads are over. */
+/** Mistakes in reads.ts about which reads are over, and which answers end them. */
 import {mutantsOf} from '../mutants-of';
 
 const FORGETS = '    this.confirmed = this.confirmed.filter(({index}) => index > lastApplied);\n';
@@ -26,5 +26,31 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     edits: [[FORGETS, '    this.confirmed = [];\n']],
     caughtBy: ['read-waits-on'],
     says: /^No answer to 1 of 2 reads/,
+  },
+  'leaves-a-lost-round-behind': {
+    mistake: 'begins a round for each new read, and forgets reads whose round was not answered',
+    harms: 'progress',
+    edits: [
+      ['      if (this.confirming.length === 0) this.beginRound();', `
+      if (this.confirming.length === 0 || Date.now() > this.beganAtMs) this.beginRound();`],
+      ['    this.round++;', '    this.round++;\n    this.beganAtMs = Date.now();'],
+      ['  private round = 0;', '  private round = 0;\n  private beganAtMs = 0;'],
+    ],
+    caughtBy: ['read', 'read-lost'],
+    says: /S\d never answered the read of t=\d+ms — it leads/,
+    golden: true,
+  },
+  'tallies-answers': {
+    mistake: 'counts the answers to a round, so one follower that answers twice counts twice',
+    harms: 'data',
+    edits: [
+      ['  private firstIndexOfTerm = 0;', '  private firstIndexOfTerm = 0;\n  private tally = 0;'],
+      ['    this.answered.set(from, Math.max(round, this.answered.get(from) ?? 0));',
+       '    this.tally += Number(round === this.round);'],
+      ['    this.round++;', '    this.round++;\n    this.tally = 0;'],
+      ['    let followers = 0;', '    let followers = this.tally;'],
+    ],
+    caughtBy: ['read-majority'],
+    says: /allowed a read, but only S\d had answered it since it was asked/,
   },
 });

@@ -358,4 +358,12 @@ export const mutants = mutantsOf(7, 'driver.ts', {
     caughtBy: ['alarm-7'],
     says: /^The timer rang at 15ms although the alarm was set to 30ms/,
   },
+  'waits-five-seconds-for-the-disk': {
+    mistake: 'goes on as if a sync had resolved when it takes more than five seconds',
+    harms: 'data',
+    edits: [['      await write();',
+             '      await Promise.race([write(), new Promise(go => setTimeout(go, 5_000))]);']],
+    caughtBy: ['slow-disk'],
+    says: /answered call 1 before its sync had resolved/,
+  },
 });

@@ -24,4 +24,18 @@ export const mutants = mutantsOf(7, 'kv-server.ts', {
     caughtBy: ['below-the-limit'],
     says: /^Too many snapshots: one up to index \d+/,
   },
+  'c-puts-the-snapshot-off': {
+    mistake: 'Takes the snapshot in a timer, with the index of before and the state of then.',
+    harms: 'data',
+    edits: [['    if (this.isSnapshotDue()) this.saveSnapshot(index);', `
+    if (!this.isSnapshotDue() || this.putOff !== undefined) return;
+    this.putOff = setTimeout(() => {
+      this.putOff = undefined;
+      this.saveSnapshot(index);
+    });`],
+            ['  private snapshotSize = 0;',
+             '  private snapshotSize = 0;\n  private putOff: unknown;']],
+    caughtBy: ['exact-snapshot'],
+    says: /^Redis-cli was told \d+ when it asked for append/,
+  },
 });

@@ -412,4 +412,23 @@ if (storedBytes === this.storedAtSnapshot) return false;
     says: /^S\d answered bob's get "x" with "old" — it was replaced before the question/,
     golden: true,
   },
+  'c-answers-by-client': {
+    mistake: 'Answers the waiting request of a client with any entry of that client.',
+    harms: 'data',
+    edits: [
+      ['{term: place.term, respond});', '{term: place.term, respond, ...{session}});'],
+      ['    const waiter = this.waiters.get(index);', `
+    const clientId = (command as KvCommand | null)?.session?.clientId;
+    for (const [at, one] of this.waiters) {
+      if (clientId === undefined || (one as Partial<KvCommand>).session?.clientId !== clientId) {
+        continue;
+      }
+      this.waiters.delete(at);
+      one.respond({ok: true, outcome});
+    }
+    const waiter = this.waiters.get(index);`],
+    ],
+    caughtBy: ['persist-partition-unreliable-linearizable'],
+    says: /answered C\d+'s \w+ with/,
+  },
 });

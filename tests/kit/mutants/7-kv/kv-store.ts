@@ -333,4 +333,12 @@ sessions: [...this.sessions].map(([id, last]) => [id, {...last}])};`],
     says: /Ann was told "a" when it asked for get "x" — it must be null\./,
   },
 
+  'c-forgets-what-failed': {
+    mistake: 'Keeps no session for an operation whose outcome is false.',
+    harms: 'data',
+    edits: [['    if (session !== null) this.sessions.set(',
+             '    if (session !== null && outcome !== false) this.sessions.set(']],
+    caughtBy: ['changed-nothing'],
+    says: /^Ann was told true when it asked for delete "x"/,
+  },
 });

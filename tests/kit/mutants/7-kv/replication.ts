@@ -10,7 +10,7 @@ export const mutants = mutantsOf(7, 'replication.ts', {
   while (last >= conflictIndex && state.log.termAt(last) !== conflictTerm) last--;
   last = Math.max(last, state.log.lastIncludedIndex);`],
     ],
-    caughtBy: ['it-wins-an-election-leads-and-passes'],
+    caughtBy: ['it-wins-an-election-leads-and-passes', 'none-one-all-behind'],
     says: /No agreement on/,
     hint: /move back into the snapshot/,
   },

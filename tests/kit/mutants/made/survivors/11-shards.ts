@@ -76,10 +76,9 @@ export const groups: readonly Group[] = [
   },
   {
     file: 'shards/shard-client.ts', reason: 'allowed', sentence: UP_TO_YOU,
-    because: 'The client reads the register once more, or asks again a little sooner.',
+    because: 'The client asks again a little sooner.',
     survivors: {
       'ShardClient.perform': [
-        ['left out', 'if (reply === null) continue;'],
         ['shard for REST_MS', 'await side.wait(REST_MS);'],
       ],
     },

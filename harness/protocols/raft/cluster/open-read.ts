@@ -1,0 +1,38 @@
+/**
+ * The failure of a read that is still waiting at the end of a world.
+ *
+ * Paper: §8.
+ * Read next: timed-cluster.ts, which says when a read is overdue.
+ */
+import type {Call} from '../../../world/calls';
+import {LabFailure} from '../../../world/lab-failure';
+import type {AnsweredSince} from './read-watch';
+import {roleAndTerm} from './server-view';
+import type {ServerView} from './server-view';
+
+export function refuseOpenRead(
+  {box, invokedAtMs = 0}: Call, server: ServerView,
+  {answers, atMs}: {readonly answers: readonly AnsweredSince[]; readonly atMs: number},
+): never {
+  const leads = server.state.role === 'leader';
+  const heard = answers.map(({server: follower, round}) =>
+    `${follower} (${round === undefined ? 'no round' : `round ${round}`})`);
+  throw new LabFailure({
+    kind: 'progress', rule: 'no-read-waits-for-ever', form: leads ? 'leader' : 'no leader',
+    claim: `${box} never answered the read of t=${invokedAtMs}ms — ${leads
+      ? 'it leads, and a majority answers it' : 'it does not lead, so it must refuse'}.`,
+    facts: [
+      {who: box, what: 'was asked for a read', atMs: invokedAtMs},
+      {who: box, what: `was last answered by ${heard.join(', ') || 'nobody'}`},
+      {who: box, what: `is ${roleAndTerm(server)}, and the read still waits`, atMs},
+    ],
+    why: {
+      source: '§8',
+      text: 'Messages get lost, and heartbeats carry only the latest round. An answer to a later ' +
+        'round confirms an earlier read too. A client whose read is forgotten waits for ever.',
+    },
+    hint: leads ? 'Which answers confirm a read if those to its own round never come?'
+      : 'Where do reads wait, and does leadershipEnded refuse all of them?',
+    functions: leads ? ['reads.roundAnswered', 'reads.read'] : ['reads.leadershipEnded'],
+  });
+}
