@@ -6,7 +6,6 @@
  */
 import {parse} from 'csv-parse/sync';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import {openCourse} from '../../../harness/course-folder/course';
 import type {CourseFolder} from '../../../harness/course-folder/course';
@@ -22,14 +21,12 @@ import type {GradeRequest} from '../../../harness/instructor/course-grade';
 import type {Setup} from '../../../harness/instructor/grade-setup';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {foundLab, foundLine} from '../grade/run/made-grades';
+import {makeScratchFolder} from '../submission/scratch-folder';
 
 type Corrections = Readonly<Record<number, number>>;
 
 export const NAMES = ['Ada Lovelace', 'Ben Moog', 'Cleo Ash', 'Dan Roe', 'Eve Stone'] as const;
 export const LABS = [1, 2, 3] as const;
-
-/** A folder in memory spares the journal's syncs. */
-const SCRATCH = fs.existsSync('/dev/shm') ? '/dev/shm' : os.tmpdir();
 
 export const idOf = (student: number): string => `s10${student}`;
 export const emailOf = (student: number): string =>
@@ -86,7 +83,7 @@ export async function printedBy(command: () => unknown): Promise<string> {
 }
 
 export class TrialCourse {
-  readonly root = fs.mkdtempSync(path.join(SCRATCH, 'flotilla-trial-'));
+  readonly root = makeScratchFolder('flotilla-trial-');
   folder = path.join(this.root, 'course');
   readonly corrections: Record<number, number> = {};
 

@@ -2,34 +2,36 @@
  * Code that runs at home reaches the grader, on every platform, or home has warned.
  *
  * Each drawn skeleton is sent as the zip of `hand-in` and as single files. The grader must get the
- * same texts under the same names. For every twelfth one, tests of lab 1 also run on both sides.
+ * same texts under the same names. Tests of lab 1 then run on both sides, with the same verdicts.
+ * DRAWS=200 draws more.
  */
 import {expect} from 'chai';
 import fc from 'fast-check';
 import {unzipSync} from 'fflate';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import {submissionsIn} from '../../../harness/grade/intake/class-folder';
 import {take} from '../../../harness/grade/intake/submission';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {inMacrotask} from '../../../harness/host/macrotask';
+import {compileAhead} from '../../../harness/host/register.js';
 import {findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';
-import {checksumOf} from '../../../harness/submission/checksum';
+import {checksumOf, submissionDigest} from '../../../harness/submission/checksum';
 import {packHandIn} from '../../../harness/submission/hand-in-zip';
 import {submissionWarnings} from '../../../harness/submission/home-files';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {zipOf} from '../grade/intake/archives';
 import {drawnSkeleton, writeFiles} from './drawn-skeleton';
 import type {DrawnSkeleton} from './drawn-skeleton';
+import {makeScratchFolder} from './scratch-folder';
 
 type Uploads = readonly (readonly [string, Buffer])[];
 
 const PATTERN = '{email}_{version}_{file}';
 const UUID = '3f2b8c1e-5a4d-4e7b-9c10-7d6e5f4a3b21';
-const DRAWS = 30;
+const DRAWS = Number(process.env['DRAWS'] ?? 40);
 
 /** Canvas puts its mark before all endings. */
 const canvas = (mark: string) => (file: string, n: number): string =>
@@ -51,7 +53,7 @@ const PLATFORMS: Readonly<Record<string, (file: string, n: number) => string>> =
 describe('a drawn submission', () => {
   let top = '';
   const host = new InProcessHost();
-  before(() => { top = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-whole-')); });
+  before(() => { top = makeScratchFolder('flotilla-whole-'); });
   after(async () => {
     await host.close();
     removeFolder(top);
@@ -69,14 +71,16 @@ describe('a drawn submission', () => {
     return take(submission!);
   }
 
-  /** Runs the first test of the log, and the first of the student's own tests. */
-  async function verdictsIn(folder: string): Promise<readonly string[]> {
+  /** Runs the log's first three tests. The student's own tests cost more, so they run rarely. */
+  async function verdictsIn(folder: string, draw: number): Promise<readonly string[]> {
     const all = registry.scenariosOf(findLab('log'));
+    const ownTests = all.find(({options}) => options.module === undefined)!;
+    const chosen = [...all.slice(0, 3), ...draw % 12 === 0 ? [ownTests] : []];
     const verdicts: string[] = [];
-    for (const definition of [all[0]!, all.find(({options}) => options.module === undefined)!]) {
+    for (const definition of chosen) {
       await new Promise<void>(inMacrotask);
-      const {verdict} = await resultOf(definition, {subject: {name: 'skeleton', folder}, host});
-      verdicts.push(verdict);
+      const subject = {name: 'skeleton', folder};
+      verdicts.push((await resultOf(definition, {subject, host, explain: false})).verdict);
     }
     return verdicts;
   }
@@ -102,31 +106,41 @@ describe('a drawn submission', () => {
     }
   }
 
-  it('reaches the grader as it runs at home, or home has warned', async () => {
-    const seen = {draws: 0, warned: 0, run: 0};
+  /** Returns a folder for each different set of texts that the grader gets. */
+  async function arrivalsOf(skeleton: DrawnSkeleton, home: string): Promise<readonly string[]> {
+    const arrived = new Map([['hand-in', packHandIn({name: 'skeleton', folder: home}).texts]]);
+    for (const [way, download] of looseWays(skeleton)) {
+      arrived.set(way, (await graded(download)).texts);
+    }
+    for (const [way, texts] of arrived) {
+      for (const [name, text] of skeleton.needed) {
+        expect(texts.get(name)?.toString().replace(/^\uFEFF/, '') === text,
+          `${way}: ${name} among ${[...texts.keys()].join(', ')}`).to.equal(true);
+      }
+    }
+    const byDigest = new Map([...arrived.values()].map(texts => [submissionDigest(texts), texts]));
+    return [...byDigest.values()].map(folderWith);
+  }
+
+  it('has the same results in the grader as at home, or home has warned', async () => {
+    const trials: {home: string; arrivals: readonly string[]; isWrong: boolean}[] = [];
     await fc.assert(fc.asyncProperty(drawnSkeleton, async skeleton => {
-      const folder = folderWith(skeleton.saved);
-      const isRun = seen.draws++ % 12 === 0;
-      await expectChecksumEverywhere(folder);
-      if (submissionWarnings({name: 'skeleton', folder}).length > 0) return void seen.warned++;
-      const {texts: packed} = packHandIn({name: 'skeleton', folder});
-      const arrived = new Map([['hand-in', packed]]);
-      for (const [way, download] of looseWays(skeleton)) {
-        arrived.set(way, (await graded(download)).texts);
-      }
-      for (const [way, texts] of arrived) {
-        for (const [name, text] of skeleton.needed) {
-          expect(texts.get(name)?.toString().replace(/^\uFEFF/, '') === text,
-            `${way}: ${name} among ${[...texts.keys()].join(', ')}`).to.equal(true);
-        }
-      }
-      if (!isRun) return;
-      seen.run++;
-      expect(await verdictsIn(folder)).to.deep.equal(['passed', 'passed']);
-      expect(await verdictsIn(folderWith(arrived.get('Canvas, again')!)))
-        .to.deep.equal(['passed', 'passed']);
+      const home = folderWith(skeleton.saved);
+      await expectChecksumEverywhere(home);
+      if (submissionWarnings({name: 'skeleton', folder: home}).length > 0) return;
+      trials.push({home, arrivals: await arrivalsOf(skeleton, home), isWrong: skeleton.isWrong});
     }), {seed: 37, numRuns: DRAWS, endOnFailure: true});
-    expect(seen.warned).to.be.within(1, DRAWS / 4);
-    expect(seen.run).to.be.at.least(2);
+    expect(trials.length).to.be.within(DRAWS * 3 / 4, DRAWS - 1);
+    // One call of the compiler for all draws is what makes so many affordable.
+    compileAhead(trials.flatMap(({arrivals}) => arrivals).flatMap(folder =>
+      fs.readdirSync(folder, {recursive: true, encoding: 'utf8'})
+        .map(name => path.join(folder, name))));
+    for (const [draw, {home, arrivals, isWrong}] of trials.entries()) {
+      const [verdicts, files] = [await verdictsIn(home, draw), fs.readdirSync(home).join()];
+      expect(new Set(verdicts), files).to.have.keys(isWrong ? ['passed', 'failed'] : ['passed']);
+      for (const folder of arrivals) {
+        expect(await verdictsIn(folder, draw), files).to.deep.equal(verdicts);
+      }
+    }
   });
 });

@@ -9,6 +9,8 @@ export interface DrawnSkeleton {
   readonly saved: ReadonlyMap<string, Buffer>;
   /** The texts that lab 1 needs, by the names under which it imports them. */
   readonly needed: ReadonlyMap<string, string>;
+  /** True if its log has a mistake. */
+  readonly isWrong: boolean;
 }
 
 const HELPERS = [
@@ -21,6 +23,9 @@ const EXTRAS = [
   '.DS_Store', '._log.ts', 'Thumbs.db', 'log.ts~', 'log (1).ts', 'log - Copy.ts', 'scratch.ts',
   'tests/mine.spec.ts', 'globals.d.ts',
 ];
+
+/** It costs some tests and not all, so equal results say more than that the code loads. */
+const MISTAKE = 'RaftLog.prototype.append = () => 0;\n';
 
 const ENCODINGS: Readonly<Record<string, (text: string) => Buffer>> = {
   'UTF-8': text => Buffer.from(text),
@@ -45,18 +50,19 @@ export const drawnSkeleton: fc.Arbitrary<DrawnSkeleton> = fc.record({
   bad: fc.oneof({weight: 7, arbitrary: fc.constant([])},
     fc.subarray(BAD_HELPERS, {minLength: 1, maxLength: 1})),
   extras: fc.subarray(EXTRAS, {maxLength: 3}),
+  isWrong: fc.boolean(),
   savings: fc.array(saving, {minLength: 7, maxLength: 7}),
-}).map(({helpers, bad, extras, savings}) => {
+}).map(({helpers, bad, extras, isWrong, savings}) => {
   const chain = [...helpers, ...bad];
   const importOf = (n: number): string =>
     (chain[n] === undefined ? '' : `import "#solution/${chain[n]}";\n`);
   const texts = [
-    ['log.ts', importOf(0) + referenceText('log.ts')],
+    ['log.ts', importOf(0) + referenceText('log.ts') + (isWrong ? MISTAKE : '')],
     ['tests/log.test.ts', referenceText('tests/log.test.ts')],
     ...chain.map((name, n) => [`${name}.ts`, `${importOf(n + 1)}export const größe = ${n};\n`]),
   ].map(([name, text], n) => ({name: name!, text: text!.replaceAll('\n', savings[n]!.lineEnd)}));
   return {
-    needed: new Map(texts.map(({name, text}) => [name, text])),
+    isWrong, needed: new Map(texts.map(({name, text}) => [name, text])),
     saved: new Map([
       // These come first, because a later attempt with 'log (1).ts' rightly replaces log.ts.
       ...extras.map(name => [name, Buffer.from(`// ${name}\n`)] as const),

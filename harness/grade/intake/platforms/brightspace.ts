@@ -7,6 +7,7 @@
  * Read next: platform.ts.
  */
 import type fs from 'node:fs';
+import {computedOnce} from '../../../system/computed-once';
 import {groupedBy} from './platform';
 import type {Platform} from './platform';
 import {readableName} from '../readable-name';
@@ -96,11 +97,11 @@ function clockTimeIn(
 }
 
 /** Numbers from 1. A download is in the language of the instructor who made it. */
-function monthsByWord(): ReadonlyMap<string, number> {
+const monthsByWord = computedOnce((): ReadonlyMap<string, number> => {
   return new Map(LANGUAGES.flatMap(language => (['short', 'long'] as const).flatMap(length => {
     const format = new Intl.DateTimeFormat(language, {month: length, timeZone: 'UTC'});
     return Array.from({length: 12}, (_, month) => [
       format.format(Date.UTC(2026, month, 15)).replace(/\.$/, '').toLowerCase(), month + 1,
     ] as const);
   })));
-}
+});
