@@ -5,6 +5,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import type {SandboxOptions} from '../grade/engine/grade-submission';
 import {submissionAt} from '../grade/intake/class-folder';
 import type {Submission} from '../grade/intake/submission';
 import type {Policy} from '../grade/policy';
@@ -44,7 +45,7 @@ export interface OneSetup {
   readonly submission: Submission;
   readonly labs: readonly Lab[];
   readonly policy: Policy;
-  readonly requireSandbox: boolean;
+  readonly sandbox: SandboxOptions;
   readonly seconds?: number;
   /** To be said before grading. */
   readonly notes: readonly string[];
@@ -69,7 +70,10 @@ export function setUpOne(named: string, options: GradeOneOptions): OneSetup {
     withOwnNames(asked, [submission]), labs.map(({number}) => number), facts);
   return {
     format, outFile: path.resolve(options.out), labs, submission, policy,
-    requireSandbox: options.requireSandbox ?? settings?.requireSandbox ?? false,
+    sandbox: {
+      require: options.requireSandbox ?? settings?.requireSandbox ?? false,
+      ...settings?.sandboxAtMost === undefined ? {} : {atMost: settings.sandboxAtMost},
+    },
     ...seconds === undefined ? {} : {seconds},
     notes: [
       ...notesOnWorth(options.lab, policy), ...notesOnFreeTime(policy), ...facts.trouble, ...notes,

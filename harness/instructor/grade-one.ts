@@ -80,9 +80,9 @@ class Progress {
 }
 
 function gradedIn(workFolder: string, setup: OneSetup, progress: Progress): Promise<Grade> {
-  const {submission, labs, policy, requireSandbox, seconds} = setup;
+  const {submission, labs, policy, sandbox, seconds} = setup;
   return timed(() => gradeSubmission(submission, {
-    labs, policy, workFolder, slot: 0, sandbox: {require: requireSandbox},
+    labs, policy, workFolder, slot: 0, sandbox,
     onSandbox: report => sandboxLines(report).forEach(print),
     ...seconds === undefined ? {} : {onGrade: grade => progress.note(grade)},
   }));

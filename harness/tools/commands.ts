@@ -22,8 +22,8 @@ export function addMakersCommands(program: Command): void {
   program.command('bench')
     .description('measure the kit\'s speed')
     .argument('[names...]',
-      'events, labs, go-labs, cluster, explore, linearizability, grade, exam or suite ' +
-      '(default: all)')
+      'events, labs, go-labs, cluster, explore, linearizability, grade, gradescope, exam or ' +
+      'suite (default: all)')
     .option('--class <count>', 'number of submissions for grade and exam', '100')
     .action(lazily(() =>
       require('./bench/bench') as typeof import('./bench/bench'), 'benchCommand'));

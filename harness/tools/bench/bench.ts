@@ -18,6 +18,7 @@ import {goLabs} from './bench-go-labs';
 import {benchExam} from './bench-exam';
 import {benchExplore} from './bench-explore';
 import {benchGrade} from './bench-grade';
+import {benchGradescope} from './bench-gradescope';
 import {benchLabs, secondsOf} from './bench-labs';
 import {benchLinearizability} from './bench-linearizability';
 import {leave} from '../../cli/leave';
@@ -31,6 +32,7 @@ const BENCHES = {
   explore: () => benchExplore(print),
   linearizability: () => benchLinearizability(print),
   grade: (size: number) => benchGrade(size, print),
+  gradescope: () => benchGradescope(print),
   exam: (size: number) => benchExam(size, print), suite,
 } as const;
 

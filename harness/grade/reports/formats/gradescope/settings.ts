@@ -6,6 +6,7 @@
 import {readGivenFile} from '../../../lists/given-file';
 import {readJson} from '../../../lists/json-text';
 import type {Policy} from '../../../policy';
+import type {Tier} from '../../../sandbox/confinement';
 
 export interface AutograderSettings {
   /** Numbers of the labs that this assignment grades. */
@@ -14,6 +15,8 @@ export interface AutograderSettings {
   readonly seconds: number;
   /** Grades nobody unless code can be shut in securely. */
   readonly requireSandbox: boolean;
+  /** The bench sets this, to get the sandbox that a container would allow. */
+  readonly sandboxAtMost?: Tier;
   readonly policy: Policy;
 }
 

@@ -4,10 +4,13 @@
  * The packages are those of this kit and not a fresh `npm ci`, and the root is a temporary folder.
  */
 import {expect} from 'chai';
-import {spawnSync} from 'node:child_process';
+import {spawn, spawnSync} from 'node:child_process';
+import {once} from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import {setTimeout} from 'node:timers/promises';
+import sinon from 'sinon';
 import yauzl from 'yauzl';
 import {DEFAULT_POLICY} from '../../../../../harness/grade/policy';
 import {autograderZip}
@@ -15,6 +18,7 @@ import {autograderZip}
 import type {GradescopeResults}
   from '../../../../../harness/grade/reports/formats/gradescope/results';
 import {root as kit} from '../../../../../harness/host/register.js';
+import {copyFolder} from '../../../../../harness/system/copy-folder';
 import {removeFolder} from '../../../../../harness/system/remove-folder.js';
 
 const LATE = {daysFree: 0, penaltyPerDay: 0.25, daysMost: 10, graceMinutes: 0};
@@ -23,6 +27,15 @@ const METADATA = {
   assignment: {due_date: '2026-11-01T23:59:00.000000-08:00', total_points: '8.0'},
   users: [{id: 5, email: 'ada@example.org', name: 'Ada Lovelace'}],
 };
+
+const COURSE_TEST = `import {hiddenLab, scenario, section} from 'flotilla/scenario';
+import {LogScript} from '../../1-log/log-script';
+hiddenLab(1, 'log', () => section('§5.3', 'our own', () => {
+  scenario('two entries stay', {name: 'two', points: 1, module: 'log'}, async ({object}) => {
+    await new LogScript(object).start('1 1').holds('1 1').run();
+  });
+}));
+`;
 
 interface Made {
   readonly name: string;
@@ -144,6 +157,36 @@ describe('the Gradescope autograder', () => {
     expect(results.score).to.equal(0);
     expect(results.output).to.include('This is not your fault')
       .and.include('grading took more than 0 seconds');
+  });
+
+  it('runs a course\'s own tests, and counts a finished lab if it is killed', async () => {
+    const at = (name: string): string => path.join(top, name);
+    fs.mkdirSync(at('course/hidden/1-log'), {recursive: true});
+    fs.writeFileSync(at('course/hidden/1-log/own.spec.ts'), COURSE_TEST);
+    const settings = {labs: [1, 7], seconds: 600, requireSandbox: false, policy: DEFAULT_POLICY};
+    const variable = sinon.stub(process, 'env')
+      .value({...process.env, FLOTILLA_COURSE_TESTS: at('course')});
+    const withCourse = autograderZip(settings);
+    variable.restore();
+    await unpack(withCourse, at('source'));
+    removeFolder(at('submission'));
+    copyFolder(path.join(kit, 'reference'), at('submission'));
+    fs.rmSync(at('results/results.json'), {force: true});
+    const script = spawn('./run_autograder', [], {cwd: top, stdio: 'ignore', env: {
+      PATH: process.env['PATH'], AUTOGRADER_ROOT: top, FLOTILLA_NODE_HOME: at('none'), TMPDIR: top,
+    }});
+    const results = (): GradescopeResults | undefined => (fs.existsSync(at('results/results.json'))
+      ? JSON.parse(fs.readFileSync(at('results/results.json'), 'utf8')) as GradescopeResults
+      : undefined);
+    while (script.exitCode === null && !results()?.score) await setTimeout(50);
+    const childOf = (pid: unknown): number =>
+      Number.parseInt(spawnSync('pgrep', ['-P', String(pid)], {encoding: 'utf8'}).stdout, 10);
+    process.kill(childOf(childOf(script.pid)), 'SIGKILL');
+    await once(script, 'exit');
+    const {score, output, tests} = results()!;
+    expect(score).to.equal(8);
+    expect(output).to.include('stopped before it had finished lab 7').and.not.include('your fault');
+    expect(tests.find(({name}) => name.includes('our own'))?.score).to.be.above(0);
   });
 
   it('leaves no process, and nothing but results', () => {
