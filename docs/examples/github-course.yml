@@ -6,6 +6,7 @@
 # rest of the term:
 #
 #   gh workflow run github-course.yml -f labs=1 -f download=raft26/downloads/lab1.zip
+#   gh run watch
 #   gh run download --pattern 'part-*' --dir parts-lab1
 #   npx flotilla course merge parts-lab1/*
 name: Grade a lab of the course

@@ -69,6 +69,16 @@ export function submissionsNamed(
   throw new WrongUse(`no submission (a folder, a zip or a tarball) is in "${named}"`);
 }
 
+/**
+ * Returns the pattern of a policy, unless this folder is from elsewhere, as a latecomer's may be.
+ * Loose files that nothing else explains keep the pattern, so that a mistake in it is reported.
+ */
+export function fittingPattern(folder: string, pattern: string | undefined): string | undefined {
+  const isFolder = fs.statSync(folder, {throwIfNoEntry: false})?.isDirectory() === true;
+  return pattern !== undefined && isFolder && !submissionsIn(folder, pattern).some(isByPattern) &&
+    !strayIn(folder).some(isNearCode) ? undefined : pattern;
+}
+
 /** Files and folders that are nobody's, or that a platform may have named otherwise. */
 export function notesOnFolder(
   folder: string, submissions: readonly Submission[], pattern?: string,

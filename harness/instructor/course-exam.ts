@@ -15,7 +15,7 @@ import {readKeptExam} from '../grade/questions/kept-exam';
 import {classGradesInFolder} from '../grade/run/class-grades';
 import {whoIsWho} from '../grade/run/who-is-who';
 import {removeFolder} from '../system/remove-folder.js';
-import {ONE_IN_A_FOLDER, submissionsNamed} from './class-named';
+import {fittingPattern, ONE_IN_A_FOLDER, submissionsNamed} from './class-named';
 import {makeSheets, unlisted} from './exam';
 import type {ExamOptions} from './exam';
 
@@ -32,8 +32,9 @@ export async function courseExamCommand(
   const {fileNames = course.policy.fileNames} = options;
   const {folder, alone, notes} =
     await openDownload(download, scratch, {fileNames, clock: CourseClock.of(course.policy)});
+  const pattern = options.fileNames ?? fittingPattern(folder, fileNames);
   const known = whoIsWho(
-    alone === undefined ? submissionsNamed(download, folder, ONE_IN_A_FOLDER, fileNames) : [alone],
+    alone === undefined ? submissionsNamed(download, folder, ONE_IN_A_FOLDER, pattern) : [alone],
     {folder, roster: options.roster, policy: course.policy});
   const {submissions, strangers} = withListedStudents(
     known.submissions, members, classGradesInFolder(course.resultsFolder)?.people.rows ?? []);

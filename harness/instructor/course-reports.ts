@@ -23,6 +23,8 @@ import type {MoveOptions, Scope} from './moved-elsewhere';
 
 /** The first of these files that a command has written is the one to upload. */
 const GRADEBOOKS = ['moodle-worksheet.csv', 'canvas.csv', 'moodle.csv'];
+/** Only a grading can write these, because they answer its download. */
+const MADE_BY_GRADING = ['moodle-worksheet.csv', 'feedback.zip'];
 
 /** @throws WrongUse */
 export function reportingOptionsFor(course: CourseFolder): ReportingOptions {
@@ -72,11 +74,13 @@ export class CourseChange {
   readonly reporting: Reporting;
   readonly journal: CourseJournal;
   private readonly before: readonly StudentPoints[];
+  private readonly answersBefore: readonly string[];
 
   /** @throws WrongUse */
   constructor(course: CourseFolder, {reporting, before}: ChangeOptions = {}) {
     this.reporting = reporting ?? setUpReporting(reportingOptionsFor(course));
     this.journal = new CourseJournal(course);
+    this.answersBefore = MADE_BY_GRADING.filter(name => this.hasReport(name));
     this.before = before ?? pointsByStudent(this.journal.recordedGrades());
   }
 
@@ -107,9 +111,13 @@ export class CourseChange {
   }
 
   tellMoves(grades: ClassGrades, summary: string, options?: MoveOptions): void {
-    const {outFolder, outShown} = this.reporting;
+    const {outShown} = this.reporting;
     const {lines, verdict} = movesSince(this.before, grades, options);
-    const upload = GRADEBOOKS.find(name => fs.existsSync(path.join(outFolder, name)));
+    const upload = GRADEBOOKS.find(name => this.hasReport(name));
+    for (const name of this.answersBefore.filter(one => !this.hasReport(one))) {
+      this.say(`${name} may be outdated, and was removed. To get a new one, repeat its course ` +
+        'grade: no test runs twice');
+    }
     const next =
       upload === undefined ? `See ${outShown}/grades.csv` : `Upload ${outShown}/${upload}`;
     for (const line of [...lines, `${summary} ${verdict} ${next}`]) this.say(line);
@@ -117,5 +125,9 @@ export class CourseChange {
 
   say(line: string): void {
     process.stdout.write(`${tidy(line, this.reporting.look)}\n`);
+  }
+
+  private hasReport(name: string): boolean {
+    return fs.existsSync(path.join(this.reporting.outFolder, name));
   }
 }

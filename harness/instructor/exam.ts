@@ -56,7 +56,8 @@ export async function examCommand(word: string | undefined, options: ExamOptions
   if (answers !== undefined) return countAnswers(out, answers);
   if (exam === undefined) return quizCommand(word, options);
   const folder = path.resolve(exam);
-  const found = submissionsNamed(exam, folder, ONE_IN_A_FOLDER, fileNamesAsked(options.fileNames));
+  const found =
+    submissionsNamed(exam, folder, ONE_IN_A_FOLDER, fileNamesAsked(options.fileNames, folder));
   const {submissions, unknown, notes} = whoIsWho(found, {
     // Times in a roster need a clock, although an exam does not use them.
     folder, roster: options.roster, policy: {...DEFAULT_POLICY, timeZone: 'UTC'},

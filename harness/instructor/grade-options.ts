@@ -16,6 +16,7 @@ import {courseSpecFiles} from '../scenario/course-tests';
 import {allLabs, findNamed, folderOf} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
 import {registry} from '../scenario/registry';
+import {fittingPattern} from './class-named';
 import {refuseLostPoints} from './extra-notes';
 import {POLICY_PAGE} from './policy-page';
 import {WrongUse} from '../system/wrong-use';
@@ -88,9 +89,10 @@ export function courseFileAround(): string | undefined {
 }
 
 /** `--file-names`, or else the pattern of the course around the current folder. */
-export function fileNamesAsked(pattern: string | undefined): string | undefined {
+export function fileNamesAsked(pattern: string | undefined, folder: string): string | undefined {
   const file = pattern === undefined ? courseFileAround() : undefined;
-  return file === undefined ? pattern : readRules(file, allLabs()).fileNames;
+  if (file === undefined) return pattern;
+  return fittingPattern(folder, readRules(file, allLabs()).fileNames);
 }
 
 export interface PolicyHere extends PolicyFrom {

@@ -24,7 +24,7 @@ import type {Member} from '../grade/run/journal';
 import type {ClassOptions} from '../grade/run/grade-class';
 import {parseShard, shardFrom} from '../grade/run/shards';
 import {tidy} from '../report/look';
-import {notesOnFolder, submissionsNamed} from './class-named';
+import {fittingPattern, notesOnFolder, submissionsNamed} from './class-named';
 import {labsAsked, notesOnOffsets, notesOnWorth, policyHere} from './grade-options';
 import {setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
@@ -86,7 +86,7 @@ export function setUp(
   const options = isSample ? besideRealClass(given) : given;
   const {policy: asked, notes: ofPolicy, ...from} =
     policyHere(options.policy, path.resolve(options.out));
-  const {fileNames = asked.fileNames} = given;
+  const {fileNames = fittingPattern(folder, asked.fileNames)} = given;
   const listing = listFolder(named, folder, {course, pattern: fileNames});
   const {submissions: known, notes, absent, elsewhere, unknown} = whoIsWho(
     listing.submissions, {folder, roster: options.roster, policy: asked});

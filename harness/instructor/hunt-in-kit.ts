@@ -66,7 +66,7 @@ async function gradeHunts(
 ): Promise<void> {
   const labs = labsToCount(words);
   const submissions =
-    submissionsNamed(named, path.resolve(named), ONE_IN_A_FOLDER, fileNamesAsked(fileNames));
+    submissionsNamed(named, path.resolve(named), ONE_IN_A_FOLDER, fileNamesAsked(fileNames, named));
   checkPointsFolder('hunt', out);
   const hunts: readonly GradedHunt[] = labs.map(lab => ({lab, hunted: huntedLab(lab)}));
   const host = new InProcessHost({watchdog: Watchdog.start()});

@@ -27,7 +27,7 @@ export async function similarityCommand(
   folder: string, {past = [], top, csv, fileNames: given}: SimilarityCommandOptions,
 ): Promise<void> {
   const count = wholeNumber(top, '--top', 1, 10_000);
-  const fileNames = fileNamesAsked(given);
+  const fileNames = fileNamesAsked(given, folder);
   for (const each of [folder, ...past]) requireSubmissions(each, fileNames);
   if (given !== undefined) submissionsNamed(folder, folder, undefined, given);
   await tellSimilarity({folder, past, fileNames, top: count, ...csv === undefined ? {} : {csv}});

@@ -40,6 +40,7 @@ export function storyIn(file: string, exampleLab?: number): Story<AnyAct> {
 
 /** Windows hides the ending `.txt`, so `my.story` may stand for `my.story.txt`. */
 export function readSavedFile(file: string): string {
-  const named = path.resolve(userFolder, file);
-  return decodeSavedText(fs.readFileSync(fs.existsSync(named) ? named : `${named}.txt`));
+  const places = [path.resolve(file), path.resolve(userFolder, file)]
+    .flatMap(named => [named, `${named}.txt`]);
+  return decodeSavedText(fs.readFileSync(places.find(fs.existsSync) ?? places.at(-1)!));
 }

@@ -44,7 +44,8 @@ export async function ask(
   }
   // Redis's own words: clients of a cluster know what to do with these two.
   if (asked.kind === 'noLeader') {
-    throw new RefusedRequest('CLUSTERDOWN no leader is known; try again in a moment');
+    const why = asked.wasAsked ? 'the leader could not answer this read' : 'no leader is known';
+    throw new RefusedRequest(`CLUSTERDOWN ${why}; try again in a moment`);
   }
   const {host, port} = asked.kind === 'elsewhere' ? asked.address
     : server.addresses[asked.leader]!;

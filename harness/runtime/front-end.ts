@@ -179,7 +179,7 @@ export class RespFrontEnd implements FrontEnd {
   ): Promise<void> {
     const outcome = await this.leaderReads.ask(leader, wordsOf(operation));
     this.taken(callId)?.resolve(
-      outcome === undefined ? {kind: 'noLeader'} : {kind: 'done', outcome});
+      outcome === undefined ? {kind: 'noLeader', wasAsked: true} : {kind: 'done', outcome});
   }
 
   /** What waits for this answer, and waits no longer; undefined if it was given up. */

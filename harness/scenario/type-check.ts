@@ -35,6 +35,8 @@ export interface TypeError {
  */
 export const REFUSED_PROJECT = /^error TS(?:5\d{3}|6059): .*/m;
 
+const LOOKS_BINARY = 'TS1490';
+
 /** No checker could do its work, so nothing is known of the types. */
 export class TypesNotChecked extends Error {
   override readonly name = 'TypesNotChecked';
@@ -140,5 +142,15 @@ export function errorsIn(
       line: Number(found[2]), column: Number(found[3]), text: found[4] ?? '', more,
     });
   }
-  return errors;
+  return withEncodingNamed(errors);
+}
+
+/** Tests and the grader read Windows-1252. The checker does not, and reports nonsense instead. */
+function withEncodingNamed(errors: readonly TypeError[]): readonly TypeError[] {
+  const unread = errors.filter(({text}) => text.startsWith(LOOKS_BINARY));
+  const text = 'This file is not saved as UTF-8, so its types cannot be checked. Save it as UTF-8.';
+  return [
+    ...unread.map(error => ({...error, text})),
+    ...errors.filter(({file}) => !unread.some(error => error.file === file)),
+  ];
 }

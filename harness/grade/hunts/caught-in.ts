@@ -12,6 +12,7 @@ import {judgeStory, serversWith} from '../../hunt/hunted-servers';
 import {readStory} from '../../protocols';
 import type {Lab} from '../../scenario/labs';
 import {UnreadableStory} from '../../stories/story';
+import {UPLOAD_MARK} from '../intake/near-names';
 import {Refused, take} from '../intake/submission';
 import type {Submission} from '../intake/submission';
 
@@ -48,7 +49,7 @@ export async function caughtIn(
   for (const {lab, hunted, number, file} of all) {
     const name = file.replace('tests/', '');
     // A platform that takes single files has no folders.
-    const text = texts.get(file) ?? texts.get(name);
+    const text = texts.get(file) ?? texts.get(name) ?? newestCopy(texts, name);
     if (text === undefined) continue;
     stories++;
     const why = await whyNot(text.toString('utf8'), lab, story =>
@@ -56,6 +57,14 @@ export async function caughtIn(
     if (why !== undefined) notes.push(`${name} ${why}`);
   }
   return {...found, right: stories - notes.length, isThere: stories > 0, notes};
+}
+
+/** Browsers and platforms number a file that they get again: 'hunt-4-3 (1).ts'. */
+function newestCopy(texts: ReadonlyMap<string, Buffer>, name: string): Buffer | undefined {
+  const newest = [...texts.keys()]
+    .filter(other => other.replace(/^tests\//, '').replace(UPLOAD_MARK, '') === name)
+    .sort((a, b) => a.length - b.length || (a < b ? -1 : 1)).at(-1);
+  return newest === undefined ? undefined : texts.get(newest);
 }
 
 /** Undefined if the story catches its mistake. */

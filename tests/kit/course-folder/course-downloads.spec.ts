@@ -2,6 +2,7 @@
 import {expect} from 'chai';
 import {strToU8, unzipSync, zipSync} from 'fflate';
 import fs from 'node:fs';
+import {reportCourse} from '../../../harness/instructor/course-grade';
 import {forgetInCourse} from '../../../harness/instructor/course-undo';
 import {printedBy, TrialCourse} from './trial-course';
 
@@ -26,7 +27,10 @@ describe('a download in a course', () => {
     await trial.grade(1, 'course/lab1.zip');
     trial.write('lab2/s102--log.ts', '// 7');
     await trial.grade(2, 'lab2', {fileNames: '{id}--{file}'});
-    expect(trial.gradebook()).to.include({s100: '8,,,8', s101: '6,,,6', s102: ',7,,7'});
+    trial.handIn('late/s103', 5);
+    await trial.grade(1, 'late');
+    expect(trial.gradebook())
+      .to.include({s100: '8,,,8', s101: '6,,,6', s102: ',7,,7', s103: '5,,,5'});
     await printedBy(() => forgetInCourse(trial.open(), 'ada'));
     expect(namesIn('course/lab1.zip')).to.deep.equal(['export/ben@school.example_1_log.ts']);
   });
@@ -75,6 +79,8 @@ describe('a download in a course', () => {
       }
       expect(trial.gradebook())
         .to.include({s100: '8,6,,14', s101: '8,,,8', s102: ',6,,6', s103: ',,,'});
+      const printed = await printedBy(() => reportCourse(trial.open()));
+      expect(printed.includes('moodle-worksheet.csv may be outdated')).to.equal(list === 'moodle');
     });
   }
 

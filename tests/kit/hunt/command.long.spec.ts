@@ -84,7 +84,7 @@ describe('a hunt', () => {
     const ran = path.join(folder, 'ran');
     const hugo = 'class/hugo-commits-by-counting/tests/hunt-5-';
     write(`${hugo}1.ts`, `require('fs').writeFileSync(${JSON.stringify(ran)}, '');\n`);
-    write(`${hugo}2.ts`, `export const story = \`${CATCHING}\`;\n`);
+    write(`${hugo}2 (1).ts`, `export const story = \`${CATCHING}\`;\n`);
     write(`${hugo}3.ts`, 'export const story = `lab 5, 3 servers\n999999999 ms pass\n`;\n');
     const {status, stdout} = run(['election', '--grade', 'class', '--out', 'out']);
     expect(stdout).to.include('ada-complete: 2 of 5\n').and.include(

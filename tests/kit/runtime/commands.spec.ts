@@ -63,6 +63,8 @@ describe('commands of Redis clients', () => {
     const cases = [
       [{kind: 'moved', leader: 'S3'}, '-MOVED 12182 127.0.0.1:7003\r\n'],
       [{kind: 'noLeader'}, '-CLUSTERDOWN no leader is known; try again in a moment\r\n'],
+      [{kind: 'noLeader', wasAsked: true},
+        '-CLUSTERDOWN the leader could not answer this read; try again in a moment\r\n'],
       [{kind: 'unknown'},
         '-UNCERTAIN no answer from the cluster: the command may have been applied, or not\r\n'],
     ] as const;

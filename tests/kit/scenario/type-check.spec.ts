@@ -35,6 +35,12 @@ describe('type errors', () => {
     ]);
   });
 
+  it('name the encoding of a file that the checker cannot read, and nothing else in it', () => {
+    const errors = errorsIn('skeleton/a.ts(1,1): error TS1490: File appears to be binary.\n' +
+      'skeleton/a.ts(1,16): error TS1005: \',\' expected.\n', SUBJECT);
+    expect(errors.map(({text}) => text).join()).to.match(/^This file is not saved as UTF-8[^:]*$/);
+  });
+
   describe('of a subject', () => {
     const absent = {program: path.join(root, 'no-such-checker'), words: []};
     const broken = {program: process.execPath, words: ['-e', 'process.exit(1)', '--']};

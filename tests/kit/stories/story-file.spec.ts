@@ -53,4 +53,15 @@ describe('a story file', () => {
     write('hidden.story.txt', STORY);
     expect(storyIn(path.join(folder, 'hidden.story'))).to.deep.equal(readStory(STORY));
   });
+
+  it('is found in the current folder, also if that is not the kit\'s', () => {
+    write('here.story', STORY);
+    const before = process.cwd();
+    process.chdir(folder);
+    try {
+      expect(storyIn('here.story')).to.deep.equal(readStory(STORY));
+    } finally {
+      process.chdir(before);
+    }
+  });
 });
