@@ -9,11 +9,12 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {userFolder} from '../host/folders.js';
 import {inlineLittle} from '../host/inline-little';
+import {languageLine} from '../programs/home-language';
 import {chooseLook, tidy} from '../report/look';
 import {countHomePoints} from '../runner/home-points';
 import type {LabPoints} from '../runner/home-points';
 import {percent} from '../scenario/course';
-import {findNamed, usualLabs} from '../scenario/labs';
+import {allLabs, findNamed, usualLabs} from '../scenario/labs';
 import {findSubject} from '../scenario/subject';
 import {packHandIn} from '../submission/hand-in-zip';
 import {rename} from '../system/held-files.js';
@@ -43,15 +44,19 @@ export async function handInCommand(
   const labs = words.length === 0 ? usualLabs().map(lab => ({lab})) : words.map(findNamed);
   const file = zipFileNamed(options.out);
   // The kit's own default is the reference, which nobody should pack by accident.
-  const {zip, texts, checksum, warnings} = packHandIn(findSubject(options.subject ?? 'skeleton'));
+  const subject = findSubject(options.subject ?? 'skeleton');
+  const {zip, texts, checksum, warnings} = packHandIn(subject);
+  const languages = allLabs().filter(lab => lab.isFromScratch === true)
+    .flatMap(lab => languageLine(subject, lab) ?? []);
   fs.writeFileSync(`${file}.part`, zip);
   rename(`${file}.part`, file);
   const shown = path.relative(process.cwd(), file);
   print(`Wrote ${shown} with ${counted(texts.size, 'file')}:`,
     ...wrap([...texts.keys()].join(', '), WIDTH).map(line => `  ${line}`),
-    ...warnings, '', `Checksum ${checksum}`, '',
+    ...warnings, ...languages, '', `Checksum ${checksum}`, '',
     'Points on the public tests (the zip is ready, so you need not wait for them):');
-  const typeErrors = await countHomePoints(texts, labs, lab => print(`  ${pointsLine(lab)}`));
+  const typeErrors = await countHomePoints(texts, labs, lab =>
+    print(`  ${pointsLine(lab)}`, ...lab.notRun?.split('\n').map(line => `    ${line}`) ?? []));
   if (typeErrors !== 0) {
     print(`  ${typeErrors === undefined ? 'Types were not checked'
       : counted(typeErrors, 'type error')}: npm test says more`);

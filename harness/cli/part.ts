@@ -15,8 +15,8 @@ export const part: Part = {
       .map(file => `harness/linearizability/${file}`),
     ['harness/guests'],
     ['harness/cluster', 'harness/stories'],
-    ['harness/scenario', 'harness/protocols'],
-    ['harness/programs', 'harness/submission'],
+    ['harness/scenario', 'harness/protocols', 'harness/programs'],
+    ['harness/submission'],
     ['harness/picture', 'harness/report'],
     // Lab 10 runs boxes on real time, too, and its copies need not have the cluster.
     ['machine.ts', 'orphan-watch.ts', 'real-box.ts', 'server-end.ts', 'server-status.ts']

@@ -15,7 +15,17 @@ import type {Policy} from './policy';
 import {sharesOf} from './shares';
 
 export function courseFrom(policy: Policy, labs: readonly Lab[]): Course {
-  return Object.fromEntries(labs.map(lab => [lab.number, courseLab(policy, lab)]));
+  return Object.fromEntries(labs.map(lab =>
+    [lab.number, {...courseLab(policy, lab), ...languagesFor(policy, lab)}]));
+}
+
+/** Students learn the commands, and nothing about the grader's machine. */
+function languagesFor({languages}: Policy, lab: Lab): Pick<CourseLab, 'languages'> {
+  if (languages === undefined || lab.isFromScratch !== true) return {};
+  return {
+    languages: Object.fromEntries(Object.entries(languages).map(([name, {file, build, run}]) =>
+      [name, {file, ...build === undefined ? {} : {build}, run}])),
+  };
 }
 
 function courseLab(policy: Policy, lab: Lab): CourseLab {

@@ -6,6 +6,7 @@
  * which says what each scenario is worth; run/settle.ts.
  */
 import crypto from 'node:crypto';
+import type {Languages} from '../programs/languages';
 
 /** What a failure tells a student: its whole text, its claim alone, or only that there is one. */
 export type Reveal = 'full' | 'claim' | 'nothing';
@@ -105,6 +106,8 @@ export interface Policy {
   readonly standIns?: boolean;
   /** The share of its points that a lab or a part keeps at most, if it harms data. */
   readonly safety?: {readonly labAtMost?: number};
+  /** The languages in which lab 12 may be written. Absent: those that have a starter. */
+  readonly languages?: Languages;
   /** By whose clock days are counted: 'Europe/Berlin'. */
   readonly timeZone?: string;
   /** Describes the downloads of a platform that the kit does not know: '{email}_{file}'. */
@@ -207,8 +210,8 @@ export function digestOf(policy: Policy): string {
  * penalties, overrides, what is revealed) is settled at every report, so it changes without a
  * regrade.
  */
-export function runDigestOf({seeds, hiddenSeeds}: Policy): string {
-  return digestOfParts({seeds, hiddenSeeds});
+export function runDigestOf({seeds, hiddenSeeds, languages}: Policy): string {
+  return digestOfParts({seeds, hiddenSeeds, languages});
 }
 
 function digestOfParts(parts: object): string {

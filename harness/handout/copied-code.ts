@@ -40,7 +40,7 @@ export function partsInCopy(labs: readonly Lab[]): readonly Part[] {
 /** @param further files of the kit that the course's own tests import. */
 export function copiedCode(labs: readonly Lab[], further: readonly KitPath[] = []): CopiedCode {
   const parts = partsInCopy(labs);
-  const owned = new Set(parts.flatMap(ownedFiles));
+  const owned = new Set(parts.flatMap(ownedFiles).filter(file => !givesRaftAway(file, labs)));
   const files = new Set([
     ...ENTRY_POINTS.flatMap(name => resolveImport(name, '') ?? []),
     ...[...owned].filter(file => FOUND_BY_PLACE.test(file)),
@@ -61,6 +61,12 @@ export function copiedCode(labs: readonly Lab[], further: readonly KitPath[] = [
     ...[...files].map(file => `${path.posix.dirname(file)}/README.md`).filter(isKitFile),
   ];
   return {files: [...new Set([...files, ...pages])].sort(), packages: neededPackages(files, parts)};
+}
+
+/** A copy whose only lab is from scratch has no other lab's programs, and so no given half. */
+function givesRaftAway(file: KitPath, labs: readonly Lab[]): boolean {
+  const isProgram = file.startsWith(`${PROGRAMS}/`) || file.startsWith('harness/raft/given/');
+  return isProgram && labs.every(({isFromScratch}) => isFromScratch === true);
 }
 
 export function isForInstructors(file: KitPath): boolean {

@@ -11,6 +11,8 @@ import {InProcessHost} from '../host/in-process-host';
 import {inMacrotask} from '../host/macrotask';
 import {Watchdog} from '../host/watchdog';
 import {capInCourse} from '../scenario/course';
+import {built, gradedLanguage} from '../programs/home-language';
+import {startProgramHost} from '../programs/home-program';
 import type {ScenarioDefinition} from '../scenario/definition';
 import type {NamedLab} from '../scenario/labs';
 import {protectedBy} from '../scenario/protection';
@@ -22,6 +24,7 @@ import {checkTypes} from '../scenario/type-check';
 import type {GradedTexts} from '../submission/checksum';
 import {LAB_FILES} from '../submission/file-rule';
 import {removeFolder} from '../system/remove-folder.js';
+import {WrongUse} from '../system/wrong-use';
 
 export interface LabPoints {
   readonly named: NamedLab;
@@ -33,6 +36,8 @@ export interface LabPoints {
   readonly cap: number | undefined;
   /** The place of an endless loop, if it kept the rest of the lab's tests from running. */
   readonly loop: string | undefined;
+  /** The reason why a program in another language could not be built or started. */
+  readonly notRun?: string;
 }
 
 /**
@@ -53,13 +58,33 @@ export async function countHomePoints(
     }
     const typeErrors = checkTypes(subject, [...LAB_FILES].filter(name => !name.includes('/')))
       .then(({length}) => length, () => undefined);
-    for (const named of labs) onLab(await countLab(named, {subject, host, explain: false}));
+    for (const named of labs) {
+      const options = {subject, host, explain: false};
+      onLab(await (countOnProgram(named, options) ?? countLab(named, options)));
+    }
     return await typeErrors;
   } finally {
     await host.close();
     void watchdog?.stop();
     removeFolder(subject.folder);
   }
+}
+
+/** Undefined if the lab's TypeScript is graded. */
+function countOnProgram(named: NamedLab, options: ResultOptions): Promise<LabPoints> | undefined {
+  if (named.lab.isFromScratch !== true) return undefined;
+  const language = gradedLanguage(options.subject, named.lab);
+  return language && built(options.subject, named.lab, language).then(async subject => {
+    const host = await startProgramHost(subject.program!);
+    return countLab(named, {...options, subject, host}).finally(() => host.close());
+  }).catch((error: unknown) => {
+    if (!(error instanceof WrongUse)) throw error;
+    const pointsMost = pointsSum(registry.scenariosNamed(named));
+    return {
+      named, points: 0, pointsMost, failed: 0, notWritten: 0, loop: undefined,
+      cap: undefined, notRun: error.message,
+    };
+  });
 }
 
 async function countLab(named: NamedLab, options: ResultOptions): Promise<LabPoints> {

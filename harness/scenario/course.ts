@@ -8,6 +8,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../host/register.js';
+import type {Languages} from '../programs/languages';
 
 export interface CourseLab {
   /** The lab's points in the course; 0 if it is not graded. */
@@ -20,6 +21,8 @@ export interface CourseLab {
   readonly due?: string;
   /** The course's rule for late work, in sentences. */
   readonly late?: readonly string[];
+  /** Of lab 12, if the course names its own. */
+  readonly languages?: Languages;
   /** The share of its points that the lab keeps at most, if it breaks a rule that protects data. */
   readonly cap?: number;
 }
@@ -74,4 +77,8 @@ export function capInWords(cap: number): string {
 /** '70 %'. */
 export function percent(share: number): string {
   return `${Math.round(share * 1000) / 10} %`;
+}
+
+export function languagesOfCourse(lab: number): Languages | undefined {
+  return courseHere()[lab]?.languages;
 }

@@ -45,6 +45,17 @@ export function splitPath(name: string): {readonly folder: string; readonly file
   return {folder: name.slice(0, length), file: name.slice(length)};
 }
 
+/** Whether a path within the skeleton is that of a source in another language. */
+export function isProgramFile(name: string): boolean {
+  const {folder, file} = splitPath(name);
+  return PROGRAM_FOLDERS.has(folder) && isProgramSource(file);
+}
+
+/** A submission needs one such file at least. */
+export function isFileOfLab(name: string): boolean {
+  return LAB_FILES.has(name) || isProgramFile(name);
+}
+
 export function isSideFile(name: string): boolean {
   return SIDE_FILE.test(splitPath(name).file);
 }

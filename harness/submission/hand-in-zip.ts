@@ -15,7 +15,7 @@ import type {Subject} from '../scenario/subject';
 import {WrongUse} from '../system/wrong-use';
 import {checksumOf, RECEIPT_FILE, sortedByName, submissionDigest} from './checksum';
 import type {GradedTexts} from './checksum';
-import {gradedText, LAB_FILES, whyRefused} from './file-rule';
+import {gradedText, isFileOfLab, whyRefused} from './file-rule';
 import {lookAtHome} from './home-files';
 
 export interface HandInZip {
@@ -38,7 +38,7 @@ export function packHandIn(subject: Pick<Subject, 'name' | 'folder'>): HandInZip
     throw new WrongUse(`the grader would refuse ${subject.name}/, so no zip is written: ${reason}`);
   };
   refuseFor(refusal);
-  if (!graded.some(({name}) => LAB_FILES.has(name))) refuseFor('none of the labs\' files is in it');
+  if (!graded.some(({name}) => isFileOfLab(name))) refuseFor('none of the labs\' files is in it');
   const texts = sortedByName(new Map(graded.map(({name, path: file}) =>
     [name, gradedText(fs.readFileSync(file))])));
   // A file may grow when it is converted to UTF-8.

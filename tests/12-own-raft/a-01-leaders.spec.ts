@@ -8,7 +8,7 @@ import {lab, section} from '../../harness/scenario';
 import {goLabs3A} from '../6-timing/go-3a';
 import {fromOutside} from './go-labs';
 import {expectLeaderStays} from './staying';
-import {expectHeartbeats, expectRandomTimeouts} from './timers';
+import {expectFewRequests, expectHeartbeats, expectRandomTimeouts} from './timers';
 
 lab('12a', 'own-election', () => {
   goLabs3A(fromOutside({points: 0.75}));
@@ -47,6 +47,9 @@ lab('12a', 'own-election', () => {
     }, async scene => {
       scene.cluster.isolate(...scene.cluster.servers);
       await expectRandomTimeouts(scene, 'S1');
+      await expectFewRequests(scene);
+      scene.cluster.heal();
+      await scene.cluster.checkOneLeader();
     });
 
     scenario('a leader also sends heartbeats to a server that never answers', {

@@ -8,6 +8,7 @@ import {scenario} from '../../harness/protocols/own-raft';
 import {lab, section, seedsUpTo} from '../../harness/scenario';
 import {directedElections} from './directed-world';
 import {expectToWin} from './staying';
+import {expectVoterWaits} from './timers';
 
 lab('12a', 'own-election', () => {
   section('§5.2', 'one leader in a term', () => {
@@ -93,6 +94,10 @@ lab('12a', 'own-election', () => {
       await expectToWin(scene, 'S1', ['S2', 'S3']);
     });
 
+    scenario('a server that gives its vote starts its timeout anew', {
+      points: 0.25, servers: 3, name: 'vote-resets', cases: 5,
+    }, expectVoterWaits);
+
     scenario('leaders of twelve terms follow each other, and their old mail arrives', {
       points: 0.25, servers: 3, name: 'twelve-terms',
     }, async ({cluster, director}) => {
@@ -108,7 +113,7 @@ lab('12a', 'own-election', () => {
 
   section('§5.2', 'random elections', () => {
     scenario('candidates, votes and late mail in any order', {
-      points: 0.5, servers: 3, name: 'random-elections', seeds: seedsUpTo(10),
+      points: 0.25, servers: 3, name: 'random-elections', seeds: seedsUpTo(10),
     }, directedElections);
   });
 });

@@ -8,6 +8,7 @@ import {lab, section, seedsUpTo} from '../../harness/scenario';
 import {expectNotApplied} from '../6-timing/agreement';
 import {directedWorld} from './directed-world';
 import {figure8} from './figure-8';
+import {expectToWin} from './staying';
 import {
   beginWithLeader, commit, endInAgreement, give, numbered, takeTheLead,
 } from './story-verbs';
@@ -46,6 +47,22 @@ lab('12b', 'own-replication', () => {
       director.lose('S2');
       await takeTheLead(scene, 'S1', ['S3']);
       await endInAgreement(scene);
+    });
+
+    scenario('a server refuses a short log, and then votes for a full one in the same term', {
+      points: 0.25, servers: 5, name: 'second-candidate',
+    }, async scene => {
+      const {cluster, director} = scene;
+      await beginWithLeader(scene);
+      await commit(scene, 'S1', ['S2', 'S3', 'S4'], ['not on S5']);
+      director.lose('S1');
+      const term = cluster.termOf('S1');
+      await director.stand('S5', []);
+      for (const voter of ['S3', 'S4']) await director.deliver('S5', voter);
+      await director.stand('S2', []);
+      // A server that has just heard its leader may ignore candidates.
+      const isOneTerm = ['S2', 'S3', 'S4'].every(server => cluster.termOf(server) === term + 1);
+      if (isOneTerm) await expectToWin(scene, 'S2', ['S3', 'S4']);
     });
 
     scenario('two of four servers commit nothing', {
@@ -184,7 +201,7 @@ lab('12b', 'own-replication', () => {
     }, scene => directedWorld(scene, {reigns: 12}));
 
     scenario('cuts, and a network that loses, doubles and reorders', {
-      ...BAD_NETWORK, points: 0.5, servers: 3, name: 'bad-network', seeds: seedsUpTo(3),
+      ...BAD_NETWORK, points: 0.25, servers: 3, name: 'bad-network', seeds: seedsUpTo(3),
     }, scene => timedWorld(scene, {rounds: 30}));
   });
 });

@@ -86,7 +86,7 @@ lab('12d', 'own-snapshots', () => {
       await director.deliver('S3', 'S1');
       director.lose('S1');
       // The first request arrives again, now that S3 has answered for later entries.
-      if (seed === 2) await director.deliverLate('S3', 0.999, true);
+      if (seed === 2) await director.repeat('S1', 'S3', {butLast: true});
       if (seed < 3) await takeTheLead(scene, 'S3', ['S2']);
       await endInAgreement(scene);
     });
@@ -94,12 +94,16 @@ lab('12d', 'own-snapshots', () => {
 
   section('Figure 13', 'installing snapshots', () => {
     scenario('a snapshot arrives again, after the follower has gone on', {
-      ...THREE, name: 'snapshot-again',
+      ...THREE, name: 'snapshot-again', cases: 2,
     }, async scene => {
       const {director} = scene;
       await leaveBehindSnapshot(scene);
       await commit(scene, 'S1', ['S3'], numbered('b', 2));
       director.lose('S1');
+      if (scene.seed === 2) {
+        await snapshotNow(scene, 'S3');
+        await director.reboot('S3');
+      }
       await director.repeat('S1', 'S3');
       await takeTheLead(scene, 'S3', ['S2']);
       await endInAgreement(scene);
@@ -139,16 +143,14 @@ lab('12d', 'own-snapshots', () => {
     });
 
     scenario('a snapshot arrives when its sender leads a later term', {
-      ...THREE, name: 'snapshot-of-old', cases: 2,
+      ...THREE, name: 'snapshot-of-old',
     }, async scene => {
-      const {director, seed} = scene;
+      const {director} = scene;
       await leaveBehindSnapshot(scene);
       await director.runClocks(['S1'], 300);
       await director.stand('S3', ['S2']);
       await director.deliver('S3', 'S2');
-      await director.elect('S1', ['S2']);
-      if (seed === 1) await director.deliverOne('S1', 'S3', 'longest');
-      else await director.deliverLate('S3', 0, false);
+      await director.elect('S1', ['S2', 'S3']);
       await director.deliver('S1', 'S3');
       await director.deliver('S3', 'S1');
       await endInAgreement(scene);
@@ -174,8 +176,36 @@ lab('12d', 'own-snapshots', () => {
       await endInAgreement(scene);
     });
 
+    scenario('a snapshot is the first message between two terms', {
+      ...THREE, name: 'snapshot-and-terms', cases: 3,
+    }, async scene => {
+      const {cluster, director, seed} = scene;
+      await beginWithLeader(scene);
+      if (seed === 3) {
+        // S3 has all entries and will lead. S1 never learns that, and sends it a snapshot.
+        await commit(scene, 'S1', ['S2'], numbered('a', 3));
+        await sendAgain(scene, 'S1', 'S3');
+        director.lose('S3');
+        await snapshotNow(scene, 'S1');
+        await director.elect('S3', ['S2']);
+        director.lose('S3');
+        await sendAgain(scene, 'S1', 'S3');
+        await director.deliver('S3', 'S1');
+        return endInAgreement(scene);
+      }
+      for (let count = 0; count < 6; count++) await director.stand('S2', ['S1']);
+      await takeTheLead(scene, 'S2', ['S1']);
+      await snapshotNow(scene, 'S2');
+      // In the second case S3 is a candidate of the leader's term.
+      for (let count = 0; seed === 2 && count < 12; count++) {
+        if (cluster.termOf('S3') < cluster.termOf('S2')) await director.stand('S3', []);
+      }
+      await sendAgain(scene, 'S2', 'S3');
+      await endInAgreement(scene);
+    });
+
     scenario('a follower crashes at any step of installing a snapshot', {
-      ...THREE, points: 0.5, name: 'install-crashes', cases: 5, unsynced: 'a prefix may survive',
+      ...THREE, name: 'install-crashes', cases: 5, unsynced: 'a prefix may survive',
     }, async scene => {
       const {director, seed} = scene;
       await leaveBehindSnapshot(scene);

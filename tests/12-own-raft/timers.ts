@@ -4,6 +4,7 @@
  * Paper: §5.2, §5.6.
  * Read next: a-01-leaders.spec.ts.
  */
+import {stoodEarly} from '../../harness/protocols/own-raft/broken-term-rules';
 import {TIMEOUT_TOLERANCE} from '../../harness/protocols/own-raft/term-rules';
 import {LabFailure} from '../../harness/scenario';
 import {STAYS} from '../6-timing/because';
@@ -39,6 +40,38 @@ export async function expectRandomTimeouts(
         'leave the cluster without a leader.',
     },
   });
+}
+
+/** A server that has stood many times asks only for the votes of its last election. */
+export async function expectFewRequests({cluster, world}: Scene): Promise<void> {
+  const intervals = 25;
+  const {servers: {length}, settings: {heartbeatIntervalMs}} = cluster;
+  const before = world.counts.messages;
+  await cluster.runFor(intervals * heartbeatIntervalMs);
+  const [count, most] = [world.counts.messages - before, 2 * intervals * length * (length - 1)];
+  if (count <= most) return;
+  throw new LabFailure({
+    kind: 'cost', rule: 'old-elections-end',
+    claim: `Too many messages: ${count}, at most ${most} allowed for ${intervals} heartbeat ` +
+      `intervals in which ${length} servers hear nobody.`,
+    facts: cluster.whatAllDid(),
+    why: {source: '§5.2', text: 'Timers that outlive their election pile up without end.'},
+    hint: 'Do the timers of an election stop when the next one begins?',
+  });
+}
+
+/** S3 is late in its timeout when S1 wins by its vote. It must then wait for a whole new one. */
+export async function expectVoterWaits({cluster, director}: Scene): Promise<void> {
+  const {electionTimeoutMs} = cluster.settings;
+  const shortMs = Math.floor(TIMEOUT_TOLERANCE * electionTimeoutMs) - 1;
+  director.takeOver();
+  await director.runClocks(['S3'], shortMs);
+  await director.elect('S1', ['S3']);
+  if (!cluster.leads('S1')) return;
+  await director.runClocks(['S3'], shortMs);
+  if (cluster.termOf('S3') === cluster.termOf('S1')) return;
+  stoodEarly({server: 'S3', atMs: cluster.nowMs},
+    {afterMs: shortMs, by: 'it voted for S1, or sooner', electionTimeoutMs});
 }
 
 /** Watches the leader while the work is done. It must send to every server, heard or not. */

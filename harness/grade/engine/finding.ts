@@ -5,6 +5,7 @@
  * kept: only the verdict, and which section of the paper it is about.
  * Read next: lab-found.ts.
  */
+import {describeDifference} from '../../host/same-again';
 import {PLAIN, tidy} from '../../report/look';
 import {renderFailure} from '../../report/render-failure';
 import {cut} from '../../world/text-layout';
@@ -125,11 +126,14 @@ function causeOf({parts}: FailureReport): Cause {
   return parts.cause ?? 'rule';
 }
 
-function explain({box, inputNumber, input, death}: Difference): string {
+function explain(difference: Difference): string {
+  const {box, inputNumber, input, death} = difference;
+  const [first, second] = describeDifference(difference);
+  const effects = death === undefined ? ` First: ${first}. Then: ${second}.` : '';
   const what = inputNumber === 1 ? 'its boot'
     : `input ${inputNumber} (${input.kind} at t=${Math.round(input.nowMs)}ms)`;
   const did = death === undefined
     ? `${box} answered ${what} differently` : `${box} did not answer ${what}: ${death.message}`;
   return `Run alone, in a process of its own, with the same inputs, ${did} — a server has only ` +
-    'its messages, its disk and its clock, and the same inputs give the same answers.';
+    `its messages, its disk and its clock, and the same inputs give the same answers.${effects}`;
 }

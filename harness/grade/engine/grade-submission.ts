@@ -16,6 +16,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {sealedBuild} from '../../handout/sealed/sealed-build';
 import {ProcessHost} from '../../host/process-host';
+import type {NamedLanguage} from '../../programs/languages';
 import {needsOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {ServedTests} from '../../scenario/served-tests';
@@ -27,6 +28,7 @@ import type {SandboxReport} from '../grade';
 import {Refused, takeInto} from '../intake/submission';
 import type {Submission, Taken} from '../intake/submission';
 import type {Policy} from '../policy';
+import {ProgramStage} from '../sandbox/program-stage';
 import type {Sandbox} from '../sandbox/sandbox';
 import type {Stage} from '../sandbox/stage';
 import {KnownVerdicts} from '../verdicts/known-verdicts';
@@ -40,6 +42,7 @@ import type {LabFindings} from './lab-found';
 import {LimitWatch} from './limit-watch';
 import {ProcessBudget} from './process-budget';
 import type {Patience} from './process-budget';
+import {findOnProgram, languageOfLab} from './program-findings';
 import {functionToFixOn} from './suspected-function';
 import {runTasks} from './run-tasks';
 import type {Grounds} from './run-tasks';
@@ -167,8 +170,12 @@ class Grading {
       all.push(...await this.findingsOf({
         basis: 'own', tasks: batch.flatMap(lab => this.tasksOf(lab)),
         find: async tasks => {
+          const ofPrograms = await this.findOnPrograms(stage, tasks, texts);
+          const others = tasks.filter(({lab}) => this.languageOf(lab, texts) === undefined);
+          if (others.length === 0) return ofPrograms;
           await compile();
-          return this.findOn(stage, tasks, {subject: stage.subject, mayTell: true});
+          const found = await this.findOn(stage, others, {subject: stage.subject, mayTell: true});
+          return [...found, ...ofPrograms];
         },
       }));
       for (const lab of batch) this.noteOwn(lab, all.filter(({task}) => task.lab === lab));
@@ -180,10 +187,36 @@ class Grading {
     const ungraded = this.openLabs().filter(lab => !labs.includes(lab));
     if (ungraded.length > 0) await runLabs(ungraded);
     this.typeErrors = await typesChecked;
+    const ofTypeScript = all.filter(({task}) => this.languageOf(task.lab, texts) === undefined);
     const fixFirst = await functionToFixOn(
-      stage, all.toSorted((a, b) => a.task.lab.number - b.task.lab.number), compile);
+      stage, ofTypeScript.toSorted((a, b) => a.task.lab.number - b.task.lab.number), compile);
     await stage.close();
     return fixFirst;
+  }
+
+  private languageOf(lab: Lab, texts: Taken['texts']): NamedLanguage | undefined {
+    return languageOfLab(lab, texts.keys(), this.options.policy);
+  }
+
+  /** Runs the tasks of those labs that were handed in as a program in another language. */
+  private async findOnPrograms(
+    stage: Stage, tasks: readonly Task[], texts: Taken['texts'],
+  ): Promise<readonly Finding[]> {
+    const {deadlineMs} = this.options;
+    const findings: Finding[] = [];
+    for (const lab of new Set(tasks.map(task => task.lab))) {
+      const language = this.languageOf(lab, texts);
+      if (language === undefined) continue;
+      const program = new ProgramStage(stage, lab.elective!, language);
+      findings.push(...await findOnProgram(program, tasks.filter(task => task.lab === lab), {
+        // A program that hangs must not use up the patience that the other labs have.
+        budget: {running: new ProcessBudget(), confirming: new ProcessBudget(CONFIRMING)},
+        servedTests: this.groundsOn(stage).servedTests,
+        ...deadlineMs === undefined ? {} : {deadlineMs},
+      }));
+      await this.sandbox.expectSound();
+    }
+    return findings;
   }
 
   private isBehindLoop(lab: Lab, texts: Taken['texts']): boolean {
@@ -267,6 +300,7 @@ class Grading {
     const {verdicts, policy, deadlineMs} = this.options;
     return verdicts === undefined ? undefined : new KnownVerdicts({
       tier: this.sandbox.report.tier, testsSeed: testsSeed(policy), texts,
+      ...policy.languages === undefined ? {} : {languages: policy.languages},
       ...deadlineMs === undefined ? {} : {deadlineMs},
     }, verdicts);
   }

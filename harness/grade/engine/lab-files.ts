@@ -11,6 +11,7 @@ import crypto from 'node:crypto';
 import path from 'node:path';
 import {allLabs, coreLabs} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
+import {isProgramFile} from '../../submission/file-rule';
 import type {LabFiles} from '../found';
 import {pathsImportedBy} from '../intake/imported-names';
 import type {Taken} from '../intake/submission';
@@ -29,7 +30,9 @@ export function labFilesOf(
   {texts, writtenAt}: Pick<Taken, 'texts' | 'writtenAt'>,
 ): Readonly<Record<string, LabFiles>> {
   return Object.fromEntries(LABS.map(({number, files}) => {
-    const names = reachedFrom(files.filter(file => texts.has(file)), texts);
+    const ofProgram = [...texts.keys()].filter(name => isProgramFile(name) &&
+      files.some(file => path.posix.dirname(file) === path.posix.dirname(name)));
+    const names = [...reachedFrom(files.filter(file => texts.has(file)), texts), ...ofProgram];
     const hash = crypto.createHash('sha256');
     for (const name of names) hash.update(`${name}\0`).update(texts.get(name) ?? '').update('\0');
     const newest = names.flatMap(name => writtenAt.get(name) ?? []).sort().at(-1);
@@ -58,7 +61,7 @@ export function firstLabWith(file: string): number {
 function reachedFrom(
   files: readonly string[], texts: ReadonlyMap<string, Buffer>,
 ): readonly string[] {
-  const further = [...texts.keys()].filter(name => !OF_LABS.has(name));
+  const further = [...texts.keys()].filter(name => !OF_LABS.has(name) && !isProgramFile(name));
   const reached = new Set(files);
   // A set hands out what is added to it on the way.
   for (const file of reached) {

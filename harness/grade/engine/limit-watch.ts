@@ -5,16 +5,18 @@
  * none of these.
  */
 import {HostDied} from '../../host/box';
-import type {BatchEffects, BoxInput} from '../../host/box';
+import type {BatchEffects, BoxInput, Host} from '../../host/box';
 import {isLoop} from '../../scenario/loops';
 import type {AskingHost} from '../../scenario/served-tests';
+
+type MaybeAsking = Host & Partial<Pick<AskingHost, 'interject'>>;
 
 export class LimitWatch {
   /** How often a process was ended or gave up, or a loop was broken off. */
   count = 0;
 
   /** The same host, watched. */
-  over(host: AskingHost): AskingHost {
+  over(host: MaybeAsking): AskingHost {
     return new WatchedHost(host, () => { this.count++; });
   }
 }
@@ -22,7 +24,7 @@ export class LimitWatch {
 class WatchedHost implements AskingHost {
   readonly name: AskingHost['name'];
 
-  constructor(private readonly host: AskingHost, private readonly note: () => void) {
+  constructor(private readonly host: MaybeAsking, private readonly note: () => void) {
     this.name = host.name;
   }
 
@@ -50,6 +52,7 @@ class WatchedHost implements AskingHost {
   }
 
   interject(line: string): Promise<string> {
+    if (this.host.interject === undefined) throw new Error('this host was not to be asked');
     return this.host.interject(line);
   }
 }

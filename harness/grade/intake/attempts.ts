@@ -8,7 +8,7 @@
  * Read next: uploads.ts, which reads one attempt; downloads.ts, which finds attempts.
  */
 import type {GradedTexts} from '../../submission/checksum';
-import {LAB_FILES, splitPath} from '../../submission/file-rule';
+import {isFileOfLab, splitPath} from '../../submission/file-rule';
 import {listOf, shownName} from './choose';
 import {NoCode, Refused} from './refused';
 import type {Attempt} from './submission';
@@ -35,7 +35,7 @@ export async function takeAttempts(attempts: readonly Attempt[]): Promise<Taken>
     for (const name of own.texts.keys()) attemptsByFile.set(placeAmong(name, earlier), attempt);
     sum = earlier === undefined ? own : addedUp(earlier, own);
   }
-  if (sum === undefined || ![...sum.texts.keys()].some(name => LAB_FILES.has(name))) {
+  if (sum === undefined || ![...sum.texts.keys()].some(isFileOfLab)) {
     throw new NoCode('none of the labs\' files is in it');
   }
   const origins = attempts.flatMap(attempt => {

@@ -12,8 +12,11 @@
  */
 import {PLAIN, tidy} from '../../report/look';
 import {RECEIPT_FILE} from '../../submission/checksum';
-import {GRADED_FOLDERS, splitPath, whyPassedOver, whyRefused} from '../../submission/file-rule';
+import {
+  GRADED_FOLDERS, PROGRAM_FOLDERS, isProgramFile, splitPath, whyPassedOver, whyRefused,
+} from '../../submission/file-rule';
 import {cut} from '../../world/text-layout';
+import {isProgramSource} from '../../system/source-names';
 import {isSkipped} from './file-tree';
 import type {HandedIn} from './file-tree';
 import {electiveFileNamed, fartherNames, withLabNames} from './lab-names';
@@ -67,13 +70,20 @@ export function choose(
     rootOf(items, name => rootByFlatFile(name, labFiles)) ??
     (isAddition ? rootOf(items, rootByAnyCode) : undefined) ?? rootByFartherNames(items, labFiles);
   const names = new Set(items.map(({name}) => name));
+  // Single uploads of a program have lost their folder.
+  const [programFolder] = PROGRAM_FOLDERS;
+  const inRoot = [...names].filter(name => name.startsWith(root))
+    .map(name => name.slice(root.length));
+  const isFlatProgram = programFolder !== undefined && exactRoot === undefined &&
+    inRoot.some(isMainOfProgram) && !inRoot.some(isProgramFile);
   const chosen: (readonly [string, HandedIn])[] = [];
   const left: HandedIn[] = [];
   for (const {item, name: named} of items) {
     const inside = named.startsWith(root) ? named.slice(root.length).normalize('NFC') : '';
     const asTest = `tests/${inside}`;
     const isTest = labFiles.has(asTest) && !names.has(root + asTest) && exactRoot === undefined;
-    const name = isTest ? asTest : inside;
+    const name = isTest ? asTest : isFlatProgram && isLooseSource(inside)
+      ? programFolder + inside : inside;
     const isTaken = whyPassedOver(name) === undefined && isOrdinary(item, name, labFiles);
     if (isTaken) chosen.push([name, item]);
     else if (name !== RECEIPT_FILE) left.push(item);
@@ -144,13 +154,24 @@ function rootBy(name: string, labFiles: ReadonlySet<string>): string | undefined
   if (labFiles.has(file)) return folder;
   const outer = splitPath(folder.slice(0, -1)).folder;
   const inside = name.slice(outer.length);
-  return labFiles.has(inside) && !inside.startsWith(TESTS) ? outer : undefined;
+  const isOfLab = labFiles.has(inside) || isProgramFile(inside);
+  return isOfLab && !inside.startsWith(TESTS) ? outer : undefined;
 }
 
 /** Finds the folder of an elective's file that came without its own: 'mine/' for 'mine/lock.ts'. */
 function rootByFlatFile(name: string, labFiles: ReadonlySet<string>): string | undefined {
   const {folder, file} = splitPath(name);
-  return electiveFileNamed(file, labFiles) === undefined ? undefined : folder;
+  const isOfLab = electiveFileNamed(file, labFiles) !== undefined || isMainOfProgram(file);
+  return isOfLab ? folder : undefined;
+}
+
+function isLooseSource(name: string): boolean {
+  return !name.includes('/') && isProgramSource(name);
+}
+
+/** 'raft.py' or 'Raft.java'. A 'raft.js' may have been compiled from the lab's own file. */
+function isMainOfProgram(name: string): boolean {
+  return isLooseSource(name) && /^raft\.(?!js$)/i.test(name);
 }
 
 /** Finds the skeleton around any file of code: 'mine/' for 'mine/tests/own.ts'. */

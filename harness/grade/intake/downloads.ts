@@ -9,6 +9,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {isProgramSource} from '../../system/source-names';
 import {isArchive, stemOf} from './open-file-tree';
 import {BLACKBOARD_DOWNLOAD} from './platforms/blackboard';
 import {BRIGHTSPACE} from './platforms/brightspace';
@@ -87,7 +88,7 @@ function mayHoldCode(folder: string): boolean {
 }
 
 function holdsCode(file: string): boolean {
-  return isArchive(file) || /\.ts(?![a-z0-9])/i.test(file);
+  return isArchive(file) || /\.ts(?![a-z0-9])/i.test(file) || isProgramSource(file);
 }
 
 /** The platforms that these names remind of, although nothing could be read from them. */

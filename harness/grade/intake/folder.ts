@@ -8,6 +8,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {FILE_BYTES_MOST} from '../../submission/file-rule';
+import {isProgramSource} from '../../system/source-names';
 import {EntryCount, isSkipped} from './file-tree';
 import type {HandedIn, FileTree} from './file-tree';
 import {isNearCode} from './near-names';
@@ -63,7 +64,7 @@ export class Folder implements FileTree {
   private describe(name: string, entry: fs.Dirent): HandedIn {
     if (!entry.isFile()) return {name, bytes: 0, not: kindOf(entry)};
     // What is passed over for its name need not be looked at.
-    return name.endsWith('.ts') || isNearCode(name)
+    return name.endsWith('.ts') || isNearCode(name) || isProgramSource(name)
       ? describeFile(path.join(this.folder, name), name) : {name, bytes: 0};
   }
 }

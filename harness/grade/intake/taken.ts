@@ -9,7 +9,7 @@ import {newestRelease, releaseNamedBy} from '../../scenario/release-notes';
 import {checksumOf, RECEIPT_FILE, sortedByName, submissionDigest} from '../../submission/checksum';
 import type {GradedTexts} from '../../submission/checksum';
 import {
-  FILE_BYTES_MOST, FILES_MOST, gradedText, LAB_FILES, splitPath,
+  FILE_BYTES_MOST, FILES_MOST, gradedText, isFileOfLab, LAB_FILES, splitPath,
 } from '../../submission/file-rule';
 import {choose} from './choose';
 import type {Choice, Hints} from './choose';
@@ -51,7 +51,7 @@ export async function takeFrom(tree: FileTree, earlier?: GradedTexts): Promise<T
   const exact = await readHandIn(tree, items);
   const read = exact ?? await readLoosely(tree, items, earlier);
   const found = exact ?? withRightNames(read, earlier ?? new Map());
-  if (earlier === undefined && ![...found.texts.keys()].some(name => LAB_FILES.has(name))) {
+  if (earlier === undefined && ![...found.texts.keys()].some(isFileOfLab)) {
     throw new NoCode(found.unclear[0] ?? 'none of the labs\' files is in it');
   }
   return takenOf(found.texts, {

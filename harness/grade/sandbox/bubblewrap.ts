@@ -3,39 +3,54 @@
  *
  * A version is asked once what it knows. What an older one lacks is shut in another way, so that
  * the tier promises the same:
- * - without --size (before 0.7) nothing can be written to /tmp, which could fill the memory;
+ * - without --size (before 0.7) nothing can be written to /tmp, which could fill the memory. Only
+ *   the build of a program gets a /tmp all the same;
  * - without --disable-userns (before 0.8) it runs in a user namespace that allows only one more;
  * - without --clearenv (before 0.5) it is started with nothing in its environment.
  * Read next: confinement.ts.
  */
 import {spawnSync} from 'node:child_process';
-import type {Program} from './confinement';
+import type {Program, Surroundings} from './confinement';
 import {findTool} from './tools';
 
 /** No submission needs more than a little, and the kit's own programs nothing. */
 const TMP_BYTES = 4 * 1024 * 1024;
+const DEVICES = ['/dev/null', '/dev/zero', '/dev/random', '/dev/urandom'];
 
 /**
  * No /proc, whose lists of mounts would tell the folders of the machine, but for the one link that
- * the type checker asks for. No /dev: nothing needs it.
+ * the type checker asks for. Only the programs of lab 12 get a few devices.
  *
  * @param file bubblewrap itself; the command that it is to run comes behind what is returned.
  * @param seen the executable, and all that is to be there, itself included.
  */
 export function bubblewrap(
-  file: string, {executable, mounts}: Pick<Program, 'executable' | 'mounts'>,
+  file: string,
+  {executable, mounts, surroundings}: Pick<Program, 'executable' | 'mounts' | 'surroundings'>,
 ): readonly string[] {
   const options = optionsOf(file);
   const has = (option: string): boolean => options?.has(option) ?? true;
+  const tmpBytes = surroundings === undefined ? TMP_BYTES : surroundings.scratchMb * 1024 * 1024;
   const binds = mounts.flatMap(({outside, inside}) => ['--ro-bind', outside, inside]);
   return [
     ...has('--disable-userns') ? [] : oneMoreNamespace(),
     ...has('--clearenv') ? [] : [findTool('env'), '-i'],
     file, '--unshare-all', '--unshare-user', ...['--disable-userns', '--clearenv'].filter(has),
     '--die-with-parent', '--new-session', '--uid', '1000', '--gid', '1000',
-    '--hostname', 'localhost', ...binds, '--symlink', executable.inside, '/proc/self/exe',
-    ...has('--size') ? ['--size', String(TMP_BYTES), '--tmpfs', '/tmp'] : ['--dir', '/tmp'],
-    '--remount-ro', '/', '--chdir', '/tmp', '--',
+    '--hostname', 'localhost', ...binds,
+    '--symlink', surroundings?.self ?? executable.inside, '/proc/self/exe',
+    ...surroundings === undefined ? [] : optionsAround(surroundings),
+    ...has('--size') ? ['--size', String(tmpBytes), '--tmpfs', '/tmp']
+      : [tmpBytes > TMP_BYTES ? '--tmpfs' : '--dir', '/tmp'],
+    '--remount-ro', '/', '--chdir', surroundings?.folder?.inside ?? '/tmp', '--',
+  ];
+}
+
+function optionsAround({variables, hidden}: Surroundings): readonly string[] {
+  return [
+    ...DEVICES.flatMap(device => ['--dev-bind', device, device]),
+    ...hidden.flatMap(folder => ['--tmpfs', folder, '--remount-ro', folder]),
+    ...Object.entries(variables).flatMap(([name, value]) => ['--setenv', name, value]),
   ];
 }
 

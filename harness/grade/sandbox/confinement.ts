@@ -29,6 +29,21 @@ export interface Program {
   readonly arguments: readonly string[];
   readonly mounts: readonly Mount[];
   readonly limits: Limits;
+  /** Only for the tools and programs of lab 12. */
+  readonly surroundings?: Surroundings;
+}
+
+/** Other languages need more of a system than Node.js does. */
+export interface Surroundings {
+  /** The program runs in this folder, which is one of its mounts and holds it if it was built. */
+  readonly folder?: Mount;
+  /** The file that /proc/self/exe leads to. Java and Rust find their libraries by it. */
+  readonly self: string;
+  readonly variables: Readonly<Record<string, string>>;
+  /** Folders within the mounts that it must not see. */
+  readonly hidden: readonly string[];
+  /** The size of /tmp. */
+  readonly scratchMb: number;
 }
 
 export type Tier = SandboxReport['tier'];
@@ -50,10 +65,20 @@ export const CONFINEMENTS = confinementsBy();
 export function confinementsBy(bwrap?: string): Confinements {
   const shutIn = (program: Program, ...tools: readonly Mount[]): readonly string[] =>
     bubblewrap(bwrap ?? findTool('bwrap'), {
-      executable: program.executable,
-      mounts: [...mountsOf(program.executable), ...program.mounts, ...tools.flatMap(mountsOf)],
+      ...program, mounts: mountsWith(program, tools),
     });
   return {1: ownUserAndNamespaces(shutIn), 2: ownNamespaces(shutIn), 3: ownUser(), 4: nothing()};
+}
+
+/** A program of lab 12 is in its mounts already, and `ldd` must never look at a submission's. */
+function mountsWith({executable, mounts, surroundings}: Program, tools: readonly Mount[]): Mount[] {
+  if (surroundings === undefined) {
+    return [...mountsOf(executable), ...mounts, ...tools.flatMap(mountsOf)];
+  }
+  const isMounted = ({inside}: Mount): boolean =>
+    mounts.some(mount => inside.startsWith(`${mount.inside}/`));
+  const further = surroundings.folder === undefined ? mountsOf(executable) : [];
+  return [...mounts, ...further.filter(one => !isMounted(one))];
 }
 
 type ShutIn = (program: Program, ...tools: readonly Mount[]) => readonly string[];
@@ -76,6 +101,8 @@ function ownNamespaces(shutIn: ShutIn): Confinement {
     mounts: true, hasUsers: false,
     commandLine: program => {
       const inner = {outside: findTool('prlimit'), inside: '/bin/prlimit'};
+      // With the system's folders mounted, it is there under its own name.
+      if (program.surroundings !== undefined) inner.inside = inner.outside;
       return [
         ...prlimit(program.limits, {countsProcesses: false}), ...shutIn(program, inner),
         inner.inside, `--nproc=${program.limits.processes}`, ...innerCommand(program),

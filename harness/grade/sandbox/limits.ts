@@ -32,6 +32,19 @@ export const SERVERS: Limits = {
   cpuSeconds: 300, heapMb: HEAP_MB, memoryMb: 768, processes: 32, openFiles: 64, fileMb: 2,
 };
 
+/** A program of lab 12. A Java runtime has threads for each core. */
+export const PROGRAM: Limits = {
+  cpuSeconds: 300, memoryMb: 768, processes: 256, openFiles: 128, fileMb: 2,
+};
+
+/** Each process of its build. A Go compiler may have to build its standard library first. */
+export const BUILDER: Limits = {
+  cpuSeconds: 120, heapMb: 512, memoryMb: 2048, processes: 512, openFiles: 1024, fileMb: 128,
+};
+export const PROGRAM_BUILD_DEADLINE_MS = 300_000;
+/** Characters of all files that a build leaves, in base64. */
+export const BUILT_LIMIT = 64 * 1024 * 1024;
+
 /** Two compilers: one holds the whole language in its heap, and the native one has threads. */
 export const COMPILER: Limits = {
   cpuSeconds: 20, heapMb: 512, memoryMb: 768, processes: 64, openFiles: 64, fileMb: 2,

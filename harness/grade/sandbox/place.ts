@@ -96,8 +96,11 @@ export class Place {
 export function makeReadable(folder: string): void {
   const entries = fs.readdirSync(folder, {recursive: true, withFileTypes: true});
   for (const entry of entries) {
-    const mode = entry.isDirectory() ? 0o755 : 0o644;
-    if (!entry.isSymbolicLink()) fs.chmodSync(path.join(entry.parentPath, entry.name), mode);
+    if (entry.isSymbolicLink()) continue;
+    const file = path.join(entry.parentPath, entry.name);
+    // The build of a program of lab 12 may have left an executable.
+    const isRun = entry.isDirectory() || (fs.statSync(file).mode & 0o100) !== 0;
+    fs.chmodSync(file, isRun ? 0o755 : 0o644);
   }
   fs.chmodSync(folder, 0o755);
 }

@@ -31,8 +31,11 @@ export function startProgram(
   confinement: Confinement, program: Program, {user, group}: Identity, stdio: Stdio,
 ): StartedProgram {
   const [command = '', ...rest] = confinement.commandLine(program, user, group);
-  const child = withoutInherited(stdio, all =>
-    spawn(command, rest, {stdio: all, env: {}, cwd: '/'}) as Child);
+  // Bubblewrap sets these itself, inside.
+  const around = confinement.mounts ? undefined : program.surroundings;
+  const child = withoutInherited(stdio, all => spawn(command, rest, {
+    stdio: all, env: {...around?.variables}, cwd: around?.folder?.outside ?? '/',
+  }) as Child);
   let tookTooMuch = false;
   if (child.pid !== undefined) {
     const watched = memoryWatch.watch({

@@ -8,6 +8,7 @@
  * Read next: known-verdicts.ts, which asks for verdicts by name; spec-digest.ts.
  */
 import crypto from 'node:crypto';
+import type {Languages} from '../../programs/languages';
 import {needsOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {firstLabWith, isInElective} from '../engine/lab-files';
@@ -26,6 +27,8 @@ export interface Circumstances {
   /** By the name within the skeleton. */
   readonly texts: ReadonlyMap<string, Buffer>;
   readonly deadlineMs?: number;
+  /** The policy's, if it names any. */
+  readonly languages?: Languages;
   /** Other digests of tests than those of today: how the kit's own tests correct one. */
   readonly specDigestOf?: typeof specDigest;
 }
@@ -35,11 +38,11 @@ export type Basis = 'own' | `stood in${string}`;
 
 /** Names the verdicts of a lab that are kept together. */
 export function placeName(
-  lab: Lab, basis: Basis, {rooms, tier, testsSeed, texts, deadlineMs}: Circumstances,
+  lab: Lab, basis: Basis, {rooms, tier, testsSeed, texts, deadlineMs, languages}: Circumstances,
 ): string {
   const hash = crypto.createHash('sha256').update(JSON.stringify([
     rooms, process.version, process.platform, process.arch, tier, testsSeed, deadlineMs ?? null,
-    basis, lab.number, electiveDigest(lab),
+    basis, lab.number, electiveDigest(lab), ...lab.isFromScratch === true ? [languages] : [],
   ]));
   for (const name of [...texts.keys()].sort()) {
     const first = firstLabWith(name);

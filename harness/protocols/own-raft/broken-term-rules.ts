@@ -10,13 +10,13 @@ import type {Witness} from './broken-rules';
 /** A message that a server was given, with the term that its sender was in. */
 interface Heard {
   readonly from: BoxId;
-  readonly kind: 'request' | 'answer';
+  readonly kind: 'request' | 'candidacy' | 'answer' | 'vote';
   readonly term: number;
 }
 
 export function termNotEntered({server, atMs}: Witness, term: number, heard: Heard): never {
   const what = heard.kind === 'request' ? `a request of ${heard.from}, the leader of`
-    : `an answer of ${heard.from}, which is in`;
+    : `${heard.kind === 'candidacy' ? 'a request' : 'an answer'} of ${heard.from}, which is in`;
   return refuse(`${server} is still in term ${term} after ${what} term ${heard.term} — a server ` +
     'enters every later term that it hears of.',
   [{who: server, what: `handled a message of ${heard.from}`, atMs}], {
@@ -57,8 +57,8 @@ export function stoodEarly(
   [{who: server, what: 'entered a new term when a timer rang', atMs}], {
     rule: 'waits-a-whole-timeout', source: '§5.2, §5.6',
     text: 'Every needless election stops the cluster for a moment.',
-    hint: 'Does every request of the current leader restart the timer, also one that you refuse? ' +
-      'Is the earlier timer then gone?',
+    hint: 'Does a vote restart the timer, and every request of the current leader, also one that ' +
+      'you refuse? Is the earlier timer then gone?',
   });
 }
 

@@ -31,6 +31,8 @@ export interface Limits {
 }
 
 export class Director {
+  /** True from `takeOver` until `handBack`. */
+  isInCharge = false;
   /** Each of these may arrive once more. */
   private readonly delivered: HeldMessage[] = [];
   private readonly sendCounts = new Map<ServerId, number>();
@@ -41,6 +43,7 @@ export class Director {
   /** From now on clocks stand still, and a message arrives only when a verb delivers it. */
   takeOver(): void {
     const {world, cluster, sendCounts} = this;
+    this.isInCharge = true;
     world.act('clocks stand still, and the test delivers each message', {kind: 'hold'});
     world.mail.hold(({from}) => {
       sendCounts.set(from, (sendCounts.get(from) ?? 0) + 1);
@@ -53,6 +56,7 @@ export class Director {
   async handBack(): Promise<void> {
     const {world, cluster} = this;
     for (const server of cluster.servers) world.crashAfter(server, () => false);
+    this.isInCharge = false;
     await this.restartCrashed();
     world.act('all clocks run, and all mail arrives', {kind: 'release'});
     world.mail.hold(undefined);
@@ -157,9 +161,10 @@ export class Director {
   }
 
   /** Delivers once more all that has gone from one server to another, oldest first. */
-  async repeat(from: ServerId, to: ServerId): Promise<void> {
-    this.tell('release', `all earlier mail ${from} → ${to} arrives again`, from, to);
+  async repeat(from: ServerId, to: ServerId, {butLast = false} = {}): Promise<void> {
+    this.tell('release', `earlier mail ${from} → ${to} arrives again`, from, to);
     const earlier = this.delivered.filter(one => isOn(one, from, to));
+    if (butLast) earlier.pop();
     for (const one of earlier.slice(0, DELIVERIES_MAX)) await this.pass(one);
   }
 

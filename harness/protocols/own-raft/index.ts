@@ -75,10 +75,17 @@ function setStage(ground: Ground, options: OwnRaftOptions): Stage<OwnRaftVerbs> 
     world, watch, servers, service, settings, initial: {},
     specOf: id => specOf(id, 'own-raft/server.ts'),
   });
+  const director = new Director(world, cluster);
   return {
-    verbs: {cluster, director: new Director(world, cluster)}, spared: SPARED,
+    verbs: {cluster, director}, spared: SPARED,
     get remark() { return cluster.remark; },
     boot: () => cluster.boot(),
+    // A server that does nothing breaks no rule, and must not pass a story for that.
+    checkEnd: async () => {
+      if (!director.isInCharge) return;
+      await director.handBack();
+      await cluster.checkOneLeader();
+    },
     rows: () => servers.map(server => watch.rowOf(server)),
     whatAllDid: () => cluster.whatAllDid(),
     requests: () => cluster.requests.count,

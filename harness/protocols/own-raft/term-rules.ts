@@ -2,8 +2,8 @@
  * The rules about terms that can be seen from outside: who must enter one, and who may.
  *
  * Paper: §5.1, §5.2; Figure 2, "Rules for Servers".
- * Promises: a message is known only by who sent it, and in which term. Requests for votes are never
- * judged, since a server may ignore them or ask before it stands.
+ * Promises: a message is known only by who sent it, and in which term. A server may ignore a
+ * request for a vote, and may ask before it stands.
  * Read next: broken-term-rules.ts, which has the words; outside-rules.ts.
  */
 import type {BoxId, Effect, Input} from '../../host/box';
@@ -18,9 +18,9 @@ interface Standing {
   readonly isLeader: boolean;
 }
 
-/** A leader's request, or the answer to one, with its sender's term. */
+/** A leader's request, a new candidate's, or the answer to either, with its sender's term. */
 interface Known {
-  readonly kind: 'request' | 'answer';
+  readonly kind: 'request' | 'candidacy' | 'answer' | 'vote';
   readonly term: number;
 }
 
@@ -30,6 +30,10 @@ class Watched {
   /** Infinity after a crash in the middle of an input, in which it may have entered any term. */
   highestTerm = 0;
   answeredInTerm = 0;
+  /** In this life. Such a server may refuse a candidate without entering its term (end of §6). */
+  hasKnownLeader = false;
+  /** The term in which it last stood, in this life. */
+  candidacyTerm = -1;
   /** By its own clock. */
   timerReset: {readonly atMs: number; readonly by: string} = {atMs: 0, by: ''};
 }
@@ -86,16 +90,25 @@ export class TermRules implements Observer {
     const known = input.kind === 'receive'
       ? this.knownByText.get(`${from} ${input.message}`) : undefined;
     if (input.kind === 'boot') this.booted(box, input);
-    if (input.kind === 'timer' && standing.term > before.term) this.stood(box, input);
-    if (input.kind === 'receive' && known !== undefined) this.received(box, input, known, before);
-    if (standing.isLeader && (!before.isLeader || before.term !== standing.term)) this.won(box);
-    const answer = known?.kind === 'answer' ? undefined : sends.find(({to}) => to === from);
-    for (const send of sends) {
-      if (send !== answer && standing.isLeader) this.note(box, send.message, 'request');
-      if (send !== answer || known === undefined) continue;
-      this.note(box, send.message, 'answer');
-      this.watched(box).answeredInTerm = standing.term;
+    const hasStood = input.kind === 'timer' && standing.term > before.term;
+    if (hasStood) this.stood(box, input);
+    const isAnswer = known?.kind === 'answer' || known?.kind === 'vote';
+    const answer = isAnswer ? undefined : sends.find(({to}) => to === from);
+    if (input.kind === 'receive' && known !== undefined) {
+      this.received(box, input, known, {before, hasAnswered: answer !== undefined});
     }
+    if (standing.isLeader && (!before.isLeader || before.term !== standing.term)) this.won(box);
+    for (const send of sends) {
+      if (send === answer) continue;
+      if (standing.isLeader) this.note(box, send.message, 'request');
+      // A timer that ends a candidacy may first ask once more in the old term.
+      else if (hasStood && send === sends.findLast(({to}) => to === send.to)) {
+        this.note(box, send.message, 'candidacy');
+      }
+    }
+    if (answer === undefined || known === undefined) return;
+    this.note(box, answer.message, known.kind === 'request' ? 'answer' : 'vote');
+    if (known.kind === 'request') this.watched(box).answeredInTerm = standing.term;
   }
 
   private watched(box: BoxId): Watched {
@@ -113,6 +126,8 @@ export class TermRules implements Observer {
     const server = this.watched(box);
     const {standing: {term}, answeredInTerm} = server;
     server.timerReset = {atMs: nowMs, by: 'it started'};
+    server.hasKnownLeader = false;
+    server.candidacyTerm = -1;
     if (!this.options.needsDisk || term >= answeredInTerm) return;
     broken.termForgotten({server: box, atMs: this.options.now()}, term, answeredInTerm);
   }
@@ -120,23 +135,28 @@ export class TermRules implements Observer {
   private stood(box: BoxId, {nowMs}: Input): void {
     const {servers, electionTimeoutMs, now} = this.options;
     const {atMs, by} = this.watched(box).timerReset;
+    this.watched(box).candidacyTerm = this.watched(box).standing.term;
     const afterMs = nowMs - atMs;
     if (servers.length === 1 || afterMs >= TIMEOUT_TOLERANCE * electionTimeoutMs) return;
     broken.stoodEarly({server: box, atMs: now()}, {afterMs, by, electionTimeoutMs});
   }
 
   private received(
-    box: BoxId, {from, nowMs}: Extract<Input, {kind: 'receive'}>, known: Known, before: Standing,
+    box: BoxId, {from, nowMs}: Extract<Input, {kind: 'receive'}>, known: Known,
+    {before, hasAnswered}: {readonly before: Standing; readonly hasAnswered: boolean},
   ): void {
     const server = this.watched(box);
     const {term, isLeader} = server.standing;
     const witness = {server: box, atMs: this.options.now()};
     if (known.kind === 'request' && known.term === term) {
       server.timerReset = {atMs: nowMs, by: `it heard from its leader ${from}`};
+      server.hasKnownLeader = true;
     }
-    if (term < known.term && (known.kind === 'request' || before.isLeader)) {
-      broken.termNotEntered(witness, term, {from, ...known});
-    }
+    const mustEnter = {
+      request: true, answer: before.isLeader, vote: server.candidacyTerm === before.term,
+      candidacy: hasAnswered && !server.hasKnownLeader,
+    }[known.kind];
+    if (mustEnter && term < known.term) broken.termNotEntered(witness, term, {from, ...known});
     if (known.kind === 'request' && before.isLeader && !isLeader && known.term < before.term) {
       broken.unseatedByOldLeader(witness, before.term, {from, ...known});
     }
@@ -145,6 +165,7 @@ export class TermRules implements Observer {
   private won(box: BoxId): void {
     const {servers, now} = this.options;
     const {term} = this.watched(box).standing;
+    this.watched(box).hasKnownLeader = true;
     const behind = servers.map(who => ({who, term: this.watched(who).highestTerm}))
       .filter(one => one.term < term);
     if (2 * behind.length < servers.length) return;

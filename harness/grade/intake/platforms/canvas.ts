@@ -12,6 +12,7 @@ import type fs from 'node:fs';
 import {isNamedByLab} from '../imported-names';
 import {UUID_MARK} from '../near-names';
 import {isArchive} from '../open-file-tree';
+import {isProgramSource} from '../../../system/source-names';
 import {groupedBy} from './platform';
 import type {Platform, PlatformEntry} from './platform';
 import {readableName} from '../readable-name';
@@ -34,7 +35,7 @@ const HIDDEN = /^(?:LATE_)?(anon_[A-Za-z0-9]+)_(?:(\d+)_(.+)|(?:text|link)\.html
 const CANVAS_NAME = /^[\p{L}\p{M}\p{N}_]+$/u;
 /** Characters that no person types into a name: another code page, or a letter that was lost. */
 const GARBLED = /[^\p{L}\p{M}\p{N}_ .,'()&+-]/u;
-const NUMBER_MARK = /-\d+(?=(?:\.test)?\.ts$)/;
+const NUMBER_MARK = /-\d+(?=(?:\.test)?\.(?:ts|py|go|java|rs)$)/;
 /** A story that a hunt has kept. */
 const HUNT_FILE = /^hunt-\d+-\d+\.ts$/;
 /** Below this share of contradictions a class is still Canvas'. */
@@ -96,7 +97,7 @@ function isSurelyNamed({who, user}: CanvasEntry): boolean {
 }
 
 function holdsCode({file}: CanvasEntry): boolean {
-  return isArchive(file) || /\.ts(?![a-z0-9])/i.test(file);
+  return isArchive(file) || /\.ts(?![a-z0-9])/i.test(file) || isProgramSource(file);
 }
 
 /**

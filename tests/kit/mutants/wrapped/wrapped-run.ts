@@ -7,6 +7,7 @@
  */
 import type {Host} from '../../../../harness/host/box';
 import {RAFT_FILES} from '../../../../harness/protocols/given-files';
+import {isRandom} from '../../../../harness/scenario/definition';
 import type {ScenarioDefinition} from '../../../../harness/scenario/definition';
 import {findLab} from '../../../../harness/scenario/labs';
 import {registry} from '../../../../harness/scenario/registry';
@@ -52,14 +53,16 @@ function isRaftFile(file: string): boolean {
 }
 
 export class WrappedRun {
-  /** The scenario that caught a server last comes first. */
+  /** Cheap stories begin. The scenario that caught a server last moves to the front. */
   private readonly scenarios: ScenarioDefinition[];
   private readonly reference = findSubject('reference');
 
   constructor(private readonly host: Host, scenarios?: readonly ScenarioDefinition[]) {
     const lab = findLab('own-raft');
-    this.scenarios =
-      [...scenarios ?? [...registry.scenariosOf(lab), ...registry.hiddenScenariosOf(lab)]];
+    const all = scenarios ?? [...registry.scenariosOf(lab), ...registry.hiddenScenariosOf(lab)];
+    const cost = (one: ScenarioDefinition): number =>
+      Number(one.section === 'Go labs') + Number(isRandom(one));
+    this.scenarios = all.toSorted((a, b) => cost(a) - cost(b));
   }
 
   /** Undefined if the server passes every test. */

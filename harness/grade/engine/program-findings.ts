@@ -1,0 +1,77 @@
+/**
+ * Runs the tasks of lab 12 on a submission's program in another language.
+ *
+ * Promises: a program that cannot be built or started fails every task for that one reason, and is
+ * not started again for each. Any other is run and confirmed as TypeScript is.
+ * Read next: run-tasks.ts; ../sandbox/program-stage.ts.
+ */
+import {ProgramDied} from '../../host/box';
+import {STARTER_LANGUAGES, findLanguage} from '../../programs/languages';
+import type {NamedLanguage} from '../../programs/languages';
+import {PLAIN, tidy} from '../../report/look';
+import type {Lab} from '../../scenario/labs';
+import {cut} from '../../world/text-layout';
+import type {Policy} from '../policy';
+import type {NotBuilt, ProgramStage} from '../sandbox/program-stage';
+import type {Finding} from './finding';
+import {LimitWatch} from './limit-watch';
+import {runTasks} from './run-tasks';
+import type {Grounds} from './run-tasks';
+import type {Task} from './tasks';
+
+const LINES_SHOWN = 25;
+const LINE_WIDTH = 200;
+
+/** Undefined if the lab's TypeScript is graded. @param names of files, within the skeleton. */
+export function languageOfLab(
+  {isFromScratch, elective}: Lab, names: Iterable<string>, {languages}: Policy,
+): NamedLanguage | undefined {
+  if (isFromScratch !== true) return undefined;
+  const folder = `${elective}/`;
+  const files = [...names].filter(name => name.startsWith(folder));
+  return findLanguage(files.map(name => name.slice(folder.length)), languages ?? STARTER_LANGUAGES);
+}
+
+export async function findOnProgram(
+  program: ProgramStage, tasks: readonly Task[],
+  {deadlineMs, ...grounds}: Pick<Grounds, 'budget' | 'servedTests'> & {deadlineMs?: number},
+): Promise<readonly Finding[]> {
+  const patience = deadlineMs === undefined ? {} : {deadlineMs};
+  const unready = await program.build() ?? await whyNoGreeting(program, patience);
+  if (unready !== undefined) return tasks.map(task => unreadyFinding(task, unready));
+  const limits = {boxes: new LimitWatch(), tests: new LimitWatch()};
+  return runTasks(tasks, {
+    ...grounds, limits, subject: program.subject, mayTell: true,
+    newHost: () => limits.boxes.over(program.newHost(patience)),
+  });
+}
+
+async function whyNoGreeting(
+  program: ProgramStage, patience: {readonly deadlineMs?: number},
+): Promise<NotBuilt | undefined> {
+  const host = program.newHost(patience);
+  try {
+    await host.greeted;
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof ProgramDied)) throw error;
+    const reason = `"${program.subject.program?.command}" ${error.message}`;
+    // It may start on a machine that has other versions of its tools.
+    return {reason, output: error.errorLines.join('\n'), isByLimit: true};
+  } finally {
+    await host.close();
+  }
+}
+
+function unreadyFinding(task: Task, {reason, output, isByLimit}: NotBuilt): Finding {
+  const [claim = '', ...lines] = [`The program cannot run: ${reason}.`, ...output.split(/\r?\n/)]
+    .filter(line => line.trim() !== '').slice(0, LINES_SHOWN)
+    .map(line => cut(tidy(line, {...PLAIN, plain: false}), LINE_WIDTH));
+  return {
+    task, verdict: 'failed', seedsRun: 1, seedsPassed: 0, ...isByLimit ? {isByLimit} : {},
+    told: {
+      cause: 'fault', rule: 'program-speaks-the-protocol', reason: claim,
+      text: [claim, ...lines.map(line => `  ${line}`)].join('\n'),
+    },
+  };
+}

@@ -1,0 +1,34 @@
+/**
+ * Runs inside the sandbox: builds a program in a scratch folder, and prints all files that result.
+ *
+ * It reads `{words, files}` as JSON. So a build writes nothing that the grader's machine keeps.
+ * Read next: program-stage.ts, which starts it and trusts nothing that it prints.
+ */
+'use strict';
+const {spawnSync} = require('node:child_process');
+const fs = require('node:fs');
+const os = require('node:os');
+const path = require('node:path');
+
+const {words: [command, ...rest], files} = JSON.parse(fs.readFileSync(0, 'utf8'));
+const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-build-'));
+const work = path.join(scratch, 'work');
+fs.mkdirSync(work);
+for (const [name, text] of Object.entries(files)) fs.writeFileSync(path.join(work, name), text);
+const {status, signal, error, stdout, stderr} = spawnSync(command, rest, {
+  cwd: work, encoding: 'utf8', stdio: ['pipe', 'pipe', 'pipe'], maxBuffer: 1 << 20,
+  env: {HOME: scratch, GOCACHE: path.join(scratch, 'go-cache'), ...process.env},
+});
+const built = status !== 0 ? [] : fs.readdirSync(work, {recursive: true})
+  .map(name => ({name, stats: fs.lstatSync(path.join(work, name))}))
+  .filter(({stats}) => stats.isFile())
+  .map(({name, stats}) => ({
+    name: name.split(path.sep).join('/'), isExecutable: (stats.mode & 0o100) !== 0,
+    base64: fs.readFileSync(path.join(work, name), 'base64'),
+  }));
+const ending = status === 0 ? null : error?.code ?? signal ?? `exit code ${status}`;
+const output = `${stdout ?? ''}${stderr ?? ''}`;
+// This file stands alone in the sandbox, without the helpers of harness/system/.
+const {rmSync: remove} = fs;
+remove(scratch, {recursive: true, force: true, maxRetries: 5});
+process.stdout.write(JSON.stringify({ending, output, built}));
