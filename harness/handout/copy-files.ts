@@ -55,7 +55,9 @@ export function copyFiles(choice: Choice, kept: CopyFiles = new Map()): CopyFile
   for (const {file} of filesOf(choice.unlocked.map(({lab}) => lab))) {
     if (isUnlocked(choice, file)) put(`skeleton/${file}`, finishedFile(file, choice));
   }
-  for (const {file} of absentFiles(choice)) {
+  // The declarations of the core labs would suggest a design.
+  const isFromScratch = choice.labs.every(lab => lab.isFromScratch === true);
+  for (const {file} of isFromScratch ? [] : absentFiles(choice)) {
     put(`${ABSENT}/${file.replace(/\.ts$/, '.d.ts')}`, declarationsOf(file));
   }
   for (const needed of neededFiles(choice)) {

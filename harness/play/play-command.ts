@@ -19,6 +19,7 @@ import {registry} from '../scenario/registry';
 import {findSubject} from '../scenario/subject';
 import type {AnyAct, Story} from '../stories/story';
 import {FolderWatch} from '../system/folder-watch';
+import {WrongUse} from '../system/wrong-use';
 import {leave} from '../cli/leave';
 import {servedUntilStopped} from './served-page';
 import {whatToPlay} from './what-to-play';
@@ -67,7 +68,12 @@ export async function playCommand(word: string, options: PlayOptions): Promise<v
   });
   new FolderWatch(subject.folder, () => void server.change(async () => {
     const former = code;
-    code = await codeNow();
+    try {
+      code = await codeNow();
+    } catch (error) {
+      if (!(error instanceof WrongUse)) throw error;
+      return `The old code still runs, because ${error.message}`;
+    }
     await game.playAgain(code);
     await other?.playAgain(code);
     await former.host.close();

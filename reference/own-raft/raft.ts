@@ -167,7 +167,7 @@ class RaftServer implements Server<Message> {
   private lastApplied = 0;
   private readonly outbox: {readonly to: ServerId; readonly message: Message}[] = [];
   /** A leader's heartbeat timer, or anybody else's election timer. */
-  private timer: ReturnType<typeof setTimeout> | undefined;
+  private roleTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(private readonly environment: Environment<Message, DiskRecord>) {
     const {self, servers} = environment;
@@ -250,8 +250,8 @@ class RaftServer implements Server<Message> {
   }
 
   private setTimer(delayMs: number): void {
-    clearTimeout(this.timer);
-    this.timer = setTimeout(() => this.onTimer(), delayMs);
+    clearTimeout(this.roleTimer);
+    this.roleTimer = setTimeout(() => this.onTimer(), delayMs);
   }
 
   // Elections (§5.2, §5.4.1)

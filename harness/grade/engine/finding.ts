@@ -129,7 +129,8 @@ function causeOf({parts}: FailureReport): Cause {
 function explain(difference: Difference): string {
   const {box, inputNumber, input, death} = difference;
   const [first, second] = describeDifference(difference);
-  const effects = death === undefined ? ` First: ${first}. Then: ${second}.` : '';
+  const effects = death === undefined && difference.effects !== undefined
+    ? ` First: ${first}. Then: ${second}.` : '';
   const what = inputNumber === 1 ? 'its boot'
     : `input ${inputNumber} (${input.kind} at t=${Math.round(input.nowMs)}ms)`;
   const did = death === undefined

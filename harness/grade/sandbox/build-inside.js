@@ -28,7 +28,6 @@ const built = status !== 0 ? [] : fs.readdirSync(work, {recursive: true})
   }));
 const ending = status === 0 ? null : error?.code ?? signal ?? `exit code ${status}`;
 const output = `${stdout ?? ''}${stderr ?? ''}`;
-// This file stands alone in the sandbox, without the helpers of harness/system/.
-const {rmSync: remove} = fs;
-remove(scratch, {recursive: true, force: true, maxRetries: 5});
+// eslint-disable-next-line no-restricted-properties -- The sandbox has no harness/system/.
+fs.rmSync(scratch, {recursive: true, force: true, maxRetries: 5});
 process.stdout.write(JSON.stringify({ending, output, built}));

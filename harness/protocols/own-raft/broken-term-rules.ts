@@ -66,8 +66,8 @@ export function leadsWithoutMajority(
   {server, atMs}: Witness, term: number, behind: readonly {who: BoxId; term: number}[],
 ): never {
   const who = listed(behind.map(one => one.who));
-  return refuse(`${server} says that it leads term ${term}, which ${who} never entered — a leader ` +
-    'needs the votes of a majority in its own term.', [
+  return refuse(`${server} says that it leads term ${term}, which ${who} never entered — a ` +
+    'leader needs the votes of a majority in its own term.', [
     {who: server, what: `became leader of term ${term}`, atMs},
     ...behind.map(one => ({who: one.who, what: `has not got beyond term ${one.term}`})),
   ], {
