@@ -26,7 +26,7 @@ export async function askCallWithoutLine(asking: Asking): Promise<MadeQuestion |
     const reaction = await box.reactTo(call.arrival, code);
     if (reaction !== undefined) reactions.set(call, reaction);
   }
-  const lines = own.lines.filter(({number}) =>
+  const lines = own.lines.filter(({number, place}) => !asking.topics.has(place) &&
     [...reactions.values()].some(({ran}) => ran.has(number)));
   for (const line of chance.shuffle(lines).slice(0, LINES_TRIED)) {
     const made = whichOne(await effectsWithout(line, reactions, asking), {
@@ -48,6 +48,7 @@ async function effectsWithout(
     const now = answerTo(call, reaction);
     const then = without && answerTo(call, without);
     if (without === undefined || now === undefined || then === undefined) continue;
+    if (now !== then && !call.isAboutIdea) continue;
     effects.set(call, {
       isDifferent: now !== then, happens: [`So far: ${now}`, `With the change: ${then}`],
       because: `Your choice has the same result with and without the change: ${now}.`,

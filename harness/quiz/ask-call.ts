@@ -8,9 +8,11 @@
 import {areAnswers} from '../scenario/scripted-object';
 import {balancedAnswers} from './balanced-answers';
 import {questionWith} from './choices';
+import {linesThatDecide} from './deciding-lines';
 import type {DrawnObject, ReadyCall} from './draw-object';
 import type {Reaction} from './lone-server';
 import type {AskingCode, MadeQuestion} from './question';
+import {whichOne} from './which-one';
 
 /** Calls that are tried, one after the other. */
 const CALLS_TRIED = 3;
@@ -18,7 +20,8 @@ const CALLS_TRIED = 3;
 const NEAR_TRIED = 3;
 
 export async function askCall(asking: AskingCode & DrawnObject): Promise<MadeQuestion | undefined> {
-  for (const call of asking.chance.shuffle(asking.calls).slice(0, CALLS_TRIED)) {
+  const calls = asking.calls.filter(({isAboutIdea}) => isAboutIdea);
+  for (const call of asking.chance.shuffle(calls).slice(0, CALLS_TRIED)) {
     const made = await askAbout(call, asking);
     if (made !== undefined) return made;
   }
@@ -40,6 +43,34 @@ async function askAbout(
   return questionWith({
     asks, right, wrong, deciding, reasons, happens: [right], evidence: [evidence],
     shown: {picture},
+  }, asking);
+}
+
+/** "After one of these requests the log holds this. Which request is it?" */
+export async function askWhichCall(
+  asking: AskingCode & DrawnObject,
+): Promise<MadeQuestion | undefined> {
+  const {box, code, chance, calls, picture, asksWhichGives} = asking;
+  const results = new Map<ReadyCall, Reaction>();
+  for (const call of chance.shuffle(calls)) {
+    const reaction = await box.reactTo(call.arrival, code);
+    if (reaction !== undefined && answerTo(call, reaction)) results.set(call, reaction);
+  }
+  const [right, reaction] = [...results].find(([{isAboutIdea}]) => isAboutIdea) ?? [];
+  const wanted = right && reaction && answerTo(right, reaction);
+  if (right === undefined || wanted === undefined) return undefined;
+  const deciding = await linesThatDecide(
+    {server: box, arrival: right.arrival}, one => answerTo(right, one) === wanted, asking);
+  const effects = new Map([...results].flatMap(([call, one]) => {
+    const answer = answerTo(call, one)!;
+    return answer === wanted && call !== right ? [] : [[call, {
+      isDifferent: call === right, happens: [answer], evidence: [one.evidence], deciding,
+      because: `Your choice gives: ${answer}.`,
+    }] as const];
+  }));
+  return whichOne(effects, {
+    asks: asksWhichGives(wanted), textOf: ({text}) => text, isRival: () => true,
+    shown: () => ({picture}),
   }, asking);
 }
 

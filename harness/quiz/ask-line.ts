@@ -1,43 +1,31 @@
 /**
- * "From now on your code lacks this line. Which of these messages has a different effect then?"
+ * "From now on your code lacks this line. For which of these messages does that matter?"
  *
  * Neither the paper nor somebody else's solution has the answer.
  * Read next: which-message.ts; lone-server.ts.
  */
 import {deliver} from './ask-reaction';
+import type {Balancing} from './balanced-answers';
 import type {UnderWay} from './draw-moment';
-import type {Reaction, WholeReaction} from './lone-server';
+import type {WholeReaction} from './lone-server';
 import type {OwnLine} from './own-lines';
 import type {Asking, MadeQuestion} from './question';
+import {answersInWords, isAboutIdea} from './watched-reaction';
 import {drawMessages, whichOf} from './which-message';
 import type {MessageEffect} from './which-message';
 
 /** Lines that are left out, to see whether that makes a difference. */
 const LINES_TRIED = 6;
 
+const AFTER_CRASH = 'A server handles one of these messages. Then it crashes, loses what it has ' +
+  'not synced, and starts again. After which message does it know something different than with ' +
+  'your code as it is?';
+
 type Reactions = ReadonlyMap<UnderWay, WholeReaction>;
 
-/** A comparison of messages with the line and without it. */
-export interface Compared {
-  /** 'Which of these messages has a different effect then, …?' */
-  readonly asks: string;
-  told(reactions: readonly Reaction[]): Promise<readonly (string | undefined)[]>;
-  /** Whether servers look at clocks, which no picture shows. */
-  readonly isTimed?: boolean;
-}
-
-/** Longer than servers of a quiz wait for anything. */
-const LATER_MS = 10_000;
-
-export const DEEDS: Compared = {
-  asks: 'Which of these messages has a different effect then, if it is the next to arrive?',
-  told: reactions => Promise.resolve(reactions.map(({deeds}) => deeds.join('; ') || 'nothing')),
-};
-
-export async function askLine(
-  asking: Asking, compared: Compared = DEEDS,
-): Promise<MadeQuestion | undefined> {
-  const {own, chance, code, servers} = asking;
+export async function askLine(asking: Asking): Promise<MadeQuestion | undefined> {
+  const {own, chance, code, servers, idea: {watched}} = asking;
+  const told = answersInWords(asking);
   const reactions = new Map<UnderWay, WholeReaction>();
   for (const message of drawMessages(asking)) {
     const reaction = await servers.get(message.to)?.reactTo(message, code);
@@ -45,18 +33,16 @@ export async function askLine(
   }
   const isRunBy = ({inside}: OwnLine, message: UnderWay): boolean =>
     [...reactions.get(message)!.ran].some(number => own.functions.get(number)?.name === inside);
-  const lines = own.lines.filter(line =>
+  const lines = own.lines.filter(line => !asking.topics.has(line.place) &&
     [...reactions.values()].some(({ran}) => ran.has(line.number)) &&
     [...reactions.keys()].filter(message => isRunBy(line, message)).length > 1);
   for (const line of chance.shuffle(lines).slice(0, LINES_TRIED)) {
-    const effects = await effectsWithout(line, reactions, {...asking, compared});
-    const made = whichOf(effects, {
+    const made = whichOf(await effectsWithout(line, reactions, {...asking, told}), {
       about: line, isLikely: message => isRunBy(line, message),
-      asks: `${leftOut(line)} ${compared.asks}`,
+      asks: `${leftOut(line)} ${watched === undefined ? AFTER_CRASH
+        : `One of these messages arrives next. For which does that change ${watched.what}?`}`,
     }, asking);
-    const isLost = made === undefined ||
-      compared.isTimed === true && await hangsOnTime(line, effects, {...asking, compared});
-    if (!isLost) return made;
+    if (made !== undefined) return made;
   }
   return undefined;
 }
@@ -67,44 +53,27 @@ export function leftOut({within, place}: OwnLine): string {
     : `From now on this condition of your code is shorter (${place}).`;
 }
 
-/** Whether the line would make another difference if the messages came later. */
-async function hangsOnTime(
-  line: OwnLine, effects: ReadonlyMap<UnderWay, MessageEffect>,
-  asking: Asking & {readonly compared: Compared},
-): Promise<boolean> {
-  const {servers, code} = asking;
-  const later = new Map<UnderWay, WholeReaction>();
-  for (const message of effects.keys()) {
-    const server = servers.get(message.to)!;
-    const reaction = await server.reactTo(server.later(message, LATER_MS), code);
-    if (reaction !== undefined) later.set(message, reaction);
-  }
-  const then = await effectsWithout(line, later, {...asking, laterMs: LATER_MS});
-  return [...effects].some(([message, {isDifferent}]) =>
-    then.get(message)?.isDifferent !== isDifferent);
-}
-
 /** Effects of messages. Those at whose arrival the code stops have none. */
 async function effectsWithout(
   line: OwnLine, reactions: Reactions,
-  {servers, code, compared, laterMs = 0}: Asking & {
-    readonly compared: Compared; readonly laterMs?: number;
-  },
+  asking: Asking & Pick<Balancing, 'told'>,
 ): Promise<ReadonlyMap<UnderWay, MessageEffect>> {
+  const {servers, code, told} = asking;
   // Told together, they take one call of the host.
-  await compared.told([...reactions.values()]);
+  await told([...reactions.values()]);
   const effects = await Promise.all([...reactions].map(async ([message, reaction]) => {
     const server = servers.get(message.to)!;
-    const arrival = laterMs === 0 ? message : server.later(message, laterMs);
     // A line that is not reached makes no difference.
     const [without] = reaction.ran.has(line.number)
-      ? await server.reactWithout([line], arrival, code) : [reaction];
+      ? await server.reactWithout([line], message, code) : [reaction];
     const both = without === undefined ? [] : [reaction, without];
-    const [now, then] = await compared.told(both);
+    const [now, then] = await told(both);
+    if (now !== then && !isAboutIdea(message, asking)) return [];
     return now === undefined || then === undefined ? [] : [[message, {
       isDifferent: now !== then, then: [deliver(message)],
       happens: [`So far: ${now}`, `With the change: ${then}`],
-      because: `Your choice has the same effect with and without the change: ${now}.`,
+      because: `Your choice gives the same with and without the change: ${
+        now.replace(/\.$/, '')}.`,
       evidence: both.map(({evidence}) => evidence),
     }] as const];
   }));

@@ -9,10 +9,11 @@ import type {SeenMessage} from '../play/moment';
 import type {AnyAct} from '../stories/story';
 import {questionWith} from './choices';
 import type {UnderWay} from './draw-moment';
-import {drawLinesThatRan, isInLab} from './lines-of-lab';
+import {drawLinesThatRan} from './lines-of-lab';
 import type {Reaction, WholeReaction} from './lone-server';
 import type {OwnLine} from './own-lines';
 import type {Asking, MadeQuestion} from './question';
+import {messagesAboutIdea} from './watched-reaction';
 
 /** Messages that are tried, one after the other. */
 const MESSAGES_TRIED = 3;
@@ -26,8 +27,7 @@ const LINES_MOST = 4;
 const NOTHING = 'Nothing: it sends no message and changes nothing.';
 
 export async function askReaction(asking: Asking): Promise<MadeQuestion | undefined> {
-  const {chance, underWay} = asking;
-  const telling = chance.shuffle(underWay.filter(({isRoutine}) => !isRoutine));
+  const telling = messagesAboutIdea(asking).filter(({isRoutine}) => !isRoutine);
   for (const message of telling.slice(0, MESSAGES_TRIED)) {
     const made = await askAbout(message, asking);
     if (made !== undefined) return made;
@@ -43,9 +43,8 @@ async function askAbout(message: UnderWay, asking: Asking): Promise<MadeQuestion
   const right = choiceFor(reaction);
   if (right === undefined) return undefined;
   const wrong = await wrongAnswers(message, reaction, asking);
-  if (!fitsLab([...wrong.values()], asking)) return undefined;
   return questionWith({
-    asks: `This message of ${from} reaches ${to} now: ${text}. What does ${to} do?`,
+    asks: `This message from ${from} reaches ${to} now: ${text}. What does ${to} do?`,
     right, wrong,
     happens: reaction.deeds, evidence: [reaction.evidence],
     shown: {story, moment, then: [deliver(message)]},
@@ -61,7 +60,6 @@ async function wrongAnswers(
   const lines = drawLinesThatRan(reaction.ran, asking).slice(0, LINES_TRIED);
   const wrong = new Map<string, OwnLine>();
   for (let first = 0; first < lines.length && wrong.size < WRONG_MOST; first += LINES_TOGETHER) {
-    if (!fitsLab([...wrong.values(), ...lines.slice(first)], asking)) break;
     const together = lines.slice(first, first + LINES_TOGETHER);
     for (const [n, other] of (await server.reactWithout(together, message, code)).entries()) {
       const answer = choiceFor(other ?? reaction);
@@ -70,10 +68,6 @@ async function wrongAnswers(
     }
   }
   return wrong;
-}
-
-function fitsLab(lines: readonly OwnLine[], {lab, allowsEarlierLabs}: Asking): boolean {
-  return allowsEarlierLabs || lines.some(line => isInLab(line, lab));
 }
 
 /** Undefined if it is too long for a choice. */

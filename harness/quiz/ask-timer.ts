@@ -6,7 +6,6 @@
  * Read next: balanced-answers.ts; lone-server.ts.
  */
 import type {Input} from '../host/box';
-import {raftQuestions} from '../protocols/raft/questions';
 import {choiceFor} from './ask-reaction';
 import {balancedAnswers} from './balanced-answers';
 import type {NearOccurrence} from './balanced-answers';
@@ -19,9 +18,8 @@ import type {Evidence} from './second-run';
 const MESSAGES_TRIED = 3;
 
 export async function askTimer(asking: Asking): Promise<MadeQuestion | undefined> {
-  const {moment, chance} = asking;
-  const {hasPlainTimer} = raftQuestions;
-  const asked = moment.servers.filter(({row, isUp}) => isUp && hasPlainTimer(row));
+  const {moment, chance, idea: {timerRole}} = asking;
+  const asked = moment.servers.filter(({row, isUp}) => isUp && row.role === timerRole);
   for (const {row: {id}} of chance.shuffle(asked)) {
     const made = await askAbout(id, asking);
     if (made !== undefined) return made;

@@ -14,6 +14,8 @@ const WRONG_LEAST = 2;
 export interface Answered extends Pick<MadeQuestion, 'evidence'> {
   readonly asks: string;
   readonly right: string;
+  /** See `MadeQuestion`; the right answer if absent. */
+  readonly topic?: string;
   /** Each with the line without which it would be right, if there is one. */
   readonly wrong: ReadonlyMap<string, OwnLine | undefined>;
   readonly happens: readonly string[];
@@ -26,7 +28,7 @@ export interface Answered extends Pick<MadeQuestion, 'evidence'> {
 
 /** Undefined if there are too few wrong answers, or the right one stands out. */
 export function questionWith(
-  {asks, right, wrong, happens, evidence, shown, deciding = [], reasons}: Answered,
+  {asks, right, wrong, happens, evidence, shown, deciding = [], reasons, topic = right}: Answered,
   {lab, own, chance}: AskingCode,
 ): MadeQuestion | undefined {
   if (wrong.size < WRONG_LEAST) return undefined;
@@ -34,7 +36,7 @@ export function questionWith(
   const texts = chance.shuffle([right, ...wrong.keys()]);
   if (isTooEasyToGuess(texts, texts.indexOf(right), chance)) return undefined;
   return {
-    topic: right, evidence,
+    topic, evidence,
     tell: ran => {
       const decided = decidedIn({ran, deciding: lines}, own, lab);
       const why = (text: string): string => {

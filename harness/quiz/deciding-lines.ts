@@ -1,7 +1,7 @@
 /**
  * Finds the lines that a fact about a server's reaction depends on, by leaving each one out.
  *
- * Read next: ask-outcome.ts, ask-unseen.ts; lone-server.ts.
+ * Read next: ask-outcome.ts, ask-watched.ts; lone-server.ts.
  */
 import type {Occurrence} from './balanced-answers';
 import {drawLinesThatRan} from './lines-of-lab';

@@ -7,6 +7,7 @@
 import type {Effect} from '../host/box';
 import {usual} from '../protocols';
 import {raftQuestions} from '../protocols/raft/questions';
+import type {SeenReaction} from '../scenario/quiz-idea';
 import {takeEffect} from '../world/box-view';
 import {fieldsOf, shortValue} from '../world/notation';
 import type {BoxView, Fields} from '../world/notation';
@@ -24,8 +25,10 @@ export function deedsOf({id, effects}: Life, since: number): readonly string[] {
   const {seen, drawLog} = raftQuestions;
   const logBefore = drawLog(view);
   const sent = new Map<string, string[]>();
+  const results: string[] = [];
   for (const effect of effects.slice(since).flat()) {
     takeEffect(view, effect);
+    if (effect.kind === 'result') results.push(...resultDeeds(id, effect.value));
     if (effect.kind !== 'send') continue;
     const text = messageText(effect.message, id);
     sent.set(text, [...sent.get(text) ?? [], effect.to]);
@@ -36,8 +39,24 @@ export function deedsOf({id, effects}: Life, since: number): readonly string[] {
   ];
   return [
     ...changes.length === 0 ? [] : [`${id}  ${changes.join(', ')}`],
-    ...[...sent].map(([text, to]) => `${id} → ${receiversInWords(to)}  ${text}`),
+    ...[...sent].map(([text, to]) => `${id} → ${receiversInWords(to)}  ${text}`), ...results,
   ];
+}
+
+function resultDeeds(id: string, value: string): readonly string[] {
+  const deed = raftQuestions.describeResult(fieldsOf(value) ?? {});
+  return deed === undefined ? [] : [`${id}  ${deed}`];
+}
+
+/** A server before and after the inputs from number `since` on, and its effects in between. */
+export function lifeSince(life: Life, since: number): Omit<SeenReaction, 'from'> {
+  const before = viewOf({...life, effects: life.effects.slice(0, since)});
+  const after = viewOf(life);
+  const {drawLog} = raftQuestions;
+  return {
+    before: before.state, after: after.state, logBefore: drawLog(before), logAfter: drawLog(after),
+    effects: life.effects.slice(since).flat(),
+  };
 }
 
 /** 'S2 S3'; 'S2 (2 times) S3' if one of them gets the message more than once. */

@@ -7,7 +7,7 @@ import {RecordingHost} from '../host/recording-host';
 import type {Input} from '../host/box';
 import type {AskedCall, AskedObject} from '../scenario/asked-object';
 import {findLab} from '../scenario/labs';
-import type {DrawObject} from '../scenario/own-questions';
+import type {ObjectIdea} from '../scenario/quiz-idea';
 import {runSeed} from '../scenario/run';
 import type {Answer, Operation} from '../guests/scripted/script';
 import type {Chance} from '../world/chance';
@@ -23,7 +23,8 @@ export interface ReadyCall extends Omit<AskedCall, 'operations' | 'near'> {
   readonly near: readonly Omit<NearOccurrence, 'server'>[];
 }
 
-export interface DrawnObject extends WithPast, Pick<AskedObject, 'picture' | 'asksWhich'> {
+export interface DrawnObject
+  extends WithPast, Pick<AskedObject, 'picture' | 'asksWhich' | 'asksWhichGives'> {
   /** The box that the object is in. */
   readonly box: LoneServer;
   readonly calls: readonly ReadyCall[];
@@ -34,13 +35,13 @@ const NEXT_CALL = 2;
 
 export interface ObjectToDraw {
   readonly lab: number;
-  readonly asked: DrawObject;
+  readonly idea: ObjectIdea;
 }
 
 export async function drawObject(
-  {lab, asked}: ObjectToDraw, chance: Chance, {subject, host}: PlayedCode,
+  {lab, idea}: ObjectToDraw, chance: Chance, {subject, host}: PlayedCode,
 ): Promise<DrawnRun<DrawnObject>> {
-  const {module, before, calls, picture, asksWhich, fitsPicture} = asked(chance);
+  const {module, before, calls, fitsPicture, ...words} = idea.drawObject(chance);
   let answers: readonly Answer[] = [];
   const recording = new RecordingHost(host);
   const {outcome} = await runSeed({
@@ -59,7 +60,7 @@ export async function drawObject(
   return {
     outcome,
     drawn: {
-      picture, asksWhich, box: new LoneServer(record), past: [],
+      ...words, box: new LoneServer(record), past: [],
       calls: calls.map(({operations, near, ...call}) =>
         ({...call, arrival: ready(operations), near: near.map(one =>
           ({arrival: ready(one.operations), because: one.because}))})),

@@ -4,6 +4,7 @@
  * Read next: question-sources.ts; own-lines.ts.
  */
 import {allLabs} from '../scenario/labs';
+import type {OwnCode} from './own-code';
 import type {OwnLine} from './own-lines';
 import type {AskingCode} from './question';
 
@@ -16,10 +17,12 @@ export function isInLab({place}: Pick<OwnLine, 'place'>, lab: number): boolean {
     .some(({number, files}) => number === lab && files.some(({file}) => file === name));
 }
 
-/** Leaves out the lines of earlier labs. */
-export function withLinesOfLab<A extends AskingCode>(asking: A): A {
-  const {own, lab} = asking;
-  return {...asking, own: {...own, lines: own.lines.filter(line => isInLab(line, lab))}};
+/** Keeps only the lines and functions of these files to ask about. */
+export function onlyLinesOf(own: OwnCode, files: readonly string[]): OwnCode {
+  const isMeant = ({place}: Pick<OwnLine, 'place'>): boolean =>
+    files.includes(FILE.exec(place)?.[1] ?? '');
+  const functions = new Map([...own.functions].filter(([, one]) => isMeant(one)));
+  return {...own, lines: own.lines.filter(isMeant), functions};
 }
 
 /** Lines that ran, in a drawn order in which those of the lab come first. */

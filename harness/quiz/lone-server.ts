@@ -39,11 +39,6 @@ export class LoneServer {
     this.inputs = [...record.inputs];
   }
 
-  /** The message, as it would arrive so much later. */
-  later({from, message}: {readonly from: string; readonly message: string}, ms: number): Arrival {
-    return {input: receiving({from, message}, this.inputs.at(-1)!.nowMs + ms)};
-  }
-
   /** Undefined if the code stops. */
   async reactTo(
     arrival: Arrival, {host}: Pick<WatchedCode, 'host'>,

@@ -39,11 +39,12 @@ function choiceLines({text}: Choice, place: number): readonly string[] {
 
 /** Words for a person who has chosen, with what happened then. */
 export function answerText(question: Question, chosen: number): string {
-  const {choices, right, happens, decidedIn} = question;
+  const {choices, right, happens, decidedIn, idea} = question;
   const isRight = chosen === right;
   const said = isRight ? 'Right.' : `No, it is ${letterOf(right)}. ${choices[chosen]!.because}`;
   return [
     ...wrap(said, WIDTH), '',
+    ...isRight || idea === undefined ? [] : [...wrap(`The rule: ${idea.rule}`, WIDTH), ''],
     ...happens.length === 0 ? ['Nothing else happens.'] : ['What happens:', ...happens.map(line =>
       `  ${line}`)],
     ...isRight || decidedIn.length === 0 ? []

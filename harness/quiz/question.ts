@@ -2,9 +2,10 @@
  * A question about a student's own servers: a moment of a story, and what comes next.
  *
  * Promises: the answer is what the code did when it ran. Exactly one choice is right.
- * Read next: make-questions.ts, which lists the kinds of questions; draw-moment.ts.
+ * Read next: question-sources.ts, which lists the templates; draw-moment.ts.
  */
 import type {Moment, SeenServer} from '../play/moment';
+import type {IdeaText, Template} from '../scenario/quiz-idea';
 import type {AnyAct, Story} from '../stories/story';
 import type {Chance} from '../world/chance';
 import type {DrawnMoment} from './draw-moment';
@@ -50,6 +51,9 @@ export type Shown = ShownServers | ShownObject;
 
 interface QuestionText {
   readonly lab: number;
+  /** The idea that it is about. Exams of earlier releases name none. */
+  readonly idea?: IdeaText;
+  readonly template?: Template;
   readonly asks: string;
   readonly about?: AskedCode;
   readonly choices: readonly Choice[];
@@ -81,9 +85,10 @@ export interface AskingCode {
   readonly code: WatchedCode;
   /** Runs whole stories. */
   readonly worlds: PlayedCode;
+  /** Its lines are only those of the idea's files. */
   readonly own: OwnCode;
-  /** Whether a question may be about lines of earlier labs alone. */
-  readonly allowsEarlierLabs: boolean;
+  /** The topics of the sheet's other questions. A line is its place. */
+  readonly topics: ReadonlySet<string>;
   /** Whether to save the runs that only find the line behind an answer. */
   readonly isBrief: boolean;
 }

@@ -51,7 +51,9 @@ export async function quizCommand(
     options.questions === undefined ? '' : ` --questions ${count}`}${
     options.subject === undefined ? '' : ` ${shellOption('--subject', options.subject)}`}${
     options.plain === true ? ' --plain' : ''}\n`;
+  const ideas = new Set(questions.flatMap(({idea}) => idea?.name ?? []));
   process.stdout.write([
+    `This quiz is about: ${[...ideas].join('; ')}.`,
     'An answer is right if your code does so, whether Raft does or not. ' +
       `"npm test -- ${lab.number}" checks the code.`,
     ...failure === undefined ? [] : [`Your code failed in one of the stories: ${failure}`],

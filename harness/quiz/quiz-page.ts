@@ -86,8 +86,9 @@ function choiceForm({text}: Choice, place: number): Markup {
 }
 
 function answered(question: Question, choice: number): Markup {
-  const {choices, right, happens, decidedIn} = question;
+  const {choices, right, happens, decidedIn, idea} = question;
   return html`${choice === right ? '' : html`<p>${choices[choice]!.because}</p>
+${idea === undefined ? '' : html`<p><strong>The rule:</strong> ${idea.rule}</p>`}
 ${decidedIn.length === 0 ? '' : html`<p>Decided in ${decidedIn.join(', ')}.</p>`}`}
 <h3>What happens</h3><pre class="happens">${
   happens.length === 0 ? 'Nothing else.' : happens.join('\n')}</pre>

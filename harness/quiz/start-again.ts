@@ -5,8 +5,10 @@
  */
 import type {Effect, Host} from '../host/box';
 import {Disk} from '../world/disk';
+import type {Balancing} from './balanced-answers';
 import {knownBy} from './deeds';
 import {stepFromOutside} from './lone-server';
+import type {Reaction} from './lone-server';
 import type {Evidence} from './second-run';
 
 /** The next life of each of some servers. Undefined for one that has stopped by itself. */
@@ -27,6 +29,18 @@ export async function startAgain(
 /** A server as it stands then, in words. Undefined if it has stopped. */
 export function knownThen({spec: {id}, effects}: Evidence): string | undefined {
   return effects.flat().some(({kind}) => kind === 'fault') ? undefined : knownBy({id, effects});
+}
+
+/** Tells what servers know when they have started again. Each reaction takes one start. */
+export function knowledgeAfterCrash(host: Host): Balancing['told'] {
+  const knowledge = new Map<Reaction | undefined, string | undefined>();
+  return async reactions => {
+    const untried = [...new Set(reactions)].filter(one => !knowledge.has(one));
+    const lives = untried.length === 0 ? []
+      : await startAgain(untried.map(one => one?.evidence), host);
+    for (const [n, life] of lives.entries()) knowledge.set(untried[n], life && knownThen(life));
+    return reactions.map(one => knowledge.get(one));
+  };
 }
 
 function bootAfter({spec, inputs, effects}: Evidence, box: number) {

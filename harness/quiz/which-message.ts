@@ -8,6 +8,7 @@ import type {AnyAct} from '../stories/story';
 import type {UnderWay} from './draw-moment';
 import type {OwnLine} from './own-lines';
 import type {Asking, MadeQuestion, ShownServers} from './question';
+import {isAboutIdea} from './watched-reaction';
 import {CHOICES, byDifference, whichOne} from './which-one';
 import type {ChoiceEffect, Effects} from './which-one';
 
@@ -26,10 +27,12 @@ export interface AskedMessage extends Pick<ShownServers, 'needsMail'> {
   readonly isLikely?: (message: UnderWay) => boolean;
 }
 
-/** No two of them look alike. */
-export function drawMessages({underWay, chance}: Asking): readonly UnderWay[] {
-  const byText = new Map(underWay.map(message => [lineOf(message), message]));
-  return chance.shuffle([...byText.values()]).slice(0, MESSAGES_MOST);
+/** No two of them look alike. Those about the idea come first. */
+export function drawMessages(asking: Asking): readonly UnderWay[] {
+  const byText = new Map(asking.underWay.map(message => [lineOf(message), message]));
+  const rank = (message: UnderWay): number => isAboutIdea(message, asking) ? 0 : 1;
+  return asking.chance.shuffle([...byText.values()]).toSorted((a, b) => rank(a) - rank(b))
+    .slice(0, MESSAGES_MOST);
 }
 
 /** Whether a question can be made of these, so that no more messages have to be tried. */

@@ -71,6 +71,6 @@ export function whichOne<C>(
   };
 }
 
-function shownCode({code, within, otherSide}: OwnLine): string {
+export function shownCode({code, within, otherSide}: OwnLine): string {
   return within === undefined ? code : `so far:       ${within}\nfrom now on:  ${otherSide}`;
 }

@@ -12,6 +12,10 @@ export interface AskedCall {
   /** 'The log is sent prev=1/1 entries=[2/2]. What does it hold then?' */
   readonly asks: string;
   readonly operations: readonly Operation[];
+  /** Whether it is about the idea that is asked about. Other calls only serve as wrong choices. */
+  readonly isAboutIdea: boolean;
+  /** Answers that a person could believe, as `told` words them. */
+  readonly guesses: readonly string[];
   /** The answers in words; undefined if nobody could know them. */
   told(answers: readonly Answer[]): string | undefined;
   /** Other things that could happen: a person could take their answers for the right one. */
@@ -35,5 +39,7 @@ export interface AskedObject {
   readonly picture: readonly string[];
   /** 'Which of these requests has another result then?' */
   readonly asksWhich: string;
+  /** 'Which of these requests has this result: …?' */
+  asksWhichGives(answer: string): string;
   readonly calls: readonly AskedCall[];
 }

@@ -3,11 +3,10 @@
  *
  * Read next: harness/quiz/question.ts; protocols/raft/questions/index.ts.
  */
-import type {AnyAct, Story} from '../stories/story';
-import type {Chance} from '../world/chance';
+import type {AnyAct} from '../stories/story';
 import type {BoxView, Fields} from '../world/notation';
-import type {AskedObject} from './asked-object';
 import type {ServerRow} from './outcome';
+import type {Idea} from './quiz-idea';
 
 /** A question about what comes of an act that is done now. */
 export interface AskedOutcome {
@@ -34,39 +33,18 @@ export interface AskedDifference {
   isClose(rows: readonly ServerRow[]): boolean;
 }
 
-/** Draws the servers of a story, and its first acts. */
-export type BeginStory = (chance: Chance) => Story<AnyAct>;
-
-/** Draws an object of a lab without servers. */
-export type DrawObject = (chance: Chance) => AskedObject;
-
-/** A question about which message makes its receiver do something that no picture shows. */
-export interface AskedUnseen {
-  /** 'Which of these messages makes its receiver restart its election timer, …?' */
-  readonly asks: string;
-  /** 'restarts its election timer'. */
-  readonly does: string;
-  /** The field that a server reports when it has done so. */
-  readonly field: string;
-  /** Whether such a server could do it at all. */
-  canDo(row: ServerRow): boolean;
-}
-
 export interface OwnQuestions {
   /** Fields of a server's state that a person sees in every picture of it. */
   readonly seen: readonly string[];
   /** Fields that are worth a look after a crash. */
   readonly lasting: readonly string[];
-  readonly unseen: AskedUnseen;
-  /** Whether a picture says what a server's next timer is for. */
-  hasPlainTimer(row: ServerRow): boolean;
   /** A log as pictures draw it: '1 1 2'. */
   drawLog(view: BoxView): string;
-  /** Stories that a lab's questions are about, each kind with a beginning of its own. */
-  stories(lab: number): readonly BeginStory[];
+  /** The answer to a call, as a deed: 'allows the read'. Undefined if questions leave it out. */
+  describeResult(result: Fields): string | undefined;
+  /** The ideas that a lab's questions are about; none if it has no quiz. */
+  ideas(lab: number): readonly Idea[];
   outcomes(rows: readonly ServerRow[], lab: number): readonly AskedOutcome[];
-  /** Objects that a lab's questions are about, beside its servers or in their place. */
-  objects(lab: number): readonly DrawObject[];
   /** Undefined if no loss changes anything that a person could foresee. */
   difference(rows: readonly ServerRow[], lab: number): AskedDifference | undefined;
 }

@@ -86,14 +86,14 @@ async function askedOn(
   runs: TwoRuns, {count, labs, ...wanted}: WantedOfLabs,
 ): Promise<Omit<AskedAbout, 'submission'>> {
   const questions: Question[] = [];
-  const topics = new Set<string>();
+  const ofSheet: Pick<Wanted, 'topics' | 'templates'> = {topics: new Set(), templates: new Set()};
   const asked = ASKED_LABS.filter(lab => labs?.includes(lab) !== false);
   for (const lab of asked) {
     const left = count - questions.length;
     if (left === 0) break;
     // Half of them are about the last lab, and the first lab has all that are left.
     const share = lab === asked.at(-1) ? left : Math.ceil(left / 2);
-    questions.push(...await makeQuestions({...wanted, lab, count: share, topics}, runs));
+    questions.push(...await makeQuestions({...wanted, ...ofSheet, lab, count: share}, runs));
     // A world in which servers die only says that it failed.
     await runs.code.host.whatRan();
   }

@@ -3,12 +3,14 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
+import {raftQuestions} from '../../../harness/protocols/raft/questions';
 import {GUESSES} from '../../../harness/quiz/blind-guesses';
 import {keepFiles} from '../../../harness/quiz/kept-files';
 import {makeQuestions, whyNoQuestions} from '../../../harness/quiz/make-questions';
 import {pictureOf} from '../../../harness/quiz/picture';
 import type {Question} from '../../../harness/quiz/question';
 import {isAsked} from '../../../harness/quiz/question-sources';
+import {answerText} from '../../../harness/quiz/question-text';
 import {openCode} from '../../../harness/quiz/quiz-code';
 import {quizPart} from '../../../harness/quiz/quiz-page';
 import {allLabs, findLab} from '../../../harness/scenario/labs';
@@ -19,6 +21,7 @@ const QUIZZES = Number(process.env['QUIZZES'] ?? 3);
 
 describe('questions about the reference', () => {
   const asked: Question[] = [];
+  const quizzes: (readonly Question[])[] = [];
   const askedLike = (words: RegExp): readonly Question[] => {
     const found = asked.filter(({asks}) => words.test(asks));
     expect(found, String(words)).to.not.be.empty;
@@ -29,7 +32,8 @@ describe('questions about the reference', () => {
     for (const {number: lab} of allLabs().filter(isAsked)) {
       const code = openCode(findSubject('reference'), lab);
       for (let seed = 1; seed <= QUIZZES; seed++) {
-        asked.push(...await makeQuestions({lab, count: 5, seed}, code));
+        quizzes.push(await makeQuestions({lab, count: 5, seed}, code));
+        asked.push(...quizzes.at(-1)!);
       }
       await code.close();
     }
@@ -51,6 +55,38 @@ describe('questions about the reference', () => {
       expect(own.length / all.length).to.be.at.least(0.8);
     });
   }
+
+  it('are five in each quiz, with five different templates', () => {
+    for (const quiz of quizzes) {
+      expect(new Set(quiz.map(({template}) => template)).size, `lab ${quiz[0]?.lab}`).to.equal(5);
+    }
+  });
+
+  it('include the main idea of their lab in each quiz', () => {
+    for (const quiz of quizzes) {
+      const [main] = raftQuestions.ideas(quiz[0]!.lab);
+      expect(quiz.map(({idea}) => idea?.name)).to.include(main!.name);
+    }
+  });
+
+  it('are all about commitIndex in lab 4, and about a read in each quiz of lab 6', () => {
+    for (const {asks} of asked.filter(({lab}) => lab === 4)) expect(asks).to.include('commitIndex');
+    for (const quiz of quizzes.filter(([first]) => first?.lab === 6)) {
+      expect(quiz.map(({asks}) => asks).join()).to.include('for a read');
+    }
+  });
+
+  it('give the rule after a wrong answer only, in the terminal and on the page', () => {
+    for (const question of asked) {
+      const {right, choices, idea} = question;
+      for (const chosen of [right, (right + 1) % choices.length]) {
+        const page = quizPart({title: '', questions: [question], place: 0, chosen: [chosen]});
+        const text = answerText(question, chosen).replaceAll('\n', ' ');
+        expect(text.includes(`The rule: ${idea!.rule}`)).to.equal(chosen !== right);
+        expect(String(page).includes('The rule:')).to.equal(chosen !== right);
+      }
+    }
+  });
 
   it('name no code that only shares a name with a function that ran', () => {
     expect(asked.flatMap(({decidedIn}) => decidedIn).join())
@@ -86,7 +122,7 @@ describe('questions about the reference', () => {
     expect(snapshots).to.not.be.empty;
     for (const {question, snapshot} of snapshots) {
       expect(String(quizPart({title: '', questions: [question], place: 0, chosen: []})))
-        .to.include(`<dt>snapshot</dt><dd>${snapshot}</dd>`);
+        .to.include(snapshot);
     }
   });
 });

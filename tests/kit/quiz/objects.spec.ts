@@ -19,9 +19,9 @@ describe('questions about an object', () => {
       const code = openCode(findSubject('reference'), Number(lab));
       let count = 0;
       for (let seed = 1; count < COUNT; seed++) {
-        for (const question of await makeQuestions({lab: Number(lab), count: 4, seed}, code)) {
-          const {about, asks, choices, right} = question;
-          if (!('picture' in question) || about !== undefined) continue;
+        for (const question of await makeQuestions({lab: Number(lab), count: 2, seed}, code)) {
+          const {template, asks, choices, right} = question;
+          if (!('picture' in question) || template !== 'result') continue;
           expect(choices[right]!.text, `${question.picture.join('\n')}\n${asks}`)
             .to.equal(answer(question.picture, asks));
           count++;

@@ -4,6 +4,7 @@ import {ProcessHost} from '../../../harness/host/process-host';
 import {raftQuestions} from '../../../harness/protocols/raft/questions';
 import {drawRun} from '../../../harness/quiz/draw-moment';
 import {runAgain} from '../../../harness/quiz/second-run';
+import type {ServerIdea} from '../../../harness/scenario/quiz-idea';
 import {Chance} from '../../../harness/world/chance';
 import {referenceWith} from '../host/broken-subject';
 
@@ -29,9 +30,9 @@ describe('a second run in a fresh realm', () => {
       const host = new ProcessHost({isWatched: true, isUnguarded: true});
       const chance = new Chance(1, 'again');
       // In the first run of all nobody was there before, as in a fresh realm.
-      const [begin] = raftQuestions.stories(5);
-      await drawRun(begin!, chance, {subject, host});
-      const {drawn} = await drawRun(begin!, chance, {subject, host});
+      const idea = raftQuestions.ideas(5)[0] as ServerIdea;
+      await drawRun(idea, chance, {subject, host});
+      const {drawn} = await drawRun(idea, chance, {subject, host});
       const again = await runAgain(drawn!.past, host.afresh);
       await host.close();
       expect(again !== undefined).to.equal(isSame);

@@ -79,7 +79,7 @@ function stalledAdvice(run: FailedRaftRun): Advice {
 function catchingUpHint(run: FailedRaftRun): string {
   if (run.servers.some(({commitIndex = 0, lastApplied = 0}) => lastApplied < commitIndex)) {
     return 'A server has committed more than it has applied. Is the entry after lastApplied ' +
-      'still in its log? Who should have moved lastApplied?';
+      'inside its snapshot? Do restore and handleInstallSnapshot both move lastApplied?';
   }
   if (hasSnapshot(run)) {
     return 'Does the follower need entries that are only in the leader\'s snapshot? Then does ' +

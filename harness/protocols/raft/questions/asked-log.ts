@@ -25,7 +25,8 @@ interface Request {
   readonly terms: readonly number[];
 }
 
-export function askedLog(chance: Chance): AskedObject {
+/** @param focus the requests that questions are about. */
+export function askedLog(chance: Chance, focus: 'accepted' | 'refused'): AskedObject {
   const logs = Object.values(drawLogs(chance, SERVERS)).map(log => log.split(' ').map(Number));
   const long = logs.filter(({length}) => length >= HELD_LEAST);
   const held = chance.pick(long.length > 0 ? long : logs);
@@ -37,7 +38,12 @@ export function askedLog(chance: Chance): AskedObject {
       ({call: 'append', on: 'log', arguments: [entry(n + 1, term)]})), READ_LOG],
     fitsPicture: answers => termsIn(answers.at(-1)) === held.join(' '),
     asksWhich: 'Which of these requests has a different result then, if it is the next to come?',
+    asksWhichGives: answer =>
+      `After one of these requests, appendEntries returns ${answer}. Which request is it?`,
     calls: drawn.map(([text, request]): AskedCall => ({
+      isAboutIdea: (held[request.prev - 1] === request.terms[request.prev - 1]) ===
+        (focus === 'accepted'),
+      guesses: [resultText(false, held), resultText(true, request.terms), resultText(true, held)],
       text, told, operations: operationsOf(request),
       asks: `The next request is ${text}. What does appendEntries return, and what does the log ` +
         'hold then?',
@@ -74,7 +80,11 @@ function entry(index: number, term: number): {readonly term: number; readonly co
 function told([returned, held]: readonly Answer[]): string | undefined {
   const terms = termsIn(held);
   if (returned === undefined || !('value' in returned) || terms === undefined) return undefined;
-  return `${JSON.stringify(returned.value)}, and the log holds ${terms || 'nothing'}`;
+  return resultText(returned.value, [terms]);
+}
+
+function resultText(returned: unknown, terms: readonly (number | string)[]): string {
+  return `${JSON.stringify(returned)}, and the log holds ${terms.join(' ') || 'nothing'}`;
 }
 
 /** '1 1 2'; undefined if the answer is no list of entries. */

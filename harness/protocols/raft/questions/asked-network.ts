@@ -19,7 +19,7 @@ const STEP_MS = [2, 4, 6] as const;
 const SENT = ['u', 'v', 'w', 'x', 'y', 'z'];
 /** Each message arrives twice at most. */
 const RECEIVED_MOST = 4;
-const CHANGED_AFTERWARDS = 0.15;
+const CHANGED_AFTERWARDS = 0.25;
 
 /** Something that happens, and what would happen in its place if somebody overlooked it. */
 interface Step {
@@ -28,8 +28,11 @@ interface Step {
   readonly otherwise?: readonly Operation[];
 }
 
-export function askedNetwork(chance: Chance): AskedObject {
-  const steps = drawSteps(chance);
+/** The faults that a story has: a cut that is healed, or duplicates and restarts. */
+type Focus = 'cuts' | 'copies';
+
+export function askedNetwork(chance: Chance, focus: Focus): AskedObject {
+  const steps = drawSteps(chance, focus);
   const times: number[] = [];
   for (const _ of steps) {
     times.push((times.at(-1) ?? 0) + chance.pick(STEP_MS));
@@ -51,7 +54,10 @@ export function askedNetwork(chance: Chance): AskedObject {
     ],
     asksWhich: `At t=${endMs}ms each server receives all that waits for it. Who receives ` +
       'something else then?',
+    asksWhichGives: answer => `At t=${endMs}ms each server receives all that waits for it. Who ` +
+      `receives exactly this: ${answer}?`,
     calls: SERVERS.map((server): AskedCall => ({
+      isAboutIdea: true, guesses: ['nothing'],
       text: server, told, operations: [...history(), ...receiveAll(server)],
       asks: `At t=${endMs}ms ${server} receives all that waits for it. What is it?`,
       near: overlooked.map(step => ({
@@ -75,26 +81,28 @@ function connected(): readonly Operation[] {
   ];
 }
 
-/** Two faults among the messages, or one that is taken back. */
-function drawSteps(chance: Chance): readonly Step[] {
+/** Two faults among the messages, or one cut that is taken back. */
+function drawSteps(chance: Chance, focus: Focus): readonly Step[] {
   const receivers = chance.shuffle([...SERVERS, ...SERVERS]);
   const steps = SENT.map((letter, n) => {
     const to = receivers[n]!;
-    return sending(chance, chance.pick(SERVERS.filter(one => one !== to)), {to, letter});
+    const isChanged = focus === 'copies' && chance.happens(CHANGED_AFTERWARDS);
+    return sending(chance.pick(SERVERS.filter(one => one !== to)), {to, letter}, isChanged);
   });
   const first = chance.between(1, 2);
-  const isHealed = chance.happens(0.6);
-  steps.splice(first, 0, isHealed ? cut(chance) : fault(chance));
-  steps.splice(chance.between(first + 2, first + 4), 0, isHealed ? called('heal') : fault(chance));
+  const faults = focus === 'copies' ? [fault(chance), fault(chance)]
+    : [cut(chance), chance.happens(0.75) ? called('heal') : cut(chance)];
+  steps.splice(first, 0, faults[0]!);
+  steps.splice(chance.between(first + 2, first + 4), 0, faults[1]!);
   return steps;
 }
 
 function sending(
-  chance: Chance, from: string, {to, letter}: {readonly to: string; readonly letter: string},
+  from: string, {to, letter}: {readonly to: string; readonly letter: string}, isChanged: boolean,
 ): Step {
   const send = (message: ScriptValue): Operation =>
     ({call: 'send', on: from, arguments: [to, message], as: 'nothing'});
-  if (!chance.happens(CHANGED_AFTERWARDS)) {
+  if (!isChanged) {
     return {text: `${from} sends '${letter}' to ${to}`, operations: [send(letter)]};
   }
   return {
@@ -108,7 +116,7 @@ function sending(
 
 function fault(chance: Chance): Step {
   const server = chance.pick(SERVERS);
-  return chance.pick([cut(chance), cut(chance), called('setDuplication', 1), {
+  return chance.pick<Step>([called('setDuplication', 1), {
     text: `${server} starts again: createEndpoint('${server}')`,
     operations: [createEndpoint(server)], otherwise: [],
   }]);

@@ -42,8 +42,12 @@ export function askedStore(chance: Chance): AskedObject {
     ],
     asksWhich: 'Which of these commands changes the store differently then, if it is applied ' +
       'next?',
-    calls: calls.map(([text, {command}]): AskedCall => {
+    asksWhichGives: answer =>
+      `The store applies one of these commands next, and then holds ${answer}. Which one is it?`,
+    calls: calls.map(([text, {command, isCopy}]): AskedCall => {
       return {
+        // A new command must sometimes be the subject, or "nothing changes" would always be right.
+        isAboutIdea: isCopy || chance.happens(0.4), guesses: [],
         text, operations: [apply(command), ...READ_ALL],
         told: answers => told(answers.slice(1)),
         asks: `The ${isRestored ? 'new ' : ''}store applies ${text} next. What do x and y hold ` +

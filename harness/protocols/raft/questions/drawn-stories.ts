@@ -1,11 +1,10 @@
 /**
  * Beginnings of the stories that questions are about: how many servers, and their logs.
  *
- * Read next: drawn-logs.ts; harness/quiz/draw-moment.ts, which goes on from here.
+ * Read next: drawn-logs.ts; directed-stories.ts, which goes on from here.
  */
-import {allLabs, isExplored, needsOf} from '../../../scenario/labs';
-import type {BeginStory} from '../../../scenario/own-questions';
-import type {AnyAct} from '../../../stories/story';
+import type {ServerIdea} from '../../../scenario/quiz-idea';
+import type {AnyAct, Story} from '../../../stories/story';
 import type {Chance} from '../../../world/chance';
 import {boxNames} from '../options';
 import {storyActOf} from '../stories/raft-acts';
@@ -19,20 +18,30 @@ const [COMMANDS_LEAST, COMMANDS_MOST] = [2, 5] as const;
 /** All messages arrive, and the results of them, before any timer rings. */
 const SOON: AnyAct = {kind: 'pass', ms: 5};
 
-export function storiesOf(number: number): readonly BeginStory[] {
-  const lab = allLabs().find(one => one.number === number);
-  if (lab === undefined || !isExplored(lab)) return [];
-  if (needsOf(number).records === 'student') {
-    return [
-      chance => ({lab: number, servers: 3, acts: drawPast(chance)}),
-      chance => ({lab: number, servers: 0, scenario: WITH_SNAPSHOTS, acts: drawPast(chance)}),
-    ];
-  }
-  return [chance => {
+type Begin = ServerIdea['begin'];
+
+const WITH_DISKS = 7;
+
+/** Three or five servers, usually with logs that earlier leaders have left. */
+export function drawnCluster(lab: number): Begin {
+  return chance => {
     const servers = chance.pick([3, 3, 5]);
     const logs = chance.happens(WITH_LOGS) ? drawLogs(chance, boxNames('S', servers)) : {};
-    return {lab: number, servers, logs, acts: []};
-  }];
+    return {lab, servers, logs, acts: []};
+  };
+}
+
+/** Three or five servers with empty logs. */
+export function freshCluster(lab: number): Begin {
+  return chance => ({lab, servers: chance.pick([3, 3, 5]), logs: {}, acts: []});
+}
+
+export function clusterWithPast(chance: Chance): Story<AnyAct> {
+  return {lab: WITH_DISKS, servers: 3, acts: drawPast(chance)};
+}
+
+export function clusterWithSnapshots(chance: Chance): Story<AnyAct> {
+  return {lab: WITH_DISKS, servers: 0, scenario: WITH_SNAPSHOTS, acts: drawPast(chance)};
 }
 
 /**

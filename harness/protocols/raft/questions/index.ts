@@ -6,37 +6,20 @@
  */
 import {elects} from '../../../scenario/labs';
 import type {ServerRow} from '../../../scenario/outcome';
-import type {
-  AskedDifference, AskedOutcome, DrawObject, OwnQuestions,
-} from '../../../scenario/own-questions';
+import type {AskedDifference, AskedOutcome, OwnQuestions} from '../../../scenario/own-questions';
 import {shortValue} from '../../../world/notation';
 import type {BoxView} from '../../../world/notation';
 import {storyActOf} from '../stories/raft-acts';
-import {askedLog} from './asked-log';
-import {askedNetwork} from './asked-network';
-import {askedStore} from './asked-store';
-import {storiesOf} from './drawn-stories';
-
-/** Objects of labs, by the lab's number. */
-const OBJECTS: Readonly<Record<number, readonly DrawObject[]>> = {
-  1: [askedLog], 2: [askedNetwork], 7: [askedStore],
-};
+import {RAFT_IDEAS} from './ideas';
 
 export const raftQuestions: OwnQuestions = {
   seen: [
     'role', 'currentTerm', 'votedFor', 'commitIndex', 'votesGranted', 'nextIndex', 'matchIndex',
   ],
   lasting: ['currentTerm', 'votedFor', 'commitIndex'],
-  unseen: {
-    asks: 'Which of these messages makes its receiver restart its election timer, if it is the ' +
-      'next to arrive?',
-    does: 'restarts its election timer', field: 'electionTimerResets',
-    // A leader that steps down starts a timer that it did not have.
-    canDo: ({role}) => role === 'follower' || role === 'candidate',
-  },
-  // A candidate asks again, or stands again: that depends on how long it has been one.
-  hasPlainTimer: ({role}) => role !== 'candidate',
-  drawLog, difference, stories: storiesOf, objects: lab => OBJECTS[lab] ?? [],
+  drawLog, difference, ideas: lab => RAFT_IDEAS[lab] ?? [],
+  describeResult: result => 'lastApplied' in result ? 'allows the read'
+    : 'notLeader' in result ? 'refuses the read' : undefined,
   outcomes: (rows, lab) => elects({number: lab}) ? rows.flatMap(row => votesFor(row, rows)) : [],
 };
 
