@@ -82,7 +82,7 @@ export interface ScenarioOptions extends UsualOptions {
   readonly module?: string;
   /** Another one than that of the core labs, with servers and verbs of its own; see `wordsOf`. */
   readonly protocol?: AnyProtocol;
-  /** Of the network; calm where nothing is said. As a function: drawn anew for each seed. */
+  /** The network's conditions, calm by default. A function draws them anew for each seed. */
   readonly conditions?: Partial<Conditions> | ((chance: Chance) => Partial<Conditions>);
   /** What a crash does to records that were not synced; they are lost if absent. */
   readonly unsynced?: Unsynced;

@@ -41,7 +41,9 @@ lab(5, 'election', () => {
     });
 
     scenario('one leader comes out with awkward commands, long logs and late terms too', {
-      ...CRUEL, points: 0.15, servers: 3, name: 'varied', seeds: seedsUpTo(3), isVaried: true,
+      ...CRUEL, points: 0.15, servers: 3, name: 'varied', isVaried: true,
+      // Seed 1 has the longest log and is slow. The table of votes has long logs too.
+      seeds: [2, 3],
       mustReach: ['re-election'],
     }, async scene => {
       // The first leader was appointed, and from here on leaders need votes.
