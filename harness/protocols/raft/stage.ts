@@ -8,7 +8,6 @@ import {needsOf} from '../../scenario/labs';
 import type {ServerRow} from '../../scenario/outcome';
 import type {Ground, ServerDetails, Stage} from '../../scenario/protocol';
 import {scaleFor} from '../../scenario/scale';
-import {raftChecks} from './checks';
 import {expectLogMatching} from './checks/log-matching';
 import {CallAnswers} from './cluster/call-answers';
 import {Clients} from './cluster/clients';
@@ -81,6 +80,8 @@ function watchServers(
   let requests = 0;
   world.observe(new CallAnswers(() => world.nowMs));
   if (servers.length > 0) {
+    // Labs 1 and 2 have no servers, and start sooner without the checks.
+    const {raftChecks} = require('./checks') as typeof import('./checks');
     watch.add(new GoalWatch(reached));
     watch.add({sent: (_server, _to, {type}) => { if (!type.endsWith('Results')) requests++; }});
     const isRecording = serviceOf(options) === undefined && options.snapshotEvery !== undefined;
