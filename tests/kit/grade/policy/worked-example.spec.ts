@@ -32,6 +32,6 @@ describe('the worked example of docs/policy.md', () => {
 
   it('says what is left to who fails two tests', () => {
     const {points} = passedWithout(lab, POLICY, 'many-leaders', 'many-digits');
-    expect(page).to.include(`30 − 1.2 − 0.86 = ${points} points`);
+    expect(page).to.include(`30 − 0.96 − 0.86 = ${points} points`);
   });
 });
