@@ -57,7 +57,8 @@ describe('the course in a student\'s copy', () => {
     const labs = Object.fromEntries(LABS.map(lab => [lab.number, {points: 3 * lab.points}]));
     const course = courseFrom({...DEFAULT_POLICY, labs}, LABS);
     for (const lab of LABS) {
-      for (const part of lab.parts ?? [undefined]) {
+      const sharesOnePage = lab.parts?.every(({handout}) => handout === 'README.md');
+      for (const part of sharesOnePage === false ? lab.parts! : [undefined]) {
         const page = withCoursePoints(
           pageOf(lab, part), course, {lab, ...part === undefined ? {} : {part}});
         const most = 3 * (part ?? lab).points;
