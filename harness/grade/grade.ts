@@ -94,6 +94,8 @@ export interface LabGrade {
 export interface FunctionToFix {
   /** 'becomeLeader (skeleton/election.ts:120)'. */
   readonly place: string;
+  /** Places to look at if that function is right, the most likely first. */
+  readonly otherPlaces?: readonly string[];
   /** Names of the failed tests, of those that students have, that ran through it. */
   readonly scenarios: readonly string[];
 }

@@ -12,9 +12,6 @@ import type {AnyNode} from 'acorn';
 import type {Fault} from './box';
 import {sourceLines} from './source-scan';
 
-/** The parameter of a module that counts a turn. No student's variable has this name. */
-export const TURN = '$turnOfLoop';
-
 const TURNS_MOST = 400_000;
 const TURNS_LEAST = 2_000;
 /** A loop with slow turns gets this share of those that it made before the watchdog stopped it. */
@@ -36,14 +33,17 @@ export class LoopGuard {
   private limit = TURNS_MOST;
   private turns = 0;
 
-  /** @param found the watchdog's fault, which has a file and a line. */
-  constructor(private readonly found: Fault) {}
+  /**
+   * @param found the watchdog's fault, which has a file and a line.
+   * @param counter the name by which the guarded code knows the function of `counterFor`.
+   */
+  constructor(private readonly found: Fault, private readonly counter: string) {}
 
   /** The compiled file with a counter in each loop around the line, or else in its function. */
   insertInto(code: string): string {
     const inserts = this.bodiesIn(code).flatMap(({type, start, end}) => (
-      type === 'BlockStatement' ? [{at: start + 1, text: `${TURN}();`}]
-        : [{at: start, text: `{${TURN}();`}, {at: end, text: '}'}]));
+      type === 'BlockStatement' ? [{at: start + 1, text: `${this.counter}();`}]
+        : [{at: start, text: `{${this.counter}();`}, {at: end, text: '}'}]));
     return inserts.sort((a, b) => b.at - a.at)
       .reduce((made, {at, text}) => made.slice(0, at) + text + made.slice(at), code);
   }

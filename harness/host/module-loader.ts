@@ -16,8 +16,7 @@ import {builtin} from './box-builtins';
 import type {BoxClock} from './box-clock';
 import {packageFor} from './box-packages';
 import {PARAMETERS} from './environment';
-import {LoopGuard, TURN} from './loop-guard';
-import type {GuardedBox} from './loop-guard';
+import type {GuardedBox, LoopGuard} from './loop-guard';
 import {MARKS} from './reach';
 import type {Reach} from './reach';
 import {runInRealm} from './realm';
@@ -63,6 +62,9 @@ const INSTEAD: Readonly<Record<string, string>> = {
   child_process: 'a server has one thread',
 };
 
+/** The parameter of a module that counts a turn of a loop. No student's variable has this name. */
+const TURN = '$turnOfLoop';
+
 const kitFolder = path.resolve(__dirname, '..');
 /** The given half of a server, and what it imports. */
 const GIVEN = 'raft/given';
@@ -99,7 +101,7 @@ export class ModuleLoader {
   /** By the files of a table, the programs that were compiled with them. */
   private readonly prepared = new Map<string, Set<string>>();
   private readonly shared = new Map<string, {exports: object}>();
-  /** By the files of a table, so that a loop counts only for one lab of one subject. */
+  /** The key is a table's files, so a loop counts only for one lab of one subject. */
   private readonly guarded = new Map<string, Map<string, GuardedFile>>();
   private readonly tables = new WeakMap<BoxSpec['modules'], Table>();
 
@@ -169,7 +171,9 @@ export class ModuleLoader {
     this.guarded.set(files, guardedFiles);
     const known = guardedFiles.get(source.file);
     if (known?.line === found.line) return known.guard.noteSlowTurns();
-    const guard = new LoopGuard(found);
+    // Most runs have no endless loop.
+    const guards = require('./loop-guard') as typeof import('./loop-guard');
+    const guard = new guards.LoopGuard(found, TURN);
     const factory = compileFactory(source.file, guard.insertInto(codeOf(source.file)));
     guardedFiles.set(source.file, {line: found.line, guard, factory});
   }

@@ -3,10 +3,11 @@
  *
  * Promises: the code does the same with and without it. A statement belongs to the function or
  * method that holds it at the top of its file; functions within that one are part of it.
- * Read next: module-loader.ts, which loads files so; scenario/suspects.ts.
+ * Read next: module-loader.ts, which loads files so; scenario/blame/clues.ts.
  */
 import type {AnyNode, Function as FunctionNode, Program, Statement} from 'acorn';
 import type {Host} from './box';
+import {sourceLines} from './source-scan';
 
 /** The parameter of a module that holds the marks. No student's variable has this name. */
 export const MARKS = '$statementsThatRan';
@@ -27,6 +28,8 @@ export interface WatchedStatement {
   readonly file: string;
   /** 'becomeLeader'; a method is named without its class. */
   readonly inside: string;
+  /** The line of the .ts file at which that function begins, if it is known. */
+  readonly line?: number;
 }
 
 /** Statements that ran since this was asked last. */
@@ -71,13 +74,19 @@ export function checkWhatRan(answer: string, known: WhatRan['statements']): What
 function statementIn(value: unknown): WatchedStatement | undefined {
   const isName = (text: unknown): text is string =>
     typeof text === 'string' && text.length <= NAME_MOST;
-  const {file, inside} = (value ?? {}) as Partial<Record<string, unknown>>;
-  return isName(file) && isName(inside) ? {file, inside} : undefined;
+  const {file, inside, line} = (value ?? {}) as Partial<Record<string, unknown>>;
+  if (!isName(file) || !isName(inside)) return undefined;
+  return Number.isSafeInteger(line) ? {file, inside, line: Number(line)} : {file, inside};
 }
 
 interface Insert {
   readonly at: number;
   readonly text: string;
+}
+
+interface TopFunction {
+  readonly name: string;
+  readonly node: AnyNode;
 }
 
 export class Reach {
@@ -96,10 +105,15 @@ export class Reach {
     const {parse} = require('acorn') as typeof import('acorn');
     const program = parse(code, {
       ecmaVersion: 'latest', sourceType: 'script', allowReturnOutsideFunction: true,
+      locations: true,
     });
     const watched = new WatchedCode(this.statements.length);
     watched.visitFile(program);
-    this.statements.push(...watched.functions.map(inside => ({file, inside})));
+    const lineAt = sourceLines(code);
+    for (const {name: inside, node: {loc}} of watched.functions) {
+      const line = loc == null ? null : lineAt(loc.start);
+      this.statements.push(line === null ? {file, inside} : {file, inside, line});
+    }
     return this.statements.length <= STATEMENTS_MOST ? watched.insertInto(code) : code;
   }
 
@@ -129,13 +143,14 @@ export class Reach {
 
 /** Finds the statements of a file, and the places where they are marked. */
 class WatchedCode {
-  readonly functions: string[] = [];
+  /** For each statement, the function that holds it. */
+  readonly functions: TopFunction[] = [];
   private readonly inserts: Insert[] = [];
 
   constructor(private readonly first: number) {}
 
   visitFile({body}: Program): void {
-    for (const statement of body) this.visit(statement, '');
+    for (const statement of body) this.visit(statement, undefined);
   }
 
   insertInto(code: string): string {
@@ -148,13 +163,14 @@ class WatchedCode {
     return made + code.slice(from);
   }
 
-  private visit(node: AnyNode, inside: string): void {
-    const within = inside || nameOfTop(node);
-    if (within !== '') this.markIn(node, within);
+  private visit(node: AnyNode, inside: TopFunction | undefined): void {
+    const name = inside === undefined ? nameOfTop(node) : '';
+    const within = name === '' ? inside : {name, node};
+    if (within !== undefined) this.markIn(node, within);
     for (const child of childrenOf(node)) this.visit(child, within);
   }
 
-  private markIn(node: AnyNode, inside: string): void {
+  private markIn(node: AnyNode, inside: TopFunction): void {
     switch (node.type) {
       case 'BlockStatement': return this.markAll(node.body, inside);
       case 'SwitchCase': return this.markAll(node.consequent, inside);
@@ -175,7 +191,7 @@ class WatchedCode {
     }
   }
 
-  private markAll(statements: readonly Statement[], inside: string): void {
+  private markAll(statements: readonly Statement[], inside: TopFunction): void {
     for (const statement of statements) {
       const isDirective = statement.type === 'ExpressionStatement' &&
         statement.directive !== undefined;
@@ -185,17 +201,17 @@ class WatchedCode {
   }
 
   /** The only statement of an `if` or a loop, without braces. */
-  private markSingle(statement: Statement, inside: string): void {
+  private markSingle(statement: Statement, inside: TopFunction): void {
     if (statement.type === 'BlockStatement') return;
     this.inserts.push({at: statement.start, text: `{${this.mark(inside)};`});
     this.inserts.push({at: statement.end, text: '}'});
   }
 
-  private markExpression({start, end}: AnyNode, inside: string): void {
+  private markExpression({start, end}: AnyNode, inside: TopFunction): void {
     this.inserts.push({at: start, text: `(${this.mark(inside)},`}, {at: end, text: ')'});
   }
 
-  private mark(inside: string): string {
+  private mark(inside: TopFunction): string {
     this.functions.push(inside);
     return `${MARKS}[${this.first + this.functions.length - 1}]=${MARKS}[0]`;
   }
@@ -205,7 +221,8 @@ class WatchedCode {
 function nameOfTop(node: AnyNode): string {
   if (node.type === 'FunctionDeclaration') return (node as FunctionNode).id?.name ?? '';
   if (node.type === 'MethodDefinition' || node.type === 'PropertyDefinition') {
-    return node.key.type === 'Identifier' ? node.key.name : '';
+    return node.key.type === 'Identifier' || node.key.type === 'PrivateIdentifier'
+      ? node.key.name : '';
   }
   return node.type === 'VariableDeclarator' && node.id.type === 'Identifier' ? node.id.name : '';
 }

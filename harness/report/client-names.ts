@@ -35,7 +35,7 @@ export function clientNames(steps: readonly Step[]): ReadonlyMap<string, string>
   return names;
 }
 
-/** The same trace for people to read. Its steps keep their numbers. */
+/** A copy of the trace for people to read. Its steps keep their numbers. */
 export function withClientNames(trace: Trace): Trace {
   const names = clientNames(trace.steps);
   if (names.size === 0) return trace;

@@ -2,7 +2,7 @@
  * A failure as text, always in the same order: what broke, the evidence, what to do next.
  *
  * The claim · both sides · why it matters · the cluster · the last steps · what the failure needs ·
- * the seed · a hint · replay, trace, read · the student's own frames.
+ * the seed · its cause · a hint · replay, trace, read · the student's own frames.
  * Promises: at most 38 lines of at most 95 characters, so that with its title it fits 40 lines of
  * 100; the same result gives the same text, byte for byte.
  * Read next: last-steps.ts, server-table.ts.
@@ -183,6 +183,7 @@ class FailureWriter {
     return [
       ...this.label('Needs', needsText(report.needs)),
       ...this.label('Seed', seedText(result, report)),
+      ...this.label('Cause', report.parts.origin?.text ?? ''),
       ...this.label('Hint', report.parts.hint ?? ''),
       ...this.places(places),
       ...this.command('Replay', replay),

@@ -16,7 +16,7 @@ const REQUESTS: readonly unknown[] = ['submit', 'read', 'ask'];
 
 export interface FoldOptions {
   readonly notation: Notation;
-  /** What became of a message: 'cut off', or ''. Only messages with one fate are folded. */
+  /** The fate of a message: 'cut off', or ''. Only messages with one fate are folded. */
   fateOf(line: StepLine): string;
 }
 

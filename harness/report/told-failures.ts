@@ -49,7 +49,7 @@ function groupsByRoom(
 }
 
 function ranSuspect({result}: NumberedFailure, fixFirst: FixFirst | undefined): boolean {
-  return fixFirst?.kind === 'function' &&
+  return fixFirst?.kind === 'function' && fixFirst.isRunByMost !== true &&
     fixFirst.through.some(({lab, name}) => result?.lab === lab && result.name === name);
 }
 
@@ -62,6 +62,7 @@ export function toldFailures(
     failures.some(({result}) => (result?.seedsRun ?? 0) > 1);
   const {inFull, inLines} = groupsByRoom(failures, fixFirst);
   return [
+    ...fixFirst?.kind === 'earlier lab' ? [fixFirstLines(fixFirst, options)] : [],
     ...inFull.map(([told, ...alike]) => [
       ...failureLines(told, options, hasStory ? BESIDE_STORY_LINES : BRIEF_LINES),
       ...alikeLines(told, alike, {
@@ -120,19 +121,23 @@ function tracePath(
   return path === null ? {} : {tracePath: path};
 }
 
-/** The line by which a run of labs 3 to 5 ends. */
+/** The lines by which a run with failures ends. An earlier lab is also named before them. */
 export function fixFirstLines(fixFirst: FixFirst | undefined, look: Look): readonly string[] {
   if (fixFirst === undefined) return [];
   const {bold} = paintFor(look);
   if (fixFirst.kind === 'earlier lab') {
-    const {number, name} = fixFirst.lab;
+    const {lab, part} = fixFirst;
+    const [number, name] = [`${lab.number}${part?.letter ?? ''}`, (part ?? lab).name];
     return [bold(`Fix lab ${number} first: it fails too (npm test -- ${name}).`)];
   }
-  const {place, through, failures} = fixFirst;
+  const {place, through, failures, otherPlaces = [], isRunByMost = false} = fixFirst;
   const others = failures - through.length;
-  const share = failures === 1 ? ''
+  const share = failures === 1 || isRunByMost ? ''
     : others === 0 ? ` All ${failures} failed tests ran this function.`
       : ` ${through.length} of the ${failures} failed tests ran this function. ` +
         `The other ${others === 1 ? 'one has' : `${others} have`} another cause.`;
-  return [`${bold(`Fix first: ${tidy(place, look)}.`)}${share}`];
+  return [
+    `${bold(`Fix first: ${tidy(place, look)}.`)}${share}`,
+    ...otherPlaces.map((other, n) => tidy(`${n === 0 ? 'Or else:' : ''}`.padEnd(11) + other, look)),
+  ];
 }

@@ -83,10 +83,11 @@ export async function runTests(run: TestRun): Promise<boolean> {
     isSummary: isSummary(run),
     // One failure alone says little of what others have in common.
     ...options.grep === undefined && subject.program === undefined ? {
-      fixFirst: async () => suspect = await fixFirstOf(results, subject, watchdog),
+      fixFirst: async () => suspect = await fixFirstOf(results, running, watchdog),
     } : {},
     before: run.lastRun?.verdicts, inShort: look => random.inShort(look,
-      suspect?.kind === 'function' ? suspect.place.split(' ')[0] : undefined),
+      suspect?.kind === 'function' && suspect.isRunByMost !== true
+        ? suspect.place.split(' ')[0] : undefined),
     ...(options.plain === true ? {plain: true} : {}),
   };
   try {
@@ -133,7 +134,7 @@ function isSummary({words, options: {verbose, trace, grep}}: TestRun): boolean {
 
 /** The function to mend first, when all tests are over. */
 async function fixFirstOf(
-  results: readonly Ran[], subject: Subject, watchdog: Watchdog | undefined,
+  results: readonly Ran[], {subject, host: plainHost}: ResultOptions, watchdog?: Watchdog,
 ): Promise<FixFirst | undefined> {
   if (results.every(({result}) => result.verdict !== 'failed')) return undefined;
   // Most runs have no use for it.
@@ -143,7 +144,7 @@ async function fixFirstOf(
   const host = new InProcessHost({watchdog, reach: new Reach()});
   const judged = results.map(({definition, result}) => judgedAs(definition, result.shown));
   try {
-    return await findFixFirst(judged, subject, host);
+    return await findFixFirst(judged, subject, host, plainHost);
   } finally {
     await host.close();
   }

@@ -19,7 +19,6 @@ import type {Subject} from '../scenario/subject';
 import {kitVersion, writeToken} from '../scenario/token';
 import {showsTable} from '../world/notation';
 import type {Trace} from '../world/trace';
-import {digestOf, noteDigest} from './subject-digest';
 
 export interface TraceWriterOptions {
   readonly subject: Subject;
@@ -52,8 +51,9 @@ export class TraceWriter {
     const {seed} = result.shown;
     const trace = await this.fullestTrace(definition, result.shown);
     const token = writeToken({lab, name, seed, off: [], version: kitVersion()});
-    noteDigest(token, digestOf(this.options.subject, lab));
     // Most runs draw nothing.
+    const {digestOf, noteDigest} = require('./subject-digest') as typeof import('./subject-digest');
+    noteDigest(token, digestOf(this.options.subject, lab));
     const {renderTrace} =
       require('../report/trace-columns') as typeof import('../report/trace-columns');
     const {tracePicture} =

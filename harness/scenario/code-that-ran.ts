@@ -49,14 +49,20 @@ export interface CodeOfRun {
   isSubjects(box: BoxId): boolean;
   /** The functions that can have broken the rule, if the protocol knows. */
   readonly behind?: readonly string[] | undefined;
+  /** The functions whose task the rule is, for a failure that names none: 'kv-server.apply'. */
+  readonly tasks?: readonly string[] | undefined;
 }
 
 /** A broken property has no stack: the functions that ran in that step lead to the line. */
 export function withCode(parts: FailureParts, code: CodeOfRun): FailureParts {
-  const {functions} = parts;
+  const {functions, origin} = parts;
+  const ofOrigin = codeOf(origin?.functions ?? [], code.modules);
+  if (ofOrigin.length > 0) return {...parts, places: ofOrigin};
   if (parts.stack !== undefined) return parts;
   if (functions !== undefined) return {...parts, places: codeOf(functions, code.modules)};
-  const {behind = [], modules} = code;
+  const {behind = [], tasks = [], modules} = code;
+  const ofTasks = codeOf(tasks, modules);
+  if (ofTasks.length > 0) return {...parts, places: ofTasks};
   const isBehind = (name: string): boolean => behind.includes(name.split('.')[1]!);
   if (parts.isOfLastInput ?? parts.kind === 'safety') {
     const ran = functionsThatRan(code);

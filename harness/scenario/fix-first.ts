@@ -1,27 +1,30 @@
 /**
- * Finds the function to mend first when scenarios fail.
+ * Finds what to mend first when scenarios fail: an earlier lab, or a function.
  *
- * The scenarios run once more, and this time it is noted which statements run. If an earlier lab
- * fails too, the mistake may be there, and that lab comes first.
+ * Short scenarios run once more, and this time it is noted which statements run. If an earlier lab
+ * or part fails too, the mistake may be there, and that comes first.
  * Promises: no verdict depends on it.
- * Read next: suspects.ts, which weighs what ran.
+ * Read next: blame/suspects.ts, which weighs what ran.
  */
-import {definitionLine} from '../host/definition-line';
-import type {WatchedHost, WatchedStatement, WhatRan} from '../host/reach';
-import type {FailureParts} from '../world/lab-failure';
-import {isRandom, protocolOf} from './definition';
+import fs from 'node:fs';
+import type {Host} from '../host/box';
+import type {WatchedHost} from '../host/reach';
+import {ranIn} from './blame/clues';
+import type {Evidence, FailedRun} from './blame/clues';
+import {earlierLabThatFails, filesAskedFor, labOf, testsCode} from './blame/earlier-labs';
+import {functionsOf} from './blame/functions';
+import type {SourceFunction} from './blame/functions';
+import {soleSuspect, suspectsOf} from './blame/suspects';
+import {LONG_EVENTS, SHORT_EVENTS, WatchedRuns, isTableOrStory} from './blame/watched-runs';
+import type {WatchedRun} from './blame/watched-runs';
+import {protocolOf} from './definition';
 import type {ScenarioDefinition} from './definition';
-import {allLabs, needsOf} from './labs';
-import type {Lab} from './labs';
+import type {NamedLab} from './labs';
 import {endedInLoop, wasEnded} from './loops';
 import type {Outcome, Verdict} from './outcome';
-import type {Behind} from './protocol';
-import {registry} from './registry';
-import {runSeed} from './run';
+import type {Blame} from './protocol';
 import {modulesOf} from './subject';
 import type {Subject} from './subject';
-import {suspectOf} from './suspects';
-import type {RanStatements} from './suspects';
 
 /** A scenario that has been run, with the seed that was shown. */
 export interface Judged {
@@ -30,28 +33,29 @@ export interface Judged {
   readonly seed: number;
   /** Whether a run takes long, since its code does not end. */
   readonly isEndless: boolean;
+  /** Inputs and effects of that seed, if they are known. */
+  readonly events?: number;
 }
 
 export interface FunctionToFix {
   readonly kind: 'function';
   /** 'becomeLeader (skeleton/election.ts:120)'. */
   readonly place: string;
-  /** Failures of the lab whose run went through it. */
+  /** Places to look at if that function is right, the most likely first. */
+  readonly otherPlaces?: readonly string[];
+  /** Failures of the lab whose run is known to have gone through it. */
   readonly through: readonly Pick<ScenarioDefinition, 'lab' | 'name'>[];
   /** Number of all failures of the lab. */
   readonly failures: number;
+  /** True outside labs 3 to 5: most tests run most functions, so `through` says little. */
+  readonly isRunByMost?: boolean;
 }
 
-export type FixFirst = FunctionToFix | {readonly kind: 'earlier lab'; readonly lab: Lab};
-
-/** The labs in which a function can be named. */
-export function namesFunctions({options, lab}: ScenarioDefinition): boolean {
-  return protocolOf(options).blame?.labs.includes(lab) === true;
-}
+export type FixFirst = FunctionToFix | ({readonly kind: 'earlier lab'} & NamedLab);
 
 export function judgedAs(definition: ScenarioDefinition, shown: Outcome): Judged {
   return {
-    definition, verdict: shown.verdict, seed: shown.seed,
+    definition, verdict: shown.verdict, seed: shown.seed, events: shown.events,
     isEndless: wasEnded(shown) || endedInLoop(shown),
   };
 }
@@ -60,159 +64,144 @@ export function judgedAs(definition: ScenarioDefinition, shown: Outcome): Judged
  * Undefined if nothing can be said that is likely to be true.
  *
  * @param judged scenarios of one lab or several, in their order.
+ * @param plainHost runs the tests of earlier labs.
  */
 export async function findFixFirst(
-  judged: readonly Judged[], subject: Subject, host: WatchedHost,
+  judged: readonly Judged[], subject: Subject, host: WatchedHost, plainHost: Host = host,
 ): Promise<FixFirst | undefined> {
-  const first = judged.find(({verdict}) => verdict === 'failed');
-  if (first === undefined || !namesFunctions(first.definition)) return undefined;
-  const {lab} = first.definition;
-  await host.whatRan();
-  await runSeed(first.definition, {subject, host, seed: first.seed});
-  const {statements, ran} = await host.whatRan();
-  const files = new Set(ran.map(n => statements[n]?.file));
-  const earlier = await earlierLabThatFails(lab, {
-    subject, host, isUsed: ofLab => ofLab.files.some(({file}) =>
-      files.has(`${subject.name}/${file}`)),
+  const inquiry = Inquiry.of(judged, subject, host);
+  if (inquiry === undefined) return undefined;
+  const passed = judged.filter(({verdict}) => verdict === 'passed');
+  const earlier = await earlierLabThatFails(inquiry.lab, {
+    subject, host: plainHost, files: await inquiry.filesThatRan(),
+    passed: new Set(passed.map(({definition}) => definition)),
   });
-  if (earlier !== undefined) return {kind: 'earlier lab', lab: earlier};
-  return functionToFix(judged.filter(({definition}) => definition.lab === lab), subject, host);
+  return earlier === undefined ? inquiry.functionToFix() : {kind: 'earlier lab', ...earlier};
 }
 
-/** Tables and stories show most mistakes of a lab, and take little time. */
-async function earlierLabThatFails(
-  number: number, {subject, host, isUsed}: {
-    readonly subject: Subject; readonly host: WatchedHost; isUsed(lab: Lab): boolean;
-  },
-): Promise<Lab | undefined> {
-  for (const lab of allLabs().filter(one => needsOf(number).labs.includes(one.number))) {
-    if (!isUsed(lab)) continue;
-    for (const definition of registry.scenariosOf(lab).filter(isQuick)) {
-      const {servers, module} = definition.options;
-      // A student's own tests say nothing of the servers.
-      if (servers === undefined && module === undefined) continue;
-      const {outcome} = await runSeed(definition, {subject, host, seed: definition.seeds[0]!});
-      if (outcome.verdict === 'failed') return lab;
-    }
-  }
-  return undefined;
-}
-
-function isQuick(definition: ScenarioDefinition): boolean {
-  return !isRandom(definition) && definition.options.mustReach === undefined;
-}
-
-/** @param judged scenarios of one lab, of which one failed, on earlier labs that are right. */
+/** @param judged scenarios of one lab, on earlier labs that are right. */
 export async function functionToFix(
   judged: readonly Judged[], subject: Subject, host: WatchedHost,
 ): Promise<FunctionToFix | undefined> {
-  const failures = judged.filter(({verdict}) => verdict === 'failed');
-  const first = failures[0]!;
-  const runs = new WatchedRuns(subject, host);
-  // Another wait for an endless one would show nothing new.
-  await runs.repeat(failures.filter(one => one === first || !one.isEndless));
-  const suspect = await suspectIn(judged, first, runs);
-  const line = suspect === undefined ? null : lineOf(suspect, subject, first.definition.lab);
-  if (suspect === undefined || line === null) return undefined;
-  return {
-    kind: 'function', place: `${suspect.inside} (${suspect.file}:${line})`,
-    failures: failures.length,
-    through: failures.filter(one => runs.wentThrough(one, suspect) ?? first.isEndless)
-      .map(({definition}) => definition),
-  };
+  return Inquiry.of(judged, subject, host)?.functionToFix();
 }
 
-async function suspectIn(
-  judged: readonly Judged[], first: Judged, runs: WatchedRuns,
-): Promise<WatchedStatement | undefined> {
-  const {definition: {lab, group, options}} = first;
-  const parts = runs.partsOf(first);
-  // It fails only among others, or only sometimes: what ran now says nothing.
-  if (parts === undefined) return undefined;
-  const files = runs.filesOf(lab);
-  const thrown = framesOf(parts).find(({file}) => files.has(file));
-  const behindOf = (broken: FailureParts, inside?: string): Behind | undefined =>
-    protocolOf(options).blame?.functionsBehind(broken, inside);
-  const behind = behindOf(parts, thrown?.inside);
-  if (thrown !== undefined && behind?.functions.join() === thrown.inside) return thrown;
-  const failures = judged.filter(({verdict}) => verdict === 'failed');
-  const hasEntries = (one: Judged): boolean => {
-    const broken = runs.partsOf(one);
-    return broken !== undefined && behindOf(broken)?.entries !== undefined;
-  };
-  const suspectBeside = (passing: readonly Judged[]): WatchedStatement | undefined => suspectOf({
-    statements: runs.statements,
-    failing: runs.ranIn(failures.filter(({definition}) => definition.group === group)),
-    lastInputs: runs.ranIn(failures.filter(hasEntries), 'ranLast'),
-    passing: runs.ranIn(passing), behind, isOfLab: ({file}) => files.has(file),
-  });
-  const suspect = suspectBeside([]);
-  if (suspect !== undefined || behind?.functions.length === 0) return suspect;
-  const passing = judged.filter(one => one.verdict === 'passed' && isQuick(one.definition));
-  await runs.repeat(passing);
-  return suspectBeside(passing);
-}
+/** The search for the mistake of one lab, or of one part of a lab. */
+class Inquiry {
+  readonly lab: NamedLab;
+  private readonly failures: readonly Judged[];
+  private readonly runs: WatchedRuns;
+  private readonly runByFailure = new Map<Judged, WatchedRun>();
+  /** Only labs in which suspects can be ruled out have it. */
+  private readonly functionsBehind: Blame['functionsBehind'] | undefined;
 
-/** Runs of scenarios, and the statements that ran in each. */
-class WatchedRuns {
-  private readonly ranByRun = new Map<Judged, WhatRan>();
-  private readonly partsByRun = new Map<Judged, FailureParts>();
+  private constructor(
+    private readonly judged: readonly Judged[], private readonly subject: Subject,
+    host: WatchedHost,
+  ) {
+    this.failures = judged.filter(({verdict}) => verdict === 'failed');
+    const {definition} = this.failures[0]!;
+    const {blame} = protocolOf(definition.options);
+    this.lab = labOf(definition);
+    this.runs = new WatchedRuns(subject, host);
+    this.functionsBehind = blame?.labs.includes(definition.lab) ? blame.functionsBehind : undefined;
+  }
 
-  constructor(private readonly subject: Subject, private readonly host: WatchedHost) {}
+  /** The inquiry is about the first lab or part that fails. Undefined if none does. */
+  static of(judged: readonly Judged[], subject: Subject, host: WatchedHost): Inquiry | undefined {
+    const ofCode = judged.filter(({definition}) => testsCode(definition));
+    const first = ofCode.find(({verdict}) => verdict === 'failed')?.definition;
+    const isOfSameLab = ({definition: {lab, part}}: Judged): boolean =>
+      lab === first?.lab && part === first.part;
+    return first && new Inquiry(ofCode.filter(isOfSameLab), subject, host);
+  }
 
-  async repeat(some: readonly Judged[]): Promise<void> {
-    const {subject, host} = this;
-    await host.whatRan();
-    for (const one of some) {
-      const {outcome} = await runSeed(one.definition, {subject, host, seed: one.seed});
-      if (outcome.failure !== undefined) this.partsByRun.set(one, outcome.failure.parts);
-      this.ranByRun.set(one, await host.whatRan());
+  async filesThatRan(): Promise<ReadonlySet<string>> {
+    await this.repeatFailures();
+    const [first] = this.runByFailure.values();
+    return new Set(first?.ran.map(n => first.statements[n]?.file ?? ''));
+  }
+
+  async functionToFix(): Promise<FunctionToFix | undefined> {
+    const [suspect, ...others] = await this.suspects();
+    if (suspect === undefined) return undefined;
+    const {failures, runByFailure, functionsBehind} = this;
+    const wentThrough = (one: Judged): boolean => {
+      const run = runByFailure.get(one);
+      return run === undefined ? one.isEndless && failures[0]!.isEndless
+        : ranIn(suspect, new Set(run.ran));
+    };
+    return {
+      kind: 'function', place: placeOf(suspect), failures: failures.length,
+      through: failures.filter(wentThrough).map(({definition}) => definition),
+      ...others.length === 0 ? {} : {otherPlaces: others.map(placeOf)},
+      ...functionsBehind === undefined ? {isRunByMost: true} : {},
+    };
+  }
+
+  private async suspects(): Promise<readonly SourceFunction[]> {
+    await this.repeatFailures();
+    const {functionsBehind, judged, runs} = this;
+    const early = this.evidence([]);
+    // It fails only among others, or only sometimes: what ran now says nothing.
+    if (early.failing.length === 0) return [];
+    const sole = soleSuspect(early, functionsBehind);
+    if (sole !== undefined) return [sole];
+    const passing: ReadonlySet<number>[] = [];
+    for (const one of judged.filter(each => each.verdict === 'passed' && mayBeShort(each))) {
+      const {ran, isTooLong} = await runs.repeat(one);
+      if (!isTooLong) passing.push(new Set(ran));
     }
+    return suspectsOf(this.evidence(passing), functionsBehind);
   }
 
-  get statements(): WhatRan['statements'] {
-    return [...this.ranByRun.values()].at(-1)?.statements ?? [];
+  /** Another wait for an endless loop would show nothing new, so the first is the last. */
+  private async repeatFailures(): Promise<void> {
+    const {failures, runByFailure, runs, functionsBehind} = this;
+    if (runByFailure.size > 0) return;
+    const areAllShort = functionsBehind !== undefined;
+    let hasLooped = false;
+    for (const one of failures.filter(each => areAllShort || mayBeShort(each))) {
+      if (hasLooped && one.isEndless) continue;
+      hasLooped ||= one.isEndless;
+      const run = await runs.repeat(one, areAllShort ? LONG_EVENTS : SHORT_EVENTS);
+      if (!run.isTooLong) runByFailure.set(one, run);
+    }
+    if (runByFailure.size > 0) return;
+    runByFailure.set(failures[0]!, await runs.repeat(failures[0]!, LONG_EVENTS));
   }
 
-  /** Undefined if it passed, or did not run. */
-  partsOf(one: Judged): FailureParts | undefined {
-    return this.partsByRun.get(one);
-  }
-
-  ranIn(some: readonly Judged[], which: 'ran' | 'ranLast' = 'ran'): readonly RanStatements[] {
-    return some.flatMap(one => {
-      const ran = this.ranByRun.get(one);
-      return ran === undefined ? [] : [new Set(ran[which])];
-    });
-  }
-
-  /** Files that a lab asks for, as failures name them. */
-  filesOf(lab: number): ReadonlySet<string> {
-    return new Set(allLabs().find(({number}) => number === lab)!.files
-      .map(({file}) => `${this.subject.name}/${file}`));
-  }
-
-  /** Undefined if it did not run. */
-  wentThrough(one: Judged, {inside, file}: WatchedStatement): boolean | undefined {
-    const ran = this.ranByRun.get(one);
-    if (ran === undefined) return undefined;
-    const isIt = (other: WatchedStatement | undefined): boolean =>
-      other?.inside === inside && other.file === file;
-    return framesOf(this.partsOf(one)).some(isIt) || ran.ran.some(n => isIt(ran.statements[n]));
+  private evidence(passing: Evidence['passing']): Evidence {
+    const {subject, lab: named, runs: {statements}} = this;
+    const {lab, part} = named;
+    const sources = Object.values(modulesOf(subject, lab.number));
+    const textOf = (file: string): string | undefined => {
+      const source = sources.find(({shownAs}) => shownAs === file);
+      return source && fs.readFileSync(source.file, 'utf8');
+    };
+    const ofPart = filesAskedFor(named, subject.name);
+    const continued = part?.goesOnIn?.map(file => `${subject.name}/${file}`) ?? [];
+    return {
+      functions: functionsOf(statements, textOf), passing,
+      failing: [...this.runByFailure].flatMap(([{definition}, run]) => failedRun(definition, run)),
+      isOfPart: file => ofPart.includes(file),
+      isOfLab: file => ofPart.includes(file) || continued.includes(file),
+    };
   }
 }
 
-function lineOf(
-  {inside, file}: WatchedStatement, subject: Subject, lab: number,
-): number | null {
-  const source = Object.values(modulesOf(subject, lab)).find(({shownAs}) => shownAs === file);
-  return source === undefined ? null : definitionLine(source.file, inside);
+function mayBeShort({definition, events = 0}: Judged): boolean {
+  return isTableOrStory(definition) && events <= SHORT_EVENTS;
 }
 
-/** 'RaftLog.append (skeleton/log.ts:61)' in its parts. */
-function framesOf({stack = []}: Partial<FailureParts> = {}): readonly WatchedStatement[] {
-  return stack.flatMap(frame => {
-    const [, inside, file] = /^(?:async )?(?:\S+\.)?(\w+) \((.+):\d+\)$/.exec(frame) ?? [];
-    return inside === undefined || file === undefined ? [] : [{inside, file}];
-  });
+function failedRun(
+  {options, title, group}: ScenarioDefinition, {parts, ran, ranLast}: WatchedRun,
+): readonly FailedRun[] {
+  if (parts === undefined) return [];
+  const tasks = protocolOf(options).blame?.tasksOf?.(parts) ?? parts.functions ?? [];
+  return [{parts, title, group, tasks, ran: new Set(ran), ranLast: new Set(ranLast)}];
+}
+
+function placeOf({name, file, line}: SourceFunction): string {
+  return `${name} (${file}:${line})`;
 }

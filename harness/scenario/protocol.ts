@@ -12,7 +12,7 @@ import type {Act, Protocol as SearchProtocol} from '../search/protocol';
 import type {OwnActs} from '../stories/play-story';
 import type {OwnLines, Story} from '../stories/story';
 import type {ToldCall} from '../stories/told-steps';
-import type {Fact, FailureParts, RuleFilter, RuleId} from '../world/lab-failure';
+import type {Fact, FailureParts, Origin, RuleFilter, RuleId} from '../world/lab-failure';
 import type {Notation} from '../world/notation';
 import type {Observer} from '../world/observer';
 import type {Step} from '../world/trace';
@@ -75,6 +75,8 @@ export interface Stage<Verbs extends object> {
   detailsOf?(server: BoxId): ServerDetails;
   /** What each server has been doing, for a failure that has no other facts. */
   whatAllDid(): readonly Fact[];
+  /** Finds where the trouble of a failure began. Absent: where its rule broke. */
+  originOf?(parts: FailureParts): Origin | undefined;
   /** How many messages have asked for results so far. Absent: nobody counts them. */
   requests?(): number;
 }
@@ -176,6 +178,20 @@ export interface Behind {
   readonly entries?: readonly string[];
 }
 
+/** The functions that are responsible for each rule. "Fix first" rests on this. */
+export interface Blame {
+  /** The labs in which `functionsBehind` rules out all other functions. */
+  readonly labs: readonly number[];
+  /**
+   * Undefined if it may be any function.
+   *
+   * @param thrownIn the function in which an error was thrown.
+   */
+  functionsBehind(parts: Partial<FailureParts>, thrownIn?: string): Behind | undefined;
+  /** The functions that most likely broke a rule, in any lab: 'kv-server.apply'. */
+  tasksOf?(parts: Partial<FailureParts>): readonly string[];
+}
+
 /** @typeParam Asked what a scenario says of it in its options. */
 export interface Protocol<Asked extends object, Verbs extends object> {
   readonly notation: Notation;
@@ -186,16 +202,8 @@ export interface Protocol<Asked extends object, Verbs extends object> {
   /** The section that says what a server is: '§2'. Absent: the student's file does. */
   readonly section?: string;
   readonly stories?: OwnStories<Asked>;
-  /** The labs in which what ran says whose mistake a failure is, and whose task each rule is. */
-  readonly blame?: {
-    readonly labs: readonly number[];
-    /**
-     * Undefined if it may be any function.
-     *
-     * @param thrownIn the function in which an error was thrown.
-     */
-    functionsBehind(parts: Partial<FailureParts>, thrownIn?: string): Behind | undefined;
-  };
+  /** Absent: the `functions` of its failures say whose task each rule is. */
+  readonly blame?: Blame;
   /** A failure's parts with the hint of its rule (advice.ts). Absent: checks give all hints. */
   advise?(run: FailedRun, asked: Asked): FailureParts;
   /** Absent: nobody can search its schedules. */

@@ -9,7 +9,7 @@ import {readActs} from '../protocols';
 import {CrashPoints, repeatedBy} from '../search/crash-points';
 import {StoryPlayer, playStory} from '../stories/play-story';
 import {Chance} from '../world/chance';
-import type {Fact} from '../world/lab-failure';
+import type {Fact, FailureParts} from '../world/lab-failure';
 import type {Conditions} from '../world/network';
 import {showsTable} from '../world/notation';
 import type {World} from '../world/world';
@@ -111,6 +111,12 @@ export class Rig {
     if (!showsTable(world.trace.notation)) return;
     const {sampleRows} = require('./row-sampler') as typeof import('./row-sampler');
     sampleRows(world, () => stage.rows());
+  }
+
+  /** A failure with the place where its trouble began, if the protocol can tell. */
+  withOrigin(parts: FailureParts): FailureParts {
+    const origin = parts.kind === 'kit' ? undefined : this.stage.originOf?.(parts);
+    return origin === undefined ? parts : {...parts, origin};
   }
 
   private async play(lines: string): Promise<void> {

@@ -13,12 +13,12 @@ import type {FailureParts} from '../world/lab-failure';
 import type {Trace} from '../world/trace';
 import type {World} from '../world/world';
 import {hostFailure} from '../world/world-failures';
-import {withCode, withoutPlaces} from './code-that-ran';
 import {protocolOf} from './definition';
 import type {ScenarioDefinition, Scene} from './definition';
 import type {ScheduleSearch} from './every-schedule';
 import {NotWrittenFault} from './fault-watch';
 import {partsOfKitError, kitErrorOf} from './kit-error';
+import {needsOf} from './labs';
 import {authorOf} from './mixed-cluster';
 import type {Outcome} from './outcome';
 import {PAST_SKIPPED, SkippedPast, playPast, toldWithPast, withPastOptions} from './past';
@@ -128,17 +128,21 @@ function failed(
   const {world: {trace, nowMs}, servers, conditions} = rig;
   const {lab, name, options} = definition;
   const {seed, subject, off = []} = run;
+  // Most runs pass.
+  const {withCode, withoutPlaces} = require('./code-that-ran') as typeof import('./code-that-ran');
   const {blame, advise} = protocolOf(options);
   const found = partsOf(error, rig);
   const advised =
     advise?.({parts: found, lab, atMs: nowMs, steps: trace.steps, servers}, options) ?? found;
-  const parts = toldWithPast(rig.scene.variation.toldIn(advised), options, seed);
+  const told = toldWithPast(rig.scene.variation.toldIn(advised), options, seed);
+  const parts = subject.isUnreadable === true ? told : rig.withOrigin(told);
   return outcomeOf(run, rig, {
     verdict: 'failed',
     failure: {
       parts: subject.isUnreadable === true ? withoutPlaces(parts) : withCode(parts, {
         behind: blame?.labs.includes(lab) === true
           ? blame.functionsBehind(parts)?.functions : undefined,
+        tasks: needsOf(lab).time === 'timers' ? blame?.tasksOf?.(parts) : undefined,
         trace, modules: modulesOf(subject, lab),
         isSubjects: box => authorOf(box, options, subject) === subject,
       }),

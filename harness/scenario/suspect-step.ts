@@ -57,7 +57,8 @@ async function suspectIn(
   {story, outcome}: FailedStory, subject: Subject, host: WatchedHost,
 ): Promise<string | undefined> {
   const judged = judgedAs(scenarioOf(story, 'short'), outcome);
-  return (await functionToFix([judged], subject, host))?.place.split(' ')[0];
+  const found = await functionToFix([judged], subject, host);
+  return found?.otherPlaces === undefined ? found?.place.split(' ')[0] : undefined;
 }
 
 async function functionsByAct(

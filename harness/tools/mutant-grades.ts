@@ -17,7 +17,7 @@ import {safetyBrokenBy} from '../grade/safety';
 import {InProcessHost} from '../host/in-process-host';
 import {Reach} from '../host/reach';
 import type {Watchdog} from '../host/watchdog';
-import {functionToFix, judgedAs, namesFunctions} from '../scenario/fix-first';
+import {functionToFix, judgedAs} from '../scenario/fix-first';
 import {findLab} from '../scenario/labs';
 import type {ScenarioResult} from '../scenario/outcome';
 import {RepeatedLoop} from '../scenario/repeated-loop';
@@ -111,8 +111,6 @@ export class MutantGrader {
 
   private async placeToFix(subject: Subject, results: Results): Promise<string | null> {
     const judged = [...results].map(([{definition}, {shown}]) => judgedAs(definition, shown));
-    const first = judged.find(({verdict}) => verdict === 'failed');
-    if (first === undefined || !namesFunctions(first.definition)) return null;
     const host = new InProcessHost({watchdog: this.watchdog, reach: new Reach()});
     const named = await functionToFix(judged, subject, host).finally(() => host.close());
     return named?.place ?? null;

@@ -5,7 +5,8 @@
  * tests that students have are run, so that nothing is told of the others.
  * Read next: scenario/fix-first.ts, which students' own runs use as well.
  */
-import {functionToFix, namesFunctions} from '../../scenario/fix-first';
+import {testsCode} from '../../scenario/blame/earlier-labs';
+import {functionToFix} from '../../scenario/fix-first';
 import type {Judged} from '../../scenario/fix-first';
 import {needsOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
@@ -32,9 +33,10 @@ export async function functionToFixOn(
   try {
     const judged = findings.filter(({task}) => task.lab === lab && !task.isHidden).map(judgedAs);
     const named = await functionToFix(judged, stage.subject, host);
-    return named && {
-      lab, found: {place: named.place, scenarios: named.through.map(({name}) => name)},
-    };
+    if (named === undefined) return undefined;
+    const {place, otherPlaces, through} = named;
+    const scenarios = through.map(({name}) => name);
+    return {lab, found: {place, scenarios, ...otherPlaces === undefined ? {} : {otherPlaces}}};
   } catch {
     return undefined;
   } finally {
@@ -44,17 +46,20 @@ export async function functionToFixOn(
 
 /** The first lab with a failure, if the mistake can only be in its own files. */
 function labToExplain(findings: readonly Finding[]): Lab | undefined {
-  const failures = findings.filter(({verdict, told, task: {isHidden, definition: {options}}}) => (
-    // A student's own tests say nothing of the servers.
-    verdict === 'failed' && !isHidden && told.cause !== 'grader' &&
-      (options.servers !== undefined || options.module !== undefined)
+  const failures = findings.filter(({verdict, told, task: {isHidden, definition}}) => (
+    verdict === 'failed' && !isHidden && told.cause !== 'grader' && testsCode(definition)
   ));
-  const first = failures.find(({task}) => namesFunctions(task.definition));
-  if (first === undefined) return undefined;
+  const [first] = failures;
+  // A process that was ended would be waited for once more.
+  if (first === undefined || failures.some(wasEnded)) return undefined;
   const {labs} = needsOf(first.task.lab.number);
   const isEarlier = ({task: {lab}}: Finding): boolean => labs.includes(lab.number);
   const areGraded = labs.every(number => findings.some(({task}) => task.lab.number === number));
   return areGraded && !failures.some(isEarlier) ? first.task.lab : undefined;
+}
+
+function wasEnded({told: {cause}}: Finding): boolean {
+  return cause === 'time' || cause === 'memory' || cause === 'output' || cause === 'process';
 }
 
 function judgedAs({task: {definition}, verdict, told}: Finding): Judged {

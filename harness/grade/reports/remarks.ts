@@ -26,6 +26,8 @@ export interface CostlyFunction {
   readonly lab: number;
   /** 'becomeLeader (skeleton/election.ts:120)'. */
   readonly place: string;
+  /** Places to look at if that function is right. */
+  readonly otherPlaces: readonly string[];
   /** Number of failed tests that ran through it. */
   readonly tests: number;
   /** Points that these tests cost. */
@@ -42,12 +44,12 @@ export function costlyFunctionOf(
 ): CostlyFunction | undefined {
   const found = labs.find(({fixFirst}) => fixFirst !== undefined);
   if (found === undefined) return undefined;
-  const {place, scenarios} = found.fixFirst!;
+  const {place, scenarios, otherPlaces = []} = found.fixFirst!;
   const tests = found.scenarios.filter(one =>
     scenarios.includes(one.name) && one.verdict === 'failed' && seen(one));
   if (tests.length === 0) return undefined;
   return {
-    lab: found.lab, place, tests: tests.length,
+    lab: found.lab, place, otherPlaces, tests: tests.length,
     points: tests.reduce((sum, {points, pointsMost}) => sum + pointsMost - points, 0),
   };
 }

@@ -3,7 +3,7 @@
  *
  * A rule speaks of a field, a message or a deed, and the skeleton says whose task each is.
  * Promises: rules are compared by their ids. One that is not listed rules out nobody.
- * Read next: scenario/suspects.ts, which looks at what ran.
+ * Read next: scenario/blame/elimination.ts, which looks at what ran.
  */
 import type {Behind} from '../../scenario/protocol';
 import type {FailureParts, RuleId} from '../../world/lab-failure';

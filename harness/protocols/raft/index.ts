@@ -5,7 +5,6 @@
  */
 import {needsOf} from '../../scenario/labs';
 import type {OwnStories, Protocol} from '../../scenario/protocol';
-import {functionsBehind} from './behind-rules';
 import {raftNotation} from './notation';
 import {serviceOf, settingsWith} from './options';
 import type {RaftOptions, RaftVerbs} from './options';
@@ -25,7 +24,15 @@ export const raft: Protocol<Asked, RaftVerbs> & {readonly stories: OwnStories<Ra
       requestTimeoutMs,
     };
   },
-  blame: {labs: [3, 4, 5], functionsBehind},
+  // A run that passes needs neither table.
+  blame: {
+    labs: [3, 4, 5],
+    functionsBehind: (parts, thrownIn) =>
+      (require('./behind-rules') as typeof import('./behind-rules'))
+        .functionsBehind(parts, thrownIn),
+    tasksOf: parts =>
+      (require('./rule-tasks') as typeof import('./rule-tasks')).taskFunctions(parts),
+  },
   advise: (run, options) => {
     if (needsOf(run.lab).time !== 'timers') return run.parts;
     // Most runs pass.

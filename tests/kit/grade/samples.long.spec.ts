@@ -141,7 +141,8 @@ describe('the bundled class', () => {
     expect(named('hugo-commits-by-counting').at(-1)).to.deep.equal({
       place: 'advanceCommitIndex (skeleton/commit.ts:27)', scenarios: ['own-term-1'],
     });
-    expect(named('dara-endless-loop').filter(Boolean)).to.deep.equal([]);
+    expect(JSON.stringify(named('dara-endless-loop').filter(Boolean)))
+      .to.match(/^\[\{"place":"\w+ \(skeleton\/framing\.ts:\d+\)"/);
   });
 
   it('names the line of an endless loop, and the rest of the class is graded', () => {

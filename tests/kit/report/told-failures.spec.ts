@@ -8,6 +8,7 @@ import type {NumberedFailure} from '../../../harness/report/failures-alike';
 import {PLAIN} from '../../../harness/report/look';
 import {fixFirstLines, toldFailures} from '../../../harness/report/told-failures';
 import type {FixFirst} from '../../../harness/scenario/fix-first';
+import {findNamed} from '../../../harness/scenario/labs';
 import {failed} from './trace-builder';
 
 const OPTIONS = {...PLAIN, write: () => undefined};
@@ -71,5 +72,21 @@ describe('the last word of a run', () => {
     expect(fixFirstLines(through(all, 1, 2, 3), PLAIN)).to.deep.equal(
       [`Fix first: ${PLACE}. All 3 failed tests ran this function.`]);
     expect(fixFirstLines(undefined, PLAIN)).to.deep.equal([]);
+  });
+
+  it('names further suspects, and keeps failures apart if most tests run the function', () => {
+    const all = failures(3);
+    const other = 'count (skeleton/election.ts:40)';
+    const found = {...through(all, 1, 2, 3), isRunByMost: true, otherPlaces: [other]};
+    expect(fixFirstLines(found, PLAIN))
+      .to.deep.equal([`Fix first: ${PLACE}.`, `Or else:   ${other}`]);
+    expect(toldFailures(all, OPTIONS, found).filter(({length}) => length > 0)).to.have.length(3);
+  });
+
+  it('names an earlier part, also before the failures', () => {
+    const line = 'Fix lab 7b first: it fails too (npm test -- snapshots).';
+    const found = {kind: 'earlier lab', ...findNamed('7b')} as const;
+    expect(fixFirstLines(found, PLAIN)).to.deep.equal([line]);
+    expect(toldFailures(failures(1), OPTIONS, found)[0]).to.deep.equal([line]);
   });
 });

@@ -1,15 +1,29 @@
 /**
  * Evidence of runs names one function, or none.
  *
- * Read next: harness/scenario/suspects.ts.
+ * Read next: harness/scenario/blame/suspects.ts.
  */
 import {expect} from 'chai';
+import type {Evidence} from '../../../harness/scenario/blame/clues';
+import {lastSuspect} from '../../../harness/scenario/blame/elimination';
+import {functionsOf} from '../../../harness/scenario/blame/functions';
+import {suspectsOf} from '../../../harness/scenario/blame/suspects';
 import type {Behind} from '../../../harness/scenario/protocol';
-import {suspectOf} from '../../../harness/scenario/suspects';
+import type {FailureParts} from '../../../harness/world/lab-failure';
 
+const FILE = 'skeleton/election.ts';
+const TEXT = `function stand(term: number) {
+  return term; // no call of vote
+}
+function vote(term: number, forgotten: number) {
+  return lead(term);
+}
+function lead(term: number) {
+  return term;
+}`;
 /** Statements 1 to 6: two of each function. */
-const FUNCTIONS = ['stand', 'stand', 'vote', 'vote', 'lead', 'lead'];
-const statements = [undefined, ...FUNCTIONS.map(inside => ({file: 'election.ts', inside}))];
+const FUNCTIONS = functionsOf([undefined, ...['stand', 'vote', 'lead'].flatMap((inside, n) => (
+  Array.from({length: 2}, () => ({file: FILE, inside, line: 3 * n + 1}))))], () => TEXT);
 
 interface Runs {
   readonly failing: readonly (readonly number[])[];
@@ -17,16 +31,47 @@ interface Runs {
   readonly last?: readonly (readonly number[])[];
   readonly behind?: Behind;
   readonly file?: string;
+  readonly parts?: Partial<FailureParts>;
 }
 
-function named({failing, passing = [], last = [], behind, file = 'election.ts'}: Runs): unknown {
-  const sets = (runs: readonly (readonly number[])[]): readonly ReadonlySet<number>[] =>
-    runs.map(run => new Set(run));
-  return suspectOf({
-    statements, failing: sets(failing), passing: sets(passing), lastInputs: sets(last), behind,
-    isOfLab: one => one.file === file,
-  })?.inside;
+function evidenceOf({failing, passing = [], last = [], file = FILE, parts}: Runs): Evidence {
+  return {
+    functions: FUNCTIONS, passing: passing.map(run => new Set(run)),
+    failing: failing.map((run, n) => ({
+      ran: new Set(run), ranLast: new Set(last[n]), title: '', group: '', tasks: [],
+      parts: {kind: 'contract', claim: '', ...parts},
+    })),
+    isOfLab: one => one === file, isOfPart: one => one === file,
+  };
 }
+
+function named(runs: Runs): unknown {
+  return lastSuspect(evidenceOf(runs), () => runs.behind)?.name;
+}
+
+describe('the functions of a file', () => {
+  it('know what they call, and whether they leave a name unused', () => {
+    expect(FUNCTIONS.map(({name, callees, hasUnusedName}) =>
+      [name, callees.map(callee => callee.name), hasUnusedName])).to.deep.equal([
+      ['stand', [], false], ['vote', ['lead'], true], ['lead', [], false],
+    ]);
+  });
+});
+
+describe('the ranked suspects', () => {
+  const ranked = (runs: Runs): readonly string[] =>
+    suspectsOf(evidenceOf(runs)).map(({name}) => name);
+
+  it('are one if the evidence is clear, and several if it is not', () => {
+    expect(ranked({failing: [[1, 5], [5]], passing: [[1], [1]]})).to.deep.equal(['lead']);
+    expect(ranked({failing: [[1, 5]]})).to.have.members(['stand', 'lead']);
+  });
+
+  it('begin with the origin, also if it stands in a file of an earlier lab', () => {
+    const parts = {origin: {text: '', functions: ['election.stand']}};
+    expect(ranked({failing: [[1, 3]], file: 'skeleton/reads.ts', parts})).to.deep.equal(['stand']);
+  });
+});
 
 describe('the suspect of a failure', () => {
   it('ran in all that fail and in the fewest that pass', () => {

@@ -68,10 +68,10 @@ function pointsByLab(grade: Grade): readonly string[] {
 function fixFirst(grade: Grade, showsTotal: boolean): readonly string[] {
   const named = costlyFunctionOf(grade, ({visibility}) => visibility === 'visible');
   if (named === undefined) return [];
-  const {place, tests, points} = named;
+  const {place, otherPlaces, tests, points} = named;
   const worth = showsTotal ? `, worth ${roundPoints(points)} points` : '';
   return ['', `Fix first: ${oneLine(place)}. ${counted(tests, 'failed test')} ran through it` +
-    `${worth}.`];
+    `${worth}.`, ...otherPlaces.map(other => `Or else: ${oneLine(other)}.`)];
 }
 
 /** One broken lab costs one lab: says so where it helped. */

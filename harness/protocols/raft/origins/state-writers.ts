@@ -1,0 +1,73 @@
+/**
+ * Finds the function that left a server in a state over which another one stumbles.
+ *
+ * Paper: §7; Figure 2, "State".
+ * Promises: only states that no correct server is ever in are blamed. The writer is the function
+ * that handles the input in which the state came about.
+ * Read next: index.ts.
+ */
+import type {Input} from '../../../host/box';
+import type {FailureParts, Origin} from '../../../world/lab-failure';
+import {fieldsOf} from '../../../world/notation';
+import type {Step} from '../../../world/trace';
+import type {ServerView} from '../cluster/server-view';
+
+const RESTORE = 'persistence.restore';
+const INSTALL = 'compaction.handleInstallSnapshot';
+
+/** Functions that move the beginning of a log, by the input that they handle. */
+const SNAPSHOT_WRITERS: Readonly<Record<string, string>> = {
+  boot: RESTORE, InstallSnapshot: INSTALL,
+};
+
+/** Undefined if every server's state is sound, as far as it was reported. */
+export function stateWriter(
+  {stack = []}: FailureParts, views: readonly ServerView[], steps: readonly Step[],
+): Origin | undefined {
+  const last = steps.findLast(step => step.kind === 'input');
+  const stopped = views.find(({id}) => id === last?.box);
+  // The log throws for whoever calls it.
+  const thrownIn = stack.map(frame => /^(\w+) \(/.exec(frame)?.[1])
+    .find(name => name === 'appendEntriesFor' || name === 'takeCommitted');
+  return views.map(view => behindSnapshot(view, steps)).find(origin => origin !== undefined) ??
+    (stopped && last && thrownIn !== undefined
+      ? stumbledOver(thrownIn, stopped, nameOf(last.input)) : undefined);
+}
+
+function behindSnapshot({id, state}: ServerView, steps: readonly Step[]): Origin | undefined {
+  const {lastIncludedIndex} = state;
+  const field = (['lastApplied', 'commitIndex'] as const)
+    .find(name => state[name] < lastIncludedIndex);
+  if (field === undefined) return undefined;
+  const written = steps.findLastIndex(step => step.kind === 'effect' && step.box === id &&
+    step.effect.kind === 'changed' && 'lastIncludedIndex' in (fieldsOf(step.effect.fields) ?? {}));
+  const during = steps.slice(0, Math.max(0, written)).findLast(step => step.kind === 'input');
+  if (during === undefined) return undefined;
+  const writer = SNAPSHOT_WRITERS[nameOf(during.input)] ?? 'compaction.takeSnapshot';
+  return {
+    text: `At t=${during.atMs}ms, ${writer.split('.')[1]} left ${id} with a snapshot up to index ` +
+      `${lastIncludedIndex} and ${field} ${state[field]}. A snapshot is committed and applied.`,
+    functions: [writer],
+  };
+}
+
+/** An error comes before the input's report, so the view shows the state before that input. */
+function stumbledOver(thrownIn: string, view: ServerView, input: string): Origin | undefined {
+  const {id, state: {lastIncludedIndex, role}} = view;
+  if (thrownIn === 'appendEntriesFor' && role === 'leader' && lastIncludedIndex > 0) {
+    return {
+      text: `${id} has a snapshot up to index ${lastIncludedIndex}. appendEntriesFor is called ` +
+        'for a follower that needs it only if installSnapshotFor returns undefined.',
+      functions: ['compaction.installSnapshotFor'],
+    };
+  }
+  const writer = SNAPSHOT_WRITERS[input];
+  return thrownIn !== 'takeCommitted' || writer === undefined ? undefined : {
+    text: `takeCommitted ran on the state that ${writer.split('.')[1]} had just written.`,
+    functions: [writer],
+  };
+}
+
+function nameOf(input: Input): string {
+  return input.kind === 'receive' ? String(fieldsOf(input.message)?.['type']) : input.kind;
+}

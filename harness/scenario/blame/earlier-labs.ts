@@ -1,0 +1,61 @@
+/**
+ * Finds an earlier lab, or an earlier part of the same lab, that fails too.
+ *
+ * Promises: only labs whose files ran in the failure are tried, and of these the tables and the
+ * short stories. A lab that has just been run is not run again.
+ * Read next: ../fix-first.ts.
+ */
+import type {ScenarioDefinition} from '../definition';
+import {allLabs, needsOf} from '../labs';
+import type {NamedLab} from '../labs';
+import {registry} from '../registry';
+import type {RunOptions} from '../run';
+import {isTableOrStory, runIfShort} from './watched-runs';
+
+export interface EarlierLabSearch extends Pick<RunOptions, 'subject' | 'host'> {
+  /** Files that ran in the failure, as failures name them. */
+  readonly files: ReadonlySet<string>;
+  /** These have passed in this run. */
+  readonly passed: ReadonlySet<ScenarioDefinition>;
+}
+
+/** The lab of a scenario, with its part if it has parts. */
+export function labOf({lab: number, part: letter}: ScenarioDefinition): NamedLab {
+  const lab = allLabs().find(one => one.number === number)!;
+  const part = lab.parts?.find(one => one.letter === letter);
+  return part === undefined ? {lab} : {lab, part};
+}
+
+/** Files that a lab or its part asks for, as failures name them. */
+export function filesAskedFor({lab, part}: NamedLab, subject: string): readonly string[] {
+  return (part?.files ?? lab.files.map(({file}) => file)).map(file => `${subject}/${file}`);
+}
+
+/** Tests of a student's own tests say nothing of the student's code. */
+export function testsCode({lab, options}: ScenarioDefinition): boolean {
+  const {servers, module, protocol} = options;
+  return (servers ?? module ?? protocol) !== undefined || needsOf(lab).time === 'timers';
+}
+
+export async function earlierLabThatFails(
+  failing: NamedLab, {subject, host, files, passed}: EarlierLabSearch,
+): Promise<NamedLab | undefined> {
+  for (const earlier of labsBefore(failing)) {
+    if (!filesAskedFor(earlier, subject.name).some(file => files.has(file))) continue;
+    const tried = registry.scenariosNamed(earlier)
+      .filter(one => isTableOrStory(one) && testsCode(one) && !passed.has(one));
+    for (const definition of tried) {
+      const outcome = await runIfShort(definition, {subject, host, seed: definition.seeds[0]!});
+      if (outcome?.verdict === 'failed') return earlier;
+    }
+  }
+  return undefined;
+}
+
+function labsBefore({lab: own, part}: NamedLab): readonly NamedLab[] {
+  const {labs, mayUse = []} = needsOf(own.number);
+  const earlier = allLabs().filter(({number}) => labs.includes(number) || mayUse.includes(number))
+    .flatMap((lab): NamedLab[] => lab.parts?.map(one => ({lab, part: one})) ?? [{lab}]);
+  const parts = part === undefined ? [] : own.parts?.slice(0, own.parts.indexOf(part)) ?? [];
+  return [...earlier, ...parts.map(one => ({lab: own, part: one}))];
+}

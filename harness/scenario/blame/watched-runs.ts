@@ -1,0 +1,68 @@
+/**
+ * Runs scenarios once more, and notes which statements of the student's files run.
+ *
+ * Promises: this takes less time than the tests did. Only short runs are repeated, unless nothing
+ * else has failed. Length is counted in events, so every machine repeats the same runs.
+ * Read next: clues.ts, which reads what ran.
+ */
+import type {WatchedHost, WhatRan} from '../../host/reach';
+import type {FailureParts} from '../../world/lab-failure';
+import {isRandom} from '../definition';
+import type {ScenarioDefinition} from '../definition';
+import type {Outcome} from '../outcome';
+import {runSeed} from '../run';
+import type {RunOptions} from '../run';
+import type {Subject} from '../subject';
+
+/** Inputs and effects of a short run. */
+export const SHORT_EVENTS = 1_500;
+/** No run is repeated beyond so many. */
+export const LONG_EVENTS = 50_000;
+
+export interface WatchedRun extends WhatRan {
+  /** Absent if it passed, or was ended for its length. */
+  readonly parts?: FailureParts;
+  readonly isTooLong: boolean;
+}
+
+/** Tables and stories show most mistakes of a lab, and take little time. */
+export function isTableOrStory(definition: ScenarioDefinition): boolean {
+  return !isRandom(definition) && definition.options.mustReach === undefined;
+}
+
+/** Undefined if the run has more than so many inputs and effects. */
+export async function runIfShort(
+  definition: ScenarioDefinition, run: RunOptions, eventsMost = SHORT_EVENTS,
+): Promise<Outcome | undefined> {
+  let isTooLong = false;
+  const {outcome} = await runSeed(definition, {
+    ...run, prepare: world => world.observe({
+      input: () => {
+        const {inputs, effects} = world.counts;
+        isTooLong ||= inputs + effects > eventsMost;
+        if (isTooLong) throw new Error('this run is too long to be repeated');
+      },
+    }),
+  });
+  return isTooLong || outcome.events > eventsMost ? undefined : outcome;
+}
+
+export class WatchedRuns {
+  /** Statements of all files that were loaded so far. */
+  statements: WhatRan['statements'] = [];
+
+  constructor(private readonly subject: Subject, private readonly host: WatchedHost) {}
+
+  async repeat(
+    {definition, seed}: {readonly definition: ScenarioDefinition; readonly seed: number},
+    eventsMost = SHORT_EVENTS,
+  ): Promise<WatchedRun> {
+    const {subject, host} = this;
+    await host.whatRan();
+    const outcome = await runIfShort(definition, {subject, host, seed}, eventsMost);
+    const ran = await host.whatRan();
+    this.statements = ran.statements;
+    const parts = outcome?.failure?.parts;
+    return {...ran, isTooLong: outcome === undefined, ...parts === undefined ? {} : {parts}};
+  }
+}

@@ -1,0 +1,57 @@
+/**
+ * A failure names the function that wrote a wrong state, or the first link that is missing.
+ *
+ * Read next: harness/protocols/raft/origins/index.ts.
+ */
+import {expect} from 'chai';
+import {InProcessHost} from '../../../harness/host/in-process-host';
+import {findLab} from '../../../harness/scenario/labs';
+import {registry} from '../../../harness/scenario/registry';
+import {resultOf} from '../../../harness/scenario/results';
+import {compileAll, layOver} from '../mutants/lay-over';
+import {mutantsOf} from '../mutants/mutants-of';
+
+type Row = readonly [
+  lab: number, scenario: string, file: string, edit: readonly [find: string, replace: string],
+  code: string, says: RegExp,
+];
+
+const ROWS: readonly Row[] = [
+  [4, 'much-to-apply', 'replication.ts', ['log.entriesFrom(', 'log.entriesFrom(99 + '],
+    'appendEntriesFor', /^Entry \d+ was never sent to S\d\. Its nextIndex/],
+  [4, 'much-to-apply', 'commit.ts', ['    state.commitIndex = index;\n', ''],
+    'advanceCommitIndex', /^Entry \d+ is stored on a majority, but it was not committed/],
+  [6, 'burst', 'commit.ts', ['Math.min(leaderCommit, lastNewIndex)', '0'],
+    'learnCommitIndex', /^Entry 1 is committed and S\d was told so/],
+  [6, 'burst', 'commit.ts', ['index <= state.commitIndex ?', 'index < 0 ?'],
+    'takeCommitted', /^S\d knows that entry 1 is committed, but it has not applied it/],
+  [7, 'speed', 'kv-server.ts',
+    ["(operation.op === 'get') {", "(operation.op !== 'get') return; {"],
+    'handleRequest', /^The request reached S\d, which leads\. It is in no entry/],
+  [7, 'speed', 'kv-client.ts', ['      open.resolve(results.outcome);\n', ''],
+    'receive', /^The answer reached C1 at t=\d+ms, and its promise did not resolve/],
+  [7, 'snapshot-brings-it-back', 'persistence.ts', ['state.lastApplied = snapshot', 'snapshot'],
+    'restore', /restore left S1 with a snapshot up to index \d+ and lastApplied 0/],
+  [7, 'snapshot-rpc', 'compaction.ts', ['if (snapshot === null ||', 'if (snapshot !== null ||'],
+    'installSnapshotFor', /only if installSnapshotFor returns undefined/],
+];
+
+describe('the cause of a failure', () => {
+  const host = new InProcessHost();
+  const mutants = ROWS.flatMap(([lab, , file, edit, code, says], n) => mutantsOf(lab, file, {
+    [`origin-${n}`]: {mistake: code, edits: [edit], caughtBy: [], says},
+  }));
+  before(() => compileAll(mutants));
+  after(() => host.close());
+
+  ROWS.forEach(([lab, scenario, , , code, says], n) => {
+    it(`is found in ${code}`, async () => {
+      const definition = registry.find(findLab(String(lab)), scenario);
+      const {shown} =
+        await resultOf(definition, {subject: layOver(mutants[n]!), host, explain: false});
+      const {origin, places = [], claim} = shown.failure!.parts;
+      expect(origin?.text, claim).to.match(says);
+      expect(places[0]).to.match(new RegExp(`^${code} \\(`));
+    });
+  });
+});
