@@ -179,14 +179,16 @@ lab('7b', 'snapshots', () => {
     }, async scene => {
       const {cluster, seed} = scene;
       const {covered, behind} = AROUND_A_SNAPSHOT[seed - 1]!;
+      // A leader may begin its term with two entries that do nothing.
+      const length = Math.max(2, covered + behind);
       cluster.isolate('S3');
-      await lead(scene, 'S1', '1 '.repeat(covered + behind));
+      await lead(scene, 'S1', '1 '.repeat(length));
       await cluster.takeSnapshot('S1', covered);
 
       cluster.crash('S1');
       await cluster.restart('S1');
 
-      if (covered > 0) expectBehind(scene, 'S1', {index: covered, length: covered + behind});
+      if (covered > 0) expectBehind(scene, 'S1', {index: covered, length});
       cluster.crash('S2');
       cluster.heal();
       await whileCatchingUp(() => cluster.one('S3 catches up', {servers: 2}));
