@@ -35,9 +35,10 @@ describe('the way from a saved file to the verdict', () => {
   after(() => mine.clean());
 
   it('compiles the saved file and no other', () => {
-    countsOf(mine.path);
     const log = path.join(mine.path, 'log.ts');
-    // The folder's name makes the text new to the cache.
+    // The folder's name makes the text new to the cache. Its neighbours are compiled with it.
+    fs.appendFileSync(log, `// Saved in ${mine.path}.\n`);
+    countsOf(mine.path);
     fs.appendFileSync(log, `// Saved again in ${mine.path}.\n`);
     expect(countsOf(mine.path).compiled).to.deep.equal([log]);
     expect(countsOf(mine.path).compiled).to.deep.equal([]);
