@@ -17,7 +17,7 @@ export function hostFailure(error: HostDied): LabFailure {
   });
 }
 
-function programFailure({message, cause, errorLines}: ProgramDied): LabFailure {
+export function programFailure({message, cause, errorLines}: ProgramDied): LabFailure {
   // Python names its error last, and most other languages name it first.
   const half = ERROR_LINES_SHOWN / 2;
   const shown = errorLines.length <= ERROR_LINES_SHOWN ? errorLines

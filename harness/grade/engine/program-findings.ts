@@ -11,6 +11,7 @@ import type {NamedLanguage} from '../../programs/languages';
 import {PLAIN, tidy} from '../../report/look';
 import type {Lab} from '../../scenario/labs';
 import {cut} from '../../world/text-layout';
+import {programFailure} from '../../world/world-failures';
 import type {Policy} from '../policy';
 import type {NotBuilt, ProgramStage} from '../sandbox/program-stage';
 import type {Finding} from './finding';
@@ -64,13 +65,14 @@ async function whyNoGreeting(
 }
 
 function unreadyFinding(task: Task, {reason, output, isByLimit}: NotBuilt): Finding {
-  const [claim = '', ...lines] = [`The program cannot run: ${reason}.`, ...output.split(/\r?\n/)]
+  const {parts} = programFailure(new ProgramDied(`cannot run: ${reason}`, undefined, []));
+  const [claim = '', ...lines] = [parts.claim, ...output.split(/\r?\n/)]
     .filter(line => line.trim() !== '').slice(0, LINES_SHOWN)
     .map(line => cut(tidy(line, {...PLAIN, plain: false}), LINE_WIDTH));
   return {
     task, verdict: 'failed', seedsRun: 1, seedsPassed: 0, ...isByLimit ? {isByLimit} : {},
     told: {
-      cause: 'fault', rule: 'program-speaks-the-protocol', reason: claim,
+      cause: 'fault', rule: parts.rule, reason: claim,
       text: [claim, ...lines.map(line => `  ${line}`)].join('\n'),
     },
   };

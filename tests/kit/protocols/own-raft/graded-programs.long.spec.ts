@@ -1,0 +1,107 @@
+/** A class hands in lab 12 in three languages, and is graded in the best sandbox there is. */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import type {Grade} from '../../../../harness/grade/grade';
+import {takeInto} from '../../../../harness/grade/intake/submission';
+import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
+import type {Policy} from '../../../../harness/grade/policy';
+import {gradeSubmission} from '../../../../harness/grade/run/one-submission';
+import {choose} from '../../../../harness/handout/choice';
+import {copiedCode} from '../../../../harness/handout/copied-code';
+import {root} from '../../../../harness/host/register.js';
+import {findLab} from '../../../../harness/scenario/labs';
+import {packHandIn} from '../../../../harness/submission/hand-in-zip';
+import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {SOLUTIONS, needs} from './programs';
+
+const ONLY = ['calm', 'basic-agree', 'forgotten-vote', 'snapshot-init', 'figure-8-long'];
+const PYTHON = ['raft.py', 'flotilla.py'];
+const GO = ['raft.go', 'flotilla.go', 'go.mod'];
+
+type Edit = (text: string) => string;
+
+describe('lab 12 in a course', () => {
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-programs-'));
+  after(() => removeFolder(folder));
+
+  /** A zip of `hand-in`. The edit changes the first file. */
+  function handIn(files: readonly string[], edit: Edit = text => text): string {
+    const skeleton = fs.mkdtempSync(path.join(folder, 'skeleton-'));
+    fs.mkdirSync(path.join(skeleton, 'own-raft'));
+    for (const file of files) {
+      const text = fs.readFileSync(path.join(SOLUTIONS, file), 'utf8');
+      const edited = file === files[0] ? edit(text) : text;
+      fs.writeFileSync(path.join(skeleton, 'own-raft', file), edited);
+    }
+    fs.writeFileSync(`${skeleton}.zip`, packHandIn({name: 'skeleton', folder: skeleton}).zip);
+    return `${skeleton}.zip`;
+  }
+
+  function graded(zip: string, more: Partial<Policy> = {}): Promise<Grade> {
+    return gradeSubmission({name: 'someone', path: zip}, {
+      labs: [findLab('own-raft')], workFolder: folder, slot: 3, sandbox: {require: false},
+      policy: {...DEFAULT_POLICY, labs: {12: {points: 40}}, ...more}, only: ONLY,
+    });
+  }
+
+  /** The reasons of all tests that did not pass. */
+  function reasonsOf({labs}: Grade): readonly (string | undefined)[] {
+    expect(labs[0]?.scenarios).to.have.length(ONLY.length);
+    return labs[0]!.scenarios.filter(({verdict}) => verdict !== 'passed').map(one => one.reason);
+  }
+
+  it('grades TypeScript, and refuses it an import of #raft', async () => {
+    expect(reasonsOf(await graded(handIn(['raft.ts'])))).to.deep.equal([]);
+    const importing = handIn(['raft.ts'], text => `import '#raft';\n${text}`);
+    expect(reasonsOf(await graded(importing))[0])
+      .to.match(/imports '#raft'.* may import #own-raft/);
+  });
+
+  it('grades Python, which sees nothing of the kit in a secure sandbox', async function () {
+    needs(this, 'python3', '--version');
+    const looking = `import os; assert not os.path.exists(${JSON.stringify(root)})\n`;
+    const {sandbox} = await graded(handIn(['raft.ts']));
+    const zip = handIn(PYTHON, text => (sandbox.isSecure ? looking : '') + text);
+    expect(reasonsOf(await graded(zip))).to.deep.equal([]);
+  });
+
+  it('confirms no pass of a program that reads a real clock', async function () {
+    needs(this, 'python3', '--version');
+    const zip = handIn(PYTHON, text => text.replace(
+      '"lastIndex": durable.last_index', '"at": str(__import__("time").time())'));
+    const reasons = reasonsOf(await graded(zip));
+    expect(reasons).to.have.length(ONLY.length);
+    expect(reasons[0]).to.match(/differently .* First: .*"at".* Then: /);
+  });
+
+  it('builds and grades Go, and tells a build that fails', async function () {
+    needs(this, 'go', 'version');
+    expect(reasonsOf(await graded(handIn(GO)))).to.deep.equal([]);
+    const grade = await graded(handIn(GO, text => `${text}\nfunc broken() {`));
+    expect(reasonsOf(grade)[0]).to.match(/^The program cannot run: "go build .*" ended with/);
+    expect(grade.labs[0]!.scenarios[0]!.text).to.include('syntax error');
+  });
+
+  it('takes only the languages that the policy names', async () => {
+    const zip = handIn([...PYTHON, 'raft.ts'], () => 'raise SystemExit(1)');
+    expect(reasonsOf(await graded(zip, {languages: {}}))).to.deep.equal([]);
+  });
+
+  it('takes the files of a program that have lost their folder', async () => {
+    const flat = fs.mkdtempSync(path.join(folder, 'flat-'));
+    for (const file of PYTHON) fs.copyFileSync(path.join(SOLUTIONS, file), path.join(flat, file));
+    const {texts} =
+      await takeInto({name: 'someone', path: flat}, fs.mkdtempSync(path.join(folder, 'taken-')));
+    expect([...texts.keys()]).to.deep.equal(['own-raft/flotilla.py', 'own-raft/raft.py']);
+  });
+
+  it('is handed out alone without the given half of a server', () => {
+    const givenHalf = /^harness\/(guests\/server|raft\/given\/(server|dispatch|placeholders))/;
+    const givenIn = (labs: string): readonly string[] =>
+      copiedCode(choose(labs).labs).files.filter(file => givenHalf.test(file));
+    expect(givenIn('12')).to.deep.equal([]);
+    expect(givenIn('3,12')).to.include('harness/raft/given/dispatch.ts');
+  });
+});

@@ -1,0 +1,111 @@
+/** Right servers pass lab 12: ours in three languages, etcd's library, and that of labs 3 to 7b. */
+import {expect} from 'chai';
+import {execFileSync} from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import {InProcessHost} from '../../../../harness/host/in-process-host';
+import {resultOf} from '../../../../harness/scenario/results';
+import {findSubject} from '../../../../harness/scenario/subject';
+import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {TARGETS} from '../../../12-own-raft/target-table';
+import {layOver} from '../../mutants/lay-over';
+import {WrappedRun, correctServers, harmfulMutants} from '../../mutants/wrapped/wrapped-run';
+import {
+  SOLUTIONS, STARTERS, allScenarios, claimsOf, needs, resultsOn, scenariosNamed,
+} from './programs';
+
+const DEBIAN_GO = '/usr/share/gocode';
+
+describe('lab 12', () => {
+  const host = new InProcessHost();
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-own-raft-'));
+  after(async () => {
+    await host.close();
+    removeFolder(folder);
+  });
+
+  /** Returns the command that runs the build. */
+  function buildGo(name: string, main: string, variables: NodeJS.ProcessEnv = {}): string {
+    const cwd = path.join(folder, name);
+    fs.mkdirSync(cwd);
+    for (const file of [main, path.join(STARTERS, 'go/flotilla.go')]) {
+      fs.copyFileSync(file, path.join(cwd, path.basename(file)));
+    }
+    const env = {...process.env, GO111MODULE: 'off', ...variables};
+    execFileSync('go', ['build', '-o', 'raft.exe', '.'], {cwd, env});
+    return `"${path.join(cwd, 'raft.exe')}"`;
+  }
+
+  it('prints the true figures of the reference beside its targets', async () => {
+    for (const {name, reference} of TARGETS) {
+      const {shown} = await resultOf(scenariosNamed(`target-${name}`)[0]!,
+        {subject: findSubject('reference'), host});
+      expect(shown.remark, name).to.include(`yours ${reference}, the reference ${reference},`);
+    }
+  });
+
+  it('has solutions that stand on the starters\' own files', () => {
+    for (const file of ['python/flotilla.py', 'go/flotilla.go', 'go/go.mod']) {
+      expect(fs.readFileSync(path.join(SOLUTIONS, path.basename(file)), 'utf8'), file)
+        .to.equal(fs.readFileSync(path.join(STARTERS, file), 'utf8'));
+    }
+  });
+
+  it('gives the solution in Python full points, and its starter none', async function () {
+    needs(this, 'python3', '--version');
+    expect(claimsOf(await resultsOn('python3 raft.py', allScenarios()))).to.deep.equal([]);
+    const starter = `python3 "${path.join(STARTERS, 'python/raft.py')}"`;
+    const claims = claimsOf(await resultsOn(starter, allScenarios()));
+    expect(claims).to.have.length(allScenarios().length);
+    expect(claims[0]).to.include('No leader among S1 S2 S3');
+  });
+
+  it('gives the solution in Go full points, and has a starter that builds', async function () {
+    needs(this, 'go', 'version');
+    const solution = buildGo('solution', path.join(SOLUTIONS, 'raft.go'));
+    expect(claimsOf(await resultsOn(solution, allScenarios()))).to.deep.equal([]);
+    const starter = buildGo('starter', path.join(STARTERS, 'go/raft.go'));
+    expect(claimsOf(await resultsOn(starter, scenariosNamed('calm')))[0]).to.include('No leader');
+  });
+
+  it('gives etcd\'s library full points, with and without PreVote', async function () {
+    needs(this, 'go', 'version');
+    if (!fs.existsSync(path.join(DEBIAN_GO, 'src/go.etcd.io/etcd/raft'))) {
+      this.test!.title += ' (there is no golang-etcd-server-dev here)';
+      this.skip();
+    }
+    const adapter = path.join(__dirname, 'fixtures/etcd/raft.go');
+    const etcd = buildGo('etcd', adapter, {GOPATH: DEBIAN_GO});
+    for (const command of [etcd, `${etcd} prevote`]) {
+      expect(claimsOf(await resultsOn(command, allScenarios())), command).to.deep.equal([]);
+    }
+  });
+
+  it('passes a wrapped alternative of lab 6', async () => {
+    const {subject} = correctServers().find(({id}) => id === 'pipeline')!;
+    expect(await new WrappedRun(host).firstFailure(subject, {hasEmptyEntry: true}))
+      .to.equal(undefined);
+  });
+
+  for (const [id, scenario] of [
+    ['R9-counts-old-terms', 'figure-8'], ['looks-at-the-last-term', 'figure-8'],
+    ['a-E3-vote-not-saved', 'forgotten-vote'], ['a-sends-first', 'forgotten-vote'],
+    ['counts-old-votes', 'late-vote'], ['b-S10-drops-what-follows', 'snapshot-late'],
+    ['asks-for-every-election', 'timeouts'],
+  ] as const) {
+    it(`catches ${id} from outside in the story ${scenario}, on any seed`, async () => {
+      const subject = layOver(harmfulMutants().find(mutant => mutant.id === id)!);
+      const story = scenariosNamed(scenario)[0]!;
+      for (const seed of [11, 222, 3_333]) {
+        // The body gets its cases as before, and servers draw other timeouts.
+        const reseeded = {
+          ...story, seeds: story.seeds.map(number => seed + number),
+          body: (scene => story.body({...scene, seed: scene.seed - seed})) as typeof story.body,
+        };
+        const found = await new WrappedRun(host, [reseeded]).firstFailure(subject);
+        expect(found, `seed ${seed}`).to.include({isFromInside: false});
+      }
+    });
+  }
+});
