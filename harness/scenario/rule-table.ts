@@ -41,12 +41,11 @@ export const RULE_TABLE = [
       'agreement-in-time', 'all-logs-become-equal', 'candidate-wins-with-a-majority',
       'client-gets-an-answer', 'gets-there-in-time', 'holds-what-it-must', 'known-shapes',
       'leader-takes-commands', 'long-logs-are-replicated', 'names-itself', 'no-storm-of-messages',
-      'one-term-among-connected', 'sends-its-current-term', 'sends-what-its-role-sends',
-      'servers-come-to-rest',
+      'one-term-among-connected', 'sends-its-current-term', 'sends-nothing-to-itself',
+      'sends-what-its-role-sends', 'servers-come-to-rest',
     ],
     nothing: [
       'history-too-long-to-judge', 'match-index-rises', 'next-index-beyond-match-index',
-      'sends-nothing-to-itself',
     ],
   },
   // Any code
@@ -348,6 +347,22 @@ export const SPECIAL_FORMS: readonly SpecialForm[] = [
     rules: ['frames-come-back-in-order', 'frames-cost-no-others', 'frames-in-any-chunks'],
     form: /^errors$/, protects: 'nothing',
     when: 'all messages come out, and only an error is reported wrongly',
+  },
+  {
+    rules: ['client-repeats-its-question'], form: /^(?:server |skips$)/, protects: 'nothing',
+    when: 'the client only asks another server, or skips a serial',
+  },
+  {
+    rules: ['log-refuses-bad-arguments'], form: /index$/i, protects: 'nothing',
+    when: 'the argument is an index',
+  },
+  {
+    rules: ['late-movers-get-nothing'], form: /^dropped$/, protects: 'nothing',
+    when: 'the group hands on a copy that it should have dropped',
+  },
+  {
+    rules: ['state-survives-restarts'], form: / more$/, protects: 'progress',
+    when: 'the server forgets nothing, and only comes back in a later term or with an old vote',
   },
   {
     rules: ['follower-learns-what-is-committed'], form: /^too far$/, protects: 'data',

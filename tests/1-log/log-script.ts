@@ -109,7 +109,8 @@ export class LogScript {
       code: refusedCode(code), shows: printRefusalCode(code, naming), isRefused: true,
       judge: ([answer]) => {
         const failure = badlyRefused(answer!, call, naming);
-        if (failure !== undefined && this.isChecked(failure.parts.rule!)) throw failure;
+        if (failure === undefined) return;
+        if (this.isChecked(failure.parts.rule!, failure.parts.form)) throw failure;
       },
     });
   }

@@ -119,7 +119,7 @@ lab(11, 'shards', () => {
     });
 
     scenario('a shard that was dropped costs no memory, and there is nothing to hand on', {
-      ...options, points: 0.2, name: 'dropped',
+      ...options, points: 0.2, name: 'dropped', about: ['late-movers-get-nothing'],
     }, async ({byHand}) => {
       await byHand.command({serial: 1, at: 'G1'}, append('a long value'));
       await byHand.move({shard: 0, number: 2}, 'G1', 'G2');

@@ -125,9 +125,10 @@ function expectSame(
   const isNew = log.length === 0 && known === 0;
   const rule = isNew ? 'it had never been told anything, so it is in term 0'
     : `before, it was ${String(known)}, and others were told`;
+  const hasMore = known === 'null' || typeof known === 'number' && Number(found) > known;
   throw new LabFailure({
     kind: 'contract',
-    rule: 'state-survives-restarts', form: isNew ? 'new' : 'known',
+    rule: 'state-survives-restarts', form: `${isNew ? 'new' : 'known'}${hasMore ? ' more' : ''}`,
     found: patternOf(`${time} ${what} ${String(found)}`),
     claim: `${SELF} ${start} with ${what} ${String(found)} — ${rule}.`,
     facts: factsOf(cluster.view(SELF), cluster.nowMs),

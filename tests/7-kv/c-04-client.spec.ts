@@ -52,7 +52,7 @@ lab('7c', 'service', () => {
       const servers = new PlayedServers(scene);
       const asked = scene.clients.begin('C1', operation);
       const heard = await servers.next({withinMs: 1_000, because: ASKS_ON});
-      expectSame(scene, heard, 'operation', operation, heard.request.operation);
+      expectSame(heard, {what: 'operation', wanted: operation, found: heard.request.operation});
 
       servers.answer(heard, {ok: true, outcome});
       await scene.clients.finish({}, [asked]);
@@ -69,7 +69,7 @@ lab('7c', 'service', () => {
       for (const server of [...scene.cluster.servers, ...scene.cluster.servers].reverse()) {
         await servers.next({to: server, withinMs: 15 * TIMEOUT_MS, because: ASKS_ON});
       }
-      expectOneQuestion(scene, servers);
+      expectOneQuestion(servers);
     });
 
     scenario('a client never gives up, however often it has asked', {
@@ -95,7 +95,7 @@ lab('7c', 'service', () => {
         ? {ok: true, outcome: 1} : REFUSED;
 
       await scene.clients.finish({withinMs: 5_000}, [asked]);
-      expectOneQuestion(scene, servers);
+      expectOneQuestion(servers);
     });
 
     scenario('every operation has the next number', {
@@ -105,7 +105,10 @@ lab('7c', 'service', () => {
       for (const [n, operation] of [append('x', 'a'), get('x'), set('x', 'b')].entries()) {
         const asked = scene.clients.begin('C1', operation);
         const heard = await servers.next({withinMs: 1_000, because: ASKS_ON});
-        expectSame(scene, heard, 'serial', n + 1, heard.request.serial);
+        const {serial} = heard.request;
+        expectSame(heard, {
+          what: 'serial', wanted: n + 1, found: serial, ...serial > n + 1 ? {form: 'skips'} : {},
+        });
         servers.answer(heard, {ok: true, outcome: n === 0 ? 1 : null});
         await scene.clients.finish({}, [asked]);
       }
@@ -189,14 +192,14 @@ lab('7c', 'service', () => {
       for (const server of path) {
         servers.answer(heard, {ok: false, leaderHint: server});
         heard = await servers.next({withinMs: TIMEOUT_MS, because: FOLLOWS_HINTS});
-        expectSame(scene, heard, 'server', server, heard.to);
+        expectSame(heard, {what: 'server', wanted: server, found: heard.to});
       }
       // The last one is down: it takes a timeout to find out, and then somebody else is asked.
       const other = await servers.next({withinMs: 3 * TIMEOUT_MS, because: ASKS_ON});
       if (other.to === heard.to) {
         await servers.next({to: first.to, withinMs: 3_000, because: ASKS_ON});
       }
-      expectOneQuestion(scene, servers);
+      expectOneQuestion(servers);
     });
 
     scenario('a client stays with the leader it has found', {
@@ -301,25 +304,25 @@ lab('7c', 'service', () => {
 });
 
 /** All requests so far are one question of one client: the same number, the same operation. */
-function expectOneQuestion(scene: Scene, servers: PlayedServers): void {
+function expectOneQuestion(servers: PlayedServers): void {
   const [first, ...others] = servers.heard;
   if (first === undefined) throw new Error('nobody has asked for anything');
   for (const heard of others) {
     for (const field of ['clientId', 'serial', 'operation'] as const) {
-      expectSame(scene, heard, field, first.request[field], heard.request[field]);
+      expectSame(heard, {what: field, wanted: first.request[field], found: heard.request[field]});
     }
   }
 }
 
-function expectSame(
-  _scene: Scene, {client, to, atMs}: Heard, what: string, wanted: unknown, found: unknown,
-): void {
+function expectSame({client, to, atMs}: Heard, {what, wanted, found, form}: {
+  readonly what: string; readonly wanted: unknown; readonly found: unknown; readonly form?: string;
+}): void {
   if (JSON.stringify(wanted) === JSON.stringify(found)) return;
   const operation = what === 'operation' ? [wanted, found] as KvOperation[] : [];
   const [must, is] = operation.length > 0 ? operation.map(inWords)
     : [wanted, found].map(value => JSON.stringify(value));
   throw new LabFailure({
-    kind: 'contract', rule: 'client-repeats-its-question', form: patternOf(`${what} ${is}`),
+    kind: 'contract', rule: 'client-repeats-its-question', form: form ?? patternOf(`${what} ${is}`),
     claim: `${client} asked with ${what} ${is} — it must be ${must}.`,
     facts: [{who: client, what: `asked ${to} with ${what} ${is}`, atMs}],
     why: what === 'server' ? FOLLOWS_HINTS : SAME_NUMBER,

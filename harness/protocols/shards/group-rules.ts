@@ -11,7 +11,7 @@ import type {Asked, Answered, Question} from '../../guests/shards/messages';
 import type {BoxId} from '../../host/box';
 import {kvModel} from '../../linearizability/kv-model';
 import type {KvOutcome} from '../../raft/kv-messages';
-import {LabFailure} from '../../world/lab-failure';
+import {EVERY_RULE, LabFailure} from '../../world/lab-failure';
 import type {Fact, FailureParts, RuleId} from '../../world/lab-failure';
 import type {DoneCommand, Ledger, LedgerShard, RepeatedWrite} from './ledger';
 
@@ -42,7 +42,7 @@ function wasAnswered(done: DoneCommand | undefined, outcome: KvOutcome): boolean
 }
 
 export class GroupRules {
-  constructor(private readonly ledger: Ledger) {}
+  constructor(private readonly ledger: Ledger, private readonly isChecked = EVERY_RULE) {}
 
   /** A group has answered what it was asked. */
   answered(group: BoxId, asked: Asked, answer: Answered): void {
@@ -212,9 +212,10 @@ export class GroupRules {
     });
   }
 
-  private refuseLateFreeze(group: BoxId, shard: LedgerShard, number: number): never {
+  private refuseLateFreeze(group: BoxId, shard: LedgerShard, number: number): void {
     const name = `shard ${shard.shard}`;
     const isDropped = shard.from === group && shard.number === number;
+    if (isDropped && !this.isChecked('late-movers-get-nothing', 'dropped')) return;
     this.refuse({
       rule: 'late-movers-get-nothing', form: isDropped ? 'dropped' : 'late',
       claim: `${group} hands on ${name} for configuration ${number} — ${isDropped

@@ -84,7 +84,8 @@ export const protocol: Protocol<ShardsAsked, Partial<Verbs>> = {
   }),
   usesEarlierLabs: ({serversEach}) => serversEach !== undefined,
   advise: run => withAdvice(run, SHARD_HINTS),
-  searched: ({shards = '', ...asked}) => searchedMove(firstOf(shards, {}), boxesOf(asked)),
+  searched: ({shards = '', ...asked}, {isChecked}) =>
+    searchedMove(firstOf(shards, {}), boxesOf(asked), isChecked),
   setStage: (ground, asked) => {
     const {world} = ground;
     passOverRejectedCalls(world);
@@ -127,7 +128,7 @@ function stageOfShards(
     const program = isSearched ? 'any-program.ts' : PROGRAMS[id[0]!]!;
     world.add(specOf(id, `shards/${program}`), shards.servers);
   }
-  world.observe(groupServers.outside(new ShardsWatch(ledger)));
+  world.observe(groupServers.outside(new ShardsWatch(ledger, world.isChecked)));
   return {
     verbs: {shards, byHand, groupServers},
     remark: groupServers.boxes.length > 0 ? ONE_BOX : undefined,

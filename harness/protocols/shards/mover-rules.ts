@@ -8,7 +8,7 @@
  */
 import type {Configurations, Question} from '../../guests/shards/messages';
 import type {BoxId} from '../../host/box';
-import {LabFailure} from '../../world/lab-failure';
+import {EVERY_RULE, LabFailure} from '../../world/lab-failure';
 import type {Fact, RuleId} from '../../world/lab-failure';
 import type {Ledger, LedgerShard} from './ledger';
 
@@ -24,7 +24,7 @@ interface Broken {
 }
 
 export class MoverRules {
-  constructor(private readonly ledger: Ledger) {}
+  constructor(private readonly ledger: Ledger, private readonly isChecked = EVERY_RULE) {}
 
   /** A mover asks a group for something. */
   asks(mover: BoxId, group: BoxId, asked: Question): void {
@@ -149,7 +149,7 @@ export class MoverRules {
       });
     }
     const kept = moved.find(({isKept}) => isKept);
-    if (kept === undefined) return;
+    if (kept === undefined || !this.isChecked('nobody-keeps-what-left')) return;
     this.refuse({
       rule: 'nobody-keeps-what-left',
       claim: `${told}, and ${kept.from ?? ''} still has its copy of shard ${kept.shard} — a ` +

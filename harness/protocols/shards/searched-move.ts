@@ -10,6 +10,7 @@ import type {Answered, Configuration} from '../../guests/shards/messages';
 import type {Json} from '../../host/json';
 import type {Searched} from '../../scenario/protocol';
 import type {Change} from '../../search/protocol';
+import type {RuleFilter} from '../../world/lab-failure';
 import {Ledger} from './ledger';
 import {shapesForShards} from './shapes';
 import type {ShardsBoxes} from './shards';
@@ -22,7 +23,7 @@ const DONE_AFTERWARDS = 'a command that the new group does';
 type DoneAppend = {readonly client: string; readonly length: number};
 
 export function searchedMove(
-  first: Configuration, {groups, movers, clients}: ShardsBoxes,
+  first: Configuration, {groups, movers, clients}: ShardsBoxes, isChecked?: RuleFilter,
 ): Searched {
   return {
     mail: 'late, doubled and in any order',
@@ -32,7 +33,7 @@ export function searchedMove(
     inspect: 'wholeState',
     rulesAt: now => behindShapes(
       new ShapeWatch(shapesForShards(first.shards.length), now),
-      new ShardsWatch(new Ledger(first, now))),
+      new ShardsWatch(new Ledger(first, now), isChecked)),
     bounds: [{name: 'movers', most: movers.length}, {name: 'crashes', most: 1}],
     bounded: ({server, state}, bound) => {
       if (!movers.includes(server)) return undefined;

@@ -8,6 +8,7 @@ import type {
   Answered, Asked, Configuration, Configurations, ShardsMessage,
 } from '../../guests/shards/messages';
 import type {BoxId, Effect, Input} from '../../host/box';
+import type {RuleFilter} from '../../world/lab-failure';
 import type {Observer} from '../../world/observer';
 import {ClientRules} from './client-rules';
 import {GroupRules} from './group-rules';
@@ -32,9 +33,9 @@ export class ShardsWatch implements Observer {
   /** Numbers of the configurations that each mover was asked for. */
   private readonly wanted = new Map<BoxId, number[]>();
 
-  constructor(private readonly ledger: Ledger) {
-    this.groups = new GroupRules(ledger);
-    this.movers = new MoverRules(ledger);
+  constructor(private readonly ledger: Ledger, isChecked?: RuleFilter) {
+    this.groups = new GroupRules(ledger, isChecked);
+    this.movers = new MoverRules(ledger, isChecked);
     this.clients = new ClientRules(ledger.now);
   }
 

@@ -156,7 +156,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'up-to-three-times-T': {
     mistake: 'Draws election timeouts from T to 3T.',
-    harms: 'nothing',
+    harms: 'progress',
     edits: [
       [`
     const timeoutMs = electionTimeoutMs + Math.floor(Math.random() * (electionTimeoutMs + 1));`,

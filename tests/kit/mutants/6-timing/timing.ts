@@ -98,7 +98,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   },
   'looks-too-seldom': {
     mistake: 'Looks at its clock every 400 ms only.',
-    harms: 'nothing',
+    harms: 'progress',
     edits: [
       [`
   start(): void {
@@ -405,7 +405,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   // followers
   'talks-to-itself': {
     mistake: 'A leader sends AppendEntries to itself as well.',
-    harms: 'nothing',
+    harms: 'progress',
     edits: [
       ['    return servers.filter(server => server !== self);',
        '    return servers.filter(server => server !== \'\' || self !== \'\');'],

@@ -88,7 +88,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   },
   'b-keeps-ten': {
     mistake: 'Keeps the last ten entries that the snapshot covers.',
-    harms: 'nothing',
+    harms: 'progress',
     edits: [
       [`
   state.log.discardThrough(index);
