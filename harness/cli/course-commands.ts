@@ -12,9 +12,9 @@ export function addCourseCommands(program: Command): void {
     .argument('[labs...]', 'a number, name or file, such as 5, election or terms')
     .option('--subject <subject>', SUBJECT)
     .option('--program <command>', PROGRAM)
-    .option('--grep <text>', 'run only tests whose title contains this text')
+    .option('--grep <text>', 'run only tests with this text in their title or group')
     .option('--seed <number>', 'run random tests with this seed only')
-    .option('--seeds <count>', 'run random tests with seeds 1 to count')
+    .option('--seeds <count>', 'run random tests with seeds 1 to <count>')
     .option('--list', 'list the tests and their points, without running them')
     .option('--watch', 'run again whenever you save a file')
     .option('--verbose', 'show every test, even if you name no lab')
@@ -55,7 +55,7 @@ export function addCourseCommands(program: Command): void {
 
 function addHandIn(program: Command): void {
   program.command('hand-in')
-    .description('write the zip to hand in, and show its checksum and public test points')
+    .description('write the zip to hand in, and show your points on the public tests')
     .argument('[labs...]', 'the labs to test (default: all except electives)')
     .option('--out <file>', 'the zip to write (default: hand-in.zip)')
     .option('--subject <subject>', 'the folder to pack (default: skeleton)')

@@ -17,7 +17,7 @@ export function addTutorCommands(program: Command): void {
 function addPlay(program: Command): void {
   program.command('play')
     .description('control a cluster\'s messages, timers and crashes in a browser')
-    .argument('<what>', 'a lab, a replay token, a .story file, or a lecture story such as figure-8')
+    .argument('<what>', 'a lab, a replay token, a .story file, or an example such as figure-8')
     .option('--subject <subject>', SUBJECT)
     .option('--program <command>', PROGRAM)
     .option('--servers <count>', 'number of servers, 1 to 9 (default: 3)')
