@@ -22,6 +22,6 @@ describe('all schedules of an election', () => {
     expect([end, states]).to.deep.equal(['exhausted', 62]);
     expect([...goals]).to.deep.equal(['a leader', 'a committed entry']);
     expect(missed).to.deep.equal([]);
-    expect([worlds, passed]).to.deep.equal([20, 21]);
+    expect([worlds, passed]).to.deep.equal([22, 21]);
   });
 });
