@@ -13,6 +13,7 @@ import type {KitPath} from '../parts/declaration';
 import {isKitFile} from '../parts/kit-files';
 import {ABSENT, FINISHED} from '../protocols/given-files';
 import {folderOf} from '../scenario/labs';
+import type {Lab, NamedLab} from '../scenario/labs';
 import {ASSISTANT_FILE, assistantPage} from './assistant-page';
 import {absentFiles, filesOf, huntedIn, isUnlocked, neededFiles} from './choice';
 import type {Choice} from './choice';
@@ -76,13 +77,8 @@ export function copyFiles(choice: Choice, kept: CopyFiles = new Map()): CopyFile
   put('HANDOUT.md', handoutPage(told));
   const forAssistants = assistantPage(choice);
   if (forAssistants !== undefined) put(ASSISTANT_FILE, forAssistants);
-  for (const lab of choice.course === undefined ? [] : choice.labs) {
-    const withOwnPage = lab.parts?.filter(({handout}) => handout !== 'README.md') ?? [];
-    for (const part of [undefined, ...withOwnPage]) {
-      const file = `labs/${folderOf(lab)}/${part?.handout ?? 'README.md'}`;
-      const named = {lab, ...part === undefined ? {} : {part}};
-      put(file, withCoursePoints(textOf(file), choice.course, named));
-    }
+  for (const [file, named] of choice.course === undefined ? [] : choice.labs.flatMap(pagesOfLab)) {
+    put(file, withCoursePoints(textOf(file), choice.course, named));
   }
   if (choice.comments === 'full' || apart.length > 0) {
     const given = (file: KitPath): string => kept.get(file)?.toString('utf8') ?? textOf(file);
@@ -94,6 +90,16 @@ export function copyFiles(choice: Choice, kept: CopyFiles = new Map()): CopyFile
   put('package-lock.json', inJson(studentLock(student)));
   put('tsconfig.json', inJson({...readJson('tsconfig.json'), exclude: ['tests/*/variants']}));
   return new Map([...copy].sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+/** The lab's own page, and that of each part which has one. */
+function pagesOfLab(lab: Lab): readonly (readonly [KitPath, NamedLab])[] {
+  const folder = `labs/${folderOf(lab)}`;
+  const parts = lab.parts?.filter(({handout}) => handout !== 'README.md') ?? [];
+  return [
+    [`${folder}/README.md`, {lab}],
+    ...parts.map(part => [`${folder}/${part.handout}`, {lab, part}] as const),
+  ];
 }
 
 function unwrittenFile(file: string, {comments}: Choice): string {

@@ -6,6 +6,7 @@
  * Read next: program-host.ts; host/same-again.ts, which compares.
  */
 import {spawn} from 'node:child_process';
+import {constants} from 'node:os';
 import {ProgramDied} from '../host/box';
 import type {BatchEffects, BoxInput, CheckedRun, Host} from '../host/box';
 import {RecordingHost} from '../host/recording-host';
@@ -105,7 +106,7 @@ function startAtHome(
   // The program has a group of its own, which Ctrl+C does not reach.
   const passOn = (signal: NodeJS.Signals): void => {
     kill();
-    if (process.listenerCount(signal) === 0) process.kill(process.pid, signal);
+    if (process.listenerCount(signal) === 0) process.exit(128 + constants.signals[signal]);
   };
   process.on('exit', kill);
   for (const signal of SIGNALS) process.on(signal, passOn);

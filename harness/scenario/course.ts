@@ -21,7 +21,7 @@ export interface CourseLab {
   readonly due?: string;
   /** The course's rule for late work, in sentences. */
   readonly late?: readonly string[];
-  /** Of lab 12, if the course names its own. */
+  /** The languages for lab 12, if the course names its own. */
   readonly languages?: Languages;
   /** The share of its points that the lab keeps at most, if it breaks a rule that protects data. */
   readonly cap?: number;

@@ -66,7 +66,7 @@ export interface Lab {
    */
   readonly elective?: string;
   /**
-   * Of an elective whose student writes a whole server. Its files import `#<elective>`, which is
+   * The student of this elective writes a whole server. Its files import `#<elective>`, which is
    * `contract.ts` in its folder of `harness/guests/`, and nothing else of the kit. The server may
    * also be a program in another language.
    */

@@ -42,7 +42,7 @@ async function runMutants(run: WrappedRun, grep: string): Promise<boolean> {
   const share = judged === 0 ? 1 : counts.caught / judged;
   printLine(`${counts.caught} of ${judged} caught from outside: ${(100 * share).toFixed(1)} %. ` +
     `The given half stopped ${counts.inside} more, which do not count.`);
-  // Nobody expects the share of a few.
+  // The goal holds for all mutants, not for a selection.
   return grep !== '' || share >= SHARE_PROMISED;
 }
 

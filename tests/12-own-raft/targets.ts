@@ -88,7 +88,7 @@ export async function timeToCommit(scene: Scene): Promise<number> {
   return totalMs / 20;
 }
 
-/** The same while a command comes in each millisecond, and one follower answers late. */
+/** The time to commit while a command comes each millisecond, and one follower answers late. */
 export async function timeToCommitUnderLoad(scene: Scene): Promise<number> {
   const {cluster} = scene;
   const leader = await settledLeader(scene);

@@ -10,6 +10,7 @@ import {STARTER_LANGUAGES, findLanguage} from '../../programs/languages';
 import type {NamedLanguage} from '../../programs/languages';
 import {PLAIN, tidy} from '../../report/look';
 import type {Lab} from '../../scenario/labs';
+import {ruleOf} from '../../world/broken-rule';
 import {cut} from '../../world/text-layout';
 import {programFailure} from '../../world/world-failures';
 import type {Policy} from '../policy';
@@ -72,7 +73,7 @@ function unreadyFinding(task: Task, {reason, output, isByLimit}: NotBuilt): Find
   return {
     task, verdict: 'failed', seedsRun: 1, seedsPassed: 0, ...isByLimit ? {isByLimit} : {},
     told: {
-      cause: 'fault', rule: parts.rule, reason: claim,
+      cause: 'fault', rule: ruleOf(parts), reason: claim,
       text: [claim, ...lines.map(line => `  ${line}`)].join('\n'),
     },
   };

@@ -67,7 +67,7 @@ function environmentOf(context: Context): Environment {
     append: record => { context.append(record); },
     sync: () => context.sync(),
     rewrite: all => { context.rewrite(all); },
-    // Nobody outside knows the term of an entry.
+    // An entry's term is not visible from outside.
     apply: (index, command) => context.apply(index, 0, command),
     restore: (index, data) => context.restore(index, data),
   };

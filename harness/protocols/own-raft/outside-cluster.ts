@@ -59,7 +59,7 @@ export class OutsideCluster extends TimedCluster {
     await this.now();
   }
 
-  /** Nobody can pick the answers out in advance, so half as many of all messages are held back. */
+  /** Answers look like any message from outside, so all messages are held back, half as often. */
   override reorderResults(): void {
     this.world.act('one message in three is held back', {kind: 'reorder results'});
     this.world.network.conditions =

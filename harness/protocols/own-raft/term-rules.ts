@@ -34,7 +34,7 @@ class Watched {
   hasKnownLeader = false;
   /** The term in which it last stood, in this life. */
   candidacyTerm = -1;
-  /** By its own clock. */
+  /** The last reset of the election timer, on the server's own clock. */
   timerReset: {readonly atMs: number; readonly by: string} = {atMs: 0, by: ''};
 }
 
