@@ -231,11 +231,12 @@ export class Answers {
     life: Life, {effects, inspected, box}: Told, former: readonly WireText[],
   ): KnownState | undefined {
     const {server, inputs} = life;
-    if (inspected === undefined) {
+    const state = inspected === undefined ? undefined : this.readState(inspected);
+    if (state === undefined) {
       this.boxes.drop(box);
       return undefined;
     }
-    const {text, part, ...told} = this.partFor(life, inspected, recordsAfter(former, effects));
+    const {text, part, ...told} = this.partFor(life, state, recordsAfter(former, effects));
     let known = this.byText.get(text);
     if (known === undefined) {
       known = this.newState({server, ...told}, this.names.hashesOf(part), inputs);
@@ -245,10 +246,19 @@ export class Answers {
     return known;
   }
 
+  /** A box may report any JSON as its state. One that the protocol cannot read ends this path. */
+  private readState(inspected: WireText): Json | undefined {
+    try {
+      return this.protocol.stateOf(JSON.parse(inspected) as Json) ?? undefined;
+    } catch (error) {
+      if (error instanceof TypeError) return undefined;
+      throw error;
+    }
+  }
+
   private partFor(
-    {server, inputs: [boot]}: Life, inspected: WireText, records: readonly WireText[],
+    {server, inputs: [boot]}: Life, state: Json, records: readonly WireText[],
   ): Omit<ServerState, 'server'> & {readonly part: Json; readonly text: string} {
-    const state = this.protocol.stateOf(JSON.parse(inspected) as Json);
     const disk = this.protocol.shortened(records);
     const hasCrashed = boot?.kind === 'boot' && boot.incarnation > 0;
     const part: Json = {
