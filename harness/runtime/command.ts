@@ -21,8 +21,10 @@ export type Asked =
   | {readonly kind: 'done'; readonly outcome: KvOutcome}
   /** Not done here; that one may lead. */
   | {readonly kind: 'moved'; readonly leader: ServerId}
-  /** Not done here, and nobody is known to lead. */
-  /** `wasAsked` is set if a follower passed a read on, and the leader gave no value. */
+  /**
+   * Not done here, and nobody is known to lead. `wasAsked` is set if a follower passed a read on,
+   * and the leader gave no value.
+   */
   | {readonly kind: 'noLeader'; readonly wasAsked?: true}
   /** Not done here: other servers own the key, and this one leads them. */
   | {readonly kind: 'elsewhere'; readonly address: ServerAddress}

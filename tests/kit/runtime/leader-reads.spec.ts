@@ -79,7 +79,7 @@ describe('a server that does not lead', () => {
     expect(await follower.ask(count, THROUGH)).to.deep.equal({kind: 'done', outcome: store.size});
     leader.status.changed('{"role":"follower","leaderId":"S2"}', null);
     expect(await follower.ask(count, THROUGH), 'each takes the other for the leader')
-      .to.deep.equal({kind: 'noLeader'});
+      .to.deep.equal({kind: 'noLeader', wasAsked: true});
   });
 
   it('sends on who did not say READONLY, and every write', async () => {
@@ -90,7 +90,7 @@ describe('a server that does not lead', () => {
   });
 
   it('knows nothing when the leader has lost its place, or is gone', async () => {
-    const noLeader = {kind: 'noLeader'};
+    const noLeader = {kind: 'noLeader', wasAsked: true};
     leader.status.changed('{"role":"follower","leaderId":"S2"}', null);
     expect(await read(KEY)).to.deep.equal(noLeader);
     leader.status.changed('{"role":"leader","leaderId":"S1"}', null);
@@ -101,9 +101,10 @@ describe('a server that does not lead', () => {
     await new Promise(setImmediate);
     for (const socket of sockets) socket.destroy();
     expect(await Promise.all(asked)).to.deep.equal([noLeader, noLeader]);
-    expect(await hastyFollower.ask(get(KEY), THROUGH), 'it is silent').to.deep.equal(noLeader);
+    expect(await hastyFollower.ask(get(KEY), THROUGH), 'it is silent')
+      .to.deep.equal({kind: 'noLeader'});
     followersStatus.changed('{"leaderId":null}', null);
-    expect(await read(KEY), 'nobody leads').to.deep.equal(noLeader);
+    expect(await read(KEY), 'nobody leads').to.deep.equal({kind: 'noLeader'});
   });
 
   it('is asked to by READONLY, and by a walk through all keys', async () => {
