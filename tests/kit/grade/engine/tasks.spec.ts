@@ -93,7 +93,10 @@ describe('the tasks of a lab', () => {
   it('confirm a seed that nobody knows, where there is one, and one or two that others do', () => {
     for (const {definition, seeds, isHidden, confirmedSeeds} of tasksOf(five, withSeeds(2, 'a'))) {
       expect(seeds).to.include.members([...confirmedSeeds]);
-      if (seeds.length === 1) continue;
+      if (!isRandom(definition)) {
+        expect(confirmedSeeds).to.have.property('size', Math.min(seeds.length, 3));
+        continue;
+      }
       const shown = definition.seeds.filter(seed => confirmedSeeds.has(seed));
       expect(shown).to.have.lengthOf(isHidden ? 1 : 2);
       expect(confirmedSeeds).to.have.property('size', shown.length + 1);
