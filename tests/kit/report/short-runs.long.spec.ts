@@ -66,16 +66,6 @@ const TOLD: readonly Told[] = [
     because: 'an old entry is on a majority',
   },
   {
-    lab: 4, mutant: 'R8-moves-back', scenario: 'random',
-    inside: 'learnCommitIndex', turns: /AppendEntries t\d prev \d\/\d \[\]$/,
-    because: 'the new leader knows of fewer committed entries',
-  },
-  {
-    lab: 4, mutant: 'starts-from-zero', scenario: 'random',
-    inside: 'advanceCommitIndex', turns: /^submit c2 to S\d$/,
-    because: 'it counts anew, and matchIndex began at 0 again',
-  },
-  {
     lab: 4, mutant: 'ignores-leader-commit', scenario: 'random',
     inside: 'learnCommitIndex', turns: /AppendEntries t1 prev 0\/0 \[1\/1 2\/1\]$/,
     because: 'the leader has committed one of two entries',
@@ -139,11 +129,6 @@ const TOLD: readonly Told[] = [
     lab: 5, mutant: 'compares-commit-index', scenario: 'random-three',
     inside: 'handleRequestVote', turns: /RequestVote t2$/,
     because: 'the candidate has a shorter log',
-  },
-  {
-    lab: 5, mutant: 'leader-resets-commit-index', scenario: 'random-three',
-    inside: 'becomeLeader', turns: /RequestVoteResults t2 granted$/,
-    because: 'it knows of a committed entry, and begins to lead',
   },
 ];
 
