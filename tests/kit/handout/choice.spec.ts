@@ -20,7 +20,7 @@ describe('what is handed out', () => {
     expect(() => choose('1-99')).to.throw('there is no lab "99"; the labs are 0-states');
     expect(() => choose('3-1')).to.throw('labs are named in order: 1-3, not 3-1');
     expect(() => choose('7a')).to.throw('labs are handed out whole: say 7, not 7a');
-    expect(() => choose('1', ['raft'])).to.throw('there is no lab "raft"');
+    expect(() => choose('1', ['zab'])).to.throw('there is no lab "zab"');
   });
 
   it('may have finished labs and parts in it', () => {
