@@ -44,4 +44,6 @@ export const permissions: readonly Permission[] = [
   {page: 'labs/11-shards/README.md', says: 'may be switched off', shownBy: 'no permission'},
   {page: 'labs/11-shards/README.md', says: 'A number for each shard may stay.',
     shownBy: '11-shards/two-lists'},
+  {page: 'labs/12-own-raft/README.md', says: 'Only a request for a vote may be ignored',
+    shownBy: 'the sticky leaders of lab 6, wrapped as whole servers'},
 ];
