@@ -152,11 +152,11 @@ function courseCapLines(results: readonly ScenarioResult[]): readonly string[] {
 function unwrittenLine(unwritten: number, failed: number): string[] {
   if (unwritten === 0) return [];
   if (unwritten === failed) {
-    const who = ['', 'The one failed scenario waits', 'Both failed wait'][unwritten]
-      ?? `All ${failed} failed wait`;
+    const who = ['', 'The one failed scenario waits', 'Both failed scenarios wait'][unwritten]
+      ?? `All ${failed} failed scenarios wait`;
     return [`${who} for functions not written yet.`];
   }
-  return [`${unwritten} of the ${failed} failed wait for functions not written yet.`];
+  return [`${unwritten} of the ${failed} failed scenarios wait for functions not written yet.`];
 }
 
 /** Points of each lab, and their sum if there are several. Electives have a sum of their own. */

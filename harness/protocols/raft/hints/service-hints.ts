@@ -48,8 +48,8 @@ export const SERVICE_HINTS: HintTable<FailedRaftRun> = {
 
   'own-client-id': OWN_ID,
   'client-id-for-each-life': OWN_ID,
-  'client-asks-again': 'Does every request set a timer? When it fires, does the client move on ' +
-    'to the next server, and start over after the last one?',
+  'client-asks-again': 'Does every request set a timer, and does an answer stop it? When it ' +
+    'fires, does the client move on to the next server, and start over after the last one?',
   'client-does-not-flood': 'Does the client pause after a refusal that names nobody? Does it ' +
     'also pause when servers keep pointing to each other?',
   'client-repeats-its-question': requestHint,
