@@ -31,6 +31,6 @@ export function learnCommitIndex(
 export function takeCommitted({state}: RaftServer): CommittedEntry | undefined {
   if (state.lastApplied >= state.commitIndex) return undefined;
   state.lastApplied += 1;
-  const [entry] = state.log.entriesFrom(state.lastApplied);
+  const entry = state.log.entryAt(state.lastApplied);
   return entry === undefined ? undefined : {index: state.lastApplied, entry};
 }
