@@ -32,6 +32,8 @@ class Watched {
   answeredInTerm = 0;
   /** In this life. Such a server may refuse a candidate without entering its term (end of §6). */
   hasKnownLeader = false;
+  /** In any life. A message of such a server that is not known may be a leader's request. */
+  mayHaveLed = false;
   /** The term in which it last stood, in this life. */
   candidacyTerm = -1;
   /** The last reset of the election timer, on the server's own clock. */
@@ -78,7 +80,10 @@ export class TermRules implements Observer {
   }
 
   crashed(box: BoxId): void {
-    if (this.handling?.box === box) this.watched(box).highestTerm = Infinity;
+    if (this.handling?.box === box) {
+      this.watched(box).highestTerm = Infinity;
+      this.watched(box).mayHaveLed = true;
+    }
     this.handling = undefined;
   }
 
@@ -96,6 +101,8 @@ export class TermRules implements Observer {
     const answer = isAnswer ? undefined : sends.find(({to}) => to === from);
     if (input.kind === 'receive' && known !== undefined) {
       this.received(box, input, known, {before, hasAnswered: answer !== undefined});
+    } else if (from !== undefined && this.watched(from).mayHaveLed) {
+      this.watched(box).hasKnownLeader = true;
     }
     if (standing.isLeader && (!before.isLeader || before.term !== standing.term)) this.won(box);
     for (const send of sends) {
@@ -166,6 +173,7 @@ export class TermRules implements Observer {
     const {servers, now} = this.options;
     const {term} = this.watched(box).standing;
     this.watched(box).hasKnownLeader = true;
+    this.watched(box).mayHaveLed = true;
     const behind = servers.map(who => ({who, term: this.watched(who).highestTerm}))
       .filter(one => one.term < term);
     if (2 * behind.length < servers.length) return;
