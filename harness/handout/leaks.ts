@@ -31,9 +31,10 @@ export interface Leak {
 
 const SOLUTIONS = /^(reference|tests\/\d-\w+\/variants)\//;
 const INSTRUCTORS = /^(harness|tests\/(hidden|kit))\//;
-const TEXTS = /\.(ts|js|md)$/;
+const TEXTS = /\.(ts|js|md|py|go)$/;
 /** What everybody may know: log-notation.ts is how tests of lab 1 write entries. */
-const KNOWN_ANYWAY = /^(skeleton|harness\/raft)\/|^tests\/1-log\/log-notation\.ts$/;
+const KNOWN_ANYWAY =
+  /^(skeleton|harness\/raft|labs\/[^/]+\/starters)\/|^tests\/1-log\/log-notation\.ts$/;
 /** They write what students get. */
 const WRITERS =
   /^harness\/handout\/(pages|assistant-page|finished-files|compiled-logs|next-release)\.ts$/;

@@ -1,0 +1,36 @@
+/** Students get the starters of lab 12, and no solution in any language. */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import path from 'node:path';
+import {choose} from '../../../../harness/handout/choice';
+import {copyFiles} from '../../../../harness/handout/copy-files';
+import type {CopyFiles} from '../../../../harness/handout/copy-files';
+import {leaksIn} from '../../../../harness/handout/leaks';
+import {root} from '../../../../harness/host/register.js';
+
+const STARTERS = 'labs/12-own-raft/starters';
+const SOURCES_BY_PLANTED_FILE = {
+  [`${STARTERS}/python/raft.py`]: 'reference/own-raft/raft.py',
+  [`${STARTERS}/go/raft.go`]: 'reference/own-raft/raft.go',
+  'labs/12-own-raft/notes.txt': 'tests/kit/protocols/own-raft/fixtures/etcd/raft.go',
+};
+
+describe('a copy with lab 12', () => {
+  const choice = choose('12');
+  let copy: CopyFiles;
+  before(() => { copy = copyFiles(choice); });
+
+  it('has no Python or Go but the starters', () => {
+    expect([...copy.keys()].filter(file => /\.(py|go)$/.test(file))).to.have.members(
+      ['go/flotilla.go', 'go/raft.go', 'python/flotilla.py', 'python/raft.py']
+        .map(file => `${STARTERS}/${file}`));
+  });
+
+  it('has no leak but the planted pieces of both solutions and of etcd\'s adapter', () => {
+    const planted = Object.entries(SOURCES_BY_PLANTED_FILE).map(([file, source]) =>
+      [file, fs.readFileSync(path.join(root, source)).subarray(-1_500)] as const);
+    const leaks = leaksIn(new Map([...copy, ...planted]), choice);
+    expect(Object.fromEntries(leaks.map(({file, source}) => [file, source])))
+      .to.deep.equal(SOURCES_BY_PLANTED_FILE);
+  });
+});
