@@ -309,7 +309,7 @@ export const RULE_TABLE = [
       'deserved-votes-elect', 'heard-leader-stays', 'keeps-the-contract-of-lab-12',
       'leader-sends-to-everybody', 'old-leaders-unseat-nobody', 'snapshot-frees-the-disk',
       'program-repeats', 'program-speaks-the-protocol', 'random-timeouts-in-range',
-      'old-elections-end', 'waits-a-whole-timeout',
+      'old-elections-end', 'waits-a-whole-timeout', 'beaten-candidate-follows',
     ],
     nothing: [
       'meets-the-target',

@@ -7,7 +7,7 @@
 import {scenario} from '../../harness/protocols/own-raft';
 import {lab, section, seedsUpTo} from '../../harness/scenario';
 import {directedElections} from './directed-world';
-import {expectToWin} from './staying';
+import {expectToFollow, expectToWin} from './staying';
 import {expectVoterWaits} from './timers';
 
 lab('12a', 'own-election', () => {
@@ -71,7 +71,7 @@ lab('12a', 'own-election', () => {
 
   section('§5.1', 'terms', () => {
     scenario('a server that voted in one term votes again in the next', {
-      points: 0.25, servers: 3, name: 'next-term',
+      points: 0.2, servers: 3, name: 'next-term',
     }, async scene => {
       const {cluster, director} = scene;
       director.takeOver();
@@ -84,7 +84,7 @@ lab('12a', 'own-election', () => {
     });
 
     scenario('a winner stays the leader when its rival refuses it, and asks for its vote', {
-      points: 0.25, servers: 3, name: 'rival',
+      points: 0.2, servers: 3, name: 'rival',
     }, async scene => {
       const {director} = scene;
       director.takeOver();
@@ -94,12 +94,25 @@ lab('12a', 'own-election', () => {
       await expectToWin(scene, 'S1', ['S2', 'S3']);
     });
 
+    scenario('a candidate hears the winner of its term, and follows', {
+      points: 0.2, servers: 3, name: 'loser-follows',
+    }, async scene => {
+      const {cluster, director} = scene;
+      director.takeOver();
+      await director.stand('S1', ['S3']);
+      await director.stand('S2', ['S3']);
+      await director.exchange('S1', ['S3'], {until: () => cluster.leads('S1')});
+      director.lose('S1');
+      await director.runClocks(['S1'], 2 * cluster.settings.heartbeatIntervalMs);
+      await expectToFollow(scene, 'S2', 'S1', () => director.deliver('S1', 'S2'));
+    });
+
     scenario('a server that gives its vote starts its timeout anew', {
-      points: 0.25, servers: 3, name: 'vote-resets', cases: 5,
+      points: 0.2, servers: 3, name: 'vote-resets', cases: 5,
     }, expectVoterWaits);
 
     scenario('leaders of twelve terms follow each other, and their old mail arrives', {
-      points: 0.25, servers: 3, name: 'twelve-terms',
+      points: 0.2, servers: 3, name: 'twelve-terms',
     }, async ({cluster, director}) => {
       director.takeOver();
       for (let term = 0; term < 12; term++) {

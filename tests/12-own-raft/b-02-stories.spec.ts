@@ -8,9 +8,10 @@ import {lab, section, seedsUpTo} from '../../harness/scenario';
 import {expectNotApplied} from '../6-timing/agreement';
 import {directedWorld} from './directed-world';
 import {figure8} from './figure-8';
+import {sendAgain} from './snapshot-verbs';
 import {expectToWin} from './staying';
 import {
-  beginWithLeader, commit, endInAgreement, give, numbered, takeTheLead,
+  beginWithLeader, commit, endInAgreement, endWithoutCommands, give, numbered, takeTheLead,
 } from './story-verbs';
 import {BAD_NETWORK, timedWorld} from './timed-world';
 import {expectHeartbeats} from './timers';
@@ -22,7 +23,7 @@ lab('12b', 'own-replication', () => {
     }, scene => figure8(scene, {count: scene.seed === 2 ? 12 : 1, hasNewEntry: scene.seed === 3}));
 
     scenario('a server with a shorter log asks for votes', {
-      points: 0.25, servers: 3, name: 'shorter-log', cases: 2,
+      points: 0.2, servers: 3, name: 'shorter-log', cases: 2,
     }, async scene => {
       await beginWithLeader(scene);
       await commit(scene, 'S1', ['S2', 'S3'], numbered('a', scene.seed === 1 ? 1 : 7));
@@ -33,7 +34,7 @@ lab('12b', 'own-replication', () => {
     });
 
     scenario('a server with a longer but older log asks for votes', {
-      points: 0.25, servers: 3, name: 'older-log', cases: 2,
+      points: 0.2, servers: 3, name: 'older-log', cases: 2,
     }, async scene => {
       const {director, seed} = scene;
       director.takeOver();
@@ -50,7 +51,7 @@ lab('12b', 'own-replication', () => {
     });
 
     scenario('a server refuses a short log, and then votes for a full one in the same term', {
-      points: 0.25, servers: 5, name: 'second-candidate',
+      points: 0.2, servers: 5, name: 'second-candidate',
     }, async scene => {
       const {cluster, director} = scene;
       await beginWithLeader(scene);
@@ -65,8 +66,24 @@ lab('12b', 'own-replication', () => {
       if (isOneTerm) await expectToWin(scene, 'S2', ['S3', 'S4']);
     });
 
+    scenario('a candidate that has fallen behind asks the server that voted for it before', {
+      points: 0.2, servers: 5, name: 'voted-before',
+    }, async scene => {
+      const {director} = scene;
+      director.takeOver();
+      await director.stand('S1', ['S3', 'S5']);
+      await director.stand('S2', ['S4', 'S5']);
+      await director.exchange('S1', ['S3']);
+      director.lose('S1');
+      await director.exchange('S2', ['S4', 'S5']);
+      await commit(scene, 'S2', ['S3', 'S4'], ['not on S1 and S5']);
+      director.lose('S2');
+      await takeTheLead(scene, 'S1', ['S3', 'S5']);
+      await endInAgreement(scene);
+    });
+
     scenario('two of four servers commit nothing', {
-      points: 0.25, servers: 4, name: 'half-commits',
+      points: 0.2, servers: 4, name: 'half-commits',
     }, async scene => {
       await beginWithLeader(scene);
       await commit(scene, 'S1', ['S3', 'S4'], ['not on S2']);
@@ -80,7 +97,7 @@ lab('12b', 'own-replication', () => {
 
   section('§5.3', 'late and doubled messages', () => {
     scenario('old requests arrive again after newer ones', {
-      points: 0.25, servers: 3, name: 'late-requests',
+      points: 0.15, servers: 3, name: 'late-requests',
     }, async scene => {
       const {director} = scene;
       await beginWithLeader(scene);
@@ -93,8 +110,40 @@ lab('12b', 'own-replication', () => {
       await endInAgreement(scene);
     });
 
+    scenario('a request for a vote arrives a term late, and takes nobody\'s vote away', {
+      points: 0.15, servers: 5, name: 'late-candidacy',
+    }, async scene => {
+      const {cluster, director} = scene;
+      await beginWithLeader(scene);
+      await commit(scene, 'S1', ['S2', 'S3', 'S4'], ['not on S5']);
+      director.lose('S1');
+      const term = cluster.termOf('S1');
+      await director.stand('S2', []);
+      for (const candidate of ['S5', 'S5', 'S4', 'S4']) await director.stand(candidate, []);
+      // S3 enters the later term, but refuses the short log of S5. So its vote is still free.
+      await director.deliver('S5', 'S3');
+      await director.deliver('S2', 'S3');
+      await director.deliver('S5', 'S2');
+      const isOneTerm = ['S2', 'S3', 'S4'].every(server => cluster.termOf(server) === term + 2);
+      if (isOneTerm) await expectToWin(scene, 'S4', ['S2', 'S3']);
+    });
+
+    scenario('all answers for a command are lost, and no further command comes', {
+      points: 0.15, servers: 3, name: 'asks-again',
+    }, async scene => {
+      const {director} = scene;
+      await beginWithLeader(scene);
+      const index = await give(scene, 'S1', ['a']);
+      await director.runClocks(['S1'], scene.cluster.settings.heartbeatIntervalMs);
+      for (const follower of ['S2', 'S3']) {
+        await director.deliver('S1', follower);
+        director.lose(follower);
+      }
+      await endWithoutCommands(scene, 'S1', index);
+    });
+
     scenario('answers to a leader arrive when it leads a later term', {
-      points: 0.25, servers: 5, name: 'late-answers',
+      points: 0.15, servers: 5, name: 'late-answers',
     }, async scene => {
       const {director} = scene;
       await beginWithLeader(scene);
@@ -115,7 +164,7 @@ lab('12b', 'own-replication', () => {
     });
 
     scenario('a follower with entries of an old leader hears only heartbeats of the new one', {
-      points: 0.25, servers: 5, name: 'stale-tail',
+      points: 0.15, servers: 5, name: 'stale-tail',
     }, async scene => {
       const {director} = scene;
       await beginWithLeader(scene);
@@ -134,7 +183,7 @@ lab('12b', 'own-replication', () => {
 
   section('§5.3', 'commands and followers of all kinds', () => {
     scenario('a follower whose answers are lost stays a follower', {
-      points: 0.25, servers: 5, name: 'lost-answers',
+      points: 0.2, servers: 5, name: 'lost-answers',
     }, async scene => {
       const {cluster, director} = scene;
       await beginWithLeader(scene);
@@ -151,7 +200,7 @@ lab('12b', 'own-replication', () => {
     });
 
     scenario('a new leader commits the many entries that it inherits', {
-      points: 0.25, servers: 3, name: 'inherits',
+      points: 0.2, servers: 3, name: 'inherits',
     }, async scene => {
       const {director} = scene;
       await beginWithLeader(scene);
@@ -166,8 +215,35 @@ lab('12b', 'own-replication', () => {
       await scene.cluster.one('last', {servers: 2});
     });
 
+    scenario('followers learn from a new leader what the old one has committed', {
+      points: 0.15, servers: 5, name: 'learns-later',
+    }, async scene => {
+      const {cluster, director} = scene;
+      await beginWithLeader(scene);
+      // S3 gets one entry more than S2, and does not hear that any of them is committed.
+      const index = await give(scene, 'S1', ['a']);
+      await director.replicate('S1', ['S2']);
+      await give(scene, 'S1', ['lost']);
+      await sendAgain(scene, 'S1', 'S3');
+      await director.deliver('S3', 'S1');
+      await director.heartbeat('S1', ['S2']);
+      director.lose('S1');
+      await director.elect('S2', ['S4', 'S5']);
+      await director.replicate('S2', ['S1']);
+      await endWithoutCommands(scene, 'S2', cluster.lastApplied('S2') >= index ? index : 0);
+    });
+
+    scenario('a follower catches up on 600 commands', {
+      points: 0.15, servers: 3, name: 'long-log',
+    }, async scene => {
+      await beginWithLeader(scene);
+      const index = await give(scene, 'S1', numbered('a', 600));
+      scene.director.lose('S1');
+      await endWithoutCommands(scene, 'S1', index);
+    });
+
     scenario('small and large commands keep their order', {
-      points: 0.25, servers: 3, name: 'large',
+      points: 0.2, servers: 3, name: 'large',
     }, async scene => {
       const {cluster} = scene;
       await cluster.one('first', {servers: 3});
@@ -178,14 +254,14 @@ lab('12b', 'own-replication', () => {
     });
 
     scenario('a command is any string, and equal commands are two commands', {
-      points: 0.25, servers: 3, name: 'any-string',
+      points: 0.2, servers: 3, name: 'any-string',
     }, async ({cluster}) => {
       const odd = ['', 'same', 'same', 'null', '0', 'a "b" \\ /\n\t<&>', 'Grüße, 世界 🙂'];
       for (const command of odd) await cluster.one(command, {servers: 3, retry: false});
     });
 
     scenario('a server alone commits by itself', {
-      points: 0.25, servers: 1, name: 'commits-alone',
+      points: 0.15, servers: 1, name: 'commits-alone',
     }, async ({cluster}) => {
       for (const command of ['a', 'b']) await cluster.one(command, {servers: 1, retry: false});
     });

@@ -7,6 +7,7 @@
 import {scenario} from '../../harness/protocols/own-raft';
 import {lab, section, seedsUpTo} from '../../harness/scenario';
 import {directedWorld} from './directed-world';
+import {overwrittenTail} from './overwritten-tail';
 import {
   beginWithLeader, commit, endInAgreement, give, numbered, takeTheLead,
 } from './story-verbs';
@@ -17,7 +18,7 @@ const DISK = {needsDisk: true} as const;
 lab('12c', 'own-persistence', () => {
   section('§5.2', 'votes and terms survive', () => {
     scenario('a voter crashes, and a second candidate of the term asks it', {
-      ...DISK, points: 0.75, servers: 3, name: 'forgotten-vote', cases: 5,
+      ...DISK, points: 0.5, servers: 3, name: 'forgotten-vote', cases: 5,
     }, async ({cluster, director, seed}) => {
       director.takeOver();
       await director.stand('S1', ['S3']);
@@ -44,7 +45,7 @@ lab('12c', 'own-persistence', () => {
     });
 
     scenario('a voter refuses one candidate, votes for the next, and crashes', {
-      ...DISK, points: 0.5, servers: 5, name: 'later-vote',
+      ...DISK, points: 0.25, servers: 5, name: 'later-vote',
     }, async scene => {
       const {director} = scene;
       await beginWithLeader(scene);
@@ -56,6 +57,40 @@ lab('12c', 'own-persistence', () => {
       await director.exchange('S1', ['S3', 'S4'], {until: () => scene.cluster.leads('S1')});
       for (const voter of ['S3', 'S4']) await director.reboot(voter);
       await director.exchange('S2', ['S3', 'S4']);
+    });
+
+    scenario('a voter crashes at any step of entering a term, and the term before asks again', {
+      ...DISK, points: 0.25, servers: 5, name: 'half-a-term', cases: 3, unsynced: 'all survive',
+    }, async ({cluster, director, seed}) => {
+      director.takeOver();
+      await director.stand('S1', ['S3', 'S4']);
+      await director.stand('S2', ['S3', 'S5']);
+      await director.exchange('S1', ['S3', 'S4'], {until: () => cluster.leads('S1')});
+      director.lose('S1');
+      await director.exchange('S2', ['S5']);
+      await director.reboot('S1');
+      await director.elect('S1', ['S4', 'S5']);
+      director.lose('S1');
+      // A heartbeat brings S3 the later term, in which it has no vote.
+      director.crashAtStep('S3', seed);
+      await director.heartbeat('S1', ['S3']);
+      await director.reboot('S3');
+      await director.exchange('S2', ['S3']);
+    });
+
+    scenario('a leader crashes, and the votes that elected it arrive again', {
+      ...DISK, points: 0.25, servers: 3, name: 'votes-again',
+    }, async scene => {
+      const {director} = scene;
+      await beginWithLeader(scene);
+      // A leader may send an entry before it has saved it.
+      director.crashAtStep('S1', 1, 'send');
+      await give(scene, 'S1', ['a']);
+      for (const follower of ['S2', 'S3']) await director.deliver('S1', follower);
+      await director.reboot('S1');
+      for (const voter of ['S2', 'S3']) await director.repeat(voter, 'S1');
+      await commit(scene, 'S1', ['S2', 'S3'], ['b']);
+      await endInAgreement(scene);
     });
 
     scenario('a follower crashes, and the leader of an earlier term reaches it', {
@@ -88,7 +123,7 @@ lab('12c', 'own-persistence', () => {
     });
 
     scenario('a leader crashes at any step of taking a command', {
-      ...DISK, points: 0.5, servers: 3, name: 'leader-crashes', cases: 6,
+      ...DISK, points: 0.25, servers: 3, name: 'leader-crashes', cases: 6,
     }, async scene => {
       const {director, seed} = scene;
       await beginWithLeader(scene);
@@ -102,7 +137,7 @@ lab('12c', 'own-persistence', () => {
     });
 
     scenario('a server crashes at any step of replacing entries, on a disk that writes early', {
-      ...DISK, points: 0.5, servers: 3, name: 'conflict-crashes', cases: 6,
+      ...DISK, points: 0.25, servers: 3, name: 'conflict-crashes', cases: 6,
       unsynced: 'all survive',
     }, async scene => {
       const {director, seed} = scene;
@@ -133,6 +168,26 @@ lab('12c', 'own-persistence', () => {
       for (let count = 0; count < 2; count++) await director.stand('S1', ['S3']);
       await director.reboot('S1');
       await takeTheLead(scene, 'S1', ['S3']);
+      await endInAgreement(scene);
+    });
+
+    scenario('entries that were overwritten stay gone after a crash', {
+      ...DISK, points: 0.25, servers: 5, name: 'overwritten-tail',
+    }, scene => overwrittenTail(scene));
+
+    scenario('a follower gets the first of many old entries, crashes, and asks for votes', {
+      ...DISK, points: 0.25, servers: 3, name: 'first-of-many',
+    }, async scene => {
+      const {director} = scene;
+      await beginWithLeader(scene);
+      // Many leaders send no more than a megabyte at a time.
+      await commit(scene, 'S1', ['S2'], ['a'.repeat(1_000_000), 'b']);
+      director.lose('S1');
+      await director.elect('S2', ['S1']);
+      await director.exchange('S2', ['S3'], {messages: 5});
+      director.lose('S2');
+      await director.reboot('S3');
+      await takeTheLead(scene, 'S3', ['S1']);
       await endInAgreement(scene);
     });
 

@@ -7,13 +7,15 @@
 import {scenario} from '../../harness/protocols/own-raft';
 import {lab, section, seedsUpTo} from '../../harness/scenario';
 import {directedWorld} from './directed-world';
+import {overwrittenTail} from './overwritten-tail';
 import {expectLogGone, leaveBehindSnapshot, sendAgain, snapshotNow} from './snapshot-verbs';
+import {expectToFollow} from './staying';
 import {
   beginWithLeader, commit, endInAgreement, give, numbered, takeTheLead,
 } from './story-verbs';
 import {BAD_NETWORK, timedWorld} from './timed-world';
 
-const THREE = {needsDisk: true, servers: 3, points: 0.25} as const;
+const THREE = {needsDisk: true, servers: 3, points: 0.2} as const;
 
 lab('12d', 'own-snapshots', () => {
   section('§7', 'taking snapshots', () => {
@@ -72,6 +74,18 @@ lab('12d', 'own-snapshots', () => {
       await director.exchange('S2', ['S3']);
     });
 
+    scenario('a voter has only a snapshot, and a server that lacks it asks for votes', {
+      ...THREE, name: 'only-a-snapshot',
+    }, async scene => {
+      await leaveBehindSnapshot(scene);
+      await takeTheLead(scene, 'S3', ['S1']);
+      await endInAgreement(scene);
+    });
+
+    scenario('entries after a snapshot that were overwritten stay gone after a crash', {
+      ...THREE, servers: 5, name: 'overwritten-after-snapshot',
+    }, scene => overwrittenTail(scene, {hasSnapshot: true}));
+
     scenario('a request begins before the follower\'s snapshot', {
       ...THREE, name: 'before-the-snapshot', cases: 3,
     }, async scene => {
@@ -94,23 +108,24 @@ lab('12d', 'own-snapshots', () => {
 
   section('Figure 13', 'installing snapshots', () => {
     scenario('a snapshot arrives again, after the follower has gone on', {
-      ...THREE, name: 'snapshot-again', cases: 2,
+      ...THREE, name: 'snapshot-again', cases: 3,
     }, async scene => {
       const {director} = scene;
       await leaveBehindSnapshot(scene);
       await commit(scene, 'S1', ['S3'], numbered('b', 2));
       director.lose('S1');
-      if (scene.seed === 2) {
+      if (scene.seed >= 2) {
         await snapshotNow(scene, 'S3');
         await director.reboot('S3');
       }
-      await director.repeat('S1', 'S3');
+      if (scene.seed === 3) await director.repeatLongest('S1', 'S3');
+      else await director.repeat('S1', 'S3');
       await takeTheLead(scene, 'S3', ['S2']);
       await endInAgreement(scene);
     });
 
     scenario('a snapshot reaches a follower that has answered for entries after it', {
-      ...THREE, name: 'snapshot-late',
+      ...THREE, name: 'snapshot-late', cases: 2,
     }, async scene => {
       const {director} = scene;
       await beginWithLeader(scene);
@@ -121,8 +136,35 @@ lab('12d', 'own-snapshots', () => {
       await snapshotNow(scene, 'S1');
       await sendAgain(scene, 'S1', 'S3');
       await director.deliverOne('S3', 'S1', 'oldest');
+      if (scene.seed === 2) await director.reboot('S3');
       director.lose('S1');
       await takeTheLead(scene, 'S2', ['S3']);
+      await endInAgreement(scene);
+    });
+
+    scenario('a snapshot reaches a replaced leader, whose log is longer and wrong', {
+      ...THREE, name: 'snapshot-over-tail',
+    }, async scene => {
+      const {director} = scene;
+      await beginWithLeader(scene);
+      await give(scene, 'S1', numbered('lost', 8));
+      director.lose('S1');
+      await takeTheLead(scene, 'S2', ['S3']);
+      await snapshotNow(scene, 'S2');
+      director.lose('S2');
+      await endInAgreement(scene);
+    });
+
+    scenario('a snapshot reaches a candidate of its sender\'s term', {
+      ...THREE, name: 'snapshot-to-candidate',
+    }, async scene => {
+      const {director} = scene;
+      await beginWithLeader(scene);
+      await director.stand('S3', []);
+      await director.elect('S2', ['S1']);
+      await commit(scene, 'S2', ['S1'], numbered('a', 5));
+      await snapshotNow(scene, 'S2');
+      await expectToFollow(scene, 'S3', 'S2', () => sendAgain(scene, 'S2', 'S3'));
       await endInAgreement(scene);
     });
 
@@ -143,7 +185,7 @@ lab('12d', 'own-snapshots', () => {
     });
 
     scenario('a snapshot arrives when its sender leads a later term', {
-      ...THREE, name: 'snapshot-of-old',
+      ...THREE, name: 'snapshot-of-old', cases: 2,
     }, async scene => {
       const {director} = scene;
       await leaveBehindSnapshot(scene);
@@ -151,7 +193,8 @@ lab('12d', 'own-snapshots', () => {
       await director.stand('S3', ['S2']);
       await director.deliver('S3', 'S2');
       await director.elect('S1', ['S2', 'S3']);
-      await director.deliver('S1', 'S3');
+      if (scene.seed === 1) await director.deliver('S1', 'S3');
+      else await director.deliverOne('S1', 'S3', 'longest');
       await director.deliver('S3', 'S1');
       await endInAgreement(scene);
     });
@@ -230,7 +273,7 @@ lab('12d', 'own-snapshots', () => {
     }, scene => directedWorld(scene, {reigns: 12, hasCrashes: true}));
 
     scenario('snapshots, crashes, cuts and a bad network', {
-      ...THREE, ...BAD_NETWORK, points: 0.5, name: 'bad-network-snapshots', seeds: seedsUpTo(3),
+      ...THREE, ...BAD_NETWORK, points: 0.3, name: 'bad-network-snapshots', seeds: seedsUpTo(3),
       snapshotEvery: 4,
     }, scene => timedWorld(scene, {rounds: 30, hasCrashes: true}));
   });

@@ -5,6 +5,7 @@
  * Read next: a-01-leaders.spec.ts.
  */
 import {LabFailure} from '../../harness/scenario';
+import type {HeldMessage} from '../../harness/world/mail';
 import {STAYS} from '../6-timing/because';
 import type {Scene} from './story-verbs';
 
@@ -52,5 +53,43 @@ export async function expectToWin(
         'log is up to date. A refusal by another server takes no vote away.',
     },
     hint: 'Does a voter enter the candidate\'s term before it looks at its vote?',
+  });
+}
+
+/**
+ * A candidate hears the leader of its own term, and must stop asking for votes.
+ * @param hear delivers one request of the leader to the candidate.
+ */
+export async function expectToFollow(
+  {cluster, director, world}: Scene, candidate: string, leader: string, hear: () => Promise<void>,
+): Promise<void> {
+  const {heartbeatIntervalMs, electionTimeoutMs} = cluster.settings;
+  const term = cluster.termOf(leader);
+  const mailFrom = (server: string): readonly HeldMessage[] =>
+    world.mail.heldMessages.filter(({from}) => from === server);
+  if (!cluster.leads(leader) || cluster.termOf(candidate) !== term) return;
+  director.lose(candidate);
+  await hear();
+  // A server may gather its messages for a moment before it sends them.
+  await director.runClocks([candidate], heartbeatIntervalMs);
+  if (!mailFrom(candidate).some(({to}) => to === leader)) return;
+  const earlier = new Set(mailFrom(candidate));
+  await director.runClocks([candidate], electionTimeoutMs / 2);
+  const asked = mailFrom(candidate).find(one => !earlier.has(one) && one.to !== leader)?.to;
+  if (asked === undefined && cluster.termOf(candidate) === term) return;
+  const did = asked === undefined ? `entered term ${cluster.termOf(candidate)}`
+    : `sent to ${asked}`;
+  throw new LabFailure({
+    kind: 'contract', rule: 'beaten-candidate-follows',
+    claim: `${candidate} ${did} after it heard ${leader}, the leader of its term ${term} — a ` +
+      'candidate that hears the leader of its term becomes a follower.',
+    facts: cluster.whatAllDid(),
+    why: {
+      source: '§5.2; Figure 2, "Candidates"',
+      text: 'The election is over, and nobody else can win it. A follower only answers, until ' +
+        'its election timeout runs out.',
+    },
+    hint: 'Does every request of the leader end a candidacy, also if the terms are equal? Does ' +
+      'the candidate then stop asking for votes?',
   });
 }

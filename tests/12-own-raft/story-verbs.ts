@@ -54,6 +54,18 @@ export async function endInAgreement({cluster, director}: Scene): Promise<void> 
   await cluster.one('last', {servers: cluster.servers.length});
 }
 
+/** Like endInAgreement, but all servers first apply an index with no further command. */
+export async function endWithoutCommands(
+  {cluster, director}: Scene, leader: ServerId, index: number,
+): Promise<void> {
+  const term = cluster.termOf(leader);
+  await director.handBack();
+  if (index > 0 && cluster.leads(leader)) {
+    await cluster.wait(index, {servers: cluster.servers.length, term});
+  }
+  await cluster.one('last', {servers: cluster.servers.length});
+}
+
 /** 'a1', 'a2' and so on. */
 export function numbered(name: string, count: number): readonly string[] {
   return Array.from({length: count}, (_, n) => `${name}${n + 1}`);

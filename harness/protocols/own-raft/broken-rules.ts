@@ -25,6 +25,9 @@ export interface Taken extends AppliedBy {
   readonly term: number;
 }
 
+/** A wrong encoding leaves question marks, replacement characters, or UTF-8 read as Latin-1. */
+const MISREAD = /[?\ufffd\u00c3]/;
+
 function shown(text: WireText | undefined): string {
   return cut(text ?? 'nothing', 40);
 }
@@ -92,6 +95,10 @@ export function appliedElsewhere(
       source: '§5.3',
       text: 'A client waits for its command at the index that start returned. The command is ' +
         'applied there or nowhere. An entry of the server\'s own is applied as null, or skipped.',
+      ...indexes === undefined && MISREAD.test(command ?? '') ? {
+        hint: 'Does your program read and write UTF-8, whatever the locale is? This command ' +
+          'looks as if characters were lost on the way.',
+      } : {},
     });
 }
 

@@ -104,7 +104,7 @@ export class Director {
   async deliverOne(from: ServerId, to: ServerId, which: 'oldest' | 'longest'): Promise<void> {
     const mail = this.held().filter(held => isOn(held, from, to));
     const chosen = which === 'oldest' ? mail[0]
-      : mail.toSorted((a, b) => a.message.length - b.message.length).at(-1);
+      : byLength(mail).at(-1);
     this.tell('release', `deliver the ${which} message ${from} → ${to}`, from, to);
     if (chosen !== undefined) await this.pass(chosen);
   }
@@ -147,8 +147,7 @@ export class Director {
     const isWaiting = (): boolean => followers.some(to => fresh(leader, to).length === 0);
     for (let wakes = 0; wakes <= followers.length && isWaiting(); wakes++) await this.wake(leader);
     for (const follower of followers) {
-      const [shortest] =
-        fresh(leader, follower).toSorted((a, b) => a.message.length - b.message.length);
+      const [shortest] = byLength(fresh(leader, follower));
       if (shortest !== undefined) await this.pass(shortest);
       for (const answer of fresh(follower, leader)) await this.pass(answer);
     }
@@ -166,6 +165,13 @@ export class Director {
     const earlier = this.delivered.filter(one => isOn(one, from, to));
     if (butLast) earlier.pop();
     for (const one of earlier.slice(0, DELIVERIES_MAX)) await this.pass(one);
+  }
+
+  /** Delivers once more the longest message that has gone from one server to another. */
+  async repeatLongest(from: ServerId, to: ServerId): Promise<void> {
+    this.tell('release', `the longest message ${from} → ${to} arrives again`, from, to);
+    const longest = byLength(this.delivered.filter(one => isOn(one, from, to))).at(-1);
+    if (longest !== undefined) await this.pass(longest);
   }
 
   /**
@@ -284,6 +290,10 @@ export class Director {
       await this.pass(next);
     }
   }
+}
+
+function byLength(mail: readonly HeldMessage[]): readonly HeldMessage[] {
+  return mail.toSorted((a, b) => a.message.length - b.message.length);
 }
 
 function isOn(held: HeldMessage, from: ServerId, to: ServerId): boolean {

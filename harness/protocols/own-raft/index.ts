@@ -10,6 +10,7 @@ import type {Ground, Protocol, Stage} from '../../scenario/protocol';
 import {electionSafety} from '../raft/checks/election-safety';
 import {boxNames, settingsWith} from '../raft/options';
 import type {RaftOptions} from '../raft/options';
+import {withDecidingVotes} from './deciding-votes';
 import {Director} from './director';
 import {notation} from './notation';
 import {OutsideCluster} from './outside-cluster';
@@ -52,6 +53,7 @@ export const protocol: Protocol<OwnRaftOptions, OwnRaftVerbs> = {
     return {heartbeatIntervalMs, electionTimeoutMs};
   },
   patienceMs: options => PATIENCE_TIMEOUTS * settingsWith(options).electionTimeoutMs,
+  advise: withDecidingVotes,
   setStage,
 };
 

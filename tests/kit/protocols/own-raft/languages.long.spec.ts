@@ -92,7 +92,8 @@ describe('lab 12', () => {
     ['R9-counts-old-terms', 'figure-8'], ['looks-at-the-last-term', 'figure-8'],
     ['a-E3-vote-not-saved', 'forgotten-vote'], ['a-sends-first', 'forgotten-vote'],
     ['counts-old-votes', 'late-vote'], ['b-S10-drops-what-follows', 'snapshot-late'],
-    ['asks-for-every-election', 'timeouts'],
+    ['asks-for-every-election', 'timeouts'], ['candidate-stays', 'loser-follows'],
+    ['a-vote-before-its-term', 'half-a-term'], ['a-puts-entries-by-index', 'overwritten-tail'],
   ] as const) {
     it(`catches ${id} from outside in the story ${scenario}, on any seed`, async () => {
       const subject = layOver(harmfulMutants().find(mutant => mutant.id === id)!);
