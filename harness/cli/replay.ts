@@ -51,7 +51,8 @@ export async function replayCommand(
   const print = (...lines: readonly string[]): void => {
     process.stdout.write(lines.map(line => `${line}\n`).join(''));
   };
-  print(`Subject: ${subject.name}`, ...newsAbout(token, text, digestOf(subject, lab.number)));
+  print(`Subject: ${options.program ?? subject.name}`,
+    ...newsAbout(token, text, digestOf(subject, lab.number)));
 
   const host = await hostFor(subject, Watchdog.start());
   const {outcome, trace} = await runSeed(definition, {

@@ -62,8 +62,9 @@ export async function playCommand(word: string, options: PlayOptions): Promise<v
     return leave(0);
   }
   const other = inShort === undefined ? undefined : await gameOf(inShort, code);
+  const name = options.program ?? subject.name;
   const server = new PlayServer({
-    game, subject: subject.name, ...aboutOf(story), ...lecture === undefined ? {} : {lecture},
+    game, subject: name, ...aboutOf(story), ...lecture === undefined ? {} : {lecture},
     ...other === undefined ? {} : {other: {game: other, title: 'The same in short'}},
   });
   new FolderWatch(subject.folder, () => void server.change(async () => {
@@ -81,7 +82,7 @@ export async function playCommand(word: string, options: PlayOptions): Promise<v
     return others === 0 ? 'The new code has run: everything is as it was.'
       : `The new code has run: ${others} states are others than before. The story marks them.`;
   }));
-  await servedUntilStopped(server, `Subject: ${subject.name}\n`, options.port);
+  await servedUntilStopped(server, `Subject: ${name}\n`, options.port);
   await leave(0);
 }
 

@@ -40,11 +40,12 @@ export function languageLine(subject: Pick<Subject, 'folder'>, lab: Lab): string
     return `Lab ${lab.number} is graded as ${language.name}, because ${language.file} is there: ${
       commands.join(', then ')}`;
   }
-  if (!filesOf(subject, lab).some(isProgramSource)) return undefined;
+  const ignored = filesOf(subject, lab).filter(isProgramSource).sort().map(escapeControls);
+  if (ignored.length === 0) return undefined;
   const taken = Object.entries(languagesOfCourse(lab.number) ?? STARTER_LANGUAGES)
     .map(([name, {file}]) => `${name} (${file})`);
-  return `Lab ${lab.number} is graded as TypeScript. Besides that, your course takes ${
-    taken.join(', ') || 'no language'}.`;
+  return `Lab ${lab.number} is graded as TypeScript, so ${ignored.join(', ')} will earn no ` +
+    `points. Your course takes these other languages: ${taken.join(', ') || 'none'}.`;
 }
 
 /** @param subject a copy, which the build may write into. @throws WrongUse if the build fails. */

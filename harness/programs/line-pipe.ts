@@ -173,8 +173,10 @@ export class LinePipe {
     const limit = this.started.endedByLimit?.();
     const when = this.asking === undefined ? 'between two inputs'
       : `before it answered ${this.handled}`;
+    const rule = this.hasAnswered ? 'it must run until its input ends'
+      : 'it must be built first, and then wait for its input';
     if (limit !== undefined) this.die(`${limit.said} ${when} — that is its limit`, limit.cause);
-    else this.die(`ended with ${how} ${when} — it must run until its input ends`);
+    else this.die(`ended with ${how} ${when} — ${rule}`);
   }
 }
 
