@@ -157,8 +157,9 @@ export class Answers {
 
   /** The same, as a box has just done it, if its state is one that is known. */
   seen(life: Life, told: Told, {disk}: KnownState): Reaction {
-    const text = told.inspected === undefined ? ''
-      : this.partFor(life, told.inspected, recordsAfter(disk, told.effects)).text;
+    const state = this.readState(told.inspected);
+    const text = state === undefined ? ''
+      : this.partFor(life, state, recordsAfter(disk, told.effects)).text;
     return {after: this.byText.get(text), sent: this.messagesIn(life.server, told.effects)};
   }
 
@@ -231,7 +232,7 @@ export class Answers {
     life: Life, {effects, inspected, box}: Told, former: readonly WireText[],
   ): KnownState | undefined {
     const {server, inputs} = life;
-    const state = inspected === undefined ? undefined : this.readState(inspected);
+    const state = this.readState(inspected);
     if (state === undefined) {
       this.boxes.drop(box);
       return undefined;
@@ -247,7 +248,8 @@ export class Answers {
   }
 
   /** A box may report any JSON as its state. One that the protocol cannot read ends this path. */
-  private readState(inspected: WireText): Json | undefined {
+  private readState(inspected: WireText | undefined): Json | undefined {
+    if (inspected === undefined) return undefined;
     try {
       return this.protocol.stateOf(JSON.parse(inspected) as Json) ?? undefined;
     } catch (error) {
