@@ -38,7 +38,7 @@ const USES: readonly (readonly [words: string, says: RegExp])[] = [
   ['run FOLDER/tests/log.test.ts', /\n +\d+ passing/],
   [`snapshot ${EVENTS}/three-servers.top ${EVENTS}/on-the-way.events`, /13 tokens/],
   ['mapreduce LICENSE --workers 1', /^software \d+$/m],
-  ['soak log --seeds 2', /\n1 passed, 0 failed\n$/],
+  ['soak log --seeds 2', /\n25 passed, 0 failed\n$/],
   ['hand-in log --out FOLDER/hand-in.zip', /8 of 8/],
 ];
 /** tests/kit/runtime/cluster-check.long.spec.ts starts it with such a folder. */
