@@ -53,9 +53,15 @@ for (const release of RELEASES) {
   });
 }
 
-/** A new grade names today's kit, and so do its replay tokens. */
+/**
+ * A new grade names today's kit, and so do its replay tokens. Its pictures are drawn by today's
+ * views. It has no second score with stand-ins unless an earlier lab is known to fail.
+ */
 function comparable(grade: Value): Value {
-  const text = JSON.stringify(withoutWords(grade))
+  const text = JSON.stringify(withoutWords(grade), (field, value: unknown) => {
+    if (field === 'picture' && typeof value === 'string') return value.slice(0, '<svg'.length);
+    return field === 'standInPoints' ? undefined : value;
+  })
     .replaceAll(/("|-v)\d+\.\d+\.\d+(\+\w+)?"/g, '$1version"');
   return JSON.parse(text) as Value;
 }
