@@ -34,7 +34,6 @@ lab(10, 'mapreduce', () => {
 
     scenario('a worker that stays away is given up after ten seconds', {
       ...options, points: 0.3, name: 'stays-away',
-      about: ['time-to-answer'],
     }, async ({mapReduce}) => {
       mapReduce.crash(await mapReduce.workerWith('map 1'));
 

@@ -11,6 +11,7 @@ lab(11, 'shards', () => {
     scenario('no order of messages loses or doubles what was acknowledged', {
       points: 0.5, name: 'every-schedule', shards: 'G1', movers: 2, clients: 2, isSearched: true,
       mustReach: ['a shard that has moved', 'a command that the new group does'],
+      about: ['nobody-keeps-what-left'],
     }, async ({everySchedule}) => {
       await everySchedule({states: 20_000});
     });

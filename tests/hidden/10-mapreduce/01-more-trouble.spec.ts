@@ -66,7 +66,7 @@ hiddenLab(10, 'mapreduce', () => {
     scenario('the index is the same whatever happens to workers', {
       points: 2, name: 'random-index', workers: 3, maps: 9, reduces: 5, taskMs: [100, 5_000],
       canFail: true, job: 'index', seeds: seedsUpTo(12),
-      faults: ['crash', 'pause', 'twice', 'late'],
+      faults: ['crash', 'pause', 'twice', 'late'], about: ['time-to-answer'],
     }, async scene => {
       await workersInTrouble(scene, {forMs: 30_000});
       await scene.mapReduce.expectResult({withinMs: 60_000});
