@@ -30,6 +30,7 @@ const METADATA = {
 
 const COURSE_TEST = `import {hiddenLab, scenario, section} from 'flotilla/scenario';
 import {LogScript} from '../../1-log/log-script';
+import {eventually} from '../../../runtime/in-time';
 hiddenLab(1, 'log', () => section('§5.3', 'our own', () => {
   scenario('two entries stay', {name: 'two', points: 1, module: 'log'}, async ({object}) => {
     await new LogScript(object).start('1 1').holds('1 1').run();
@@ -187,6 +188,8 @@ describe('the Gradescope autograder', () => {
     expect(score).to.equal(8);
     expect(output).to.include('stopped before it had finished lab 7').and.not.include('your fault');
     expect(tests.find(({name}) => name.includes('our own'))?.score).to.be.above(0);
+    // A killed grader cannot end its processes. They end when they find their input closed.
+    await eventually('its processes end', () => spawnSync('pgrep', ['-f', top]).status !== 0);
   });
 
   it('leaves no process, and nothing but results', () => {
