@@ -35,7 +35,7 @@ describe('cluster --check', () => {
     const [, kept = ''] = /What each server has on its disk is in (.*)\/data/.exec(out) ?? [];
     fs.rmSync(kept, {recursive: true});
     const killed = FEW_SERVERS === 1 ? 'was killed' : 'were killed';
-    expect(out).to.match(
+    expect(out, out).to.match(
       new RegExp(`Two answers contradict each other: [^]*${killed}[^]*persistence\\.ts`));
     expect(code).to.equal(1);
   });
