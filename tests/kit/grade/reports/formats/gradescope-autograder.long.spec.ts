@@ -20,6 +20,7 @@ import type {GradescopeResults}
 import {root as kit} from '../../../../../harness/host/register.js';
 import {copyFolder} from '../../../../../harness/system/copy-folder';
 import {removeFolder} from '../../../../../harness/system/remove-folder.js';
+import {eventually} from '../../../runtime/in-time';
 
 const LATE = {daysFree: 0, penaltyPerDay: 0.25, daysMost: 10, graceMinutes: 0};
 const METADATA = {
@@ -30,7 +31,6 @@ const METADATA = {
 
 const COURSE_TEST = `import {hiddenLab, scenario, section} from 'flotilla/scenario';
 import {LogScript} from '../../1-log/log-script';
-import {eventually} from '../../../runtime/in-time';
 hiddenLab(1, 'log', () => section('§5.3', 'our own', () => {
   scenario('two entries stay', {name: 'two', points: 1, module: 'log'}, async ({object}) => {
     await new LogScript(object).start('1 1').holds('1 1').run();
