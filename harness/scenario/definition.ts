@@ -121,7 +121,7 @@ export interface ScenarioOptions extends UsualOptions {
    * scenarios let a run go on when it breaks any other such rule (see rule-table.ts).
    */
   readonly about?: readonly RuleId[];
-  /** Of an elective without a search: `npx flotilla play` begins with its servers. */
+  /** `npx flotilla play` starts from this scenario's servers if its elective has no search. */
   readonly isPlayed?: boolean;
   /** Kinds of fault in play, that can be switched off to take a failing seed apart. */
   readonly faults?: readonly string[];

@@ -48,7 +48,7 @@ export async function expectAccepted({studentTests}: Scene): Promise<void> {
 }
 
 /**
- * The same in few words, for those who were told already. A test that is too strict costs nothing
+ * This check fails briefly, because another one has explained it. A too strict test costs nothing
  * here if another test finds the broken log, and passes on every correct one.
  * @throws LabFailure
  */

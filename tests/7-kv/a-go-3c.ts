@@ -12,7 +12,7 @@ import {
   agreeOnAll, bringBack, crashAll, cutOff, ELECTION_MS, offerToAll, pauseMs, restartAll, rounds,
 } from './a-go-labs';
 
-/** Of the few rounds that are played here, some in which a server crashes and comes back. */
+/** Churn runs only a few rounds, and in some of them a server crashes and comes back. */
 const CHURN = {
   points: 0.1, servers: 5, seeds: [13], mustReach: ['restart', 'command seen committed'],
 } satisfies ScenarioOptions;

@@ -23,7 +23,7 @@ const LOSSY = {
   ...THREE, conditions: UNRELIABLE, faults: ['loss', 'delay'],
 } satisfies Partial<ScenarioOptions>;
 
-/** What happens to the server that is to fall behind in a round. */
+/** The fault that makes one server fall behind in a round. */
 type Trouble = 'none' | 'cut off' | 'crash';
 
 export const goLabs3D = sharedScenarios(scenario => {
