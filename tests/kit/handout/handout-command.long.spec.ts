@@ -182,7 +182,7 @@ describe('npm run handout', () => {
     for (const [options, reason] of [
       [{}, /no folder for the copy was given: name one, such as --out/],
       [{out, labs: '1-99'}, /there is no lab "99"/],
-      [{out, unlock: ['raft']}, /there is no lab "raft"/],
+      [{out, unlock: ['gossip']}, /there is no lab "gossip"/],
       [{out, proof: 'some'}, /--proof takes all or quick/],
       [{out, comments: 'none'}, /--comments takes full or brief, not "none"/],
       [{out, assistant: 'full'}, /--assistant takes tutor, free or none, not "full"/],
