@@ -1,6 +1,7 @@
 /**
  * Every mutant is caught, by the scenarios it names, and for the right reason.
  *
+ * The usual run tries some of each mutant's scenarios (usual-catchers.ts), and FULL_SIZE=1 all.
  * UPDATE_GOLDENS=1 writes the golden texts and docs/rules.md anew; read them before committing.
  * Read next: mutant.ts.
  */
@@ -17,42 +18,46 @@ import {resultOf} from '../../../harness/scenario/results';
 import type {ScenarioResult} from '../../../harness/scenario/outcome';
 import {ruleOf} from '../../../harness/world/broken-rule';
 import type {FailureParts} from '../../../harness/world/lab-failure';
+import {IS_FULL_SIZE, bySize} from '../full-size';
 import {RULES_PAGE, rulesPage} from '../house/rules-page';
 import {allMutants, compileAll, layOver} from './lay-over';
 import type {Mutant} from './mutant';
 import {OwnTexts} from './own-texts';
+import {chooseUsualCatchers} from './usual-catchers';
 
 const goldens = path.join(__dirname, 'golden');
 
 describe('mutants', () => {
-  const host = new InProcessHost({watchdog: Watchdog.start()});
+  const watchdog = Watchdog.start();
+  const host = new InProcessHost({watchdog});
   const mutants = allMutants();
-  /** The first failure of each rule, by the rule's id. */
-  const examples = new Map<string, FailureParts>();
-  let count = 0;
+  const usualCatchers = chooseUsualCatchers(mutants);
+  const seen: Seen = {examples: new Map(), rules: new Set(), mutants: new Set()};
   let texts: OwnTexts;
   before(() => { texts = new OwnTexts(); });
   before(() => compileAll(mutants));
-  after(() => host.close());
+  after(() => Promise.all([host.close(), watchdog?.stop()]));
 
   for (const lab of allLabs()) {
     describe(`of lab ${lab.number}`, () => {
       for (const mutant of mutants.filter(one => one.lab === lab.number)) {
         it(`${mutant.id}: ${mutant.mistake}`, async () => {
-          count++;
+          seen.mutants.add(mutant);
           expect(mutant.caughtBy, 'scenarios that catch it').to.not.deep.equal([]);
-          for (const name of mutant.caughtBy) {
-            const definition = registry.find(lab, name);
+          const usual = usualCatchers.get(mutant)!;
+          const subject = layOver(mutant);
+          for (const name of bySize({usual, full: mutant.caughtBy})) {
             const isGolden = mutant.golden === true && name === mutant.caughtBy[0];
-            const result = await resultOf(definition, {
-              subject: layOver(mutant), host, explain: isGolden,
-            });
+            const result =
+              await resultOf(registry.find(lab, name), {subject, host, explain: isGolden});
             expect(result.verdict, `${name} lets ${mutant.id} through`).to.equal('failed');
             expect(result.shown.failure?.parts.kind, 'a bug of the kit').not.to.equal('kit');
             expect(result.shown.failure?.parts.claim, name).to.match(mutant.says);
             const {parts} = result.shown.failure!;
             expectExplained(mutant, parts, texts);
-            if (!examples.has(ruleOf(parts))) examples.set(ruleOf(parts), parts);
+            const rule = ruleOf(parts);
+            seen.rules.add(rule);
+            if (usual.includes(name) && !seen.examples.has(rule)) seen.examples.set(rule, parts);
             if (isGolden) expectGolden(mutant, result);
           }
         });
@@ -60,25 +65,43 @@ describe('mutants', () => {
     });
   }
 
-  it('have names of their own in their lab, and so have their golden texts', () => {
-    const names = mutants.map(({lab, id}) => `${lab} ${id}`);
-    expect(new Set(names).size).to.equal(names.length);
-    const golden = mutants.filter(mutant => mutant.golden === true).map(({id}) => id);
-    expect(golden.length).to.be.at.least(10);
-    expect(new Set(golden).size).to.equal(golden.length);
-  });
+  describeTogether(mutants, seen);
+});
 
-  // Rules of labs come first if it has a group of its own.
+interface Seen {
+  /** The first failure of each rule in the usual run, by the rule's id. */
+  readonly examples: Map<string, FailureParts>;
+  readonly rules: Set<string>;
+  readonly mutants: Set<Mutant>;
+}
+
+/** These tests have a group of their own, so that they run after those of the labs. */
+function describeTogether(mutants: readonly Mutant[], seen: Seen): void {
   describe('together', () => {
+    it('have names of their own in their lab, and so have their golden texts', () => {
+      const names = mutants.map(({lab, id}) => `${lab} ${id}`);
+      expect(new Set(names).size).to.equal(names.length);
+      const golden = mutants.filter(mutant => mutant.golden === true).map(({id}) => id);
+      expect(golden.length).to.be.at.least(10);
+      expect(new Set(golden).size).to.equal(golden.length);
+    });
+
     it('show what docs/rules.md says', function () {
       // With --grep some are left out.
-      if (count < mutants.length) this.skip();
-      const page = rulesPage(examples);
+      if (seen.mutants.size < mutants.length) this.skip();
+      const page = rulesPage(seen.examples);
       if (process.env['UPDATE_GOLDENS'] === '1') fs.writeFileSync(RULES_PAGE, page);
       expect(page).to.equal(fs.readFileSync(RULES_PAGE, 'utf8'));
     });
+
+    if (!IS_FULL_SIZE) return;
+    it('break each of their rules in the usual run too', function () {
+      if (seen.mutants.size < mutants.length) this.skip();
+      const missing = [...seen.rules].filter(rule => !seen.examples.has(rule));
+      expect(missing, 'add a catch of each to usual-catchers.ts').to.deep.equal([]);
+    });
   });
-});
+}
 
 /** In these labs a rule can break in many places, so every failure needs a reason and a hint. */
 const ALWAYS_EXPLAINED = [6, 7, 11];

@@ -23,7 +23,9 @@ const TAKES_A_REASON = /\bBecause\b|\bexplain\?/;
 export class OwnTexts {
   /** Source texts without their doc comments, by their paths from the kit's folder. */
   private readonly sources = new Map<string, string>();
+  private readonly filesByQuotedWord = new Map<string, Set<string>>();
   private readonly wordsByFile = new Map<string, string>();
+  private readonly importsByFile = new Map<string, readonly string[]>();
   private readonly filesByRule = new Map<string, readonly string[]>();
 
   constructor() {
@@ -34,6 +36,12 @@ export class OwnTexts {
         if (file.startsWith('tests/kit/') || LISTS.test(file)) continue;
         const text = fs.readFileSync(path.join(root, file), 'utf8');
         this.sources.set(file, text.replace(/\/\*\*[^]*?\*\//g, ''));
+      }
+    }
+    for (const [file, text] of this.sources) {
+      for (const [, word = ''] of text.matchAll(/'([\w-]+)(?=')/g)) {
+        const files = this.filesByQuotedWord.get(word) ?? new Set<string>();
+        this.filesByQuotedWord.set(word, files.add(file));
       }
     }
   }
@@ -49,7 +57,7 @@ export class OwnTexts {
 
   private findFiles(rule: string): readonly string[] {
     const all = [...this.sources.keys()];
-    const naming = all.filter(file => this.sources.get(file)!.includes(`'${rule}'`));
+    const naming = [...this.filesByQuotedWord.get(rule) ?? []];
     const isOpen = (file: string): boolean =>
       file.startsWith('tests/') || TAKES_A_REASON.test(this.sources.get(file)!);
     const declaration = new RegExp(`(?:\\b(?:rule|id): |\\(|RuleId = )'${rule}'`);
@@ -60,9 +68,12 @@ export class OwnTexts {
   }
 
   private importsOf(file: string): readonly string[] {
-    return [...this.sources.get(file)!.matchAll(/ from '(\.[^']+)';/g)]
-      .map(([, name = '']) => `${path.posix.join(path.posix.dirname(file), name)}.ts`)
-      .filter(imported => this.sources.has(imported));
+    const imports = this.importsByFile.get(file) ??
+      [...this.sources.get(file)!.matchAll(/ from '(\.[^']+)';/g)]
+        .map(([, name = '']) => `${path.posix.join(path.posix.dirname(file), name)}.ts`)
+        .filter(imported => this.sources.has(imported));
+    this.importsByFile.set(file, imports);
+    return imports;
   }
 
   private isWrittenIn(files: readonly string[], text: string): boolean {
