@@ -20,8 +20,10 @@ const FRAMES_LIMIT = 20;
 const EFFECTS_LIMIT = 20_100;
 /** Records of a disk. */
 const TEXTS_LIMIT = 200_000;
-/** Indexes, terms, lines: far beyond all that a run can count to. */
+/** Indexes and lines: far beyond all that a run can count to. */
 const COUNT_LIMIT = 1e9;
+/** A world may begin in a very late term (scenario/scale.ts), and no code counts up to a term. */
+const TERM_LIMIT = Number.MAX_SAFE_INTEGER;
 /** Thirty years, in ms. */
 const TIME_LIMIT = 1e12;
 /** Objects and lists within each other: whoever walks through them does so by recursion. */
@@ -88,7 +90,7 @@ function checkEffect(value: unknown): Effect {
     case 'sync': return {kind: 'sync'};
     case 'rewrite': return {kind: 'rewrite', records: texts(fields, 'records')};
     case 'apply': return {
-      kind: 'apply', index: count(fields, 'index'), term: count(fields, 'term'),
+      kind: 'apply', index: count(fields, 'index'), term: count(fields, 'term', TERM_LIMIT),
       command: json(fields, 'command'),
     };
     case 'restore': return {
@@ -194,10 +196,10 @@ function finite(fields: Fields, name: string): number {
   return value;
 }
 
-function count(fields: Fields, name: string): number {
+function count(fields: Fields, name: string, most = COUNT_LIMIT): number {
   const value = finite(fields, name);
   if (!Number.isInteger(value)) throw new Error(`${name} is no whole number`);
-  if (Math.abs(value) > COUNT_LIMIT) throw new Error(`${name} is beyond all counting`);
+  if (Math.abs(value) > most) throw new Error(`${name} is beyond all counting`);
   return value;
 }
 

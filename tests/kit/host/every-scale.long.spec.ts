@@ -1,0 +1,29 @@
+/**
+ * The limits on what a process may send leave room for every scale that a world can have.
+ * Tests at home run without these limits, so only grading would meet them.
+ */
+import {expect} from 'chai';
+import {ProcessHost} from '../../../harness/host/process-host';
+import {allLabs} from '../../../harness/scenario/labs';
+import {registry} from '../../../harness/scenario/registry';
+import {runSeed} from '../../../harness/scenario/run';
+import {SCALES} from '../../../harness/scenario/scale';
+import {findSubject} from '../../../harness/scenario/subject';
+import {IS_FULL_SIZE} from '../full-size';
+
+/** Lab 4 is the first whose servers apply entries, and so report their terms. */
+const SAMPLED_LAB = 4;
+
+describe('the reference in a process of its own', () => {
+  for (const lab of allLabs().filter(({number}) => IS_FULL_SIZE || number === SAMPLED_LAB)) {
+    for (const definition of registry.scenariosOf(lab).filter(one => one.options.isVaried)) {
+      it(`passes ${lab.number}-${definition.name} at every scale`, async () => {
+        const host = new ProcessHost();
+        const runs = await Promise.all(SCALES.map((_, n) =>
+          runSeed(definition, {subject: findSubject('reference'), host, seed: n + 1})));
+        await host.close();
+        expect(runs.flatMap(({outcome}) => outcome.failure?.parts.claim ?? [])).to.deep.equal([]);
+      });
+    }
+  }
+});
