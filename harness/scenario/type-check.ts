@@ -12,7 +12,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {buildFolder, packageFolder, TYPES} from '../host/folders.js';
 import {root} from '../host/register.js';
-import {typeCheckers} from '../system/native-compiler.js';
+import {compilerEnvironment, typeCheckers} from '../system/native-compiler.js';
 import type {TypeChecker} from '../system/native-compiler.js';
 import {removeFolder} from '../system/remove-folder.js';
 import {ABSENT, GIVEN_MODULES} from '../protocols/given-files';
@@ -74,7 +74,7 @@ interface Checked {
 
 function runChecker({program, words}: TypeChecker, project: string): Promise<Checked> {
   const child = spawn(program, [...words, '-p', project, '--pretty', 'false'], {
-    cwd: root, stdio: ['ignore', 'pipe', 'ignore'], windowsHide: true,
+    cwd: root, stdio: ['ignore', 'pipe', 'ignore'], windowsHide: true, env: compilerEnvironment(),
   });
   const pieces: string[] = [];
   child.stdout.setEncoding('utf8').on('data', (text: string) => pieces.push(text));

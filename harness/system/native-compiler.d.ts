@@ -6,6 +6,8 @@ export interface TypeChecker {
   readonly program: string;
   readonly words: readonly string[];
 }
+/** The environment in which the native compiler runs fastest. */
+export function compilerEnvironment(): NodeJS.ProcessEnv;
 /** The programs that check the types of a project, best first. Both find the same errors. */
 export function typeCheckers(): readonly TypeChecker[];
 /**

@@ -41,6 +41,14 @@ const COMPILED_WITHIN_MS = 5_000;
 /** Windows starts a program with a longer path only if the path is written in its long form. */
 const LONG_PATH = 248;
 
+/**
+ * The environment for the native compiler. It is written in Go, and spends a third of its time
+ * collecting garbage unless its heap may grow further between collections.
+ */
+function compilerEnvironment() {
+  return {GOGC: '400', ...process.env};
+}
+
 /** The program, which also checks types; undefined if there is none for this machine. */
 function nativeCompiler() {
   const of = `@typescript/typescript-${process.platform}-${process.arch}`;
@@ -106,6 +114,7 @@ function compileIn(folder, program, {sources, isBare, isBrief}) {
   }));
   const {status, stdout, error} = spawnSync(program, ['-p', folder, '--pretty', 'false'], {
     cwd: folder, encoding: 'utf8', windowsHide: true, timeout: COMPILED_WITHIN_MS,
+    env: compilerEnvironment(),
   });
   const wrong = new Set([...stdout?.matchAll(/^(\d+)\.ts\(/gm) ?? []].map(([, n]) => Number(n)));
   if (error || status !== 0 && wrong.size === 0) return new Map();
@@ -124,4 +133,4 @@ function withNames(code, file) {
     Buffer.from(map).toString('base64');
 }
 
-module.exports = {compileNatively, nativeCompiler, typeCheckers};
+module.exports = {compileNatively, compilerEnvironment, nativeCompiler, typeCheckers};

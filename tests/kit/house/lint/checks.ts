@@ -8,10 +8,15 @@ import path from 'node:path';
 import {packageFolder} from '../../../../harness/host/folders.js';
 import {root} from '../../../../harness/host/register.js';
 import type {KitPath} from '../../../../harness/parts/declaration';
-import {typeCheckers} from '../../../../harness/system/native-compiler.js';
+import {compilerEnvironment, typeCheckers} from '../../../../harness/system/native-compiler.js';
 
-export const PROJECTS: readonly KitPath[] =
-  ['tsconfig.json', 'tsconfig.reference.json', 'tsconfig.rules.json'];
+/**
+ * The first has all of the kit, with the skeleton. The second has the reference, the code that
+ * imports a solution, and the code that names rules.
+ */
+const CHECKED_PROJECTS: readonly KitPath[] = ['tsconfig.json', 'tsconfig.rules.json'];
+
+export const PROJECTS: readonly KitPath[] = [...CHECKED_PROJECTS, 'tsconfig.reference.json'];
 
 /** No tsconfig file names a cache, because students' copies and `flotilla test` inherit it. */
 const CACHES = 'build/check';
@@ -25,7 +30,7 @@ export async function runChecks(eslintWords: readonly string[]): Promise<readonl
 /** Stops at the first project with errors, because the next would repeat most of them. */
 export async function checkProjects(): Promise<string> {
   const {program, words} = typeCheckers()[0]!;
-  for (const project of PROJECTS) {
+  for (const project of CHECKED_PROJECTS) {
     const output = await failureOutput(program, [
       ...words, '-p', project, '--pretty', 'false',
       '--incremental', '--tsBuildInfoFile', `${CACHES}/${project}.tsbuildinfo`,
@@ -46,7 +51,8 @@ export function lintKit(words: readonly string[] = []): Promise<string> {
 
 function failureOutput(program: string, words: readonly string[]): Promise<string> {
   return new Promise(resolve => {
-    execFile(program, words, {cwd: root, maxBuffer: Infinity, windowsHide: true},
+    execFile(program, words,
+      {cwd: root, env: compilerEnvironment(), maxBuffer: Infinity, windowsHide: true},
       (error, stdout, stderr) =>
         resolve(error === null ? '' : `${stdout}${stderr}`.trim() || error.message));
   });
