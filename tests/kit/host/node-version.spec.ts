@@ -71,8 +71,8 @@ describe('the version of Node.js', () => {
     expect(read('README.md')).to.include(SUPPORTED);
     for (const file of ['README.md', 'HANDOUT.md']) {
       const text = read(file).replace(/\s+/g, ' ');
-      expect(text, file).to.include('You need Node.js 24, and nothing else');
-      expect(text, file).to.include('from 22.12 on work too, and so does 20.19 or later of Node');
+      expect(text, file).to.include('We recommend Node.js 24.');
+      expect(text, file).to.include('Any version from 22.12 on works, and so does 20.19');
     }
   });
 });
