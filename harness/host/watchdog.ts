@@ -56,8 +56,9 @@ export class Watchdog implements Guard {
 
   private constructor(private readonly memory: WatchdogMemory) {
     // Compiled here: a thread that has to load what compiles takes much longer to start.
+    // It would inherit `-r register.js` from this process, so it gets no options.
     this.worker = new Worker(compile(path.join(__dirname, 'watchdog-worker.ts')), {
-      eval: true, workerData: memory, stdout: false, stderr: false,
+      eval: true, execArgv: [], workerData: memory, stdout: false, stderr: false,
     });
     this.worker.unref();
   }

@@ -25,5 +25,6 @@ const WATCH = `
 `;
 
 export function watchForOrphanhood(): void {
-  new Worker(WATCH, {eval: true, stdout: false, stderr: false}).unref();
+  // The thread would inherit `-r register.js`, which doubles the cost of its start.
+  new Worker(WATCH, {eval: true, execArgv: [], stdout: false, stderr: false}).unref();
 }
