@@ -9,7 +9,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../../../harness/host/register.js';
 
-export const CHROMIUM = '/usr/bin/chromium';
+/** This build has no user interface, so a page costs half as much CPU time. */
+const HEADLESS_SHELL = '/usr/bin/chromium-headless-shell';
+
+export const CHROMIUM = fs.existsSync(HEADLESS_SHELL) ? HEADLESS_SHELL : '/usr/bin/chromium';
 
 export const isThere = fs.existsSync(CHROMIUM);
 
