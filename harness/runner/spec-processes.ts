@@ -17,7 +17,7 @@ import type {SentTest} from './spec-process';
 export const LONGEST: readonly string[] = [
   'alternatives/alternatives', 'attacks/attacks', 'handout/handout-command',
   'install/installed-kit', 'mutants/mutants', 'grade/run/large-class', 'grade/samples',
-  'alternatives/kv-even-teams', 'alternatives/kv-odd-teams', 'alternatives/electives',
+  'alternatives/kv', 'alternatives/electives',
   'grade/run/command', 'grade/reports/html/browser', 'handout/copy-files',
   'grade/own-tests/hostile', 'protocols/shards/real-groups', 'grade/sandbox/compiling',
   'mutants/made/made', 'quiz/exam', 'protocols/mapreduce/real-job', 'mutants/slips',

@@ -2,7 +2,7 @@
  * Code that is correct but written differently passes, because a check never demands one style.
  *
  * Each folder `N-lab/name/` holds whole files that replace those of the reference. This file runs
- * the core labs except lab 7, whose teams are in two files beside it. Electives have a file, too.
+ * the core labs except lab 7, which has a file beside it. Electives have a file, too.
  * Read next: team-tests.ts; ../mutants/mutants.long.spec.ts, where wrong code does not pass.
  */
 import {expect} from 'chai';
@@ -12,7 +12,9 @@ import {root} from '../../../harness/host/register.js';
 import {allLabs, coreLabs} from '../../../harness/scenario/labs';
 import type {Lab} from '../../../harness/scenario/labs';
 import type {Subject} from '../../../harness/scenario/subject';
+import {allFreedoms} from '../freedoms/lay-over';
 import {alternativesOf} from './all-alternatives';
+import {planTeams} from './team-plans';
 import {describeTeams} from './team-tests';
 
 const reference = path.join(root, 'reference');
@@ -25,6 +27,16 @@ describe('correct alternatives', () => {
       });
     }
   }
+
+  it('are each in a team that runs, and so is every allowed freedom', () => {
+    const members = new Set(allLabs().flatMap(planTeams).flatMap(({team}) => team)
+      .flatMap(({name}) => name.replace(/^freedoms /, '').split(' + ')));
+    const names = [
+      ...allLabs().flatMap(alternativesOf).map(({name}) => name),
+      ...allFreedoms().filter(({forbiddenBy}) => forbiddenBy === undefined).map(({id}) => id),
+    ];
+    expect(names.filter(name => !members.has(name))).to.deep.equal([]);
+  });
 });
 
 describeTeams(coreLabs().filter(({name}) => name !== 'kv'));

@@ -1,9 +1,10 @@
 /**
- * Defines the tests in which teams of alternatives and freedoms pass every scenario of a lab.
+ * Defines the tests in which teams of alternatives and freedoms pass the scenarios of a lab.
  *
- * A random world runs on its first seed, and on further ones until it has reached its goals.
- * `SEEDS=5` runs as many as a grade does, and `SEEDS=200` goes beyond the scenario's own.
- * Read next: teams.ts; alternatives.long.spec.ts.
+ * A random world runs on its first seed, and on further ones until it has reached its goals. With
+ * FULL_SIZE=1 it runs on as many as a grade does. The same runs show that the logs and messages
+ * which the scenarios invent can occur in Raft.
+ * Read next: team-plans.ts; alternatives.long.spec.ts; ../scenario/possible-logs.ts.
  */
 import {expect} from 'chai';
 import type {Host} from '../../../harness/host/box';
@@ -15,34 +16,38 @@ import {isRandom} from '../../../harness/scenario/definition';
 import type {ScenarioDefinition} from '../../../harness/scenario/definition';
 import type {Lab} from '../../../harness/scenario/labs';
 import type {ScenarioResult} from '../../../harness/scenario/outcome';
-import {registry} from '../../../harness/scenario/registry';
 import {resultFrom} from '../../../harness/scenario/results';
 import {runSeed} from '../../../harness/scenario/run';
 import type {SeedRun} from '../../../harness/scenario/run';
 import type {Subject} from '../../../harness/scenario/subject';
-import {alternativesRunBy, freedomsRunBy, packIntoTeams, teamSubject} from './teams';
-import type {Team} from './teams';
+import {bySize} from '../full-size';
+import {impossibleIn} from '../scenario/possible-logs';
+import {planScenarios, planTeams} from './team-plans';
+import type {PlannedScenario, TeamPlan} from './team-plans';
+import {teamSubject} from './teams';
 
-const SEED_COUNT = Number(process.env['SEEDS'] ?? 1);
+const SEED_COUNT = bySize({usual: 1, full: 5});
 
-/** @param isChosen picks teams by their position, if several spec files share a lab. */
-export function describeTeams(
-  labs: readonly Lab[], isChosen: (position: number) => boolean = () => true,
-): void {
-  const chosen = labs.flatMap(lab =>
-    packIntoTeams([...alternativesRunBy(lab), ...freedomsRunBy(lab)])
-      .filter((_, position) => isChosen(position)).map(team => ({lab, team})));
+interface ScenarioRun {
+  readonly result: ScenarioResult;
+  readonly first: SeedRun;
+}
+
+export function describeTeams(labs: readonly Lab[]): void {
+  const plans = labs.flatMap(planTeams);
 
   describe('correct alternatives and freedoms', () => {
     const watchdog = Watchdog.start();
     const host = new InProcessHost({watchdog});
     before(() => compileAhead(
-      chosen.flatMap(({team}) => Object.values(teamSubject(team).overlay ?? {}))));
+      plans.flatMap(({team}) => Object.values(teamSubject(team).overlay ?? {}))));
     after(() => Promise.all([host.close(), watchdog?.stop()]));
 
-    for (const {lab, team} of chosen) {
-      it(`pass lab ${lab.number} together: ${teamSubject(team).name}`, async () => {
-        const failures = await listFailures(team, lab, host);
+    for (const plan of plans) {
+      const {lab, part, team} = plan;
+      const title = `pass lab ${lab.number}${part?.letter ?? ''} together`;
+      it(`${title}: ${teamSubject(team).name}`, async () => {
+        const failures = await listFailures(plan, host);
         expect(failures, `${failures.join('\n')}\n`).to.deep.equal([]);
       });
     }
@@ -50,15 +55,20 @@ export function describeTeams(
 }
 
 /** Each scenario that does not pass is listed with its claim, and the members that fail alone. */
-async function listFailures(team: Team, lab: Lab, host: Host): Promise<readonly string[]> {
+async function listFailures(plan: TeamPlan, host: Host): Promise<readonly string[]> {
   const failures: string[] = [];
-  const together = teamSubject(team);
-  for (const definition of [...registry.scenariosOf(lab), ...registry.hiddenScenariosOf(lab)]) {
-    const {verdict, shown, title} = await runScenario(together, definition, host);
-    if (verdict === 'passed') continue;
+  const together = teamSubject(plan.team);
+  for (const planned of planScenarios(plan)) {
+    const {definition, isWhole} = planned;
+    const {result: {verdict, shown, title}, first} = await runScenario(together, planned, host);
+    if (verdict === 'passed') {
+      const impossible = isWhole ? findImpossibleLog(definition, first) : undefined;
+      if (impossible !== undefined) failures.push(`${definition.name}: ${title}\n${impossible}`);
+      continue;
+    }
     const alone: string[] = [];
-    for (const member of team) {
-      const result = await runScenario(member, definition, host);
+    for (const member of plan.team) {
+      const {result} = await runScenario(member, planned, host);
       if (result.verdict !== 'passed') alone.push(member.name);
     }
     const whose = alone.length === 0 ? 'only together' : `${alone.join(', ')} alone`;
@@ -69,15 +79,28 @@ async function listFailures(team: Team, lab: Lab, host: Host): Promise<readonly 
 }
 
 async function runScenario(
-  subject: Subject, definition: ScenarioDefinition, host: Host,
-): Promise<ScenarioResult> {
-  const seeds = !isRandom(definition) ? definition.seeds
+  subject: Subject, {definition, isWhole}: PlannedScenario, host: Host,
+): Promise<ScenarioRun> {
+  const all = !isRandom(definition) ? definition.seeds
     : [...new Set([...definition.seeds, ...seedsUpTo(SEED_COUNT)])].slice(0, SEED_COUNT);
+  const seeds = isWhole ? all : all.slice(0, 1);
   const runs: SeedRun[] = [];
   for (const seed of seeds) {
     const run = await runSeed(definition, {subject, host, seed});
     runs.push(run);
     if (run.outcome.verdict !== 'passed') break;
   }
-  return resultFrom(definition, runs, {subject, host});
+  // Seeds that are named need not reach the goals of all cases together.
+  const options = {subject, host, seeds: isWhole ? undefined : seeds};
+  return {result: await resultFrom(definition, runs, options), first: runs[0]!};
+}
+
+/** A correct server could lose points by a log or a message that no run of Raft leads to. */
+function findImpossibleLog(
+  {lab, options}: ScenarioDefinition, {trace}: SeedRun,
+): string | undefined {
+  if (lab < 3 || lab > 7 || options.servers === undefined) return undefined;
+  // Nothing is committed in lab 3, so a leader that lacks entries breaks no promise.
+  const found = impossibleIn(trace.steps, {canLeadAnyway: lab === 3});
+  return found === undefined ? undefined : `no run of Raft leads here: ${found}`;
 }

@@ -1,0 +1,5 @@
+/** The teams of alternatives and freedoms pass each part of lab 7. Read next: team-tests.ts. */
+import {findLab} from '../../../harness/scenario/labs';
+import {describeTeams} from './team-tests';
+
+describeTeams([findLab('kv')]);

@@ -1,0 +1,78 @@
+/**
+ * Plans which team of correct variants runs which scenarios.
+ *
+ * A team runs in each lab, or part of a lab, whose files it replaces. There it runs the first seed
+ * of every quick scenario. The teams share the rest: the further cases and the slow scenarios.
+ * Promises: each scenario is run whole by one team. With FULL_SIZE=1 every team runs every
+ * scenario whole, in later labs too.
+ * Read next: team-tests.ts, which runs the plans.
+ */
+import {isRandom} from '../../../harness/scenario/definition';
+import type {ScenarioDefinition} from '../../../harness/scenario/definition';
+import type {Lab, LabPart} from '../../../harness/scenario/labs';
+import {registry} from '../../../harness/scenario/registry';
+import {IS_FULL_SIZE} from '../full-size';
+import {alternativesRunBy, freedomsRunBy, packIntoTeams} from './teams';
+import type {Team} from './teams';
+
+export interface TeamPlan {
+  readonly team: Team;
+  readonly lab: Lab;
+  readonly part: LabPart | undefined;
+  /** The team's position among those that share this lab or part. */
+  readonly position: number;
+  readonly teamCount: number;
+}
+
+export interface PlannedScenario {
+  readonly definition: ScenarioDefinition;
+  /** If false, only the first seed runs. */
+  readonly isWhole: boolean;
+}
+
+/** The searches, and the workloads of the Go labs 4A and 4B. */
+const SLOW_GROUPS = /^every schedule|at work|^snapshots of the store/;
+
+/**
+ * These scenarios take a seventh of a second or more. Lab 6's `speed` and `burst` do too, but every
+ * team runs them, because designs differ most in what these two measure.
+ */
+const SLOW_NAMES_BY_LAB: Readonly<Record<number, readonly string[]>> = {
+  0: ['every-state-9'],
+  1: ['awkward-copies', 'long-request', 'own-tests'],
+  3: ['bytes', 'large-3'],
+  6: ['drift', 'late-follower', 'never-gives-up', 'read-forgotten', 'spread'],
+  7: [
+    'five-hundred', 'forty-elections', 'entries-forgotten', 'large-commands', 'take-not-applied',
+    'crowd', 'large-and-small', 'one-session-each', 'three-hundred-sessions', 'all-crash',
+    'connections-forgotten', 'slow-disk', 'whole-servers',
+  ],
+  8: ['any-scale'],
+  10: ['varied'],
+  11: ['crowd', 'leaders-crash', 'long-frozen', 'long-silent', 'never-gives-up'],
+};
+
+export function planTeams(lab: Lab): readonly TeamPlan[] {
+  const teams = packIntoTeams([...alternativesRunBy(lab), ...freedomsRunBy(lab)]);
+  return (lab.parts ?? [undefined]).flatMap(part => {
+    const files = part === undefined ? lab.files.map(({file}) => file)
+      : [...part.files, ...part.goesOnIn ?? []];
+    const chosen = teams.filter(team =>
+      IS_FULL_SIZE || team.some(({overlay = {}}) => files.some(file => file in overlay)));
+    return chosen.map((team, position) => ({team, lab, part, position, teamCount: chosen.length}));
+  });
+}
+
+export function planScenarios(
+  {lab, part, position, teamCount}: TeamPlan,
+): readonly PlannedScenario[] {
+  return [...registry.scenariosOf(lab, part), ...registry.hiddenScenariosOf(lab, part)]
+    .map((definition, n) => ({definition, isWhole: IS_FULL_SIZE || n % teamCount === position}))
+    .filter(({definition, isWhole}) => isWhole || !isSlow(definition));
+}
+
+function isSlow(definition: ScenarioDefinition): boolean {
+  const {lab, section, group, name} = definition;
+  return isRandom(definition) || section === 'Go labs' || SLOW_GROUPS.test(group) ||
+    SLOW_NAMES_BY_LAB[lab]?.includes(name) === true;
+}
