@@ -3,7 +3,6 @@
  *
  * Promises: whoever asks for its folder finds real folders and a zip there, made of today's files.
  */
-import {zipSync} from 'fflate';
 import fs from 'node:fs';
 import path from 'node:path';
 import {buildFolder} from '../host/folders.js';
@@ -142,6 +141,8 @@ function holds(folder: string, samples: ReadonlyMap<string, Buffer>): boolean {
 
 /** By path within the folder. */
 function makeSamples(): ReadonlyMap<string, Buffer> {
+  // Every run of the grader loads this file, and few need the samples.
+  const {zipSync} = require('fflate') as typeof import('fflate');
   const made = new Map<string, Buffer>();
   for (const sample of SAMPLES) {
     const files = filesOf(sample);

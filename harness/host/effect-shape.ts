@@ -54,17 +54,24 @@ export function checkEffects(answer: string, inputs: number): Effect[][] {
 
 /** Before it is parsed, since parsing is what would take the memory. */
 export function refuseCrowd(answer: string): void {
-  if (answer.length <= 2 * VALUES_LIMIT) return;
-  let values = 0;
-  for (const bracket of ['[', '{']) {
-    let at = answer.indexOf(bracket);
-    for (; at !== -1; at = answer.indexOf(bracket, at + 1)) values++;
+  if (hasMoreBrackets(answer, VALUES_LIMIT)) {
+    throw new TooMuch(`more than ${VALUES_LIMIT} values in an answer`);
   }
-  if (values > VALUES_LIMIT) throw new TooMuch(`more than ${VALUES_LIMIT} values in an answer`);
+}
+
+/** Counts those that open, inside quotes too. That is much quicker than reading every letter. */
+function hasMoreBrackets(value: string, most: number): boolean {
+  if (value.length <= 2 * most) return false;
+  let found = 0;
+  for (const bracket of ['[', '{']) {
+    let at = value.indexOf(bracket);
+    for (; at !== -1 && found <= most; at = value.indexOf(bracket, at + 1)) found++;
+  }
+  return found > most;
 }
 
 export function refuseDepth(value: string, name: string): void {
-  if (value.length <= 2 * DEPTH_LIMIT) return;
+  if (!hasMoreBrackets(value, DEPTH_LIMIT)) return;
   let depth = 0;
   let inText = false;
   for (let at = 0; at < value.length; at++) {

@@ -9,8 +9,10 @@ import {INLINE_LITTLE, OPTIMIZE_LATE} from './inline-little';
 
 /** MB for new objects. A process that is over at once would fill more, and clear it never. */
 const SMALL_SPACE = '--max-semi-space-size=1';
+/** A grader's worker and its servers share one core, where helper threads only add work. */
+const ONE_COLLECTOR = '--single-threaded-gc';
 
 /** @param isBrief whether the process lives for a moment. */
 export function flagsOfGuest(isBrief: boolean): readonly string[] {
-  return [INLINE_LITTLE, ...OPTIMIZE_LATE, ...isBrief ? [SMALL_SPACE] : []];
+  return [INLINE_LITTLE, ONE_COLLECTOR, ...OPTIMIZE_LATE, ...isBrief ? [SMALL_SPACE] : []];
 }

@@ -22,6 +22,9 @@ const IMPORT =
   new RegExp(`(?:${STATEMENT.source}|${CALL.source})['"](?<specifier>[^'"\\n]+)['"]`, 'gm');
 const ENDINGS = ['', '.ts', '.js', '/index.ts'];
 
+/** Hundreds of files import the same few. */
+const filesByPlace = new Map<string, KitPath | undefined>();
+
 export function importedNames(file: KitPath): readonly ImportedName[] {
   if (!isScript(file)) return [];
   return [...readKitFile(file).matchAll(IMPORT)].map(({groups = {}}) => ({
@@ -34,7 +37,11 @@ export function importedNames(file: KitPath): readonly ImportedName[] {
 export function resolveImport(specifier: string, importer: KitPath): KitPath | undefined {
   const place = specifier.startsWith('.')
     ? path.posix.join(path.posix.dirname(importer), specifier) : entryPoint(specifier);
-  return place === undefined ? undefined : ENDINGS.map(ending => place + ending).find(isKitFile);
+  if (place === undefined) return undefined;
+  if (!filesByPlace.has(place)) {
+    filesByPlace.set(place, ENDINGS.map(ending => place + ending).find(isKitFile));
+  }
+  return filesByPlace.get(place);
 }
 
 /** Resolves `#raft` and `flotilla/…` as package.json does. */

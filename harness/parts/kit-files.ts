@@ -8,16 +8,25 @@ import path from 'node:path';
 import {root} from '../host/register.js';
 import type {KitPath} from './declaration';
 
+/** The grader's digests and its search for imports each go through the same thousand files. */
+const textsByFile = new Map<KitPath, string>();
+
 export function isKitFile(file: KitPath): boolean {
-  return fs.statSync(path.join(root, file), {throwIfNoEntry: false})?.isFile() ?? false;
+  return textsByFile.has(file) ||
+    (fs.statSync(path.join(root, file), {throwIfNoEntry: false})?.isFile() ?? false);
 }
 
 export function existsInKit(place: KitPath): boolean {
   return fs.existsSync(path.join(root, place));
 }
 
+/** Reads each file once in a process. */
 export function readKitFile(file: KitPath): string {
-  return fs.readFileSync(path.join(root, file), 'utf8');
+  let text = textsByFile.get(file);
+  if (text === undefined) {
+    textsByFile.set(file, text = fs.readFileSync(path.join(root, file), 'utf8'));
+  }
+  return text;
 }
 
 export function toKitPath(absolute: string): KitPath {

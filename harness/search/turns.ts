@@ -29,13 +29,14 @@ const RANK_OF_TIME = 0.8;
 const DELIVERY_MS = 1;
 
 export class Turns {
-  private readonly ranks = new Map<string, number>();
+  /** By sender, and then by receiver. */
+  private readonly ranks = new Map<BoxId, Map<BoxId, number>>();
 
   /** From now on all messages between these boxes wait for their turn. */
   constructor(private readonly options: TurnsOptions) {
     const {boxes, world} = options;
     for (const from of boxes) for (const to of boxes) this.draw({from, to});
-    world.mail.hold(({from, to}) => this.ranks.has(nameOf({from, to})));
+    world.mail.hold(({from, to}) => this.ranks.get(from)?.has(to) === true);
   }
 
   /** Delivers a message, or lets time pass until there is one, for `mostMs` at most. */
@@ -61,8 +62,8 @@ export class Turns {
     // Half of the time they wait now, and else they do no longer.
     const rank = chance.happens(0.5) ? 1 : chance.fraction() * RANK_OF_TIME;
     for (const other of some) {
-      if (isTo === true) this.ranks.set(nameOf({from: other, to: box}), rank);
-      if (isAway === true) this.ranks.set(nameOf({from: box, to: other}), rank);
+      if (isTo === true) this.setRank({from: other, to: box}, rank);
+      if (isAway === true) this.setRank({from: box, to: other}, rank);
     }
   }
 
@@ -80,7 +81,7 @@ export class Turns {
     const {world, isLate} = this.options;
     let least = isLate ? RANK_OF_TIME : 2;
     for (const held of world.mail.heldMessages) {
-      const rank = this.ranks.get(nameOf(held)) ?? 1;
+      const rank = this.ranks.get(held.from)?.get(held.to) ?? 1;
       if (rank >= least) continue;
       least = rank;
       first = held;
@@ -89,12 +90,12 @@ export class Turns {
   }
 
   private draw(link: Link): void {
-    this.ranks.set(nameOf(link), this.options.chance.fraction());
+    this.setRank(link, this.options.chance.fraction());
+  }
+
+  private setRank({from, to}: Link, rank: number): void {
+    this.ranks.set(from, (this.ranks.get(from) ?? new Map<BoxId, number>()).set(to, rank));
   }
 }
 
 type Link = Pick<HeldMessage, 'from' | 'to'>;
-
-function nameOf({from, to}: Link): string {
-  return `${from}→${to}`;
-}

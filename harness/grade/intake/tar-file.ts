@@ -10,7 +10,6 @@ import {Readable, Transform} from 'node:stream';
 import {pipeline} from 'node:stream/promises';
 import {buffer} from 'node:stream/consumers';
 import zlib from 'node:zlib';
-import tar from 'tar-stream';
 import type {Extract as TarExtract, Header} from 'tar-stream';
 import {EntryCount, weighNested, weighUnpacked} from './file-tree';
 import type {HandedIn, FileTree, Packed} from './file-tree';
@@ -56,7 +55,8 @@ export class Tarball implements FileTree {
   }
 
   private async eachEntry(visit: (entry: Entry) => void | Promise<void>): Promise<void> {
-    const extract = tar.extract();
+    // Most classes hand in no tarball.
+    const extract = (require('tar-stream') as typeof import('tar-stream')).extract();
     const reading = pipeline([...streamsOf(this.packed), extract]);
     const visiting = (async () => {
       for await (const entry of extract) {

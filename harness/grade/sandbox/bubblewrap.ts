@@ -26,7 +26,7 @@ const DEVICES = ['/dev/null', '/dev/zero', '/dev/random', '/dev/urandom'];
  */
 export function bubblewrap(
   file: string,
-  {executable, mounts, surroundings}: Pick<Program, 'executable' | 'mounts' | 'surroundings'>,
+  {executable, mounts, surroundings, variables}: Omit<Program, 'arguments' | 'limits'>,
 ): readonly string[] {
   const options = optionsOf(file);
   const has = (option: string): boolean => options?.has(option) ?? true;
@@ -40,17 +40,18 @@ export function bubblewrap(
     '--hostname', 'localhost', ...binds,
     '--symlink', surroundings?.self ?? executable.inside, '/proc/self/exe',
     ...surroundings === undefined ? [] : optionsAround(surroundings),
+    ...Object.entries({...variables, ...surroundings?.variables})
+      .flatMap(([name, value]) => ['--setenv', name, value]),
     ...has('--size') ? ['--size', String(tmpBytes), '--tmpfs', '/tmp']
       : [tmpBytes > TMP_BYTES ? '--tmpfs' : '--dir', '/tmp'],
     '--remount-ro', '/', '--chdir', surroundings?.folder?.inside ?? '/tmp', '--',
   ];
 }
 
-function optionsAround({variables, hidden}: Surroundings): readonly string[] {
+function optionsAround({hidden}: Surroundings): readonly string[] {
   return [
     ...DEVICES.flatMap(device => ['--dev-bind', device, device]),
     ...hidden.flatMap(folder => ['--tmpfs', folder, '--remount-ro', folder]),
-    ...Object.entries(variables).flatMap(([name, value]) => ['--setenv', name, value]),
   ];
 }
 

@@ -29,6 +29,8 @@ export interface Program {
   readonly arguments: readonly string[];
   readonly mounts: readonly Mount[];
   readonly limits: Limits;
+  /** Its environment, which is otherwise empty. */
+  readonly variables?: Readonly<Record<string, string>>;
   /** Only for the tools and programs of lab 12. */
   readonly surroundings?: Surroundings;
 }

@@ -28,7 +28,7 @@ const SHUT: Readonly<Record<Tier, readonly Deed[]>> = {
   1: DEEDS, 2: DEEDS, 3: ['reads', 'writes', 'signals', 'fills'], 4: [],
 };
 /** What the program may use, and what it tries to use: far more than Node itself does. */
-const [MEMORY_MB, FILL_MB] = [128, 512];
+const [MEMORY_MB, FILL_MB] = [64, 512];
 /** Long: on a busy machine a good tier must not be taken for a lesser one. */
 const PROBE_DEADLINE_MS = 60_000;
 /** Characters of what is said when something does not start. */

@@ -32,9 +32,9 @@ export function startProgram(
 ): StartedProgram {
   const [command = '', ...rest] = confinement.commandLine(program, user, group);
   // Bubblewrap sets these itself, inside.
-  const around = confinement.mounts ? undefined : program.surroundings;
+  const {surroundings: around, variables}: Partial<Program> = confinement.mounts ? {} : program;
   const child = withoutInherited(stdio, all => spawn(command, rest, {
-    stdio: all, env: {...around?.variables}, cwd: around?.folder?.outside ?? '/',
+    stdio: all, env: {...variables, ...around?.variables}, cwd: around?.folder?.outside ?? '/',
   }) as Child);
   let tookTooMuch = false;
   if (child.pid !== undefined) {

@@ -58,6 +58,8 @@ async function check(stage: Stage, name: string): Promise<Checked> {
         executable: {outside: path.join(checkerProgram, name), inside: `/tsc/${name}`},
         // Its worker has one core.
         arguments: [...words, '--singleThreaded'],
+        // It is written in Go, and would spend a third of its time collecting garbage.
+        variables: {GOGC: '400'},
       },
     limits: CHECKER,
     mounts: [programFolder, {outside: checker, inside: '/kit'}, ...stage.mounts, project],

@@ -25,6 +25,14 @@ const QUOTED_ANYHOW = /(?<=['"`])[\w./-]+(?=['"`])/g;
 
 /** Tests do not change while a process runs. */
 const known = new Map<string, string>();
+/** Most spec files of a lab import the same helpers. */
+const kitTestFiles = new Map<string, TestFile>();
+
+interface TestFile {
+  readonly text: string;
+  /** The files that it imports or names. */
+  readonly named: readonly string[];
+}
 
 export function specDigest(definition: ScenarioDefinition): string {
   const file = registry.fileOf(definition);
@@ -54,16 +62,21 @@ export function reachedFrom(specs: readonly string[]): ReadonlyMap<string, strin
   const waiting = [...specs];
   for (let file = waiting.pop(); file !== undefined; file = waiting.pop()) {
     if (texts.has(file)) continue;
-    const text = fs.readFileSync(file, 'utf8').replaceAll('\r\n', '\n');
+    const {text, named} = kitTestFiles.get(file) ?? readTestFile(file);
     texts.set(file, text);
-    const own = courseTestName(file);
-    if (own !== undefined) waiting.push(...namedByCourseTest(own, text));
-    const folder = path.dirname(file);
-    for (const [, name = ''] of text.matchAll(QUOTED)) {
-      waiting.push(...codeAt(path.join(folder, name)));
-    }
+    waiting.push(...named);
   }
   return texts;
+}
+
+function readTestFile(file: string): TestFile {
+  const text = fs.readFileSync(file, 'utf8').replaceAll('\r\n', '\n');
+  const quoted = new Set([...text.matchAll(QUOTED)].map(([, name = '']) => name));
+  const named = [...quoted].flatMap(name => codeAt(path.join(path.dirname(file), name)));
+  const own = courseTestName(file);
+  if (own !== undefined) return {text, named: [...namedByCourseTest(own, text), ...named]};
+  kitTestFiles.set(file, {text, named});
+  return {text, named};
 }
 
 /** A course's test may name its own files of any kind, and import those of the kit's tests. */

@@ -7,7 +7,6 @@
  * Promises: the same grades and names give the same bytes. Whoever gets no page is told.
  * Read next: ../html/html-report.ts, for pages; ../../intake/downloads.ts, for the names.
  */
-import {Zip, ZipDeflate, zipSync} from 'fflate';
 import zlib from 'node:zlib';
 import type {Grade} from '../../grade';
 import {feedbackOf, releasedOf} from '../feedback';
@@ -37,14 +36,23 @@ type Answering = (grade: Grade, kit: string) => Uint8Array;
 
 /** In the order in which the files of one student are answered. */
 const KINDS: readonly (readonly [RegExp, Answering])[] = [
-  [/\.zip$/i, (grade, kit) => zipSync({[PAGE]: pageBytes(grade, kit)}, {mtime: MTIME})],
+  [/\.zip$/i, zippedPage],
   [/\.(?:tar\.gz|tgz)$/i, (grade, kit) => zlib.gzipSync(tarOf(PAGE, pageBytes(grade, kit)))],
   [/\.tar$/i, (grade, kit) => tarOf(PAGE, pageBytes(grade, kit))],
   [/\.ts$/i, grade => Buffer.from(commentWith(grade))],
   [/\.ts(?![a-z0-9])|\.(?:txt|md|js)$/i, grade => Buffer.from(commentWith(grade))],
   // Programs that open these archives go by the content, so they also open a zip.
-  [/\.(?:rar|7z)$/i, (grade, kit) => zipSync({[PAGE]: pageBytes(grade, kit)}, {mtime: MTIME})],
+  [/\.(?:rar|7z)$/i, zippedPage],
 ];
+
+/** Most runs write no zip, so they do not load the package. */
+function fflate(): typeof import('fflate') {
+  return require('fflate') as typeof import('fflate');
+}
+
+function zippedPage(grade: Grade, kit: string): Uint8Array {
+  return fflate().zipSync({[PAGE]: pageBytes(grade, kit)}, {mtime: MTIME});
+}
 
 export const feedbackZip: ReportMaker = {
   name: 'feedback',
@@ -120,13 +128,13 @@ function commentWith(grade: Grade): string {
 /** Compresses each file when it is added, so that only one page is in memory. */
 class GrowingZip {
   private readonly chunks: Uint8Array[] = [];
-  private readonly zip = new Zip((error, chunk) => {
+  private readonly zip = new (fflate().Zip)((error, chunk) => {
     if (error !== null) throw error;
     this.chunks.push(chunk);
   });
 
   add({name, content}: Answer): void {
-    const entry = new ZipDeflate(name, {level: 6});
+    const entry = new (fflate().ZipDeflate)(name, {level: 6});
     entry.mtime = MTIME;
     this.zip.add(entry);
     entry.push(content, true);
