@@ -45,7 +45,7 @@ export async function gradeCommand(
   print(`Subject: ${counted(setup.submissions.length, 'submission')} in ${setup.folderShown}`);
   for (const note of setup.notes) print(note);
   if (setup.run.hasOneSeed === true) {
-    print('To save time, random tests run on one seed here. A real class gets all seeds.');
+    print('To save time, each test runs once here. A real class gets all seeds and all checks.');
   }
   if (options.dryRun === true) {
     await tellDryRun(setup);

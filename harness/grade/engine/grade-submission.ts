@@ -50,7 +50,7 @@ import {
   failingFiles, findingsInPart, followsFailedPart, isToRepeat, labsUsedBy, partsInOrder,
   withUsedLabs,
 } from './stand-ins';
-import {tasksOf, testsSeed} from './tasks';
+import {onFirstSeed, tasksOf, testsSeed} from './tasks';
 import type {Task} from './tasks';
 import {isUntouchedFrom} from './untouched';
 
@@ -64,6 +64,8 @@ export interface GradingOptions {
   readonly kit?: string;
   /** Names of the scenarios to run, if not all of them: how the grader's own tests stay short. */
   readonly only?: readonly string[];
+  /** Runs each scenario on its first seed, and confirms nothing. Only the samples may. */
+  readonly hasOneSeed?: boolean;
   /** Wall-clock ms for one answer of a sandbox, if not the backstop: for the same reason. */
   readonly deadlineMs?: number;
   /** Where verdicts are known from, and kept; without it everything is run, and nothing kept. */
@@ -350,9 +352,10 @@ class Grading {
   }
 
   private tasksOf(lab: Lab): readonly Task[] {
-    const {policy, only} = this.options;
-    return tasksOf(lab, policy)
+    const {policy, only, hasOneSeed = false} = this.options;
+    const tasks = tasksOf(lab, policy)
       .filter(({definition}) => only === undefined || only.includes(definition.name));
+    return hasOneSeed ? tasks.map(onFirstSeed) : tasks;
   }
 
   private found(): SubmissionFound {

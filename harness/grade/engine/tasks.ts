@@ -49,6 +49,11 @@ export function tasksOf(lab: Lab, policy: Policy): readonly Task[] {
   ];
 }
 
+/** The sample class is the kit's own code, so it needs no confirming, and one case shows enough. */
+export function onFirstSeed(task: Task): Task {
+  return {...task, seeds: task.seeds.slice(0, 1), hasFewSeeds: true, confirmedSeeds: new Set()};
+}
+
 function seedsOf(
   definition: ScenarioDefinition, policy: Policy,
 ): Pick<Task, 'seeds' | 'hasFewSeeds' | 'confirmedSeeds'> {

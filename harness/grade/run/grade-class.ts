@@ -57,7 +57,7 @@ export interface ClassOptions extends PolicyFrom {
   readonly only?: ReadonlySet<string>;
   /** Leaves out labs for some submissions. By default all are graded on every lab. */
   readonly isGradedOn?: (name: string, lab: number) => boolean;
-  /** Runs random scenarios on one seed. The recorded policy stays, so no class inherits this. */
+  /** Runs scenarios on one seed, unconfirmed. The recorded policy stays, so no class inherits it. */
   readonly hasOneSeed?: boolean;
   /** Grades again what is graded already. */
   readonly force?: boolean;
@@ -199,7 +199,7 @@ class ClassRun {
   async grade(
     submissions: readonly Submission[], damaged: readonly number[],
   ): Promise<void> {
-    const {policy, watcher, signal, force, scenarios} = this.options;
+    const {policy, watcher, signal, force, scenarios, hasOneSeed = false} = this.options;
     const {run: {labs, kit, kitDigest: digest}, report, sandbox, known, pool} = this.means;
     const {outFolder, verdictsFolder = path.join(outFolder, VERDICTS)} = this.options;
     const standIns = policy.standIns !== false;
@@ -209,15 +209,15 @@ class ClassRun {
     });
     const ordered = await longestFirst(submissions,
       this.options.labs.filter(({number}) => labs.includes(number)));
-    const tasks = ordered.map(submission => {
+    const tasks = ordered.map(({submission, sharedLabs}) => {
       const own = labsOfSubmission(submission.name, this.options);
       return {
-        kind: 'grade' as const, submission, labs: own, tier: report.tier,
+        kind: 'grade' as const, submission, labs: own, sharedLabs, tier: report.tier,
         keysDone: force === true ? [] : keysDone(known.of(submission.name), {labs: own, standIns}),
       };
     });
     const orders = {
-      labs, policy: policyForWorkers(this.options), kit, kitDigest: digest,
+      labs, policy: policyForWorkers(this.options), kit, kitDigest: digest, hasOneSeed,
       sandbox: {...sandbox, expected: report.tier},
       verdicts: {
         folder: verdictsFolder, rooms: verdictRoomsDigest(), force: force === true,

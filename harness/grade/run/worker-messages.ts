@@ -21,8 +21,9 @@ export interface WorkerOrders {
   readonly sandbox: SandboxOptions;
   /** Names of the scenarios to run, if not all of them. */
   readonly only?: readonly string[];
+  readonly hasOneSeed?: boolean;
   /** Where verdicts are known from, and kept. */
-  readonly verdicts?: Omit<VerdictsOptions, 'mayPutOff' | 'foundBefore'>;
+  readonly verdicts?: Omit<VerdictsOptions, 'mayPutOff' | 'foundBefore' | 'sharedLabs'>;
 }
 
 export interface WorkerStart {
@@ -42,6 +43,8 @@ export interface WorkerTask {
   readonly keysDone: readonly string[];
   /** Of the sandbox that will be used: part of the key. */
   readonly tier: Grade['sandbox']['tier'];
+  /** The numbers of the labs in which others of the class have the same code. */
+  readonly sharedLabs?: readonly number[];
   /** Whether it may be put off while others find what it needs, too. */
   readonly mayPutOff?: boolean;
   /** What was found for it before it was put off. */

@@ -94,9 +94,10 @@ async function answer(started: Started, task: WorkerTask): Promise<WorkerAnswer>
 }
 
 async function grade(
-  {orders, sandbox: kept}: Started,
-  {submission, labs: asked, keysDone, tier, mayPutOff = false, foundBefore = {}}: WorkerTask,
+  {orders, sandbox: kept}: Started, task: WorkerTask,
 ): Promise<WorkerAnswer> {
+  const {submission, labs: asked, keysDone, tier} = task;
+  const {mayPutOff = false, foundBefore = {}, sharedLabs = []} = task;
   const taken = await takeOrRefuse(submission);
   const by = {kitDigest: orders.kitDigest, runDigest: runDigestOf(orders.policy)};
   const isRefused = taken instanceof Refused;
@@ -108,7 +109,7 @@ async function grade(
   const {verdicts} = orders;
   const options = {
     ...orders, labs, workFolder: WORK_FOLDER,
-    ...verdicts === undefined ? {} : {verdicts: {...verdicts, mayPutOff, foundBefore}},
+    ...verdicts === undefined ? {} : {verdicts: {...verdicts, mayPutOff, foundBefore, sharedLabs}},
   };
   const found = await kept.use(sandbox =>
     timed(() => findIn(sandbox, submission, options)).catch(putOff));

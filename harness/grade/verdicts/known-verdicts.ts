@@ -50,6 +50,8 @@ export interface VerdictsOptions {
   readonly mayPutOff?: boolean;
   /** What was found for this submission before it was put off. */
   readonly foundBefore?: VerdictCounts;
+  /** The numbers of labs that others will need too. They run first, so that nobody waits long. */
+  readonly sharedLabs?: readonly number[];
 }
 
 /** Verdicts of one lab, which are kept together. */
@@ -121,13 +123,16 @@ export class KnownVerdicts {
   ): {readonly claimed: readonly Claimed[]; readonly busy: readonly Place[]} {
     const claimed: Claimed[] = [];
     const busy: Place[] = [];
+    const isShared = ({lab, basis}: Place): boolean =>
+      basis === 'own' && this.options.sharedLabs?.includes(lab.number) === true;
     for (const place of places) {
       if (this.options.force) {
         claimed.push({...place, missing: place.tasks, release: () => undefined});
         continue;
       }
       if (this.take(place, found).length === 0) continue;
-      const release = this.store.claim(place.name);
+      const isLater = claimed.some(isShared) && !isShared(place);
+      const release = isLater ? undefined : this.store.claim(place.name);
       if (release === undefined) {
         busy.push(place);
         continue;

@@ -39,7 +39,17 @@ describe('the order of a class', () => {
 
       const ordered = await longestFirst(submissions, labs);
 
-      expect(ordered.map(({name}) => name)).to.deep.equal([
+      expect(ordered.map(({submission}) => submission.name)).to.deep.equal([
         'other-log', 'other-framing', 'untouched', 'same', 'same-again', 'empty']);
+      expect(ordered.map(({sharedLabs}) => sharedLabs))
+        .to.deep.equal([[], [1], [], [1, 2], [1, 2], []]);
     });
+
+  it('takes one large lab for longer than two small ones', async () => {
+    const ordered = await longestFirst([
+      handIn('small-labs', {'log.ts': 'a', 'framing.ts': 'b'}),
+      handIn('large-lab', {'kv-store.ts': 'c'}),
+    ], coreLabs());
+    expect(ordered[0]?.submission.name).to.equal('large-lab');
+  });
 });

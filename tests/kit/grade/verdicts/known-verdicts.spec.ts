@@ -64,6 +64,13 @@ describe('verdicts', () => {
     expect(ran).to.deep.equal([tasks]);
   });
 
+  it('that others need too are found and kept before the rest', async () => {
+    const findings = await found({sharedLabs: [1, 3]});
+    expect(ran.map(some => [...new Set(some.map(({lab}) => lab.number))]))
+      .to.deep.equal([[1, 3], [7]]);
+    expect(findings.map(({task}) => task)).to.deep.equal(tasks);
+  });
+
   it('of earlier labs stay known where a later lab\'s file has changed', async () => {
     await found();
     await found({files: {...files, 'kv-store.ts': 'mended'}});
