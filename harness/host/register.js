@@ -25,8 +25,9 @@ const {removeFolder} = require('../system/remove-folder.js');
 
 refuseMissingPackages(['typescript', 'ts-node', '@cspotcode/source-map-support']);
 
+/** The kit's folder changes no output, so copies of the kit can share a cache. */
 const salt = JSON.stringify([
-  compilerOptions, 'cache 5',
+  {...compilerOptions, rootDir: '.'}, 'cache 5',
   require('typescript/package.json').version, require('ts-node/package.json').version,
 ]);
 const SOURCE_MAP = '//# sourceMappingURL=data:application/json;charset=utf-8;base64,';

@@ -82,8 +82,7 @@ export function packagesIn(parent: string): Packages {
 const sourcesDigest = computedOnce(digestOfSources);
 
 function digestOfSources(): string {
-  const hash = crypto.createHash('sha256').update(`packages 3 ${process.version}`)
-    .update(sandboxFiles().join('\0'));
+  const hash = crypto.createHash('sha256').update('packages 3').update(sandboxFiles().join('\0'));
   for (const folder of sandboxFolders()) {
     const names = fs.readdirSync(path.join(root, folder), {recursive: true, encoding: 'utf8'});
     for (const name of names.filter(one => /\.[jt]s$/.test(one)).sort()) {

@@ -1,9 +1,12 @@
 /** Files that will all be needed are compiled by one call: calling the compiler takes long. */
 import {expect} from 'chai';
+import {execFileSync} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {compile, compileAhead} from '../../../harness/host/register.js';
+import {cacheFolder} from '../../../harness/host/folders.js';
+import {compile, compileAhead, root} from '../../../harness/host/register.js';
+import {copyFolder} from '../../../harness/system/copy-folder';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 
 /** The very object whose function is called. */
@@ -53,6 +56,22 @@ describe('files that are compiled ahead', () => {
       expect((require(copy) as {stack: string}).stack).to.include(`${copy}:3:`);
     }
     expect(calls).to.deep.equal([]);
+  });
+
+  it('are not compiled again by a copy of the kit that shares the cache', () => {
+    const known = file('known', `export {}; // ${folder}\n`);
+    compile(known);
+    const kit = path.join(folder, 'kit');
+    for (const name of ['harness/host', 'harness/system']) {
+      copyFolder(path.join(root, name), path.join(kit, name), one => !one.endsWith('.ts'));
+    }
+    fs.copyFileSync(path.join(root, 'package.json'), path.join(kit, 'package.json'));
+    fs.symlinkSync(path.join(root, 'node_modules'), path.join(kit, 'node_modules'), 'junction');
+    const loaded = execFileSync(process.execPath, [
+      '-p', 'require("./harness/host/register.js").compile(process.argv[1]);' +
+        'Object.keys(require.cache).join()', known,
+    ], {cwd: kit, encoding: 'utf8', env: {...process.env, FLOTILLA_CACHE: cacheFolder}});
+    expect(loaded).to.include('register.js').and.not.include('native-compiler.js');
   });
 
   it('may have a mistake, which is said when they are needed', () => {
