@@ -32,6 +32,10 @@ const STACK_FRAMES = 50;
 const SETTLE_LIMIT = 1_000;
 /** Characters of one console line that are kept. */
 const LOG_LINE_LIMIT = 2_000;
+/** Long work gets this multiple of the CPU limit, because one call may copy a very long log. */
+const LONG_WORK_PATIENCE = 4;
+/** Long work keeps this many console lines. A line for each entry would count as a flood. */
+const LONG_WORK_LINES = 100;
 /**
  * `Date.now()` at the beginning of a simulated world: midnight, so that times of day show how long
  * it runs. No real program ever sees 1970, so one whose field says 0 for "never" is right.
@@ -46,7 +50,7 @@ const WITHOUT_LINE: Fault = {
 
 export interface BoxRunnerOptions {
   /** Called when the program says that its input gets somewhere. */
-  readonly progress: () => void;
+  readonly progress: (patience: number) => void;
   /** How messages and arguments are read, if they are not JSON text. */
   readonly read?: (text: WireText) => Json;
 }
@@ -64,6 +68,8 @@ export class BoxRunner implements GuardedBox {
   private settled = 0;
   private dead = false;
   private lacksLine = false;
+  private patience = 1;
+  private linesLeft = Infinity;
   private randomOf: (() => number) | undefined;
   private seed = 0;
   private environment: readonly unknown[] = [];
@@ -212,6 +218,7 @@ export class BoxRunner implements GuardedBox {
   }
 
   private log(line: string): void {
+    if (this.linesLeft-- <= 0) return;
     const clean = cleanStacks(line, this.spec);
     const kept = clean.length > LOG_LINE_LIMIT ? `${clean.slice(0, LOG_LINE_LIMIT)}…` : clean;
     this.emit({kind: 'log', line: kept});
@@ -272,12 +279,21 @@ export class BoxRunner implements GuardedBox {
         log: log === undefined ? null : toWire(log, 'log'),
       }),
       log: line => this.log(line),
-      progress: () => {
-        this.stretch++;
-        this.options.progress();
-      },
+      progress: () => this.progress(),
+      beginLongWork: () => this.beginLongWork(),
       loadAgain: module => this.loadAgain(module),
     };
+  }
+
+  private progress(): void {
+    this.stretch++;
+    this.options.progress(this.patience);
+  }
+
+  private beginLongWork(): void {
+    this.patience = LONG_WORK_PATIENCE;
+    this.linesLeft = Math.min(this.linesLeft, LONG_WORK_LINES);
+    this.progress();
   }
 
   private loadAgain(module: string): object {

@@ -24,25 +24,28 @@ const READ_AGAIN_MS = 5;
 
 export class CpuMeter implements Guard {
   private startedAtMs = 0;
+  private patience = 1;
   /** The last reading. It is older than the input, so the input never seems to take less. */
   private read = {atMs: -Infinity, cpuMs: 0};
 
   constructor(private readonly cpuLimitMs = INPUT_CPU_LIMIT_MS) {}
 
   enter(): void {
+    this.patience = 1;
     this.startedAtMs = now();
     if (this.startedAtMs - this.read.atMs < READ_AGAIN_MS) return;
     this.read = {atMs: this.startedAtMs, cpuMs: cpuMs()};
   }
 
-  progress(): void {
+  progress(patience: number): void {
     this.leave();
     this.enter();
+    this.patience = patience;
   }
 
   leave(): undefined {
     if ((now() - this.startedAtMs) * THREADS < this.cpuLimitMs) return;
-    if (cpuMs() - this.read.cpuMs > this.cpuLimitMs) exit(1);
+    if (cpuMs() - this.read.cpuMs > this.cpuLimitMs * this.patience) exit(1);
   }
 }
 

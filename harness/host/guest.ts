@@ -52,6 +52,11 @@ export interface GuestContext<
   /** Says that a long input gets somewhere, so that it does not count as a loop. */
   readonly progress?: () => void;
   /**
+   * Says that this box does the work of thousands of inputs in one. From now on it may take longer
+   * between two calls of `progress`, and only its first printed lines are kept.
+   */
+  readonly beginLongWork?: () => void;
+  /**
    * Evaluates a module of the import table again, with all that it imports, as a restart would.
    * The copy shares no variable with the running program.
    */

@@ -27,7 +27,7 @@ const FRAMES_TOLD = 100;
 const DRAINING = new Set(['runNextTicks', 'processTicksAndRejections']);
 
 const memory = workerData as WatchdogMemory;
-const {COUNT, STACK_LENGTH, STUCK} = memory.places;
+const {COUNT, PATIENCE, STACK_LENGTH, STUCK} = memory.places;
 
 /** The count at the last look, and the CPU time when it first had this value. */
 class Watch {
@@ -37,11 +37,12 @@ class Watch {
 
   look(): void {
     const count = Atomics.load(memory.numbers, COUNT);
+    const limitMs = memory.cpuLimitMs * Atomics.load(memory.numbers, PATIENCE);
     const nowMs = cpuMs();
     if (count !== this.count || count % 2 === 0) {
       this.count = count;
       this.cpuMs = nowMs;
-    } else if (nowMs - this.cpuMs > memory.cpuLimitMs && this.handled !== count) {
+    } else if (nowMs - this.cpuMs > limitMs && this.handled !== count) {
       this.handled = count;
       endInput(count, () => { this.handled = -1; });
     }

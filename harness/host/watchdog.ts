@@ -22,8 +22,8 @@ const {add, load, store} = Atomics;
 const STACK_BYTES = 32_768;
 
 /** Positions in the shared numbers. */
-const PLACES = {COUNT: 0, STUCK: 1, STACK_LENGTH: 2} as const;
-const {COUNT, STUCK, STACK_LENGTH} = PLACES;
+const PLACES = {COUNT: 0, STUCK: 1, STACK_LENGTH: 2, PATIENCE: 3} as const;
+const {COUNT, STUCK, STACK_LENGTH, PATIENCE} = PLACES;
 
 export interface WatchdogMemory {
   readonly places: typeof PLACES;
@@ -45,8 +45,12 @@ export interface StuckInput {
 export interface Guard {
   /** An input begins. */
   enter(): void;
-  /** The input gets somewhere: what it has taken so far does not count. */
-  progress(): void;
+  /**
+   * The input gets somewhere: what it has taken so far does not count.
+   *
+   * @param patience the multiple of the limit that the input may take from here on.
+   */
+  progress(patience: number): void;
   /** The input is over; what is returned says that it was ended because it was stuck. */
   leave(): StuckInput | undefined;
 }
@@ -75,10 +79,12 @@ export class Watchdog implements Guard {
   }
 
   enter(): void {
+    store(this.memory.numbers, PATIENCE, 1);
     add(this.memory.numbers, COUNT, 1);
   }
 
-  progress(): void {
+  progress(patience: number): void {
+    store(this.memory.numbers, PATIENCE, patience);
     add(this.memory.numbers, COUNT, 2);
   }
 
@@ -88,10 +94,8 @@ export class Watchdog implements Guard {
     const length = load(this.memory.numbers, STACK_LENGTH);
     const stack = Buffer.from(this.memory.stack.slice(0, length)).toString('utf8');
     store(this.memory.numbers, STUCK, 0);
-    return {
-      stack,
-      text: `still at it after ${this.memory.cpuLimitMs / 1000} s of CPU time`,
-    };
+    const limitMs = this.memory.cpuLimitMs * load(this.memory.numbers, PATIENCE);
+    return {stack, text: `still at it after ${limitMs / 1000} s of CPU time`};
   }
 
   /** Ends the worker. */

@@ -8,7 +8,7 @@
  */
 import type {Json, LogEntry} from '../messages';
 
-const ENTRIES_MOST = 1_000;
+export const ENTRIES_MOST = 1_000;
 const CHARACTERS_MOST = 1_000_000;
 /** As deep as a message may be. */
 const DEPTH_MOST = 100;

@@ -20,7 +20,7 @@ import {Dispatch} from './dispatch';
 import {GivenServer, isSameStanding} from './given-server';
 import {HarnessCalls} from './harness-calls';
 import {LogWatch, StateWatch, type LogSuffix, type StateFields} from './inspect';
-import {Piece} from './pieces';
+import {ENTRIES_MOST, Piece} from './pieces';
 import type {Solution} from './solution';
 
 const NOTHING: readonly CommittedEntry[] = Object.freeze([]);
@@ -132,7 +132,8 @@ export class ServerProgram implements Guest {
     const committed: CommittedEntry[] = [];
     const piece = new Piece();
     for (; next !== undefined; next = rules.takeCommitted()) {
-      committed.push(next);
+      // The limit on CPU time is for one entry, because your log may copy itself for each.
+      if (committed.push(next) <= ENTRIES_MOST) this.context.progress?.();
       server.isBehind = state.lastApplied < state.commitIndex && !piece.add(next.entry);
       if (server.isBehind) break;
     }
@@ -193,6 +194,7 @@ export class ServerProgram implements Guest {
 
   private serve({index, entry}: CommittedEntry): void {
     this.servedIndex = index;
+    this.context.progress?.();
     this.context.apply(index, entry.term, entry.command);
     this.classes.service.apply(index, entry.term, entry.command);
   }
