@@ -17,14 +17,7 @@ const ROUNDS = 3;
 export async function bytesKeptBy(
   work: () => void | Promise<void>, progress: () => void,
 ): Promise<number> {
-  const collect = collector();
-  const weigh = (): number => {
-    progress();
-    collect();
-    progress();
-    const {used_heap_size: heap, external_memory: outside} = getHeapStatistics();
-    return heap + outside;
-  };
+  const weigh = heapWeigher(progress);
   const before = weigh();
   await work();
   return weigh() - before;
@@ -38,10 +31,26 @@ export async function bytesKeptBy(
 export async function keepsMoreThan(
   bytesMost: number, work: () => void | Promise<void>, progress: () => void,
 ): Promise<boolean> {
+  const weigh = heapWeigher(progress);
+  let before = weigh();
   for (let round = 0; round < ROUNDS; round++) {
-    if (await bytesKeptBy(work, progress) > bytesMost) return true;
+    await work();
+    const after = weigh();
+    if (after - before > bytesMost) return true;
+    before = after;
   }
   return false;
+}
+
+function heapWeigher(progress: () => void): () => number {
+  const collect = collector();
+  return () => {
+    progress();
+    collect();
+    progress();
+    const {used_heap_size: heap, external_memory: outside} = getHeapStatistics();
+    return heap + outside;
+  };
 }
 
 /** V8 gives `gc` to contexts that are made while it is told so, and to no other. */
