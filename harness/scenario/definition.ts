@@ -19,6 +19,10 @@ import type {ScriptedObject} from './scripted-object';
 import type {StudentTests} from './student-tests';
 import type {Variation} from './variation';
 
+export type AddedProgram = 'transport' | 'driver' | 'wholeServer' | 'silent' | 'longLife' |
+  'manyReads' | 'manyConnections' | 'longLog' | 'manyMessages' | 'longServer' | 'manyClients' |
+  'manyShardClients';
+
 /** All that the body of a scenario may use, whatever it is about. */
 export interface AnyScene extends Ground {
   /** Labs 1 and 2: a stand-alone object in a box, driven by scripts. */
@@ -29,12 +33,8 @@ export interface AnyScene extends Ground {
   readonly rows: () => readonly ServerRow[];
   detailsOf(server: string): ServerDetails;
   readonly seed: number;
-  /** Labs 6 and 7: boots a box that runs another given program around the subject's files. */
-  addBox(
-    program: 'transport' | 'driver' | 'wholeServer' | 'silent' | 'longLife' | 'manyReads' |
-      'manyConnections',
-    id: string, group: string[],
-  ): void;
+  /** Boots a box that runs another given program around the subject's files. */
+  addBox(program: AddedProgram, id: string, group: string[]): void;
   /** The test's own draws: which server to crash, how long to wait. */
   readonly chance: Chance;
   /** Commands, keys and sizes: awkward and large ones with `isVaried`. */

@@ -51,7 +51,7 @@ export const RULE_TABLE = [
   // Any code
   {
     data: [
-      'same-commands-same-state',
+      'keeps-data-at-the-extremes', 'same-commands-same-state',
     ],
     progress: [
       'events-come-to-an-end', 'few-effects-of-an-input', 'files-are-there', 'files-can-be-read',
@@ -61,7 +61,7 @@ export const RULE_TABLE = [
       'results-of-tests-can-be-read', 'sends-to-known-servers', 'survives-every-input',
       'tests-are-steady', 'tests-finish', 'tests-finish-on-a-broken-log',
       'timers-do-not-multiply', 'timers-take-time',
-      'worlds-reach-their-goals',
+      'works-at-the-extremes', 'worlds-reach-their-goals',
     ],
     nothing: [
       'error-of-the-kit',

@@ -57,6 +57,11 @@ export const PROGRAMS = {
   longLife: inGuests('long-life/long-life-guest.ts'),
   manyReads: inGuests('long-life/many-reads-guest.ts'),
   manyConnections: inGuests('long-life/many-connections-guest.ts'),
+  longLog: inGuests('long-life/long-log-guest.ts'),
+  manyMessages: inGuests('long-life/many-messages-guest.ts'),
+  longServer: inGuests('long-life/long-server-guest.ts'),
+  manyClients: inGuests('long-life/many-clients-guest.ts'),
+  manyShardClients: inGuests('shards/many-clients-program.ts'),
 } as const;
 
 /** What package.json says: the kit grades its reference, a student's copy the skeleton. */

@@ -5,6 +5,8 @@
  */
 import type {Operation} from '../../harness/guests/scripted/script';
 import {SCALES, lab, noneOneAll, scenario, section} from '../../harness/scenario';
+import {expectAtExtremes} from '../../harness/scenario/extremes';
+import {VERY_LONG_LOG} from './extremes';
 import {expectQuick} from './log-cost';
 import {LogScript} from './log-script';
 
@@ -30,8 +32,10 @@ lab(1, 'log', () => {
     });
 
     scenario('a request may repeat, replace and add any number of entries', {
-      points: 0.05, name: 'any-number', module: 'log', cases: REQUESTS.length,
-    }, async ({object, seed}) => {
+      points: 0.05, name: 'any-number', module: 'log', cases: REQUESTS.length + 1,
+    }, async scene => {
+      const {object, seed} = scene;
+      if (seed > REQUESTS.length) return expectAtExtremes(scene, VERY_LONG_LOG);
       const {repeated, replaced, added, term} = REQUESTS[seed - 1]!;
       const terms = (count: number, one: number): number[] => Array<number>(count).fill(one);
       const held = terms(repeated + replaced, term).join(' ');

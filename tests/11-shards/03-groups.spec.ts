@@ -5,6 +5,8 @@
  */
 import {scenario, table} from '../../harness/protocols/shards';
 import {AWKWARD_TEXTS, SCALES, lab, passTime, section} from '../../harness/scenario';
+import {expectAtExtremes} from '../../harness/scenario/extremes';
+import {VERY_MANY_CLIENTS, VERY_MANY_OPERATIONS} from './extremes';
 import {get, OPERATIONS, writeOf} from './operations';
 import {SHARD_WAS_AWAY} from './pasts';
 
@@ -12,8 +14,8 @@ const append = (value: string, key = 'x') => ({op: 'append', key, value}) as con
 
 const options = {shards: 'G1 G2', clients: 2};
 
-/** A group is checked after each command, which takes longer the more it holds. */
-const CROWD_MAX = 260;
+/** A group is checked after each command, so a larger crowd is left to extremes.ts. */
+const CROWD_MAX = 12;
 
 lab(11, 'shards', () => {
   section('groups', 'commands', () => {
@@ -137,7 +139,7 @@ lab(11, 'shards', () => {
     });
 
     scenario('awkward keys, a crowd of clients and late serials move with their shard', {
-      ...options, points: 0.1, name: 'crowd', cases: 2,
+      ...options, points: 0.07, name: 'crowd', cases: 2,
     }, async ({byHand, world, seed}) => {
       const {count, firstNumber, outageMs} = SCALES[seed - 1]!;
       const everybody = async (n: number, at: string): Promise<void> => {
@@ -156,6 +158,11 @@ lab(11, 'shards', () => {
 
       for (const n of [2, 1, 3]) await everybody(n, 'G2');
     });
+
+    scenario('thousands of clients keep their sessions, and one client never repeats a serial', {
+      ...options, points: 0.03, name: 'extremes', cases: 2,
+    }, scene =>
+      expectAtExtremes(scene, scene.seed === 1 ? VERY_MANY_CLIENTS : VERY_MANY_OPERATIONS));
   });
 
   section('groups', 'late and twice', () => {

@@ -4,6 +4,8 @@
  * Paper: §2.
  */
 import {AWKWARD_VALUES, SCALES, lab, scenario, section} from '../../harness/scenario';
+import {expectAtExtremes} from '../../harness/scenario/extremes';
+import {VERY_MANY_MESSAGES} from './extremes';
 import {NetworkScript} from './network-script';
 import {
   ANY_JSON, ARRIVES, ASYNCHRONOUS, CUTS_OUTLIVE, DEAD_ENDPOINT, FRESH_ENDPOINT, IN_ORDER,
@@ -63,8 +65,9 @@ lab(2, 'network', () => {
     });
 
     scenario('any number of messages arrive, however long they take', {
-      points: 0.05, module: 'network', name: 'any-scale', cases: SCALES.length,
+      points: 0.05, module: 'network', name: 'any-scale', cases: SCALES.length + 1,
     }, async scene => {
+      if (scene.seed > SCALES.length) return expectAtExtremes(scene, VERY_MANY_MESSAGES);
       const {count, outageMs} = SCALES[scene.seed - 1]!;
       const network = new NetworkScript(scene, {servers: 12});
       network.setDelay(outageMs);

@@ -7,7 +7,9 @@ import {
   AWKWARD_VALUES, entriesOf, lab, noneOneAll, scenario, section,
 } from '../../harness/scenario';
 import type {Command} from '../../harness/raft/messages';
+import {expectAtExtremes} from '../../harness/scenario/extremes';
 import {EVERY_KIND, expectGuess, expectMatchIndex} from './expectations';
+import {VERY_LONG_TERM} from './extremes';
 
 const FIGURE_7 = {
   S1: {log: '1 1 1 4 4 5 5 6 6 6'},
@@ -65,7 +67,7 @@ lab(3, 'replication', () => {
     });
 
     scenario('a follower is repaired, whether none, one or all of its entries are wrong', {
-      points: 0.05, servers: 3, name: 'none-one-all', cases: REPAIRS.length,
+      points: 0.03, servers: 3, name: 'none-one-all', cases: REPAIRS.length,
     }, async ({cluster, seed}) => {
       const {shared, wrong, missing} = REPAIRS[seed - 1]!;
       cluster.isolate('S3');
@@ -82,6 +84,10 @@ lab(3, 'replication', () => {
 
       cluster.expectSameLogs('S1', ['S2']);
     });
+
+    scenario('a refusal is made and used in a log of tens of thousands of entries', {
+      points: 0.02, name: 'extremes',
+    }, scene => expectAtExtremes(scene, VERY_LONG_TERM));
 
     scenario('a follower that was cut off gets what it missed', {
       points: 0.2, servers: 3, name: 'cut-off',

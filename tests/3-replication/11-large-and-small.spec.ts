@@ -50,8 +50,7 @@ function expectNoGaps(cluster: Cluster): void {
     if (from !== 'S1' || message.type !== 'AppendEntries') return;
     const {prevLogIndex, entries} = message;
     const {log} = cluster.view('S1');
-    const isOf = (index: number, command: unknown): boolean =>
-      JSON.stringify(log[index - 1]?.command) === JSON.stringify(command);
+    const isOf = (index: number, command: unknown): boolean => log[index - 1]?.command === command;
     const n = entries.findIndex(({command}, place) => !isOf(prevLogIndex + 1 + place, command));
     const [index, odd] = [prevLogIndex + 1 + n, entries[n]];
     if (odd === undefined) return;

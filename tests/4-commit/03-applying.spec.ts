@@ -4,10 +4,12 @@
  * Paper: §5.3; Figure 2, "Rules for Servers".
  */
 import {AWKWARD_VALUES, lab, scenario, section} from '../../harness/scenario';
+import {expectAtExtremes} from '../../harness/scenario/extremes';
 import {
   expectAllApplied, expectAppliedEntries, expectCommitted, expectLearned, expectNothingCommitted,
   whileLearning,
 } from './expectations';
+import {VERY_MANY_COMMITS} from './extremes';
 
 const MAJORITY = {
   source: '§5.3',
@@ -34,7 +36,7 @@ lab(4, 'commit', () => {
     });
 
     scenario('null and other awkward values are commands like any other', {
-      points: 0.1, servers: 3, name: 'null-command', cases: 2,
+      points: 0.08, servers: 3, name: 'null-command', cases: 2,
     }, async ({cluster, seed}) => {
       const commands = seed === 1 ? ['x = 1', null, 'x = 2'] : AWKWARD_VALUES;
       await cluster.appoint('S1', {term: 1});
@@ -84,6 +86,10 @@ lab(4, 'commit', () => {
       await cluster.replicateAndDeliver('S1');
       expectAllApplied(cluster, 'S1');
     });
+
+    scenario('tens of thousands of entries are committed at once', {
+      points: 0.02, name: 'extremes',
+    }, scene => expectAtExtremes(scene, VERY_MANY_COMMITS));
 
     scenario('a server alone is a majority of one', {
       points: 0.2, servers: 1, name: 'alone',

@@ -4,8 +4,10 @@
  * Paper: §8, the last two paragraphs.
  */
 import {lab, scenario, section} from '../../harness/scenario';
+import {expectAtExtremes} from '../../harness/scenario/extremes';
 import {NO_ENTRY, SHARED} from './because';
 import {expectNoGrowth, Traffic} from './cost';
+import {READS_AT_ONCE, READS_IN_TURN} from './extremes';
 import {expectForgottenReads, expectWaitingRead} from './long-life';
 import {ALL_HAVE_LED, READS_ARE_OPEN} from './pasts';
 import {expectAllowed, expectRefused, readAt} from './reads';
@@ -13,7 +15,7 @@ import {expectAllowed, expectRefused, readAt} from './reads';
 lab(6, 'timing', () => {
   section('§8', 'reads', () => {
     scenario('a read at the leader sees every write before it', {
-      points: 0.2, servers: 3, name: 'read', pasts: [READS_ARE_OPEN],
+      points: 0.17, servers: 3, name: 'read', pasts: [READS_ARE_OPEN],
     }, async ({cluster}) => {
       for (let n = 0; n < 10; n++) {
         await cluster.one(`x = ${n}`, {servers: 1});
@@ -82,6 +84,10 @@ lab(6, 'timing', () => {
     scenario('a read whose entries are not applied yet waits, also if another is allowed', {
       points: 0.05, name: 'read-waits-on',
     }, expectWaitingRead);
+
+    scenario('tens of thousands of reads are each confirmed, and allowed', {
+      points: 0.03, name: 'extremes', cases: 2,
+    }, scene => expectAtExtremes(scene, scene.seed === 1 ? READS_IN_TURN : READS_AT_ONCE));
 
     scenario('reads need a majority, not everybody', {
       points: 0.2, servers: 5, name: 'read-majority',

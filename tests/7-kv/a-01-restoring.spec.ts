@@ -5,6 +5,8 @@
  */
 import type {Command} from '../../harness/raft/messages';
 import {AWKWARD_VALUES, lab, noneOneAll, scenario, section, table} from '../../harness/scenario';
+import {expectAtExtremes} from '../../harness/scenario/extremes';
+import {VERY_MANY_RECORDS} from './a-extremes';
 import {asks, leads, leadsWith, refuses, restarts, restore, stands} from './a-told';
 import type {RestoreCase} from './a-told';
 import type {Past, Scene} from '../../harness/scenario';
@@ -108,8 +110,12 @@ lab('7a', 'persistence', () => {
     }, [NOTHING_YET, ...LIVES], (scene, row) => restore(scene, row, 'later'));
 
     scenario('a log comes back with any commands, and with none, one or all entries replaced', {
-      points: 0.1, servers: 3, name: 'none-one-all', cases: EDGES.length,
+      points: 0.08, servers: 3, name: 'none-one-all', cases: EDGES.length,
     }, scene => restore(scene, EDGES[scene.seed - 1]!, 'when its last answer leaves'));
+
+    scenario('tens of thousands of records are read back', {
+      points: 0.02, name: 'extreme-disk',
+    }, scene => expectAtExtremes(scene, VERY_MANY_RECORDS));
   });
 
   section('Figure 2', 'in the middle of it', () => {

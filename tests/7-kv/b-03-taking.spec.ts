@@ -8,7 +8,9 @@
 import {drawLog} from '../../harness/protocols/raft/cluster/server-view';
 import {lab, noneOneAll, scenario, section, table} from '../../harness/scenario';
 import type {Because, Row} from '../../harness/scenario';
+import {expectAtExtremes} from '../../harness/scenario/extremes';
 import {expectSnapshot, whileCatchingUp, whileTaking} from './b-expectations';
+import {AWKWARD_SNAPSHOTS, VERY_LATE_SNAPSHOTS} from './b-extremes';
 import {expectBehind, leadWithout} from './b-restart';
 import {giveLog, lead, placeOf, snapshotOf, WHEN_ASKED} from './b-scene';
 
@@ -194,8 +196,13 @@ lab('7b', 'snapshots', () => {
       await whileCatchingUp(() => cluster.one('S3 catches up', {servers: 2}));
     });
 
+    scenario('a snapshot may hold any JSON value, and end at any index', {
+      points: 0.03, name: 'extreme-snapshots', cases: 2,
+    }, scene =>
+      expectAtExtremes(scene, scene.seed === 1 ? AWKWARD_SNAPSHOTS : VERY_LATE_SNAPSHOTS));
+
     scenario('a server that was sent its snapshot begins behind it too', {
-      ...WHEN_ASKED, points: 0.1, servers: 3, mustReach: ['restart', 'snapshot installed'],
+      ...WHEN_ASKED, points: 0.07, servers: 3, mustReach: ['restart', 'snapshot installed'],
     }, async scene => {
       const {cluster} = scene;
       await leadWithout(scene, {has: ''});

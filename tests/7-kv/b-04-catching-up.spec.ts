@@ -19,6 +19,17 @@ const THERE = {
   text: 'A snapshot is large, and a follower takes it only if it must: with the last entry of ' +
     'the snapshot in its log, the entries behind it are all it lacks.',
 };
+const COVERED = {
+  why: {
+    source: '§7; Figure 2, "AppendEntries RPC"',
+    text: 'S1 did not hear that S3 has the entries, so it sends them again from index 3 on. S3 ' +
+      'has discarded the entry at prevLogIndex, but that entry is committed, so it matches. If ' +
+      'S3 refuses, S1 sends the same request for ever.',
+  },
+  hint: 'Does handleAppendEntries compare termAt(prevLogIndex) itself? What does that return for ' +
+    'an index below lastIncludedIndex?',
+  functions: ['replication.handleAppendEntries', 'log.appendEntries'],
+};
 
 /** Up to its third entry, of term 1, it is discarded. */
 const LEADERS_LOG = '1 1 1 3 3 3';
@@ -73,9 +84,32 @@ lab('7b', 'snapshots', () => {
       expectRestored(scene, behind, GONE);
     });
 
+    scenario('a follower goes on when it is sent entries that its own snapshot covers', {
+      ...WHEN_ASKED, points: 0.05, servers: 3, name: 'sent-what-it-discarded', cases: 2,
+    }, async scene => {
+      const {cluster, seed} = scene;
+      const isKnownUpTo = (index: number): boolean =>
+        cluster.view('S1').state.matchIndex['S3'] === index;
+      await lead(scene, 'S1', '1 1');
+      await cluster.runUntil(() => isKnownUpTo(2), {withinMs: 500, what: 'answer of S3'});
+      cluster.hold({to: 'S3'});
+      for (const command of 'cdef') await cluster.one(command, {servers: 2});
+
+      // S3 stores and applies the entries, but its answer is lost.
+      cluster.hold({});
+      await giveLog(scene, 'S3', {like: 'S1', log: '1 1 1 1 1 1', commitIndex: 6});
+      await cluster.takeSnapshot('S3', seed === 1 ? 4 : 6);
+      cluster.dropHeld();
+      cluster.hold();
+
+      await cluster.runUntil(() => isKnownUpTo(6), {
+        withinMs: 2_000, what: 'success of S3 up to entry 6', explain: () => COVERED,
+      });
+    });
+
     scenario('a snapshot replaces entries that were never committed', {
       name: 'a-snapshot-takes-the-place-of-entries',
-      points: 0.15, servers: 3, snapshotEvery: 5, mustReach: ['snapshot sent'],
+      points: 0.1, servers: 3, snapshotEvery: 5, mustReach: ['snapshot sent'],
     }, async scene => {
       const {cluster} = scene;
       await cluster.one('a', {servers: 3});

@@ -5,6 +5,7 @@
  */
 import {SCALES, lab, scenario, section} from '../../harness/scenario';
 import type {Scene} from '../../harness/scenario';
+import {expectAtExtremes} from '../../harness/scenario/extremes';
 import {crashLater, letLead} from './c-workload';
 import type {ServerId} from '../../harness/raft/messages';
 import {
@@ -16,6 +17,7 @@ import {append, compareAndSet, get, remove, set} from './c-operations';
 import {PlayedClient} from './c-played-client';
 import {expectForgottenRequests} from './long-life';
 import {serveCrowd} from './c-crowd';
+import {VERY_MANY_CLIENTS, VERY_MANY_OPERATIONS} from './c-extremes';
 
 const ALONE = {servers: 1, clients: 0} as const;
 const THREE = {servers: 3, clients: 0} as const;
@@ -176,8 +178,13 @@ lab('7c', 'service', () => {
       points: 0.05, name: 'one-session-each',
     }, expectForgottenRequests);
 
+    scenario('thousands of clients keep their sessions, and one client never repeats a serial', {
+      points: 0.03, name: 'extreme-sessions', cases: 2,
+    }, scene =>
+      expectAtExtremes(scene, scene.seed === 1 ? VERY_MANY_CLIENTS : VERY_MANY_OPERATIONS));
+
     scenario('a command without a session is done each time', {
-      ...ALONE, points: 0.1, name: 'no-session',
+      ...ALONE, points: 0.07, name: 'no-session',
     }, async scene => {
       await scene.cluster.checkOneLeader();
 

@@ -5,14 +5,25 @@
  */
 import {LabFailure, lab, scenario, section} from '../../harness/scenario';
 import type {ServerId} from '../../harness/raft/messages';
+import {explaining} from '../../harness/scenario/advice';
 import {patternOf} from '../../harness/world/broken-rule';
-import {ANOTHER_ENTRY, HINT, IN_THE_PAST, LATEST, NO_ENTRY, NOT_YET} from './c-because';
+import {ANOTHER_ENTRY, HINT, IN_THE_PAST, LATEST, NO_ENTRY, NOT_YET, ONCE} from './c-because';
 import {append, get, set} from './c-operations';
 import {PlayedClient} from './c-played-client';
-import {letLead} from './c-workload';
+import {BRISK, letLead} from './c-workload';
 
 const THREE = {servers: 3, clients: 0} as const;
 const FIVE = {servers: 5, clients: 0} as const;
+
+/** The next leader's entries replace a write, or its snapshot does, or the request is a read. */
+const LOST_REQUESTS = [
+  {operation: append('x', 'b'), outcome: 2, writes: 1},
+  {operation: append('x', 'b'), outcome: 2, writes: 8},
+  {operation: get('x'), outcome: 'a', writes: 1},
+] as const;
+
+const STILL_PENDING = 'This server got the same request when it led an earlier term, and could ' +
+  'not commit it. What does it still remember of that request?';
 
 lab('7c', 'service', () => {
   section('§8', 'leaders and others', () => {
@@ -184,8 +195,31 @@ lab('7c', 'service', () => {
       await last.expect(first, {serial: 2, operation: get('x')}, {outcome: 'aaab', because});
     });
 
+    scenario('a server that leads again does a request that it could not commit before', {
+      ...THREE, ...BRISK, points: 0.03, name: 'asked-again', cases: LOST_REQUESTS.length,
+      snapshotBytes: 2_000,
+    }, async scene => {
+      const {cluster} = scene;
+      const {operation, outcome, writes} = LOST_REQUESTS[scene.seed - 1]!;
+      const [ann, bob] = [new PlayedClient(scene), new PlayedClient(scene, 'bob')];
+      const first = await cluster.checkOneLeader();
+      await bob.perform(first, {serial: 1, operation: set('x', 'a')});
+
+      cluster.isolate(first);
+      ann.ask(first, {serial: 1, operation});
+      const next = await cluster.checkOneLeader();
+      for (let write = 0; write < writes; write++) {
+        await bob.perform(next, {serial: 2 + write, operation: set('y', 'b'.repeat(500))});
+      }
+      cluster.heal();
+      await letLead(scene, first);
+
+      await explaining(['outcome-in-time'], () => ({hint: STILL_PENDING}),
+        () => ann.expect(first, {serial: 1, operation}, {outcome, because: ONCE}));
+    });
+
     scenario('reads add nothing to the log', {
-      ...THREE, points: 0.1, name: 'reads-add-nothing',
+      ...THREE, points: 0.07, name: 'reads-add-nothing',
     }, async scene => {
       const {cluster} = scene;
       const ann = new PlayedClient(scene);

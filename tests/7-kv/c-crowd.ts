@@ -16,6 +16,8 @@ import {crashLater} from './c-workload';
 
 const SERVER = 'S1';
 const BATCH = 50;
+/** Each guest costs a round through Raft, so a larger crowd is left to c-extremes.ts. */
+const GUESTS_MAX = 100;
 const WITHIN_MS = 5_000;
 
 interface Asking {
@@ -45,13 +47,14 @@ export async function serveCrowd(scene: Scene, scale: Scale): Promise<void> {
       const [operation, outcome] = step(key, AWKWARD_TEXTS.at(place - 1)!);
       return {clientId: `C:${key}`, serial: scale.firstNumber + n, operation, outcome};
     }));
+  const guests = Math.min(scale.count, GUESTS_MAX);
   const last = FIRST_STEPS.length - 1;
   await cluster.checkOneLeader();
   for (const [n, step] of FIRST_STEPS.entries()) await everybody(step, n, EACH_ITS_OWN);
 
   await passTime(world, scale.outageMs);
   await cluster.checkOneLeader();
-  await askAll(scene, EACH_ITS_OWN, Array.from({length: scale.count}, (_, n) => (
+  await askAll(scene, EACH_ITS_OWN, Array.from({length: guests}, (_, n) => (
     {clientId: `guest ${n}`, serial: 1, operation: set(`of guest ${n}`, `${n}`), outcome: null})));
   await everybody(APPEND, last, NEVER_FORGOTTEN);
 
@@ -60,7 +63,7 @@ export async function serveCrowd(scene: Scene, scale: Scale): Promise<void> {
   await cluster.checkOneLeader();
   await everybody(APPEND, last, ONCE);
   await everybody(READ, last + 1, IN_THE_SNAPSHOT);
-  const guest = scale.count - 1;
+  const guest = guests - 1;
   await askAll(scene, IN_THE_SNAPSHOT, [
     {clientId: 'guest 0', serial: 2, operation: get(`of guest ${guest}`), outcome: `${guest}`},
   ]);

@@ -151,7 +151,7 @@ lab('7d', 'runtime', () => {
           {kind: 'result', callId, value},
         ]);
       }
-      driver.receive('last', rewrite('snapshot'), send('done'));
+      driver.receive('last', {kind: 'rewrite', records: AWKWARD_VALUES}, send('done'));
 
       for (let writes = 0; writes < 5; writes++) await passTime(scene.world, syncMs + 10);
 

@@ -13,8 +13,8 @@ import {KvServer} from '#solution/kv-server';
 import {KvStore} from '#solution/kv-store';
 import {RaftLog} from '#solution/log';
 import type {Guest, GuestContext} from '../../host/guest';
-import type {Json} from '../../host/json';
 import {bytesKeptBy, keepsMoreThan} from './kept-memory';
+import {answerLongCalls} from './long-work';
 import {SeenValues} from './seen-values';
 
 export interface LifeCalls {
@@ -34,20 +34,14 @@ const HELD = 50;
 /** How many promises in a row a service may wait for before it does the next thing. */
 const TURNS = 5;
 
-export function boot({progress = () => undefined, result}: GuestContext): Guest {
-  const calls = {
+export function boot(context: GuestContext): Guest {
+  const {progress = () => undefined} = context;
+  return answerLongCalls(context, {
     log: (given: LifeCalls['log']) => keepsEntries(given, progress),
     requests: (given: LifeCalls['requests']) => keepsRequests(given, progress),
     state: (given: LifeCalls['state']) => looksAtState(given),
     snapshots: (given: LifeCalls['snapshots']) => countSnapshots(given),
-  };
-  return {
-    receive: () => undefined,
-    call: (callId, method, given) => {
-      const ask = calls[method as keyof LifeCalls] as (given: Json) => Json | Promise<Json>;
-      void Promise.resolve(ask(given)).then(answer => result(callId, answer));
-    },
-  };
+  });
 }
 
 function keepsEntries(

@@ -9,6 +9,7 @@ import type {Connection} from '#raft';
 import {Transport} from '#solution/transport';
 import type {Guest, GuestContext} from '../../host/guest';
 import {bytesKeptBy} from './kept-memory';
+import {answerLongCalls} from './long-work';
 
 export interface ConnectionCalls {
   readonly kept: {readonly connections: number; readonly characters: number};
@@ -23,14 +24,11 @@ const FRAMES = Buffer.concat([{from: 'S2'}, 'hello'].map(message => {
   return Buffer.concat([length, text]);
 }));
 
-export function boot({progress = () => undefined, result}: GuestContext): Guest {
-  return {
-    receive: () => undefined,
-    call: (callId, _method, given) => {
-      void keepsConnections(given as ConnectionCalls['kept'], progress)
-        .then(answer => result(callId, answer));
-    },
-  };
+export function boot(context: GuestContext): Guest {
+  const {progress = () => undefined} = context;
+  return answerLongCalls(context, {
+    kept: (given: ConnectionCalls['kept']) => keepsConnections(given, progress),
+  });
 }
 
 async function keepsConnections(

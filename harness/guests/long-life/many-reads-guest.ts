@@ -5,13 +5,14 @@
  * The leader around it is played: its followers answer every round at once, and what is committed
  * is applied when the script says so.
  * Promises: reads that are not answered within a few rounds give no verdict, however Reads works.
- * Read next: kept-memory.ts; tests/6-timing/long-life.ts, which asks.
+ * Read next: kept-memory.ts; tests/6-timing/long-life.ts, tests/6-timing/extremes.ts.
  */
 import type {RaftState, TimedServer} from '#raft';
 import {RaftLog} from '#solution/log';
 import {Reads} from '#solution/reads';
 import type {Guest, GuestContext} from '../../host/guest';
 import {keepsMoreThan} from './kept-memory';
+import {answerLongCalls} from './long-work';
 
 export interface ReadCalls {
   /** Whether more than `bytesMost` are kept after so many answered reads; null if some are open. */
@@ -29,15 +30,53 @@ const HEARTBEATS = 5;
 /** How many promises in a row an answer may need. */
 const TURNS = 5;
 
-export function boot({progress = () => undefined, result}: GuestContext): Guest {
-  return {
-    receive: () => undefined,
-    call: (callId, method, given) => {
-      const answer = method === 'kept' ? keepsReads(given as ReadCalls['kept'], progress)
-        : answeredReads();
-      void answer.then(value => result(callId, value));
-    },
-  };
+export function boot(context: GuestContext): Guest {
+  const {progress = () => undefined} = context;
+  return answerLongCalls(context, {
+    kept: (given: ReadCalls['kept']) => keepsReads(given, progress),
+    waiting: answeredReads,
+    readInTurn: ({count}: {readonly count: number}) => readInTurn(count, progress),
+    readAtOnce: ({count}: {readonly count: number}) => readAtOnce(count, progress),
+  });
+}
+
+/** Each read is asked when the last was allowed. Stops at the first one that goes wrong. */
+async function readInTurn(count: number, progress: () => void): Promise<object> {
+  const leader = new Leader();
+  for (let read = 1; read <= count; read++) {
+    progress();
+    const asked = leader.read();
+    leader.repeatAnswer();
+    await null;
+    if (isAllowed(asked)) return {early: read};
+    leader.answerHeartbeat();
+    await null;
+    if (asked.answer === undefined) await leader.confirm();
+    if (!isAllowed(asked)) return {unanswered: read};
+  }
+  return {};
+}
+
+async function readAtOnce(count: number, progress: () => void): Promise<object> {
+  const leader = new Leader();
+  const asked = Array.from({length: count}, () => {
+    progress();
+    return leader.read();
+  });
+  // A leader may confirm only some reads with each round, so rounds go on while they help.
+  for (let open = count; ;) {
+    progress();
+    await leader.confirm();
+    const position = asked.findIndex(one => !isAllowed(one));
+    if (position === -1) return {};
+    const left = asked.filter(one => !isAllowed(one)).length;
+    if (left === open) return {unanswered: position + 1};
+    open = left;
+  }
+}
+
+function isAllowed({answer}: {readonly answer?: boolean}): boolean {
+  return answer === true;
 }
 
 async function keepsReads(
@@ -84,6 +123,7 @@ class Leader {
     votesGranted: new Set(['S1', 'S2']),
   };
   private readonly reads: Reads;
+  private answeredRound = 0;
 
   constructor() {
     const server: TimedServer = {
@@ -123,9 +163,21 @@ class Leader {
   /** A few heartbeats leave, and all followers answer them. */
   async confirm(): Promise<void> {
     for (let n = 0; n < HEARTBEATS; n++) {
-      const sent = ['S2', 'S3'].map(to => ({to, round: this.reads.currentRound()}));
-      for (const {to, round} of sent) this.reads.roundAnswered(to, round);
+      this.answerHeartbeat();
       for (let turn = 0; turn < TURNS; turn++) await null;
     }
+  }
+
+  answerHeartbeat(): void {
+    const {reads} = this;
+    const [first, second] = [reads.currentRound(), reads.currentRound()];
+    this.answeredRound = first;
+    reads.roundAnswered('S2', first);
+    reads.roundAnswered('S3', second);
+  }
+
+  /** The network delivers the last answer of S2 a second time. */
+  repeatAnswer(): void {
+    if (this.answeredRound > 0) this.reads.roundAnswered('S2', this.answeredRound);
   }
 }

@@ -41,15 +41,15 @@ const SLOW_NAMES_BY_LAB: Readonly<Record<number, readonly string[]>> = {
   0: ['every-state-9'],
   1: ['awkward-copies', 'long-request', 'own-tests'],
   3: ['bytes', 'large-3'],
-  6: ['drift', 'late-follower', 'never-gives-up', 'read-forgotten', 'spread'],
+  6: ['drift', 'extremes', 'late-follower', 'never-gives-up', 'read-forgotten', 'spread'],
   7: [
     'five-hundred', 'forty-elections', 'entries-forgotten', 'large-commands', 'take-not-applied',
     'crowd', 'large-and-small', 'one-session-each', 'three-hundred-sessions', 'all-crash',
-    'connections-forgotten', 'slow-disk', 'whole-servers',
+    'connections-forgotten', 'slow-disk', 'whole-servers', 'extreme-disk', 'extreme-sessions',
   ],
   8: ['any-scale'],
   10: ['varied'],
-  11: ['crowd', 'leaders-crash', 'long-frozen', 'long-silent', 'never-gives-up'],
+  11: ['crowd', 'extremes', 'leaders-crash', 'long-frozen', 'long-silent', 'never-gives-up'],
 };
 
 export function planTeams(lab: Lab): readonly TeamPlan[] {

@@ -6,6 +6,7 @@ import {expect} from 'chai';
 import {ProcessHost} from '../../../harness/host/process-host';
 import {allLabs} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
+import {resultOf} from '../../../harness/scenario/results';
 import {runSeed} from '../../../harness/scenario/run';
 import {SCALES} from '../../../harness/scenario/scale';
 import {findSubject} from '../../../harness/scenario/subject';
@@ -13,6 +14,7 @@ import {IS_FULL_SIZE} from '../full-size';
 
 /** Lab 4 is the first whose servers apply entries, and so report their terms. */
 const SAMPLED_LAB = 4;
+const EXTREME = /^extreme|^any-(?:number|scale)$/;
 
 describe('the reference in a process of its own', () => {
   for (const lab of allLabs().filter(({number}) => IS_FULL_SIZE || number === SAMPLED_LAB)) {
@@ -23,6 +25,17 @@ describe('the reference in a process of its own', () => {
           runSeed(definition, {subject: findSubject('reference'), host, seed: n + 1})));
         await host.close();
         expect(runs.flatMap(({outcome}) => outcome.failure?.parts.claim ?? [])).to.deep.equal([]);
+      });
+    }
+  }
+
+  for (const lab of allLabs().filter(({number}) => IS_FULL_SIZE || number === SAMPLED_LAB)) {
+    for (const definition of registry.scenariosOf(lab).filter(({name}) => EXTREME.test(name))) {
+      it(`passes ${lab.number}-${definition.name} in its extreme cases`, async () => {
+        const host = new ProcessHost();
+        const {shown} = await resultOf(definition, {subject: findSubject('reference'), host});
+        await host.close();
+        expect(shown.failure?.parts.claim).to.equal(undefined);
       });
     }
   }

@@ -5,10 +5,7 @@
  * this takes, and which of them is named.
  * Read next: wrapping-host.ts; harness/tools/wrapped.ts, the command.
  */
-import fs from 'node:fs';
-import path from 'node:path';
 import type {Host} from '../../../../harness/host/box';
-import {buildFolder} from '../../../../harness/host/folders.js';
 import {RAFT_FILES} from '../../../../harness/protocols/given-files';
 import {isRandom} from '../../../../harness/scenario/definition';
 import type {ScenarioDefinition} from '../../../../harness/scenario/definition';
@@ -17,10 +14,8 @@ import {registry} from '../../../../harness/scenario/registry';
 import {resultOf} from '../../../../harness/scenario/results';
 import {findSubject} from '../../../../harness/scenario/subject';
 import type {Subject} from '../../../../harness/scenario/subject';
-import {writeSharedFile} from '../../../../harness/system/write-shared-file';
 import {alternativesOf} from '../../alternatives/all-alternatives';
 import * as freedoms from '../../freedoms/lay-over';
-import {editedText} from '../edited-text';
 import {allMutants} from '../lay-over';
 import type {Mutant} from '../mutant';
 import {WrappingHost} from './wrapping-host';
@@ -47,24 +42,10 @@ export function correctServers(): readonly {readonly id: string; readonly subjec
   return [
     ...WRAPPED_LABS.flatMap(lab => alternativesOf(findLab(String(lab))))
       .filter(({overlay = {}}) => Object.keys(overlay).some(isRaftFile))
-      .map(subject => ({id: subject.name, subject: withSnapshots(subject)})),
+      .map(subject => ({id: subject.name, subject})),
     ...freedoms.groupsOf(fair).map(group =>
       ({id: group.map(({id}) => id).join(' + '), subject: freedoms.layOver(...group)})),
   ];
-}
-
-/**
- * The alternative own-ways is written for lab 3. It refuses every request that begins before its
- * snapshot, so a follower whose answer was lost never catches up. Lab 12 is right to fail that.
- */
-function withSnapshots(subject: Subject): Subject {
-  if (subject.name !== 'own-ways') return subject;
-  const [file, check] = ['replication.ts', 'state.log.termAt(prevLogIndex) !== prevLogTerm'];
-  const mended = path.join(buildFolder, 'alternatives/12-own-raft', subject.name, file);
-  writeSharedFile(mended, editedText(fs.readFileSync(subject.overlay![file]!, 'utf8'),
-    [[check, `prevLogIndex >= state.log.lastIncludedIndex && ${check}`]],
-    `${subject.name} has changed`));
-  return {...subject, overlay: {...subject.overlay, [file]: mended}};
 }
 
 function isRaftFile(file: string): boolean {

@@ -45,7 +45,8 @@ export function handleAppendEntries(
   state.leaderId = request.leaderId;
 
   const {prevLogIndex, prevLogTerm, entries} = request;
-  if (state.log.termAt(prevLogIndex) !== prevLogTerm) return refuse(server, request);
+  const isCovered = prevLogIndex < state.log.lastIncludedIndex;
+  if (!isCovered && state.log.termAt(prevLogIndex) !== prevLogTerm) return refuse(server, request);
   state.log.appendEntries(prevLogIndex, prevLogTerm, entries);
   return {success: true, term: state.currentTerm, matchIndex: prevLogIndex + entries.length};
 }

@@ -1,0 +1,70 @@
+/**
+ * Counts the work that a student's code does with a very long log, and gives up on slow code.
+ *
+ * Code that copies the log for each entry is slow but correct. Its work is counted and not timed,
+ * so it gets the same verdict on every machine: none.
+ * Promises: each use of the log tells the watchdog that the input gets somewhere.
+ * Read next: long-log-guest.ts, long-server-guest.ts.
+ */
+import type {Json, Log} from '#raft';
+import {ENTRIES_MOST} from '../../raft/given/pieces';
+
+/** One call may look at each of 30,000 entries ten times. */
+const STEPS_MAX = 300_000;
+const METERED_METHODS = ['termAt', 'entryAt', 'entriesFrom', 'append', 'appendEntries'] as const;
+
+export class WorkMeter {
+  private steps = 0;
+
+  /** @param log the class of this box alone, so no other box is changed. */
+  constructor(log: {readonly prototype: object}, private readonly progress?: () => void) {
+    const spend = (steps: number): void => this.spend(steps);
+    for (const name of METERED_METHODS) {
+      const method: unknown = Reflect.get(log.prototype, name);
+      if (typeof method !== 'function') continue;
+      Reflect.set(log.prototype, name, function metered(this: Log, ...given: unknown[]): unknown {
+        const answer: unknown = method.apply(this, given);
+        spend(Array.isArray(answer) ? answer.length : 1);
+        return answer;
+      });
+    }
+  }
+
+  spend(steps: number): void {
+    this.progress?.();
+    this.steps += steps;
+    if (this.steps > STEPS_MAX) throw new Error('this takes too long to be tested');
+  }
+
+  /** Returns the result of some work, or null if it took too many steps. */
+  run<Result>(work: () => Result): Result | null {
+    this.steps = 0;
+    try {
+      const result = work();
+      return this.steps > STEPS_MAX ? null : result;
+    } catch (error) {
+      if (this.steps > STEPS_MAX) return null;
+      throw error;
+    }
+  }
+}
+
+export interface NewEntries {
+  readonly term: number;
+  readonly count: number;
+  /** By default each command is the entry's index. */
+  readonly command?: Json;
+}
+
+/** Adds entries at the end of a log, in requests as long as the kit's. */
+export function storeInPieces(
+  log: Log, {term, count, command}: NewEntries, afterPiece?: () => void,
+): void {
+  for (let left = count; left > 0; left -= ENTRIES_MOST) {
+    const {lastIndex, lastTerm} = log;
+    const entries = Array.from({length: Math.min(left, ENTRIES_MOST)}, (_, n) => (
+      {term, command: command === undefined ? lastIndex + 1 + n : command}));
+    log.appendEntries(lastIndex, lastTerm, entries);
+    afterPiece?.();
+  }
+}

@@ -1,0 +1,89 @@
+/**
+ * Snapshots of awkward states, of very long logs, and at indexes that need more than 31 bits.
+ *
+ * Paper: §7, Figure 13.
+ * Read next: harness/scenario/extremes.ts.
+ */
+import type {InstallSnapshotArguments, Json} from '../../harness/raft/messages';
+import {shortJson, wants} from '../../harness/scenario/extremes';
+import type {Trial, TrialStep} from '../../harness/scenario/extremes';
+import {BECOME_LEADER, storeEntries} from '../3-replication/extremes';
+import {commitUpTo, learnAndTake} from '../4-commit/extremes';
+import {START, restartWith} from './a-extremes';
+
+interface Snapshot {
+  readonly index: number;
+  readonly term: number;
+  readonly data: Json;
+}
+
+/** Each value is the state in both kinds of snapshot, and the command of an entry behind one. */
+export const AWKWARD_SNAPSHOTS: Trial = {
+  program: 'longServer', name: ({values}) => `a server with ${2 * values.length} snapshots`,
+  steps: ({values}) => [START, ...values.flatMap((data, position) => {
+    const [index, term] = [10 * position + 3, 2 * position + 1];
+    return [
+      {...storeEntries(4, {term}), given: {term, count: 4, command: data}},
+      takeSnapshot(index, data),
+      restartWith({'snapshot.data': data, 'the last command': data}),
+      BECOME_LEADER, sendSnapshot(data),
+      installSnapshot({index: index + 7, term: term + 2, data}),
+      restartWith({'snapshot.data': data}),
+    ];
+  })],
+};
+
+export const VERY_LATE_SNAPSHOTS: Trial = {
+  program: 'longServer', name: ({lateNumber}) => `a server on its way to index ${lateNumber}`,
+  steps: ({depth, lateNumber: late}) => [
+    storeEntries(depth, {term: 1}), takeSnapshot(depth - 1, 'early'),
+    START, installSnapshot({index: late, term: late, data: 'late'}), appendBehind(late),
+    ...learnAndTake(late + 3, {next: late + 1}),
+    takeSnapshot(late + 3, 'later'),
+    restartWith({'snapshot.lastIncludedIndex': late + 3, lastIndex: late + 4, lastTerm: late + 2}),
+    BECOME_LEADER, storeEntries(1, {term: late + 3}), ...commitUpTo(late + 5, {term: late + 3}),
+  ],
+};
+
+function takeSnapshot(index: number, data: Json): TrialStep {
+  return {
+    call: 'takeSnapshot', given: {index, data},
+    did: `handed over the state ${shortJson(data)} for index ${index}`,
+    judge: wants({'snapshot.data': data, 'snapshot.lastIncludedIndex': index}), losesData: true,
+    functions: ['compaction.takeSnapshot'],
+  };
+}
+
+function sendSnapshot(data: Json): TrialStep {
+  return {
+    call: 'installSnapshotFor', did: 'asked for the snapshot to send to S2',
+    judge: wants({'InstallSnapshot.data': data}), losesData: true,
+    functions: ['compaction.installSnapshotFor'],
+  };
+}
+
+function installSnapshot({index, term, data}: Snapshot): TrialStep {
+  return {
+    call: 'handleInstallSnapshot',
+    given: {
+      term, leaderId: 'S2', lastIncludedIndex: index, lastIncludedTerm: term, data,
+    } satisfies InstallSnapshotArguments,
+    did: `sent S1 a snapshot up to ${index}/${term} with the state ${shortJson(data)}`,
+    judge: wants({'snapshot.data': data, lastIndex: index, commitIndex: index}), losesData: true,
+    functions: ['compaction.handleInstallSnapshot', 'log.resetTo'],
+  };
+}
+
+/** The snapshot ends at this index, in a term of the same number. */
+function appendBehind(late: number): TrialStep {
+  const term = late + 2;
+  return {
+    call: 'handleAppendEntries', did: `sent S1 four entries of term ${term} behind the snapshot`,
+    given: {
+      term, leaderId: 'S2', prevLogIndex: late, prevLogTerm: late, leaderCommit: late,
+      entries: [...'abcd'].map(command => ({term, command})),
+    },
+    judge: wants({success: true, lastIndex: late + 4}),
+    functions: ['replication.handleAppendEntries', 'log.appendEntries'],
+  };
+}

@@ -1,0 +1,28 @@
+/** Mistakes that show only with awkward values or very large numbers. */
+import {mutantsOf} from '../mutants-of';
+
+export const mutants = mutantsOf(3, 'replication.ts', {
+  'hint-by-recursion': {
+    mistake: 'Finds conflictIndex with a function that calls itself for each entry of the term.',
+    harms: 'progress',
+    edits: [[`
+  let conflictIndex = prevLogIndex;
+  while (state.log.termAt(conflictIndex - 1) === conflictTerm) conflictIndex--;`, `
+  const findFirst = (index: number): number =>
+    state.log.termAt(index - 1) === conflictTerm ? findFirst(index - 1) : index;
+  const conflictIndex = findFirst(prevLogIndex);`]],
+    caughtBy: ['extremes'],
+    says: /^A server with 30000 entries threw RangeError: Maximum call stack/,
+  },
+  'backs-up-by-recursion': {
+    mistake: 'Looks for conflictTerm with a function that calls itself for each entry.',
+    harms: 'progress',
+    edits: [[`
+  while (last >= conflictIndex && state.log.termAt(last) !== conflictTerm) last--;`, `
+  const findLast = (index: number): number => index >= conflictIndex &&
+    state.log.termAt(index) !== conflictTerm ? findLast(index - 1) : index;
+  last = findLast(last);`]],
+    caughtBy: ['extremes'],
+    says: /^A server with 30000 entries threw RangeError: Maximum call stack/,
+  },
+});

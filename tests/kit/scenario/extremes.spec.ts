@@ -1,0 +1,89 @@
+/** Long work and long logs never make a verdict depend on the speed of the machine. */
+import {expect} from 'chai';
+import {InProcessHost} from '../../../harness/host/in-process-host';
+import {Watchdog} from '../../../harness/host/watchdog';
+import type {Guard} from '../../../harness/host/watchdog';
+import {ENTRIES_MOST} from '../../../harness/raft/given/pieces';
+import {findLab} from '../../../harness/scenario/labs';
+import {registry} from '../../../harness/scenario/registry';
+import {runSeed} from '../../../harness/scenario/run';
+import type {SeedRun} from '../../../harness/scenario/run';
+import {StudentBoxes} from '../host/student-boxes';
+import {layOver} from '../freedoms/lay-over';
+import type {Edit} from '../mutants/edited-text';
+
+interface Variant {
+  readonly id: string;
+  readonly lab: string;
+  readonly scenario: string;
+  readonly edits: Readonly<Record<string, readonly Edit[]>>;
+}
+
+async function runVariant({id, lab, scenario, edits}: Variant, watchdog?: Guard): Promise<SeedRun> {
+  const host = new InProcessHost({watchdog});
+  const subject = layOver({id, change: id, edits});
+  const run = await runSeed(registry.find(findLab(lab), scenario), {subject, host, seed: 1});
+  await host.close();
+  return run;
+}
+
+/** Each call is listed with its result, or with 'null' if the program gave up. */
+function listAnswers({trace}: SeedRun): readonly string[] {
+  return trace.steps.flatMap(step => (step.kind === 'effect' && step.effect.kind === 'result'
+    ? [`${step.box}: ${step.effect.value}`] : []));
+}
+
+describe('a trial at the extremes', () => {
+  const search = 'while (state.log.termAt(conflictIndex - 1) === conflictTerm) conflictIndex--;';
+  const withSearch = (id: string, replace: string): Variant => (
+    {id, lab: '3', scenario: 'extremes', edits: {'replication.ts': [[search, replace]]}});
+
+  it('gives up on code that copies the log for each entry, and passes it', async () => {
+    const run = await runVariant(withSearch('searches-in-copies',
+      search.replace('termAt(conflictIndex - 1)', 'entriesFrom(1)[conflictIndex - 2]?.term')));
+    expect(run.outcome.verdict).to.equal('passed');
+    expect(listAnswers(run).at(-1)).to.equal('a server with 30000 entries: null');
+  });
+
+  it('passes code that prints a line for each entry', async () => {
+    const run = await runVariant(withSearch('prints-each-index',
+      search.replace('conflictIndex--', 'console.log(conflictIndex--)')));
+    expect(run.outcome.verdict).to.equal('passed');
+    expect(listAnswers(run).at(-1)).to.include('"matchIndex[S2]":30000');
+  });
+
+  it('leaves a mistake that shows with modest sizes to the other tests', async () => {
+    const run = await runVariant({
+      id: 'commits-nothing', lab: '4', scenario: 'extremes',
+      edits: {'commit.ts': [['    state.commitIndex = index;', '']]},
+    });
+    expect(run.outcome.verdict).to.equal('passed');
+    expect(listAnswers(run).join()).not.to.include('30000');
+  });
+});
+
+describe('the limit on CPU time', () => {
+  it('begins anew with each entry that is taken, and with each that is applied', async () => {
+    const restartsByInput: number[] = [];
+    const guard: Guard = {
+      enter: () => { restartsByInput.push(0); }, leave: () => undefined,
+      progress: () => { restartsByInput.push(restartsByInput.pop()! + 1); },
+    };
+
+    await runVariant({id: 'as-it-is', lab: '4', scenario: 'much-to-apply', edits: {}}, guard);
+
+    expect(Math.max(...restartsByInput)).to.equal(2 * ENTRIES_MOST);
+  });
+
+  it('is four times as high for long work', async () => {
+    const watchdog = Watchdog.start(50);
+    const host = new InProcessHost({watchdog});
+    const text = 'export function work(box) { box.beginLongWork(); for (;;) Math.sqrt(2); }';
+    const boxes = new StudentBoxes({host, id: 'extremes-spinning', text});
+
+    const outcome = await boxes.call('S1', 'work').catch((error: unknown) => error);
+
+    await Promise.all([host.close(), watchdog?.stop()]);
+    expect(String(outcome)).to.include('still at it after 0.2 s');
+  });
+});
