@@ -2,9 +2,10 @@
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {findLab} from '../../../harness/scenario/labs';
-import {lossesOf} from '../../../harness/tools/freedoms';
+import {registry} from '../../../harness/scenario/registry';
+import {findLosses} from '../../../harness/tools/freedoms';
 import type {Freedom} from './freedom';
-import {allFreedoms, layOver} from './lay-over';
+import {allFreedoms} from './lay-over';
 
 const THROWS: Freedom = {
   id: 'throws', change: 'the network cannot draw a delay',
@@ -15,11 +16,13 @@ describe('a group of freedoms that loses points', () => {
   const host = new InProcessHost();
   after(() => host.close());
 
-  it('is tried member by member, and only the wrong one is named', async () => {
-    const group = [allFreedoms().find(({id}) => id === 'spaces-in-frames')!, THROWS];
-    const losses =
-      await lossesOf(findLab('network'), [group], {folder: {layOver}, host, seedsMost: 1});
+  it('is bisected, and only the wrong member is named', async () => {
+    const others = allFreedoms().filter(({id}) => ['spaces-in-frames', 'draws-more'].includes(id));
+    const scenario = registry.find(findLab('network'), 'in-order');
+
+    const losses = await findLosses([...others, THROWS], [scenario], host);
+
     expect(losses.map(({members}) => members)).to.deep.equal([[THROWS]]);
-    expect(losses[0]?.claims.join()).to.include('SyntaxError');
+    expect(losses[0]?.claim).to.match(/^in-order, seed 1: .*SyntaxError/);
   });
 });
