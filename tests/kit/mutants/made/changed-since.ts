@@ -3,14 +3,16 @@
  *
  * Promises: all mutants of a changed function run, and all whose tests have changed run against the
  * scenario that caught them. Of the others a few do, since the harness may have changed as well.
+ * A mutant that gets through that scenario runs against all others.
  * Read next: made.long.spec.ts.
  */
+import {compileAhead} from '../../../../harness/host/register.js';
 import {problemOf, unfitProblem, List} from './judge';
 import {nameOf} from './listed';
 import type {Entry} from './listed';
 import {digestOf} from './made-mutants';
 import type {MadeFunction, MadeMutant} from './made-mutants';
-import {digestOfTests, digestWithList, keyOf} from './made-record';
+import {digestOfTests, digestWithList, keyOf, recordOf} from './made-record';
 import type {FunctionRecord, MadeRecord} from './made-record';
 import {layOver, runMutants} from './made-run';
 import type {Fate} from './made-run';
@@ -26,49 +28,76 @@ export interface Since {
   readonly seed: string;
 }
 
-/**
- * A line for each survivor that is not in the list, and for each entry that is wrong.
- *
- * @param functions all of the reference.
- */
-export async function problemsSince(
+export interface Review {
+  /** A line for each survivor that is not in the list, and for each entry that is wrong. */
+  readonly problems: readonly string[];
+  /** The record as it is today. It is true only if there are no problems. */
+  readonly record: MadeRecord;
+}
+
+/** @param functions all of the reference. */
+export async function reviewSince(
   functions: readonly MadeFunction[], since: Since,
-): Promise<readonly string[]> {
+): Promise<Review> {
   const {entries, trials, record} = since;
   const list = new List(entries);
-  const changed = new Set(functions.filter(made =>
-    record[keyOf(made)]?.digest !== digestWithList(made, entries)));
-  const others = functions.filter(made => !changed.has(made));
-  /** Mutants that their own lab caught, with a scenario that lets them through. */
-  const lost = new Map<MadeMutant, string>();
-  for (const {made, mutant, by} of mutantsToTry(others, since)) {
-    const [, lab = '', name = ''] = /^(\d+) (.*)/.exec(by) ?? [];
-    const {file, text} = mutant;
-    const found = await trials.firstToCatch({
-      file, laidOver: layOver(file, text), scenarios: [[Number(lab), name]],
-    });
-    if (found !== -1) continue;
-    changed.add(made);
-    if (Number(lab) === mutant.lab) lost.set(mutant, by);
-  }
-  return [
+  const changed = functions.filter(made =>
+    record[keyOf(made)]?.digest !== digestWithList(made, entries));
+  const lost = await findLostCatches(functions.filter(made => !changed.includes(made)), since);
+  const fates = await runByLab(
+    [...changed.flatMap(({mutants}) => mutants), ...lost.keys()], {list, trials});
+  const weaker = fates.filter(({mutant, caughtIn}) => caughtIn === 'later lab' &&
+    lost.get(mutant)?.startsWith(`${mutant.lab} `) === true);
+  const problems = [
     ...list.unfit(functions).map(unfitProblem),
-    ...await problemsIn([...changed].flatMap(({mutants}) => mutants), {list, trials, lost}),
+    ...weaker.map(({mutant}) =>
+      `WEAKER    ${nameOf(mutant)}: ${lost.get(mutant)} caught it, and now only a later lab does`),
+    ...fates.map(fate => problemOf(list.judge(fate))).filter(problem => problem !== undefined),
   ];
+  const catchersByMutant = new Map([
+    ...functions.filter(made => !changed.includes(made)).flatMap(made => listCatches(made, record))
+      .map(({mutant, by}) => [mutant, by] as const),
+    ...fates.map(({mutant, caughtBy}) => [mutant, caughtBy] as const),
+  ]);
+  const today = functions.map(made => [keyOf(made), recordOf(made,
+    made.mutants.map(mutant => ({mutant, caughtBy: catchersByMutant.get(mutant)})), entries,
+  )] as const);
+  return {problems, record: Object.fromEntries(today)};
+}
+
+/** Mutants that get through their recorded scenario, each with that scenario. */
+async function findLostCatches(
+  functions: readonly MadeFunction[], since: Since,
+): Promise<ReadonlyMap<MadeMutant, string>> {
+  const lost = new Map<MadeMutant, string>();
+  const tried = mutantsToTry(functions, since);
+  const laidOver = tried.map(({mutant: {file, text}}) => layOver(file, text));
+  compileAhead(laidOver);
+  for (const [n, {mutant, by}] of tried.entries()) {
+    const [, lab = '', name = ''] = /^(\d+) (.*)/.exec(by) ?? [];
+    const found = await since.trials.firstToCatch({
+      file: mutant.file, laidOver: laidOver[n]!, scenarios: [[Number(lab), name]],
+    });
+    if (found === -1) lost.set(mutant, by);
+  }
+  return lost;
 }
 
 interface Tried {
-  readonly made: MadeFunction;
   readonly mutant: MadeMutant;
   readonly by: string;
+}
+
+function listCatches(made: MadeFunction, record: MadeRecord): readonly Tried[] {
+  return Object.entries(record[keyOf(made)]?.caughtBy ?? {})
+    .flatMap(([by, places]) => places.map(n => ({mutant: made.mutants[n]!, by})));
 }
 
 function mutantsToTry(
   functions: readonly MadeFunction[], {record, sample, seed}: Since,
 ): readonly Tried[] {
   const caught = (made: MadeFunction): readonly Tried[] =>
-    Object.entries(record[keyOf(made)]?.caughtBy ?? {}).filter(([by]) => /^\d/.test(by))
-      .flatMap(([by, places]) => places.map(n => ({made, mutant: made.mutants[n]!, by})));
+    listCatches(made, record).filter(({by}) => /^\d/.test(by));
   const hasOtherTests = (made: MadeFunction): boolean => {
     const {tests, caughtBy} = record[keyOf(made)] as FunctionRecord;
     return tests !== digestOfTests(caughtBy);
@@ -82,20 +111,14 @@ function mutantsToTry(
   ];
 }
 
-async function problemsIn(
-  mutants: readonly MadeMutant[], {list, trials, lost}: {
-    readonly list: List; readonly trials: Trials; readonly lost: ReadonlyMap<MadeMutant, string>;
-  },
-): Promise<readonly string[]> {
+async function runByLab(
+  mutants: readonly MadeMutant[], {list, trials}: {readonly list: List; readonly trials: Trials},
+): Promise<readonly Fate[]> {
   const isKnown = (mutant: MadeMutant): boolean => list.has(mutant);
   const fates: Fate[] = [];
   for (const lab of new Set(mutants.map(one => one.lab))) {
     fates.push(...await runMutants(
       lab, mutants.filter(one => one.lab === lab), {trials, isKnown}));
   }
-  const weaker = fates.filter(({mutant, caughtIn}) => caughtIn === 'later lab' && lost.has(mutant))
-    .map(({mutant}) => `WEAKER    ${nameOf(mutant)}: ${lost.get(mutant)} caught it, and now only ` +
-      'a later lab does');
-  return [...weaker, ...fates.map(fate => problemOf(list.judge(fate)))
-    .filter(problem => problem !== undefined)];
+  return fates;
 }

@@ -39,18 +39,13 @@ export function writeRecord(record: MadeRecord): void {
   fs.writeFileSync(recordFile, `{\n${lines.join(',\n')}\n}\n`);
 }
 
-/** The record after all its catches were seen again with today's tests. */
-export function withTodaysTests(record: MadeRecord): MadeRecord {
-  return Object.fromEntries(Object.entries(record)
-    .map(([name, found]) => [name, {...found, tests: digestOfTests(found.caughtBy)}]));
-}
-
 export function keyOf({file, inside}: Pick<MadeFunction, 'file' | 'inside'>): string {
   return `${file} ${inside}`;
 }
 
 export function recordOf(
-  made: MadeFunction, fates: readonly Fate[], entries: readonly Entry[],
+  made: MadeFunction, fates: readonly Pick<Fate, 'mutant' | 'caughtBy'>[],
+  entries: readonly Entry[],
 ): FunctionRecord {
   const caughtBy: Record<string, number[]> = {};
   for (const {mutant, caughtBy: by} of fates) {

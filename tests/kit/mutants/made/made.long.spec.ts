@@ -9,10 +9,10 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
-import {problemsSince} from './changed-since';
+import {reviewSince} from './changed-since';
 import {allGroups, entriesOf} from './listed';
 import {digestOf, makeMutants} from './made-mutants';
-import {readRecord, withTodaysTests, writeRecord} from './made-record';
+import {readRecord, writeRecord} from './made-record';
 import {Trials} from './trials';
 
 /** Code that scenarios judge with. */
@@ -29,11 +29,11 @@ describe('made mutants', () => {
   it('are caught, or nobody can see them', async () => {
     const seed = digestOf(JUDGES.flatMap(judge => sourcesIn(path.join(root, judge))));
     const trials = new Trials(1);
-    const problems = await problemsSince(makeMutants(), {
+    const {problems, record} = await reviewSince(makeMutants(), {
       record: readRecord(), entries: entriesOf(allGroups()), trials, sample: SAMPLE, seed,
     });
     trials.end();
     expect(problems, 'npm run mutants -- --made says what to do').to.deep.equal([]);
-    if (process.env['UPDATE_GOLDENS'] === '1') writeRecord(withTodaysTests(readRecord()));
+    if (process.env['UPDATE_GOLDENS'] === '1') writeRecord(record);
   });
 });
