@@ -1,6 +1,8 @@
 /** Types of folders.js. */
 /** Types of the globals, and of what students' own tests import. */
 export const TYPES: readonly string[];
+/** Compiled files. */
+export const cacheFolder: string;
 /** Files that the kit makes for itself and can make again. */
 export const buildFolder: string;
 /** Traces, coverage and other files for the person who runs the kit. */
