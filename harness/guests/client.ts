@@ -55,7 +55,7 @@ class ClientProgram implements Guest {
       this.context.reject(callId, `a client has no method '${name}'`);
       return;
     }
-    void outcomeOf(this.client, name, given as object)
+    void outcomeOf(this.client, name, given as object, this.context)
       .then(outcome => this.context.result(callId, outcome));
   }
 

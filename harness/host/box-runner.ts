@@ -251,6 +251,7 @@ export class BoxRunner implements GuardedBox {
       disk: input.disk.map(record => JSON.parse(record) as Json),
       diskBytes: this.bytesOf(input.disk),
       incarnation: input.incarnation,
+      isLenient: this.spec.isLenient === true,
       now: () => this.clock.nowMs,
       random: () => this.random(),
       send: (to, message) => emit({kind: 'send', to, message: toWire(message, 'message')}),

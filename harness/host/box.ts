@@ -37,6 +37,8 @@ export interface BoxSpec {
    * in its log, and its records are measured in characters. With large values that saves much.
    */
   readonly isUnwatched?: boolean;
+  /** The box overlooks slips against a contract that harm nothing. Other scenarios find those. */
+  readonly isLenient?: boolean;
   /** A program in any language runs it. Its host ignores `program` and `modules`. */
   readonly isProgram?: boolean;
   /** `nowMs` of its inputs counts from 1970, as Date does, and not from a world's beginning. */

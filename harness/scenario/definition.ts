@@ -162,6 +162,16 @@ export function isRandom(definition: ScenarioDefinition): boolean {
   return definition.seeds.length > 1 && !hasCases(definition);
 }
 
+/**
+ * Whether a scenario checks a rule even if that protects nothing. Those without points, and a
+ * course's own, check every rule.
+ */
+export function isAbout(
+  {options, courseFile}: Pick<ScenarioDefinition, 'options' | 'courseFile'>, rule: RuleId,
+): boolean {
+  return options.points === 0 || courseFile !== undefined || options.about?.includes(rule) === true;
+}
+
 export function protocolOf({protocol}: Pick<ScenarioOptions, 'protocol'>): AnyProtocol {
   return protocol ?? usual;
 }

@@ -54,12 +54,13 @@ interface FoundSchedule {
 
 /** What comes of it: acts that break a rule, if there are such, and the goals that were reached. */
 export async function searchSchedules(
-  {definition: {lab, options}, run, bounds, tryOut, isChecked}: ScheduleSearch,
+  {definition, run, bounds, tryOut, isChecked}: ScheduleSearch,
 ): Promise<FoundSchedule> {
+  const {lab, options} = definition;
   const {states, most = {}, ...named} = bounds;
   const searched =
     searchedBy(options, {lab, most: {...named as typeof most, ...most}, isChecked});
-  const protocol = searchable(searched, options, specsOf({lab, options}, run.subject).specOf);
+  const protocol = searchable(searched, options, specsOf(definition, run.subject).specOf);
   let acts: readonly AnyAct[] | undefined;
   const {goals, hidden} = await explore({
     protocol, host: run.host, statesMost: states, questionsMost: QUESTIONS_MOST,

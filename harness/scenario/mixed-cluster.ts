@@ -6,6 +6,7 @@
  * Read next: run.ts; grade/engine/routing-host.ts, which keeps the two apart when grading.
  */
 import type {BoxId} from '../host/box';
+import {isAbout} from './definition';
 import type {ScenarioDefinition, ScenarioOptions} from './definition';
 import type {Ground} from './protocol';
 import {findReference, inGuests, modulesOf} from './subject';
@@ -18,19 +19,21 @@ export function authorOf(id: BoxId, {reference}: ScenarioOptions, subject: Subje
 
 /** Makes the boxes of a scenario: a program within `harness/guests/`, around these files. */
 export function specsOf(
-  {lab, options}: Pick<ScenarioDefinition, 'lab' | 'options'>, subject: Subject,
+  definition: Pick<ScenarioDefinition, 'lab' | 'options' | 'courseFile'>, subject: Subject,
 ): Pick<Ground, 'specOf' | 'specOnRaft'> {
+  const {lab, options} = definition;
+  const leniency = isAbout(definition, 'keeps-the-contract') ? {} : {isLenient: true};
   return {
     specOf: (id, program) => ({
       id, program: inGuests(program), modules: modulesOf(authorOf(id, options, subject), lab),
-      ...subject.program === undefined ? {} : {isProgram: true},
+      ...subject.program === undefined ? leniency : {isProgram: true},
     }),
     specOnRaft: (id, program, stateMachine) => {
       // Most scenarios ask for none.
       const {hasRaft, modulesOnRaft} =
         require('./modules-on-raft') as typeof import('./modules-on-raft');
       const modules = modulesOnRaft(authorOf(id, options, subject), {lab, stateMachine});
-      return hasRaft(modules) ? {id, program: inGuests(program), modules} : undefined;
+      return hasRaft(modules) ? {id, program: inGuests(program), modules, ...leniency} : undefined;
     },
   };
 }

@@ -8,6 +8,7 @@
 import {computedOnce} from '../system/computed-once';
 import {PROTECTIONS} from '../world/lab-failure';
 import type {FailureParts, Protection, RuleId} from '../world/lab-failure';
+import {isAbout} from './definition';
 import type {ScenarioDefinition} from './definition';
 import {RULE_TABLE, SPECIAL_FORMS} from './rule-table';
 
@@ -31,12 +32,10 @@ export function protectedBy(parts: FailureParts): Protection {
 
 /**
  * Whether breaking a rule fails this scenario. A rule that protects nothing fails only the
- * scenarios that are about it. Those without points, and a course's own, check every rule.
+ * scenarios that are about it.
  */
 export function checksRule(
-  {options, courseFile}: Pick<ScenarioDefinition, 'options' | 'courseFile'>, rule: RuleId,
-  form = '',
+  definition: Pick<ScenarioDefinition, 'options' | 'courseFile'>, rule: RuleId, form = '',
 ): boolean {
-  return options.points === 0 || courseFile !== undefined ||
-    options.about?.includes(rule) === true || listedProtection(rule, {form}) !== 'nothing';
+  return isAbout(definition, rule) || listedProtection(rule, {form}) !== 'nothing';
 }

@@ -101,8 +101,8 @@ export const RULE_TABLE = [
       'takes-a-long-request',
     ],
     nothing: [
-      'log-names-bad-arguments', 'tests-accept-correct-logs', 'tests-accept-correct-logs-again',
-      'tests-find-any-broken-log', 'tests-find-broken-logs',
+      'entries-have-two-fields', 'log-names-bad-arguments', 'tests-accept-correct-logs',
+      'tests-accept-correct-logs-again', 'tests-find-any-broken-log', 'tests-find-broken-logs',
     ],
   },
   // Lab 2: The network
@@ -359,6 +359,19 @@ export const SPECIAL_FORMS: readonly SpecialForm[] = [
   {
     rules: ['late-movers-get-nothing'], form: /^dropped$/, protects: 'nothing',
     when: 'the group hands on a copy that it should have dropped',
+  },
+  {
+    rules: ['keeps-the-contract'], protects: 'nothing',
+    form: /^(?:set resolved|answer sent .* twice|handle\w+ returned .* reason to refuse)/,
+    when: 'a set has an outcome, a message is sent twice, or a refusal is needless',
+  },
+  {
+    rules: ['one-vote'], form: /^leader$/, protects: 'nothing',
+    when: 'the server only notes a vote for the leader that it follows already',
+  },
+  {
+    rules: ['transport-invents-nothing'], form: /^overtaken$/, protects: 'nothing',
+    when: 'messages only arrive in another order, as they may in any network',
   },
   {
     rules: ['state-survives-restarts'], form: / more$/, protects: 'progress',

@@ -9,6 +9,7 @@ import {describeFrames} from '../guests/scripted/script';
 import type {Answer, Operation, Thrown, ThrownFrame} from '../guests/scripted/script';
 import type {ModuleSource} from '../host/box';
 import {LabFailure} from '../world/lab-failure';
+import type {RuleId} from '../world/lab-failure';
 import type {World} from '../world/world';
 
 /** The name of the box. */
@@ -38,6 +39,11 @@ export class ScriptedObject {
       claim: 'The process of the object answered as no object can — nobody but the kit writes ' +
         'answers.',
     });
+  }
+
+  /** Whether breaking this rule fails the scenario. */
+  isChecked(rule: RuleId): boolean {
+    return this.world.isChecked(rule);
   }
 
   /** The student's own frames of an error, for a failure: 'RaftLog.append (skeleton/log.ts:61)'. */

@@ -17,7 +17,7 @@ lab(1, 'log', () => {
     });
 
     scenario('an appended entry is found at the index that append returns', {
-      ...options, name: 'append',
+      ...options, name: 'append', about: ['entries-have-two-fields'],
     }, async ({object}) => {
       await new LogScript(object).start('1').holds('1').run();
       await new LogScript(object).start('1 1 2 5').holds('1 1 2 5').run();

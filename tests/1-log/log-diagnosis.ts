@@ -10,7 +10,7 @@ import {patternOf} from '../../harness/world/broken-rule';
 import {LabFailure} from '../../harness/world/lab-failure';
 import type {Fact, FailureParts} from '../../harness/world/lab-failure';
 import {printCode, printTermsCode} from './log-code';
-import {draw, entriesNamed, firstDifference, isSame} from './log-notation';
+import {draw, entriesNamed, firstDifference, isSame, withoutAddedFields} from './log-notation';
 import type {Change} from './log-reading';
 
 export interface Wrong {
@@ -23,8 +23,8 @@ type Verdict = Pick<FailureParts, 'rule' | 'form' | 'found' | 'claim' | 'why' | 
 
 /** In this order: a later one may look like an earlier one. */
 const SYMPTOMS: readonly ((wrong: Wrong) => Verdict | undefined)[] = [
-  changedFromOutside, changedByRefusal, leftHole, addedTwice, cutWithoutConflict, keptConflict,
-  keptTail, addedNothing, addedPart, changedEntry,
+  addedField, changedFromOutside, changedByRefusal, leftHole, addedTwice, cutWithoutConflict,
+  keptConflict, keptTail, addedNothing, addedPart, changedEntry,
 ];
 
 export function diagnose(wrong: Wrong): LabFailure {
@@ -53,6 +53,20 @@ const ONLY_CONFLICTS_CUT = {
   text: 'Requests may arrive late or twice. An old, short request says nothing about the entries ' +
     'after its own: they may be on a majority by now, and committed.',
 };
+
+function addedField({change, held, wanted}: Wrong): Verdict | undefined {
+  if (change.fromOutside === true || !isSame(withoutAddedFields(held), wanted)) return undefined;
+  return {
+    rule: 'entries-have-two-fields',
+    claim: `RaftLog added a field to entry ${firstDifference(held, wanted) + 1} in ` +
+      `${change.call} — an entry has a term and a command, and nothing else.`,
+    why: {
+      source: 'Figure 2, "State"',
+      text: 'Entries are sent to other servers as the log hands them out. An entry needs no ' +
+        'index, because that is its place in the log.',
+    },
+  };
+}
 
 function changedFromOutside({change, held, wanted}: Wrong): Verdict | undefined {
   if (change.fromOutside !== true) return undefined;

@@ -96,3 +96,19 @@ function fieldCode(key: string): string {
 function quoted(text: string): string {
   return `'${JSON.stringify(text).slice(1, -1).replace(/\\"/g, '"').replace(/'/g, '\\\'')}'`;
 }
+
+/** Whether an entry, or one in a list of entries, has more than its term and its command. */
+export function hasAddedField(value: unknown): boolean {
+  return [value].flat().some(one => isEntry(one) && Object.keys(one).length > 2);
+}
+
+/** An entry or a list of entries, with only the term and the command of each. */
+export function withoutAddedFields(value: unknown): unknown {
+  const plain = (one: unknown): unknown =>
+    (isEntry(one) ? {term: one.term, command: one.command} : one);
+  return Array.isArray(value) ? value.map(plain) : plain(value);
+}
+
+function isEntry(value: unknown): value is LogEntry {
+  return typeof value === 'object' && value !== null && 'term' in value && 'command' in value;
+}

@@ -18,7 +18,9 @@ import {
   printRequestCode, refusedCode, requestCode,
 } from './log-code';
 import type {StepCode} from './log-code';
-import {codeOf, entriesOf, isSame, jsonOf, places, positionOf} from './log-notation';
+import {
+  codeOf, entriesOf, hasAddedField, isSame, jsonOf, places, positionOf, withoutAddedFields,
+} from './log-notation';
 import {codeAsking, judgeReading, readingOf} from './log-reading';
 import type {Change, Extent} from './log-reading';
 import {
@@ -222,7 +224,8 @@ export class LogScript {
 
   /** Sends the script and judges the answers. @throws LabFailure */
   async run(): Promise<void> {
-    const answers = await this.object.run(this.steps.flatMap(({operations}) => operations));
+    const answers = (await this.object.run(this.steps.flatMap(({operations}) => operations)))
+      .map(answer => this.overlookAddedFields(answer));
     let taken = 0;
     for (const [n, step] of this.steps.entries()) {
       const count = step.operations.length;
@@ -233,6 +236,13 @@ export class LogScript {
       }
       taken += count;
     }
+  }
+
+  /** A field that the log adds to its entries fails only the test that is about it. */
+  private overlookAddedFields(answer: Answer): Answer {
+    if (!('value' in answer) || !hasAddedField(answer.value)) return answer;
+    return this.object.isChecked('entries-have-two-fields')
+      ? answer : {value: withoutAddedFields(answer.value) as Json};
   }
 
   private withCode(failure: LabFailure, failing: number): LabFailure {

@@ -21,7 +21,7 @@ const ONE_SYNC: Because = {
 lab('7a', 'persistence', () => {
   section('Figure 2', 'what it costs', () => {
     scenario('heartbeats write nothing to the disk', {
-      points: 0.2, servers: 3, name: 'heartbeats',
+      points: 0.2, servers: 3, name: 'heartbeats', about: ['keeps-the-contract'],
     }, async scene => {
       const {cluster} = scene;
       await cluster.one('x', {servers: 3});

@@ -47,7 +47,7 @@ const OUTCOMES: readonly OutcomeRow[] = [
 lab('7c', 'service', () => {
   section('§8', 'a client alone', () => {
     table('a client sends the operation it was given, and returns the outcome', {
-      ...ONE, name: 'outcomes', points: 0.2,
+      ...ONE, name: 'outcomes', points: 0.2, about: ['keeps-the-contract'],
     }, OUTCOMES, async (scene, {operation, outcome}) => {
       const servers = new PlayedServers(scene);
       const asked = scene.clients.begin('C1', operation);

@@ -29,6 +29,8 @@ export interface Finding {
   readonly missing?: string;
   /** 'Too many syncs: 20, at most 2 allowed for 20 calls.': likewise. */
   readonly cost?: string;
+  /** The case of the rule, where its cases do different harm. */
+  readonly form?: string;
   readonly facts: readonly Fact[];
   /** The event that broke the rule: the lines that caused it are shown. */
   readonly event?: number;
@@ -55,7 +57,7 @@ export async function expectNothing(
   scene: Scene, box: string, finding: Finding | undefined,
 ): Promise<void> {
   if (finding === undefined) return;
-  const {rule: {id, rule, why, source, hint}, what, missing, cost, facts, event} = finding;
+  const {rule: {id, rule, why, source, hint}, what, missing, cost, form, facts, event} = finding;
   const frames = event === undefined ? []
     : await ask(scene, box, 'where', {shape: areFrames, n: event});
   throw new LabFailure({
@@ -63,7 +65,7 @@ export async function expectNothing(
     rule: id, found: patternOf(missing ?? cost ?? what),
     claim: missing ?? cost ?? `${what} — ${rule}.`,
     facts, why: {source: source ?? SOURCE, text: why},
-    ...hint === undefined ? {} : {hint},
+    ...form === undefined ? {} : {form}, ...hint === undefined ? {} : {hint},
     ...frames.length === 0 ? {} : {stack: scene.object.framesOf({name: '', message: '', frames})},
   });
 }

@@ -181,7 +181,7 @@ export class TransportStory {
         const facts = got.slice(Math.max(0, odd - 3), odd + 1)
           .map(each => this.factOf(server, each));
         await this.expectNo(server, {
-          rule: HONEST, facts,
+          rule: HONEST, facts, ...isOnlyReordered(got, due) ? {form: 'overtaken'} : {},
           what: `${server} was given ${deliveryWords(got[odd]!)}, which was not to come any more`,
         });
       }
@@ -258,4 +258,15 @@ function firstOdd(got: readonly Delivered[], due: readonly Delivery[]): number |
     next = at + 1;
   }
   return undefined;
+}
+
+/** Whether no message came more often than it was sent. */
+function isOnlyReordered(got: readonly Delivered[], due: readonly Delivery[]): boolean {
+  const left = [...due];
+  for (const each of got) {
+    const at = left.findIndex(one => isSame(one, each));
+    if (at === -1) return false;
+    left.splice(at, 1);
+  }
+  return true;
 }

@@ -46,6 +46,7 @@ lab(9, 'paxos', () => {
 
     table('an acceptor answers a Prepare', {
       ...options, points: 1, name: 'prepare', pastsBefore: acceptorPasts,
+      about: ['keeps-the-contract'],
     }, rows, ({paxos}, row) => expectAnswer(paxos, row));
   });
 
@@ -79,6 +80,7 @@ lab(9, 'paxos', () => {
 
     table('an acceptor answers an Accept', {
       ...options, points: 0.8, name: 'accept', pastsBefore: acceptorPasts,
+      about: ['keeps-the-contract'],
     }, rows, ({paxos}, row) => expectAnswer(paxos, row));
   });
 });

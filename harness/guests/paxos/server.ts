@@ -118,7 +118,7 @@ class PaxosProgram implements Guest {
 
   private answer(to: ServerId, asked: Prepare | Accept, message: PaxosMessage): void {
     if (to !== this.server.id) {
-      requireReason(asked, message);
+      if (this.context.isLenient !== true) requireReason(asked, message);
       this.outgoing.push({to, message});
       return;
     }

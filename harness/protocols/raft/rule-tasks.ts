@@ -18,7 +18,7 @@ const TABLE: readonly Row[] = [
     'consistency-check-behind-a-snapshot',
   ]],
   [['log.append', 'log.appendEntries'], [
-    'entries-are-stored-as-they-came', 'log-changes-by-its-methods',
+    'entries-are-stored-as-they-came', 'entries-have-two-fields', 'log-changes-by-its-methods',
   ]],
   [['log.entriesFrom'], ['returned-arrays-are-the-callers']],
   [['framing.encodeFrame'], ['frames-have-length-and-json', 'frames-refuse-what-is-no-json']],

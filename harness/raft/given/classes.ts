@@ -75,6 +75,8 @@ export class Classes {
     const {rules} = this.server;
     const left = [...outgoing];
     const nothing: unknown = this.persistence.answer(changes, outgoing, (message: Outgoing) => {
+      const isRepeat = !isAmong(left, message) && isAmong(outgoing, message);
+      if (isRepeat && this.context.isLenient === true) return;
       const wanted = takeNext(left, message, outgoing);
       rules.handOver(wanted.culprit, 'returned a value that cannot be sent:', () =>
         this.context.send(wanted.to, wanted.message));
@@ -157,8 +159,7 @@ function takeNext(
   const place = left.findIndex(one => one === message);
   const wanted = left[place];
   if (wanted === undefined) {
-    const isKnown = outgoing.some(one => one === message);
-    throw new ContractError(isKnown
+    throw new ContractError(isAmong(outgoing, message)
       ? `answer sent ${shown(message)} twice: it sends each message of \`outgoing\` once.`
       : 'answer sent a message that is not one of `outgoing`: it passes on the messages of the ' +
         'rules, unchanged.', ANSWER);
@@ -171,6 +172,10 @@ function takeNext(
   }
   left.splice(place, 1);
   return wanted;
+}
+
+function isAmong(messages: readonly Outgoing[], message: Outgoing): boolean {
+  return messages.includes(message);
 }
 
 /** 'AppendEntries to S2'. */

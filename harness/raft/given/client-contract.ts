@@ -40,7 +40,7 @@ export function isMethod(name: string): name is KvOperation['op'] {
  * @throws ContractError, or what your code threw: both are to become faults of the client.
  */
 export async function outcomeOf(
-  client: KvClientRules, name: KvOperation['op'], given: object,
+  client: KvClientRules, name: KvOperation['op'], given: object, {isLenient = false} = {},
 ): Promise<KvOutcome> {
   const promise = METHODS[name](client, given as OperationArguments);
   if (typeof promise !== 'object' || promise === null || !('then' in promise)) {
@@ -52,6 +52,7 @@ export async function outcomeOf(
   // A set resolves to nothing, and null says that in JSON.
   const outcome = name === 'set' ? resolved ?? null : resolved;
   if (OUTCOMES[name].accepts(outcome)) return outcome as KvOutcome;
+  if (name === 'set' && isLenient) return null;
   const rule = name === 'set' ? 'nothing' : OUTCOMES[name].rule;
   throw new ContractError(
     `${name} resolved to ${String(JSON.stringify(outcome))}: it resolves to ${rule} `

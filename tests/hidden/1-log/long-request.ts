@@ -9,6 +9,7 @@ import {isDeepStrictEqual} from 'node:util';
 import type {ScriptedObject} from '../../../harness/scenario/scripted-object';
 import {LabFailure} from '../../../harness/scenario';
 import {patternOf} from '../../../harness/world/broken-rule';
+import {withoutAddedFields} from '../../1-log/log-notation';
 
 const COUNT = 150_000;
 
@@ -29,7 +30,9 @@ export async function expectLongRequest(object: ScriptedObject): Promise<void> {
     {call: 'entriesFrom', on: 'log', arguments: [2], as: 'taken'},
     {get: 'length', on: 'taken'},
   ]);
-  const found = [taken, last, term, entry, length];
+  const plainEntry = entry !== undefined && 'value' in entry
+    ? {value: withoutAddedFields(entry.value)} : entry;
+  const found = [taken, last, term, plainEntry, length];
   const wanted = [true, COUNT + 1, 1, {command: 0, term: 1}, COUNT];
   const asked = ['appendEntries(1, 1, entries)', 'lastIndex', `termAt(${COUNT})`,
     `entryAt(${COUNT + 1})`, 'entriesFrom(2).length'];

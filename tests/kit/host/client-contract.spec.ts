@@ -75,7 +75,7 @@ describe('the contract of a client and of its servers', () => {
   async function claimFor(subject: Subject): Promise<string> {
     const {outcome} = await runSeed({
       lab: 7, labName: 'kv', section: '§8', group: 'any', title: 'any', name: 'any', points: 1,
-      seeds: [1], options: {points: 1, servers: 1, clients: 1},
+      seeds: [1], options: {points: 1, servers: 1, clients: 1, about: ['keeps-the-contract']},
       body: async ({cluster, clients}) => {
         await cluster.checkOneLeader();
         await clients.get('C1', 'x');

@@ -3,10 +3,11 @@ import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import type {ScenarioDefinition} from '../../../harness/scenario/definition';
 import {allLabs, findLab} from '../../../harness/scenario/labs';
-import {listedProtection} from '../../../harness/scenario/protection';
+import {listedProtection, protectedBy} from '../../../harness/scenario/protection';
 import {registry} from '../../../harness/scenario/registry';
 import {SPECIAL_FORMS} from '../../../harness/scenario/rule-table';
 import {runSeed} from '../../../harness/scenario/run';
+import type {FailureParts} from '../../../harness/world/lab-failure';
 import {allMutants, layOver} from '../mutants/lay-over';
 
 const SLIP = 'next-index-is-match-index';
@@ -47,6 +48,28 @@ describe('a rule that protects nothing', () => {
       expect(listedProtection(rule ?? '')).to.equal('data');
     });
   }
+
+  for (const [lab, id, other] of [
+    [1, 'L-adds-index', 'check-9'], [7, 'a-sends-twice', 'restored-2'],
+    [7, 'c-set-resolves-to-what-it-is-told', 'next-number'],
+    [9, 'P-accepts-only-the-promised', 'random-three'],
+  ] as const) {
+    it(`lets ${id} pass ${other}, and caps nothing where it fails`, async () => {
+      const mutant = allMutants().find(one => one.lab === lab && one.id === id)!;
+      const failureIn = async (name: string): Promise<FailureParts | undefined> =>
+        (await runSeed(registry.find(findLab(String(lab)), name), {
+          subject: layOver(mutant), host, seed: 1,
+        })).outcome.failure?.parts;
+
+      expect((await failureIn(other))?.claim).to.equal(undefined);
+      expect(protectedBy((await failureIn(mutant.caughtBy[0]!))!)).to.equal('nothing');
+    });
+  }
+
+  it('is no second vote when a follower only notes its leader', async () => {
+    expect(await ruleBroken(inLab3('terms-8'), 'votes-for-the-leader'))
+      .to.equal('one-vote-for-each-term');
+  });
 
   it('is all that `about` names', () => {
     const mayHarmNothing = (rule: string): boolean => listedProtection(rule) === 'nothing' ||

@@ -57,7 +57,7 @@ export function raftChecks(
     laterTermsAtOnce(handling),
     electionSafety(),
     votesWon(servers, handling),
-    oneVote(),
+    oneVote(isChecked),
     newTerm(),
     // Before all others that look at logs: a server that lost its own breaks their rules as well.
     ...(ownRecords ? [owedAfterRestart(servers)] : []),

@@ -9,14 +9,17 @@
 import type {RaftCheck} from '../cluster/raft-watch';
 import type {ReportedState} from '../cluster/server-view';
 import type {ServerId} from '../../../raft/messages';
+import {EVERY_RULE} from '../../../world/lab-failure';
 import {broken} from './failures';
 
 interface Vote {
   readonly candidate: ServerId;
   readonly atMs: number;
+  /** True if the voter follows the candidate already. */
+  readonly isForLeader?: boolean;
 }
 
-export function oneVote(): RaftCheck {
+export function oneVote(isChecked = EVERY_RULE): RaftCheck {
   /** By voter and term. */
   const told = new Map<ServerId, Map<number, Vote>>();
   /** By voter, the last vote it had in memory since it booted. */
@@ -35,11 +38,16 @@ export function oneVote(): RaftCheck {
   return {
     // Compared with the last vote of this life, not with the state before: in between, the vote
     // may have been forgotten.
-    stateChanged({id, state: {currentTerm: term, votedFor: candidate}}, _before, atMs) {
+    stateChanged({id, state: {currentTerm: term, votedFor: candidate, leaderId}}, _before, atMs) {
       if (candidate === null) return;
       const first = held.get(id);
       if (first?.term !== term) held.set(id, {term, candidate, atMs});
-      else if (first.candidate !== candidate) twice(id, term, first, {candidate, atMs});
+      else if (first.candidate === candidate) return;
+      else if (candidate !== leaderId) twice(id, term, first, {candidate, atMs});
+      // The election is over, and the vote counts only if it is sent.
+      else if (isChecked('one-vote', 'leader')) {
+        twice(id, term, first, {candidate, atMs, isForLeader: true});
+      }
     },
     crashed({id}) {
       held.delete(id);
@@ -83,6 +91,7 @@ function twice(voter: ServerId, term: number, first: Vote, second: Vote): never 
   return broken('One vote a term',
     `${voter} voted for ${first.candidate} and for ${second.candidate} in term ${term}`,
     [fact(first), fact(second)], {
+      ...second.isForLeader === true ? {form: 'leader'} : {},
       rule: 'one-vote', source: '§5.2; Figure 2, "RequestVote RPC"',
       text: 'Two candidates can both win a majority only if some server votes twice. So a vote ' +
         'holds for the whole term, even after a crash: votedFor is persistent state.',

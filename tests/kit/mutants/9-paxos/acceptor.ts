@@ -61,7 +61,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
              '  if (ballot === state.promised) {\n' +
              '    return {type: \'Refused\', ballot, promised: ballot};\n  }\n' +
              '  if (state.accepted?.ballot']],
-    caughtBy: ['accept-1', 'prepare-4', 'one-proposer'],
+    caughtBy: ['accept-1', 'prepare-4'],
     says: /handleAccept .*: only a promise to a later ballot than \d+ is a reason to refuse/,
   },
   'P-refuses-later-ballots': {
