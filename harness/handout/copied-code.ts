@@ -49,10 +49,13 @@ export function copiedCode(labs: readonly Lab[], further: readonly KitPath[] = [
       .filter(file => courseTestName(file) === undefined).map(toKitPath),
     ...further,
   ]);
+  const checked = new Set<KitPath>();
   // Iterating over a set also visits the items that are added meanwhile.
   for (const file of files) {
     for (const needed of neededFiles(file, owned)) {
+      if (checked.has(needed)) continue;
       if (isForInstructors(needed)) throw new Error(`${file} is handed out, and needs ${needed}`);
+      checked.add(needed);
       if (/^(harness|tests)\//.test(needed)) files.add(needed);
     }
   }

@@ -78,8 +78,16 @@ function secretsBeside(copy: CopyFiles): TokenWindows {
     ...files.filter(file => !isInstructors(file) || WRITERS.test(file))
       .map(file => [file, read(file)] as const),
   ]));
+  // A given file that is unchanged has only allowed windows, so it needs no comparison.
+  const inQuestion = new TokenWindows();
+  const given = new Set(files.filter(isGiven));
+  for (const [file, content] of copy) {
+    const text = content.toString('utf8');
+    if (given.has(file) && text === read(file)) continue;
+    for (const one of textsWithin(file, text)) inQuestion.add(file, one);
+  }
   files.filter(file => isInstructors(file) && !WRITERS.test(file))
-    .forEach(file => windows.addAsItStands(file, read(file)));
+    .forEach(file => windows.addAsItStands(file, read(file), inQuestion));
   files.filter(file => isGiven(file) || WRITERS.test(file)).forEach(allow);
   files.filter(file => SOLUTIONS.test(file)).forEach(file => windows.add(file, read(file)));
   files.filter(file => KNOWN_ANYWAY.test(file)).forEach(allow);

@@ -7,12 +7,13 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {packageFolder} from '../host/folders.js';
+import {cacheFolder, packageFolder} from '../host/folders.js';
 import {root} from '../host/register.js';
 import {counted} from '../world/text-layout';
 import type {Lab} from '../scenario/labs';
 import {kitBuild} from '../parts/build';
-import {runFlotilla, runNode, runNpm} from '../system/run-command';
+import {compilerEnvironment} from '../system/native-compiler.js';
+import {run, runFlotilla, runNpm} from '../system/run-command';
 import type {Ran} from '../system/run-command';
 import {filesOf, isUnlocked, neededFiles} from './choice';
 import type {Choice} from './choice';
@@ -30,7 +31,7 @@ export interface ProofOptions {
   readonly choice: Choice;
   /** An empty folder, for a copy of the copy to run in. */
   readonly trial: string;
-  /** Quick: the kit's own packages, and the first two labs. */
+  /** Quick: the kit's own packages and cache, and the first two labs. */
   readonly extent: 'all' | 'quick';
   /** The last release. Its files of `skeleton/` are out already, so they cannot leak now. */
   readonly released?: CopyFiles;
@@ -71,14 +72,19 @@ export function proveContents(
 async function proveRuns(options: ProofOptions): Promise<void> {
   const {choice, trial: folder, extent, tell} = options;
   const isQuick = extent === 'quick';
-  if (isQuick) linkPackages(folder);
-  else {
+  if (isQuick) {
+    linkPackages(folder);
+    linkCache(folder);
+  } else {
     const ran = expectCode(await runNpm(folder, ['ci', '--no-audit', '--no-fund']), 0);
     tell(`npm ci installs its packages${took(ran)}`);
   }
   const version = expectCode(await runFlotilla(folder, ['--version']), 0);
   expectText(version, new RegExp(`^${kitBuild().replace(/[.+]/g, '\\$&')}\\n$`));
-  const types = expectCode(await runNode(folder, [TYPE_CHECKER]), 0);
+  const types = expectCode(await run(folder, {
+    command: `node ${TYPE_CHECKER}`, program: process.execPath,
+    words: [TYPE_CHECKER, '--singleThreaded'], variables: {GOGC: compilerEnvironment()['GOGC']},
+  }), 0);
   tell(`its types are right as it is handed out${took(types)}`);
   const labs = isQuick ? choice.labs.slice(0, QUICK_LABS) : choice.labs;
   // Electives run when they are named.
@@ -132,6 +138,14 @@ function linkPackages(folder: string): void {
     fs.mkdirSync(path.dirname(link), {recursive: true});
     fs.symlinkSync(packageFolder(name), link, 'junction');
   }
+}
+
+/** The cache is keyed by content, so the copy need not compile again what the kit has compiled. */
+function linkCache(folder: string): void {
+  const link = path.join(folder, 'node_modules/.cache/flotilla');
+  if (!fs.existsSync(cacheFolder)) return;
+  fs.mkdirSync(path.dirname(link), {recursive: true});
+  fs.symlinkSync(path.resolve(cacheFolder), link, 'junction');
 }
 
 function expectCode(ran: Ran, code: number): Ran {

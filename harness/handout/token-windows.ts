@@ -6,7 +6,12 @@
  * Promises: what is told was compared token by token; a hash alone is not believed.
  * Read next: leaks.ts, which says what must not be found where.
  */
+import fs from 'node:fs';
+import path from 'node:path';
 import ts from 'typescript';
+import {packageFolder} from '../host/folders.js';
+import {cachedOnDisk} from '../host/register.js';
+import {readKitFile} from '../parts/kit-files';
 import {compileNatively} from '../system/native-compiler.js';
 import {PlacesByHash} from './places-by-hash';
 
@@ -51,9 +56,12 @@ export class TokenWindows {
     for (const tokens of waysToRead(source, text)) this.addTokens(source, tokens);
   }
 
-  /** The same for a file that nobody would compile before giving it away. */
-  addAsItStands(source: string, text: string): void {
-    this.addTokens(source, numbersOf(text));
+  /**
+   * The same for a file that nobody would compile before giving it away.
+   * @param among limits it to these windows, because few of a large folder's windows can matter.
+   */
+  addAsItStands(source: string, text: string, among?: TokenWindows): void {
+    this.addTokens(source, numbersOf(text), among);
   }
 
   /** Forgets every window of a file: it may be found. */
@@ -83,11 +91,13 @@ export class TokenWindows {
     return found[0];
   }
 
-  private addTokens(source: string, tokens: Tokens): void {
+  private addTokens(source: string, tokens: Tokens, among?: TokenWindows): void {
     const last = this.added.at(-1);
     const from = last === undefined ? 0 : last.from + last.tokens.length;
     this.added.push({source, tokens, from});
-    eachWindow(tokens, (hash, at) => this.places.set(hash, from + at));
+    eachWindow(tokens, (hash, at) => {
+      if (!among || among.places.get(hash) !== undefined) this.places.set(hash, from + at);
+    });
   }
 
   private windowAt(place: number): {readonly source: string; readonly tokens: Tokens} {
@@ -101,17 +111,28 @@ const COMPILED_TOGETHER = 200;
 
 /**
  * Takes many texts apart that will be asked for. Compiled together, they take a fraction of the
- * time that they take one by one.
+ * time that they take one by one. The compiled texts are kept in the kit's cache.
  */
 export function readAhead(textsBySource: ReadonlyMap<string, string>): void {
   const code = [...textsBySource].filter(([source]) => isCode(source)).map(([, text]) => text);
   const texts = [...new Set(code)].filter(text => !bareTokensByText.has(text));
-  for (let n = 0; n < texts.length; n += COMPILED_TOGETHER) {
-    // The compiler needs no names here, so each text is its own key.
-    const sources = new Map(texts.slice(n, n + COMPILED_TOGETHER).map(text => [text, text]));
-    for (const [text, bare] of compileNatively(sources, {isBare: true})) {
-      bareTokensByText.set(text, numbersOf(bare));
-    }
+  const compiler = [
+    'bare code', ts.version, readKitFile('harness/system/native-compiler.js'),
+    fs.readFileSync(path.join(packageFolder('typescript-native'), 'package.json'), 'utf8'),
+  ].join('\n');
+  let batch: ReadonlyMap<string, string> = new Map();
+  let batchEnd = 0;
+  for (const [n, text] of texts.entries()) {
+    const bare = cachedOnDisk([compiler, text], () => {
+      if (n >= batchEnd) {
+        batchEnd = n + COMPILED_TOGETHER;
+        // The compiler needs no names here, so each text is its own key.
+        const sources = new Map(texts.slice(n, batchEnd).map(one => [one, one]));
+        batch = compileNatively(sources, {isBare: true});
+      }
+      return batch.get(text) ?? compiled(text);
+    });
+    bareTokensByText.set(text, numbersOf(bare));
   }
 }
 

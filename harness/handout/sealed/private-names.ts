@@ -24,20 +24,22 @@ export class PrivateNames {
   private readonly service: ts.LanguageService;
 
   /** @param texts what is in the files, by absolute path. */
-  constructor(texts: ReadonlyMap<string, string>) {
+  constructor(private readonly texts: ReadonlyMap<string, string>) {
     this.service = ts.createLanguageService(hostOf(texts));
   }
 
   /** The file's text with each hidden member named _0, _1, … wherever it is used. */
   without(file: string): string {
-    const source = this.service.getProgram()?.getSourceFile(file);
-    if (source === undefined) throw new Error(`TypeScript does not find ${file}`);
+    const text = this.texts.get(file);
+    if (text === undefined) throw new Error(`${file} is not among the files to build`);
+    // The service takes a second to start. A file without hidden members never asks it.
+    const source = ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true);
     const edits = new Map<number, Edit>();
     hiddenNames(source).forEach((name, n) => {
       for (const edit of this.editsOf(file, name, `_${n}`)) edits.set(edit.start, edit);
     });
     return [...edits.values()].sort((a, b) => b.start - a.start).reduce(
-      (text, {start, end, put}) => text.slice(0, start) + put + text.slice(end), source.text);
+      (all, {start, end, put}) => all.slice(0, start) + put + all.slice(end), text);
   }
 
   private editsOf(file: string, name: ts.Identifier, put: string): readonly Edit[] {
