@@ -3,9 +3,10 @@
  *
  * npm takes packages from its cache or its registry. From git it makes a tarball and installs that,
  * so a tarball that `npm pack` makes need only have the same files.
+ * Read next: install-from-git.ts.
  */
 import {expect} from 'chai';
-import {spawn, spawnSync} from 'node:child_process';
+import {spawn} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -13,13 +14,15 @@ import {Redis} from 'ioredis';
 import {findSandbox} from '../../../harness/grade/sandbox/sandbox';
 import {choose} from '../../../harness/handout/choice';
 import {nextRelease} from '../../../harness/handout/next-release';
+import {cacheFolder} from '../../../harness/host/folders.js';
 import {root} from '../../../harness/host/register.js';
 import {freePorts} from '../../../harness/runtime/free-ports';
 import {run} from '../../../harness/system/run-command';
 import {copyKit} from '../../../harness/tools/versions/kit-copy';
 import {edit, flotilla as inClone} from '../cli/run-flotilla';
 import {eventually} from '../runtime/in-time';
-import {IS_FULL_SIZE} from '../full-size';
+import {bySize, IS_FULL_SIZE} from '../full-size';
+import {installFromGit, KIT_PACKAGE, packagesFromNpm} from './install-from-git';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -32,19 +35,22 @@ describe('an installed kit', () => {
   before(async () => {
     fs.mkdirSync(project);
     fs.writeFileSync(path.join(project, 'package.json'), '{"private": true}');
-    await npm(project, 'install', '--prefer-offline', '--no-audit', '--no-fund',
-      `git+file://${commitOfKit(path.join(top, 'kit.git'))}`);
+    await installFromGit(project, top);
     installed = filesIn(kit);
     fs.cpSync(path.join(kit, 'reference'), path.join(project, 'mine/ada'), {recursive: true});
   });
   after(() => fs.rmSync(top, {recursive: true, force: true}));
 
   /** Starts the program that `npx flotilla` finds, without the second that npm takes to start. */
-  const flotilla = async (...words: readonly string[]): Promise<string> => {
-    const program = path.join(project, 'node_modules/.bin/flotilla');
-    return (await run(project, {command: 'flotilla', program, words, variables: {TMPDIR: top}}))
-      .output;
-  };
+  const flotillaWith = (more: NodeJS.ProcessEnv) =>
+    async (...words: readonly string[]): Promise<string> => {
+      const program = path.join(project, 'node_modules/.bin/flotilla');
+      const variables = {TMPDIR: top, ...more};
+      return (await run(project, {command: 'flotilla', program, words, variables})).output;
+    };
+  const flotilla = flotillaWith({});
+  /** The builds for a copy take long to make, and the clone's cache usually has them. */
+  const cachedFlotilla = flotillaWith(bySize({usual: {FLOTILLA_CACHE: cacheFolder}, full: {}}));
 
   /** What the kit keeps in the folder for temporary files goes when the test ends. */
   const npm = async (folder: string, ...words: readonly string[]): Promise<string> => {
@@ -69,19 +75,21 @@ describe('an installed kit', () => {
   });
 
   it('has the packages that the kit was tested with', () => {
-    const {packages} = JSON.parse(fs.readFileSync(path.join(root, 'package-lock.json'), 'utf8')) as
-      {packages: Record<string, {version: string; dev?: true; optional?: true}>};
-    const tested = Object.entries(packages)
-      .filter(([place, {dev, optional}]) => place !== '' && !dev && !optional);
-    const found = tested.map(([place]) => {
-      const file = [kit, project].map(folder => path.join(folder, place, 'package.json'))
-        .find(fs.existsSync);
+    const tested = packagesFromNpm();
+    const found = tested.map(([place, {inBundle}]) => {
+      const file = [kit, ...inBundle ? [] : [project]]
+        .map(folder => path.join(folder, place, 'package.json')).find(fs.existsSync);
       const {version} = JSON.parse(file === undefined ? '{}' : fs.readFileSync(file, 'utf8')) as
         {version?: string};
       return [place, version];
     });
-    expect(found).to.have.length.above(100)
+    expect(found).to.have.length.above(bySize({usual: 5, full: 100}))
       .and.deep.equal(tested.map(([place, {version}]) => [place, version]));
+  });
+
+  it('bundles every package but the native compiler', () => {
+    expect([...KIT_PACKAGE.bundleDependencies, 'typescript-native'])
+      .to.have.members(Object.keys(KIT_PACKAGE.dependencies));
   });
 
   it('tests a folder of the project, and replays what failed', async () => {
@@ -113,14 +121,18 @@ describe('an installed kit', () => {
   });
 
   it('makes the students\' copy that a clone makes, and proves it', async () => {
-    await flotilla('handout', '--labs', 'log', '--proof', 'quick', '--out', 'students');
-    const expected = [...nextRelease(choose('log')).files]
+    const output = await cachedFlotilla(
+      'handout', '--labs', 'log', '--comments', 'full', '--proof', 'quick', '--out', 'students');
+    expect(output).to.match(/proved: in \d+ files there is no piece of the reference/)
+      .and.match(/proved: npm test says what is not written yet in 1 lab,/)
+      .and.match(/proved: with the reference's files in it, all pass: (\d+) of \1/);
+    const expected = [...nextRelease(choose('log', [], 'full')).files]
       .map(([file, data]) => [file, data.toString()]);
     expect(filesIn(path.join(project, 'students'))).to.deep.equal(Object.fromEntries(expected));
   });
 
   it('makes the autograder that a clone makes', async () => {
-    await flotilla('gradescope', '--out', 'autograder.zip');
+    await cachedFlotilla('gradescope', '--out', 'autograder.zip');
     inClone(['gradescope', '--out', path.join(top, 'autograder.zip')]);
     const [made, expected] = [project, top]
       .map(folder => fs.readFileSync(path.join(folder, 'autograder.zip'), 'base64'));
@@ -157,21 +169,6 @@ function kitWithoutBundle(folder: string): string {
   fs.symlinkSync(path.join(root, 'node_modules'), path.join(folder, 'node_modules'), 'junction');
   edit(folder, 'package.json', '"bundleDependencies"', '"notBundled"');
   return folder;
-}
-
-/** A repository with the kit's files as they are now. */
-function commitOfKit(repository: string): string {
-  const git = (...words: readonly string[]): void => {
-    const {status, stderr} = spawnSync('git', [
-      '--git-dir', repository, '--work-tree', root,
-      '-c', 'user.name=kit', '-c', 'user.email=kit@example.org', ...words,
-    ], {encoding: 'utf8', cwd: root});
-    expect(status, stderr).to.equal(0);
-  };
-  git('init', '--quiet');
-  git('add', '--all');
-  git('commit', '--quiet', '--message', 'The kit');
-  return repository;
 }
 
 /** Text by name, without packages. */
