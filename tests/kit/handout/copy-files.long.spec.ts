@@ -121,26 +121,6 @@ describe('a copy with labs 1 and 2', () => {
     expect(log).to.match(/^\/\*\* A broken log, compiled/).and.match(/RaftLog/);
     expect(log).to.not.match(/prevLogIndex[^"]|SoundLog|expectRising|firstNews/);
   });
-
-  it('gives nothing away, but for what is planted in it', () => {
-    const body = kit('reference/replication.ts');
-    const hidden = fs.readdirSync(path.join(root, 'tests/hidden'), {recursive: true})
-      .map(String).find(file => file.endsWith('.spec.ts')) ?? 'none';
-    const planted = new Map([...copy, ...Object.entries({
-      'labs/1-log/notes.md': `See:\n${body.slice(body.indexOf('handleAppendEntries('))}`,
-      'harness/report/extra.js': kit('harness/handout/leaks.ts'),
-      'tests/1-log/more.ts': kit(path.join('tests/hidden', hidden)),
-      'traces/old.txt': kit('tests/1-log/variants/sound-log.ts'),
-      'skeleton/log.ts': kit('reference/log.ts'),
-    }).map(([file, text]) => [file, Buffer.from(text)] as const)]);
-    const leaks = leaksIn(planted, choice);
-    expect(leaks.map(({file, source}) => `${file} ${source}`)).to.have.members([
-      'labs/1-log/notes.md reference/replication.ts',
-      'harness/report/extra.js harness/handout/leaks.ts',
-      `tests/1-log/more.ts tests/hidden/${hidden.split(path.sep).join('/')}`,
-      'traces/old.txt tests/1-log/variants/sound-log.ts', 'skeleton/log.ts reference/log.ts',
-    ]);
-  });
 });
 
 describe('a copy with full comments', () => {
@@ -164,9 +144,7 @@ describe('a copy with full comments', () => {
 });
 
 describe('a copy with a finished file', () => {
-  it('explains what is written in it, and not what is still to write', () => {
-    const log = textOf(copyFiles(choose('1', ['log'])), 'skeleton/log.ts');
-    expect(log).to.include('Only a conflict cuts').and.include('drop what is behind it');
+  it('does not explain what is still to write in it', () => {
     const mixed = textOf(copyFiles(choose('1-7', ['7a'])), 'skeleton/compaction.ts');
     expect(mixed).to.not.include('Then there are three cases');
   });
@@ -185,6 +163,7 @@ describe('a copy with labs 1, 2 and 5, of which lab 1 is finished', () => {
     expect(log).to.include('return todo(7, \'discardThrough\', index);');
     expect(log.match(/todo\(/g)).to.have.length(2);
     expect(log).to.include('Object.freeze({term: entry.term');
+    expect(log).to.include('Only a conflict cuts').and.include('drop what is behind it');
     expect(textOf(copy, 'skeleton/tests/log.test.ts'))
       .to.equal(kit('reference/tests/log.test.ts'));
   });
@@ -204,10 +183,30 @@ describe('a copy with labs 1, 2 and 5, of which lab 1 is finished', () => {
     expect(page).to.include('`harness/raft/finished/`, compiled.');
   });
 
-  it('gives nothing away but that', () => {
-    expect(leaksIn(copy, choice)).to.deep.equal([]);
-    expect(leaksIn(copy, choose('1,2,5')).map(({file}) => file))
-      .to.deep.equal(['skeleton/log.ts', 'skeleton/tests/log.test.ts']);
+  it('gives nothing away but that, and what is planted in it', () => {
+    const body = kit('reference/replication.ts');
+    const hidden = fs.readdirSync(path.join(root, 'tests/hidden'), {recursive: true})
+      .map(String).find(file => file.endsWith('.spec.ts')) ?? 'none';
+    const planted = new Map([...copy, ...Object.entries({
+      'labs/1-log/notes.md': `See:\n${body.slice(body.indexOf('handleAppendEntries('))}`,
+      'harness/report/extra.js': kit('harness/handout/leaks.ts'),
+      'harness/cli/replay.ts': kit('harness/cli/replay.ts') + kit('harness/handout/proof.ts'),
+      'tests/1-log/more.ts': kit(path.join('tests/hidden', hidden)),
+      'traces/old.txt': kit('tests/1-log/variants/sound-log.ts'),
+      'skeleton/election.ts': kit('reference/election.ts'),
+      'skeleton/other-log.ts': textOf(copy, 'skeleton/log.ts'),
+      'skeleton/tests/other.test.ts': textOf(copy, 'skeleton/tests/log.test.ts'),
+    }).map(([file, text]) => [file, Buffer.from(text)] as const)]);
+    const leaks = leaksIn(planted, choice);
+    expect(leaks.map(({file, source}) => `${file} ${source}`)).to.have.members([
+      'labs/1-log/notes.md reference/replication.ts',
+      'harness/report/extra.js harness/handout/leaks.ts',
+      'harness/cli/replay.ts harness/handout/proof.ts',
+      `tests/1-log/more.ts tests/hidden/${hidden.split(path.sep).join('/')}`,
+      'traces/old.txt tests/1-log/variants/sound-log.ts',
+      'skeleton/election.ts reference/election.ts', 'skeleton/other-log.ts reference/log.ts',
+      'skeleton/tests/other.test.ts reference/tests/log.test.ts',
+    ]);
   });
 });
 

@@ -10,11 +10,10 @@ import type {HandoutOptions} from '../../../harness/instructor/handout';
 import {root} from '../../../harness/host/register.js';
 import {kitBuild} from '../../../harness/parts/build';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {copyKit} from '../../../harness/tools/versions/kit-copy';
 import {flotilla, program} from '../cli/run-flotilla';
 import type {Ran} from '../cli/run-flotilla';
-
-/** In the kit's folder, and nothing of the kit. */
-const MADE_HERE = /^(node_modules|\.git|\.nyc_output|build|coverage|traces|results)$/;
+import {bySize} from '../full-size';
 
 function inCopy(folder: string, words: readonly string[]): Ran {
   const {status, stdout, stderr} = spawnSync(
@@ -40,6 +39,81 @@ async function refusalOf(options: Partial<HandoutOptions>): Promise<string> {
   return message;
 }
 
+describe('a copy from npm run handout', () => {
+  const words = ['--labs', '1,2,5', '--unlock', 'log', '--comments', 'full', '--assistant', 'none'];
+  let parent: string;
+  let made: Ran;
+  const at = (...parts: readonly string[]): string => path.join(parent, ...parts);
+
+  function handOut(folder: string, zone: string, proof: readonly string[]): Ran {
+    fs.mkdirSync(at(folder));
+    return flotilla(['handout', '--out', at(folder, 'kit'), ...words, ...proof], {TZ: zone});
+  }
+
+  before(() => {
+    parent = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-handout-'));
+    // ../install/installed-kit.long.spec.ts proves a copy in every run.
+    made = handOut('one', 'Pacific/Kiritimati',
+      bySize({usual: ['--no-proof'], full: ['--proof', 'quick']}));
+  });
+  after(() => removeFolder(parent));
+
+  it('is a folder and a zip, with the options that were given', () => {
+    const {code, out, err} = made;
+    const kit = at('one', 'kit');
+
+    expect(err).to.equal('');
+    expect(code).to.equal(0);
+    expect(out).to.match(/^ {2}comments: full$/m).and.match(/^ {2}coding assistants: none$/m);
+    expect(out).to.match(bySize({usual: /nothing was proved/, full: /all pass: (\d+) of \1/}));
+    expect(fs.readFileSync(path.join(kit, 'skeleton/election.ts'), 'utf8'))
+      .to.include('Count voters, not messages');
+    expect(fs.existsSync(path.join(kit, 'AGENTS.md'))).to.equal(false);
+    expect(fs.readdirSync(at('one')).sort()).to.deep.equal(['kit', 'kit.zip']);
+    expect(git(kit, 'log', '--format=%an %s')).to.equal('Flotilla The lab kit');
+    expect(git(kit, 'status', '--porcelain')).to.equal('');
+    const zipped = Object.keys(unzipSync(fs.readFileSync(`${kit}.zip`))).sort();
+    expect(zipped).to.deep.equal(
+      git(kit, 'ls-files').split('\n').map(file => `kit/${file}`).sort());
+  });
+
+  it('is the same commit and the same zip when it is made again', () => {
+    // The zones are a day apart, so that a date of the machine's would show.
+    expect(handOut('two', 'Pacific/Pago_Pago', ['--no-proof']).out)
+      .to.include('nothing was proved');
+    const [one, two] = [at('one', 'kit'), at('two', 'kit')];
+    expect(git(one, 'rev-parse', '--show-object-format')).to.equal('sha1');
+    expect(git(one, 'rev-parse', 'HEAD')).to.equal(git(two, 'rev-parse', 'HEAD'));
+    expect(fs.readFileSync(`${one}.zip`).equals(fs.readFileSync(`${two}.zip`))).to.equal(true);
+  });
+
+  it('works in a student\'s clone', () => {
+    const clone = at('clone');
+    git(parent, 'clone', '--quiet', at('one', 'kit'), clone);
+    linkPackages(clone);
+    expect(inCopy(clone, ['--version']).out).to.equal(`${kitBuild()}\n`);
+    const seeds = bySize({usual: ['--seeds', '1'], full: []});
+    expect(inCopy(clone, ['test', 'election', ...seeds]).out)
+      .to.match(/not written yet: becomeCandidate\(\) +skeleton\/election\.ts/);
+    fs.copyFileSync(
+      path.join(root, 'reference/election.ts'), path.join(clone, 'skeleton/election.ts'));
+    const [labs, points] = bySize<[string[], number]>(
+      {usual: [['election'], 20], full: [['log', 'election'], 28]});
+    expect(inCopy(clone, ['test', ...labs, ...seeds]).out)
+      .to.include(`${points} of ${points} points`).and.match(/, 0 failed\n$/);
+    expect(inCopy(clone, ['grade']).err).to.match(/unknown command 'grade'/);
+    const asked = [['test', 'commit'], ['test', 'log', '4-commit'], ['test', 'terms'],
+      ['coverage', '7b'], ['test', 'snapshots'], ['replay', '6-timer-1-s1-v0.2.0'],
+      ['test', 'raft']] as const;
+    expect(asked.map(line => inCopy(clone, line)).map(({err}) => err.split(', ')[0]))
+      .to.deep.equal([
+        ...['4 (commit)', '4 (commit)', '3 (replication)', '7 (kv)', '7 (kv)', '6 (timing)']
+          .map(lab => `flotilla: lab ${lab} is not part of this copy`),
+        'flotilla: there is no lab "raft"; the labs are 1-log',
+      ]);
+  });
+});
+
 describe('npm run handout', () => {
   let parent: string;
   const at = (...parts: readonly string[]): string => path.join(parent, ...parts);
@@ -47,61 +121,6 @@ describe('npm run handout', () => {
     parent = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-handout-'));
   });
   afterEach(() => removeFolder(parent));
-
-  it('makes a folder and a zip whose comments are full, and proves them', () => {
-    const {code, out, err} = flotilla([
-      'handout', '--out', at('kit'), '--labs', '1-2', '--comments', 'full', '--proof', 'quick',
-    ]);
-
-    expect(err).to.equal('');
-    expect(code).to.equal(0);
-    expect(out).to.match(/^ {2}comments: full$/m);
-    expect(out).to.match(/^ {2}coding assistants: tutor$/m);
-    expect(fs.readFileSync(at('kit', 'skeleton/log.ts'), 'utf8')).to.include('Only a conflict');
-    expect(out).to.match(/proved: in \d+ files there is no piece of the reference/);
-    expect(out).to.match(/proved: npm test says what is not written yet in 2 labs/);
-    expect(out).to.match(/proved: with the reference's files in it, all pass: (\d+) of \1/);
-    expect(fs.readdirSync(parent).sort()).to.deep.equal(['kit', 'kit.zip']);
-    expect(git(at('kit'), 'log', '--format=%an %s')).to.equal('Flotilla The lab kit');
-    expect(git(at('kit'), 'status', '--porcelain')).to.equal('');
-    const zipped = Object.keys(unzipSync(fs.readFileSync(at('kit.zip')))).sort();
-    expect(zipped).to.deep.equal(
-      git(at('kit'), 'ls-files').split('\n').map(file => `kit/${file}`).sort());
-  });
-
-  it('makes the same commit and the same zip again, and a copy that works', () => {
-    const words = ['--labs', '1,2,5', '--unlock', 'log', '--assistant', 'none', '--no-proof'];
-    // A day apart, so that a date of the machine's would show.
-    for (const [folder, zone] of [['one', 'Pacific/Kiritimati'], ['two', 'Pacific/Pago_Pago']]) {
-      fs.mkdirSync(at(folder!));
-      expect(flotilla(['handout', '--out', at(folder!, 'kit'), ...words], {TZ: zone}).out)
-        .to.include('nothing was proved');
-    }
-    const [one, two] = ['one', 'two'].map(folder => at(folder, 'kit'));
-    expect(git(one ?? '', 'rev-parse', '--show-object-format')).to.equal('sha1');
-    expect(git(one ?? '', 'rev-parse', 'HEAD')).to.equal(git(two ?? '', 'rev-parse', 'HEAD'));
-    expect(fs.readFileSync(`${one}.zip`).equals(fs.readFileSync(`${two}.zip`))).to.equal(true);
-
-    expect(fs.existsSync(at('one', 'kit', 'AGENTS.md'))).to.equal(false);
-    linkPackages(at('one', 'kit'));
-    expect(inCopy(at('one', 'kit'), ['--version']).out).to.equal(`${kitBuild()}\n`);
-    const election = inCopy(at('one', 'kit'), ['test', 'election']);
-    expect(election.out).to.match(/not written yet: becomeCandidate\(\) +skeleton\/election\.ts/);
-    fs.copyFileSync(
-      path.join(root, 'reference/election.ts'), at('one', 'kit', 'skeleton/election.ts'));
-    expect(inCopy(at('one', 'kit'), ['test', 'log', 'election']).out)
-      .to.match(/\n28 of 28 points\n/).and.match(/, 0 failed\n$/);
-    expect(inCopy(at('one', 'kit'), ['grade']).err).to.match(/unknown command 'grade'/);
-    const asked = [['test', 'commit'], ['test', 'log', '4-commit'], ['test', 'terms'],
-      ['coverage', '7b'], ['test', 'snapshots'], ['replay', '6-timer-1-s1-v0.2.0'],
-      ['test', 'raft']] as const;
-    expect(asked.map(words => inCopy(at('one', 'kit'), words)).map(({err}) => err.split(', ')[0]))
-      .to.deep.equal([
-        ...['4 (commit)', '4 (commit)', '3 (replication)', '7 (kv)', '7 (kv)', '6 (timing)']
-          .map(lab => `flotilla: lab ${lab} is not part of this copy`),
-        'flotilla: there is no lab "raft"; the labs are 1-log',
-      ]);
-  });
 
   it('is also `learn`, which makes a copy with every lab and never changes one', () => {
     const {code, out, err} = flotilla(['learn', at('my raft')]);
@@ -122,33 +141,32 @@ describe('npm run handout', () => {
 
   it('leaves out what nothing names, wherever it was left lying', () => {
     const kit = at('instructor');
-    fs.mkdirSync(kit);
-    for (const name of fs.readdirSync(root).filter(one => !MADE_HERE.test(one))) {
-      fs.cpSync(path.join(root, name), path.join(kit, name), {recursive: true});
-    }
+    copyKit(kit);
     linkPackages(kit);
-    const page = path.join(kit, 'labs/5-election/README.md');
+    const page = path.join(kit, 'labs/9-paxos/README.md');
     fs.appendFileSync(page, '\nSee [more](more.md), and [not this](../../notes.md).\n');
     const planted = {
       'notes.md': 'mine', 'harness/raft/old-election.ts': 'export const mine = 1;\n',
       'harness/raft/stand-ins/notes.ts': 'export const mine = 1;\n',
       'harness/raft/notes.md': 'mine',
-      'labs/5-election/answers.md': 'mine', 'labs/5-election/old/more.md': 'mine',
-      'labs/5-election/more.md': '![Votes](pictures/votes.svg "Who votes")',
-      'labs/5-election/pictures/votes.svg': '<svg/>', 'labs/5-election/pictures/old.svg': '<svg/>',
+      'labs/9-paxos/answers.md': 'mine', 'labs/9-paxos/old/more.md': 'mine',
+      'labs/9-paxos/more.md': '![Votes](pictures/votes.svg "Who votes")',
+      'labs/9-paxos/pictures/votes.svg': '<svg/>', 'labs/9-paxos/pictures/old.svg': '<svg/>',
     };
     for (const [name, text] of Object.entries(planted)) {
       fs.mkdirSync(path.dirname(path.join(kit, name)), {recursive: true});
       fs.writeFileSync(path.join(kit, name), text);
     }
-    const {err} = inCopy(kit, ['handout', '--out', at('copy'), '--labs', '5', '--no-proof']);
+    // Lab 9 needs no builds of the reference, which the planted files would outdate.
+    const {out, err} = inCopy(kit, ['handout', '--out', at('copy'), '--labs', '9', '--no-proof']);
     expect(err).to.equal('');
+    expect(out).to.match(/^ {2}comments: brief$/m).and.match(/^ {2}coding assistants: tutor$/m);
     const names = git(at('copy'), 'ls-files').split('\n');
     expect(names.filter(name => name in planted)).to.deep.equal([
-      'labs/5-election/more.md', 'labs/5-election/pictures/votes.svg',
+      'labs/9-paxos/more.md', 'labs/9-paxos/pictures/votes.svg',
     ]);
     expect(names).to.include.members(
-      ['labs/5-election/lab.ts', 'harness/raft/given/placeholders/reads.ts']);
+      ['labs/9-paxos/lab.ts', 'harness/raft/given/placeholders/reads.ts']);
   });
 
   it('refuses a place where it cannot be, in one line, and leaves nothing', async () => {
@@ -171,9 +189,6 @@ describe('npm run handout', () => {
     for (const [out, reason] of refusals) {
       expect(await refusalOf({out}), out).to.match(/^.*$/).and.match(reason);
     }
-    const {code, err} = flotilla(['handout', '--out', at('taken'), '--no-proof']);
-    expect(err).to.match(/^flotilla: .*taken" is there already.*\n$/);
-    expect(code).to.equal(2);
     expect(fs.readdirSync(parent).sort()).to.deep.equal(before);
   });
 

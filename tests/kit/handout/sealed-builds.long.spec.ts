@@ -22,6 +22,7 @@ import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';
 import type {Subject} from '../../../harness/scenario/subject';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {oneOfEachKind} from '../full-size';
 
 const reference = path.join(root, 'reference');
 const files = allLabs().flatMap(lab => lab.files.map(({file}) => file))
@@ -39,7 +40,8 @@ describe('what stands in for earlier labs', function () {
     it(`lets the reference pass lab ${folderOf(lab)}`, async () => {
       const subject = stoodIn(lab, path.join(folder, lab.name));
       const failures: string[] = [];
-      for (const definition of registry.scenariosOf(lab)) {
+      const sample = oneOfEachKind(registry.scenariosOf(lab), one => registry.fileOf(one) ?? '');
+      for (const definition of sample) {
         const {verdict, shown} = await resultOf(definition, {
           subject, host, seeds: [1], explain: false,
         });
