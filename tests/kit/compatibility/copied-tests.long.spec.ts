@@ -1,6 +1,7 @@
 /**
  * Tests copied from an earlier release pass on today's reference, run as an instructor runs them.
  *
+ * All files are loaded, but usually only the first scenario of each runs.
  * Read next: copied-tests.spec.ts, which looks at what they import.
  */
 import {expect} from 'chai';
@@ -16,9 +17,9 @@ import {kitWithTests} from './kit-with-tests';
 import {IS_FULL_SIZE} from '../full-size';
 
 const MOCHA = path.join(root, 'node_modules/mocha/bin/mocha.js');
-const SEEDS = IS_FULL_SIZE ? [] : [
+const SAMPLE = IS_FULL_SIZE ? [] : [
   '--require', path.join(root, 'harness/host/register.js'),
-  '--require', path.join(__dirname, 'first-seed.ts'),
+  '--require', path.join(__dirname, 'scenario-sample.ts'),
 ];
 
 /** Of what mocha's reporter `json` prints. */
@@ -48,15 +49,15 @@ for (const release of RELEASES) {
       it(`have all run: lab ${lab.number}`, () => {
         const files = specs.filter(file => file.includes(folderOf(lab)));
         expect(files).to.have.length.above(5);
-        expect(report.passes.filter(({file}) => file.includes(folderOf(lab))))
-          .to.have.length.above(files.length);
+        expect(report.passes.map(({file}) => file))
+          .to.include.members(files.map(file => path.join(kit, 'tests', file)));
       });
     }
   });
 }
 
 async function run(files: readonly string[]): Promise<Report> {
-  const words = [MOCHA, ...SEEDS, '--exit', '--reporter', 'json', ...files];
+  const words = [MOCHA, ...SAMPLE, '--exit', '--reporter', 'json', ...files];
   const child = spawn(process.execPath, words, {
     cwd: root, stdio: ['ignore', 'pipe', 'inherit'],
   });

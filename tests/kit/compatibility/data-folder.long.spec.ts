@@ -7,18 +7,22 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
+import {bySize} from '../full-size';
 import {RealCluster} from '../runtime/real-cluster';
 import {RELEASES, unpacked} from './fixtures';
 
 /** A null is a key that was deleted. */
 type Answers = Readonly<Record<string, Readonly<Record<string, string | null>>>>;
 
+/** Usually the releases take turns with them. */
+const ENDINGS = ['killed', 'stopped'];
+
 /** 86a432e was a release of the cluster, too. */
-for (const release of [...RELEASES, '86a432e']) {
+for (const [n, release] of [...RELEASES, '86a432e'].entries()) {
   describe(`a data folder of ${release}`, () => {
     const data = unpacked(release, 'data');
 
-    for (const ending of ['stopped', 'killed']) {
+    for (const ending of bySize({usual: [ENDINGS[n % ENDINGS.length]!], full: ENDINGS})) {
       it(`opens after its cluster was ${ending}, with every acknowledged value`, async () => {
         const answers = JSON.parse(
           fs.readFileSync(path.join(data.folder, 'answers.json'), 'utf8')) as Answers;

@@ -9,19 +9,18 @@ import {expect} from 'chai';
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
+import {filesBelow} from './archive';
 import {RELEASES, unpacked} from './fixtures';
 import {cellsIn, gradesIn, without, withoutWords} from './former-reports';
 import {lostFrom} from './kept-fields';
 import type {Value} from './kept-fields';
 import {wholeKitWithTests} from './kit-with-tests';
-import {IS_FULL_SIZE} from '../full-size';
+import {bySize, IS_FULL_SIZE} from '../full-size';
 
-/**
- * These two run again by default: one fails in random worlds and is late, and one has type errors.
- * The policy is applied to the stored results of the others.
- */
-const ONLY = IS_FULL_SIZE ? []
-  : ['--only', 'cleo-votes-for-everybody', '--only', 'finn-does-not-compile'];
+/** She is late, and fails in lab 5's random worlds, so her grade shows most of the settings. */
+const CLEO = 'cleo-votes-for-everybody';
+/** Usually only she runs again. The policy is applied to the stored results of the others. */
+const EXTENT = bySize({usual: ['--only', CLEO], full: ['--lab', '1']});
 
 for (const release of RELEASES) {
   describe(`a class graded by ${release}`, () => {
@@ -29,7 +28,10 @@ for (const release of RELEASES) {
     const handedIn = unpacked(release, 'class');
 
     let kit = '';
-    before(async () => { kit = await wholeKitWithTests(release); });
+    before(async () => {
+      kit = await wholeKitWithTests(release);
+      if (!IS_FULL_SIZE) shortenEarlierLabs(path.join(kit, 'tests'));
+    });
     after(() => fs.rmSync(kit, {recursive: true, force: true}));
 
     it('comes to the same grades in the same folder', () => {
@@ -40,17 +42,30 @@ for (const release of RELEASES) {
         'grade', path.join(handedIn.folder, 'submissions'), '--plain', '--out', out,
         '--policy', path.join(handedIn.folder, 'policy.json'),
         '--roster', path.join(handedIn.folder, 'roster.csv'),
-        // One has type errors, the other random worlds.
-        '--lab', '1', '--lab', '5', ...ONLY,
+        '--lab', '5', ...EXTENT,
       ], {cwd: kit, encoding: 'utf8'});
       expect(status, stderr).to.equal(0);
       const today = gradesIn(out);
+      expect(today.get(CLEO)?.['kit'], 'she ran again').to.not.equal(grades.get(CLEO)?.['kit']);
       expect([...grades].flatMap(([name, grade]) => lostFrom(
         comparable(without(grade, 'times')), comparable(today.get(name) ?? null), name)))
         .to.deep.equal([]);
       expect(lostFrom(comparable(cells), comparable(cellsIn(out)))).to.deep.equal([]);
     });
   });
+}
+
+/**
+ * The grader runs the labs before a failed one, but only to learn whether they need stand-ins.
+ * One spec file of each is enough for that. The policy names scenarios of the first and the last.
+ */
+function shortenEarlierLabs(tests: string): void {
+  const kept = ['03-from-outside.spec.ts', '02-terms.spec.ts', '05-figure-8.spec.ts'];
+  const specs = filesBelow(tests).filter(file => file.endsWith('.spec.ts') &&
+    /^[134]-/.test(path.basename(path.dirname(file))));
+  for (const file of specs) {
+    if (!kept.includes(path.basename(file))) fs.rmSync(path.join(tests, file));
+  }
 }
 
 /**

@@ -1,31 +1,43 @@
 /**
  * A complete submission of an earlier release is complete today: it has every point there is.
  *
- * By default it runs all tests on one seed. At full size it is graded, too.
+ * Usually it runs the first scenario of each spec file. At full size it runs all, and is graded.
  * Read next: results.long.spec.ts, which then grades it in labs 1 and 5.
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
+import {InProcessHost} from '../../../harness/host/in-process-host';
+import {Watchdog} from '../../../harness/host/watchdog';
+import {coreLabs} from '../../../harness/scenario/labs';
+import {registry} from '../../../harness/scenario/registry';
+import {resultOf} from '../../../harness/scenario/results';
 import {flotilla} from '../cli/run-flotilla';
 import {RELEASES, unpacked} from './fixtures';
-import {IS_FULL_SIZE} from '../full-size';
+import {IS_FULL_SIZE, oneOfEachKind} from '../full-size';
 
 const LABS = ['2', '3', '4', '6', '7'];
 
 for (const release of RELEASES) {
   describe(`a complete submission of ${release}`, () => {
     const handedIn = unpacked(release, 'class');
+    const host = new InProcessHost({watchdog: Watchdog.start()});
+    after(() => host.close());
 
-    it('passes the public and hidden tests of all core labs', () => {
-      const submission = path.join(handedIn.folder, 'submissions/ada-complete');
-      for (const [words, says] of [[[], '100 of 100 points'], [['hidden'], ', hidden']] as const) {
-        const {code, out} =
-          flotilla(['test', '1', '5', ...LABS, ...words, '--seeds', '1', '--subject', submission]);
-        expect(out).to.include(says).and.match(/\n\d+ passed, 0 failed\n$/);
-        expect(code).to.equal(0);
-      }
-    });
+    for (const lab of coreLabs()) {
+      it(`passes the public and hidden tests of lab ${lab.number}`, async () => {
+        const folder = path.join(handedIn.folder, 'submissions/ada-complete');
+        const all = [...registry.scenariosOf(lab), ...registry.hiddenScenariosOf(lab)];
+        const sample = oneOfEachKind(all, one => registry.fileOf(one) ?? '');
+        expect(sample).to.have.length.above(5);
+        for (const definition of sample) {
+          const {verdict, shown} = await resultOf(definition, {
+            subject: {name: 'skeleton', folder}, host, seeds: [1], explain: false,
+          });
+          expect(verdict, `${definition.name}: ${shown.failure?.parts.claim}`).to.equal('passed');
+        }
+      });
+    }
 
     if (!IS_FULL_SIZE) return;
 
