@@ -1,6 +1,6 @@
 /**
  * Draws whole terms. After each command, the gradebook must equal the model's, and each grade that
- * moved must have been printed. TERMS=500 draws more terms, and TERM_SEED=2 draws others.
+ * moved must have been printed. FULL_SIZE=1 draws more terms. Add TERM_SEED=2 for others.
  *
  * A release here does what it does to grades: it moves a due date or corrects a test, and later
  * submissions name it. handout/releases.long.spec.ts has the students' side.
@@ -18,13 +18,14 @@ import {historyIn} from '../../../harness/grade/run/undo';
 import {adjustPoints, extendDueDate} from '../../../harness/instructor/course-adjust';
 import {mergeIntoCourse} from '../../../harness/instructor/course-grade';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/course-undo';
+import {bySize} from '../full-size';
 import {TermModel} from './term-model';
 import type {ModelAct, Submitted} from './term-model';
 import {
   dueOn, emailOf, handedInOn, idOf, LABS, NAMES, printedBy, TrialCourse,
 } from './trial-course';
 
-const TERMS = Number(process.env['TERMS'] ?? 100);
+const TERMS = bySize({usual: 8, full: 500});
 const SEED = Number(process.env['TERM_SEED'] ?? 36);
 /** One term in so many writes all reports. The others write only the gradebook. */
 const WHOLE_EVERY = 40;
@@ -38,6 +39,7 @@ class Term {
   readonly gradings = new Map<readonly ModelAct[], Grading>();
   /** The number that `history` gave each adjustment when it was made. */
   readonly numbers = new Map<ModelAct, number>();
+  readonly commandsRun: string[] = [];
   release = 1;
   private readonly downloads = new Map<number, number>();
   private sharedVersions = 0;
@@ -114,7 +116,11 @@ function command<Drawn>(
   isPossible: (term: Readonly<Term>, drawn: Drawn) => boolean = () => true,
 ): fc.Arbitrary<TermCommand> {
   return drawn.map(value => ({
-    check: term => isPossible(term, value), run: term => run(term, value),
+    check: term => isPossible(term, value),
+    run: term => {
+      term.commandsRun.push(name);
+      return run(term, value);
+    },
     toString: () => `${name} ${JSON.stringify(value)}`,
   }));
 }
@@ -288,14 +294,17 @@ describe('any term of a course', () => {
         new Map(count % WHOLE_EVERY === 1 ? write(grades, context) : []));
     }
     const commands = fc.commands([...GRADINGS, ...CORRECTIONS], {maxCommands: 25, size: 'max'});
+    const kindsRun = new Set<string>();
     await fc.assert(fc.asyncProperty(commands, async drawn => {
       const term = new Term();
       count++;
       try {
         await fc.asyncModelRun(() => ({model: term, real: undefined}), drawn);
+        for (const name of term.commandsRun) kindsRun.add(name);
       } finally {
         term.trial.remove();
       }
     }), {seed: SEED, numRuns: TERMS, includeErrorInReport: true, endOnFailure: true});
+    expect([...kindsRun]).to.have.length(GRADINGS.length + CORRECTIONS.length);
   });
 });

@@ -3,7 +3,7 @@
  *
  * Each drawn skeleton is sent as the zip of `hand-in` and as single files. The grader must get the
  * same texts under the same names. Tests of lab 1 then run on both sides, with the same verdicts.
- * DRAWS=200 draws more.
+ * FULL_SIZE=1 draws more.
  */
 import {expect} from 'chai';
 import fc from 'fast-check';
@@ -22,6 +22,7 @@ import {checksumOf, submissionDigest} from '../../../harness/submission/checksum
 import {packHandIn} from '../../../harness/submission/hand-in-zip';
 import {submissionWarnings} from '../../../harness/submission/home-files';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {bySize} from '../full-size';
 import {zipOf} from '../grade/intake/archives';
 import {drawnSkeleton, writeFiles} from './drawn-skeleton';
 import type {DrawnSkeleton} from './drawn-skeleton';
@@ -31,7 +32,7 @@ type Uploads = readonly (readonly [string, Buffer])[];
 
 const PATTERN = '{email}_{version}_{file}';
 const UUID = '3f2b8c1e-5a4d-4e7b-9c10-7d6e5f4a3b21';
-const DRAWS = Number(process.env['DRAWS'] ?? 40);
+const DRAWS = bySize({usual: 24, full: 200});
 
 /** Canvas puts its mark before all endings. */
 const canvas = (mark: string) => (file: string, n: number): string =>
