@@ -1,31 +1,27 @@
-/** The pages of the HTML report in a real browser: sound, silent, and readable without scripts. */
+/**
+ * The pages of the HTML report in a real browser: sound, silent, and readable without scripts.
+ * The class's page has filters, and renews itself while a run is under way.
+ */
 import {expect} from 'chai';
 import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
-import type {Browser, Page} from 'playwright-core';
-import type {Grade} from '../../../../../harness/grade/grade';
+import {setTimeout as pause} from 'node:timers/promises';
+import type {Page} from 'playwright-core';
+import {gradebookPoints} from '../../../../../harness/grade/grade';
 import {DEFAULT_POLICY} from '../../../../../harness/grade/policy';
-import {htmlReport} from '../../../../../harness/grade/reports/html/html-report';
-import {removeFolder} from '../../../../../harness/system/remove-folder.js';
-import {isThere, launch, openAll, violationsOf, visit, skipWithoutBrowser} from './browser';
+import {labFigures, medianOf} from '../../../../../harness/grade/reports/html/class-figures';
+import {pageUnderWay} from '../../../../../harness/grade/reports/html/html-report';
+import {pointsText} from '../../../../../harness/grade/reports/html/markup';
+import {bySize} from '../../../full-size';
+import {openAll, violationsOf} from './browser';
 import {hostileClass, sampleClass} from './sample-students';
+import {SharedBrowser, WIDE} from './shared-browser';
 
-const WIDE = {width: 1280, height: 900};
 const NARROW = {width: 380, height: 800};
-
-function writeReport(folder: string, grades: readonly Grade[]): readonly string[] {
-  const context = {policy: DEFAULT_POLICY, kit: '0.1.0', tell: () => undefined};
-  return [...htmlReport.write(grades, context)].map(([name, content]) => {
-    const file = path.join(folder, name);
-    fs.mkdirSync(path.dirname(file), {recursive: true});
-    fs.writeFileSync(file, content);
-    return name;
-  });
-}
+const CLASS_PAGE = 'report/index.html';
+const FAILURES_PAGE = 'report/submissions/tony-hoare.html';
 
 const SAMPLE_PAGES = [
-  'report/index.html', 'report/sorted/lab-5-down.html',
+  CLASS_PAGE, 'report/sorted/lab-5-down.html',
   // A text and a picture; refused; overridden; late; type errors; stand-ins; untouched; all points.
   ...['tony-hoare', 'oscar-outside', 'trent-trusted', 'dana-scott', 'adele-goldberg',
     'kristen-nygaard', 'charles-bachman', 'ada-lovelace']
@@ -33,10 +29,16 @@ const SAMPLE_PAGES = [
   'feedback/mallory-malicious.html',
 ];
 
+/** Axe takes a second or two for a page. The usual run gives it one of each kind. */
+const AXE_PAGES = bySize({usual: [CLASS_PAGE, FAILURES_PAGE], full: SAMPLE_PAGES});
+
 /** All of them look much alike; the last is of a refused one. */
-const HOSTILE_PAGES = [
-  /^report\/index/, /name-up/, /submissions\/ada-/, /^feedback\//, /submissions\/.*con\.txt/,
-];
+const HOSTILE_PAGES = bySize({
+  usual: [/^report\/index/, /submissions\/.*passwd/],
+  full: [
+    /^report\/index/, /name-up/, /submissions\/ada-/, /^feedback\//, /submissions\/.*con\.txt/,
+  ],
+});
 
 /** Cells that hold a sentence, of 40 characters or more, and are less than 6 rem wide. */
 const SQUEEZED = `[...document.querySelectorAll('th, td')]
@@ -51,30 +53,37 @@ async function expectFits(page: Page, name: string): Promise<void> {
   expect(await page.evaluate(SQUEEZED), name).to.deep.equal([]);
 }
 
+const WHILE = 10_000;
+const ODD = 'Café "1" & <b>2</b>';
+const grades = sampleClass();
+const inSections = grades.map((grade, n) => ({
+  ...grade, student: {...grade.student, section: n % 3 === 0 ? ODD : 'Friday'},
+}));
+
+/** As it is when so many are done. */
+function written(done: number, isStopped = false): string {
+  const at = '2026-11-21T02:14:00Z';
+  const progress = {
+    count: 30, done, isStopped, absent: done === 30 ? [] : ['zoe'], startedAt: at, writtenAt: at,
+    hasPage: () => false,
+  };
+  return pageUnderWay(grades.slice(0, done), {kit: '0.1.0', policy: DEFAULT_POLICY, progress});
+}
+
 describe('the HTML report in a browser', () => {
-  let browser: Browser;
-  let folder = '';
-  let hostilePages: readonly string[] = [];
-  const fileOf = (kind: 'sample' | 'hostile', name: string): string =>
-    path.join(folder, kind, name);
+  const shared = new SharedBrowser();
 
   before(async function start() {
-    if (!isThere) return skipWithoutBrowser(this);
-    folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-pages-'));
-    writeReport(path.join(folder, 'sample'), sampleClass());
-    const written = writeReport(path.join(folder, 'hostile'), hostileClass());
-    hostilePages = HOSTILE_PAGES.map(pattern => written.find(name => pattern.test(name)) ?? '');
-    browser = await launch();
+    await shared.start(this);
+    shared.writeReport('sample', grades, [...SAMPLE_PAGES, 'feedback/tony-hoare.html']
+      .map(name => new RegExp(`^${name}$`)));
   });
-
-  after(async () => {
-    await browser?.close();
-    if (folder !== '') removeFolder(folder);
-  });
+  afterEach(() => expect(shared.takeIncidents()).to.deep.equal([]));
+  after(() => shared.close());
 
   it('has nothing that axe objects to, light on a desk and dark on a telephone', async () => {
-    for (const name of SAMPLE_PAGES) {
-      const {page, incidents} = await visit(browser, fileOf('sample', name), {});
+    for (const name of AXE_PAGES) {
+      const page = await shared.open(`sample/${name}`);
       const heights: number[] = [];
       for (const viewport of [WIDE, NARROW]) {
         await page.setViewportSize(viewport);
@@ -83,42 +92,30 @@ describe('the HTML report in a browser', () => {
       const [wide = 0, narrow = 0] = heights;
       expect(narrow, name).to.be.at.most(3 * wide).and.at.least(NARROW.height);
       await openAll(page);
-      for (const [colorScheme, viewport] of [['light', WIDE], ['dark', NARROW]] as const) {
+      for (const [colorScheme, viewport] of [['dark', NARROW], ['light', WIDE]] as const) {
         await page.emulateMedia({colorScheme});
         await page.setViewportSize(viewport);
         if (viewport === NARROW) await expectFits(page, name);
         expect(await violationsOf(page), `${name}, ${colorScheme}`).to.deep.equal([]);
       }
-      expect(incidents, name).to.deep.equal([]);
-      await page.context().close();
     }
   });
 
   it('shows every picture', async () => {
-    const {page} = await visit(browser, fileOf('sample', 'feedback/tony-hoare.html'), {});
+    const page = await shared.open('sample/feedback/tony-hoare.html');
     await openAll(page);
     const widths = await page.evaluate('[...document.images].map(one => one.naturalWidth)');
     expect(widths).to.have.length.greaterThan(3);
     expect((widths as readonly number[]).every(width => width > 600)).to.equal(true);
   });
 
-  it('is as wide as its window, however narrow, for a hostile class, too', async () => {
-    for (const name of hostilePages) {
-      const {page} = await visit(browser, fileOf('hostile', name), {viewport: NARROW});
-      await openAll(page);
-      await expectFits(page, name);
-      await page.context().close();
-    }
-  });
-
   it('reads the same without scripts', async () => {
-    for (const name of SAMPLE_PAGES.filter((_, position) => position % 3 === 0)) {
+    const names = bySize({usual: [CLASS_PAGE], full: SAMPLE_PAGES.filter((_, n) => n % 3 === 0)});
+    for (const name of names) {
       const texts: string[] = [];
-      for (const javaScriptEnabled of [true, false]) {
-        const {page, incidents} = await visit(browser, fileOf('sample', name), {javaScriptEnabled});
+      for (const hasScripts of [true, false]) {
+        const page = await shared.open(`sample/${name}`, {hasScripts});
         texts.push(await page.locator('main').innerText());
-        expect(incidents).to.deep.equal([]);
-        await page.context().close();
       }
       expect(texts[1]).to.equal(texts[0]);
       expect(texts[1]?.length).to.be.greaterThan(100);
@@ -126,8 +123,7 @@ describe('the HTML report in a browser', () => {
   });
 
   it('opens and closes by keyboard, and lets one skip what comes before', async () => {
-    const {page} = await visit(browser, fileOf('sample', 'report/submissions/tony-hoare.html'),
-      {javaScriptEnabled: false});
+    const page = await shared.open(`sample/${FAILURES_PAGE}`, {hasScripts: false});
     await page.keyboard.press('Tab');
     expect(await page.locator(':focus').innerText()).to.equal('Skip to the content');
     const passed = page.locator('summary', {hasText: '5 passed, 8 points'});
@@ -139,8 +135,8 @@ describe('the HTML report in a browser', () => {
   });
 
   it('prints what is closed on the screen, dark on light', async () => {
-    const {page} = await visit(browser, fileOf('sample', 'report/submissions/tony-hoare.html'),
-      {colorScheme: 'dark'});
+    const page = await shared.open(`sample/${FAILURES_PAGE}`);
+    await page.emulateMedia({colorScheme: 'dark'});
     const title = page.getByText('§5.3 two logs do not know of each other');
     expect(await title.isVisible()).to.equal(false);
     await page.emulateMedia({media: 'print'});
@@ -149,15 +145,161 @@ describe('the HTML report in a browser', () => {
     expect(ground).to.equal('rgb(255, 255, 255)');
   });
 
-  it('lets nothing of a hostile class run, call out or look unsound', async () => {
-    for (const name of hostilePages) {
-      const {page, incidents} = await visit(browser, fileOf('hostile', name), {viewport: WIDE});
+  it('lets nothing of a hostile class run, call out, look unsound or be too wide', async () => {
+    const hostile = hostileClass().slice(0, bySize({usual: 4, full: Infinity}));
+    for (const name of shared.writeReport('hostile', hostile, HOSTILE_PAGES)) {
+      const page = await shared.open(`hostile/${name}`);
       await openAll(page);
       expect(await page.title(), name).to.not.match(/^(owned|1)$/);
       expect(await page.locator('main').count(), name).to.equal(1);
       expect(await violationsOf(page), name).to.deep.equal([]);
-      expect(incidents, name).to.deep.equal([]);
-      await page.context().close();
+      await page.setViewportSize(NARROW);
+      await expectFits(page, name);
     }
+  });
+
+  describe('has search and filters, which', () => {
+    let page: Page;
+    const shown = (): Promise<readonly string[]> =>
+      page.locator('table.class tbody th:visible').allInnerTexts();
+    const choice = (name: string) => page.locator(`.filters select[name=${name}]`);
+
+    before(() => shared.writeReport('filters', inSections, [/^report\/index/]));
+    beforeEach(async () => { page = await shared.open('filters/report/index.html'); });
+
+    it('find a student by keyboard alone, and show all again', async () => {
+      expect(await shown()).to.have.length(30);
+      await page.getByLabel('Name or id').focus();
+      await page.keyboard.type('LOVE àda');
+      expect(await shown()).to.deep.equal(['Ada Lovelace']);
+      expect(await page.locator('.filters output').innerText()).to.equal('1 of 30');
+      expect(await page.locator('#labs').isVisible()).to.equal(false);
+      await page.keyboard.press('Escape');
+      await page.locator('#labs').waitFor({state: 'visible'});
+      expect(await shown()).to.have.length(30);
+      expect(page.url()).to.match(/index\.html$/);
+    });
+
+    it('keep their choice in the address, which opens the same rows', async () => {
+      await choice('group').selectOption(ODD);
+      await choice('lab').selectOption('5');
+      await choice('state').selectOption('late');
+      const found = await shown();
+      expect(found).to.deep.equal(['Dana Scott']);
+      const address = page.url();
+      await page.goto('about:blank');
+      await page.goto(address);
+      expect(await shown()).to.deep.equal(found);
+      expect(await violationsOf(page)).to.deep.equal([]);
+      await choice('lab').selectOption('4');
+      expect(await shown()).to.deep.equal([]);
+    });
+
+    it('tell medians and averages of whom they leave, and say so', async () => {
+      const figures = page.locator('table.class thead tr.figures');
+      expect(await figures.filter({visible: true}).count()).to.equal(0);
+      await choice('group').selectOption(ODD);
+      const own = inSections.filter((_, n) => n % 3 === 0);
+      const totals = own.flatMap(grade => gradebookPoints(grade) ?? []);
+      const [first] = labFigures(own);
+      const cells = (n: number): Promise<readonly string[]> =>
+        figures.nth(n).locator('th, td').allInnerTexts();
+      expect((await cells(0)).slice(0, 3)).to.deep.equal(
+        ['Median of the 10 shown', pointsText(medianOf(totals)), pointsText(first!.median)]);
+      expect((await cells(1))[2]).to.equal(pointsText(first!.average));
+      expect(await page.locator('#submissions').innerText()).to.equal('Submissions shown');
+      expect((await cells(2))[2]).to.equal(`${first!.full} of ${first!.points.length}`);
+      await choice('state').selectOption('excused');
+      expect(await figures.filter({visible: true}).count(), 'of nobody').to.equal(0);
+    });
+
+    it('go along when a heading sorts', async () => {
+      await choice('state').selectOption('look');
+      expect(await shown()).to.have.length(3);
+      const to = await page.locator('thead a').first().getAttribute('href');
+      expect(to).to.match(/sorted\/name-up\.html#state=look$/);
+    });
+
+    it('give way to a link that leads to a place on the page', async () => {
+      await choice('state').selectOption('refused');
+      await page.getByRole('link', {name: 'What to talk about'}).click();
+      await page.locator('#claims').waitFor({state: 'visible'});
+      expect(await choice('state').inputValue()).to.equal('');
+      expect(await shown()).to.have.length(30);
+    });
+  });
+
+  describe('of a class that is being graded', () => {
+    let page: Page;
+    const write = (text: string): void => fs.writeFileSync(shared.pathOf('running.html'), text);
+    const finished = (): string => fs.readFileSync(shared.pathOf(`sample/${CLASS_PAGE}`), 'utf8');
+    const says = (text: string): Promise<void> => page.getByText(text).first().waitFor();
+    /** While a page is being loaded it answers nothing. */
+    const until = async (expression: string): Promise<void> => {
+      while (await page.evaluate(expression).catch(() => false) !== true) await pause(20);
+    };
+    /** Whether the page is still the one on which this was asked first. */
+    const isSame = async (): Promise<boolean> =>
+      Boolean(await page.evaluate('window.isMarked || !(window.isMarked = true)'));
+
+    before(async () => {
+      write(written(0));
+      ({page} = await shared.visitApart('running.html', {viewport: {width: 900, height: 300}}));
+      await page.clock.install();
+    });
+
+    /** Starts from another page, so that no test inherits a filter or a scroll position. */
+    async function openWith(done: number): Promise<void> {
+      await page.goto('about:blank');
+      write(written(done));
+      await page.goto(`file://${shared.pathOf('running.html')}`);
+    }
+
+    it('is renewed from the first grade to the report, and then no more', async () => {
+      await openWith(0);
+      await says('0 of 30 done');
+      write(written(20));
+      await page.clock.runFor(WHILE);
+      await says('20 of 30 done');
+      write(finished());
+      await page.clock.runFor(WHILE);
+      await says('All submissions');
+      expect(await isSame()).to.equal(false);
+      await page.clock.runFor(10 * WHILE);
+      expect(await isSame()).to.equal(true);
+    });
+
+    it('keeps the filter, the field and the place', async () => {
+      await openWith(20);
+      await page.getByLabel('Name or id').focus();
+      await page.keyboard.type('a');
+      await page.evaluate('scrollTo(0, 350)');
+      await until('scrollY === 350');
+      for (const renewed of [written(25), finished()]) {
+        expect(await isSame()).to.equal(false);
+        write(renewed);
+        await page.clock.runFor(2 * WHILE);
+        // Its script is at the end, and the browser may scroll before that has come.
+        await until('window.isMarked === undefined && document.readyState === "complete" && ' +
+          'scrollY === 350');
+        expect(page.url()).to.match(/#find=a$/);
+        expect(await page.evaluate('document.activeElement.name')).to.equal('find');
+      }
+    });
+
+    it('waits while something is unfolded, and stays as it is after a stop', async () => {
+      await openWith(20);
+      expect(await isSame()).to.equal(false);
+      await page.locator('.progress summary').click();
+      await page.clock.runFor(3 * WHILE);
+      expect(await isSame()).to.equal(true);
+      await page.locator('.progress summary').click();
+      write(written(21, true));
+      await page.clock.runFor(2 * WHILE);
+      await says('Grading was stopped: 21 of 30 done');
+      expect(await isSame()).to.equal(false);
+      await page.clock.runFor(3 * WHILE);
+      expect(await isSame()).to.equal(true);
+    });
   });
 });

@@ -42,7 +42,9 @@ export function launch(
 /** A page, and what went on while it was open that should not have. */
 export interface Visit {
   readonly page: Page;
-  readonly incidents: readonly string[];
+  readonly incidents: string[];
+  /** Loads a file in the same page, which costs half as much as a new visit. */
+  open(file: string): Promise<void>;
 }
 
 export async function visit(
@@ -51,7 +53,7 @@ export async function visit(
   const context = await browser.newContext(options);
   const page = await context.newPage();
   const incidents: string[] = [];
-  const own = `file://${file}`;
+  let own = '';
   page.on('console', message => incidents.push(`console: ${message.text()}`));
   page.on('pageerror', error => incidents.push(`error: ${error.message}`));
   page.on('dialog', dialog => {
@@ -63,8 +65,12 @@ export async function visit(
       incidents.push(`request: ${request.url().slice(0, 200)}`);
     }
   });
-  await page.goto(own);
-  return {page, incidents};
+  const open = async (next: string): Promise<void> => {
+    own = `file://${next}`;
+    await page.goto(own);
+  };
+  await open(file);
+  return {page, incidents, open};
 }
 
 /** As a reader who opens everything; pictures that wait to be seen are there afterwards. */
@@ -87,7 +93,8 @@ const AXE = fs.readFileSync(path.join(root, 'node_modules/axe-core/axe.min.js'),
 
 /** Each violation with its first place; of any impact, best practices included. */
 export async function violationsOf(page: Page): Promise<readonly string[]> {
-  const found = await page.evaluate(`${AXE}; axe.run({resultTypes: ['violations']})
+  if (await page.evaluate('typeof axe') === 'undefined') await page.evaluate(`${AXE}; 0`);
+  const found = await page.evaluate(`axe.run({resultTypes: ['violations']})
     .then(({violations}) => JSON.stringify(violations))`);
   return (JSON.parse(String(found)) as readonly Violation[]).map(({id, impact, nodes}) => (
     `${id} (${impact}) in ${nodes.length} places, such as ${nodes[0]?.html.slice(0, 160)}: `

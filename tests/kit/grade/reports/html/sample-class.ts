@@ -132,15 +132,31 @@ function scenarioGrade(
     return {...grade, verdict: 'not written', points: 0, seedsPassed: 0, reason};
   }
   if (mistake === undefined) return grade;
-  const result = (mistake.story ?? safetyStory)();
-  const picture = failurePicture(result);
-  const text = [mistake.reason, ...renderFailure(result, PLAIN).slice(1)].join('\n');
+  const {lines, picture} = renderOnce(mistake.story ?? safetyStory);
+  const text = [mistake.reason, ...lines.slice(1)].join('\n');
   return {
     ...grade, verdict: 'failed', points: 0, seedsPassed: seeds - Math.min(seeds, 3), seedFailed: 5,
     cause: mistake.cause ?? 'rule', reason: mistake.reason,
     ...isHidden ? {} : {token: `${lab}-${name}-s5-v0.1.0`}, text,
     ...picture === null ? {} : {picture},
   };
+}
+
+interface RenderedStory {
+  readonly lines: readonly string[];
+  readonly picture: string | null;
+}
+
+const renderedByStory = new Map<Mistake['story'], RenderedStory>();
+
+function renderOnce(story: NonNullable<Mistake['story']>): RenderedStory {
+  let rendered = renderedByStory.get(story);
+  if (rendered === undefined) {
+    const result = story();
+    rendered = {picture: failurePicture(result), lines: renderFailure(result, PLAIN)};
+    renderedByStory.set(story, rendered);
+  }
+  return rendered;
 }
 
 const FUNCTIONS = [
