@@ -3,6 +3,7 @@
  * them catch, and what is correct reaches its goals in them. A public test runs all of its seeds.
  *
  * Hidden seeds are left out: which they are depends on a course's secret.
+ * The usual run tries one mutant for each hidden scenario, and the reference as correct solution.
  * Read next: ../../mutants/mutants.long.spec.ts and
  * ../../alternatives/alternatives.long.spec.ts, on all seeds.
  */
@@ -19,6 +20,7 @@ import {resultOf} from '../../../../harness/scenario/results';
 import {runSeed} from '../../../../harness/scenario/run';
 import {findSubject} from '../../../../harness/scenario/subject';
 import type {Subject} from '../../../../harness/scenario/subject';
+import {IS_FULL_SIZE, oneOfEachKind} from '../../full-size';
 import {allMutants, compileAll, layOver} from '../../mutants/lay-over';
 import type {Mutant} from '../../mutants/mutant';
 import {alternativesOf} from '../../alternatives/all-alternatives';
@@ -30,7 +32,6 @@ const ONLY_KNOWN: Policy = {
 describe('the seeds that a grade runs', function seeds() {
   const host = new InProcessHost({watchdog: Watchdog.start()});
   const mutants = allMutants();
-  before(() => compileAll(mutants));
   after(() => host.close());
 
   for (const lab of allLabs()) {
@@ -45,21 +46,24 @@ describe('the seeds that a grade runs', function seeds() {
       }
     });
 
-    it(`catch each mutant of lab ${lab.number} where all seeds do`, async () => {
+    it(`catch mutants of lab ${lab.number} where all seeds do`, async () => {
+      const named = mutants.filter(one => one.lab === lab.number).flatMap(mutant => random
+        .filter(task => mutant.caughtBy.includes(task.definition.name))
+        .map(task => ({mutant, task})));
+      const tried = oneOfEachKind(named, ({task}) => task.definition.name);
+      compileAll(tried.map(({mutant}) => mutant));
       const through: string[] = [];
-      for (const mutant of mutants.filter(one => one.lab === lab.number)) {
-        const named = random.filter(task => mutant.caughtBy.includes(task.definition.name));
-        for (const task of named) {
-          if (await isCaught(mutant, task)) continue;
-          through.push(`${task.definition.name} lets ${mutant.id} through`);
-        }
+      for (const {mutant, task} of tried) {
+        if (await isCaught(mutant, task)) continue;
+        through.push(`${task.definition.name} lets ${mutant.id} through`);
       }
       expect(through).to.deep.equal([]);
     });
 
     it(`let correct solutions of lab ${lab.number} reach their goals`, async () => {
       const missed: string[] = [];
-      for (const subject of [findSubject('reference'), ...alternativesOf(lab)]) {
+      const others = IS_FULL_SIZE ? alternativesOf(lab) : [];
+      for (const subject of [findSubject('reference'), ...others]) {
         for (const task of random) {
           const goals = await goalsMissed(subject, task);
           if (goals.length > 0) missed.push(`${subject.name}, ${task.definition.name}: ${goals}`);
@@ -70,9 +74,11 @@ describe('the seeds that a grade runs', function seeds() {
   }
 
   it('are those of tests that grade: each mutant names nothing else', () => {
-    for (const {id, lab, caughtBy} of mutants) {
-      const graded = tasksOf(findLab(String(lab)), ONLY_KNOWN);
-      expect(graded.map(({definition: {name}}) => name), id).to.include.members([...caughtBy]);
+    for (const lab of new Set(mutants.map(one => one.lab))) {
+      const graded = tasksOf(findLab(String(lab)), ONLY_KNOWN).map(({definition: {name}}) => name);
+      for (const {id, caughtBy} of mutants.filter(one => one.lab === lab)) {
+        expect(graded, id).to.include.members([...caughtBy]);
+      }
     }
   });
 

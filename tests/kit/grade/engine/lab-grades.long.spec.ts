@@ -13,6 +13,7 @@ import type {LabGrade} from '../../../../harness/grade/grade';
 import {labGrade} from '../../../../harness/grade/run/settle-lab';
 import type {Verdict} from '../../../../harness/scenario/outcome';
 import {allLabs, findLab} from '../../../../harness/scenario/labs';
+import {bySize} from '../../full-size';
 import {passedWithout, tasksPassedWithout} from './passed-lab';
 
 const lab = findLab('4');
@@ -86,22 +87,25 @@ describe('a lab worth more or less than its own points', () => {
     expect(grade.scenarios.find(({name}) => name === 'new-leader')?.pointsMost).to.equal(0.15);
   });
 
-  for (const hiddenShare of [0, 0.2, 0.5]) {
-    for (const worth of [undefined, 7, 30, 100]) {
-      it(`adds up: hidden tests ${hiddenShare}, ${worth ?? 'its own'} points`, () => {
-        for (const one of allLabs()) {
-          const points = worth ?? one.points;
-          const policy = {...DEFAULT_POLICY, labs: {[one.number]: {points}}, hiddenShare};
-          const all = tasksOf(one, policy);
-          expect(tasksPassedWithout(all, policy, []).points, one.name).to.equal(points);
-          const names = all.map(({definition}) => definition.name);
-          for (const lost of names.filter((_, n) => n % 5 === 0)) {
-            const grade = tasksPassedWithout(all, policy, [lost]);
-            const sum = grade.scenarios.reduce((all, scenario) => all + scenario.points, 0);
-            expect(grade.points, `${one.name} ${lost}`).to.equal(roundPoints(sum));
-          }
+  const policies = bySize<readonly (readonly [number, number | undefined])[]>({
+    usual: [[0, undefined], [0.2, 7], [0.5, 100]],
+    full: [0, 0.2, 0.5].flatMap(share => [undefined, 7, 30, 100].map(one => [share, one] as const)),
+  });
+  for (const [hiddenShare, worth] of policies) {
+    it(`adds up: hidden tests ${hiddenShare}, ${worth ?? 'its own'} points`, () => {
+      // Lab 7 has parts, and lab 3 has none.
+      for (const one of bySize({usual: ['3', '7'].map(findLab), full: allLabs()})) {
+        const points = worth ?? one.points;
+        const policy = {...DEFAULT_POLICY, labs: {[one.number]: {points}}, hiddenShare};
+        const all = tasksOf(one, policy);
+        expect(tasksPassedWithout(all, policy, []).points, one.name).to.equal(points);
+        const names = all.map(({definition}) => definition.name);
+        for (const lost of names.filter((_, n) => n % bySize({usual: 25, full: 5}) === 0)) {
+          const grade = tasksPassedWithout(all, policy, [lost]);
+          const sum = grade.scenarios.reduce((all, scenario) => all + scenario.points, 0);
+          expect(grade.points, `${one.name} ${lost}`).to.equal(roundPoints(sum));
         }
-      });
-    }
+      }
+    });
   }
 });

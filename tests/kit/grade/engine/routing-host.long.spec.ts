@@ -13,6 +13,7 @@ import type {ScenarioDefinition, ScenarioOptions} from '../../../../harness/scen
 import {runSeed} from '../../../../harness/scenario/run';
 import {PROGRAMS, findSubject, modulesOf} from '../../../../harness/scenario/subject';
 import type {Subject} from '../../../../harness/scenario/subject';
+import {bySize} from '../../full-size';
 import {referenceBut} from '../../host/broken-subject';
 import {chaosOf, roundOfElections, roundOfFaults} from '../../host/chaos';
 import {digestOf} from '../../host/three-hosts';
@@ -64,7 +65,7 @@ describe('a host for two authors', () => {
     const given = new CountingHost();
     const trusted = new CountingHost();
     const two = new RoutingHost({given, makeTrusted: () => trusted});
-    for (const seed of [1, 2]) {
+    for (const seed of bySize({usual: [1], full: [1, 2]})) {
       expect(await run(definition, two, seed)).to.equal(await run(definition, one, seed));
     }
     await two.close();

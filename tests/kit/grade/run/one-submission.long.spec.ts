@@ -5,16 +5,17 @@
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
+import {tasksOf} from '../../../../harness/grade/engine/tasks';
 import type {Grade} from '../../../../harness/grade/grade';
 import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
-import {gradeSubmission} from '../../../../harness/grade/run/one-submission';
+import type {Policy} from '../../../../harness/grade/policy';
 import {Sandbox} from '../../../../harness/grade/sandbox/sandbox';
 import {root} from '../../../../harness/host/register.js';
-import {allLabs, coreLabs} from '../../../../harness/scenario/labs';
-import {removeFolder} from '../../../../harness/system/remove-folder.js';
-import {IS_FULL_SIZE} from '../../full-size';
+import {allLabs, coreLabs, findLab} from '../../../../harness/scenario/labs';
+import {bySize, oneOfEachKind} from '../../full-size';
+import {suiteGrader} from '../engine/suite-grader';
+import type {SuiteGrader} from '../engine/suite-grader';
 
 /** What a student changed in the reference: `find` stands once in the file. */
 interface Change {
@@ -27,16 +28,26 @@ interface Change {
 const NOTES = {file: 'notes.ts', find: '', replace: ''};
 const ALL = coreLabs().map(({number}) => number);
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-engine-'));
+/** Random scenarios run on one seed, except at full size. */
+const SEEDS = bySize<Partial<Policy>>({
+  usual: {seeds: 1, hiddenSeeds: {...DEFAULT_POLICY.hiddenSeeds, count: 0}}, full: {},
+});
 
-async function graded(
-  from: 'reference' | 'skeleton' | undefined, changes: readonly Change[],
-  {labs, only, hiddenShare = 0}: {
-    readonly labs: readonly number[]; readonly only?: readonly string[];
+/** Names a public and a hidden scenario for each lab and part. */
+function sampleScenarios(labs: readonly number[]): readonly string[] {
+  const tasks = labs.flatMap(lab => tasksOf(findLab(String(lab)), DEFAULT_POLICY));
+  return oneOfEachKind(tasks, task => [task.lab.number, task.definition.part, task.isHidden].join())
+    .map(({definition}) => definition.name);
+}
+
+async function gradeChanged(
+  grader: SuiteGrader, {from, changes, labs, only, hiddenShare = 0}: {
+    readonly from?: 'reference' | 'skeleton'; readonly changes: readonly Change[];
+    readonly labs: readonly number[]; readonly only: readonly string[];
     readonly hiddenShare?: number;
   },
 ): Promise<Grade> {
-  const submission = fs.mkdtempSync(path.join(folder, 'submission-'));
+  const submission = grader.newFolder();
   if (from !== undefined) fs.cpSync(path.join(root, from), submission, {recursive: true});
   for (const {file, find, replace} of changes) {
     if (find === '') {
@@ -47,11 +58,9 @@ async function graded(
     expect(text.split(find), `${file} has "${find}" once`).to.have.lengthOf(2);
     fs.writeFileSync(path.join(submission, file), text.replace(find, () => replace));
   }
-  return gradeSubmission({name: 'someone', path: submission}, {
-    labs: allLabs().filter(({number}) => labs.includes(number)), workFolder: folder,
-    policy: {...DEFAULT_POLICY, hiddenShare, labs: {11: {points: 12}}}, slot: 3,
-    sandbox: {require: false},
-    ...only === undefined ? {} : {only},
+  return grader.grade(submission, {
+    labs: allLabs().filter(({number}) => labs.includes(number)), only,
+    policy: {...DEFAULT_POLICY, ...SEEDS, hiddenShare, labs: {11: {points: 12}}},
   });
 }
 
@@ -75,12 +84,14 @@ function expectSameLabs(one: Grade, other: Grade): void {
 }
 
 describe('the grade of a submission', () => {
-  after(() => removeFolder(folder));
+  const grader = suiteGrader();
   afterEach(() => { Sandbox.prototype.open = open; });
 
   it('is nothing for the skeleton, also with stand-ins for earlier labs', async () => {
     const opened = countStages();
-    const run = await graded('skeleton', [NOTES], {labs: ALL, hiddenShare: 0.5});
+    const only = sampleScenarios(ALL);
+    const asked = {from: 'skeleton', labs: ALL, only, hiddenShare: 0.5} as const;
+    const run = await gradeChanged(grader, {...asked, changes: [NOTES]});
     // Each of the four parts of lab 7 has a run with stand-ins of its own.
     expect(opened.splice(0)).to.have.lengthOf(ALL.length + 3);
     const [first, ...others] = run.labs;
@@ -89,7 +100,7 @@ describe('the grade of a submission', () => {
     const verdicts = run.labs.flatMap(({scenarios}) => scenarios.map(one => one.verdict));
     expect(new Set(verdicts)).to.deep.equal(new Set(['not written']));
 
-    const untouched = await graded('skeleton', [], {labs: ALL, hiddenShare: 0.5});
+    const untouched = await gradeChanged(grader, {...asked, changes: []});
     expect(opened.splice(0), 'which need not be run').to.have.lengthOf(1);
     expectSameLabs(untouched, run);
     expect(untouched.total).to.equal(0);
@@ -98,23 +109,24 @@ describe('the grade of a submission', () => {
   it('is nothing for files that are not there, also with stand-ins for earlier labs', async () => {
     const opened = countStages();
     const wrong = {file: 'log.ts', find: '', replace: 'export const mine = 1;\n'};
-    const labs = IS_FULL_SIZE ? [1, 3, 7] : [1, 3];
-    const run = await graded(undefined, [wrong, NOTES], {labs, hiddenShare: 0.5});
+    const labs = bySize({usual: [1, 3], full: [1, 3, 7]});
+    const asked = {labs, only: sampleScenarios(labs), hiddenShare: 0.5};
+    const run = await gradeChanged(grader, {...asked, changes: [wrong, NOTES]});
     expect(opened.splice(0)).to.have.lengthOf.at.least(labs.length);
     expect(run.total).to.equal(0);
-    const without = await graded(undefined, [wrong], {labs, hiddenShare: 0.5});
+    const without = await gradeChanged(grader, {...asked, changes: [wrong]});
     expect(opened.splice(0)).to.have.lengthOf(1);
     expectSameLabs(without, run);
   });
 
   it('has no points for servers that talk behind the network\'s back', async () => {
-    const grade = await graded('reference', [{
+    const grade = await gradeChanged(grader, {from: 'reference', changes: [{
       file: 'election.ts',
       find: 'const isFree = state.votedFor === null || state.votedFor === candidateId;',
       replace: 'const isFree = state.votedFor === null || state.votedFor === candidateId;\n' +
         '  const shared = Array.prototype as {votes?: number};\n' +
         '  shared.votes = (shared.votes ?? 0) + 1;\n  server.log(String(shared.votes));',
-    }], {labs: [5], only: ['winner', 'random-three']});
+    }], labs: [5], only: ['winner', 'random-three']});
     const verdicts = grade.labs[0]?.scenarios.map(({cause}) => cause);
     expect(new Set(verdicts)).to.deep.equal(new Set(['unconfirmed']));
     expect(grade.total).to.equal(0);
@@ -130,8 +142,8 @@ describe('the grade of a submission', () => {
     for (const [change, counted, share] of [
       [ofRaft, 'stand-ins', 1], [ofGroups, 'own', 0],
     ] as const) {
-      const {labs: [lab]} = await graded('reference', [change], {
-        labs: [11], only: ['leaders-crash', 'no-majority'],
+      const {labs: [lab]} = await gradeChanged(grader, {
+        from: 'reference', changes: [change], labs: [11], only: ['leaders-crash', 'no-majority'],
       });
       expect(lab).to.include({counted, points: share * lab!.scenarios[0]!.pointsMost});
       expect(lab!.ownPoints).to.equal(0);

@@ -1,0 +1,47 @@
+/**
+ * Grades the submissions of one suite in a single sandbox, as a worker does for a class.
+ *
+ * Types are not checked. ../sandbox/compiling.long.spec.ts tests that.
+ */
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import {findIn} from '../../../../harness/grade/engine/grade-submission';
+import type {GradingOptions} from '../../../../harness/grade/engine/grade-submission';
+import type {Grade} from '../../../../harness/grade/grade';
+import {gradeAlone} from '../../../../harness/grade/run/grade-alone';
+import {KeptSandbox} from '../../../../harness/grade/sandbox/kept-sandbox';
+import {findSandbox} from '../../../../harness/grade/sandbox/sandbox';
+import {Stage} from '../../../../harness/grade/sandbox/stage';
+import {removeFolder} from '../../../../harness/system/remove-folder.js';
+
+export interface SuiteGrader {
+  /** Makes an empty folder for a submission. It is removed after the suite. */
+  newFolder(): string;
+  grade(folder: string, options: Pick<GradingOptions, 'labs' | 'policy' | 'only'>): Promise<Grade>;
+}
+
+/** Call it inside a `describe`, because it adds hooks. */
+export function suiteGrader(): SuiteGrader {
+  const kept = new KeptSandbox(() => findSandbox({slot: 0}));
+  const {typeErrors} = Stage.prototype;
+  let workFolder = '';
+  before(() => {
+    workFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-engine-'));
+    Stage.prototype.typeErrors = () => Promise.resolve([]);
+  });
+  after(async () => {
+    Stage.prototype.typeErrors = typeErrors;
+    await kept.close();
+    removeFolder(workFolder);
+  });
+  return {
+    newFolder: () => fs.mkdtempSync(path.join(workFolder, 'handed-in-')),
+    grade: async (folder, options) => {
+      const submission = {name: 'kim', path: folder};
+      const found = await kept.use(sandbox =>
+        findIn(sandbox, submission, {...options, workFolder, sandbox: {require: false}}));
+      return gradeAlone(found, submission, options);
+    },
+  };
+}
