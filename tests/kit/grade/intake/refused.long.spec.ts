@@ -100,20 +100,20 @@ describe('a submission is refused', () => {
     {what: 'a file that is too long', name: 'k.zip',
       bytes: () => zipOf({'log.ts': 'x'.repeat(600_000)}), says: /log\.ts has 600000 bytes, and/},
     {what: 'more text than may be', name: 'k.zip', says: /more than 8388608 bytes$/,
-      bytes: () => zipOf({'log.ts': '', ...Object.fromEntries(Array.from({length: 40}, (_, n) =>
+      bytes: () => zipOf({'log.ts': '', ...Object.fromEntries(Array.from({length: 21}, (_, n) =>
         [`f${n}.ts`, 'x'.repeat(400_000)]))})},
     {what: 'too many files of code', name: 'k.zip', says: /^Refused: it holds more than 100 \.ts/,
-      bytes: () => zipOf(Object.fromEntries(['log', ...Array.from({length: 10_000}, (_, n) =>
+      bytes: () => zipOf(Object.fromEntries(['log', ...Array.from({length: 100}, (_, n) =>
         `f${n}`)].map(name => [`${name}.ts`, 'x'])))},
     {what: 'twenty thousand files and one', name: 'k.zip', says: /it holds more than 20000 files/,
-      bytes: () => zipOf(Object.fromEntries(Array.from({length: 20_001},
-        (_, n) => [`f${n}`, ''])))},
+      bytes: () => zipOfEntries(Object.fromEntries(Array.from({length: 20_001},
+        (_, n) => [`f${n}`, [text(''), {level: 0}]])))},
     {what: 'a zip bomb', name: 'k.zip', says: /^Refused: a bomb: it unpacks to more than 100 times/,
-      bytes: () => zipOf({'log.ts': 'mine', ...Object.fromEntries(Array.from({length: 40},
+      bytes: () => zipOf({'log.ts': 'mine', ...Object.fromEntries(Array.from({length: 17},
         (_, n) => [`core.${n}`, ZEROS]))})},
     {what: 'a gzip bomb', name: 'k.tgz', says: /^Refused: a bomb: it unpacks to more than 100/,
       bytes: async () => gzip(await tarOf([{name: 'log.ts', text: 'mine'},
-        {name: 'core', text: new Uint8Array(64 * MB)}]))},
+        {name: 'core', text: new Uint8Array(17 * MB)}]))},
   ];
 
   for (const {what, name, bytes, says} of ARCHIVES) {

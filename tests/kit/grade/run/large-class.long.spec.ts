@@ -6,6 +6,7 @@ import os from 'node:os';
 import path from 'node:path';
 import type {LabFound} from '../../../../harness/grade/found';
 import {classGradesIn} from '../../../../harness/grade/run/class-grades';
+import type {JournalLine} from '../../../../harness/grade/run/journal';
 import {lineAt, readLines} from '../../../../harness/grade/run/journal-lines';
 import type {Place} from '../../../../harness/grade/run/journal-lines';
 import {REPORT_MAKERS, writeReports} from '../../../../harness/grade/run/reports';
@@ -13,22 +14,25 @@ import {root} from '../../../../harness/host/register.js';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {program} from '../../cli/run-flotilla';
 import {foundLab, foundLine, foundScenario, madeRun} from './made-grades';
-import {IS_FULL_SIZE} from '../../full-size';
+import {bySize, IS_FULL_SIZE} from '../../full-size';
 
-const STUDENTS = IS_FULL_SIZE ? 500 : 100;
+const STUDENTS = bySize({usual: 20, full: 500});
+/** Fewer students have longer failures, so that their journal is still too large for the heap. */
+const LENGTH_FACTOR = bySize({usual: 5, full: 1});
 const LABS = [1, 3, 5];
 const SCENARIOS = 60;
 /** MB for objects. A program that keeps all that it has read runs out of them. */
-const HEAP_MB = IS_FULL_SIZE ? 96 : 48;
+const HEAP_MB = bySize({usual: 48, full: 96});
 
 const NAMES = Array.from({length: STUDENTS}, (_, n) => `student-${String(n).padStart(4, '0')}`);
-/** One in ten scenarios fails, with a failure as long as real ones. */
+/** One in ten scenarios fails, with a failure at least as long as real ones. */
 function labOf(name: string, lab: number): LabFound {
   const scenarios = Array.from({length: SCENARIOS}, (_, n) => foundScenario({
     name: `scenario-${n}`, title: `claim number ${n}`, weight: 10 / SCENARIOS,
     ...n % 10 > 0 ? {} : {
       verdict: 'failed', cause: 'rule', reason: `S1 of ${name} did not become leader`,
-      text: `${name} ${n}\n`.repeat(150), picture: `<svg>${'<path d="M0 0"/>'.repeat(250)}</svg>`,
+      text: `${name} ${n}\n`.repeat(150 * LENGTH_FACTOR),
+      picture: `<svg>${'<path d="M0 0"/>'.repeat(250 * LENGTH_FACTOR)}</svg>`,
     },
   }));
   return foundLab(lab, 10, {scenarios});
@@ -36,6 +40,7 @@ function labOf(name: string, lab: number): LabFound {
 
 describe('a large class', () => {
   let folder = '';
+  let merged = '';
   const at = (name: string): string => path.join(folder, name);
 
   before(() => {
@@ -50,6 +55,7 @@ describe('a large class', () => {
       }
     }
     fs.closeSync(journal);
+    merged = flotilla('merge', at('journal.jsonl'), '--out', at('out'), '--format', 'junit');
   });
   after(() => removeFolder(folder));
 
@@ -62,8 +68,7 @@ describe('a large class', () => {
   }
 
   it('is merged, with all its reports', () => {
-    expect(flotilla('merge', at('journal.jsonl'), '--out', at('out'), '--format', 'junit'))
-      .to.include(`Merged: ${STUDENTS} submissions of ${STUDENTS}\n`)
+    expect(merged).to.include(`Merged: ${STUDENTS} submissions of ${STUDENTS}\n`)
       .and.include(`json (${STUDENTS} files)`);
   });
 
@@ -79,17 +84,38 @@ describe('a large class', () => {
     expect(fs.readFileSync(at('again/grades.csv'), 'utf8')).to.equal(csv);
   });
 
-  it('may have a journal beyond 2 GiB', () => {
+  describe('with a journal beyond 2 GiB', () => {
     const [step, count] = [4 * 1024 * 1024, 520];
-    const file = fs.openSync(at('beyond.jsonl'), 'w');
-    // Nothing but ends of lines, far apart: file systems keep no room for what is between them.
-    for (let n = 1; n <= count; n++) fs.writeSync(file, '\n', n * step - 1);
     const lines = [madeRun(['kim']), foundLine('kim', [foundLab(1)])];
-    fs.writeSync(file, lines.map(line => `${JSON.stringify(line)}\n`).join(''), count * step);
-    fs.closeSync(file);
-    const places: Place[] = [];
-    const {damaged} = readLines(at('beyond.jsonl'), (_line, place) => places.push(place));
-    expect(damaged).to.have.length(count);
-    expect(places.map(lineAt)).to.deep.equal(lines);
+    const [first = '', last = ''] = lines.map(line => `${JSON.stringify(line)}\n`);
+
+    before(() => {
+      const file = fs.openSync(at('beyond.jsonl'), 'w');
+      fs.writeSync(file, first);
+      // Nothing but ends of lines, far apart: file systems keep no room for what is between them.
+      for (let n = 1; n <= count; n++) fs.writeSync(file, '\n', n * step - 1);
+      fs.writeSync(file, last, count * step);
+      fs.closeSync(file);
+    });
+
+    it('is read a piece at a time, and has a line at its end', () => {
+      const seen: JournalLine[] = [];
+      expect(() => readLines(at('beyond.jsonl'), line => {
+        seen.push(line);
+        throw new Error('enough');
+      })).to.throw('enough');
+      const bytes = Buffer.byteLength(last) - 1;
+      seen.push(lineAt({file: at('beyond.jsonl'), start: count * step, bytes}));
+      expect(seen).to.deep.equal(lines);
+    });
+
+    if (IS_FULL_SIZE) {
+      it('is read to its end', () => {
+        const places: Place[] = [];
+        const {damaged} = readLines(at('beyond.jsonl'), (_line, place) => places.push(place));
+        expect(damaged).to.have.length(count);
+        expect(places.map(lineAt)).to.deep.equal(lines);
+      });
+    }
   });
 });

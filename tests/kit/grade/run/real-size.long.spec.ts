@@ -9,11 +9,11 @@ import {root} from '../../../../harness/host/register.js';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {program} from '../../cli/run-flotilla';
 import {foundLab, foundLine, foundScenario, madeRun} from './made-grades';
-import {IS_FULL_SIZE} from '../../full-size';
+import {bySize} from '../../full-size';
 
 /** How many scenarios each lab runs: what is kept of them is what a merge has to hold. */
 const SCENARIOS = [81, 106, 106, 54, 106, 74, 335];
-const STUDENTS = IS_FULL_SIZE ? 400 : 50;
+const STUDENTS = bySize({usual: 30, full: 400});
 /** The program itself holds 20 MB, and a whole submission takes 0.6 MB. */
 const HELD_MEGABYTES_MOST = 20 + 0.25 * STUDENTS;
 /** Some 250 with Node.js 20, and 100 more with later ones, which keep more room for new objects. */
@@ -25,7 +25,7 @@ const TELL = `
   const fs = require('fs'), {writeFileSync} = fs, collect = gc;
   let [files, held] = [0, 0];
   fs.writeFileSync = (...values) => {
-    if (files++ % 50 === 0) {
+    if (files++ % ${Math.min(STUDENTS, 50)} === 0) {
       collect();
       held = Math.max(held, process.memoryUsage().heapUsed / 2 ** 20);
     }

@@ -14,7 +14,9 @@ export interface Field {
 
 /** Reads files once. The function that it returns finds an interface in them, or throws. */
 export function interfacesOf(...files: readonly string[]): (name: string) => readonly Field[] {
-  const program = ts.createProgram(files, {strict: true, noEmit: true, skipLibCheck: true});
+  const program = ts.createProgram(files, {
+    strict: true, noEmit: true, skipLibCheck: true, lib: ['lib.es5.d.ts'], types: [],
+  });
   const checker = program.getTypeChecker();
   return name => {
     const declaration = files.flatMap(file => [...program.getSourceFile(file)?.statements ?? []])
