@@ -3,10 +3,16 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import sinon from 'sinon';
+import {gradeClass} from '../../../../harness/grade/run/grade-class';
 import {root} from '../../../../harness/host/register.js';
+import {tellDryRun} from '../../../../harness/instructor/grade-dry-run';
+import {setUp} from '../../../../harness/instructor/grade-setup';
+import type {GradeOptions, Setup} from '../../../../harness/instructor/grade-setup';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {flotilla} from '../../cli/run-flotilla';
 import type {Ran} from '../../cli/run-flotilla';
+import {useShortGrading} from './short-grading';
 
 const LOG = fs.readFileSync(path.join(root, 'reference/log.ts'), 'utf8');
 const FILES: Readonly<Record<string, string>> = {
@@ -17,6 +23,7 @@ const FILES: Readonly<Record<string, string>> = {
 
 describe('a dry run', () => {
   let folder = '';
+  useShortGrading('append');
   beforeEach(() => {
     folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-dry-'));
     fs.mkdirSync(path.join(folder, 'class'));
@@ -29,7 +36,21 @@ describe('a dry run', () => {
   const results = (): string => path.join(folder, 'out');
   const grade = (...more: readonly string[]): Ran =>
     flotilla(['grade', path.join(folder, 'class'), '--lab', '1', '--out', results(), ...more]);
-  const rowsIn = ({out}: Ran): readonly string[] =>
+  const setUpHere = (options: Partial<GradeOptions>): Setup =>
+    setUp(path.join(folder, 'class'), {lab: ['1'], out: results(), ...options});
+
+  /** Makes a dry run in this process, and returns what it printed. */
+  async function dryRunHere(options: Partial<GradeOptions> = {}): Promise<Pick<Ran, 'out'>> {
+    const write = sinon.stub(process.stdout, 'write').returns(true);
+    try {
+      await tellDryRun(setUpHere({dryRun: true, ...options}));
+    } finally {
+      write.restore();
+    }
+    return {out: write.args.map(([text]) => text).join('')};
+  }
+
+  const rowsIn = ({out}: Pick<Ran, 'out'>): readonly string[] =>
     out.split('\n').filter(line => /^\w+_\d /.test(line)).map(line => line.replace(/ +/g, ' '));
 
   it('lists who would be graded on which files, and what needs a look', () => {
@@ -48,27 +69,28 @@ describe('a dry run', () => {
     expect(fs.readdirSync(folder)).to.deep.equal(['class']);
   });
 
-  it('knows the roster, a part of the class, and single submissions', () => {
+  it('knows the roster, a part of the class, and single submissions', async () => {
     const roster = path.join(folder, 'roster.csv');
     fs.writeFileSync(roster, 'file,name\nlovelaceada_1,Ada Lovelace\nzoe,Zoe Zander\n');
     const ran = grade('--dry-run', '--roster', roster, '--only', 'lovelaceada_1');
     expect(rowsIn(ran)).to.deep.equal(['lovelaceada_1 Ada Lovelace canvas - log.ts']);
     expect(ran.out).to.include('In the roster, but nothing was handed in: zoe');
-    const parts = ['1/2', '2/2'].map(shard => rowsIn(grade('--dry-run', '--shard', shard)));
+    const parts = [await dryRunHere({shard: '1/2'}), await dryRunHere({shard: '2/2'})].map(rowsIn);
     expect(parts.map(({length}) => length)).to.deep.equal([2, 2]);
     expect(new Set(parts.flat()).size).to.equal(4);
     expect(grade('--dry-run', '--only', 'nobody').code).to.equal(2);
   });
 
-  it('says what has not changed since it was graded', () => {
-    expect(grade('--only', 'hoppergrace_2').code).to.equal(0);
+  it('says what has not changed since it was graded', async () => {
+    const {submissions, run} = setUpHere({only: ['hoppergrace_2']});
+    await gradeClass(submissions, run);
     const before = fs.readFileSync(path.join(results(), 'journal.jsonl'), 'utf8');
-    const unchanged = (ran: Ran): readonly string[] =>
+    const unchanged = (ran: Pick<Ran, 'out'>): readonly string[] =>
       rowsIn(ran).filter(row => row.endsWith('; graded before, unchanged'));
-    expect(unchanged(grade('--dry-run'))).to.have.length(1);
+    expect(unchanged(await dryRunHere())).to.have.length(1);
     expect(unchanged(grade('--dry-run', '--force'))).to.deep.equal([]);
     fs.appendFileSync(path.join(folder, 'class/hoppergrace_2_13_log.ts'), '// more');
-    expect(unchanged(grade('--dry-run'))).to.deep.equal([]);
+    expect(unchanged(await dryRunHere())).to.deep.equal([]);
     expect(fs.readFileSync(path.join(results(), 'journal.jsonl'), 'utf8')).to.equal(before);
   });
 });

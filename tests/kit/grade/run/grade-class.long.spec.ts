@@ -4,7 +4,7 @@ import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import type {Grade} from '../../../../harness/grade/grade';
+import type {Grade, SandboxReport} from '../../../../harness/grade/grade';
 import {submissionsIn} from '../../../../harness/grade/intake/class-folder';
 import type {Submission} from '../../../../harness/grade/intake/submission';
 import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
@@ -15,6 +15,8 @@ import type {ClassOptions} from '../../../../harness/grade/run/grade-class';
 import {CannotWrite, journalFile, MERGED} from '../../../../harness/grade/run/journal';
 import {readLines} from '../../../../harness/grade/run/journal-lines';
 import {merge} from '../../../../harness/grade/run/merge';
+import {sandboxReport} from '../../../../harness/grade/run/sandbox-tier';
+import {WorkerPool} from '../../../../harness/grade/run/worker-pool';
 import {findLab} from '../../../../harness/scenario/labs';
 import {FolderInUse} from '../../../../harness/system/folder-lock';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
@@ -23,6 +25,8 @@ const WORKER = path.join(__dirname, 'fixtures/worker.js');
 
 describe('a run over a class', function suite() {
   let folder = '';
+  let sandbox: SandboxReport;
+  before(async () => { sandbox = await sandboxReport({require: false, atMost: 4}); });
   beforeEach(() => { folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-run-')); });
   afterEach(() => removeFolder(folder));
 
@@ -45,13 +49,14 @@ describe('a run over a class', function suite() {
     const watched: Watched = {graded: [], known: []};
     const submissions = submissionsIn(path.join(folder, 'class'))
       .map(submission => ({...submission, ...listed}));
+    const workers = {jobs: 1, workerFile: WORKER, ...change};
     const standing = await gradeClass(submissions, {
-      labs: [findLab('1')], policy: DEFAULT_POLICY, outFolder: path.join(folder, 'out'), jobs: 3,
-      sandbox: {require: false, atMost: 4}, workerFile: WORKER, kitDigest: 'one kit',
+      labs: [findLab('1')], policy: DEFAULT_POLICY, outFolder: path.join(folder, 'out'),
+      grader: {pool: new WorkerPool(workers), sandbox}, kitDigest: 'one kit',
       watcher: {
         onGraded: ({submission}) => watched.graded.push(submission),
         onKnown: name => watched.known.push(name),
-      }, ...change,
+      }, ...workers,
     });
     watched.graded.sort();
     return {...standing, ...watched};
@@ -66,9 +71,9 @@ describe('a run over a class', function suite() {
 
   it('grades everybody once, whatever the number of jobs', async () => {
     handIn('kim', 'lee', 'max', 'noa', 'ona');
-    const one = await run();
+    const one = await run({jobs: 3});
     expect(one.graded).to.deep.equal(['kim', 'lee', 'max', 'noa', 'ona']);
-    const other = await run({jobs: 1, outFolder: path.join(folder, 'other')});
+    const other = await run({outFolder: path.join(folder, 'other')});
     expect(other.grades).to.deep.equal(one.grades);
     expect(one.graded.map(triesOf)).to.deep.equal([2, 2, 2, 2, 2]);
     expect(workFolders()).to.deep.equal([]);
@@ -76,7 +81,7 @@ describe('a run over a class', function suite() {
 
   it('tries again in a fresh worker when one dies, and then says so and gives no 0', async () => {
     handIn('ada', 'dies', 'dies-once', 'slips', 'zoe');
-    const standing = await run();
+    const standing = await run({jobs: 3});
     expect(['ada', 'dies', 'dies-once', 'slips', 'zoe'].map(triesOf))
       .to.deep.equal([1, 2, 2, 2, 1]);
     for (const name of ['ada', 'dies-once', 'zoe']) {
@@ -151,7 +156,7 @@ describe('a run over a class', function suite() {
   it('stops when told, leaves nothing, and goes on to the same end', async () => {
     handIn('kim', 'lee', 'max', 'slow');
     const stopper = new AbortController();
-    const outcome = await run({signal: stopper.signal, jobs: 1, watcher: {
+    const outcome = await run({signal: stopper.signal, watcher: {
       onGraded: ({submission}) => submission === 'max' && setTimeout(() => stopper.abort(), 50),
     }}).catch((error: Error) => error);
     expect(outcome).to.be.instanceOf(Stopped);
@@ -182,7 +187,7 @@ describe('a run over a class', function suite() {
 
   it('ends when there is no room to work in, and keeps what it has', async () => {
     handIn('kim', 'zz-full-disk');
-    const outcome = await run({jobs: 1}).catch((error: Error) => error);
+    const outcome = await run().catch((error: Error) => error);
     expect(outcome).to.be.instanceOf(CannotWrite);
     expect((outcome as Error).message).to.match(/cannot unpack submissions: ENOSPC/);
     removeFolder(path.join(folder, 'class/zz-full-disk'));

@@ -1,56 +1,59 @@
 /** The command itself, killed in the middle: it goes on, and comes to the same results. */
 import {expect} from 'chai';
 import {spawn, spawnSync} from 'node:child_process';
-import type {ChildProcessByStdio} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import type {Readable} from 'node:stream';
-import {samplesFolder} from '../../../../harness/grade/make-samples';
+import {setTimeout as pause} from 'node:timers/promises';
 import {root} from '../../../../harness/host/register.js';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {shortGrading} from './short-grading';
 
-const SAMPLES = samplesFolder();
 const PROGRAM = path.join(root, 'harness/cli/flotilla.js');
-const CLASS = ['ada-complete', 'ben-untouched', 'gita-log-only.zip'];
-
-type Run = ChildProcessByStdio<null, Readable, null>;
+const CLASS = ['ada', 'ben'];
+const LOG = fs.readFileSync(path.join(root, 'reference/log.ts'), 'utf8');
+const SHORT = {...process.env, ...shortGrading('append')};
 
 describe('a run that is interrupted', function suite() {
   let folder = '';
   beforeEach(() => {
     folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-interrupted-'));
     for (const name of CLASS) {
-      fs.cpSync(path.join(SAMPLES, name), path.join(folder, 'class', name), {recursive: true});
+      fs.mkdirSync(path.join(folder, 'class', name), {recursive: true});
+      fs.writeFileSync(path.join(folder, 'class', name, 'log.ts'), `${LOG}// ${name}\n`);
     }
   });
   afterEach(() => removeFolder(folder));
 
-  const words = (out: string): readonly string[] => [
-    PROGRAM, 'grade', path.join(folder, 'class'), '--lab', '2', '--jobs', '2', '--out',
+  const words = (out: string, jobs = 1): readonly string[] => [
+    PROGRAM, 'grade', path.join(folder, 'class'), '--lab', '1', '--jobs', String(jobs), '--out',
     path.join(folder, out), '--plain',
   ];
 
   function whole(out: string): {readonly code: number | null; readonly said: string} {
-    const {status, stdout} = spawnSync(process.execPath, words(out), {encoding: 'utf8'});
+    const {status, stdout} =
+      spawnSync(process.execPath, words(out), {encoding: 'utf8', env: SHORT});
     return {code: status, said: stdout};
   }
 
-  /** Grades until one submission is done, and then whatever `end` does. */
-  async function interrupted(end: (run: Run) => void): Promise<{
+  /** Sends the signal when ada is graded, and ben's code is held in its sandbox. */
+  async function interrupted(signal: NodeJS.Signals, jobs: number): Promise<{
     readonly code: number | null; readonly said: string; readonly workers: readonly number[];
   }> {
-    const run = spawn(process.execPath, words('out'), {stdio: ['ignore', 'pipe', 'ignore']});
-    let said = '';
-    let workers: readonly number[] = [];
-    run.stdout.setEncoding('utf8').on('data', (text: string) => {
-      const isFirst = !said.includes('1 of 3');
-      said += text;
-      if (!isFirst || !said.includes('1 of 3')) return;
-      workers = descendantsOf(run.pid ?? 0);
-      end(run);
+    const held = path.join(folder, 'held');
+    const run = spawn(process.execPath, words('out', jobs), {
+      stdio: ['ignore', 'pipe', 'ignore'], env: {...SHORT, HELD_SUBMISSION: 'ben', HELD_FILE: held},
     });
-    const code = await new Promise<number | null>(resolve => run.on('close', resolve));
+    const closed = new Promise<number | null>(resolve => run.on('close', resolve));
+    let said = '';
+    run.stdout.setEncoding('utf8').on('data', (text: string) => { said += text; });
+    while (!said.includes('1 of 2  ada') || !fs.existsSync(held)) {
+      expect(run.exitCode ?? run.signalCode, said).to.equal(null);
+      await pause(50);
+    }
+    const workers = descendantsOf(run.pid ?? 0);
+    run.kill(signal);
+    const code = await closed;
     return {code, said, workers};
   }
 
@@ -75,7 +78,7 @@ describe('a run that is interrupted', function suite() {
   }
 
   it('by kill -9 leaves no process, and comes to the same results when started again', async () => {
-    const {workers} = await interrupted(run => run.kill('SIGKILL'));
+    const {workers} = await interrupted('SIGKILL', 2);
     await expectGone(workers);
     fs.appendFileSync(path.join(folder, 'out/journal.jsonl'), '{"kind":"grade","torn');
     expect(whole('out').code).to.equal(0);
@@ -85,9 +88,9 @@ describe('a run that is interrupted', function suite() {
   });
 
   it('by Ctrl-C stops cleanly and says how to go on', async () => {
-    const {code, said, workers} = await interrupted(run => run.kill('SIGINT'));
+    const {code, said, workers} = await interrupted('SIGINT', 1);
     expect(code).to.equal(130);
-    expect(said).to.match(/^Stopped\. What is done \(\d\) is kept in .*: the same command/m);
+    expect(said).to.match(/^Stopped\. What is done \(1\) is kept in .*: the same command/m);
     await expectGone(workers);
     expect(fs.readdirSync(path.join(folder, 'out')).sort())
       .to.deep.equal(['journal.jsonl', 'report', 'verdicts']);

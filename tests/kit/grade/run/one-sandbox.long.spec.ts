@@ -6,14 +6,23 @@ import path from 'node:path';
 import {submissionsIn} from '../../../../harness/grade/intake/class-folder';
 import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
 import {gradeClass} from '../../../../harness/grade/run/grade-class';
-import type {Grade} from '../../../../harness/grade/grade';
+import type {Grade, SandboxReport} from '../../../../harness/grade/grade';
+import {sandboxReport} from '../../../../harness/grade/run/sandbox-tier';
+import {WorkerPool} from '../../../../harness/grade/run/worker-pool';
+import {isRoot} from '../../../../harness/grade/sandbox/place';
+import {root} from '../../../../harness/host/register.js';
 import {findLab} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {useShortGrading} from './short-grading';
 
 const WATCHED = path.join(__dirname, 'fixtures/worker-watched.js');
+const LOG = fs.readFileSync(path.join(root, 'reference/log.ts'), 'utf8');
 
 describe('the sandbox of a worker', function suite() {
   let folder = '';
+  let sandbox: SandboxReport;
+  useShortGrading('append');
+  before(async () => { sandbox = await sandboxReport({require: false}); });
   beforeEach(() => {
     folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-one-sandbox-'));
     process.env['PROBES_FILE'] = path.join(folder, 'probes');
@@ -30,14 +39,14 @@ describe('the sandbox of a worker', function suite() {
     const top = fs.mkdtempSync(path.join(folder, 'run-'));
     for (const name of names) {
       fs.mkdirSync(path.join(top, 'class', name), {recursive: true});
-      const text = `export {}; // ${name}`;
+      const text = `${LOG}// ${name}`;
       fs.writeFileSync(path.join(top, 'class', name, 'log.ts'), text);
     }
     process.env['LOSES'] = loses;
     fs.writeFileSync(path.join(folder, 'probes'), '');
     const {grades} = await gradeClass(submissionsIn(path.join(top, 'class')), {
       labs: [findLab('1')], policy: DEFAULT_POLICY, outFolder: path.join(top, 'out'), jobs: 1,
-      scenarios: ['append', 'empty'], workerFile: WATCHED,
+      grader: {pool: new WorkerPool({jobs: 1, workerFile: WATCHED}), sandbox},
     });
     return new Map(grades.map(one => [one.submission, one]));
   }
@@ -48,11 +57,10 @@ describe('the sandbox of a worker', function suite() {
   const probes = (): readonly string[] => linesOf('probes');
 
   it('is the one that the run has tried out, and another if it has broken since', async () => {
-    await grade(['kim']);
-    // Of better ones, which are not there.
-    const inVain = probes().length;
-    const whole = await grade(['kim', 'lee', 'max']);
-    expect([...whole.values()].map(({slips}) => slips)).to.deep.equal([[], [], []]);
+    const whole = await grade(['kim', 'lee']);
+    // A worker also tries the better tiers, which are not there.
+    const inVain = (isRoot() ? [1, 3, 4] : [2, 4]).indexOf(sandbox.tier);
+    expect([...whole.values()].map(({slips}) => slips)).to.deep.equal([[], []]);
     expect(probes()).to.have.lengthOf(inVain);
     expect(placesOf(linesOf('probes.workers').at(-1)!), 'what it leaves').to.deep.equal([]);
 

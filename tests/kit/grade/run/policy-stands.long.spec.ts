@@ -7,6 +7,7 @@ import type {Grade} from '../../../../harness/grade/grade';
 import {samplesFolder} from '../../../../harness/grade/make-samples';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {flotilla} from '../../cli/run-flotilla';
+import {shortGrading} from './short-grading';
 
 describe('a run without --policy', function suite() {
   let folder = '';
@@ -16,14 +17,15 @@ describe('a run without --policy', function suite() {
 
   function writePolicy(name: string, due: string): string {
     fs.writeFileSync(at(name), JSON.stringify({
-      labs: {1: {points: 40, due}}, late: {penaltyPerDay: 0.1},
+      labs: {1: {points: 40, due}}, scenarioPoints: {'1-append': 28}, late: {penaltyPerDay: 0.1},
       hiddenSeeds: {secret: 'known to nobody'}, students: {adda: {excusedDays: 1}},
     }));
     return at(name);
   }
 
   function run(...words: readonly string[]): string {
-    const {code, out, err} = flotilla(['grade', ...words, '--out', at('out')]);
+    const {code, out, err} = flotilla(['grade', ...words, '--out', at('out')],
+      shortGrading('append'));
     expect([code, err]).to.deep.equal([0, '']);
     return out;
   }
@@ -38,7 +40,7 @@ describe('a run without --policy', function suite() {
     }
     fs.writeFileSync(at('roster.csv'), 'file,submitted_at\nada,2026-11-21T12:00Z\n' +
       'gus,2026-11-19T12:00Z\n');
-    const words = [at('class'), '--lab', '1', '--roster', at('roster.csv')];
+    const words = [at('class'), '--lab', '1', '--jobs', '1', '--roster', at('roster.csv')];
     run(...words, '--policy', writePolicy('first.json', '2026-11-20T12:00:00Z'));
     expect(totals()).to.deep.equal([24, 28]);
     expect(run('merge', at('out'), '--policy', writePolicy('moved.json', '2026-11-22T12:00:00Z')))
@@ -46,11 +48,11 @@ describe('a run without --policy', function suite() {
     expect(totals()).to.deep.equal([28, 28]);
     fs.rmSync(at('class/gus.zip'));
     fs.cpSync(path.join(samplesFolder(), 'ben-untouched'), at('class/gus'), {recursive: true});
-    expect(run(...words, '--only', 'gus'))
-      .to.match(/^Policy: as in the last run; --policy names another$/m);
+    // Without the secret of the last policy, ada would be graded again.
+    expect(run(...words)).to.match(/^Policy: as in the last run; --policy names another$/m)
+      .and.match(/ ada +graded before, unchanged$/m);
     expect(totals()).to.deep.equal([28, 0]);
     run('merge', at('out'));
     expect(totals()).to.deep.equal([28, 0]);
-    expect(run(...words).match(/graded before, unchanged/g)).to.have.length(2);
   });
 });

@@ -11,11 +11,13 @@ import type {ClassOptions} from '../../../../harness/grade/run/grade-class';
 import {NotSecure, sandboxReport} from '../../../../harness/grade/run/sandbox-tier';
 import {findLab} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {useShortGrading} from './short-grading';
 
 const WITHOUT_TOOLS = path.join(__dirname, 'fixtures/worker-without-tools.js');
 
 describe('the sandbox of a run', function suite() {
   let folder = '';
+  useShortGrading('append');
   beforeEach(() => {
     folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-tier-'));
     fs.mkdirSync(path.join(folder, 'class/kim'), {recursive: true});
@@ -26,7 +28,7 @@ describe('the sandbox of a run', function suite() {
   const run = (change: Partial<ClassOptions>): Promise<ClassGrades> =>
     gradeClass(submissionsIn(path.join(folder, 'class')), {
       labs: [findLab('1')], policy: DEFAULT_POLICY, outFolder: path.join(folder, 'out'), jobs: 1,
-      scenarios: ['append'], ...change,
+      ...change,
     });
 
   it('is one for all: a worker that finds only a lesser one grades nobody', async function less() {

@@ -20,9 +20,12 @@ import type {GradescopeResults}
 import {root as kit} from '../../../../../harness/host/register.js';
 import {copyFolder} from '../../../../../harness/system/copy-folder';
 import {removeFolder} from '../../../../../harness/system/remove-folder.js';
+import {bySize} from '../../../full-size';
 import {eventually} from '../../../runtime/in-time';
+import {shortGrading} from '../../run/short-grading';
 
 const LATE = {daysFree: 0, penaltyPerDay: 0.25, daysMost: 10, graceMinutes: 0};
+const POLICY = {...DEFAULT_POLICY, late: LATE, scenarioPoints: {'1-append': 5}};
 const METADATA = {
   id: 77, created_at: '2026-11-03T10:00:00.000000-08:00',
   assignment: {due_date: '2026-11-01T23:59:00.000000-08:00', total_points: '8.0'},
@@ -43,21 +46,42 @@ interface Made {
   readonly mode: number;
 }
 
-const zip = autograderZip({
-  labs: [1], seconds: 600, requireSandbox: false, policy: {...DEFAULT_POLICY, late: LATE},
-});
+/** Builds the zip of a course that has its own tests in this folder. */
+function zipWithCourseTests(folder: string): Buffer {
+  const variable = sinon.stub(process, 'env')
+    .value({...process.env, FLOTILLA_COURSE_TESTS: folder});
+  try {
+    return autograderZip({
+      labs: [1], seconds: 600, requireSandbox: false, policy: POLICY,
+    });
+  } finally {
+    variable.restore();
+  }
+}
 
 describe('the Gradescope autograder', () => {
   let top = '';
+  let zip: Buffer;
   let entries: readonly Made[] = [];
+  let zippedSettings = '';
+  const at = (name: string): string => path.join(top, name);
+  const writeSettings = (text: string): void =>
+    fs.writeFileSync(at('source/autograder.json'), text);
+  const changeSettings = (change: object): void =>
+    writeSettings(JSON.stringify({...JSON.parse(zippedSettings) as object, ...change}));
 
   before(async () => {
     top = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-autograder-'));
     fs.chmodSync(top, 0o755);
+    fs.mkdirSync(at('course/hidden/1-log'), {recursive: true});
+    fs.writeFileSync(at('course/hidden/1-log/own.spec.ts'), COURSE_TEST);
+    zip = zipWithCourseTests(at('course'));
     entries = await unpack(zip, path.join(top, 'source'));
+    zippedSettings = fs.readFileSync(at('source/autograder.json'), 'utf8');
     fs.symlinkSync(path.join(kit, 'node_modules'), path.join(top, 'source/node_modules'));
     fs.copyFileSync(path.join(top, 'source/run_autograder'), path.join(top, 'run_autograder'));
   });
+  afterEach(() => writeSettings(zippedSettings));
   after(() => removeFolder(top));
 
   /** As Gradescope: a fresh submission, its metadata, and whatever was left in results. */
@@ -65,7 +89,6 @@ describe('the Gradescope autograder', () => {
     files: Readonly<Record<string, string>>, metadata: string | undefined,
     environment: NodeJS.ProcessEnv = {},
   ): {results: GradescopeResults; output: string; code: number | null} {
-    const at = (name: string): string => path.join(top, name);
     removeFolder(at('submission'));
     for (const [name, text] of Object.entries(files)) {
       fs.mkdirSync(path.dirname(at(`submission/${name}`)), {recursive: true});
@@ -105,28 +128,28 @@ describe('the Gradescope autograder', () => {
   });
 
   it('is the same, byte for byte, when it is built again', () => {
-    const again = autograderZip({
-      labs: [1], seconds: 600, requireSandbox: false, policy: {...DEFAULT_POLICY, late: LATE},
-    });
-    expect(again.equals(zip)).to.equal(true);
+    expect(zipWithCourseTests(at('course')).equals(zip)).to.equal(true);
   });
 
-  it('grades a submission, two days late by its own time', () => {
-    const {results, output, code} = run({'log.ts': logOf('reference')}, JSON.stringify(METADATA));
+  it('grades a submission with the course\'s tests, two days late by its own time', () => {
+    const {results, output, code} = run({'log.ts': logOf('reference')}, JSON.stringify(METADATA),
+      bySize({usual: {...shortGrading('append', 'course-two'), ALL_STEPS: '1'}, full: {}}));
     expect(code).to.equal(0);
     const earned = results.tests.reduce((sum, {score}) => sum + score, 0);
     expect(earned).to.be.greaterThan(5);
     expect(results.score).to.be.closeTo(earned - 4, 0.011);
     expect(results.output).to.include('Lab 1: 2 days late; 4 points off');
     expect(results.tests.every(test => test.number!.startsWith('1.'))).to.equal(true);
+    expect(results.tests.find(({name}) => /\bour own/.test(name))?.status).to.equal('passed');
     expect(output).to.include('ada@example.org: ').and.include('Sandbox: tier ');
   });
 
   it('grades what came without usable metadata, in a folder of its own', () => {
-    const {results, output} = run({'raft/skeleton/log.ts': logOf('skeleton')}, '{"users": [');
+    const {results, output} = run({'raft/skeleton/log.ts': logOf('skeleton')}, '{"users": [',
+      shortGrading('append'));
     expect(output).to.include('submission_metadata.json is no JSON');
-    expect(results.tests.length).to.be.greaterThan(5);
-    expect(results.tests.some(test => test.output.includes('not written yet'))).to.equal(true);
+    expect(results.tests.map(test => test.output.includes('not written yet')))
+      .to.deep.equal([true]);
   });
 
   it('refuses a submission without code, with the reason', () => {
@@ -141,53 +164,41 @@ describe('the Gradescope autograder', () => {
     expect(stranger.results.output).to.include('This is not your fault');
     expect(stranger.results.extra_data).to.deep.equal({slips: 1});
 
-    const settings = path.join(top, 'source/autograder.json');
-    const former = fs.readFileSync(settings);
-    fs.writeFileSync(settings, '{"labs": [1], "seconds": 600');
+    writeSettings('{"labs": [1], "seconds": 600');
     const broken = run({'log.ts': ''}, undefined);
     expect(broken.results.output).to.include('This is not your fault');
-    fs.writeFileSync(settings, former);
   });
 
   it('stops before Gradescope does, and says so', () => {
-    const settings = path.join(top, 'source/autograder.json');
-    const former = fs.readFileSync(settings, 'utf8');
-    fs.writeFileSync(settings, former.replace('"seconds": 600', '"seconds": 60'));
+    changeSettings({seconds: 60});
     const {results} = run({'log.ts': logOf('reference')}, undefined);
-    fs.writeFileSync(settings, former);
     expect(results.score).to.equal(0);
     expect(results.output).to.include('This is not your fault')
       .and.include('grading took more than 0 seconds');
   });
 
-  it('runs a course\'s own tests, and counts a finished lab if it is killed', async () => {
-    const at = (name: string): string => path.join(top, name);
-    fs.mkdirSync(at('course/hidden/1-log'), {recursive: true});
-    fs.writeFileSync(at('course/hidden/1-log/own.spec.ts'), COURSE_TEST);
-    const settings = {labs: [1, 7], seconds: 600, requireSandbox: false, policy: DEFAULT_POLICY};
-    const variable = sinon.stub(process, 'env')
-      .value({...process.env, FLOTILLA_COURSE_TESTS: at('course')});
-    const withCourse = autograderZip(settings);
-    variable.restore();
-    await unpack(withCourse, at('source'));
+  it('counts a finished lab if it is killed', async () => {
+    changeSettings({labs: [1, 7]});
+    fs.rmSync(at('submission_metadata.json'), {force: true});
     removeFolder(at('submission'));
     copyFolder(path.join(kit, 'reference'), at('submission'));
     fs.rmSync(at('results/results.json'), {force: true});
     const script = spawn('./run_autograder', [], {cwd: top, stdio: 'ignore', env: {
       PATH: process.env['PATH'], AUTOGRADER_ROOT: top, FLOTILLA_NODE_HOME: at('none'), TMPDIR: top,
+      ...shortGrading('append', 'figure-8-d'),
+      HELD_SUBMISSION: 'submission', HELD_AT: '"S2"', HELD_FILE: at('held'),
     }});
-    const results = (): GradescopeResults | undefined => (fs.existsSync(at('results/results.json'))
-      ? JSON.parse(fs.readFileSync(at('results/results.json'), 'utf8')) as GradescopeResults
-      : undefined);
-    while (script.exitCode === null && !results()?.score) await setTimeout(50);
+    while (script.exitCode === null && !fs.existsSync(at('held'))) await setTimeout(50);
+    expect(script.exitCode, 'the grader is held in lab 7').to.equal(null);
     const childOf = (pid: unknown): number =>
       Number.parseInt(spawnSync('pgrep', ['-P', String(pid)], {encoding: 'utf8'}).stdout, 10);
     process.kill(childOf(childOf(script.pid)), 'SIGKILL');
     await once(script, 'exit');
-    const {score, output, tests} = results()!;
-    expect(score).to.equal(8);
+    const {score, output, tests} =
+      JSON.parse(fs.readFileSync(at('results/results.json'), 'utf8')) as GradescopeResults;
+    expect(tests.map(({number, status}) => [number?.[0], status])).to.deep.equal([['1', 'passed']]);
+    expect(score).to.equal(5);
     expect(output).to.include('stopped before it had finished lab 7').and.not.include('your fault');
-    expect(tests.find(({name}) => name.includes('our own'))?.score).to.be.above(0);
     // A killed grader cannot end its processes. They end when they find their input closed.
     await eventually('its processes end', () => spawnSync('pgrep', ['-f', top]).status !== 0);
   });

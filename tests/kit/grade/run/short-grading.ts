@@ -1,0 +1,19 @@
+/** Makes `flotilla grade` and `grade-one` cheap, for tests that are not about a lab's scenarios. */
+import path from 'node:path';
+
+const PRELOADED = path.join(__dirname, 'fixtures/short-grading.js');
+
+/** In this environment a grader runs only these scenarios, with no type check or confirming. */
+export function shortGrading(...scenarios: readonly string[]): NodeJS.ProcessEnv {
+  return {
+    NODE_OPTIONS: `${process.env['NODE_OPTIONS'] ?? ''} --require ${JSON.stringify(PRELOADED)}`,
+    ONLY_SCENARIOS: scenarios.join(),
+  };
+}
+
+/** Sets that environment for the workers of a suite. Call it inside a `describe`. */
+export function useShortGrading(...scenarios: readonly string[]): void {
+  const {env} = process;
+  before(() => { process.env = {...env, ...shortGrading(...scenarios)}; });
+  after(() => { process.env = env; });
+}
