@@ -13,7 +13,7 @@ import {Cluster} from '../cluster';
 import type {ClusterEvent, ClusterOptions} from '../cluster';
 import {leaderOf} from '../who-leads';
 import {Answers} from './answers';
-import {contradictionIn, historyText, whereToLookInRaft} from './contradiction';
+import {contradictionInRaft, historyText} from './contradiction';
 import type {Contradiction} from './contradiction';
 import {FAULTS, Faults, within} from './faults';
 import type {Happening} from './faults';
@@ -159,9 +159,8 @@ export class ClusterCheck {
     if (verdict.verdict === 'violation') {
       this.result = {
         kind: 'contradiction',
-        contradiction: contradictionIn(verdict, {
-          answers: this.answers, happenings: this.happenings,
-          lookAt: signs => whereToLookInRaft(signs, fault.lookAt),
+        contradiction: contradictionInRaft(verdict, {
+          answers: this.answers, happenings: this.happenings, lastFault: fault.lookAt,
         }),
       };
     } else if (!isRead) {

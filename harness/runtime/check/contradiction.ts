@@ -69,7 +69,8 @@ export function contradictionIn(verdict: Violation, {answers, happenings, lookAt
   const {evidence: {facts, last}, diagnosis} = examine(kvModel, violation);
   const {claim = ''} = explain(kvModel, verdict) ?? {};
   const told = [...facts.filter(({id}) => id !== last.id).slice(1 - OPERATIONS_MOST), last];
-  const from = Math.min(...told.map(({returnedAtMs, invokedAtMs}) => returnedAtMs ?? invokedAtMs));
+  // A client may read an answer after the server that sent it was killed.
+  const from = Math.min(...told.map(({invokedAtMs}) => invokedAtMs));
   const between = happenings
     .filter(({atMs}) => atMs >= from && atMs <= (last.returnedAtMs ?? Infinity))
     .slice(-HAPPENINGS_MOST);
@@ -84,6 +85,40 @@ export function contradictionIn(verdict: Violation, {answers, happenings, lookAt
       areOnlyReadsWrong: areOnlyReadsWrong(violation.operations, last),
     }),
   };
+}
+
+/**
+ * Explains a violation in one cluster, and prefers a lost write to the key of the verdict.
+ *
+ * A loss breaks many keys, and timing decides which one the verdict names. On a key that is written
+ * again, the loss can look like a stale read, or like a write that was done twice.
+ */
+export function contradictionInRaft(verdict: Violation, {answers, happenings, lastFault}: {
+  readonly answers: Answers; readonly happenings: readonly Happening[];
+  /** The advice that belongs to the latest fault. */
+  readonly lastFault: string;
+}): Contradiction {
+  return contradictionIn(findLostWrite(answers.operations()) ?? verdict, {
+    answers, happenings, lookAt: signs => whereToLookInRaft(signs, lastFault),
+  });
+}
+
+/** Finds a key that was set and never deleted, and whose latest read found nothing. */
+function findLostWrite(operations: readonly Operation<KvInput, KvOutput>[]): Violation | undefined {
+  const deleted = new Set(operations.flatMap(({input}) => input.op === 'delete' ? input.key : []));
+  const answered = operations.filter(({returnedAt}) => returnedAt !== null);
+  const latestReadByKey = new Map(
+    answered.filter(({input}) => input.op === 'get').map(read => [read.input.key, read]));
+  // The latest loss is closest to the fault that caused it.
+  for (const write of answered.toReversed()) {
+    const {op, key} = write.input;
+    const read = latestReadByKey.get(key);
+    if (op !== 'set' || deleted.has(key) || read?.output !== null) continue;
+    if (read.invokedAt < write.returnedAt!) continue;
+    const verdict = checkHistory([write, read]);
+    if (verdict.verdict === 'violation') return verdict;
+  }
+  return undefined;
 }
 
 /** Whether all fits but for reads, and the latest of these fits, too. */

@@ -113,7 +113,11 @@ export class Faults {
   }
 
   async killAll(): Promise<void> {
-    await this.whileSessionsAreDeaf(async () => this.kill(this.servers));
+    await this.whileSessionsAreDeaf(async () => {
+      // A busy machine may not have acknowledged any write yet, and then nothing could be lost.
+      await this.parts.load.writeNewKey(WHOLE_WITHIN_MS);
+      this.kill(this.servers);
+    });
   }
 
   async killLeader(): Promise<void> {

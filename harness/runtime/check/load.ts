@@ -72,6 +72,11 @@ export class Load {
     while (answers.writes < enough && performance.now() < until) await wait(LOOK_EVERY_MS);
   }
 
+  /** Writes a new key, and waits until the write is acknowledged. */
+  async writeNewKey(withinMs: number): Promise<void> {
+    await this.askAll([this.parts.questions.writtenOnce()], withinMs);
+  }
+
   /** All who stay with this server ask it something. */
   readAt(server: ServerId): void {
     const {questions} = this.parts;
