@@ -11,6 +11,7 @@ import path from 'node:path';
 import {ClusterCheck} from './check/cluster-check';
 import type {CheckOptions, CheckResult} from './check/cluster-check';
 import {ClusterRefused} from './cluster';
+import {optimizeLittle} from '../host/inline-little';
 import type {Subject} from '../scenario/subject';
 import {removeNow} from '../system/remove-folder.js';
 import {grouped, wrap} from '../world/text-layout';
@@ -48,6 +49,7 @@ const WORTH = 'This is evidence, and never points: real time does not repeat, no
 export async function checkCluster(
   chosen: CheckChosen, kind: CheckKind = ONE_CLUSTER,
 ): Promise<never> {
+  optimizeLittle();
   const {subject, seed} = chosen;
   const print = (text: string): unknown => process.stdout.write(`${text}\n`);
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-check-'));

@@ -21,7 +21,7 @@ import type {GenerationParts} from './generation';
 import {RecordFileError} from './record-format';
 import {lastWordsOf, ownReasonOf} from './server-end';
 import type {ServerEnd} from './server-end';
-import {EXIT} from './server-options';
+import {EXIT, SHORT_LIVED} from './server-options';
 import type {KindOptions, ServerOptions, ServerOrder, ServerReport} from './server-options';
 import type {StatusNow} from './server-status';
 import {leaderOf} from './who-leads';
@@ -39,6 +39,8 @@ export interface ClusterOptions {
   readonly port: number;
   readonly serverPort: number;
   readonly holdUnsynced?: boolean;
+  /** The servers run for seconds only, so optimizing their code early does not pay. */
+  readonly isShortLived?: boolean;
   /** How long a killed server stays down. */
   readonly restartAfterMs?: number;
   /** Gets what servers send to clients of lab 7c. */
@@ -272,7 +274,7 @@ export class Cluster {
 
   /** Starts a server's process; its channel to this one is also the sign that this one lives. */
   private launch(server: Server): void {
-    const {subject, data, holdUnsynced, kind} = this.options;
+    const {subject, data, holdUnsynced, kind, isShortLived = false} = this.options;
     const options: ServerOptions = {
       self: server.id, addresses: this.addresses, clusterId: this.clusterId,
       folder: path.resolve(folderOfServer(data, server.id)), subject,
@@ -280,7 +282,7 @@ export class Cluster {
       ...this.snapshotBytes === undefined ? {} : {snapshotBytes: this.snapshotBytes},
       ...kind === undefined ? {} : {kind},
     };
-    const child = fork(PROGRAM, [JSON.stringify(options)], {
+    const child = fork(PROGRAM, [JSON.stringify(options), ...isShortLived ? [SHORT_LIVED] : []], {
       execArgv: ['-r', REGISTER], stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     });
     server.process = child;

@@ -24,6 +24,9 @@ export interface ServerOptions {
   readonly kind?: KindOptions;
 }
 
+/** This argument follows the options if the server will run for seconds only. */
+export const SHORT_LIVED = 'short-lived';
+
 export interface KindOptions {
   readonly file: string;
   readonly given: Json;

@@ -3,9 +3,12 @@
  *
  * One client alone brings a few hundred writes a second. Code that runs so seldom would be
  * interpreted for the first half a minute, at three times the cost.
+ * A server that is soon killed would spend 40 % of its CPU time on that, so it optimizes late.
  * Must be imported before all else.
  */
 import v8 from 'node:v8';
+import {optimizeLittle} from '../host/inline-little';
+import {SHORT_LIVED} from './server-options';
 
 const ALWAYS = ['--always-sparkplug', '--no-lazy-feedback-allocation'];
 /**
@@ -17,6 +20,10 @@ const SETTINGS: Readonly<Record<string, readonly string[]>> = {
   13: [...ALWAYS, '--invocation-count-for-maglev=50', '--invocation-count-for-turbofan=500'],
 };
 
-for (const setting of SETTINGS[Number.parseInt(process.versions.v8, 10)] ?? []) {
-  v8.setFlagsFromString(setting);
+if (process.argv.includes(SHORT_LIVED)) {
+  optimizeLittle();
+} else {
+  for (const setting of SETTINGS[Number.parseInt(process.versions.v8, 10)] ?? []) {
+    v8.setFlagsFromString(setting);
+  }
 }

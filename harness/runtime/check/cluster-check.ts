@@ -22,12 +22,20 @@ import {PaddedValues} from './padded-values';
 import {Questions} from './questions';
 import {SessionClient} from './session-client';
 
+/** A check goes on until it has seen all of this. */
+export interface LeastSeen {
+  readonly seconds: number;
+  /** A round is one fault, or one move in a check of groups. */
+  readonly rounds: number;
+  readonly writes: number;
+}
+
 export interface CheckOptions extends Pick<ClusterOptions, 'servers' | 'data' | 'port'
   | 'serverPort'> {
   readonly subject: Subject;
   readonly seed: number;
-  /** The check goes on for this long even if it has seen enough. The default is 30. */
-  readonly secondsLeast?: number;
+  /** The kit's own tests ask for less than the command does. */
+  readonly least?: LeastSeen;
   /** Gets a line for each fault. */
   tell(line: string): void;
 }
@@ -42,11 +50,15 @@ export type CheckResult =
 
 type FaultName = keyof typeof FAULTS;
 
+export interface ClusterCheckOptions extends CheckOptions {
+  /** These faults come first, however long they take. */
+  readonly firstFaults?: readonly FaultName[];
+}
+
 const SECONDS = 30;
 /** A busy machine gets so much longer to do the least that proves anything. */
 const LONGER = 6;
-const FAULTS_LEAST = 8;
-const WRITES_LEAST = 1_000;
+const LEAST: LeastSeen = {seconds: SECONDS, rounds: 8, writes: 1_000};
 const LEADER_WITHIN_MS = 60_000;
 const READ_ALL_WITHIN_MS = 60_000;
 const RESTART_AFTER_MS = 200;
@@ -71,12 +83,12 @@ export class ClusterCheck {
   /** Set once there is nothing more to find out. */
   private result: CheckResult | undefined;
 
-  constructor(private readonly options: CheckOptions) {
+  constructor(private readonly options: ClusterCheckOptions) {
     const {subject, seed, servers, data, port, serverPort} = options;
     const {answers} = this;
     const cluster = this.cluster = new Cluster({
       servers, data, port, serverPort, subject: subject.named ?? subject.name, holdUnsynced: true,
-      restartAfterMs: RESTART_AFTER_MS,
+      isShortLived: true, restartAfterMs: RESTART_AFTER_MS,
       receive: (to, from, message) =>
         this.sessions.find(({name}) => name === to)?.receive(from, message),
     }, event => this.hear(event));
@@ -128,14 +140,14 @@ export class ClusterCheck {
   }
 
   private async harmAndJudge(): Promise<void> {
-    const {secondsLeast = SECONDS} = this.options;
+    const {least = LEAST, firstFaults = FIRST_PART} = this.options;
     const beganAtMs = this.answers.nowMs();
     const isOver = (): boolean => {
       const tookMs = this.answers.nowMs() - beganAtMs;
       return tookMs > 1_000 * LONGER * SECONDS ||
-        tookMs > 1_000 * secondsLeast && this.hasSeenEnough();
+        tookMs > 1_000 * least.seconds && this.hasSeenEnough();
     };
-    for (const name of FIRST_PART) await this.suffer(name);
+    for (const name of firstFaults) await this.suffer(name);
     while (this.result === undefined && !isOver()) {
       for (const name of SECOND_PART) if (!isOver()) await this.suffer(name);
     }
@@ -172,7 +184,8 @@ export class ClusterCheck {
   }
 
   private hasSeenEnough(): boolean {
-    return this.faultsDone >= FAULTS_LEAST && this.answers.writes >= WRITES_LEAST;
+    const {least = LEAST} = this.options;
+    return this.faultsDone >= least.rounds && this.answers.writes >= least.writes;
   }
 
   private conclusion(): CheckResult {

@@ -6,7 +6,7 @@
  * come.
  * Read next: moves.ts; shards-load.ts; where-to-look.ts.
  */
-import type {CheckOptions, CheckResult} from '../../check/cluster-check';
+import type {CheckOptions, CheckResult, LeastSeen} from '../../check/cluster-check';
 import {contradictionIn, historyText} from '../../check/contradiction';
 import {leaderOf} from '../../who-leads';
 import type {ClusterEvent} from '../../cluster';
@@ -28,7 +28,6 @@ export interface GroupsCheckOptions extends CheckOptions {
 const SECONDS = 30;
 /** A busy machine gets so much longer to do the least that proves anything. */
 const LONGER = 4;
-const WRITES_LEAST = 1_000;
 const LED_WITHIN_MS = 60_000;
 const RESTART_AFTER_MS = 200;
 /** One in each third, so that both of two groups have some. */
@@ -47,6 +46,7 @@ const MOVES: readonly Step[] = [
   {crashAfter: 'Install', hasKill: true}, {isRepeated: true}, {crashAfter: 'Write'},
   {crashAfter: 'Drop', isRepeated: true},
 ];
+const LEAST: LeastSeen = {seconds: SECONDS, rounds: MOVES.length, writes: 1_000};
 
 export class GroupsCheck {
   private readonly cluster: ClusterOfGroups;
@@ -61,7 +61,7 @@ export class GroupsCheck {
     const {subject: {folder}, seed, servers, groups, data, port, serverPort, raft} = options;
     const cluster = this.cluster = new ClusterOfGroups({
       servers, groups, data, port, serverPort, subject: folder, holdUnsynced: true,
-      restartAfterMs: RESTART_AFTER_MS, ...raft === undefined ? {} : {raft},
+      isShortLived: true, restartAfterMs: RESTART_AFTER_MS, ...raft === undefined ? {} : {raft},
     }, event => this.hear(event));
     this.serverEnded = new Promise(resolve => { this.end = resolve; });
     const shards = SHARDS_IN_USE;
@@ -111,12 +111,12 @@ export class GroupsCheck {
 
   private async moveAndJudge(): Promise<CheckResult | undefined> {
     const {answers} = this.load;
-    const {secondsLeast = SECONDS} = this.options;
+    const {least = LEAST} = this.options;
     const beganAtMs = answers.nowMs();
     const isOver = (): boolean => {
       const tookMs = answers.nowMs() - beganAtMs;
       return tookMs > 1_000 * LONGER * SECONDS ||
-        tookMs > 1_000 * secondsLeast && this.hasSeenEnough();
+        tookMs > 1_000 * least.seconds && this.hasSeenEnough();
     };
     for (let round = 0; !isOver(); round++) {
       this.load.round = round;
@@ -158,7 +158,8 @@ export class GroupsCheck {
   }
 
   private hasSeenEnough(): boolean {
-    return this.moves.done >= MOVES.length && this.load.answers.writes >= WRITES_LEAST;
+    const {least = LEAST} = this.options;
+    return this.moves.done >= least.rounds && this.load.answers.writes >= least.writes;
   }
 
   private conclusion(): CheckResult {
