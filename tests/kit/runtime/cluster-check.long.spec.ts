@@ -22,7 +22,7 @@ describe('cluster --check', () => {
 
   it('never blames the reference', () => {
     const {code, out} = checkReference(1);
-    expect(out).to.match(/answers, all explained by one order\n$|\nCould not tell: too little/);
+    expect(out, out).to.match(/answers, all explained by one order\n$|\nCould not tell: too little/);
     expect(code).to.be.oneOf([0, 3]);
   });
 
@@ -32,8 +32,8 @@ describe('cluster --check', () => {
       'if (vote) this.disk.sync();');
     const {code, out} = await check(copy.path);
     copy.clean();
-    const [, kept = ''] = /What each server has on its disk is in (.*)\/data/.exec(out) ?? [];
-    fs.rmSync(kept, {recursive: true});
+    const [, kept] = /What each server has on its disk is in (.*)\/data/.exec(out) ?? [];
+    if (kept !== undefined) fs.rmSync(kept, {recursive: true});
     const killed = FEW_SERVERS === 1 ? 'was killed' : 'were killed';
     expect(out, out).to.match(
       new RegExp(`Two answers contradict each other: [^]*${killed}[^]*persistence\\.ts`));

@@ -1,41 +1,86 @@
 /**
- * Three reference servers as processes, and real clients, while the leader is killed -9.
+ * Three reference servers as processes, and real clients, while servers are killed -9.
  *
- * What is not synced is held back in memory, so a kill really loses it.
+ * Unsynced records are held back in memory, so a kill really loses them, as
+ * cluster-check.long.spec.ts shows. All tests share one cluster, and each uses keys of its own.
  */
 import {expect} from 'chai';
-import fs from 'node:fs';
-import path from 'node:path';
-import {root} from '../../../harness/host/register.js';
+import {Redis} from 'ioredis';
 import {expectLinearizable} from '../../../harness/linearizability/check-history';
-import {HistoryRecorder} from '../../../harness/linearizability/history';
-import {kvModel} from '../../../harness/linearizability/kv-model';
-import type {KvInput, KvOutput} from '../../../harness/linearizability/kv-model';
-import {within} from './in-time';
+import {FaultInjector} from '../../../harness/runtime/fault-injector';
+import {bySize} from '../full-size';
+import {untilAnswered, within} from './in-time';
 import {RealCluster} from './real-cluster';
-import {RecordingClient} from './recording-client';
+import {RecordedLoad} from './recorded-load';
+import {storeFolder} from './stored-folder';
 
-const CLIENTS = 6;
-const SHARED_KEYS = ['x', 'y', 'z'];
-const KILLS = 3;
+const LEADERS_KILLED = bySize({usual: 1, full: 3});
+const KILLS_IN_TURN = bySize({usual: 2, full: 4});
 /** Writes that are acknowledged before each kill. */
 const WRITES_A_LEADER = 60;
 /** A client writes at the leader, and reads at the others. */
 const FOLLOWERS_READ = {scaleReads: 'slave'} as const;
 
-describe('a real cluster', function () {
+/** Asks each server for DBSIZE. A server that has not heard of the leader yet is asked again. */
+function sizesIn(real: RealCluster): Promise<readonly (number | string)[]> {
+  return Promise.all(real.ports.map(async port => {
+    const client = new Redis({host: '127.0.0.1', port});
+    client.on('error', () => undefined);
+    try {
+      return await untilAnswered(() => client.dbsize().catch((error: Error) => {
+        if (error.message.startsWith('ERR')) return error.message;
+        throw error;
+      }));
+    } finally {
+      client.disconnect();
+    }
+  }));
+}
+
+describe('a real cluster', () => {
   let real: RealCluster;
+  const countKills = (): number => real.events.filter(({kind}) => kind === 'killed').length;
+  const set = (key: string, value: string): Promise<string> =>
+    real.ask(client => client.set(key, value), FOLLOWERS_READ);
+  const get = (key: string): Promise<string | null> =>
+    real.ask(client => client.get(key), FOLLOWERS_READ);
 
-  afterEach(() => real.remove());
-
-  it('loses no acknowledged write, and stays linearizable, while leaders are killed', async () => {
+  before(async () => {
     real = await RealCluster.make({holdUnsynced: true});
     await real.start();
-    const load = new Load(real.ports);
+  });
+  beforeEach(async () => {
+    await real.until('all are up', () => real.cluster.view().every(({isUp}) => isUp));
+    real.events.length = 0;
+  });
+  after(() => real.remove());
+
+  // This test comes first, because it counts all keys.
+  it('counts keys on every server, and has them all after all were killed at once', async () => {
+    expect(await sizesIn(real)).to.deep.equal([0, 0, 0]);
+    await real.ask(async client => {
+      for (const key of ['a', 'b', 'c', 'a']) await client.set(key, 'v');
+      await client.del('b');
+    });
+    expect(await sizesIn(real)).to.deep.equal([2, 2, 2]);
+    // These values make a snapshot due.
+    for (const key of ['big:1', 'big:2']) await set(key, 'v'.repeat(600_000));
+    await real.until('all have a snapshot', () =>
+      real.cluster.view().every(({status}) => (status?.logFrom ?? 0) > 1));
+    expect(await set('last', '42')).to.equal('OK');
+    expect(await sizesIn(real)).to.deep.equal([5, 5, 5]);
+    await real.killAll();
+    expect(await sizesIn(real)).to.deep.equal([5, 5, 5]);
+    expect(await get('last')).to.equal('42');
+  });
+
+  it('loses no acknowledged write, and stays linearizable, while leaders are killed', async () => {
+    const pidsBefore = real.pids.length;
+    const load = new RecordedLoad(real.ports);
     const clients = load.begin();
-    for (let kill = 0; kill < KILLS; kill++) {
+    for (let kill = 0; kill < LEADERS_KILLED; kill++) {
       await load.moreWrites(WRITES_A_LEADER);
-      const {leader} = real;
+      const leader = await real.awaitLeader();
       const pid = real.cluster.view().find(({id}) => id === leader)?.pid;
       real.cluster.kill(leader);
       await real.until(`${leader} is up again, and one leads`, () => real.leader !== 'nobody' &&
@@ -45,114 +90,57 @@ describe('a real cluster', function () {
     load.isOver = true;
     await within('all clients are answered', Promise.all(clients));
 
-    expect(real.events.filter(({kind}) => kind === 'killed')).to.have.length(KILLS);
+    expect(countKills()).to.equal(LEADERS_KILLED);
+    expect(real.pids).to.have.length(pidsBefore + LEADERS_KILLED);
     await within('all keys are read', load.expectAllThere());
     expect([...load.readsAt.keys()].sort(), 'every server reads').to.deep.equal(real.ports);
     expectLinearizable(load.recorder.operations());
+  });
+
+  it('lets ioredis read its writes at followers, while servers are killed in turn', async () => {
+    const client = real.client({...FOLLOWERS_READ, clusterRetryStrategy: () => 100});
+    const faults = new FaultInjector(real.cluster, 300);
+    const injecting = faults.begin();
+    const use = async (): Promise<void> => {
+      for (let n = 0; countKills() < KILLS_IN_TURN; n++) {
+        await untilAnswered(() => client.set('n', n));
+        expect(await untilAnswered(() => client.get('n'))).to.equal(String(n));
+      }
+    };
+    try {
+      await within(`${KILLS_IN_TURN} servers were killed`, use());
+    } finally {
+      faults.end();
+      client.disconnect();
+    }
+    await within('the kills have ended', injecting);
+
+    const down = new Set<string>();
+    for (const {kind, server} of real.events) {
+      if (kind === 'killed') down.add(server);
+      if (kind === 'up') down.delete(server);
+      expect(down.size, 'servers that are down').to.be.at.most(1);
+    }
+  });
+
+  it('leaves no process after a stop, and has every acknowledged write then', async () => {
+    expect(await set('foo', '42')).to.equal('OK');
     await real.cluster.stop();
-    expect(real.pids).to.have.length(3 + KILLS);
     expect(real.left).to.deep.equal([]);
-  });
-
-  it('has every acknowledged write after all were killed at once, and after a stop', async () => {
-    real = await RealCluster.make({holdUnsynced: true});
     await real.start();
-    expect(await real.ask(client => client.set('foo', '42'), FOLLOWERS_READ)).to.equal('OK');
-    await real.killAll();
-    expect(await real.ask(client => client.append('foo', '!'), FOLLOWERS_READ)).to.equal(3);
-    await real.cluster.stop();
-    await real.start();
-    expect(await real.ask(client => client.get('foo'), FOLLOWERS_READ)).to.equal('42!');
-  });
-
-  it('shows a server that does not sync: what it acknowledged is gone', async () => {
-    real = await RealCluster.make({holdUnsynced: true, servers: 1});
-    const subject = path.join(real.folder, 'subject');
-    fs.cpSync(path.join(root, 'reference'), subject, {recursive: true});
-    const file = path.join(subject, 'persistence.ts');
-    const text = fs.readFileSync(file, 'utf8');
-    expect(text).to.include('this.disk.sync()');
-    fs.writeFileSync(file, text.replace('this.disk.sync()', 'undefined'));
-    real = real.on({subject});
-    await real.start();
-    expect(await real.ask(client => client.set('foo', '42'), FOLLOWERS_READ)).to.equal('OK');
-    await real.killAll();
-    expect(await real.ask(client => client.get('foo'), FOLLOWERS_READ)).to.equal(null);
+    expect(await get('foo')).to.equal('42');
   });
 });
 
-/** Clients that write and read for as long as it is not over, each with keys of its own too. */
-class Load {
-  readonly recorder = new HistoryRecorder<KvInput, KvOutput>(kvModel);
-  isOver = false;
-  /** How many reads each server has answered, by its port. */
-  readonly readsAt = new Map<number, number>();
-  private written = 0;
-  private readonly acknowledged = new Map<string, string>();
-  private awaited: {readonly writes: number; resolve(): void} | undefined;
+describe('DBSIZE', () => {
+  let real: RealCluster;
 
-  constructor(private readonly ports: readonly number[]) {}
+  afterEach(() => real.remove());
 
-  /** Beside those who write, one reads at each server, whether it leads or not. */
-  begin(): readonly Promise<void>[] {
-    return [
-      ...Array.from({length: CLIENTS}, (_, n) => this.run(`C${n + 1}`)),
-      ...this.ports.map((port, n) => this.readAt(port, `R${n + 1}`)),
-    ];
-  }
-
-  /** Resolves when so many more writes have been acknowledged. */
-  moreWrites(count: number): Promise<void> {
-    return within(`${count} more writes are acknowledged`, new Promise(resolve => {
-      this.awaited = {writes: this.written + count, resolve};
-    }));
-  }
-
-  async expectAllThere(): Promise<void> {
-    const reader = new RecordingClient('reader', this.ports, this.recorder);
-    for (const [key, value] of this.acknowledged) {
-      let found: {readonly output: KvOutput} | undefined;
-      while (found === undefined) found = await reader.ask({op: 'get', key});
-      expect(found.output, key).to.equal(value);
-    }
-    reader.close();
-  }
-
-  private async readAt(port: number, name: string): Promise<void> {
-    const client = new RecordingClient(name, [port], this.recorder);
-    client.isReadonly = true;
-    for (let n = 0; !this.isOver || !this.readsAt.has(port); n++) {
-      const told = await client.ask({op: 'get', key: SHARED_KEYS[n % SHARED_KEYS.length]!});
-      if (told !== undefined) this.readsAt.set(port, (this.readsAt.get(port) ?? 0) + 1);
-    }
-    client.close();
-  }
-
-  private async run(name: string): Promise<void> {
-    const client = new RecordingClient(name, this.ports, this.recorder);
-    for (let n = 0; !this.isOver; n++) {
-      const input = inputOf(name, n);
-      const told = await client.ask(input);
-      if (told === undefined || input.op === 'get') continue;
-      if (input.op === 'set' && input.key.startsWith(name)) {
-        this.acknowledged.set(input.key, input.value);
-      }
-      this.written++;
-      if (this.awaited !== undefined && this.written >= this.awaited.writes) this.awaited.resolve();
-    }
-    client.close();
-  }
-}
-
-/** Values are different, so that each read says which write it saw. */
-function inputOf(name: string, n: number): KvInput {
-  const key = SHARED_KEYS[Math.floor(Math.random() * SHARED_KEYS.length)]!;
-  const value = `${name}.${n};`;
-  const draw = Math.random();
-  if (draw < 0.3) return {op: 'set', key: `${name}:${n}`, value};
-  if (draw < 0.6) return {op: 'get', key};
-  if (draw < 0.7) return {op: 'set', key, value};
-  if (draw < 0.9) return {op: 'append', key, value};
-  if (draw < 0.95) return {op: 'delete', key};
-  return {op: 'compareAndSet', key, expected: null, value};
-}
+  it('is refused where a snapshot of an older kit does not name the keys', async () => {
+    real = await RealCluster.make({servers: 1});
+    storeFolder(real.data, {servers: ['S1'], snapshot: {keys: 3, valueBytes: 10}, entries: 2});
+    await real.start();
+    expect((await sizesIn(real))[0]).to.match(/^ERR the number of keys is not known: an older kit/);
+  });
+});

@@ -39,7 +39,9 @@ function tooLate(what: string, more: string): Error {
  * Asks until there is an answer: a leader that falls leaves it open whether a write is done.
  * @throws Error with the last refusal if there is no answer in time.
  */
-export async function untilAnswered<Result>(ask: () => Promise<Result>): Promise<Result> {
+export async function untilAnswered<Result>(
+  ask: () => Promise<Result>, more: () => string = () => '',
+): Promise<Result> {
   let refusal: unknown;
   let isOver = false;
   const asking = async (): Promise<Result> => {
@@ -54,7 +56,7 @@ export async function untilAnswered<Result>(ask: () => Promise<Result>): Promise
     }
   };
   try {
-    return await within('a client is answered', asking(), () => String(refusal));
+    return await within('a client is answered', asking(), () => `${String(refusal)}\n${more()}`);
   } finally {
     isOver = true;
   }

@@ -7,12 +7,19 @@ import {expect} from 'chai';
 import type {Cluster as RedisCluster} from 'ioredis';
 import fs from 'node:fs';
 import path from 'node:path';
+import {setTimeout as wait} from 'node:timers/promises';
+import {bySize} from '../full-size';
 import {untilAnswered, within} from './in-time';
 import {RealCluster} from './real-cluster';
+import {storeFolder} from './stored-folder';
 
-const KEYS = 600;
+/** A snapshot is due at twice the state, and becomes a file if that is more than 8 MB. */
+const KEYS = bySize({usual: 240, full: 600});
+const ROUNDS_OF_KILLS = bySize({usual: 1, full: 2});
 const VALUE_BYTES = 20_000;
 const TOGETHER = 30;
+const PAUSE_MS = 100;
+const SERVERS = ['S1', 'S2', 'S3'];
 /** A server that stands still keeps a question for ever, so the client asks elsewhere. */
 const ANSWER_MS_MOST = 10_000;
 const BEGINNING_BYTES = 10_000;
@@ -21,9 +28,12 @@ describe('a cluster with a large state', () => {
   let real: RealCluster;
   let client: RedisCluster;
   const written: string[] = Array.from({length: KEYS});
+  let writes = 0;
 
   beforeEach(async () => {
     real = await RealCluster.make();
+    storeFolder(real.data,
+      {servers: SERVERS, snapshot: {keys: KEYS, valueBytes: VALUE_BYTES}, entries: 0});
     await real.start();
     client = real.client({redisOptions: {commandTimeout: ANSWER_MS_MOST}});
   });
@@ -32,17 +42,23 @@ describe('a cluster with a large state', () => {
     await real.remove();
   });
 
-  async function write(n: number): Promise<void> {
+  async function writeNext(): Promise<void> {
+    const n = writes++;
     const value = `${n} `.repeat(VALUE_BYTES).slice(0, VALUE_BYTES);
-    await untilAnswered(() => client.set(`key ${n % KEYS}`, value));
+    await untilAnswered(() => client.set(`big:${n % KEYS}`, value));
     written[n % KEYS] = value;
   }
 
-  /** Writes each key in turn until this holds, and at least once. */
+  async function writeMany(): Promise<void> {
+    await Promise.all(Array.from({length: TOGETHER}, writeNext));
+  }
+
+  /** Writes slowly, because the servers take their time to save a snapshot. */
   async function writeUntil(what: string, holds: () => boolean): Promise<void> {
     const writing = async (): Promise<void> => {
-      for (let n = 0; n < KEYS || !holds(); n += TOGETHER) {
-        await Promise.all(Array.from({length: TOGETHER}, (_, m) => write(n + m)));
+      while (!holds()) {
+        await writeNext();
+        await wait(PAUSE_MS);
       }
     };
     await within(what, writing());
@@ -55,7 +71,7 @@ describe('a cluster with a large state', () => {
   }
 
   async function expectKey(n: number): Promise<void> {
-    const found = await untilAnswered(() => client.get(`key ${n}`));
+    const found = await untilAnswered(() => client.get(`big:${n}`));
     expect(found === written[n], `key ${n} is as it was written`).to.equal(true);
   }
 
@@ -69,23 +85,28 @@ describe('a cluster with a large state', () => {
   }
 
   it('has all of it when a server was late, all were killed, and others lead', async () => {
-    await writeUntil('all keys are written', () => true);
+    while (writes < KEYS - TOGETHER) await writeMany();
     // Another may lead by now, and clients would wait for a leader that stands still.
-    const [late = ''] = ['S1', 'S2', 'S3'].filter(server => server !== real.leader);
-    const others = ['S1', 'S2', 'S3'].filter(server => server !== late);
+    const first = await real.awaitLeader();
+    const [late = ''] = SERVERS.filter(server => server !== first);
+    const others = SERVERS.filter(server => server !== late);
     real.cluster.standStill(late);
+    // With these writes the records are twice the state.
+    await writeMany();
     await writeUntil(`${others.join(' and ')} have a snapshot`, () => others.every(hasFile));
     real.cluster.wake(late);
     // The leader's log no longer has the entries that it missed.
     await writeUntil(`${late} has a snapshot`, () => hasFile(late));
 
-    for (let kill = 0; kill < 2; kill++) {
+    for (let kill = 0; kill < ROUNDS_OF_KILLS; kill++) {
       await real.killAll();
       await expectAll();
-      const {leader} = real;
-      real.cluster.kill(leader);
+      const leader = await real.awaitLeader();
+      // A killed leader could be back in time to win the election itself.
+      real.cluster.standStill(leader);
       await real.until(`another server than ${leader} leads`,
         () => ![undefined, leader].includes(real.cluster.leader()));
+      real.cluster.wake(leader);
       await expectAll();
     }
   });

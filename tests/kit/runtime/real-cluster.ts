@@ -8,7 +8,7 @@ import path from 'node:path';
 import {Cluster} from '../../../harness/runtime/cluster';
 import type {ClusterEvent, ClusterOptions} from '../../../harness/runtime/cluster';
 import {freePorts} from '../../../harness/runtime/free-ports';
-import {within} from './in-time';
+import {untilAnswered, within} from './in-time';
 
 type ClientOptions = NonNullable<ConstructorParameters<typeof RedisCluster>[1]>;
 
@@ -26,13 +26,8 @@ export class RealCluster {
     const port = await freePorts(2 * servers);
     return new RealCluster(folder, {
       servers, subject: 'reference', data: path.join(folder, 'data'), port,
-      serverPort: port + servers, restartAfterMs: 300, ...options,
+      serverPort: port + servers, restartAfterMs: 300, isShortLived: true, ...options,
     });
-  }
-
-  /** The same place, with other options. */
-  on(options: Partial<ClusterOptions>): RealCluster {
-    return new RealCluster(this.folder, {...this.options, ...options});
   }
 
   /** Starts all processes, once more if they were stopped, and waits for a leader. */
@@ -73,16 +68,27 @@ export class RealCluster {
     return client;
   }
 
-  /** What a new client is answered. @throws Error if there is no answer in time. */
+  /**
+   * Asks with a new client until there is an answer, because a busy machine may have an election at
+   * any time. So the questions must be safe to repeat.
+   * @throws Error if there is no answer in time.
+   */
   async ask<Result>(
     questions: (client: RedisCluster) => Promise<Result>, options: ClientOptions = {},
   ): Promise<Result> {
     const client = this.client(options);
     try {
-      return await within('a client is answered', questions(client), () => this.described());
+      return await untilAnswered(() => questions(client), () => this.described());
     } finally {
       client.disconnect();
     }
+  }
+
+  /** Waits for a leader, because a busy machine may have an election at any time. */
+  async awaitLeader(): Promise<string> {
+    let leader: string | undefined;
+    await this.until('a server leads', () => (leader = this.cluster.leader()) !== undefined);
+    return leader!;
   }
 
   /** kill -9 of them all at once, and a wait until all are up again and one leads. */

@@ -10,6 +10,10 @@ import {GroupsCheck} from '../../../harness/runtime/shards/check/groups-check';
 import {findSubject} from '../../../harness/scenario/subject';
 
 const SERVERS = 3;
+const EACH_FAULT = ['behind', 'deposed', 'all', 'leader'] as const;
+/** The first moves of a check have a mover that crashes, a killed leader and repeated requests. */
+const MOVES = 3;
+const WRITES = 300;
 
 async function check(groups: number): Promise<never> {
   const port = await freePorts(2 * groups * SERVERS);
@@ -17,8 +21,12 @@ async function check(groups: number): Promise<never> {
   const subject = findSubject('reference');
   return checkCluster({subject, servers: SERVERS, port, serverPort, seed: 1}, {
     introduction: 'This check ends as soon as it has seen enough.',
-    make: options => groups === 1 ? new ClusterCheck({...options, secondsLeast: 0})
-      : new GroupsCheck({...options, groups, secondsLeast: 0}),
+    make: options => groups === 1
+      ? new ClusterCheck({
+        ...options, firstFaults: EACH_FAULT,
+        least: {seconds: 0, rounds: EACH_FAULT.length, writes: WRITES},
+      })
+      : new GroupsCheck({...options, groups, least: {seconds: 0, rounds: MOVES, writes: WRITES}}),
   });
 }
 

@@ -1,8 +1,7 @@
 /**
- * Runs `cluster --check` on the reference until it has seen enough, without filling half a minute.
+ * Runs `cluster --check` on the reference, with one fault of each kind.
  *
- * The check needs as many faults and writes as the command does. With `CLUSTERS=full` the command
- * itself runs.
+ * With FULL_SIZE=1 the command itself runs, for half a minute.
  * Read next: short-check-process.ts.
  */
 import {spawnSync} from 'node:child_process';
@@ -10,7 +9,7 @@ import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
 import {flotilla} from '../cli/run-flotilla';
 import type {Ran} from '../cli/run-flotilla';
-import {IS_FULL_SIZE} from './cluster-sizes';
+import {IS_FULL_SIZE} from '../full-size';
 
 /** @param groups 1 for a cluster without groups. */
 export function checkReference(groups: number): Ran {

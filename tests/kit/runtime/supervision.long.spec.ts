@@ -12,13 +12,21 @@ import {Redis} from 'ioredis';
 import {OneProcess} from '../cli/one-process';
 import {copyOf, edit, flotilla, program} from '../cli/run-flotilla';
 import {freePorts} from '../../../harness/runtime/free-ports';
+import {bySize} from '../full-size';
+import {FEW_SERVERS, SEVERAL_SERVERS} from './cluster-sizes';
 import {eventually} from './in-time';
 import {isRunning} from './real-cluster';
 
+const KILLS = bySize({usual: 2, full: 3});
+
 describe('npm run cluster', function () {
+  let one: OneProcess;
   let folder: string;
   let port: string;
   let running: Running | undefined;
+
+  before(() => { one = new OneProcess(); });
+  after(() => one.close());
 
   beforeEach(async () => {
     folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-command-'));
@@ -35,6 +43,8 @@ describe('npm run cluster', function () {
     'cluster', '--data', path.join(folder, 'data'), '--port', port,
     '--server-port', String(Number(port) + 5), ...more,
   ];
+  const several = (...more: string[]): string[] =>
+    words('--servers', String(SEVERAL_SERVERS), ...more);
 
   it('says in one line what is wrong with its options', async () => {
     const file = path.join(folder, 'file');
@@ -50,22 +60,17 @@ describe('npm run cluster', function () {
       [['--data', path.join(file, 'none')], /cannot keep data in .*file\/none/],
       [['--data', folder], /holds no cluster, and is not empty/],
     ];
-    const one = new OneProcess();
-    try {
-      for (const [more, line] of cases) {
-        const {code, err} = await one.flotilla(words(...more));
-        expect(err, more.join(' ')).to.match(line).and.to.match(/^flotilla: .*\n$/);
-        expect(code, more.join(' ')).to.equal(2);
-      }
-    } finally {
-      one.close();
+    for (const [more, line] of cases) {
+      const {code, err} = await one.flotilla(words(...more));
+      expect(err, more.join(' ')).to.match(line).and.to.match(/^flotilla: .*\n$/);
+      expect(code, more.join(' ')).to.equal(2);
     }
   });
 
   it('does not start on a port that is taken, and leaves nothing behind', async () => {
     const other = net.createServer();
     await new Promise<void>(done => other.listen(Number(port) + 1, '127.0.0.1', done));
-    const {code, err} = await new Running(words()).ended();
+    const {code, err} = await new Running(several()).ended();
     other.close();
     expect(err).to.equal(`flotilla: S2: port ${Number(port) + 1} is in use by another program: ` +
       'give another one with --port\n');
@@ -86,7 +91,7 @@ describe('npm run cluster', function () {
   it('stops when its disk is full, and has lost nothing when there is room', async function () {
     if (spawnSync('prlimit', ['--version']).status !== 0) this.skip();
     running = new Running(words('--servers', '1'), ['prlimit', '--fsize=20000']);
-    await running.says(/leader/);
+    await running.showsLeader();
     let acknowledged = 0;
     await withClient(port, async client => {
       for (;;) {
@@ -99,16 +104,56 @@ describe('npm run cluster', function () {
     expect(code).to.equal(1);
     expect(acknowledged).to.be.greaterThan(20);
     running = new Running(words('--servers', '1'));
-    await running.says(/leader/);
+    await running.showsLeader();
     await withClient(port, async client => {
       for (let n = 0; n < acknowledged; n++) expect(await client.strlen(`k${n}`)).to.equal(200);
     });
   });
 
+  it('ends with a Ctrl-C, keeps the data, and refuses what was done to it meanwhile', async () => {
+    running = new Running(several());
+    await running.showsLeader();
+    const pids = running.pids;
+    expect(pids).to.have.length(SEVERAL_SERVERS);
+    const second = await one.flotilla(several());
+    expect(second.err).to.match(/data is in use by process \d+\n$/);
+    expect(second.code).to.equal(2);
+    running.child.kill('SIGINT');
+    expect((await running.ended()).code).to.equal(0);
+    expect(pids.filter(isRunning)).to.deep.equal([]);
+
+    expect((await one.flotilla(words('--servers', '5'))).err)
+      .to.include(`a cluster of ${SEVERAL_SERVERS} servers, not of 5`);
+    const file = path.join(folder, 'data/S2/records');
+    fs.truncateSync(file, fs.statSync(file).size - 3);
+    const {code, err} = flotilla(several());
+    expect(err).to.match(/^flotilla: S2: .*records has \d+ bytes, and had \d+ when .*\n$/);
+    expect(code).to.equal(2);
+    fs.rmSync(path.join(folder, 'data/S2'), {recursive: true});
+    expect((await one.flotilla(several())).err).to.match(/S2 is missing: S2 would forget/);
+  });
+
+  it('starts a server again after any signal, and closes all files with the terminal', async () => {
+    running = new Running(several(), ['setsid']);
+    await running.showsLeader();
+    const [first = 0, second = 0] = running.pids;
+    process.kill(first, 'SIGTERM');
+    await running.says(new RegExp(`S1 was killed \\(process ${first}\\)[^]*S1 is up again`));
+    process.kill(second, 'SIGSTOP');
+    await running.says(/S2 is silent/).finally(() => process.kill(second, 'SIGKILL'));
+    await running.says(new RegExp(`S2 was killed \\(process ${second}\\)[^]*S2 is up again`));
+    process.kill(-running.child.pid!, 'SIGHUP');
+    expect((await running.ended()).code).to.equal(0);
+    for (let n = 1; n <= SEVERAL_SERVERS; n++) {
+      expect(fs.readdirSync(path.join(folder, `data/S${n}`)).sort(), `S${n}`)
+        .to.deep.equal(['closed', 'generation', 'records']);
+    }
+  });
+
   it('starts one server again whose files may grow once more', async function () {
     if (spawnSync('prlimit', ['--version']).status !== 0) this.skip();
-    running = new Running(words('--subject', 'reference'));
-    await running.says(/leader/);
+    running = new Running(several('--subject', 'reference'));
+    await running.showsLeader();
     const [pid] = running.pids;
     spawnSync('prlimit', ['--pid', String(pid), '--fsize=1000']);
     // S1 writes it down, leader or not.
@@ -120,73 +165,32 @@ describe('npm run cluster', function () {
     await running.says(/S1 has ended[^]*start S1: S1 starts[^]*S1 is up again/);
   });
 
-  it('ends with a Ctrl-C, keeps the data, and refuses what was done to it meanwhile', async () => {
-    running = new Running(words());
-    await running.says(/leader/);
-    const pids = running.pids;
-    expect(pids).to.have.length(3);
-    const second = flotilla(words());
-    expect(second.err).to.match(/data is in use by process \d+\n$/);
-    expect(second.code).to.equal(2);
-    running.child.kill('SIGINT');
-    expect((await running.ended()).code).to.equal(0);
-    expect(pids.filter(isRunning)).to.deep.equal([]);
-
-    expect(flotilla(words('--servers', '5')).err).to.match(/a cluster of 3 servers, not of 5/);
-    const file = path.join(folder, 'data/S3/records');
-    fs.truncateSync(file, fs.statSync(file).size - 3);
-    const {code, err} = flotilla(words());
-    expect(err).to.match(/^flotilla: S3: .*records has \d+ bytes, and had \d+ when .*\n$/);
-    expect(code).to.equal(2);
-    fs.rmSync(path.join(folder, 'data/S3'), {recursive: true});
-    expect(flotilla(words()).err).to.match(/S3 is missing: S3 would forget/);
-  });
-
-  it('starts a server again that somebody has ended, by whatever signal', async () => {
-    running = new Running(words());
-    await running.says(/leader/);
-    const [first = 0, second = 0] = running.pids;
-    process.kill(first, 'SIGTERM');
-    await running.says(new RegExp(`S1 was killed \\(process ${first}\\)[^]*S1 is up again`));
-    process.kill(second, 'SIGKILL');
-    await running.says(new RegExp(`S2 was killed \\(process ${second}\\)[^]*S2 is up again`));
-    running.child.kill('SIGHUP');
-    expect((await running.ended()).code).to.equal(0);
-  });
-
-  it('closes all files in good order when the terminal is closed', async () => {
-    running = new Running(words(), ['setsid']);
-    await running.says(/leader/);
-    process.kill(-running.child.pid!, 'SIGHUP');
-    expect((await running.ended()).code).to.equal(0);
-    for (const server of ['S1', 'S2', 'S3']) {
-      expect(fs.readdirSync(path.join(folder, 'data', server)).sort(), server)
-        .to.deep.equal(['closed', 'generation', 'records']);
-    }
-  });
-
   it('leaves no server behind when it is killed -9 itself, not even one that spins', async () => {
     const copy = copyOf('reference');
-    edit(copy.path, 'driver.ts', 'receive(from: string, message: Json): void {',
-      'receive(from: string, message: Json): void {\n    for (;;) this.stuck();\n  }\n' +
-      '  private stuck(): void {}\n  other(from: string, message: Json): void {');
-    running = new Running(words('--subject', copy.path));
-    await running.says(/^S\d +\d+ +\d+ +silent/m);
+    edit(copy.path, 'driver.ts', 'args: Json): void {',
+      'args: Json): void {\n    if (JSON.stringify(args).includes(\'spin\')) {\n' +
+      '      console.log(\'is stuck\');\n      for (;;);\n    }');
+    const few = words('--servers', String(FEW_SERVERS));
+    running = new Running([...few, '--subject', copy.path]);
+    await running.showsLeader();
+    running.type('set spin 1');
+    await running.says(/is stuck/);
     const pids = running.pids;
-    expect(pids).to.have.length(3);
+    expect(pids).to.have.length(FEW_SERVERS);
     running.child.kill('SIGKILL');
     await eventually('its servers have ended', () => !pids.some(isRunning));
     copy.clean();
 
-    running = new Running(words());
-    await running.says(/leader/);
+    running = new Running(few);
+    await running.showsLeader();
   });
 
   it('kills one server after the other, if it is asked to, and never two at a time', async () => {
-    running = new Running(words('--kill-every', '400ms'));
+    running = new Running(several('--kill-every', '400ms'));
     // Of a server that is killed early, only the story tells the process.
-    await eventually('three servers were killed, and one is back', () =>
-      (running!.out.match(/was killed/g) ?? []).length >= 3 && running!.pids.length >= 4);
+    await eventually(`${KILLS} servers were killed, and one is back`, () =>
+      (running!.out.match(/was killed/g) ?? []).length >= KILLS &&
+      running!.pids.length > SEVERAL_SERVERS);
     running.child.kill('SIGTERM');
     const {code, out} = await running.ended();
     expect(code).to.equal(0);
@@ -234,6 +238,12 @@ class Running {
       if (this.code !== undefined) throw new Error(`it has ended: ${this.out}${this.err}`);
       return text.test(this.out);
     });
+  }
+
+  /** The table is printed once, and on a slow machine before there is a leader. */
+  async showsLeader(): Promise<void> {
+    await this.says(/S\d leads term/);
+    await this.says(/^S1 +\d+ +\d+ /m);
   }
 
   async ended(): Promise<{code: number | null; readonly out: string; readonly err: string}> {

@@ -5,12 +5,16 @@ import {findLab} from '../../../../harness/scenario/labs';
 import {registry} from '../../../../harness/scenario/registry';
 import {runSeed} from '../../../../harness/scenario/run';
 import {alternativesRunBy, packIntoTeams, teamSubject} from '../../alternatives/teams';
+import {bySize} from '../../full-size';
 
 describe('groups of three servers', () => {
   const host = new InProcessHost();
   after(() => host.close());
 
-  for (const subject of packIntoTeams(alternativesRunBy(findLab('kv'))).map(teamSubject)) {
+  const teams = packIntoTeams(alternativesRunBy(findLab('kv')));
+
+  // The first team replaces the most files.
+  for (const subject of bySize({usual: teams.slice(0, 1), full: teams}).map(teamSubject)) {
     it(`go on while leaders crash, on the Raft ${subject.name}`, async () => {
       const definition = registry.scenariosOf(findLab('shards'))
         .find(({name}) => name === 'leaders-crash')!;

@@ -15,7 +15,7 @@ describe('cluster --check --groups', () => {
 
   it('never blames the reference', () => {
     const {code, out} = checkReference(2);
-    expect(out).to.match(
+    expect(out, out).to.match(
       /answers during \d+ moves, .*, all explained by one order\n$|\nCould not tell: too little/);
     expect(code).to.be.oneOf([0, 3]);
   });

@@ -8,13 +8,13 @@ import {Cluster as RedisCluster} from 'ioredis';
 import {RedisConnection} from '../../../../harness/runtime/redis-connection';
 import {soon, expectWithin} from '../../../../harness/runtime/shards/check/in-time';
 import {shardOfKey, SHARDS} from '../../../../harness/runtime/shards/slots';
+import {FEW_SERVERS} from '../../runtime/cluster-sizes';
 import {RealGroups} from './real-groups';
 
 /** One in each shard. */
 const KEYS = Array.from({length: SHARDS}, (_, shard) => {
   for (let n = 0; ; n++) if (shardOfKey(`key${n}`) === shard) return `key${n}`;
 });
-const REPLY_WITHIN_MS = 10_000;
 const LED_WITHIN_MS = 60_000;
 
 describe('a cluster of groups', () => {
@@ -35,7 +35,7 @@ describe('a cluster of groups', () => {
     (await real.describe()).configurations.current.shards.join(' ').replace(/G/g, '');
 
   before(async () => {
-    real = await RealGroups.make();
+    real = await RealGroups.make({servers: FEW_SERVERS});
     await real.start();
     connect();
   });
@@ -66,7 +66,7 @@ describe('a cluster of groups', () => {
 
   it('refuses keys of several slots in one command, as Redis does', async () => {
     expect(await replyOf(real, ['DEL', KEYS[0]!, KEYS[1]!])).to.match(/^CROSSSLOT /);
-    expect(await replyOf(real, ['MGET', '{a}1', '{a}2'])).to.match(/^(MOVED .*)?$/);
+    expect(await refusalOfLeader(real, ['MGET', '{a}1', '{a}2'])).to.equal('');
   });
 
   it('serves a shard where it has moved to, and all shards when a group leaves', async () => {
@@ -122,7 +122,7 @@ describe('a cluster of groups', () => {
     expect(await shards()).to.equal(before);
     const pids = new Set(real.cluster.view().map(({pid}) => pid));
     real.cluster.killAll();
-    await expectWithin(60_000, 'six other processes', () =>
+    await expectWithin(60_000, 'other processes', () =>
       real.cluster.view().every(({isUp, pid}) => isUp && !pids.has(pid)));
     await real.allLed();
     expect(await Promise.all(KEYS.map(key => get(key)))).to.deep.equal(values);
@@ -133,8 +133,9 @@ describe('a cluster of groups', () => {
     const refusalOf = (other: RealGroups): Promise<string> => other.start()
       .then(() => 'it started', (error: Error) => error.message);
     await real.cluster.stop();
-    expect(await refusalOf(real.on({groups: 3}))).to.match(
-      /data holds 2 groups of 3 servers, not 3 groups of 3 servers: .* --groups 2 --servers 3$/);
+    const servers = `${FEW_SERVERS} servers?`;
+    expect(await refusalOf(real.on({groups: 3}))).to.match(new RegExp(`data holds 2 groups of ${
+      servers}, not 3 groups of ${servers}: .* --groups 2 --servers ${FEW_SERVERS}$`));
     const {data} = real.options;
     fs.renameSync(path.join(data, 'G2'), path.join(data, '..', 'G2'));
     expect(await refusalOf(real.on({}))).to.match(/G2 is missing or empty: G2 would forget /);
@@ -171,7 +172,7 @@ async function replyOf(
   real: RealGroups, words: readonly string[], port = real.options.port,
 ): Promise<string> {
   const connection = new RedisConnection({host: '127.0.0.1', port});
-  const tooLate = setTimeout(() => connection.end(), REPLY_WITHIN_MS);
+  const tooLate = setTimeout(() => connection.end(), LED_WITHIN_MS);
   const reply = await connection.ask(words);
   clearTimeout(tooLate);
   connection.end();

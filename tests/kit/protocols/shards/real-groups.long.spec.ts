@@ -8,14 +8,15 @@ import {contradictionIn} from '../../../../harness/runtime/check/contradiction';
 import {Moves} from '../../../../harness/runtime/shards/check/moves';
 import {ShardsLoad} from '../../../../harness/runtime/shards/check/shards-load';
 import {copyOf, edit} from '../../cli/run-flotilla';
-import {FEW_SERVERS, IS_FULL_SIZE} from '../../runtime/cluster-sizes';
+import {bySize, oneOfEachKind} from '../../full-size';
+import {FEW_SERVERS} from '../../runtime/cluster-sizes';
 import {RealGroups} from './real-groups';
 
 const SEED = 11;
 const MOVES = 20;
 /** A mistake ends its test when it shows, but the reference makes all of its moves. */
-const REFERENCE_MOVES = IS_FULL_SIZE ? MOVES : 8;
-const OPERATIONS_A_MOVE = IS_FULL_SIZE ? 500 : 150;
+const REFERENCE_MOVES = bySize({usual: 3, full: MOVES});
+const OPERATIONS_A_MOVE = bySize({usual: 150, full: 500});
 /** Each of these hurts another one: the group that hands on, or the one that takes over. */
 const MOVES_WITH_A_KILL: ReadonlySet<number> = new Set([3, 7, 11, 15, 19]);
 /** Movers that crash after so many questions, and leave the rest to the next one. */
@@ -73,10 +74,11 @@ describe('groups of real servers', () => {
     expect(await wrongAcrossMoves(real, REFERENCE_MOVES)).to.equal(undefined);
   });
 
-  for (const [what, kept, left] of [
-    ['answers of clients', 'one.data', '(one.data && {...one.data, sessions: {}})'],
+  for (const [what, kept, left] of oneOfEachKind([
     ['keys and values', 'one.data', '(one.data && {...one.data, values: {}})'],
-  ] as const) {
+    // This mistake shows only if an answer is lost at the right moment.
+    ['answers of clients', 'one.data', '(one.data && {...one.data, sessions: {}})'],
+  ] as const, () => 'freeze leaves something behind')) {
     it(`are found out if freeze leaves ${what} behind`, async () => {
       const mine = copyOf('reference');
       try {

@@ -28,7 +28,7 @@ export class RealGroups {
     const port = await freePorts(2 * groups * servers);
     return new RealGroups(folder, {
       groups, servers, subject: 'reference', data: path.join(folder, 'data'), port,
-      serverPort: port + groups * servers, restartAfterMs: 300, ...options,
+      serverPort: port + groups * servers, restartAfterMs: 300, isShortLived: true, ...options,
     });
   }
 

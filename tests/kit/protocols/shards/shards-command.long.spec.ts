@@ -26,11 +26,12 @@ describe('npx flotilla shards', () => {
   let said = '';
 
   const clusterWords = (...more: readonly string[]): readonly string[] => [
-    'cluster', '--groups', '2', '--servers', '1', '--data', data, '--port', port, ...more,
+    'cluster', '--groups', '2', '--servers', '1', '--data', data, '--port', port,
+    '--server-port', String(Number(port) + 3), ...more,
   ];
 
   before(async () => {
-    port = String(await freePorts(3));
+    port = String(await freePorts(5));
     for (const file of ['mover', 'placement', 'shard-server']) {
       fs.cpSync(`reference/shards/${file}.ts`, path.join(mine.path, `shards/${file}.ts`));
     }
@@ -62,8 +63,8 @@ describe('npx flotilla shards', () => {
     expect(code).to.equal(0);
   });
 
-  it('says that a group has a shard already', () => {
-    const {code, out} = flotilla(['shards', 'move', '7', '--to', '2', '--port', port]);
+  it('says that a group has a shard already', async () => {
+    const {code, out} = await one.flotilla(['shards', 'move', '7', '--to', '2', '--port', port]);
     expect(out).to.match(/^G2 has shard 7 already\n/);
     expect(code).to.equal(0);
   });
