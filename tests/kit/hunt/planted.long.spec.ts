@@ -87,12 +87,14 @@ describe('planted mistakes', () => {
     const choice = {labs: [lab], unlocked: [], comments: 'brief', assistant: 'none'} as const;
     const hunted = huntedLab(lab);
     const readable = fs.readFileSync(path.join(root, 'reference/commit.ts'), 'utf8');
-    const leakyFiles = (right: Builds): readonly string[] => {
-      const copy = new Map([[packedFileOf(lab), Buffer.from(pack({...hunted, right}))]]);
-      return leaksIn(copy, choice).map(({source}) => source);
-    };
-    expect(leakyFiles(hunted.right)).to.deep.equal([]);
-    expect(leakyFiles({...hunted.right, 'commit.ts': readable}))
-      .to.deep.equal(['reference/commit.ts']);
+    // The builds of the next lab are left as they are, and include commit.ts too.
+    const next = findLab('election');
+    const right: Builds = {...hunted.right, 'commit.ts': readable};
+    const copy = new Map([
+      [packedFileOf(lab), Buffer.from(pack({...hunted, right}))],
+      [packedFileOf(next), Buffer.from(pack(huntedLab(next)))],
+    ]);
+    expect(leaksIn(copy, choice).map(({file, source}) => [file, source]))
+      .to.deep.equal([[packedFileOf(lab), 'reference/commit.ts']]);
   });
 });

@@ -17,6 +17,7 @@ import {allLabs, findLab, isSearched} from '../../../harness/scenario/labs';
 import {writeStory} from '../../../harness/stories/story';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {flotilla} from '../cli/run-flotilla';
+import {oneOfEachKind} from '../full-size';
 
 describe('the report of a hunt', () => {
   const host = new InProcessHost();
@@ -34,7 +35,8 @@ describe('the report of a hunt', () => {
   };
 
   for (const lab of allLabs().filter(isSearched)) {
-    for (const [n, planted] of (PLANTED[lab.number] ?? []).entries()) {
+    const mistakes = [...(PLANTED[lab.number] ?? []).entries()];
+    for (const [n, planted] of oneOfEachKind(mistakes, () => lab.name)) {
       const story = {...beginningIn(lab), acts: readActs(planted.story, 3)};
       const newHunt = (): Hunt => new Hunt({lab, hunted: huntedLab(lab), host, folder}, n + 1);
 

@@ -8,6 +8,7 @@ import {InProcessHost} from '../../../harness/host/in-process-host';
 import {tracePicture} from '../../../harness/report/trace-picture';
 import type {ScenarioResult} from '../../../harness/scenario/outcome';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {bySize} from '../full-size';
 import {
   isThere, launch, skipWithoutBrowser, violationsOf, visit,
 } from '../grade/reports/html/browser';
@@ -23,6 +24,9 @@ const SHOWN: Readonly<Record<FailingLab, readonly RegExp[]>> = {
   '9': [/What each acceptor has promised/, /1:tea/], '11': [/Who holds which shard/, /serves/],
 };
 
+/** The page of lab 6 has all the views that the page of lab 5 has. */
+const LABS = bySize({usual: FAILING_LABS.filter(lab => lab !== '5'), full: FAILING_LABS});
+
 describe('the page of a failure', () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-failure-'));
   const results = new Map<FailingLab, ScenarioResult>();
@@ -31,7 +35,7 @@ describe('the page of a failure', () => {
   before(async function () {
     if (!isThere) return skipWithoutBrowser(this);
     const host = new InProcessHost();
-    for (const lab of FAILING_LABS) results.set(lab, await failureOfLab(lab, host));
+    for (const lab of LABS) results.set(lab, await failureOfLab(lab, host));
     await host.close();
     browser = await launch();
   });
@@ -49,7 +53,7 @@ describe('the page of a failure', () => {
     return visited;
   };
 
-  for (const [n, lab] of FAILING_LABS.entries()) {
+  for (const [n, lab] of LABS.entries()) {
     const colorScheme = n % 2 === 0 ? 'light' : 'dark';
     it(`opens at the failure of lab ${lab}, fits, and passes axe in ${colorScheme}`, async () => {
       const {page, incidents} = await open(results.get(lab)!, {colorScheme});

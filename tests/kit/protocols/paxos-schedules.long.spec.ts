@@ -1,5 +1,5 @@
 /**
- * Two proposers, three acceptors and a crash: there is no schedule that nobody has tried.
+ * Two proposers, their acceptors and a crash: there is no schedule that nobody has tried.
  *
  * Read next: harness/protocols/paxos/searched-paxos.ts.
  */
@@ -10,6 +10,9 @@ import {LabSearch} from '../../../harness/scenario/explored-lab';
 import {findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {findSubject} from '../../../harness/scenario/subject';
+import {bySize} from '../full-size';
+
+const SERVERS = bySize({usual: 2, full: 3});
 
 describe('all schedules of Paxos', () => {
   const host = new InProcessHost();
@@ -17,13 +20,14 @@ describe('all schedules of Paxos', () => {
 
   it('keep its rules, and come to an end', async () => {
     const lab = findLab('paxos');
+    const scenario = registry.find(lab, 'every-schedule');
     const search = new LabSearch({
-      lab, scenario: registry.find(lab, 'every-schedule'), subject: findSubject('reference'), host,
-      statesMost: 1_000_000,
+      lab, scenario: {...scenario, options: {...scenario.options, servers: SERVERS}},
+      subject: findSubject('reference'), host, statesMost: 1_000_000,
     });
     const explored = await search.run();
     expect(endInWords(explored, search).join('\n'))
-      .to.include('Every schedule was tried: 3 servers, 2 ballots, 1 crash;')
+      .to.include(`Every schedule was tried: ${SERVERS} servers, 2 ballots, 1 crash;`)
       .and.include('No rule broke.');
     expect(explored.missed).to.deep.equal([]);
   });

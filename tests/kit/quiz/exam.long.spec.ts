@@ -6,13 +6,14 @@ import os from 'node:os';
 import path from 'node:path';
 import {samplesFolder} from '../../../harness/grade/make-samples';
 import {root} from '../../../harness/host/register.js';
+import {computedOnce} from '../../../harness/system/computed-once';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {bySize} from '../full-size';
 
 const flotilla = path.join(root, 'harness/cli/flotilla.js');
-const ASKED = ['ada-complete', 'gita-log-only', 'hugo-commits-by-counting'];
-const HANDED_IN = [
-  'ada-complete', 'ben-untouched', 'gita-log-only.zip', 'hugo-commits-by-counting',
-];
+const FURTHER = bySize({usual: [], full: ['hugo-commits-by-counting']});
+const ASKED = ['ada-complete', 'gita-log-only', ...FURTHER];
+const HANDED_IN = ['ada-complete', 'ben-untouched', 'gita-log-only.zip', ...FURTHER];
 
 describe('an exam', () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-exam-spec-'));
@@ -21,30 +22,52 @@ describe('an exam', () => {
     execFileSync(process.execPath, [flotilla, 'quiz', ...words],
       {encoding: 'utf8', cwd: folder, stdio: 'pipe'});
   const read = (file: string): string => fs.readFileSync(path.join(folder, file), 'utf8');
+  const questionsOn = (page: string): readonly string[] =>
+    [...read(page).matchAll(/<fieldset>[^]*?<\/fieldset>/g)].map(String);
+  const makeExam = (from: string, out: string, secret: string): string =>
+    run('--exam', from, '--out', out, '--secret', secret, '--questions', '3');
+  const makeSameExam = computedOnce(() => makeExam('class', 'two', 'ours'));
+  /** This exam has another secret. Its class has gita, and two students with odd code. */
+  const makeOddExam = computedOnce(() => {
+    const election = fs.readFileSync(path.join(root, 'reference/election.ts'), 'utf8');
+    const texts = {
+      loops: election.replace(/(handleRequestVote\([^{]*\{\n)/,
+        '$1  for (let n = 0; request.term > 2; n++) if (n < 0) break;\n'),
+      nested: `${election}export const deep = ${'('.repeat(60_000)}1${')'.repeat(60_000)};\n`,
+    };
+    expect(texts.loops).to.not.equal(election);
+    for (const [name, text] of Object.entries(texts)) {
+      fs.cpSync(path.join(root, 'reference'), path.join(folder, 'odd', name), {recursive: true});
+      fs.writeFileSync(path.join(folder, 'odd', name, 'election.ts'), text);
+    }
+    fs.cpSync(path.join(class_, 'gita-log-only.zip'), path.join(folder, 'odd/gita-log-only.zip'));
+    return makeExam('odd', 'three', 'theirs');
+  });
+  let said: string;
 
   before(() => {
     for (const name of HANDED_IN) {
       fs.cpSync(path.join(samplesFolder(), name), path.join(class_, name), {recursive: true});
     }
+    said = makeExam('class', 'one', 'ours');
   });
   after(() => removeFolder(folder));
 
   it('has a sheet for each student whose code runs, and a reason for the others', () => {
-    const said = run('--exam', 'class', '--out', 'one', '--secret', 'ours', '--questions', '3');
     expect(said).to.match(/ben-untouched: 0 questions, since append\(\) is not written yet/);
     expect(fs.readdirSync(path.join(folder, 'one/pages'))).to.deep.equal(ASKED.map(name =>
       `${name}.html`));
-    const asked = ASKED.flatMap(name =>
-      [...read(`one/pages/${name}.html`).matchAll(/<fieldset>[^]*?<\/fieldset>/g)].map(String));
-    expect(asked).to.have.lengthOf(9);
-    expect(new Set(asked).size, 'questions that no other sheet has').to.equal(9);
+    const asked = ASKED.flatMap(name => questionsOn(`one/pages/${name}.html`));
+    expect(asked).to.have.lengthOf(3 * ASKED.length);
+    expect(new Set(asked).size, 'questions that no other sheet has').to.equal(asked.length);
   });
 
   it('is the same with the same secret, and another with another', () => {
-    run('--exam', 'class', '--out', 'two', '--secret', 'ours', '--questions', '3');
+    makeSameExam();
     expect(read('two/sheets.html')).to.equal(read('one/sheets.html'));
-    run('--exam', 'class', '--out', 'three', '--secret', 'theirs', '--questions', '3');
-    expect(read('three/sheets.html')).to.not.equal(read('one/sheets.html'));
+    makeOddExam();
+    expect(questionsOn('three/pages/gita-log-only.html')).to.have.lengthOf(3)
+      .and.to.not.deep.equal(questionsOn('one/pages/gita-log-only.html'));
   });
 
   it('keeps its key when somebody makes another exam there', () => {
@@ -63,15 +86,15 @@ describe('an exam', () => {
   });
 
   it('counts answers that a spreadsheet has saved in its own way', () => {
-    const [ada = [], , hugo = []] = read('one/key.csv').trim().split('\n').slice(1)
+    const [ada = [], gita = []] = read('one/key.csv').trim().split('\n').slice(1)
       .map(line => line.split(',').slice(0, -1));
-    const wrong = [...hugo.slice(0, -1), hugo.at(-1) === 'a' ? 'b' : 'a'];
+    const wrong = [...gita.slice(0, -1), gita.at(-1) === 'a' ? 'b' : 'a'];
     fs.writeFileSync(path.join(folder, 'answers.csv'),
       `\uFEFFsubmission;exam;1;2;3;\r\n${ada.join(';').toUpperCase()
         .replace('ADA-COMPLETE', 'ada-complete')};\r\n${wrong.join(' ; ')};\r\n`);
     expect(run('--answers', 'answers.csv', '--out', 'one')).to.match(/ada-complete: 3 of 3/);
     expect(read('one/points.csv')).to.equal(
-      `submission,right,questions,counted\nada-complete,3,3,3 of 3\n${hugo[0]},2,3,2 of 3\n`);
+      `submission,right,questions,counted\nada-complete,3,3,3 of 3\n${gita[0]},2,3,2 of 3\n`);
   });
 
   it('says in one line what is wrong with a list of answers', () => {
@@ -89,23 +112,13 @@ describe('an exam', () => {
   });
 
   it('asks about code that gets stuck at times, and says why not about others', () => {
-    const election = fs.readFileSync(path.join(root, 'reference/election.ts'), 'utf8');
-    const texts = {
-      loops: election.replace(/(handleRequestVote\([^{]*\{\n)/,
-        '$1  for (let n = 0; request.term > 2; n++) if (n < 0) break;\n'),
-      nested: `${election}export const deep = ${'('.repeat(60_000)}1${')'.repeat(60_000)};\n`,
-    };
-    expect(texts.loops).to.not.equal(election);
-    for (const [name, text] of Object.entries(texts)) {
-      fs.cpSync(path.join(root, 'reference'), path.join(folder, 'odd', name), {recursive: true});
-      fs.writeFileSync(path.join(folder, 'odd', name, 'election.ts'), text);
-    }
-    const said = run('--exam', 'odd', '--out', 'odd-exam', '--secret', 'ours', '--questions', '2');
-    expect(said).to.match(/^loops: 2 questions$/m)
+    expect(makeOddExam()).to.match(/^loops: 3 questions$/m)
       .and.match(/^nested: 0 questions, since the compiler gives up on its code$/m);
   });
 
   it('has a name that is on each sheet and in each list', () => {
+    makeSameExam();
+    makeOddExam();
     const [, first = ''] = read('one/answers.csv').split('\n');
     const [, exam = ''] = first.split(',');
     expect(exam).to.match(/^[B-Z]{6}$/);

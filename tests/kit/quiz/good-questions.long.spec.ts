@@ -15,9 +15,10 @@ import {openCode} from '../../../harness/quiz/quiz-code';
 import {quizPart} from '../../../harness/quiz/quiz-page';
 import {allLabs, findLab} from '../../../harness/scenario/labs';
 import {findSubject} from '../../../harness/scenario/subject';
+import {bySize} from '../full-size';
 import {guessedShare} from './guessed-share';
 
-const QUIZZES = Number(process.env['QUIZZES'] ?? 3);
+const QUIZZES = bySize({usual: 1, full: 20});
 
 describe('questions about the reference', () => {
   const asked: Question[] = [];

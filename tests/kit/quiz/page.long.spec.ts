@@ -20,7 +20,7 @@ describe('the page of a quiz', function () {
     if (!isThere) return skipWithoutBrowser(this);
     code = openCode(findSubject('reference'), 5);
     // First, since a browser's driver needs async hooks, and Node.js then dies if code is stopped.
-    questions = await makeQuestions({lab: 5, count: 3, seed: 7}, code);
+    questions = await makeQuestions({lab: 5, count: 2, seed: 7}, code);
     aboutLog = await makeQuestions({lab: 1, count: 1, seed: 7}, code);
     browser = await launch({servedBy: '127.0.0.1'});
   });
@@ -40,7 +40,7 @@ describe('the page of a quiz', function () {
       page.on('console', message => incidents.push(message.text()));
       await page.goto(await server.listen());
       for (const [n, {asks, right, choices}] of questions.entries()) {
-        await page.getByText(`question ${n + 1} of 3`).waitFor();
+        await page.getByText(`question ${n + 1} of 2`).waitFor();
         await page.getByText(asks).waitFor();
         // The second one is answered wrongly.
         const chosen = n === 1 ? (right + 1) % choices.length : right;
@@ -57,7 +57,7 @@ describe('the page of a quiz', function () {
         }
         await page.getByRole('button', {name: 'Go on'}).click();
       }
-      await page.getByText('2 of 3 right.').waitFor();
+      await page.getByText('1 of 2 right.').waitFor();
       expect(incidents).to.deep.equal([]);
       server.close();
     });

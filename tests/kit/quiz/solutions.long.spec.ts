@@ -1,6 +1,6 @@
 /**
- * Questions about solutions that are written differently, one for each lab. `QUESTIONS=100` takes
- * two solutions for each lab, and asks that many questions about each.
+ * Questions about solutions that are written differently, in three labs. FULL_SIZE=1 takes two
+ * solutions of every lab, and asks 100 questions about each.
  *
  * Read next: harness/quiz/make-questions.ts.
  */
@@ -16,16 +16,22 @@ import {whatHappens} from '../../../harness/quiz/what-happens';
 import {allLabs} from '../../../harness/scenario/labs';
 import {findSubject} from '../../../harness/scenario/subject';
 import {alternativesOf} from '../alternatives/all-alternatives';
+import {bySize} from '../full-size';
 import {guessedShare} from './guessed-share';
 
-const OF_A_LAB = process.env['QUESTIONS'] === undefined ? 1 : 2;
-const COUNT = Number(process.env['QUESTIONS'] ?? 3);
+const OF_A_LAB = bySize({usual: 1, full: 2});
+const COUNT = bySize({usual: 2, full: 100});
+/** These labs ask about an object, about a story, and about servers with timers. */
+const SAMPLED_LABS = [1, 5, 6];
+const SPOILED_RUNS = 3;
 const A_QUIZ = 5;
 /** Fewer say nothing about guessing. */
 const TO_JUDGE = 40;
 
 describe('questions about different solutions', () => {
-  const solutions = allLabs().filter(isAsked).flatMap(lab =>
+  const labs = allLabs().filter(isAsked);
+  const sampled = labs.filter(({number}) => SAMPLED_LABS.includes(number));
+  const solutions = bySize({usual: sampled, full: labs}).flatMap(lab =>
     [findSubject('reference'), ...alternativesOf(lab)].slice(-OF_A_LAB)
       .map(solution => ({lab: lab.number, solution})));
   const asked: Question[] = [];
@@ -68,10 +74,18 @@ describe('questions about different solutions', () => {
     const code = openCode(findSubject('reference'), 5);
     const {host} = code.again;
     const step = host.step.bind(host);
-    // Servers that neither send nor change anything there.
-    host.step = async batch => (await step(batch)).map(effects =>
-      effects.filter(({kind}) => kind !== 'send' && kind !== 'changed'));
-    expect(await makeQuestions({lab: 5, count: 1, seed: 1}, code)).to.deep.equal([]);
+    const proposed: string[] = [];
+    // The hook sees each question before its second run.
+    const isTaken = ({asks}: Question): boolean => {
+      proposed.push(asks);
+      return false;
+    };
+    // For the first questions, servers neither send nor change anything there.
+    host.step = async batch => (await step(batch)).map(effects => effects.filter(({kind}) =>
+      proposed.length > SPOILED_RUNS || kind !== 'send' && kind !== 'changed'));
+    const made = await makeQuestions({lab: 5, count: 1, seed: 1, isTaken}, code);
+    expect(proposed).to.have.lengthOf(SPOILED_RUNS + 1);
+    expect(made.map(({asks}) => asks)).to.deep.equal(proposed.slice(-1));
     await code.close();
   });
 

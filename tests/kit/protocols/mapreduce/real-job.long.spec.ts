@@ -83,7 +83,10 @@ describe('a real job', () => {
       'if (results.some(one => !one?.length)) {\n' +
       '    if (!results.includes(null)) memory.waiting = upTo(memory.reduces);\n    return;\n  }');
     edit(mine.path, 'mapreduce/coordinator.ts', '[number] !== null;', '[number]?.length! > 0;');
-    const {code, err} = flotilla(['mapreduce', '--subject', mine.path, '--workers', '7', other]);
+    // One word leaves one of the two reduce tasks without a result.
+    const word = path.join(folder, 'word.txt');
+    fs.writeFileSync(word, 'whale\n');
+    const {code, err} = flotilla(['mapreduce', '--subject', mine.path, '--workers', '2', word]);
     mine.clean();
     expect(err).to.match(/^flotilla: W\d is given reduce \d again and again: the coordinator has/m);
     expect(code).to.equal(1);
@@ -156,7 +159,8 @@ describe('a real job', () => {
       '  const lost = workers[worker];\n  console.log(\'has started\');\n  if (nothing) return;');
     edit(mine.path, 'mapreduce/coordinator.ts', 'export const TASK_TIMEOUT_MS',
       'const nothing = true as boolean;\nexport const TASK_TIMEOUT_MS');
-    const child = spawn(process.execPath, [program, 'mapreduce', '--subject', mine.path, text], {
+    const words = ['mapreduce', '--subject', mine.path, '--workers', '2', text];
+    const child = spawn(process.execPath, [program, ...words], {
       detached: true, stdio: ['ignore', 'ignore', 'pipe'],
     });
     const ended = new Promise(resolve => { child.once('exit', resolve); });

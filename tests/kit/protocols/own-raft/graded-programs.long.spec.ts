@@ -13,10 +13,15 @@ import {copiedCode} from '../../../../harness/handout/copied-code';
 import {root} from '../../../../harness/host/register.js';
 import {findLab} from '../../../../harness/scenario/labs';
 import {packHandIn} from '../../../../harness/submission/hand-in-zip';
+import {computedOnce} from '../../../../harness/system/computed-once';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {bySize} from '../../full-size';
 import {SOLUTIONS, needs} from './programs';
 
-const ONLY = ['calm', 'basic-agree', 'forgotten-vote', 'snapshot-init', 'figure-8-long'];
+const ONLY = bySize({
+  usual: ['basic-agree', 'snapshot-init'],
+  full: ['calm', 'basic-agree', 'forgotten-vote', 'snapshot-init', 'figure-8-long'],
+});
 const PYTHON = ['raft.py', 'flotilla.py'];
 const GO = ['raft.go', 'flotilla.go', 'go.mod'];
 
@@ -46,6 +51,8 @@ describe('lab 12 in a course', () => {
     });
   }
 
+  const typeScriptGrade = computedOnce(() => graded(handIn(['raft.ts'])));
+
   /** The reasons of all tests that did not pass. */
   function reasonsOf({labs}: Grade): readonly (string | undefined)[] {
     expect(labs[0]?.scenarios).to.have.length(ONLY.length);
@@ -53,7 +60,7 @@ describe('lab 12 in a course', () => {
   }
 
   it('grades TypeScript, and refuses it an import of #raft', async () => {
-    expect(reasonsOf(await graded(handIn(['raft.ts'])))).to.deep.equal([]);
+    expect(reasonsOf(await typeScriptGrade())).to.deep.equal([]);
     const importing = handIn(['raft.ts'], text => `import '#raft';\n${text}`);
     expect(reasonsOf(await graded(importing))[0])
       .to.match(/imports '#raft'.* may import #own-raft/);
@@ -62,7 +69,7 @@ describe('lab 12 in a course', () => {
   it('grades Python, which sees nothing of the kit in a secure sandbox', async function () {
     needs(this, 'python3', '--version');
     const looking = `import os; assert not os.path.exists(${JSON.stringify(root)})\n`;
-    const {sandbox} = await graded(handIn(['raft.ts']));
+    const {sandbox} = await typeScriptGrade();
     const zip = handIn(PYTHON, text => (sandbox.isSecure ? looking : '') + text);
     expect(reasonsOf(await graded(zip))).to.deep.equal([]);
   });

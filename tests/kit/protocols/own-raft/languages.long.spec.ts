@@ -5,10 +5,12 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
+import type {ScenarioDefinition} from '../../../../harness/scenario/definition';
 import {resultOf} from '../../../../harness/scenario/results';
 import {findSubject} from '../../../../harness/scenario/subject';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {TARGETS} from '../../../12-own-raft/target-table';
+import {bySize, oneOfEachKind} from '../../full-size';
 import {layOver} from '../../mutants/lay-over';
 import {WrappedRun, correctServers, harmfulMutants} from '../../mutants/wrapped/wrapped-run';
 import {
@@ -16,6 +18,12 @@ import {
 } from './programs';
 
 const DEBIAN_GO = '/usr/share/gocode';
+const SEEDS = bySize({usual: [11], full: [11, 222, 3_333]});
+
+/** Takes a scenario of each section, and the one that tries a language's encoding of strings. */
+function sampledScenarios(): readonly ScenarioDefinition[] {
+  return oneOfEachKind(allScenarios(), ({name, section}) => name === 'any-string' ? name : section);
+}
 
 describe('lab 12', () => {
   const host = new InProcessHost();
@@ -54,17 +62,17 @@ describe('lab 12', () => {
 
   it('gives the solution in Python full points, and its starter none', async function () {
     needs(this, 'python3', '--version');
-    expect(claimsOf(await resultsOn('python3 raft.py', allScenarios()))).to.deep.equal([]);
+    expect(claimsOf(await resultsOn('python3 raft.py', sampledScenarios()))).to.deep.equal([]);
     const starter = `python3 "${path.join(STARTERS, 'python/raft.py')}"`;
-    const claims = claimsOf(await resultsOn(starter, allScenarios()));
-    expect(claims).to.have.length(allScenarios().length);
+    const claims = claimsOf(await resultsOn(starter, sampledScenarios()));
+    expect(claims).to.have.length(sampledScenarios().length);
     expect(claims[0]).to.include('No leader among S1 S2 S3');
   });
 
   it('gives the solution in Go full points, and has a starter that builds', async function () {
     needs(this, 'go', 'version');
     const solution = buildGo('solution', path.join(SOLUTIONS, 'raft.go'));
-    expect(claimsOf(await resultsOn(solution, allScenarios()))).to.deep.equal([]);
+    expect(claimsOf(await resultsOn(solution, sampledScenarios()))).to.deep.equal([]);
     const starter = buildGo('starter', path.join(STARTERS, 'go/raft.go'));
     expect(claimsOf(await resultsOn(starter, scenariosNamed('calm')))[0]).to.include('No leader');
   });
@@ -78,14 +86,14 @@ describe('lab 12', () => {
     const adapter = path.join(__dirname, 'fixtures/etcd/raft.go');
     const etcd = buildGo('etcd', adapter, {GOPATH: DEBIAN_GO});
     for (const command of [etcd, `${etcd} prevote`]) {
-      expect(claimsOf(await resultsOn(command, allScenarios())), command).to.deep.equal([]);
+      expect(claimsOf(await resultsOn(command, sampledScenarios())), command).to.deep.equal([]);
     }
   });
 
   it('passes a wrapped alternative of lab 6', async () => {
     const {subject} = correctServers().find(({id}) => id === 'pipeline')!;
-    expect(await new WrappedRun(host).firstFailure(subject, {hasEmptyEntry: true}))
-      .to.equal(undefined);
+    const run = new WrappedRun(host, bySize({usual: sampledScenarios(), full: undefined}));
+    expect(await run.firstFailure(subject, {hasEmptyEntry: true})).to.equal(undefined);
   });
 
   for (const [id, scenario] of [
@@ -95,10 +103,10 @@ describe('lab 12', () => {
     ['asks-for-every-election', 'timeouts'], ['candidate-stays', 'loser-follows'],
     ['a-vote-before-its-term', 'half-a-term'], ['a-puts-entries-by-index', 'overwritten-tail'],
   ] as const) {
-    it(`catches ${id} from outside in the story ${scenario}, on any seed`, async () => {
+    it(`catches ${id} from outside in the story ${scenario}, on other seeds`, async () => {
       const subject = layOver(harmfulMutants().find(mutant => mutant.id === id)!);
       const story = scenariosNamed(scenario)[0]!;
-      for (const seed of [11, 222, 3_333]) {
+      for (const seed of SEEDS) {
         // The body gets its cases as before, and servers draw other timeouts.
         const reseeded = {
           ...story, seeds: story.seeds.map(number => seed + number),

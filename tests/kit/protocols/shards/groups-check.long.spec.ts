@@ -5,6 +5,7 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import {copyOf, edit, flotilla} from '../../cli/run-flotilla';
+import {oneOfEachKind} from '../../full-size';
 import {FEW_SERVERS} from '../../runtime/cluster-sizes';
 import {checkReference} from '../../runtime/short-check';
 
@@ -20,16 +21,18 @@ describe('cluster --check --groups', () => {
     expect(code).to.be.oneOf([0, 3]);
   });
 
-  for (const [what, file, find, replace, says] of [
-    ['a group that takes over what it has', 'shards/shard-server.ts',
-      'if (number <= group.memory.shards[shard]!.number) return;', '',
-      /asked G\d to take over shard \d+ .* install\(\) in shards\/shard-server\.ts/],
+  const mistakes = [
     ['a client that asks again with a new serial', 'shards/shard-client.ts',
       'const reply = await side.ask(this.known.shards[shard]!, shard, command);',
       `const reply = await side.ask(this.known.shards[shard]!, shard,
         {...command, session: {clientId: side.id, serial: ++this.serial}});`,
       / K\d asked for .* perform\(\) in shards\/shard-client\.ts/],
-  ] as const) {
+    ['a group that takes over what it has', 'shards/shard-server.ts',
+      'if (number <= group.memory.shards[shard]!.number) return;', '',
+      /asked G\d to take over shard \d+ .* install\(\) in shards\/shard-server\.ts/],
+  ] as const;
+
+  for (const [what, file, find, replace, says] of oneOfEachKind(mistakes, () => 'done twice')) {
     it(`leads to ${what}`, () => {
       const copy = copyOf('reference');
       edit(copy.path, file, find, replace);

@@ -1,22 +1,19 @@
 /**
  * Groups of real servers, whose shards move while clients use them and servers are killed -9.
  *
- * A group has one server by default. groups-check.long.spec.ts kills leaders of groups of three.
+ * These tests need FULL_SIZE=1. groups-check.long.spec.ts runs the same clients for fewer moves.
  */
 import {expect} from 'chai';
 import {contradictionIn} from '../../../../harness/runtime/check/contradiction';
 import {Moves} from '../../../../harness/runtime/shards/check/moves';
 import {ShardsLoad} from '../../../../harness/runtime/shards/check/shards-load';
 import {copyOf, edit} from '../../cli/run-flotilla';
-import {bySize, oneOfEachKind} from '../../full-size';
-import {FEW_SERVERS} from '../../runtime/cluster-sizes';
+import {IS_FULL_SIZE} from '../../full-size';
 import {RealGroups} from './real-groups';
 
 const SEED = 11;
 const MOVES = 20;
-/** A mistake ends its test when it shows, but the reference makes all of its moves. */
-const REFERENCE_MOVES = bySize({usual: 3, full: MOVES});
-const OPERATIONS_A_MOVE = bySize({usual: 150, full: 500});
+const OPERATIONS_A_MOVE = 500;
 /** Each of these hurts another one: the group that hands on, or the one that takes over. */
 const MOVES_WITH_A_KILL: ReadonlySet<number> = new Set([3, 7, 11, 15, 19]);
 /** Movers that crash after so many questions, and leave the rest to the next one. */
@@ -64,27 +61,27 @@ async function wrongIn(
 }
 
 describe('groups of real servers', () => {
+  if (!IS_FULL_SIZE) return;
   let real: RealGroups;
 
   afterEach(() => real.remove());
 
   it('lose nothing and do nothing twice, while shards move and servers are killed', async () => {
-    real = await RealGroups.make({holdUnsynced: true, servers: FEW_SERVERS});
+    real = await RealGroups.make({holdUnsynced: true});
     await real.start();
-    expect(await wrongAcrossMoves(real, REFERENCE_MOVES)).to.equal(undefined);
+    expect(await wrongAcrossMoves(real, MOVES)).to.equal(undefined);
   });
 
-  for (const [what, kept, left] of oneOfEachKind([
-    ['keys and values', 'one.data', '(one.data && {...one.data, values: {}})'],
-    // This mistake shows only if an answer is lost at the right moment.
+  for (const [what, kept, left] of [
     ['answers of clients', 'one.data', '(one.data && {...one.data, sessions: {}})'],
-  ] as const, () => 'freeze leaves something behind')) {
+    ['keys and values', 'one.data', '(one.data && {...one.data, values: {}})'],
+  ] as const) {
     it(`are found out if freeze leaves ${what} behind`, async () => {
       const mine = copyOf('reference');
       try {
         edit(mine.path, 'shards/shard-server.ts', `number === one.number ? ${kept} : null`,
           `number === one.number ? ${left} : null`);
-        real = await RealGroups.make({subject: mine.path, servers: FEW_SERVERS});
+        real = await RealGroups.make({subject: mine.path});
         await real.start();
         expect(await wrongAcrossMoves(real, MOVES)).to.be.a('string');
       } finally {
