@@ -22,7 +22,8 @@ describe('cluster --check', () => {
 
   it('never blames the reference', () => {
     const {code, out} = checkReference(1);
-    expect(out, out).to.match(/answers, all explained by one order\n$|\nCould not tell: too little/);
+    expect(out, out)
+      .to.match(/answers, all explained by one order\n$|\nCould not tell: too little/);
     expect(code).to.be.oneOf([0, 3]);
   });
 
