@@ -2,24 +2,28 @@
  * A student who has made one slip is led to it, and has a page or two to read.
  *
  * Each runs as a student runs it: the whole lab, in a process of its own. That takes seconds, so
- * some of them stand for the others; `MUTANTS=all npx mocha --timeout 0` with this file tries all.
+ * the usual run tries one slip of lab 4, and FULL_SIZE=1 all of them.
  * Read next: slips.ts, the table of them.
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {copyOf, flotilla} from '../cli/run-flotilla';
+import {bySize} from '../full-size';
 import {editedText} from './edited-text';
 import {slips} from './slips';
 
 /** Two pages of a terminal. Runs that also tell a story have 70 or more, the others about 50. */
 const LINES_MOST = 80;
 
-const SLIPS_PER_TABLE = process.env['MUTANTS'] === 'all' ? Infinity : 1;
+const TRIED = bySize({
+  usual: slips.filter(({lab}) => lab === 4).map(one => ({...one, slips: one.slips.slice(0, 1)})),
+  full: slips,
+});
 
 describe('a run with one slip', () => {
-  for (const {lab, file, slips: some} of slips) {
-    for (const {slip, edits, names} of some.slice(0, SLIPS_PER_TABLE)) {
+  for (const {lab, file, slips: some} of TRIED) {
+    for (const {slip, edits, names} of some) {
       it(`names ${names ?? 'nothing'} in lab ${lab}: ${slip}`, () => {
         const copy = copyOf('reference');
         try {

@@ -2,8 +2,9 @@
  * Random worlds that fail are told in a few steps, for the same reason, and the marked step is the
  * one that the author of the mistake would name.
  *
- * Five of them are golden files, with the failure as it is told first. UPDATE_GOLDENS=1 writes them
- * anew; read them as somebody who has to find the mistake tonight.
+ * Some of them are golden files, with the failure as it is told first. UPDATE_GOLDENS=1 writes them
+ * anew; read them as somebody who has to find the mistake tonight. The usual run takes those, and
+ * one mistake in each other function. FULL_SIZE=1 takes all.
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
@@ -20,6 +21,7 @@ import {findSubject} from '../../../harness/scenario/subject';
 import {replayCommandFor} from '../../../harness/scenario/token';
 import {whatBroke} from '../../../harness/scenario/what-broke';
 import {writeAct} from '../../../harness/stories/story';
+import {IS_FULL_SIZE} from '../full-size';
 import {allMutants, compileAll, layOver} from '../mutants/lay-over';
 import {expectGolden} from './golden';
 
@@ -162,15 +164,22 @@ const CALMED: readonly Told[] = [
   },
 ];
 
+function isTried(told: Told): boolean {
+  const alike = TOLD.filter(({inside}) => inside === told.inside);
+  return IS_FULL_SIZE || told.golden === true ||
+    told === alike[0] && !alike.some(({golden}) => golden === true);
+}
+
 describe('short runs', () => {
   const host = new InProcessHost();
-  before(() => compileAll(allMutants().filter(({id}) =>
-    [...CALMED, ...TOLD].some(({mutant}) => mutant === id))));
+  const mutants = allMutants().filter(({lab, id}) =>
+    [...CALMED, ...TOLD].some(one => one.lab === lab && one.mutant === id && isTried(one)));
+  before(() => compileAll(mutants));
   after(() => host.close());
 
-  for (const {lab, mutant, scenario, because, ...told} of CALMED) {
+  for (const {lab, mutant, scenario, because, ...told} of CALMED.filter(isTried)) {
     it(`of lab ${lab}, ${mutant}, in the same world: ${because}`, async () => {
-      const subject = layOver(allMutants().find(one => one.lab === lab && one.id === mutant)!);
+      const subject = layOver(mutants.find(one => one.lab === lab && one.id === mutant)!);
       const definition = registry.find(findLab(String(lab)), scenario);
       const plain = await resultOf(definition, {subject, host});
       const run = {subject, host, seed: plain.shown.seed};
@@ -187,9 +196,9 @@ describe('short runs', () => {
     });
   }
 
-  for (const {lab, mutant, scenario, inside, turns, because, golden} of TOLD) {
+  for (const {lab, mutant, scenario, inside, turns, because, golden} of TOLD.filter(isTried)) {
     it(`of lab ${lab}, ${mutant}: ${because}`, async () => {
-      const subject = layOver(allMutants().find(one => one.lab === lab && one.id === mutant)!);
+      const subject = layOver(mutants.find(one => one.lab === lab && one.id === mutant)!);
       const definition = registry.find(findLab(String(lab)), scenario);
       const plain = await resultOf(definition, {subject, host, explain: golden === true});
       const {seed} = plain.shown;

@@ -11,6 +11,7 @@ import {Game} from '../../../harness/play/game';
 import {readStory} from '../../../harness/protocols';
 import {groupFailures} from '../../../harness/report/failures-alike';
 import {causesOf} from '../../../harness/report/short-trace';
+import {isRandom} from '../../../harness/scenario/definition';
 import {findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';
@@ -20,7 +21,14 @@ import {findSubject} from '../../../harness/scenario/subject';
 import type {Subject} from '../../../harness/scenario/subject';
 import {writeStory} from '../../../harness/stories/story';
 import {Trace} from '../../../harness/world/trace';
+import {IS_FULL_SIZE, bySize} from '../full-size';
 import {allMutants, layOver} from '../mutants/lay-over';
+
+const TOLD = [
+  [3, 'R3-always-truncates', 'one-leader', 'handleAppendEntries'],
+  [4, 'R9-counts-old-terms', 'random', 'advanceCommitIndex'],
+  [5, 'E1-votes-twice', 'random-three', 'handleRequestVote'],
+] as const;
 
 /** As other files see it, so that they run what stands here. */
 const run = require('../../../harness/scenario/run') as {runSeed: typeof Run.runSeed};
@@ -61,11 +69,7 @@ describe('in other words', () => {
   const host = new InProcessHost();
   after(() => host.close());
 
-  for (const [lab, mutant, scenario, suspect] of [
-    [3, 'R3-always-truncates', 'one-leader', 'handleAppendEntries'],
-    [4, 'R9-counts-old-terms', 'random', 'advanceCommitIndex'],
-    [5, 'E1-votes-twice', 'random-three', 'handleRequestVote'],
-  ] as const) {
+  for (const [lab, mutant, scenario, suspect] of TOLD.slice(bySize({usual: -1, full: 0}))) {
     it(`lab ${lab} is told by the same story: ${mutant}`, async () => {
       const definition = registry.find(findLab(String(lab)), scenario);
       const options = {subject: subjectOf(lab, mutant), host};
@@ -101,9 +105,11 @@ describe('in other words', () => {
   it('the same failures are told together', async () => {
     const lab = findLab('5');
     const subject = subjectOf(5, 'E10-term-only');
+    const definitions = registry.scenariosOf(lab)
+      .filter(one => IS_FULL_SIZE || !isRandom(one) && one.group !== 'every schedule');
     const [own, others] = await inBothWords(async () => {
       const failures = [];
-      for (const definition of registry.scenariosOf(lab)) {
+      for (const definition of definitions) {
         const result = await resultOf(definition, {subject, host, explain: false});
         if (result.verdict === 'failed') failures.push({number: failures.length + 1, result});
       }

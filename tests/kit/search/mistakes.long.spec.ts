@@ -15,6 +15,7 @@ import type {Explored} from '../../../harness/search/explore';
 import {writeAct} from '../../../harness/stories/story';
 import type {AnyAct} from '../../../harness/stories/story';
 import {actsOfSearch} from '../../../harness/stories/told-steps';
+import {bySize, oneOfEachKind} from '../full-size';
 import {allMutants, layOver} from '../mutants/lay-over';
 import type {Mutant} from '../mutants/mutant';
 
@@ -52,7 +53,8 @@ describe('a search finds a server that', () => {
   const mutants = allMutants();
   after(() => host.close());
 
-  for (const {lab, id, acts, says, crashes = 0, searched = 'election'} of MISTAKES) {
+  const tried = oneOfEachKind(MISTAKES, ({searched, crashes}) => `${searched} ${crashes}`);
+  for (const {lab, id, acts, says, crashes = 0, searched = 'election'} of tried) {
     const mutant = mutants.find(one => one.lab === lab && one.id === id)!;
     it(mutant.mistake, async () => {
       const {end, found} = await exploreLab({
@@ -78,7 +80,11 @@ describe('a search finds a server that', () => {
     };
     return exploreLab({
       lab: findLab('election'), subject: layOver(mutant), host, servers: 3,
-      bounds: {elections: 3, commands: 1, crashes: 1}, statesMost: 20_000,
+      statesMost: bySize({usual: 500, full: 20_000}),
+      bounds: bySize({
+        usual: {elections: 2, commands: 0, crashes: 0},
+        full: {elections: 3, commands: 1, crashes: 1},
+      }),
     });
   }
 

@@ -24,8 +24,6 @@ export interface Since {
   readonly trials: Trials;
   /** How many mutants run although nothing of theirs has changed. */
   readonly sample: number;
-  /** Another one draws other mutants. */
-  readonly seed: string;
 }
 
 export interface Review {
@@ -94,7 +92,7 @@ function listCatches(made: MadeFunction, record: MadeRecord): readonly Tried[] {
 }
 
 function mutantsToTry(
-  functions: readonly MadeFunction[], {record, sample, seed}: Since,
+  functions: readonly MadeFunction[], {record, sample}: Since,
 ): readonly Tried[] {
   const caught = (made: MadeFunction): readonly Tried[] =>
     listCatches(made, record).filter(({by}) => /^\d/.test(by));
@@ -102,7 +100,7 @@ function mutantsToTry(
     const {tests, caughtBy} = record[keyOf(made)] as FunctionRecord;
     return tests !== digestOfTests(caughtBy);
   };
-  const rank = ({mutant: {text}}: Tried): string => digestOf([seed, text]);
+  const rank = ({mutant: {text}}: Tried): string => digestOf([text]);
   return [
     ...functions.filter(hasOtherTests).flatMap(caught),
     ...functions.filter(made => !hasOtherTests(made)).flatMap(caught)
