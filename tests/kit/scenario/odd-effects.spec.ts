@@ -13,11 +13,14 @@ import {resultFrom} from '../../../harness/scenario/results';
 import {runSeed} from '../../../harness/scenario/run';
 import {findSubject} from '../../../harness/scenario/subject';
 import {Chance} from '../../../harness/world/chance';
+import {bySize} from '../full-size';
 import {OddHost} from './odd-effects';
 
 const RATES = [0.5, 0.1, 0.02];
 /** One scenario in so many: the kit's tests have other things to do. */
 const ONE_IN = 7;
+/** A large lab is thinned out further, to about this many. */
+const SCENARIOS_MOST = bySize({usual: 8, full: Infinity});
 
 const subject = findSubject('reference');
 
@@ -42,8 +45,9 @@ describe('odd effects', () => {
     it(`are never taken for a bug in the kit: lab ${lab.number}`, async () => {
       const all = [...registry.scenariosOf(lab), ...registry.hiddenScenariosOf(lab)];
       const errors: (string | undefined)[] = [];
+      const step = ONE_IN * Math.max(1, Math.round(all.length / ONE_IN / SCENARIOS_MOST));
       for (const [n, definition] of all.entries()) {
-        if (n % ONE_IN === lab.number % ONE_IN) errors.push(await kitErrorIn(definition, n));
+        if (n % step === lab.number % ONE_IN) errors.push(await kitErrorIn(definition, n));
       }
       expect(errors.length).to.be.greaterThan(3);
       expect(errors.filter(error => error !== undefined)).to.deep.equal([]);
