@@ -3,7 +3,7 @@
  *
  * Each folder `N-lab/name/` holds whole files that replace those of the reference. This file runs
  * the core labs except lab 7, which has a file beside it. Electives have a file, too.
- * Read next: team-tests.ts; ../mutants/mutants.long.spec.ts, where wrong code does not pass.
+ * Read next: ../scenario/team-tests.ts; ../mutants/mutants.long.spec.ts, for wrong code.
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
@@ -14,8 +14,8 @@ import type {Lab} from '../../../harness/scenario/labs';
 import type {Subject} from '../../../harness/scenario/subject';
 import {allFreedoms} from '../freedoms/lay-over';
 import {alternativesOf} from './all-alternatives';
-import {planTeams} from './team-plans';
-import {describeTeams} from './team-tests';
+import {planTeams} from '../scenario/team-plans';
+import {describeTeams} from '../scenario/team-tests';
 
 const reference = path.join(root, 'reference');
 

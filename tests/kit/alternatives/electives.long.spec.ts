@@ -1,5 +1,9 @@
-/** The alternatives and freedoms of each elective pass it. Read next: team-tests.ts. */
+/**
+ * The alternatives and freedoms of each elective pass it.
+ *
+ * Read next: ../scenario/team-tests.ts.
+ */
 import {allLabs} from '../../../harness/scenario/labs';
-import {describeTeams} from './team-tests';
+import {describeTeams} from '../scenario/team-tests';
 
 describeTeams(allLabs().filter(({elective}) => elective !== undefined));

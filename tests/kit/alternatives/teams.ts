@@ -3,7 +3,7 @@
  *
  * Promises: each alternative and each freedom whose files a lab runs is in one team of that lab. No
  * two members of a team replace the same file.
- * Read next: team-tests.ts, which runs them.
+ * Read next: ../scenario/team-tests.ts, which runs them.
  */
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';

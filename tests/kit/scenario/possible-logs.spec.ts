@@ -1,7 +1,7 @@
 /**
  * The check of invented logs tells those that a run of Raft can lead to from the others.
  *
- * Read next: ../alternatives/team-tests.ts, which applies it to the tests of labs 3 to 7.
+ * Read next: team-tests.ts, which applies it to the tests of labs 3 to 7.
  */
 import {expect} from 'chai';
 import {entriesOf} from '../../../harness/protocols/raft/cluster/cluster-parts';

@@ -3,7 +3,7 @@
  *
  * Paper: §5.3, Figure 3. One leader made all entries of a term and only appended them, so in every
  * log they begin at the same index, behind an entry of the same term.
- * Read next: ../alternatives/team-tests.ts, which looks at each test of labs 3 to 7.
+ * Read next: team-tests.ts, which looks at each test of labs 3 to 7.
  */
 import type {ReportedState} from '../../../harness/protocols/raft/cluster/server-view';
 import type {Effect} from '../../../harness/host/box';

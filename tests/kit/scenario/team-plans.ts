@@ -12,8 +12,8 @@ import type {ScenarioDefinition} from '../../../harness/scenario/definition';
 import type {Lab, LabPart} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {IS_FULL_SIZE} from '../full-size';
-import {alternativesRunBy, freedomsRunBy, packIntoTeams} from './teams';
-import type {Team} from './teams';
+import {alternativesRunBy, freedomsRunBy, packIntoTeams} from '../alternatives/teams';
+import type {Team} from '../alternatives/teams';
 
 export interface TeamPlan {
   readonly team: Team;

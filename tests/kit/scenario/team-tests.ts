@@ -4,7 +4,7 @@
  * A random world runs on its first seed, and on further ones until it has reached its goals. With
  * FULL_SIZE=1 it runs on as many as a grade does. The same runs show that the logs and messages
  * which the scenarios invent can occur in Raft.
- * Read next: team-plans.ts; alternatives.long.spec.ts; ../scenario/possible-logs.ts.
+ * Read next: team-plans.ts; possible-logs.ts; ../alternatives/alternatives.long.spec.ts.
  */
 import {expect} from 'chai';
 import type {Host} from '../../../harness/host/box';
@@ -21,10 +21,10 @@ import {runSeed} from '../../../harness/scenario/run';
 import type {SeedRun} from '../../../harness/scenario/run';
 import type {Subject} from '../../../harness/scenario/subject';
 import {bySize} from '../full-size';
-import {impossibleIn} from '../scenario/possible-logs';
+import {impossibleIn} from './possible-logs';
 import {planScenarios, planTeams} from './team-plans';
 import type {PlannedScenario, TeamPlan} from './team-plans';
-import {teamSubject} from './teams';
+import {teamSubject} from '../alternatives/teams';
 
 const SEED_COUNT = bySize({usual: 1, full: 5});
 
