@@ -1,46 +1,41 @@
-/** The bundled class, graded: what an instructor sees on the first day. */
+/**
+ * The bundled class, graded: what an instructor sees on the first day.
+ *
+ * It is graded once, on a few scenarios of each lab. FULL_SIZE=1 also grades it on all of them.
+ */
 import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import type {Grade} from '../../../harness/grade/grade';
+import type {Grade, LabGrade} from '../../../harness/grade/grade';
 import {submissionsIn} from '../../../harness/grade/intake/class-folder';
 import type {Submission} from '../../../harness/grade/intake/submission';
-import {SAMPLE_LABS, samplesFolder} from '../../../harness/grade/make-samples';
+import {isSampleGradedOn, SAMPLE_LABS, samplesFolder} from '../../../harness/grade/make-samples';
 import {DEFAULT_POLICY} from '../../../harness/grade/policy';
 import {gradeTable} from '../../../harness/grade/reports/grade-table';
 import {gradeClass} from '../../../harness/grade/run/grade-class';
 import type {ClassOptions} from '../../../harness/grade/run/grade-class';
 import {ALWAYS, REPORT_MAKERS, writeReports} from '../../../harness/grade/run/reports';
 import {root} from '../../../harness/host/register.js';
-import {allLabs, coreLabs} from '../../../harness/scenario/labs';
-import type {Lab} from '../../../harness/scenario/labs';
+import {coreLabs} from '../../../harness/scenario/labs';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {IS_FULL_SIZE} from '../full-size';
 import {problemsOf} from './reports/formats/grade-schema';
 
 const samples = samplesFolder();
-/** Those in which somebody made a mistake; `npm start` grades them on all. */
-const labs = allLabs().filter(({number}) => [1, 3].includes(number));
-/** What shows the mistakes of three others: rules that are kept, and one or two that are not. */
-const SOME = {
-  labs: allLabs().filter(({number}) => [1, 2, 3, 4].includes(number)),
-  scenarios: [
-    'append', 'chunk-1', 'oversize-split-1', 'receiver-1', 'json', 'own-term-1', 'own-term-4',
-  ],
-};
+/** These show each sample's mistake. The last three are of labs 5 to 7. */
+const SCENARIOS = [
+  'append', 'check-6', 'chunk-1', 'oversize-split-1', 'receiver-1', 'receiver-5', 'json',
+  'own-term-1', 'own-term-4', 'one-vote-1', 'calm', 'varied-service',
+];
 
-interface Run extends Partial<Pick<ClassOptions, 'policy' | 'scenarios'>> {
-  readonly labs: readonly Lab[];
-  readonly outFolder: string;
-  readonly jobs: number;
-}
+type Run = Pick<ClassOptions, 'outFolder' | 'jobs' | 'scenarios'> & Partial<ClassOptions>;
 
 /** A run of the grader, with the files it writes in any case. */
-async function graded(
-  submissions: readonly Submission[], {labs: asked, ...options}: Run,
-): Promise<readonly Grade[]> {
+async function graded(submissions: readonly Submission[], options: Run): Promise<readonly Grade[]> {
   const standing = await gradeClass(submissions, {
-    labs: asked, policy: DEFAULT_POLICY, ...options,
+    labs: coreLabs(), policy: DEFAULT_POLICY, isGradedOn: isSampleGradedOn, hasOneSeed: true,
+    ...options,
   });
   const makers = REPORT_MAKERS.filter(({name}) => ALWAYS.has(name));
   writeReports(standing, {
@@ -52,29 +47,25 @@ async function graded(
 describe('the bundled class', () => {
   let out = '';
   const grades = new Map<string, Grade>();
-  const inSome = new Map<string, Grade>();
 
   before(async function grade() {
     out = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-grades-'));
-    // The finished one has the same files as ada-complete in these labs.
-    const all = submissionsIn(samples).filter(({name}) => name !== 'ines-all-labs');
-    for (const one of await graded(all, {labs, outFolder: out, jobs: 2})) {
-      grades.set(one.submission, one);
-    }
-    const three = all.filter(({name}) => /^(cleo|dara|hugo)/.test(name));
-    for (const one of await graded(three, {
-      ...SOME, outFolder: path.join(out, 'some'), jobs: 2,
-      policy: {...DEFAULT_POLICY, standIns: false},
-    })) inSome.set(one.submission, one);
+    const all = await graded(submissionsIn(samples), {
+      outFolder: out, jobs: 2, scenarios: SCENARIOS,
+    });
+    for (const one of all) grades.set(one.submission, one);
   });
   after(() => removeFolder(out));
 
+  const labOf = (name: string, lab: number): LabGrade =>
+    grades.get(name)!.labs.find(one => one.lab === lab)!;
   const pointsOf = (name: string): readonly number[] =>
     grades.get(name)!.labs.map(lab => lab.points);
-  const reasonsOf = (name: string, lab: number): readonly string[] => grades.get(name)!.labs
-    .find(one => one.lab === lab)!.scenarios.flatMap(one => one.reason ?? []);
-
-  const lostIn = (name: string): readonly string[] => inSome.get(name)!.labs
+  /** The points of a correct solution in these scenarios. */
+  const mostIn = (lab: number): number => labOf('ines-all-labs', lab).points;
+  const reasonsOf = (name: string, lab: number): readonly string[] =>
+    labOf(name, lab).scenarios.flatMap(one => one.reason ?? []);
+  const lostIn = (name: string): readonly string[] => grades.get(name)!.labs
     .flatMap(lab => lab.scenarios.filter(({verdict}) => verdict === 'failed'))
     .map(one => one.name);
 
@@ -102,101 +93,112 @@ describe('the bundled class', () => {
   });
 
   it('has grades as the schema of a grade says', () => {
-    expect(grades.size).to.equal(8);
+    expect(grades.size).to.equal(9);
     for (const name of grades.keys()) {
       const text = fs.readFileSync(path.join(out, `${name}.json`), 'utf8');
       expect(problemsOf(JSON.parse(text)), name).to.deep.equal([]);
     }
   });
 
+  it('passes the finished submission in all seven labs', () => {
+    const ines = grades.get('ines-all-labs')!;
+    expect(ines.labs.map(({scenarios}) => [...new Set(scenarios.map(({verdict}) => verdict))]))
+      .to.deep.equal(SAMPLE_LABS.map(() => ['passed']));
+    expect(ines.labs.flatMap(({scenarios}) => scenarios.map(({name}) => name)))
+      .to.include.members(SCENARIOS);
+    expect(ines).to.deep.include({slips: [], typeErrors: []});
+  });
+
   it('gives the complete submission every point and the untouched one none', () => {
     const ada = grades.get('ada-complete')!;
-    expect(pointsOf('ada-complete')).to.deep.equal(labs.map(lab => lab.points));
-    expect(ada.labs.map(({counted}) => counted)).to.deep.equal(['own', 'own']);
-    expect(ada).to.deep.include({total: 23, slips: [], typeErrors: []});
-    expect(pointsOf('ben-untouched')).to.deep.equal(labs.map(() => 0));
-    for (const lab of labs) {
-      for (const reason of reasonsOf('ben-untouched', lab.number)) {
-        expect(reason).to.match(/^not written yet: [\w.]+\(\) \(skeleton\/[\w/.-]+:\d+\)$/);
-      }
+    expect(pointsOf('ada-complete')).to.deep.equal([1, 2, 3, 4].map(mostIn));
+    expect(ada.labs.map(({counted}) => counted)).to.deep.equal(['own', 'own', 'own', 'own']);
+    expect(ada).to.deep.include({slips: [], typeErrors: []});
+    expect(pointsOf('ben-untouched')).to.deep.equal([0, 0, 0, 0]);
+    for (const reason of [1, 3].flatMap(lab => reasonsOf('ben-untouched', lab))) {
+      expect(reason).to.match(/^not written yet: [\w.]+\(\) \(skeleton\/[\w/.-]+:\d+\)$/);
     }
   });
 
   it('takes points for a wrong rule in its own lab only, and says which rule', () => {
-    expect(pointsOf('cleo-drops-zeros')[0]).to.equal(8);
-    expect(pointsOf('cleo-drops-zeros')[1]).to.be.greaterThan(0).and.lessThan(15);
+    expect(pointsOf('cleo-drops-zeros')[0]).to.equal(mostIn(1));
+    expect(pointsOf('cleo-drops-zeros')[2]).to.be.greaterThan(0).and.lessThan(mostIn(3));
     expect(lostIn('cleo-drops-zeros')).to.deep.equal(['json']);
     expect(lostIn('hugo-commits-by-counting')).to.deep.equal(['own-term-1']);
-    const [, , third] = inSome.get('cleo-drops-zeros')!.labs;
-    expect(third?.safetyBroken).to.deep.equal(['Log Matching']);
-    const [, , , fourth] = inSome.get('hugo-commits-by-counting')!.labs;
-    expect(fourth?.points).to.be.greaterThan(0).and.lessThan(10);
-    expect(fourth?.scenarios.flatMap(one => one.reason ?? []).join('\n'))
+    expect(labOf('cleo-drops-zeros', 3).safetyBroken).to.deep.equal(['Log Matching']);
+    expect(pointsOf('hugo-commits-by-counting')[3]).to.be.greaterThan(0).and.lessThan(mostIn(4));
+    expect(reasonsOf('hugo-commits-by-counting', 4).join('\n'))
       .to.match(/committed 2\/2, an entry of term 2, by counting/);
   });
 
   it('names the function to mend, where earlier labs are right', () => {
-    const named = (name: string): readonly unknown[] =>
-      inSome.get(name)!.labs.map(({fixFirst}) => fixFirst);
-    expect(named('hugo-commits-by-counting').at(-1)).to.deep.equal({
+    expect(labOf('hugo-commits-by-counting', 4).fixFirst).to.deep.equal({
       place: 'advanceCommitIndex (skeleton/commit.ts:27)', scenarios: ['own-term-1'],
     });
-    expect(JSON.stringify(named('dara-endless-loop').filter(Boolean)))
-      .to.match(/^\[\{"place":"\w+ \(skeleton\/framing\.ts:\d+\)"/);
+    expect(labOf('dara-endless-loop', 2).fixFirst?.place)
+      .to.match(/^\w+ \(skeleton\/framing\.ts:\d+\)$/);
   });
 
   it('names the line of an endless loop, and the rest of the class is graded', () => {
-    const [first, second] = inSome.get('dara-endless-loop')!.labs;
-    expect(first?.scenarios.map(({verdict}) => verdict)).to.deep.equal(['passed']);
+    const [first, second] = grades.get('dara-endless-loop')!.labs;
+    expect(first?.points).to.equal(mostIn(1));
     expect(second?.scenarios.map(({verdict}) => verdict)).to.deep.equal(['passed', 'failed']);
     expect(second?.scenarios[1]?.reason)
       .to.match(/code that does not end \(skeleton\/framing\.ts:\d+\)/);
-    expect(inSome.size).to.equal(3);
+    expect([...grades.values()].flatMap(({slips}) => slips)).to.deep.equal([]);
   });
 
   it('takes points for a log that throws in lab 1 only, since later labs have it stood in', () => {
     expect(reasonsOf('eli-throws', 1).join('\n')).to.match(/RaftLog threw Error in AppendEntries/);
-    expect(pointsOf('eli-throws')[0]).to.be.below(8);
-    const {counted, ownPoints, standInPoints} = grades.get('eli-throws')!.labs[1]!;
-    expect({counted, standInPoints}).to.deep.equal({counted: 'stand-ins', standInPoints: 15});
-    expect(ownPoints).to.be.below(15);
+    expect(pointsOf('eli-throws')[0]).to.be.below(mostIn(1));
+    const {counted, ownPoints, standInPoints} = labOf('eli-throws', 3);
+    expect([counted, standInPoints]).to.deep.equal(['stand-ins', mostIn(3)]);
+    expect(ownPoints).to.be.below(mostIn(3));
   });
 
   it('names the line of a syntax error', () => {
     expect(reasonsOf('finn-does-not-compile', 3).join('\n')).to.match(/skeleton\/terms\.ts:37/);
     expect(grades.get('finn-does-not-compile')!.typeErrors.join('\n')).to.match(/terms\.ts:37/);
-    expect(pointsOf('finn-does-not-compile')[0]).to.equal(8);
+    expect(pointsOf('finn-does-not-compile')[0]).to.equal(mostIn(1));
   });
 
   it('takes a zip like a folder', () => {
-    expect(pointsOf('gita-log-only')[0]).to.be.greaterThan(4);
-    expect(pointsOf('gita-log-only')[1]).to.equal(0);
+    expect(pointsOf('gita-log-only')).to.deep.equal([mostIn(1), 0, 0, 0]);
   });
 
   it('is told in a table of labs, points and totals', () => {
-    const lines = gradeTable([...grades.values()], labs);
-    expect(lines[0])
-      .to.match(/^submission +1 log \/8 +3 replication \/15 +total \/23 +safety broken$/);
-    expect(lines.find(line => line.startsWith('ada-complete')))
-      .to.match(/ 8 +15 +23$/);
-    // One line more says what the star is.
-    expect(lines).to.have.length(grades.size + 2);
-    expect(lines.find(line => line.startsWith('eli-throws'))).to.match(/ 15\* +19/);
+    const lines = gradeTable([...grades.values()], coreLabs());
+    expect(lines[0]).to.match(/^submission +1 log \/8 .* 7 kv \/25 +total \/100 +safety broken$/);
+    const {total} = grades.get('ada-complete')!;
+    expect(lines.find(line => line.startsWith('ada-complete'))?.split(/ +/).slice(1))
+      .to.deep.equal([...pointsOf('ada-complete'), '-', '-', '-', total].map(String));
+    // Two lines more say what the star and the dash are.
+    expect(lines).to.have.length(grades.size + 3);
+    expect(lines.find(line => line.startsWith('eli-throws'))).to.include(` ${mostIn(3)}* `);
   });
 
   it('gets the same again, byte for byte, whatever the number of jobs', async () => {
-    const some = submissionsIn(samples).filter(({name}) => name === 'eli-throws');
     const outFolder = path.join(out, 'one-job');
-    await graded(some, {
-      labs: labs.filter(({number}) => number === 3), outFolder, jobs: 1,
+    await graded(submissionsIn(samples).filter(({name}) => name === 'eli-throws'), {
+      labs: coreLabs().filter(({number}) => number === 3), outFolder, jobs: 1, scenarios: SCENARIOS,
     });
-    for (const {name} of some) {
-      const bytes = (folder: string): string => {
-        const text = fs.readFileSync(path.join(folder, `${name}.json`), 'utf8');
-        const {labs: found, digest, files, slips, typeErrors} = JSON.parse(text) as Grade;
-        return JSON.stringify([found.at(-1), digest, files, slips, typeErrors]);
-      };
-      expect(bytes(outFolder), name).to.equal(bytes(out));
-    }
+    const bytesIn = (folder: string): string => {
+      const text = fs.readFileSync(path.join(folder, 'eli-throws.json'), 'utf8');
+      const {labs, digest, files, slips, typeErrors} = JSON.parse(text) as Grade;
+      return JSON.stringify([labs.find(({lab}) => lab === 3), digest, files, slips, typeErrors]);
+    };
+    expect(bytesIn(outFolder)).to.equal(bytesIn(out));
+  });
+
+  if (!IS_FULL_SIZE) return;
+  it('gets whole points for what is right, on all scenarios', async () => {
+    const all = await graded(submissionsIn(samples), {outFolder: path.join(out, 'all'), jobs: 2});
+    const points = (name: string): readonly number[] =>
+      all.find(({submission}) => submission === name)!.labs.map(lab => lab.points);
+    expect(points('ines-all-labs')).to.deep.equal(coreLabs().map(lab => lab.points));
+    expect(points('ada-complete')).to.deep.equal([8, 7, 15, 10]);
+    expect(points('ben-untouched')).to.deep.equal([0, 0, 0, 0]);
+    expect(points('eli-throws').slice(1)).to.deep.equal([7, 15, 0]);
+    expect(points('gita-log-only')[0]).to.be.greaterThan(4);
   });
 });
