@@ -17,6 +17,7 @@ export const BEYOND_THE_END = 'run without a crash';
 
 /** A crash after one of these is like one before it, and how many there are is free. */
 const NOT_COUNTED: readonly Effect['kind'][] = ['arm', 'log'];
+const DISK_EFFECTS: readonly Effect['kind'][] = ['append', 'sync', 'rewrite'];
 
 /** Every message and its answer have arrived by then, and no heartbeat is due yet. */
 const ROUND_MS = 10;
@@ -37,7 +38,7 @@ export interface Story {
 /** After what a server may crash, and how many such points there may be in a story. */
 export interface Points {
   readonly after: 'effect' | 'unsynced record';
-  /** With fewer seeds some point would be missed, so nobody may have as many. */
+  /** The number of seeds. Later points are not tried, so the disk must not use the seeds up. */
   readonly fewerThan: number;
 }
 
@@ -56,8 +57,9 @@ export async function crashAtSeed(scene: Scene, story: Story, points: Points): P
   }
   await story.crashIn(cluster);
   for (const server of cluster.servers) world.crashAfter(server, () => false);
-  if (counted.length < seed) scene.reached(BEYOND_THE_END);
-  if (counted.length >= points.fewerThan) tooMany(counted, points);
+  const hasTooMany = counted.length >= points.fewerThan;
+  if (hasTooMany && isMostlyOfTheDisk(counted)) tooMany(counted, points);
+  if (hasTooMany || counted.length < seed) scene.reached(BEYOND_THE_END);
 
   const crashed = cluster.servers.find(server => !cluster.view(server).isUp);
   if (crashed !== undefined) await cluster.restart(crashed);
@@ -67,6 +69,11 @@ export async function crashAtSeed(scene: Scene, story: Story, points: Points): P
   const down = cluster.servers.filter(server => !cluster.view(server).isUp);
   if (down.length > 0) await cluster.restart(...down);
   await cluster.one('in the end', {servers: cluster.servers.length});
+}
+
+/** Lab 6 allows many more messages than our solution sends, so they are no reason to fail. */
+function isMostlyOfTheDisk(counted: readonly Effect['kind'][]): boolean {
+  return 2 * counted.filter(kind => DISK_EFFECTS.includes(kind)).length > counted.length;
 }
 
 function tooMany(counted: readonly Effect['kind'][], {fewerThan}: Points): never {

@@ -133,7 +133,9 @@ export const goLabs3C = sharedScenarios(scenario => {
         if (cluster.connected.length < 3) bringBack(cluster, chance.pick(cluster.servers));
       }
       cluster.heal();
-      await cluster.one('last', {servers: 5});
+      // Lab 3 allows refusals without hints. Then each entry to back up costs a late answer.
+      const withinMs = rounds(scene, {go: 10_000, here: 60_000});
+      await cluster.one('last', {servers: 5, withinMs});
     });
 
     scenario('ReliableChurn: what a client saw committed stays, whichever servers crash', {

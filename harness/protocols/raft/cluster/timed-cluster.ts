@@ -42,6 +42,8 @@ export interface Agreement {
   readonly servers: number;
   /** Whether to submit again what was not applied in two seconds; yes if absent. */
   readonly retry?: boolean;
+  /** The default is 20 election timeouts. */
+  readonly withinMs?: number;
 }
 
 /** What a read was answered: how far the state machine had come, or that this is no leader. */
@@ -72,8 +74,9 @@ export class TimedCluster extends Cluster {
    * index, which is returned. It may be committed twice, if it is submitted twice.
    * @throws LabFailure 'progress' after ten seconds; after two, if it may not be retried.
    */
-  async one(command: Command, {servers, retry = true}: Agreement): Promise<number> {
-    const giveUpAtMs = this.nowMs + AGREEMENT_WITHIN_TIMEOUTS * this.settings.electionTimeoutMs;
+  async one(command: Command, {servers, retry = true, withinMs}: Agreement): Promise<number> {
+    const giveUpAtMs =
+      this.nowMs + (withinMs ?? AGREEMENT_WITHIN_TIMEOUTS * this.settings.electionTimeoutMs);
     const beganAtMs = this.nowMs;
     const inVain = this.world.trace.waitsFor(
       `${JSON.stringify(command).slice(0, 40)} on ${servers} servers`, beganAtMs);
