@@ -22,7 +22,7 @@ export interface Extremes {
   readonly piled: number;
   /** The size of a state that one call may copy for each of its keys. */
   readonly copied: number;
-  /** The number of times that a counter goes up. */
+  /** The number of times that a counter goes up, where a rule forbids keeping the past. */
   readonly counted: number;
   /** An index or a term. A few more cross the end of 31 bits. */
   readonly lateNumber: number;

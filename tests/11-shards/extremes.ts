@@ -17,6 +17,6 @@ export const VERY_MANY_CLIENTS: Trial = {
 };
 
 export const VERY_MANY_OPERATIONS: Trial = {
-  program: 'manyShardClients', name: ({counted}) => `a client with ${counted} operations`,
-  steps: ({counted}) => [serialsStep(counted, ['shards/shard-client.perform'])],
+  program: 'manyShardClients', name: ({kept}) => `a client with ${kept} operations`,
+  steps: ({kept}) => [serialsStep(kept, ['shards/shard-client.perform'])],
 };

@@ -15,6 +15,6 @@ export const VERY_MANY_CLIENTS: Trial = {
 };
 
 export const VERY_MANY_OPERATIONS: Trial = {
-  program: 'manyClients', name: ({counted}) => `a client with ${counted} operations`,
-  steps: ({counted}) => [serialsStep(counted, ['kv-client.append'])],
+  program: 'manyClients', name: ({kept}) => `a client with ${kept} operations`,
+  steps: ({kept}) => [serialsStep(kept, ['kv-client.append'])],
 };

@@ -15,6 +15,8 @@ import {RisingSerials} from './rising-serials';
 const LIMIT_BYTES = 100_000_000;
 /** A service may apply this many entries with a full disk before it hands over a snapshot. */
 const ENTRIES_UNTIL_SNAPSHOT = 10;
+/** This many entries share one CPU limit, which stops a service that gets slower with each key. */
+const ENTRIES_PER_STRETCH = 2_000;
 
 export function boot(context: GuestContext): Guest {
   const service = new PlayedService(context);
@@ -84,7 +86,7 @@ class PlayedService {
   }
 
   private apply(command: KvCommand): void {
-    this.context.progress?.();
+    if (this.index % ENTRIES_PER_STRETCH === 0) this.context.progress?.();
     this.server.apply(++this.index, 1, command);
   }
 

@@ -26,6 +26,10 @@ export interface ReadCalls {
 
 /** Reads that are asked for at one moment. */
 const TOGETHER = 500;
+/** A leader may keep answered reads until its next entry is applied. */
+const READS_PER_ENTRY = 20;
+/** This many reads share one CPU limit, which stops a leader that gets slower with each read. */
+const READS_PER_STRETCH = 10_000;
 const HEARTBEATS = 5;
 /** How many promises in a row an answer may need. */
 const TURNS = 5;
@@ -44,7 +48,8 @@ export function boot(context: GuestContext): Guest {
 async function readInTurn(count: number, progress: () => void): Promise<object> {
   const leader = new Leader();
   for (let read = 1; read <= count; read++) {
-    progress();
+    if (read % READS_PER_STRETCH === 0) progress();
+    if (read % READS_PER_ENTRY === 0) leader.apply(leader.commit());
     const asked = leader.read();
     leader.repeatAnswer();
     await null;

@@ -52,6 +52,16 @@ describe('a trial at the extremes', () => {
     expect(listAnswers(run).at(-1)).to.include('"matchIndex[S2]":30000');
   });
 
+  it('passes a leader that keeps answered reads until its next entry', async () => {
+    const watchdog = Watchdog.start();
+    const run = await runVariant({
+      id: 'keeps-the-latest-reads', lab: '6', scenario: 'extremes',
+      edits: {'reads.ts': [['index > lastApplied', 'index >= lastApplied']]},
+    }, watchdog);
+    await watchdog?.stop();
+    expect(listAnswers(run).at(-1)).to.equal('a leader with 70000 reads in turn: {}');
+  });
+
   it('leaves a mistake that shows with modest sizes to the other tests', async () => {
     const run = await runVariant({
       id: 'commits-nothing', lab: '4', scenario: 'extremes',

@@ -74,12 +74,12 @@ export const mutants = [
     },
   }),
   ...mutantsOf(7, 'kv-client.ts', {
-    'c-serial-has-16-bits': {
-      mistake: 'Keeps its serial in 16 bits.',
+    'c-serial-wraps-at-10000': {
+      mistake: 'Begins again with serial 1 after serial 10,000.',
       harms: 'data',
-      edits: [['serial: ++this.serial,', 'serial: ++this.serial & 0xffff,']],
+      edits: [['serial: ++this.serial,', 'serial: this.serial++ % 10_000 + 1,']],
       caughtBy: ['extreme-sessions'],
-      says: /^Operation 65536 has serial 0, after serial 65535/,
+      says: /^Operation 10001 has serial 1, after serial 10000/,
     },
   }),
   ...mutantsOf(7, 'kv-server.ts', {
