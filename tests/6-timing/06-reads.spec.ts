@@ -77,17 +77,21 @@ lab(6, 'timing', () => {
       });
     });
 
-    scenario('reads that were answered are forgotten', {
+    // A leader that keeps answered reads would need minutes for the second part.
+    scenario('reads that were answered are forgotten, and their rounds confirm no later read', {
       points: 0.05, name: 'read-forgotten',
-    }, expectForgottenReads);
+    }, async scene => {
+      await expectForgottenReads(scene);
+      await expectAtExtremes(scene, READS_IN_TURN);
+    });
 
     scenario('a read whose entries are not applied yet waits, also if another is allowed', {
       points: 0.05, name: 'read-waits-on',
     }, expectWaitingRead);
 
-    scenario('tens of thousands of reads are each confirmed, and allowed', {
-      points: 0.03, name: 'extremes', cases: 2,
-    }, scene => expectAtExtremes(scene, scene.seed === 1 ? READS_IN_TURN : READS_AT_ONCE));
+    scenario('thousands of reads that wait together are all allowed', {
+      points: 0.03, name: 'extremes',
+    }, scene => expectAtExtremes(scene, READS_AT_ONCE));
 
     scenario('reads need a majority, not everybody', {
       points: 0.2, servers: 5, name: 'read-majority',

@@ -55,7 +55,7 @@ describe('a trial at the extremes', () => {
   it('passes a leader that keeps answered reads until its next entry', async () => {
     const watchdog = Watchdog.start();
     const run = await runVariant({
-      id: 'keeps-the-latest-reads', lab: '6', scenario: 'extremes',
+      id: 'keeps-the-latest-reads', lab: '6', scenario: 'read-forgotten',
       edits: {'reads.ts': [['index > lastApplied', 'index >= lastApplied']]},
     }, watchdog);
     await watchdog?.stop();

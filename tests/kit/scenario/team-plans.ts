@@ -41,7 +41,7 @@ const SLOW_NAMES_BY_LAB: Readonly<Record<number, readonly string[]>> = {
   0: ['every-state-9'],
   1: ['awkward-copies', 'long-request', 'own-tests'],
   3: ['bytes', 'large-3'],
-  6: ['drift', 'extremes', 'late-follower', 'never-gives-up', 'read-forgotten', 'spread'],
+  6: ['drift', 'late-follower', 'never-gives-up', 'read-forgotten', 'spread'],
   7: [
     'five-hundred', 'forty-elections', 'entries-forgotten', 'large-commands', 'take-not-applied',
     'crowd', 'large-and-small', 'one-session-each', 'three-hundred-sessions', 'all-crash',

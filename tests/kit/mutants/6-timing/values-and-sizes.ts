@@ -6,14 +6,14 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     mistake: 'Begins again with round 1 after round 1,000, so old answers confirm new reads.',
     harms: 'data',
     edits: [['this.round++;', 'this.round = this.round % 1000 + 1;']],
-    caughtBy: ['extremes'],
+    caughtBy: ['read-forgotten'],
     says: /^Read number 1001 was allowed before any follower had answered a new round/,
   },
   'round-has-16-bits': {
     mistake: 'Keeps its round in 16 bits.',
     harms: 'data',
     edits: [['this.round++;', 'this.round = (this.round + 1) & 0xffff;']],
-    caughtBy: ['extremes'],
+    caughtBy: ['read-forgotten'],
     says: /^Read number 65536 was allowed before/,
   },
   'queues-4096-reads': {
