@@ -116,7 +116,8 @@ export class Rig {
   /** A failure with the place where its trouble began, if the protocol can tell. */
   withOrigin(parts: FailureParts): FailureParts {
     const origin = parts.kind === 'kit' ? undefined : this.stage.originOf?.(parts);
-    return origin === undefined ? parts : {...parts, origin};
+    if (origin === undefined) return parts;
+    return {...parts, origin, ...origin.hint === undefined ? {} : {hint: origin.hint}};
   }
 
   private async play(lines: string): Promise<void> {

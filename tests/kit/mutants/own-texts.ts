@@ -47,11 +47,13 @@ export class OwnTexts {
   }
 
   /** The reason and the hint of a failure, as far as they belong to another rule. */
-  foreignTexts({rule, why, hint}: FailureParts): readonly string[] {
+  foreignTexts({rule, why, hint, origin}: FailureParts): readonly string[] {
     if (rule === undefined) return [];
     const files = this.filesByRule.get(rule) ?? this.findFiles(rule);
     this.filesByRule.set(rule, files);
-    return [why?.text, hint].filter(text => text !== undefined)
+    // The hint of an origin follows what the trace shows, whichever rule breaks later.
+    return [why?.text, origin?.hint === undefined ? hint : undefined]
+      .filter(text => text !== undefined)
       .filter(text => !this.isWrittenIn([...files, ...FOR_EVERY_RULE], text));
   }
 

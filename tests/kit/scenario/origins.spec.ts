@@ -34,6 +34,21 @@ const ROWS: readonly Row[] = [
     'restore', /restore left S1 with a snapshot up to index \d+ and lastApplied 0/],
   [7, 'snapshot-rpc', 'compaction.ts', ['if (snapshot === null ||', 'if (snapshot !== null ||'],
     'installSnapshotFor', /only if installSnapshotFor returns undefined/],
+  [7, 'replaced-behind', 'compaction.ts',
+    ['index, lastIncludedTerm, data}', 'index, lastIncludedTerm: state.currentTerm, data}'],
+    'takeSnapshot', /saved a snapshot with lastIncluded=2\/3, but its log had lastIncluded=2\/1/],
+  [7, 'restored-2', 'persistence.ts', ['= record.currentTerm', '= record.term'],
+    'restore', /restore set the currentTerm of S1 to undefined\. The disk had \{"currentTerm":3/],
+  [7, 'restored-2', 'persistence.ts', ['        state.votedFor = record.votedFor;\n', ''],
+    'restore', /^The disk of S1 had votedFor S2, in \{.*\}, but restore did not put it back/],
+  [7, 'restored-2', 'persistence.ts', [
+    '    if (vote) this.disk.append(this.vote());\n',
+    '    if (vote) this.disk.append(this.vote());\n    if (vote) this.disk.rewrite([]);\n',
+  ], 'answer', /^S1 got currentTerm 3 at t=0ms\. Its record was never synced, or a rewrite/],
+  [7, 'speed', 'kv-client.ts', ['    clearTimeout(this.timer);\n', ''],
+    'receive', /^C1 set a timer with its request at t=\d+ms\. The results arrived .* kept running/],
+  [6, 'read', 'reads.ts', ['if (this.confirming.length === 0) this.beginRound();', ''],
+    'read', /began no round for it\. Its requests still carry no round/],
 ];
 
 describe('the cause of a failure', () => {
@@ -45,7 +60,7 @@ describe('the cause of a failure', () => {
   after(() => host.close());
 
   ROWS.forEach(([lab, scenario, , , code, says], n) => {
-    it(`is found in ${code}`, async () => {
+    it(`is found in ${code}, by row ${n + 1}`, async () => {
       const definition = registry.find(findLab(String(lab)), scenario);
       const {shown} =
         await resultOf(definition, {subject: layOver(mutants[n]!), host, explain: false});

@@ -82,6 +82,11 @@ const WAIT_ADVICE: Readonly<Record<Wait, Advice>> = {
     hint: 'A different follower had not answered yet. Do you keep track of who is busy for each ' +
       'follower separately?',
   },
+  'only heartbeats': {
+    why: LOST,
+    hint: 'That follower got only heartbeats, for longer than rpcTimeoutMs. Does it stop being ' +
+      'busy after that time, even if it never answers? Does a heartbeat make it busy again?',
+  },
   'unanswered': {
     why: LOST,
     hint: 'When does a follower that never answers stop being busy, and which timer checks that? ' +

@@ -26,7 +26,7 @@ export type Trigger = 'timer' | 'command' | 'read' | 'its answer' | 'other answe
 /** The state of a follower while entries for it were not sent. */
 export type Wait =
   | 'after heartbeat' | 'after answer' | 'gathered' | 'after refusal' | 'other is slow'
-  | 'unanswered';
+  | 'unanswered' | 'only heartbeats';
 
 export interface Sending {
   /** Entries that were sent again before rpcTimeoutMs had passed. */
@@ -186,9 +186,13 @@ class SendingReader {
     const note = (cause: Wait, atMs: number): void => {
       this.found.waits.push({cause, leader, follower, atMs, ms: endMs - atMs});
     };
+    const isLate = (sinceMs: number): boolean =>
+      endMs - sinceMs > rpcTimeoutMs + 1.5 * heartbeatIntervalMs;
     if (underWay !== undefined) {
-      const isLate = endMs - underWay.lastAtMs > rpcTimeoutMs + 1.5 * heartbeatIntervalMs;
-      if (isLate) note('unanswered', underWay.lastAtMs);
+      if (isLate(underWay.lastAtMs)) note('unanswered', underWay.lastAtMs);
+    } else if (ready?.cause === 'after heartbeat' && isLate(ready.atMs)) {
+      // The request that made the follower busy may be older than the trace.
+      note('only heartbeats', ready.atMs);
     } else if (ready !== undefined && endMs > ready.atMs) {
       const isOtherSlow = [...this.leader(leader).links.values()]
         .some(other => (other.underWay?.firstAtMs ?? Infinity) <= ready.atMs);

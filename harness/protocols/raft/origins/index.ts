@@ -2,14 +2,18 @@
  * Finds where the trouble of a failed run began, if that is not where its rule broke.
  *
  * Promises: decides no verdict, and costs a run that passes nothing.
- * Read next: state-writers.ts; missing-link.ts.
+ * Read next: state-writers.ts, lost-in-restart.ts and leftover-timer.ts, for a wrong state;
+ * missing-link.ts and missing-round.ts, for something that never happened.
  */
 import type {FailureParts, Origin, RuleId} from '../../../world/lab-failure';
 import {Exchanges} from './exchanges';
+import {leftoverTimer} from './leftover-timer';
+import {lostInRestart} from './lost-in-restart';
 import {missingAnswer} from './missing-answer';
 import {missingLink} from './missing-link';
 import type {StuckCluster} from './missing-link';
-import {stateWriter} from './state-writers';
+import {missingOwnEntry, missingRound} from './missing-round';
+import {stateWriter, wrongSnapshot} from './state-writers';
 
 /** Beside failures of progress, these rules say that something has not happened. */
 const OF_MISSING_WORK: ReadonlySet<RuleId | undefined> = new Set<RuleId>([
@@ -19,10 +23,13 @@ const OF_MISSING_WORK: ReadonlySet<RuleId | undefined> = new Set<RuleId>([
 export function originOf(
   parts: FailureParts, cluster: Omit<StuckCluster, 'exchanges'>,
 ): Origin | undefined {
-  const written = stateWriter(parts, cluster.views, cluster.steps);
+  const {views, steps} = cluster;
+  const written = wrongSnapshot(steps) ?? lostInRestart(parts, views, steps) ??
+    stateWriter(parts, views, steps) ?? leftoverTimer(parts, steps);
   const isMissing = parts.kind === 'progress' || OF_MISSING_WORK.has(parts.rule);
-  if (written !== undefined || !isMissing) return written;
-  const stuck = {...cluster, exchanges: new Exchanges(cluster.steps)};
+  if (written !== undefined || !isMissing) return written ?? missingOwnEntry(parts, views);
+  const stuck = {...cluster, exchanges: new Exchanges(steps)};
   const client = parts.rule === 'client-gets-an-answer' ? parts.instance : undefined;
-  return missingLink(stuck) ?? (client === undefined ? undefined : missingAnswer(client, stuck));
+  return missingLink(stuck) ??
+    (client === undefined ? missingRound(parts, stuck) : missingAnswer(client, stuck));
 }

@@ -9,10 +9,12 @@
 import type {Input} from '../../../host/box';
 import type {FailureParts, Origin} from '../../../world/lab-failure';
 import {fieldsOf} from '../../../world/notation';
+import type {Fields} from '../../../world/notation';
 import type {Step} from '../../../world/trace';
 import type {ServerView} from '../cluster/server-view';
 
 const RESTORE = 'persistence.restore';
+const TAKE = 'compaction.takeSnapshot';
 const INSTALL = 'compaction.handleInstallSnapshot';
 
 /** Functions that move the beginning of a log, by the input that they handle. */
@@ -34,6 +36,46 @@ export function stateWriter(
       ? stumbledOver(thrownIn, stopped, nameOf(last.input)) : undefined);
 }
 
+/** Undefined if each snapshot that was saved ends where the log of its server began. */
+export function wrongSnapshot(steps: readonly Step[]): Origin | undefined {
+  const boundaryByServer = new Map<string, string>();
+  let input: Input | undefined;
+  for (const step of steps) {
+    if (step.kind === 'input') input = step.input;
+    if (step.kind === 'input' && input?.kind === 'boot') boundaryByServer.set(step.box, '0/0');
+    if (step.kind !== 'effect' || input === undefined) continue;
+    const {box, effect, atMs} = step;
+    if (effect.kind === 'changed' && effect.fields.includes('"lastIncludedIndex"')) {
+      boundaryByServer.set(box, lastIncluded(fieldsOf(effect.fields) ?? {}));
+    }
+    const boundary = boundaryByServer.get(box);
+    if (effect.kind !== 'rewrite' || boundary === undefined) continue;
+    const saved = effect.records.flatMap(record => snapshotsIn(JSON.parse(record)));
+    if (saved.length === 0 || saved.includes(boundary)) continue;
+    const writer = SNAPSHOT_WRITERS[nameOf(input)] ?? TAKE;
+    const name = writer.split('.')[1];
+    return {
+      text: `At t=${atMs}ms, after ${name}, ${box} saved a snapshot with lastIncluded=` +
+        `${saved[0]}, but its log had lastIncluded=${boundary}. The two must be equal.`,
+      hint: `Does ${name} give state.snapshot and the log the same index, and the term of the ` +
+        'entry at that index? Does answer save state.snapshot unchanged?',
+      functions: [writer],
+    };
+  }
+  return undefined;
+}
+
+/** Records have any form, so a snapshot is recognized by its three fields. */
+function snapshotsIn(value: unknown): readonly string[] {
+  if (typeof value !== 'object' || value === null || 'command' in value) return [];
+  const isSnapshot = ['lastIncludedIndex', 'lastIncludedTerm', 'data'].every(key => key in value);
+  return isSnapshot ? [lastIncluded(value as Fields)] : Object.values(value).flatMap(snapshotsIn);
+}
+
+function lastIncluded({lastIncludedIndex, lastIncludedTerm}: Fields): string {
+  return [lastIncludedIndex, lastIncludedTerm].map(value => JSON.stringify(value)).join('/');
+}
+
 function behindSnapshot({id, state}: ServerView, steps: readonly Step[]): Origin | undefined {
   const {lastIncludedIndex} = state;
   const field = (['lastApplied', 'commitIndex'] as const)
@@ -43,7 +85,7 @@ function behindSnapshot({id, state}: ServerView, steps: readonly Step[]): Origin
     step.effect.kind === 'changed' && 'lastIncludedIndex' in (fieldsOf(step.effect.fields) ?? {}));
   const during = steps.slice(0, Math.max(0, written)).findLast(step => step.kind === 'input');
   if (during === undefined) return undefined;
-  const writer = SNAPSHOT_WRITERS[nameOf(during.input)] ?? 'compaction.takeSnapshot';
+  const writer = SNAPSHOT_WRITERS[nameOf(during.input)] ?? TAKE;
   return {
     text: `At t=${during.atMs}ms, ${writer.split('.')[1]} left ${id} with a snapshot up to index ` +
       `${lastIncludedIndex} and ${field} ${state[field]}. A snapshot is committed and applied.`,

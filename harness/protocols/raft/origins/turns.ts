@@ -1,0 +1,27 @@
+/**
+ * The inputs of a trace, each with its effects.
+ *
+ * Read next: lost-in-restart.ts; leftover-timer.ts.
+ */
+import type {Effect, Input} from '../../../host/box';
+import type {Step} from '../../../world/trace';
+
+export interface Turn {
+  readonly box: string;
+  readonly atMs: number;
+  readonly input: Input;
+  readonly effects: Effect[];
+}
+
+export function turnsOf(steps: readonly Step[]): readonly Turn[] {
+  const turns: Turn[] = [];
+  const lastByBox = new Map<string, Turn>();
+  for (const step of steps) {
+    if (step.kind === 'effect') lastByBox.get(step.box)?.effects.push(step.effect);
+    if (step.kind !== 'input') continue;
+    const turn = {box: step.box, atMs: step.atMs, input: step.input, effects: []};
+    turns.push(turn);
+    lastByBox.set(step.box, turn);
+  }
+  return turns;
+}
