@@ -3,11 +3,9 @@
  *
  * Promises: the code does the same with and without it. A statement belongs to the function or
  * method that holds it at the top of its file; functions within that one are part of it.
- * Read next: module-loader.ts, which loads files so; scenario/blame/clues.ts.
+ * Read next: watched-code.ts, which inserts the marks; scenario/blame/evidence.ts.
  */
-import type {AnyNode, Function as FunctionNode, Program, Statement} from 'acorn';
 import type {Host} from './box';
-import {sourceLines} from './source-scan';
 
 /** The parameter of a module that holds the marks. No student's variable has this name. */
 export const MARKS = '$statementsThatRan';
@@ -21,6 +19,8 @@ export const WATCHING = 'watching';
 const STATEMENTS_MOST = LEFT_OUT;
 /** Characters of the name of a file or function. */
 const NAME_MOST = 200;
+/** Names in one list of facts. */
+const NAMES_MAX = 500;
 
 /** A statement, as the function that it belongs to. */
 export interface WatchedStatement {
@@ -30,6 +30,39 @@ export interface WatchedStatement {
   readonly inside: string;
   /** The line of the .ts file at which that function begins, if it is known. */
   readonly line?: number;
+  /** The fields that the statement puts something into. */
+  readonly fills?: readonly string[] | undefined;
+  /** Present if this is no statement, but the first of the two marks of a value. */
+  readonly value?: TestedValue | undefined;
+  /** Only the first mark of a function has them. */
+  readonly facts?: FunctionFacts | undefined;
+}
+
+const ROLES = ['condition', 'operand', 'result'] as const;
+const SLIP_KINDS = ['unused', 'empty', 'mixed', 'same', 'unawaited'] as const;
+
+/** A value has two marks in a row. The first is set if it is truthy, the second if it is not. */
+export interface TestedValue {
+  /** An operand belongs to `&&` or `||`. A result is returned. */
+  readonly role: (typeof ROLES)[number];
+  /** The names in its expression. */
+  readonly uses: readonly string[];
+  /** The function whose result it is, or ''. */
+  readonly resultOf: string;
+}
+
+export interface FunctionFacts {
+  /** The names and strings in its code. */
+  readonly words: readonly string[];
+  readonly calls: readonly string[];
+  readonly slip?: Slip | undefined;
+}
+
+/** See slips.ts. */
+export interface Slip {
+  readonly kind: (typeof SLIP_KINDS)[number];
+  readonly names: readonly string[];
+  readonly line: number;
 }
 
 /** Statements that ran since this was asked last. */
@@ -71,22 +104,39 @@ export function checkWhatRan(answer: string, known: WhatRan['statements']): What
   };
 }
 
-function statementIn(value: unknown): WatchedStatement | undefined {
-  const isName = (text: unknown): text is string =>
-    typeof text === 'string' && text.length <= NAME_MOST;
-  const {file, inside, line} = (value ?? {}) as Partial<Record<string, unknown>>;
+function statementIn(told: unknown): WatchedStatement | undefined {
+  const {file, inside, line, fills, value, facts} = partsOf(told);
   if (!isName(file) || !isName(inside)) return undefined;
-  return Number.isSafeInteger(line) ? {file, inside, line: Number(line)} : {file, inside};
+  if (!Number.isSafeInteger(line)) return {file, inside};
+  const {role: toldRole, uses, resultOf} = partsOf(value);
+  const role = ROLES.find(one => one === toldRole);
+  return {
+    file, inside, line: Number(line), fills: namesIn(fills),
+    value: role && {role, uses: namesIn(uses), resultOf: isName(resultOf) ? resultOf : ''},
+    facts: facts === undefined ? undefined : factsIn(facts),
+  };
 }
 
-interface Insert {
-  readonly at: number;
-  readonly text: string;
+function factsIn(told: unknown): FunctionFacts {
+  const {words, calls, slip} = partsOf(told);
+  const {kind: toldKind, names, line} = partsOf(slip);
+  const kind = SLIP_KINDS.find(one => one === toldKind);
+  return {
+    words: namesIn(words), calls: namesIn(calls),
+    slip: kind && {kind, names: namesIn(names), line: Number(line)},
+  };
 }
 
-interface TopFunction {
-  readonly name: string;
-  readonly node: AnyNode;
+function partsOf(told: unknown): Partial<Record<string, unknown>> {
+  return (told ?? {}) as Partial<Record<string, unknown>>;
+}
+
+function isName(text: unknown): text is string {
+  return typeof text === 'string' && text.length <= NAME_MOST;
+}
+
+function namesIn(told: unknown): readonly string[] {
+  return Array.isArray(told) ? told.slice(0, NAMES_MAX).filter(isName) : [];
 }
 
 export class Reach {
@@ -102,19 +152,11 @@ export class Reach {
       while (this.statements.length <= Math.max(...ownMarks)) this.statements.push(undefined);
       return code;
     }
-    const {parse} = require('acorn') as typeof import('acorn');
-    const program = parse(code, {
-      ecmaVersion: 'latest', sourceType: 'script', allowReturnOutsideFunction: true,
-      locations: true,
-    });
-    const watched = new WatchedCode(this.statements.length);
-    watched.visitFile(program);
-    const lineAt = sourceLines(code);
-    for (const {name: inside, node: {loc}} of watched.functions) {
-      const line = loc == null ? null : lineAt(loc.start);
-      this.statements.push(line === null ? {file, inside} : {file, inside, line});
-    }
-    return this.statements.length <= STATEMENTS_MOST ? watched.insertInto(code) : code;
+    // Most runs note nothing.
+    const {WatchedCode} = require('./watched-code') as typeof import('./watched-code');
+    const watched = new WatchedCode(code, this.statements.length);
+    for (const statement of watched.statements()) this.statements.push({file, ...statement});
+    return this.statements.length <= STATEMENTS_MOST ? watched.withMarks() : code;
   }
 
   /** Marks whatever runs from now on as the next input's. @param leftOut as in `BoxInput`. */
@@ -139,95 +181,4 @@ export class Reach {
     }
     return found;
   }
-}
-
-/** Finds the statements of a file, and the places where they are marked. */
-class WatchedCode {
-  /** For each statement, the function that holds it. */
-  readonly functions: TopFunction[] = [];
-  private readonly inserts: Insert[] = [];
-
-  constructor(private readonly first: number) {}
-
-  visitFile({body}: Program): void {
-    for (const statement of body) this.visit(statement, undefined);
-  }
-
-  insertInto(code: string): string {
-    let made = '';
-    let from = 0;
-    for (const {at, text} of [...this.inserts].sort((a, b) => a.at - b.at)) {
-      made += code.slice(from, at) + text;
-      from = at;
-    }
-    return made + code.slice(from);
-  }
-
-  private visit(node: AnyNode, inside: TopFunction | undefined): void {
-    const name = inside === undefined ? nameOfTop(node) : '';
-    const within = name === '' ? inside : {name, node};
-    if (within !== undefined) this.markIn(node, within);
-    for (const child of childrenOf(node)) this.visit(child, within);
-  }
-
-  private markIn(node: AnyNode, inside: TopFunction): void {
-    switch (node.type) {
-      case 'BlockStatement': return this.markAll(node.body, inside);
-      case 'SwitchCase': return this.markAll(node.consequent, inside);
-      case 'IfStatement':
-        this.markSingle(node.consequent, inside);
-        if (node.alternate) this.markSingle(node.alternate, inside);
-        return;
-      case 'ForStatement': case 'ForInStatement': case 'ForOfStatement': case 'WhileStatement':
-      case 'DoWhileStatement': return this.markSingle(node.body, inside);
-      case 'ArrowFunctionExpression':
-        if (node.body.type !== 'BlockStatement') this.markExpression(node.body, inside);
-        return;
-      case 'ConditionalExpression':
-        this.markExpression(node.consequent, inside);
-        return this.markExpression(node.alternate, inside);
-      case 'LogicalExpression': return this.markExpression(node.right, inside);
-      default:
-    }
-  }
-
-  private markAll(statements: readonly Statement[], inside: TopFunction): void {
-    for (const statement of statements) {
-      const isDirective = statement.type === 'ExpressionStatement' &&
-        statement.directive !== undefined;
-      if (statement.type === 'FunctionDeclaration' || isDirective) continue;
-      this.inserts.push({at: statement.start, text: `${this.mark(inside)};`});
-    }
-  }
-
-  /** The only statement of an `if` or a loop, without braces. */
-  private markSingle(statement: Statement, inside: TopFunction): void {
-    if (statement.type === 'BlockStatement') return;
-    this.inserts.push({at: statement.start, text: `{${this.mark(inside)};`});
-    this.inserts.push({at: statement.end, text: '}'});
-  }
-
-  private markExpression({start, end}: AnyNode, inside: TopFunction): void {
-    this.inserts.push({at: start, text: `(${this.mark(inside)},`}, {at: end, text: ')'});
-  }
-
-  private mark(inside: TopFunction): string {
-    this.functions.push(inside);
-    return `${MARKS}[${this.first + this.functions.length - 1}]=${MARKS}[0]`;
-  }
-}
-
-/** The name of a function, a method, or a variable at the top of a file that holds functions. */
-function nameOfTop(node: AnyNode): string {
-  if (node.type === 'FunctionDeclaration') return (node as FunctionNode).id?.name ?? '';
-  if (node.type === 'MethodDefinition' || node.type === 'PropertyDefinition') {
-    return node.key.type === 'Identifier' || node.key.type === 'PrivateIdentifier'
-      ? node.key.name : '';
-  }
-  return node.type === 'VariableDeclarator' && node.id.type === 'Identifier' ? node.id.name : '';
-}
-
-function childrenOf(node: AnyNode): readonly AnyNode[] {
-  return Object.values(node).flat().filter((value): value is AnyNode =>
-    typeof value === 'object' && value !== null && typeof (value as AnyNode).type === 'string');
 }

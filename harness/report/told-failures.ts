@@ -130,7 +130,7 @@ export function fixFirstLines(fixFirst: FixFirst | undefined, look: Look): reado
     const [number, name] = [`${lab.number}${part?.letter ?? ''}`, (part ?? lab).name];
     return [bold(`Fix lab ${number} first: it fails too (npm test -- ${name}).`)];
   }
-  const {place, through, failures, otherPlaces = [], isRunByMost = false} = fixFirst;
+  const {place, through, failures, remark, otherPlaces = [], isRunByMost = false} = fixFirst;
   const others = failures - through.length;
   const share = failures === 1 || isRunByMost ? ''
     : others === 0 ? ` All ${failures} failed tests ran this function.`
@@ -138,6 +138,7 @@ export function fixFirstLines(fixFirst: FixFirst | undefined, look: Look): reado
         `The other ${others === 1 ? 'one has' : `${others} have`} another cause.`;
   return [
     `${bold(`Fix first: ${tidy(place, look)}.`)}${share}`,
+    ...remark === undefined ? [] : [tidy(' '.repeat(11) + remark, look)],
     ...otherPlaces.map((other, n) => tidy(`${n === 0 ? 'Or else:' : ''}`.padEnd(11) + other, look)),
   ];
 }

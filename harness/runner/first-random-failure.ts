@@ -11,10 +11,13 @@ import {isCostly} from '../scenario/loops';
 import type {ScenarioResult} from '../scenario/outcome';
 import type {FailingSeed} from './told-in-short';
 
+/** Shrinking keeps whole traces, so its events cost more than those of a test. */
+const SHRINKING_EVENTS_MAX = 60_000;
+
 export class FirstRandomFailure {
   private first: {definition: ScenarioDefinition; result: ScenarioResult} | undefined;
 
-  constructor(private readonly from: Pick<FailingSeed, 'subject' | 'host'>) {}
+  constructor(private readonly from: Pick<FailingSeed, 'subject' | 'host' | 'budget'>) {}
 
   note(definition: ScenarioDefinition, result: ScenarioResult): void {
     if (result.verdict !== 'failed' || !isRandom(definition) || isCostly(result.shown)) return;
@@ -31,8 +34,10 @@ export class FirstRandomFailure {
   ): Promise<{result: ScenarioResult; lines: string[]} | undefined> {
     if (this.first === undefined) return undefined;
     const {definition, result} = this.first;
+    const budget = this.from.budget?.share(SHRINKING_EVENTS_MAX);
+    if (budget?.allows(result.shown.events) === false) return undefined;
     const lines = await shortLines(definition, {
-      ...this.from, seed: result.shown.seed, look, suspect,
+      ...this.from, seed: result.shown.seed, look, suspect, budget,
     });
     return lines && {result, lines};
   }

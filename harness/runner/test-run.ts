@@ -21,6 +21,7 @@ import type {ScenarioDefinition} from '../scenario/definition';
 import type {FixFirst} from '../scenario/fix-first';
 import type {ScenarioResult} from '../scenario/outcome';
 import {explained} from '../scenario/results';
+import {RerunBudget} from '../scenario/rerun-budget';
 import type {ResultOptions} from '../scenario/results';
 import type {Subject} from '../scenario/subject';
 import type {TypeError} from '../scenario/type-check';
@@ -62,11 +63,12 @@ export async function runTests(run: TestRun): Promise<boolean> {
   const watchdog = Watchdog.start();
   const host = await hostFor(subject, watchdog);
   const all = options.trace === true;
-  const traces = new TraceWriter({subject, host, all});
-  const random = new FirstRandomFailure({subject, host});
+  const budget = new RerunBudget();
+  const traces = new TraceWriter({subject, host, all, budget});
+  const random = new FirstRandomFailure({subject, host, budget});
   const results: Ran[] = [];
   const running: ResultOptions = {
-    subject, host, seeds, explain: false,
+    subject, host, seeds, explain: false, budget,
     onResult: async (definition, result) => {
       results.push({definition, result});
       random.note(definition, result);
@@ -134,7 +136,8 @@ function isSummary({words, options: {verbose, trace, grep}}: TestRun): boolean {
 
 /** The function to mend first, when all tests are over. */
 async function fixFirstOf(
-  results: readonly Ran[], {subject, host: plainHost}: ResultOptions, watchdog?: Watchdog,
+  results: readonly Ran[], {subject, host: plainHost, budget}: ResultOptions,
+  watchdog?: Watchdog,
 ): Promise<FixFirst | undefined> {
   if (results.every(({result}) => result.verdict !== 'failed')) return undefined;
   // Most runs have no use for it.
@@ -144,7 +147,7 @@ async function fixFirstOf(
   const host = new InProcessHost({watchdog, reach: new Reach()});
   const judged = results.map(({definition, result}) => judgedAs(definition, result.shown));
   try {
-    return await findFixFirst(judged, subject, host, plainHost);
+    return await findFixFirst(judged, subject, {host, plainHost, budget});
   } finally {
     await host.close();
   }

@@ -9,6 +9,7 @@ import {renderCalmed, renderShort} from '../report/short-story';
 import {tracePicture} from '../report/trace-picture';
 import type {ScenarioDefinition} from '../scenario/definition';
 import type {Outcome} from '../scenario/outcome';
+import type {RerunBudget} from '../scenario/rerun-budget';
 import {resultOfRun} from '../scenario/results';
 import {runSeed} from '../scenario/run';
 import {calmedRunOf, shortRunOf} from '../scenario/short-run';
@@ -22,6 +23,7 @@ import {keepTrace} from './trace-writer';
 export interface FailingSeed {
   readonly subject: Subject;
   readonly host: Host;
+  readonly budget?: RerunBudget | undefined;
   readonly seed: number;
   readonly off?: readonly string[];
   readonly look: Look;

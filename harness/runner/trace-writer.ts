@@ -15,6 +15,7 @@ import type {ScenarioDefinition} from '../scenario/definition';
 import {isCostly} from '../scenario/loops';
 import type {Outcome, ScenarioResult} from '../scenario/outcome';
 import {runSeed} from '../scenario/run';
+import type {RunOptions} from '../scenario/run';
 import type {Subject} from '../scenario/subject';
 import {kitVersion, writeToken} from '../scenario/token';
 import {showsTable} from '../world/notation';
@@ -25,6 +26,8 @@ export interface TraceWriterOptions {
   readonly host: Host;
   /** Also for claims that passed. */
   readonly all: boolean;
+  /** Without enough of it, a failure gets only the end of its trace. */
+  readonly budget?: RunOptions['budget'];
 }
 
 /** A page holds no more, and reading a step costs time. */
@@ -68,12 +71,14 @@ export class TraceWriter {
   }
 
   private async fullestTrace(definition: ScenarioDefinition, outcome: Outcome): Promise<Trace> {
-    const {subject, host, all} = this.options;
+    const {subject, host, all, budget} = this.options;
     const kept = outcome.failure?.trace;
     // Only a run that is asked for its whole trace samples the table of servers.
     const isWhole = kept?.length === kept?.steps.length && !showsTable(kept?.notation);
-    if (kept !== undefined && (isWhole || !all && isCostly(outcome))) return kept;
-    return (await runSeed(definition, {subject, host, seed: outcome.seed, wholeTrace: true})).trace;
+    const isTooLong = isCostly(outcome) || budget?.allows(outcome.events) === false;
+    if (kept !== undefined && (isWhole || !all && isTooLong)) return kept;
+    const run = {subject, host, seed: outcome.seed, wholeTrace: true};
+    return (await runSeed(definition, all ? run : {...run, budget})).trace;
   }
 }
 

@@ -4,17 +4,17 @@
  * Short scenarios run once more, and this time it is noted which statements run. If an earlier lab
  * or part fails too, the mistake may be there, and that comes first.
  * Promises: no verdict depends on it.
- * Read next: blame/suspects.ts, which weighs what ran.
+ * Read next: blame/suspects.ts, which draws the conclusion.
  */
-import fs from 'node:fs';
 import type {Host} from '../host/box';
 import type {WatchedHost} from '../host/reach';
-import {ranIn} from './blame/clues';
-import type {Evidence, FailedRun} from './blame/clues';
 import {earlierLabThatFails, filesAskedFor, labOf, testsCode} from './blame/earlier-labs';
+import {ranIn} from './blame/evidence';
+import type {Evidence, FailedRun} from './blame/evidence';
 import {functionsOf} from './blame/functions';
 import type {SourceFunction} from './blame/functions';
-import {soleSuspect, suspectsOf} from './blame/suspects';
+import type {Suspicion} from './blame/narrowing';
+import {earlySuspicion, finalSuspicion} from './blame/suspects';
 import {LONG_EVENTS, SHORT_EVENTS, WatchedRuns, isTableOrStory} from './blame/watched-runs';
 import type {WatchedRun} from './blame/watched-runs';
 import {protocolOf} from './definition';
@@ -23,6 +23,7 @@ import type {NamedLab} from './labs';
 import {endedInLoop, wasEnded} from './loops';
 import type {Outcome, Verdict} from './outcome';
 import type {Blame} from './protocol';
+import type {RerunBudget} from './rerun-budget';
 import {modulesOf} from './subject';
 import type {Subject} from './subject';
 
@@ -43,15 +44,30 @@ export interface FunctionToFix {
   readonly place: string;
   /** Places to look at if that function is right, the most likely first. */
   readonly otherPlaces?: readonly string[];
+  /** A sentence about something odd in that function. */
+  readonly remark?: string;
   /** Failures of the lab whose run is known to have gone through it. */
   readonly through: readonly Pick<ScenarioDefinition, 'lab' | 'name'>[];
   /** Number of all failures of the lab. */
   readonly failures: number;
-  /** True outside labs 3 to 5: most tests run most functions, so `through` says little. */
+  /**
+   * True if `through` says little. Outside labs 3 to 5 most tests run most functions, and in any
+   * lab the budget may end before all failures are repeated.
+   */
   readonly isRunByMost?: boolean;
 }
 
 export type FixFirst = FunctionToFix | ({readonly kind: 'earlier lab'} & NamedLab);
+
+export interface FixFirstSearch {
+  readonly host: WatchedHost;
+  /** Runs the tests of earlier labs. */
+  readonly plainHost?: Host;
+  readonly budget?: RerunBudget | undefined;
+}
+
+/** In labs 3 to 5 even long failures are repeated, and they must leave something for the rest. */
+const FAILURES_EVENTS_MAX = 60_000;
 
 export function judgedAs(definition: ScenarioDefinition, shown: Outcome): Judged {
   return {
@@ -64,16 +80,15 @@ export function judgedAs(definition: ScenarioDefinition, shown: Outcome): Judged
  * Undefined if nothing can be said that is likely to be true.
  *
  * @param judged scenarios of one lab or several, in their order.
- * @param plainHost runs the tests of earlier labs.
  */
 export async function findFixFirst(
-  judged: readonly Judged[], subject: Subject, host: WatchedHost, plainHost: Host = host,
+  judged: readonly Judged[], subject: Subject, {host, plainHost = host, budget}: FixFirstSearch,
 ): Promise<FixFirst | undefined> {
-  const inquiry = Inquiry.of(judged, subject, host);
+  const inquiry = Inquiry.of(judged, subject, {host, budget});
   if (inquiry === undefined) return undefined;
   const passed = judged.filter(({verdict}) => verdict === 'passed');
   const earlier = await earlierLabThatFails(inquiry.lab, {
-    subject, host: plainHost, files: await inquiry.filesThatRan(),
+    subject, host: plainHost, budget, files: await inquiry.filesThatRan(),
     passed: new Set(passed.map(({definition}) => definition)),
   });
   return earlier === undefined ? inquiry.functionToFix() : {kind: 'earlier lab', ...earlier};
@@ -83,7 +98,7 @@ export async function findFixFirst(
 export async function functionToFix(
   judged: readonly Judged[], subject: Subject, host: WatchedHost,
 ): Promise<FunctionToFix | undefined> {
-  return Inquiry.of(judged, subject, host)?.functionToFix();
+  return Inquiry.of(judged, subject, {host})?.functionToFix();
 }
 
 /** The search for the mistake of one lab, or of one part of a lab. */
@@ -92,28 +107,31 @@ class Inquiry {
   private readonly failures: readonly Judged[];
   private readonly runs: WatchedRuns;
   private readonly runByFailure = new Map<Judged, WatchedRun>();
+  private hasSkippedFailure = false;
   /** Only labs in which suspects can be ruled out have it. */
   private readonly functionsBehind: Blame['functionsBehind'] | undefined;
 
   private constructor(
     private readonly judged: readonly Judged[], private readonly subject: Subject,
-    host: WatchedHost,
+    private readonly search: FixFirstSearch,
   ) {
     this.failures = judged.filter(({verdict}) => verdict === 'failed');
     const {definition} = this.failures[0]!;
     const {blame} = protocolOf(definition.options);
     this.lab = labOf(definition);
-    this.runs = new WatchedRuns(subject, host);
+    this.runs = new WatchedRuns(subject, search.host);
     this.functionsBehind = blame?.labs.includes(definition.lab) ? blame.functionsBehind : undefined;
   }
 
   /** The inquiry is about the first lab or part that fails. Undefined if none does. */
-  static of(judged: readonly Judged[], subject: Subject, host: WatchedHost): Inquiry | undefined {
+  static of(
+    judged: readonly Judged[], subject: Subject, search: FixFirstSearch,
+  ): Inquiry | undefined {
     const ofCode = judged.filter(({definition}) => testsCode(definition));
     const first = ofCode.find(({verdict}) => verdict === 'failed')?.definition;
     const isOfSameLab = ({definition: {lab, part}}: Judged): boolean =>
       lab === first?.lab && part === first.part;
-    return first && new Inquiry(ofCode.filter(isOfSameLab), subject, host);
+    return first && new Inquiry(ofCode.filter(isOfSameLab), subject, search);
   }
 
   async filesThatRan(): Promise<ReadonlySet<string>> {
@@ -123,7 +141,7 @@ class Inquiry {
   }
 
   async functionToFix(): Promise<FunctionToFix | undefined> {
-    const [suspect, ...others] = await this.suspects();
+    const {suspects: [suspect, ...others], remark} = await this.suspicion();
     if (suspect === undefined) return undefined;
     const {failures, runByFailure, functionsBehind} = this;
     const wentThrough = (one: Judged): boolean => {
@@ -135,24 +153,26 @@ class Inquiry {
       kind: 'function', place: placeOf(suspect), failures: failures.length,
       through: failures.filter(wentThrough).map(({definition}) => definition),
       ...others.length === 0 ? {} : {otherPlaces: others.map(placeOf)},
-      ...functionsBehind === undefined ? {isRunByMost: true} : {},
+      ...remark === undefined ? {} : {remark},
+      ...functionsBehind === undefined || this.hasSkippedFailure ? {isRunByMost: true} : {},
     };
   }
 
-  private async suspects(): Promise<readonly SourceFunction[]> {
+  private async suspicion(): Promise<Suspicion> {
     await this.repeatFailures();
-    const {functionsBehind, judged, runs} = this;
+    const {functionsBehind, judged, runs, search: {budget}} = this;
     const early = this.evidence([]);
     // It fails only among others, or only sometimes: what ran now says nothing.
-    if (early.failing.length === 0) return [];
-    const sole = soleSuspect(early, functionsBehind);
-    if (sole !== undefined) return [sole];
+    if (early.failing.length === 0) return {suspects: []};
+    const found = earlySuspicion(early, functionsBehind);
+    if (found !== undefined) return found;
     const passing: ReadonlySet<number>[] = [];
     for (const one of judged.filter(each => each.verdict === 'passed' && mayBeShort(each))) {
-      const {ran, isTooLong} = await runs.repeat(one);
+      if (budget?.allows() === false) break;
+      const {ran, isTooLong} = await runs.repeat(one, {budget});
       if (!isTooLong) passing.push(new Set(ran));
     }
-    return suspectsOf(this.evidence(passing), functionsBehind);
+    return finalSuspicion(this.evidence(passing), functionsBehind);
   }
 
   /** Another wait for an endless loop would show nothing new, so the first is the last. */
@@ -160,29 +180,31 @@ class Inquiry {
     const {failures, runByFailure, runs, functionsBehind} = this;
     if (runByFailure.size > 0) return;
     const areAllShort = functionsBehind !== undefined;
+    const budget = this.search.budget?.share(FAILURES_EVENTS_MAX);
     let hasLooped = false;
     for (const one of failures.filter(each => areAllShort || mayBeShort(each))) {
-      if (hasLooped && one.isEndless) continue;
+      const isAffordable = budget?.allows(one.events) !== false;
+      this.hasSkippedFailure ||= !isAffordable;
+      if (hasLooped && one.isEndless || !isAffordable) continue;
       hasLooped ||= one.isEndless;
-      const run = await runs.repeat(one, areAllShort ? LONG_EVENTS : SHORT_EVENTS);
+      const eventsMost = areAllShort ? LONG_EVENTS : SHORT_EVENTS;
+      const run = await runs.repeat(one, {eventsMost, budget});
       if (!run.isTooLong) runByFailure.set(one, run);
     }
     if (runByFailure.size > 0) return;
-    runByFailure.set(failures[0]!, await runs.repeat(failures[0]!, LONG_EVENTS));
+    const run = await runs.repeat(failures[0]!, {eventsMost: LONG_EVENTS, budget});
+    runByFailure.set(failures[0]!, run);
   }
 
   private evidence(passing: Evidence['passing']): Evidence {
     const {subject, lab: named, runs: {statements}} = this;
     const {lab, part} = named;
     const sources = Object.values(modulesOf(subject, lab.number));
-    const textOf = (file: string): string | undefined => {
-      const source = sources.find(({shownAs}) => shownAs === file);
-      return source && fs.readFileSync(source.file, 'utf8');
-    };
+    const isOwn = (file: string): boolean => sources.some(({shownAs}) => shownAs === file);
     const ofPart = filesAskedFor(named, subject.name);
     const continued = part?.goesOnIn?.map(file => `${subject.name}/${file}`) ?? [];
     return {
-      functions: functionsOf(statements, textOf), passing,
+      functions: functionsOf(statements).filter(({file}) => isOwn(file)), passing,
       failing: [...this.runByFailure].flatMap(([{definition}, run]) => failedRun(definition, run)),
       isOfPart: file => ofPart.includes(file),
       isOfLab: file => ofPart.includes(file) || continued.includes(file),
@@ -195,11 +217,11 @@ function mayBeShort({definition, events = 0}: Judged): boolean {
 }
 
 function failedRun(
-  {options, title, group}: ScenarioDefinition, {parts, ran, ranLast}: WatchedRun,
+  {options, group}: ScenarioDefinition, {parts, ran, ranLast}: WatchedRun,
 ): readonly FailedRun[] {
   if (parts === undefined) return [];
   const tasks = protocolOf(options).blame?.tasksOf?.(parts) ?? parts.functions ?? [];
-  return [{parts, title, group, tasks, ran: new Set(ran), ranLast: new Set(ranLast)}];
+  return [{parts, group, tasks, ran: new Set(ran), ranLast: new Set(ranLast)}];
 }
 
 function placeOf({name, file, line}: SourceFunction): string {

@@ -28,6 +28,8 @@ export interface ResultOptions {
   readonly explain?: boolean;
   /** How many worlds to run at a time; only a process host gains from more than one. */
   readonly together?: number;
+  /** Limits the runs that explain a failure. */
+  readonly budget?: RunOptions['budget'];
 }
 
 /** Runs a scenario on its seeds. */
@@ -119,11 +121,11 @@ export async function explained(
   const {failure} = outcome;
   const faults = definition.options.faults ?? [];
   if (failure === undefined || faults.length === 0 || options.explain === false) return outcome;
-  if (isCostly(outcome)) return outcome;
+  const {subject, host, budget} = options;
+  const isAffordable = (): boolean => budget?.allows(outcome.events) !== false;
+  if (isCostly(outcome) || !isAffordable()) return outcome;
   const without = async (off: readonly string[]): Promise<Outcome> => {
-    const run: RunOptions = {
-      subject: options.subject, host: options.host, seed: outcome.seed, off,
-    };
+    const run: RunOptions = {subject, host, seed: outcome.seed, off, budget};
     return (await runSeed(definition, run)).outcome;
   };
   // What fails in a world without any fault needs none of them, and that is soon known.
@@ -131,6 +133,8 @@ export async function explained(
   const needs: string[] = [];
   const {together = 1} = options;
   for (let first = 0; first < faults.length; first += together) {
+    // Half a list would say that the other faults are not needed.
+    if (!isAffordable()) return outcome;
     const group = faults.slice(first, first + together);
     const found = await Promise.all(group.map(fault => without([fault])));
     for (const [n, fault] of group.entries()) {

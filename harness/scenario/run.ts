@@ -22,6 +22,7 @@ import {needsOf} from './labs';
 import {authorOf} from './mixed-cluster';
 import type {Outcome} from './outcome';
 import {PAST_SKIPPED, SkippedPast, playPast, toldWithPast, withPastOptions} from './past';
+import type {RerunBudget} from './rerun-budget';
 import {Rig} from './rig';
 import type {Sparing} from './sparing';
 import type {ServedStudentTests} from './student-tests';
@@ -47,6 +48,8 @@ export interface RunOptions {
   readonly servedTests?: ServedStudentTests;
   /** Sees the world before anything happens in it: digests, counters, recorders. */
   readonly prepare?: (world: World) => void;
+  /** Pays for the run, if a report repeats it. */
+  readonly budget?: RerunBudget | undefined;
 }
 
 /** An outcome, and which goals the run reached. */
@@ -61,7 +64,9 @@ export interface SeedRun {
 /** Runs one seed of a scenario. Never throws: what nobody meant is a failure of the kit's. */
 export async function runSeed(definition: ScenarioDefinition, run: RunOptions): Promise<SeedRun> {
   try {
-    return await runToEnd(withPastOptions(definition, run.seed), run);
+    const ran = await runToEnd(withPastOptions(definition, run.seed), run);
+    run.budget?.charge(ran.outcome.events);
+    return ran;
   } catch (error) {
     const outcome = kitErrorOf(definition, run.seed, error);
     return {outcome, goals: new Set(), crashPoints: 0, trace: outcome.failure!.trace};

@@ -32,7 +32,7 @@ const EVENTS_MOST = 120_000;
 /** Fewer servers have no majority that one of them could be missing from. */
 const SERVERS_LEAST = 3;
 
-type CodeThatRuns = Pick<RunOptions, 'subject' | 'host'>;
+type CodeThatRuns = Pick<RunOptions, 'subject' | 'host' | 'budget'>;
 export interface ShortRunOptions extends CodeThatRuns {
   /** The function that is most likely wrong, if that is known. */
   readonly suspect?: string | undefined;
@@ -114,7 +114,7 @@ async function shortStoryOf(
   // Without an election all terms change, and without a command all that was sent behind it.
   for (const [n, runsMost] of RUNS_MOST.entries()) {
     await shortener.needed(shortest().acts, acts => ({...shortest(), acts, byPlace: n === 1}),
-      {runsMost}, ({story: {acts}}) => acts);
+      {runsMost, budget: options.budget}, ({story: {acts}}) => acts);
   }
   for (const server of Object.keys(shortest().logs ?? {})) {
     const {[server]: _, ...logs} = shortest().logs ?? {};
@@ -162,7 +162,7 @@ export async function calmedRunOf(
     });
     return {...ran, spared, counted: {acts: sparing.acts.seen, faults: sparing.faults.seen}};
   });
-  const limits = {eventsMost: EVENTS_MOST};
+  const limits = {eventsMost: EVENTS_MOST, budget: options.budget};
   const all = (definition.options.faults ?? []).map((_, kind) => kind);
   const without = (kept: readonly number[]): readonly number[] =>
     all.filter(kind => !kept.includes(kind));

@@ -9,13 +9,15 @@
  */
 import {fewest} from './fewest';
 import type {Outcome} from './outcome';
+import type {RerunBudget} from './rerun-budget';
 import {whatBroke} from './what-broke';
 
-/** Limits of a search for parts. Both count every run since the shortener was made. */
+/** Limits of a search for parts. The numbers count every run since the shortener was made. */
 export interface ShorteningLimits {
   readonly runsMost?: number;
   /** Inputs and effects of all runs together. */
   readonly eventsMost?: number;
+  readonly budget?: RerunBudget | undefined;
 }
 
 /**
@@ -48,11 +50,11 @@ export class Shortener<Way, Run extends {readonly outcome: Outcome}> {
    */
   needed<Part>(
     parts: readonly Part[], wayWith: (some: readonly Part[]) => Way,
-    {runsMost = Infinity, eventsMost = Infinity}: ShorteningLimits,
+    {runsMost = Infinity, eventsMost = Infinity, budget}: ShorteningLimits,
     partsOf?: (run: Run) => readonly Part[],
   ): Promise<readonly Part[]> {
     return fewest(parts, async some => {
-      if (this.events > eventsMost) return undefined;
+      if (this.events > eventsMost || budget?.allows() === false) return undefined;
       const run = await this.try(wayWith(some));
       return run && (partsOf?.(run) ?? some);
     }, runsMost - this.runs);

@@ -3,7 +3,7 @@
  *
  * Promises: only functions that every student has are named, with their file. Their helpers are
  * found by what they call. A rule that is not listed has the functions that its check names.
- * Read next: behind-rules.ts, for labs 3 to 5; scenario/blame/clues.ts.
+ * Read next: behind-rules.ts, for labs 3 to 5; scenario/blame/duties.ts.
  */
 import type {FailureParts, RuleId} from '../../world/lab-failure';
 import {functionsBehind} from './behind-rules';
@@ -93,5 +93,9 @@ const TASKS: ReadonlyMap<RuleId | undefined, readonly string[]> = new Map(
 /** Functions that the check names come first. */
 export function taskFunctions(parts: Partial<FailureParts>): readonly string[] {
   const tasks = [...new Set([...parts.functions ?? [], ...TASKS.get(parts.rule) ?? []])];
-  return tasks.length > 0 ? tasks : functionsBehind(parts)?.functions ?? [];
+  if (tasks.length > 0) return tasks;
+  const behind = functionsBehind(parts)?.functions ?? [];
+  // From lab 7b on, two functions move nextIndex and matchIndex.
+  return behind.includes('receiveAppendEntriesResults')
+    ? [...behind, 'receiveInstallSnapshotResults'] : behind;
 }

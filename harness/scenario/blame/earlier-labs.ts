@@ -12,7 +12,7 @@ import {registry} from '../registry';
 import type {RunOptions} from '../run';
 import {isTableOrStory, runIfShort} from './watched-runs';
 
-export interface EarlierLabSearch extends Pick<RunOptions, 'subject' | 'host'> {
+export interface EarlierLabSearch extends Pick<RunOptions, 'subject' | 'host' | 'budget'> {
   /** Files that ran in the failure, as failures name them. */
   readonly files: ReadonlySet<string>;
   /** These have passed in this run. */
@@ -38,14 +38,15 @@ export function testsCode({lab, options}: ScenarioDefinition): boolean {
 }
 
 export async function earlierLabThatFails(
-  failing: NamedLab, {subject, host, files, passed}: EarlierLabSearch,
+  failing: NamedLab, {files, passed, ...run}: EarlierLabSearch,
 ): Promise<NamedLab | undefined> {
   for (const earlier of labsBefore(failing)) {
-    if (!filesAskedFor(earlier, subject.name).some(file => files.has(file))) continue;
+    if (!filesAskedFor(earlier, run.subject.name).some(file => files.has(file))) continue;
     const tried = registry.scenariosNamed(earlier)
       .filter(one => isTableOrStory(one) && testsCode(one) && !passed.has(one));
     for (const definition of tried) {
-      const outcome = await runIfShort(definition, {subject, host, seed: definition.seeds[0]!});
+      if (run.budget?.allows() === false) return undefined;
+      const outcome = await runIfShort(definition, {...run, seed: definition.seeds[0]!});
       if (outcome?.verdict === 'failed') return earlier;
     }
   }

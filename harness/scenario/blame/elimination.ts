@@ -5,11 +5,11 @@
  * A mistake can only show where it ran: in all runs that fail in this way, and in few that pass.
  * The rule that broke says whose task it was.
  * Promises: one function, or none.
- * Read next: ranking.ts, which is asked if this finds none.
+ * Read next: narrowing.ts, which is asked if this finds none.
  */
 import type {Blame} from '../protocol';
-import {holderOf, ranIn} from './clues';
-import type {Evidence, FailedRun} from './clues';
+import {holderOf, ranIn} from './evidence';
+import type {Evidence, FailedRun} from './evidence';
 import type {SourceFunction} from './functions';
 
 /** A statement, as its function and the number of passing runs in which it ran. */

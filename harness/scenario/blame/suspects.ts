@@ -3,33 +3,31 @@
  *
  * Promises: a function that wrote a wrong state, or whose link of the chain is missing, is named
  * in place of the one that stumbled, also if it belongs to an earlier lab.
- * Read next: elimination.ts; ranking.ts; docs/figures.md, how often the names are right.
+ * Read next: elimination.ts; narrowing.ts; docs/figures.md, how often the names are right.
  */
 import type {Blame} from '../protocol';
-import {matchesName, ranIn} from './clues';
-import type {Evidence} from './clues';
+import {matchesName, ranIn} from './evidence';
+import type {Evidence} from './evidence';
 import {lastSuspect} from './elimination';
 import type {SourceFunction} from './functions';
-import {rankedSuspects} from './ranking';
+import {suspicionFromAllRuns, suspicionFromFailures} from './narrowing';
+import type {Suspicion} from './narrowing';
 
-/**
- * The most likely function comes first.
- *
- * @param functionsBehind is given for labs in which suspects can be ruled out.
- */
-export function suspectsOf(
+/** @param functionsBehind is given for labs in which suspects can be ruled out. */
+export function finalSuspicion(
   evidence: Evidence, functionsBehind?: Blame['functionsBehind'],
-): readonly SourceFunction[] {
-  const sole = soleSuspect(evidence, functionsBehind);
-  return sole === undefined ? rankedSuspects(evidence) : [sole];
+): Suspicion {
+  return earlySuspicion(evidence, functionsBehind) ?? suspicionFromAllRuns(evidence);
 }
 
-/** Undefined if the suspects have to be ranked. */
-export function soleSuspect(
+/** Undefined if it takes the passing tests to decide. */
+export function earlySuspicion(
   evidence: Evidence, functionsBehind?: Blame['functionsBehind'],
-): SourceFunction | undefined {
-  return originInEarlierFile(evidence) ??
+): Suspicion | undefined {
+  const sole = originInEarlierFile(evidence) ??
     (functionsBehind === undefined ? undefined : lastSuspect(evidence, functionsBehind));
+  if (sole !== undefined) return {suspects: [sole]};
+  return functionsBehind === undefined ? suspicionFromFailures(evidence) : undefined;
 }
 
 /** The origin that most failures have, if it stands in a file of an earlier lab or part. */

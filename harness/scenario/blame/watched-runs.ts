@@ -3,7 +3,7 @@
  *
  * Promises: this takes less time than the tests did. Only short runs are repeated, unless nothing
  * else has failed. Length is counted in events, so every machine repeats the same runs.
- * Read next: clues.ts, which reads what ran.
+ * Read next: evidence.ts, which holds what ran.
  */
 import type {WatchedHost, WhatRan} from '../../host/reach';
 import type {FailureParts} from '../../world/lab-failure';
@@ -23,6 +23,10 @@ export interface WatchedRun extends WhatRan {
   /** Absent if it passed, or was ended for its length. */
   readonly parts?: FailureParts;
   readonly isTooLong: boolean;
+}
+
+interface RepeatLimits extends Pick<RunOptions, 'budget'> {
+  readonly eventsMost?: number;
 }
 
 /** Tables and stories show most mistakes of a lab, and take little time. */
@@ -55,11 +59,11 @@ export class WatchedRuns {
 
   async repeat(
     {definition, seed}: {readonly definition: ScenarioDefinition; readonly seed: number},
-    eventsMost = SHORT_EVENTS,
+    {eventsMost = SHORT_EVENTS, budget}: RepeatLimits,
   ): Promise<WatchedRun> {
     const {subject, host} = this;
     await host.whatRan();
-    const outcome = await runIfShort(definition, {subject, host, seed}, eventsMost);
+    const outcome = await runIfShort(definition, {subject, host, seed, budget}, eventsMost);
     const ran = await host.whatRan();
     this.statements = ran.statements;
     const parts = outcome?.failure?.parts;

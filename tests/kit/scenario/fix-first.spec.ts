@@ -48,7 +48,7 @@ describe('the function to fix first', () => {
     const subject = brokenBy('R5-never-truncates');
     const ran = (await judged('commit', brokenBy('R16-half-is-a-majority')));
     const host = new InProcessHost({reach: new Reach()});
-    const found = await findFixFirst(ran, subject, host);
+    const found = await findFixFirst(ran, subject, {host});
     await host.close();
 
     expect(found).to.deep.include({kind: 'earlier lab', lab: findLab('log')});

@@ -4,26 +4,17 @@
  * Read next: harness/scenario/blame/suspects.ts.
  */
 import {expect} from 'chai';
-import type {Evidence} from '../../../harness/scenario/blame/clues';
+import type {Evidence} from '../../../harness/scenario/blame/evidence';
 import {lastSuspect} from '../../../harness/scenario/blame/elimination';
 import {functionsOf} from '../../../harness/scenario/blame/functions';
-import {suspectsOf} from '../../../harness/scenario/blame/suspects';
+import {finalSuspicion} from '../../../harness/scenario/blame/suspects';
 import type {Behind} from '../../../harness/scenario/protocol';
 import type {FailureParts} from '../../../harness/world/lab-failure';
 
 const FILE = 'skeleton/election.ts';
-const TEXT = `function stand(term: number) {
-  return term; // no call of vote
-}
-function vote(term: number, forgotten: number) {
-  return lead(term);
-}
-function lead(term: number) {
-  return term;
-}`;
 /** Statements 1 to 6: two of each function. */
 const FUNCTIONS = functionsOf([undefined, ...['stand', 'vote', 'lead'].flatMap((inside, n) => (
-  Array.from({length: 2}, () => ({file: FILE, inside, line: 3 * n + 1}))))], () => TEXT);
+  Array.from({length: 2}, () => ({file: FILE, inside, line: 3 * n + 1}))))]);
 
 interface Runs {
   readonly failing: readonly (readonly number[])[];
@@ -38,7 +29,7 @@ function evidenceOf({failing, passing = [], last = [], file = FILE, parts}: Runs
   return {
     functions: FUNCTIONS, passing: passing.map(run => new Set(run)),
     failing: failing.map((run, n) => ({
-      ran: new Set(run), ranLast: new Set(last[n]), title: '', group: '', tasks: [],
+      ran: new Set(run), ranLast: new Set(last[n]), group: '', tasks: [],
       parts: {kind: 'contract', claim: '', ...parts},
     })),
     isOfLab: one => one === file, isOfPart: one => one === file,
@@ -49,27 +40,27 @@ function named(runs: Runs): unknown {
   return lastSuspect(evidenceOf(runs), () => runs.behind)?.name;
 }
 
-describe('the functions of a file', () => {
-  it('know what they call, and whether they leave a name unused', () => {
-    expect(FUNCTIONS.map(({name, callees, hasUnusedName}) =>
-      [name, callees.map(callee => callee.name), hasUnusedName])).to.deep.equal([
-      ['stand', [], false], ['vote', ['lead'], true], ['lead', [], false],
-    ]);
-  });
-});
+describe('the suspects of a lab', () => {
+  const suspects = (runs: Runs): readonly string[] =>
+    finalSuspicion(evidenceOf(runs)).suspects.map(({name}) => name);
 
-describe('the ranked suspects', () => {
-  const ranked = (runs: Runs): readonly string[] =>
-    suspectsOf(evidenceOf(runs)).map(({name}) => name);
-
-  it('are one if the evidence is clear, and several if it is not', () => {
-    expect(ranked({failing: [[1, 5], [5]], passing: [[1], [1]]})).to.deep.equal(['lead']);
-    expect(ranked({failing: [[1, 5]]})).to.have.members(['stand', 'lead']);
+  it('are one if the evidence is clear, two if it is not, and none if it points nowhere', () => {
+    expect(suspects({failing: [[1, 5], [5]], passing: [[1], [1]]})).to.deep.equal(['lead']);
+    expect(suspects({failing: [[1, 5]]})).to.deep.equal(['stand', 'lead']);
+    expect(suspects({failing: [[1, 3, 5]]})).to.deep.equal([]);
   });
 
   it('begin with the origin, also if it stands in a file of an earlier lab', () => {
     const parts = {origin: {text: '', functions: ['election.stand']}};
-    expect(ranked({failing: [[1, 3]], file: 'skeleton/reads.ts', parts})).to.deep.equal(['stand']);
+    expect(suspects({failing: [[1, 3]], file: 'skeleton/reads.ts', parts}))
+      .to.deep.equal(['stand']);
+  });
+
+  it('are the function that crashed, unless another one left it a wrong state', () => {
+    const crash = {rule: 'survives-every-input', stack: [`lead (${FILE}:8)`]} as const;
+    const origin = {text: '', functions: ['election.stand']};
+    expect(suspects({failing: [[1, 5]], parts: crash})).to.deep.equal(['lead']);
+    expect(suspects({failing: [[1, 5]], parts: {...crash, origin}})).to.deep.equal(['stand']);
   });
 });
 

@@ -1,0 +1,97 @@
+/**
+ * Reads a function's syntax tree: the names that it uses, calls and fills.
+ *
+ * Promises: it knows no types, so everything is matched by name.
+ * Read next: slips.ts; watched-code.ts, which calls both.
+ */
+import type {AnyNode, Function as FunctionNode} from 'acorn';
+
+const FILLING_METHODS = /^(?:set|add|push|unshift)$/;
+
+export function childNodes(node: AnyNode): readonly AnyNode[] {
+  return Object.values(node).flat().filter((value): value is AnyNode =>
+    typeof value === 'object' && value !== null && typeof (value as AnyNode).type === 'string');
+}
+
+/** @param enters whether to look at a node below the first one, and into it. */
+export function nodesIn(
+  node: AnyNode, enters: (inner: AnyNode) => boolean = () => true,
+): readonly AnyNode[] {
+  const nodes = [node];
+  for (const one of nodes) for (const child of childNodes(one).filter(enters)) nodes.push(child);
+  return nodes;
+}
+
+export function isFunction(node: AnyNode): node is AnyNode & FunctionNode {
+  return /^(?:Arrow)?Function/.test(node.type);
+}
+
+/** Returns `b` for `b`, `a.b`, `a.b[c]`, `a.b ?? c` and `a.b + 1`, and otherwise ''. */
+export function mainName(node: AnyNode): string {
+  switch (node.type) {
+    case 'Identifier': case 'PrivateIdentifier': return node.name;
+    case 'MemberExpression': return mainName(node.computed ? node.object : node.property);
+    case 'ChainExpression': return mainName(node.expression);
+    case 'AssignmentPattern': return mainName(node.left);
+    case 'LogicalExpression': return node.operator === '??' ? mainName(node.left) : '';
+    case 'BinaryExpression':
+      return node.right.type === 'Literal' && /[-+]/.test(node.operator) ? mainName(node.left) : '';
+    default: return '';
+  }
+}
+
+/** Lists the names and strings in a node. */
+export function wordsInNode(node: AnyNode): readonly string[] {
+  return distinct(nodesIn(node).map(one => (one.type === 'Literal' && typeof one.value === 'string'
+    ? one.value : one.type.endsWith('Identifier') ? mainName(one) : '')));
+}
+
+/** Getters and functions that are passed on count as called. */
+export function callsInNode(node: AnyNode): readonly string[] {
+  return distinct(nodesIn(node).flatMap((one): readonly AnyNode[] => {
+    if (one.type !== 'CallExpression') return isOwnMember(one) ? [one] : [];
+    return [one.callee, ...one.arguments.filter(({type}) => type === 'Identifier')];
+  }).map(mainName));
+}
+
+/** Returns `f` for `f()`, `!this.f()`, `a && f()` and the getter `this.f`, and otherwise ''. */
+export function calledName(node: AnyNode): string {
+  switch (node.type) {
+    case 'UnaryExpression': return calledName(node.argument);
+    case 'LogicalExpression': return calledName(node.right) || calledName(node.left);
+    case 'CallExpression': return mainName(node.callee);
+    default: return isOwnMember(node) ? mainName(node) : '';
+  }
+}
+
+export function isOwnMember(node: AnyNode): boolean {
+  return node.type === 'MemberExpression' && node.object.type === 'ThisExpression';
+}
+
+/** Lists the fields that a statement puts something into. Emptying a field does not count. */
+export function filledFields(statement: AnyNode): readonly string[] {
+  return distinct(nodesIn(statement, ({type}) => !type.endsWith('Statement'))
+    .flatMap(node => filledTarget(node) ?? [])
+    .map(target => nodesIn(target).find(isOwnMember) ?? target)
+    .filter(({type}) => type === 'MemberExpression').map(mainName));
+}
+
+function filledTarget(node: AnyNode): AnyNode | undefined {
+  switch (node.type) {
+    case 'AssignmentExpression': return isBlank(node.right) ? undefined : node.left;
+    case 'UpdateExpression': return node.argument;
+    case 'CallExpression':
+      return node.callee.type === 'MemberExpression' && FILLING_METHODS.test(mainName(node.callee))
+        ? node.callee.object : undefined;
+    default: return undefined;
+  }
+}
+
+function isBlank(node: AnyNode): boolean {
+  return node.type === 'Literal' ? !node.value
+    : node.type === 'ArrayExpression' ? node.elements.length === 0 : mainName(node) === 'undefined';
+}
+
+function distinct(names: readonly string[]): readonly string[] {
+  return [...new Set(names)].filter(name => name !== '');
+}

@@ -1,0 +1,66 @@
+/**
+ * Compares what the repeated tests have run: which code is rare, and which values never change.
+ *
+ * The tests try both sides of most conditions that a solution needs. So a condition that always
+ * comes out the same is suspicious, unless another function explains that.
+ * Read next: narrowing.ts.
+ */
+import type {TestedValue} from '../../host/reach';
+import type {Evidence} from './evidence';
+import type {SourceFunction} from './functions';
+
+export class Coverage {
+  private readonly everRan: ReadonlySet<number>;
+
+  constructor(private readonly evidence: Evidence) {
+    const {failing, passing} = evidence;
+    this.everRan = new Set([...passing, ...failing.map(({ran}) => ran)].flatMap(ran => [...ran]));
+  }
+
+  /** Counts the passing tests that set its rarest mark among those that all failures set. */
+  fewestPasses({statements, valuesByMark}: SourceFunction): number {
+    const {passing} = this.evidence;
+    const marks = [...statements, ...[...valuesByMark.keys()].flatMap(n => [n, n + 1])];
+    return Math.min(passing.length + 1, ...marks.filter(n => this.isInAllFailures(n))
+      .map(n => passing.filter(ran => ran.has(n)).length));
+  }
+
+  /** Whether others test its result, which never changes for a reason of its own. */
+  hasStuckResult(one: SourceFunction): boolean {
+    const isTested = this.evidence.functions.some(({callees, valuesByMark}) =>
+      callees.includes(one) && [...valuesByMark.values()]
+        .some(({role, resultOf}) => role !== 'result' && resultOf === one.name));
+    return isTested && this.constantResult(one) !== undefined &&
+      ![...one.valuesByMark.values()].some(value => this.isExplained(value, one));
+  }
+
+  /** Whether all failures test a condition that never changes for a reason of its own. */
+  hasStuckCondition(one: SourceFunction): boolean {
+    return [...one.valuesByMark].some(([n, value]) => value.role === 'condition' &&
+      this.everRan.has(n) !== this.everRan.has(n + 1) && !this.isExplained(value, one) &&
+      (this.isInAllFailures(n) || this.isInAllFailures(n + 1)));
+  }
+
+  /** True if all its results were truthy, false if none was, and otherwise undefined. */
+  constantResult({valuesByMark}: SourceFunction): boolean | undefined {
+    const results = [...valuesByMark].filter(([, {role}]) => role === 'result');
+    const [wasTrue, wasFalse] = [0, 1].map(k => results.some(([n]) => this.everRan.has(n + k)));
+    return wasTrue === wasFalse ? undefined : wasTrue;
+  }
+
+  /** Whether a value uses a function with a constant result, or a field that was never filled. */
+  private isExplained({uses, resultOf}: TestedValue, {callees, file}: SourceFunction): boolean {
+    const statements = this.evidence.functions.filter(one => one.file === file)
+      .flatMap(({fieldsByStatement}) => [...fieldsByStatement]);
+    const callee = callees.find(({name}) => name === resultOf);
+    if (callee !== undefined && this.constantResult(callee) !== undefined) return true;
+    return uses.some(name => {
+      const fillers = statements.filter(([, fields]) => fields.includes(name));
+      return fillers.length > 0 && fillers.every(([n]) => !this.everRan.has(n));
+    });
+  }
+
+  private isInAllFailures(mark: number): boolean {
+    return this.evidence.failing.every(({ran}) => ran.has(mark));
+  }
+}

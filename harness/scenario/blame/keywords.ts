@@ -1,0 +1,49 @@
+/**
+ * The names of the kit or of JavaScript that code is likely to use in order to keep a rule.
+ *
+ * Students name their helpers as they like, but the helper that decides when to sync says `sync`.
+ * Promises: the table has no name that only the reference uses.
+ * Read next: narrowing.ts.
+ */
+import type {RuleId} from '../../world/lab-failure';
+
+type Row = readonly [keywords: readonly string[], rules: readonly RuleId[]];
+
+const TABLE: readonly Row[] = [
+  [['freeze', 'structuredClone', 'stringify'], [
+    'log-changes-by-its-methods', 'entries-are-stored-as-they-came',
+  ]],
+  [['frameBytesMax'], [
+    'frames-too-long-are-not-kept', 'frames-too-long-are-refused-at-once', 'frames-cost-no-others',
+  ]],
+  [['getUint32', 'readUInt32BE'], [
+    'frames-come-back-in-order', 'frames-in-any-chunks', 'frames-at-once',
+  ]],
+  [['delayMsMax'], ['network-delays-are-uniform']],
+  [['sendHeartbeat'], ['leader-is-never-silent']],
+  [['heartbeatIntervalMs'], ['heartbeats-in-time']],
+  [['startElection'], ['timeouts-in-range']],
+  [['lastApplied'], ['reads-show-what-was-applied', 'reads-are-forgotten']],
+  [['sync'], [
+    'synced-before-sent', 'synced-before-counted', 'little-work-for-the-disk', 'driver-syncs-first',
+    'driver-sends-after-the-sync', 'driver-sync-is-due',
+  ]],
+  [['append'], ['keeps-entries-over-a-restart', 'remembers-its-term', 'remembers-its-vote']],
+  [['snapshotBytes'], [
+    'little-on-the-disk', 'no-snapshot-below-the-limit', 'no-snapshot-each-time', 'few-snapshots',
+    'stores-little', 'snapshots-pay-for-themselves',
+  ]],
+  [['leaderHint'], ['client-follows-each-hint', 'client-does-not-flood']],
+  [['read'], ['service-does-not-do', 'two-of-five-decide-nothing']],
+  [['setTimeout', 'now'], ['driver-rings-in-time']],
+  [['failed'], ['driver-fails-once', 'driver-keeps-silent-without-disk']],
+  [['reconnectMs'], ['transport-pauses']],
+  [['queuedBytesMax'], ['transport-bounds-its-queue', 'transport-keeps-nothing-for-the-absent']],
+  [['deliver'], ['transport-knows-who-speaks', 'transport-skips-bad-frames']],
+  [['finish'], ['part-waits-for-all-markers', 'one-part-of-a-server']],
+  [['sendMarker'], ['marker-comes-first', 'one-marker-on-a-link', 'marker-of-a-known-snapshot']],
+];
+
+export function keywordsOfRule(rule: RuleId | undefined): readonly string[] {
+  return TABLE.find(([, rules]) => rules.some(one => one === rule))?.[0] ?? [];
+}

@@ -1,0 +1,79 @@
+/**
+ * The code of a function, and the values that it had, decide between a function and its helpers.
+ *
+ * Read next: harness/scenario/blame/narrowing.ts; harness/host/slips.ts.
+ */
+import {expect} from 'chai';
+import vm from 'node:vm';
+import {MARKS, Reach, checkWhatRan} from '../../../harness/host/reach';
+import {functionsOf} from '../../../harness/scenario/blame/functions';
+import {finalSuspicion} from '../../../harness/scenario/blame/suspects';
+import type {RuleId} from '../../../harness/world/lab-failure';
+
+/** Runs `answer(1)` as a test that fails and `answer(0)` as one that passes. */
+function blame(lines: readonly string[], rule: RuleId = 'few-effects'): readonly unknown[] {
+  const reach = new Reach();
+  const context = vm.createContext({[MARKS]: reach.marks, disk: {sync: () => undefined}});
+  const mappings = lines.map((_, n) => (n === 0 ? 'AAAA' : 'AACA')).join(';');
+  const map = btoa(JSON.stringify({version: 3, sources: ['a.ts'], names: [], mappings}));
+  const code = `${lines.join('\n')}\n//# sourceMappingURL=data:application/json;base64,${map}`;
+  vm.runInContext(reach.watch('a.ts', code), context);
+  const [failed, passed] = [1, 0].map(given => {
+    reach.nextInput();
+    vm.runInContext(`answer(${given})`, context);
+    return checkWhatRan(JSON.stringify(reach.take()), []);
+  });
+  const {suspects, remark} = finalSuspicion({
+    functions: functionsOf(failed!.statements), passing: [new Set(passed!.ran)],
+    failing: [{
+      ran: new Set(failed!.ran), ranLast: new Set(), group: '', tasks: ['answer'],
+      parts: {kind: 'contract', claim: '', rule},
+    }],
+    isOfLab: () => true, isOfPart: () => true,
+  });
+  return [suspects.map(({name}) => name).join(), remark];
+}
+
+const ANSWER = 'function answer(n) { return help(n, n); }';
+
+describe('a slip in a helper', () => {
+  const rows: readonly (readonly [helper: string, remark: string | undefined])[] = [
+    ['function help(a, b) { return a; }', 'Line 2 declares b, which is never used.'],
+    ['function help(a, _b) { return a; }', undefined],
+    ['function help(a, b) { return {a, b}; }', undefined],
+    ['function help(a, b) { if (a > b) {} }', 'Line 2 begins a block that does nothing.'],
+    ['function help() {}', 'Line 2 begins a block that does nothing.'],
+    ['function help(index, term) { return index < term; }', 'Line 2 mixes index with term.'],
+    ['function help(a, b) { return b + (a < a); }', 'Line 2 has a on both sides of an operator.'],
+    ['async function help(a) { if (a > 1) help(0); }', 'Line 2 does not await help.'],
+    ['function help(a, b) { if (true) return a + b; }', undefined],
+  ];
+  for (const [helper, remark] of rows) {
+    it(`is ${remark === undefined ? 'not ' : ''}found in ${helper}`, () => {
+      const [name, said] = blame([ANSWER, helper]);
+      expect(said).to.equal(remark);
+      if (remark !== undefined) expect(name).to.equal('help');
+    });
+  }
+
+  it('does not count in a function that the failure does not hold responsible', () => {
+    expect(blame([
+      'function idle(unused) { return 1; }', 'function answer(n) { other(); return n; }',
+      'globalThis.other = idle;',
+    ])).to.deep.equal(['answer', undefined]);
+  });
+});
+
+describe('a helper without a slip', () => {
+  it('is named if its result is tested and never changes', () => {
+    expect(blame([
+      'function answer(n) { if (isDue(n)) disk.sync(); }', 'function isDue(n) { return n > 5; }',
+    ])).to.deep.equal(['isDue', 'It never returned a true value in the short tests.']);
+  });
+
+  it('comes first if it uses the keyword of the rule', () => {
+    expect(blame([
+      'function answer(n) { save(); return n; }', 'function save() { disk.sync(); }',
+    ], 'synced-before-sent')).to.deep.equal(['save,answer', undefined]);
+  });
+});
