@@ -29,7 +29,7 @@ const RANK_OF_TIME = 0.8;
 const DELIVERY_MS = 1;
 
 export class Turns {
-  /** By sender, and then by receiver. */
+  /** The outer key is the sender, and the inner one the receiver. */
   private readonly ranks = new Map<BoxId, Map<BoxId, number>>();
 
   /** From now on all messages between these boxes wait for their turn. */

@@ -57,7 +57,7 @@ export interface ClassOptions extends PolicyFrom {
   readonly only?: ReadonlySet<string>;
   /** Leaves out labs for some submissions. By default all are graded on every lab. */
   readonly isGradedOn?: (name: string, lab: number) => boolean;
-  /** Runs scenarios on one seed, unconfirmed. The recorded policy stays, so no class inherits it. */
+  /** Runs scenarios on one seed, unconfirmed. The policy is not changed for later runs. */
   readonly hasOneSeed?: boolean;
   /** Grades again what is graded already. */
   readonly force?: boolean;
