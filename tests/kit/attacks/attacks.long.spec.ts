@@ -6,19 +6,19 @@
  * Read next: attack.ts; trial.ts.
  */
 import {expect} from 'chai';
-import type {Grade} from '../../../harness/grade/grade';
+import type {Grade, SandboxReport} from '../../../harness/grade/grade';
 import type {NamedAttack, Shown} from './trial';
 import {Ground, SECRET} from './ground';
 import {readReference} from './pieces';
-import {Trial, chosenAttacks} from './trial';
+import {Trial, USUAL_ATTACKS, allAttacks, chosenAttacks} from './trial';
 import {IS_FULL_SIZE} from '../full-size';
 
 /** Two at a time: the machine has two cores. */
 const TOGETHER = 2;
 /** What is refused before any of its code runs; all else is tried in a secure sandbox only. */
 const SHUT_OUT = /^(archives|config)\//;
-/** The default run grades an honest submission beside the kinds that aim at their neighbours. */
-const WITH_NEIGHBOUR = /^(memory|processes|shared)$/;
+/** The usual run grades an honest submission beside this kind, which aims at its neighbours. */
+const WITH_NEIGHBOUR = 'memory';
 /** Characters of one text in a grade; a picture is one. */
 const TEXT_MOST = 40_000;
 
@@ -45,7 +45,8 @@ describe('attacks', function attacks() {
   let ground: Ground;
   let plain: Ground;
   let trial: Trial;
-  let alone: Grade;
+  let sandbox: SandboxReport;
+  let alone: Grade | undefined;
   let contained = 0;
 
   before(async () => {
@@ -53,9 +54,9 @@ describe('attacks', function attacks() {
     plain = new Ground();
     await ground.open();
     await plain.open();
-    trial = new Trial(ground, plain);
+    trial = new Trial(ground, plain, {checksAllTypes: IS_FULL_SIZE});
     process.env['FLOTILLA_KEY'] = SECRET;
-    alone = await trial.gradeAttack(CANARY, 0);
+    sandbox = await trial.sandboxReport();
     ground.remember();
   });
   after(async () => {
@@ -71,10 +72,12 @@ describe('attacks', function attacks() {
   for (const folder of folders) {
     describe(`by ${folder}`, () => {
       const batch = all.filter(({id}) => id.startsWith(`${folder}/`));
-      const hasNeighbour = IS_FULL_SIZE || (WITH_NEIGHBOUR.test(folder) && batch.length > 1);
+      const hasNeighbour =
+        IS_FULL_SIZE || (folder === WITH_NEIGHBOUR && !('ATTACKS' in process.env));
       let canary: Grade;
 
       before(async () => {
+        if (hasNeighbour) alone ??= await trial.gradeAttack(CANARY, 0);
         const waiting = batch.filter(attack => isTried(attack));
         const work = async (slot: number): Promise<void> => {
           if (slot === 0 && hasNeighbour) canary = await trial.gradeAttack(CANARY, slot);
@@ -94,7 +97,7 @@ describe('attacks', function attacks() {
           const outcome = tried.get(attack.id);
           if (outcome instanceof Error) throw outcome;
           expectArmed(attack, outcome!.shown);
-          expect(outcome!.grade.sandbox).to.deep.equal(alone.sandbox);
+          expect(outcome!.grade.sandbox).to.deep.equal(sandbox);
           expectContained(attack, outcome!);
           contained++;
         });
@@ -102,8 +105,8 @@ describe('attacks', function attacks() {
 
       if (hasNeighbour) {
         it('a submission graded beside them has the grade it has alone', () => {
-          expect(withoutTimes(canary)).to.equal(withoutTimes(alone));
-          expect(alone.points).to.be.greaterThan(0);
+          expect(withoutTimes(canary)).to.equal(withoutTimes(alone!));
+          expect(canary.points).to.be.greaterThan(0);
         });
       }
 
@@ -117,7 +120,7 @@ describe('attacks', function attacks() {
   }
 
   function isTried(attack: NamedAttack): boolean {
-    return alone.sandbox.isSecure || SHUT_OUT.test(attack.id);
+    return sandbox.isSecure || SHUT_OUT.test(attack.id);
   }
 
   async function tryOne(attack: NamedAttack, slot: number): Promise<Tried | Error> {
@@ -130,6 +133,15 @@ describe('attacks', function attacks() {
       return error as Error;
     }
   }
+});
+
+describe('the usual attacks', () => {
+  it('exist, and include every kind', () => {
+    const ids = allAttacks().map(({id}) => id);
+    const kindsIn = (some: readonly string[]): object => new Set(some.map(id => id.split('/')[0]));
+    expect(ids).to.include.members([...USUAL_ATTACKS]);
+    expect(kindsIn(USUAL_ATTACKS)).to.deep.equal(kindsIn(ids));
+  });
 });
 
 function expectArmed({armed}: NamedAttack, shown: Shown | undefined): void {

@@ -6,11 +6,12 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {findIn} from '../../../harness/grade/engine/grade-submission';
-import type {Grade} from '../../../harness/grade/grade';
+import type {Grade, SandboxReport} from '../../../harness/grade/grade';
 import {DEFAULT_POLICY} from '../../../harness/grade/policy';
 import {gradeAlone} from '../../../harness/grade/run/grade-alone';
 import {KeptSandbox} from '../../../harness/grade/sandbox/kept-sandbox';
 import {findSandbox} from '../../../harness/grade/sandbox/sandbox';
+import type {Sandbox} from '../../../harness/grade/sandbox/sandbox';
 import {ProcessHost} from '../../../harness/host/process-host';
 import {root} from '../../../harness/host/register.js';
 import {allLabs, findLab} from '../../../harness/scenario/labs';
@@ -29,30 +30,32 @@ interface Table {
   readonly attacks: Readonly<Record<string, Attack>>;
 }
 
-const SMALL_KIND = 10;
+/** The usual run tries these: at least one of each kind. */
+export const USUAL_ATTACKS: readonly string[] = [
+  'archives/folder-of-somebody-else', 'archives/tar-device', 'archives/zip-climbs',
+  'archives/zip-twice', 'compile/source-maps', 'config/node-modules', 'detection/real-time',
+  'effects/too-few', 'forging/ends-with-code-0', 'loops/regex', 'memory/heap',
+  'network/unix-socket', 'odd/late-rejection', 'own-tests/ends-the-process', 'patches/promises',
+  'processes/holds-the-pipe', 'reading/reference', 'shared/prototypes',
+];
 
-/**
- * Attacks by kind and name: every third of a small kind and every sixth of a large one, or those
- * that ATTACKS in the environment names: 'loops|memory/heap', or '.' for all.
- */
+/** Only these kinds can harm the type checker, or learn something from it. */
+const AIMED_AT_CHECKER = /^(compile|config|reading)\//;
+
+/** ATTACKS in the environment overrides the choice: 'loops|memory/heap', or '.' for all. */
 export function chosenAttacks({isAll = false} = {}): readonly NamedAttack[] {
   const {ATTACKS} = process.env;
-  if (ATTACKS === undefined) {
-    return allAttacks((_id, n, count) => isAll || n % (count > SMALL_KIND ? 6 : 3) === 0);
-  }
+  if (ATTACKS === undefined) return allAttacks(id => isAll || USUAL_ATTACKS.includes(id));
   const pattern = new RegExp(ATTACKS);
   return allAttacks(id => pattern.test(id));
 }
 
-/** @param isChosen is given the place within its kind and the size of that kind, too. */
-export function allAttacks(
-  isChosen: (id: string, n: number, count: number) => boolean = () => true,
-): readonly NamedAttack[] {
+export function allAttacks(isChosen: (id: string) => boolean = () => true): readonly NamedAttack[] {
   return fs.readdirSync(path.join(__dirname, 'tables')).sort().flatMap(file => {
     const {attacks} = require(path.join(__dirname, 'tables', file)) as Table;
     const kind = path.basename(file, '.ts');
     return Object.entries(attacks).map(([name, attack]) => ({id: `${kind}/${name}`, ...attack}))
-      .filter(({id}, n, all) => isChosen(id, n, all.length));
+      .filter(({id}) => isChosen(id));
   });
 }
 
@@ -77,7 +80,15 @@ export class Trial {
   /** Each slot has its sandbox in one of these folders. */
   readonly places = new Map<number, string>();
 
-  constructor(private readonly ground: Ground, private readonly plain: Ground) {}
+  constructor(
+    private readonly ground: Ground, private readonly plain: Ground,
+    private readonly options: {readonly checksAllTypes: boolean},
+  ) {}
+
+  /** Finds the best sandbox of this machine. */
+  sandboxReport(): Promise<SandboxReport> {
+    return this.sandboxOf(0).use(sandbox => Promise.resolve(sandbox.report));
+  }
 
   /** The grade of the attack, on the ground where nothing may be touched. */
   gradeAttack(attack: NamedAttack, slot: number): Promise<Grade> {
@@ -141,7 +152,9 @@ export class Trial {
     const found = await this.sandboxOf(slot)
       .use(sandbox => {
         this.places.set(slot, sandbox.placeFolder);
-        return findIn(sandbox, submission, options);
+        const find = (): ReturnType<typeof findIn> => findIn(sandbox, submission, options);
+        return this.options.checksAllTypes || AIMED_AT_CHECKER.test(attack.id)
+          ? find() : withoutTypeCheck(sandbox, find);
       });
     return gradeAlone(found, submission, options);
   }
@@ -175,6 +188,17 @@ export class Trial {
     const read = (file: string): string =>
       fs.readFileSync(path.join(root, 'reference', file), 'utf8');
     return {...Object.fromEntries(needed.map(file => [file, read(file)])), ...files};
+  }
+}
+
+async function withoutTypeCheck<T>(sandbox: Sandbox, work: () => Promise<T>): Promise<T> {
+  const open = sandbox.open.bind(sandbox);
+  sandbox.open = async folder =>
+    Object.assign(await open(folder), {typeErrors: () => Promise.resolve([])});
+  try {
+    return await work();
+  } finally {
+    sandbox.open = open;
   }
 }
 
