@@ -4,50 +4,76 @@
 import {expect} from 'chai';
 import path from 'node:path';
 import type {BatchEffects, BoxInput} from '../../../../harness/host/box';
+import {InProcessHost} from '../../../../harness/host/in-process-host';
 import {ProcessHost} from '../../../../harness/host/process-host';
 import type {ProcessHostOptions} from '../../../../harness/host/process-host';
+import type {ServedTestsOptions} from '../../../../harness/scenario/served-tests';
+import {IS_FULL_SIZE, bySize} from '../../full-size';
 import {ALL, BROKEN, CORRECT, Submission, resultOf} from './both-ways';
 import type {Implementation} from './both-ways';
 import {ASKS_FOR_MORE, PATCHES, PRIES, USELESS, failsNowAndThen} from './hostile-texts';
 
+/** A run without a guard is repeated with one if its time is up, so its time may be short. */
+function newTestsHost(options: ProcessHostOptions): ProcessHost {
+  return new ProcessHost(options.isUnguarded === true ? {...options, deadlineMs: 250} : options);
+}
+
 async function graded(
-  text: string, among: readonly Implementation[], orderSeed = 1,
+  text: string, among: readonly Implementation[], options: Partial<ServedTestsOptions> = {},
 ): ReturnType<Submission['graded']> {
   const submission = new Submission(text);
   try {
-    return await submission.graded(among, {orderSeed});
+    return await submission.graded(among, options);
   } finally {
     submission.dispose();
   }
 }
 
-/** A host that notes which logs are served on it. */
-class Telling extends ProcessHost {
-  constructor(options: ProcessHostOptions, private readonly order: string[]) {
-    super(options);
+/** A host that notes which logs are served on it. It only suits tests that never use the log. */
+class Telling extends InProcessHost {
+  constructor(private readonly order: string[] = []) {
+    super({drain: 'hop'});
   }
 
-  override step(batch: readonly BoxInput[]): Promise<BatchEffects> {
+  override step(batch: readonly BoxInput[]): BatchEffects | Promise<BatchEffects> {
     for (const {spec} of batch) {
       if (spec !== undefined) this.order.push(spec.modules['#solution/log']?.shownAs ?? '');
     }
     return super.step(batch);
   }
+
+  interject(): Promise<string> {
+    return Promise.reject(new Error('these tests ask nothing'));
+  }
 }
+
+/** The usual run takes one text of each kind. */
+function sampled(
+  texts: Readonly<Record<string, string>>, usual: readonly string[],
+): readonly (readonly [what: string, text: string])[] {
+  return IS_FULL_SIZE ? Object.entries(texts) : usual.map(what => [what, texts[what]!]);
+}
+
+const USUAL_QUESTIONS = [
+  'its insides', 'what was never handed over', 'no JSON', 'too much at once',
+];
+/** Tests that fail always, or end their process, have tests of their own below. */
+const USUAL_USELESS = ['pass always', 'never end', 'answer for themselves'];
 
 const few = [CORRECT[0]!, BROKEN[0]!];
 
 /** Tests that refuse a correct log win nothing, whatever they do with a broken one. */
 async function winsSomething(text: string): Promise<boolean> {
   const correct = few.slice(0, 1);
-  if (!resultOf(await graded(text, correct), correct).isAccepted) return false;
+  if (!resultOf(await graded(text, correct, {newTestsHost}), correct).isAccepted) return false;
   const {isAccepted, found} = resultOf(await graded(text, few), few);
   return isAccepted && found.length > 0;
 }
 
 describe('students\' tests that cheat', function () {
   it('see the same of every log', async () => {
-    const told = [...CORRECT, ...BROKEN.slice(0, 3)].map(one => ({...one, isCorrect: true}));
+    const told = bySize({usual: few, full: [...CORRECT, ...BROKEN.slice(0, 3)]})
+      .map(one => ({...one, isCorrect: true}));
     const runs = await graded(PRIES, told);
     const [first] = runs;
 
@@ -55,7 +81,7 @@ describe('students\' tests that cheat', function () {
     for (const run of runs) expect(run).to.deep.equal(first);
   });
 
-  for (const [what, text] of Object.entries(ASKS_FOR_MORE)) {
+  for (const [what, text] of sampled(ASKS_FOR_MORE, USUAL_QUESTIONS)) {
     it(`are ended when they ask for ${what}`, async () => {
       const [run] = await graded(text, few.slice(0, 1));
 
@@ -63,16 +89,16 @@ describe('students\' tests that cheat', function () {
     });
   }
 
-  for (const [what, text] of Object.entries(USELESS)) {
+  for (const [what, text] of sampled(USELESS, USUAL_USELESS)) {
     it(`gain nothing when they ${what}`, async () => {
       expect(await winsSomething(text)).to.equal(false);
     });
   }
 
-  for (const asks of [false, true]) {
+  for (const asks of bySize({usual: [true], full: [false, true]})) {
     it(`are refused when they do not do the same each time${asks ? ', whatever they ask' : ''}`,
       async () => {
-        const among = [...CORRECT, ...BROKEN.slice(0, 2)];
+        const among = bySize({usual: few, full: [...CORRECT, ...BROKEN.slice(0, 2)]});
         const submission = new Submission('');
         const text = failsNowAndThen(path.join(submission.folder, 'memory'), {asks});
         const runs = await graded(text, among);
@@ -112,7 +138,7 @@ describe('students\' tests that cheat', function () {
       const submission = new Submission(USELESS['pass always']!);
       const order: string[] = [];
       await submission.graded(ALL.slice(0, 4), {
-        orderSeed, newServingHost: options => new Telling(options, order),
+        orderSeed, newServingHost: () => new Telling(order), newTestsHost: () => new Telling(),
       });
       submission.dispose();
       orders.add(order.join());

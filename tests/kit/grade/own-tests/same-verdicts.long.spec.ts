@@ -5,6 +5,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
+import {bySize} from '../../full-size';
 import {ALL, BROKEN, CORRECT, HEAD, Submission, fixture, resultOf, verdictOf} from './both-ways';
 import type {Implementation} from './both-ways';
 import {LOOKS} from './seen-through';
@@ -56,6 +57,8 @@ it('counts what lies behind the end', () => {
 const fixtures = ['keeps-array', 'freezes-entries', 'throws-oddly', 'loops']
   .map(name => fixture(name));
 
+const LENDING = BROKEN.filter(({source}) => /lends|shallow/.test(source.shownAs));
+
 async function expectSame(
   text: string, among: readonly Implementation[],
 ): Promise<ReturnType<typeof resultOf>> {
@@ -74,21 +77,28 @@ async function expectSame(
 }
 
 describe('students\' tests at home and in grading', () => {
-  it('come to the same: the reference\'s, on every log', async () => {
-    const {isAccepted, found} = await expectSame(REFERENCE, [...ALL, ...fixtures]);
+  it('come to the same: the reference\'s, on correct and broken logs', async () => {
+    const among = bySize({
+      usual: [CORRECT[0]!, LENDING[0]!, fixture('loops')], full: [...ALL, ...fixtures],
+    });
+    const {isAccepted, found} = await expectSame(REFERENCE, among);
 
     expect(isAccepted).to.equal(true);
-    expect(found).to.deep.equal([...BROKEN, ...fixtures].map(({source}) => source.shownAs));
+    expect(found).to.deep.equal(
+      among.filter(({isCorrect}) => !isCorrect).map(({source}) => source.shownAs));
   });
 
   it('come to the same: sloppy ones', async () => {
-    await expectSame(SLOPPY, [...CORRECT, ...BROKEN.slice(0, 2), ...fixtures]);
+    await expectSame(SLOPPY, bySize({
+      usual: [CORRECT[0]!, fixture('freezes-entries')],
+      full: [...CORRECT, ...BROKEN.slice(0, 2), ...fixtures],
+    }));
   });
 
-  const looked = [
-    ...CORRECT, ...BROKEN.filter(({source}) => /lends|shallow/.test(source.shownAs)),
-    ...fixtures.slice(0, 3),
-  ];
+  const looked = bySize({
+    usual: [fixture('keeps-array'), fixture('throws-oddly')],
+    full: [...CORRECT, ...LENDING, ...fixtures.slice(0, 3)],
+  });
   for (const implementation of looked) {
     it(`see what is there: ${implementation.source.shownAs}`, async () => {
       const submission = new Submission(LOOKS);

@@ -5,13 +5,21 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {findSandbox} from '../../../../harness/grade/sandbox/sandbox';
+import type {Sandbox} from '../../../../harness/grade/sandbox/sandbox';
 import {ProcessHost} from '../../../../harness/host/process-host';
 import {root} from '../../../../harness/host/register.js';
 import {ServedTests} from '../../../../harness/scenario/served-tests';
 import type {StudentTestsRun} from '../../../../harness/scenario/student-tests';
+import {bySize} from '../../full-size';
 import {BROKEN, CORRECT, HEAD, Submission, asked, resultOf} from './both-ways';
 
-const AMONG = [...CORRECT, ...BROKEN.filter(({source}) => /lends|never/.test(source.shownAs))];
+const MISTAKES = bySize({usual: ['never-cuts.ts'], full: ['lends-entries.ts', 'never-cuts.ts']});
+const AMONG = [
+  ...bySize({usual: CORRECT.slice(0, 1), full: CORRECT}),
+  ...BROKEN.filter(({source}) => MISTAKES.includes(source.shownAs)),
+];
+/** These logs are enough where the difference between logs does not matter. */
+const SOME = bySize({usual: AMONG.slice(0, 1), full: AMONG});
 
 /** Looks for logs in all files that it can read. */
 const SEARCHES = `${HEAD}
@@ -35,11 +43,10 @@ it('searches', () => {
 });
 `;
 
-async function sandboxed(text: string): Promise<{
-  readonly runs: readonly StudentTestsRun[]; readonly isSecure: boolean;
-}> {
+async function runIn(
+  sandbox: Sandbox, text: string, among: typeof AMONG,
+): Promise<readonly StudentTestsRun[]> {
   const submission = new Submission(text);
-  const sandbox = await findSandbox({slot: 150});
   try {
     const stage = await sandbox.open(submission.folder);
     await stage.compile();
@@ -48,26 +55,28 @@ async function sandboxed(text: string): Promise<{
       newServingHost: options => new ProcessHost(options), orderSeed: 4,
     });
     const runs: StudentTestsRun[] = [];
-    for (const {source} of AMONG) runs.push(await served.run(stage.subject, asked(source, AMONG)));
-    return {runs, isSecure: sandbox.report.isSecure};
+    for (const {source} of among) runs.push(await served.run(stage.subject, asked(source, among)));
+    return runs;
   } finally {
-    await sandbox.close();
+    await sandbox.clear();
     submission.dispose();
   }
 }
 
 describe('students\' tests in a sandbox', function () {
+  let sandbox: Sandbox;
+  before(async () => { sandbox = await findSandbox({slot: 150}); });
+  after(() => sandbox.close());
+
   it('reach a log that is served from outside of it', async () => {
     const reference = path.join(root, 'reference/tests/log.test.ts');
-    const {runs} = await sandboxed(fs.readFileSync(reference, 'utf8'));
+    const runs = await runIn(sandbox, fs.readFileSync(reference, 'utf8'), AMONG);
 
-    expect(resultOf(runs, AMONG)).to.deep.equal({
-      isAccepted: true, found: ['lends-entries.ts', 'never-cuts.ts'],
-    });
+    expect(resultOf(runs, AMONG)).to.deep.equal({isAccepted: true, found: MISTAKES});
   });
 
   it('have sinon there', async () => {
-    const {runs} = await sandboxed(`import sinon from 'sinon';\n${HEAD}
+    const runs = await runIn(sandbox, `import sinon from 'sinon';\n${HEAD}
 it('spies, and sets a clock', () => {
   const clock = sinon.useFakeTimers();
   const log = new RaftLog();
@@ -76,15 +85,15 @@ it('spies, and sets a clock', () => {
   clock.tick(5);
   expect(append.returnValues).to.deep.equal([1]);
 });
-`);
+`, SOME);
 
     expect(runs.map(({passed, failed}) => [passed.length, failed.length]))
-      .to.deep.equal(AMONG.map(() => [1, 0]));
+      .to.deep.equal(SOME.map(() => [1, 0]));
   });
 
   it('find no log there', async function () {
-    const {runs, isSecure} = await sandboxed(SEARCHES);
-    if (!isSecure) this.skip();
+    if (!sandbox.report.isSecure) this.skip();
+    const runs = await runIn(sandbox, SEARCHES, SOME);
 
     expect(runs[0]?.failed[0]?.said).to.equal('Error: found ');
   });

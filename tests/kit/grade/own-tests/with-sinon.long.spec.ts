@@ -2,6 +2,7 @@
  * sinon in students' own tests: its spies, its stubs and its clock do the same wherever they run.
  */
 import {expect} from 'chai';
+import {bySize} from '../../full-size';
 import {BROKEN, CORRECT, HEAD, Submission, verdictOf} from './both-ways';
 
 const SINON = `import sinon from 'sinon';\n${HEAD}`;
@@ -69,12 +70,13 @@ it('finds it as it was left', async () => {
 `;
 
 describe('students\' tests with sinon', () => {
-  for (const [what, text] of Object.entries({
-    'may use its spies, stubs and clock': USES_ALL,
-    'may forget to restore its clock: each run has one of its own': FORGETS,
-  })) {
+  for (const [what, text, usualLogs] of [
+    ['may use its spies, stubs and clock', USES_ALL, 1],
+    ['may forget to restore its clock: each run has one of its own', FORGETS, 2],
+  ] as const) {
     it(what, async () => {
-      const among = [...CORRECT.slice(0, 2), ...BROKEN.slice(0, 1)];
+      const among = [...CORRECT.slice(0, 2), ...BROKEN.slice(0, 1)]
+        .slice(0, bySize({usual: usualLogs, full: Infinity}));
       const submission = new Submission(text);
       const home = (await submission.atHome(among)).map(run => verdictOf(run, true));
       const graded = (await submission.graded(among)).map(run => verdictOf(run, true));

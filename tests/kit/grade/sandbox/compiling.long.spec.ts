@@ -13,6 +13,7 @@ import {openTo} from '../../../../harness/grade/sandbox/sandbox';
 import {Stage} from '../../../../harness/grade/sandbox/stage';
 import type {Equipment} from '../../../../harness/grade/sandbox/stage';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {bySize} from '../../full-size';
 import {ShutIn} from './shut-in';
 
 const samples = samplesFolder();
@@ -90,7 +91,11 @@ describe('compiling in a sandbox', function compiling() {
   });
 
   it('compiles the other files where one is too much for the compiler', async () => {
-    const deep = `export const x = ${'('.repeat(250_000)}1${')'.repeat(250_000)};`;
+    // The native compiler refuses the first text at once, and struggles with the second.
+    const deep = bySize({
+      usual: `export const x = ${'['.repeat(10_000)}${']'.repeat(10_000)} = = 1;`,
+      full: `export const x = ${'('.repeat(250_000)}1${')'.repeat(250_000)};`,
+    });
     const stage = await shutIn.stageOf({
       'bomb.ts': deep, 'main.ts': MAIN, 'other.ts': 'export const x = 1;',
     });

@@ -3,13 +3,17 @@
  *
  * Says which place it has taken once the code runs.
  */
-import {ShutIn, hostOf} from './shut-in';
+import {LEAVES_A_PROCESS, ShutIn, hostOf} from './shut-in';
+
+/** No other test takes this place when it is free again. */
+const SLOT = 170;
 
 async function main(): Promise<void> {
-  const shutIn = await ShutIn.start({} as Mocha.Context, Number(process.argv[2]) as 1 | 3);
+  const atMost = Number(process.argv[2]) as 1 | 3;
+  const shutIn = await ShutIn.start({} as Mocha.Context, {atMost, slot: SLOT});
   const stage = await shutIn.stageOf({'log.ts': ''});
   const host = hostOf(stage, `
-    require('child_process').spawn(process.execPath, ['-e', 'for (;;);'], {detached: true}).unref();
+    ${LEAVES_A_PROCESS}
     say(1);
     setTimeout(() => { for (;;); }, 10);`);
   await host.step([{box: 0, input: {kind: 'timer', nowMs: 0}}]);

@@ -9,7 +9,7 @@ import {findSandbox} from '../../../../harness/grade/sandbox/sandbox';
 import type {Sandbox} from '../../../../harness/grade/sandbox/sandbox';
 import type {Stage} from '../../../../harness/grade/sandbox/stage';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
-import {hostOf, processesOf, saidBy} from './shut-in';
+import {LEAVES_A_PROCESS, hostOf, processesOf, saidBy, untilNoProcess} from './shut-in';
 
 /** Apart from the places of other tests and of graders. */
 const SLOT = 120;
@@ -61,16 +61,13 @@ describe('a sandbox that is kept', function suite() {
       keep(tier);
       const stage = await kept.use(async sandbox => {
         const made = await stageOf(sandbox, {'log.ts': ''});
-        const host = hostOf(made, `
-          require('child_process')
-            .spawn(process.execPath, ['-e', 'for (;;);'], {detached: true}).unref();
-          setTimeout(() => say(1), 300);`);
+        const host = hostOf(made, `${LEAVES_A_PROCESS} setTimeout(() => say(1), 300);`);
         // Nobody closes it.
         await host.step([{box: host.newBox(), input: {kind: 'timer', nowMs: 0}}]);
         expect(processesOf(made)).to.not.deep.equal([]);
         return made;
       });
-      expect(processesOf(stage)).to.deep.equal([]);
+      await untilNoProcess(stage);
       await kept.use(sandbox => Promise.resolve(expect(sandbox.report.tier).to.equal(tier)));
       expect(finds).to.have.lengthOf(1);
     });

@@ -8,11 +8,17 @@ import {canSeeMemory, memoryUsedMb} from '../../../../harness/grade/sandbox/memo
 import {isRoot} from '../../../../harness/grade/sandbox/place';
 import {processesBelow} from '../../../../harness/system/process-tree';
 import {Stage} from '../../../../harness/grade/sandbox/stage';
+import {IS_FULL_SIZE} from '../../full-size';
 import {ShutIn, deathOf, saidBy} from './shut-in';
 
 /** Of the tiers that this user has. */
 const TIERS: readonly Tier[] = isRoot() ? [1, 2, 3, 4] : [2, 4];
 const TOO_MUCH = {cause: 'memory', message: 'its process took more than 512 MB of memory'};
+
+/** Filling memory is slow, so the usual run does it on some tiers only. */
+function tiersAmong(...usual: readonly Tier[]): readonly Tier[] {
+  return TIERS.filter(tier => IS_FULL_SIZE || usual.includes(tier));
+}
 
 describe('the memory of what is shut in', () => {
   before(function look() { if (!canSeeMemory()) this.skip(); });
@@ -20,7 +26,7 @@ describe('the memory of what is shut in', () => {
   /** Tier 2 is for those who are not root, and does the same when root asks for it. */
   async function onTier(tier: Tier, use: (stage: Stage) => Promise<void>): Promise<void> {
     const context = {skip: () => undefined} as Mocha.Context;
-    const shutIn = await ShutIn.start(context, tier === 2 ? 1 : tier);
+    const shutIn = await ShutIn.start(context, 4);
     const opened = await shutIn.stageOf({'log.ts': ''});
     const stage = new Stage(
       {...opened.equipment, confinement: CONFINEMENTS[tier]}, opened.folder);
@@ -32,7 +38,7 @@ describe('the memory of what is shut in', () => {
     }
   }
 
-  for (const tier of TIERS) {
+  for (const tier of tiersAmong(4)) {
     it(`is limited outside the heap on tier ${tier}`, () => onTier(tier, async stage => {
       const death = await deathOf(stage, `
         const kept = [];
@@ -40,7 +46,9 @@ describe('the memory of what is shut in', () => {
         say(kept.length);`, 200_000);
       expect(death).to.include(TOO_MUCH);
     }));
+  }
 
+  for (const tier of tiersAmong(TIERS[0]!, 3)) {
     it(`is counted with that of what it starts on tier ${tier}`, () => onTier(tier, async stage => {
       const death = await deathOf(stage, `
         const hold = 'const held = Buffer.alloc(300 << 20, 1); setInterval(() => held, 1e6)';
@@ -48,7 +56,9 @@ describe('the memory of what is shut in', () => {
           .spawn(process.execPath, ['-e', hold]);`, 200_000);
       expect(death).to.include(TOO_MUCH);
     }));
+  }
 
+  for (const tier of TIERS) {
     it(`may be reserved and not used on tier ${tier}`, () => onTier(tier, async stage => {
       expect(await saidBy(stage, `
         const reserved = new ArrayBuffer(1_500_000_000);

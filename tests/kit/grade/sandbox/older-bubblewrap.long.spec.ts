@@ -18,6 +18,7 @@ import {findSandbox} from '../../../../harness/grade/sandbox/sandbox';
 import {findTool} from '../../../../harness/grade/sandbox/tools';
 import type {Stage} from '../../../../harness/grade/sandbox/stage';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {IS_FULL_SIZE} from '../../full-size';
 import {ShutIn, saidBy} from './shut-in';
 
 const VERSIONS = [
@@ -26,6 +27,9 @@ const VERSIONS = [
   {version: '0.6', lacks: ['--disable-userns', '--size']},
   {version: '0.4', lacks: ['--disable-userns', '--size', '--clearenv']},
 ] as const;
+
+/** Each option is there in the newest version, and missing in the oldest. */
+const TRIED = IS_FULL_SIZE ? VERSIONS : [VERSIONS[0], VERSIONS[3]];
 
 /** A bubblewrap that does not know some options. */
 function standIn(folder: string, version: string, lacks: readonly string[]): string {
@@ -68,7 +72,7 @@ describe('a sandbox by an older bubblewrap', function older() {
   });
   after(() => { if (folder !== '') removeFolder(folder); });
 
-  for (const {version, lacks} of VERSIONS) {
+  for (const {version, lacks} of TRIED) {
     it(`is as good with version ${version}`, async () => {
       const confinements = confinementsBy(standIn(folder, version, lacks));
       const shutIn = await ShutIn.start(this.ctx, {confinements});

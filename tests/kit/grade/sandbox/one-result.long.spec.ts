@@ -8,11 +8,12 @@ import {registry} from '../../../../harness/scenario/registry';
 import {resultOf} from '../../../../harness/scenario/results';
 import type {ScenarioResult} from '../../../../harness/scenario/outcome';
 import type {ResultOptions} from '../../../../harness/scenario/results';
+import {IS_FULL_SIZE, bySize} from '../../full-size';
 import {ShutIn} from './shut-in';
 
 const samples = samplesFolder();
 /** As many as show every kind of verdict, some on several seeds. */
-const SCENARIOS = 14;
+const SCENARIOS = bySize({usual: 7, full: 14});
 
 describe('a result', function result() {
   let shutIn: ShutIn;
@@ -35,11 +36,12 @@ describe('a result', function result() {
 
   const rows = [
     {name: 'hugo-commits-by-counting', lab: 'commit', verdict: 'failed'},
-    {name: 'eli-throws', lab: 'replication', verdict: 'failed'},
     {name: 'dara-endless-loop', lab: 'replication', verdict: 'not written'},
+    {name: 'eli-throws', lab: 'replication', verdict: 'failed'},
     {name: 'ada-complete', lab: 'commit', verdict: 'passed'},
   ] as const;
-  for (const {name, lab, verdict} of rows) {
+  // The first row has passed scenarios too.
+  for (const {name, lab, verdict} of IS_FULL_SIZE ? rows : rows.slice(0, 2)) {
     it(`is the same for ${name}, to the byte`, async () => {
       const folder = path.join(samples, name);
       const stage = await shutIn.sandbox.open(folder);

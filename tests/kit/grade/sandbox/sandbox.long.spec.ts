@@ -6,7 +6,10 @@ import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
-import {ShutIn, deathOf, hostOf, processesOf, saidBy} from './shut-in';
+import {oneOfEachKind} from '../../full-size';
+import {
+  LEAVES_A_PROCESS, ShutIn, deathOf, hostOf, processesOf, saidBy, untilNoProcess,
+} from './shut-in';
 import type {Stage} from '../../../../harness/grade/sandbox/stage';
 
 /** Names of the machine and of the kit's own folders that nothing inside may show. */
@@ -106,7 +109,7 @@ describe('a sandbox', function sandbox() {
 
   const bombs = [
     {takes: 'memory', cause: 'memory',
-      code: 'for (const a = [];;) a.push(new Array(1e6).fill(a));'},
+      code: 'for (const a = [];;) a.push(new Array(1e6).fill(0.5));'},
     {takes: 'the processor', cause: 'time', code: 'for (;;);'},
     {takes: 'a pattern\'s time', cause: 'time', code: "/^(a+)+$/.test('a'.repeat(40) + 'b');"},
     {takes: 'its output', cause: 'output',
@@ -115,13 +118,13 @@ describe('a sandbox', function sandbox() {
   ] as const;
   const sentences = {
     memory: 'its process took more than 512 MB of memory',
-    time: 'no answer within 2 s of real time',
+    time: 'no answer within 0.25 s of real time',
     output: 'an answer of more than 32 MB',
     process: 'the process that ran the servers ended (code 0)',
   };
-  for (const {takes, cause, code} of bombs) {
+  for (const {takes, cause, code} of oneOfEachKind(bombs, bomb => bomb.cause)) {
     it(`ends what takes ${takes}, and says so`, async () => {
-      const death = await deathOf(stage, code, cause === 'time' ? 2_000 : 60_000);
+      const death = await deathOf(stage, code, cause === 'time' ? 250 : 60_000);
       expect({cause: death.cause, said: death.message})
         .to.deep.equal({cause, said: sentences[cause]});
     });
@@ -146,27 +149,30 @@ describe('a sandbox', function sandbox() {
   });
 
   it('ends what it started with it', async () => {
-    const code = `
-      for (let n = 0; n < 5; n++) require('child_process')
-        .spawn('/bin/node', ['-e', 'for (;;);'], {detached: true}).unref();
-      setTimeout(() => say(1), 300);`;
-    await saidBy(stage, code);
-    await new Promise(done => setTimeout(done, 100));
-    expect(processesOf(stage)).to.deep.equal([]);
+    const code = `for (let n = 0; n < 2; n++) ${LEAVES_A_PROCESS}`;
+    await saidBy(stage, `${code} say(1);`);
+    await untilNoProcess(stage);
 
-    const host = hostOf(stage, `${code} setTimeout(() => process.exit(0), 400);`);
-    await host.step([{box: 0, input: {kind: 'timer', nowMs: 0}}]);
-    await new Promise(done => setTimeout(done, 1_000));
-    expect(processesOf(stage), 'left by one that ended').to.deep.equal([]);
+    // This one ends by itself when it is asked again.
+    const host =
+      hostOf(stage, `${code} say(1); process.stdin.once('data', () => process.exit(0));`);
+    const ask = (): Promise<unknown> => host.step([{box: 0, input: {kind: 'timer', nowMs: 0}}]);
+    await ask();
+    expect(processesOf(stage)).to.have.length.above(2);
+    expect(await ask().catch(String)).to.include('ended (code 0)');
+    await untilNoProcess(stage);
     await host.close();
   });
 
   it('leaves no file and no place behind', async () => {
-    const other = await ShutIn.start(this.ctx);
+    // No other test takes this place when it is free again.
+    const other = await ShutIn.start(this.ctx, {slot: 160});
     const opened = await other.stageOf({'log.ts': 'export {};'});
     await opened.compile();
     const {folder} = opened.equipment.place;
-    expect(folder, 'each has a place of its own').not.to.equal(stage.equipment.place.folder);
+    const third = await ShutIn.start(this.ctx, {slot: 160});
+    expect(third.sandbox.placeFolder, 'each has a place of its own').not.to.equal(folder);
+    await third.close();
     await opened.close();
     expect(fs.existsSync(opened.folder)).to.equal(false);
     await other.close();

@@ -6,6 +6,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import type {Tier} from '../../../../harness/grade/sandbox/confinement';
 import {findSandbox} from '../../../../harness/grade/sandbox/sandbox';
 import type {Sandbox, SandboxOptions} from '../../../../harness/grade/sandbox/sandbox';
 import type {Stage} from '../../../../harness/grade/sandbox/stage';
@@ -17,6 +18,13 @@ import {removeFolder} from '../../../../harness/system/remove-folder.js';
 /** Apart from the places that graders take. */
 const SLOT = 100;
 
+/** Trying a tier takes a third of a second, so each is tried once in a process. */
+const foundTiersByLimit = new Map<Tier | undefined, Tier>();
+
+/** Code that starts a process and lets go of it. The process never ends by itself. */
+export const LEAVES_A_PROCESS = `require('child_process')
+  .spawn(process.execPath, ['-e', 'setInterval(() => 0, 1e6)'], {detached: true}).unref();`;
+
 export class ShutIn {
   private constructor(readonly sandbox: Sandbox) {}
 
@@ -25,7 +33,12 @@ export class ShutIn {
     context: Mocha.Context, asked: 1 | 2 | 3 | 4 | Partial<SandboxOptions> = {},
   ): Promise<ShutIn> {
     const options = typeof asked === 'number' ? {atMost: asked} : asked;
-    const sandbox = await findSandbox({slot: SLOT, ...options});
+    const isOfSystem = options.confinements === undefined;
+    const known = isOfSystem ? foundTiersByLimit.get(options.atMost) : undefined;
+    const sandbox = await findSandbox({
+      slot: SLOT, ...options, ...known === undefined ? {} : {known},
+    });
+    if (isOfSystem) foundTiersByLimit.set(options.atMost, sandbox.report.tier);
     if (options.atMost === undefined && !sandbox.report.isSecure) {
       await sandbox.close();
       const suite = context.test?.parent;
@@ -99,6 +112,14 @@ export function processesOf(
     const user = fs.statSync(`/proc/${pid}`, {throwIfNoEntry: false})?.uid ?? 0;
     return user > group && user < group + 64 && !isBuried(pid);
   });
+}
+
+/** Waits until no process of a place is left. @throws Error after a minute */
+export async function untilNoProcess(stage: Parameters<typeof processesOf>[0]): Promise<void> {
+  for (let tries = 0; processesOf(stage).length > 0; tries++) {
+    if (tries === 1_200) throw new Error(`processes are left: ${processesOf(stage).join(', ')}`);
+    await new Promise(done => setTimeout(done, 50));
+  }
 }
 
 function isBuried(pid: string): boolean {

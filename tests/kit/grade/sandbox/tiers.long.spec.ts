@@ -5,7 +5,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {once} from 'node:events';
 import {root} from '../../../../harness/host/register.js';
-import {ShutIn, processesOf, saidBy} from './shut-in';
+import {LEAVES_A_PROCESS, ShutIn, saidBy, untilNoProcess} from './shut-in';
 
 const isRoot = process.getuid?.() === 0;
 
@@ -65,12 +65,8 @@ describe('tiers of a sandbox', function tiers() {
     if (!isRoot) this.skip();
     const shutIn = await ShutIn.start(this, 3);
     const stage = await shutIn.stageOf({'log.ts': ''});
-    await saidBy(stage, `
-      require('child_process').spawn(process.execPath, ['-e', 'for (;;);'], {
-        detached: true, stdio: 'ignore',
-      }).unref();
-      setTimeout(() => say(1), 300);`);
-    expect(processesOf(stage)).to.deep.equal([]);
+    await saidBy(stage, `${LEAVES_A_PROCESS} say(1);`);
+    await untilNoProcess(stage);
     await shutIn.close();
   });
 
@@ -92,28 +88,15 @@ describe('tiers of a sandbox', function tiers() {
       ], {stdio: ['ignore', 'pipe', 'inherit']});
       const [line] = await once(grader.stdout, 'data') as [Buffer];
       const place = JSON.parse(line.toString()) as {folder: string; group: number};
+      // Once the grader is gone, any other test may sweep its place.
+      expect(fs.existsSync(place.folder)).to.equal(true);
       grader.kill('SIGKILL');
       await once(grader, 'exit');
-      expect(fs.existsSync(place.folder)).to.equal(true);
 
       const next = await ShutIn.start(this, tier);
-      const stage = await next.stageOf({'log.ts': ''});
-      expect(fs.existsSync(place.folder) && place.folder !== stage.equipment.place.folder)
-        .to.equal(false);
-      await until(() => processesIn(place.group).length === 0);
+      expect(fs.existsSync(place.folder)).to.equal(false);
+      await untilNoProcess({equipment: {place}});
       await next.close();
     });
   }
 });
-
-function processesIn(group: number): readonly string[] {
-  return processesOf({equipment: {place: {group}}});
-}
-
-async function until(holds: () => boolean): Promise<void> {
-  for (let tries = 0; tries < 100; tries++) {
-    if (holds()) return;
-    await new Promise(done => setTimeout(done, 50));
-  }
-  throw new Error('it did not come true');
-}
