@@ -6,8 +6,9 @@
 import type {
   ScenarioDefinition, ScenarioOptions, Scene,
 } from '../../../harness/scenario/definition';
+import {bySize} from '../full-size';
 
-const ROUNDS = 80;
+const ROUNDS = bySize({usual: 40, full: 80});
 
 /** A scenario that no lab has. */
 export function chaosOf(

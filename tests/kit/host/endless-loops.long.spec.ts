@@ -4,6 +4,7 @@
  * Read next: harness/host/watchdog-worker.ts.
  */
 import {expect} from 'chai';
+import {IS_FULL_SIZE} from '../full-size';
 import {StudentBoxes} from './student-boxes';
 import {Hosts} from './three-hosts';
 
@@ -115,16 +116,21 @@ const LOOPS: readonly (readonly [what: string, code: string])[] = [
     void pong();`],
 ];
 
+/** The usual run takes nested loops, a recursion and promises. */
+const USUAL = /^(around a loop|that is a recursion|that goes on in turns)/;
+
 describe('an endless loop', () => {
   const hosts = new Hosts();
   after(() => hosts.close());
 
-  for (const [what, code] of LOOPS) {
+  const tried = LOOPS.filter(([what]) => IS_FULL_SIZE || USUAL.test(what));
+  for (const [n, [what, code]] of tried.entries()) {
     it(`is told by its line: one ${what}`, async () => {
       const text = `${WORK}export function work() {${code}\n}\n`;
       const line = 1 + text.split('\n').findIndex(one => one.endsWith('// here'));
       const id = `loop-${what.replace(/\W+/g, '-')}`;
-      for (const host of [hosts.inProcess, hosts.process]) {
+      const both = [hosts.inProcess, hosts.process];
+      for (const host of IS_FULL_SIZE ? both : [both[n % 2]!]) {
         const boxes = new StudentBoxes({host, id, text});
         const error: unknown = await boxes.call('S1', 'work').catch((thrown: unknown) => thrown);
         expect(String(error), host.name).to.include(`(skeleton/student.ts:${line})`);

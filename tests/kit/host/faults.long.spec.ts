@@ -10,8 +10,10 @@ import type {ScenarioDefinition} from '../../../harness/scenario/definition';
 import {runSeed} from '../../../harness/scenario/run';
 import {findSubject} from '../../../harness/scenario/subject';
 import type {Subject} from '../../../harness/scenario/subject';
+import {oneOfEachKind} from '../full-size';
 import {lineOf, referenceBut, referenceWith} from './broken-subject';
 import {COMMANDS, MISTAKES} from './fixtures/mistakes';
+import type {Mistake} from './fixtures/mistakes';
 import {Hosts} from './three-hosts';
 
 const FILE = 'replication.ts';
@@ -35,6 +37,11 @@ const ONE_COMMAND: ScenarioDefinition = {
   },
 };
 
+/** Mistakes with the same claim are one kind. The watchdog stops two of them in other ways. */
+function kindOfMistake({what, says}: Mistake): string {
+  return /regular expression|microtasks/.test(what) ? what : says;
+}
+
 describe('a fault', () => {
   const hosts = new Hosts();
   after(() => hosts.close());
@@ -56,7 +63,7 @@ describe('a fault', () => {
     }
   }
 
-  for (const {what, code, says, during} of MISTAKES) {
+  for (const {what, code, says, during} of oneOfEachKind(MISTAKES, kindOfMistake)) {
     it(`leads to the line: ${what}`, async () => {
       const id = `fault-${what.replace(/\W+/g, '-')}`;
       const subject = referenceWith(id, {file: FILE, after: INSIDE, code});

@@ -7,12 +7,15 @@ import type {ScenarioDefinition} from '../../../harness/scenario/definition';
 import {runSeed} from '../../../harness/scenario/run';
 import {findSubject} from '../../../harness/scenario/subject';
 import type {Subject} from '../../../harness/scenario/subject';
+import {IS_FULL_SIZE, bySize} from '../full-size';
 import {logChaos, networkChaos} from '../guests/scripted-chaos';
 import {referenceBut} from './broken-subject';
 import {chaosOf, roundOfElections, roundOfFaults, roundUnderOneLeader} from './chaos';
 import {Hosts, digestOf} from './three-hosts';
 
-const SEEDS = [1, 2, 3];
+const SEEDS = bySize({usual: [1, 2], full: [1, 2, 3]});
+/** Slow worlds run with these seeds. */
+const FEW_SEEDS = bySize({usual: [1], full: [1, 2]});
 const reference = findSubject('reference');
 
 /** The reference, whose servers fidget whenever they hear of a term. */
@@ -34,12 +37,13 @@ describe('one seed', () => {
     return runSeed(definition, {subject, host, seed, wholeTrace: true});
   }
 
-  /** Twice on each host, both at once, and says what every run came to. */
+  /** Runs on all hosts at once, and returns a digest of each run. */
   async function digests(
     definition: ScenarioDefinition, subject: Subject, seeds = SEEDS,
   ): Promise<string[][]> {
     return Promise.all(seeds.map(async seed => {
-      const runs = hosts.all.flatMap(([, host]) => [host, host])
+      const runs = hosts.all
+        .flatMap(([, host]) => IS_FULL_SIZE || host === hosts.process ? [host, host] : [host])
         .map(host => run(definition, subject, seed, host));
       return (await Promise.all(runs)).map(({trace, outcome}) => {
         expect(outcome.failure?.parts.claim).to.equal(undefined);
@@ -53,27 +57,30 @@ describe('one seed', () => {
     expect(new Set(found.flat()), 'seeds').to.have.lengthOf(found.length);
   }
 
-  for (const lab of [3, 4, 5]) {
-    const round = lab < 5 ? roundUnderOneLeader : roundOfElections;
+  const chaosIn = (lab: number): ScenarioDefinition =>
+    chaosOf(lab, lab < 5 ? roundUnderOneLeader : roundOfElections);
 
+  for (const lab of bySize({usual: [4], full: [3, 4, 5]})) {
     it(`gives one trace, whatever goes wrong: lab ${lab}`, async () => {
-      expectOneEach(await digests(chaosOf(lab, round), reference));
+      expectOneEach(await digests(chaosIn(lab), reference));
     });
+  }
 
+  for (const lab of bySize({usual: [5], full: [3, 4, 5]})) {
     it(`gives one trace with timers, chance, promises and prints: lab ${lab}`, async () => {
-      expectOneEach(await digests(chaosOf(lab, round), restless(), SEEDS.slice(0, 2)));
+      expectOneEach(await digests(chaosIn(lab), restless(), FEW_SEEDS));
     });
   }
 
   it('gives one trace with clocks that drift and disks of the student\'s own', async () => {
-    expectOneEach(await digests(chaosOf(6, roundOfFaults), reference, SEEDS.slice(0, 2)));
+    expectOneEach(await digests(chaosOf(6, roundOfFaults), reference, FEW_SEEDS));
     expectOneEach(await digests(
-      chaosOf(7, roundOfFaults, {snapshotEvery: 5}), reference, SEEDS.slice(0, 2)));
+      chaosOf(7, roundOfFaults, {snapshotEvery: 5}), reference, FEW_SEEDS));
   });
 
   it('gives one trace with clients', async () => {
     expectOneEach(await digests(
-      chaosOf(7, roundOfFaults, {clients: 2, snapshotBytes: 2_000}), reference, SEEDS.slice(0, 2)));
+      chaosOf(7, roundOfFaults, {clients: 2, snapshotBytes: 2_000}), reference, FEW_SEEDS));
   });
 
   it('gives one trace with a log in a box', async () => {
@@ -85,7 +92,7 @@ describe('one seed', () => {
   });
 
   it('is enough to see that something did go wrong', async () => {
-    const {trace, outcome} = await run(chaosOf(5, roundOfElections), reference, 1, hosts.inProcess);
+    const {trace, outcome} = await run(chaosIn(5), reference, 1, hosts.inProcess);
     const kinds = new Set(trace.steps.map(step => step.kind === 'fate' ? step.fate : step.kind));
 
     expect(outcome.failure?.parts).to.equal(undefined);
