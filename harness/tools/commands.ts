@@ -30,6 +30,7 @@ export function addMakersCommands(program: Command): void {
   program.command('versions')
     .description('test the kit on each supported Node.js version, fetched by npm')
     .argument('[lines...]', 'Node.js versions, such as 24 or 20.19')
+    .option('--quick', 'smaller checks, and only the labs on the running major version')
     .addHelpText('after', '\nWith npm: npm run versions -- 28')
     .action(lazily(() =>
       require('./versions/versions') as typeof import('./versions/versions'), 'versionsCommand'));

@@ -13,6 +13,7 @@ import {root} from '../../host/register.js';
 import {run} from '../../system/run-command';
 import type {Program, Ran} from '../../system/run-command';
 import type {NodeBinary} from './versions-binaries';
+import type {GradedSample, Size} from './versions-sizes';
 
 export interface Outcome {
   readonly state: 'passed' | 'failed' | 'skipped';
@@ -28,6 +29,8 @@ export interface CheckOptions {
   readonly folder: string;
   /** What the Node.js that runs this program makes of the sample. */
   readonly expected: Promise<Sampled>;
+  readonly size: Size;
+  readonly attacks: readonly string[];
 }
 
 export interface Check {
@@ -38,54 +41,36 @@ export interface Check {
 /** A sample's grade, or what was printed instead. */
 export type Sampled = Pick<Grade, 'sandbox' | 'points'> & {readonly by: string} | Ran;
 
-interface GradedSample {
-  readonly sample: string;
-  readonly lab: string;
-}
-
-/** Right but for one rule, so that its grade has passed and failed worlds of many servers. */
-const COMMIT: GradedSample = {sample: 'hugo-commits-by-counting', lab: '4'};
-/** A sample that fails some of its tests, and takes a tenth of the time. */
-export const LOG: GradedSample = {sample: 'eli-throws', lab: '1'};
 const FLOTILLA = 'harness/cli/flotilla.js';
 const MOCHA = path.relative(root, require.resolve('mocha/bin/mocha.js'));
 /** Only what hangs takes so long. */
 const MINUTES_MOST = 15;
 const LINES_SHOWN = 25;
 
-/**
- * One attack of each kind that depends on Node's engine, timers, stacks or memory. The other kinds
- * of tests/kit/attacks/tables are the sandbox's business, and `npm run test:all` tries them.
- */
-export const ATTACKS_BY_NODE: readonly string[] = [
-  'compile/source-maps', 'detection/real-time', 'loops/regex', 'memory/heap', 'odd/late-rejection',
-  'patches/promises', 'shared/prototypes',
-];
-
-export const LABS_TITLE = 'labs 1 and 5';
+export const LABS_TITLE = 'labs';
 export const SUBMISSION_TITLE = 'a submission';
 export const CLUSTER_TITLE = 'a cluster';
 
 export const CHECKS: readonly Check[] = [
   {
     title: LABS_TITLE,
-    run: async ({node}) => judgeLabs(await start(node, [FLOTILLA, 'test', '1', '5'])),
+    run: async ({node, size}) => judgeLabs(await start(node, [FLOTILLA, 'test', ...size.labs])),
   },
   {
     title: SUBMISSION_TITLE,
-    run: async ({node, folder, expected}) => sameGrade(await gradeOf(node, folder), await expected),
+    run: async ({node, folder, expected, size}) =>
+      sameGrade(await gradeOf(node, folder, size.graded), await expected),
   },
   {
     title: 'attacks',
-    run: async ({node}) => allContained(await start(
+    run: async ({node, attacks}) => allContained(await start(
       node, [MOCHA, 'tests/kit/attacks/attacks.long.spec.ts'],
-      {ATTACKS: `^(${ATTACKS_BY_NODE.join('|')})$`})),
+      {ATTACKS: `^(${attacks.join('|')})$`})),
   },
   {
     title: 'watchdog',
-    run: async ({node}) => judge(
-      await start(node, [MOCHA, 'tests/kit/host/watchdog.spec.ts']), /^ {2}(\d+) passing\b/m,
-      'passed'),
+    run: async ({node, size}) => judge(
+      await start(node, [MOCHA, ...size.watchdogTests]), /^ {2}([1-9]\d*) passing\b/m, 'passed'),
   },
   {
     title: CLUSTER_TITLE,
@@ -118,22 +103,23 @@ export async function tryCluster(folder: string, startKit: StartKit): Promise<Ou
 }
 
 /** The sample, graded in the best sandbox that this machine allows. */
-export function gradeOf(
-  node: NodeBinary, folder: string, graded = COMMIT,
-): Promise<Sampled> {
+export function gradeOf(node: NodeBinary, folder: string, graded: GradedSample): Promise<Sampled> {
   return gradeSample(folder, graded, {
     by: `Node.js ${node.version}`, startKit: words => start(node, words),
   });
 }
 
 /** @param by the program that runs the kit, for people. */
-export async function gradeSample(folder: string, {sample, lab}: GradedSample, {by, startKit}: {
+export async function gradeSample(folder: string, graded: GradedSample, {by, startKit}: {
   readonly by: string; readonly startKit: StartKit;
 }): Promise<Sampled> {
-  const file = path.join(folder, 'grade.json');
+  const {sample, lab, points} = graded;
+  const [file, policy] = [path.join(folder, 'grade.json'), path.join(folder, 'policy.json')];
+  if (points !== undefined) fs.writeFileSync(policy, JSON.stringify({labs: {[lab]: {points}}}));
   const submission = path.join(samplesFolder(), sample);
   const ran = await startKit([
     FLOTILLA, 'grade-one', submission, '--lab', lab, '--format', 'json', '--out', file,
+    ...points === undefined ? [] : ['--policy', policy],
   ]);
   if (ran.code !== 0) return ran;
   return {...JSON.parse(fs.readFileSync(file, 'utf8')) as Grade, by};

@@ -9,11 +9,12 @@ import path from 'node:path';
 import {buildFolder} from '../../host/folders.js';
 import {run} from '../../system/run-command';
 import type {Ran} from '../../system/run-command';
-import {copyKit} from './kit-copy';
+import {copyKit, shareCompiledFiles} from './kit-copy';
 import {Binaries} from './versions-binaries';
 import type {NodeBinary, PackagedTool} from './versions-binaries';
 import {judge, judgeLabs} from './versions-checks';
 import type {Outcome} from './versions-checks';
+import type {Size} from './versions-sizes';
 
 export const NPM_LINE = '12';
 /** Each line of npm runs on some lines of Node.js only. */
@@ -26,34 +27,37 @@ export class NewestNpm {
 
   constructor(private readonly node: NodeBinary) {
     const npm: PackagedTool = {
-      name: 'npm', package: 'npm', kept: '.', program: 'bin/npm-cli.js',
-      askVersion: program => this.npm(path.dirname(program), program, ['--version']),
+      name: 'npm', package: 'npm', standsAlone: false, program: 'bin/npm-cli.js',
+      askVersion: program => this.npm(path.dirname(program), [program, '--version']),
     };
     this.binaries = new Binaries([NPM_LINE], path.join(buildFolder, 'npm'), npm);
   }
 
   /** @returns the version, and a function that installs and tests the kit with it. */
   async get(tell: (what: string) => void): Promise<{
-    readonly version: string; testIn(folder: string): Promise<Outcome>;
+    readonly version: string; testIn(folder: string, size: Size): Promise<Outcome>;
   }> {
     const {version, program} = await this.binaries.get(NPM_LINE, tell);
-    const testIn = async (folder: string): Promise<Outcome> => {
+    const testIn = async (folder: string, {install, labs}: Size): Promise<Outcome> => {
       const copy = path.join(folder, 'kit');
       copyKit(copy);
-      const words = ['ci', '--prefer-offline', '--no-audit', '--no-fund'];
-      const installed = await this.npm(copy, program, words);
+      const words = ['ci', '--prefer-offline', '--no-audit', '--no-fund', ...install];
+      const installed = await this.npm(copy, [program, ...words]);
       if (installed.code !== 0) return judge(installed, /$^/, '');
-      const tested = await this.npm(copy, program, ['test', '--', '1', '5']);
-      return judgeLabs(tested);
+      return judgeLabs(
+        await this.npm(copy, [program, 'test', '--', ...labs], shareCompiledFiles(copy)));
     };
     return {version, testIn};
   }
 
-  private npm(folder: string, program: string, words: readonly string[]): Promise<Ran> {
+  /** @param words npm's program, and its arguments. */
+  private npm(
+    folder: string, words: readonly string[], variables: NodeJS.ProcessEnv = {},
+  ): Promise<Ran> {
     const PATH = [path.dirname(this.node.program), process.env['PATH']].join(path.delimiter);
     return run(folder, {
-      command: `npm ${words.join(' ')}`, program: this.node.program, words: [program, ...words],
-      variables: {PATH}, minutesMost: MINUTES_MOST,
+      command: `npm ${words.slice(1).join(' ')}`, program: this.node.program, words,
+      variables: {...variables, PATH}, minutesMost: MINUTES_MOST,
     });
   }
 }

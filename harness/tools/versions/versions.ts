@@ -13,14 +13,17 @@ import {alignColumns} from '../../world/text-layout';
 import {removeFolder} from '../../system/remove-folder.js';
 import {EXIT} from '../../cli/exit-codes';
 import {leave} from '../../cli/leave';
-import {Binaries, NotToBeHad} from './versions-binaries';
+import {NotToBeHad} from './package-download';
+import {Binaries} from './versions-binaries';
 import type {NodeBinary} from './versions-binaries';
 import {
-  CHECKS, CLUSTER_TITLE, gradeOf, gradeSample, judgeLabs, LABS_TITLE, LOG, samePoints,
+  CHECKS, CLUSTER_TITLE, gradeOf, gradeSample, judgeLabs, LABS_TITLE, samePoints,
   SUBMISSION_TITLE, tryCluster,
 } from './versions-checks';
-import type {CheckOptions, Outcome} from './versions-checks';
+import type {Check, CheckOptions, Outcome, Sampled} from './versions-checks';
 import {NewestNpm, NODE_LINE_OF_NPM, NPM_LINE} from './versions-npm';
+import {PLAIN, QUICK} from './versions-sizes';
+import type {Size} from './versions-sizes';
 import {windowsKit} from './versions-wine';
 import {WrongUse} from '../../system/wrong-use';
 
@@ -39,7 +42,10 @@ const NOTHING = '';
 
 type Fill = (outcomes: Map<string, Outcome>) => Promise<string>;
 
-export async function versionsCommand(named: readonly string[]): Promise<void> {
+export async function versionsCommand(
+  named: readonly string[], {quick = false}: {readonly quick?: boolean} = {},
+): Promise<void> {
+  const size = quick ? QUICK : PLAIN;
   const isWhole = named.length === 0;
   const lines = isWhole ? NODE_LINES : [...new Set(named.map(lineNamed))];
   const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-versions-'));
@@ -49,14 +55,20 @@ export async function versionsCommand(named: readonly string[]): Promise<void> {
   }
   const binaries = new Binaries(lines);
   const here: NodeBinary = {version: process.versions.node, program: process.execPath};
-  const expected = gradeOf(here, fs.mkdtempSync(path.join(scratch, 'expected-')));
   const folderFor = (name: string): string => fs.mkdtempSync(path.join(scratch, `${name}-`));
+  const expected = gradeOf(here, folderFor('expected'), size.graded);
+  const others = lines.filter(line => !size.isLabsOnly(line));
   const makers = lines.map(line => (): Promise<Row> => rowOf(line, binaries, {
-    folder: folderFor(line), expected,
+    folder: folderFor(line), expected, size, attacks: size.attacksFor(line, others),
+    checks: CHECKS.filter(({title}) => title === LABS_TITLE ||
+      others.includes(line) && (title !== CLUSTER_TITLE || size.hasCluster(line, others))),
   }));
   if (isWhole) {
+    const expectedOnWindows = size.gradedOnWindows === size.graded
+      ? expected : gradeOf(here, folderFor('expected'), size.gradedOnWindows);
     makers.push(
-      () => npmRow(binaries, folderFor('npm')), () => windowsRow(here, folderFor('wine')));
+      () => npmRow(binaries, folderFor('npm'), size),
+      () => windowsRow(expectedOnWindows, folderFor('wine'), size));
   }
   const rows = await inTurns(makers);
   tell(rows);
@@ -92,38 +104,39 @@ async function inTurns(makers: readonly (() => Promise<Row>)[]): Promise<readonl
 }
 
 function rowOf(
-  line: string, binaries: Binaries, options: Omit<CheckOptions, 'node'>,
+  line: string, binaries: Binaries,
+  {checks, ...options}: Omit<CheckOptions, 'node'> & {readonly checks: readonly Check[]},
 ): Promise<Row> {
   return rowOrWhyNot(`Node.js ${line}`, async outcomes => {
     const node = await binaries.get(line, print);
     const name = `Node.js ${node.version}`;
-    for (const {title, run} of CHECKS) {
+    for (const {title, run} of checks) {
       await check(outcomes, {name, title, run: () => run({...options, node})});
     }
     return name;
   });
 }
 
-function npmRow(binaries: Binaries, folder: string): Promise<Row> {
+function npmRow(binaries: Binaries, folder: string, size: Size): Promise<Row> {
   return rowOrWhyNot(`npm ${NPM_LINE}`, async outcomes => {
     const npm = await new NewestNpm(await binaries.get(NODE_LINE_OF_NPM, print)).get(print);
     const name = `npm ${npm.version}`;
-    await check(outcomes, {name, title: LABS_TITLE, run: () => npm.testIn(folder)});
+    await check(outcomes, {name, title: LABS_TITLE, run: () => npm.testIn(folder, size)});
     return name;
   });
 }
 
-/** @param here the Node.js that says which points are right. */
-function windowsRow(here: NodeBinary, folder: string): Promise<Row> {
+/** @param expected the same sample's grade on this system. */
+function windowsRow(expected: Promise<Sampled>, folder: string, size: Size): Promise<Row> {
   return rowOrWhyNot('Node.js for Windows', async outcomes => {
     const {version, start} = await windowsKit(folder, print);
     const name = `Node.js ${version} for Windows`;
     const subfolder = (of: string): string => fs.mkdtempSync(path.join(folder, `${of}-`));
     await check(outcomes, {name, title: LABS_TITLE, run: async () => judgeLabs(
-      await start(['harness/cli/flotilla.js', 'test', '1']))});
+      await start(['harness/cli/flotilla.js', 'test', ...size.labsOnWindows]))});
     await check(outcomes, {name, title: SUBMISSION_TITLE, run: async () => samePoints(
-      await gradeSample(subfolder('grade'), LOG, {by: name, startKit: start}),
-      await gradeOf(here, subfolder('expected'), LOG))});
+      await gradeSample(subfolder('grade'), size.gradedOnWindows, {by: name, startKit: start}),
+      await expected)});
     await check(outcomes, {name, title: CLUSTER_TITLE, run: () => tryCluster(
       subfolder('cluster'), start)});
     return name;

@@ -7,13 +7,12 @@ import os from 'node:os';
 import path from 'node:path';
 import {gzipSync} from 'node:zlib';
 import {Binaries, PACKAGE} from '../../../harness/tools/versions/versions-binaries';
-import {
-  allContained, ATTACKS_BY_NODE, judge, sameGrade,
-} from '../../../harness/tools/versions/versions-checks';
+import {allContained, judge, sameGrade} from '../../../harness/tools/versions/versions-checks';
 import type {Sampled} from '../../../harness/tools/versions/versions-checks';
+import {ATTACKS_BY_NODE, QUICK} from '../../../harness/tools/versions/versions-sizes';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import type {Ran} from '../../../harness/system/run-command';
-import {allAttacks} from '../attacks/trial';
+import {USUAL_ATTACKS} from '../attacks/trial';
 import {tarOf} from '../grade/intake/archives';
 import {flotilla} from './run-flotilla';
 
@@ -21,6 +20,7 @@ import {flotilla} from './run-flotilla';
 async function packed(version: string): Promise<Buffer> {
   return gzipSync(await tarOf([
     {name: 'package/package.json', text: JSON.stringify({name: PACKAGE, version})},
+    {name: 'package/include/node.h', text: ''},
     {name: 'package/bin/node', mode: 0o755, text: `#!/bin/sh\necho v${version}\n`},
   ]));
 }
@@ -77,7 +77,7 @@ describe('versions of Node.js', () => {
     folder = path.join(scratch, 'node');
   });
   beforeEach(async () => {
-    registry = new Registry(['20.19.6', '24.9.0', '24.10.0', '24.10.1', '26.1.0']);
+    registry = new Registry(['20.19.6', '24.9.0', '24.10.0', '24.10.1', '24.11.0-rc.1']);
     await registry.open();
     told.length = 0;
   });
@@ -99,6 +99,7 @@ describe('versions of Node.js', () => {
     expect((await binaries.get('20.19', tell)).version).to.equal('20.19.6');
     expect(told).to.deep.equal(['fetching Node.js 24.10.1', 'fetching Node.js 20.19.6']);
     expect(fs.readdirSync(folder).sort()).to.deep.equal(['20.19.6', '24.10.1']);
+    expect(fs.readdirSync(path.join(folder, '24.10.1'))).to.deep.equal(['node']);
 
     expect((await new Binaries(['24'], folder).get('24', tell)).version).to.equal('24.10.1');
     expect(told).to.have.length(2);
@@ -176,8 +177,6 @@ describe('what ran on a version of Node.js', () => {
   });
 
   it('has contained its attacks, or says what was not tried', () => {
-    expect(allAttacks().map(({id}) => id)).to.include.members([...ATTACKS_BY_NODE]);
-
     expect(allContained(ran('\n  15 of 15 contained\n')))
       .to.deep.equal({state: 'passed', said: '15 contained'});
     expect(allContained(ran('\n  2 of 15 contained; 13 need a sandbox, and there is none\n')))
@@ -185,5 +184,23 @@ describe('what ran on a version of Node.js', () => {
         state: 'skipped', said: '2 contained', why: '13 need a sandbox, and there is none',
       });
     expect(allContained(ran('\n  14 of 15 contained\n', 1))).to.include({state: 'failed'});
+  });
+});
+
+describe('versions --quick', () => {
+  it('leaves to the other tests only what they do', () => {
+    const major = Number.parseInt(process.versions.node, 10);
+    expect([`${major}`, `${major}.19`, `${major + 2}`].map(line => QUICK.isLabsOnly(line)))
+      .to.deep.equal([true, true, false]);
+    expect(USUAL_ATTACKS).to.include.members([...ATTACKS_BY_NODE]);
+  });
+
+  it('tries each attack and a cluster on some line, and the memory limit on each', () => {
+    for (const lines of [['28'], ['22', '24', '26'], ['20.19', '22', '24', '26']]) {
+      const attacksByLine = lines.map(line => QUICK.attacksFor(line, lines));
+      expect([...new Set(attacksByLine.flat())]).to.have.members([...ATTACKS_BY_NODE]);
+      for (const ids of attacksByLine) expect(ids).to.include('memory/heap');
+      expect(lines.filter(line => QUICK.hasCluster(line, lines))).to.deep.equal(lines.slice(-1));
+    }
   });
 });
