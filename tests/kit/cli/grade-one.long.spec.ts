@@ -8,18 +8,25 @@ import path from 'node:path';
 import {samplesFolder} from '../../../harness/grade/make-samples';
 import type {ClassroomResult} from '../../../harness/grade/reports/formats/classroom';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {shortGrading} from '../grade/run/short-grading';
+import {OneProcess} from './one-process';
 import {flotilla} from './run-flotilla';
 
 const LOG_ONLY = path.join(samplesFolder(), 'gita-log-only.zip');
 
 describe('grading one submission', () => {
   let folder = '';
+  let one: OneProcess;
   const at = (name: string): string => path.join(folder, name);
 
   before(() => {
     folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-grade-one-'));
+    one = new OneProcess();
   });
-  after(() => removeFolder(folder));
+  after(() => {
+    one.close();
+    removeFolder(folder);
+  });
 
   it('writes a report, and the step output of a GitHub workflow', () => {
     fs.mkdirSync(at('handed-in'));
@@ -28,7 +35,7 @@ describe('grading one submission', () => {
     const {code, out} = flotilla([
       'grade-one', at('handed-in'), '--lab', 'log', '--format', 'classroom', '--out',
       at('new/result.json'), '--name', '::error::x',
-    ], {GITHUB_OUTPUT: at('outputs')});
+    ], {...shortGrading('append'), GITHUB_OUTPUT: at('outputs')});
     expect(code, out).to.equal(0);
     const result = JSON.parse(fs.readFileSync(at('new/result.json'), 'utf8')) as ClassroomResult;
     expect(result).to.include({version: 1, max_score: 8});
@@ -51,21 +58,21 @@ describe('grading one submission', () => {
     ['a lab there is not', ['harness', '--format', 'json', '--out', 'r', '--lab', '99'],
       'there is no lab "99"'],
   ] as const) {
-    it(`refuses ${what} in one line`, () => {
-      const {code, err} = flotilla(['grade-one', ...words]);
+    it(`refuses ${what} in one line`, async () => {
+      const {code, err} = await one.flotilla(['grade-one', ...words]);
       expect(code).to.equal(2);
       expect(err.trim()).to.match(/^flotilla: .*$/).and.include(says);
     });
   }
 
-  it('builds an autograder zip, and refuses times that Gradescope does not allow', () => {
-    const made = flotilla(['gradescope', '--lab', '5', '--out', at('autograder.zip')]);
+  it('builds an autograder zip, and refuses times that Gradescope does not allow', async () => {
+    const made = await one.flotilla(['gradescope', '--lab', '5', '--out', at('autograder.zip')]);
     expect(made.code, made.err).to.equal(0);
     expect(made.out).to.include('1 lab, 20 points, within 10 minutes');
     expect(made.out).to.match(/^Anybody .* work out the hidden seeds: set hiddenSeeds\.secret/m);
     expect(fs.readFileSync(at('autograder.zip')).subarray(0, 2).toString()).to.equal('PK');
 
-    const long = flotilla(['gradescope', '--minutes', '90', '--out', at('x.zip')]);
+    const long = await one.flotilla(['gradescope', '--minutes', '90', '--out', at('x.zip')]);
     expect([long.code, long.err.trim()]).to.deep.equal([
       2, 'flotilla: --minutes takes a whole number from 3 to 40, not "90"',
     ]);

@@ -15,7 +15,10 @@ describe('hidden tests', function tests() {
 
   /** The kit as a student has it, as far as these commands look. */
   before(() => {
-    for (const part of ['harness', 'labs', 'skeleton', 'tests/4-commit', 'package.json']) {
+    for (const part of [
+      'harness', 'labs', 'skeleton', 'tests/3-replication', 'tests/4-commit', 'package.json',
+      'tsconfig.json',
+    ]) {
       fs.cpSync(path.join(root, part), path.join(copy, part), {recursive: true});
     }
     const packageFile = path.join(copy, 'package.json');
@@ -59,8 +62,8 @@ describe('hidden tests', function tests() {
   });
 
   it('break nothing by their absence: the public tests run', () => {
-    const {out} = inCopy('test', '4', '--grep', 'a majority');
+    const {out} = inCopy('test', '4', '--grep', 'a majority of one');
     expect(out).to.match(/wait for functions not written yet|failed/);
-    expect(out).to.not.match(/bug in the lab kit/);
+    expect(out).to.not.match(/bug in the lab kit|Types were not checked/);
   });
 });

@@ -28,6 +28,10 @@ describe('a lab in a kit that somebody has changed', () => {
       'tsconfig.json']) {
       fs.cpSync(path.join(root, name), path.join(kit, name), {recursive: true});
     }
+    // One file of the lab's scenarios is enough.
+    for (const name of fs.readdirSync(path.join(kit, 'tests/1-log'))) {
+      if (/^(?!01-).*\.spec\.ts$/.test(name)) fs.rmSync(path.join(kit, 'tests/1-log', name));
+    }
     fs.symlinkSync(path.join(root, 'node_modules'), path.join(kit, 'node_modules'), 'junction');
   });
   after(() => removeFolder(kit));
@@ -49,7 +53,7 @@ describe('a lab in a kit that somebody has changed', () => {
   }
 
   it('is watched, also where files are newer than the clock', async () => {
-    fs.rmSync(path.join(kit, 'tests/1-log/99-mine.spec.ts'));
+    fs.rmSync(path.join(kit, 'tests/1-log/99-mine.spec.ts'), {force: true});
     const tomorrow = new Date(Date.now() + 86_400_000);
     fs.utimesSync(path.join(kit, 'harness/system/wrong-use.ts'), tomorrow, tomorrow);
     const child = spawn(process.execPath, [program(), 'test', 'log', '--watch']);

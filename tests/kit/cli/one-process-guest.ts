@@ -35,5 +35,6 @@ process.on('message', ({words, env}: Asked) => {
   Object.assign(said, {out: '', err: ''});
   for (const name of Object.keys(process.env)) if (!(name in inherited)) delete process.env[name];
   Object.assign(process.env, inherited, env);
-  void main(words);
+  // Some commands return, and let the process end by itself.
+  void main(words).then(() => process.exit(process.exitCode ?? 0));
 });

@@ -1,7 +1,7 @@
 /**
  * Runs commands as `run-flotilla.ts` does, but all in one process, which loads the program once.
  *
- * For commands that end soon and change nothing: what one leaves in the process, the next one has.
+ * It suits commands that do not read stdin, and leave nothing running. Loaded files stay loaded.
  * Read next: one-process-guest.ts, the process.
  */
 import {fork} from 'node:child_process';

@@ -8,6 +8,7 @@ import {Command} from 'commander';
 import fs from 'node:fs';
 import path from 'node:path';
 import {addCommands} from '../../../harness/cli/commands';
+import {OneProcess} from './one-process';
 import {copyOf, flotilla} from './run-flotilla';
 
 const OWN_TEST = `// As "As a test" makes it of a game.
@@ -30,25 +31,34 @@ const USES: readonly (readonly [words: string, says: RegExp])[] = [
   ['test mine', /✔ S1 stands[^]*\n1 passed, 0 failed\n$/],
   ['test mine --list', /S1 stands/],
   ['replay 5-s1-stands-s1-v0.1.0', /role follower → candidate/],
-  ['explore commit --states 500', /No rule broke in the first 500 states/],
+  ['explore commit --servers 2 --commands 1', /^No rule broke\. Reached: .* a committed entry/m],
   ['play 5-s1-stands-s1-v0.1.0 --plain', /^S1 +(follower|candidate) /m],
   ['quiz election --plain --questions 1 --seed 7', /^Question 1 of 1$/m],
   ['hunt commit --plain', /^S1 +follower /m],
-  ['coverage log', /^ log\.ts /m],
+  ['coverage log', /^ log\.ts +\| +([6-9]\d|100)\b[^]*^Line by line: coverage.index\.html$/m],
   ['run FOLDER/tests/log.test.ts', /\n +\d+ passing/],
   [`snapshot ${EVENTS}/three-servers.top ${EVENTS}/on-the-way.events`, /13 tokens/],
   ['mapreduce LICENSE --workers 1', /^software \d+$/m],
   ['soak log --seeds 2', /\n25 passed, 0 failed\n$/],
   ['hand-in log --out FOLDER/hand-in.zip', /8 of 8/],
 ];
+/** These commands read stdin or start programs that print, so each needs its own process. */
+const ALONE = /^(play|quiz|hunt|coverage|run|mapreduce|hand-in) /;
 /** tests/kit/runtime/cluster-check.long.spec.ts starts it with such a folder. */
 const TESTED_ELSEWHERE = ['cluster'];
 
 describe('code in a folder outside the kit', () => {
   const mine = copyOf('reference');
   const ownTest = path.join(mine.path, 'tests/mine.spec.ts');
-  before(() => fs.writeFileSync(ownTest, OWN_TEST));
-  after(() => mine.clean());
+  let one: OneProcess;
+  before(() => {
+    fs.writeFileSync(ownTest, OWN_TEST);
+    one = new OneProcess();
+  });
+  after(() => {
+    one.close();
+    mine.clean();
+  });
 
   it('can be given to these commands', () => {
     const program = new Command();
@@ -61,9 +71,9 @@ describe('code in a folder outside the kit', () => {
   });
 
   for (const [words, says] of USES) {
-    it(`is run by: flotilla ${words}`, () => {
-      const typed = words.replace('FOLDER', mine.path).split(' ');
-      const {code, out, err} = flotilla([...typed, '--subject', mine.path]);
+    it(`is run by: flotilla ${words}`, async () => {
+      const typed = [...words.replace('FOLDER', mine.path).split(' '), '--subject', mine.path];
+      const {code, out, err} = ALONE.test(words) ? flotilla(typed) : await one.flotilla(typed);
       expect(err).to.not.include('bug in the lab kit');
       expect(out).to.match(says);
       expect(code, err).to.equal(0);

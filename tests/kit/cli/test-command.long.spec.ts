@@ -5,6 +5,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
 import {allLabs} from '../../../harness/scenario/labs';
+import {IS_FULL_SIZE, bySize} from '../full-size';
+import {OneProcess} from './one-process';
 import {copyOf, edit, flotilla, program} from './run-flotilla';
 import type {Ran} from './run-flotilla';
 
@@ -13,47 +15,60 @@ function withoutTime(out: string): string {
   return out.split('\n').filter(line => !line.startsWith('Took ')).join('\n');
 }
 
+/** The usual run tries only the claims with this text in their titles. */
+function only(title: string): readonly string[] {
+  return IS_FULL_SIZE ? [] : ['--grep', title];
+}
+
 function labsIn({out}: Ran): readonly string[] {
   return [...out.matchAll(/^Lab \d\w* · \w+/gm)].map(([title]) => title);
 }
 
 describe('npm test -- <lab>', () => {
+  let one: OneProcess;
+  before(() => { one = new OneProcess(); });
+  after(() => one.close());
+
   it('says on a bare skeleton, lab by lab, what is not written yet and what to read', () => {
-    const names = ['log', 'network', 'replication', 'commit', 'election', 'timing', '7d'];
+    const names = bySize({
+      usual: ['log', '7d'],
+      full: ['log', 'network', 'replication', 'commit', 'election', 'timing', '7d'],
+    });
     const {code, out} = flotilla(['test', ...names, '--subject', 'skeleton']);
     expect(code).to.equal(1);
     expect(out).to.match(/^Subject: skeleton\n/).and.match(/\n0 passed, \d+ failed\n$/);
     // A table of them all follows.
     const labs = out.split(/^(?=Lab \d)/m).slice(1, names.length + 1);
     expect(labs.map(lab => lab.slice(0, 5))).to.deep.equal(
-      ['Lab 1', 'Lab 2', 'Lab 3', 'Lab 4', 'Lab 5', 'Lab 6', 'Lab 7']);
+      bySize({usual: [1, 7], full: [1, 2, 3, 4, 5, 6, 7]}).map(number => `Lab ${number}`));
     for (const lab of labs) {
       expect(lab).to.match(/not written yet: \w+\(\) +skeleton\/\w+\.ts:\d+/);
       expect(lab).to.match(/Start with labs\/\d-\w+\/[\w-]+\.md/);
     }
   });
 
-  it('prints what HANDOUT.md shows', () => {
+  it('prints what HANDOUT.md shows', async () => {
     const text = fs.readFileSync(path.join(root, 'HANDOUT.md'), 'utf8');
     const [, shown = 'no block'] = /^```\n(Lab 1 [\s\S]*?)^```/m.exec(text) ?? [];
-    expect(flotilla(['test', 'log', '--subject', 'skeleton']).out).to.include(shown);
+    expect((await one.flotilla(['test', 'log', '--subject', 'skeleton'])).out).to.include(shown);
   });
 
-  it('passes on the reference', () => {
-    const {code, out} = flotilla(['test', 'election']);
-    expect(out).to.match(/20 of 20 points/);
+  it('passes on the reference, and uses only ASCII when asked', async () => {
+    const {code, out} = await one.flotilla(['test', 'log', '--plain']);
+    expect(out).to.match(/8 of 8 points/).and.match(/^[\x20-\x7e\n]*$/);
     expect(out).to.match(/\n\d+ passed, 0 failed\n$/);
     expect(code).to.equal(0);
   });
 
-  it('takes a lab by number, name, folder and file', () => {
+  it('takes a lab by number, name, folder and file', async () => {
     const names = ['4', 'commit', '4-commit', 'commit.ts'];
-    expect(labsIn(flotilla(['test', ...names, '--grep', 'nothing is'])))
+    expect(labsIn(await one.flotilla(['test', ...names, '--grep', 'nothing is of term'])))
       .to.deep.equal(['Lab 4 · commit']);
   });
 
-  it('lists claims with their points, and runs none', () => {
-    const {code, out} = flotilla(['test', '7b', 'commit', '--list', '--grep', 'Figure 8']);
+  it('lists claims with their points, and runs none', async () => {
+    const {code, out} =
+      await one.flotilla(['test', '7b', 'commit', '--list', '--grep', 'Figure 8']);
     const ownTerm = 'a leader counts only entries of its own term';
     expect(out).to.equal([
       'Lab 4 · commit · 1.68 points', '',
@@ -67,51 +82,57 @@ describe('npm test -- <lab>', () => {
       '5 scenarios, 1.68 points', '',
     ].join('\n'));
     expect(code).to.equal(0);
-    expect(flotilla(['test', 'commit', '--list', '--grep', 'no such claim'])).to.deep.equal({
+    const none = await one.flotilla(['test', 'commit', '--list', '--grep', 'no such claim']);
+    expect(none).to.deep.equal({
       code: 2, out: '', err: 'flotilla: no claim of these labs has "no such claim" in its title\n',
     });
   });
 
-  it('takes a part of a lab by number, name and file', () => {
+  it('takes a part of a lab by number, name and file', async () => {
     const names = ['7d', 'runtime', 'driver.ts'];
-    expect(labsIn(flotilla(['test', ...names, '--grep', 'nothing leaves before its sync'])))
-      .to.deep.equal(['Lab 7d · runtime']);
+    const ran = await one.flotilla(['test', ...names, '--grep', 'nothing leaves before its sync']);
+    expect(labsIn(ran)).to.deep.equal(['Lab 7d · runtime']);
   });
 
-  it('prints the same text for the same seed', () => {
-    const words = ['test', 'commit', '--seed', '7'];
-    expect(withoutTime(flotilla(words).out)).to.equal(withoutTime(flotilla(words).out));
+  it('prints the same text for the same seed', async () => {
+    const words = ['test', 'commit', '--seed', '7', ...only('random worlds')];
+    const {out} = await one.flotilla(words);
+    expect(out).to.match(/\n\d+ passed, 0 failed\n$/);
+    expect(withoutTime(flotilla(words).out)).to.equal(withoutTime(out));
   });
 
-  for (const last of [3, 6]) {
-    it(`runs labs 1 to ${last} where the files of later labs are gone`, () => {
+  for (const [last, title] of [[3, 'reaches every follower'], [6, 'it grants a vote']] as const) {
+    it(`runs labs 1 to ${last} where the files of later labs are gone`, async () => {
       const mine = copyOf('reference');
       for (const {file} of allLabs().filter(({number}) => number > last)
         .flatMap(({files}) => files)) {
         fs.rmSync(path.join(mine.path, file));
       }
       const labs = Array.from({length: last}, (_, n) => String(n + 1));
-      const {code, out} = flotilla(['test', ...labs, '--seeds', '1', '--subject', mine.path]);
+      const {code, out} = await one.flotilla([
+        'test', ...labs, '--seeds', '1', '--subject', mine.path, ...only(title),
+      ]);
       mine.clean();
       expect(out).to.match(/\n\d+ passed, 0 failed\n$/);
       expect(code).to.equal(0);
     });
   }
 
-  it('shows a type error beside the results, not instead of them', () => {
+  it('shows a type error beside the results, not instead of them', async () => {
     const mine = copyOf('reference');
     fs.appendFileSync(
       path.join(mine.path, 'commit.ts'), 'export const lastWord: number = \'none\';\n');
-    const {code, out} = flotilla(['test', 'commit', '--subject', mine.path]);
+    const {code, out} =
+      await one.flotilla(['test', 'commit', '--subject', mine.path, ...only('Figure 8')]);
     mine.clean();
     expect(out)
       .to.match(/mine\/commit\.ts:\d+:\d+.*Type 'string' is not assignable to type 'number'/);
-    expect(out).to.match(/10 of 10 points/);
+    expect(out).to.match(bySize({usual: /\n5 passed, 0 failed\n/, full: /10 of 10 points/}));
     expect(code).to.equal(1);
   });
 
-  it('reads options that npm has swallowed', () => {
-    const {out, err} = flotilla(['test', 'replication'], {npm_config_seed: 'x'});
+  it('reads options that npm has swallowed', async () => {
+    const {out, err} = await one.flotilla(['test', 'replication'], {npm_config_seed: 'x'});
     expect(out).to.equal('');
     expect(err).to.match(/--seed takes a whole number/);
   });
@@ -123,11 +144,6 @@ describe('npm test -- <lab>', () => {
     expect([stdout, stderr]).to.deep.equal(['Subject: reference (from package.json)\n', '']);
     expect(status).to.equal(141);
   });
-
-  it('uses ASCII only when asked', () => {
-    const {out} = flotilla(['test', 'commit', '--plain']);
-    expect(out).to.match(/^[\x20-\x7e\n]*$/);
-  });
 });
 
 describe('a failure', () => {
@@ -136,7 +152,7 @@ describe('a failure', () => {
   before(() => {
     mine = copyOf('reference');
     edit(mine.path, 'commit.ts', 'state.log.termAt(index) === state.currentTerm', 'true');
-    first = flotilla(['test', 'commit', '--subject', mine.path]);
+    first = flotilla(['test', 'commit', '--subject', mine.path, ...only('which terms a leader')]);
   });
   after(() => mine.clean());
 

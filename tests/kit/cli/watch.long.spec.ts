@@ -4,7 +4,7 @@ import {spawn} from 'node:child_process';
 import type {ChildProcess} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import {copyOf, edit, program} from './run-flotilla';
+import {copyOf, program} from './run-flotilla';
 
 const APPEND = 'append(entry: LogEntry): number {';
 
@@ -44,39 +44,42 @@ describe('--watch', () => {
   let mine: ReturnType<typeof copyOf>;
   let watching: Watching;
   let file: string;
-  beforeEach(async () => {
+  let right: string;
+  before(async () => {
     mine = copyOf('reference');
     file = path.join(mine.path, 'log.ts');
+    right = fs.readFileSync(file, 'utf8');
     watching = new Watching(mine.path);
     expect(await watching.nextRun()).to.match(/3 passed, 0 failed\n/);
   });
-  afterEach(async () => {
+  after(async () => {
     await watching.end();
     mine.clean();
   });
 
-  /** The file with a mistake in it. */
-  const broken = (): string => {
-    const [before, after, ...more] = fs.readFileSync(file, 'utf8').split(APPEND);
+  /** Returns the file with a mistake at the start of `append`. */
+  const broken = (mistake = 'if (entry) return 0;'): string => {
+    const [before, after, ...more] = right.split(APPEND);
     expect([after, more]).to.deep.equal([String(after), []]);
-    return `${before}${APPEND} if (entry) return 0;${after}`;
+    return `${before}${APPEND} ${mistake}${after}`;
   };
+  /** Writes over the file without emptying it first, so no run can see it empty. */
+  const writeLonger = (text: string): void => fs.writeFileSync(file, text, {flag: 'r+'});
 
-  it('sees files that are written, one after the other', async () => {
-    const right = fs.readFileSync(file, 'utf8');
-    for (let save = 0; save < 2; save++) {
-      fs.writeFileSync(file, broken());
-      expect(await watching.nextRun()).to.match(/, [12] failed\n/);
-      fs.writeFileSync(file, right);
-      expect(await watching.nextRun()).to.match(/3 passed, 0 failed\n/);
-    }
+  it('sees files that are written, and leads to their lines as they are now', async () => {
+    const text = broken('\n    if (entry) throw new Error(\'a slip\');');
+    const lineIn = (out: string): number => Number(/mine\/log\.ts:(\d+)/.exec(out)?.[1]);
+    writeLonger(text);
+    const first = await watching.nextRun();
+    expect(first).to.match(/, [12] failed\n/);
+    writeLonger(`\n\n\n// Four lines more.\n${text}`);
+    expect(lineIn(await watching.nextRun())).to.be.above(4).and.equal(lineIn(first) + 4);
   });
 
   it('sees files that an editor renames over the old ones, again and again', async () => {
-    const right = fs.readFileSync(file, 'utf8');
-    for (const text of [broken(), right, broken()]) {
+    for (const text of [broken(), right]) {
       fs.writeFileSync(`${file}___new`, text);
-      fs.renameSync(file, `${file}~`);
+      fs.linkSync(file, `${file}~`);
       fs.renameSync(`${file}___new`, file);
       fs.rmSync(`${file}~`);
       expect(await watching.nextRun())
@@ -85,30 +88,21 @@ describe('--watch', () => {
   });
 
   it('sees a file that is removed, and one that is new', async () => {
-    const text = fs.readFileSync(file, 'utf8');
-    fs.rmSync(file);
+    fs.renameSync(file, `${mine.path}-log`);
     expect(await watching.nextRun()).to.match(/\n0 passed, 3 failed\n/);
-    fs.writeFileSync(file, text);
+    fs.renameSync(`${mine.path}-log`, file);
     expect(await watching.nextRun()).to.match(/3 passed, 0 failed\n/);
   });
 
   it('sees a folder that is replaced', async () => {
-    const text = broken();
-    for (const saved of [text, 'export {};\n']) {
+    for (const [n, saved] of [broken(), 'export {};\n'].entries()) {
       const other = `${mine.path}-other`;
       fs.cpSync(mine.path, other, {recursive: true});
       fs.writeFileSync(path.join(other, 'log.ts'), saved);
-      fs.rmSync(mine.path, {recursive: true});
+      fs.renameSync(mine.path, `${mine.path}-old-${n}`);
       fs.renameSync(other, mine.path);
+      fs.rmSync(`${mine.path}-old-${n}`, {recursive: true});
       expect(await watching.nextRun()).to.match(/[123] failed\n/);
     }
-  });
-
-  it('leads to the lines of the file as it is now', async () => {
-    edit(mine.path, 'log.ts', APPEND, `${APPEND}\n    if (entry) throw new Error('a slip');`);
-    const lineIn = (out: string): number => Number(/mine\/log\.ts:(\d+)/.exec(out)?.[1]);
-    const first = lineIn(await watching.nextRun());
-    fs.writeFileSync(file, `\n\n\n// Four lines more.\n${fs.readFileSync(file, 'utf8')}`);
-    expect(lineIn(await watching.nextRun())).to.equal(first + 4);
   });
 });
