@@ -15,21 +15,14 @@ import type {SentTest} from './spec-process';
 
 /** Files that take longest, by the list at the end of a whole run. */
 export const LONGEST: readonly string[] = [
-  'alternatives/alternatives', 'attacks/attacks', 'handout/handout-command',
-  'install/installed-kit', 'mutants/mutants', 'grade/run/large-class', 'grade/samples',
-  'alternatives/kv', 'alternatives/electives',
-  'grade/run/command', 'grade/reports/html/browser', 'handout/copy-files',
-  'grade/own-tests/hostile', 'protocols/shards/real-groups', 'grade/sandbox/compiling',
-  'mutants/made/made', 'quiz/exam', 'protocols/mapreduce/real-job', 'mutants/slips',
-  'protocols/shards/groups-check', 'compatibility/results', 'runtime/cluster-check',
-  'grade/verdicts/shared', 'runtime/supervision', 'grade/sandbox/memory',
-  'grade/run/one-submission', 'compatibility/student-files', 'cli/test-command', 'install/own-lab',
-  'grade/run/real-size', 'mutants/made/named-first', 'protocols/shards/groups-in-use',
-  'host/faults', 'grade/own-tests/same-verdicts', 'grade/run/interrupted',
-  'compatibility/copied-tests', 'grade/reports/formats/gradescope-autograder', 'install/doors',
-  'grade/sandbox/sandbox', 'hunt/command', 'house/lint', 'grade/run/one-sandbox',
-  'runtime/large-state', 'cli/subject-elsewhere', 'report/short-runs', 'grade/engine/graded-seeds',
-  'grade/run/parallel-example',
+  'house/lint', 'mutants/mutants', 'install/installed-kit', 'alternatives/kv',
+  'alternatives/alternatives', 'grade/engine/one-score', 'handout/handout-command', 'quiz/exam',
+  'grade/samples', 'alternatives/electives', 'course-folder/first-term', 'attacks/attacks',
+  'grade/reports/html/browser', 'grade/run/command', 'cli/subject-elsewhere', 'runtime/supervision',
+  'grade/run/one-submission', 'compatibility/results', 'search/mistakes', 'report/short-runs',
+  'play/page', 'install/own-lab', 'picture/failure-page',
+  'grade/reports/formats/gradescope-autograder', 'runtime/cluster-check',
+  'protocols/shards/groups-check',
 ];
 
 /** At the end no core shall wait for a long one. */
