@@ -52,7 +52,7 @@ export class WorkMeter {
 export interface NewEntries {
   readonly term: number;
   readonly count: number;
-  /** By default each command is the entry's index. */
+  /** Each command is its entry's index, unless this is given. */
   readonly command?: Json;
 }
 
