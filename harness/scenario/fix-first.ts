@@ -8,7 +8,9 @@
  */
 import type {Host} from '../host/box';
 import type {WatchedHost} from '../host/reach';
-import {earlierLabThatFails, filesAskedFor, labOf, testsCode} from './blame/earlier-labs';
+import {
+  earlierLabThatFails, filesAskedFor, filesWorkedOn, labOf, testsCode,
+} from './blame/earlier-labs';
 import {ranIn} from './blame/evidence';
 import type {Evidence, FailedRun} from './blame/evidence';
 import {functionsOf} from './blame/functions';
@@ -198,16 +200,15 @@ class Inquiry {
 
   private evidence(passing: Evidence['passing']): Evidence {
     const {subject, lab: named, runs: {statements}} = this;
-    const {lab, part} = named;
-    const sources = Object.values(modulesOf(subject, lab.number));
+    const sources = Object.values(modulesOf(subject, named.lab.number));
     const isOwn = (file: string): boolean => sources.some(({shownAs}) => shownAs === file);
     const ofPart = filesAskedFor(named, subject.name);
-    const continued = part?.goesOnIn?.map(file => `${subject.name}/${file}`) ?? [];
+    const ofLab = filesWorkedOn(named, subject.name);
     return {
       functions: functionsOf(statements).filter(({file}) => isOwn(file)), passing,
       failing: [...this.runByFailure].flatMap(([{definition}, run]) => failedRun(definition, run)),
       isOfPart: file => ofPart.includes(file),
-      isOfLab: file => ofPart.includes(file) || continued.includes(file),
+      isOfLab: file => ofLab.includes(file),
     };
   }
 }

@@ -31,6 +31,12 @@ export function filesAskedFor({lab, part}: NamedLab, subject: string): readonly 
   return (part?.files ?? lab.files.map(({file}) => file)).map(file => `${subject}/${file}`);
 }
 
+/** Also lists the files of earlier labs that a part extends. */
+export function filesWorkedOn(named: NamedLab, subject: string): readonly string[] {
+  const extended = named.part?.goesOnIn?.map(file => `${subject}/${file}`) ?? [];
+  return [...filesAskedFor(named, subject), ...extended];
+}
+
 /** Tests of a student's own tests say nothing of the student's code. */
 export function testsCode({lab, options}: ScenarioDefinition): boolean {
   const {servers, module, protocol} = options;
@@ -41,7 +47,7 @@ export async function earlierLabThatFails(
   failing: NamedLab, {files, passed, ...run}: EarlierLabSearch,
 ): Promise<NamedLab | undefined> {
   for (const earlier of labsBefore(failing)) {
-    if (!filesAskedFor(earlier, run.subject.name).some(file => files.has(file))) continue;
+    if (!filesWorkedOn(earlier, run.subject.name).some(file => files.has(file))) continue;
     const tried = registry.scenariosNamed(earlier)
       .filter(one => isTableOrStory(one) && testsCode(one) && !passed.has(one));
     for (const definition of tried) {

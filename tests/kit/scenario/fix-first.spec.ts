@@ -8,8 +8,9 @@ import {InProcessHost} from '../../../harness/host/in-process-host';
 import {ProcessHost} from '../../../harness/host/process-host';
 import {Reach} from '../../../harness/host/reach';
 import type {WatchedHost} from '../../../harness/host/reach';
+import {earlierLabThatFails} from '../../../harness/scenario/blame/earlier-labs';
 import {findFixFirst, functionToFix, judgedAs} from '../../../harness/scenario/fix-first';
-import {findLab} from '../../../harness/scenario/labs';
+import {findLab, findNamed} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';
 import type {Subject} from '../../../harness/scenario/subject';
@@ -52,5 +53,17 @@ describe('the function to fix first', () => {
     await host.close();
 
     expect(found).to.deep.include({kind: 'earlier lab', lab: findLab('log')});
+  });
+
+  it('waits for an earlier part whose mistake is in a file that it only extends', async () => {
+    const host = new InProcessHost({reach: new Reach()});
+    const files = new Set(['reference/replication.ts']);
+    const subject = {...brokenBy('b-hint-needs-a-term'), name: 'reference'};
+    const passed = new Set(['replication', 'commit', 'election', 'timing']
+      .flatMap(lab => registry.scenariosOf(findLab(lab))));
+    const found = await earlierLabThatFails(findNamed('7c'), {subject, host, files, passed});
+    await host.close();
+
+    expect(found?.part?.letter).to.equal('b');
   });
 });
