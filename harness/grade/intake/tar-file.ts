@@ -10,6 +10,7 @@ import {Readable, Transform} from 'node:stream';
 import {pipeline} from 'node:stream/promises';
 import {buffer} from 'node:stream/consumers';
 import zlib from 'node:zlib';
+import tar from 'tar-stream';
 import type {Extract as TarExtract, Header} from 'tar-stream';
 import {EntryCount, weighNested, weighUnpacked} from './file-tree';
 import type {HandedIn, FileTree, Packed} from './file-tree';
@@ -55,8 +56,7 @@ export class Tarball implements FileTree {
   }
 
   private async eachEntry(visit: (entry: Entry) => void | Promise<void>): Promise<void> {
-    // Most classes hand in no tarball.
-    const extract = (require('tar-stream') as typeof import('tar-stream')).extract();
+    const extract = tar.extract();
     const reading = pipeline([...streamsOf(this.packed), extract]);
     const visiting = (async () => {
       for await (const entry of extract) {

@@ -6,6 +6,7 @@
  * Read next: choose.ts.
  */
 import {buffer} from 'node:stream/consumers';
+import yauzl from 'yauzl';
 import type {Entry, ZipFile as OpenZip} from 'yauzl';
 import {FILE_BYTES_MOST} from '../../submission/file-rule';
 import {ARCHIVE_ENTRIES_MOST, EntryCount, weighNested, weighUnpacked} from './file-tree';
@@ -74,8 +75,6 @@ export class Zip implements FileTree {
 }
 
 function open(packed: Packed): Promise<OpenZip> {
-  // A class of folders does not load it.
-  const yauzl = require('yauzl') as typeof import('yauzl');
   const options = {lazyEntries: true, autoClose: false, validateEntrySizes: true};
   return new Promise((resolve, reject) => {
     const done = (error: Error | null, zip: OpenZip): void =>
