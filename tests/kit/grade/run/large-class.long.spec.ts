@@ -16,23 +16,20 @@ import {program} from '../../cli/run-flotilla';
 import {foundLab, foundLine, foundScenario, madeRun} from './made-grades';
 import {bySize, IS_FULL_SIZE} from '../../full-size';
 
-const STUDENTS = bySize({usual: 20, full: 500});
-/** Fewer students have longer failures, so that their journal is still too large for the heap. */
-const LENGTH_FACTOR = bySize({usual: 5, full: 1});
+const STUDENTS = bySize({usual: 100, full: 500});
 const LABS = [1, 3, 5];
 const SCENARIOS = 60;
 /** MB for objects. A program that keeps all that it has read runs out of them. */
 const HEAP_MB = bySize({usual: 48, full: 96});
 
 const NAMES = Array.from({length: STUDENTS}, (_, n) => `student-${String(n).padStart(4, '0')}`);
-/** One in ten scenarios fails, with a failure at least as long as real ones. */
+/** One in ten scenarios fails, with a failure as long as real ones. */
 function labOf(name: string, lab: number): LabFound {
   const scenarios = Array.from({length: SCENARIOS}, (_, n) => foundScenario({
     name: `scenario-${n}`, title: `claim number ${n}`, weight: 10 / SCENARIOS,
     ...n % 10 > 0 ? {} : {
       verdict: 'failed', cause: 'rule', reason: `S1 of ${name} did not become leader`,
-      text: `${name} ${n}\n`.repeat(150 * LENGTH_FACTOR),
-      picture: `<svg>${'<path d="M0 0"/>'.repeat(250 * LENGTH_FACTOR)}</svg>`,
+      text: `${name} ${n}\n`.repeat(150), picture: `<svg>${'<path d="M0 0"/>'.repeat(250)}</svg>`,
     },
   }));
   return foundLab(lab, 10, {scenarios});
