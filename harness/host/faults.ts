@@ -11,6 +11,7 @@ import {LoadRefused} from './module-loader';
 const FRAMES_SHOWN = 5;
 /** Characters of an error's message that are shown. */
 const MESSAGE_LIMIT = 500;
+const STACK_OVERFLOW = 'Maximum call stack size exceeded';
 
 /** Errors made inside a box belong to modules evaluated there, so only their names are known. */
 interface NamedError extends Error {
@@ -58,7 +59,7 @@ function faultOfAny(
   }
   if (!(thrown instanceof Error)) return thrownValue(thrown, rejected);
   const error = thrown as NamedError;
-  const frames = studentFrames(String(error.stack), spec);
+  const frames = recursionIn(error, spec) ?? studentFrames(String(error.stack), spec);
   const kind = KIND_OF.get(error.name) ?? (rejected ? 'rejection' : 'throw');
   if (error.culprit !== undefined) return culpritFault(error, kind, spec, locate);
   const {lab, functionName} = error;
@@ -112,11 +113,25 @@ function sentence(error: NamedError, kind: FaultKind): string {
 }
 
 /**
+ * Finds the calls that repeat in an overflowed stack, and starts with the same one in every run.
+ *
+ * The innermost frame is no use, because the place of the overflow depends on V8's optimizer.
+ */
+function recursionIn(error: NamedError, spec: BoxSpec): readonly Frame[] | undefined {
+  if (String(error.message) !== STACK_OVERFLOW) return undefined;
+  const frames = studentFrames(String(error.stack), spec, Infinity).slice(1);
+  const calls = frames.map(({text}) => text);
+  const [first] = calls.filter((call, n) => calls.indexOf(call) < n).sort();
+  if (first === undefined) return undefined;
+  return frames.slice(calls.indexOf(first)).slice(0, FRAMES_SHOWN);
+}
+
+/**
  * The stack also overflows without any function that calls itself, and then V8's words mislead:
  * arguments lie on it, so one call with some hundred thousand of them is too much.
  */
 function spreadIn(error: NamedError, frames: readonly Frame[]): string {
-  if (String(error.message) !== 'Maximum call stack size exceeded') return '';
+  if (String(error.message) !== STACK_OVERFLOW) return '';
   const calls = new Set(frames.map(({text}) => text));
   const isRecursion = calls.size < frames.length || frames.length === 0;
   return isRecursion ? '' : ', as f(...list) does if the list is very long';
@@ -147,14 +162,14 @@ interface Frame {readonly file: string; readonly line: number; readonly text: st
 const FRAME = /^\s+at (?:(.*?) \()?(?:file:\/\/)?(\/.*?|[A-Za-z]:\\.*?):(\d+):\d+\)?$/;
 
 /** The frames of a V8 stack that lie in the student's files, innermost first. */
-export function studentFrames(stack: string, spec: BoxSpec): readonly Frame[] {
+export function studentFrames(stack: string, spec: BoxSpec, most = FRAMES_SHOWN): readonly Frame[] {
   const sources = studentSources(spec);
   const frames: Frame[] = [];
   for (const text of stack.split('\n')) {
     const frame = frameOf(text, sources);
     if (frame === undefined) continue;
     frames.push(frame);
-    if (frames.length === FRAMES_SHOWN) break;
+    if (frames.length === most) break;
   }
   return frames;
 }
