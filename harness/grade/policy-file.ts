@@ -22,6 +22,7 @@ import {readExtraPoints} from './lists/extra-points';
 import {lateRuleMistakes} from './late-rule';
 import {DEFAULT_POLICY} from './policy';
 import type {Policy, ExtraPolicy} from './policy';
+import {compileValidator} from './schema-validator';
 
 /** The file is not what it should be: a line each. */
 export class PolicyMistakes extends Error {
@@ -135,13 +136,7 @@ function parse(file: string): unknown {
 }
 
 function compileSchema(schema: Loose): ValidateFunction {
-  // Loaded only where there is a policy.
-  const {Ajv} = require('ajv') as typeof import('ajv');
-  // The kit's tests check the schema itself, which takes longer than checking a policy.
-  const ajv = new Ajv({allErrors: true, verbose: true, validateSchema: false});
-  ajv.addFormat('moment', isMoment);
-  ajv.addFormat('timeZone', isTimeZone);
-  return ajv.compile(schema);
+  return compileValidator(schema, {moment: isMoment, timeZone: isTimeZone});
 }
 
 function mistakesIn(found: unknown, validate: ValidateFunction): ReadonlySet<string> {
