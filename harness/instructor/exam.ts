@@ -28,7 +28,6 @@ import {fileNamesAsked} from './grade-options';
 import {leave} from '../cli/leave';
 import {wholeNumber} from '../cli/options';
 import {checkPointsFolder} from './points-folder';
-import {quizCommand} from '../quiz/quiz-command';
 import type {QuizOptions} from '../quiz/quiz-command';
 import {shellOption} from '../cli/shell-option';
 import {writeCount} from './write-count';
@@ -54,7 +53,11 @@ export async function examCommand(word: string | undefined, options: ExamOptions
   const {exam, answers} = options;
   const out = path.join(options.out ?? 'exam', '.');
   if (answers !== undefined) return countAnswers(out, answers);
-  if (exam === undefined) return quizCommand(word, options);
+  if (exam === undefined) {
+    // A quiz at home loads the TypeScript compiler, which an exam's main thread does not need.
+    const {quizCommand} = require('../quiz/quiz-command') as typeof import('../quiz/quiz-command');
+    return quizCommand(word, options);
+  }
   const folder = path.resolve(exam);
   const found =
     submissionsNamed(exam, folder, ONE_IN_A_FOLDER, fileNamesAsked(options.fileNames, folder));

@@ -21,6 +21,7 @@ describe('grading begins soon', () => {
   const entries = [
     'harness/instructor/grade.ts', 'harness/instructor/grade-merge.ts',
     'harness/instructor/grade-one.ts', 'harness/grade/engine/grade-submission.ts',
+    'harness/instructor/exam.ts',
   ];
   for (const entry of entries) {
     it(`${entry} loads no large package that it may not need`, () => {
