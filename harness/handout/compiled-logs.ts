@@ -23,10 +23,12 @@ const HEADS: Readonly<Record<string, string>> = {
 export function compiledLogs(lab: Lab): ReadonlyMap<KitPath, string> {
   const variants = `tests/${folderOf(lab)}/variants`;
   if (!fs.existsSync(path.join(root, variants))) return new Map();
+  const piecesByFile = new Map<string, string>();
   const texts = new Map(Object.keys(HEADS).flatMap(kind => {
     const folder = path.join(root, variants, kind);
     return fs.readdirSync(folder).filter(file => file.endsWith('.ts')).sort()
-      .map(file => path.join(folder, file)).map(file => [file, inOnePiece(file)] as const);
+      .map(file => path.join(folder, file))
+      .map(file => [file, inOnePiece(file, piecesByFile)] as const);
   }));
   return new Map([...buildsOf(texts)].map(([file, build]) => {
     const kind = path.basename(path.dirname(file));
@@ -34,8 +36,14 @@ export function compiledLogs(lab: Lab): ReadonlyMap<KitPath, string> {
   }));
 }
 
-/** A file with what it imports from files beside it in front of it, so that all can be mangled. */
-function inOnePiece(file: string): string {
+/**
+ * A file with what it imports from files beside it in front of it, so that all can be mangled.
+ *
+ * @param piecesByFile earlier results. Nearly all logs import one file, and parsing it is slow.
+ */
+function inOnePiece(file: string, piecesByFile: Map<string, string>): string {
+  const known = piecesByFile.get(file);
+  if (known !== undefined) return known;
   const text = fs.readFileSync(file, 'utf8');
   const source = ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true);
   const imports = source.statements.filter(ts.isImportDeclaration);
@@ -43,12 +51,15 @@ function inOnePiece(file: string): string {
   const needed = own.filter(({importClause}) =>
     importClause?.phaseModifier !== ts.SyntaxKind.TypeKeyword)
     .map(one => path.resolve(path.dirname(file), `${nameOf(one)}.ts`));
-  const before = needed.map(inOnePiece).map(part => part.replace(/^export (?!\{)/gm, ''));
+  const before = needed.map(one => inOnePiece(one, piecesByFile))
+    .map(part => part.replace(/^export (?!\{)/gm, ''));
   // Types are of no use to a build: what is left undeclared is left out.
   const dropped = needed.length === 0 ? own : imports;
   const rest = dropped.reduceRight(
     (all, one) => all.slice(0, one.getStart()) + all.slice(one.end), text);
-  return [...before, rest].join('\n');
+  const piece = [...before, rest].join('\n');
+  piecesByFile.set(file, piece);
+  return piece;
 }
 
 function nameOf({moduleSpecifier}: ts.ImportDeclaration): string {
