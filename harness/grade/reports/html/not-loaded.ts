@@ -16,9 +16,8 @@ const CANNOT_LOAD =
 
 /** 'skeleton/terms.ts:37: Parameter declaration expected', if a scenario failed by that. */
 export function notLoaded({cause, rule, reason = ''}: ScenarioGrade): string | undefined {
-  const what = CANNOT_LOAD.exec(reason)?.[1];
-  if (rule === undefined) return cause === 'fault' ? what : undefined;
-  return rule === UNREADABLE ? what ?? reason : undefined;
+  if (rule === UNREADABLE) return CANNOT_LOAD.exec(reason)?.[1] ?? reason;
+  return rule === undefined && cause === 'fault' ? CANNOT_LOAD.exec(reason)?.[1] : undefined;
 }
 
 interface Unloadable {
