@@ -9,7 +9,6 @@ import ts from 'typescript';
 export interface Declarations {
   readonly head: string;
   readonly exportedNames: readonly string[];
-  readonly exportedFunctions: readonly string[];
   /** Signatures of each function, and of each member of a class that is not private. */
   readonly signatures: readonly string[];
 }
@@ -23,9 +22,6 @@ export function declarationsOf(file: string): Declarations {
     head: /^\/\*\*[\s\S]*?\*\//.exec(text)?.[0] ?? '',
     exportedNames: exported.map(statement =>
       ('name' in statement ? (statement.name as ts.Node).getText() : statement.getText())),
-    // The overloads of a function have no body, and are not further functions.
-    exportedFunctions: exported.filter(ts.isFunctionDeclaration).filter(({body}) => body)
-      .flatMap(({name}) => name?.text ?? []),
     signatures: exported.flatMap(statement => (ts.isClassDeclaration(statement)
       ? statement.members.filter(member => !isPrivate(member))
         .map(member => signature(member, text))

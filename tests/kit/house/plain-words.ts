@@ -7,10 +7,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
-import {declarationsOf} from './declarations';
 
 /** Every program that runs in a box exports it. */
 const BOOT = 'boot';
+/** An export begins its line, so a pattern finds it. Parsing the harness takes seconds. */
+const EXPORTED_FUNCTION = /^export (?:async )?function[ *]+([\w$]+)/gm;
 
 export interface PlainWords {
   /** Names that several exported functions have, with how many. */
@@ -26,7 +27,9 @@ export function filesOfHarness(): readonly string[] {
 export function wordsOfHarness(): PlainWords {
   const functionsByName = new Map<string, number>();
   for (const file of filesOfHarness()) {
-    for (const name of declarationsOf(path.join(root, file)).exportedFunctions) {
+    const text = fs.readFileSync(path.join(root, file), 'utf8');
+    // The overloads of a function count once.
+    for (const name of new Set([...text.matchAll(EXPORTED_FUNCTION)].map(found => found[1]!))) {
       if (name !== BOOT) functionsByName.set(name, (functionsByName.get(name) ?? 0) + 1);
     }
   }
