@@ -31,21 +31,28 @@ function countsOf(subject: string): Counts {
 
 describe('the way from a saved file to the verdict', () => {
   let mine: ReturnType<typeof copyOf>;
-  before(() => { mine = copyOf('reference'); });
-  after(() => mine.clean());
-
-  it('compiles the saved file and no other', () => {
-    const log = path.join(mine.path, 'log.ts');
+  let log: string;
+  let afterSave: Counts;
+  let unchanged: Counts;
+  before(() => {
+    mine = copyOf('reference');
+    log = path.join(mine.path, 'log.ts');
     // The folder's name makes the text new to the cache. Its neighbours are compiled with it.
     fs.appendFileSync(log, `// Saved in ${mine.path}.\n`);
     countsOf(mine.path);
     fs.appendFileSync(log, `// Saved again in ${mine.path}.\n`);
-    expect(countsOf(mine.path).compiled).to.deep.equal([log]);
-    expect(countsOf(mine.path).compiled).to.deep.equal([]);
+    afterSave = countsOf(mine.path);
+    unchanged = countsOf(mine.path);
+  });
+  after(() => mine.clean());
+
+  it('compiles the saved file and no other', () => {
+    expect(afterSave.compiled).to.deep.equal([log]);
+    expect(unchanged.compiled).to.deep.equal([]);
   });
 
   it('loads what the lab needs, and little else', () => {
-    const {loaded} = countsOf(mine.path);
+    const {loaded} = unchanged;
     const packages = new Set(loaded.map(file =>
       /.*[\\/]node_modules[\\/]((?:@[^\\/]+[\\/])?[^\\/]+)/.exec(file)?.[1]));
     expect(NOT_LOADED.filter(name => packages.has(name))).to.deep.equal([]);

@@ -6,6 +6,7 @@
  */
 import {expect} from 'chai';
 import path from 'node:path';
+import {computedOnce} from '../../../harness/system/computed-once';
 import {flotilla} from '../cli/run-flotilla';
 import type {Ran} from '../cli/run-flotilla';
 import {RELEASES, unpacked} from './fixtures';
@@ -18,12 +19,13 @@ for (const release of RELEASES) {
     const at = (name: string): string => path.join(results.folder, name);
     const merge = (from: string, ...words: readonly string[]): Ran =>
       flotilla(['grade', 'merge', at(from), '--out', at(`today-${from}`), '--plain', ...words]);
+    const mergeClass = computedOnce(() => merge('class', '--compare', at('merged')));
 
     for (const [from, former] of [
       ['class', 'class'], ['shards', 'merged'], ['merged', 'merged'],
     ] as const) {
       it(`come to the same grades, read from ${from}/`, () => {
-        const {code, err} = merge(from);
+        const {code, err} = from === 'class' ? mergeClass() : merge(from);
         expect(code, err).to.equal(0);
         const before = gradesIn(at(former));
         const today = gradesIn(at(`today-${from}`));
@@ -45,7 +47,7 @@ for (const release of RELEASES) {
     });
 
     it('can be compared with', () => {
-      const {code, out} = merge('class', '--compare', at('merged'));
+      const {code, out} = mergeClass();
       expect(code).to.equal(0);
       const [, compared = ''] = out.split('Compared with before:');
       expect(compared.match(/^ {2}\S+ +[\d.]+ -> [\d.]+/gm)?.map(line => line.trim()))

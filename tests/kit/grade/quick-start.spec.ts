@@ -13,6 +13,7 @@ const NOT_LOADED = /node_modules[\\/](typescript[\\/]lib|terser|xmlbuilder2|yaml
 const LOAD = `
   require(process.argv[1]);
   require(process.argv[2]);
+  for (const further of process.argv.slice(3)) require(further);
   process.stdout.write(Object.keys(require.cache).join('\\n'));
   process.exit();
 `;
@@ -22,16 +23,15 @@ describe('grading begins soon', () => {
     'harness/instructor/grade.ts', 'harness/instructor/grade-merge.ts',
     'harness/instructor/grade-one.ts', 'harness/grade/engine/grade-submission.ts',
     'harness/instructor/exam.ts',
-  ];
-  for (const entry of entries) {
-    it(`${entry} loads no large package that it may not need`, () => {
-      const loaded = execFileSync(process.execPath, [
-        '-e', LOAD, path.join(root, 'harness/host/register.js'), path.join(root, entry),
-      ], {encoding: 'utf8'}).split('\n');
-      expect(loaded).to.include(path.join(root, entry));
-      expect(loaded.filter(file => NOT_LOADED.test(file))).to.deep.equal([]);
-    });
-  }
+  ].map(entry => path.join(root, entry));
+
+  it('loads no large package that it may not need, in any command or worker', () => {
+    const loaded = execFileSync(process.execPath, [
+      '-e', LOAD, path.join(root, 'harness/host/register.js'), ...entries,
+    ], {encoding: 'utf8'}).split('\n');
+    expect(loaded).to.include.members(entries);
+    expect(loaded.filter(file => NOT_LOADED.test(file))).to.deep.equal([]);
+  });
 
   it('reads the declarations of the parts without loading their commands', () => {
     const loaded = execFileSync(process.execPath, [

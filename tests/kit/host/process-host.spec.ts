@@ -35,7 +35,7 @@ describe('the process of the servers', () => {
 
   for (const {what, code, says} of BAD) {
     it(`fails every world that waits for it when it ${what}`, async () => {
-      const deadlineMs = says.startsWith('no answer') ? 400 : 10_000;
+      const deadlineMs = says.startsWith('no answer') ? 100 : 10_000;
       const host = start({guestFile: badGuest(what, code), deadlineMs});
       const worlds = [1, 2, 3].map(seed => world(host, seed));
       const claims = await Promise.all(worlds.map(one => claimOf(one.runFor(10))));
@@ -58,7 +58,7 @@ describe('the process of the servers', () => {
     const code = "require('fs').writeSync(3, 'a question\\n');";
     const guestFile = badGuest('asks', code);
     // On a busy machine a process may not even have started when a short deadline is over.
-    for (let [deadlineMs, isAsked] = [300, false]; !isAsked; deadlineMs *= 2) {
+    for (let [deadlineMs, isAsked] = [100, false]; !isAsked; deadlineMs *= 2) {
       const host = start({
         guestFile, deadlineMs, questions: () => {
           isAsked = true;

@@ -13,10 +13,9 @@ const counting = (place: string): string =>
 
 /** Lines at the top of log.ts, and whether a second run does the same. */
 const LINES: Readonly<Record<string, readonly [string, boolean]>> = {
-  'keep nothing': ['', true],
-  'draw random numbers': ['console.log(Math.random(), crypto.randomUUID());', true],
-  'read the clock': ['console.log(Date.now(), performance.now());', true],
-  'count on their own globalThis': [counting('(globalThis as object)'), true],
+  'use chance and clocks and their own globalThis': [
+    'console.log(Math.random(), crypto.randomUUID(), Date.now(), performance.now());' +
+      counting('(globalThis as object)'), true],
   'count on a built-in object': [counting('(Array.prototype as object)'), false],
   'know whether others ran before': [
     'console.log(Object.hasOwn(Object, "ran")); Object.assign(Object, {ran: true});', false],

@@ -14,6 +14,7 @@ import {findLab, findNamed} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';
 import type {Subject} from '../../../harness/scenario/subject';
+import {computedOnce} from '../../../harness/system/computed-once';
 import {allMutants, layOver} from '../mutants/lay-over';
 
 function brokenBy(id: string): Subject {
@@ -32,9 +33,11 @@ async function judged(lab: string, subject: Subject): Promise<ReturnType<typeof 
 }
 
 describe('the function to fix first', () => {
+  const judgedCommit = computedOnce(() => judged('commit', brokenBy('R16-half-is-a-majority')));
+
   it('is the same, whichever process the code runs in', async () => {
     const subject = brokenBy('R16-half-is-a-majority');
-    const ran = await judged('commit', subject);
+    const ran = await judgedCommit();
     const hosts: readonly WatchedHost[] = [
       new InProcessHost({reach: new Reach()}), new ProcessHost({isWatched: true}),
     ];
@@ -47,7 +50,7 @@ describe('the function to fix first', () => {
 
   it('waits for an earlier lab that fails', async () => {
     const subject = brokenBy('R5-never-truncates');
-    const ran = (await judged('commit', brokenBy('R16-half-is-a-majority')));
+    const ran = await judgedCommit();
     const host = new InProcessHost({reach: new Reach()});
     const found = await findFixFirst(ran, subject, {host});
     await host.close();

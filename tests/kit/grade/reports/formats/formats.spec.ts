@@ -5,6 +5,7 @@ import {expect} from 'chai';
 import type {Grade} from '../../../../../harness/grade/grade';
 import {FORMATS, ONE_FORMATS} from '../../../../../harness/grade/reports/formats/formats';
 import type {ReportMaker} from '../../../../../harness/grade/reports/formats/report-maker';
+import {computedOnce} from '../../../../../harness/system/computed-once';
 import {context, failed, grade, HOSTILE, hostile, lab, PLAIN, REFUSED, scenario, WHOLE}
   from './example-grades';
 import {oneFormat} from './one-format';
@@ -43,16 +44,19 @@ describe('all formats', () => {
       'moodle-worksheet.csv', 'ada.json', 'Ada-2.json', 'junit/ada.xml', 'gradescope/ada.json']);
   });
 
+  const oddGrades = [PLAIN, REFUSED, ...Object.values(HOSTILE).map(hostile)];
+  const oddCopies = computedOnce(() => structuredClone(oddGrades));
   for (const maker of FORMATS) {
+    const oddFiles = computedOnce(() => written(maker, oddGrades));
+
     it(`write the same twice, and nothing for nobody amiss: ${maker.name}`, () => {
-      const grades = [PLAIN, REFUSED, ...Object.values(HOSTILE).map(hostile)];
-      expect(written(maker, grades)).to.deep.equal(written(maker, structuredClone(grades)));
+      // Chai sorts the entries of two maps as text, which is slow for megabytes.
+      expect([...oddFiles()]).to.deep.equal([...written(maker, oddCopies())]);
       expect(() => written(maker, [])).to.not.throw();
     });
 
     it(`write only below the folder of results: ${maker.name}`, () => {
-      const grades = Object.values(HOSTILE).map(hostile);
-      for (const name of written(maker, grades).keys()) {
+      for (const name of oddFiles().keys()) {
         expect(name).to.match(/^(?:[a-z]+\/)?[\p{L}\p{N}_@+][\p{L}\p{N}._@+ -]*$/u);
       }
     });

@@ -37,7 +37,9 @@ describe('the file of a submission', () => {
   });
 
   it('is safe and nobody else\'s, whatever the names are', () => {
-    const nasty = fc.oneof(fc.string({unit: 'binary'}), fc.string(),
+    // The unit 'binary' would first build a table of a million code points.
+    const unicode = fc.array(fc.nat(0x10ffff)).map(codes => String.fromCodePoint(...codes));
+    const nasty = fc.oneof(unicode, fc.string(),
       fc.constantFrom('Ada', 'ada', 'ADA', 'ada.', 'ada-2', 'a/da', 'a\\da', 'con', 'ada '));
     fc.assert(fc.property(fc.array(nasty, {maxLength: 12}), names => {
       const files = fileNamesOf(names);

@@ -55,7 +55,7 @@ describe('the HTML report', () => {
   });
 
   it('is the same for the same grades', () => {
-    expect(pagesOf(sampleClass())).to.deep.equal(pages);
+    expect([...pagesOf(sampleClass())]).to.deep.equal([...pages]);
   });
 
   it('keeps a page with hundreds of passed scenarios small', () => {

@@ -14,7 +14,8 @@ describe('the page of a student', () => {
       const page = pages.get(`feedback/${grade.submission}.html`) ?? '';
       expect(linksOf(page).every(link => link.startsWith('#')), grade.submission).to.equal(true);
       const others = grades.filter(one => one !== grade).map(one => one.student?.name ?? '');
-      expect(others.filter(name => textOf(page).includes(name))).to.deep.equal([]);
+      const text = textOf(page);
+      expect(others.filter(name => text.includes(name))).to.deep.equal([]);
     }
   });
 
