@@ -9,6 +9,7 @@ import {checkLinearizable} from '../../../harness/linearizability/check';
 import type {Violation} from '../../../harness/linearizability/check';
 import {kvModel} from '../../../harness/linearizability/kv-model';
 import type {KvInput, KvOutput, KvState} from '../../../harness/linearizability/kv-model';
+import {bySize} from '../full-size';
 import {hasOrder} from './brute-force';
 import {PlainStore} from './plain-store';
 import {smallHistories} from './small-histories';
@@ -46,7 +47,8 @@ const KINDS: readonly Kind[] = [
 ];
 
 describe('checker and brute force agree on random histories', () => {
-  for (const {what, runs, ...shape} of KINDS) {
+  for (const {what, runs: full, ...shape} of KINDS) {
+    const runs = bySize({usual: full / 4, full});
     it(what, () => {
       const seen = {ok: 0, violation: 0};
       fc.assert(fc.property(smallHistories(shape), history => {

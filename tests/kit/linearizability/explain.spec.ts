@@ -9,6 +9,7 @@ import {kvModel} from '../../../harness/linearizability/kv-model';
 import {registerModel} from '../../../harness/linearizability/register-model';
 import {FIRST_LINES, renderFailure} from '../../../harness/report/render-failure';
 import type {FailureParts} from '../../../harness/world/lab-failure';
+import {bySize} from '../full-size';
 import {failed} from '../report/trace-builder';
 import {FaultyStore} from './faulty-store';
 import type {Mistake} from './faulty-store';
@@ -97,7 +98,7 @@ describe('the explanation of a violation', () => {
       if (parts === null) return;
       expect(parts.claim).to.match(FIRST_LINES.safety);
       expect(parts.facts?.length).to.be.within(1, 10);
-    }), {seed: 7, numRuns: 1_000});
+    }), {seed: 7, numRuns: bySize({usual: 300, full: 1_000})});
   });
 });
 

@@ -1,4 +1,8 @@
-/** The terminal accepts every line that it lists, in every lab that can be played. */
+/**
+ * The terminal accepts every line that it lists, in every lab that can be played.
+ *
+ * Lines that differ only in their numbers are tried once. FULL_SIZE=1 tries all, in every round.
+ */
 import {expect} from 'chai';
 import {Readable} from 'node:stream';
 import {whatToPlay} from '../../../harness/play/what-to-play';
@@ -10,6 +14,7 @@ import {PLAIN} from '../../../harness/report/look';
 import {allLabs, isPlayed} from '../../../harness/scenario/labs';
 import {findSubject} from '../../../harness/scenario/subject';
 import {writeStory} from '../../../harness/stories/story';
+import {IS_FULL_SIZE} from '../full-size';
 
 const SUBMITS = [1, 2, 3, 4, 5].map(n => `submit c${n} to S1`);
 /** These acts put the first messages under way. Other labs send theirs when a timer rings. */
@@ -70,9 +75,14 @@ describe('a game in the terminal', () => {
     it(`takes each listed message of ${name} as it takes its number`, async () => {
       const game = await open(name);
       expect(listedIn((await type(game, []))[0])).to.not.have.length(0);
+      const triedKinds = new Set<string>();
       for (let round = 0; round < ROUNDS; round++) {
-        for (const line of listedIn((await type(game, []))[0])) {
+        // The last line of a kind comes first, because it could be mistaken for an earlier one.
+        for (const line of listedIn((await type(game, []))[0]).toReversed()) {
           const [, number = '', text = ''] = /^ *(\d+) +(.*)$/.exec(line) ?? [];
+          const kind = text.replace(/\d+/g, '');
+          if (triedKinds.has(kind) && !IS_FULL_SIZE) continue;
+          triedKinds.add(kind);
           await expectSameEffect(game, [number, line, text, text.replaceAll(' ', ' \t')]);
           await expectSameEffect(game, [`lose ${number}`, `lose ${text}`, `lose ${line}`]);
         }

@@ -6,12 +6,13 @@ import {expect} from 'chai';
 import {makeQuestions} from '../../../harness/quiz/make-questions';
 import {openCode} from '../../../harness/quiz/quiz-code';
 import {findSubject} from '../../../harness/scenario/subject';
+import {bySize} from '../full-size';
 
 type Model = (picture: readonly string[], asks: string) => string;
 
 /** Models of labs, by the lab's number. */
 const MODELS: Readonly<Record<number, Model>> = {1: logAnswer, 2: networkAnswer, 7: storeAnswer};
-const COUNT = 6;
+const COUNT = bySize({usual: 3, full: 6});
 
 describe('questions about an object', () => {
   for (const [lab, answer] of Object.entries(MODELS)) {

@@ -96,13 +96,15 @@ describe('a drawn submission', () => {
     ];
   }
 
-  async function expectChecksumEverywhere(folder: string): Promise<void> {
+  /** The zip's name is the same in every draw, so the platforms take turns. */
+  async function expectChecksumEverywhere(folder: string, draw: number): Promise<void> {
     const {zip, checksum} = packHandIn({name: 'skeleton', folder});
     const unpacked = Object.entries(unzipSync(zip))
       .map(([name, bytes]) => [`submission_71/${name}`, Buffer.from(bytes)] as const);
     const downloads = Object.values(PLATFORMS).map(nameOf =>
       [[nameOf('hand-in.zip', 0), zip]] as const);
-    for (const download of [unpacked, ...downloads]) {
+    const chosen = bySize({usual: [downloads[draw % downloads.length]!], full: downloads});
+    for (const download of [unpacked, ...chosen]) {
       expect(checksumOf((await graded(download)).digest), download[0]![0]).to.equal(checksum);
     }
   }
@@ -127,7 +129,7 @@ describe('a drawn submission', () => {
     const trials: {home: string; arrivals: readonly string[]; isWrong: boolean}[] = [];
     await fc.assert(fc.asyncProperty(drawnSkeleton, async skeleton => {
       const home = folderWith(skeleton.saved);
-      await expectChecksumEverywhere(home);
+      await expectChecksumEverywhere(home, trials.length);
       if (submissionWarnings({name: 'skeleton', folder: home}).length > 0) return;
       trials.push({home, arrivals: await arrivalsOf(skeleton, home), isWrong: skeleton.isWrong});
     }), {seed: 37, numRuns: DRAWS, endOnFailure: true});
