@@ -125,8 +125,10 @@ export function longestFiles(secondsByFile: ReadonlyMap<string, number>): readon
   ];
 }
 
+/** The kit's tests make much garbage, so they get more room for new objects than a lab does. */
 function start(): ChildProcess {
   return fork(path.join(__dirname, 'spec-process.js'), [], {
+    execArgv: [...process.execArgv, '--max-semi-space-size=32'],
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
   });
 }
