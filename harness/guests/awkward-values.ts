@@ -1,13 +1,14 @@
 /**
  * Legal values that code tends to get wrong. Every lab takes its awkward commands, keys and
- * messages from here, so a value that is added here is tried everywhere.
+ * messages from here. A value that is added to the AWKWARD lists is tried in every table. The DEALT
+ * lists are the part that seeded worlds draw from, so a change there gives old tokens other worlds.
  *
  * Promises: all values are plain JSON, and no two are equal.
  * Read next: scenario/variation.ts, which deals them out to random worlds.
  */
 import type {Json} from '../raft/messages';
 
-export const AWKWARD_TEXTS: readonly string[] = [
+export const DEALT_TEXTS: readonly string[] = [
   // Falsy, blank, or equal after trimming, lower-casing or normalizing
   '', ' ', 'k', 'K', 'k ', '\u00e9', 'e\u0301',
   // The text of another type, or of the same number
@@ -21,7 +22,7 @@ export const AWKWARD_TEXTS: readonly string[] = [
   '\ud83d\ude80', '\ud83d', '\u2028', '\ufeffk', 'long '.repeat(60),
 ];
 
-export const AWKWARD_VALUES: readonly Json[] = [
+export const DEALT_VALUES: readonly Json[] = [
   null, false, true, 0, 1, -1.5, 0.1 + 0.2, 1e21, Number.MAX_SAFE_INTEGER,
   [], {}, [null, [[]], {}], {a: null, b: false, c: 0, d: ''}, {length: 1, 0: 'not an array'},
   {put: {key: 'k', values: [1, {deep: [{deeper: [{deepest: ['here']}]}]}]}},
@@ -30,10 +31,44 @@ export const AWKWARD_VALUES: readonly Json[] = [
   {currentTerm: 9, votedFor: 'S9'}, {from: 1, entries: [], snapshot: {}},
   {type: 'Buffer', data: [1]},
   // Object.fromEntries defines fields, so '__proto__' is a key like any other.
-  Object.fromEntries(AWKWARD_TEXTS.slice(0, -1).map((key, n) => [key, n])),
+  Object.fromEntries(DEALT_TEXTS.slice(0, -1).map((key, n) => [key, n])),
   Object.fromEntries([['__proto__', {inner: [1]}]]),
-  ...AWKWARD_TEXTS,
+  ...DEALT_TEXTS,
 ];
+
+/** Decoders and parsers treat these characters specially, but each is legal in a JSON string. */
+const SPECIAL_TEXTS: readonly string[] = [
+  // A lenient decoder puts this character in place of broken bytes, but a sender may use it too.
+  '\ufffd',
+  // A byte order mark, NUL, other controls and line ends, and noncharacters, all inside a text
+  'a\ufeff\u0000\u001b\u001e\u007f\u0085\u2028\u2029\ufdd0\ufffe\uffff\u{10ffff}z',
+  // The end of one JSON text and the start of another, escapes as plain text, and an empty frame
+  '"}]\n[{"\\u0000\\ud83d\\n\u0000\u0000\u0000\u0000',
+];
+
+/** Each of these is data, but looks like something that a protocol sends or stores for itself. */
+const CONTROL_LOOKALIKES: readonly Json[] = [
+  // Introductions of the sender, the receiver and a third server; a packet; a broken frame
+  {from: 'S1'}, {from: 'S2'}, {from: 'S3'}, {from: 'S3', to: 'S1', message: 'inner'},
+  {error: {reason: 'not JSON', bytes: 1}},
+  // A message, an effect and a result
+  {type: 'RequestVote', term: 99, candidateId: 'S3', lastLogIndex: 99, lastLogTerm: 99},
+  {kind: 'sync'}, {ok: false, leaderHint: 'S3'},
+  // A record of the log, and one of a snapshot
+  {from: 1, entries: [{term: 9, command: null}]},
+  {snapshot: {lastIncludedIndex: 99, lastIncludedTerm: 9, data: null}},
+  // Common spellings of a no-op
+  {type: 'noop', kind: 'noop', op: 'noop', noop: true},
+];
+
+/** Where only texts travel, these look like a no-op and a record. */
+const CONTROL_TEXTS: readonly string[] = ['noop', '{"currentTerm":9,"votedFor":"S3"}'];
+
+export const AWKWARD_TEXTS: readonly string[] =
+  [...DEALT_TEXTS, ...SPECIAL_TEXTS, ...CONTROL_TEXTS];
+
+export const AWKWARD_VALUES: readonly Json[] =
+  [...DEALT_VALUES, ...SPECIAL_TEXTS, ...CONTROL_TEXTS, ...CONTROL_LOOKALIKES];
 
 /** A way from a value to an array or object inside it. The empty way leads to the value itself. */
 export type Path = readonly (string | number)[];

@@ -6,7 +6,7 @@
  * comes twice before all have come.
  * Read next: scale.ts; guests/awkward-values.ts; past.ts.
  */
-import {AWKWARD_TEXTS, AWKWARD_VALUES} from '../guests/awkward-values';
+import {DEALT_TEXTS, DEALT_VALUES} from '../guests/awkward-values';
 import type {Json} from '../raft/messages';
 import {Chance} from '../world/chance';
 import type {FailureParts} from '../world/lab-failure';
@@ -32,12 +32,12 @@ export class Variation {
 
   /** The next command or message. */
   value(plain: Json): Json {
-    return this.isVaried ? this.deal(this.values, AWKWARD_VALUES) : plain;
+    return this.isVaried ? this.deal(this.values, DEALT_VALUES) : plain;
   }
 
   /** The next value, where values are texts. */
   text(plain: string): string {
-    return this.isVaried ? this.deal(this.texts, AWKWARD_TEXTS) : plain;
+    return this.isVaried ? this.deal(this.texts, DEALT_TEXTS) : plain;
   }
 
   /** A key: the same plain one always gets the same text. */

@@ -3,7 +3,8 @@
  *
  * Source: skeleton/states/explore.ts.
  */
-import {AWKWARD_VALUES, lab, scenario, section, table} from '../../harness/scenario';
+import {DEALT_VALUES} from '../../harness/guests/awkward-values';
+import {lab, scenario, section, table} from '../../harness/scenario';
 import {Explorer} from './explorer';
 import {STEPS} from '../../harness/guests/states/models';
 
@@ -49,7 +50,7 @@ lab(0, 'states', () => {
     scenario('states and events may be awkward values, and there may be very many in a row', {
       ...options, points: 0.1, name: 'varied',
     }, async ({object}) => {
-      await new Explorer(object, {model: 'oddities', states: AWKWARD_VALUES.length}).expectStates();
+      await new Explorer(object, {model: 'oddities', states: DEALT_VALUES.length}).expectStates();
       await new Explorer(object, {model: 'stairs', states: STEPS + 1}).expectStates();
     });
   });

@@ -3,9 +3,10 @@
  *
  * Paper: §5.3. In one process, an object that two servers share is a log in two places.
  */
+import {DEALT_VALUES} from '../../harness/guests/awkward-values';
 import type {Path} from '../../harness/guests/awkward-values';
 import type {Json} from '../../harness/raft/messages';
-import {AWKWARD_VALUES, lab, meddlingsWith, scenario, section} from '../../harness/scenario';
+import {lab, meddlingsWith, scenario, section} from '../../harness/scenario';
 import {LogScript} from './log-script';
 
 const options = {points: 0.1, module: 'log'};
@@ -37,7 +38,7 @@ lab(1, 'log', () => {
     scenario('awkward commands are copied in and out, also if they are frozen in part', {
       ...options, points: 0.05, name: 'awkward-copies',
     }, async ({object}) => {
-      for (const command of AWKWARD_VALUES) {
+      for (const command of DEALT_VALUES) {
         const one = {term: 1, command};
         for (const {frozen, changed} of meddlingsWith(one).slice(1)) {
           const kept = (name: string, value: Json, at: Path): LogScript => new LogScript(object)

@@ -3,7 +3,8 @@
  *
  * Paper: §2; servers are different machines and share nothing but messages.
  */
-import {AWKWARD_VALUES, lab, meddlingsWith, scenario, section} from '../../harness/scenario';
+import {DEALT_VALUES} from '../../harness/guests/awkward-values';
+import {lab, meddlingsWith, scenario, section} from '../../harness/scenario';
 import {kept} from './network-verbs';
 import {NetworkScript} from './network-script';
 import {OWN_COPY, SENT_AS_IT_WAS, SETTINGS_COPIED} from './rules';
@@ -32,7 +33,7 @@ lab(2, 'network', () => {
       points: 0.05, module: 'network', name: 'awkward-copies',
     }, async scene => {
       const network = new NetworkScript(scene, {servers: 2});
-      for (const message of AWKWARD_VALUES) {
+      for (const message of DEALT_VALUES) {
         for (const {frozen, changed} of meddlingsWith(message)) {
           network.keep('message', message);
           for (const path of frozen) network.freeze('message', path);

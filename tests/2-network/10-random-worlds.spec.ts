@@ -4,8 +4,13 @@
  * Paper: §2; for framing, the framing of lab.ts.
  */
 import {AWKWARD_VALUES, SCALES, lab, scenario, section, seedsUpTo} from '../../harness/scenario';
+import {DECODED} from './framing-rules';
 import {RandomNetwork} from './random-network';
 import {RandomStreams} from './random-streams';
+import {hinting} from './rules';
+
+const ANY_CONTENT = hinting(DECODED, 'Does your code treat some character or field specially? ' +
+  'A valid message may contain any, even U+FFFD, which lenient decoders use for broken bytes.');
 
 lab(2, 'network', () => {
   section('§2', 'random worlds', () => {
@@ -36,6 +41,7 @@ lab(2, 'network', () => {
       const {count} = SCALES[0]!;
 
       for (const message of AWKWARD_VALUES) {
+        await streams.roundTrip({messages: [message], chunks: [Infinity]}, ANY_CONTENT);
         await streams.roundTrip({messages: [message], chunks: [5, 40]});
       }
       const many = Array.from({length: count}, (_, n) => n);

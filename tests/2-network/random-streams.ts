@@ -12,6 +12,7 @@ import {EncodingScript} from './encoding-script';
 import type {Cutting} from './frame-stream';
 import {ANY_CHUNKS} from './framing-rules';
 import {FramingScript} from './framing-script';
+import type {Rule} from './rules';
 
 interface Case {
   readonly messages: readonly Json[];
@@ -37,11 +38,11 @@ export class RandomStreams {
     if (result.failed) throw result.errorInstance;
   }
 
-  async roundTrip({messages, chunks}: Case): Promise<void> {
+  async roundTrip({messages, chunks}: Case, rule: Rule = ANY_CHUNKS): Promise<void> {
     const bytes = await new EncodingScript(this.scene).encoded(messages);
     const cutting: Cutting = cuttingOf(bytes.length, chunks);
     const frames = messages.map(message => ({message}));
-    await new FramingScript(this.scene).expectFrames({bytes, frames}, [cutting], ANY_CHUNKS);
+    await new FramingScript(this.scene).expectFrames({bytes, frames}, [cutting], rule);
   }
 }
 

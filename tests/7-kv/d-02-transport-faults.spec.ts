@@ -160,7 +160,11 @@ lab('7d', 'runtime', () => {
       await story.pass(100);
 
       const sent = AWKWARD_VALUES.map(value => ({from: 'S1', message: value}));
-      await story.expectDelivered('S2', [...sent, ...sent], ARRIVES);
+      await story.expectDelivered('S2', [...sent, ...sent], {
+        ...ARRIVES,
+        hint: 'Only the first frame of a connection is an introduction. Is every later one ' +
+          'delivered, whatever it contains, and however long the connection was silent?',
+      });
     });
 
     scenario('a server is reached again, however often it has refused', {

@@ -3,7 +3,7 @@
  *
  * Read next: cluster/timed-cluster.ts, the verbs; checks/index.ts, what must hold.
  */
-import {AWKWARD_VALUES} from '../../guests/awkward-values';
+import {DEALT_VALUES} from '../../guests/awkward-values';
 import {needsOf} from '../../scenario/labs';
 import type {ServerRow} from '../../scenario/outcome';
 import type {Ground, ServerDetails, Stage} from '../../scenario/protocol';
@@ -55,7 +55,7 @@ export function setRaftStage(ground: Ground, options: RaftOptions): Stage<RaftVe
       if (options.isVaried === true && servers.length > 0) {
         const {startAtScale} =
           require('./cluster/long-start') as typeof import('./cluster/long-start');
-        const commands = serviceOf(options) === 'kv' ? [] : AWKWARD_VALUES;
+        const commands = serviceOf(options) === 'kv' ? [] : DEALT_VALUES;
         await startAtScale(cluster, world, scaleFor(ground.seed), commands);
       }
       await clients.boot();

@@ -3,6 +3,7 @@ import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {root} from '../../../harness/host/register.js';
 import {toWire} from '../../../harness/host/json';
+import {DEALT_VALUES} from '../../../harness/guests/awkward-values';
 import {
   AWKWARD_VALUES, LabFailure, SCALES, inThePast, meddlingsWith, noneOneAll,
 } from '../../../harness/scenario';
@@ -24,7 +25,7 @@ describe('awkward values', () => {
 
   it('are all dealt out before one comes again, and only in a varied world', () => {
     const varied = new Variation({isVaried: true}, 7);
-    expect(texts.map(() => JSON.stringify(varied.value('plain')))).to.have.members(texts);
+    expect(DEALT_VALUES.map(() => varied.value('plain'))).to.have.members([...DEALT_VALUES]);
     expect(new Variation({}, 7).value('plain')).to.equal('plain');
   });
 

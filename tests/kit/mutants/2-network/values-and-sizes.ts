@@ -1,7 +1,7 @@
 /** Mistakes that show only with awkward values or very large numbers. */
 import {mutantsOf} from '../mutants-of';
 
-export const mutants = mutantsOf(2, 'network.ts', {
+const ofNetwork = mutantsOf(2, 'network.ts', {
   'queue-of-ten-thousand': {
     mistake: 'Drops a message when 10,000 are waiting at the endpoint.',
     harms: 'progress',
@@ -11,3 +11,21 @@ export const mutants = mutantsOf(2, 'network.ts', {
     says: /^S2 did not receive message 10001 of 12000/,
   },
 });
+
+const ofFraming = mutantsOf(2, 'framing.ts', {
+  'refuses-replacement-character': {
+    mistake: 'Takes every U+FFFD for broken UTF-8, even one that the sender wrote.',
+    harms: 'progress',
+    edits: [
+      ['{fatal: true, ignoreBOM: true}', '{ignoreBOM: true}'],
+      ['    return {message: JSON.parse(text) as Json};', `
+    if (text.includes('\\uFFFD')) throw new TypeError('broken UTF-8');
+    return {message: JSON.parse(text) as Json};`],
+    ],
+    caughtBy: ['varied-streams'],
+    says: /not JSON/,
+    hint: /U\+FFFD/,
+  },
+});
+
+export const mutants = [...ofNetwork, ...ofFraming];

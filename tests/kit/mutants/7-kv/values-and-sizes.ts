@@ -82,6 +82,17 @@ export const mutants = [
       says: /^Operation 10001 has serial 1, after serial 10000/,
     },
   }),
+  ...mutantsOf(7, 'transport.ts', {
+    'd-drops-later-introductions': {
+      mistake: 'Drops a later frame that looks like an introduction.',
+      harms: 'progress',
+      edits: [["} else if ('message' in frame) {",
+        "} else if ('message' in frame && this.introducedBy(frame) === undefined) {"]],
+      caughtBy: ['transport-varied'],
+      says: /^S2 was given .* when .*from.*S1.* was next/,
+      hint: /Only the first frame/,
+    },
+  }),
   ...mutantsOf(7, 'kv-server.ts', {
     'c-retry-waits-for-its-old-index': {
       mistake: 'Lets a retry wait for the entry of its first try, also in a later term.',
