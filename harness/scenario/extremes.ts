@@ -24,6 +24,8 @@ export interface Extremes {
   readonly copied: number;
   /** The number of times that a counter goes up, where a rule forbids keeping the past. */
   readonly counted: number;
+  /** The length of a log whose last indexes need more than 16 bits. */
+  readonly wide: number;
   /** An index or a term. A few more cross the end of 31 bits. */
   readonly lateNumber: number;
   readonly values: readonly Json[];
@@ -32,12 +34,24 @@ export interface Extremes {
 /** Quadratic code is correct. Where one call can be quadratic, it stays far below the CPU limit. */
 const EXTREME: Extremes = {
   depth: 30_000, kept: 12_000, piled: 5_000, copied: 1_500, counted: 70_000,
-  lateNumber: 2 ** 31 - 2, values: AWKWARD_VALUES,
+  wide: 2 ** 16 + 4, lateNumber: 2 ** 31 - 2, values: AWKWARD_VALUES,
 };
 const MODEST: Extremes = {
-  depth: 20, kept: 20, piled: 20, copied: 10, counted: 20, lateNumber: 100,
+  depth: 20, kept: 20, piled: 20, copied: 10, counted: 20, wide: 50, lateNumber: 100,
   values: [{x: 1}, {x: 2}],
 };
+
+/** Counting on from each of these crosses the end of 8, 16 or 32 bits. */
+export const BEFORE_WRAPS: readonly number[] = [8, 16, 32].map(bits => 2 ** bits - 2);
+
+/** Returns the same trial with another late number. The modest run stays as it is. */
+export function withLateNumber(trial: Trial, lateNumber: number): Trial {
+  const adjust = (sizes: Extremes): Extremes => (sizes === MODEST ? sizes : {...sizes, lateNumber});
+  return {
+    program: trial.program,
+    name: sizes => trial.name(adjust(sizes)), steps: sizes => trial.steps(adjust(sizes)),
+  };
+}
 
 export type Found = Readonly<Record<string, Json>>;
 

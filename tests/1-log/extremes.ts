@@ -8,7 +8,7 @@ import type {Trial} from '../../harness/scenario/extremes';
 
 export const VERY_LONG_LOG: Trial = {
   program: 'longLog', name: ({depth}) => `a log of ${depth} entries`,
-  steps: ({depth}) => [{
+  steps: ({depth, wide}) => [{
     call: 'storeEntries', given: {term: 1, count: depth},
     did: `sent ${depth} entries of term 1, each with its index as its command`,
     judge: wants({lastIndex: depth}), losesData: true, functions: ['log.appendEntries'],
@@ -16,6 +16,15 @@ export const VERY_LONG_LOG: Trial = {
     call: 'entriesFrom', did: 'asked for all of them',
     judge: wants({'entriesFrom(1).length': depth, 'the last command': depth}), losesData: true,
     functions: ['log.entriesFrom'],
+  }, {
+    call: 'storeEntries', given: {term: 1, count: wide - depth},
+    did: `sent more entries, up to index ${wide}`,
+    judge: wants({lastIndex: wide}), losesData: true, functions: ['log.appendEntries'],
+  }, {
+    call: 'appendEntries', did: `sent an entry of term 2 for index ${wide - 1}`,
+    given: {prevLogIndex: wide - 2, prevLogTerm: 1, entries: [{term: 2, command: 'late'}]},
+    judge: wants({lastIndex: wide - 1, lastTerm: 2}), losesData: true,
+    functions: ['log.appendEntries'],
   }, {
     call: 'appendEntries', did: 'sent an entry of term 2 for index 2',
     given: {prevLogIndex: 1, prevLogTerm: 1, entries: [{term: 2, command: 'new'}]},

@@ -5,6 +5,7 @@
  * Read next: receiver.ts, how a row is judged.
  */
 import {lab, section, table} from '../../harness/scenario';
+import {expectEffectsOfEveryRequest} from './every-request';
 import {expectHeard} from './heard';
 import type {HeardCase} from './heard';
 import {heardPasts, hintPasts, receiverPasts} from './pasts';
@@ -71,11 +72,11 @@ const hints: HintCase[] = [
 const heard: HeardCase[] = [
   {log: '1 2', request: {term: 2, prev: '2/2'}, restarts: true,
     because: 'the leader of its term sent a heartbeat'},
-  {log: '1 2', request: {term: 2, prev: '2/2', entries: '2'}, restarts: true,
+  {log: '1 2', request: {term: 2, prev: '2/2', entries: '2'}, restarts: true, sender: 'same term',
     because: 'the leader of its term sent entries'},
   {log: '1 2', request: {term: 2, prev: '3/2'}, restarts: true,
     because: 'it refuses the heartbeat, but its leader sent it'},
-  {log: '1 2', request: {term: 3, prev: '2/2'}, restarts: true,
+  {log: '1 2', request: {term: 3, prev: '2/2'}, restarts: true, sender: 'later term',
     because: 'the leader of a later term is its leader now'},
   {log: '1 2', request: {term: 1, prev: '1/1'}, restarts: false,
     because: 'its sender led an earlier term'},
@@ -95,8 +96,10 @@ lab(3, 'replication', () => {
     table('the leader of its term restarts a follower\'s election timer', {
       name: 'heard', points: 0.2, servers: 3, pastsBefore: heardPasts,
       about: ['sends-its-current-term'],
-    }, heard, ({cluster}, row) => expectHeard(cluster, row),
-    ({log}) => ({S2: {log, currentTerm: 2}}));
+    }, heard, async (scene, row) => {
+      await expectHeard(scene.cluster, row);
+      if (scene.seed === 1 && row.sender) await expectEffectsOfEveryRequest(scene, row.sender);
+    }, ({log}) => ({S2: {log, currentTerm: 2}}));
   });
 
   section('§5.3', 'hints in a refusal', () => {

@@ -17,10 +17,18 @@ export interface HeardCase extends Row {
   readonly currentTerm?: number;
   readonly request: DrawnRequest;
   readonly restarts: boolean;
+  /** The row also tries every request of such a sender: see every-request.ts. */
+  readonly sender?: 'same term' | 'later term';
 }
 
 const LEADER = 'S1';
 const FOLLOWER = 'S2';
+
+export const HEARS_ITS_LEADER = {
+  rule: 'hears-from-its-leader', source: '§5.2',
+  text: 'A follower that hears from the leader of its term has no reason to stand for ' +
+    'election. One that does not restart its timer will do so in lab 6, again and again.',
+} as const;
 
 export async function expectHeard(cluster: Cluster, row: HeardCase): Promise<void> {
   const request = requestOf(row.request, LEADER);
@@ -28,9 +36,10 @@ export async function expectHeard(cluster: Cluster, row: HeardCase): Promise<voi
   await cluster.receive(FOLLOWER, LEADER, request);
   const restarted = cluster.view(FOLLOWER).state.electionTimerResets > before;
   if (restarted === row.restarts) return;
+  const {rule, ...why} = HEARS_ITS_LEADER;
   throw new LabFailure({
     kind: 'contract',
-    rule: 'hears-from-its-leader', form: restarted ? 'too often' : 'too seldom', isOfRow: true,
+    rule, form: restarted ? 'too often' : 'too seldom', isOfRow: true,
     claim: restarted
       ? `${FOLLOWER} restarted its election timer, which had to run on — ${row.because}.`
       : `${FOLLOWER} did not restart its election timer — ${row.because}.`,
@@ -38,11 +47,7 @@ export async function expectHeard(cluster: Cluster, row: HeardCase): Promise<voi
       {who: FOLLOWER, what: `follower in term ${row.currentTerm ?? 2}`},
       {who: LEADER, what: `sent ${inWords(request, LEADER)}`, atMs: cluster.nowMs},
     ],
-    why: {
-      source: '§5.2',
-      text: 'A follower that hears from the leader of its term has no reason to stand for ' +
-        'election. One that does not restart its timer will do so in lab 6, again and again.',
-    },
+    why,
     hint: 'Where in handleAppendEntries is it certain that the sender leads this term? There ' +
       'belongs server.resetElectionTimer().',
     functions: ['replication.handleAppendEntries'],

@@ -31,7 +31,7 @@ type Why = NonNullable<FailureParts['why']> & {readonly rule: RuleId};
 const SERVER = 'S1';
 const TERM = 2;
 
-const WHY: Readonly<Record<keyof ClassGrades, Why>> = {
+export const WHY: Readonly<Record<keyof ClassGrades, Why>> = {
   currentTerm: {
     rule: 'adopts-later-terms', source: '§5.1',
     text: 'Terms are Raft\'s clock: a server adopts every later term it hears of, and never goes ' +

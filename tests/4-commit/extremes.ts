@@ -32,9 +32,12 @@ export function commitUpTo(index: number, {term}: {readonly term: number}): read
 /** The first commit is far from the end of the log, and the second is far from the first. */
 export const VERY_MANY_COMMITS: Trial = {
   program: 'longServer', name: nameLongServer,
-  steps: ({depth}) => [
+  steps: ({depth, wide}) => [
     storeEntries(depth, {term: 1}), ...learnAndTake(depth, {next: 1}),
-    BECOME_LEADER, storeEntries(depth, {term: 2}),
-    ...commitUpTo(depth + 1, {term: 2}), ...commitUpTo(2 * depth, {term: 2}),
+    BECOME_LEADER, storeEntries(wide - depth, {term: 2}),
+    ...commitUpTo(depth + 1, {term: 2}), ...commitUpTo(wide - 1, {term: 2}),
+    storeEntries(1, {term: 3}),
+    {call: 'skipApplying', given: {index: wide - 1}, did: `set lastApplied to ${wide - 1}`},
+    ...learnAndTake(wide + 1, {next: wide}),
   ],
 };

@@ -6,7 +6,7 @@
 import type {Command} from '../../harness/raft/messages';
 import {AWKWARD_VALUES, lab, noneOneAll, scenario, section, table} from '../../harness/scenario';
 import {expectAtExtremes} from '../../harness/scenario/extremes';
-import {VERY_MANY_RECORDS} from './a-extremes';
+import {VERY_LARGE_BATCHES, VERY_MANY_RECORDS} from './a-extremes';
 import {asks, leads, leadsWith, refuses, restarts, restore, stands} from './a-told';
 import type {RestoreCase} from './a-told';
 import type {Past, Scene} from '../../harness/scenario';
@@ -114,8 +114,8 @@ lab('7a', 'persistence', () => {
     }, scene => restore(scene, EDGES[scene.seed - 1]!, 'when its last answer leaves'));
 
     scenario('tens of thousands of records are read back', {
-      points: 0.02, name: 'extreme-disk',
-    }, scene => expectAtExtremes(scene, VERY_MANY_RECORDS));
+      points: 0.02, name: 'extreme-disk', cases: 2,
+    }, scene => expectAtExtremes(scene, scene.seed === 1 ? VERY_MANY_RECORDS : VERY_LARGE_BATCHES));
   });
 
   section('Figure 2', 'in the middle of it', () => {

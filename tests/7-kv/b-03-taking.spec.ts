@@ -10,7 +10,7 @@ import {lab, noneOneAll, scenario, section, table} from '../../harness/scenario'
 import type {Because, Row} from '../../harness/scenario';
 import {expectAtExtremes} from '../../harness/scenario/extremes';
 import {expectSnapshot, whileCatchingUp, whileTaking} from './b-expectations';
-import {AWKWARD_SNAPSHOTS, VERY_LATE_SNAPSHOTS} from './b-extremes';
+import {SNAPSHOT_TRIALS} from './b-extremes';
 import {expectBehind, leadWithout} from './b-restart';
 import {giveLog, lead, placeOf, snapshotOf, WHEN_ASKED} from './b-scene';
 
@@ -197,9 +197,8 @@ lab('7b', 'snapshots', () => {
     });
 
     scenario('a snapshot may hold any JSON value, and end at any index', {
-      points: 0.03, name: 'extreme-snapshots', cases: 2,
-    }, scene =>
-      expectAtExtremes(scene, scene.seed === 1 ? AWKWARD_SNAPSHOTS : VERY_LATE_SNAPSHOTS));
+      points: 0.03, name: 'extreme-snapshots', cases: SNAPSHOT_TRIALS.length,
+    }, scene => expectAtExtremes(scene, SNAPSHOT_TRIALS[scene.seed - 1]!));
 
     scenario('a server that was sent its snapshot begins behind it too', {
       ...WHEN_ASKED, points: 0.07, servers: 3, mustReach: ['restart', 'snapshot installed'],

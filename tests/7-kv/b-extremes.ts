@@ -5,11 +5,11 @@
  * Read next: harness/scenario/extremes.ts.
  */
 import type {InstallSnapshotArguments, Json} from '../../harness/raft/messages';
-import {shortJson, wants} from '../../harness/scenario/extremes';
+import {BEFORE_WRAPS, shortJson, wants, withLateNumber} from '../../harness/scenario/extremes';
 import type {Trial, TrialStep} from '../../harness/scenario/extremes';
 import {BECOME_LEADER, storeEntries} from '../3-replication/extremes';
 import {commitUpTo, learnAndTake} from '../4-commit/extremes';
-import {START, restartWith} from './a-extremes';
+import {START, restartWith, restartWithBatch, storeBatch} from './a-extremes';
 
 interface Snapshot {
   readonly index: number;
@@ -18,7 +18,7 @@ interface Snapshot {
 }
 
 /** Each value is the state in both kinds of snapshot, and the command of an entry behind one. */
-export const AWKWARD_SNAPSHOTS: Trial = {
+const AWKWARD_SNAPSHOTS: Trial = {
   program: 'longServer', name: ({values}) => `a server with ${2 * values.length} snapshots`,
   steps: ({values}) => [START, ...values.flatMap((data, position) => {
     const [index, term] = [10 * position + 3, 2 * position + 1];
@@ -33,17 +33,55 @@ export const AWKWARD_SNAPSHOTS: Trial = {
   })],
 };
 
-export const VERY_LATE_SNAPSHOTS: Trial = {
+const LATE_INDEXES: Trial = {
   program: 'longServer', name: ({lateNumber}) => `a server on its way to index ${lateNumber}`,
-  steps: ({depth, lateNumber: late}) => [
-    storeEntries(depth, {term: 1}), takeSnapshot(depth - 1, 'early'),
+  steps: ({lateNumber: late}) => [
     START, installSnapshot({index: late, term: late, data: 'late'}), appendBehind(late),
     ...learnAndTake(late + 3, {next: late + 1}),
     takeSnapshot(late + 3, 'later'),
     restartWith({'snapshot.lastIncludedIndex': late + 3, lastIndex: late + 4, lastTerm: late + 2}),
     BECOME_LEADER, storeEntries(1, {term: late + 3}), ...commitUpTo(late + 5, {term: late + 3}),
+    restartWith({lastIndex: late + 5}),
+    askForVote(late, {lastLogIndex: late, voteGranted: false}),
+    askForVote(late, {lastLogIndex: late + 5, voteGranted: true}),
   ],
 };
+
+const VERY_LATE_SNAPSHOTS: Trial = {
+  ...LATE_INDEXES,
+  steps: sizes => [
+    storeEntries(sizes.depth, {term: 1}), takeSnapshot(sizes.depth - 1, 'early'),
+    ...LATE_INDEXES.steps(sizes),
+  ],
+};
+
+/** Each kind of snapshot keeps thousands of entries behind it. */
+const VERY_LONG_TAILS: Trial = {
+  program: 'longServer', name: ({piled}) => `a server with ${piled} entries and a snapshot`,
+  steps: ({piled}) => [
+    START, storeBatch('receiveBatch', {prevLogIndex: 0, count: piled, term: 1}),
+    takeSnapshot(2, 'taken'), ...restartWithBatch({prevLogIndex: 2, count: piled - 2, term: 1}),
+    {...installSnapshot({index: 4, term: 1, data: 'sent'}), judge: wants({lastIndex: piled})},
+    ...restartWithBatch({prevLogIndex: 4, count: piled - 4, term: 1}),
+  ],
+};
+
+/** Each seed runs one trial. New ones go at the end, so that replay tokens keep their meaning. */
+export const SNAPSHOT_TRIALS: readonly Trial[] = [
+  AWKWARD_SNAPSHOTS, VERY_LATE_SNAPSHOTS, VERY_LONG_TAILS,
+  ...BEFORE_WRAPS.map(lateNumber => withLateNumber(LATE_INDEXES, lateNumber)),
+];
+
+/** The candidate's last entry has the same term as the voter's, so the index decides. */
+function askForVote(
+  late: number, {lastLogIndex, voteGranted}: {lastLogIndex: number; voteGranted: boolean},
+): TrialStep {
+  return {
+    call: 'handleRequestVote', did: `asked for a vote for a log that ends at ${lastLogIndex}`,
+    given: {term: late + 4, candidateId: 'S2', lastLogIndex, lastLogTerm: late + 3},
+    judge: wants({voteGranted}), losesData: !voteGranted, functions: ['election.handleRequestVote'],
+  };
+}
 
 function takeSnapshot(index: number, data: Json): TrialStep {
   return {

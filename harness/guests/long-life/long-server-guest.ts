@@ -8,7 +8,7 @@
  */
 import type {
   AppendEntriesArguments, AppendEntriesResults, InstallSnapshotArguments, Json, PersistenceRules,
-  RaftMessage, RaftState, ServerDisk,
+  RaftMessage, RaftState, RequestVoteArguments, ServerDisk,
 } from '#raft';
 import type {Guest, GuestContext} from '../../host/guest';
 import {GivenServer} from '../../raft/given/given-server';
@@ -17,7 +17,9 @@ import type {Solution} from '../../raft/given/solution';
 import {solution} from '../server';
 import {answerLongCalls} from './long-work';
 import type {LongCalls} from './long-work';
-import {WorkMeter, storeInPieces} from './work-meter';
+import {hearRequest} from './request-effects';
+import type {Hearing} from './request-effects';
+import {WorkMeter, makeEntries, storeInPieces} from './work-meter';
 import type {NewEntries} from './work-meter';
 
 const OTHER = 'S2';
@@ -28,7 +30,7 @@ const CHARACTERS_PER_STEP = 50;
 export function boot(context: GuestContext): Guest {
   const meter = new WorkMeter(solution.RaftLog, context.progress);
   const server = new PlayedServer(context, meter);
-  const calls = Object.entries({...setUpCalls(server), ...ruleCalls(server)});
+  const calls = Object.entries({...setUpCalls(server), ...batchCalls(server), ...ruleCalls(server)});
   return answerLongCalls(context, Object.fromEntries(calls.map(([name, call]) => [
     name, (given: never) => meter.run(() => {
       const returned = call(given) as object | undefined;
@@ -57,6 +59,7 @@ function setUpCalls(server: PlayedServer): LongCalls {
         server.save({type: 'RequestVoteResults', term, voteGranted: true});
       }
     },
+    skipApplying: ({index}: {readonly index: number}) => { server.state.lastApplied = index; },
     becomeLeader: () => {
       server.enterTerm(server.state.currentTerm + 1);
       Object.assign(server.state, {role: 'candidate', votedFor: 'S1'});
@@ -66,13 +69,43 @@ function setUpCalls(server: PlayedServer): LongCalls {
   };
 }
 
+interface Batch extends NewEntries {
+  readonly prevLogIndex: number;
+}
+
+/** These calls do many things in one input. */
+function batchCalls(server: PlayedServer): LongCalls {
+  return {
+    receiveBatch: (batch: Batch) => {
+      const {term, prevLogIndex} = batch;
+      const results = server.rules.handleAppendEntries({
+        term, leaderId: OTHER, prevLogIndex, entries: makeEntries(prevLogIndex, batch),
+        prevLogTerm: server.state.log.termAt(prevLogIndex) ?? 0, leaderCommit: 0,
+      });
+      server.save(results && {type: 'AppendEntriesResults', ...results});
+    },
+    appendBatch: (batch: Batch) => {
+      for (const entry of makeEntries(batch.prevLogIndex, batch)) server.rules.append(entry);
+    },
+    readBatch: (batch: Batch) => ({
+      'the number of wrong entries': makeEntries(batch.prevLogIndex, batch).filter((entry, n) => {
+        const stored = server.state.log.entryAt(batch.prevLogIndex + 1 + n);
+        return stored?.term !== entry.term || stored.command !== entry.command;
+      }).length,
+    }),
+    hearEach: ({hearings}: {readonly hearings: readonly Hearing[]}) =>
+      ({effects: hearings.map(hearing => hearRequest(server.newServer(), hearing))}),
+  };
+}
+
 /** Each of these calls runs the student's function of the same name. */
 function ruleCalls(server: PlayedServer): LongCalls {
   return {
     handleAppendEntries: (request: AppendEntriesArguments) => {
       const results = server.rules.handleAppendEntries(request);
       server.save(results && {type: 'AppendEntriesResults', ...results});
-      return {success: results?.success ?? null};
+      const matchIndex = results?.success ? results.matchIndex : null;
+      return {success: results?.success ?? null, matchIndex};
     },
     appendEntriesFor: () => ({prevLogIndex: server.rules.appendEntriesFor(OTHER).prevLogIndex}),
     receiveAppendEntriesResults: (results: AppendEntriesResults) =>
@@ -81,6 +114,11 @@ function ruleCalls(server: PlayedServer): LongCalls {
     learnCommitIndex: ({index}: {readonly index: number}) =>
       server.rules.learnCommitIndex(index, index),
     takeCommitted: () => ({'the index taken': server.rules.takeCommitted()?.index ?? null}),
+    handleRequestVote: (request: RequestVoteArguments) => {
+      const results = server.rules.handleRequestVote(request);
+      server.save(results && {type: 'RequestVoteResults', ...results});
+      return {voteGranted: results?.voteGranted ?? false};
+    },
     takeSnapshot: ({index, data}: {readonly index: number; readonly data: Json}) => {
       Object.assign(server.state, {commitIndex: index, lastApplied: index});
       server.rules.takeSnapshot(index, data);
@@ -159,7 +197,7 @@ class PlayedServer {
     return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
   }
 
-  private newServer(): GivenServer {
+  newServer(): GivenServer {
     const servers = ['S1', OTHER, 'S3'];
     return new GivenServer({...this.context, self: 'S1', servers, settings: SETTINGS}, solution);
   }

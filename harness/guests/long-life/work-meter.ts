@@ -6,7 +6,7 @@
  * Promises: each use of the log tells the watchdog that the input gets somewhere.
  * Read next: long-log-guest.ts, long-server-guest.ts.
  */
-import type {Json, Log} from '#raft';
+import type {Json, Log, LogEntry} from '#raft';
 import {ENTRIES_MOST} from '../../raft/given/pieces';
 
 /** One call may look at each of 30,000 entries ten times. */
@@ -57,14 +57,16 @@ export interface NewEntries {
 }
 
 /** Adds entries at the end of a log, in requests as long as the kit's. */
-export function storeInPieces(
-  log: Log, {term, count, command}: NewEntries, afterPiece?: () => void,
-): void {
-  for (let left = count; left > 0; left -= ENTRIES_MOST) {
+export function storeInPieces(log: Log, wanted: NewEntries, afterPiece?: () => void): void {
+  for (let left = wanted.count; left > 0; left -= ENTRIES_MOST) {
     const {lastIndex, lastTerm} = log;
-    const entries = Array.from({length: Math.min(left, ENTRIES_MOST)}, (_, n) => (
-      {term, command: command === undefined ? lastIndex + 1 + n : command}));
-    log.appendEntries(lastIndex, lastTerm, entries);
+    const piece = {...wanted, count: Math.min(left, ENTRIES_MOST)};
+    log.appendEntries(lastIndex, lastTerm, makeEntries(lastIndex, piece));
     afterPiece?.();
   }
+}
+
+export function makeEntries(prevLogIndex: number, {term, count, command}: NewEntries): LogEntry[] {
+  return Array.from({length: count}, (_, n) => (
+    {term, command: command === undefined ? prevLogIndex + 1 + n : command}));
 }

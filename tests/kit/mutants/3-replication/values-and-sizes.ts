@@ -25,4 +25,14 @@ export const mutants = mutantsOf(3, 'replication.ts', {
     caughtBy: ['extremes'],
     says: /^A server with 30000 entries threw RangeError: Maximum call stack/,
   },
+  'committed-request-has-no-effects': {
+    mistake: 'Confirms entries that are all committed before it follows their sender.',
+    harms: 'progress',
+    edits: [['  // A candidate of the same term has lost (§5.2).', `
+  if (entries.length > 0 && prevLogIndex + entries.length <= state.commitIndex) {
+    return {term, success: true, matchIndex: prevLogIndex + entries.length};
+  }`]],
+    caughtBy: ['heard-2', 'heard-4'],
+    says: /^S1 (?:must have role follower now|did not restart its election timer)/,
+  },
 });

@@ -3,6 +3,17 @@ import {mutantsOf} from '../mutants-of';
 
 export const mutants = [
   ...mutantsOf(7, 'persistence.ts', {
+    'a-saves-pieces-at-one-index': {
+      mistake: 'Saves a batch in records of 1,000 entries, which all name the same first index.',
+      harms: 'data',
+      edits: [['    if (log !== undefined) this.disk.append(log as LogRecord & Json);', `
+    for (let done = 0; log && (done === 0 || done < log.entries.length); done += 1000) {
+      const piece: LogRecord = {from: log.from, entries: log.entries.slice(done, done + 1000)};
+      this.disk.append(piece as LogRecord & Json);
+    }`]],
+      caughtBy: ['extreme-disk'],
+      says: /^The value of lastIndex is 1000 — it must be 5000/,
+    },
     'a-restores-by-recursion': {
       mistake: 'Reads its records with a function that calls itself for each.',
       harms: 'progress',
