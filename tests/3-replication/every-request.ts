@@ -84,14 +84,14 @@ function describeMissing(
   const terms = entries.map(entry => entry.term).join(' ');
   return new LabFailure({
     kind: 'contract', rule, form: `${effect} after any request`, why, code: [],
-    claim: `S1 ${mistake} — the leader of term ${term} sent it a request.`,
+    claim: `A server ${mistake} — the leader of term ${term} sent it a request.`,
     facts: [{
-      who: 'S1',
+      who: 'it',
       what: `was a ${past.role} of term ${TERM} with log 1 1 2 2, commitIndex ${past.commitIndex}`,
     }, {
-      who: 'S2',
+      who: 'its leader',
       what: `sent AppendEntries with prev=${prevLogIndex}/${prevLogTerm} and entries [${terms}]`,
-    }],
+    }, {who: 'the test', what: 'tried this on a new server, outside the cluster below'}],
     hint: 'A follower\'s plain heartbeat has this effect. Which early return or condition in ' +
       'handleAppendEntries skips it here?',
     functions: ['replication.handleAppendEntries'],

@@ -36,8 +36,6 @@ export const VERY_MANY_COMMITS: Trial = {
     storeEntries(depth, {term: 1}), ...learnAndTake(depth, {next: 1}),
     BECOME_LEADER, storeEntries(wide - depth, {term: 2}),
     ...commitUpTo(depth + 1, {term: 2}), ...commitUpTo(wide - 1, {term: 2}),
-    storeEntries(1, {term: 3}),
-    {call: 'skipApplying', given: {index: wide - 1}, did: `set lastApplied to ${wide - 1}`},
-    ...learnAndTake(wide + 1, {next: wide}),
+    storeEntries(1, {term: 3}), ...learnAndTake(wide + 1, {next: 2}),
   ],
 };

@@ -59,7 +59,6 @@ function setUpCalls(server: PlayedServer): LongCalls {
         server.save({type: 'RequestVoteResults', term, voteGranted: true});
       }
     },
-    skipApplying: ({index}: {readonly index: number}) => { server.state.lastApplied = index; },
     becomeLeader: () => {
       server.enterTerm(server.state.currentTerm + 1);
       Object.assign(server.state, {role: 'candidate', votedFor: 'S1'});

@@ -1,4 +1,4 @@
-/** Mistakes that show only with awkward values or very large numbers. */
+/** Mistakes that show only with awkward values, very large numbers or rare combinations. */
 import {mutantsOf} from '../mutants-of';
 
 export const mutants = mutantsOf(3, 'replication.ts', {
@@ -33,6 +33,6 @@ export const mutants = mutantsOf(3, 'replication.ts', {
     return {term, success: true, matchIndex: prevLogIndex + entries.length};
   }`]],
     caughtBy: ['heard-2', 'heard-4'],
-    says: /^S1 (?:must have role follower now|did not restart its election timer)/,
+    says: /^A server (?:must have role follower now|did not restart its election timer)/,
   },
 });
