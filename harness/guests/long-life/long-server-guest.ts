@@ -30,7 +30,9 @@ const CHARACTERS_PER_STEP = 50;
 export function boot(context: GuestContext): Guest {
   const meter = new WorkMeter(solution.RaftLog, context.progress);
   const server = new PlayedServer(context, meter);
-  const calls = Object.entries({...setUpCalls(server), ...batchCalls(server), ...ruleCalls(server)});
+  const calls = Object.entries({
+    ...setUpCalls(server), ...batchCalls(server), ...ruleCalls(server),
+  });
   return answerLongCalls(context, Object.fromEntries(calls.map(([name, call]) => [
     name, (given: never) => meter.run(() => {
       const returned = call(given) as object | undefined;
