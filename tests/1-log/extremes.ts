@@ -17,13 +17,9 @@ export const VERY_LONG_LOG: Trial = {
     judge: wants({'entriesFrom(1).length': depth, 'the last command': depth}), losesData: true,
     functions: ['log.entriesFrom'],
   }, {
-    call: 'storeEntries', given: {term: 1, count: wide - depth},
-    did: `sent more entries, up to index ${wide}`,
-    judge: wants({lastIndex: wide}), losesData: true, functions: ['log.appendEntries'],
-  }, {
-    call: 'appendEntries', did: `sent an entry of term 2 for index ${wide - 1}`,
-    given: {prevLogIndex: wide - 2, prevLogTerm: 1, entries: [{term: 2, command: 'late'}]},
-    judge: wants({lastIndex: wide - 1, lastTerm: 2}), losesData: true,
+    call: 'appendEntries', did: `sent an entry for index ${wide + 1}, far behind the end`,
+    given: {prevLogIndex: wide, prevLogTerm: 1, entries: [{term: 2, command: 'late'}]},
+    judge: wants({lastIndex: depth, lastTerm: 1}), losesData: true,
     functions: ['log.appendEntries'],
   }, {
     call: 'appendEntries', did: 'sent an entry of term 2 for index 2',

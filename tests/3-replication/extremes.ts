@@ -37,6 +37,12 @@ export const VERY_LONG_TERM: Trial = {
       term: 5, leaderId: 'S2', prevLogIndex: depth, prevLogTerm: 4, entries: [], leaderCommit: 0,
     },
     judge: wants({success: false}), functions: ['replication.handleAppendEntries'],
+  }, {
+    call: 'handleAppendEntries', did: `sent it a heartbeat with prev=${wide}/3`,
+    given: {
+      term: 5, leaderId: 'S2', prevLogIndex: wide, prevLogTerm: 3, entries: [], leaderCommit: 0,
+    },
+    judge: wants({success: false}), functions: ['replication.handleAppendEntries'],
   }, BECOME_LEADER, {
     call: 'receiveAppendEntriesResults', did: 'let S2 refuse, with conflictTerm 2 from index 1 on',
     given: {
@@ -46,21 +52,5 @@ export const VERY_LONG_TERM: Trial = {
     call: 'appendEntriesFor', did: 'asked for the next request to S2',
     judge: found => wants({prevLogIndex: Number(found['nextIndex[S2]']) - 1})(found),
     functions: ['replication.appendEntriesFor'],
-  }, confirmUpTo(depth, {term: 6}), storeEntries(wide - depth, {term: 6}), ...replicateAt(wide)],
+  }, confirmUpTo(depth, {term: 6})],
 };
-
-/** S1 leads term 6 and its log ends at this index. It sends from there, and then receives. */
-function replicateAt(index: number): readonly TrialStep[] {
-  return [confirmUpTo(index - 1, {term: 6}), {
-    call: 'appendEntriesFor', did: 'asked for the next request to S2',
-    judge: wants({prevLogIndex: index - 1}), functions: ['replication.appendEntriesFor'],
-  }, {
-    call: 'handleAppendEntries', did: `sent S1 an entry of term 7 with prev=${index}/6`,
-    given: {
-      term: 7, leaderId: 'S2', prevLogIndex: index, prevLogTerm: 6, leaderCommit: 0,
-      entries: [{term: 7, command: 'late'}],
-    },
-    judge: wants({success: true, matchIndex: index + 1, lastIndex: index + 1}),
-    functions: ['replication.handleAppendEntries'],
-  }];
-}

@@ -121,7 +121,7 @@ function appendBehind(late: number): TrialStep {
       term, leaderId: 'S2', prevLogIndex: late, prevLogTerm: late, leaderCommit: late,
       entries: [...'abcd'].map(command => ({term, command})),
     },
-    judge: wants({success: true, lastIndex: late + 4}),
+    judge: wants({success: true, matchIndex: late + 4, lastIndex: late + 4}),
     functions: ['replication.handleAppendEntries', 'log.appendEntries'],
   };
 }

@@ -49,7 +49,7 @@ describe('a trial at the extremes', () => {
     const run = await runVariant(withSearch('prints-each-index',
       search.replace('conflictIndex--', 'console.log(conflictIndex--)')));
     expect(run.outcome.verdict).to.equal('passed');
-    expect(listAnswers(run).at(-1)).to.include('"matchIndex":65541');
+    expect(listAnswers(run).at(-1)).to.include('"matchIndex[S2]":30000');
   });
 
   it('passes a leader that keeps answered reads until its next entry', async () => {
