@@ -57,8 +57,8 @@ export class TokenWindows {
   }
 
   /**
-   * The same for a file that nobody would compile before giving it away.
-   * @param among limits it to these windows, because few of a large folder's windows can matter.
+   * Remembers the windows of a file as it is written, without those of its compiled form.
+   * @param among keeps only these windows, because few in a large folder can matter.
    */
   addAsItStands(source: string, text: string, among?: TokenWindows): void {
     this.addTokens(source, numbersOf(text), among);
