@@ -140,7 +140,7 @@ function weighSteps(
   });
 }
 
-/** Raises the steps that the claim speaks of. Two lines are left for all else. */
+/** Raises the steps that the cause and the claim speak of. Two lines are left for all else. */
 function withDeciding(
   all: readonly Weighed[], {about, most, cues}: {
     readonly about: Claimed; readonly most: number; readonly cues: readonly Cue[] | undefined;
@@ -153,7 +153,9 @@ function withDeciding(
       boxes: step.kind === 'act' ? step.act?.boxes ?? [] : boxes,
     };
   });
-  const deciding = decidingSteps(told, about, cues).slice(0, Math.max(1, most - 2));
+  const ofOrigin = told.filter(({each}) => about.origin?.steps?.includes(each.line.step.sequence));
+  const deciding = [...new Set([...ofOrigin, ...decidingSteps(told, about, cues)])]
+    .slice(0, Math.max(1, most - 2, ofOrigin.length));
   const obstacle = all.findLast(({line: {step}}) =>
     step.kind === 'act' && OBSTACLES.includes(step.act?.kind) && step.text !== BY_HAND);
   const election = all.findLast(({line, position}) => line.kind === 'change' &&

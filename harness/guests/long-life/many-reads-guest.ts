@@ -90,7 +90,8 @@ async function keepsReads(
   const leader = new Leader();
   let open = 0;
   const ask = async (times: number): Promise<void> => {
-    for (let n = 0; n < times; n += TOGETHER) {
+    // An open read means no verdict, and each further read may have to go through all open ones.
+    for (let n = 0; n < times && open === 0; n += TOGETHER) {
       const asked = Array.from({length: TOGETHER}, () => leader.read());
       leader.apply(leader.commit());
       await leader.confirm();

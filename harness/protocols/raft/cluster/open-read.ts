@@ -28,8 +28,8 @@ export function refuseOpenRead(
     ],
     why: {
       source: '§8',
-      text: 'Messages get lost, and heartbeats carry only the latest round. An answer to a later ' +
-        'round confirms an earlier read too. A client whose read is forgotten waits for ever.',
+      text: 'A client whose read is forgotten waits for ever. A leader allows a read once a ' +
+        'majority answers its round or a later one, and refuses it if it steps down first.',
     },
     hint: leads ? 'Which answers confirm a read if those to its own round never come?'
       : 'Where do reads wait, and does leadershipEnded refuse all of them?',

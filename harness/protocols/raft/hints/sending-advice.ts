@@ -90,7 +90,7 @@ const WAIT_ADVICE: Readonly<Record<Wait, Advice>> = {
   'unanswered': {
     why: LOST,
     hint: 'When does a follower that never answers stop being busy, and which timer checks that? ' +
-      'Do you take the time from server.settings.rpcTimeoutMs?',
+      'Do you count server.settings.rpcTimeoutMs from the entries, and not from a heartbeat?',
   },
 };
 

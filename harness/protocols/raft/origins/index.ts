@@ -12,7 +12,7 @@ import {lostInRestart} from './lost-in-restart';
 import {missingAnswer} from './missing-answer';
 import {missingLink} from './missing-link';
 import type {StuckCluster} from './missing-link';
-import {missingOwnEntry, missingRound} from './missing-round';
+import {missingOwnEntry, missingRefusal, missingRound} from './missing-round';
 import {stateWriter, wrongSnapshot} from './state-writers';
 
 /** Beside failures of progress, these rules say that something has not happened. */
@@ -30,6 +30,6 @@ export function originOf(
   if (written !== undefined || !isMissing) return written ?? missingOwnEntry(parts, views);
   const stuck = {...cluster, exchanges: new Exchanges(steps)};
   const client = parts.rule === 'client-gets-an-answer' ? parts.instance : undefined;
-  return missingLink(stuck) ??
+  return missingRefusal(parts, views, steps) ?? missingLink(stuck) ??
     (client === undefined ? missingRound(parts, stuck) : missingAnswer(client, stuck));
 }

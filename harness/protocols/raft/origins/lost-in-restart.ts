@@ -3,10 +3,10 @@
  *
  * Paper: Figure 2, "Persistent state on all servers".
  * Promises: records may have any form. It blames `restore` only if it finds the value on the disk,
- * and `answer` only if that wrote nothing, or if the record with the value is gone.
+ * and `answer` only if that wrote no trace of the value, or if the record with the value is gone.
  * Read next: index.ts.
  */
-import type {BootInput} from '../../../host/box';
+import type {Effect} from '../../../host/box';
 import type {LogEntry} from '../../../raft/messages';
 import type {FailureParts, Origin, RuleId} from '../../../world/lab-failure';
 import {fieldsOf} from '../../../world/notation';
@@ -23,13 +23,28 @@ const OF_RESTARTS: ReadonlySet<RuleId | undefined> = new Set<RuleId>([
 ]);
 const FIELDS = ['currentTerm', 'votedFor'] as const;
 const RECORD_LENGTH_MAX = 70;
+/** A word this long may be encoded or compressed data, in which any value can hide. */
+const ENCODED = /[\w+/=]{24}/;
+
+const READ_HINT = 'Does restore read the fields of that record that answer wrote? Does a later ' +
+  'record overwrite what it has read?';
+const NO_VOTE_HINT = 'A record without a vote replaces the vote of an earlier term. Does restore ' +
+  'set votedFor from every record that has a term, even if the vote is null?';
+const REPLACING_HINT = 'That record replaces older entries. Does restore drop them, from the ' +
+  'record\'s first index on? If it calls log.appendEntries, does that return true?';
 
 interface Lost {
   /** 'currentTerm 3'. */
   readonly name: string;
   /** The server got the value in this turn. */
   readonly turn: Turn;
+  /** The field of `changes` that told answer about the value. */
+  readonly change: 'vote' | 'log';
+  /** The hint if the value was on the disk. */
+  readonly readHint: string;
   isIn(record: string): boolean;
+  /** False only if the record cannot hold the value, whatever its form. */
+  mayBeIn(record: string): boolean;
 }
 
 export function lostInRestart(
@@ -41,12 +56,40 @@ export function lostInRestart(
   const unset = boots.map(undefinedField).find(origin => origin !== undefined);
   const boot = boots.at(-1);
   const view = views.find(({id}) => id === boot?.box);
-  if (unset !== undefined || !OF_RESTARTS.has(rule) || !boot || !view) return unset;
-  const before = turns.slice(0, turns.indexOf(boot)).filter(({box}) => box === view.id);
-  // A crash may cut the last input short, and then its changes need not survive.
-  const owed = before.slice(0, before.findLastIndex(hasGoneOn) + 1);
-  const lost = lostField(owed, view) ?? lostEntry(owed, view);
-  return lost && whoLost(lost, boot.input as BootInput);
+  if (unset !== undefined || !boot || !view) return unset;
+  const owed = turnsOwedAt(boot, turns);
+  if (rule === 'survives-every-input' && boot === turns.at(-1)) return gapOnDisk(owed, boot);
+  if (!OF_RESTARTS.has(rule)) return undefined;
+  const lost = lostField(owed, view.state) ?? lostEntry(owed, view, boot);
+  const last = turns.slice(0, turns.indexOf(boot)).findLast(({box}) => box === view.id);
+  if (lost !== undefined) {
+    return voteWithoutTerm(last, boot, view) ?? notRead(lost, boot) ??
+      notSaved(lost, {isCutShort: lost.turn === last && endsOnDisk(last)});
+  }
+  return boots.slice(0, -1).filter(({box}) => box === view.id)
+    .map(earlier => lostEarlier(earlier, turns)).find(origin => origin !== undefined);
+}
+
+/** A crash may cut the last input short, and then its changes need not survive. */
+function turnsOwedAt(boot: Turn, turns: readonly Turn[]): readonly Turn[] {
+  const before = turns.slice(0, turns.indexOf(boot)).filter(({box}) => box === boot.box);
+  return before.slice(0, before.findLastIndex(hasGoneOn) + 1);
+}
+
+/** A test may look only after the last restart, when the server has long acted on a wrong value. */
+function lostEarlier(boot: Turn, turns: readonly Turn[]): Origin | undefined {
+  const owed = turnsOwedAt(boot, turns);
+  const lost = lostField(owed, reported(boot, 'fields'));
+  const origin = lost && notRead(lost, boot);
+  return origin && {...origin, text: `An earlier restart went wrong already. ${origin.text}`};
+}
+
+/** A correct restore may throw if the records skip an entry. */
+function gapOnDisk(owed: readonly Turn[], boot: Turn): Origin | undefined {
+  if (hasSnapshot(owed)) return undefined;
+  const missing = storedEntries(owed).map(describeEntry)
+    .find(({mayBeIn}) => !diskAt(boot).some(mayBeIn));
+  return missing && notSaved(missing, {isCutShort: false});
 }
 
 /** The first report after a boot has every field, except one that is undefined. */
@@ -73,18 +116,32 @@ function reported({effects}: Turn, part: 'fields' | 'log'): Fields {
     .map(one => (one.kind === 'changed' ? fieldsOf(one[part] ?? '{}') : {}))) as Fields;
 }
 
-function lostField(turns: readonly Turn[], {state}: ServerView): Lost | undefined {
+function lostField(
+  turns: readonly Turn[], state: Partial<Record<typeof FIELDS[number], unknown>>,
+): Lost | undefined {
   for (const field of FIELDS) {
     const turn = turns.findLast(one => field in reported(one, 'fields'));
     const value = turn && reported(turn, 'fields')[field];
     if (turn === undefined || value === state[field]) continue;
-    if (value === null || Number(value) < state.currentTerm) return undefined;
+    if (value === null) return lostAbstention(turn, Number(state.currentTerm));
+    if (Number(value) < Number(state.currentTerm)) return undefined;
     return {
-      name: `${field} ${String(value)}`, turn,
+      name: `${field} ${String(value)}`, turn, change: 'vote', readHint: READ_HINT,
       isIn: record => plainValuesIn(JSON.parse(record)).includes(value),
+      mayBeIn: record => plainValuesIn(JSON.parse(record))
+        .some(one => String(one).includes(String(value))),
     };
   }
   return undefined;
+}
+
+/** The server had not voted in its term. A record may say so by leaving the vote out. */
+function lostAbstention(turn: Turn, term: number): Lost {
+  return {
+    name: `no vote in term ${term}`, turn, change: 'vote', readHint: NO_VOTE_HINT,
+    isIn: record => [term, null].every(one => plainValuesIn(JSON.parse(record)).includes(one)),
+    mayBeIn: () => true,
+  };
 }
 
 /** Entries, snapshots and indexes have numbers that could be taken for currentTerm. */
@@ -95,35 +152,135 @@ function plainValuesIn(value: unknown): readonly unknown[] {
     .flatMap(([, inner]) => plainValuesIn(inner));
 }
 
-function lostEntry(turns: readonly Turn[], {log}: ServerView): Lost | undefined {
-  const turn = turns.findLast(one => 'entries' in reported(one, 'log'));
-  if (turn === undefined) return undefined;
-  const {from, entries} = reported(turn, 'log') as {from: number; entries: readonly LogEntry[]};
-  const entry = entries.at(-1);
-  const index = from + entries.length - 1;
-  if (entry === undefined || log[index - 1]?.term === entry.term) return undefined;
-  const text = JSON.stringify(entry);
-  return {name: `entry ${index}`, turn, isIn: record => record.includes(text)};
+interface Stored {
+  readonly index: number;
+  readonly entry: LogEntry;
+  readonly turn: Turn;
+  /** Whether the turn removed older entries. */
+  readonly isReplacing: boolean;
 }
 
-function whoLost({name, turn, isIn}: Lost, {disk}: BootInput): Origin | undefined {
+/** The log after these turns, as far as they report it. A restart does not store an entry again. */
+function storedEntries(turns: readonly Turn[]): readonly Stored[] {
+  const log: Stored[] = [];
+  for (const turn of turns) {
+    const {from = 0, entries} = reported(turn, 'log') as {from?: number; entries?: LogEntry[]};
+    if (entries === undefined) continue;
+    const removed = log.splice(log.findLastIndex(({index}) => index < from) + 1);
+    for (const [n, entry] of entries.entries()) {
+      const old = removed[n];
+      const isRestored = turn.input.kind === 'boot' && old?.index === from + n &&
+        old.entry.term === entry.term;
+      log.push(isRestored ? old : {index: from + n, entry, turn, isReplacing: removed.length > 0});
+    }
+  }
+  return log;
+}
+
+/**
+ * The newest entry if that is lost, or else the first that is. An older entry may be in a snapshot,
+ * or a record that a crash has left without its successor may have removed it.
+ */
+function lostEntry(turns: readonly Turn[], {log}: ServerView, boot: Turn): Lost | undefined {
+  const stored = storedEntries(turns);
+  const isLost = ({index, entry}: Stored): boolean => log[index - 1]?.term !== entry.term;
+  const [newest, first] = [stored.at(-1), stored.find(isLost)];
+  if (newest === undefined || first === undefined) return undefined;
+  const isUnsaved = !diskAt(boot).some(describeEntry(first).mayBeIn);
+  if (!hasSnapshot(turns) && (isUnsaved || !isLost(newest))) return describeEntry(first);
+  return isLost(newest) ? describeEntry(newest) : undefined;
+}
+
+function describeEntry({index, entry, turn, isReplacing}: Stored): Lost {
+  // A record may be a string that holds JSON.
+  const unescaped = (text: string): string => text.replaceAll('\\', '');
+  return {
+    name: `entry ${index}/${entry.term}`, turn, change: 'log',
+    readHint: isReplacing ? REPLACING_HINT : READ_HINT,
+    isIn: record => record.includes(JSON.stringify(entry)),
+    mayBeIn: record => unescaped(record).includes(unescaped(JSON.stringify(entry.command))),
+  };
+}
+
+function hasSnapshot(turns: readonly Turn[]): boolean {
+  return turns.some(turn => Number(reported(turn, 'fields')['lastIncludedIndex']) > 0);
+}
+
+function diskAt({input}: Turn): readonly string[] {
+  return input.kind === 'boot' ? input.disk : [];
+}
+
+function recordsOf(effect: Effect): readonly string[] {
+  if (effect.kind === 'append') return [effect.record];
+  return effect.kind === 'rewrite' ? effect.records : [];
+}
+
+/** The steps in which the turn changed the state, and wrote such records. */
+function stepsOf({effects, sequences}: Turn, isShown: (record: string) => boolean): number[] {
+  const change = effects.findIndex(({kind}) => kind === 'changed');
+  const write = effects.findLastIndex(effect => recordsOf(effect).some(isShown));
+  return sequences.filter((_, n) => n === change || n === write);
+}
+
+function notRead({name, turn, isIn, readHint}: Lost, boot: Turn): Origin | undefined {
+  const kept = diskAt(boot).findLast(isIn);
+  return kept === undefined ? undefined : {
+    text: `The disk of ${boot.box} had ${name}, in ${cut(kept, RECORD_LENGTH_MAX, '…')}, but ` +
+      'restore did not put it back.',
+    hint: readHint, functions: ['persistence.restore'], steps: stepsOf(turn, isIn),
+  };
+}
+
+/** The crash came within an input, and left the record of its vote without that of its term. */
+function voteWithoutTerm(
+  last: Turn | undefined, boot: Turn, {state}: ServerView,
+): Origin | undefined {
+  const record = diskAt(boot).at(-1);
+  if (!last || record === undefined || !last.effects.flatMap(recordsOf).includes(record)) {
+    return undefined;
+  }
+  const {currentTerm: term, votedFor} = reported(last, 'fields');
+  const isTorn = typeof term === 'number' && term > state.currentTerm &&
+    votedFor === state.votedFor && !ENCODED.test(record) && !/\b\d/.test(record);
+  return !isTorn || !endsOnDisk(last) ? undefined : {
+    text: `${last.box} crashed while it saved term ${term}. Its last record, ` +
+      `${cut(record, RECORD_LENGTH_MAX, '…')}, has the new vote, but not the term.`,
+    functions: ['persistence.answer'], steps: stepsOf(last, one => one === record),
+  };
+}
+
+/** If a crash follows such a turn, answer may have had more to write. */
+function endsOnDisk({effects}: Turn): boolean {
+  return ['append', 'sync', 'rewrite'].includes(effects.at(-1)?.kind ?? '');
+}
+
+function notSaved(
+  {name, turn, change, isIn, mayBeIn}: Lost, {isCutShort}: {readonly isCutShort: boolean},
+): Origin | undefined {
   const {box, atMs, input, effects} = turn;
-  const kept = disk.findLast(isIn);
-  if (kept !== undefined) {
+  if (input.kind === 'boot') return undefined;
+  const written = effects.flatMap(recordsOf);
+  const got = `${box} got ${name} at t=${atMs}ms.`;
+  const origin = {functions: ['persistence.answer'], steps: stepsOf(turn, () => true)};
+  if (written.some(isIn)) {
+    return {...origin, text: `${got} Its record was never synced, or a rewrite dropped it.`};
+  }
+  const [record] = written.slice(-1);
+  if (record === undefined) return {...origin, text: `${got} answer wrote no record then.`};
+  if (written.some(one => mayBeIn(one) || ENCODED.test(one))) return undefined;
+  const shown = cut(record, RECORD_LENGTH_MAX, '…');
+  if (isCutShort) {
     return {
-      text: `The disk of ${box} had ${name}, in ${cut(kept, RECORD_LENGTH_MAX, '…')}, but ` +
-        'restore did not put it back.',
-      hint: 'Does restore read the fields of that record that answer wrote? Does a later record ' +
-        'overwrite what it has read?',
-      functions: ['persistence.restore'],
+      ...origin, text: `${got} It crashed after answer wrote ${shown}, before any record had it.`,
+      hint: 'What does the disk say if that record is the last one? Does answer put everything ' +
+        'that must survive together into one record?',
     };
   }
-  const written = effects.flatMap(one =>
-    (one.kind === 'append' ? [one.record] : one.kind === 'rewrite' ? one.records : []));
-  if (input.kind === 'boot' || written.length > 0 && !written.some(isIn)) return undefined;
   return {
-    text: `${box} got ${name} at t=${atMs}ms. ${written.length === 0
-      ? 'answer wrote no record then' : 'Its record was never synced, or a rewrite dropped it'}.`,
-    functions: ['persistence.answer'],
+    ...origin,
+    text: `${got} No record that answer wrote then has it. ` +
+      `${written.length === 1 ? 'The only' : 'The last'} one was ${shown}.`,
+    hint: `Does answer save all that changes.${change} reports, also when something else has ` +
+      'changed in the same input?',
   };
 }

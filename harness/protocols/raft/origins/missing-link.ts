@@ -38,7 +38,8 @@ interface Gap {
 /** One refusal is how a leader finds its follower's log. So many of one request are a loop. */
 const SAME_REFUSALS_MOST = 3;
 const RESULTS = 'replication.receiveAppendEntriesResults';
-const SENDING = ['timing.entriesAppended', 'timing.resultsReceived', 'timing.leadershipBegan'];
+const HEARTBEATS = 'timing.leadershipBegan';
+const SENDING = ['timing.entriesAppended', 'timing.resultsReceived', HEARTBEATS];
 
 /** Undefined if nobody leads, or if every link holds. */
 export function missingLink(cluster: StuckCluster): Origin | undefined {
@@ -116,7 +117,12 @@ function notSent(gap: Gap, lastTry: Passage | undefined, isTimed: boolean): Orig
   const making = nextIndex <= lastIncludedIndex ? 'compaction.installSnapshotFor'
     : 'replication.appendEntriesFor';
   if (!isTimed) return {text, functions: [making]};
-  return {text, functions: last === undefined ? SENDING : [...SENDING, making]};
+  if (last === undefined) return {text, functions: SENDING};
+  // The heartbeat timer had the last chance. It sends what all other functions have left out.
+  return {
+    text: `${text} The heartbeat timer, which leadershipBegan starts, must send it.`,
+    functions: [...new Set([HEARTBEATS, ...SENDING, making])],
+  };
 }
 
 function notCommitted(

@@ -1,11 +1,13 @@
 /**
  * Finds the first missing link of a read: the leader appends an entry of its term, and it begins a
- * round after the read has arrived.
+ * round after the read has arrived. If it steps down first, it refuses the read.
  *
  * Paper: §8.
  * Read next: index.ts.
  */
 import type {FailureParts, Origin, RuleId} from '../../../world/lab-failure';
+import {fieldsOf} from '../../../world/notation';
+import type {Step} from '../../../world/trace';
 import type {ServerView} from '../cluster/server-view';
 import type {Passage} from './exchanges';
 import type {StuckCluster} from './missing-link';
@@ -34,8 +36,44 @@ export function missingRound({rule}: FailureParts, cluster: StuckCluster): Origi
     .map(({id}) => roundNotBegun(id, cluster)).find(origin => origin !== undefined);
 }
 
-function roundNotBegun(leader: string, {steps, exchanges}: StuckCluster): Origin | undefined {
-  const waiting = new Map<number, {sequence: number; atMs: number; isAlone: boolean}>();
+/** Undefined unless a server has stepped down since its oldest waiting read arrived. */
+export function missingRefusal(
+  {rule}: FailureParts, views: readonly ServerView[], steps: readonly Step[],
+): Origin | undefined {
+  if (rule !== 'no-read-waits-for-ever') return undefined;
+  return views.map(({id}) => notRefused(id, steps)).find(origin => origin !== undefined);
+}
+
+function notRefused(server: string, steps: readonly Step[]): Origin | undefined {
+  const read = oldestWaitingRead(server, steps);
+  if (read === undefined) return undefined;
+  const roles = steps.filter(step => reportedRole(step, server) !== undefined);
+  const before = roles.findLast(({sequence}) => sequence < read.sequence);
+  const end = roles.find(({sequence}) => sequence > read.sequence);
+  if (!before || !end || reportedRole(before, server) !== 'leader') return undefined;
+  return {
+    text: `${server} stepped down at t=${end.atMs}ms, and did not refuse the read that had been ` +
+      `waiting since t=${read.atMs}ms.`,
+    hint: 'Where do reads wait, and does leadershipEnded resolve each of them to false?',
+    functions: ['reads.leadershipEnded'], steps: [end.sequence],
+  };
+}
+
+function reportedRole(step: Step, server: string): unknown {
+  const isReport = step.kind === 'effect' && step.box === server;
+  return isReport && step.effect.kind === 'changed' ? fieldsOf(step.effect.fields)?.['role']
+    : undefined;
+}
+
+interface WaitingRead {
+  readonly sequence: number;
+  readonly atMs: number;
+  /** No other read was waiting when it arrived. */
+  readonly isAlone: boolean;
+}
+
+function oldestWaitingRead(leader: string, steps: readonly Step[]): WaitingRead | undefined {
+  const waiting = new Map<number, WaitingRead>();
   for (const step of steps) {
     if (!('box' in step) || step.box !== leader) continue;
     if (step.kind === 'crash') waiting.clear();
@@ -46,6 +84,11 @@ function roundNotBegun(leader: string, {steps, exchanges}: StuckCluster): Origin
     }
   }
   const [read] = waiting.values();
+  return read;
+}
+
+function roundNotBegun(leader: string, {steps, exchanges}: StuckCluster): Origin | undefined {
+  const read = oldestWaitingRead(leader, steps);
   if (read === undefined) return undefined;
   const requests = exchanges.sent
     .filter(({from, message}) => from === leader && message.type === 'AppendEntries');

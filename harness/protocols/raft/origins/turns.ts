@@ -11,15 +11,20 @@ export interface Turn {
   readonly atMs: number;
   readonly input: Input;
   readonly effects: Effect[];
+  /** The sequence number of each effect's step. */
+  readonly sequences: number[];
 }
 
 export function turnsOf(steps: readonly Step[]): readonly Turn[] {
   const turns: Turn[] = [];
   const lastByBox = new Map<string, Turn>();
   for (const step of steps) {
-    if (step.kind === 'effect') lastByBox.get(step.box)?.effects.push(step.effect);
+    if (step.kind === 'effect') {
+      lastByBox.get(step.box)?.effects.push(step.effect);
+      lastByBox.get(step.box)?.sequences.push(step.sequence);
+    }
     if (step.kind !== 'input') continue;
-    const turn = {box: step.box, atMs: step.atMs, input: step.input, effects: []};
+    const turn = {box: step.box, atMs: step.atMs, input: step.input, effects: [], sequences: []};
     turns.push(turn);
     lastByBox.set(step.box, turn);
   }

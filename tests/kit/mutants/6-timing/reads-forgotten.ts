@@ -53,4 +53,13 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     caughtBy: ['read-majority'],
     says: /allowed a read, but only S\d had answered it since it was asked/,
   },
+  'drops-reads-when-deposed': {
+    mistake: 'Empties its lists of reads when it steps down, and refuses none of them.',
+    harms: 'progress',
+    edits: [['    for (const {allow} of waiting) allow(false);\n', '']],
+    caughtBy: ['lost', 'gathered'],
+    says: /S\d never answered the read of t=\d+ms/,
+    hint: /does leadershipEnded resolve each of them to false/,
+    golden: true,
+  },
 });

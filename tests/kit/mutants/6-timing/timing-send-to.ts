@@ -21,4 +21,16 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     hint: /heartbeat timer .*sendHeartbeat/,
     golden: true,
   },
+  'heartbeat-keeps-it-busy': {
+    mistake: 'Restarts the wait for a busy follower with each heartbeat, so the wait never ends.',
+    harms: 'progress',
+    edits: [
+      ['      else this.sendTo(follower);', `
+      else this.sendTo(follower);
+      this.conversations.get(follower)!.sentAtMs = Date.now();`],
+    ],
+    caughtBy: ['lost', 'never-gives-up'],
+    says: /No index \d+ applied|No agreement/,
+    golden: true,
+  },
 });

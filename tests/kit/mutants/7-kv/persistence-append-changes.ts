@@ -97,6 +97,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
     ],
     caughtBy: ['record-over-vote', 'record-over-conflict'],
     says: /came back in term \d+ with votedFor \w+, though it voted for S\d/,
+    golden: true,
   },
   'a-vote-first-with-syncs': {
     mistake: 'Saves vote and term one after the other, the vote first, and syncs each of them.',
@@ -230,6 +231,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
     ],
     caughtBy: ['restored-8', 'crash-over-alone'],
     says: /started again without entry \d+\/\d+/,
+    golden: true,
   },
   'a-candidate-does-not-sync': {
     mistake: 'Asks for votes before its own is synced.',

@@ -211,6 +211,7 @@ export class Persistence implements PersistenceRules {`],
     ],
     caughtBy: ['restored-7', 'told-6'],
     says: /votedFor S2 — before, it was null/,
+    hint: /even if the vote is null/,
   },
   'a-R25-log-not-restored': {
     mistake: 'Saves its log, and starts again with an empty one.',
@@ -333,6 +334,19 @@ export class Persistence implements PersistenceRules {`],
     ],
     caughtBy: ['replaced-behind'],
     says: /S3 started again with entry 4\/3, which others had replaced/,
+    golden: true,
+  },
+  'a-appends-after-its-last-term': {
+    mistake: 'Passes lastTerm as prevLogTerm, so its log refuses a record that replaces entries.',
+    harms: 'data',
+    edits: [
+      ['        entries.length = record.from - firstIndex;', `
+        state.log.appendEntries(record.from - 1, state.log.lastTerm, record.entries);`],
+      ['    for (const entry of entries) state.log.append(entry);\n', ''],
+    ],
+    caughtBy: ['restored-12'],
+    says: /started again without entry 1\/2/,
+    hint: /^That record replaces older entries/,
     golden: true,
   },
 });
