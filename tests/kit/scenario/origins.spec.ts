@@ -50,7 +50,7 @@ const ROWS: readonly Row[] = [
   [7, 'restored-10', 'persistence.ts', ['    if (log !== undefined) t', ' if (!vote && log) t'],
     'answer', /^S1 got entry 1\/1 at t=0ms\. No record that answer wrote then has it/],
   [7, 'restored-5', 'persistence.ts', ['= record.votedFor', '= record.votedFor ?? state.votedFor'],
-    'restore', /^An earlier restart went wrong already\. The disk of S1 had no vote in term 3/],
+    'restore', /^An earlier restart went wrong already\. The disk of S1 had votedFor null/],
   [7, 'speed', 'kv-client.ts', ['    clearTimeout(this.timer);\n', ''],
     'receive', /^C1 set a timer with its request at t=\d+ms\. The results arrived .* kept running/],
   [6, 'read', 'reads.ts', ['if (this.confirming.length === 0) this.beginRound();', ''],

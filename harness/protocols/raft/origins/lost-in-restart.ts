@@ -138,7 +138,7 @@ function lostField(
 /** The server had not voted in its term. A record may say so by leaving the vote out. */
 function lostAbstention(turn: Turn, term: number): Lost {
   return {
-    name: `no vote in term ${term}`, turn, change: 'vote', readHint: NO_VOTE_HINT,
+    name: `votedFor null for term ${term}`, turn, change: 'vote', readHint: NO_VOTE_HINT,
     isIn: record => [term, null].every(one => plainValuesIn(JSON.parse(record)).includes(one)),
     mayBeIn: () => true,
   };
