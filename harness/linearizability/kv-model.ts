@@ -72,7 +72,7 @@ export const kvModel: Model<KvInput, KvOutput, KvState> = {
   describeState: state => typeof state === 'number' ? describeVague(state) : shownValue(state),
 };
 
-function outputOf(state: string | null, input: KvInput): KvOutput {
+export function outputOf(state: string | null, input: KvInput): KvOutput {
   switch (input.op) {
     case 'get': return state;
     case 'set': return null;
@@ -82,7 +82,7 @@ function outputOf(state: string | null, input: KvInput): KvOutput {
   }
 }
 
-function stateAfter(state: string | null, input: KvInput): string | null {
+export function stateAfter(state: string | null, input: KvInput): string | null {
   switch (input.op) {
     case 'get': return state;
     case 'set': return input.value;

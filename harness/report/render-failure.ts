@@ -21,6 +21,8 @@ import {alignColumns, cut, cutAtWord, wrap} from '../world/text-layout';
 
 export const FAILURE_WIDTH = 95;
 const LINES_AT_MOST = 38;
+/** A longer subject of a fact would leave no room for the second column. */
+const WHO_WIDTH_MAX = 60;
 
 export interface FailureOptions extends Look {
   /** Where other text stands around it: about as many lines; 38 if absent. */
@@ -66,9 +68,9 @@ const ROOMS: readonly Room[] = [
 ];
 
 /** Among other text: fewer steps, but no sentence ends in the middle. */
-const ROOMS_AMONG_OTHERS: readonly Room[] = [8, 6, 5, 4, 3].map(steps => (
-  {claim: 4, facts: 6, why: 4, rows: 5, steps, code: 10, frames: 2}
-));
+const ROOMS_AMONG_OTHERS: readonly Room[] = [
+  {facts: 10, steps: 8}, ...[8, 6, 5, 4, 3].map(steps => ({facts: 6, steps})),
+].map(room => ({claim: 4, why: 4, rows: 5, code: 10, frames: 2, ...room}));
 
 /** The lines of a failure, not indented. */
 export function renderFailure(result: ScenarioResult, options: FailureOptions): string[] {
@@ -237,16 +239,27 @@ function claimOf(parts: FailureParts): string[] {
 }
 
 function factLines(facts: readonly Fact[], look: Look, most: number): string[] {
-  const who = Math.max(0, ...facts.map(fact => tidy(fact.who, look).length));
+  const who = Math.max(0, ...facts.map(fact => tidy(fact.who, look).length)
+    .filter(length => length <= WHO_WIDTH_MAX));
   const lines = facts.flatMap(fact => {
     const at = fact.atMs === undefined ? '' : `   t=${fact.atMs}ms`;
     const width = FAILURE_WIDTH - who - 4;
-    return wrap(`${tidy(fact.what, look)}${at}`, width).map((line, position) => (
-      `${(position === 0 ? tidy(fact.who, look) : '').padEnd(who)}  ${line}`
+    const name = tidy(fact.who, look);
+    const text = `${tidy(fact.what, look)}${at}`;
+    if (name.length > who) return wrap(`${name}  ${text}`, FAILURE_WIDTH - 2);
+    return wrap(text, width).map((line, position) => (
+      `${(position === 0 ? name : '').padEnd(who)}  ${line}`
     ));
   });
   if (lines.length <= most) return lines;
-  return [...lines.slice(0, most - 1), `(${lines.length - most + 1} more lines not shown)`];
+  const hidden = lines.length - most + 1;
+  return isChronicle(facts) ? [`(${hidden} earlier lines not shown)`, ...lines.slice(hidden)]
+    : [...lines.slice(0, most - 1), `(${hidden} more lines not shown)`];
+}
+
+/** Facts in the order of time lead up to the failure, so the last ones matter most. */
+function isChronicle(facts: readonly Fact[]): boolean {
+  return facts.every(({atMs}, n) => atMs !== undefined && atMs >= (facts[n - 1]?.atMs ?? 0));
 }
 
 function needsText(needs: readonly string[]): string {

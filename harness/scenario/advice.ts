@@ -23,6 +23,8 @@ export interface FailedRun {
 export interface Advice {
   readonly hint: string;
   readonly why?: NonNullable<FailureParts['why']>;
+  /** The functions that the hint asks about: 'kv-client.receive'. */
+  readonly functions?: readonly string[];
   /** The event that the advice is about. With it, the advice replaces the test's own. */
   readonly evidence?: Fact;
 }

@@ -26,6 +26,8 @@ const RUNS: Readonly<Record<string, readonly string[]>> = {
     'election.receiveRequestVoteResults', 'election.becomeLeader', 'reads.leadershipBegan',
     'timing.leadershipBegan',
   ],
+  InstallSnapshot: ['compaction.handleInstallSnapshot'],
+  InstallSnapshotResults: ['compaction.receiveInstallSnapshotResults'],
   appoint: ['election.becomeLeader'],
   startElection: ['election.becomeCandidate', 'election.requestVoteFor'],
   submit: ['log.append', 'commit.advanceCommitIndex', 'timing.entriesAppended'],

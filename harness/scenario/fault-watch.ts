@@ -124,11 +124,20 @@ const OF_OBJECTS: Readonly<Partial<Record<Told, Omit<Rule, 'id'>>>> = {
   },
 };
 
+const CLIENT = /^C\d+$/;
+
+const THROW_OF_CLIENT: Omit<Rule, 'id'> = {
+  rule: 'a client must survive every input',
+  why: 'A thrown error ends this client. Its caller never learns whether the open operation was ' +
+    'done, and can ask for no other.',
+};
+
 /** The reason that servers are given which no paper describes. */
 const WHY_NOT_THROW = 'A thrown error ends this server, and what it was doing is lost. If it ' +
   'starts again, the same input ends it again.';
 
 function ruleOf(box: BoxId, fault: Told): Omit<Rule, 'id'> {
+  if (fault === 'throw' && CLIENT.test(box)) return THROW_OF_CLIENT;
   return box === OBJECT ? OF_OBJECTS[fault] ?? RULES[fault] : RULES[fault];
 }
 
@@ -162,8 +171,8 @@ export class FaultWatch implements Observer {
 
   private whyOf(box: BoxId, effect: Fault, kind: Told): string {
     if (effect.isOfJson === true) return WHY_JSON;
-    return kind === 'throw' && box !== OBJECT && this.section === null ? WHY_NOT_THROW
-      : ruleOf(box, kind).why;
+    const rule = ruleOf(box, kind);
+    return rule === RULES.throw && this.section === null ? WHY_NOT_THROW : rule.why;
   }
 }
 

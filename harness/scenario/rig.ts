@@ -117,7 +117,11 @@ export class Rig {
   withOrigin(parts: FailureParts): FailureParts {
     const origin = parts.kind === 'kit' ? undefined : this.stage.originOf?.(parts);
     if (origin === undefined) return parts;
-    return {...parts, origin, ...origin.hint === undefined ? {} : {hint: origin.hint}};
+    const {hint, why, evidence} = origin;
+    return {
+      ...parts, origin, ...hint === undefined ? {} : {hint}, ...why === undefined ? {} : {why},
+      ...evidence === undefined ? {} : {facts: [evidence, ...parts.facts ?? []]},
+    };
   }
 
   private async play(lines: string): Promise<void> {

@@ -57,6 +57,11 @@ const TABLE: readonly Row[] = [
     'log-forgets-what-it-discards', 'log-refuses-what-it-cannot-discard',
     'log-goes-on-behind-a-snapshot',
   ]],
+  [['compaction.handleInstallSnapshot'], [
+    'follows-who-sends-a-snapshot', 'enters-the-term-of-a-snapshot', 'knows-who-sent-the-snapshot',
+    'snapshot-resets-the-timer', 'replaced-leader-resets-no-timer', 'follows-no-replaced-leader',
+    'answers-a-replaced-leader-in-its-term', 'refuses-snapshots-of-a-replaced-leader',
+  ]],
   [['kv-store.apply', 'kv-store.outcomeOf'], [
     'operations-have-their-outcome', 'one-outcome-of-one-request', 'answers-with-a-fitting-outcome',
     'service-leaves-other-keys-alone',

@@ -51,8 +51,8 @@ export class OwnTexts {
     if (rule === undefined) return [];
     const files = this.filesByRule.get(rule) ?? this.findFiles(rule);
     this.filesByRule.set(rule, files);
-    // The hint of an origin follows what the trace shows, whichever rule breaks later.
-    return [why?.text, origin?.hint === undefined ? hint : undefined]
+    // The texts of an origin follow what the trace shows, whichever rule breaks later.
+    return [origin?.why ? undefined : why?.text, origin?.hint === undefined ? hint : undefined]
       .filter(text => text !== undefined)
       .filter(text => !this.isWrittenIn([...files, ...FOR_EVERY_RULE], text));
   }

@@ -43,6 +43,20 @@ describe('the text of a failure', () => {
     expect(coloured.replace(/\u001b\[\d+m/g, '')).to.equal(textOf(safetyStory()));
   });
 
+  it('keeps the last facts if they are in the order of time', () => {
+    const facts = Array.from({length: 20}, (_, n) => ({who: 'disk', what: `sync ${n}.`, atMs: n}));
+    const text = textOf(failed({kind: 'contract', claim: 'It left early — it must wait.', facts}));
+
+    expect(text).to.include('(11 earlier lines not shown)').and.include('sync 19.');
+  });
+
+  it('gives a fact with a very long subject a line of its own', () => {
+    const facts = [{who: 'before', what: '1 1 3 3 3 3'}, {who: 'x'.repeat(88), what: 'false'}];
+    const text = textOf(failed({kind: 'contract', claim: 'It refused — it must accept.', facts}));
+
+    expect(text).to.include('  before  1 1 3 3 3 3\n').and.include('false');
+  });
+
   it('is at most 38 lines of 95 characters, however much there is to say', () => {
     const long = 'very long words '.repeat(60);
     const facts = Array.from({length: 40}, (_, n) => ({who: `S${n}`, what: long, atMs: n}));

@@ -53,6 +53,16 @@ const ROWS: readonly Row[] = [
     'restore', /^An earlier restart went wrong already\. The disk of S1 had votedFor null/],
   [7, 'speed', 'kv-client.ts', ['    clearTimeout(this.timer);\n', ''],
     'receive', /^C1 set a timer with its request at t=\d+ms\. The results arrived .* kept running/],
+  [7, 'snapshot-brings-it-back', 'kv-store.ts', ['sessions: [...this.sessions]}', 'sessions: []}'],
+    'snapshot', /as if it had lost its sessions .* contains no clientId/],
+  [7, 'exact-snapshot', 'kv-server.ts', [
+    '    const outcome = command === null ?',
+    '    if (this.isSnapshotDue()) this.saveSnapshot(index);\n' +
+      '    const outcome = command === null ?',
+  ], 'apply', /as if each snapshot that it restored lacked its last entry/],
+  [7, 'snapshot-rpc', 'kv-client.ts',
+    ['askNext(), this.side.requestTimeoutMs);', 'ask(server), this.side.requestTimeoutMs);'],
+    'set', /^S\d refused the request at t=\d+ms\. It leads now, but C1 has not asked it again/],
   [6, 'read', 'reads.ts', ['if (this.confirming.length === 0) this.beginRound();', ''],
     'read', /began no round for it\. Its requests still carry no round/],
 ];

@@ -140,8 +140,8 @@ function expectNextBeyond({id, state}: ServerView, atMs: number, isChecked: Rule
       what: `nextIndex[${follower}] = ${nextIndex}, matchIndex[${follower}] = ${index}`,
     }], {
       rule: 'next-index-beyond-match-index', source: '§5.3; Figure 2, "State"',
-      text: 'A refusal that arrives late must not move nextIndex back to entries that the ' +
-        'follower has acknowledged since.',
+      text: 'The follower has confirmed all entries up to matchIndex, so the next one to send ' +
+        'comes after them. Otherwise the leader keeps sending what the follower already has.',
     });
   }
 }

@@ -8,8 +8,8 @@
 import type {BoxId} from '../../../host/box';
 import type {KvMessage} from '../../../raft/kv-messages';
 import type {Advice, FailedRun} from '../../../scenario/advice';
-import {fieldsOf} from '../../../world/notation';
 import type {Step} from '../../../world/trace';
+import {kvMessage} from '../origins/kv-answers';
 import type {FailedRaftRun} from './raft-run';
 import {delayAdvice} from './sending-advice';
 
@@ -23,7 +23,7 @@ const ANSWERED = {
 };
 
 export function outcomeAdvice(run: FailedRun): string | Advice {
-  return clientAdvice(run.steps) ?? storeHint(run);
+  return clientAdvice(run.steps) ?? storeAdvice(run);
 }
 
 export function unansweredAdvice(run: FailedRaftRun): Advice {
@@ -59,9 +59,11 @@ function clientAdvice(steps: readonly Step[]): Advice | undefined {
     if (effect.kind === 'send') {
       const request = kvMessage(effect.message);
       if (request?.type !== 'KvRequest') continue;
-      if (open !== undefined && !isSameOperation(open, request)) return renumbered(box, atMs);
+      if (open !== undefined && !isSameOperation(open, request)) {
+        return renumbered(box, atMs, request);
+      }
       const session = `${request.clientId} ${request.serial}`;
-      if (open === undefined && used.has(session)) return reused(box, atMs);
+      if (open === undefined && used.has(session)) return reused(box, atMs, request);
       used.add(session);
       requests.set(box, request);
     } else if (effect.kind === 'result' && open !== undefined) {
@@ -72,7 +74,7 @@ function clientAdvice(steps: readonly Step[]): Advice | undefined {
   return undefined;
 }
 
-function renumbered(client: BoxId, atMs: number): Advice {
+function renumbered(client: BoxId, atMs: number, {operation}: Request): Advice {
   return {
     why: {
       source: '§8',
@@ -80,11 +82,12 @@ function renumbered(client: BoxId, atMs: number): Advice {
         'performs the operation a second time.',
     },
     hint: 'Does a retry keep its clientId and serial, after a refusal as well as after a timeout?',
+    functions: ['kv-client.receive', `kv-client.${operation.op}`],
     evidence: {who: client, atMs, what: 'sent a retry with a new serial or clientId'},
   };
 }
 
-function reused(client: BoxId, atMs: number): Advice {
+function reused(client: BoxId, atMs: number, {operation}: Request): Advice {
   return {
     why: {
       source: '§8',
@@ -93,6 +96,7 @@ function reused(client: BoxId, atMs: number): Advice {
     },
     hint: 'Does each operation get a new serial? Does each client get its own clientId, and a ' +
       'new one after a restart?',
+    functions: ['kv-client.constructor', `kv-client.${operation.op}`],
     evidence: {who: client, atMs, what: 'used a clientId and serial again for a new operation'},
   };
 }
@@ -116,6 +120,7 @@ function misread(
           'the client restarted, say nothing about the current one.',
       },
       hint: 'Does receive compare both the serial and the clientId with those of the open request?',
+      functions: ['kv-client.receive'],
       evidence: {who: box, atMs, what: 'accepted results that belong to a different request'},
     };
   }
@@ -123,6 +128,7 @@ function misread(
   return {
     why: {source: '§8', text: 'The server decides the outcome. A client only passes it on.'},
     hint: `What does your client's ${request.operation.op} do with the outcome in the results?`,
+    functions: [`kv-client.${request.operation.op}`, 'kv-client.receive'],
     evidence: {
       who: box, atMs,
       what: `was answered ${JSON.stringify(results.outcome)}, but resolved to ${value}`,
@@ -148,6 +154,7 @@ function ignoredOutcome(steps: readonly Step[]): Advice | undefined {
       why: {source: '§8', text: 'null, false, 0 and "" are outcomes like any other.'},
       hint: 'Does receive decide by results.ok, or by whether the outcome is truthy? Does it ' +
         'stop the timer when the outcome arrives?',
+      functions: ['kv-client.receive'],
       evidence: {who: step.box, atMs: step.atMs, what: `was answered ${outcome}, and asked again`},
     };
   }
@@ -155,14 +162,17 @@ function ignoredOutcome(steps: readonly Step[]): Advice | undefined {
 }
 
 /** The client is right, so the hint is about the hardest thing that the servers went through. */
-function storeHint({steps, parts: {claim}}: FailedRun): string {
+function storeAdvice({steps, parts: {claim}}: FailedRun): string | Advice {
   const requests = steps.flatMap(step => receivedRequest(step) ?? []);
   const writes = requests.filter(({operation}) => operation.op !== 'get');
   const sessions = new Set(writes.map(({clientId, serial}) => `${clientId} ${serial}`));
   const hasRetry = sessions.size < writes.length;
   if (steps.some(step => step.kind === 'effect' && step.effect.kind === 'restore')) {
-    return 'A server has restored a snapshot. Is it a copy of all values and all sessions, as ' +
-      'they were right after its index? Does restore replace everything in the store?';
+    return {
+      hint: 'A server has restored a snapshot. Is it a copy of all values and all sessions, as ' +
+        'they were right after its index? Does restore replace everything in the store?',
+      functions: ['kv-store.snapshot', 'kv-store.restore', 'kv-server.restore', 'kv-server.apply'],
+    };
   }
   if (hasRetry) {
     return 'A request arrived twice. Does KvStore.apply know the last serial and outcome of ' +
@@ -180,8 +190,11 @@ function storeHint({steps, parts: {claim}}: FailedRun): string {
   const leaders = new Set(steps.flatMap(step => step.kind === 'effect' &&
     step.effect.kind === 'changed' && step.effect.fields.includes('"leader"') ? [step.box] : []));
   if (leaders.size > 1) {
-    return 'The leader has changed. Does every server apply every entry at once? Does a read ' +
-      'look at the store only after raft.read() has resolved to true?';
+    return {
+      hint: 'The leader has changed. Does every server apply every entry at once? Does a read ' +
+        'look at the store only after raft.read() has resolved to true?',
+      functions: ['kv-server.apply', 'kv-server.handleRequest'],
+    };
   }
   return 'Compare your KvStore with the outcomes in kv-messages.ts. Does it tell an absent key ' +
     'from "", and treat every string as a key? Does a get always read the current value?';
@@ -195,11 +208,4 @@ function receivedRequest(step: Step): Request | undefined {
 
 function isSameOperation(request: Request, other: Request | Results): boolean {
   return request.clientId === other.clientId && request.serial === other.serial;
-}
-
-/** The given half has checked the shape of every message that a client or a server sends. */
-function kvMessage(text: string): KvMessage | undefined {
-  if (!text.includes('"Kv')) return undefined;
-  const type = fieldsOf(text)?.['type'];
-  return type === 'KvRequest' || type === 'KvResults' ? JSON.parse(text) as KvMessage : undefined;
 }

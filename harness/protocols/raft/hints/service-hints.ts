@@ -4,6 +4,8 @@
  * Read next: outcome-advice.ts, for wrong outcomes.
  */
 import type {FailedRun, HintTable} from '../../../scenario/advice';
+import type {Step} from '../../../world/trace';
+import {retryingFunctions} from '../origins/missing-answer';
 import {outcomeAdvice, unansweredAdvice} from './outcome-advice';
 import type {FailedRaftRun} from './raft-run';
 
@@ -48,8 +50,11 @@ export const SERVICE_HINTS: HintTable<FailedRaftRun> = {
 
   'own-client-id': OWN_ID,
   'client-id-for-each-life': OWN_ID,
-  'client-asks-again': 'Does every request set a timer, and does an answer stop it? When it ' +
-    'fires, does the client move on to the next server, and start over after the last one?',
+  'client-asks-again': ({steps}) => ({
+    hint: 'Does every request set a timer, and does an answer stop it? When it fires, does the ' +
+      'client move on to the next server, and start over after the last one?',
+    functions: retryingFunctions(lastCalledBox(steps), steps),
+  }),
   'client-does-not-flood': 'Does the client pause after a refusal that names nobody? Does it ' +
     'also pause when servers keep pointing to each other?',
   'client-repeats-its-question': requestHint,
@@ -60,6 +65,11 @@ export const SERVICE_HINTS: HintTable<FailedRaftRun> = {
   'late-answers-count': 'Does receive accept an outcome with the right serial from any server, ' +
     'or only from the one that was asked last?',
 };
+
+function lastCalledBox(steps: readonly Step[]): string {
+  const call = steps.findLast(step => step.kind === 'input' && step.input.kind === 'call');
+  return call?.kind === 'input' ? call.box : '';
+}
 
 function requestHint({parts: {form = ''}}: FailedRun): string {
   if (form.startsWith('server')) {

@@ -3,7 +3,7 @@
  *
  * Promises: decides no verdict, and costs a run that passes nothing.
  * Read next: state-writers.ts, lost-in-restart.ts and leftover-timer.ts, for a wrong state;
- * missing-link.ts and missing-round.ts, for something that never happened.
+ * missing-link.ts and missing-round.ts, for something that never happened; wrong-answer.ts.
  */
 import type {FailureParts, Origin, RuleId} from '../../../world/lab-failure';
 import {Exchanges} from './exchanges';
@@ -14,6 +14,7 @@ import {missingLink} from './missing-link';
 import type {StuckCluster} from './missing-link';
 import {missingOwnEntry, missingRefusal, missingRound} from './missing-round';
 import {stateWriter, wrongSnapshot} from './state-writers';
+import {wrongAnswer} from './wrong-answer';
 
 /** Beside failures of progress, these rules say that something has not happened. */
 const OF_MISSING_WORK: ReadonlySet<RuleId | undefined> = new Set<RuleId>([
@@ -25,7 +26,8 @@ export function originOf(
 ): Origin | undefined {
   const {views, steps} = cluster;
   const written = wrongSnapshot(steps) ?? lostInRestart(parts, views, steps) ??
-    stateWriter(parts, views, steps) ?? leftoverTimer(parts, steps);
+    stateWriter(parts, views, steps) ?? leftoverTimer(parts, steps) ??
+    wrongAnswer(parts, views, steps);
   const isMissing = parts.kind === 'progress' || OF_MISSING_WORK.has(parts.rule);
   if (written !== undefined || !isMissing) return written ?? missingOwnEntry(parts, views);
   const stuck = {...cluster, exchanges: new Exchanges(steps)};

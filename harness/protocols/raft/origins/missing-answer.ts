@@ -7,9 +7,11 @@
  */
 import type {KvCommand, KvRequest} from '../../../raft/kv-messages';
 import type {Origin} from '../../../world/lab-failure';
+import type {Step} from '../../../world/trace';
 import type {ServerView} from '../cluster/server-view';
 import type {Passage} from './exchanges';
 import type {StuckCluster} from './missing-link';
+import {turnsOf} from './turns';
 
 /** Undefined if the client is still asking, and may get its answer yet. */
 export function missingAnswer(client: string, cluster: StuckCluster): Origin | undefined {
@@ -34,11 +36,31 @@ export function missingAnswer(client: string, cluster: StuckCluster): Origin | u
   }
   const leader = views.find(({state}) => state.role === 'leader');
   if (leader === undefined || sent.some(isDone)) return undefined;
-  if (arrived.some(one => one.to === leader.id && isAbout(one))) return unanswered(leader, request);
-  return requests.some(({to}) => to === leader.id) ? undefined : {
-    text: `The request was never sent to ${leader.id}, which leads.`,
-    functions: ['kv-client.receive'],
+  // A server that has refused the request owes nothing until it is asked again.
+  const refusal = sent.findLast(one => one.from === leader.id && isAbout(one));
+  const isOpen = (one: Passage): boolean =>
+    one.to === leader.id && isAbout(one) && one.sequence > (refusal?.sequence ?? -1);
+  if (arrived.some(isOpen)) return unanswered(leader, request);
+  return requests.some(isOpen) ? undefined : {
+    text: refusal === undefined ? `The request was never sent to ${leader.id}, which leads.`
+      : `${leader.id} refused the request at t=${refusal.atMs}ms. It leads now, but ${client} ` +
+        'has not asked it again.',
+    hint: 'Does the client move on to the next server after a timeout as well as after a refusal?',
+    functions: retryingFunctions(client, steps),
   };
+}
+
+/** The functions that may have chosen the server for a client's last request, likeliest first. */
+export function retryingFunctions(client: string, steps: readonly Step[]): readonly string[] {
+  const inputs = turnsOf(steps).filter(({box}) => box === client).map(({input}) => input);
+  const called = inputs.findLastIndex(({kind}) => kind === 'call');
+  const call = inputs[called];
+  if (call?.kind !== 'call') return ['kv-client.receive'];
+  const own = `kv-client.${call.method}`;
+  const heard = inputs.findLastIndex(({kind}) => kind === 'receive');
+  if (heard < called) return [own];
+  // The first timer after a refusal may be a pause that receive has set.
+  return inputs.length - heard > 2 ? [own, 'kv-client.receive'] : ['kv-client.receive', own];
 }
 
 function unanswered(leader: ServerView, {clientId, serial}: KvRequest): Origin | undefined {

@@ -319,6 +319,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
     ],
     caughtBy: ['needs-1', 'needs-2'],
     says: /has nextIndex \d+ for \w+, though its matchIndex/,
+    golden: true,
   },
   'b-next-index-one-too-far': {
     mistake: 'Goes on with the second entry behind the snapshot.',

@@ -2,6 +2,16 @@
 import {mutantsOf} from '../mutants-of';
 
 export const mutants = mutantsOf(7, 'kv-client.ts', {
+  'c-timer-outlives-the-operation': {
+    mistake: 'Leaves its timer running after the answer, and reads the request when it rings.',
+    harms: 'progress',
+    edits: [
+      ['      this.wake();\n', ''],
+      ['    if (this.open === undefined) return;\n', ''],
+    ],
+    caughtBy: ['basic'],
+    says: /^C1 threw TypeError.* — a client must survive every input/,
+  },
   'c-counts-all-hints': {
     mistake: 'Counts the hints of its whole life, and rests before it follows the fourth.',
     harms: 'nothing',

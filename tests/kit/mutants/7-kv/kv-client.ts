@@ -121,6 +121,7 @@ this.perform({
     edits: [['    if (results.clientId !== clientId) return;', '    void clientId;']],
     caughtBy: ['former-life'],
     says: /C\d+ was told "of x" when it asked for get "y" — it must be "of y"\./,
+    golden: true,
   },
   'c-false-is-no-answer': {
     mistake: 'Takes null, false, 0 and empty values for no answer.',
@@ -305,6 +306,7 @@ this.perform({
     says: new RegExp(
       'No request to S\\d within 3000ms of virtual time\\.|' +
       'No answer to C\\d+, which asked for append "a" to "x", within 5000ms of'),
+    golden: true,
   },
   'c-asks-two-of-three': {
     mistake: 'Never comes back to the server it asked first.',

@@ -128,6 +128,7 @@ this.refusal());
     ],
     caughtBy: ['exact-snapshot'],
     says: /Redis-cli was told 6 when it asked for append "a" to "x" — it must be/,
+    golden: true,
   },
   'c-applies-what-it-submitted': {
     mistake: 'Applies only commands that somebody waits for here.',
@@ -272,6 +273,7 @@ const isMine = command !== null && this.waiters.has(index);
     ],
     caughtBy: ['reads-what-was-committed'],
     says: /Ann was told null when it asked for get "x" — it must be "a"\./,
+    golden: true,
   },
 
   // refusal

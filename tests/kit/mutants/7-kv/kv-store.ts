@@ -265,6 +265,7 @@ const fields: Record<string, string> = {};
     says: new RegExp(
       'Ann was told 2 when it asked for append "a" to "x" — it must be 1\\.|' +
       'Ann was told 2 when it asked for append "a" to "y" — it must be 1\\.'),
+    golden: true,
   },
   'c-null-sessions-stay-out': {
     mistake: 'Leaves the sessions out of the snapshot whose last outcome is null.',
