@@ -276,7 +276,7 @@ sessions: [...this.sessions].filter(([, {outcome}]) => outcome !== null)};`],
     ],
     caughtBy: ['any-outcome-in-a-snapshot'],
     says: /Bob was told "old" when it asked for get "x" — it must be "new"\./,
-    hint: /all values and all sessions/,
+    hint: /every session, whatever its outcome/,
   },
   'c-false-sessions-stay-out': {
     mistake: 'Leaves the sessions out of the snapshot whose last outcome is false.',
