@@ -26,7 +26,7 @@ export const kvModel: Model<KvInput, KvOutput, KvState> = {
   step(state, input, output) {
     if (typeof state === 'number') return stepVague(state, input, output);
     if (output !== UNKNOWN && output !== outputOf(state, input)) return REFUSED;
-    return stateAfter(state, input);
+    return valueAfter(state, input);
   },
   // No value can be taken for an absent key: a number is never equal to a string.
   stateKey: state => state ?? ANYTHING - 1,
@@ -82,7 +82,7 @@ export function outputOf(state: string | null, input: KvInput): KvOutput {
   }
 }
 
-export function stateAfter(state: string | null, input: KvInput): string | null {
+export function valueAfter(state: string | null, input: KvInput): string | null {
   switch (input.op) {
     case 'get': return state;
     case 'set': return input.value;

@@ -5,7 +5,7 @@
  * Paper: §7, §8.
  * Read next: wrong-answer.ts.
  */
-import {outputOf, stateAfter} from '../../../linearizability/kv-model';
+import {outputOf, valueAfter} from '../../../linearizability/kv-model';
 import type {KvCommand, KvOutcome} from '../../../raft/kv-messages';
 
 /** The command at index 1 comes first. null does nothing. */
@@ -34,7 +34,7 @@ export function modelOutcome(
     if (session !== null) serials.set(session.clientId, session.serial);
     const value = values.get(operation.key) ?? null;
     if (identityOf(command) === askedIdentity) outcome = outputOf(value, operation);
-    values.set(operation.key, stateAfter(value, operation));
+    values.set(operation.key, valueAfter(value, operation));
   }
   return asked.operation.op === 'get' ? values.get(asked.operation.key) ?? null : outcome;
 }

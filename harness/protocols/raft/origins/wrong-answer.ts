@@ -79,6 +79,9 @@ function lostSession(
 ): Origin | undefined {
   const {index, snapshot} = restore;
   if (answer.outcome !== outcomeWith({sessionsLostAt: index}, answer, commands)) return undefined;
+  // A store that skips the writes after its snapshot can give the same outcome.
+  if (answer.outcome === modelOutcome(commands.slice(0, index), answer.command) &&
+    answer.command.operation.op === 'get') return undefined;
   const clientIds = commands.slice(0, index).flatMap(one => one?.session?.clientId ?? []);
   const hasSessions = clientIds.some(id => snapshot.includes(JSON.stringify(id).slice(1, -1)));
   return {

@@ -123,5 +123,6 @@ const {expected} = operation;
     ],
     caughtBy: ['explored-service'],
     says: /Linearizability is broken/,
+    hint: /all values and all sessions/,
   },
 });
