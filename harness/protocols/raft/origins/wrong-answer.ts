@@ -27,11 +27,19 @@ export function wrongAnswer(
   if (commands.length === 0) return undefined;
   const answer = answersIn(steps).find(one => isWrong(one, commands));
   if (answer === undefined) return undefined;
+  return earlyRead(answer, commands) ?? damagedSnapshot(answer, commands);
+}
+
+function damagedSnapshot(answer: GivenAnswer, commands: Commands): Origin | undefined {
+  const {command, outcome, restores} = answer;
+  const restore = restores.at(-1);
   // A server that is merely behind gives the outcome of its own log, whatever it has restored.
-  const isDamaged = answer.outcome !== outcomeWith({}, answer, commands);
-  const restore = isDamaged ? answer.restores.at(-1) : undefined;
-  return earlyRead(answer, commands) ??
-    (restore && (lostSession(answer, restore, commands) ?? lostEntry(answer, restore, commands)));
+  if (restore === undefined || outcome === outcomeWith({}, answer, commands)) return undefined;
+  // The value from a sound snapshot is also read by a store that skips the later writes.
+  const isAsRestored = command.operation.op === 'get' &&
+    outcome === modelOutcome(commands.slice(0, restore.index), command);
+  return isAsRestored ? undefined
+    : lostSession(answer, restore, commands) ?? lostEntry(answer, restore, commands);
 }
 
 /** Empty if a command has a form that the model does not know. */
@@ -79,9 +87,6 @@ function lostSession(
 ): Origin | undefined {
   const {index, snapshot} = restore;
   if (answer.outcome !== outcomeWith({sessionsLostAt: index}, answer, commands)) return undefined;
-  // A store that skips the writes after its snapshot can give the same outcome.
-  if (answer.outcome === modelOutcome(commands.slice(0, index), answer.command) &&
-    answer.command.operation.op === 'get') return undefined;
   const clientIds = commands.slice(0, index).flatMap(one => one?.session?.clientId ?? []);
   const hasSessions = clientIds.some(id => snapshot.includes(JSON.stringify(id).slice(1, -1)));
   return {
