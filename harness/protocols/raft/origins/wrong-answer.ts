@@ -35,10 +35,9 @@ function damagedSnapshot(answer: GivenAnswer, commands: Commands): Origin | unde
   const restore = restores.at(-1);
   // A server that is merely behind gives the outcome of its own log, whatever it has restored.
   if (restore === undefined || outcome === outcomeWith({}, answer, commands)) return undefined;
-  // The value from a sound snapshot is also read by a store that skips the later writes.
   const isAsRestored = command.operation.op === 'get' &&
     outcome === modelOutcome(commands.slice(0, restore.index), command);
-  return isAsRestored ? undefined
+  return isAsRestored ? skippedWrites(answer, restore)
     : lostSession(answer, restore, commands) ?? lostEntry(answer, restore, commands);
 }
 
@@ -79,6 +78,17 @@ function earlyRead(answer: GivenAnswer, commands: Commands): Origin | undefined 
     hint: 'Does handleRequest look at the store only after raft.read() has resolved? Does apply ' +
       'give each entry to the store at once, even if nobody waits for it?',
     functions: ['kv-server.handleRequest', 'kv-server.apply'],
+  };
+}
+
+function skippedWrites(answer: GivenAnswer, restore: Restore): Origin {
+  return {
+    text: `${inWords(answer)}. That was the value at index ${restore.index}, where its snapshot ` +
+      'ends. It has applied a later write to that key, to no effect.',
+    evidence: restored(answer, restore),
+    hint: 'Did the store take that write for a retry? Is the snapshot a copy of all values and ' +
+      'all sessions, or can later commands still change an object in it?',
+    functions: ['kv-store.snapshot', 'kv-store.apply', 'kv-server.apply'],
   };
 }
 
