@@ -158,6 +158,8 @@ export class BoxRunner implements GuardedBox {
 
   /** Stops the box because of something thrown or rejected while it ran. */
   fail(thrown: unknown, rejected = false): void {
+    // One input may leave thousands of rejections, and reading a stack is slow.
+    if (this.dead) return;
     const locate = (module: string, name: string): number | null => this.lineOf(module, name);
     this.stop(this.lacksLine ? WITHOUT_LINE : faultOf(thrown, this.spec, locate, rejected));
   }

@@ -40,6 +40,16 @@ export function mainName(node: AnyNode): string {
   }
 }
 
+/** Lists the variables that a parameter or a declaration binds. */
+export function variablesIn(pattern: AnyNode): readonly AnyNode[] {
+  switch (pattern.type) {
+    case 'Identifier': return [pattern];
+    case 'Property': return variablesIn(pattern.value);
+    case 'AssignmentPattern': return variablesIn(pattern.left);
+    default: return childNodes(pattern).flatMap(variablesIn);
+  }
+}
+
 /** Lists the names and strings in a node. */
 export function wordsInNode(node: AnyNode): readonly string[] {
   return distinct(nodesIn(node).map(one => (one.type === 'Literal' && typeof one.value === 'string'

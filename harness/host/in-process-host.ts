@@ -11,6 +11,7 @@ import type {BatchEffects, BoxInput, Effect, WireText} from './box';
 import {BoxRunner} from './box-runner';
 import type {Json} from './json';
 import {ModuleLoader} from './module-loader';
+import type {Patch} from './module-loader';
 import type {Reach, WatchedHost, WhatRan} from './reach';
 import {rejections} from './rejections';
 import type {Guard} from './watchdog';
@@ -66,6 +67,11 @@ export class InProcessHost implements WatchedHost {
     const {reach} = this.options;
     if (reach === undefined) throw new Error('this host does not note what runs');
     return Promise.resolve(reach.take());
+  }
+
+  /** Boxes that boot from now on run this patch, and no earlier one. */
+  patch(patch: Patch | undefined): void {
+    this.loader.patch(patch);
   }
 
   close(): Promise<void> {

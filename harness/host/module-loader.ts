@@ -96,7 +96,16 @@ interface GuardedFile {
   readonly factory: Factory;
 }
 
+/** Code that runs in place of a compiled file. */
+export interface Patch {
+  readonly file: string;
+  readonly code: string;
+  /** The code finds this under the name in `MARKS`. */
+  readonly probes: object;
+}
+
 export class ModuleLoader {
+  private patched: (Patch & {readonly factory: Factory}) | undefined;
   private readonly factories = new Map<string, Factory>();
   /** By the files of a table, the programs that were compiled with them. */
   private readonly prepared = new Map<string, Set<string>>();
@@ -121,9 +130,10 @@ export class ModuleLoader {
       loaded.set(file, module);
       const source = sources.get(file);
       const guarded = guardedFiles?.get(file);
-      const instantiate = (guarded?.factory ?? this.factoryOf(file, source))(
+      const patched = this.patched?.file === file ? this.patched : undefined;
+      const instantiate = ((patched ?? guarded)?.factory ?? this.factoryOf(file, source))(
         ...source?.isStateMachine === true ? environmentWithoutChance(environment) : environment,
-        this.reach?.marks, box && guarded?.guard.counterFor(box));
+        patched?.probes ?? this.reach?.marks, box && guarded?.guard.counterFor(box));
       const importFrom = (name: string): unknown => {
         const target = resolve(name, file, source, spec);
         if (typeof target === 'string') return evaluate(target);
@@ -159,6 +169,11 @@ export class ModuleLoader {
     };
     visit(spec.program);
     for (const file of sources.keys()) visit(file);
+  }
+
+  /** Boxes that boot from now on run this patch, and no earlier one. */
+  patch(patch: Patch | undefined): void {
+    this.patched = patch && {...patch, factory: compileFactory(patch.file, patch.code)};
   }
 
   /** Boxes with the same files that boot from now on count the turns of this loop. */

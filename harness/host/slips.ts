@@ -7,7 +7,7 @@
  * Read next: scenario/blame/narrowing.ts.
  */
 import type {AnyNode, Function as FunctionNode} from 'acorn';
-import {childNodes, isFunction, isOwnMember, mainName, nodesIn} from './function-facts';
+import {isFunction, isOwnMember, mainName, nodesIn, variablesIn} from './function-facts';
 import type {Slip} from './reach';
 
 export type FoundSlip = Omit<Slip, 'line'> & {readonly node: AnyNode};
@@ -96,15 +96,6 @@ function labelOrTarget(node: AnyNode): AnyNode | undefined {
       return node.computed || node.key === node.value ? undefined : node.key;
     case 'AssignmentExpression': return node.operator === '=' ? node.left : undefined;
     default: return undefined;
-  }
-}
-
-function variablesIn(pattern: AnyNode): readonly AnyNode[] {
-  switch (pattern.type) {
-    case 'Identifier': return [pattern];
-    case 'Property': return variablesIn(pattern.value);
-    case 'AssignmentPattern': return variablesIn(pattern.left);
-    default: return childNodes(pattern).flatMap(variablesIn);
   }
 }
 

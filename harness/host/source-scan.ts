@@ -117,6 +117,10 @@ export function sourceLines(code: string): (place: Position) => number | null {
   };
 }
 
+export function withoutSourceMap(code: string): string {
+  return code.replace(SOURCE_MAP, '');
+}
+
 function inlineMapOf(code: string): SourceMap | undefined {
   const found = SOURCE_MAP.exec(code);
   if (found?.[1] === undefined) return undefined;

@@ -5,7 +5,7 @@
  * Read next: reach.ts, which holds the marks.
  */
 import {parse} from 'acorn';
-import type {AnyNode, Function as FunctionNode, Statement} from 'acorn';
+import type {AnyNode, Function as FunctionNode, Program, Statement} from 'acorn';
 import {
   calledName, callsInNode, childNodes, filledFields, isFunction, wordsInNode,
 } from './function-facts';
@@ -18,10 +18,12 @@ const NOTE = '$notedValue';
 /** It comes last in the file, and is hoisted. */
 const NOTE_CODE = `\nfunction ${NOTE}(value,n){${MARKS}[value?n:n+1]=${MARKS}[0];return value}`;
 
-interface Insert {
+export interface TextEdit {
   readonly at: number;
+  /** The end of the text that it replaces. An insert has none. */
+  readonly until?: number;
   readonly text: string;
-  /** Sorts the inserts at one position. */
+  /** Sorts the edits at one position. */
   readonly order: number;
 }
 
@@ -39,15 +41,11 @@ interface Mark {
 
 export class WatchedCode {
   private readonly marks: Mark[] = [];
-  private readonly inserts: Insert[] = [];
+  private readonly inserts: TextEdit[] = [];
 
   /** @param first the number of its first mark. */
   constructor(private readonly code: string, private readonly first: number) {
-    const {body} = parse(code, {
-      ecmaVersion: 'latest', sourceType: 'script', allowReturnOutsideFunction: true,
-      locations: true,
-    });
-    for (const statement of body) this.visit(statement, undefined);
+    for (const statement of parseCompiled(code).body) this.visit(statement, undefined);
   }
 
   /** The meaning of each mark, in the order of their numbers. */
@@ -76,13 +74,7 @@ export class WatchedCode {
   }
 
   withMarks(): string {
-    let made = '';
-    let from = 0;
-    for (const {at, text} of this.inserts.toSorted((a, b) => a.at - b.at || a.order - b.order)) {
-      made += this.code.slice(from, at) + text;
-      from = at;
-    }
-    return made + this.code.slice(from) + NOTE_CODE;
+    return withEdits(this.code, this.inserts) + NOTE_CODE;
   }
 
   private visit(node: AnyNode, inside: TopFunction | undefined): void {
@@ -167,6 +159,22 @@ export class WatchedCode {
   }
 }
 
+export function parseCompiled(code: string): Program {
+  return parse(code, {
+    ecmaVersion: 'latest', sourceType: 'script', allowReturnOutsideFunction: true, locations: true,
+  });
+}
+
+export function withEdits(code: string, edits: readonly TextEdit[]): string {
+  let made = '';
+  let from = 0;
+  for (const {at, until, text} of edits.toSorted((a, b) => a.at - b.at || a.order - b.order)) {
+    made += code.slice(from, at) + text;
+    from = until ?? at;
+  }
+  return made + code.slice(from);
+}
+
 function testedValues(node: AnyNode): readonly (readonly [AnyNode, TestedValue['role']])[] {
   switch (node.type) {
     case 'IfStatement': case 'ConditionalExpression': case 'WhileStatement':
@@ -181,7 +189,7 @@ function testedValues(node: AnyNode): readonly (readonly [AnyNode, TestedValue['
 }
 
 /** The name of a function, a method, or a variable at the top of a file that holds functions. */
-function nameOfTop(node: AnyNode): string {
+export function nameOfTop(node: AnyNode): string {
   if (node.type === 'FunctionDeclaration') return (node as FunctionNode).id?.name ?? '';
   if (node.type === 'MethodDefinition' || node.type === 'PropertyDefinition') {
     return node.key.type === 'Identifier' || node.key.type === 'PrivateIdentifier'

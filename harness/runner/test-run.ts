@@ -147,7 +147,7 @@ async function fixFirstOf(
   const host = new InProcessHost({watchdog, reach: new Reach()});
   const judged = results.map(({definition, result}) => judgedAs(definition, result.shown));
   try {
-    return await findFixFirst(judged, subject, {host, plainHost, budget});
+    return await findFixFirst(judged, subject, {host, plainHost, budget, watchdog});
   } finally {
     await host.close();
   }

@@ -3,11 +3,13 @@
  *
  * Short scenarios run once more, and this time it is noted which statements run. If an earlier lab
  * or part fails too, the mistake may be there, and that comes first.
+ * At home, small edits of the suspects are then tried (repair/repair-search.ts).
  * Promises: no verdict depends on it.
  * Read next: blame/suspects.ts, which draws the conclusion.
  */
 import type {Host} from '../host/box';
 import type {WatchedHost} from '../host/reach';
+import type {Guard} from '../host/watchdog';
 import {
   earlierLabThatFails, filesAskedFor, filesWorkedOn, labOf, testsCode,
 } from './blame/earlier-labs';
@@ -15,6 +17,7 @@ import {ranIn} from './blame/evidence';
 import type {Evidence, FailedRun} from './blame/evidence';
 import {functionsOf} from './blame/functions';
 import type {SourceFunction} from './blame/functions';
+import {allSuspects} from './blame/narrowing';
 import type {Suspicion} from './blame/narrowing';
 import {earlySuspicion, finalSuspicion} from './blame/suspects';
 import {LONG_EVENTS, SHORT_EVENTS, WatchedRuns, isTableOrStory} from './blame/watched-runs';
@@ -25,7 +28,8 @@ import type {NamedLab} from './labs';
 import {endedInLoop, wasEnded} from './loops';
 import type {Outcome, Verdict} from './outcome';
 import type {Blame} from './protocol';
-import type {RerunBudget} from './rerun-budget';
+import {findRepair} from './repair/repair-search';
+import {RerunBudget} from './rerun-budget';
 import {modulesOf} from './subject';
 import type {Subject} from './subject';
 
@@ -66,10 +70,13 @@ export interface FixFirstSearch {
   /** Runs the tests of earlier labs. */
   readonly plainHost?: Host;
   readonly budget?: RerunBudget | undefined;
+  /** Small edits of the code are tried in this process if it has a watchdog. */
+  readonly watchdog?: Guard | undefined;
 }
 
 /** In labs 3 to 5 even long failures are repeated, and they must leave something for the rest. */
 const FAILURES_EVENTS_MAX = 60_000;
+const REPAIR_EVENTS_MAX = 60_000;
 
 export function judgedAs(definition: ScenarioDefinition, shown: Outcome): Judged {
   return {
@@ -84,9 +91,10 @@ export function judgedAs(definition: ScenarioDefinition, shown: Outcome): Judged
  * @param judged scenarios of one lab or several, in their order.
  */
 export async function findFixFirst(
-  judged: readonly Judged[], subject: Subject, {host, plainHost = host, budget}: FixFirstSearch,
+  judged: readonly Judged[], subject: Subject, search: FixFirstSearch,
 ): Promise<FixFirst | undefined> {
-  const inquiry = Inquiry.of(judged, subject, {host, budget});
+  const {host, plainHost = host, budget} = search;
+  const inquiry = Inquiry.of(judged, subject, search);
   if (inquiry === undefined) return undefined;
   const passed = judged.filter(({verdict}) => verdict === 'passed');
   const earlier = await earlierLabThatFails(inquiry.lab, {
@@ -98,9 +106,9 @@ export async function findFixFirst(
 
 /** @param judged scenarios of one lab, on earlier labs that are right. */
 export async function functionToFix(
-  judged: readonly Judged[], subject: Subject, host: WatchedHost,
+  judged: readonly Judged[], subject: Subject, search: FixFirstSearch,
 ): Promise<FunctionToFix | undefined> {
-  return Inquiry.of(judged, subject, {host})?.functionToFix();
+  return Inquiry.of(judged, subject, search)?.functionToFix();
 }
 
 /** The search for the mistake of one lab, or of one part of a lab. */
@@ -109,6 +117,7 @@ class Inquiry {
   private readonly failures: readonly Judged[];
   private readonly runs: WatchedRuns;
   private readonly runByFailure = new Map<Judged, WatchedRun>();
+  private readonly passing: ReadonlySet<number>[] = [];
   private hasSkippedFailure = false;
   /** Only labs in which suspects can be ruled out have it. */
   private readonly functionsBehind: Blame['functionsBehind'] | undefined;
@@ -143,7 +152,7 @@ class Inquiry {
   }
 
   async functionToFix(): Promise<FunctionToFix | undefined> {
-    const {suspects: [suspect, ...others], remark} = await this.suspicion();
+    const {suspects: [suspect, ...others], remark} = await this.withRepair(await this.suspicion());
     if (suspect === undefined) return undefined;
     const {failures, runByFailure, functionsBehind} = this;
     const wentThrough = (one: Judged): boolean => {
@@ -162,19 +171,40 @@ class Inquiry {
 
   private async suspicion(): Promise<Suspicion> {
     await this.repeatFailures();
-    const {functionsBehind, judged, runs, search: {budget}} = this;
-    const early = this.evidence([]);
+    const {functionsBehind, judged, runs, passing, search: {budget}} = this;
+    const early = this.evidence();
     // It fails only among others, or only sometimes: what ran now says nothing.
     if (early.failing.length === 0) return {suspects: []};
     const found = earlySuspicion(early, functionsBehind);
     if (found !== undefined) return found;
-    const passing: ReadonlySet<number>[] = [];
     for (const one of judged.filter(each => each.verdict === 'passed' && mayBeShort(each))) {
       if (budget?.allows() === false) break;
       const {ran, isTooLong} = await runs.repeat(one, {budget});
       if (!isTooLong) passing.push(new Set(ran));
     }
-    return finalSuspicion(this.evidence(passing), functionsBehind);
+    return finalSuspicion(this.evidence(), functionsBehind);
+  }
+
+  /** A function that a small edit repairs takes the first place. */
+  private async withRepair(found: Suspicion): Promise<Suspicion> {
+    const {subject, search: {watchdog, budget = new RerunBudget()}} = this;
+    const evidence = this.evidence();
+    // An edit elsewhere can hide a visible slip, and elimination leaves no doubt.
+    const isDecided = found.remark !== undefined ||
+      this.functionsBehind !== undefined && found.suspects.length === 1;
+    if (watchdog === undefined || isDecided || evidence.failing.length === 0) return found;
+    const others = allSuspects(evidence)
+      .filter(one => found.suspects.every(named => placeOf(named) !== placeOf(one)));
+    const repair = await findRepair([...found.suspects, ...others], {
+      subject, watchdog, lab: this.lab.lab.number, judged: this.judged.filter(mayBeShort),
+      budget: budget.share(REPAIR_EVENTS_MAX),
+    });
+    if (repair === undefined) return found;
+    const {repaired, line} = repair;
+    return {
+      suspects: [...new Set([repaired, ...found.suspects.slice(0, 1)])],
+      remark: `Look near line ${line}. A small change there fixed the failures in a trial run.`,
+    };
   }
 
   /** Another wait for an endless loop would show nothing new, so the first is the last. */
@@ -198,8 +228,8 @@ class Inquiry {
     runByFailure.set(failures[0]!, run);
   }
 
-  private evidence(passing: Evidence['passing']): Evidence {
-    const {subject, lab: named, runs: {statements}} = this;
+  private evidence(): Evidence {
+    const {subject, passing, lab: named, runs: {statements}} = this;
     const sources = Object.values(modulesOf(subject, named.lab.number));
     const isOwn = (file: string): boolean => sources.some(({shownAs}) => shownAs === file);
     const ofPart = filesAskedFor(named, subject.name);

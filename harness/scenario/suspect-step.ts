@@ -57,7 +57,7 @@ async function suspectIn(
   {story, outcome}: FailedStory, subject: Subject, host: WatchedHost,
 ): Promise<string | undefined> {
   const judged = judgedAs(scenarioOf(story, 'short'), outcome);
-  const found = await functionToFix([judged], subject, host);
+  const found = await functionToFix([judged], subject, {host});
   return found?.otherPlaces === undefined ? found?.place.split(' ')[0] : undefined;
 }
 

@@ -112,7 +112,7 @@ export class MutantGrader {
   private async placeToFix(subject: Subject, results: Results): Promise<string | null> {
     const judged = [...results].map(([{definition}, {shown}]) => judgedAs(definition, shown));
     const host = new InProcessHost({watchdog: this.watchdog, reach: new Reach()});
-    const named = await functionToFix(judged, subject, host).finally(() => host.close());
+    const named = await functionToFix(judged, subject, {host}).finally(() => host.close());
     return named?.place ?? null;
   }
 }

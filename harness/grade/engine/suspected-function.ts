@@ -32,7 +32,7 @@ export async function functionToFixOn(
   const host = stage.newHost({isWatched: true, deadlineMs: DEADLINE_MS});
   try {
     const judged = findings.filter(({task}) => task.lab === lab && !task.isHidden).map(judgedAs);
-    const named = await functionToFix(judged, stage.subject, host);
+    const named = await functionToFix(judged, stage.subject, {host});
     if (named === undefined) return undefined;
     const {place, otherPlaces, through} = named;
     const scenarios = through.map(({name}) => name);

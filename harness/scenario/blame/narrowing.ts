@@ -55,15 +55,27 @@ export function suspicionFromAllRuns(evidence: Evidence): Suspicion {
   if (first === undefined || best.length >= SUSPECTS_MAX) return {suspects: []};
   const rivals = left.filter(one => !best.includes(one) &&
     questions.some(ask => Number(ask(one)) > Number(ask(first))));
-  const order = (a: SourceFunction, b: SourceFunction): number =>
-    questions.map(ask => Number(ask(b)) - Number(ask(a))).find(gap => gap !== 0) ?? 0;
   const constant = coverage.hasStuckResult(first)
     ? `It ${coverage.constantResult(first) === true ? 'always' : 'never'} returned a true value ` +
       'in the short tests.' : undefined;
   return {
-    suspects: [...best, ...rivals.sort(order)].slice(0, SUSPECTS_MAX),
+    suspects: [...best, ...rivals.sort(byAnswers(questions))].slice(0, SUSPECTS_MAX),
     remark: slipText(first) ?? constant,
   };
+}
+
+/** Lists all functions that ran in all failures, the most likely first. */
+export function allSuspects(evidence: Evidence): readonly SourceFunction[] {
+  const duties = evidence.failing.map(run => dutyInFailure(run, evidence));
+  const questions = [...strongQuestions(duties), ...weakQuestions(duties, new Coverage(evidence))];
+  return ranInAllFailures(evidence).toSorted(byAnswers(questions));
+}
+
+function byAnswers(
+  questions: readonly Question[],
+): (a: SourceFunction, b: SourceFunction) => number {
+  return (a, b) =>
+    questions.map(ask => Number(ask(b)) - Number(ask(a))).find(gap => gap !== 0) ?? 0;
 }
 
 function strongQuestions(duties: readonly Duty[]): readonly Question[] {

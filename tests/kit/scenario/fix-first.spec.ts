@@ -41,7 +41,7 @@ describe('the function to fix first', () => {
     const hosts: readonly WatchedHost[] = [
       new InProcessHost({reach: new Reach()}), new ProcessHost({isWatched: true}),
     ];
-    const [here, there] = await Promise.all(hosts.map(host => functionToFix(ran, subject, host)));
+    const [here, there] = await Promise.all(hosts.map(host => functionToFix(ran, subject, {host})));
     await Promise.all(hosts.map(host => host.close()));
 
     expect(here?.place).to.match(/^advanceCommitIndex \(.*commit\.ts:\d+\)$/);

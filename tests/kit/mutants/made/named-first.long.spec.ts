@@ -53,9 +53,10 @@ function writeTable(foundByLab: ReadonlyMap<string, readonly Named[]>): void {
     .map(([lab, found]) => {
       const named = found.filter(({places}) => places.length > 0);
       const alone = named.filter(({places}) => places.length === 1);
+      const lines = named.flatMap(({linesOff}) => linesOff ?? []);
       const columns = [
         found, named, named.filter(({rank}) => rank === 0), named.filter(({rank}) => rank >= 0),
-        alone, alone.filter(({rank}) => rank === 0),
+        alone, alone.filter(({rank}) => rank === 0), lines, lines.filter(off => off <= 2),
       ];
       return `| ${lab} | ${columns.map(({length}) => length).join(' | ')} |\n`;
     });

@@ -1,0 +1,92 @@
+/**
+ * A compiled file of a student's, as a syntax tree that can be edited.
+ *
+ * Promises: it knows no types, so variables are matched by name. Edited code counts its calls and
+ * the turns of its loops, because an edit can make either endless.
+ * Read next: probes.ts; function-edits.ts.
+ */
+import type {AnyNode} from 'acorn';
+import {childNodes, isFunction, mainName, nodesIn, variablesIn} from '../function-facts';
+import type {Patch} from '../module-loader';
+import {MARKS} from '../reach';
+import {sourceLines, withoutSourceMap} from '../source-scan';
+import {nameOfTop, parseCompiled, withEdits} from '../watched-code';
+import type {TextEdit} from '../watched-code';
+
+export type EditedFile = Omit<Patch, 'probes'>;
+
+const TURN = `${MARKS}.turn();`;
+const LOOP = /^(?:For|While|DoWhile)/;
+
+export class ParsedFile {
+  private readonly code: string;
+  private readonly lineAt: ReturnType<typeof sourceLines>;
+  private readonly parents = new Map<AnyNode, AnyNode>();
+  readonly nodes: readonly AnyNode[];
+  private readonly counters: readonly TextEdit[];
+
+  constructor(private readonly path: string, compiled: string) {
+    this.code = withoutSourceMap(compiled);
+    this.lineAt = sourceLines(compiled);
+    this.nodes = nodesIn(parseCompiled(this.code));
+    for (const node of this.nodes) {
+      for (const child of childNodes(node)) this.parents.set(child, node);
+    }
+    this.counters = this.nodes.flatMap(counterIn);
+  }
+
+  functionAt({name, line}: {readonly name: string; readonly line: number}): AnyNode | undefined {
+    return this.nodes.find(node => nameOfTop(node) === name && this.lineOf(node) === line);
+  }
+
+  /** The line of the .ts file. */
+  lineOf({loc}: AnyNode): number | undefined {
+    return (loc == null ? null : this.lineAt(loc.start)) ?? undefined;
+  }
+
+  source({start, end}: Pick<AnyNode, 'start' | 'end'>): string {
+    return this.code.slice(start, end);
+  }
+
+  parentOf(node: AnyNode): AnyNode {
+    return this.parents.get(node) ?? node;
+  }
+
+  /** Lists a node and the nodes around it, the innermost first. */
+  pathTo(node: AnyNode): readonly AnyNode[] {
+    const parent = this.parents.get(node);
+    return parent === undefined ? [node] : [node, ...this.pathTo(parent)];
+  }
+
+  /** The short property `{a}` needs its key before any other value. */
+  keyBefore(node: AnyNode): string {
+    const parent = this.parentOf(node);
+    return parent.type === 'Property' && parent.shorthand ? `${mainName(node)}:` : '';
+  }
+
+  /** Lists the parameters and the local variables that a node can read. */
+  localsAt(node: AnyNode): readonly string[] {
+    const declared = this.pathTo(node).slice(0, -1).flatMap((outer): readonly AnyNode[] => (
+      isFunction(outer) ? outer.params : childNodes(outer)
+        .flatMap(child => (child.type === 'VariableDeclaration' ? child.declarations : []))
+        .filter(({end}) => end <= node.start).map(({id}) => id)));
+    return [...new Set(declared.flatMap(variablesIn).map(mainName))];
+  }
+
+  /** @param edits must not overlap. Inserts at one position stay in their `order`. */
+  edited(edits: readonly TextEdit[]): EditedFile {
+    const isReplaced = ({at}: TextEdit): boolean =>
+      edits.some(edit => edit.at < at && at < (edit.until ?? edit.at));
+    const counters = this.counters.filter(one => !isReplaced(one));
+    return {file: this.path, code: withEdits(this.code, [...counters, ...edits])};
+  }
+}
+
+function counterIn(node: AnyNode): readonly TextEdit[] {
+  if (!isFunction(node) && !LOOP.test(node.type)) return [];
+  const {type, start, end} = (node as {readonly body: AnyNode}).body;
+  const [first, last] = [Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER];
+  if (type === 'BlockStatement') return [{at: start + 1, text: TURN, order: first}];
+  return isFunction(node) ? []
+    : [{at: start, text: `{${TURN}`, order: first}, {at: end, text: '}', order: last}];
+}

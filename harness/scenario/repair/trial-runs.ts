@@ -1,0 +1,93 @@
+/**
+ * Runs tests on edited code, and stops each run as soon as its answer is clear.
+ *
+ * Promises: limits count events and turns, never time, so every machine gets the same answers. The
+ * watchdog only catches a loop in a file that was not edited.
+ * Read next: repair-search.ts.
+ */
+import type {EditedFile} from '../../host/edits/parsed-file';
+import type {Probes} from '../../host/edits/probes';
+import {InProcessHost} from '../../host/in-process-host';
+import type {Guard} from '../../host/watchdog';
+import {SHORT_EVENTS, runIfShort} from '../blame/watched-runs';
+import type {ScenarioDefinition} from '../definition';
+import type {RerunBudget} from '../rerun-budget';
+import type {Subject} from '../subject';
+
+export interface TrialTest {
+  readonly definition: ScenarioDefinition;
+  readonly seed: number;
+  /** The events after which the student's code fails it. Absent if it is not known to fail. */
+  readonly failsAfter?: number;
+}
+
+/** A run is 'unclear' if it has too much work in one input to be waited for. */
+export type TrialVerdict = 'passed' | 'failed' | 'unclear';
+
+/** Calls and turns of loops in one input. The stack has room for this many calls. */
+const TURNS_MAX = 2_000;
+/** A failure counts as gone if the run gets twice as far, and at least this far. */
+const EVENTS_MIN = 300;
+/** One error serves all trials, because making a stack costs more than most inputs. */
+const TOO_LONG = Object.freeze(new Error('this input is too long for a trial'));
+
+export class TrialRuns {
+  /** True once the watchdog has stopped an input, which takes too long to risk again. */
+  hasWaited = false;
+  private readonly host: InProcessHost;
+  private readonly subject: Subject;
+  private turns = 0;
+  private isUnclear = false;
+
+  constructor(subject: Subject, watchdog: Guard, private readonly budget: RerunBudget) {
+    // These failures are never shown, so they need no places in the code.
+    this.subject = {...subject, isUnreadable: true};
+    this.host = new InProcessHost({
+      watchdog: {
+        enter: () => {
+          this.turns = 0;
+          watchdog.enter();
+        },
+        // Tests of long work ask for patience. They take as long as a hundred other trials.
+        progress: patience => (patience > 1 ? this.giveUp() : watchdog.progress(patience)),
+        leave: () => {
+          const stuck = watchdog.leave();
+          this.hasWaited ||= stuck !== undefined;
+          return stuck;
+        },
+      },
+    });
+  }
+
+  /** Returns false if the code has a syntax error. */
+  load({file, code}: EditedFile, see?: Probes['see']): boolean {
+    const turn = (): void => (++this.turns > TURNS_MAX ? this.giveUp() : undefined);
+    try {
+      this.host.patch({file, code, probes: {turn, see}});
+      return true;
+    } catch (error) {
+      if (error instanceof SyntaxError) return false;
+      throw error;
+    }
+  }
+
+  async run({definition, seed, failsAfter}: TrialTest): Promise<TrialVerdict> {
+    const {subject, host, budget} = this;
+    this.isUnclear = false;
+    const eventsMax = failsAfter === undefined ? SHORT_EVENTS
+      : Math.max(EVENTS_MIN, 2 * failsAfter);
+    const outcome = await runIfShort(definition, {subject, host, seed, budget}, eventsMax);
+    if (this.isUnclear) return 'unclear';
+    if (outcome === undefined) return failsAfter === undefined ? 'failed' : 'passed';
+    return outcome.verdict === 'passed' ? 'passed' : 'failed';
+  }
+
+  close(): Promise<void> {
+    return this.host.close();
+  }
+
+  private giveUp(): never {
+    this.isUnclear = true;
+    throw TOO_LONG;
+  }
+}

@@ -1,0 +1,83 @@
+/**
+ * Chooses the tests that an edit must pass: the shortest failures, and a sample of passed tests.
+ *
+ * Most edits are wrong, so the test that refused the last edit is tried first.
+ * Read next: trial-runs.ts.
+ */
+import type {EditedFile} from '../../host/edits/parsed-file';
+import type {Probes} from '../../host/edits/probes';
+import {hasCases} from '../definition';
+import type {Judged} from '../fix-first';
+import type {TrialRuns, TrialTest} from './trial-runs';
+
+const FAILURES_MAX = 12;
+/** Failures that are run with probes. */
+const PROBED_MAX = 3;
+/** Passed cases of the tables that have failed. */
+const CASES_MAX = 12;
+/** Events of all other passed tests in the sample. */
+const PASSED_EVENTS_MAX = 20_000;
+
+export class TrialTests {
+  private failing: TrialTest[];
+  private readonly passing: TrialTest[];
+
+  constructor(judged: readonly Judged[], private readonly runs: TrialRuns) {
+    const failed = judged.filter(({verdict}) => verdict === 'failed');
+    this.failing = failed.filter(({isEndless}) => !isEndless)
+      .map(({definition, seed, events = 0}) => ({definition, seed, failsAfter: events}))
+      .sort((a, b) => a.failsAfter - b.failsAfter).slice(0, FAILURES_MAX);
+    this.passing = [...passedCases(failed), ...passedSample(judged, failed)];
+  }
+
+  get hasFailures(): boolean {
+    return this.failing.length > 0;
+  }
+
+  /** A failure that does not repeat here is of no use for any edit, and is dropped. */
+  async runFailuresWith(probes: Probes): Promise<void> {
+    if (!this.runs.load(probes.probedFile, probes.see)) return;
+    for (const test of this.failing) {
+      if (probes.failures === PROBED_MAX) return;
+      const hasFailed = await this.runs.run(test) === 'failed';
+      probes.endRun({hasFailed});
+      if (!hasFailed) this.failing = this.failing.filter(other => other !== test);
+    }
+  }
+
+  async allPass(edited: EditedFile): Promise<boolean> {
+    return this.runs.load(edited) && (await this.countPasses(this.failing) ?? 0) > 0 &&
+      await this.countPasses(this.passing) !== undefined;
+  }
+
+  /** Undefined if one of them fails. */
+  private async countPasses(tests: TrialTest[]): Promise<number | undefined> {
+    let passes = 0;
+    for (const [n, test] of tests.entries()) {
+      const verdict = await this.runs.run(test);
+      if (verdict === 'passed') passes++;
+      if (verdict !== 'failed') continue;
+      tests.unshift(...tests.splice(n, 1));
+      return undefined;
+    }
+    return passes;
+  }
+}
+
+/** A table stops at its first failed case, so the cases before that one have passed. */
+function passedCases(failed: readonly Judged[]): readonly TrialTest[] {
+  return failed.filter(({definition}) => hasCases(definition))
+    .flatMap(({definition, seed: failedCase}) => definition.seeds
+      .slice(0, definition.seeds.indexOf(failedCase)).map(seed => ({definition, seed})))
+    .slice(0, CASES_MAX);
+}
+
+/** Tests in the group of a failure come first, because they try the other side of its rule. */
+function passedSample(judged: readonly Judged[], failed: readonly Judged[]): readonly TrialTest[] {
+  const groups = new Set(failed.map(({definition}) => definition.group));
+  const isFar = ({definition}: Judged): number => Number(!groups.has(definition.group));
+  let total = 0;
+  return judged.filter(({verdict}) => verdict === 'passed')
+    .sort((a, b) => isFar(a) - isFar(b) || (a.events ?? 0) - (b.events ?? 0))
+    .filter(({events = 0}) => (total += events) <= PASSED_EVENTS_MAX);
+}

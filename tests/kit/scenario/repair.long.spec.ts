@@ -1,0 +1,91 @@
+/** A trial edit leads to the line of each kind of small mistake, and harms nothing. */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import path from 'node:path';
+import vm from 'node:vm';
+import {FunctionEdits} from '../../../harness/host/edits/function-edits';
+import {ParsedFile} from '../../../harness/host/edits/parsed-file';
+import {Probes} from '../../../harness/host/edits/probes';
+import {nodesIn} from '../../../harness/host/function-facts';
+import {compile, root} from '../../../harness/host/register.js';
+import {Watchdog} from '../../../harness/host/watchdog';
+import {isTableOrStory} from '../../../harness/scenario/blame/watched-runs';
+import {findNamed} from '../../../harness/scenario/labs';
+import {registry} from '../../../harness/scenario/registry';
+import {TrialRuns} from '../../../harness/scenario/repair/trial-runs';
+import {RerunBudget} from '../../../harness/scenario/rerun-budget';
+import {findReference} from '../../../harness/scenario/subject';
+import {lineOf} from '../host/broken-subject';
+import {fixFirstFor} from '../mutants/made/named-first';
+
+const SNAPSHOTS = 'global-snapshots/snapshots.ts';
+const MISTAKES = [
+  ['another variable', '8', SNAPSHOTS, 'recordings[snapshot] ??', 'recordings[from] ??'],
+  ['another field', '10', 'mapreduce/worker.ts', 'map(split.name,', 'map(split.text,'],
+  ['another operator', '2', 'framing.ts', 'bytes > this.limits', 'bytes >= this.limits'],
+  ['a missing await', '7d', 'driver.ts', 'await write();', 'write();'],
+] as const;
+
+const pathOf = (file: string) => path.join(root, 'reference', file);
+const changed = (text: string, right: string, wrong: string) => {
+  expect(text.split(right), right).to.have.lengthOf(2);
+  return text.replace(right, wrong);
+};
+
+describe('a trial edit', () => {
+  let watchdog: Watchdog;
+  before(() => { watchdog = Watchdog.start()!; });
+  after(() => watchdog.stop());
+
+  for (const [mistake, lab, file, right, wrong] of MISTAKES) {
+    it(`leads to the line with ${mistake}, and keeps the edit to itself`, async () => {
+      const text = changed(fs.readFileSync(pathOf(file), 'utf8'), right, wrong);
+      const {named} = await fixFirstFor({file, text}, lab, watchdog);
+
+      expect(named?.place).to.include(file);
+      expect(named?.remark).to.equal(`Look near line ${lineOf(file, right)}. ` +
+        'A small change there fixed the failures in a trial run.');
+    });
+  }
+
+  const ENDLESS = [
+    ['a loop', 'this.isIdle = false;', 'for (;;) this.isIdle = false;'],
+    ['a recursion', 'this.isIdle = false;', 'void this.work([]); void this.work([]);'],
+    ['a chain of promises', 'this.isIdle = false;', 'while (true) await 0;'],
+  ] as const;
+  for (const [what, right, wrong] of ENDLESS) {
+    it(`that makes ${what} endless is stopped without the watchdog`, async () => {
+      const file = pathOf('driver.ts');
+      const code = changed(compile(file), right, wrong);
+      const definition = registry.scenariosNamed(findNamed('7d'))
+        .find(one => isTableOrStory(one) && /driver/i.test(one.section + one.group))!;
+      const runs = new TrialRuns(findReference()!, watchdog, new RerunBudget());
+      runs.load(new ParsedFile(file, code).edited([]));
+      const verdict = await runs.run({definition, seed: definition.seeds[0]!});
+      await runs.close();
+
+      expect([verdict, runs.hasWaited]).to.deep.equal(['unclear', false]);
+    });
+  }
+
+  it('is valid JavaScript, as are the probes, in solutions of any style', () => {
+    const folders = ['reference', 'tests/kit/alternatives'].map(one => path.join(root, one));
+    const files = folders.flatMap(folder => fs.readdirSync(folder, {recursive: true})
+      .map(name => path.join(folder, String(name))))
+      .filter(name => /[\\/](?:reads|kv-client|transport)\.ts$/.test(name));
+    let edits = 0;
+    for (const name of files) {
+      const file = new ParsedFile(name, compile(name));
+      const functions = file.nodes
+        .filter(({type}) => type === 'MethodDefinition')
+        .filter((one, _, all) => !all.some(other => other !== one && nodesIn(other).includes(one)));
+      const probes = new Probes(file, functions);
+      new vm.Script(probes.probedFile.code, {filename: name});
+      for (const edit of functions.flatMap(node => new FunctionEdits(node, file, probes).all)) {
+        new vm.Script(file.edited([edit]).code, {filename: `${name} ${edit.text}`});
+        edits++;
+      }
+    }
+    expect(edits).to.be.above(500);
+  });
+});
