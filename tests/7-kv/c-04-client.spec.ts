@@ -340,15 +340,18 @@ function expectFollowed(
   if (to === leader && tookMs <= 10) return;
   throw new LabFailure({
     kind: 'contract', rule: 'client-follows-each-hint',
-    claim: `${client} did not follow hint ${n} of its life: it asked ${to} after ${tookMs}ms — a ` +
-      'client asks the named leader at once.',
+    claim: `${client} did not follow the hint in operation ${n}: it asked ${to} after ` +
+      `${tookMs}ms — a client asks the named leader at once.`,
     facts: [
       {who: client, what: `was refused, and told that ${leader} leads`, atMs: refusedAtMs + 1},
       {who: client, what: `asked ${to}`, atMs},
-      {who: '', what: 'each operation before this one was refused once, too, and then done'},
+      ...n === 1 ? []
+        : [{who: '', what: 'each operation before this one was refused once, too, and then done'}],
     ],
     why: FOLLOWS_HINTS,
-    hint: 'If your client counts hints, when does the count begin at 0 again?',
+    hint: n === 1 ? 'Does receive ask the named server right away, or only after a pause? A ' +
+      'pause is for refusals that name nobody, or that keep coming.'
+      : 'If your client counts hints, when does the count begin at 0 again?',
     functions: ['kv-client.receive'],
   });
 }

@@ -10,8 +10,8 @@ import type {MachineEffect} from '../../harness/raft';
 import type {Fact} from '../../harness/world/lab-failure';
 import {isDeepStrictEqual} from 'node:util';
 import {
-  DEAD_DISK, DISK_ORDER, IN_ORDER, LEAVING_ORDER, ONE_AT_A_TIME, RINGS, SAFE_FIRST, STARTED,
-  STOPPED,
+  ALARM_MOVED, DEAD_DISK, DISK_ORDER, IN_ORDER, LEAVING_ORDER, ONE_AT_A_TIME, REWRITTEN_FIRST,
+  RINGS, SAFE_FIRST, STARTED, STOPPED,
 } from './d-driver-rules';
 import type {Finding, Rule} from './d-rule';
 import {effectWords, eventWords, leavingWords} from './d-words';
@@ -119,16 +119,21 @@ export class DriverRecord {
     let left = 0;
     let written = 0;
     let safe = 0;
+    let writtenAtRewrite = 0;
     const begun = new Map<number, number>();
     return this.first(event => {
       if (event.kind === 'append' || event.kind === 'rewrite') written++;
+      if (event.kind === 'rewrite') writtenAtRewrite = written;
       if (event.kind === 'sync' || event.kind === 'rewrite') begun.set(event.n, written);
       if (event.kind === 'synced' || event.kind === 'rewritten') {
         safe = Math.max(safe, begun.get(event.n) ?? 0);
       }
       if (!isLeaving(event)) return undefined;
-      if ((needs[left++] ?? 0) <= safe) return undefined;
-      return [SAFE_FIRST, `The driver ${leavingWords(event)} before its sync had resolved`];
+      const needed = needs[left++] ?? 0;
+      if (needed <= safe) return undefined;
+      return needed === writtenAtRewrite
+        ? [REWRITTEN_FIRST, `The driver ${leavingWords(event)} before its rewrite had resolved`]
+        : [SAFE_FIRST, `The driver ${leavingWords(event)} before its sync had resolved`];
     });
   }
 
@@ -170,17 +175,22 @@ export class DriverRecord {
   /** A timer needs an alarm that is set and due. */
   private alarms(): Finding | undefined {
     let alarmAtMs: number | null = null;
+    let wasDueWhenMoved = false;
     return this.first(event => {
       for (const effect of event.kind === 'stepped' ? event.effects : []) {
-        if (effect.kind === 'arm') alarmAtMs = effect.atMs;
+        if (effect.kind !== 'arm') continue;
+        wasDueWhenMoved = alarmAtMs !== null && alarmAtMs <= event.atMs * this.clockRate;
+        alarmAtMs = effect.atMs;
       }
       if (event.kind !== 'step' || event.name !== 'timer') return undefined;
       const setTo = alarmAtMs;
+      const rule = wasDueWhenMoved ? ALARM_MOVED : RINGS;
       alarmAtMs = null;
+      wasDueWhenMoved = false;
       const nowMs = event.atMs * this.clockRate;
-      if (setTo === null) return [RINGS, 'The timer rang although no alarm was set'];
+      if (setTo === null) return [rule, 'The timer rang although no alarm was set'];
       if (setTo <= nowMs) return undefined;
-      return [RINGS, `The timer rang at ${nowMs}ms although the alarm was set to ${setTo}ms`];
+      return [rule, `The timer rang at ${nowMs}ms although the alarm was set to ${setTo}ms`];
     });
   }
 

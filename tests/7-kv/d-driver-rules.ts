@@ -54,6 +54,12 @@ export const SAFE_FIRST: Rule = {
     'depends?',
 };
 
+export const REWRITTEN_FIRST: Rule = {
+  ...SAFE_FIRST,
+  rule: 'messages and answers after a rewrite leave when the rewrite has resolved (rule 3)',
+  hint: 'disk.rewrite returns a promise, as disk.sync does. Do the effects after it wait for that?',
+};
+
 export const LEAVES: Rule = {
   id: 'driver-sends-after-the-sync',
   rule: 'messages and answers leave as soon as their sync has resolved',
@@ -108,6 +114,12 @@ export const RINGS: Rule = {
   why: 'A timer that rings early starts an election against a leader who is alive; one that does ' +
     'not ring leaves a cluster without a leader.',
   hint: 'Which alarm is set when the timeout fires, and what does parts.now() say?',
+};
+
+export const ALARM_MOVED: Rule = {
+  ...RINGS,
+  hint: 'The former alarm was due, but an input before the timer has set a new one. Is the timer ' +
+    'input still in your queue, or in a batch that you have already taken from it?',
 };
 
 export const STARTED: Rule = {

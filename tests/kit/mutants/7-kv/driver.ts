@@ -186,7 +186,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
        '          void this.save(() => disk.rewrite(effect.records));'],
     ],
     caughtBy: ['synced-first-8'],
-    says: /^The driver sent "done" to S2 before its sync/,
+    says: /^The driver sent "done" to S2 before its rewrite/,
   },
   'd-answers-before-sync': {
     mistake: 'holds messages back until the sync, and answers to clients not',

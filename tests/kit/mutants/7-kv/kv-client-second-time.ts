@@ -12,6 +12,14 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
     caughtBy: ['basic'],
     says: /^C1 threw TypeError.* — a client must survive every input/,
   },
+  'c-rests-before-each-hint': {
+    mistake: 'Pauses before it follows even the first hint.',
+    harms: 'nothing',
+    edits: [['      this.ask(leaderHint);', '      this.wake(() => this.ask(leaderHint), 20);']],
+    caughtBy: ['hints-again'],
+    says: /^C1 did not follow the hint in operation 1/,
+    hint: /right away, or only after a pause/,
+  },
   'c-counts-all-hints': {
     mistake: 'Counts the hints of its whole life, and rests before it follows the fourth.',
     harms: 'nothing',
@@ -19,7 +27,7 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
     const {clientId} = this;
     this.hintsFollowed = 0;`, '    const {clientId} = this;']],
     caughtBy: ['hints-again'],
-    says: /^C1 did not follow hint 4 of its life/,
+    says: /^C1 did not follow the hint in operation 4/,
     golden: true,
   },
   'c-forgets-who-answered-late': {
