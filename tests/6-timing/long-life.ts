@@ -89,7 +89,8 @@ export async function expectWaitingRead(scene: Pick<Scene, 'world' | 'addBox'>):
         'whose read is forgotten waits for ever.',
     },
     code: [],
-    hint: 'When one read is allowed, what happens to those that must go on waiting?',
+    hint: 'When one read is allowed, what happens to those that must go on waiting? Who begins ' +
+      'the round for a read that came later?',
     functions: ['reads.entriesApplied', 'reads.roundAnswered', 'reads.read'],
   });
 }

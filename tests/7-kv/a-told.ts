@@ -124,7 +124,7 @@ function expectSame(
   const start = time === 'first' ? 'started again' : 'started a second time';
   const isNew = log.length === 0 && known === 0;
   const rule = isNew ? 'it had never been told anything, so it is in term 0'
-    : `before, it was ${String(known)}, and others were told`;
+    : `after these messages it must be ${String(known)}`;
   const hasMore = known === 'null' || typeof known === 'number' && Number(found) > known;
   throw new LabFailure({
     kind: 'contract',

@@ -210,7 +210,7 @@ export class Persistence implements PersistenceRules {`],
        '        state.votedFor = record.votedFor ?? state.votedFor;'],
     ],
     caughtBy: ['restored-7', 'told-6'],
-    says: /votedFor S2 — before, it was null/,
+    says: /votedFor S2 — after these messages it must be null/,
     hint: /even if the vote is null/,
   },
   'a-R25-log-not-restored': {
@@ -251,7 +251,7 @@ export class Persistence implements PersistenceRules {`],
     if (this.disk.records.length > 0) state.currentTerm += 1;`],
     ],
     caughtBy: ['restored-2'],
-    says: /started again with currentTerm 4 — before, it was 3/,
+    says: /started again with currentTerm 4 — after these messages it must be 3/,
   },
   'a-needs-a-record': {
     mistake: 'Reads the newest record first, and there is none when a server starts for the ' +
