@@ -8,5 +8,7 @@ export function compileAhead(files: readonly string[]): void;
  * @param inputs everything that the text depends on, including the code that makes it.
  */
 export function cachedOnDisk(inputs: readonly string[], make: () => string): string;
+/** Keeps the bytecode of the loaded modules now. An ordinary exit does that by itself. */
+export function saveCodeCache(): void;
 /** The package's folder. */
 export const root: string;

@@ -4,6 +4,7 @@
  * Promises: a text is compiled again only when the compiler or the options changed, so copies of a
  * file share one result. The output carries its source map, so stacks, breakpoints and coverage
  * speak of .ts lines. Types are not checked here (`flotilla test` checks them beside the run).
+ * The kit's own files run from their bytecode where they can (system/code-cache.js).
  * This file, compiler.js and folders.js are JavaScript because nothing can compile them. Every
  * program of the kit loads this file first, so an old Node.js must be able to read it (see
  * node-version.js).
@@ -20,6 +21,7 @@ const {compileText, compilerOptions, root} = require('./compiler.js');
 const {cacheFolder} = require('./folders.js');
 const {findFormerPaths} = require('./former-paths.js');
 const {refuseMissingPackages} = require('./installed-packages.js');
+const {CodeCache} = require('../system/code-cache.js');
 const {rename} = require('../system/held-files.js');
 const {removeFolder} = require('../system/remove-folder.js');
 
@@ -31,13 +33,17 @@ const salt = JSON.stringify([
   require('typescript/package.json').version, require('ts-node/package.json').version,
 ]);
 const SOURCE_MAP = '//# sourceMappingURL=data:application/json;charset=utf-8;base64,';
+/** Each file's last text and its JavaScript. A file that ran from bytecode has only the text. */
 const outputs = new Map();
 
 /** The JavaScript of a .ts file, from the cache if its text is known. Throws on a syntax error. */
 function compile(file) {
-  const source = readSource(file);
+  return compileSource(file, readSource(file));
+}
+
+function compileSource(file, source) {
   const known = outputs.get(file);
-  if (known && known.source === source) return known.code;
+  if (known && known.source === source && known.code !== undefined) return known.code;
   const cached = cachedAs(source);
   let nameless = readCached(cached) || compileAround(file, source);
   if (nameless === undefined) {
@@ -168,17 +174,74 @@ function cachedOnDisk(inputs, make) {
   return text;
 }
 
+const codeCache = new CodeCache({fileFor: cacheFileFor, write: writeCached});
+const KIT_FOLDERS = ['harness', 'labs', 'tests'].map(name => path.join(root, name, path.sep));
+/** These packages are large or often loaded. None calls `import()`, which fails in cached code. */
+const CACHED_PACKAGES = /node_modules\/(acorn|commander|fast-check|typescript)\//;
+
+/** Debuggers and coverage need source maps in the code. Windows is slow to make small files. */
+const USES_CODE_CACHE = process.platform !== 'win32' && !process.env.NODE_V8_COVERAGE &&
+  !(process.features.inspector && require('node:inspector').url());
+
+function loadTypeScript(module, file) {
+  const source = readSource(file);
+  // A module with its own `_compile` wants to see the code, as nyc and the boxes do.
+  if (USES_CODE_CACHE && !Object.hasOwn(module, '_compile') &&
+    KIT_FOLDERS.some(folder => file.startsWith(folder))) {
+    outputs.set(file, {source});
+    const hasRun = codeCache.run(module, [salt, source], () => {
+      const code = compileSource(file, source);
+      return /\bimport\(/.test(code) ? undefined : code.slice(0, code.lastIndexOf(SOURCE_MAP));
+    });
+    if (hasRun) return;
+  }
+  module._compile(compileSource(file, source), file);
+}
+
+function cachePackages() {
+  const compileByNode = Module.prototype._compile;
+  Module.prototype._compile = function compileModule(code, file, format) {
+    const hasRun = format !== 'module' && CACHED_PACKAGES.test(file) &&
+      codeCache.run(this, [code], () => code);
+    return hasRun ? undefined : compileByNode.call(this, code, file, format);
+  };
+}
+
+/** Node.js tries four other endings before `.ts`, which took a quarter of a command's start. */
+function findHarnessFilesFast() {
+  const harness = path.join(root, 'harness', path.sep);
+  const resolveByNode = Module._resolveFilename;
+  Module._resolveFilename = function resolveFilename(request, parent, isMain, options) {
+    if (options === undefined && parent && /^\.\.?\/.*[\w-]$/.test(request) &&
+      String(parent.filename).startsWith(harness)) {
+      const file = path.join(parent.filename, '..', request.replace(/(\.ts)?$/, '.ts'));
+      if (file.startsWith(harness) && (file in Module._cache || fs.existsSync(file))) return file;
+    }
+    return resolveByNode.call(this, request, parent, isMain, options);
+  };
+}
+
+function codeWithSourceMap(file) {
+  return outputs.has(file) ? compileSource(file, outputs.get(file).source) : '';
+}
+
+function saveCodeCache() {
+  codeCache.save();
+}
+
 if (!(Module._extensions['.ts'] || {}).flotilla) {
-  const load = (module, file) => module._compile(compile(file), file);
-  load.flotilla = true;
-  Module._extensions['.ts'] = load;
+  loadTypeScript.flotilla = true;
+  Module._extensions['.ts'] = loadTypeScript;
+  if (USES_CODE_CACHE) cachePackages();
+  process.once('exit', saveCodeCache);
   findFormerPaths(root);
   require('@cspotcode/source-map-support').install({
     environment: 'node',
     hookRequire: false,
     handleUncaughtExceptions: false,
-    retrieveFile: file => (outputs.get(file.replace(/^file:\/\//, '')) || {code: ''}).code,
+    retrieveFile: file => codeWithSourceMap(file.replace(/^file:\/\//, '')),
   });
+  findHarnessFilesFast();
 }
 
-module.exports = {cachedOnDisk, compile, compileAhead, root};
+module.exports = {cachedOnDisk, compile, compileAhead, root, saveCodeCache};

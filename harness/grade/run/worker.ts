@@ -8,7 +8,8 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {inlineLittle} from '../../host/inline-little';
+import {optimizeLittle} from '../../host/inline-little';
+import {saveCodeCache} from '../../host/register.js';
 import {allLabs} from '../../scenario/labs';
 import {registry} from '../../scenario/registry';
 import {endOwnGroup} from '../../system/process-group';
@@ -40,7 +41,7 @@ interface Started extends WorkerStart {
 }
 
 function serve(): void {
-  inlineLittle();
+  optimizeLittle();
   let started: Started | undefined;
   process.on('message', (message: WorkerStart | WorkerTask) => {
     if (message.kind === 'start') {
@@ -142,6 +143,7 @@ function end(): never {
   } catch {
     // The last worker to go removes the folder of them all.
   }
+  saveCodeCache();
   endOwnGroup();
 }
 

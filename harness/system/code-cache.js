@@ -1,0 +1,99 @@
+/**
+ * Keeps V8's bytecode of modules on disk, so that a command need not parse them at every start.
+ *
+ * An entry holds a module's JavaScript and the bytecode of all functions that one process has run.
+ * It is written when that process ends. Its key covers the text, the path, Node.js and V8's flags.
+ * Promises: a module runs as Node.js would run it. An entry that V8 rejects is made again.
+ * This file is JavaScript because host/register.js needs it before anything can run TypeScript.
+ */
+'use strict';
+const fs = require('node:fs');
+const Module = require('node:module');
+const path = require('node:path');
+const {cachedDataVersionTag} = require('node:v8');
+const vm = require('node:vm');
+
+const HEAD = '(function(exports,require,module,__filename,__dirname){';
+/** An entry begins with the number of bytes of its JavaScript. */
+const LENGTH_BYTES = 4;
+
+class CodeCache {
+  #store;
+  #unsaved = new Map();
+
+  /** @param store names the file for some inputs (`fileFor`), and writes it (`write`). */
+  constructor(store) {
+    this.#store = store;
+  }
+
+  /**
+   * Runs a module, unless only Node.js can. Returns whether it ran.
+   *
+   * @param inputs everything that the JavaScript depends on.
+   * @param makeCode gives the JavaScript if there is no entry, or undefined to leave it to Node.js.
+   */
+  run(module, inputs, makeCode) {
+    const {filename: file} = module;
+    const engine = `bytecode ${process.version} ${cachedDataVersionTag()}`;
+    const entry = this.#store.fileFor([engine, file, ...inputs]);
+    const script = readScript(entry, file) ?? this.#compile(entry, file, makeCode());
+    if (script === undefined) return false;
+    script.runInThisContext()
+      .call(module.exports, module.exports, requireFor(module), module, file, path.dirname(file));
+    return true;
+  }
+
+  /** Writes the entries that were missing. Never throws. */
+  save() {
+    try {
+      for (const [entry, {code, script}] of this.#unsaved) {
+        const text = Buffer.from(code);
+        const length = Buffer.alloc(LENGTH_BYTES);
+        length.writeUInt32LE(text.length);
+        this.#store.write(entry, Buffer.concat([length, text, script.createCachedData()]));
+      }
+      this.#unsaved.clear();
+    } catch {
+      // A student's code may have changed the built-ins. The exit code must stay as it is.
+    }
+  }
+
+  #compile(entry, file, body) {
+    if (body === undefined) return undefined;
+    const code = `${HEAD}${body}\n})`;
+    try {
+      const script = newScript(code, file);
+      this.#unsaved.set(entry, {code, script});
+      return script;
+    } catch {
+      // Node.js reports the syntax error, or finds that the file is an ES module.
+      return undefined;
+    }
+  }
+}
+
+/** Returns undefined if the entry is missing, cut short or rejected. */
+function readScript(entry, file) {
+  if (!fs.existsSync(entry)) return undefined;
+  try {
+    const bytes = fs.readFileSync(entry);
+    const end = LENGTH_BYTES + bytes.readUInt32LE();
+    const script = newScript(bytes.toString('utf8', LENGTH_BYTES, end), file, bytes.subarray(end));
+    return script.cachedDataRejected === false ? script : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function requireFor(module) {
+  return Object.assign(name => module.require(name), {
+    resolve: (name, options) => Module._resolveFilename(name, module, false, options),
+    cache: Module._cache, extensions: Module._extensions, main: process.mainModule,
+  });
+}
+
+function newScript(code, filename, cachedData) {
+  return new vm.Script(code, {filename, columnOffset: -HEAD.length, cachedData});
+}
+
+module.exports = {CodeCache};

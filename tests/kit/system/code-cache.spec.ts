@@ -1,0 +1,58 @@
+/** The kit's files run from their bytecode, and nothing but the time of a start shows it. */
+import {expect} from 'chai';
+import {execFileSync} from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import {root} from '../../../harness/host/register.js';
+import {copyFolder} from '../../../harness/system/copy-folder';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
+
+const PROGRAM = `require('./harness/host/register.js');
+  Promise.resolve(require('./harness/probe.ts').probe()).then(text => process.stdout.write(text));`;
+
+describe('the cache of bytecode', () => {
+  let kit: string;
+  const cache = (): string => path.join(kit, 'cache');
+  const probe = (): string => path.join(kit, 'harness/probe.ts');
+  const start = (): string => execFileSync(process.execPath, ['-e', PROGRAM],
+    {cwd: kit, encoding: 'utf8', env: {...process.env, FLOTILLA_CACHE: cache()}});
+  const writeProbe = (result: string): void => fs.writeFileSync(probe(),
+    `interface Unused {\n}\n\nexport const probe = () => ${result};\n`);
+  const entries = (): readonly string[] => fs.readdirSync(cache())
+    .map(name => path.join(cache(), name))
+    .filter(file => fs.readFileSync(file, 'latin1').startsWith('(function', 4));
+
+  before(function () {
+    kit = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-bytecode-')));
+    if (process.platform === 'win32') this.skip();
+    for (const name of ['harness/host', 'harness/system']) {
+      copyFolder(path.join(root, name), path.join(kit, name), one => !one.endsWith('.ts'));
+    }
+    fs.copyFileSync(path.join(root, 'package.json'), path.join(kit, 'package.json'));
+    fs.symlinkSync(path.join(root, 'node_modules'), path.join(kit, 'node_modules'), 'junction');
+    writeProbe('new Error().stack');
+    start();
+  });
+  after(() => removeFolder(kit));
+
+  it('is used by the next process, whose stacks still name .ts lines', () => {
+    const [entry = 'none'] = entries();
+    const {ino} = fs.statSync(entry);
+    expect(start()).to.include(`${probe()}:4:28`);
+    expect(entries().map(file => fs.statSync(file).ino)).to.deep.equal([ino]);
+  });
+
+  it('makes an entry again that was cut short', () => {
+    const [entry = 'none'] = entries();
+    const cut = fs.statSync(entry).size - 100;
+    fs.truncateSync(entry, cut);
+    expect(start()).to.include(`${probe()}:4:28`);
+    expect(fs.statSync(entry).size).to.be.above(cut);
+  });
+
+  it('runs a changed file anew, and leaves import() to Node.js', () => {
+    writeProbe('import(\'node:path\').then(({posix}) => posix.sep)');
+    expect([start(), start()]).to.deep.equal(['/', '/']);
+  });
+});
