@@ -6,6 +6,7 @@
 import {execFile} from 'node:child_process';
 import path from 'node:path';
 import {packageFolder} from '../../../../harness/host/folders.js';
+import {INLINE_LITTLE, OPTIMIZE_LATE} from '../../../../harness/host/inline-little';
 import {root} from '../../../../harness/host/register.js';
 import type {KitPath} from '../../../../harness/parts/declaration';
 import {compilerEnvironment, typeCheckers} from '../../../../harness/system/native-compiler.js';
@@ -43,7 +44,8 @@ export async function checkProjects(): Promise<string> {
 export function lintKit(words: readonly string[] = []): Promise<string> {
   return failureOutput(process.execPath, [
     // Parsing makes much short-lived garbage, and a larger young generation collects it less often.
-    '--max-semi-space-size=64', path.join(packageFolder('eslint'), 'bin/eslint.js'), '.',
+    '--max-semi-space-size=64', INLINE_LITTLE, ...OPTIMIZE_LATE,
+    path.join(packageFolder('eslint'), 'bin/eslint.js'), '.',
     '--cache', '--cache-strategy', 'content', '--cache-location', `${CACHES}/eslint.json`,
     '--max-warnings', '0', ...words,
   ]);
