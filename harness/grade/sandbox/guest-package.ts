@@ -82,7 +82,7 @@ export function packagesIn(parent: string): Packages {
 const sourcesDigest = computedOnce(digestOfSources);
 
 function digestOfSources(): string {
-  const hash = crypto.createHash('sha256').update('packages 3').update(sandboxFiles().join('\0'));
+  const hash = crypto.createHash('sha256').update('packages 4').update(sandboxFiles().join('\0'));
   for (const folder of sandboxFolders()) {
     const names = fs.readdirSync(path.join(root, folder), {recursive: true, encoding: 'utf8'});
     for (const name of names.filter(one => /\.[jt]s$/.test(one)).sort()) {
@@ -151,12 +151,15 @@ function copyCompiled(name: string, target: string): void {
 
 const SOURCE_MAP = /\/\/# sourceMappingURL=data:application\/json;charset=utf-8;base64,([\w+/=]+)/;
 
-/** A source map that finds its source beside the compiled file, wherever both lie. */
+/**
+ * Gives the code a source map that finds its source beside the compiled file, wherever both lie.
+ * The source's text is left out, because every process in the sandbox would have to scan it.
+ */
 export function withoutFolder(code: string): string {
   return code.replace(SOURCE_MAP, (line, base64: string) => {
     const map = JSON.parse(Buffer.from(base64, 'base64').toString('utf8')) as {sources: string[]};
     const sources = map.sources.map(file => path.posix.basename(file));
-    const text = JSON.stringify({...map, file: sources[0], sources});
+    const text = JSON.stringify({...map, file: sources[0], sources, sourcesContent: undefined});
     return line.replace(base64, Buffer.from(text).toString('base64'));
   });
 }
