@@ -73,10 +73,13 @@ export async function installFromGit(project: string, scratch: string): Promise<
 /** Commits the kit's files as they are now, with this text as package.json. */
 function commitKit(repository: string, packageText: string): void {
   const git = (words: readonly string[], input = ''): string => execFileSync('git', [
-    '--git-dir', repository, '--work-tree', root, '-c', 'core.compression=0',
+    '--git-dir', repository, '--work-tree', root,
     '-c', 'user.name=kit', '-c', 'user.email=kit@example.org', ...words,
   ], {encoding: 'utf8', cwd: root, input, stdio: 'pipe'}).trim();
   git(['init', '--quiet']);
+  // npm clones it twice, and git would spend seconds on making each clone small.
+  git(['config', 'core.compression', '0']);
+  git(['config', 'pack.window', '0']);
   git(['add', '--all']);
   const blob = git(['hash-object', '-w', '--stdin'], packageText);
   git(['update-index', '--cacheinfo', `100644,${blob},package.json`]);
