@@ -20,7 +20,7 @@ export interface ToldStep {
   readonly isChange: boolean;
 }
 
-export type Claimed = Pick<FailureParts, 'claim' | 'facts' | 'rule' | 'origin'>;
+export type Claimed = Pick<FailureParts, 'claim' | 'facts' | 'rule' | 'origin' | 'hintSteps'>;
 
 /** A record on the disk, or a call, repeats a value and says nothing new about it. */
 const ECHO = /^append \W|^call /;

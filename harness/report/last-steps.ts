@@ -89,9 +89,13 @@ export function lastSteps(trace: Trace, facts: readonly Fact[], choice: StepChoi
   const describer = new StepDescriber(trace.length === trace.steps.length, trace.notation);
   const flights = findFlights(steps);
   const fateOf = (line: StepLine): string => lossOf(line, flights);
+  // A delivery is shown as the step that sent the message.
+  const cited = new Set([...about.origin?.steps ?? [], ...about.hintSteps ?? []]
+    .map(sequence => flights.get(sequence)?.sent?.sequence ?? sequence));
   let all = weighSteps(steps, facts, {...choice, describer, flights});
   if (!isUntimed) {
-    const folded = foldedLines(all.map(({line}) => line), {notation: describer.notation, fateOf});
+    const foldable = all.map(({line}) => line).filter(({step}) => !cited.has(step.sequence));
+    const folded = foldedLines(foldable, {notation: describer.notation, fateOf});
     all = all.flatMap(each => {
       if (!folded.has(each.line) || each.weight >= KEY_MESSAGE) return [each];
       const line = folded.get(each.line);
@@ -100,7 +104,7 @@ export function lastSteps(trace: Trace, facts: readonly Fact[], choice: StepChoi
   }
   const recent = withoutOld('act', withoutOld('print', withoutEcho(all)));
   const {cues} = describer.notation;
-  const told = isUntimed ? recent : withDeciding(recent, {about, most, cues});
+  const told = isUntimed ? recent : withDeciding(recent, {about, most, cues, cited});
   const merged = mergeNotes(joinAlike(told.filter(({weight}) => weight > 0)));
   const best = [...merged].sort((a, b) => b.weight - a.weight || b.position - a.position);
   return best.slice(0, most).sort((a, b) => a.position - b.position)
@@ -140,10 +144,11 @@ function weighSteps(
   });
 }
 
-/** Raises the steps that the cause and the claim speak of. Two lines are left for all else. */
+/** Raises the steps that the cause, the hint and the claim speak of. Two lines are left over. */
 function withDeciding(
-  all: readonly Weighed[], {about, most, cues}: {
+  all: readonly Weighed[], {about, most, cues, cited}: {
     readonly about: Claimed; readonly most: number; readonly cues: readonly Cue[] | undefined;
+    readonly cited: ReadonlySet<number>;
   },
 ): readonly Weighed[] {
   const told = all.map(each => {
@@ -153,9 +158,9 @@ function withDeciding(
       boxes: step.kind === 'act' ? step.act?.boxes ?? [] : boxes,
     };
   });
-  const ofOrigin = told.filter(({each}) => about.origin?.steps?.includes(each.line.step.sequence));
-  const deciding = [...new Set([...ofOrigin, ...decidingSteps(told, about, cues)])]
-    .slice(0, Math.max(1, most - 2, ofOrigin.length));
+  const first = told.filter(({each}) => cited.has(each.line.step.sequence));
+  const deciding = [...new Set([...first, ...decidingSteps(told, about, cues)])]
+    .slice(0, Math.max(1, most - 2, first.length));
   const obstacle = all.findLast(({line: {step}}) =>
     step.kind === 'act' && OBSTACLES.includes(step.act?.kind) && step.text !== BY_HAND);
   const election = all.findLast(({line, position}) => line.kind === 'change' &&

@@ -27,6 +27,8 @@ export interface Advice {
   readonly functions?: readonly string[];
   /** The event that the advice is about. With it, the advice replaces the test's own. */
   readonly evidence?: Fact;
+  /** Sequence numbers of the steps that show the evidence. */
+  readonly hintSteps?: readonly number[];
 }
 
 export type HintEntry<Run> = string | Advice | ((run: Run) => string | Advice);

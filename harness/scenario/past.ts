@@ -62,10 +62,10 @@ export async function inThePast(play: () => Promise<unknown> | undefined): Promi
   }
 }
 
-/**
- * Adds the past to a failure. Its hint replaces the test's, which is about another mistake. A hint
- * about something that never happened stays.
- */
+const LEFTOVER_HINT = 'Seed 1 runs this test without the events in the line "before". Does your ' +
+  'code still use a value from back then, or read one before it is reset?';
+
+/** Adds the past to a failure. */
 export function toldWithPast(
   parts: FailureParts, {pasts}: ScenarioOptions, seed: number,
 ): FailureParts {
@@ -73,8 +73,16 @@ export function toldWithPast(
   if (past === undefined || parts.kind === 'kit') return parts;
   return {
     ...parts, facts: [{who: 'before', what: past.told}, ...parts.facts ?? []],
-    hint: (parts.kind === 'progress' ? parts.hint : undefined) ??
-      'Seed 1 is the same test without that past. Which value from back then does your code ' +
-      'still use, or read before it is reset?',
+    hint: hintAfterPast(parts),
   };
+}
+
+/**
+ * A hint that the test gave in advance is about another mistake, so it is replaced. A hint that was
+ * chosen from the run stays, because a past may only have changed the order of events.
+ */
+function hintAfterPast({kind, hint, hintSteps}: FailureParts): string {
+  if (hint === undefined) return LEFTOVER_HINT;
+  if (kind === 'progress') return hint;
+  return kind === 'safety' || hintSteps !== undefined ? `${hint} ${LEFTOVER_HINT}` : LEFTOVER_HINT;
 }

@@ -4,7 +4,7 @@
  * Paper: §5.1, §5.3; the Go labs' budgets.
  */
 import {lab, scenario, section} from '../../harness/scenario';
-import {ASKS_AGAIN, GATHER, QUICK, REPEAT, SLOW_ONE, SPARE} from './because';
+import {ASKS_AGAIN, GATHER, IDLE_LOG, QUICK, REPEAT, SLOW_ONE, SPARE} from './because';
 import {expectQuick, holdEntries, submitBurst, untilApplied} from './commands';
 import {expectNoGrowth, Traffic} from './cost';
 import {favour} from './favour';
@@ -32,7 +32,7 @@ lab(6, 'timing', () => {
         functions: ['timing.leadershipBegan'],
       });
       expectNoGrowth(cluster, {
-        server: leader, before, what: 'a time in which nothing happens', why: SPARE,
+        server: leader, before, what: 'a time in which nothing happens', why: IDLE_LOG,
         functions: ['timing.leadershipBegan', 'reads.leadershipBegan'],
       });
     });
@@ -50,7 +50,6 @@ lab(6, 'timing', () => {
         await cluster.runFor(20 * cluster.settings.heartbeatIntervalMs);
         traffic.expectAtMost('requests', {
           most: 1.5 * 20 * 2, what: '20 heartbeats to 2 followers', why: SPARE,
-          hint: 'What happens to the heartbeats of a leader when it is deposed?',
           functions: ['timing.leadershipBegan', 'timing.leadershipEnded'],
         });
 

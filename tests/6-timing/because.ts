@@ -30,6 +30,12 @@ export const SPARE: Because = {
     'heartbeats make nothing safer, and every server has to handle each of them.',
 };
 
+export const IDLE_LOG: Because = {
+  source: '§5.2, §8',
+  text: 'A leader needs one entry of its own per term, and a heartbeat needs none. Every server ' +
+    'has to store each further entry.',
+};
+
 export const ASKS_AGAIN: Because = {
   source: '§5.1, §5.2',
   text: 'A candidate may repeat a request that got lost. Before rpcTimeoutMs has passed, the ' +

@@ -57,7 +57,7 @@ export async function expectOneTimer({cluster, world}: Scene): Promise<void> {
         'never ends, a server is slower every day, until it does nothing else.',
     },
     code: [],
-    hint: 'Which setInterval is not ended by a clearInterval when the next one begins?',
+    hint: 'Which timer keeps running, or keeps setting itself again, after you start a new one?',
     functions: ['timing.electionTimerReset'],
   });
 }

@@ -16,8 +16,8 @@ export const PERSISTENCE_HINTS: HintTable = {
   'remembers-its-vote': afterRewrite('the term and the vote', 'Are the term and the vote in one ' +
     'record, so that a crash cannot separate them? Does restore use the newest such record?'),
   'keeps-entries-over-a-restart': afterRewrite('the entries after the snapshot', LOG_SURVIVES),
-  'remembers-what-it-synced': afterRewrite('the term, the vote and the log', 'That value was on ' +
-    'the disk. Does restore read all records, from the oldest to the newest?'),
+  'remembers-what-it-synced': afterRewrite('the term, the vote and the log', 'Did answer append ' +
+    'that value before the sync? Does restore read all records, from the oldest to the newest?'),
   'keeps-commands-over-a-restart': COMMAND_SURVIVES,
   'commands-survive-restarts': COMMAND_SURVIVES,
   'committed-commands-stay': LOG_SURVIVES,

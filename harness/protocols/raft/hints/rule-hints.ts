@@ -13,6 +13,8 @@ const RESTORED_LOG = 'Does restore let a later record replace the entries of ear
   'from that record\'s first index on?';
 const RESTORED_STATE = 'What does restore set besides currentTerm, votedFor and the log? A ' +
   'server starts as a follower, and only its snapshot counts as committed.';
+const APPLIED_SURVIVES = 'Servers have restarted in this run. Is every new entry synced when ' +
+  'answer returns, also if there is nothing to send? Does restore bring back the whole log?';
 const OFFSET = 'After a snapshot, an entry\'s position in your array is no longer its index. ' +
   'Does every function of log.ts allow for that, also after a second snapshot?';
 const OVERLAP = 'What does your log\'s appendEntries do with a request that starts inside the ' +
@@ -144,6 +146,7 @@ export const RULE_HINTS: HintTable = {
     installResults: 'What should receiveInstallSnapshotResults do with these results? Does it ' +
       'call observeTerm, and then set both matchIndex and nextIndex?',
     ...run.parts.field === 'votedFor' ? {snapshot: LAST_TERM} : {},
+    ...run.parts.field === 'applied' && !hasSnapshot(run) ? {restarted: APPLIED_SURVIVES} : {},
     otherwise: `Which of your functions last changed ${run.parts.field ?? 'that value'}, or ` +
       'should have changed it?',
   })(run),

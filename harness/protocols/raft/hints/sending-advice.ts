@@ -56,24 +56,34 @@ const REPEAT_HINTS: Readonly<Record<Trigger, string>> = {
     'send only to the follower that has answered?',
 };
 
+const APPENDED = 'timing.entriesAppended';
+const RECEIVED = 'timing.resultsReceived';
+/** This function sets the heartbeat timer. */
+const BEGAN = 'timing.leadershipBegan';
+
+const SENDERS: Readonly<Record<Trigger, string>> = {
+  'timer': BEGAN, 'command': APPENDED, 'read': 'reads.read', 'its answer': RECEIVED,
+  'other answer': RECEIVED,
+};
+
 const WAIT_ADVICE: Readonly<Record<Wait, Advice>> = {
   'after heartbeat': {
-    why: TOO_LATE,
+    why: TOO_LATE, functions: [APPENDED, BEGAN],
     hint: 'The last request to that follower had no entries. Does such a request make your code ' +
       'treat it as busy? Does entriesAppended send at once to every follower that is not?',
   },
   'after answer': {
-    why: TOO_LATE,
+    why: TOO_LATE, functions: [APPENDED, RECEIVED],
     hint: 'That follower had answered its last entries. Does resultsReceived note that it is no ' +
       'longer busy? Does entriesAppended then send to it at once?',
   },
   'gathered': {
-    why: TOO_LATE,
+    why: TOO_LATE, functions: [RECEIVED],
     hint: 'That follower had just answered, and still lacked entries. Does resultsReceived send ' +
       'them at once, even if there is only one?',
   },
   'after refusal': {
-    why: TOO_LATE,
+    why: TOO_LATE, functions: [RECEIVED],
     hint: 'That follower had just refused, and nextIndex had moved back. Does resultsReceived ' +
       'count a refusal as an answer, and send again at once?',
   },
@@ -99,8 +109,8 @@ const HEARTBEAT_HINTS: Readonly<Record<Trigger, string>> = {
     'server.settings.heartbeatIntervalMs?',
   'command': 'Most requests had no entries and followed a command. What does entriesAppended ' +
     'send to a busy follower? It should send nothing.',
-  'read': 'Each read sent its own heartbeats. Can reads that arrive during a round wait, and ' +
-    'share the next round?',
+  'read': 'Most requests had no entries and followed a read. Can reads that arrive during a ' +
+    'round wait, and share the next round?',
   'its answer': 'Most requests had no entries and followed an answer. Does resultsReceived send ' +
     'even if the follower lacks nothing? Does each read get its own round?',
   'other answer': 'Most requests had no entries and followed an answer. Does each read get its ' +
@@ -109,6 +119,12 @@ const HEARTBEAT_HINTS: Readonly<Record<Trigger, string>> = {
 
 /** Fewer repeats per heartbeat than this do not explain why there are too many requests. */
 const REPEATS_SHARE = 0.25;
+
+/** Three heartbeats in a row show two gaps, so they reveal a second timer. */
+const HEARTBEATS_SHOWN = 3;
+
+/** A correct leader may look at its clock only now and then, for example every 10 ms. */
+const TICK_MS_MAX = 25;
 
 /** Advice for a limit on requests, entries or bytes. */
 export function trafficAdvice(run: FailedRaftRun): string | Advice {
@@ -126,7 +142,9 @@ export function trafficAdvice(run: FailedRaftRun): string | Advice {
     return 'Most requests were RequestVotes. Do you wait rpcTimeoutMs before you ask again, and ' +
       'do you stop asking when that election is over?';
   }
-  return HEARTBEAT_HINTS[mostCommon(heartbeats, () => 1)?.cause ?? 'timer'];
+  const heartbeat = mostCommon(heartbeats, () => 1);
+  return (heartbeat && oldTimerAdvice(heartbeat, sending)) ??
+    HEARTBEAT_HINTS[heartbeat?.cause ?? 'timer'];
 }
 
 /** Advice for entries that came late or never. Undefined if the leaders sent them in time. */
@@ -134,17 +152,17 @@ export function delayAdvice(run: FailedRaftRun): Advice | undefined {
   const sending = readSending(run.steps, run.settings, run.atMs);
   const blocked = silenceIn(sending) ?? refusalIn(sending, run);
   if (blocked !== undefined) return blocked;
-  // A correct leader may look at its clock only now and then.
-  const waits = sending.waits.filter(({ms}) => 2 * ms > run.settings.heartbeatIntervalMs);
+  const tickMs = Math.min(TICK_MS_MAX, run.settings.heartbeatIntervalMs / 2);
+  const waits = sending.waits.filter(({ms}) => ms > tickMs);
   // A slow follower is to blame only if the leader never waited without one.
   const own = waits.filter(({cause}) => cause !== 'other is slow');
   const wait = mostCommon(own.length > 0 ? own : waits, ({ms}) => ms);
   if (wait === undefined) return undefined;
-  const {cause, leader, follower, atMs, ms} = wait;
+  const {cause, leader, follower, atMs, ms, steps} = wait;
   const what = cause === 'unanswered'
     ? `sent ${follower} entries, got no answer, and did not send them again for ${ms}ms`
     : `had entries that ${follower} lacked, and did not send them for ${ms}ms`;
-  return {...WAIT_ADVICE[cause], evidence: {who: leader, what, atMs}};
+  return {...WAIT_ADVICE[cause], evidence: {who: leader, what, atMs}, hintSteps: steps};
 }
 
 /** Advice for a leader that was replaced because it sent entries in place of heartbeats. */
@@ -152,9 +170,29 @@ export function silenceAdvice(run: FailedRaftRun): Advice | undefined {
   return silenceIn(readSending(run.steps, run.settings, run.atMs));
 }
 
-function repeatAdvice({cause, leader, follower, atMs, ms}: Finding<Trigger>): Advice {
-  const what = `sent ${follower} entries again, ${ms}ms after it had sent them without an answer`;
-  return {why: TOO_MUCH, hint: REPEAT_HINTS[cause], evidence: {who: leader, what, atMs}};
+function repeatAdvice({cause, leader, follower, atMs, ms, steps}: Finding<Trigger>): Advice {
+  const what = `sent ${follower} entries again after ${ms}ms, before their answer had arrived`;
+  return {
+    why: TOO_MUCH, hint: REPEAT_HINTS[cause], functions: [SENDERS[cause]],
+    evidence: {who: leader, what, atMs}, hintSteps: steps,
+  };
+}
+
+/** Undefined unless a timer sent the heartbeat, and its leader has led before. */
+function oldTimerAdvice(
+  {cause, leader, follower, atMs}: Finding<Trigger>, {heartbeats, stepDowns}: Sending,
+): Advice | undefined {
+  const stepDown = stepDowns.get(leader);
+  if (cause !== 'timer' || stepDown === undefined || stepDown.atMs >= atMs) return undefined;
+  const latest = heartbeats.filter(one => one.leader === leader && one.follower === follower)
+    .slice(-HEARTBEATS_SHOWN).flatMap(({steps}) => steps);
+  return {
+    hint: `Most requests were heartbeats, and ${leader} has led before. Does leadershipEnded ` +
+      'stop the timer that sent them then? Does leadershipBegan start only one?',
+    functions: ['timing.leadershipEnded', BEGAN],
+    evidence: {who: leader, what: 'stepped down, and later led again', atMs: stepDown.atMs},
+    hintSteps: [stepDown.sequence, ...latest],
+  };
 }
 
 function silenceIn({silences: [silence]}: Sending): Advice | undefined {

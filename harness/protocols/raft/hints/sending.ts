@@ -18,6 +18,8 @@ export interface Finding<Cause> {
   readonly atMs: number;
   /** The length of the wait, or the time since the same entries were last sent. */
   readonly ms: number;
+  /** Sequence numbers of the steps that show it. */
+  readonly steps: readonly number[];
 }
 
 /** The input that made a leader send a request. */
@@ -38,16 +40,21 @@ export interface Sending {
   readonly silences: Finding<'held'>[];
   /** Followers whose last answers all refused the same prevLogIndex; `ms` is for how long. */
   readonly refusals: Finding<number>[];
+  /** For each server that has stepped down since its start, the last time it did. */
+  readonly stepDowns: Map<BoxId, Moment>;
   voteRequests: number;
 }
+
+export type Moment = Pick<Step, 'atMs' | 'sequence'>;
 
 interface Link {
   nextIndex?: number;
   /** The request with entries that has not been answered. */
-  underWay?: {readonly firstAtMs: number; lastAtMs: number} | undefined;
+  underWay?: {readonly firstAtMs: number; readonly last: Moment} | undefined;
   /** Since this time the follower has lacked entries, and none were under way. */
-  ready?: {readonly atMs: number; readonly cause: Wait} | undefined;
-  wasLastEmpty?: boolean;
+  ready?: Pick<Finding<Wait>, 'atMs' | 'cause' | 'steps'> | undefined;
+  /** The step of the last request, if that had no entries. */
+  lastEmpty?: number | undefined;
   /** Requests with entries that the test has held back since the follower last heard anything. */
   held: number;
   heardAtMs: number;
@@ -56,6 +63,7 @@ interface Link {
 
 interface Leader {
   lastIndex?: number;
+  isLeading?: boolean;
   readonly links: Map<BoxId, Link>;
 }
 
@@ -74,39 +82,43 @@ export function readSending(steps: readonly Step[], settings: Settings, endMs: n
 
 class SendingReader {
   private readonly found: Sending = {
-    repeats: [], waits: [], heartbeats: [], silences: [], refusals: [], voteRequests: 0,
+    repeats: [], waits: [], heartbeats: [], silences: [], refusals: [], stepDowns: new Map(),
+    voteRequests: 0,
   };
   private readonly leaders = new Map<BoxId, Leader>();
-  private readonly inputs = new Map<BoxId, Input>();
+  private readonly inputs = new Map<BoxId, {readonly input: Input; readonly sequence: number}>();
 
   constructor(private readonly settings: Settings) {}
 
   read(step: Step): void {
-    if (step.kind === 'crash') this.leaders.delete(step.box);
-    if (step.kind === 'input') this.input(step.box, step.input, step.atMs);
+    if (step.kind === 'crash') {
+      this.leaders.delete(step.box);
+      this.found.stepDowns.delete(step.box);
+    }
+    if (step.kind === 'input') this.input(step.box, step.input, step);
     if (step.kind === 'fate' && step.fate === 'held by the test' && hasEntries(step.message)) {
       this.link(step.from, step.to).held++;
     }
     if (step.kind !== 'effect') return;
-    const {box, effect, atMs} = step;
-    if (effect.kind === 'changed') this.changed(box, effect, atMs);
-    if (effect.kind === 'send') this.sent(box, effect, atMs);
+    const {box, effect} = step;
+    if (effect.kind === 'changed') this.changed(box, effect, step);
+    if (effect.kind === 'send') this.sent(box, effect, step);
   }
 
   end(atMs: number): Sending {
     for (const [leader, {links}] of this.leaders) {
       for (const [follower, {refused}] of links) {
-        this.endWait(leader, follower, atMs);
+        this.endWait(leader, follower, {atMs, steps: []});
         if (refused === undefined || refused.count < SEVERAL) continue;
         const ms = atMs - refused.firstAtMs;
-        this.found.refusals.push({cause: refused.index, leader, follower, atMs, ms});
+        this.found.refusals.push({cause: refused.index, leader, follower, atMs, ms, steps: []});
       }
     }
     return this.found;
   }
 
-  private input(box: BoxId, input: Input, atMs: number): void {
-    this.inputs.set(box, input);
+  private input(box: BoxId, input: Input, {atMs, sequence}: Moment): void {
+    this.inputs.set(box, {input, sequence});
     if (input.kind !== 'receive') return;
     const {type, success, prevLogIndex} = shortFields(input.message);
     if (type === 'AppendEntries') {
@@ -120,52 +132,72 @@ class SendingReader {
   }
 
   private changed(
-    box: BoxId, effect: {readonly fields: string; readonly log: string | null}, atMs: number,
+    box: BoxId, effect: {readonly fields: string; readonly log: string | null}, now: Moment,
   ): void {
+    const {atMs, sequence} = now;
     const {role, nextIndex} = fieldsOf(effect.fields) ?? {};
     const {from, entries} = fieldsOf(effect.log ?? '{}') ?? {};
     const leader = this.leader(box);
     if (typeof from === 'number' && Array.isArray(entries)) {
       leader.lastIndex = from + entries.length - 1;
     }
-    if (role !== undefined) leader.links.clear();
+    if (role !== undefined) this.changedRole(box, role, now);
+    const steps = [...this.messageAtHand(box), sequence];
     for (const [follower, next] of Object.entries(nextIndex ?? {})) {
       const link = this.link(box, follower);
       if (typeof next !== 'number' || next === link.nextIndex) continue;
       const cause = next < (link.nextIndex ?? 0) ? 'after refusal' : 'gathered';
       const isAnswer = link.underWay !== undefined || cause === 'after refusal';
       Object.assign(link, {nextIndex: next, underWay: undefined});
-      link.ready = isAnswer && next <= (leader.lastIndex ?? 0) ? {atMs, cause} : undefined;
+      link.ready = isAnswer && next <= (leader.lastIndex ?? 0) ? {atMs, cause, steps} : undefined;
     }
     for (const link of leader.links.values()) {
       if (link.underWay !== undefined || (link.nextIndex ?? Infinity) > (leader.lastIndex ?? 0)) {
         continue;
       }
-      link.ready ??= {atMs, cause: link.wasLastEmpty === true ? 'after heartbeat' : 'after answer'};
+      link.ready ??= link.lastEmpty === undefined ? {atMs, cause: 'after answer', steps}
+        : {atMs, cause: 'after heartbeat', steps: [link.lastEmpty, sequence]};
     }
+  }
+
+  private changedRole(box: BoxId, role: unknown, now: Moment): void {
+    const leader = this.leader(box);
+    if (leader.isLeading === true) this.found.stepDowns.set(box, now);
+    leader.isLeading = role === 'leader';
+    leader.links.clear();
+  }
+
+  /** The step of the message that the server is handling. Empty for any other input. */
+  private messageAtHand(box: BoxId): readonly number[] {
+    const last = this.inputs.get(box);
+    return last?.input.kind === 'receive' ? [last.sequence] : [];
   }
 
   private sent(
     leader: BoxId, {to: follower, message}: {readonly to: BoxId; readonly message: string},
-    atMs: number,
+    now: Moment,
   ): void {
+    const {atMs, sequence} = now;
     const {type} = shortFields(message);
     if (type === 'RequestVote') return this.askedForVote(leader, atMs);
     if (type !== 'AppendEntries' && type !== 'InstallSnapshot') return;
     const link = this.link(leader, follower);
     const request = {cause: this.trigger(leader, follower), leader, follower, atMs};
-    link.wasLastEmpty = type === 'AppendEntries' && !hasEntries(message);
-    if (link.wasLastEmpty) {
+    link.lastEmpty = type === 'AppendEntries' && !hasEntries(message) ? sequence : undefined;
+    if (link.lastEmpty !== undefined) {
       link.held = 0;
-      this.found.heartbeats.push({...request, ms: 0});
+      this.found.heartbeats.push({...request, ms: 0, steps: [sequence]});
       return;
     }
     // Entries that the follower has acknowledged need no answer.
     if ((link.nextIndex ?? 0) > (this.leader(leader).lastIndex ?? Infinity)) return;
-    this.endWait(leader, follower, atMs);
-    const ms = atMs - (link.underWay?.lastAtMs ?? -Infinity);
-    if (ms < EARLY_SHARE * this.settings.rpcTimeoutMs) this.found.repeats.push({...request, ms});
-    link.underWay = {firstAtMs: link.underWay?.firstAtMs ?? atMs, lastAtMs: atMs};
+    this.endWait(leader, follower, {atMs, steps: [sequence]});
+    const last = link.underWay?.last;
+    if (last !== undefined && atMs - last.atMs < EARLY_SHARE * this.settings.rpcTimeoutMs) {
+      const steps = [last.sequence, ...this.messageAtHand(leader), sequence];
+      this.found.repeats.push({...request, ms: atMs - last.atMs, steps});
+    }
+    link.underWay = {firstAtMs: link.underWay?.firstAtMs ?? atMs, last: now};
     link.ready = undefined;
   }
 
@@ -175,33 +207,40 @@ class SendingReader {
       const link = links.get(follower);
       if (link === undefined || link.held < SEVERAL) continue;
       link.held = 0;
-      this.found.silences.push({cause: 'held', leader, follower, atMs, ms: atMs - link.heardAtMs});
+      const ms = atMs - link.heardAtMs;
+      this.found.silences.push({cause: 'held', leader, follower, atMs, ms, steps: []});
     }
   }
 
   /** Notes how long a follower has waited for the entries that leave now. */
-  private endWait(leader: BoxId, follower: BoxId, endMs: number): void {
+  private endWait(
+    leader: BoxId, follower: BoxId, end: Pick<Finding<Wait>, 'atMs' | 'steps'>,
+  ): void {
+    const endMs = end.atMs;
     const {ready, underWay} = this.link(leader, follower);
     const {rpcTimeoutMs, heartbeatIntervalMs} = this.settings;
-    const note = (cause: Wait, atMs: number): void => {
-      this.found.waits.push({cause, leader, follower, atMs, ms: endMs - atMs});
+    const note = (cause: Wait, {atMs, steps}: typeof end): void => {
+      this.found.waits.push({
+        cause, leader, follower, atMs, ms: endMs - atMs, steps: [...steps, ...end.steps],
+      });
     };
     const isLate = (sinceMs: number): boolean =>
       endMs - sinceMs > rpcTimeoutMs + 1.5 * heartbeatIntervalMs;
     if (underWay !== undefined) {
-      if (isLate(underWay.lastAtMs)) note('unanswered', underWay.lastAtMs);
+      const {atMs, sequence} = underWay.last;
+      if (isLate(atMs)) note('unanswered', {atMs, steps: [sequence]});
     } else if (ready?.cause === 'after heartbeat' && isLate(ready.atMs)) {
       // The request that made the follower busy may be older than the trace.
-      note('only heartbeats', ready.atMs);
+      note('only heartbeats', ready);
     } else if (ready !== undefined && endMs > ready.atMs) {
       const isOtherSlow = [...this.leader(leader).links.values()]
         .some(other => (other.underWay?.firstAtMs ?? Infinity) <= ready.atMs);
-      note(isOtherSlow ? 'other is slow' : ready.cause, ready.atMs);
+      note(isOtherSlow ? 'other is slow' : ready.cause, ready);
     }
   }
 
   private trigger(leader: BoxId, follower: BoxId): Trigger {
-    const input = this.inputs.get(leader);
+    const input = this.inputs.get(leader)?.input;
     if (input?.kind === 'call') return input.method === 'read' ? 'read' : 'command';
     if (input?.kind !== 'receive') return 'timer';
     if (shortFields(input.message)['type'] === 'KvRequest') return 'command';

@@ -12,7 +12,7 @@ import {lostInRestart} from './lost-in-restart';
 import {missingAnswer} from './missing-answer';
 import {missingLink} from './missing-link';
 import type {StuckCluster} from './missing-link';
-import {missingOwnEntry, missingRefusal, missingRound} from './missing-round';
+import {earlierRound, missingOwnEntry, missingRefusal, missingRound} from './missing-round';
 import {stateWriter, wrongSnapshot} from './state-writers';
 import {wrongAnswer} from './wrong-answer';
 
@@ -29,7 +29,8 @@ export function originOf(
     stateWriter(parts, views, steps) ?? leftoverTimer(parts, steps) ??
     wrongAnswer(parts, views, steps);
   const isMissing = parts.kind === 'progress' || OF_MISSING_WORK.has(parts.rule);
-  if (written !== undefined || !isMissing) return written ?? missingOwnEntry(parts, views);
+  if (written !== undefined) return written;
+  if (!isMissing) return missingOwnEntry(parts, views) ?? earlierRound(parts, steps);
   const stuck = {...cluster, exchanges: new Exchanges(steps)};
   const client = parts.rule === 'client-gets-an-answer' ? parts.instance : undefined;
   return missingRefusal(parts, views, steps) ?? missingLink(stuck) ??

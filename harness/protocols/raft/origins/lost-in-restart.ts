@@ -59,7 +59,9 @@ export function lostInRestart(
   if (unset !== undefined || !boot || !view) return unset;
   const owed = turnsOwedAt(boot, turns);
   if (rule === 'survives-every-input' && boot === turns.at(-1)) return gapOnDisk(owed, boot);
-  if (!OF_RESTARTS.has(rule)) return undefined;
+  if (!OF_RESTARTS.has(rule)) {
+    return boots.map(one => misplacedEntry(one, turns)).find(origin => origin !== undefined);
+  }
   const lost = lostField(owed, view.state) ?? lostEntry(owed, view, boot);
   const last = turns.slice(0, turns.indexOf(boot)).findLast(({box}) => box === view.id);
   if (lost !== undefined) {
@@ -82,6 +84,32 @@ function lostEarlier(boot: Turn, turns: readonly Turn[]): Origin | undefined {
   const lost = lostField(owed, reported(boot, 'fields'));
   const origin = lost && notRead(lost, boot);
   return origin && {...origin, text: `An earlier restart went wrong already. ${origin.text}`};
+}
+
+/** A restart with an entry that the server never had may break a rule of the log much later. */
+function misplacedEntry(boot: Turn, turns: readonly Turn[]): Origin | undefined {
+  const before = turns.slice(0, turns.indexOf(boot)).filter(({box}) => box === boot.box);
+  const first = before[0]?.input;
+  const isWholeLife = first?.kind === 'boot' && first.incarnation === 0;
+  if (!isWholeLife || hasSnapshot([...before, boot])) return undefined;
+  const had = new Set(before.flatMap(turn => reportedEntries(turn)));
+  const entry = reportedEntries(boot).find(one => !had.has(one));
+  return entry === undefined ? undefined : {
+    text: `At t=${boot.atMs}ms, ${boot.box} started again with entry ${entry}, which its log ` +
+      'never had at that index.',
+    hint: 'Does restore put each entry at the index that answer saved? Does a later record ' +
+      'replace the older entries from its first index on?',
+    functions: ['persistence.restore', 'persistence.answer'],
+  };
+}
+
+/** The entries that a turn wrote into the log: '4/2'. */
+function reportedEntries({effects}: Turn): readonly string[] {
+  return effects.flatMap(one => {
+    const log = one.kind === 'changed' ? fieldsOf(one.log ?? '{}') : null;
+    const {from = 0, entries = []} = (log ?? {}) as {from?: number; entries?: LogEntry[]};
+    return entries.map(({term}, n) => `${from + n}/${term}`);
+  });
 }
 
 /** A correct restore may throw if the records skip an entry. */

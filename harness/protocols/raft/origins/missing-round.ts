@@ -1,6 +1,7 @@
 /**
  * Finds the first missing link of a read: the leader appends an entry of its term, and it begins a
- * round after the read has arrived. If it steps down first, it refuses the read.
+ * round after the read has arrived. If it steps down first, it refuses the read. For a read that
+ * was allowed too early, it finds the link that was skipped.
  *
  * Paper: §8.
  * Read next: index.ts.
@@ -9,11 +10,14 @@ import type {FailureParts, Origin, RuleId} from '../../../world/lab-failure';
 import {fieldsOf} from '../../../world/notation';
 import type {Step} from '../../../world/trace';
 import type {ServerView} from '../cluster/server-view';
+import {Exchanges} from './exchanges';
 import type {Passage} from './exchanges';
 import type {StuckCluster} from './missing-link';
 
 const OF_WAITING_READS: ReadonlySet<RuleId | undefined> =
   new Set<RuleId>(['reads-are-answered', 'no-read-waits-for-ever']);
+const OF_ALLOWED_READS: ReadonlySet<RuleId | undefined> =
+  new Set<RuleId>(['reads-show-what-was-applied', 'reads-are-confirmed-by-a-majority']);
 
 /** Undefined unless a read was stale, and the latest leader has no entry of its term. */
 export function missingOwnEntry(
@@ -28,12 +32,44 @@ export function missingOwnEntry(
   };
 }
 
+/** Undefined unless a leader has just allowed a read on an answer to a round from before it. */
+export function earlierRound({rule}: FailureParts, steps: readonly Step[]): Origin | undefined {
+  if (!OF_ALLOWED_READS.has(rule)) return undefined;
+  const read = lastAnsweredCall(steps);
+  if (read === undefined) return undefined;
+  const {sent, arrived} = new Exchanges(steps);
+  const answers = arrived.filter(one => isAnswerTo(read.box, one) && one.sequence > read.sequence);
+  const answer = answers.at(-1);
+  const atHand = steps.findLast(step => step.kind === 'input');
+  if (answer === undefined || answer.sequence !== atHand?.sequence) return undefined;
+  const round = roundOf(answer);
+  const begun = sent.find(one => isRequestOf(read.box, one) && roundOf(one) === round);
+  if (round === 0 || begun === undefined || begun.sequence > read.sequence) return undefined;
+  if (answers.some(one => roundOf(one) > round)) return undefined;
+  return {
+    text: `${read.box} allowed the read when ${answer.from} answered round ${round}. That round ` +
+      `began at t=${begun.atMs}ms, before the read arrived.`,
+    hint: 'Only a round that begins after a read can confirm it. Which round does read make it ' +
+      'wait for? Does roundAnswered compare each answer with that round?',
+    functions: ['reads.read', 'reads.roundAnswered'], steps: [begun.sequence],
+  };
+}
+
+/** The step in which the call arrived that was answered last. */
+function lastAnsweredCall(steps: readonly Step[]): Step & {kind: 'input'} | undefined {
+  const last = steps.findLast(step => step.kind === 'effect' && step.effect.kind === 'result');
+  if (last?.kind !== 'effect' || last.effect.kind !== 'result') return undefined;
+  const {box, effect: {callId}} = last;
+  return steps.filter(step => step.kind === 'input').filter(step => step.box === box)
+    .findLast(({input}) => input.kind === 'call' && input.callId === callId);
+}
+
 /** Undefined if a round has begun since the oldest read that waits at a leader. */
 export function missingRound({rule}: FailureParts, cluster: StuckCluster): Origin | undefined {
   if (!OF_WAITING_READS.has(rule)) return undefined;
   return cluster.views.filter(({state, log}) =>
     state.role === 'leader' && log.at(-1)?.term === state.currentTerm)
-    .map(({id}) => roundNotBegun(id, cluster)).find(origin => origin !== undefined);
+    .map(view => roundNotBegun(view, cluster)).find(origin => origin !== undefined);
 }
 
 /** Undefined unless a server has stepped down since its oldest waiting read arrived. */
@@ -87,17 +123,32 @@ function oldestWaitingRead(leader: string, steps: readonly Step[]): WaitingRead 
   return read;
 }
 
-function roundNotBegun(leader: string, {steps, exchanges}: StuckCluster): Origin | undefined {
+function roundNotBegun(
+  {id: leader, state}: ServerView, {steps, exchanges, size}: StuckCluster,
+): Origin | undefined {
   const read = oldestWaitingRead(leader, steps);
   if (read === undefined) return undefined;
-  const requests = exchanges.sent
-    .filter(({from, message}) => from === leader && message.type === 'AppendEntries');
+  const requests = exchanges.sent.filter(one => isRequestOf(leader, one));
   const before = roundOf(requests.findLast(({sequence}) => sequence < read.sequence));
   const since = requests.filter(({sequence}) => sequence > read.sequence);
   if (since.length === 0 || since.some(one => roundOf(one) !== before)) return undefined;
+  const text = `${leader} was asked for a read at t=${read.atMs}ms, and began no round for it. ` +
+    `Its requests still carry ${before === 0 ? 'no round' : `round ${before}`}.`;
+  const confirmers = new Set(exchanges.arrived
+    .filter(one => isAnswerTo(leader, one) && one.sequence < read.sequence)
+    .filter(one => roundOf(one) === before && 'term' in one.message &&
+      one.message.term === state.currentTerm)
+    .map(({from}) => from));
+  if (read.isAlone && before > 0 && 2 * (confirmers.size + 1) <= size) {
+    return {
+      text: `${text} When the read arrived, no majority had answered that round in this term.`,
+      hint: `Does your code treat round ${before} as still under way? Then who begins the next ` +
+        'round when a majority has answered it?',
+      functions: ['reads.roundAnswered', 'reads.read'],
+    };
+  }
   return {
-    text: `${leader} was asked for a read at t=${read.atMs}ms, and began no round for it. Its ` +
-      `requests still carry ${before === 0 ? 'no round' : `round ${before}`}.`,
+    text,
     hint: read.isAlone
       ? 'Does a read wait for a later round than the current one, and does read begin that ' +
         'round? Does currentRound return it?'
@@ -108,6 +159,14 @@ function roundNotBegun(leader: string, {steps, exchanges}: StuckCluster): Origin
   };
 }
 
-function roundOf(request: Passage | undefined): number {
-  return request?.message.type === 'AppendEntries' ? request.message.round ?? 0 : 0;
+function isRequestOf(leader: string, {from, message}: Passage): boolean {
+  return from === leader && message.type === 'AppendEntries';
+}
+
+function isAnswerTo(leader: string, {to, message}: Passage): boolean {
+  return to === leader && message.type === 'AppendEntriesResults';
+}
+
+function roundOf(passage: Passage | undefined): number {
+  return passage !== undefined && 'round' in passage.message ? passage.message.round ?? 0 : 0;
 }

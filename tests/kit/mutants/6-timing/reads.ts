@@ -192,6 +192,35 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     ],
     caughtBy: ['read-old-answer'],
     says: /Linearizability is broken/,
+    hint: /^Only a round that begins after a read can confirm it/,
+    golden: true,
+  },
+  'waits-for-an-old-round': {
+    mistake: 'Begins a round only in read, and only if the last one was answered in this term.',
+    harms: 'progress',
+    edits: [
+      ['      if (this.confirming.length === 0) this.beginRound();', `
+      const isOver = this.round === 0 || [...this.answered.values()].includes(this.round);
+      if (isOver && this.confirming.length === 0) this.beginRound();`],
+    ],
+    caughtBy: ['read-no-writes'],
+    says: /No permission for 1 of 1 reads/,
+    hint: /treat round \d+ as still under way/,
+  },
+  'applied-term-from-commit-index': {
+    mistake: 'Looks for an entry of its term at commitIndex, and not at lastApplied.',
+    harms: 'data',
+    edits: [
+      ['Math.max(state.commitIndex, this.firstIndexOfTerm);', 'state.commitIndex;'],
+      ['    const {lastApplied} = this.server.state;', `
+    const {log, commitIndex, currentTerm, lastApplied} = this.server.state;
+    if (log.termAt(commitIndex) !== currentTerm) return;`],
+      ['this.answered.get(from) ?? 0));', `this.answered.get(from) ?? 0));
+    this.entriesApplied();`],
+    ],
+    caughtBy: ['read-new-leader'],
+    says: /Linearizability is broken/,
+    hint: /is applied, and not only committed\? Seed 1 runs/,
   },
   'a-round-for-each-read': {
     mistake: 'Asks all followers anew for every single read.',

@@ -18,6 +18,8 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     ],
     caughtBy: ['leads-again'],
     says: /Too many requests: \d+, at most 60/,
+    hint: /has led before\. Does leadershipEnded stop the timer/,
+    golden: true,
   },
   'stands-as-leader': {
     mistake: 'Gives up its leadership when its old election timer runs out.',

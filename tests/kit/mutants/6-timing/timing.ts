@@ -247,6 +247,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     caughtBy: ['slow-entries', 'burst'],
     says: /Too many entries/,
     hint: /treat every answer as the one it waits for/,
+    golden: true,
   },
   'never-free': {
     mistake: 'Does not notice that a request was answered: it waits for rpcTimeoutMs each time.',
@@ -272,6 +273,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     caughtBy: ['catch-up'],
     says: /that S3 lacked/,
     hint: /count a refusal as an answer/,
+    golden: true,
   },
   'answers-to-all': {
     mistake: 'Sends to every follower whenever one of them answers.',
