@@ -91,7 +91,9 @@ function linesOfOthers(groups: readonly Group[], look: Look): readonly string[] 
       return `    ${cut(line, LINE_WIDTH - more.length, look.plain ? '...' : '…')}${more}`;
     }),
     ...result === undefined ? [] : [
-      `  To read one in full: npm test -- ${result.labName} --grep "${tidy(result.title, look)}"`,
+      '  To read one in full: npm test -- ' +
+        (result.part === undefined ? result.labName : `${result.lab}${result.part.letter}`) +
+        ` --grep "${tidy(result.title, look)}"`,
     ],
   ];
 }

@@ -125,7 +125,7 @@ lab('7b', 'snapshots', () => {
     });
   });
 
-  section('§7', 'a server that has nothing but a snapshot', () => {
+  section('§7', 'a cluster with nothing but a snapshot', () => {
     scenario('a server with only a snapshot wins, leads, and sends the snapshot on', {
       name: 'it-wins-an-election-leads-and-passes',
       ...WHEN_ASKED, points: 0.2, servers: 5,

@@ -14,7 +14,7 @@ import {LabFailure} from '../../harness/scenario';
 import type {Row} from '../../harness/scenario';
 import type {ScriptedObject} from '../../harness/scenario/scripted-object';
 import {patternOf} from '../../harness/world/broken-rule';
-import type {RuleId} from '../../harness/world/lab-failure';
+import type {Fact, FailureParts, RuleId} from '../../harness/world/lab-failure';
 import {appendAllCode, OPENING, printCode, requestCode} from '../1-log/log-code';
 import {codeOf, entriesOf, isSame, jsonOf, positionOf} from '../1-log/log-notation';
 import {shownAnswer} from '../1-log/log-verdicts';
@@ -75,13 +75,21 @@ export async function expectLog(object: ScriptedObject, row: LogCase): Promise<v
     ...questions.map(({operation}) => operation),
   ]);
   const code = [...OPENING, ...appendAllCode(made)];
+  const asked = answers.slice(opening.length + row.does.length);
+  const about = {row, code, object, boundary: wrongBoundary(questions, asked)};
   row.does.forEach((done, n) => {
-    judgeStep(done, answers[opening.length + n]!, {row, code, object});
+    judgeStep(done, answers[opening.length + n]!, about);
     code.push(...done.answer === 'refused' ? [`try { ${done.code.join(' ')} } catch {}`]
       : done.code);
   });
-  const asked = answers.slice(opening.length + row.does.length);
-  questions.forEach((question, n) => judgeQuestion(question, asked[n]!, {row, code, object}));
+  questions.forEach((question, n) => judgeQuestion(question, asked[n]!, about));
+}
+
+/** The first wrong answer about the snapshot's last entry, which appendEntries never changes. */
+function wrongBoundary(questions: readonly Question[], asked: readonly Answer[]): Fact | undefined {
+  const n = questions.findIndex((question, at) => question.said.startsWith('lastIncluded') &&
+    'value' in asked[at]! && !isRight(question, asked[at]));
+  return n === -1 ? undefined : {who: questions[n]!.said, what: shownAnswer(asked[n]!)};
 }
 
 interface About {
@@ -89,10 +97,11 @@ interface About {
   /** What led here, to be pasted. */
   readonly code: readonly string[];
   readonly object: ScriptedObject;
+  readonly boundary: Fact | undefined;
 }
 
 function judgeStep({code, answer: wanted}: Step, answer: Answer, about: About): void {
-  const said = code.join(' ').replace(/^log\.|;$/g, '');
+  const said = code.map(line => line.trim()).join(' ').replace(/^log\.|;$/g, '');
   if (wanted === 'refused') {
     if ('threw' in answer) return;
     throw failure(about, {
@@ -113,7 +122,8 @@ function judgeStep({code, answer: wanted}: Step, answer: Answer, about: About): 
     rule: 'consistency-check-behind-a-snapshot',
     claim: `RaftLog ${wanted ? 'refused' : 'accepted'} ${said} — it must ` +
       `${wanted ? 'accept' : 'refuse'} it`,
-    got: answer, shows: printCode(code.join(' ').replace(/;$/, ''), wanted), said,
+    got: answer, said,
+    shows: [`const accepted = ${code[0]}`, ...code.slice(1), ...printCode('accepted', wanted)],
   });
 }
 
@@ -124,10 +134,14 @@ interface Question {
   readonly right: Json | undefined;
 }
 
-function judgeQuestion({said, right}: Question, answer: Answer, about: About): void {
-  const isRight = right === undefined ? 'undefined' in answer
+function isRight({right}: Question, answer: Answer): boolean {
+  return right === undefined ? 'undefined' in answer
     : 'value' in answer && isSame(answer.value, right);
-  if (isRight) return;
+}
+
+function judgeQuestion(question: Question, answer: Answer, about: About): void {
+  if (isRight(question, answer)) return;
+  const {said, right} = question;
   const wanted = right === undefined ? 'undefined' : codeOf(right);
   throw failure(about, {
     rule: 'log-goes-on-behind-a-snapshot',
@@ -136,18 +150,37 @@ function judgeQuestion({said, right}: Question, answer: Answer, about: About): v
   });
 }
 
-function failure({row, code, object}: About, {rule, claim, got, shows, said}: {
+/** The functions that moved the boundary are to blame if it is wrong. */
+function blameOf({row, boundary}: About, rule: RuleId): Pick<FailureParts, 'functions' | 'hint'> {
+  const called = [...new Set(row.does.flatMap(({operation}) =>
+    'call' in operation ? [operation.call] : []))];
+  const movers = called.filter(name => name === 'discardThrough' || name === 'resetTo');
+  const inLog = (names: readonly string[]): readonly string[] => names.map(name => `log.${name}`);
+  if (movers.length === 0 || rule === 'log-refuses-what-it-cannot-discard') return {};
+  if (boundary === undefined) {
+    return rule === 'log-goes-on-behind-a-snapshot' ? {functions: inLog(called.toReversed())} : {};
+  }
+  return movers.length === called.length ? {functions: inLog(movers)} : {
+    functions: inLog(movers),
+    hint: `Which value does ${movers.join(' or ')} give to ${boundary.who}? The calls after it ` +
+      'rely on that value.',
+  };
+}
+
+function failure(about: About, {rule, claim, got, shows, said}: {
   readonly rule: RuleId; readonly claim: string; readonly got: Answer; readonly said: string;
   readonly shows: readonly string[];
 }): LabFailure {
+  const {row, code, object, boundary} = about;
   const thrown = 'threw' in got ? {stack: object.framesOf(got.threw)} : {};
   return new LabFailure({
     kind: 'contract', rule, form: patternOf(`${said} ${shownAnswer(got)}`), isOfRow: true,
-    claim: `${claim}: ${row.because}.`, ...thrown,
+    claim: `${claim}: ${row.because}.`, ...thrown, ...'threw' in got ? {} : blameOf(about, rule),
     code: [...code, ...shows],
     facts: [
       {who: 'before', what: row.log === '' ? '(empty)' : row.log},
-      {who: said, what: shownAnswer(got)},
+      {who: said.replace(/^appendEntries\(.*/, 'appendEntries'), what: shownAnswer(got)},
+      ...boundary === undefined || boundary.who === said ? [] : [boundary],
       {who: 'must hold', what: row.then},
     ],
     why: {

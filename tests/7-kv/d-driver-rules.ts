@@ -16,8 +16,7 @@ export const ONE_AT_A_TIME: Rule = {
 export const IN_ORDER: Rule = {
   id: 'driver-takes-inputs-in-order',
   rule: 'inputs are taken in the order of their arrival, whatever their kind (rule 1)',
-  why: 'With two queues, or one that is emptied from the wrong end, one kind of input can keep ' +
-    'another waiting for ever.',
+  why: 'An input that later ones can overtake may wait for ever while the server is busy.',
   hint: 'How many queues are there, and from which end is an input taken?',
 };
 
@@ -114,6 +113,23 @@ export const RINGS: Rule = {
   why: 'A timer that rings early starts an election against a leader who is alive; one that does ' +
     'not ring leaves a cluster without a leader.',
   hint: 'Which alarm is set when the timeout fires, and what does parts.now() say?',
+};
+
+const IS_MISSED = 'The machine does nothing by itself. If its timer is late or never rings, a ' +
+  'leader sends no heartbeats, and a follower starts no election.';
+
+export const RINGS_LATE: Rule = {
+  ...RINGS,
+  why: IS_MISSED,
+  hint: 'An alarm is a time on parts.now(), and setTimeout takes a delay. Does each `arm` set a ' +
+    'new timeout for the difference? Can other inputs keep the timer input waiting?',
+};
+
+export const RINGS_ON_SLOW_CLOCK: Rule = {
+  ...RINGS,
+  why: IS_MISSED,
+  hint: 'In this test a timeout fires before parts.now() has reached the alarm. Does your code ' +
+    'then set another timeout for the time that is left?',
 };
 
 export const ALARM_MOVED: Rule = {

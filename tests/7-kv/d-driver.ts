@@ -10,7 +10,8 @@ import type {MachineEffect} from '../../harness/raft';
 import type {Scene} from '../../harness/scenario/definition';
 import {DriverRecord} from './d-driver-record';
 import {
-  AT_ONCE, LEAVES, NONE_LOST, ONE_SYNC_FOR_MANY, RINGS, SYNC_IS_DUE, TOLD_ONCE,
+  AT_ONCE, LEAVES, NONE_LOST, ONE_SYNC_FOR_MANY, RINGS, RINGS_LATE, RINGS_ON_SLOW_CLOCK,
+  SYNC_IS_DUE, TOLD_ONCE,
 } from './d-driver-rules';
 import {ask, expectNothing} from './d-rule';
 import type {Finding} from './d-rule';
@@ -153,9 +154,15 @@ export class DriverStory {
       if (ring !== undefined && ring.atMs <= dueMs + LATE_MS_MAX) continue;
       const until = ring === undefined ? this.nowMs : ring.atMs;
       const facts = record.facts(ring === undefined ? undefined : record.events.indexOf(ring) - 1);
+      const {clockRate} = this.begin;
+      const clock = {
+        who: 'clock', atMs: dueMs,
+        what: `parts.now() runs slower than setTimeout, and reaches ${dueMs * clockRate}ms`,
+      };
       await this.expectNo({
-        rule: RINGS, what: '', missing: `No timer that is due at ${dueMs}ms within ${until}ms of ` +
-          'virtual time.', facts,
+        what: '', missing: `No timer that is due at ${dueMs}ms within ${until}ms of virtual time.`,
+        ...clockRate < 1 ? {rule: RINGS_ON_SLOW_CLOCK, facts: [...facts, clock]}
+          : {rule: RINGS_LATE, facts},
       });
     }
     const extra = rings[dueAtMs.length];

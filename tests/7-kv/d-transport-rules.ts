@@ -33,8 +33,8 @@ export const INTRODUCED: Rule = {
   rule: 'a connection is closed if its first frame does not say which other server speaks',
   why: 'Raft counts votes by who sent them. Messages from an unknown sender, or from a server ' +
     'outside this cluster, must not count.',
-  hint: 'What must be true of the first frame before anything is delivered? And what becomes of ' +
-    'the frames that have arrived together with a wrong one?',
+  hint: 'Do you check that the first frame names a server of this cluster, and not this server ' +
+    'itself? What becomes of the frames that have arrived together with a wrong one?',
 };
 
 export const BY_CONNECTION: Rule = {
@@ -106,7 +106,7 @@ export const BOUNDED: Rule = {
   rule: 'no message is written while more than queuedBytesMax are queued',
   why: 'A server that does not read is as good as down, but its connection stands. Whatever is ' +
     'written to it stays in the memory of the writer.',
-  hint: 'Do you check connection.bytesQueued before each write?',
+  hint: 'Do you compare connection.bytesQueued with queuedBytesMax before each write?',
 };
 
 export const SNAPSHOTS_TOO: Rule = {
@@ -138,5 +138,6 @@ export const HONEST: Rule = {
   rule: 'what is delivered was sent by that server, once, and nothing overtakes on a connection',
   why: 'A network may lose messages, and TCP neither doubles nor changes them. If that happens, ' +
     'the transport has done it.',
-  hint: 'Is anything sent again when a connection breaks?',
+  hint: 'Is anything sent again when a connection breaks? Can a new message overtake those that ' +
+    'waited for the connection? Does each connection have its own FrameDecoder?',
 };

@@ -258,7 +258,9 @@ class SimulatedConnection implements Connection {
       const piece = Uint8Array.from(this.arrived.subarray(0, length));
       this.arrived = this.arrived.subarray(length);
       count += length;
-      this.hears?.(piece);
+      // A listener that is called as a method would get this class's name in stack traces.
+      const {hears} = this;
+      hears?.(piece);
       piece.fill(0xff);
       if (this.arrived.length > 0 && this.around.random() < PAUSE_PROBABILITY) this.rest();
     }

@@ -196,8 +196,10 @@ function storeAdvice({steps, parts: {claim}}: FailedRun): string | Advice {
       functions: ['kv-server.apply', 'kv-server.handleRequest'],
     };
   }
-  return 'Compare your KvStore with the outcomes in kv-messages.ts. Does it tell an absent key ' +
-    'from "", and treat every string as a key? Does a get always read the current value?';
+  const hint = 'Compare your KvStore with the outcomes in kv-messages.ts. Does it tell an absent ' +
+    'key from "", and treat every string as a key? Does a get always read the current value?';
+  return claim.includes('for get ')
+    ? {hint, functions: ['kv-store.read', 'kv-store.apply', 'kv-server.handleRequest']} : hint;
 }
 
 function receivedRequest(step: Step): Request | undefined {

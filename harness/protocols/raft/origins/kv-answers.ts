@@ -14,6 +14,8 @@ import {turnsOf} from './turns';
 export interface Restore {
   readonly index: number;
   readonly atMs: number;
+  /** The server's last applied index just before. It is 0 after a restart. */
+  readonly appliedBefore: number;
   /** JSON text, in a form of the student's choice. */
   readonly snapshot: string;
 }
@@ -65,12 +67,13 @@ class AnswerReader {
   }
 
   effect(server: string, effect: Effect, atMs: number): void {
+    const appliedBefore = this.appliedByServer.get(server) ?? 0;
     if (effect.kind === 'apply' || effect.kind === 'restore') {
       this.appliedByServer.set(server, effect.index);
       this.committed = Math.max(this.committed, effect.index);
     }
     if (effect.kind === 'restore') {
-      const restore = {index: effect.index, snapshot: effect.snapshot, atMs};
+      const restore = {index: effect.index, snapshot: effect.snapshot, atMs, appliedBefore};
       this.restoresByServer.set(server, [...this.restoresByServer.get(server) ?? [], restore]);
     }
     const results = effect.kind === 'result' ? fieldsOf(effect.value) : null;

@@ -20,6 +20,14 @@ const OF_OUTCOMES: ReadonlySet<RuleId | undefined> = new Set<RuleId>([
   'one-outcome-of-one-request',
 ]);
 
+/** A snapshot that is taken late is tried with up to this many entries too many. */
+const ENTRIES_AHEAD_MAX = 5;
+
+interface Run {
+  readonly commands: Commands;
+  readonly steps: readonly Step[];
+}
+
 export function wrongAnswer(
   {rule}: FailureParts, views: readonly ServerView[], steps: readonly Step[],
 ): Origin | undefined {
@@ -27,18 +35,22 @@ export function wrongAnswer(
   if (commands.length === 0) return undefined;
   const answer = answersIn(steps).find(one => isWrong(one, commands));
   if (answer === undefined) return undefined;
-  return earlyRead(answer, commands) ?? damagedSnapshot(answer, commands);
+  return earlyRead(answer, commands) ?? damagedSnapshot(answer, commands, steps);
 }
 
-function damagedSnapshot(answer: GivenAnswer, commands: Commands): Origin | undefined {
+function damagedSnapshot(
+  answer: GivenAnswer, commands: Commands, steps: readonly Step[],
+): Origin | undefined {
   const {command, outcome, restores} = answer;
   const restore = restores.at(-1);
   // A server that is merely behind gives the outcome of its own log, whatever it has restored.
   if (restore === undefined || outcome === outcomeWith({}, answer, commands)) return undefined;
   const isAsRestored = command.operation.op === 'get' &&
     outcome === modelOutcome(commands.slice(0, restore.index), command);
-  return isAsRestored ? skippedWrites(answer, restore)
-    : lostSession(answer, restore, commands) ?? lostEntry(answer, restore, commands);
+  const run = {commands, steps};
+  return isAsRestored ? skippedWrites(answer, restore, run)
+    : lostSession(answer, restore, commands) ?? lostEntry(answer, restore, commands) ??
+      repeatedEntries(answer, restore, run) ?? keptValue(answer, restore, run);
 }
 
 /** Empty if a command has a form that the model does not know. */
@@ -81,15 +93,36 @@ function earlyRead(answer: GivenAnswer, commands: Commands): Origin | undefined 
   };
 }
 
-function skippedWrites(answer: GivenAnswer, restore: Restore): Origin {
+function skippedWrites(answer: GivenAnswer, restore: Restore, {commands, steps}: Run): Origin {
+  const [index = 0] = writesToKey(answer, commands, {after: restore.index, upTo: answer.applied});
+  const isSnapshotSound = isSavedBefore(index, restore, steps);
   return {
     text: `${inWords(answer)}. That was the value at index ${restore.index}, where its snapshot ` +
-      'ends. It has applied a later write to that key, to no effect.',
+      `ends. It has applied a write to that key at index ${index}, to no effect.`,
     evidence: restored(answer, restore),
-    hint: 'Did the store take that write for a retry? Is the snapshot a copy of all values and ' +
-      'all sessions, or can later commands still change an object in it?',
-    functions: ['kv-store.snapshot', 'kv-store.apply', 'kv-server.apply'],
+    steps: [...restoreStep(answer, restore, steps), ...applyStep(index, steps, answer.server)],
+    ...isSnapshotSound ? {
+      why: {
+        source: '§5.3, §7',
+        text: 'After a snapshot, every server applies each later entry to its store, whether it ' +
+          'leads or not. A server that leaves one out gives wrong answers once it leads.',
+      },
+      hint: 'Does KvServer.apply give every entry to the store, also on a follower, where nobody ' +
+        'waits for it? If so, did the store take that write for a retry?',
+      functions: ['kv-server.apply', 'kv-store.apply'],
+    } : {
+      hint: 'Did the store take that write for a retry? Is the snapshot a copy of all values and ' +
+        'all sessions, or can later commands still change an object in it?',
+      functions: ['kv-store.snapshot', 'kv-store.apply', 'kv-server.apply'],
+    },
   };
+}
+
+/** An entry cannot have changed a snapshot that a disk held before anybody applied the entry. */
+function isSavedBefore(index: number, {snapshot}: Restore, steps: readonly Step[]): boolean {
+  const [applied = 0] = applyStep(index, steps);
+  return steps.some(step => step.sequence < applied && step.kind === 'effect' &&
+    step.effect.kind === 'rewrite' && step.effect.records.some(one => one.includes(snapshot)));
 }
 
 function lostSession(
@@ -136,6 +169,84 @@ function lostEntry(answer: GivenAnswer, restore: Restore, commands: Commands): O
       'that return the state as it is then?',
     functions: ['kv-server.apply', 'kv-store.snapshot'],
   };
+}
+
+function repeatedEntries(
+  answer: GivenAnswer, restore: Restore, {commands, steps}: Run,
+): Origin | undefined {
+  const {index} = restore;
+  const later = commands.slice(index, answer.applied);
+  const ahead = 1 + later.slice(0, ENTRIES_AHEAD_MAX).findIndex((_, n) => answer.outcome ===
+    modelOutcome([...commands.slice(0, index + n + 1), ...later], answer.command));
+  return ahead === 0 ? undefined : {
+    text: `${inWords(answer)}, as if its snapshot up to index ${index} already held the entry ` +
+      `at index ${index + ahead}, which it then applied again.`,
+    why: {
+      source: '§7, Figure 12',
+      text: 'A server that restores a snapshot goes on with the entry after its index. A later ' +
+        'entry that is already in the state takes effect twice.',
+    },
+    evidence: restored(answer, restore),
+    steps: [
+      ...restoreStep(answer, restore, steps),
+      ...applyStep(index + ahead, steps.filter(({atMs}) => atMs >= restore.atMs), answer.server),
+    ],
+    hint: 'Which index do you pass to raft.takeSnapshot? Is it that of the last entry that the ' +
+      'store has applied when you call KvStore.snapshot, and does that return a copy?',
+    functions: ['kv-server.apply', 'kv-store.snapshot'],
+  };
+}
+
+function keptValue(
+  answer: GivenAnswer, restore: Restore, {commands, steps}: Run,
+): Origin | undefined {
+  const {index, appliedBefore} = restore;
+  const {key} = answer.command.operation;
+  const valueAt = (upTo: number): KvOutcome | undefined =>
+    modelOutcome(commands.slice(0, upTo), {session: null, operation: {op: 'get', key}});
+  const skipped = writesToKey(answer, commands, {after: appliedBefore, upTo: index});
+  // An absent key may as well be missing from the snapshot.
+  if (valueAt(appliedBefore) === null) return undefined;
+  if (answer.outcome !== outcomeWith({skipped}, answer, commands)) return undefined;
+  const isDeleted = valueAt(index) === null;
+  return {
+    text: `${inWords(answer)}, as if it had kept its old value of that key when it restored the ` +
+      `snapshot. By index ${index}, the key was ${isDeleted ? 'deleted' : 'changed'}.`,
+    why: {
+      source: '§7; Figure 13, step 8',
+      text: 'A snapshot replaces everything that the store held before. A key that is not in ' +
+        'the snapshot is absent afterwards.',
+    },
+    evidence: restored(answer, restore),
+    steps: [...applyStep(skipped.at(-1) ?? 0, steps), ...restoreStep(answer, restore, steps)],
+    hint: 'Does KvStore.restore forget all old keys, or only add those of the snapshot? Does ' +
+      'KvServer.restore always call it?',
+    functions: ['kv-store.restore', 'kv-server.restore'],
+  };
+}
+
+/** The indexes of the entries that write to the key of the answer. */
+function writesToKey(
+  {command}: GivenAnswer, commands: Commands,
+  {after, upTo}: {readonly after: number; readonly upTo: number},
+): readonly number[] {
+  return commands.slice(after, upTo).flatMap((one, n) =>
+    one?.operation.key === command.operation.key && one.operation.op !== 'get'
+      ? [after + n + 1] : []);
+}
+
+/** The first step that applies the entry, as a sequence number. Empty if the trace has none. */
+function applyStep(index: number, steps: readonly Step[], server?: string): readonly number[] {
+  const found = steps.find(step => step.kind === 'effect' && step.effect.kind === 'apply' &&
+    step.effect.index === index && step.box === (server ?? step.box));
+  return found === undefined ? [] : [found.sequence];
+}
+
+function restoreStep(
+  {server}: GivenAnswer, {atMs}: Restore, steps: readonly Step[],
+): readonly number[] {
+  return steps.filter(step => step.kind === 'effect' && step.effect.kind === 'restore' &&
+    step.box === server && step.atMs === atMs).map(({sequence}) => sequence);
 }
 
 function outcomeWith(

@@ -323,6 +323,15 @@ export const mutants = mutantsOf(7, 'driver.ts', {
     caughtBy: ['alarm-3', 'alarm-5'],
     says: /^The timer rang /,
   },
+  'd-gives-up-after-an-early-timeout': {
+    mistake: 'sets no new timeout if the first fires before the alarm is due',
+    harms: 'progress',
+    edits: [['      else this.arm(atMs);\n', '']],
+    caughtBy: ['alarm-7'],
+    says: /^No timer that is due at 60ms within/,
+    hint: /set another timeout for the time that is left/,
+    golden: true,
+  },
   'd-rings-once-only': {
     mistake: 'sets no second alarm',
     harms: 'progress',

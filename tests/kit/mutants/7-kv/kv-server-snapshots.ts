@@ -24,6 +24,20 @@ export const mutants = mutantsOf(7, 'kv-server.ts', {
     caughtBy: ['below-the-limit'],
     says: /^Too many snapshots: one up to index \d+/,
   },
+  'c-follower-skips-entries-after-a-snapshot': {
+    mistake: 'Gives entries to the store only while it leads, or if somebody waits for them.',
+    harms: 'data',
+    edits: [
+      ['    const outcome = command === null ? null', `
+    if (!this.waiters.has(index) && this.raft.leaderId !== this.raft.self) return;
+    const outcome = command === null ? null`],
+      // The next edit moves the snapshots, so that the skipped write comes after the last one.
+      [' || storedBytes === this.storedAtSnapshot', ''],
+    ],
+    caughtBy: ['restored-stays-as-it-was'],
+    says: /^Ann was told "a" when it asked for get "x" — it must be "ab"/,
+    hint: /also on a follower/,
+  },
   'c-puts-the-snapshot-off': {
     mistake: 'Takes the snapshot in a timer, with the index of before and the state of then.',
     harms: 'data',

@@ -385,6 +385,8 @@ if (storedBytes === this.storedAtSnapshot) return false;
     edits: [['this.raft.takeSnapshot(index, data);', 'this.raft.takeSnapshot(index - 1, data);']],
     caughtBy: ['exact-snapshot'],
     says: /Redis-cli was told 8 when it asked for append "a" to "x" — it must be/,
+    hint: /Which index do you pass to raft\.takeSnapshot/,
+    golden: true,
   },
 
   // leadershipEnded

@@ -231,6 +231,7 @@ session.serial !== last.serial) return undefined;
     edits: [['return this.values.get(key) ?? null;', 'return this.values.get(key) || null;']],
     caughtBy: ['operations-11', 'operations-12'],
     says: /Ann was told null when it asked for get "x" — it must be ""\./,
+    golden: true,
   },
 
   // snapshot
@@ -332,6 +333,8 @@ sessions: [...this.sessions].map(([id, last]) => [id, {...last}])};`],
     ],
     caughtBy: ['travels-with-a-snapshot'],
     says: /Ann was told "a" when it asked for get "x" — it must be null\./,
+    hint: /forget all old keys/,
+    golden: true,
   },
 
   'c-forgets-what-failed': {

@@ -197,6 +197,16 @@ export const mutants = mutantsOf(7, 'log.ts', {
     caughtBy: ['discard-1', 'discard-2', 'install-12'],
     says: /answers lastIncludedTerm with 3 — it must be 1|snapshot ends with entry 2\/[23]/,
   },
+  'b-reads-the-term-too-late': {
+    mistake: 'Asks for the term of the snapshot after it has moved the boundary.',
+    harms: 'data',
+    edits: [['    this.lastIncludedTerm = term;',
+             '    this.lastIncludedTerm = this.termAt(index)!;']],
+    caughtBy: ['behind-1'],
+    says: /^RaftLog (?:refused appendEntries|answers lastIncludedTerm with 0)/,
+    hint: /Which value does discardThrough give to lastIncludedTerm/,
+    golden: true,
+  },
   'b-S3-term-lost': {
     mistake: 'Forgets the term of the last entry in the snapshot.',
     harms: 'data',
