@@ -7,7 +7,7 @@
 import {reporters as Reporters} from 'mocha';
 import {executionAsyncId} from 'node:async_hooks';
 import {inspect} from 'node:util';
-import {optimizeLittle} from '../host/inline-little';
+import {inlineLittle} from '../host/inline-little';
 import type {PlainTest} from '../report/plain-test';
 import {loadedMocha} from './mocha-run';
 
@@ -76,6 +76,6 @@ class Silent extends Reporters.Base {
   }
 }
 
-optimizeLittle();
+inlineLittle();
 process.on('disconnect', () => process.exit(0));
 process.on('message', ({file}: {readonly file: string}) => void run(file));

@@ -8,7 +8,6 @@ import {fork} from 'node:child_process';
 import type {ChildProcess} from 'node:child_process';
 import os from 'node:os';
 import path from 'node:path';
-import {INLINE_LITTLE, OPTIMIZE_LATE} from '../../../../harness/host/inline-little';
 import {root} from '../../../../harness/host/register.js';
 import type {ReachingScenario, ReachQuestion, TrialQuestion} from './trial-process';
 
@@ -61,8 +60,8 @@ export class Trials {
 function start(): ChildProcess {
   return fork(path.join(__dirname, 'trial-process.ts'), [], {
     execArgv: [
-      '--max-semi-space-size=32', `--max-old-space-size=${MEMORY_MB}`, INLINE_LITTLE,
-      ...OPTIMIZE_LATE, '-r', path.join(root, 'harness/host/register.js'),
+      '--max-semi-space-size=32', `--max-old-space-size=${MEMORY_MB}`,
+      '-r', path.join(root, 'harness/host/register.js'),
     ],
     stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
   });
