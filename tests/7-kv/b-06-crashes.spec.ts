@@ -92,7 +92,7 @@ async function crashTaking(scene: Scene, server: ServerId): Promise<void> {
     // Messages leave before entries are applied: this one belongs to another input.
     to: (effect, seen) => effect.kind === 'send' && seen.length > 0,
   });
-  while (cluster.view('S1').log.length < 5) await cluster.submit('S1', 'x');
+  for (let n = 0; n < 5 && cluster.view('S1').log.length < 5; n++) await cluster.submit('S1', 'x');
   await cluster.runFor(120);
   reached(point.hasCome() ? 'crash in the middle of it' : 'crash when all was done');
   await goOn(scene, server);

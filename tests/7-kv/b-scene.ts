@@ -45,7 +45,7 @@ export async function lead({cluster}: Scene, leader: ServerId, drawn: string): P
     await cluster.appoint(leader, {term});
     if (cluster.view(leader).log.length === length) await cluster.runFor(NO_OP_MS);
     const last = terms.lastIndexOf(term) + 1;
-    while (cluster.view(leader).log.length < last) {
+    for (let n = 0; n < last && cluster.view(leader).log.length < last; n++) {
       await cluster.submit(leader, `${drawnCommand(cluster.view(leader).log.length + 1, term)}`);
     }
     await cluster.runUntil(() => cluster.view(leader).state.commitIndex === last, {

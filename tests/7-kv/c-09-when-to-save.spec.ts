@@ -10,6 +10,9 @@ import {PlayedClient} from './c-played-client';
 import {expectStoredAtMost} from './c-totals';
 import {letLead} from './c-workload';
 
+/** This many appends fill a disk to many times its limit. */
+const APPENDS_MAX = 200;
+
 lab('7c', 'service', () => {
   section('§7', 'when a snapshot is due', () => {
     scenario('snapshots come again and again, and not ever later', {
@@ -65,7 +68,9 @@ lab('7c', 'service', () => {
       let serial = 0;
       const add = (): Promise<unknown> =>
         ann.perform(leader, {serial: ++serial, operation: append('x', `${serial % 10}`)});
-      while (cluster.view(leader).state.lastIncludedIndex === 0) await add();
+      const hasSnapshot = (): boolean => cluster.view(leader).state.lastIncludedIndex > 0;
+      while (!hasSnapshot() && serial < APPENDS_MAX) await add();
+      if (!hasSnapshot()) expectStoredAtMost(scene, {snapshotBytes: 1_000});
       for (let n = 0; n < 3; n++) await add();
       cluster.heal();
       await cluster.runFor(300);

@@ -195,9 +195,10 @@ const isMine = command !== null && this.waiters.has(index);
       ['    if (this.isSnapshotDue()) this.saveSnapshot(index);',
        '    if (this.isSnapshotDue() && index < 0) this.saveSnapshot(index);'],
     ],
-    caughtBy: ['snapshot-size', 'snapshot-rpc'],
+    caughtBy: ['snapshot-size', 'snapshot-rpc', 'as-it-was'],
     says: new RegExp(
       'Too many bytes on the disk of S\\d: 9708, at most 8000 allowed with|' +
+      'Too many bytes on the disk of S\\d: 27667, at most 8000 allowed with|' +
       'Too many bytes on the disk of S\\d: 9299, at most 8000 allowed with'),
     golden: true,
   },
