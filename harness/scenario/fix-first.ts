@@ -189,8 +189,8 @@ class Inquiry {
   private async withRepair(found: Suspicion): Promise<Suspicion> {
     const {subject, search: {watchdog, budget = new RerunBudget()}} = this;
     const evidence = this.evidence();
-    // An edit elsewhere can hide a visible slip, and elimination leaves no doubt.
-    const isDecided = found.remark !== undefined ||
+    // A visible slip and an endless loop have their line, and elimination leaves no doubt.
+    const isDecided = found.remark !== undefined || this.failures[0]!.isEndless ||
       this.functionsBehind !== undefined && found.suspects.length === 1;
     if (watchdog === undefined || isDecided || evidence.failing.length === 0) return found;
     const others = allSuspects(evidence)

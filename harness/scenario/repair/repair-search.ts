@@ -40,8 +40,8 @@ interface Candidate {
   readonly edit: Edit;
 }
 
-/** Compiling an edit costs about as much as this many events. */
-const EVENTS_PER_EDIT = 50;
+/** Compiling an edit and running it cold costs about as much as this many events. */
+const EVENTS_PER_EDIT = 100;
 
 /** @param suspects the most likely first. */
 export async function findRepair(
