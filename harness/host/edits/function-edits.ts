@@ -10,10 +10,15 @@ import type {TextEdit} from '../watched-code';
 import type {ParsedFile} from './parsed-file';
 import type {Kinds, Probes} from './probes';
 
+/**
+ * The kinds of edit, the most trustworthy first. Adding one to an argument can make up for a
+ * mistake in the function that is called, and taking code away can hide a mistake anywhere.
+ */
+export const EDIT_KINDS = ['exchange', 'adjustment', 'removal'] as const;
+
 export interface Edit extends TextEdit {
   readonly line: number | undefined;
-  /** A rough edit takes code away or inverts it. That can hide a mistake that is elsewhere. */
-  readonly isRough: boolean;
+  readonly kind: (typeof EDIT_KINDS)[number];
 }
 
 const OTHER_OPERATORS: Readonly<Record<string, readonly string[]>> = {
@@ -46,10 +51,10 @@ export class FunctionEdits {
       case 'AssignmentExpression': return this.replaceVariable(node.left, node);
       case 'MemberExpression':
         return node.computed ? undefined : this.replaceField(node.object, node.property);
-      case 'ExpressionStatement': return this.add(node, ';', {isRough: true});
+      case 'ExpressionStatement': return this.add(node, ';', 'removal');
       case 'IfStatement': case 'ConditionalExpression':
-        if (node.alternate == null) this.add(node.test, 'false', {isRough: true});
-        return this.add(node.test, `!(${this.file.source(node.test)})`, {isRough: true});
+        if (node.alternate == null) this.add(node.test, 'false', 'removal');
+        return this.add(node.test, `!(${this.file.source(node.test)})`, 'removal');
       default:
     }
   }
@@ -61,11 +66,11 @@ export class FunctionEdits {
     // A whole sum is moved by one instead of its operands, and a comparison gets another operator.
     const isOperand = parent.type === 'BinaryExpression' && /[-+<>]/.test(parent.operator);
     if (kinds.has('number') && !isOperand && parent.type !== 'ExpressionStatement') {
-      for (const sign of '+-') this.add(node, `((${text}) ${sign} 1)`);
+      for (const sign of '+-') this.add(node, `((${text}) ${sign} 1)`, 'adjustment');
     }
     if (/^(?:Identifier|MemberExpression)$/.test(node.type) && KEEPS_VALUE.test(parent.type)) {
-      if (kinds.has('Array')) this.add(node, `[...${text}]`);
-      if (kinds.has('Object')) this.add(node, `({...${text}})`);
+      if (kinds.has('Array')) this.add(node, `[...${text}]`, 'adjustment');
+      if (kinds.has('Object')) this.add(node, `({...${text}})`, 'adjustment');
     }
     const isInAsync = this.file.pathTo(node).find(isFunction)?.async === true;
     if (kinds.has('Promise') && isInAsync && parent.type !== 'AwaitExpression') {
@@ -78,9 +83,9 @@ export class FunctionEdits {
     for (const operator of OTHER_OPERATORS[node.operator] ?? []) {
       this.add(node, `(${left} ${operator} ${right})`);
     }
-    if (/^[-+]$/.test(node.operator)) this.add(node, left!);
+    if (/^[-+]$/.test(node.operator)) this.add(node, left!, 'adjustment');
     if (!/^(?:&&|\|\|)$/.test(node.operator)) return;
-    for (const side of [left!, right!]) this.add(node, side, {isRough: true});
+    for (const side of [left!, right!]) this.add(node, side, 'removal');
   }
 
   private editCall({callee, arguments: given}: CallExpression): void {
@@ -117,10 +122,10 @@ export class FunctionEdits {
     }
   }
 
-  private add(node: AnyNode, text: string, {isRough = false} = {}): void {
+  private add(node: AnyNode, text: string, kind: Edit['kind'] = 'exchange'): void {
     this.all.push({
       at: node.start, until: node.end, text: `${this.file.keyBefore(node)} ${text}`, order: 0,
-      line: this.file.lineOf(node), isRough,
+      line: this.file.lineOf(node), kind,
     });
   }
 }

@@ -83,10 +83,17 @@ function strongQuestions(duties: readonly Duty[]): readonly Question[] {
     // It wrote the wrong state, or its link of the chain is missing.
     one => duties.some(({hasOrigin, responsible}) => hasOrigin && responsible.has(one)),
     one => duties.some(({responsible}) => responsible.has(one) || responsible.size === 0),
-    one => one.slip !== undefined,
+    one => one.slip !== undefined && !mayIgnoreParameter(one, duties),
     // After a wrong state, any function may crash.
     one => !duties.some(({hasOrigin}) => hasOrigin) && duties.some(({crashed}) => crashed === one),
   ];
+}
+
+/** A given signature may have a parameter that a correct function does not need. */
+function mayIgnoreParameter(one: SourceFunction, duties: readonly Duty[]): boolean {
+  const ranks = duties.filter(({hasOrigin}) => hasOrigin).map(({named}) => named.indexOf(one));
+  return one.slip?.kind === 'unused' && one.slip.line === one.line &&
+    ranks.some(rank => rank > 0) && !ranks.includes(0);
 }
 
 function weakQuestions(duties: readonly Duty[], coverage: Coverage): readonly Question[] {

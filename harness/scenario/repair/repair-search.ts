@@ -6,7 +6,7 @@
  * Promises: only the place is reported, never the edit. No file is changed.
  * Read next: host/edits/function-edits.ts, which lists the edits; trial-tests.ts.
  */
-import {FunctionEdits} from '../../host/edits/function-edits';
+import {EDIT_KINDS, FunctionEdits} from '../../host/edits/function-edits';
 import type {Edit} from '../../host/edits/function-edits';
 import {ParsedFile} from '../../host/edits/parsed-file';
 import {Probes} from '../../host/edits/probes';
@@ -60,7 +60,7 @@ export async function findRepair(
       const ofFile = suspects.filter(({file}) => file === shownAs);
       candidates.push(...await candidatesInFile(parsed, ofFile, tests));
     }
-    candidates.sort((a, b) => Number(a.edit.isRough) - Number(b.edit.isRough) ||
+    candidates.sort((a, b) => EDIT_KINDS.indexOf(a.edit.kind) - EDIT_KINDS.indexOf(b.edit.kind) ||
       suspects.indexOf(a.suspect) - suspects.indexOf(b.suspect));
     for (const {suspect, file, edit} of candidates) {
       if (!mayGoOn()) break;

@@ -11,7 +11,9 @@ import {finalSuspicion} from '../../../harness/scenario/blame/suspects';
 import type {RuleId} from '../../../harness/world/lab-failure';
 
 /** Runs `answer(1)` as a test that fails and `answer(0)` as one that passes. */
-function blame(lines: readonly string[], rule: RuleId = 'few-effects'): readonly unknown[] {
+function blame(
+  lines: readonly string[], rule: RuleId = 'few-effects', origins: readonly string[] = [],
+): readonly unknown[] {
   const reach = new Reach();
   const context = vm.createContext({[MARKS]: reach.marks, disk: {sync: () => undefined}});
   const mappings = lines.map((_, n) => (n === 0 ? 'AAAA' : 'AACA')).join(';');
@@ -27,7 +29,7 @@ function blame(lines: readonly string[], rule: RuleId = 'few-effects'): readonly
     functions: functionsOf(failed!.statements), passing: [new Set(passed!.ran)],
     failing: [{
       ran: new Set(failed!.ran), ranLast: new Set(), group: '', tasks: ['answer'],
-      parts: {kind: 'contract', claim: '', rule},
+      parts: {kind: 'contract', claim: '', rule, origin: {functions: origins, text: ''}},
     }],
     isOfLab: () => true, isOfPart: () => true,
   });
@@ -55,6 +57,12 @@ describe('a slip in a helper', () => {
       if (remark !== undefined) expect(name).to.equal('help');
     });
   }
+
+  it('does not count if it is a parameter of the second function that a cause names', () => {
+    const lines = [ANSWER, 'function help(a, b) { return a; }'];
+    expect(blame(lines, undefined, ['answer', 'help'])[0]).to.match(/^answer/);
+    expect(blame(lines, undefined, ['help', 'answer'])[0]).to.equal('help');
+  });
 
   it('does not count in a function that the failure does not hold responsible', () => {
     expect(blame([

@@ -23,6 +23,7 @@ const MISTAKES = [
   ['another variable', '8', SNAPSHOTS, 'recordings[snapshot] ??', 'recordings[from] ??'],
   ['another field', '10', 'mapreduce/worker.ts', 'map(split.name,', 'map(split.text,'],
   ['another operator', '2', 'framing.ts', 'bytes > this.limits', 'bytes >= this.limits'],
+  ['a mistake that its caller could hide', '3', 'terms.ts', 'term > state.', 'term >= state.'],
   ['a missing await', '7d', 'driver.ts', 'await write();', 'write();'],
 ] as const;
 

@@ -14,17 +14,17 @@ import {IS_FULL_SIZE, bySize} from '../../full-size';
 import {nameFirst} from './named-first';
 import type {Named, Sample} from './named-first';
 
-/** A sample, and how many of its mutants get the right first name today. Lab 1 has a margin. */
+/** A sample, and how many of its mutants get the right first name today. */
 type Row = readonly [...Sample, rightMin: number];
 
 /** Lab 8 is missing, because all its mutants were used for development. */
 const ROWS = bySize<readonly Row[]>({
   usual: [['9', 0, 2, 2]],
   full: [
-    ['0', 40, 10, 10], ['1', 50, 20, 14], ['2', 70, 20, 15], ['3', 50, 15, 15],
-    ['4', 20, 15, 15], ['5', 40, 15, 15], ['6', 55, 20, 15], ['7a', 35, 26, 9],
-    ['7b', 40, 15, 14], ['7c', 55, 20, 14], ['7d', 70, 20, 11], ['9', 40, 15, 15],
-    ['10', 40, 20, 15], ['11', 70, 30, 28],
+    ['0', 40, 10, 10], ['1', 50, 20, 19], ['2', 70, 20, 18], ['3', 50, 15, 15],
+    ['4', 20, 15, 15], ['5', 40, 15, 15], ['6', 55, 20, 15], ['7a', 35, 26, 10],
+    ['7b', 40, 15, 15], ['7c', 55, 20, 17], ['7d', 70, 20, 16], ['9', 40, 15, 15],
+    ['10', 40, 20, 16], ['11', 70, 30, 28],
   ],
 });
 /** The mutants are small, so a loop that takes this long is endless. */
