@@ -22,6 +22,16 @@ const LEADERS = [
 ];
 const REASONS = {...WHY, hasResetTimer: HEARS_ITS_LEADER};
 const EFFECTS = ['currentTerm', 'role', 'hasResetTimer', 'votedFor', 'leaderId'] as const;
+const BY_REQUEST = {
+  hint: 'A follower\'s plain heartbeat has this effect. Which early return or condition in ' +
+    'handleAppendEntries skips it here?',
+  functions: ['replication.handleAppendEntries'],
+};
+/** Even a plain heartbeat goes wrong, so the rule decides which function is responsible. */
+const BY_PAST = {
+  hint: 'The same heartbeat works for a follower that has not voted and has committed nothing. ' +
+    'Which condition treats this server differently?',
+};
 
 /** @param sender says whether S2 leads the receiver's term or the next one. @throws LabFailure */
 export async function expectEffectsOfEveryRequest(
@@ -81,6 +91,7 @@ function describeMissing(
   const {rule, ...why} = REASONS[effect];
   const mistake = effect === 'hasResetTimer' ? 'did not restart its election timer'
     : `must have ${effect} ${wantedEffects(hearing)[effect]} now, and has ${found?.[effect]}`;
+  const isHeartbeat = prevLogIndex === 0 && entries.length === 0;
   const terms = entries.map(entry => entry.term).join(' ');
   return new LabFailure({
     kind: 'contract', rule, form: `${effect} after any request`, why, code: [],
@@ -92,8 +103,6 @@ function describeMissing(
       who: 'its leader',
       what: `sent AppendEntries with prev=${prevLogIndex}/${prevLogTerm} and entries [${terms}]`,
     }, {who: 'the test', what: 'tried this on a new server, outside the cluster below'}],
-    hint: 'A follower\'s plain heartbeat has this effect. Which early return or condition in ' +
-      'handleAppendEntries skips it here?',
-    functions: ['replication.handleAppendEntries'],
+    ...isHeartbeat && effect !== 'hasResetTimer' ? BY_PAST : BY_REQUEST,
   });
 }
