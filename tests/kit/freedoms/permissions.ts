@@ -32,6 +32,8 @@ export const permissions: readonly Permission[] = [
   {page: 'labs/7-kv/c-service.md', says: 'A server that cannot answer may refuse or stay silent.',
     shownBy: '7-kv/c-silent'},
   {page: 'labs/7-kv/c-service.md', says: 'when a snapshot may be due', shownBy: 'no permission'},
+  {page: 'labs/7-kv/c-service.md', says: 'It may pause if the refusals go on',
+    shownBy: 'the reference, whose client rests after a round of hints'},
   {page: 'labs/7-kv/d-runtime.md', says: 'You may use callbacks or `async` functions.',
     shownBy: '7-kv/d-callbacks'},
   {page: 'labs/7-kv/d-runtime.md', says: 'You may open connections at once',
