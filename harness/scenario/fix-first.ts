@@ -189,9 +189,9 @@ class Inquiry {
   private async withRepair(found: Suspicion): Promise<Suspicion> {
     const {subject, search: {watchdog, budget = new RerunBudget()}} = this;
     const evidence = this.evidence();
-    // A visible slip and an endless loop have their line already.
-    const hasLine = found.remark !== undefined || this.failures[0]!.isEndless;
-    if (watchdog === undefined || hasLine || evidence.failing.length === 0) return found;
+    // A remark is stronger evidence than an edit, and an endless loop names its own line.
+    const isExplained = found.remark !== undefined || this.failures[0]!.isEndless;
+    if (watchdog === undefined || isExplained || evidence.failing.length === 0) return found;
     const others = allSuspects(evidence)
       .filter(one => found.suspects.every(named => placeOf(named) !== placeOf(one)));
     const repair = await findRepair([...found.suspects, ...others], {
