@@ -48,9 +48,17 @@ function groupsByRoom(
   };
 }
 
+/** `through` lists only tests that were repeated. For the others, a stack shows what ran. */
 function ranSuspect({result}: NumberedFailure, fixFirst: FixFirst | undefined): boolean {
-  return fixFirst?.kind === 'function' && fixFirst.isRunByMost !== true &&
-    fixFirst.through.some(({lab, name}) => result?.lab === lab && result.name === name);
+  if (fixFirst?.kind !== 'function' || fixFirst.isRunByMost === true) return false;
+  const stack = result?.shown.failure?.parts.stack ?? [];
+  return fixFirst.through.some(({lab, name}) => result?.lab === lab && result.name === name) ||
+    stack.some(frame => functionAndFile(frame) === functionAndFile(fixFirst.place));
+}
+
+/** 'send (skeleton/timing.ts' of 'Timing.send (skeleton/timing.ts:29)'. */
+function functionAndFile(place: string): string {
+  return place.replace(/^\S*\./, '').replace(/:\d+\)$/, '');
 }
 
 /** The blocks of text, with an empty line to come between them. */

@@ -53,6 +53,20 @@ describe('failures of a run', () => {
     expect(text).to.not.include('in a line each');
   });
 
+  it('include one that was not repeated, if its stack shows that function', () => {
+    const thrownIn = (frame: string): NumberedFailure => ({
+      number: 2, result: failed({kind: 'contract', claim: 'A voter threw.', stack: [frame]}),
+    });
+    const countTold = (frame: string): number => {
+      const all = [...failures(1), thrownIn(frame)];
+      return toldFailures(all, OPTIONS, through(all, 1)).filter(({length}) => length > 0).length;
+    };
+    expect(countTold('vote (skeleton/election.ts:15)')).to.equal(1);
+    expect(countTold('Voter.vote (skeleton/election.ts:15)')).to.equal(1);
+    expect(countTold('vote (skeleton/terms.ts:15)')).to.equal(2);
+    expect(countTold('devote (skeleton/election.ts:15)')).to.equal(2);
+  });
+
   it('are all told where they are no scenarios', () => {
     const tests = [1, 2, 3, 4, 5].map(number => ({
       number, test: {path: ['the kit'], title: `test ${number}`, state: 'failed' as const},
