@@ -14,7 +14,7 @@ interface AlarmCase extends Row {
   readonly boot: readonly MachineEffect[];
   readonly then?: readonly MachineEffect[];
   readonly timers?: readonly (readonly MachineEffect[])[];
-  readonly clockRate?: number;
+  readonly clock?: Partial<Pick<DriverBegin, 'clockRate' | 'clockStartMs'>>;
   readonly rings: readonly number[];
 }
 
@@ -25,9 +25,13 @@ const alarms: readonly AlarmCase[] = [
   {boot: [arm(80)], then: [arm(30)], rings: [30], because: 'set to earlier'},
   {boot: [arm(30)], then: [arm(null)], rings: [], because: 'switched off'},
   {boot: [arm(30)], then: [arm(10)], rings: [20], because: 'due already'},
-  {boot: [arm(30)], clockRate: 0.5, rings: [60], because: 'setTimeout runs faster than the clock'},
+  {boot: [arm(30)], clock: {clockRate: 0.5}, rings: [60],
+    because: 'setTimeout runs faster than the clock'},
   {boot: [arm(30)], then: [append('a'), sync, arm(90), append('b'), sync, send('b')], rings: [90],
     because: 'set in the middle of other effects'},
+  // A time since 1970 is too long a delay for setTimeout, which then fires after 1 ms.
+  {boot: [arm(30)], clock: {clockStartMs: 5_000}, rings: [30],
+    because: 'the clock does not count from 1970'},
 ];
 
 interface FailureCase extends Row {
@@ -65,8 +69,8 @@ lab('7d', 'runtime', () => {
   section('the driver', 'the timer', () => {
     table('the timer rings when its alarm is due, and not before', {
       points: 0.15, name: 'alarm',
-    }, alarms, async (scene, {boot, then, timers = [], clockRate = 1, rings}) => {
-      const driver = new DriverStory(scene, {timers, clockRate}).start(...boot);
+    }, alarms, async (scene, {boot, then, timers = [], clock, rings}) => {
+      const driver = new DriverStory(scene, {timers, ...clock}).start(...boot);
       await driver.pass(20);
       if (then !== undefined) driver.receive('a', ...then);
       await driver.pass(130);

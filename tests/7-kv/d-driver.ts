@@ -8,6 +8,7 @@
 import type {DriverBegin} from '../../harness/guests/runtime/driver-guest';
 import type {MachineEffect} from '../../harness/raft';
 import type {Scene} from '../../harness/scenario/definition';
+import type {Fact} from '../../harness/world/lab-failure';
 import {DriverRecord} from './d-driver-record';
 import {
   AT_ONCE, LEAVES, NONE_LOST, ONE_SYNC_FOR_MANY, RINGS, RINGS_LATE, RINGS_ON_SLOW_CLOCK,
@@ -154,15 +155,10 @@ export class DriverStory {
       if (ring !== undefined && ring.atMs <= dueMs + LATE_MS_MAX) continue;
       const until = ring === undefined ? this.nowMs : ring.atMs;
       const facts = record.facts(ring === undefined ? undefined : record.events.indexOf(ring) - 1);
-      const {clockRate} = this.begin;
-      const clock = {
-        who: 'clock', atMs: dueMs,
-        what: `parts.now() runs slower than setTimeout, and reaches ${dueMs * clockRate}ms`,
-      };
       await this.expectNo({
         what: '', missing: `No timer that is due at ${dueMs}ms within ${until}ms of virtual time.`,
-        ...clockRate < 1 ? {rule: RINGS_ON_SLOW_CLOCK, facts: [...facts, clock]}
-          : {rule: RINGS_LATE, facts},
+        rule: this.begin.clockRate < 1 ? RINGS_ON_SLOW_CLOCK : RINGS_LATE,
+        facts: [...facts, ...this.clockFacts(dueMs)],
       });
     }
     const extra = rings[dueAtMs.length];
@@ -183,6 +179,19 @@ export class DriverStory {
       rule: TOLD_ONCE, what, facts: record.facts(),
       ...second === undefined ? {} : {event: record.events.indexOf(second)},
     });
+  }
+
+  /** Describes the machine's clock at the time of an alarm, if that clock is unusual. */
+  private clockFacts(atMs: number): readonly Fact[] {
+    const {clockRate, clockStartMs} = this.begin;
+    if (clockRate < 1) {
+      const what = `parts.now() runs slower than setTimeout, and reaches ${atMs * clockRate}ms`;
+      return [{who: 'clock', atMs, what}];
+    }
+    if (clockStartMs === undefined) return [];
+    const what = `parts.now() began at ${clockStartMs}, and reaches the alarm's atMs, ` +
+      `${clockStartMs + atMs}`;
+    return [{who: 'clock', atMs, what}];
   }
 
   private tell(does: string, args: object = {}): void {

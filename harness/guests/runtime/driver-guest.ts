@@ -22,6 +22,8 @@ export interface DriverBegin {
   readonly stepMs: number;
   /** How fast the machine's clock runs beside that of setTimeout. */
   readonly clockRate: number;
+  /** The machine's clock at the beginning of the world. By default it counts from 1970. */
+  readonly clockStartMs?: number;
   /** What the machine answers to its timer, first to last; then nothing. */
   readonly timers: readonly (readonly MachineEffect[])[];
   /** When call n is answered, the client makes this call, from within `answer`. */
@@ -76,8 +78,8 @@ class DriverBox implements Guest {
   private stepping: string | null = null;
   private timersRung = 0;
   private writes = 0;
-  /** The machine's clock at the beginning of the world: it counts from 1970, as a real one. */
-  private readonly beganAtMs: number;
+  /** The machine's clock at the beginning of the world. */
+  private beganAtMs: number;
 
   constructor(private readonly context: GuestContext) {
     this.beganAtMs = Date.now() - context.now();
@@ -97,6 +99,7 @@ class DriverBox implements Guest {
     switch (given.does) {
       case 'begin':
         this.script = given.begin;
+        this.beganAtMs = given.begin.clockStartMs ?? this.beganAtMs;
         this.driver = this.newDriver();
         return;
       case 'start':

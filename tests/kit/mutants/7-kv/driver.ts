@@ -332,6 +332,14 @@ export const mutants = mutantsOf(7, 'driver.ts', {
     hint: /set another timeout for the time that is left/,
     golden: true,
   },
+  'd-alarm-as-delay': {
+    mistake: 'gives setTimeout the time of the alarm, and not the delay until then',
+    harms: 'progress',
+    edits: [['Math.max(0, Math.ceil(atMs - this.parts.now()))', 'atMs']],
+    caughtBy: ['alarm-9'],
+    says: /^No timer that is due at 30ms within/,
+    hint: /setTimeout takes a delay/,
+  },
   'd-rings-once-only': {
     mistake: 'sets no second alarm',
     harms: 'progress',

@@ -145,8 +145,6 @@ export const groups: readonly Group[] = [
         ['left out', 'if (atMs === null) return;'],
         ['only 0', 'this.alarm = setTimeout(() =>'],
         ['max to min', 'this.alarm = setTimeout(() =>'],
-        // setTimeout takes a time of more than 24 days for 1 ms.
-        ['without - this.parts.now()', 'this.alarm = setTimeout(() =>'],
       ],
     },
   },
