@@ -70,13 +70,13 @@ export function setRaftStage(ground: Ground, options: RaftOptions): Stage<RaftVe
     rows: () => watch.views.map(view => rowOf(view, cluster.playedByTest)),
     detailsOf: server => detailsOf(cluster.view(server)),
     whatAllDid: () => cluster.whatAllDid(),
-    originOf: parts => originIn(parts, {world, cluster, isTimed}),
+    originOf: parts => originIn(parts, {world, lab, cluster, isTimed}),
   };
 }
 
 function originIn(
-  parts: FailureParts, {world, cluster, isTimed}: {
-    readonly world: Ground['world']; readonly cluster: TimedCluster; readonly isTimed: boolean;
+  parts: FailureParts, {world, lab, cluster, isTimed}: Pick<Ground, 'world' | 'lab'> & {
+    readonly cluster: TimedCluster; readonly isTimed: boolean;
   },
 ): Origin | undefined {
   // Most runs pass.
@@ -87,7 +87,7 @@ function originIn(
       .filter(({id, isUp}) => isUp && !playedByTest.has(id) && !world.isPaused(id)),
     size: servers.length, steps: world.trace.steps, nowMs: world.nowMs,
     resendMs: isTimed ? rpcTimeoutMs + 2 * heartbeatIntervalMs : undefined,
-  });
+  }, lab);
 }
 
 function watchServers(

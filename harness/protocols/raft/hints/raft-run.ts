@@ -5,7 +5,7 @@
  */
 import type {Settings} from '../../../raft/raft-server';
 import {lastInput} from '../../../scenario/advice';
-import type {FailedRun} from '../../../scenario/advice';
+import type {Advice, FailedRun} from '../../../scenario/advice';
 import {fieldsOf} from '../../../world/notation';
 
 export interface FailedRaftRun extends FailedRun {
@@ -23,15 +23,15 @@ interface Situations {
   /** Some server's log starts after a snapshot. */
   readonly snapshot?: string;
   /** Some server has restarted with records on its disk. */
-  readonly restarted?: string;
+  readonly restarted?: string | Advice;
   readonly otherwise: string;
 }
 
-export function bySituation(hints: Situations): (run: FailedRun) => string {
+export function bySituation(hints: Situations): (run: FailedRun) => string | Advice {
   return run => {
     const input = lastInput(run);
     const type = input?.kind === 'receive' ? fieldsOf(input.message)?.['type'] : undefined;
-    const applies: readonly (readonly [boolean, string | undefined])[] = [
+    const applies: readonly (readonly [boolean, string | Advice | undefined])[] = [
       [input?.kind === 'boot' && usesOwnDisk(run), hints.restart],
       [type === 'InstallSnapshot', hints.install],
       [type === 'InstallSnapshotResults', hints.installResults],

@@ -5,7 +5,7 @@
  * a restart, or a snapshot.
  * Read next: raft-run.ts.
  */
-import type {FailedRun, HintTable} from '../../../scenario/advice';
+import type {Advice, FailedRun, HintTable} from '../../../scenario/advice';
 import {contractHint, THROWN_HINT} from '../../../scenario/code-hints';
 import {bySituation, hasSnapshot} from './raft-run';
 
@@ -13,8 +13,11 @@ const RESTORED_LOG = 'Does restore let a later record replace the entries of ear
   'from that record\'s first index on?';
 const RESTORED_STATE = 'What does restore set besides currentTerm, votedFor and the log? A ' +
   'server starts as a follower, and only its snapshot counts as committed.';
-const APPLIED_SURVIVES = 'Servers have restarted in this run. Is every new entry synced when ' +
-  'answer returns, also if there is nothing to send? Does restore bring back the whole log?';
+const APPLIED_SURVIVES: Advice = {
+  hint: 'Servers have restarted in this run. Is every new entry synced when answer returns, also ' +
+    'if there is nothing to send? Does restore bring back the whole log?',
+  functions: ['persistence.answer', 'persistence.restore'],
+};
 const OFFSET = 'After a snapshot, an entry\'s position in your array is no longer its index. ' +
   'Does every function of log.ts allow for that, also after a second snapshot?';
 const OVERLAP = 'What does your log\'s appendEntries do with a request that starts inside the ' +

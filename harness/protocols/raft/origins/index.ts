@@ -3,7 +3,8 @@
  *
  * Promises: decides no verdict, and costs a run that passes nothing.
  * Read next: state-writers.ts, lost-in-restart.ts and leftover-timer.ts, for a wrong state;
- * missing-link.ts and missing-round.ts, for something that never happened; wrong-answer.ts.
+ * missing-link.ts, missing-round.ts and missing-vote.ts, for something that never happened;
+ * wrong-answer.ts.
  */
 import type {FailureParts, Origin, RuleId} from '../../../world/lab-failure';
 import {Exchanges} from './exchanges';
@@ -12,7 +13,10 @@ import {lostInRestart} from './lost-in-restart';
 import {missingAnswer} from './missing-answer';
 import {missingLink} from './missing-link';
 import type {StuckCluster} from './missing-link';
-import {earlierRound, missingOwnEntry, missingRefusal, missingRound} from './missing-round';
+import {
+  earlierRound, missingOwnEntry, missingRefusal, missingRound, roundsAsText,
+} from './missing-round';
+import {missingVote} from './missing-vote';
 import {stateWriter, wrongSnapshot} from './state-writers';
 import {wrongAnswer} from './wrong-answer';
 
@@ -21,8 +25,11 @@ const OF_MISSING_WORK: ReadonlySet<RuleId | undefined> = new Set<RuleId>([
   'applies-all-that-is-committed', 'all-logs-become-equal', 'leader-commits-in-time',
 ]);
 
+/** In later labs a lost election usually comes from a restart or a snapshot, not from its code. */
+const ELECTION_LAB = 5;
+
 export function originOf(
-  parts: FailureParts, cluster: Omit<StuckCluster, 'exchanges'>,
+  parts: FailureParts, cluster: Omit<StuckCluster, 'exchanges'>, lab: number,
 ): Origin | undefined {
   const {views, steps} = cluster;
   const written = wrongSnapshot(steps) ?? lostInRestart(parts, views, steps) ??
@@ -30,9 +37,14 @@ export function originOf(
     wrongAnswer(parts, views, steps);
   const isMissing = parts.kind === 'progress' || OF_MISSING_WORK.has(parts.rule);
   if (written !== undefined) return written;
-  if (!isMissing) return missingOwnEntry(parts, views) ?? earlierRound(parts, steps);
+  if (!isMissing) {
+    return missingOwnEntry(parts, views) ?? earlierRound(parts, steps) ??
+      roundsAsText(parts, steps) ??
+      (lab === ELECTION_LAB ? missingVote(parts, steps, cluster.size) : undefined);
+  }
   const stuck = {...cluster, exchanges: new Exchanges(steps)};
   const client = parts.rule === 'client-gets-an-answer' ? parts.instance : undefined;
   return missingRefusal(parts, views, steps) ?? missingLink(stuck) ??
-    (client === undefined ? missingRound(parts, stuck) : missingAnswer(client, stuck));
+    (client === undefined ? missingRound(parts, stuck) : missingAnswer(client, stuck)) ??
+    roundsAsText(parts, steps);
 }

@@ -18,6 +18,8 @@ const OF_WAITING_READS: ReadonlySet<RuleId | undefined> =
   new Set<RuleId>(['reads-are-answered', 'no-read-waits-for-ever']);
 const OF_ALLOWED_READS: ReadonlySet<RuleId | undefined> =
   new Set<RuleId>(['reads-show-what-was-applied', 'reads-are-confirmed-by-a-majority']);
+/** An answer to an older round comes from a follower that was away, and says nothing on digits. */
+const RECENT_ROUNDS = 4;
 
 /** Undefined unless a read was stale, and the latest leader has no entry of its term. */
 export function missingOwnEntry(
@@ -52,6 +54,37 @@ export function earlierRound({rule}: FailureParts, steps: readonly Step[]): Orig
     hint: 'Only a round that begins after a read can confirm it. Which round does read make it ' +
       'wait for? Does roundAnswered compare each answer with that round?',
     functions: ['reads.read', 'reads.roundAnswered'], steps: [begun.sequence],
+  };
+}
+
+/**
+ * Undefined unless a read went wrong just when its leader's round had gained a digit, and a
+ * follower's latest answer still had the shorter number.
+ */
+export function roundsAsText({rule}: FailureParts, steps: readonly Step[]): Origin | undefined {
+  if (!OF_ALLOWED_READS.has(rule) && !OF_WAITING_READS.has(rule)) return undefined;
+  const {sent, arrived} = new Exchanges(steps);
+  const read = steps.filter(step => step.kind === 'input')
+    .findLast(({input}) => input.kind === 'call' && input.method === 'read');
+  if (read === undefined) return undefined;
+  const leader = read.box;
+  const recent = [...new Set(sent.filter(one => isRequestOf(leader, one)).map(roundOf))]
+    .filter(round => round > 0).slice(-RECENT_ROUNDS);
+  const current = recent.at(-1) ?? 0;
+  const longer = recent.find(round => String(round).length === String(current).length);
+  const answers = [...new Map(
+    arrived.filter(one => isAnswerTo(leader, one)).map(one => [one.from, one])).values()];
+  const shorter = answers.map(roundOf)
+    .find(round => recent.includes(round) && String(round).length < String(current).length);
+  if (shorter === undefined || longer === undefined) return undefined;
+  const latest = answers.map(one => `round ${roundOf(one)} from ${one.from}`).join(', ');
+  return {
+    text: `${leader} is in round ${current}, and its latest answers are: ${latest}. These ` +
+      'numbers differ in length.',
+    hint: 'Does your code compare rounds as numbers? Without a compare function, sort() compares ' +
+      `them as text, where "${longer}" comes before "${shorter}".`,
+    functions: ['reads.roundAnswered', 'reads.read'],
+    steps: [...answers, read].map(one => one.sequence),
   };
 }
 

@@ -23,5 +23,6 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
     caughtBy: ['figure-8-d'],
     says: /has applied .* it must be/,
     hint: /also if there is nothing to send/,
+    golden: true,
   },
 });
