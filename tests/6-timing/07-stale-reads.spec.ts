@@ -16,7 +16,7 @@ import {expectAllowed, expectRefused, readAt, soonMs} from './reads';
 lab(6, 'timing', () => {
   section('§8', 'stale reads', () => {
     scenario('a leader that was cut off answers no read, and refuses it when it returns', {
-      points: 0.4, servers: 5, name: 'read-cut-off',
+      points: 0.3, servers: 5, name: 'read-cut-off',
     }, async ({cluster}) => {
       await cluster.one('x', {servers: 5});
       const leader = await cluster.checkOneLeader();
@@ -108,6 +108,28 @@ lab(6, 'timing', () => {
       cluster.heal();
       await cluster.release();
       await expectRefused(cluster, [late]);
+    });
+
+    // The followers take turns, so the leader always knows three different rounds. If it counts
+    // from 1, they include 9 and 10, and later 99 and 100.
+    scenario('a cut-off leader allows no read, also when its round gains a digit', {
+      points: 0.1, servers: 3, name: 'read-round-10',
+    }, async ({cluster}) => {
+      await cluster.one('x', {servers: 3});
+      const leader = await cluster.checkOneLeader();
+      for (let pair = 0; pair < 55; pair++) {
+        for (const silent of cluster.others(leader)) {
+          cluster.cutOneWay(silent, leader);
+          cluster.hold({to: leader});
+          const call = cluster.beginRead(leader);
+          await cluster.runFor(5);
+
+          cluster.hold();
+          await cluster.release();
+          await expectAllowed(cluster, [call], 2 * soonMs(cluster));
+          cluster.heal();
+        }
+      }
     });
 
     scenario('a server that leads again confirms no read with results of its first time', {

@@ -276,6 +276,25 @@ import {becomeFollower} from '#solution/terms';
     ]},
   },
   {
+    id: 'round-after-heartbeats',
+    change: 'the round rises after its heartbeats have left, so the next heartbeats carry it',
+    edits: {'reads.ts': [
+      [`    const {self, servers} = this.server;
+    for (const follower of servers) {
+      if (follower !== self) this.server.sendHeartbeat(follower);
+    }
+`, ''],
+      ['    this.confirming = this.queued;', `
+    for (const follower of this.server.servers) {
+      if (follower !== this.server.self) this.server.sendHeartbeat(follower);
+    }
+    this.confirming = this.queued;`],
+    ]},
+    allowedBy: {
+      page: RULES, says: 'In a network without faults, a read is answered within 3 intervals.',
+    },
+  },
+  {
     id: 'another-year', change: 'the clock shows a day three years later',
     edits: {'timing.ts': [
       ['sentAtMs: Date.now()', 'sentAtMs: Date.now() + 94_608_000_000'],
