@@ -6,7 +6,7 @@
 import {SCALES, lab, scenario, section} from '../../harness/scenario';
 import type {Scene} from '../../harness/scenario';
 import {expectAtExtremes} from '../../harness/scenario/extremes';
-import {crashLater, letLead} from './c-workload';
+import {crashLater, letLead, untilCaughtUp} from './c-workload';
 import type {ServerId} from '../../harness/raft/messages';
 import {
   ANY_OUTCOME, CHANGED_NOTHING, EACH_ITS_OWN, IN_THE_SNAPSHOT, NEVER_FORGOTTEN, NO_SESSION, ONCE,
@@ -269,10 +269,14 @@ lab('7c', 'service', () => {
       const second = await cluster.checkOneLeader();
       await ann.perform(second, {serial: 2, operation: append('x', 'b')});
       cluster.heal();
+      await untilCaughtUp(scene, away);
+
+      // The snapshot may include "b". This write always reaches the follower as an entry.
+      await ann.perform(await cluster.checkOneLeader(), {serial: 3, operation: append('x', 'c')});
       await letLead(scene, away);
 
       const because = IN_THE_SNAPSHOT;
-      await ann.expect(away, {serial: 3, operation: get('x')}, {outcome: 'ab', because});
+      await ann.expect(away, {serial: 4, operation: get('x')}, {outcome: 'abc', because});
     });
 
     scenario('whatever came of an operation, a snapshot brings its session back', {

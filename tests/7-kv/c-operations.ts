@@ -45,15 +45,10 @@ export function expectOutcome(
     kind: 'contract',
     rule: 'operations-have-their-outcome',
     form: operation.op === 'set' ? 'set' : patternOf(JSON.stringify(wanted)),
-    found: patternOf(`${nameOf(who)} ${found} ${inWords(operation)}`),
-    claim: `${nameOf(who)} was told ${found} when it asked for ${inWords(operation)} — it must ` +
+    found: patternOf(`${who} ${found} ${inWords(operation)}`),
+    claim: `Client ${who} got ${found} as the outcome of ${inWords(operation)} — it must ` +
       `be ${JSON.stringify(wanted)}.`,
     facts: [{who, what: `${inWords(operation)}: ${found}`, atMs}],
     why: because,
   });
-}
-
-/** At the beginning of a sentence. */
-export function nameOf(who: string): string {
-  return who.charAt(0).toUpperCase() + who.slice(1);
 }

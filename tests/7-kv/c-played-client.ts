@@ -13,7 +13,7 @@ import type {ServerId} from '../../harness/raft/messages';
 import {LabFailure} from '../../harness/scenario';
 import type {Because, Scene} from '../../harness/scenario';
 import {patternOf} from '../../harness/world/broken-rule';
-import {expectOutcome, inWords, nameOf} from './c-operations';
+import {expectOutcome, inWords} from './c-operations';
 
 /** What a server has answered, and when. */
 export interface Answer {
@@ -100,7 +100,7 @@ export class PlayedClient {
       ({who: from, what: `answered ${JSON.stringify(answer)}`, atMs}));
     throw new LabFailure({
       kind: 'contract', rule: 'one-outcome-of-one-request',
-      claim: `${nameOf(this.name)} was given two outcomes of one ${inWords(operation)} — it was ` +
+      claim: `Client ${this.name} got two outcomes of one ${inWords(operation)} — it was ` +
         'asked for once, and retried.',
       facts, why: because,
     });
@@ -116,7 +116,7 @@ export class PlayedClient {
       kind: 'progress',
       rule: 'outcome-in-time',
       form: patternOf(`${this.name} ${operation === undefined ? '' : inWords(operation)}`),
-      claim: `No outcome for ${this.name}, which asked for ` +
+      claim: `No outcome for client ${this.name}, which asked for ` +
         `${operation === undefined ? 'nothing' : inWords(operation)}, within ${WITHIN_MS}ms of ` +
         'virtual time.',
     });

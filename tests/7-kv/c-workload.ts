@@ -97,12 +97,17 @@ export function drawn(
 }
 
 /** A server stands for election as soon as it has what the leader has, and wins. */
-export async function letLead({cluster}: Scene, server: ServerId): Promise<void> {
+export async function letLead(scene: Scene, server: ServerId): Promise<void> {
+  await untilCaughtUp(scene, server);
+  await scene.cluster.letLead(server);
+}
+
+/** Waits until a server has applied as much as the leader. */
+export async function untilCaughtUp({cluster}: Scene, server: ServerId): Promise<void> {
   const leader = await cluster.checkOneLeader();
   await cluster.runUntil(
     () => cluster.view(server).state.lastApplied >= cluster.view(leader).state.lastApplied,
     {withinMs: 5_000, what: `catching up of ${server}`});
-  await cluster.letLead(server);
 }
 
 /** Crashes servers, and not in the moment in which a service may still hand over a snapshot. */

@@ -182,8 +182,10 @@ function storeAdvice({steps, parts: {claim}}: FailedRun): string | Advice {
     return 'Does every server apply every command exactly once, even if it has no session and ' +
       'nobody waits for it?';
   }
+  // Copies of earlier tests write "asked for get".
+  const isAboutGet = /(?:outcome of|for) get /.test(claim);
   const sharesSerials = new Set(writes.map(({serial}) => serial)).size < sessions.size;
-  if (sharesSerials && !claim.includes('for get ')) {
+  if (sharesSerials && !isAboutGet) {
     return 'Two clients have used the same serial. Does the store keep one session for each ' +
       'clientId, and does each client have its own clientId?';
   }
@@ -198,7 +200,7 @@ function storeAdvice({steps, parts: {claim}}: FailedRun): string | Advice {
   }
   const hint = 'Compare your KvStore with the outcomes in kv-messages.ts. Does it tell an absent ' +
     'key from "", and treat every string as a key? Does a get always read the current value?';
-  return claim.includes('for get ')
+  return isAboutGet
     ? {hint, functions: ['kv-store.read', 'kv-store.apply', 'kv-server.handleRequest']} : hint;
 }
 

@@ -27,7 +27,7 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
     caughtBy: ['own-ids', 'new-life'],
     says: new RegExp(
       'C\\d+ has its former clientId "C\\d+" — each life of a client needs a new one\\.|' +
-      'C\\d+ was told "abe" when it asked for get "x" — it must be "abcde"\\.'),
+      'Client C\\d+ got "abe" as the outcome of get "x" — it must be "abcde"\\.'),
   },
   'c-K24-one-id-for-all': {
     mistake: 'Uses the same clientId as all other clients.',
@@ -35,7 +35,7 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
     edits: [['`${side.self}-${Math.random().toString(36).slice(2, 10)}`', '\'client\'']],
     caughtBy: ['former-life', 'own-ids'],
     says: new RegExp(
-      'C\\d+ was told "of x" when it asked for get "y" — it must be "of y"\\.|' +
+      'Client C\\d+ got "of x" as the outcome of get "y" — it must be "of y"\\.|' +
       'C\\d+ and C\\d+ both have the clientId "client" — each client needs its own\\.'),
   },
 
@@ -70,7 +70,7 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
        'return this.perform({op: \'delete\', key}).then(() => false);'],
     ],
     caughtBy: ['outcomes-5'],
-    says: /C\d+ was told false when it asked for delete "" — it must be true\./,
+    says: /Client C\d+ got false as the outcome of delete "" — it must be true\./,
     hint: /client's delete/,
   },
 
@@ -84,7 +84,7 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
     ],
     caughtBy: ['outcomes-8', 'speed'],
     says: new RegExp(
-      'C\\d+ was told 2 when it asked for append "ab" to "__proto__" — it must be|' +
+      'Client C\\d+ got 2 as the outcome of append "ab" to "__proto__" — it must be|' +
       'Linearizability is broken: C\\d+\'s append "a" to "x" returned 1'),
   },
 
@@ -112,7 +112,7 @@ this.perform({
     ],
     caughtBy: ['over-is-over', 'unreliable-one-key'],
     says: new RegExp(
-      'C\\d+ was told "old" when it asked for get "x" — it must be "new"\\.|' +
+      'Client C\\d+ got "old" as the outcome of get "x" — it must be "new"\\.|' +
       'C\\d+ appended "C\\d+\\.3 " once — it is there not at all\\.'),
   },
   'c-takes-results-of-a-former-life': {
@@ -120,7 +120,7 @@ this.perform({
     harms: 'data',
     edits: [['    if (results.clientId !== clientId) return;', '    void clientId;']],
     caughtBy: ['former-life'],
-    says: /C\d+ was told "of x" when it asked for get "y" — it must be "of y"\./,
+    says: /Client C\d+ got "of x" as the outcome of get "y" — it must be "of y"\./,
     golden: true,
   },
   'c-false-is-no-answer': {
@@ -172,7 +172,7 @@ this.perform({
     caughtBy: ['next-number', 'over-is-over'],
     says: new RegExp(
       'C\\d+ asked with serial 1 — it must be 2\\.|' +
-      'C\\d+ was told "old" when it asked for get "x" — it must be "new"\\.'),
+      'Client C\\d+ got "old" as the outcome of get "x" — it must be "new"\\.'),
   },
   'c-counts-from-another-number': {
     mistake: 'Gives every other number to an operation.',

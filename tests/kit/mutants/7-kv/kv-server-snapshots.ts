@@ -31,11 +31,9 @@ export const mutants = mutantsOf(7, 'kv-server.ts', {
       ['    const outcome = command === null ? null', `
     if (!this.waiters.has(index) && this.raft.leaderId !== this.raft.self) return;
     const outcome = command === null ? null`],
-      // The next edit moves the snapshots, so that the skipped write comes after the last one.
-      [' || storedBytes === this.storedAtSnapshot', ''],
     ],
     caughtBy: ['restored-stays-as-it-was'],
-    says: /^Ann was told "a" when it asked for get "x" — it must be "ab"/,
+    says: /^Client ann got "ab?" as the outcome of get "x" — it must be "abc"/,
     hint: /also on a follower/,
   },
   'c-puts-the-snapshot-off': {
@@ -50,6 +48,6 @@ export const mutants = mutantsOf(7, 'kv-server.ts', {
             ['  private snapshotSize = 0;',
              '  private snapshotSize = 0;\n  private putOff: unknown;']],
     caughtBy: ['exact-snapshot'],
-    says: /^Redis-cli was told \d+ when it asked for append/,
+    says: /^Client redis-cli got \d+ as the outcome of append/,
   },
 });

@@ -16,7 +16,7 @@ const outcome = this.seen.get(key) ?? this.store.read(key);
     respond(isAllowed ? {ok: true, outcome} : this.refusal());`],
     ],
     caughtBy: ['read-anew', 'operations-2'],
-    says: /Ann was told "a" when it asked for get "x" — it must be "b"\./,
+    says: /Client ann got "a" as the outcome of get "x" — it must be "b"\./,
   },
 
   // constructor
@@ -41,7 +41,7 @@ const outcome = this.seen.get(key) ?? this.store.read(key);
     ],
     caughtBy: ['waited-in-vain', 'snapshot-rpc'],
     says: new RegExp(
-      'No outcome for last, which asked for append "b" to "x", within 10000ms|' +
+      'No outcome for client last, which asked for append "b" to "x", within 10000ms|' +
       'No answer to C\\d+, which asked for set "d" = "D", within 10000ms of'),
   },
 
@@ -83,7 +83,7 @@ const outcome = this.seen.get(key) ?? this.store.read(key);
     const waiter = this.waiters.get(index);`],
     ],
     caughtBy: ['taken-and-lost'],
-    says: /No outcome for ann/,
+    says: /No outcome for client ann/,
   },
   'c-K10-answers-when-submitted': {
     mistake: 'Answers a write as soon as it is in the log of the leader.',
@@ -113,7 +113,7 @@ respond({ok: true, outcome: null});
     const waiter`],
     ],
     caughtBy: ['reads-what-was-committed'],
-    says: /Ann was told null when it asked for get "x" — it must be "a"\./,
+    says: /Client ann got null as the outcome of get "x" — it must be "a"\./,
   },
   'c-K18-snapshot-before-the-entry': {
     mistake: 'Takes the snapshot before it applies the entry it names.',
@@ -127,7 +127,7 @@ this.refusal());
     if (this.isSnapshotDue()) this.saveSnapshot(index);`, 'this.refusal());'],
     ],
     caughtBy: ['exact-snapshot'],
-    says: /Redis-cli was told 6 when it asked for append "a" to "x" — it must be/,
+    says: /Client redis-cli got 6 as the outcome of append "a" to "x" — it must be/,
     golden: true,
   },
   'c-applies-what-it-submitted': {
@@ -140,8 +140,8 @@ const isMine = command !== null && this.waiters.has(index);
     ],
     caughtBy: ['exact-snapshot', 'reads-what-was-committed'],
     says: new RegExp(
-      'Redis-cli was told 1 when it asked for append "a" to "x" — it must be|' +
-      'Ann was told null when it asked for get "x" — it must be "a"\\.'),
+      'Client redis-cli got 1 as the outcome of append "a" to "x" — it must be|' +
+      'Client ann got null as the outcome of get "x" — it must be "a"\\.'),
   },
   'c-ignores-null': {
     mistake: 'Forgets who waits for an index at which there is nothing to do, and who waits for ' +
@@ -159,7 +159,7 @@ const isMine = command !== null && this.waiters.has(index);
   private async answerRead`],
     ],
     caughtBy: ['waiting-together', 'left-by-the-last-leader'],
-    says: /No outcome for ann, which asked for append "a" to "x", within 10000ms/,
+    says: /No outcome for client ann, which asked for append "a" to "x", within 10000ms/,
   },
   'c-answers-the-oldest-waiter': {
     mistake: 'Answers whoever has waited longest.',
@@ -174,8 +174,8 @@ const isMine = command !== null && this.waiters.has(index);
     ],
     caughtBy: ['waiting-together', 'left-by-the-last-leader'],
     says: new RegExp(
-      'Ann was given two outcomes of one append "a" to "x" — it was asked for|' +
-      'No outcome for ann, which asked for append "a" to "x", within 10000ms'),
+      'Client ann got two outcomes of one append "a" to "x" — it was asked for|' +
+      'No outcome for client ann, which asked for append "a" to "x", within 10000ms'),
   },
   'c-any-entry-will-do': {
     mistake: 'Answers who waits for an index with whatever is committed there.',
@@ -218,8 +218,8 @@ const isMine = command !== null && this.waiters.has(index);
     edits: [['    this.store.restore(data);\n', '']],
     caughtBy: ['travels-with-a-snapshot', 'odd-keys-in-a-snapshot'],
     says: new RegExp(
-      'Ann was told "a" when it asked for get "x" — it must be null\\.|' +
-      'Ann was told null when it asked for get "" — it must be ""\\.'),
+      'Client ann got "a" as the outcome of get "x" — it must be null\\.|' +
+      'Client ann got null as the outcome of get "" — it must be ""\\.'),
   },
 
   // answerRead
@@ -242,7 +242,7 @@ const isMine = command !== null && this.waiters.has(index);
     caughtBy: ['reads-the-past', 'reads-what-was-committed', 'one-partition'],
     says: new RegExp(
       'S\\d answered ann\'s get "x" with "old" — it is cut off, and cannot know|' +
-      'Ann was told null when it asked for get "x" — it must be "a"\\.|' +
+      'Client ann got null as the outcome of get "x" — it must be "a"\\.|' +
       'C\\d+ was answered by one of S\\d and S\\d — two of five servers decide'),
     golden: true,
   },
@@ -273,7 +273,7 @@ const isMine = command !== null && this.waiters.has(index);
     respond(isAllowed ? {ok: true, outcome} : this.refusal());`],
     ],
     caughtBy: ['reads-what-was-committed'],
-    says: /Ann was told null when it asked for get "x" — it must be "a"\./,
+    says: /Client ann got null as the outcome of get "x" — it must be "a"\./,
     golden: true,
   },
 
@@ -385,7 +385,7 @@ if (storedBytes === this.storedAtSnapshot) return false;
     harms: 'data',
     edits: [['this.raft.takeSnapshot(index, data);', 'this.raft.takeSnapshot(index - 1, data);']],
     caughtBy: ['exact-snapshot'],
-    says: /Redis-cli was told 8 when it asked for append "a" to "x" — it must be/,
+    says: /Client redis-cli got 8 as the outcome of append "a" to "x" — it must be/,
     hint: /Which index do you pass to raft\.takeSnapshot/,
     golden: true,
   },

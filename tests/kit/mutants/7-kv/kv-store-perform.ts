@@ -24,7 +24,7 @@ this.values.set(key, operation.value);
         return true;`],
     ],
     caughtBy: ['operations-2', 'operations-3'],
-    says: /Ann was told true when it asked for set "x" = "a" — it must be null\./,
+    says: /Client ann got true as the outcome of set "x" = "a" — it must be null\./,
   },
   'c-delete-always-true': {
     mistake: 'Says that a key was there whenever it is deleted.',
@@ -35,7 +35,7 @@ this.values.delete(key);
         return true;`],
     ],
     caughtBy: ['operations-1', 'operations-4'],
-    says: /Ann was told true when it asked for delete "x" — it must be false\./,
+    says: /Client ann got true as the outcome of delete "x" — it must be false\./,
   },
   'c-delete-leaves-empty': {
     mistake: 'Leaves an empty value where a key was deleted.',
@@ -49,7 +49,7 @@ this.values.delete(key);
         }`],
     ],
     caughtBy: ['operations-4', 'retried'],
-    says: /Ann was told "" when it asked for get "x" — it must be null\./,
+    says: /Client ann got "" as the outcome of get "x" — it must be null\./,
   },
   'c-K17-chance-in-the-state': {
     mistake: 'Lets chance decide what an append to an absent key begins with.',
@@ -67,15 +67,15 @@ this.values.delete(key);
     edits: [['return value.length;', 'return value;']],
     caughtBy: ['operations-5', 'operations-6'],
     says: new RegExp(
-      'Ann was told "ab" when it asked for append "ab" to "x" — it must be 2\\.|' +
-      'Ann was told "c" when it asked for append "c" to "x" — it must be 1\\.'),
+      'Client ann got "ab" as the outcome of append "ab" to "x" — it must be 2\\.|' +
+      'Client ann got "c" as the outcome of append "c" to "x" — it must be 1\\.'),
   },
   'c-counts-bytes': {
     mistake: 'Counts the bytes of a value, not its code units.',
     harms: 'data',
     edits: [['return value.length;', 'return Buffer.byteLength(value);']],
     caughtBy: ['operations-7'],
-    says: /Ann was told 2 when it asked for append "ä" to "x" — it must be 1\./,
+    says: /Client ann got 2 as the outcome of append "ä" to "x" — it must be 1\./,
   },
   'c-compare-and-set-always-sets': {
     mistake: 'Sets the value also if it is not as expected.',
@@ -91,8 +91,8 @@ this.values.delete(key);
     ],
     caughtBy: ['operations-8', 'operations-9'],
     says: new RegExp(
-      'Ann was told "c" when it asked for get "x" — it must be "a"\\.|' +
-      'Ann was told "b" when it asked for get "x" — it must be "a"\\.'),
+      'Client ann got "c" as the outcome of get "x" — it must be "a"\\.|' +
+      'Client ann got "b" as the outcome of get "x" — it must be "a"\\.'),
   },
   'c-null-expects-anything': {
     mistake: 'Takes an expected null for no expectation.',
@@ -104,8 +104,8 @@ const {expected} = operation;
     ],
     caughtBy: ['operations-9', 'operations-11'],
     says: new RegExp(
-      'Ann was told true when it asked for compareAndSet "x" from null to "b"|' +
-      'Ann was told true when it asked for compareAndSet "x" from null to "a"'),
+      'Client ann got true as the outcome of compareAndSet "x" from null to "b"|' +
+      'Client ann got true as the outcome of compareAndSet "x" from null to "a"'),
   },
 
   'c-changes-what-it-has-saved': {

@@ -23,7 +23,7 @@ export const mutants = mutantsOf(7, 'kv-store.ts', {
     this.rows = [...this.sessions];`],
     ],
     caughtBy: ['as-it-was'],
-    says: /^Ann was told "/,
+    says: /^Client ann got "/,
     golden: true,
   },
 });

@@ -44,7 +44,7 @@ const {clientId, serial} = session ?? {clientId: JSON.stringify(operation), seri
     this.sessions.set(clientId, {serial, outcome});`],
     ],
     caughtBy: ['no-session', 'exact-snapshot'],
-    says: /Redis-cli was told 1 when it asked for append "a" to "x" — it must be/,
+    says: /Client redis-cli got 1 as the outcome of append "a" to "x" — it must be/,
   },
   'c-K2-detects-on-arrival-only': {
     mistake: 'Looks for copies when a request arrives, not when it is applied.',
@@ -55,8 +55,8 @@ const {clientId, serial} = session ?? {clientId: JSON.stringify(operation), seri
     ],
     caughtBy: ['waiting-together', 'left-by-the-last-leader'],
     says: new RegExp(
-      'Ann was given two outcomes of one append "a" to "x" — it was asked for|' +
-      'Ann was told "aa" when it asked for get "x" — it must be "a"\\.'),
+      'Client ann got two outcomes of one append "a" to "x" — it was asked for|' +
+      'Client ann got "aa" as the outcome of get "x" — it must be "a"\\.'),
   },
   'c-remembers-every-answer': {
     mistake: 'Remembers every answer that a client was ever given.',
@@ -84,7 +84,7 @@ const {clientId, serial} = session ?? {clientId: JSON.stringify(operation), seri
         '&& this.sessions.size > 50) this.sessions.delete(oldest);'],
     ],
     caughtBy: ['three-hundred-sessions'],
-    says: /Ann was told 2 when it asked for append/,
+    says: /Client ann got 2 as the outcome of append/,
   },
   'c-remembers-what-is-true': {
     mistake: 'Remembers an operation only if its outcome is not null, false or 0.',
@@ -94,7 +94,7 @@ const {clientId, serial} = session ?? {clientId: JSON.stringify(operation), seri
        'if (session !== null && outcome) this.sessions.set'],
     ],
     caughtBy: ['late-copy'],
-    says: /Ann was told "old" when it asked for get "x" — it must be "new"\./,
+    says: /Client ann got "old" as the outcome of get "x" — it must be "new"\./,
   },
   'c-short-client-ids': {
     mistake: 'Tells clients apart by the first eight characters of their names.',
@@ -132,7 +132,7 @@ session !== null) {
    * The outcome of`],
     ],
     caughtBy: ['not-forgotten'],
-    says: /Ann was told 2 when it asked for append "a" to "x" — it must be 1\./,
+    says: /Client ann got 2 as the outcome of append "a" to "x" — it must be 1\./,
   },
 
   // outcomeOf
@@ -146,8 +146,8 @@ session !== null) {
     ],
     caughtBy: ['own-numbers', 'compare-and-set-retried'],
     says: new RegExp(
-      'Bob was told 1 when it asked for append "b" to "x" — it must be 2\\.|' +
-      'Bob was told "ann" when it asked for get "lock" — it must be null\\.'),
+      'Client bob got 1 as the outcome of append "b" to "x" — it must be 2\\.|' +
+      'Client bob got "ann" as the outcome of get "lock" — it must be null\\.'),
   },
   'c-one-session-for-all': {
     mistake: 'Keeps one session for all clients.',
@@ -158,8 +158,8 @@ session !== null) {
     ],
     caughtBy: ['compare-and-set-retried', 'own-numbers'],
     says: new RegExp(
-      'Bob was told "ann" when it asked for get "lock" — it must be null\\.|' +
-      'Bob was told 1 when it asked for append "b" to "x" — it must be 2\\.'),
+      'Client bob got "ann" as the outcome of get "lock" — it must be null\\.|' +
+      'Client bob got 1 as the outcome of append "b" to "x" — it must be 2\\.'),
   },
   'c-K1-no-duplicate-detection': {
     mistake: 'Does a retry as if it were new.',
@@ -170,8 +170,8 @@ session !== null) {
     ],
     caughtBy: ['retried', 'compare-and-set-retried'],
     says: new RegExp(
-      'Ann was told 2 when it asked for append "a" to "x" — it must be 1\\.|' +
-      'Ann was told false when it asked for compareAndSet "lock" from null to'),
+      'Client ann got 2 as the outcome of append "a" to "x" — it must be 1\\.|' +
+      'Client ann got false as the outcome of compareAndSet "lock" from null to'),
   },
   'c-K17-forgets-by-the-clock': {
     mistake: 'Forgets a session after a minute of its own clock.',
@@ -201,7 +201,7 @@ type Answered = {readonly serial: number; readonly outcome: KvOutcome; readonly 
     if (session.serial < last.serial - 3) return undefined;`],
     ],
     caughtBy: ['very-late-copies'],
-    says: /Ann was told ".*" when it asked for get "x"/,
+    says: /Client ann got ".*" as the outcome of get "x"/,
   },
   'c-knows-the-last-serial-only': {
     mistake: 'Takes a late copy of an earlier operation for a new one.',
@@ -214,7 +214,7 @@ session.serial !== last.serial) return undefined;
     return last.outcome;`],
     ],
     caughtBy: ['late-copy'],
-    says: /Ann was told "old" when it asked for get "x" — it must be "new"\./,
+    says: /Client ann got "old" as the outcome of get "x" — it must be "new"\./,
   },
 
   // read
@@ -223,14 +223,14 @@ session.serial !== last.serial) return undefined;
     harms: 'data',
     edits: [['return this.values.get(key) ?? null;', 'return this.values.get(key) ?? \'\';']],
     caughtBy: ['operations-1', 'operations-4'],
-    says: /Ann was told "" when it asked for get "x" — it must be null\./,
+    says: /Client ann got "" as the outcome of get "x" — it must be null\./,
   },
   'c-empty-is-absent': {
     mistake: 'Takes an empty value for an absent key.',
     harms: 'data',
     edits: [['return this.values.get(key) ?? null;', 'return this.values.get(key) || null;']],
     caughtBy: ['operations-11', 'operations-12'],
-    says: /Ann was told null when it asked for get "x" — it must be ""\./,
+    says: /Client ann got null as the outcome of get "x" — it must be ""\./,
     golden: true,
   },
 
@@ -256,7 +256,7 @@ const fields: Record<string, string> = {};
     const saved: Saved = {values: Object.entries(fields),`],
     ],
     caughtBy: ['odd-keys-in-a-snapshot'],
-    says: /Ann was told null when it asked for get "__proto__" — it must be/,
+    says: /Client ann got null as the outcome of get "__proto__" — it must be/,
   },
   'c-K3-snapshot-without-sessions': {
     mistake: 'Leaves the sessions out of the snapshot.',
@@ -264,8 +264,8 @@ const fields: Record<string, string> = {};
     edits: [['sessions: [...this.sessions]};', 'sessions: []};']],
     caughtBy: ['snapshot-brings-it-back', 'travels-with-a-snapshot'],
     says: new RegExp(
-      'Ann was told 2 when it asked for append "a" to "x" — it must be 1\\.|' +
-      'Ann was told 2 when it asked for append "a" to "y" — it must be 1\\.'),
+      'Client ann got 2 as the outcome of append "a" to "x" — it must be 1\\.|' +
+      'Client ann got 2 as the outcome of append "a" to "y" — it must be 1\\.'),
     golden: true,
   },
   'c-null-sessions-stay-out': {
@@ -276,7 +276,7 @@ const fields: Record<string, string> = {};
 sessions: [...this.sessions].filter(([, {outcome}]) => outcome !== null)};`],
     ],
     caughtBy: ['any-outcome-in-a-snapshot'],
-    says: /Bob was told "old" when it asked for get "x" — it must be "new"\./,
+    says: /Client bob got "old" as the outcome of get "x" — it must be "new"\./,
     hint: /every session, whatever its outcome/,
   },
   'c-false-sessions-stay-out': {
@@ -287,7 +287,7 @@ sessions: [...this.sessions].filter(([, {outcome}]) => outcome !== null)};`],
 sessions: [...this.sessions].filter(([, {outcome}]) => outcome !== false)};`],
     ],
     caughtBy: ['any-outcome-in-a-snapshot'],
-    says: /Eve was told true when it asked for delete "y" — it must be false\./,
+    says: /Client eve got true as the outcome of delete "y" — it must be false\./,
   },
 
   // restore
@@ -321,8 +321,8 @@ sessions: [...this.sessions].map(([id, last]) => [id, {...last}])};`],
     ],
     caughtBy: ['travels-with-a-snapshot', 'odd-keys-in-a-snapshot'],
     says: new RegExp(
-      'Ann was told "a" when it asked for get "x" — it must be null\\.|' +
-      'Ann was told null when it asked for get "" — it must be ""\\.'),
+      'Client ann got "a" as the outcome of get "x" — it must be null\\.|' +
+      'Client ann got null as the outcome of get "" — it must be ""\\.'),
   },
   'c-K19-restore-adds': {
     mistake: 'Adds a snapshot to what was there, so that what was deleted is back.',
@@ -332,7 +332,7 @@ sessions: [...this.sessions].map(([id, last]) => [id, {...last}])};`],
        '    for (const [key, value] of values) this.values.set(key, value);'],
     ],
     caughtBy: ['travels-with-a-snapshot'],
-    says: /Ann was told "a" when it asked for get "x" — it must be null\./,
+    says: /Client ann got "a" as the outcome of get "x" — it must be null\./,
     hint: /forget all old keys/,
     golden: true,
   },
@@ -343,6 +343,6 @@ sessions: [...this.sessions].map(([id, last]) => [id, {...last}])};`],
     edits: [['    if (session !== null) this.sessions.set(',
              '    if (session !== null && outcome !== false) this.sessions.set(']],
     caughtBy: ['changed-nothing'],
-    says: /^Ann was told true when it asked for delete "x"/,
+    says: /^Client ann got true as the outcome of delete "x"/,
   },
 });

@@ -120,7 +120,7 @@ export const mutants = [
     if (place && session) this.places.set(session.clientId, {...place, serial: session.serial});`],
       ],
       caughtBy: ['asked-again'],
-      says: /^No outcome for ann, which asked for append/,
+      says: /^No outcome for client ann, which asked for append/,
       hint: /when it led an earlier term/,
     },
   }),
