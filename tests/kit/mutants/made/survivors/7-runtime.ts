@@ -143,8 +143,6 @@ export const groups: readonly Group[] = [
     survivors: {
       'Driver.arm': [
         ['left out', 'if (atMs === null) return;'],
-        ['only 0', 'this.alarm = setTimeout(() =>'],
-        ['max to min', 'this.alarm = setTimeout(() =>'],
       ],
     },
   },
