@@ -21,3 +21,32 @@ export function definitionLine(file: string, name: string): number | null {
   }
   return null;
 }
+
+/** The first line of a function or a method, with its indentation and its name. */
+const HEAD = /^(\s*)(?:(?:export|async|function|private|protected|public) ){0,3}(#?\w+)[(<]/;
+
+export interface FunctionPlace {
+  readonly name: string;
+  readonly line: number;
+}
+
+/**
+ * Finds the first function that reads `.field`, except a constructor. A function ends at the brace
+ * that is indented like its first line.
+ */
+export function findFieldReader(file: string, field: string): FunctionPlace | undefined {
+  let open: FunctionPlace & {readonly end: string} | undefined;
+  for (const [position, text] of fs.readFileSync(file, 'utf8').split('\n').entries()) {
+    const code = text.trim();
+    if (/^(?:\/\/|\/?\*)/.test(code)) continue;
+    const [, indent = '', name] = HEAD.exec(text) ?? [];
+    if (name !== undefined) open ??= {name, line: position + 1, end: `${indent}}`};
+    if (open === undefined) continue;
+    if (open.name !== 'constructor' && code.includes(`.${field}`)) {
+      return {name: open.name, line: open.line};
+    }
+    const isOneLine = open.line === position + 1 && /[};]$/.test(code);
+    if (isOneLine || text.trimEnd() === open.end) open = undefined;
+  }
+  return undefined;
+}

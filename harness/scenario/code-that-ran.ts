@@ -7,7 +7,7 @@
  * Read next: guests/server.ts, which loads them.
  */
 import type {BoxId, Input, ModuleSource} from '../host/box';
-import {definitionLine} from '../host/definition-line';
+import {definitionLine, findFieldReader} from '../host/definition-line';
 import type {FailureParts} from '../world/lab-failure';
 import type {Trace} from '../world/trace';
 
@@ -89,15 +89,23 @@ function functionsThatRan({trace, isSubjects}: CodeOfRun): readonly string[] {
   return RUNS[keyOf(last.input)] ?? [];
 }
 
-/** 'advanceCommitIndex (skeleton/commit.ts:28)' for 'commit.advanceCommitIndex'. */
+/**
+ * 'advanceCommitIndex (skeleton/commit.ts:28)' for 'commit.advanceCommitIndex'. The name
+ * 'kv-client.@requestTimeoutMs' stands for the function that reads this field.
+ */
 function codeOf(functions: readonly string[], modules: Modules): readonly string[] {
-  return functions.flatMap(name => {
+  const places = functions.flatMap(name => {
     const [file = '', functionName = ''] = name.split('.');
     const source = modules[`#solution/${file}`];
     if (source === undefined || source.shownAs.startsWith('harness/')) return [];
+    if (functionName.startsWith('@')) {
+      const reader = findFieldReader(source.file, functionName.slice(1));
+      return reader === undefined ? [] : [`${reader.name} (${source.shownAs}:${reader.line})`];
+    }
     const line = definitionLine(source.file, functionName);
     return line === null ? [] : [`${functionName} (${source.shownAs}:${line})`];
   });
+  return [...new Set(places)];
 }
 
 function keyOf(input: Input): string {

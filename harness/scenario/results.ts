@@ -186,11 +186,14 @@ function missedGoals(
   const first = runs[0]?.outcome;
   if (missed.length === 0 || first === undefined) return undefined;
   const {lab, name} = definition;
+  const goals = missed.map(goal => goal.replace(/^an? /, '')).join(', no ');
+  // A search of all schedules takes no virtual time.
+  const limit = first.virtualMs === 0 ? 'in any order of steps that was tried'
+    : `within ${first.virtualMs}ms of virtual time`;
   const {parts} = new LabFailure({
     kind: 'progress', rule: 'worlds-reach-their-goals', form: missed.join(', '),
-    claim: runs.length === 1
-      ? `No ${missed.join(', no ')} within ${first.virtualMs}ms of virtual time.`
-      : `No ${missed.join(', no ')} in ${runs.length} random worlds of about ` +
+    claim: runs.length === 1 ? `No ${goals} ${limit}.`
+      : `No ${goals} in ${runs.length} random worlds of about ` +
         `${first.virtualMs}ms of virtual time.`,
     why: {
       source: '§5',

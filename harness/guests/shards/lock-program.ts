@@ -9,6 +9,7 @@ import {acquire, release} from '#solution/shards/lock';
 import type {LockClient} from '#solution/shards/lock';
 import type {Guest, GuestContext} from '../../host/guest';
 import {refuseValue, shown} from './contract';
+import type {Lease} from './messages';
 import {Questions} from './questions';
 import {withCheckedCalls} from './typed-calls';
 
@@ -39,11 +40,10 @@ class LockProgram implements Guest {
     void answer.then(value => this.context.result(callId, value));
   }
 
-  /** How much longer this client has the lock, in ms. */
-  private async acquire(): Promise<number> {
+  private async acquire(): Promise<Lease> {
     const untilMs: unknown = await acquire(this.client);
     const leftMs = typeof untilMs === 'number' ? untilMs - this.context.now() : NaN;
-    if (leftMs > 0) return leftMs;
+    if (leftMs > 0) return {untilMs: untilMs as number, leftMs};
     return refuseValue({file: 'lock', function: 'acquire'}, `resolved to ${shown(untilMs)}: it ` +
       'resolves to the time until which this client has the lock, and that time is still to come');
   }

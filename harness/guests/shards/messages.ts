@@ -47,3 +47,6 @@ export interface ShardsSettings {
   /** All schedules are tried, and a state must not depend on the time. */
   readonly isSearched: boolean;
 }
+
+/** The time that `acquire` resolved to, by the client's clock, and how long it is until then. */
+export type Lease = {readonly untilMs: number; readonly leftMs: number};

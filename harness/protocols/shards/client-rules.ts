@@ -34,6 +34,8 @@ interface Open {
   readonly questions: Set<string>;
   /** Each time that a group did it. Only a `get` has several. */
   readonly done: Done[];
+  /** A group got it with a serial that an earlier operation had reached already. */
+  oldSerial?: Fact;
 }
 
 export class ClientRules {
@@ -56,9 +58,13 @@ export class ClientRules {
     if (open?.questions.has(id) !== true) return;
     const isRead = operation.op === 'get';
     const isKnown = session !== null && open.done.some(done => isSame(done.session, session));
-    if (isKnown ? !isRead : !isNew) return;
     const told = kvModel.describeInput(operation);
     const how = session === null ? 'without a session' : `as command ${session.serial}`;
+    if (!isKnown && !isNew) {
+      const what = `got ${told} ${how}, and that clientId had reached this serial before`;
+      open.oldSerial ??= {who: group, what, atMs: this.now()};
+    }
+    if (isKnown ? !isRead : !isNew) return;
     const fact = {who: group, what: `did ${told} ${how}, in shard ${shard}`, atMs: this.now()};
     const [first] = open.done;
     open.done.push({session, outcome: JSON.stringify(outcome), fact});
@@ -87,14 +93,16 @@ export class ClientRules {
     this.open.delete(client);
     if (open.done.some(one => one.outcome === outcome)) return;
     const done = open.done.at(-1);
+    const fact = done?.fact ?? open.oldSerial;
+    const notDone = fact === undefined ? 'not done' : 'old serial';
     throw new LabFailure({
-      kind: 'contract', rule: 'tells-the-outcome', form: done === undefined ? 'not done' : 'other',
+      kind: 'contract', rule: 'tells-the-outcome', form: done === undefined ? notDone : 'other',
       claim: done === undefined
         ? `${client} says that its operation is done, and no group has done it — a client asks ` +
           'until a group answers with ok: true, and each operation has a new serial.'
         : `${client} says that the outcome is ${outcome}, and the group has answered ` +
           `${done.outcome} — that is what the operation resolves to.`,
-      facts: done === undefined ? [] : [done.fact],
+      facts: fact === undefined ? [] : [fact],
       functions: ['shards/shard-client.perform'],
     });
   }

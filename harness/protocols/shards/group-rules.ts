@@ -14,12 +14,13 @@ import type {KvOutcome} from '../../raft/kv-messages';
 import {EVERY_RULE, LabFailure} from '../../world/lab-failure';
 import type {Fact, FailureParts, RuleId} from '../../world/lab-failure';
 import type {DoneCommand, Ledger, LedgerShard, RepeatedWrite} from './ledger';
+import {lostSessionOrigin, oldOutcomeOrigin, returnOrigin, strayFreezeOrigin} from './origins';
 
 type AnswerTo<Type extends Answered['type']> = Extract<Answered, {readonly type: Type}>;
 type Do = Extract<Question, {readonly type: 'Do'}>;
 type Ordered = Extract<Question, {readonly type: 'Freeze' | 'Install' | 'Drop'}>;
 
-interface Broken {
+interface Broken extends Pick<FailureParts, 'origin'> {
   readonly rule: RuleId;
   readonly kind?: FailureParts['kind'];
   readonly form?: string;
@@ -72,9 +73,11 @@ export class GroupRules {
       return;
     }
     if (!answer.ok) this.refuseRefusal(group, shard, told);
+    shard.isServedSinceArrival = true;
     const {outcome} = answer;
     if (before !== undefined) return this.judgeRepeat(group, shard, {asked, before, outcome});
     const value = ledger.valueOf(shard, operation.key);
+    const previous = shard.sessions.get(session?.clientId ?? '');
     if (ledger.perform(shard, group, {session, operation, outcome})) return;
     const found = `${group} answers ${told} with ${JSON.stringify(outcome)}, though the value of ` +
       `this key was ${value}`;
@@ -91,7 +94,8 @@ export class GroupRules {
       why: 'Clients were told that it was done. They must find it again, whichever group serves ' +
         'the shard now.',
       functions: hasMoved ? this.behind(shard, group, 'handleCommand', 'freeze', 'install')
-        : ['handleCommand'],
+        : ['handleCommand', 'startGroup'],
+      ...oldOutcomeOrigin(asked, outcome, previous),
     });
   }
 
@@ -145,6 +149,7 @@ export class GroupRules {
         'shard, and moves with it.',
       functions: this.behind(shard, group, 'handleCommand', ...isSameGroup ? []
         : ['freeze', 'install']),
+      ...isSameGroup ? {} : lostSessionOrigin(shard, session!.clientId, before),
     });
   }
 
@@ -165,13 +170,21 @@ export class GroupRules {
 
   private refuseRefusal(group: BoxId, shard: LedgerShard, told: string): never {
     const hasCome = shard.from !== null;
+    const form = hasCome ? 'has come' : 'from the beginning';
+    // A late request is to blame only if it can have undone a correct install.
+    const late = shard.late.get(group);
+    const isAfterLate = late !== undefined &&
+      (late.order !== 'install' || shard.isServedSinceArrival);
     this.refuse({
-      rule: 'shard-is-served', form: hasCome ? 'has come' : 'from the beginning',
+      rule: 'shard-is-served', form: isAfterLate ? 'after a late request' : form,
       claim: `${group} refuses a command for shard ${shard.shard}, which it serves — a shard is ` +
         'served as soon as it has arrived, and until it is frozen',
       facts: [...this.wayOf(shard, group), this.now(group, `refused ${told}`)],
       why: 'No other group has this shard, so clients ask again and again, and in vain.',
-      functions: this.behind(shard, group, 'handleCommand', hasCome ? 'install' : 'startGroup'),
+      functions: hasCome && !isAfterLate && !shard.isServedSinceArrival
+        ? ['install', 'startGroup', 'handleCommand']
+        : this.behind(shard, group, 'handleCommand', hasCome ? 'install' : 'startGroup'),
+      ...isAfterLate ? {} : returnOrigin(shard, group),
     });
   }
 
@@ -181,11 +194,13 @@ export class GroupRules {
     const {number} = asked;
     const name = `shard ${shard.shard}`;
     const isFirst = shard.holder === group && number > shard.number;
+    const hasArrived = shard.from !== null;
     if (isFirst) {
       Object.assign(shard, {
         holder: null, number, from: group, frozenAtMs: this.ledger.now(), isKept: true,
-        data: JSON.stringify(data),
+        data: JSON.stringify(data), isServedSinceArrival: false, strayFreeze: undefined,
       });
+      shard.departures.push({from: group, number});
       shard.late.delete(group);
     }
     const isKept = shard.from === group && shard.number === number && shard.isKept;
@@ -208,7 +223,8 @@ export class GroupRules {
       ],
       why: 'The first answer may be lost, or its mover may crash. Whoever asks next has to ' +
         'finish the work.',
-      functions: this.behind(shard, group, 'freeze'),
+      functions: this.behind(shard, group, 'freeze',
+        ...isFirst ? [hasArrived ? 'install' : 'startGroup'] : []),
     });
   }
 
@@ -216,17 +232,20 @@ export class GroupRules {
     const name = `shard ${shard.shard}`;
     const isDropped = shard.from === group && shard.number === number;
     if (isDropped && !this.isChecked('late-movers-get-nothing', 'dropped')) return;
+    const over = shard.from === null ? 'that configuration does not move the shard'
+      : `that is over: the shard has moved for configuration ${shard.number}`;
     this.refuse({
       rule: 'late-movers-get-nothing', form: isDropped ? 'dropped' : 'late',
       claim: `${group} hands on ${name} for configuration ${number} — ${isDropped
-        ? 'it was dropped, so there is nothing to hand on'
-        : `that is over: the shard has moved for configuration ${shard.number}`}`,
+        ? 'it was dropped, so there is nothing to hand on' : over}`,
       facts: [
         ...this.wayOf(shard, group),
         this.now(group, `was asked to freeze ${name} for configuration ${number}`),
       ],
       why: 'A request may be on its way for long. By its number a group knows that it is late.',
-      functions: isDropped ? ['drop', 'freeze'] : ['freeze'],
+      functions: isDropped ? ['drop', 'freeze']
+        : ['freeze', shard.holder === group ? 'install' : 'drop'],
+      ...strayFreezeOrigin(shard),
     });
   }
 

@@ -13,7 +13,7 @@ import type {ServerRow} from '../../scenario/outcome';
 import type {Ground} from '../../scenario/protocol';
 import type {Chance} from '../../world/chance';
 import {LabFailure} from '../../world/lab-failure';
-import type {Fact} from '../../world/lab-failure';
+import type {Fact, FailureParts} from '../../world/lab-failure';
 import type {Observer} from '../../world/observer';
 import {raftChecks} from '../raft/checks';
 import {RaftWatch} from '../raft/cluster/raft-watch';
@@ -58,7 +58,7 @@ export class GroupServers extends Boxes<RaftMessage> {
         servers, ownRecords: true, isRecording: false, isChecked: world.isChecked,
       }));
       this.watches.set(group, watch);
-      world.observe(hinting(watch, () => OF_RAFT));
+      world.observe(amending(watch, parts => ({hint: OF_RAFT, ...parts})));
     }
   }
 
@@ -80,7 +80,7 @@ export class GroupServers extends Boxes<RaftMessage> {
   /** Shows an observer what it would see if each group were one box. */
   outside(observer: Observer): Observer {
     const isInside = (box: BoxId): boolean => this.servers.includes(box);
-    const hinted = hinting(observer, box => this.hintAbout(box));
+    const hinted = amending(observer, (parts, box) => this.withRestart(parts, box));
     return {
       input: (box, input) => {
         const from = input.kind === 'receive' ? input.from : '';
@@ -100,13 +100,14 @@ export class GroupServers extends Boxes<RaftMessage> {
     };
   }
 
-  private hintAbout(group: BoxId): string | undefined {
+  /** A restart may play no part in the failure, so it is a fact and leaves the hint alone. */
+  private withRestart(parts: FailureParts, group: BoxId): FailureParts {
     const server = this.answeredLast.get(group);
     if (server === undefined || this.watches.get(group)!.view(server).incarnation === 0) {
-      return undefined;
+      return parts;
     }
-    return `${server} answered for ${group}, and had crashed before: all that your functions ` +
-      'know then is group.memory.';
+    const what = `answered for ${group}, and had restarted before: only group.memory survives that`;
+    return {...parts, facts: [...parts.facts ?? [], {who: server, what}]};
   }
 
   override async boot(): Promise<void> {
@@ -177,12 +178,14 @@ export class GroupServers extends Boxes<RaftMessage> {
 }
 
 /** Adds a hint to what an observer refuses, if it has none. */
-function hinting(observer: Observer, hintAbout: (box: BoxId) => string | undefined): Observer {
+function amending(
+  observer: Observer, amend: (parts: FailureParts, box: BoxId) => FailureParts,
+): Observer {
   const see = (box: BoxId, look: () => void): void => {
     try {
       look();
     } catch (error) {
-      throw withHint(error, hintAbout(box));
+      throw error instanceof LabFailure ? new LabFailure(amend(error.parts, box)) : error;
     }
   };
   return {
@@ -191,9 +194,4 @@ function hinting(observer: Observer, hintAbout: (box: BoxId) => string | undefin
     inputDone: (box, input) => see(box, () => observer.inputDone?.(box, input)),
     crashed: (box, records) => see(box, () => observer.crashed?.(box, records)),
   };
-}
-
-function withHint(error: unknown, hint: string | undefined): unknown {
-  if (hint === undefined || !(error instanceof LabFailure)) return error;
-  return new LabFailure({hint, ...error.parts});
 }

@@ -3,45 +3,75 @@
  *
  * Read next: scenario/advice.ts.
  */
+import type {Question} from '../../guests/shards/messages';
 import type {Advice, FailedRun, HintTable} from '../../scenario/advice';
 import {CODE_HINTS, contractHint} from '../../scenario/code-hints';
 
 const PAGE = 'labs/11-shards/README.md';
+/** A freeze, a drop and an install show how a shard left and came back. */
+const MOVER_REQUESTS_SHOWN = 3;
 
 function because(where: string, text: string, hint: string): Advice {
   return {why: {source: `${PAGE}, ${where}`, text}, hint};
 }
 
-const NUMBERS = 'Does the group remember a configuration number for each shard, even after it ' +
-  'has dropped the shard? Do freeze, install and drop all compare it?';
+const NUMBERS = 'Do freeze and install both store the configuration number of the shard, and ' +
+  'does it stay after a drop? Do freeze, install and drop all compare it?';
+
+const HOLDER_HINTS: Readonly<Record<string, string>> = {
+  'not written': 'Does acquire resolve only when the register holds this client\'s id? What does ' +
+    'it do if its write is refused?',
+  'too long': 'From which moment does acquire count the lease? The id may be written as soon as ' +
+    'the write is sent, and it may be old when a read finds it. Can a refused write count?',
+  'taken': 'Does acquire write only if the register is empty, holds its own id, or has an ageMs ' +
+    'of at least LEASE_MS? Does the write name the version of that very read?',
+};
+
+const OUTCOME_HINTS: Readonly<Record<string, string>> = {
+  'not done': 'Can perform resolve after a refusal or a timeout, or after many of them?',
+  'old serial': 'Does each operation get a higher serial than the one before, and does the ' +
+    'client remember it? Is the clientId side.id?',
+  'other': 'Does perform return the group\'s outcome unchanged, even if it is null, false, 0 or ' +
+    '""? Does it keep asking until it has one?',
+};
 
 const HINTS: HintTable = {
-  'one-holder-at-a-time': 'Does acquire resolve only when the register holds this client\'s id? ' +
-    'Do you count the lease from before the write, and take over only a lease that is over?',
+  'one-holder-at-a-time': ({parts: {form = ''}}) => HOLDER_HINTS[form]!,
   'gives-back-its-own': 'Does release check whose id is in the register before every attempt to ' +
     'write, and name the version that it has just read?',
   'asks-now-and-then': 'Does that loop pause before it tries again?',
 
   'command-done-once': sessionHint,
   'repeat-changes-nothing': sessionHint,
-  'finds-what-was-done': 'Does install ignore a request whose configuration number it has ' +
-    'already seen? Does freeze hand over all values of the shard?',
+  'finds-what-was-done': ({parts: {form}}) => form === 'after a move'
+    ? 'Does install ignore a request whose configuration number it has already seen? Does ' +
+      'freeze hand over all values of the shard? Does handleCommand perform every new command?'
+    : 'Does handleCommand perform every new command once, on the values of this shard, and ' +
+      'return that outcome? Can it take a new command for a repeat?',
   'one-group-serves': ({parts: {claim}}) => claim.includes('on its way')
     ? 'Does handleCommand refuse every command for a frozen shard, including a get?'
     : 'Does handleCommand check that the group serves this shard? Can a late install bring back ' +
       'a shard that has left? Compare its number with the last one you saw.',
-  'shard-is-served': NUMBERS,
+  'shard-is-served': refusalAdvice,
   'late-movers-get-nothing': NUMBERS,
-  'same-answer-to-each-mover': 'Does a second freeze with the same number return the same data ' +
-    'as the first? Can a late drop remove a shard that has come back?',
+  'same-answer-to-each-mover': ({parts: {form}}) => form === 'first'
+    ? 'Which number has startGroup or install stored for this shard, and does freeze accept a ' +
+      'higher one? Has install kept the data, and can a late drop have removed it?'
+    : 'Does a second freeze with the same number return the same data as the first? Can a late ' +
+      'drop remove a shard that has come back?',
   'forgets-what-left': because('"Rules"', 'Otherwise a group\'s memory grows with every move.',
-    'Does drop delete the shard\'s values and sessions, and keep only its number?'),
+    'Does drop delete the shard\'s values and sessions? Does it get that far: if it first ' +
+    'compares a number or a flag, has freeze stored what it expects?'),
 
   'next-before-moves': 'Does changeTo write the next configuration to the register, and check ' +
-    'that the write succeeded, before it moves any shard?',
+    'that the write succeeded, before it moves any shard? Does it move them for the number of ' +
+    'the next that it has read, which may not be the wanted one?',
   'next-before-current': 'Does changeTo first store the configuration as the next one, and make ' +
     'it the current one only in a second write?',
-  'numbers-go-up-by-one': 'Which number does your code give the next configuration?',
+  'numbers-go-up-by-one': ({parts: {form}}) => form === 'not cleared'
+    ? 'What does changeTo write as next when all shards have arrived?'
+    : 'Does changeTo write wanted unchanged? Does it first check, after every read, whether the ' +
+      'current configuration has reached that number already?',
   'begun-is-finished': 'If the register already names a next configuration, does changeTo finish ' +
     'that one before it starts its own?',
   'right-group-is-asked': 'Does changeTo skip the shards whose group does not change? Does ' +
@@ -57,12 +87,9 @@ const HINTS: HintTable = {
 
   'operation-done-once': 'Does perform choose one serial per operation, and send that session ' +
     'with every write and every retry?',
-  'tells-the-outcome': ({parts: {claim}}) => because('step 5',
+  'tells-the-outcome': ({parts: {form = ''}}) => because('step 5',
     'The caller relies on the outcome. Only the group that performed the operation knows it.',
-    claim.includes('no group has done it')
-      ? 'Can perform resolve after a refusal or a timeout? Does each operation get a new serial?'
-      : 'Does perform return the group\'s outcome unchanged, even if it is null, false, 0 or ""? ' +
-        'Does it keep asking until it has one?'),
+    OUTCOME_HINTS[form]!),
   'gets-there-in-time': waitingAdvice,
   'keeps-the-contract': run => isAboutRestart(run)
     ? 'A group restarts from the JSON of group.memory. Do you keep anything outside of it, or ' +
@@ -76,6 +103,25 @@ function isAboutRestart({parts: {claim}}: FailedRun): boolean {
   return claim.includes('was the last to run') && !claim.includes('which is not plain JSON');
 }
 
+/** The steps to show are the last requests of movers that the group got for the shard. */
+function refusalAdvice({parts: {claim, form}, steps}: FailedRun): Advice {
+  const [, group, shard] = /^(\w+) .*? shard (\d+)/.exec(claim) ?? [];
+  const hintSteps = steps.filter(step => {
+    if (step.kind !== 'input' || step.box !== group || step.input.kind !== 'receive') return false;
+    const asked = JSON.parse(step.input.message) as Question;
+    return 'number' in asked && asked.shard === Number(shard);
+  }).slice(-MOVER_REQUESTS_SHOWN).map(({sequence}) => sequence);
+  if (form === 'after a late request') return {hintSteps, hint: NUMBERS};
+  return {
+    hintSteps,
+    hint: form === 'has come'
+      ? 'Does install accept this number, given the one that startGroup has stored? Does it ' +
+        'store all that handleCommand checks?'
+      : 'Does startGroup give each shard of this group all that handleCommand checks? Does ' +
+        'handleCommand refuse only if this very shard is not here or frozen?',
+  };
+}
+
 function sessionHint({steps}: FailedRun): string {
   const hasMoved = steps.some(step => step.kind === 'input' && step.input.kind === 'receive' &&
     /"install"/i.test(step.input.message));
@@ -86,15 +132,21 @@ function sessionHint({steps}: FailedRun): string {
       'too? Does it recognise a stored outcome of null, false or 0?';
 }
 
-function waitingAdvice({parts: {form = ''}}: FailedRun): Advice {
+function waitingAdvice({parts: {form = '', functions = []}}: FailedRun): Advice {
   const never = 'Messages get lost and others crash, but everybody who keeps trying gets through.';
-  if (/lock|release|write of/.test(form)) {
+  if (functions[0] === 'shards/lock.release') {
+    return because('"Rules"', never, 'Does release write null if the register holds this ' +
+      'client\'s id, and name the version that it has just read? Does it end in every case?');
+  }
+  if (/lock|write of/.test(form)) {
     return because('"Rules"', never, 'Does acquire take over when a lease has ended, and ' +
-      'recognise its own id after a write that seemed to fail? Does release clear the id?');
+      'recognise its own id after a write that seemed to fail? Does its write name the version ' +
+      'that it has just read?');
   }
   if (/configuration|serves shard/.test(form)) {
     return because('"Rules"', never, 'If the register names a next configuration, does changeTo ' +
-      'finish that move itself? Does it ask again when a group does not answer?');
+      'finish that move itself? Does it read the register in every round, and does each write ' +
+      'name the version of that read?');
   }
   return because('"Rules"', never, 'Does perform read the configuration again after a refusal or ' +
     'a timeout? Does it accept null and false as outcomes?');

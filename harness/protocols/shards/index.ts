@@ -131,6 +131,8 @@ function stageOfShards(
   world.observe(groupServers.outside(new ShardsWatch(ledger, world.isChecked)));
   return {
     verbs: {shards, byHand, groupServers},
+    // The rules find their origins in the ledger, at the moment when they break.
+    originOf: ({origin}) => origin,
     remark: groupServers.boxes.length > 0 ? ONE_BOX : undefined,
     boot: async () => {
       await shards.boot();

@@ -13,6 +13,8 @@ export interface Holding {
   readonly client: BoxId;
   readonly sinceMs: number;
   untilMs: number;
+  /** When the register last took this client's id before. Undefined if it never has. */
+  readonly writtenAtMs: number | undefined;
 }
 
 /** This constant repeats the one in skeleton/shards/lock.ts. */
@@ -32,6 +34,7 @@ export class LockRules {
 
   /** The write whose value is in the register. */
   private last: LockWrite & {readonly atMs: number} | undefined;
+  private readonly writtenAtMsByClient = new Map<BoxId, number>();
 
   /** @param now virtual time in ms. */
   constructor(private readonly now: () => number) {}
@@ -39,24 +42,33 @@ export class LockRules {
   acquired(client: BoxId, leftMs: number): void {
     const sinceMs = this.now();
     const other = this.holder;
-    this.holdings.push({client, sinceMs, untilMs: sinceMs + leftMs});
+    const writtenAtMs = this.writtenAtMsByClient.get(client);
+    const own = {client, sinceMs, untilMs: sinceMs + leftMs, writtenAtMs};
+    this.holdings.push(own);
     if (other === undefined) return;
     const {last} = this;
     const isWritten = last?.client === client && last.value !== null;
+    const unwritten = isWritten ? [other].find(one => one.writtenAtMs === undefined) : own;
+    const isTooLong = sinceMs >= (other.writtenAtMs ?? Infinity) + LEASE_MS;
     throw new LabFailure({
-      kind: 'safety', rule: 'one-holder-at-a-time', form: isWritten ? 'taken' : 'not written',
+      kind: 'safety', rule: 'one-holder-at-a-time',
+      form: unwritten === undefined ? isTooLong ? 'too long' : 'taken' : 'not written',
       claim: `${client} has the lock, and so has ${other.client} — one client has it at a time.`,
       facts: [
-        {who: other.client, what: `has it until t=${other.untilMs}ms`, atMs: other.sinceMs},
-        {who: client, what: `has it until t=${sinceMs + leftMs}ms`, atMs: sinceMs},
+        ...other.writtenAtMs === undefined ? [] : [{
+          who: other.client, atMs: other.writtenAtMs,
+          what: `had its id written, for a lease until t=${other.writtenAtMs + LEASE_MS}ms`,
+        }],
+        ...[other, own].map(one =>
+          ({who: one.client, what: `has it until t=${one.untilMs}ms`, atMs: one.sinceMs})),
       ],
       why: {
         source: 'the lock',
-        text: isWritten
+        text: unwritten === undefined
           ? 'The lease begins when the id is written, and the answer comes later. Others take ' +
             'the lock as soon as the register says that the lease is over.'
-          : `The id of ${client} is not in the register. acquire resolves only when it is, ` +
-            'however many tries that takes.',
+          : `The id of ${unwritten.client} is not in the register. acquire resolves only when it ` +
+            'is, however many tries that takes.',
       },
       functions: ['shards/lock.acquire'],
     });
@@ -68,6 +80,7 @@ export class LockRules {
     const {client, value, during} = write;
     const atMs = this.now();
     this.last = {...write, atMs};
+    if (value !== null) this.writtenAtMsByClient.set(client, atMs);
     if (last === undefined || last.value === null || last.client === client) return;
     if (atMs - last.atMs >= LEASE_MS || value !== null && during === 'acquire') return;
     throw new LabFailure({
@@ -92,6 +105,17 @@ export class LockRules {
     for (const one of this.holdings) {
       if (one.client === client) one.untilMs = Math.min(one.untilMs, this.now());
     }
+  }
+
+  /** The client whose id is in the register, until that lease is over. */
+  get leaseHolder(): BoxId | undefined {
+    const {last} = this;
+    if (last === undefined || last.value === null) return undefined;
+    return this.now() < last.atMs + LEASE_MS ? last.client : undefined;
+  }
+
+  has(client: BoxId): boolean {
+    return this.holdings.some(one => one.client === client && one.untilMs > this.now());
   }
 
   /** The client that has the lock now. */

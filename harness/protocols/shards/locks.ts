@@ -5,7 +5,7 @@
  */
 import {Boxes} from '../../cluster/boxes';
 import {REGISTER} from '../../guests/shards/messages';
-import type {Asked, ShardsMessage} from '../../guests/shards/messages';
+import type {Asked, Lease, ShardsMessage} from '../../guests/shards/messages';
 import type {BoxId} from '../../host/box';
 import type {Call} from '../../world/calls';
 import type {Fact} from '../../world/lab-failure';
@@ -27,26 +27,34 @@ export class Locks extends Boxes<ShardsMessage> {
   private readonly writes = new Map<string, LockWrite>();
   private version = 0;
   private isReleaseAwaited = false;
+  /** Clients whose last call is `release`. */
+  private readonly releasing = new Set<BoxId>();
 
   constructor(world: World, readonly clients: readonly BoxId[]) {
     super(world, [REGISTER, ...clients]);
     const rules = this.rules = new LockRules(() => world.nowMs);
     this.asked = new AskedCount(world, 'Read');
     this.silent = new WaitingClients(world);
-    const {waiting} = this;
+    const {waiting, releasing} = this;
     world.observe({
       input: (box, input) => {
         if (input.kind !== 'call') return;
-        if (input.method === 'acquire') waiting.add(box);
-        else if (input.method === 'release') rules.lost(box);
+        if (input.method === 'acquire') {
+          waiting.add(box);
+          releasing.delete(box);
+        } else if (input.method === 'release') {
+          rules.lost(box);
+          releasing.add(box);
+        }
       },
       effect: (box, effect) => {
         if (effect.kind === 'send') this.sent(box, effect.to, effect.message);
         if (effect.kind !== 'result' || !waiting.delete(box)) return;
-        rules.acquired(box, Number(effect.value));
+        rules.acquired(box, (JSON.parse(effect.value) as Lease).leftMs);
       },
       crashed: box => {
         waiting.delete(box);
+        releasing.delete(box);
         rules.lost(box);
       },
     });
@@ -154,7 +162,13 @@ export class Locks extends Boxes<ShardsMessage> {
   }
 
   protected override get suspects(): readonly string[] {
-    return [this.isReleaseAwaited ? 'shards/lock.release' : 'shards/lock.acquire'];
+    if (this.isReleaseAwaited) return ['shards/lock.release'];
+    return [...this.leftBehind.map(() => 'shards/lock.release'), 'shards/lock.acquire'];
+  }
+
+  /** The client that has called `release`, if its id is still in the register and counts. */
+  private get leftBehind(): readonly BoxId[] {
+    return [...this.releasing].filter(client => client === this.rules.leaseHolder);
   }
 
   whatAllDid(): readonly Fact[] {
@@ -164,13 +178,15 @@ export class Locks extends Boxes<ShardsMessage> {
         : `had the lock until t=${last.untilMs}ms`;
       return {who, what: `${what}${this.waiting.has(who) ? ', and waits for it' : ''}`};
     });
-    return [...had, ...this.silent.facts];
+    const left = this.leftBehind.map(who =>
+      ({who, what: 'has called release, but its id is still in the register'}));
+    return [...had, ...left, ...this.silent.facts];
   }
 
   get rows() {
     return this.servers.map(id => ({
       id, role: !this.isUp(id) ? 'crashed' : id === REGISTER ? 'register' : 'client',
-      ...id === REGISTER ? {} : {cells: {has: this.rules.holder?.client === id ? 'the lock' : ''}},
+      ...id === REGISTER ? {} : {cells: {has: this.rules.has(id) ? 'the lock' : ''}},
     }));
   }
 }

@@ -9,12 +9,13 @@
 import type {Configurations, Question} from '../../guests/shards/messages';
 import type {BoxId} from '../../host/box';
 import {EVERY_RULE, LabFailure} from '../../world/lab-failure';
-import type {Fact, RuleId} from '../../world/lab-failure';
+import type {Fact, FailureParts, RuleId} from '../../world/lab-failure';
 import type {Ledger, LedgerShard} from './ledger';
+import {strayFreezeOrigin} from './origins';
 
 type Install = Extract<Question, {readonly type: 'Install'}>;
 
-interface Broken {
+interface Broken extends Pick<FailureParts, 'origin'> {
   readonly rule: RuleId;
   readonly form?: string;
   readonly claim: string;
@@ -35,7 +36,11 @@ export class MoverRules {
     const shard = this.ledger.shards[asked.shard]!;
     const name = `shard ${asked.shard}`;
     // A mover that is late does no harm: every group knows by the number that it is.
-    if (number <= current.number) return;
+    if (number <= current.number) {
+      const isOfMove = shard.departures.some(one => one.from === group && one.number === number);
+      if (asked.type === 'Freeze' && !isOfMove) shard.strayFreeze = {mover, group, number};
+      return;
+    }
     if (next?.number !== number) {
       this.refuse({
         rule: 'next-before-moves',
@@ -98,11 +103,19 @@ export class MoverRules {
     else this.expectFinished(mover, before, after);
     const {current, next} = after;
     if (next === null || next.number === current.number + 1) return;
+    const isLeft = !isSame && next.number === current.number;
     this.refuse({
       rule: 'numbers-go-up-by-one',
-      claim: `${mover} makes ${next.number} the next configuration, while ${current.number} is ` +
-        'the current one — each has the number that follows',
-      why: 'Movers and groups tell by the number what is late.',
+      ...isLeft ? {
+        form: 'not cleared',
+        claim: `${mover} makes configuration ${current.number} the current one, and leaves it as ` +
+          'the next one too — next is null when nothing is to be done',
+        why: 'A mover that finds a next configuration finishes it, and cannot begin its own.',
+      } : {
+        claim: `${mover} makes ${next.number} the next configuration, while ${current.number} is ` +
+          'the current one — each has the number that follows',
+        why: 'Movers and groups tell by the number what is late.',
+      },
       functions: ['changeTo'],
     });
   }
@@ -145,7 +158,7 @@ export class MoverRules {
         why: 'Whoever reads the register believes that all is done. If this mover crashes now, ' +
           'nobody finishes its work, and the next move takes the shard from a group that has not ' +
           'got it.',
-        functions: ['changeTo', 'moveShard'],
+        functions: ['changeTo', 'moveShard'], ...strayFreezeOrigin(missing),
       });
     }
     const kept = moved.find(({isKept}) => isKept);

@@ -45,6 +45,7 @@ export class Shards extends Boxes<ShardsMessage> {
   private readonly waiting: WaitingClients;
   /** Commands of the test itself. */
   private commands = 0;
+  private readonly wantedNumbers = new Map<Call, number>();
 
   private readonly ledger: Ledger;
   private readonly byHand: AskedByHand;
@@ -97,11 +98,10 @@ export class Shards extends Boxes<ShardsMessage> {
   async ends(call: Call, withinMs = DONE_WITHIN_MS): Promise<void> {
     const {box} = call;
     const isMover = this.movers.includes(box);
-    const {current, next} = this.ledger.configurations;
     this.mayOwe = isMover ? 'shards/mover.changeTo' : 'shards/shard-client.perform';
     await this.runUntil(() => call.done, {
       withinMs,
-      what: isMover ? `configuration ${(next ?? current).number + 1} from ${box}`
+      what: isMover ? `configuration ${this.wantedNumbers.get(call)} from ${box}`
         : `answer to ${box}`,
     });
   }
@@ -120,7 +120,14 @@ export class Shards extends Boxes<ShardsMessage> {
     const shards = last.shards.map((group, shard) => moves[shard] ?? group);
     const wanted = {number: last.number + 1, shards};
     this.world.act(`${mover} is to lead to ${inWords(wanted)}`, {kind: 'change', boxes: [mover]});
-    return this.world.call(mover, 'changeTo', wanted);
+    return this.callMover(mover, 'changeTo', wanted);
+  }
+
+  private callMover(mover: BoxId, method: string, given: object): Call {
+    const {current, next} = this.ledger.configurations;
+    const call = this.world.call(mover, method, given);
+    this.wantedNumbers.set(call, (next ?? current).number + 1);
+    return call;
   }
 
   /** The same, and waits until it has been done. */
@@ -133,7 +140,7 @@ export class Shards extends Boxes<ShardsMessage> {
     this.world.act(`${mover} spreads the shards over ${groups.join(' ')}`, {
       kind: 'spread', boxes: [mover],
     });
-    return this.world.call(mover, 'spread', {groups});
+    return this.callMover(mover, 'spread', {groups});
   }
 
   /** The same, and waits until it has been done. */
@@ -155,6 +162,12 @@ export class Shards extends Boxes<ShardsMessage> {
     await this.runUntil(() => this.held({type: 'Done', to: client}).length > 0, {
       withinMs: DONE_WITHIN_MS, what: `question of ${client} to a group`,
     });
+  }
+
+  /** Waits for a crash that `crashAfter` has arranged. A wrong mover may never get that far. */
+  async moverHasCrashed(mover: BoxId, what: string): Promise<void> {
+    this.mayOwe = 'shards/mover.changeTo';
+    await this.runUntil(() => !this.isUp(mover), {withinMs: DONE_WITHIN_MS, what});
   }
 
   /** Lets time pass until a client has asked very often, or for minutes. Returns the time in ms. */

@@ -3,7 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {definitionLine} from '../../../harness/host/definition-line';
+import {definitionLine, findFieldReader} from '../../../harness/host/definition-line';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 
 const TEXT = `export class Reads {
@@ -20,6 +20,26 @@ export async function ask(): Promise<void> {}
 export const tell = (): void => undefined;
 `;
 
+const CLIENT = `export class KvClient {
+    constructor(private side: Side) {
+        this.pauseMs = side.timeoutMs / 4;
+    }
+    next() { this.turn++; }
+    /** Waits for side.timeoutMs. */
+    receive(
+        from: string,
+    ): void {
+        if (from) {
+        }
+        clearTimeout(this.timer);
+    }
+    private async ask<T>(): Promise<T> {
+        setTimeout(() => {
+        }, this.side.timeoutMs);
+    }
+}
+`;
+
 describe('the line of a definition', () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-lines-'));
   const file = path.join(folder, 'reads.ts');
@@ -30,5 +50,16 @@ describe('the line of a definition', () => {
     ['read', 7], ['Reads', 1], ['ask', 11], ['tell', 12], ['inner', 4], ['absent', null],
   ] as const) {
     it(`of ${name} is ${line}`, () => expect(definitionLine(file, name)).to.equal(line));
+  }
+
+  for (const [field, reader] of [
+    ['timeoutMs', {name: 'ask', line: 14}], ['timer', {name: 'receive', line: 7}],
+    ['turn', {name: 'next', line: 5}], ['pauseMs', undefined],
+  ] as const) {
+    it(`that reads ${field} is ${reader?.line ?? 'not found'}`, () => {
+      const client = path.join(folder, 'client.ts');
+      fs.writeFileSync(client, CLIENT);
+      expect(findFieldReader(client, field)).to.deep.equal(reader);
+    });
   }
 });

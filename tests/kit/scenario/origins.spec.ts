@@ -61,6 +61,14 @@ const ROWS: readonly Row[] = [
     'receive', /^C1 set a timer with its request at t=\d+ms\. The results arrived .* kept running/],
   [7, 'snapshot-brings-it-back', 'kv-store.ts', ['sessions: [...this.sessions]}', 'sessions: []}'],
     'snapshot', /as if it had lost its sessions .* contains no clientId/],
+  [7, 'snapshot-brings-it-back', 'kv-store.ts', ['new Map(sessions)', 'new Map()'],
+    'restore', /That snapshot contains the clientId "ann" of the retry/],
+  [7, 'any-outcome-in-a-snapshot', 'kv-store.ts',
+    ['[...this.sessions]}', "[...this.sessions].filter(([id]) => id !== 'ann')}"],
+    'snapshot', /That snapshot lacks the clientId "ann" of the retry/],
+  [7, 'exact-snapshot', 'kv-server.ts',
+    ['command === null ? null', 'command === null || !this.waiters.has(index) ? null'],
+    'apply', /as if it had left out the writes to that key for which it answered no client/],
   [7, 'exact-snapshot', 'kv-server.ts', [
     '    const outcome = command === null ?',
     '    if (this.isSnapshotDue()) this.saveSnapshot(index);\n' +
@@ -68,9 +76,22 @@ const ROWS: readonly Row[] = [
   ], 'apply', /as if each snapshot that it restored lacked its last entry/],
   [7, 'snapshot-rpc', 'kv-client.ts',
     ['askNext(), this.side.requestTimeoutMs);', 'ask(server), this.side.requestTimeoutMs);'],
-    'set', /^S\d refused the request at t=\d+ms\. It leads now, but C1 has not asked it again/],
+    'ask', /^S\d refused the request at t=\d+ms\. It leads now, but C1 has not asked it again/],
+  [7, 'one-partition', 'kv-client.ts',
+    ['askNext(), this.side.requestTimeoutMs);', 'ask(server), this.side.requestTimeoutMs);'],
+    'ask', /which leads|It leads now/],
   [6, 'read', 'reads.ts', ['if (this.confirming.length === 0) this.beginRound();', ''],
     'read', /began no round for it\. Its requests still carry no round/],
+  [11, 'moves', 'shards/mover.ts', ['number: next.number', 'number: current.number'],
+    'changeTo', /^M1 asked G1 to freeze shard 0 for configuration 1\. That configuration was not/],
+  [11, 'late-move', 'shards/shard-server.ts',
+    ['{number, isServed: true, data};', '{number, isServed: number < 3, data};'],
+    'install', /^Shard 0 left G1 in configuration 2, and came back in configuration 3/],
+  [11, 'own-shards', 'shards/shard-server.ts', ['serial <= last.serial', 'serial >= last.serial'],
+    'handleCommand', /^Command 3 of C1 is new, but it got the same outcome as command 1/],
+  [11, 'sessions-move', 'shards/shard-server.ts',
+    ['{number, isServed: true, data};', '{number, isServed: true, data: {...data, sessions: {}}};'],
+    'install', /^The data that G1 handed on for shard 0 contains the clientId "C1"/],
 ];
 
 describe('the cause of a failure', () => {

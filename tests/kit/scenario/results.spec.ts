@@ -73,6 +73,12 @@ describe('the seeds of a scenario', () => {
     expect(result.shown.failure?.conditions).to.equal('loss 10 %');
   });
 
+  it('name a missed goal without its article, and without a time if none passed', async () => {
+    const definition = {...withThreeSeeds(() => undefined, ['a winner']), seeds: [1]};
+    const {shown} = await resultOf(definition, {subject, host});
+    expect(shown.failure?.parts.claim).to.equal('No winner in any order of steps that was tried.');
+  });
+
   it('name the faults without which the failing one passes', async () => {
     const result = await run(({allows}) => { if (allows('loss') && allows('delay')) fail(); });
     expect(result.shown.failure?.needs).to.deep.equal(['loss', 'delay']);

@@ -170,7 +170,8 @@ function storeAdvice({steps, parts: {claim}}: FailedRun): string | Advice {
   if (steps.some(step => step.kind === 'effect' && step.effect.kind === 'restore')) {
     return {
       hint: 'A server has restored a snapshot. Is it a copy of all values and all sessions, as ' +
-        'they were right after its index? Does restore replace everything in the store?',
+        'they were right after its index? Does restore replace everything in the store? Does ' +
+        'KvServer.apply give every entry to the store, even if nobody waits for it?',
       functions: ['kv-store.snapshot', 'kv-store.restore', 'kv-server.restore', 'kv-server.apply'],
     };
   }
@@ -179,8 +180,11 @@ function storeAdvice({steps, parts: {claim}}: FailedRun): string | Advice {
       'every clientId, even if that outcome is null, false or 0? Does it skip earlier serials?';
   }
   if (requests.length === 0) {
-    return 'Does every server apply every command exactly once, even if it has no session and ' +
-      'nobody waits for it?';
+    return {
+      hint: 'Does every server apply every command exactly once, even if it has no session and ' +
+        'nobody waits for it?',
+      functions: ['kv-store.apply', 'kv-server.apply'],
+    };
   }
   // Copies of earlier tests write "asked for get".
   const isAboutGet = /(?:outcome of|for) get /.test(claim);

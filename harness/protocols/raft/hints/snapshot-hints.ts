@@ -37,9 +37,9 @@ export const SNAPSHOT_HINTS: HintTable = {
     'snapshot is taken, sent and installed? Which index belongs to this data?',
   'snapshot-knows-its-last-term': bySituation({
     restart: 'Does restore pass both the index and the term of the snapshot to resetTo?',
-    install: KEEP,
-    otherwise: 'Where does takeSnapshot get lastIncludedTerm from? It must be the term of the ' +
-      'entry at that index.',
+    install: `${KEEP} Do both store the right term?`,
+    otherwise: 'Where do takeSnapshot and discardThrough get lastIncludedTerm from? It must be ' +
+      'the term of the entry at that index, read before that entry is gone.',
   }),
   'names-the-last-included-entry': 'Do lastIncludedIndex and lastIncludedTerm describe the last ' +
     'entry in the snapshot, both in takeSnapshot and in installSnapshotFor?',

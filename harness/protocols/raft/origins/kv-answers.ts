@@ -32,6 +32,8 @@ export interface GivenAnswer {
   readonly committedAtArrival: number;
   /** All snapshots that the server has restored so far, oldest first. */
   readonly restores: readonly Restore[];
+  /** The entries since its last start or snapshot that it applied without answering anybody. */
+  readonly unawaited: readonly number[];
 }
 
 type Arrival = Pick<GivenAnswer, 'command' | 'appliedAtArrival' | 'committedAtArrival'>;
@@ -41,6 +43,7 @@ export function answersIn(steps: readonly Step[]): readonly GivenAnswer[] {
   for (const {box, atMs, input, effects} of turnsOf(steps)) {
     reader.input(box, input);
     for (const effect of effects) reader.effect(box, effect, atMs);
+    reader.inputDone(box);
   }
   return reader.answers;
 }
@@ -50,13 +53,19 @@ class AnswerReader {
   private committed = 0;
   private readonly appliedByServer = new Map<string, number>();
   private readonly restoresByServer = new Map<string, readonly Restore[]>();
+  private readonly unawaitedByServer = new Map<string, readonly number[]>();
+  /** The entries that this input has applied. An answer to a write clears the list. */
+  private justApplied: number[] = [];
   /** A request's name is its session, or the number of its call. */
   private readonly firstArrivalByRequest = new Map<string, Omit<Arrival, 'appliedAtArrival'>>();
   private readonly arrivalByServerAndRequest = new Map<string, Arrival>();
   private readonly ambiguousRequests = new Set<string>();
 
   input(server: string, input: Input): void {
-    if (input.kind === 'boot') this.appliedByServer.set(server, 0);
+    if (input.kind === 'boot') {
+      this.appliedByServer.set(server, 0);
+      this.unawaitedByServer.delete(server);
+    }
     if (input.kind === 'call' && input.method === 'request') {
       this.arrived(server, `call ${input.callId}`, JSON.parse(input.arguments) as KvCommand);
     }
@@ -72,7 +81,9 @@ class AnswerReader {
       this.appliedByServer.set(server, effect.index);
       this.committed = Math.max(this.committed, effect.index);
     }
+    if (effect.kind === 'apply') this.justApplied.push(effect.index);
     if (effect.kind === 'restore') {
+      this.unawaitedByServer.delete(server);
       const restore = {index: effect.index, snapshot: effect.snapshot, atMs, appliedBefore};
       this.restoresByServer.set(server, [...this.restoresByServer.get(server) ?? [], restore]);
     }
@@ -85,6 +96,15 @@ class AnswerReader {
     if (message?.type !== 'KvResults' || !message.ok) return;
     const {clientId, serial, outcome} = message;
     this.answered(`${serial} ${clientId}`, {server, atMs, outcome});
+  }
+
+  inputDone(server: string): void {
+    if (this.justApplied.length > 0) this.unawaitedByServer.set(server, this.unawaited(server));
+    this.justApplied = [];
+  }
+
+  private unawaited(server: string): readonly number[] {
+    return [...this.unawaitedByServer.get(server) ?? [], ...this.justApplied];
   }
 
   private arrived(server: string, request: string, command: KvCommand): void {
@@ -105,10 +125,11 @@ class AnswerReader {
   ): void {
     const {server} = answer;
     const arrival = this.arrivalByServerAndRequest.get(`${server} ${request}`);
+    if (arrival?.command.operation.op !== 'get') this.justApplied = [];
     if (arrival === undefined || this.ambiguousRequests.has(request)) return;
     this.answers.push({
       ...arrival, ...answer, applied: this.appliedByServer.get(server) ?? 0,
-      restores: this.restoresByServer.get(server) ?? [],
+      restores: this.restoresByServer.get(server) ?? [], unawaited: this.unawaited(server),
     });
   }
 }

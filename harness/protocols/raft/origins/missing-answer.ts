@@ -13,6 +13,9 @@ import type {Passage} from './exchanges';
 import type {StuckCluster} from './missing-link';
 import {turnsOf} from './turns';
 
+/** Most clients set their timeout in a helper, whose name is their own choice. */
+const TIMEOUT = 'kv-client.@requestTimeoutMs';
+
 /** Undefined if the client is still asking, and may get its answer yet. */
 export function missingAnswer(client: string, cluster: StuckCluster): Origin | undefined {
   const {exchanges: {sent, arrived}, steps, views} = cluster;
@@ -55,12 +58,13 @@ export function retryingFunctions(client: string, steps: readonly Step[]): reado
   const inputs = turnsOf(steps).filter(({box}) => box === client).map(({input}) => input);
   const called = inputs.findLastIndex(({kind}) => kind === 'call');
   const call = inputs[called];
-  if (call?.kind !== 'call') return ['kv-client.receive'];
-  const own = `kv-client.${call.method}`;
+  // The trace of a long wait no longer has the call.
+  const own = call?.kind === 'call' ? [`kv-client.${call.method}`] : [];
   const heard = inputs.findLastIndex(({kind}) => kind === 'receive');
-  if (heard < called) return [own];
+  if (heard < called) return [TIMEOUT, ...own];
   // The first timer after a refusal may be a pause that receive has set.
-  return inputs.length - heard > 2 ? [own, 'kv-client.receive'] : ['kv-client.receive', own];
+  return heard < 0 || inputs.length - heard > 2 ? [TIMEOUT, 'kv-client.receive', ...own]
+    : ['kv-client.receive', TIMEOUT, ...own];
 }
 
 function unanswered(leader: ServerView, {clientId, serial}: KvRequest): Origin | undefined {

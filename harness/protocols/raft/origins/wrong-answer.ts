@@ -23,6 +23,9 @@ const OF_OUTCOMES: ReadonlySet<RuleId | undefined> = new Set<RuleId>([
 /** A snapshot that is taken late is tried with up to this many entries too many. */
 const ENTRIES_AHEAD_MAX = 5;
 
+const EVERY_ENTRY_HINT = 'Does KvServer.apply give every entry to the store, also on a ' +
+  'follower, where nobody waits for it? If so, did the store take that write for a retry?';
+
 interface Run {
   readonly commands: Commands;
   readonly steps: readonly Step[];
@@ -35,7 +38,8 @@ export function wrongAnswer(
   if (commands.length === 0) return undefined;
   const answer = answersIn(steps).find(one => isWrong(one, commands));
   if (answer === undefined) return undefined;
-  return earlyRead(answer, commands) ?? damagedSnapshot(answer, commands, steps);
+  return earlyRead(answer, commands) ?? damagedSnapshot(answer, commands, steps) ??
+    skippedUnawaited(answer, {commands, steps});
 }
 
 function damagedSnapshot(
@@ -93,6 +97,26 @@ function earlyRead(answer: GivenAnswer, commands: Commands): Origin | undefined 
   };
 }
 
+function skippedUnawaited(answer: GivenAnswer, {commands, steps}: Run): Origin | undefined {
+  const {server, outcome, applied, unawaited} = answer;
+  const skipped = writesToKey(answer, commands, {after: 0, upTo: applied})
+    .filter(index => unawaited.includes(index));
+  const index = skipped.at(-1);
+  if (index === undefined || outcome === outcomeWith({}, answer, commands) ||
+    outcome !== outcomeWith({skipped}, answer, commands)) return undefined;
+  return {
+    text: `${inWords(answer)}, as if it had left out the writes to that key for which it ` +
+      `answered no client. The last of them is at index ${index}.`,
+    why: {
+      source: '§5.3, §8',
+      text: 'Every server applies every entry to its store: as a follower, and again after a ' +
+        'restart. A server that leaves one out gives wrong answers once it leads.',
+    },
+    steps: applyStep(index, steps.toReversed(), server),
+    hint: EVERY_ENTRY_HINT, functions: ['kv-server.apply', 'kv-store.apply'],
+  };
+}
+
 function skippedWrites(answer: GivenAnswer, restore: Restore, {commands, steps}: Run): Origin {
   const [index = 0] = writesToKey(answer, commands, {after: restore.index, upTo: answer.applied});
   const isSnapshotSound = isSavedBefore(index, restore, steps);
@@ -107,9 +131,7 @@ function skippedWrites(answer: GivenAnswer, restore: Restore, {commands, steps}:
         text: 'After a snapshot, every server applies each later entry to its store, whether it ' +
           'leads or not. A server that leaves one out gives wrong answers once it leads.',
       },
-      hint: 'Does KvServer.apply give every entry to the store, also on a follower, where nobody ' +
-        'waits for it? If so, did the store take that write for a retry?',
-      functions: ['kv-server.apply', 'kv-store.apply'],
+      hint: EVERY_ENTRY_HINT, functions: ['kv-server.apply', 'kv-store.apply'],
     } : {
       hint: 'Did the store take that write for a retry? Is the snapshot a copy of all values and ' +
         'all sessions, or can later commands still change an object in it?',
@@ -129,27 +151,46 @@ function lostSession(
   answer: GivenAnswer, restore: Restore, commands: Commands,
 ): Origin | undefined {
   const {index, snapshot} = restore;
+  const retrying = retryingClients(answer, restore, commands);
+  if (retrying.length === 0) return undefined;
   if (answer.outcome !== outcomeWith({sessionsLostAt: index}, answer, commands)) return undefined;
   const clientIds = commands.slice(0, index).flatMap(one => one?.session?.clientId ?? []);
-  const hasSessions = clientIds.some(id => snapshot.includes(JSON.stringify(id).slice(1, -1)));
+  const isSaved = (id: string): boolean => snapshot.includes(JSON.stringify(id).slice(1, -1));
+  const unsaved = retrying.find(id => !isSaved(id));
+  const hasSessions = clientIds.some(isSaved);
+  const contents = `${unsaved === undefined ? 'contains' : 'lacks'} the clientId ` +
+    `${JSON.stringify(unsaved ?? retrying[0])} of the retry`;
   return {
     text: `${inWords(answer)}, as if it had lost its sessions when it restored the snapshot. ` +
-      `That snapshot contains ${hasSessions ? 'a' : 'no'} clientId.`,
+      `That snapshot ${hasSessions ? contents : 'contains no clientId'}.`,
     why: {
       source: '§7, §8',
       text: 'A snapshot replaces the entries from which a server knows its clients. If the ' +
         'sessions do not come back with it, a retry is performed a second time.',
     },
     evidence: restored(answer, restore),
-    ...hasSessions ? {
-      hint: 'Does snapshot keep every session, whatever its outcome? Does restore bring them all ' +
-        'back, in the form that apply looks for?',
-      functions: ['kv-store.snapshot', 'kv-store.restore', 'kv-store.apply'],
+    ...hasSessions && unsaved === undefined ? {
+      hint: 'Does restore bring all sessions back, in the form that apply looks for? Does ' +
+        'snapshot keep the last serial and the outcome of each?',
+      functions: ['kv-store.restore', 'kv-store.snapshot', 'kv-store.apply'],
     } : {
-      hint: 'Print what KvStore.snapshot returns. Are the sessions in it, as plain JSON?',
+      hint: 'Print what KvStore.snapshot returns. Does it keep every session, whatever its ' +
+        'outcome, as plain JSON?',
       functions: ['kv-store.snapshot'],
     },
   };
+}
+
+/** The clients that repeated, after the snapshot, a write to the answer's key from before it. */
+function retryingClients(
+  answer: GivenAnswer, {index}: Restore, commands: Commands,
+): readonly string[] {
+  const before = commands.slice(0, index).flatMap(one => one?.session ?? []);
+  return writesToKey(answer, commands, {after: index, upTo: answer.applied})
+    .flatMap(at => commands[at - 1]?.session ?? [])
+    .filter(({clientId, serial}) =>
+      before.some(one => one.clientId === clientId && one.serial >= serial))
+    .map(({clientId}) => clientId);
 }
 
 function lostEntry(answer: GivenAnswer, restore: Restore, commands: Commands): Origin | undefined {

@@ -11,6 +11,7 @@ export const mutants = mutantsOf(11, 'shards/lock.ts', {
     edits: [['value !== null && ageMs < LEASE_MS', 'value === client.id && ageMs < 0']],
     caughtBy: ['next'],
     says: /C2 has the lock, and so has C1/,
+    hint: /^Does acquire write only if the register is empty/,
   },
   'L-waits-for-ever': {
     mistake: 'waits until somebody gives the lock back, also if its holder has crashed',
@@ -64,6 +65,7 @@ export const mutants = mutantsOf(11, 'shards/lock.ts', {
     edits: [['  if (value === client.id) await', '  if (value === null) await']],
     caughtBy: ['next'],
     says: /No lock for C1 within 200ms/,
+    hint: /^Does release write null/,
   },
   'L-late-lease': {
     mistake: 'takes the lock although its lease is over when the answer comes',

@@ -17,6 +17,23 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
     caughtBy: ['moves'],
     says: /makes 3 the next configuration, while 1 is the current one — each has the number/,
   },
+  'M-leaves-next': {
+    mistake: 'makes the next configuration the current one, and does not clear next',
+    harms: 'progress',
+    edits: [['{current: next, next: null}', '{current: next, next}']],
+    caughtBy: ['moves'],
+    says: /makes configuration 2 the current one, and leaves it as the next one too/,
+    hint: /^What does changeTo write as next/,
+  },
+  'M-names-the-new-version': {
+    mistake: 'names the version that its write is to get, and not the one that it replaces',
+    harms: 'progress',
+    edits: [['write({current, next: wanted}, version);',
+             'write({current, next: wanted}, version + 1);']],
+    caughtBy: ['long-frozen'],
+    says: /^No request of M1 to G1 for the next configuration within/,
+    hint: /does each write name the version of that read/,
+  },
   'M-never-says-next': {
     mistake: 'makes the wanted configuration the current one at once',
     harms: 'progress',

@@ -19,6 +19,7 @@ export const mutants = mutantsOf(11, 'shards/shard-client.ts', {
     edits: [['serial: ++this.serial', 'serial: 1']],
     caughtBy: ['answer-lost', 'follows'],
     says: /that its operation is done, and no group has done it/,
+    hint: /^Does each operation get a higher serial/,
   },
   'K-never-looks-again': {
     mistake: 'goes by the first configuration for ever',
@@ -34,6 +35,7 @@ export const mutants = mutantsOf(11, 'shards/shard-client.ts', {
              '      if (reply === null) continue;\n      this.known = undefined;']],
     caughtBy: ['old-group-is-off', 'varied'],
     says: /No answer to C\d/,
+    golden: true,
   },
   'K-asks-at-once': {
     mistake: 'asks again at once while a shard is on its way',

@@ -128,6 +128,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
              '  if (one.isServed && number === one.number && number < 0) one.data = null;']],
     caughtBy: ['dropped'],
     says: /G1 still remembers "a long value"/,
+    hint: /has freeze stored what it expects/,
   },
   'G-drops-late': {
     mistake: 'drops a shard for a configuration that is over',
@@ -144,6 +145,17 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
                                                                        'one.number) one.data']],
     caughtBy: ['late-move'],
     says: /G1 refuses a command for shard 0, which it serves/,
+    hint: /Do freeze, install and drop all compare it/,
+  },
+  'G-stays-frozen': {
+    mistake: 'keeps a shard frozen when it comes back',
+    harms: 'progress',
+    edits: [['  group.memory.shards[shard] = {number, isServed: true, data};',
+             '  const isServed = group.memory.shards[shard]!.number === 0;\n' +
+             '  group.memory.shards[shard] = {number, isServed, data};']],
+    caughtBy: ['late-move'],
+    says: /G1 refuses a command for shard 0, which it serves/,
+    golden: true,
   },
   'G-one-for-all': {
     mistake: 'begins with one and the same object for all shards',
