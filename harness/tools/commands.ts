@@ -16,7 +16,11 @@ export function addMakersCommands(program: Command): void {
     .option('--wrapped', 'run the mutants of labs 3 to 7b on lab 12; --grep then matches ids')
     .option('--points', 'print the share of points that mutants keep, by what they harm')
     .option('--sample <n>', 'with --points: use only every n-th harmful mutant for the medians')
-    .option('--json <file>', 'with --points: save the results in this file, and resume from it')
+    .option('--slowest', 'find the mutants that take longest, and time them beside the reference')
+    .option('--screen <count>', 'with --slowest: mutants to screen per lab or part (default: 40)')
+    .option('--home <count>', 'with --slowest: the slowest to time at home (default: 2)')
+    .option('--graded <count>', 'with --slowest: the slowest to time in grading (default: 1)')
+    .option('--json <file>', 'with --points or --slowest: save results here, and resume from them')
     .option('--fix-first', 'with --json: also note the function that "Fix first" names')
     .action(lazily(() => require('./mutants') as typeof import('./mutants'), 'mutantsCommand'));
   program.command('bench')

@@ -7,7 +7,6 @@
  * Read next: mutant-grades.ts, which measures; points-table.ts, which prints.
  */
 import fs from 'node:fs';
-import path from 'node:path';
 import {allMutants, compileAll, layOver} from '../../tests/kit/mutants/lay-over';
 import type {Mutant} from '../../tests/kit/mutants/mutant';
 import {leave} from '../cli/leave';
@@ -19,6 +18,7 @@ import {MutantGrader, unitOfMutant} from './mutant-grades';
 import type {GradedUnit} from './mutant-grades';
 import {judgeGoals, pointsTable} from './points-table';
 import type {MutantRow} from './points-table';
+import {readRows} from './saved-rows';
 
 export interface PointsOptions {
   /** Only every n-th mutant that harms data or progress runs in full. */
@@ -54,7 +54,7 @@ export async function measureMutants(
   if (!/^[1-9]\d*$/.test(sample)) {
     throw new WrongUse(`--sample takes a whole number from 1, not "${sample}"`);
   }
-  const saved = json === undefined ? [] : readRows(json);
+  const saved = json === undefined ? [] : readRows<MutantRow>(json);
   const savedRow = (mutant: Mutant): MutantRow | undefined =>
     saved.findLast(({lab, id}) => id === mutant.id && parseInt(lab, 10) === mutant.lab);
   compileAll(mutants.filter(mutant => savedRow(mutant) === undefined));
@@ -110,20 +110,4 @@ class Pass {
     }
     return this.referenceSecondsByUnit.get(name)!;
   }
-}
-
-/** @throws WrongUse */
-function readRows(file: string): readonly MutantRow[] {
-  if (!fs.existsSync(path.dirname(file))) {
-    throw new WrongUse(`--json: there is no folder "${path.dirname(file)}"`);
-  }
-  if (!fs.existsSync(file)) return [];
-  try {
-    const rows = fs.readFileSync(file, 'utf8').split('\n').filter(line => line.trim() !== '')
-      .map(line => JSON.parse(line) as MutantRow);
-    if (rows.every(({lab, id}) => typeof lab === 'string' && typeof id === 'string')) return rows;
-  } catch {
-    // A folder, or text that is no JSON, gets the message below too.
-  }
-  throw new WrongUse(`--json: "${file}" holds something else than figures of mutants`);
 }

@@ -20,13 +20,16 @@ import {resultOf} from '../scenario/results';
 import type {Subject} from '../scenario/subject';
 import {freedomsCommand} from './freedoms';
 import type {PointsOptions} from './mutant-points';
+import type {SlowestOptions} from './slowest/slowest';
 import {leave} from '../cli/leave';
 import {WrongUse} from '../system/wrong-use';
 
 /** A source of mutants: the kit's own tables, or those of an earlier release. */
 export type MutantFolder = Pick<typeof kitMutants, 'allMutants' | 'layOver'>;
 
-export interface MutantsOptions extends PointsOptions {
+export interface MutantsOptions extends PointsOptions, SlowestOptions {
+  /** Times the mutants that take longest. */
+  readonly slowest?: boolean;
   /** Prints the points that mutants keep, by what they harm. */
   readonly points?: boolean;
   /** Runs the mutants that a machine makes, not those written by hand. */
@@ -40,6 +43,21 @@ export interface MutantsOptions extends PointsOptions {
 }
 
 export async function mutantsCommand(
+  labsNamed: readonly string[], options: MutantsOptions,
+): Promise<void> {
+  const {slowest, screen, home, graded, json: _json, ...others} = options;
+  if (slowest !== true) {
+    if ((screen ?? home ?? graded) === undefined) return catchMutants(labsNamed, options);
+    throw new WrongUse('--screen, --home and --graded need --slowest');
+  }
+  if (Object.keys(others).length > 0) {
+    throw new WrongUse('--slowest goes only with --screen, --home, --graded and --json');
+  }
+  const {slowestCommand} = require('./slowest/slowest') as typeof import('./slowest/slowest');
+  return slowestCommand(labsNamed, options);
+}
+
+async function catchMutants(
   labsNamed: readonly string[],
   {grep, made, freedoms, wrapped, points, ...ofPoints}: MutantsOptions,
 ): Promise<void> {

@@ -24,7 +24,7 @@ export interface Ran {
 const WORLDS_TOGETHER = 8;
 
 /** More failing seeds of a random scenario cost time, and tell nothing new. */
-const FAILURES_MAX = 5;
+export const FAILURES_MAX = 5;
 
 /** @param tasks of one lab. */
 export async function runsOf(

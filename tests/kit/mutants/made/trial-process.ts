@@ -3,12 +3,15 @@
  *
  * Read next: trials.ts, the other side.
  */
+import {Worker} from 'node:worker_threads';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
 import {Watchdog} from '../../../../harness/host/watchdog';
 import type {ScenarioDefinition} from '../../../../harness/scenario/definition';
-import {findLab} from '../../../../harness/scenario/labs';
+import {findLab, findNamed} from '../../../../harness/scenario/labs';
 import {registry} from '../../../../harness/scenario/registry';
-import {resultOf} from '../../../../harness/scenario/results';
+import {RepeatedLoop} from '../../../../harness/scenario/repeated-loop';
+import {resultOf, resultOfRun} from '../../../../harness/scenario/results';
+import {runSeed} from '../../../../harness/scenario/run';
 import {findSubject} from '../../../../harness/scenario/subject';
 import {noteProbes} from './probes';
 
@@ -36,7 +39,27 @@ export interface TrialQuestion {
   readonly scenarios: readonly (readonly [lab: number, name: string])[];
 }
 
-const host = new InProcessHost({watchdog: Watchdog.start()});
+export interface CostQuestion {
+  /** A lab or a part: '6', '7a'. */
+  readonly unit: string;
+  readonly overlay: Readonly<Record<string, string>>;
+  /** The process ends itself after this much CPU time. */
+  readonly cpuMsMax: number;
+}
+
+/** The cost of the first seed of one public test. */
+export interface TestCost {
+  readonly name: string;
+  readonly seeds: number;
+  readonly hasPassed: boolean;
+  readonly cpuMs: number;
+  readonly events: number;
+}
+
+export type Question = ReachQuestion | TrialQuestion | CostQuestion;
+
+const watchdog = Watchdog.start();
+const host = new InProcessHost({watchdog});
 const reference = findSubject('reference');
 
 function scenariosOf(lab: number): readonly ScenarioDefinition[] {
@@ -77,9 +100,42 @@ async function firstToCatch({file, laidOver, scenarios}: TrialQuestion): Promise
   return -1;
 }
 
-async function answer(question: ReachQuestion | TrialQuestion): Promise<void> {
-  process.send?.('probed' in question ? await reachOf(question) : await firstToCatch(question));
+/** Only another thread can end a process whose test never yields. */
+function endProcessAfter(cpuMs: number): Worker {
+  const {user, system} = process.cpuUsage();
+  return new Worker(`setInterval(() => {
+    const {user, system} = process.cpuUsage();
+    if (user + system > ${user + system + 1000 * cpuMs}) process.kill(process.pid, 'SIGKILL');
+  }, 200);`, {eval: true, execArgv: []});
+}
+
+/** The host is new, because a host remembers the loops that it has found. */
+async function measureCosts({unit, overlay, cpuMsMax}: CostQuestion): Promise<readonly TestCost[]> {
+  const limit = endProcessAfter(cpuMsMax);
+  const run = {subject: {...reference, overlay}, host: new InProcessHost({watchdog})};
+  const loops = new RepeatedLoop();
+  const costs: TestCost[] = [];
+  for (const definition of registry.scenariosNamed(findNamed(unit))) {
+    const {name, lab, seeds} = definition;
+    if (loops.placeIn(lab) !== undefined) break;
+    const before = process.cpuUsage();
+    const {outcome} = await runSeed(definition, {...run, seed: seeds[0]!});
+    const {user, system} = process.cpuUsage(before);
+    loops.note(resultOfRun(definition, outcome));
+    costs.push({
+      name, seeds: seeds.length, hasPassed: outcome.verdict === 'passed',
+      cpuMs: Math.round((user + system) / 1000), events: outcome.events,
+    });
+  }
+  await Promise.all([run.host.close(), limit.terminate()]);
+  return costs;
+}
+
+async function answer(question: Question): Promise<void> {
+  if ('unit' in question) process.send?.(await measureCosts(question));
+  else if ('probed' in question) process.send?.(await reachOf(question));
+  else process.send?.(await firstToCatch(question));
 }
 
 process.on('disconnect', () => process.exit(0));
-process.on('message', (question: ReachQuestion | TrialQuestion) => void answer(question));
+process.on('message', (question: Question) => void answer(question));

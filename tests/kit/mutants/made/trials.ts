@@ -9,7 +9,9 @@ import type {ChildProcess} from 'node:child_process';
 import os from 'node:os';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
-import type {ReachingScenario, ReachQuestion, TrialQuestion} from './trial-process';
+import type {
+  CostQuestion, Question, ReachingScenario, ReachQuestion, TestCost, TrialQuestion,
+} from './trial-process';
 
 /** The process ended before it answered. */
 export const ENDED = 'ended';
@@ -34,11 +36,16 @@ export class Trials {
     return this.ask<number>(question);
   }
 
+  /** The cost of each test. ENDED says that the tests took too much time or memory. */
+  costs(question: CostQuestion): Promise<readonly TestCost[] | typeof ENDED> {
+    return this.ask<readonly TestCost[]>(question);
+  }
+
   end(): void {
     for (const child of this.idle) child.disconnect();
   }
 
-  private async ask<T>(question: ReachQuestion | TrialQuestion): Promise<T | typeof ENDED> {
+  private async ask<T>(question: Question): Promise<T | typeof ENDED> {
     while (this.running >= this.processesMost) {
       await new Promise<void>(resolve => { this.waiting.push(resolve); });
     }
