@@ -15,7 +15,7 @@ import {
 import {expectOutcome} from './c-operations';
 import {append, compareAndSet, get, remove, set} from './c-operations';
 import {PlayedClient} from './c-played-client';
-import {expectForgottenRequests} from './long-life';
+import {expectForgottenRequests, findTooManyLooks} from './long-life';
 import {serveCrowd} from './c-crowd';
 import {VERY_MANY_CLIENTS, VERY_MANY_OPERATIONS} from './c-extremes';
 
@@ -180,8 +180,13 @@ lab('7c', 'service', () => {
 
     scenario('thousands of clients keep their sessions, and one client never repeats a serial', {
       points: 0.03, name: 'extreme-sessions', cases: 2,
-    }, scene =>
-      expectAtExtremes(scene, scene.seed === 1 ? VERY_MANY_CLIENTS : VERY_MANY_OPERATIONS));
+    }, async scene => {
+      if (scene.seed !== 1) return expectAtExtremes(scene, VERY_MANY_OPERATIONS);
+      // A service that copies its state at each entry would take long here. Another test fails it.
+      if (await findTooManyLooks(scene) === undefined) {
+        await expectAtExtremes(scene, VERY_MANY_CLIENTS);
+      }
+    });
 
     scenario('a command without a session is done each time', {
       ...ALONE, points: 0.07, name: 'no-session',

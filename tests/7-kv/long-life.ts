@@ -67,12 +67,22 @@ export async function expectForgottenRequests(
   });
 }
 
+const STATE = {keys: 200, entries: 200};
+
+/** Counts a service's looks at values that no entry changes. Undefined if they are few enough. */
+export async function findTooManyLooks(
+  scene: Pick<Scene, 'world' | 'addBox'>,
+): Promise<{readonly looks: number; readonly most: number} | undefined> {
+  const looks = Number(await live(scene, 'state', STATE) ?? 0);
+  const most = STATE.keys * STATE.entries / 10;
+  return looks > most ? {looks, most} : undefined;
+}
+
 /** An entry costs what it changes, however much else is stored. @throws LabFailure */
 export async function expectUntouchedState(scene: Pick<Scene, 'world' | 'addBox'>): Promise<void> {
-  const [keys, entries] = [200, 200];
-  const looks = Number(await live(scene, 'state', {keys, entries}) ?? 0);
-  const most = keys * entries / 10;
-  if (looks <= most) return;
+  const found = await findTooManyLooks(scene);
+  if (found === undefined) return;
+  const {keys, entries, looks, most} = {...STATE, ...found};
   throw new LabFailure({
     kind: 'cost', rule: 'service-leaves-other-keys-alone',
     claim: `Too many looks at values: ${looks}, at most ${most} allowed for ${entries} entries ` +

@@ -4,6 +4,7 @@
  * Code that copies the log for each entry is slow but correct. Its work is counted and not timed,
  * so it gets the same verdict on every machine: none.
  * Promises: each use of the log tells the watchdog that the input gets somewhere.
+ * Does not: see copies that a log makes of an array in a #private field.
  * Read next: long-log-guest.ts, long-server-guest.ts.
  */
 import type {Json, Log, LogEntry} from '#raft';
@@ -11,6 +12,8 @@ import {ENTRIES_MOST} from '../../raft/given/pieces';
 
 /** One call may look at each of 30,000 entries ten times. */
 const STEPS_MAX = 300_000;
+/** Copying this many elements of an array counts as much as looking at an entry. */
+const COPIED_PER_STEP = 100;
 const METERED_METHODS = ['termAt', 'entryAt', 'entriesFrom', 'append', 'appendEntries'] as const;
 
 export class WorkMeter {
@@ -19,10 +22,13 @@ export class WorkMeter {
   /** @param log the class of this box alone, so no other box is changed. */
   constructor(log: {readonly prototype: object}, private readonly progress?: () => void) {
     const spend = (steps: number): void => this.spend(steps);
+    const watched = new WeakSet<Log>();
     for (const name of METERED_METHODS) {
       const method: unknown = Reflect.get(log.prototype, name);
       if (typeof method !== 'function') continue;
       Reflect.set(log.prototype, name, function metered(this: Log, ...given: unknown[]): unknown {
+        if (!watched.has(this)) watchCopies(this, spend);
+        watched.add(this);
         const answer: unknown = method.apply(this, given);
         spend(Array.isArray(answer) ? answer.length : 1);
         return answer;
@@ -46,6 +52,23 @@ export class WorkMeter {
       if (this.steps > STEPS_MAX) return null;
       throw error;
     }
+  }
+}
+
+/** Charges a log each time it replaces one of its arrays with a longer one. */
+function watchCopies(log: Log, spend: (steps: number) => void): void {
+  for (const [name, field] of Object.entries(Object.getOwnPropertyDescriptors(log))) {
+    let held: unknown = field.value;
+    if (!Array.isArray(held) || field.writable !== true) continue;
+    Reflect.defineProperty(log, name, {
+      get: () => held,
+      set: (next: unknown) => {
+        if (Array.isArray(held) && Array.isArray(next) && next.length > held.length) {
+          spend(next.length / COPIED_PER_STEP);
+        }
+        held = next;
+      },
+    });
   }
 }
 

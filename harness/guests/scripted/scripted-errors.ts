@@ -20,6 +20,9 @@ const FOR_THE_HOST = new Set([
 const FRAME = /^\s+at (?:(.*?) \()?(?:file:\/\/)?(\/.*?|[A-Za-z]:\\.*?):(\d+):\d+\)?$/;
 
 const FRAMES_SHOWN = 5;
+/** Stacks are this long after an overflow, until the host resets the limit at the next input. */
+const FRAMES_AFTER_OVERFLOW = 8;
+const STACK_OVERFLOW = 'Maximum call stack size exceeded';
 
 /** The test's own mistake: a script that says nothing sensible. */
 export class ScriptError extends Error {
@@ -38,6 +41,8 @@ export function thrownAs(thrown: unknown): Thrown {
   }
   if (isForTheHost(thrown)) throw thrown;
   const {name, message} = thrown;
+  // A script goes on after an error, and mapping a full stack for each overflow is slow.
+  if (message === STACK_OVERFLOW) Error.stackTraceLimit = FRAMES_AFTER_OVERFLOW;
   return {name: String(name), message: String(message), frames: framesOf(String(thrown.stack))};
 }
 

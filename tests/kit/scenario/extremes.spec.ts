@@ -1,5 +1,6 @@
 /** Long work and long logs never make a verdict depend on the speed of the machine. */
 import {expect} from 'chai';
+import sinon from 'sinon';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Watchdog} from '../../../harness/host/watchdog';
 import type {Guard} from '../../../harness/host/watchdog';
@@ -45,6 +46,41 @@ describe('a trial at the extremes', () => {
     expect(listAnswers(run).at(-1)).to.equal('a server with 30000 entries: null');
   });
 
+  const appendsInCopies = (id: string, replace: string): Variant => ({
+    id, lab: '4', scenario: 'extremes', edits: {'log.ts': [
+      ['entries.push(frozenCopy(entry));', 'entries = [...this.entries, frozenCopy(entry)];'],
+      ['for (const entry of added) this.entries.push(entry);', replace],
+    ]},
+  });
+
+  for (const [id, statement] of Object.entries({
+    'copies-in-append': 'this.append(entry);',
+    'copies-in-a-loop': 'this.entries = [...this.entries, entry];',
+  })) {
+    it(`gives up on a log that copies its array for each entry, and passes it: ${id}`, async () => {
+      const run = await runVariant(appendsInCopies(id, `for (const entry of added) ${statement}`));
+      expect(run.outcome.verdict).to.equal('passed');
+      expect(listAnswers(run).at(-1)).to.match(/ entries: null$/);
+    });
+  }
+
+  it('goes to the end with a log that copies its array once for each request', async () => {
+    const run = await runVariant(
+      appendsInCopies('copies-per-request', 'this.entries = [...this.entries, ...added];'));
+    expect(listAnswers(run).at(-1)).to.include('"commitIndex":65541');
+  });
+
+  it('leaves a service that copies its state for each entry to the test of that', async () => {
+    const run = await runVariant({
+      id: 'copies-its-state', lab: '7', scenario: 'extreme-sessions',
+      edits: {'kv-server.ts': [[
+        'if (this.isSnapshotDue())', 'if (this.store.snapshot() !== null && this.isSnapshotDue())',
+      ]]},
+    });
+    expect(run.outcome.verdict).to.equal('passed');
+    expect(listAnswers(run).join()).not.to.include('12000');
+  });
+
   it('passes code that prints a line for each entry', async () => {
     const run = await runVariant(withSearch('prints-each-index',
       search.replace('conflictIndex--', 'console.log(conflictIndex--)')));
@@ -69,6 +105,26 @@ describe('a trial at the extremes', () => {
     });
     expect(run.outcome.verdict).to.equal('passed');
     expect(listAnswers(run).join()).not.to.include('30000');
+  });
+});
+
+describe('a script on a function that calls itself', () => {
+  it('formats a long stack for its first overflow only', async () => {
+    const format = Error.prepareStackTrace.bind(Error);
+    const depths: number[] = [];
+    const spy = sinon.stub(Error, 'prepareStackTrace').callsFake((error, frames): unknown => {
+      if (error instanceof RangeError) depths.push(frames.length);
+      return format(error, frames);
+    });
+
+    const {outcome} = await runVariant({
+      id: 'calls-itself', lab: '1', scenario: 'figure7-4',
+      edits: {'log.ts': [['return this.lastIncludedIndex + this', 'return this.lastIndex + this']]},
+    }).finally(() => spy.restore());
+
+    expect(depths).to.have.length.above(10);
+    expect(depths.filter(depth => depth > 10)).to.have.length(1);
+    expect(outcome.failure?.parts.stack?.[0]).to.match(/lastIndex .*log\.ts:\d+/);
   });
 });
 
