@@ -44,6 +44,7 @@ lab(11, 'shards', () => {
       await shards.command(0, append('a'));
       shards.hold({type: ANSWERS[seed - 1]!});
       const move = shards.beginMove('M1', {0: 'G2'});
+      await shards.moverIsKeptWaiting('M1');
       await shards.runFor(OUTAGE_MS);
       shards.dropHeld();
       shards.hold();

@@ -4,8 +4,8 @@
  * Worlds under way share lines to the process of the servers, and a line costs more than what is in
  * it. So no world is to be alone in one while others wait to begin.
  * Promises: the runs of a task are in the order of its seeds. One that stops the code, or finds it
- * not written, is the last that begins, and so is the fifth that fails. The others of its task may
- * be under way by then.
+ * not written, is the last that begins. So is the fifth that fails, or an earlier one if the
+ * failures are long. The others of its task may be under way by then.
  * Read next: run-tasks.ts, which runs what failed here again.
  */
 import {isRandom} from '../../scenario/definition';
@@ -25,6 +25,8 @@ const WORLDS_TOGETHER = 8;
 
 /** More failing seeds of a random scenario cost time, and tell nothing new. */
 export const FAILURES_MAX = 5;
+/** The failing seeds of a scenario get this many events, because code that stalls runs long. */
+const FAILED_EVENTS_MAX = 50_000;
 
 /** @param tasks of one lab. */
 export async function runsOf(
@@ -53,8 +55,9 @@ export function isStopped({outcome}: SeedRun): boolean {
 }
 
 export function hasFailedEnough({definition}: Task, runs: readonly SeedRun[]): boolean {
-  return isRandom(definition) &&
-    runs.filter(({outcome}) => outcome.verdict === 'failed').length >= FAILURES_MAX;
+  const failed = runs.filter(({outcome}) => outcome.verdict === 'failed');
+  const events = failed.reduce((sum, {outcome}) => sum + outcome.events, 0);
+  return events >= FAILED_EVENTS_MAX || isRandom(definition) && failed.length >= FAILURES_MAX;
 }
 
 /** The steps of a run are many; the first run's stand for all. */

@@ -170,6 +170,14 @@ export class Shards extends Boxes<ShardsMessage> {
     await this.runUntil(() => !this.isUp(mover), {withinMs: DONE_WITHIN_MS, what});
   }
 
+  /** Lets time pass until an answer to this mover is held back. A wrong mover may never ask. */
+  async moverIsKeptWaiting(mover: BoxId): Promise<void> {
+    this.mayOwe = 'shards/mover.changeTo';
+    await this.runUntil(() => this.held({to: mover}).length > 0, {
+      withinMs: DONE_WITHIN_MS, what: `request of ${mover} for the next step of its move`,
+    });
+  }
+
   /** Lets time pass until a client has asked very often, or for minutes. Returns the time in ms. */
   async letAskInVain(client: BoxId): Promise<number> {
     const {nowMs: sinceMs, asked} = this;

@@ -50,10 +50,14 @@ export class TimedRuns {
 
   inGrading(labs: readonly Lab[], candidate: Candidate): Promise<Timed> {
     const results = fs.mkdtempSync(path.join(this.folder, 'results-'));
+    // An elective is graded only if a policy gives it points.
+    const policy = `${results}.json`;
+    const points = labs.map(lab => [lab.number, {points: lab.points}] as const);
+    fs.writeFileSync(policy, JSON.stringify({labs: Object.fromEntries(points)}));
     return timeCommand(candidate, {
       words: [
         'grade', path.dirname(this.copyWith(candidate)), '--out', results, '--plain', '--jobs', '1',
-        '--verdicts', path.join(this.folder, 'verdicts'),
+        '--verdicts', path.join(this.folder, 'verdicts'), '--policy', policy,
         ...labs.flatMap(({number}) => ['--lab', String(number)]),
       ],
       semiSpaceMb: 32, writesTo: results,
@@ -74,7 +78,7 @@ export class TimedRuns {
   }
 }
 
-/** @throws Error if the command was refused, or failed on the reference. */
+/** @throws Error if the command was refused, or the reference failed or was not graded. */
 async function timeCommand(
   candidate: Candidate, {words, semiSpaceMb, writesTo}: {
     readonly words: readonly string[]; readonly semiSpaceMb: number; readonly writesTo: string;
@@ -82,7 +86,8 @@ async function timeCommand(
 ): Promise<Timed> {
   const beganAtMs = Date.now();
   const {seconds, exitCode, output} = await measureFlotilla(words, semiSpaceMb);
-  if (exitCode === 2 || candidate === REFERENCE && exitCode !== 0) {
+  const isGood = exitCode === 0 && !output.includes(' 0 of 0 points');
+  if (exitCode === 2 || candidate === REFERENCE && !isGood) {
     throw new Error(`flotilla ${words.join(' ')} ended with ${exitCode}:\n${output.toString()}`);
   }
   return {id: candidate.id, seconds, bytes: output.length + bytesWritten(writesTo, beganAtMs)};

@@ -58,6 +58,21 @@ describe('the worlds of a lab', () => {
     expect(new Set(ran!.runs.map(({trace}) => trace)).size).to.equal(1);
   });
 
+  it('do not begin after failures of the same scenario have taken 50,000 events', async () => {
+    const countRuns = async (verdict: 'passed' | 'failed', events: number): Promise<number> => {
+      const seeds = Array.from({length: 20}, (_, n) => n + 1);
+      const [ran] = await runsOf([withSeeds(...seeds)], (_task, seed) => {
+        const run = endsAs(verdict, seed);
+        return Promise.resolve({...run, outcome: {...run.outcome, events}});
+      });
+      return ran!.runs.length;
+    };
+
+    expect(await countRuns('failed', 50_000)).to.equal(8);
+    expect(await countRuns('failed', 25_000)).to.equal(9);
+    expect(await countRuns('passed', 50_000)).to.equal(20);
+  });
+
   it('do not begin behind one of the same scenario that finds a function not written', async () => {
     const worlds = new Worlds([1]);
     const ran = await worlds.play([withSeeds(1, 12, 13, 14, 15, 16, 17, 18, 19, 20), withSeeds(2)]);

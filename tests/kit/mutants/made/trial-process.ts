@@ -52,6 +52,7 @@ export interface TestCost {
   readonly name: string;
   readonly seeds: number;
   readonly hasPassed: boolean;
+  readonly brokenRule: string | undefined;
   readonly cpuMs: number;
   readonly events: number;
 }
@@ -124,6 +125,7 @@ async function measureCosts({unit, overlay, cpuMsMax}: CostQuestion): Promise<re
     loops.note(resultOfRun(definition, outcome));
     costs.push({
       name, seeds: seeds.length, hasPassed: outcome.verdict === 'passed',
+      brokenRule: outcome.failure?.parts.rule,
       cpuMs: Math.round((user + system) / 1000), events: outcome.events,
     });
   }
