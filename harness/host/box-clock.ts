@@ -6,6 +6,7 @@
  * As in Node.js, a timeout takes 1 ms at least; only setImmediate is due at the instant it is set.
  * Read next: timer-list.ts; environment.ts, which hands the functions to the program.
  */
+import {OldTickers} from './old-tickers';
 import {TimerChains} from './timer-chains';
 import {TimerList} from './timer-list';
 import type {Callback, Timer} from './timer-list';
@@ -56,6 +57,7 @@ class BoxTimer {
 export class BoxClock {
   nowMs = 0;
   readonly chains = new TimerChains();
+  readonly tickers = new OldTickers();
   private readonly pending = new TimerList();
   private readonly timers = new WeakMap<object, Timer>();
   /** Timers whose number the program asked for. */
@@ -84,6 +86,7 @@ export class BoxClock {
     const {first} = this.pending;
     if (first === undefined || first.atMs > this.nowMs) return;
     this.chains.noteRing(first);
+    this.tickers.noteRing(first, this.nowMs);
     this.pending.fire(this.nowMs);
   }
 
@@ -122,9 +125,11 @@ export class BoxClock {
   private handle(timer: Timer, delayMs: number): object {
     const number = ++this.setSoFar;
     this.chains.noteSet(timer);
+    this.tickers.noteSet(timer);
     const refresh = (): void => {
       this.noticeChain(delayMs);
       this.chains.noteSet(timer);
+      this.tickers.noteSet(timer);
       this.pending.refresh(timer, this.nowMs);
     };
     const handle: BoxTimer = new BoxTimer(refresh, () => {

@@ -19,6 +19,7 @@ import {NotJson, toWire} from './json';
 import type {Json} from './json';
 import type {GuardedBox} from './loop-guard';
 import type {ModuleLoader} from './module-loader';
+import {OLD_TICKERS_MAX} from './old-tickers';
 import {CHAINS_MOST} from './timer-chains';
 
 /**
@@ -141,7 +142,13 @@ export class BoxRunner implements GuardedBox {
   }
 
   private stopIfTimersMultiply(): void {
+    const tickerStack = this.clock.tickers.endInput();
     if (this.spec.isRealTime === true) return;
+    if (tickerStack !== undefined) {
+      const text = `has more than ${OLD_TICKERS_MAX} old timers that go on ringing long after a ` +
+        'new one has replaced them';
+      this.stop(faultAt('timers', text, tickerStack, this.spec));
+    }
     const stack = this.clock.chains.endInput(this.hasSent);
     if (stack === undefined) return;
     const text = `has more than ${CHAINS_MOST} timers running that each send something and set ` +
@@ -284,6 +291,7 @@ export class BoxRunner implements GuardedBox {
       log: line => this.log(line),
       progress: () => this.progress(),
       beginLongWork: () => this.beginLongWork(),
+      runWithLease: (leftMs, call) => this.clock.tickers.runWithLease(leftMs, call),
       loadAgain: module => this.loadAgain(module),
     };
   }

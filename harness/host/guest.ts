@@ -58,6 +58,8 @@ export interface GuestContext<
    * between two calls of `progress`, and only its first printed lines are kept.
    */
   readonly beginLongWork?: () => void;
+  /** Runs a call whose timers are needed for at most this long, so that old ones can be found. */
+  readonly runWithLease?: (leftMs: number, call: () => void) => void;
   /**
    * Evaluates a module of the import table again, with all that it imports, as a restart would.
    * The copy shares no variable with the running program.

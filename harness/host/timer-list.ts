@@ -22,6 +22,8 @@ export interface Timer {
   linksBefore: number;
   /** Holds the stack at which it was set, if that was kept. */
   origin: Error | undefined;
+  /** Numbers the call that it stems from, with the time that is left; see old-tickers.ts. */
+  lease: {readonly call: number; readonly leftMs: number} | undefined;
 }
 
 /** An interval that is later than this, after a long pause, rings once and not for each beat. */
@@ -50,7 +52,7 @@ export class TimerList {
     refuseNoFunction(callback);
     const timer: Timer = {
       callback, values, delayMs: wholeOf(delayMs), isRepeated, atMs: 0, order: 0, linksBefore: 0,
-      origin: undefined,
+      origin: undefined, lease: undefined,
     };
     this.put(timer, nowMs + timer.delayMs);
     return timer;

@@ -23,6 +23,9 @@ export interface Waiting extends Outgoing {
   readonly culprit: Culprit;
 }
 
+/** No timer of a reset is needed after this many election timeouts. The longest wait is two. */
+const TIMER_LEASE = 4;
+
 export class GivenServer implements TimedServer {
   readonly self: ServerId;
   readonly servers: readonly ServerId[];
@@ -76,7 +79,10 @@ export class GivenServer implements TimedServer {
 
   resetElectionTimer(): void {
     this.electionTimerResets++;
-    this.timing?.electionTimerReset();
+    const {context: {runWithLease}, settings, timing} = this;
+    if (timing === undefined) return;
+    if (runWithLease === undefined) timing.electionTimerReset();
+    else runWithLease(TIMER_LEASE * settings.electionTimeoutMs, () => timing.electionTimerReset());
   }
 
   log(line: string): void {

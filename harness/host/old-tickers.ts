@@ -1,0 +1,63 @@
+/**
+ * Finds tickers that pile up, as they do when each restart of a timer leaves the old one running.
+ *
+ * The kit tells the box for how long the timers of one call are needed. A timer passes the rest of
+ * that time on to the timers that it sets. Only delays use it up, so a pause of the box does not.
+ * Promises: all timers of one call count as one ticker, so a single ticker may run forever. An old
+ * timer that rings once, or that stops in time, never counts.
+ * Read next: timer-chains.ts, which finds multiplying timers that send something.
+ */
+import type {Timer} from './timer-list';
+
+export const OLD_TICKERS_MAX = 32;
+/** Old tickers count together if they ring within this time. */
+const WINDOW_MS = 200;
+
+export class OldTickers {
+  /** This is the lease of the call under way, if its timers are needed for a known time. */
+  private granted: Timer['lease'];
+  private ringing: Timer | undefined;
+  private calls = 0;
+  private readonly overdueCalls = new Set<number>();
+  private windowEndMs = 0;
+
+  /** Runs a call whose timers are needed for at most this long. */
+  runWithLease(leftMs: number, call: () => void): void {
+    this.granted = {call: ++this.calls, leftMs};
+    try {
+      call();
+    } finally {
+      this.granted = undefined;
+    }
+  }
+
+  /** A timer is set, or set again. */
+  noteSet(timer: Timer): void {
+    timer.lease = this.granted ?? this.ringing?.lease;
+    // A stack costs more than the timer, so it is taken only when a fault is near.
+    if (timer.lease !== undefined && this.overdueCalls.size > OLD_TICKERS_MAX / 2) {
+      timer.origin ??= new Error();
+    }
+  }
+
+  noteRing(timer: Timer, nowMs: number): void {
+    this.ringing = timer;
+    const {lease} = timer;
+    if (lease === undefined) return;
+    timer.lease = {call: lease.call, leftMs: lease.leftMs - timer.delayMs};
+    if (lease.leftMs > 0) return;
+    if (nowMs >= this.windowEndMs) {
+      this.overdueCalls.clear();
+      this.windowEndMs = nowMs + WINDOW_MS;
+    }
+    this.overdueCalls.add(lease.call);
+  }
+
+  /** Ends an input. Returns the stack at which an old ticker was set, if there are too many. */
+  endInput(): string | undefined {
+    const {ringing} = this;
+    this.ringing = undefined;
+    if (ringing?.lease === undefined || this.overdueCalls.size <= OLD_TICKERS_MAX) return undefined;
+    return this.overdueCalls.has(ringing.lease.call) ? ringing.origin?.stack : undefined;
+  }
+}
