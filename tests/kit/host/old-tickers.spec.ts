@@ -19,9 +19,7 @@ async function runWith(id: string, line: string, scenario: string): Promise<Outc
   return outcome;
 }
 
-describe('the timers of electionTimerReset', function () {
-  this.timeout(120_000);
-
+describe('the timers of electionTimerReset', () => {
   for (const [id, line] of Object.entries({
     'an-interval': 'setInterval(() => undefined, 10);',
     'a-chain': 'const tick = (): void => { setTimeout(tick, 10); }; tick();',

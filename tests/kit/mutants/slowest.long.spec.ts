@@ -5,9 +5,7 @@ import {sampleMutants, screenMutants} from '../../../harness/tools/slowest/scree
 import {judgeComparison} from '../../../harness/tools/slowest/slowest';
 import {layOver} from './made/made-run';
 
-describe('the slowest mutants', function () {
-  this.timeout(300_000);
-
+describe('the slowest mutants', () => {
   it('miss the goal above three times the reference\'s time, or above 20 MB', () => {
     const judge = (seconds: number, bytes: number): boolean => judgeComparison({
       reference: {id: 'the reference', seconds: 2, bytes: 0},

@@ -6,9 +6,7 @@ import {registry} from '../../../../harness/scenario/registry';
 import {runSeed} from '../../../../harness/scenario/run';
 import {layOver} from '../../freedoms/lay-over';
 
-describe('a mover that never writes the next configuration', function () {
-  this.timeout(60_000);
-
+describe('a mover that never writes the next configuration', () => {
   for (const name of ['mover-outage', 'long-frozen']) {
     it(`fails ${name} before the outage begins`, async () => {
       const subject = layOver({id: 'only-reads', change: 'a mover only reads', edits: {
