@@ -114,7 +114,7 @@ export class PlayedClient {
     const operation = this.questions.get(serial)?.operation;
     throw new LabFailure({
       kind: 'progress',
-      rule: 'outcome-in-time',
+      rule: 'outcome-in-time', instance: this.name,
       form: patternOf(`${this.name} ${operation === undefined ? '' : inWords(operation)}`),
       claim: `No outcome for client ${this.name}, which asked for ` +
         `${operation === undefined ? 'nothing' : inWords(operation)}, within ${WITHIN_MS}ms of ` +

@@ -19,6 +19,8 @@ export interface Rule {
   readonly why: string;
   readonly source?: string;
   readonly hint?: string;
+  /** The functions of the skeleton that the hint is about: 'transport.send'. */
+  readonly functions?: readonly string[];
 }
 
 export interface Finding {
@@ -57,7 +59,8 @@ export async function expectNothing(
   scene: Scene, box: string, finding: Finding | undefined,
 ): Promise<void> {
   if (finding === undefined) return;
-  const {rule: {id, rule, why, source, hint}, what, missing, cost, form, facts, event} = finding;
+  const {what, missing, cost, form, facts, event} = finding;
+  const {id, rule, why, source, hint, functions} = finding.rule;
   const frames = event === undefined ? []
     : await ask(scene, box, 'where', {shape: areFrames, n: event});
   throw new LabFailure({
@@ -66,6 +69,7 @@ export async function expectNothing(
     claim: missing ?? cost ?? `${what} — ${rule}.`,
     facts, why: {source: source ?? SOURCE, text: why},
     ...form === undefined ? {} : {form}, ...hint === undefined ? {} : {hint},
+    ...functions === undefined ? {} : {functions},
     ...frames.length === 0 ? {} : {stack: scene.object.framesOf({name: '', message: '', frames})},
   });
 }

@@ -130,8 +130,36 @@ export const CLOSED: Rule = {
   rule: 'after close() nothing is delivered, and no connection is left',
   why: 'The transport is closed when its server ends. A message that arrives later would find ' +
     'only half of a server.',
-  hint: 'Which connections are there: opened, accepted, still being opened, still to come?',
+  hint: 'Does the loop over the frames of a piece check before each deliver() whether close() ' +
+    'has been called?',
 };
+
+/** The ways in which a connection outlives close(). */
+export const LEFT_OPEN = {
+  accepted: {
+    ...CLOSED, functions: ['transport.close', 'transport.constructor'],
+    hint: 'This connection was accepted before the end. Do you keep a list of those, and does ' +
+      'close() end each of them?',
+  },
+  acceptedLater: {
+    ...CLOSED, functions: ['transport.constructor', 'transport.close'],
+    hint: 'This connection came after the end. Does the callback of sockets.listen end it at ' +
+      'once, instead of calling onBytes?',
+  },
+  opened: {
+    ...CLOSED, functions: ['transport.close', 'transport.send'],
+    hint: 'S1 had opened this connection before the end. Does close() end those, too?',
+  },
+  opening: {
+    ...CLOSED, functions: ['transport.send', 'transport.close'],
+    hint: 'This connection was still being opened at the end. When it is ready, do you check ' +
+      'whether the transport has ended, before you call onClose and write?',
+  },
+  openedLater: {
+    ...CLOSED, functions: ['transport.send'],
+    hint: 'S1 opened this connection after the end. Does send() return at once then?',
+  },
+} as const satisfies Record<string, Rule>;
 
 export const HONEST: Rule = {
   id: 'transport-invents-nothing',

@@ -170,6 +170,10 @@ function brokenContractHint(run: FailedRun): string {
     return 'On every path through answer, do you pass each element of outgoing to send exactly ' +
       'once, in order, before you return?';
   }
+  if (/^C\d.* sent .*"KvRequest"/.test(claim)) {
+    return 'The text after the colon says what is wrong with this request. Where does your ' +
+      'client set that value, and is it set before the first request?';
+  }
   return /^C\d/.test(claim)
     ? 'Does the client resolve only when results.ok is true, with the outcome unchanged? Does ' +
       'it keep trying in every other case?'

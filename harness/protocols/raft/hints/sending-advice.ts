@@ -73,7 +73,7 @@ const WAIT_ADVICE: Readonly<Record<Wait, Advice>> = {
       'treat it as busy? Does entriesAppended send at once to every follower that is not?',
   },
   'after answer': {
-    why: TOO_LATE, functions: [APPENDED, RECEIVED],
+    why: TOO_LATE, functions: [RECEIVED, APPENDED],
     hint: 'That follower had answered its last entries. Does resultsReceived note that it is no ' +
       'longer busy? Does entriesAppended then send to it at once?',
   },
@@ -88,17 +88,17 @@ const WAIT_ADVICE: Readonly<Record<Wait, Advice>> = {
       'count a refusal as an answer, and send again at once?',
   },
   'other is slow': {
-    why: ONE_SLOW,
+    why: ONE_SLOW, functions: [APPENDED, RECEIVED],
     hint: 'A different follower had not answered yet. Do you keep track of who is busy for each ' +
       'follower separately?',
   },
   'only heartbeats': {
-    why: LOST,
+    why: LOST, functions: [BEGAN],
     hint: 'That follower got only heartbeats, for longer than rpcTimeoutMs. Does it stop being ' +
       'busy after that time, even if it never answers? Does a heartbeat make it busy again?',
   },
   'unanswered': {
-    why: LOST,
+    why: LOST, functions: [BEGAN],
     hint: 'When does a follower that never answers stop being busy, and which timer checks that? ' +
       'Do you count server.settings.rpcTimeoutMs from the entries, and not from a heartbeat?',
   },
@@ -115,6 +115,11 @@ const HEARTBEAT_HINTS: Readonly<Record<Trigger, string>> = {
     'even if the follower lacks nothing? Does each read get its own round?',
   'other answer': 'Most requests had no entries and followed an answer. Does each read get its ' +
     'own round? Does resultsReceived send to all followers?',
+};
+
+const TRIGGER_WORDS: Readonly<Record<Trigger, string>> = {
+  'timer': 'a timer', 'command': 'a command', 'read': 'a read', 'its answer': 'an answer',
+  'other answer': 'an answer',
 };
 
 /** Fewer repeats per heartbeat than this do not explain why there are too many requests. */
@@ -143,8 +148,20 @@ export function trafficAdvice(run: FailedRaftRun): string | Advice {
       'do you stop asking when that election is over?';
   }
   const heartbeat = mostCommon(heartbeats, () => 1);
-  return (heartbeat && oldTimerAdvice(heartbeat, sending)) ??
-    HEARTBEAT_HINTS[heartbeat?.cause ?? 'timer'];
+  if (heartbeat === undefined) return HEARTBEAT_HINTS.timer;
+  const {cause, leader, follower, atMs, steps} = heartbeat;
+  const isAfterAnswer = SENDERS[cause] === RECEIVED;
+  const senders = isAfterAnswer && hasReads(run) ? ['reads.roundAnswered', RECEIVED]
+    : [SENDERS[cause]];
+  const count = heartbeats.filter(one => one.cause === cause).length;
+  return oldTimerAdvice(heartbeat, sending) ?? {
+    hint: HEARTBEAT_HINTS[cause], functions: senders, hintSteps: steps,
+    evidence: {
+      who: leader, atMs,
+      what: `sent ${follower} the last of ${count} requests without entries that followed ` +
+        TRIGGER_WORDS[cause],
+    },
+  };
 }
 
 /** Advice for entries that came late or never. Undefined if the leaders sent them in time. */
@@ -168,6 +185,11 @@ export function delayAdvice(run: FailedRaftRun): Advice | undefined {
 /** Advice for a leader that was replaced because it sent entries in place of heartbeats. */
 export function silenceAdvice(run: FailedRaftRun): Advice | undefined {
   return silenceIn(readSending(run.steps, run.settings, run.atMs));
+}
+
+function hasReads({steps}: FailedRaftRun): boolean {
+  return steps.some(step =>
+    step.kind === 'input' && step.input.kind === 'call' && step.input.method === 'read');
 }
 
 function repeatAdvice({cause, leader, follower, atMs, ms, steps}: Finding<Trigger>): Advice {
@@ -199,7 +221,7 @@ function silenceIn({silences: [silence]}: Sending): Advice | undefined {
   if (silence === undefined) return undefined;
   const {leader, follower, atMs} = silence;
   return {
-    why: UNHEARD,
+    why: UNHEARD, functions: [BEGAN],
     hint: `Every request from ${leader} carried entries. Does your heartbeat timer send a busy ` +
       'follower server.sendHeartbeat, which carries none (step 4 of lab 6)?',
     evidence: {

@@ -10,7 +10,7 @@ import type {FailureParts, Origin, RuleId} from '../../../world/lab-failure';
 import {Exchanges} from './exchanges';
 import {leftoverTimer} from './leftover-timer';
 import {lostInRestart} from './lost-in-restart';
-import {missingAnswer} from './missing-answer';
+import {missingAnswer, missingOutcome} from './missing-answer';
 import {missingLink} from './missing-link';
 import type {StuckCluster} from './missing-link';
 import {
@@ -43,8 +43,14 @@ export function originOf(
       (lab === ELECTION_LAB ? missingVote(parts, steps, cluster.size) : undefined);
   }
   const stuck = {...cluster, exchanges: new Exchanges(steps)};
-  const client = parts.rule === 'client-gets-an-answer' ? parts.instance : undefined;
   return missingRefusal(parts, views, steps) ?? missingLink(stuck) ??
-    (client === undefined ? missingRound(parts, stuck) : missingAnswer(client, stuck)) ??
-    roundsAsText(parts, steps);
+    roundsAsText(parts, steps) ?? lastLink(parts, stuck);
+}
+
+/** The servers agree, so the missing link is between them and whoever waits. */
+function lastLink(parts: FailureParts, stuck: StuckCluster): Origin | undefined {
+  const {rule, instance: client} = parts;
+  if (client !== undefined && rule === 'client-gets-an-answer') return missingAnswer(client, stuck);
+  if (client !== undefined && rule === 'outcome-in-time') return missingOutcome(client, stuck);
+  return missingRound(parts, stuck);
 }

@@ -11,6 +11,7 @@ import type {Step} from '../../../world/trace';
 import type {ServerView} from '../cluster/server-view';
 import type {Passage} from './exchanges';
 import type {StuckCluster} from './missing-link';
+import {reportedRole} from './missing-round';
 import {turnsOf} from './turns';
 
 /** Most clients set their timeout in a helper, whose name is their own choice. */
@@ -50,6 +51,27 @@ export function missingAnswer(client: string, cluster: StuckCluster): Origin | u
         'has not asked it again.',
     hint: 'Does the client move on to the next server after a timeout as well as after a refusal?',
     functions: retryingFunctions(client, steps),
+  };
+}
+
+/** Undefined unless the last request of a client that the test plays is stuck at the leader. */
+export function missingOutcome(
+  client: string, {exchanges, views, steps}: StuckCluster,
+): Origin | undefined {
+  const last = exchanges.arrived.findLast(({from}) => from === client);
+  const leader = views.find(({id, state}) => id === last?.to && state.role === 'leader');
+  if (last?.message.type !== 'KvRequest' || leader === undefined) return undefined;
+  const results = exchanges.sent.find(({from, to, sequence}) =>
+    from === leader.id && to === last.from && sequence > last.sequence);
+  if (results === undefined) return unanswered(leader, last.message);
+  const hasLedSince = !steps.some(step => step.sequence > last.sequence &&
+    reportedRole(step, leader.id) !== undefined);
+  const isRefusal = 'ok' in results.message && !results.message.ok;
+  return !hasLedSince || !isRefusal || results.atMs > last.atMs ? undefined : {
+    text: `${leader.id} refused the request as soon as it arrived, although it was the leader.`,
+    hint: 'Does handleRequest refuse only if raft.submit returns null, or raft.read() resolves ' +
+      'to false?',
+    functions: ['kv-server.handleRequest'], steps: [last.sequence, results.sequence],
   };
 }
 

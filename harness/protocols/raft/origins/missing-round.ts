@@ -102,14 +102,15 @@ export function missingRound({rule}: FailureParts, cluster: StuckCluster): Origi
   if (!OF_WAITING_READS.has(rule)) return undefined;
   return cluster.views.filter(({state, log}) =>
     state.role === 'leader' && log.at(-1)?.term === state.currentTerm)
-    .map(view => roundNotBegun(view, cluster)).find(origin => origin !== undefined);
+    .map(view => roundNotBegun(view, cluster) ?? notAllowed(view, cluster))
+    .find(origin => origin !== undefined);
 }
 
-/** Undefined unless a server has stepped down since its oldest waiting read arrived. */
+/** Undefined unless a read waits at a server that did not lead all the time. */
 export function missingRefusal(
   {rule}: FailureParts, views: readonly ServerView[], steps: readonly Step[],
 ): Origin | undefined {
-  if (rule !== 'no-read-waits-for-ever') return undefined;
+  if (!OF_WAITING_READS.has(rule)) return undefined;
   return views.map(({id}) => notRefused(id, steps)).find(origin => origin !== undefined);
 }
 
@@ -119,7 +120,16 @@ function notRefused(server: string, steps: readonly Step[]): Origin | undefined 
   const roles = steps.filter(step => reportedRole(step, server) !== undefined);
   const before = roles.findLast(({sequence}) => sequence < read.sequence);
   const end = roles.find(({sequence}) => sequence > read.sequence);
-  if (!before || !end || reportedRole(before, server) !== 'leader') return undefined;
+  const role = before ? reportedRole(before, server) : undefined;
+  if (role === 'follower' || role === 'candidate') {
+    return {
+      text: `${server} was a ${role} when the read arrived at t=${read.atMs}ms, and did not ` +
+        'refuse it.',
+      hint: 'Does read() check the role first, and resolve to false at once?',
+      functions: ['reads.read'], steps: [read.sequence],
+    };
+  }
+  if (role !== 'leader' || !end) return undefined;
   return {
     text: `${server} stepped down at t=${end.atMs}ms, and did not refuse the read that had been ` +
       `waiting since t=${read.atMs}ms.`,
@@ -128,7 +138,7 @@ function notRefused(server: string, steps: readonly Step[]): Origin | undefined 
   };
 }
 
-function reportedRole(step: Step, server: string): unknown {
+export function reportedRole(step: Step, server: string): unknown {
   const isReport = step.kind === 'effect' && step.box === server;
   return isReport && step.effect.kind === 'changed' ? fieldsOf(step.effect.fields)?.['role']
     : undefined;
@@ -190,6 +200,59 @@ function roundNotBegun(
     functions: read.isAlone ? ['reads.read', 'reads.currentRound']
       : ['reads.roundAnswered', 'reads.read'],
   };
+}
+
+/** Undefined unless a waiting read has all that it needs. The last thing to come was overlooked. */
+function notAllowed(
+  {id: leader, log, state}: ServerView, {steps, exchanges: {sent, arrived}, size}: StuckCluster,
+): Origin | undefined {
+  const read = oldestWaitingRead(leader, steps);
+  const {currentTerm, commitIndex, lastApplied} = state;
+  if (!read || lastApplied < commitIndex || log[lastApplied - 1]?.term !== currentTerm) {
+    return undefined;
+  }
+  const before = roundOf(sent.findLast(one =>
+    isRequestOf(leader, one) && one.sequence < read.sequence));
+  const confirmers = new Set<string>();
+  const answers = arrived.filter(one => isAnswerTo(leader, one) && roundOf(one) > before);
+  const deciding = answers.find(({from}) => 2 * (confirmers.add(from).size + 1) > size);
+  if (deciding === undefined) return undefined;
+  const text = `The read arrived at t=${read.atMs}ms, and a majority had answered a later round ` +
+    `at t=${deciding.atMs}ms.`;
+  const ownIndex = log.findIndex(({term}) => term === currentTerm) + 1;
+  const applied = steps.find(step => step.kind === 'effect' && step.box === leader &&
+    step.effect.kind === 'apply' && step.effect.index === ownIndex);
+  if (applied !== undefined && applied.sequence > deciding.sequence) {
+    return {
+      text: `${text} After that, ${leader} applied the first entry of its term.`,
+      hint: 'Nothing else was missing then. Does entriesApplied look at the reads that are ' +
+        'confirmed, and do they wait for the right index?',
+      functions: ['reads.entriesApplied', 'reads.roundAnswered', 'reads.read'],
+      steps: [deciding.sequence, applied.sequence],
+    };
+  }
+  const ownRound = roundOf(sent.find(one => isRequestOf(leader, one) && roundOf(one) > before));
+  return {
+    text: `${text} An entry of the leader's term had been applied before.`,
+    hint: `${overlookedAnswers(answers, ownRound, size)} Has read() stored this read, with the ` +
+      'right round and index?',
+    functions: ['reads.roundAnswered', 'reads.read'], steps: [deciding.sequence],
+  };
+}
+
+/** @param ownRound the first round that began after the read had arrived. */
+function overlookedAnswers(answers: readonly Passage[], ownRound: number, size: number): string {
+  const withLeader = (some: readonly Passage[]): number =>
+    new Set(some.map(({from}) => from)).size + 1;
+  if (2 * withLeader(answers.filter(one => roundOf(one) === ownRound)) <= size) {
+    return `No majority answered round ${ownRound} itself. Does an answer to a later round ` +
+      'confirm the read as well?';
+  }
+  return withLeader(answers) < size
+    ? 'Not every follower has answered. Is a majority enough for your code, and does the leader ' +
+      'count itself? Does roundAnswered then allow the reads at once?'
+    : 'Nothing else was missing then. Does roundAnswered note each answer, and allow the reads ' +
+      'at once?';
 }
 
 function isRequestOf(leader: string, {from, message}: Passage): boolean {

@@ -36,10 +36,45 @@ export function wrongAnswer(
 ): Origin | undefined {
   const commands = OF_OUTCOMES.has(rule) ? appliedCommands(views) : [];
   if (commands.length === 0) return undefined;
-  const answer = answersIn(steps).find(one => isWrong(one, commands));
+  const answers = answersIn(steps);
+  const unlogged = answers.find(one => hasNoEntry(one, commands));
+  if (unlogged !== undefined) return answeredWithoutEntry(unlogged);
+  const answer = answers.find(one => isWrong(one, commands));
   if (answer === undefined) return undefined;
   return earlyRead(answer, commands) ?? damagedSnapshot(answer, commands, steps) ??
     skippedUnawaited(answer, {commands, steps});
+}
+
+/**
+ * A write that is older than its client's latest may be answered without an entry. An entry that
+ * has lost its session on the way into the log still counts.
+ */
+function hasNoEntry({command: {session, operation}, applied}: GivenAnswer, all: Commands): boolean {
+  if (session === null || operation.op === 'get' || applied > all.length) return false;
+  return !all.slice(0, applied).some(entry => (entry?.session == null
+    ? JSON.stringify(entry?.operation) === JSON.stringify(operation)
+    : entry.session.clientId === session.clientId && entry.session.serial >= session.serial));
+}
+
+function answeredWithoutEntry(answer: GivenAnswer): Origin {
+  return {
+    text: `${inWords(answer)}, but it had applied no entry with that request.`,
+    why: {
+      source: '§8',
+      text: 'A write gets its outcome when its entry is applied. Only the retry of a write that ' +
+        'was already applied can be answered at once.',
+    },
+    ...answer.applied === answer.appliedAtArrival ? {
+      hint: 'Does handleRequest call raft.submit for every new write, and leave the answer to ' +
+        'apply? Does outcomeOf return undefined for a serial that this client has not used yet, ' +
+        'even if another client has?',
+      functions: ['kv-server.handleRequest', 'kv-store.outcomeOf'],
+    } : {
+      hint: 'Does apply answer a waiting request only for the entry that has both the index and ' +
+        'the term that raft.submit returned?',
+      functions: ['kv-server.apply', 'kv-server.handleRequest'],
+    },
+  };
 }
 
 function damagedSnapshot(
