@@ -97,7 +97,7 @@ function filledTarget(node: AnyNode): AnyNode | undefined {
   }
 }
 
-function isBlank(node: AnyNode): boolean {
+export function isBlank(node: AnyNode): boolean {
   return node.type === 'Literal' ? !node.value
     : node.type === 'ArrayExpression' ? node.elements.length === 0 : mainName(node) === 'undefined';
 }

@@ -4,7 +4,7 @@
  * Promises: it knows no solution, and fails no test. A slip only chooses among the functions that a
  * failure holds responsible. Constant conditions and stray semicolons are no slips, because
  * generated mutants have them and students do not.
- * Read next: scenario/blame/narrowing.ts.
+ * Read next: scenario/blame/ranking.ts.
  */
 import type {AnyNode, Function as FunctionNode} from 'acorn';
 import {isFunction, isOwnMember, mainName, nodesIn, variablesIn} from './function-facts';
@@ -22,12 +22,14 @@ const GIVEN_PARAMETERS: ReadonlyMap<string, readonly string[]> = new Map(Object.
   termAt: ['index'], entryAt: ['index'], entriesFrom: ['index'], discardThrough: ['index'],
   takeSnapshot: ['index'], resetTo: ['index', 'term'],
 }));
+/** A correct solution may have no use for these parameters of the skeleton's methods. */
+const OPTIONAL_PARAMETERS: ReadonlyMap<string, string> = new Map([['restore', 'index']]);
 
 /** @param functionsByName all functions of its file. */
 export function findSlip(top: AnyNode, functionsByName: Functions): FoundSlip | undefined {
   const nodes = nodesIn(top);
   const empty = nodes.find(isEmpty);
-  return mixedUnits(nodes, functionsByName) ?? selfComparison(nodes) ?? unusedName(nodes) ??
+  return mixedUnits(nodes, functionsByName) ?? selfComparison(nodes) ?? unusedName(nodes, top) ??
     missingAwait(nodes, functionsByName) ?? (empty && {kind: 'empty', names: [], node: empty});
 }
 
@@ -78,14 +80,16 @@ function missingAwait(
 }
 
 /** A name that begins with `_` is unused on purpose. */
-function unusedName(nodes: readonly AnyNode[]): FoundSlip | undefined {
+function unusedName(nodes: readonly AnyNode[], top: AnyNode): FoundSlip | undefined {
+  const optional = top.type === 'MethodDefinition' && OPTIONAL_PARAMETERS.get(mainName(top.key));
   const declared = nodes.flatMap((node): readonly AnyNode[] => (
     isFunction(node) ? node.params : node.type === 'VariableDeclarator' ? [node.id] : []
   )).flatMap(variablesIn);
   const notRead = new Set([...declared, ...nodes.flatMap(node => labelOrTarget(node) ?? [])]);
   const read = new Set(nodes
     .filter(node => node.type === 'Identifier' && !notRead.has(node)).map(mainName));
-  const node = declared.find(one => !read.has(mainName(one)) && !mainName(one).startsWith('_'));
+  const node = declared.filter(one => mainName(one) !== optional)
+    .find(one => !read.has(mainName(one)) && !mainName(one).startsWith('_'));
   return node && {kind: 'unused', names: [mainName(node)], node};
 }
 

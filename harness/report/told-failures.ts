@@ -50,7 +50,8 @@ function groupsByRoom(
 
 /** `through` lists only tests that were repeated. For the others, a stack shows what ran. */
 function ranSuspect({result}: NumberedFailure, fixFirst: FixFirst | undefined): boolean {
-  if (fixFirst?.kind !== 'function' || fixFirst.isRunByMost === true) return false;
+  if (fixFirst?.kind !== 'function') return false;
+  if (fixFirst.isRunByMost === true || fixFirst.isUnsure === true) return false;
   const stack = result?.shown.failure?.parts.stack ?? [];
   return fixFirst.through.some(({lab, name}) => result?.lab === lab && result.name === name) ||
     stack.some(frame => functionAndFile(frame) === functionAndFile(fixFirst.place));
@@ -141,6 +142,14 @@ export function fixFirstLines(fixFirst: FixFirst | undefined, look: Look): reado
     return [bold(`Fix lab ${number} first: it fails too (npm test -- ${name}).`)];
   }
   const {place, through, failures, remark, otherPlaces = [], isRunByMost = false} = fixFirst;
+  const indented = (text: string, label = ''): string => tidy(label.padEnd(11) + text, look);
+  const remarks = remark === undefined ? [] : [indented(remark)];
+  if (fixFirst.isUnsure === true) {
+    return [
+      `${bold('Suspects:')}  ${tidy(place, look)}`, ...remarks,
+      ...otherPlaces.map(other => indented(other)),
+    ];
+  }
   const others = failures - through.length;
   const share = failures === 1 || isRunByMost ? ''
     : others === 0 ? ` All ${failures} failed tests ran this function.`
@@ -148,7 +157,6 @@ export function fixFirstLines(fixFirst: FixFirst | undefined, look: Look): reado
         `The other ${others === 1 ? 'one has' : `${others} have`} another cause.`;
   return [
     `${bold(`Fix first: ${tidy(place, look)}.`)}${share}`,
-    ...remark === undefined ? [] : [tidy(' '.repeat(11) + remark, look)],
-    ...otherPlaces.map((other, n) => tidy(`${n === 0 ? 'Or else:' : ''}`.padEnd(11) + other, look)),
+    ...remarks, ...otherPlaces.map((other, n) => indented(other, n === 0 ? 'Or else:' : '')),
   ];
 }

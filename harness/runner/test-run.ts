@@ -18,7 +18,7 @@ import {allLabs, withNeeded} from '../scenario/labs';
 import type {NamedLab} from '../scenario/labs';
 import {registry} from '../scenario/registry';
 import type {ScenarioDefinition} from '../scenario/definition';
-import type {FixFirst} from '../scenario/fix-first';
+import type {FixFirst, FixFirstSearch} from '../scenario/fix-first';
 import type {ScenarioResult} from '../scenario/outcome';
 import {explained} from '../scenario/results';
 import {RerunBudget} from '../scenario/rerun-budget';
@@ -83,12 +83,12 @@ export async function runTests(run: TestRun): Promise<boolean> {
     complete: result => completed(results.find(one => one.result === result)!, running, traces),
     typeErrors: () => typesChecked, clockMs, isWhole: isWholeLab(options),
     isSummary: isSummary(run),
-    // One failure alone says little of what others have in common.
-    ...options.grep === undefined && subject.program === undefined ? {
-      fixFirst: async () => suspect = await fixFirstOf(results, running, watchdog),
+    ...subject.program === undefined ? {
+      fixFirst: async () => suspect = await fixFirstOf(results, running,
+        {watchdog, isSelection: options.grep !== undefined}),
     } : {},
     before: run.lastRun?.verdicts, inShort: look => random.inShort(look,
-      suspect?.kind === 'function' && suspect.isRunByMost !== true
+      suspect?.kind === 'function' && suspect.isRunByMost !== true && suspect.isUnsure !== true
         ? suspect.place.split(' ')[0] : undefined),
     ...(options.plain === true ? {plain: true} : {}),
   };
@@ -137,7 +137,7 @@ function isSummary({words, options: {verbose, trace, grep}}: TestRun): boolean {
 /** The function to mend first, when all tests are over. */
 async function fixFirstOf(
   results: readonly Ran[], {subject, host: plainHost, budget}: ResultOptions,
-  watchdog?: Watchdog,
+  {watchdog, isSelection = false}: Pick<FixFirstSearch, 'watchdog' | 'isSelection'>,
 ): Promise<FixFirst | undefined> {
   if (results.every(({result}) => result.verdict !== 'failed')) return undefined;
   // Most runs have no use for it.
@@ -147,7 +147,7 @@ async function fixFirstOf(
   const host = new InProcessHost({watchdog, reach: new Reach()});
   const judged = results.map(({definition, result}) => judgedAs(definition, result.shown));
   try {
-    return await findFixFirst(judged, subject, {host, plainHost, budget, watchdog});
+    return await findFixFirst(judged, subject, {host, plainHost, budget, watchdog, isSelection});
   } finally {
     await host.close();
   }

@@ -3,7 +3,7 @@
  *
  * Short scenarios run once more, and this time it is noted which statements run. If an earlier lab
  * or part fails too, the mistake may be there, and that comes first.
- * At home, small edits of the suspects are then tried (repair/repair-search.ts).
+ * At home, small edits of the suspects are then tried (repair/after-trial-edits.ts).
  * Promises: no verdict depends on it.
  * Read next: blame/suspects.ts, which draws the conclusion.
  */
@@ -13,14 +13,14 @@ import type {Guard} from '../host/watchdog';
 import {
   earlierLabThatFails, filesAskedFor, filesWorkedOn, labOf, testsCode,
 } from './blame/earlier-labs';
+import {passedInEarlierSteps} from './blame/earlier-steps';
 import {ranIn} from './blame/evidence';
 import type {Evidence, FailedRun} from './blame/evidence';
 import {functionsOf} from './blame/functions';
 import type {SourceFunction} from './blame/functions';
-import {allSuspects} from './blame/narrowing';
-import type {Suspicion} from './blame/narrowing';
+import type {Suspicion} from './blame/ranking';
 import {earlySuspicion, finalSuspicion} from './blame/suspects';
-import {LONG_EVENTS, SHORT_EVENTS, WatchedRuns, isTableOrStory} from './blame/watched-runs';
+import {LONG_EVENTS, SHORT_EVENTS, WatchedRuns, mayBeShort} from './blame/watched-runs';
 import type {WatchedRun} from './blame/watched-runs';
 import {protocolOf} from './definition';
 import type {ScenarioDefinition} from './definition';
@@ -28,7 +28,7 @@ import type {NamedLab} from './labs';
 import {endedInLoop, wasEnded} from './loops';
 import type {Outcome, Verdict} from './outcome';
 import type {Blame} from './protocol';
-import {findRepair} from './repair/repair-search';
+import {afterTrialEdits} from './repair/after-trial-edits';
 import {RerunBudget} from './rerun-budget';
 import {modulesOf} from './subject';
 import type {Subject} from './subject';
@@ -50,6 +50,8 @@ export interface FunctionToFix {
   readonly place: string;
   /** Places to look at if that function is right, the most likely first. */
   readonly otherPlaces?: readonly string[];
+  /** True if `place` is only the most likely of several places. */
+  readonly isUnsure?: boolean;
   /** A sentence about something odd in that function. */
   readonly remark?: string;
   /** Failures of the lab whose run is known to have gone through it. */
@@ -72,11 +74,12 @@ export interface FixFirstSearch {
   readonly budget?: RerunBudget | undefined;
   /** Small edits of the code are tried in this process if it has a watchdog. */
   readonly watchdog?: Guard | undefined;
+  /** True if only some tests were selected. The lab's later steps may not be written yet. */
+  readonly isSelection?: boolean;
 }
 
 /** In labs 3 to 5 even long failures are repeated, and they must leave something for the rest. */
 const FAILURES_EVENTS_MAX = 60_000;
-const REPAIR_EVENTS_MAX = 60_000;
 
 export function judgedAs(definition: ScenarioDefinition, shown: Outcome): Judged {
   return {
@@ -111,6 +114,13 @@ export async function functionToFix(
   return Inquiry.of(judged, subject, search)?.functionToFix();
 }
 
+/** Returns all that the tests say about the functions. The clues' weights are fitted to it. */
+export async function evidenceAgainstFunctions(
+  judged: readonly Judged[], subject: Subject, search: FixFirstSearch,
+): Promise<Evidence | undefined> {
+  return Inquiry.of(judged, subject, search)?.wholeEvidence();
+}
+
 /** The search for the mistake of one lab, or of one part of a lab. */
 class Inquiry {
   readonly lab: NamedLab;
@@ -123,7 +133,7 @@ class Inquiry {
   private readonly functionsBehind: Blame['functionsBehind'] | undefined;
 
   private constructor(
-    private readonly judged: readonly Judged[], private readonly subject: Subject,
+    private judged: readonly Judged[], private readonly subject: Subject,
     private readonly search: FixFirstSearch,
   ) {
     this.failures = judged.filter(({verdict}) => verdict === 'failed');
@@ -152,7 +162,9 @@ class Inquiry {
   }
 
   async functionToFix(): Promise<FunctionToFix | undefined> {
-    const {suspects: [suspect, ...others], remark} = await this.withRepair(await this.suspicion());
+    if (this.search.isSelection === true) await this.addEarlierSteps();
+    const {suspects, isUnsure, remark} = await this.withRepair(await this.suspicion());
+    const [suspect, ...others] = suspects;
     if (suspect === undefined) return undefined;
     const {failures, runByFailure, functionsBehind} = this;
     const wentThrough = (one: Judged): boolean => {
@@ -161,49 +173,50 @@ class Inquiry {
         : ranIn(suspect, new Set(run.ran));
     };
     return {
-      kind: 'function', place: placeOf(suspect), failures: failures.length,
+      kind: 'function', place: functionPlace(suspect), failures: failures.length,
       through: failures.filter(wentThrough).map(({definition}) => definition),
-      ...others.length === 0 ? {} : {otherPlaces: others.map(placeOf)},
-      ...remark === undefined ? {} : {remark},
+      ...others.length === 0 ? {} : {otherPlaces: others.map(functionPlace)},
+      ...remark === undefined ? {} : {remark}, ...isUnsure === true ? {isUnsure} : {},
       ...functionsBehind === undefined || this.hasSkippedFailure ? {isRunByMost: true} : {},
     };
   }
 
-  private async suspicion(): Promise<Suspicion> {
+  private async addEarlierSteps(): Promise<void> {
+    const {judged, failures, subject, search: {host, plainHost = host, budget}} = this;
+    const selected = new Set(judged.map(({definition}) => definition));
+    const passed = await passedInEarlierSteps(
+      failures[0]!.definition, selected, {subject, host: plainHost, budget});
+    this.judged = [...judged, ...[...passed].map(([one, outcome]) => judgedAs(one, outcome))];
+  }
+
+  async wholeEvidence(): Promise<Evidence> {
     await this.repeatFailures();
-    const {functionsBehind, judged, runs, passing, search: {budget}} = this;
-    const early = this.evidence();
-    // It fails only among others, or only sometimes: what ran now says nothing.
-    if (early.failing.length === 0) return {suspects: []};
-    const found = earlySuspicion(early, functionsBehind);
-    if (found !== undefined) return found;
+    const {judged, runs, passing, search: {budget}} = this;
     for (const one of judged.filter(each => each.verdict === 'passed' && mayBeShort(each))) {
       if (budget?.allows() === false) break;
       const {ran, isTooLong} = await runs.repeat(one, {budget});
       if (!isTooLong) passing.push(new Set(ran));
     }
-    return finalSuspicion(this.evidence(), functionsBehind);
+    return this.evidence();
   }
 
-  /** A function that a small edit repairs takes the first place. */
+  private async suspicion(): Promise<Suspicion> {
+    await this.repeatFailures();
+    const early = this.evidence();
+    // It fails only among others, or only sometimes: what ran now says nothing.
+    if (early.failing.length === 0) return {suspects: []};
+    return earlySuspicion(early, this.functionsBehind) ??
+      finalSuspicion(await this.wholeEvidence(), this.functionsBehind);
+  }
+
   private async withRepair(found: Suspicion): Promise<Suspicion> {
     const {subject, search: {watchdog, budget = new RerunBudget()}} = this;
-    const evidence = this.evidence();
     // A remark is stronger evidence than an edit, and an endless loop names its own line.
     const isExplained = found.remark !== undefined || this.failures[0]!.isEndless;
-    if (watchdog === undefined || isExplained || evidence.failing.length === 0) return found;
-    const others = allSuspects(evidence)
-      .filter(one => found.suspects.every(named => placeOf(named) !== placeOf(one)));
-    const repair = await findRepair([...found.suspects, ...others], {
-      subject, watchdog, lab: this.lab.lab.number, judged: this.judged.filter(mayBeShort),
-      budget: budget.share(REPAIR_EVENTS_MAX),
+    if (watchdog === undefined || isExplained) return found;
+    return afterTrialEdits(found, this.evidence(), {
+      subject, watchdog, budget, lab: this.lab.lab.number, judged: this.judged,
     });
-    if (repair === undefined) return found;
-    const {repaired, line} = repair;
-    return {
-      suspects: [...new Set([repaired, ...found.suspects.slice(0, 1)])],
-      remark: `Look near line ${line}. A small change there fixed the failures in a trial run.`,
-    };
   }
 
   /** Another wait for an endless loop would show nothing new, so the first is the last. */
@@ -233,17 +246,14 @@ class Inquiry {
     const isOwn = (file: string): boolean => sources.some(({shownAs}) => shownAs === file);
     const ofPart = filesAskedFor(named, subject.name);
     const ofLab = filesWorkedOn(named, subject.name);
+    const functions = functionsOf(statements, {hasStubs: this.search.isSelection === true});
     return {
-      functions: functionsOf(statements).filter(({file}) => isOwn(file)), passing,
+      functions: functions.filter(({file}) => isOwn(file)), passing,
       failing: [...this.runByFailure].flatMap(([{definition}, run]) => failedRun(definition, run)),
       isOfPart: file => ofPart.includes(file),
       isOfLab: file => ofLab.includes(file),
     };
   }
-}
-
-function mayBeShort({definition, events = 0}: Judged): boolean {
-  return isTableOrStory(definition) && events <= SHORT_EVENTS;
 }
 
 function failedRun(
@@ -254,6 +264,6 @@ function failedRun(
   return [{parts, group, tasks, ran: new Set(ran), ranLast: new Set(ranLast)}];
 }
 
-function placeOf({name, file, line}: SourceFunction): string {
+export function functionPlace({name, file, line}: SourceFunction): string {
   return `${name} (${file}:${line})`;
 }

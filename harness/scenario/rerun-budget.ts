@@ -8,12 +8,13 @@
  */
 
 /** About as much work as the tests of lab 6, or of one part of lab 7. */
-const REPORT_EVENTS_MAX = 150_000;
+const REPORT_EVENTS_MAX = 190_000;
 /** Setting up a world costs about as much as this many events. */
 const EVENTS_PER_START = 50;
 
 export class RerunBudget {
-  private spent = 0;
+  /** Events that were charged so far. */
+  spent = 0;
 
   /** @param whole a budget that pays for everything that this one pays for. */
   constructor(

@@ -12,13 +12,18 @@ import type {Kinds, Probes} from './probes';
 
 /**
  * The kinds of edit, the most trustworthy first. Adding one to an argument can make up for a
- * mistake in the function that is called, and taking code away can hide a mistake anywhere.
+ * mistake in the function that is called. Taking code away, or adding a statement, can often hide a
+ * mistake in another function. missing-statements.ts lists the first kind and the last.
  */
-export const EDIT_KINDS = ['exchange', 'adjustment', 'removal'] as const;
+export const EDIT_KINDS = ['loose end', 'exchange', 'adjustment', 'removal', 'insertion'] as const;
 
 export interface Edit extends TextEdit {
   readonly line: number | undefined;
   readonly kind: (typeof EDIT_KINDS)[number];
+}
+
+export function isInsertion(kind: Edit['kind']): boolean {
+  return kind === 'loose end' || kind === 'insertion';
 }
 
 const OTHER_OPERATORS: Readonly<Record<string, readonly string[]>> = {
@@ -130,6 +135,6 @@ export class FunctionEdits {
   }
 }
 
-function mayBeAlike(one: Kinds, other: Kinds): boolean {
+export function mayBeAlike(one: Kinds, other: Kinds): boolean {
   return one.size === 0 || other.size === 0 || [...one].some(kind => other.has(kind));
 }

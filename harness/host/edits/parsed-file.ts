@@ -6,12 +6,14 @@
  * Read next: probes.ts; function-edits.ts.
  */
 import type {AnyNode} from 'acorn';
+import fs from 'node:fs';
 import {childNodes, isFunction, mainName, nodesIn, variablesIn} from '../function-facts';
 import type {Patch} from '../module-loader';
 import {MARKS} from '../reach';
 import {sourceLines, withoutSourceMap} from '../source-scan';
 import {nameOfTop, parseCompiled, withEdits} from '../watched-code';
 import type {TextEdit} from '../watched-code';
+import {ClassMembers} from './class-members';
 
 export type EditedFile = Omit<Patch, 'probes'>;
 
@@ -24,6 +26,7 @@ export class ParsedFile {
   private readonly parents = new Map<AnyNode, AnyNode>();
   readonly nodes: readonly AnyNode[];
   private readonly counters: readonly TextEdit[];
+  private readonly membersByClass = new Map<AnyNode, ClassMembers>();
 
   constructor(private readonly path: string, compiled: string) {
     this.code = withoutSourceMap(compiled);
@@ -42,6 +45,19 @@ export class ParsedFile {
   /** The line of the .ts file. */
   lineOf({loc}: AnyNode): number | undefined {
     return (loc == null ? null : this.lineAt(loc.start)) ?? undefined;
+  }
+
+  classAround(node: AnyNode): ClassMembers | undefined {
+    const body = this.pathTo(node).find(one => one.type === 'ClassBody');
+    if (body === undefined) return undefined;
+    if (!this.membersByClass.has(body)) this.membersByClass.set(body, new ClassMembers(body, this));
+    return this.membersByClass.get(body);
+  }
+
+  /** Compiled code has lost the word, so this reads the student's own line. */
+  isPrivate(member: AnyNode): boolean {
+    const lines = fs.readFileSync(this.path, 'utf8').split('\n');
+    return /^\s*private\b/.test(lines[(this.lineOf(member) ?? 0) - 1] ?? '');
   }
 
   source({start, end}: Pick<AnyNode, 'start' | 'end'>): string {
@@ -64,12 +80,12 @@ export class ParsedFile {
     return parent.type === 'Property' && parent.shorthand ? `${mainName(node)}:` : '';
   }
 
-  /** Lists the parameters and the local variables that a node can read. */
-  localsAt(node: AnyNode): readonly string[] {
+  /** Lists the parameters and the local variables that can be read at a place in a node. */
+  localsAt(node: AnyNode, at = node.start): readonly string[] {
     const declared = this.pathTo(node).slice(0, -1).flatMap((outer): readonly AnyNode[] => (
       isFunction(outer) ? outer.params : childNodes(outer)
         .flatMap(child => (child.type === 'VariableDeclaration' ? child.declarations : []))
-        .filter(({end}) => end <= node.start).map(({id}) => id)));
+        .filter(({end}) => end <= at).map(({id}) => id)));
     return [...new Set(declared.flatMap(variablesIn).map(mainName))];
   }
 

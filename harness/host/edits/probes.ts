@@ -6,7 +6,7 @@
  * Read next: function-edits.ts.
  */
 import type {AnyNode} from 'acorn';
-import {childNodes, mainName} from '../function-facts';
+import {childNodes, isFunction, mainName, nodesIn} from '../function-facts';
 import {MARKS} from '../reach';
 import type {TextEdit} from '../watched-code';
 import type {EditedFile, ParsedFile} from './parsed-file';
@@ -65,6 +65,13 @@ export class Probes {
   ranInAll(node: AnyNode): boolean {
     return this.ranByFailure.every(ran => ran.has(node)) && isValue(node, this.file) ||
       childNodes(node).some(child => this.ranInAll(child));
+  }
+
+  /** A statement without a value counts as run if the code around it has. */
+  mayHaveRun(node: AnyNode): boolean {
+    const parent = this.file.parentOf(node);
+    const hasValue = nodesIn(node).some(one => isValue(one, this.file));
+    return hasValue ? this.ranInAll(node) : isFunction(parent) || this.mayHaveRun(parent);
   }
 
   kindsOf(node: AnyNode): Kinds {

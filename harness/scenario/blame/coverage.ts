@@ -3,7 +3,7 @@
  *
  * The tests try both sides of most conditions that a solution needs. So a condition that always
  * comes out the same is suspicious, unless another function explains that.
- * Read next: narrowing.ts.
+ * Read next: clues.ts.
  */
 import type {TestedValue} from '../../host/reach';
 import type {Evidence} from './evidence';
@@ -17,10 +17,11 @@ export class Coverage {
     this.everRan = new Set([...passing, ...failing.map(({ran}) => ran)].flatMap(ran => [...ran]));
   }
 
-  /** Counts the passing tests that set its rarest mark among those that all failures set. */
+  /** Counts the passing tests that ran its rarest statement or branch of those in all failures. */
   fewestPasses({statements, valuesByMark}: SourceFunction): number {
     const {passing} = this.evidence;
-    const marks = [...statements, ...[...valuesByMark.keys()].flatMap(n => [n, n + 1])];
+    const branches = [...valuesByMark].filter(([, {role}]) => role === 'condition');
+    const marks = [...statements, ...branches.flatMap(([n]) => [n, n + 1])];
     return Math.min(passing.length + 1, ...marks.filter(n => this.isInAllFailures(n))
       .map(n => passing.filter(ran => ran.has(n)).length));
   }

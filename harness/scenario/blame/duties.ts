@@ -4,9 +4,8 @@
  * A rule is the task of functions that every student has. Their helpers share the duty, whatever
  * they are called.
  * Promises: if a failure has an origin, the function that only stumbled is left out.
- * Read next: keywords.ts; narrowing.ts.
+ * Read next: keywords.ts; clues.ts.
  */
-import type {FailureParts} from '../../world/lab-failure';
 import {holderOf, matchesName, ranIn} from './evidence';
 import type {Evidence, FailedRun} from './evidence';
 import type {SourceFunction} from './functions';
@@ -19,13 +18,15 @@ export interface Duty {
   readonly onStack: readonly SourceFunction[];
   /** The functions of both lists, and all that they call. Empty if it may be any. */
   readonly responsible: ReadonlySet<SourceFunction>;
-  /** The function that threw by accident, and not with a `throw` of its own. */
-  readonly crashed: SourceFunction | undefined;
   readonly keywords: readonly string[];
+  /** The names from code that the claim, the cause and the hint contain. */
+  readonly mentions: readonly string[];
 }
 
 /** Calls in a claim, and a function that begins it. */
 const CALLED = /\w+(?=\()|^[a-z]+[A-Z]\w+/g;
+/** Names in a text: `leaderHint`, `close()` and the `read` of `raft.read`. */
+const CODE_NAMES = /\b[a-z]+[A-Z]\w+|\w+(?=\()|(?<=\w\.)[a-z]\w+/g;
 
 export function dutyInFailure({parts, tasks, ran}: FailedRun, evidence: Evidence): Duty {
   const {functions, isOfLab} = evidence;
@@ -39,17 +40,15 @@ export function dutyInFailure({parts, tasks, ran}: FailedRun, evidence: Evidence
     .filter(one => matchesName(one, name) && isOfLab(one.file) && ranIn(one, ran)));
   const onStack = hasOrigin ? []
     : stack.flatMap(frame => holderOf(frame, functions) ?? []).filter(({file}) => isOfLab(file));
-  const responsible = new Set([...named, ...onStack]);
-  for (const {callees} of responsible) for (const callee of callees) responsible.add(callee);
-  const [innermost] = onStack;
-  const mayThrow = [...innermost?.words ?? []].some(word => word.endsWith('Error'));
+  const text = [claim, origin?.text, origin?.hint ?? parts.hint].join(' ');
   return {
-    hasOrigin, named, onStack, responsible, keywords: keywordsOfRule(parts.rule),
-    crashed: hasThrown(parts) && !mayThrow ? innermost : undefined,
+    hasOrigin, named, onStack, responsible: withCallees([...named, ...onStack]),
+    keywords: keywordsOfRule(parts.rule), mentions: [...new Set(text.match(CODE_NAMES))],
   };
 }
 
-/** Other failures have the stack of a loop, or of an effect that a check refused. */
-function hasThrown({rule}: FailureParts): boolean {
-  return /^survives-every-input$|^handles-its-rejections$|-throws-nothing$/.test(rule ?? '');
+export function withCallees(callers: readonly SourceFunction[]): ReadonlySet<SourceFunction> {
+  const all = new Set(callers);
+  for (const {callees} of all) for (const callee of callees) all.add(callee);
+  return all;
 }

@@ -5,7 +5,7 @@
  * A mistake can only show where it ran: in all runs that fail in this way, and in few that pass.
  * The rule that broke says whose task it was.
  * Promises: one function, or none.
- * Read next: narrowing.ts, which is asked if this finds none.
+ * Read next: ranking.ts, which is asked if this finds none.
  */
 import type {Blame} from '../protocol';
 import {holderOf, ranIn} from './evidence';

@@ -32,10 +32,15 @@ export interface Evidence {
   isOfPart(file: string): boolean;
 }
 
-/** @param name 'restore', or with its file 'persistence.restore'. */
-export function matchesName({name: own, file}: SourceFunction, name: string): boolean {
+/**
+ * @param name 'restore', or with its file 'persistence.restore'. 'kv-client.@requestTimeoutMs'
+ * matches each function of that file that uses the word.
+ */
+export function matchesName({name: own, file, words}: SourceFunction, name: string): boolean {
   const [first, second] = name.split('.');
-  return second === undefined ? own === first : own === second && file.endsWith(`/${first}.ts`);
+  if (second === undefined) return own === first;
+  return file.endsWith(`/${first}.ts`) &&
+    (second.startsWith('@') ? words.has(second.slice(1)) : own === second);
 }
 
 /** The function that holds a frame: 'RaftLog.append (skeleton/log.ts:61)'. */

@@ -28,9 +28,13 @@ export interface SourceFunction {
 
 type Numbered = readonly [mark: number, statement: WatchedStatement];
 
-/** The functions come in the order of their files and lines. */
+/**
+ * The functions come in the order of their files and lines.
+ *
+ * @param hasStubs whether later steps of the lab may be open. An empty function is no slip then.
+ */
 export function functionsOf(
-  statements: readonly (WatchedStatement | undefined)[],
+  statements: readonly (WatchedStatement | undefined)[], {hasStubs} = {hasStubs: false},
 ): readonly SourceFunction[] {
   const marksByPlace = new Map<string, Numbered[]>();
   statements.forEach((statement, n) => {
@@ -39,7 +43,7 @@ export function functionsOf(
     if (!marksByPlace.has(place)) marksByPlace.set(place, []);
     marksByPlace.get(place)!.push([n, statement]);
   });
-  const all = [...marksByPlace.values()].map(functionWithCalls);
+  const all = [...marksByPlace.values()].map(marks => functionWithCalls(marks, hasStubs));
   for (const {found, calls, callees} of all) {
     callees.push(...all.map(other => other.found)
       .filter(other => other !== found && other.file === found.file && calls.has(other.name)));
@@ -47,7 +51,7 @@ export function functionsOf(
   return all.map(({found}) => found);
 }
 
-function functionWithCalls(marks: readonly Numbered[]): {
+function functionWithCalls(marks: readonly Numbered[], mayBeStub: boolean): {
   readonly found: SourceFunction; readonly calls: ReadonlySet<string>;
   readonly callees: SourceFunction[];
 } {
@@ -58,7 +62,8 @@ function functionWithCalls(marks: readonly Numbered[]): {
   return {
     calls: new Set(facts?.calls), callees,
     found: {
-      name, file, line, valuesByMark, callees, words: new Set(facts?.words), slip: facts?.slip,
+      name, file, line, valuesByMark, callees, words: new Set(facts?.words),
+      slip: mayBeStub && marks.length === 1 ? undefined : facts?.slip,
       statements: statements.map(([n]) => n),
       fieldsByStatement: new Map(statements.map(([n, {fills = []}]) => [n, fills])),
     },

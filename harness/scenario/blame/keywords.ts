@@ -3,7 +3,7 @@
  *
  * Students name their helpers as they like, but the helper that decides when to sync says `sync`.
  * Promises: the table has no name that only the reference uses.
- * Read next: narrowing.ts.
+ * Read next: clues.ts.
  */
 import type {RuleId} from '../../world/lab-failure';
 
@@ -23,6 +23,7 @@ const TABLE: readonly Row[] = [
   [['sendHeartbeat'], ['leader-is-never-silent']],
   [['heartbeatIntervalMs'], ['heartbeats-in-time']],
   [['startElection'], ['timeouts-in-range']],
+  [['servers'], ['reads-are-confirmed-by-a-majority']],
   [['lastApplied'], ['reads-show-what-was-applied', 'reads-are-forgotten']],
   [['sync'], [
     'synced-before-sent', 'synced-before-counted', 'little-work-for-the-disk', 'driver-syncs-first',
@@ -33,6 +34,7 @@ const TABLE: readonly Row[] = [
     'little-on-the-disk', 'no-snapshot-below-the-limit', 'no-snapshot-each-time', 'few-snapshots',
     'stores-little', 'snapshots-pay-for-themselves',
   ]],
+  [['delete', 'set'], ['service-forgets-old-requests']],
   [['leaderHint'], ['client-follows-each-hint', 'client-does-not-flood']],
   [['read'], ['service-does-not-do', 'two-of-five-decide-nothing']],
   [['setTimeout', 'now'], ['driver-rings-in-time']],

@@ -3,15 +3,15 @@
  *
  * Promises: a function that wrote a wrong state, or whose link of the chain is missing, is named
  * in place of the one that stumbled, also if it belongs to an earlier lab.
- * Read next: elimination.ts; narrowing.ts; docs/figures.md, how often the names are right.
+ * Read next: elimination.ts; ranking.ts; docs/figures.md, how often the names are right.
  */
 import type {Blame} from '../protocol';
 import {matchesName, ranIn} from './evidence';
 import type {Evidence} from './evidence';
 import {lastSuspect} from './elimination';
 import type {SourceFunction} from './functions';
-import {suspicionFromAllRuns, suspicionFromFailures} from './narrowing';
-import type {Suspicion} from './narrowing';
+import {suspicionFromAllRuns, suspicionFromFailures} from './ranking';
+import type {Suspicion} from './ranking';
 
 /** @param functionsBehind is given for labs in which suspects can be ruled out. */
 export function finalSuspicion(

@@ -34,6 +34,12 @@ export function isTableOrStory(definition: ScenarioDefinition): boolean {
   return !isRandom(definition) && definition.options.mustReach === undefined;
 }
 
+export function mayBeShort(
+  {definition, events = 0}: {readonly definition: ScenarioDefinition; readonly events?: number},
+): boolean {
+  return isTableOrStory(definition) && events <= SHORT_EVENTS;
+}
+
 /** Undefined if the run has more than so many inputs and effects. */
 export async function runIfShort(
   definition: ScenarioDefinition, run: RunOptions, eventsMost = SHORT_EVENTS,

@@ -17,8 +17,8 @@ import type {Subject} from '../subject';
 export interface TrialTest {
   readonly definition: ScenarioDefinition;
   readonly seed: number;
-  /** The events after which the student's code fails it. Absent if it is not known to fail. */
-  readonly failsAfter?: number;
+  /** A run that gets this far counts as passed. Without it, the run must end and be short. */
+  readonly enoughEvents?: number;
 }
 
 /** A run is 'unclear' if it has too much work in one input to be waited for. */
@@ -26,8 +26,7 @@ export type TrialVerdict = 'passed' | 'failed' | 'unclear';
 
 /** Calls and turns of loops in one input. The stack has room for this many calls. */
 const TURNS_MAX = 2_000;
-/** A failure counts as gone if the run gets twice as far, and at least this far. */
-const EVENTS_MIN = 300;
+const TURNS_PER_EVENT = 4;
 /** One error serves all trials, because making a stack costs more than most inputs. */
 const TOO_LONG = Object.freeze(new Error('this input is too long for a trial'));
 
@@ -37,6 +36,7 @@ export class TrialRuns {
   private readonly host: InProcessHost;
   private readonly subject: Subject;
   private turns = 0;
+  private turnsOfRun = 0;
   private isUnclear = false;
 
   constructor(subject: Subject, watchdog: Guard, private readonly budget: RerunBudget) {
@@ -61,7 +61,10 @@ export class TrialRuns {
 
   /** Returns false if the code has a syntax error. */
   load({file, code}: EditedFile, see?: Probes['see']): boolean {
-    const turn = (): void => (++this.turns > TURNS_MAX ? this.giveUp() : undefined);
+    const turn = (): void => {
+      this.turnsOfRun++;
+      if (++this.turns > TURNS_MAX) this.giveUp();
+    };
     try {
       this.host.patch({file, code, probes: {turn, see}});
       return true;
@@ -71,14 +74,16 @@ export class TrialRuns {
     }
   }
 
-  async run({definition, seed, failsAfter}: TrialTest): Promise<TrialVerdict> {
+  async run({definition, seed, enoughEvents}: TrialTest): Promise<TrialVerdict> {
     const {subject, host, budget} = this;
     this.isUnclear = false;
-    const eventsMax = failsAfter === undefined ? SHORT_EVENTS
-      : Math.max(EVENTS_MIN, 2 * failsAfter);
+    this.turnsOfRun = 0;
+    const eventsMax = enoughEvents ?? SHORT_EVENTS;
     const outcome = await runIfShort(definition, {subject, host, seed, budget}, eventsMax);
+    // Much work in one input takes time too, though it is a single event.
+    budget.charge(Math.max(0, this.turnsOfRun / TURNS_PER_EVENT - (outcome?.events ?? eventsMax)));
     if (this.isUnclear) return 'unclear';
-    if (outcome === undefined) return failsAfter === undefined ? 'failed' : 'passed';
+    if (outcome === undefined) return enoughEvents === undefined ? 'failed' : 'passed';
     return outcome.verdict === 'passed' ? 'passed' : 'failed';
   }
 

@@ -1,33 +1,43 @@
 /**
- * Chooses the tests that an edit must pass: the shortest failures, and a sample of passed tests.
+ * Chooses the tests that an edit must pass: the shortest failures, a sample of passed tests, and
+ * the beginning of a few long ones.
  *
  * Most edits are wrong, so the test that refused the last edit is tried first.
  * Read next: trial-runs.ts.
  */
 import type {EditedFile} from '../../host/edits/parsed-file';
 import type {Probes} from '../../host/edits/probes';
-import {hasCases} from '../definition';
+import {mayBeShort} from '../blame/watched-runs';
+import {hasCases, isRandom} from '../definition';
 import type {Judged} from '../fix-first';
 import type {TrialRuns, TrialTest} from './trial-runs';
 
 const FAILURES_MAX = 12;
+/** A failure counts as gone if the run gets twice as far, and at least this far. */
+const EVENTS_MIN = 300;
 /** Failures that are run with probes. */
 const PROBED_MAX = 3;
 /** Passed cases of the tables that have failed. */
 const CASES_MAX = 12;
 /** Events of all other passed tests in the sample. */
 const PASSED_EVENTS_MAX = 20_000;
+const LONG_TESTS_MAX = 4;
+/** A long test counts as passed if it gets this far. */
+const LONG_TEST_EVENTS_MAX = 5_000;
 
 export class TrialTests {
   private failing: TrialTest[];
   private readonly passing: TrialTest[];
 
-  constructor(judged: readonly Judged[], private readonly runs: TrialRuns) {
+  constructor(all: readonly Judged[], private readonly runs: TrialRuns) {
+    const judged = all.filter(mayBeShort);
     const failed = judged.filter(({verdict}) => verdict === 'failed');
     this.failing = failed.filter(({isEndless}) => !isEndless)
-      .map(({definition, seed, events = 0}) => ({definition, seed, failsAfter: events}))
-      .sort((a, b) => a.failsAfter - b.failsAfter).slice(0, FAILURES_MAX);
-    this.passing = [...passedCases(failed), ...passedSample(judged, failed)];
+      .sort((a, b) => (a.events ?? 0) - (b.events ?? 0)).slice(0, FAILURES_MAX)
+      .map(({definition, seed, events = 0}) => ({
+        definition, seed, enoughEvents: Math.max(EVENTS_MIN, 2 * events),
+      }));
+    this.passing = [...passedCases(failed), ...passedSample(judged, failed), ...longSample(all)];
   }
 
   get hasFailures(): boolean {
@@ -80,4 +90,14 @@ function passedSample(judged: readonly Judged[], failed: readonly Judged[]): rea
   return judged.filter(({verdict}) => verdict === 'passed')
     .sort((a, b) => isFar(a) - isFar(b) || (a.events ?? 0) - (b.events ?? 0))
     .filter(({events = 0}) => (total += events) <= PASSED_EVENTS_MAX);
+}
+
+/** An edit that only hides a mistake often fails a random world, or a long test that had failed. */
+function longSample(all: readonly Judged[]): readonly TrialTest[] {
+  const long = all.filter(one => !mayBeShort(one) && !one.isEndless);
+  const failedEarly = long.filter(({verdict, events = 0}) =>
+    verdict === 'failed' && events < LONG_TEST_EVENTS_MAX);
+  const random = long.filter(one => one.verdict === 'passed' && isRandom(one.definition));
+  return [...failedEarly, ...random].slice(0, LONG_TESTS_MAX)
+    .map(({definition, seed}) => ({definition, seed, enoughEvents: LONG_TEST_EVENTS_MAX}));
 }

@@ -45,6 +45,25 @@ describe('a run with one slip', () => {
   }
 });
 
+describe('a run of one step', () => {
+  it('names a function, and does not blame the empty functions of later steps', () => {
+    const copy = copyOf('reference');
+    try {
+      const place = path.join(copy.path, 'timing.ts');
+      const written = fs.readFileSync(place, 'utf8');
+      fs.writeFileSync(place, written
+        .replace(/(resultsReceived\(from: ServerId\): void \{)\n[^]*?\n {2}\}/, '$1}')
+        .replace('if (!this.isWaitingFor(follower))', 'if (this.isWaitingFor(follower))'));
+      const {out} = flotilla(
+        ['test', '6', '--grep', 'what entries cost', '--subject', copy.path], {CI: ''});
+      expect(out).to.match(/^(?:Fix first|Suspects): +\w+ /m);
+      expect(out).to.not.include('which is never used');
+    } finally {
+      copy.clean();
+    }
+  });
+});
+
 /** The function to fix first; if nobody says so, the one in which the first error was thrown. */
 function firstNamed(out: string): string | undefined {
   return (/^Fix first: (\w+) /m.exec(out) ?? /^ +at (\w+) \(/m.exec(out))?.[1];

@@ -97,6 +97,15 @@ describe('the last word of a run', () => {
     expect(toldFailures(all, OPTIONS, found).filter(({length}) => length > 0)).to.have.length(3);
   });
 
+  it('only lists the suspects if none of them is likely enough', () => {
+    const all = failures(3);
+    const other = 'count (skeleton/election.ts:40)';
+    const found = {...through(all, 1, 2, 3), isUnsure: true, otherPlaces: [other]};
+    expect(fixFirstLines(found, PLAIN))
+      .to.deep.equal([`Suspects:  ${PLACE}`, `           ${other}`]);
+    expect(toldFailures(all, OPTIONS, found).filter(({length}) => length > 0)).to.have.length(3);
+  });
+
   it('names an earlier part, also before the failures', () => {
     const line = 'Fix lab 7b first: it fails too (npm test -- snapshots).';
     const found = {kind: 'earlier lab', ...findNamed('7b')} as const;

@@ -4,10 +4,11 @@ import fs from 'node:fs';
 import path from 'node:path';
 import vm from 'node:vm';
 import {FunctionEdits} from '../../../harness/host/edits/function-edits';
+import {MissingStatements} from '../../../harness/host/edits/missing-statements';
 import {ParsedFile} from '../../../harness/host/edits/parsed-file';
 import {Probes} from '../../../harness/host/edits/probes';
 import {nodesIn} from '../../../harness/host/function-facts';
-import {compile, root} from '../../../harness/host/register.js';
+import {compile, compileAhead, root} from '../../../harness/host/register.js';
 import {Watchdog} from '../../../harness/host/watchdog';
 import {isTableOrStory} from '../../../harness/scenario/blame/watched-runs';
 import {findNamed} from '../../../harness/scenario/labs';
@@ -25,6 +26,16 @@ const MISTAKES = [
   ['another operator', '2', 'framing.ts', 'bytes > this.limits', 'bytes >= this.limits'],
   ['a mistake that its caller could hide', '3', 'terms.ts', 'term > state.', 'term >= state.'],
   ['a missing await', '7d', 'driver.ts', 'await write();', 'write();'],
+] as const;
+
+const FORGOTTEN = [
+  ['a time', 'transport.ts', 'this.triedAtMs = nowMs;', 'tryToOpen', /One more statement/],
+  ['a flag', 'driver.ts', 'this.isOver = true;', 'stop', /One more statement/],
+  ['a guard', 'driver.ts', 'if (!this.isDue()) return;', 'step', /One more statement/],
+  [
+    'a sum', 'transport.ts', 'this.waitingBytes += frame.length;', 'send',
+    /^Nothing ever puts a value into this.waitingBytes.$/,
+  ],
 ] as const;
 
 const pathOf = (file: string) => path.join(root, 'reference', file);
@@ -46,6 +57,16 @@ describe('a trial edit', () => {
       expect(named?.place).to.include(file);
       expect(named?.remark).to.equal(`Look near line ${lineOf(file, right)}. ` +
         'A small change there fixed the failures in a trial run.');
+    });
+  }
+
+  for (const [what, file, statement, inside, remark] of FORGOTTEN) {
+    it(`or a loose end leads to ${what} that was forgotten`, async () => {
+      const text = changed(fs.readFileSync(pathOf(file), 'utf8'), statement, '');
+      const {named} = await fixFirstFor({file, text}, '7d', watchdog);
+
+      expect([named?.place, ...named?.otherPlaces ?? []].join()).to.include(`${inside} (`);
+      expect(named?.remark).to.match(remark);
     });
   }
 
@@ -82,11 +103,30 @@ describe('a trial edit', () => {
         .filter((one, _, all) => !all.some(other => other !== one && nodesIn(other).includes(one)));
       const probes = new Probes(file, functions);
       new vm.Script(probes.probedFile.code, {filename: name});
-      for (const edit of functions.flatMap(node => new FunctionEdits(node, file, probes).all)) {
+      const all = functions.flatMap(node => [
+        ...new FunctionEdits(node, file, probes).all,
+        ...new MissingStatements(node, file, probes, file.classAround(node)!).edits(),
+      ]);
+      for (const edit of all) {
         new vm.Script(file.edited([edit]).code, {filename: `${name} ${edit.text}`});
         edits++;
       }
     }
     expect(edits).to.be.above(500);
+  });
+
+  it('finds no loose end in any correct solution', () => {
+    const folders = ['reference', 'tests/kit/alternatives', 'tests/kit/mutants/made/fixtures'];
+    const files = folders.map(folder => path.join(root, folder))
+      .flatMap(folder => fs.readdirSync(folder, {recursive: true})
+        .map(name => path.join(folder, String(name))))
+      .filter(name => name.endsWith('.ts') && /\bclass /.test(fs.readFileSync(name, 'utf8')));
+    compileAhead(files);
+    for (const name of files) {
+      const file = new ParsedFile(name, compile(name));
+      expect(file.nodes.filter(({type}) => type === 'ClassBody')
+        .flatMap(body => file.classAround(body)!.looseEnds), name).to.deep.equal([]);
+    }
+    expect(files.length).to.be.above(40);
   });
 });

@@ -44,9 +44,12 @@ const reference = path.join(root, 'reference');
 /** Characters of a statement that are enough to know it. */
 const STATEMENT_MOST = 60;
 
-/** @param isChosen which files of the reference are changed; all if absent. */
+/**
+ * @param isChosen which files are changed; all if absent.
+ * @param folder holds these files, if they are not the reference's.
+ */
 export function makeMutants(
-  isChosen: (file: string) => boolean = () => true,
+  isChosen: (file: string) => boolean = () => true, folder = reference,
 ): readonly MadeFunction[] {
   const {options} = ts.getParsedCommandLineOfConfigFile(
     path.join(root, 'tsconfig.reference.json'), {},
@@ -58,10 +61,10 @@ export function makeMutants(
   const files = labs.flatMap(({number, files: ofLab}) => ofLab
     .filter(({file}) => !file.startsWith('tests/') && isChosen(file))
     .map(({file}) => ({file, lab: number})));
-  const program = ts.createProgram(files.map(({file}) => path.join(reference, file)), options);
+  const program = ts.createProgram(files.map(({file}) => path.join(folder, file)), options);
   const checker = program.getTypeChecker();
   return files.flatMap(({file, lab}) =>
-    functionsOf({file, lab}, program.getSourceFile(path.join(reference, file))!, checker));
+    functionsOf({file, lab}, program.getSourceFile(path.join(folder, file))!, checker));
 }
 
 function functionsOf(

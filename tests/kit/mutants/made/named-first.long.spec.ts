@@ -14,33 +14,40 @@ import {IS_FULL_SIZE, bySize} from '../../full-size';
 import {nameFirst} from './named-first';
 import type {Named, Sample} from './named-first';
 
-/** A sample, and how many of its mutants get the right first name today. */
+/** A sample, and how many of its mutants have the right function in the first place today. */
 type Row = readonly [...Sample, rightMin: number];
 
 /** Lab 8 is missing, because all its mutants were used for development. */
+const OF_REFERENCE = [
+  ['0', 40, 10, 10], ['1', 50, 20, 19], ['2', 70, 20, 18], ['3', 50, 15, 15],
+  ['4', 20, 15, 15], ['5', 40, 15, 15], ['6', 55, 20, 15], ['7a', 35, 26, 10],
+  ['7b', 40, 15, 15], ['7c', 55, 20, 17], ['7d', 70, 20, 16], ['9', 40, 15, 15],
+  ['10', 40, 20, 16], ['11', 70, 30, 28],
+] as const;
+const OF_UNSEEN = [
+  ['6', 0, 30, 0], ['7a', 0, 15, 0], ['7c', 0, 30, 0], ['7d', 0, 30, 0], ['11', 0, 20, 0],
+] as const;
 const ROWS = bySize<readonly Row[]>({
-  usual: [['9', 0, 2, 2]],
+  usual: [['reference', '9', 0, 2, 2], ['unseen', '7d', 0, 1, 1]],
   full: [
-    ['0', 40, 10, 10], ['1', 50, 20, 19], ['2', 70, 20, 18], ['3', 50, 15, 15],
-    ['4', 20, 15, 15], ['5', 40, 15, 15], ['6', 55, 20, 15], ['7a', 35, 26, 10],
-    ['7b', 40, 15, 15], ['7c', 55, 20, 17], ['7d', 70, 20, 16], ['9', 40, 15, 15],
-    ['10', 40, 20, 16], ['11', 70, 30, 28],
+    ...OF_REFERENCE.map((row): Row => ['reference', ...row]),
+    ...OF_UNSEEN.map((row): Row => ['unseen', ...row]),
   ],
 });
 /** The mutants are small, so a loop that takes this long is endless. */
 const LOOP_CPU_MS = 400;
 
 describe('the function to fix first', () => {
-  const foundByLab = new Map<string, readonly Named[]>();
+  const foundByRow = new Map<string, readonly Named[]>();
   let watchdog: Watchdog | undefined;
   before(() => { watchdog = Watchdog.start(LOOP_CPU_MS); });
   after(() => watchdog?.stop());
 
-  for (const [lab, skipped, size, rightMin] of ROWS) {
-    it(`is the one with the mistake in lab ${lab}.`, async () => {
-      const found = await nameFirst([lab, skipped, size], watchdog);
-      foundByLab.set(lab, found);
-      if (IS_FULL_SIZE) writeTable(foundByLab);
+  for (const [solution, lab, skipped, size, rightMin] of ROWS) {
+    it(`is the one with the mistake in lab ${lab} of the ${solution} solution.`, async () => {
+      const found = await nameFirst([solution, lab, skipped, size], watchdog);
+      foundByRow.set(`${solution} | ${lab}`, found);
+      if (IS_FULL_SIZE) writeTable(foundByRow);
       const misses = found.filter(({rank}) => rank !== 0)
         .map(({mutant, places}) => `${mutant}: ${places.join(', ') || 'no name'}`);
       expect(found.length - misses.length, misses.join('\n')).to.be.at.least(rightMin);
@@ -48,17 +55,17 @@ describe('the function to fix first', () => {
   }
 });
 
-function writeTable(foundByLab: ReadonlyMap<string, readonly Named[]>): void {
-  const rows = [...foundByLab, ['all', [...foundByLab.values()].flat()] as const]
-    .map(([lab, found]) => {
-      const named = found.filter(({places}) => places.length > 0);
-      const alone = named.filter(({places}) => places.length === 1);
-      const lines = named.flatMap(({linesOff}) => linesOff ?? []);
-      const columns = [
-        found, named, named.filter(({rank}) => rank === 0), named.filter(({rank}) => rank >= 0),
-        alone, alone.filter(({rank}) => rank === 0), lines, lines.filter(off => off <= 2),
-      ];
-      return `| ${lab} | ${columns.map(({length}) => length).join(' | ')} |\n`;
-    });
+function writeTable(foundByRow: ReadonlyMap<string, readonly Named[]>): void {
+  const isFirst = ({rank}: Named): boolean => rank === 0;
+  const rows = [...foundByRow].map(([row, found]) => {
+    const named = found.filter(({isNamed}) => isNamed);
+    const listed = found.filter(({isNamed, places}) => !isNamed && places.length > 0);
+    const lines = found.flatMap(({linesOff}) => linesOff ?? []);
+    const columns = [
+      found, named, named.filter(isFirst), listed, listed.filter(({rank}) => rank >= 0),
+      found.filter(isFirst), lines, lines.filter(off => off <= 2),
+    ];
+    return `| ${row} | ${columns.map(({length}) => length).join(' | ')} |\n`;
+  });
   fs.writeFileSync(path.join(buildFolder, 'named-first.md'), rows.join(''));
 }

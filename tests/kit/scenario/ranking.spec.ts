@@ -1,7 +1,7 @@
 /**
  * The code of a function, and the values that it had, decide between a function and its helpers.
  *
- * Read next: harness/scenario/blame/narrowing.ts; harness/host/slips.ts.
+ * Read next: harness/scenario/blame/ranking.ts; harness/host/slips.ts.
  */
 import {expect} from 'chai';
 import vm from 'node:vm';
@@ -58,10 +58,13 @@ describe('a slip in a helper', () => {
     });
   }
 
-  it('does not count if it is a parameter of the second function that a cause names', () => {
-    const lines = [ANSWER, 'function help(a, b) { return a; }'];
-    expect(blame(lines, undefined, ['answer', 'help'])[0]).to.match(/^answer/);
-    expect(blame(lines, undefined, ['help', 'answer'])[0]).to.equal('help');
+  it('does not count if it is a parameter that a correct solution need not use', () => {
+    const slipIn = (method: string) => blame([
+      `class Server { ${method}(index, data) { return data; } }`,
+      `function answer(n) { return new Server().${method}(n, n); }`,
+    ])[1];
+    expect(slipIn('restore')).to.equal(undefined);
+    expect(slipIn('apply')).to.equal('Line 1 declares index, which is never used.');
   });
 
   it('does not count in a function that the failure does not hold responsible', () => {

@@ -1,0 +1,130 @@
+/**
+ * The methods and fields of a student's class, and the loose ends among them.
+ *
+ * A forgotten statement often leaves a loose end: a method that nothing calls, a field that nothing
+ * fills, or a timer that nothing stops.
+ * Promises: it knows no types, so everything is matched by name. In doubt there is no loose end.
+ * Read next: missing-statements.ts, which ties them up.
+ */
+import type {AnyNode, ClassBody, MethodDefinition} from 'acorn';
+import {filledFields, isBlank, isOwnMember, mainName, nodesIn} from '../function-facts';
+import type {ParsedFile} from './parsed-file';
+
+export interface LooseEnd {
+  readonly kind: 'uncalled' | 'unfilled' | 'unstopped';
+  /** The method or the field. */
+  readonly name: string;
+}
+
+/** These members of a list, a set or a map put nothing into it. */
+const READS_OR_EMPTIES = new RegExp('^(?:length|size|get|has|keys|values|entries|filter|some|' +
+  'every|find|map|forEach|delete|clear|shift|pop)$');
+
+export class ClassMembers {
+  readonly methods: readonly MethodDefinition[];
+  readonly nodes: readonly AnyNode[];
+  readonly looseEnds: readonly LooseEnd[];
+  /** The first value of each field, or undefined if it is declared without one. */
+  private readonly valuesByField: ReadonlyMap<string, AnyNode | undefined>;
+
+  constructor(top: ClassBody, private readonly file: ParsedFile) {
+    this.nodes = nodesIn(top);
+    this.methods = top.body.filter(one => one.type === 'MethodDefinition')
+      .filter(({kind, key}) => kind === 'method' && key.type === 'Identifier');
+    this.valuesByField = new Map(top.body.filter(one => one.type === 'PropertyDefinition')
+      .filter(({key}) => key.type === 'Identifier')
+      .map(({key, value}) => [mainName(key), value ?? undefined]));
+    this.looseEnds = this.findLooseEnds();
+  }
+
+  get fields(): readonly string[] {
+    return [...this.valuesByField.keys()];
+  }
+
+  private findLooseEnds(): readonly LooseEnd[] {
+    const {file, methods, nodes} = this;
+    const listed = (kind: LooseEnd['kind'], names: readonly string[]): readonly LooseEnd[] =>
+      names.map(name => ({kind, name}));
+    const uncalled = methods.filter(one => this.isUncalled(one)).map(({key}) => mainName(key));
+    const own = nodes.filter(one => one.type === 'PropertyDefinition')
+      .filter(one => file.isPrivate(one) || !this.isUsedFromOutside(mainName(one.key)))
+      .map(({key}) => mainName(key));
+    return nodes.some(one => this.givesThisAway(one)) ? [] : [
+      ...listed('uncalled', uncalled),
+      ...listed('unfilled', own.filter(name => this.isUnfilled(name))),
+      ...listed('unstopped', own.filter(name => this.isUnstopped(name))),
+    ];
+  }
+
+  /** Any member may be used where `this` is passed on, or indexed. */
+  private givesThisAway(node: AnyNode): boolean {
+    if (node.type !== 'ThisExpression') return false;
+    const parent = this.file.parentOf(node);
+    if (parent.type === 'MemberExpression') return parent.computed;
+    return parent.type !== 'VariableDeclarator' || parent.id.type !== 'ObjectPattern';
+  }
+
+  /** Only a private method counts, because the kit calls the others. */
+  private isUncalled(method: MethodDefinition): boolean {
+    const isOutside = ({start}: AnyNode): boolean => start < method.start || start >= method.end;
+    return this.file.isPrivate(method) && !this.usesOf(mainName(method.key)).some(isOutside);
+  }
+
+  private isUsedFromOutside(field: string): boolean {
+    return this.file.nodes.some(one => one.type === 'MemberExpression' && !isOwnMember(one) &&
+      mainName(one.property) === field);
+  }
+
+  private isUnfilled(field: string): boolean {
+    const {file, nodes} = this;
+    const first = this.valuesByField.get(field);
+    const firstText = first === undefined ? '' : file.source(first);
+    const isCollection = /^(?:new (?:Map|Set)\(\)|\[\])$/.test(firstText);
+    const startsEmpty = first === undefined || isCollection || isBlank(first) ||
+      /^-(?:1|Infinity)$/.test(firstText);
+    const uses = this.usesOf(field).filter(one => file.parentOf(one).type !== 'PropertyDefinition');
+    const isFilled = nodes.filter(({type}) => /(?:Statement|ArrowFunctionExpression)$/.test(type))
+      .some(one => filledFields(one).includes(field));
+    return startsEmpty && uses.length > 0 && !isFilled && uses.every(one =>
+      !this.isPatternTarget(one) && (!isCollection || this.leavesCollectionEmpty(one)));
+  }
+
+  /** Destructuring may assign to the field. */
+  private isPatternTarget(name: AnyNode): boolean {
+    return this.file.pathTo(name).some(({type}) => /^(?:Array|Object)Pattern$/.test(type)) &&
+      isOwnMember(this.file.parentOf(name));
+  }
+
+  /** A collection that gets another name, or is passed on, may be filled there. */
+  private leavesCollectionEmpty(name: AnyNode): boolean {
+    const member = this.file.parentOf(name);
+    const user = this.file.parentOf(member);
+    if (!isOwnMember(member)) return false;
+    if (user.type === 'AssignmentExpression') return user.left === member;
+    return user.type === 'MemberExpression' ? READS_OR_EMPTIES.test(mainName(user))
+      : user.type === 'SpreadElement' || user.type === 'ForOfStatement';
+  }
+
+  /** The field holds a timer, and is only ever assigned. */
+  private isUnstopped(field: string): boolean {
+    const {file} = this;
+    const users = this.usesOf(field).map(name => file.parentOf(name)).filter(isOwnMember)
+      .map(member => file.parentOf(member));
+    return users.every(({type}) => type === 'AssignmentExpression') &&
+      this.usesOf(field).length === users.length + 1 && this.holdsTimer(field);
+  }
+
+  private holdsTimer(field: string): boolean {
+    return this.nodes.filter(one => one.type === 'AssignmentExpression').some(({left, right}) =>
+      mainName(left) === field && /^set(?:Timeout|Interval)\(/.test(this.file.source(right)));
+  }
+
+  /** Lists the places where the name stands as a property, also in a pattern. */
+  private usesOf(name: string): readonly AnyNode[] {
+    return this.nodes.flatMap((one): readonly AnyNode[] => (
+      one.type === 'MemberExpression' ? [one.property]
+        : one.type === 'PropertyDefinition' || one.type === 'Property' &&
+          this.file.parentOf(one).type === 'ObjectPattern' ? [one.key] : []
+    )).filter(one => one.type === 'Identifier' && one.name === name);
+  }
+}

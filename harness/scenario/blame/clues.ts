@@ -1,0 +1,94 @@
+/**
+ * The clues against a function, and how much each one counts.
+ *
+ * The weights come from a logistic regression on generated mutants. tests/kit/mutants/made/
+ * fit-weights.ts repeats it.
+ * Promises: no clue uses a name that only the reference has.
+ * Read next: duties.ts and coverage.ts, which find the clues; ranking.ts, which adds them up.
+ */
+import {Coverage} from './coverage';
+import {dutyInFailure, withCallees} from './duties';
+import type {Duty} from './duties';
+import type {Evidence} from './evidence';
+import type {SourceFunction} from './functions';
+
+export const WEIGHTS = {
+  /** It is responsible, and its code shows something odd, such as an unused variable. */
+  slip: 6.2,
+  /** It wrote the wrong state or its link of the chain is missing, or it helps such a function. */
+  underOrigin: 1.4,
+  firstOrigin: 0.8,
+  /** The failure or its rule names it. */
+  named: 0.8,
+  responsibleForFirst: 0.9,
+  /** The share of the named functions that it is, or helps. */
+  sharedHelper: 1.4,
+  onStack: 1.5,
+  innermost: 1.2,
+  /** It uses a name that code for the broken rule is likely to use. */
+  keyword: 1.6,
+  /** It uses a name that the failure's text mentions, and few other functions do. */
+  mentioned: 2.7,
+  /** A block of it ran in all failures, and in few tests that passed. */
+  rareBlock: 1.9,
+  stuckResult: 3.3,
+  stuckCondition: 1,
+  /** More code has more room for a mistake. */
+  size: 0.3,
+} as const;
+
+export type Clues = Readonly<Record<keyof typeof WEIGHTS, number>>;
+
+export class ClueFinder {
+  readonly coverage: Coverage;
+  private readonly duties: readonly Duty[];
+  /** Many tests may fail alike, so each way to fail has the same share. */
+  private readonly shares: readonly number[];
+
+  constructor(private readonly evidence: Evidence) {
+    this.coverage = new Coverage(evidence);
+    this.duties = evidence.failing.map(run => dutyInFailure(run, evidence));
+    const ways = this.duties.map(({named, onStack}, n) =>
+      [evidence.failing[n]!.parts.rule, ...named.map(({name}) => name), onStack[0]?.name].join());
+    this.shares = ways.map(way => 1 / ways.filter(one => one === way).length / new Set(ways).size);
+  }
+
+  hasSlip(one: SourceFunction): boolean {
+    return one.slip !== undefined &&
+      this.duties.some(({responsible}) => responsible.has(one) || responsible.size === 0);
+  }
+
+  against(one: SourceFunction): Clues {
+    const {duties, coverage} = this;
+    return {
+      slip: Number(this.hasSlip(one)),
+      underOrigin: Number(duties.some(duty => duty.hasOrigin && duty.responsible.has(one))),
+      firstOrigin: this.mean(({hasOrigin, named}) => hasOrigin && named[0] === one),
+      named: this.mean(({named}) => named.includes(one)),
+      responsibleForFirst: Number(duties[0]?.responsible.has(one) === true),
+      sharedHelper: this.mean(({named}) =>
+        named.filter(other => withCallees([other]).has(one)).length / Math.max(1, named.length)),
+      onStack: this.mean(({onStack}) => onStack.includes(one)),
+      innermost: this.mean(({onStack}) => onStack[0] === one),
+      keyword: this.mean(({keywords}) => keywords.some(word => one.words.has(word))),
+      mentioned: this.mean(({mentions}) => this.mentionShare(one, mentions)),
+      rareBlock: -Math.log(3 + coverage.fewestPasses(one)),
+      stuckResult: Number(coverage.hasStuckResult(one)),
+      stuckCondition: Number(coverage.hasStuckCondition(one)),
+      size: Math.log(one.statements.length + one.valuesByMark.size),
+    };
+  }
+
+  private mean(strength: (duty: Duty) => number | boolean): number {
+    return this.duties.reduce((sum, duty, n) => sum + Number(strength(duty)) * this.shares[n]!, 0);
+  }
+
+  /** A name that three functions use counts a third for each. */
+  private mentionShare(one: SourceFunction, mentions: readonly string[]): number {
+    const {functions, isOfLab} = this.evidence;
+    const users = (word: string): number =>
+      functions.filter(({file, words}) => isOfLab(file) && words.has(word)).length;
+    return Math.min(1, mentions.filter(word => word !== one.name && one.words.has(word))
+      .reduce((sum, word) => sum + 1 / users(word), 0));
+  }
+}

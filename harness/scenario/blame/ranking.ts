@@ -1,0 +1,98 @@
+/**
+ * Ranks the functions of a lab by how likely each is to have the mistake.
+ *
+ * The suspects are the functions that ran in all failures. Each gets the sum of its clues' weights,
+ * and the sums become chances that add up to 1.
+ * Promises: no function is named as the one to fix unless its chance is good. docs/figures.md says
+ * how often the name is right.
+ * Read next: clues.ts.
+ */
+import type {Slip} from '../../host/reach';
+import {ClueFinder, WEIGHTS} from './clues';
+import type {Clues} from './clues';
+import {ranIn} from './evidence';
+import type {Evidence} from './evidence';
+import type {SourceFunction} from './functions';
+
+export interface Suspicion {
+  /** The most likely function comes first. Empty if the evidence points nowhere. */
+  readonly suspects: readonly SourceFunction[];
+  /** True if the first one is too unlikely to be named as the one to fix. */
+  readonly isUnsure?: boolean;
+  /** A sentence about the first one, if its code shows something odd. */
+  readonly remark?: string | undefined;
+}
+
+export interface Ranked {
+  readonly suspect: SourceFunction;
+  readonly chance: number;
+}
+
+const SUSPECTS_MAX = 3;
+const SURE_CHANCE_MIN = 0.7;
+const LISTED_CHANCE_MIN = 0.08;
+
+const SLIP_TEXTS: Readonly<Record<Slip['kind'], (names: readonly string[]) => string>> = {
+  unused: ([name]) => `declares ${name}, which is never used`,
+  empty: () => 'begins a block that does nothing',
+  mixed: ([one, other]) => `mixes ${one} with ${other}`,
+  same: ([name]) => `has ${name} on both sides of an operator`,
+  unawaited: ([name]) => `does not await ${name}`,
+};
+
+/** Undefined if the failures alone do not decide, so that passing tests have to be repeated. */
+export function suspicionFromFailures(evidence: Evidence): Suspicion | undefined {
+  const finder = new ClueFinder(evidence);
+  const suspects = ranInAllFailures(evidence).filter(one => finder.hasSlip(one));
+  return suspects.length === 1 ? {suspects, remark: slipText(suspects[0]!)} : undefined;
+}
+
+export function suspicionFromAllRuns(evidence: Evidence): Suspicion {
+  const ranked = ranking(evidence);
+  const [first] = ranked;
+  const isTied = ranked[SUSPECTS_MAX - 1]?.chance === first?.chance;
+  if (first === undefined || isTied) return {suspects: []};
+  const isUnsure = first.chance < SURE_CHANCE_MIN;
+  const remark = isUnsure ? undefined : remarkOn(first.suspect, new ClueFinder(evidence));
+  if (remark !== undefined) return {suspects: [first.suspect], remark};
+  const listed = ranked.filter(({chance}, n) => n === 0 || chance >= LISTED_CHANCE_MIN);
+  return {suspects: listed.slice(0, SUSPECTS_MAX).map(({suspect}) => suspect), isUnsure};
+}
+
+function remarkOn(suspect: SourceFunction, finder: ClueFinder): string | undefined {
+  const {coverage} = finder;
+  if (finder.hasSlip(suspect)) return slipText(suspect);
+  return !coverage.hasStuckResult(suspect) ? undefined
+    : `It ${coverage.constantResult(suspect) === true ? 'always' : 'never'} returned a true ` +
+      'value in the short tests.';
+}
+
+/** Lists all functions that ran in all failures, the most likely first. */
+export function ranking(evidence: Evidence): readonly Ranked[] {
+  const finder = new ClueFinder(evidence);
+  const suspects = ranInAllFailures(evidence);
+  const chances = chancesOf(suspects.map(one => finder.against(one)), WEIGHTS);
+  return suspects.map((suspect, n) => ({suspect, chance: chances[n]!}))
+    .sort((a, b) => b.chance - a.chance);
+}
+
+export function chancesOf(cluesBySuspect: readonly Clues[], weights: Clues): readonly number[] {
+  const names = Object.keys(weights) as (keyof Clues)[];
+  const odds = cluesBySuspect.map(clues =>
+    Math.exp(names.reduce((sum, name) => sum + weights[name] * clues[name], 0)));
+  const total = odds.reduce((sum, one) => sum + one, 0);
+  return odds.map(one => one / total);
+}
+
+/** Two mistakes may have no function in common, and then the first failure decides. */
+export function ranInAllFailures(
+  {functions, failing, isOfLab}: Evidence,
+): readonly SourceFunction[] {
+  const inFirst = functions.filter(one => isOfLab(one.file) && ranIn(one, failing[0]!.ran));
+  const inAll = inFirst.filter(one => failing.every(({ran}) => ranIn(one, ran)));
+  return inAll.length > 0 ? inAll : inFirst;
+}
+
+function slipText({slip}: SourceFunction): string | undefined {
+  return slip && `Line ${slip.line} ${SLIP_TEXTS[slip.kind](slip.names)}.`;
+}
