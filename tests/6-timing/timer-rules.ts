@@ -67,11 +67,17 @@ function expectInTime(cluster: TimedCluster, {rule, undisturbed, next}: Observed
       {who: SELF, what: 'stands, if nothing arrives', atMs: undisturbed.atMs},
     ],
     why: rule.startsAfresh ? TOO_EARLY : TOO_LATE,
-    hint: rule.startsAfresh
-      ? 'What happens to the running timer when electionTimerReset() is called?'
+    hint: rule.startsAfresh ? tooEarlyHint(undisturbed, next, electionTimeoutMs)
       : 'What else resets the election timer, besides electionTimerReset()?',
     functions: ['timing.electionTimerReset', HANDLED_BY[type] ?? ''],
   });
+}
+
+function tooEarlyHint(undisturbed: Candidacy, next: Candidacy, electionTimeoutMs: number): string {
+  const oldTimer = 'What happens to the running timer when electionTimerReset() is called?';
+  const range = 'Is each timeout at least server.settings.electionTimeoutMs?';
+  if (undisturbed.atMs < electionTimeoutMs) return `The first timeout was too short too. ${range}`;
+  return next.atMs <= undisturbed.atMs + SLACK_MS ? oldTimer : `${range} ${oldTimer}`;
 }
 
 /** 'term=4 lastLogIndex=1 lastLogTerm=1': who sent it is said already. */

@@ -261,6 +261,14 @@ import {becomeFollower} from '#solution/terms';
     ]]},
   },
   {
+    id: 'reads-wait-for-old-entries',
+    change: 'a read waits for all entries of earlier terms, and not for the one that does nothing',
+    edits: {'reads.ts': [[
+      'Math.max(state.commitIndex, this.firstIndexOfTerm)',
+      'Math.max(state.commitIndex, this.firstIndexOfTerm - 1)',
+    ]]},
+  },
+  {
     id: 'reads-allowed-late', change: 'a read is allowed up to 3 ms later than it could be',
     edits: {'reads.ts': [[
       '    for (const {allow} of allowed) allow(true);', `    for (const {allow} of allowed) {

@@ -31,6 +31,8 @@ const ROWS: readonly Row[] = [
     'learnCommitIndex', /^Entry 1 is committed and S\d was told so/],
   [6, 'burst', 'commit.ts', ['index <= state.commitIndex ?', 'index < 0 ?'],
     'takeCommitted', /^S\d knows that entry 1 is committed, but it has not applied it/],
+  [6, 'concurrent-starts', 'timing.ts', ['server.sendAppendEntries(f', 'server.sendHeartbeat(f'],
+    'leadershipBegan', /^Entry 1 has not been sent to S\d since t=\d{5}ms or earlier/],
   [7, 'speed', 'kv-server.ts',
     ["(operation.op === 'get') {", "(operation.op !== 'get') return; {"],
     'handleRequest', /^The request reached S\d, which leads\. It is in no entry/],

@@ -155,7 +155,8 @@ export const RULE_HINTS: HintTable = {
   })(run),
   'survives-every-input': run => bySituation({
     restart: 'Does restore handle an empty disk, and every kind of record that answer writes? ' +
-      'Does a later log record replace the entries from its first index on?',
+      'Do both mean the same by each field, such as the index of the first entry or of the one ' +
+      'before it? Does a later log record replace the entries from its first index on?',
     ...run.parts.claim.includes('lastIncludedIndex') ? {snapshot: askedForDiscarded(run)} : {},
     otherwise: THROWN_HINT,
   })(run),

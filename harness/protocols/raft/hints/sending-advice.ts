@@ -6,6 +6,7 @@
  * Read next: sending.ts, which reads the trace; timing-hints.ts.
  */
 import type {Advice} from '../../../scenario/advice';
+import {traceCutAtMs} from '../origins/exchanges';
 import {hasSnapshot} from './raft-run';
 import type {FailedRaftRun} from './raft-run';
 import {readSending} from './sending';
@@ -43,12 +44,20 @@ const STUCK: Why = {
   text: 'After a refusal the leader moves nextIndex back, until the logs match. If it repeats ' +
     'the same request, the follower never catches up.',
 };
+const UNSENT: Why = {
+  source: '§5.3',
+  text: 'A command is committed only when a majority stores it. So the leader sends each ' +
+    'follower the entries that it lacks.',
+};
+
+const MARKS_BUSY = 'Does each server.sendAppendEntries that carries entries make the follower ' +
+  'busy, even if nextIndex equals log.lastIndex?';
 
 const REPEAT_HINTS: Readonly<Record<Trigger, string>> = {
   'timer': 'A timer sent them again. Does your heartbeat timer use sendHeartbeat for a busy ' +
     'follower? And does the follower stay busy for rpcTimeoutMs?',
   'command': 'A new command sent them again. Does entriesAppended skip a follower that has not ' +
-    'answered its last entries?',
+    `answered its last entries? ${MARKS_BUSY}`,
   'read': 'A read sent them again. Does a round use sendHeartbeat, which carries no entries?',
   'its answer': 'They were sent again after an answer that did not move nextIndex, such as the ' +
     'answer to a heartbeat. Does resultsReceived treat every answer as the one it waits for?',
@@ -70,7 +79,8 @@ const WAIT_ADVICE: Readonly<Record<Wait, Advice>> = {
   'after heartbeat': {
     why: TOO_LATE, functions: [APPENDED, BEGAN],
     hint: 'The last request to that follower had no entries. Does such a request make your code ' +
-      'treat it as busy? Does entriesAppended send at once to every follower that is not?',
+      'treat it as busy, even if server.sendAppendEntries sent it? Does entriesAppended send at ' +
+      'once to every follower that is not busy?',
   },
   'after answer': {
     why: TOO_LATE, functions: [RECEIVED, APPENDED],
@@ -102,6 +112,14 @@ const WAIT_ADVICE: Readonly<Record<Wait, Advice>> = {
     hint: 'When does a follower that never answers stop being busy, and which timer checks that? ' +
       'Do you count server.settings.rpcTimeoutMs from the entries, and not from a heartbeat?',
   },
+};
+
+/** In step 3 of lab 6 no follower is busy yet, so the first question does not use that word. */
+const NO_ENTRIES: Advice = {
+  why: UNSENT, functions: [BEGAN, APPENDED],
+  hint: 'No request in this run carried entries. Does your heartbeat timer call ' +
+    'server.sendAppendEntries, or only server.sendHeartbeat, which never carries any? From step ' +
+    '4 of lab 6 on: does a follower count as busy before it was sent any entries?',
 };
 
 const HEARTBEAT_HINTS: Readonly<Record<Trigger, string>> = {
@@ -179,7 +197,10 @@ export function delayAdvice(run: FailedRaftRun): Advice | undefined {
   const what = cause === 'unanswered'
     ? `sent ${follower} entries, got no answer, and did not send them again for ${ms}ms`
     : `had entries that ${follower} lacked, and did not send them for ${ms}ms`;
-  return {...WAIT_ADVICE[cause], evidence: {who: leader, what, atMs}, hintSteps: steps};
+  const isWholeRun = traceCutAtMs(run.steps) === undefined;
+  const advice = isWholeRun && sending.batches === 0 && cause === 'only heartbeats' ? NO_ENTRIES
+    : WAIT_ADVICE[cause];
+  return {...advice, evidence: {who: leader, what, atMs}, hintSteps: steps};
 }
 
 /** Advice for a leader that was replaced because it sent entries in place of heartbeats. */

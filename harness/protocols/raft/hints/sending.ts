@@ -43,6 +43,8 @@ export interface Sending {
   /** For each server that has stepped down since its start, the last time it did. */
   readonly stepDowns: Map<BoxId, Moment>;
   voteRequests: number;
+  /** Requests with entries or a snapshot. */
+  batches: number;
 }
 
 export type Moment = Pick<Step, 'atMs' | 'sequence'>;
@@ -83,7 +85,7 @@ export function readSending(steps: readonly Step[], settings: Settings, endMs: n
 class SendingReader {
   private readonly found: Sending = {
     repeats: [], waits: [], heartbeats: [], silences: [], refusals: [], stepDowns: new Map(),
-    voteRequests: 0,
+    voteRequests: 0, batches: 0,
   };
   private readonly leaders = new Map<BoxId, Leader>();
   private readonly inputs = new Map<BoxId, {readonly input: Input; readonly sequence: number}>();
@@ -189,6 +191,7 @@ class SendingReader {
       this.found.heartbeats.push({...request, ms: 0, steps: [sequence]});
       return;
     }
+    this.found.batches++;
     // Entries that the follower has acknowledged need no answer.
     if ((link.nextIndex ?? 0) > (this.leader(leader).lastIndex ?? Infinity)) return;
     this.endWait(leader, follower, {atMs, steps: [sequence]});

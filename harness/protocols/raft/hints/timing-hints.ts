@@ -86,8 +86,9 @@ function catchingUpHint(run: FailedRaftRun): string {
     return 'Does the follower need entries that are only in the leader\'s snapshot? Then does ' +
       'installSnapshotFor return it, and do the results move nextIndex?';
   }
-  return 'Does each request carry all entries that the follower lacks? If the leader cannot ' +
-    'reach a majority, what keeps the others from electing a new one?';
+  return 'Does the leader keep sending a follower all entries that it lacks, and not only ' +
+    'heartbeats? If the leader cannot reach a majority, what keeps the others from electing a ' +
+    'new one?';
 }
 
 function timeoutHint({parts: {claim}}: FailedRaftRun): string {

@@ -53,6 +53,13 @@ function add(
   if (message !== null) passages.push({...link, message: message as Message, atMs, sequence});
 }
 
+/** The time at which a trace begins that has lost its first steps. Undefined for a whole one. */
+export function traceCutAtMs(steps: readonly Step[]): number | undefined {
+  // The line for a wait in vain is added later, and may be older than all steps that were kept.
+  const first = steps.find(step => step.kind !== 'act' || step.act?.kind !== 'wait');
+  return first?.sequence === 0 ? undefined : first?.atMs;
+}
+
 /** The passages on one link, in their order. */
 export function onLink(passages: readonly Passage[], from: string, to: string): readonly Passage[] {
   return passages.filter(one => one.from === from && one.to === to);

@@ -12,7 +12,7 @@ import {fieldsOf} from '../../../world/notation';
 import type {Step} from '../../../world/trace';
 import {counted} from '../../../world/text-layout';
 import type {ServerView} from '../cluster/server-view';
-import {onLink} from './exchanges';
+import {onLink, traceCutAtMs} from './exchanges';
 import type {Exchanges, Message, Passage} from './exchanges';
 
 export interface StuckCluster {
@@ -33,6 +33,8 @@ interface Gap {
   readonly follower: ServerView;
   readonly index: number;
   readonly requests: readonly Passage[];
+  /** The start of the trace, if that is cut and may lack some of these requests. */
+  readonly knownFromMs: number | undefined;
 }
 
 /** One refusal is how a leader finds its follower's log. So many of one request are a loop. */
@@ -66,7 +68,8 @@ function notStored(
     'leaderId' in message && message.term === leader.state.currentTerm;
   const {exchanges: {sent, arrived}, nowMs, resendMs} = cluster;
   const requests = onLink(sent, leader.id, follower.id).filter(isNew);
-  const gap = {leader, follower, index, requests};
+  const knownFromMs = since === undefined ? traceCutAtMs(cluster.steps) : undefined;
+  const gap = {leader, follower, index, requests, knownFromMs};
   const refused = refusedAgain(gap, cluster);
   if (refused !== undefined) return refused;
   if (onLink(arrived, leader.id, follower.id).some(one => isNew(one) && fits(one.message, gap))) {
@@ -92,19 +95,21 @@ function refusedAgain({leader, follower, index}: Gap, cluster: StuckCluster): Or
   const isStuck = nextIndex > index && last.length === SAME_REFUSALS_MOST &&
     last.every(prevLogIndex => prevLogIndex === nextIndex - 1);
   return !isStuck ? undefined : {
-    text: `Entry ${index} was never sent to ${follower.id}. It refuses again and again, and ` +
+    text: `${follower.id} lacks entry ${index}. It refuses again and again, and ` +
       `${leader.id} keeps its nextIndex at ${nextIndex}.`,
     functions: [RESULTS],
   };
 }
 
 function notSent(gap: Gap, lastTry: Passage | undefined, isTimed: boolean): Origin | undefined {
-  const {leader, follower: {id}, index, requests} = gap;
+  const {leader, follower: {id}, index, requests, knownFromMs} = gap;
   const {nextIndex: {[id]: nextIndex = 0}, lastIncludedIndex} = leader.state;
   // The leader may still be on its way back through the follower's log.
   if (nextIndex > index && !isTimed) return undefined;
   const later = requests.filter(({sequence}) => sequence > (lastTry?.sequence ?? -1));
-  const what = lastTry === undefined ? `Entry ${index} was never sent to ${id}`
+  const unsent = knownFromMs === undefined ? `was never sent to ${id}`
+    : `has not been sent to ${id} since t=${knownFromMs}ms or earlier`;
+  const what = lastTry === undefined ? `Entry ${index} ${unsent}`
     : `Entry ${index} was last sent to ${id} at t=${lastTry.atMs}ms, in vain`;
   const text = `${what}. Its nextIndex is ${nextIndex}, and ${leader.id} has sent it ` +
     `${later.length === 0 ? 'nothing' : `${counted(later.length, 'request')} without the entry`}.`;

@@ -202,6 +202,9 @@ function roundNotBegun(
   };
 }
 
+const MAJORITY_ONLY = 'Not every follower has answered. Is a majority enough for your code, and ' +
+  'does the leader count itself?';
+
 /** Undefined unless a waiting read has all that it needs. The last thing to come was overlooked. */
 function notAllowed(
   {id: leader, log, state}: ServerView, {steps, exchanges: {sent, arrived}, size}: StuckCluster,
@@ -223,10 +226,12 @@ function notAllowed(
   const applied = steps.find(step => step.kind === 'effect' && step.box === leader &&
     step.effect.kind === 'apply' && step.effect.index === ownIndex);
   if (applied !== undefined && applied.sequence > deciding.sequence) {
+    const majority = new Set(answers.map(({from}) => from)).size + 1 === size ? ''
+      : ` ${MAJORITY_ONLY}`;
     return {
       text: `${text} After that, ${leader} applied the first entry of its term.`,
       hint: 'Nothing else was missing then. Does entriesApplied look at the reads that are ' +
-        'confirmed, and do they wait for the right index?',
+        `confirmed, and do they wait for the right index?${majority}`,
       functions: ['reads.entriesApplied', 'reads.roundAnswered', 'reads.read'],
       steps: [deciding.sequence, applied.sequence],
     };
@@ -249,8 +254,7 @@ function overlookedAnswers(answers: readonly Passage[], ownRound: number, size: 
       'confirm the read as well?';
   }
   return withLeader(answers) < size
-    ? 'Not every follower has answered. Is a majority enough for your code, and does the leader ' +
-      'count itself? Does roundAnswered then allow the reads at once?'
+    ? `${MAJORITY_ONLY} Does roundAnswered then allow the reads at once?`
     : 'Nothing else was missing then. Does roundAnswered note each answer, and allow the reads ' +
       'at once?';
 }

@@ -378,6 +378,14 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     caughtBy: ['read-majority', 'read-cut-off'],
     says: /Linearizability is broken|only S\d had answered/,
   },
+  'does-not-count-itself': {
+    mistake: 'Leaves itself out when it counts who follows it.',
+    harms: 'progress',
+    edits: [['2 * (followers + 1) <= this', '2 * followers <= this']],
+    caughtBy: ['read-new-leader', 'read-majority'],
+    says: /No permission for 1 of 1 reads/,
+    hint: /does the leader count itself/,
+  },
   'needs-all': {
     mistake: 'Waits until every follower has answered.',
     harms: 'progress',

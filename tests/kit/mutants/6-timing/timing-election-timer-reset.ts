@@ -45,6 +45,15 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     caughtBy: ['timer-1', 'timer-5'],
     says: /had to reset its election timer/,
   },
+  'timeout-from-the-interval': {
+    mistake: 'Draws its election timeout from heartbeatIntervalMs.',
+    harms: 'progress',
+    edits: [['    const {electionTimeoutMs} = this.server.settings;',
+      '    const electionTimeoutMs = this.server.settings.heartbeatIntervalMs;']],
+    caughtBy: ['timer-1'],
+    says: /had to reset its election timer/,
+    hint: /^The first timeout was too short too/,
+  },
   'old-timer-runs-on': {
     mistake: 'Starts a new election timer and lets the old one run on.',
     harms: 'progress',

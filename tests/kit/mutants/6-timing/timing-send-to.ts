@@ -2,6 +2,14 @@
 import {mutantsOf} from '../mutants-of';
 
 export const mutants = mutantsOf(6, 'timing.ts', {
+  'one-entry-is-no-batch': {
+    mistake: 'Does not count a follower as busy if it was sent only one entry.',
+    harms: 'nothing',
+    edits: [['firstIndex <= log.lastIndex ?', 'firstIndex < log.lastIndex ?']],
+    caughtBy: ['burst'],
+    says: /^Too many entries/,
+    hint: /even if nextIndex equals log\.lastIndex/,
+  },
   'heartbeat-makes-busy': {
     mistake: 'Takes a follower for busy after a request without entries.',
     harms: 'nothing',
