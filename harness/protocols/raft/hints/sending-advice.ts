@@ -198,8 +198,7 @@ export function delayAdvice(run: FailedRaftRun): Advice | undefined {
     ? `sent ${follower} entries, got no answer, and did not send them again for ${ms}ms`
     : `had entries that ${follower} lacked, and did not send them for ${ms}ms`;
   const isWholeRun = traceCutAtMs(run.steps) === undefined;
-  const advice = isWholeRun && sending.batches === 0 && cause === 'only heartbeats' ? NO_ENTRIES
-    : WAIT_ADVICE[cause];
+  const advice = isWholeRun && sending.batches === 0 ? NO_ENTRIES : WAIT_ADVICE[cause];
   return {...advice, evidence: {who: leader, what, atMs}, hintSteps: steps};
 }
 
