@@ -35,6 +35,8 @@ export interface FunctionPlace {
  * that is indented like its first line.
  */
 export function findFieldReader(file: string, field: string): FunctionPlace | undefined {
+  // A call of the class's own method of that name is not a use of the field.
+  const use = new RegExp(`(?<!this)\\.${field}\\b|\\.${field}\\b(?!\\()`);
   let open: FunctionPlace & {readonly end: string} | undefined;
   for (const [position, text] of fs.readFileSync(file, 'utf8').split('\n').entries()) {
     const code = text.trim();
@@ -42,7 +44,7 @@ export function findFieldReader(file: string, field: string): FunctionPlace | un
     const [, indent = '', name] = HEAD.exec(text) ?? [];
     if (name !== undefined) open ??= {name, line: position + 1, end: `${indent}}`};
     if (open === undefined) continue;
-    if (open.name !== 'constructor' && code.includes(`.${field}`)) {
+    if (open.name !== 'constructor' && use.test(code)) {
       return {name: open.name, line: open.line};
     }
     const isOneLine = open.line === position + 1 && /[};]$/.test(code);

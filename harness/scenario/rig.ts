@@ -113,9 +113,10 @@ export class Rig {
     sampleRows(world, () => stage.rows());
   }
 
-  /** A failure with the place where its trouble began, if the protocol can tell. */
+  /** A failure with the place where its trouble began, if the protocol or the check can tell. */
   withOrigin(parts: FailureParts): FailureParts {
-    const origin = parts.kind === 'kit' ? undefined : this.stage.originOf?.(parts);
+    if (parts.kind === 'kit') return parts;
+    const origin = this.stage.originOf?.(parts) ?? parts.origin;
     if (origin === undefined) return parts;
     const {hint, why, evidence} = origin;
     return {

@@ -71,6 +71,9 @@ lab('7d', 'runtime', () => {
           ...lastFacts('S1', (await story.seen('S1')).events),
           {who: 'S2', what: 'accepts connections again', atMs: 200},
         ],
+        origin: await story.whyNotReached('S1', 'S2', {
+          fromMs: manners.hangsUp === true ? 200 : 0, untilMs: 200,
+        }),
       });
     });
 
@@ -142,7 +145,8 @@ lab('7d', 'runtime', () => {
         const last = (await story.delivered(server)).at(-1);
         await story.expectNo(server, last?.message === 39 ? undefined : {
           rule: REACHED_AGAIN, what: `${server} was never given the last message of ${from}`,
-          facts: lastFacts(server, (await story.seen(server)).events),
+          facts: lastFacts(from, (await story.seen(from)).events),
+          origin: await story.whyNotReached(from, server, {fromMs: 70, untilMs: 105}),
         });
       }
     });
@@ -185,12 +189,14 @@ lab('7d', 'runtime', () => {
 
       // A pause may grow with each failure.
       story.behave('S2', {});
+      const untilMs = story.nowMs;
       await sendEvery(30, 1_000);
 
       const came = (await story.connections('S2')).flatMap(({bytes}) => messagesIn(bytes));
       await story.expectNo('S1', came.includes(29) ? undefined : {
         rule: REACHED_AGAIN, what: 'S1 never reached S2 again',
         facts: lastFacts('S1', (await story.seen('S1')).events),
+        origin: await story.whyNotReached('S1', 'S2', {fromMs: 0, untilMs}),
       });
     });
   });

@@ -6,8 +6,8 @@
  * Read next: d-driver.ts.
  */
 import type {DriverEvent} from '../../harness/guests/runtime/driver-guest';
-import type {MachineEffect} from '../../harness/raft';
-import type {Fact} from '../../harness/world/lab-failure';
+import type {Json, MachineEffect} from '../../harness/raft';
+import type {Fact, Origin} from '../../harness/world/lab-failure';
 import {isDeepStrictEqual} from 'node:util';
 import {
   ALARM_MOVED, DEAD_DISK, DISK_ORDER, IN_ORDER, LEAVING_ORDER, ONE_AT_A_TIME, REWRITTEN_FIRST,
@@ -19,6 +19,7 @@ import {effectWords, eventWords, leavingWords} from './d-words';
 type Kind = DriverEvent['kind'];
 type Event<K extends Kind> = Extract<DriverEvent, {readonly kind: K}>;
 type Leaving = Event<'send' | 'answer'>;
+type Write = Extract<MachineEffect, {readonly kind: 'append' | 'rewrite'}>;
 
 const FACTS = 9;
 
@@ -69,6 +70,31 @@ export class DriverRecord {
       .map(event => ({who: whoDid(event), what: eventWords(event), atMs: event.atMs}));
   }
 
+  /** Finds a sync that nothing asked for, and that kept the disk busy at this time. */
+  needlessSyncAt(atMs: number): Origin | undefined {
+    const n = this.events.findLastIndex(event => event.kind === 'sync' && event.atMs <= atMs);
+    const sync = this.events[n];
+    if (sync?.kind !== 'sync') return undefined;
+    const end = this.events.slice(n).find(({kind}) => kind === 'synced');
+    const before = this.events.slice(0, n);
+    const asked = before.flatMap(event => event.kind === 'stepped' ? event.effects : [])
+      .filter(({kind}) => kind === 'sync').length;
+    const isNeeded = before.filter(({kind}) => kind === 'sync').length < asked ||
+      before.findLast(({kind}) => kind === 'sync' || kind === 'append')?.kind === 'append';
+    return isNeeded || (end !== undefined && end.atMs <= atMs) ? undefined : {
+      text: `Sync ${sync.n} began at t=${sync.atMs}ms, although the machine had asked for no new ` +
+        'sync, and no record was waiting for one.',
+      why: {
+        source: 'skeleton/driver.ts, rules 3 and 4',
+        text: 'Inputs and answers wait while the disk is at work. A needless sync makes reads as ' +
+          'slow as writes, and timers late.',
+      },
+      hint: 'How does your code decide whether to call disk.sync? If a variable says that a sync ' +
+        'is due, is it reset when that sync has resolved?',
+      functions: ['driver.@sync'],
+    };
+  }
+
   private overlap(): Finding | undefined {
     const n = this.events.findIndex(event => event.kind === 'step' && event.during !== null);
     const event = this.events[n];
@@ -89,15 +115,21 @@ export class DriverRecord {
   }
 
   private diskOrder(): Finding | undefined {
-    const wanted = this.wanted.filter(({kind}) => kind === 'append' || kind === 'rewrite');
+    const wanted = this.wantedWrites();
     let done = 0;
     return this.first(event => {
       if (event.kind !== 'append' && event.kind !== 'rewrite') return undefined;
-      const next = wanted[done++];
-      if (next !== undefined && isThisWrite(event, next)) return undefined;
+      const next = wanted[done];
+      const count = writesCovered(event, wanted.slice(done));
+      done += count;
+      if (count > 0) return undefined;
       const due = next === undefined ? 'nothing was' : `${effectWords(next)} was`;
-      return [DISK_ORDER, `The driver did ${eventWords(event)} when ${due} next`];
+      return [DISK_ORDER, `The driver did ${effectWords(event)} when ${due} next`];
     });
+  }
+
+  private wantedWrites(): readonly Write[] {
+    return this.wanted.filter(effect => effect.kind === 'append' || effect.kind === 'rewrite');
   }
 
   private leavingOrder(): Finding | undefined {
@@ -116,13 +148,16 @@ export class DriverRecord {
   /** For each that left: how much of the disk it rests on, and how much of that was safe then. */
   private tooEarly(): Finding | undefined {
     const needs = this.needsOf();
+    const wanted = this.wantedWrites();
     let left = 0;
     let written = 0;
     let safe = 0;
     let writtenAtRewrite = 0;
     const begun = new Map<number, number>();
     return this.first(event => {
-      if (event.kind === 'append' || event.kind === 'rewrite') written++;
+      if (event.kind === 'append' || event.kind === 'rewrite') {
+        written += writesCovered(event, wanted.slice(written));
+      }
       if (event.kind === 'rewrite') writtenAtRewrite = written;
       if (event.kind === 'sync' || event.kind === 'rewrite') begun.set(event.n, written);
       if (event.kind === 'synced' || event.kind === 'rewritten') {
@@ -213,11 +248,22 @@ function isLeaving(event: DriverEvent): event is Leaving {
   return event.kind === 'send' || event.kind === 'answer';
 }
 
-function isThisWrite(event: Event<'append'> | Event<'rewrite'>, wanted: MachineEffect): boolean {
-  if (event.kind === 'append') {
-    return wanted.kind === 'append' && isDeepStrictEqual(wanted.record, event.record);
+/**
+ * Counts the due writes that one write of the driver carries out: 0 if it is out of order.
+ *
+ * A rewrite replaces all earlier writes, and it may include the appends that follow it. The disk
+ * then holds the same records as if each write had been done by itself.
+ */
+function writesCovered(done: Write, due: readonly Write[]): number {
+  if (done.kind === 'append') {
+    return Number(due[0]?.kind === 'append' && isDeepStrictEqual(due[0].record, done.record));
   }
-  return wanted.kind === 'rewrite' && isDeepStrictEqual(wanted.records, event.records);
+  let records: readonly Json[] | undefined;
+  for (const [n, write] of due.entries()) {
+    records = write.kind === 'rewrite' ? write.records : records && [...records, write.record];
+    if (isDeepStrictEqual(records, done.records)) return n + 1;
+  }
+  return 0;
 }
 
 function isThis(event: Leaving, wanted: MachineEffect): boolean {

@@ -32,7 +32,8 @@ export const DISK_ORDER: Rule = {
   rule: 'records reach the disk in the machine\'s order (rule 2)',
   why: 'After a crash the disk holds the first of the records that were appended. In another ' +
     'order, they are a state that the server never had.',
-  hint: 'Can a rewrite overtake what was appended before it, or be overtaken?',
+  hint: 'Does each record reach the disk once, and unchanged? Can a rewrite overtake what was ' +
+    'appended before it, or be overtaken?',
 };
 
 export const LEAVING_ORDER: Rule = {
@@ -70,7 +71,8 @@ export const AT_ONCE: Rule = {
   id: 'driver-sends-at-once',
   rule: 'messages and answers that depend on no new record do not wait',
   why: 'A read appends nothing. If it waits for the disk, reads are as slow as writes.',
-  hint: 'Is the disk synced although nothing was appended?',
+  hint: 'Does a message or an answer wait even if no sync is due before it? Is the disk synced ' +
+    'although nothing was appended?',
 };
 
 export const ONE_SYNC_FOR_MANY: Rule = {

@@ -120,8 +120,10 @@ export class DriverStory {
     const last = record.leaving().at(-1);
     if (last === undefined || ended === undefined || last.atMs === ended.atMs) return;
     const event = record.events.indexOf(last);
-    await this.expectNo(record.found(AT_ONCE,
-      `The driver let out its last effect ${last.atMs - ended.atMs}ms after the step`, event));
+    const what = `The driver let out its last effect ${last.atMs - ended.atMs}ms after the step`;
+    await this.expectNo({
+      ...record.found(AT_ONCE, what, event), origin: record.needlessSyncAt(ended.atMs),
+    });
   }
 
   /** @param what such as '20 calls' */
@@ -158,7 +160,7 @@ export class DriverStory {
       await this.expectNo({
         what: '', missing: `No timer that is due at ${dueMs}ms within ${until}ms of virtual time.`,
         rule: this.begin.clockRate < 1 ? RINGS_ON_SLOW_CLOCK : RINGS_LATE,
-        facts: [...facts, ...this.clockFacts(dueMs)],
+        facts: [...facts, ...this.clockFacts(dueMs)], origin: record.needlessSyncAt(dueMs),
       });
     }
     const extra = rings[dueAtMs.length];

@@ -8,7 +8,7 @@ import {refuseBox} from '../../harness/protocols/raft/cluster/read-effects';
 import type {Scene} from '../../harness/scenario/definition';
 import {patternOf} from '../../harness/world/broken-rule';
 import {LabFailure} from '../../harness/world/lab-failure';
-import type {Fact, RuleId} from '../../harness/world/lab-failure';
+import type {Fact, Origin, RuleId} from '../../harness/world/lab-failure';
 import {areFrames} from './d-shapes';
 import type {Shape} from './d-shapes';
 
@@ -36,6 +36,7 @@ export interface Finding {
   readonly facts: readonly Fact[];
   /** The event that broke the rule: the lines that caused it are shown. */
   readonly event?: number;
+  readonly origin?: Origin | undefined;
 }
 
 const SOURCE = 'labs/7-kv/d-runtime.md, "Before you start"';
@@ -59,7 +60,7 @@ export async function expectNothing(
   scene: Scene, box: string, finding: Finding | undefined,
 ): Promise<void> {
   if (finding === undefined) return;
-  const {what, missing, cost, form, facts, event} = finding;
+  const {what, missing, cost, form, facts, event, origin} = finding;
   const {id, rule, why, source, hint, functions} = finding.rule;
   const frames = event === undefined ? []
     : await ask(scene, box, 'where', {shape: areFrames, n: event});
@@ -69,7 +70,7 @@ export async function expectNothing(
     claim: missing ?? cost ?? `${what} — ${rule}.`,
     facts, why: {source: source ?? SOURCE, text: why},
     ...form === undefined ? {} : {form}, ...hint === undefined ? {} : {hint},
-    ...functions === undefined ? {} : {functions},
+    ...functions === undefined ? {} : {functions}, ...origin === undefined ? {} : {origin},
     ...frames.length === 0 ? {} : {stack: scene.object.framesOf({name: '', message: '', frames})},
   });
 }

@@ -3,13 +3,15 @@
  *
  * Source: skeleton/transport.ts.
  */
+import type {Origin} from '../../harness/world/lab-failure';
 import type {Rule} from './d-rule';
 
 export const ARRIVES: Rule = {
   id: 'transport-delivers-once-in-order',
   rule: 'on whole connections every message arrives, once, in the order sent',
   why: 'A network may lose messages (§2), but only when something is wrong with it.',
-  hint: 'What happens to a message while its connection is being opened?',
+  hint: 'What happens to a message while its connection is being opened? Is it written after ' +
+    'the introduction? Does the receiver deliver every frame after the first?',
 };
 
 export const ANY_PIECES: Rule = {
@@ -50,7 +52,9 @@ export const ON_THE_WIRE: Rule = {
   rule: 'a connection that S1 opens carries {from: "S1"} and then S1\'s messages, each in a frame',
   why: 'The other end may run somebody else\'s code, which knows this format and nothing else.',
   source: 'harness/raft/runtime-interfaces.ts',
-  hint: 'Which frame do you write first on a new connection?',
+  hint: 'When sockets.connect has resolved, do you write the introduction first, then each ' +
+    'message that waited, and only then new ones?',
+  functions: ['transport.@connect', 'transport.send'],
 };
 
 export const ONE_WAY: Rule = {
@@ -84,6 +88,28 @@ export const REACHED_AGAIN: Rule = {
     'short for ever.',
   hint: 'What do you remember of a connection that failed or ended, and who clears it?',
 };
+
+/** The ways in which a server that is back is not reached, by how the last attempt went. */
+export const NOT_REACHED = {
+  failed: {
+    text: 'It failed, and no other attempt followed.',
+    hint: 'When sockets.connect rejects, do you clear everything that says a connection is being ' +
+      'opened? Does the pause end, however many attempts have failed?',
+    functions: ['transport.@connect', 'transport.send'],
+  },
+  ended: {
+    text: 'That connection opened and then ended, and no other attempt followed.',
+    hint: 'Does a connection from sockets.connect get an onClose listener? Does that clear ' +
+      'everything that keeps the next message from opening a new one?',
+    functions: ['transport.@connect', 'transport.send'],
+  },
+  inVain: {
+    text: 'The other server was up at that time.',
+    hint: 'Does a new connection start afresh, with an introduction and no bytes counted as ' +
+      'waiting? Do later messages use it? Does the receiver accept a sender a second time?',
+    functions: ['transport.send', 'transport.@connect', 'transport.constructor'],
+  },
+} as const satisfies Record<string, Origin>;
 
 export const OPENS: Rule = {
   id: 'transport-opens-by-a-message',

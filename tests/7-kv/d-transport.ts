@@ -12,13 +12,13 @@ import type {
 } from '../../harness/guests/runtime/transport-guest';
 import type {Json} from '../../harness/raft';
 import type {Scene} from '../../harness/scenario/definition';
-import type {Fact} from '../../harness/world/lab-failure';
+import type {Fact, Origin} from '../../harness/world/lab-failure';
 import type {Act} from '../../harness/world/trace';
 import type {Part} from '../2-network/frame-stream';
 import {ask, expectNothing} from './d-rule';
 import type {Finding, Rule} from './d-rule';
 import {arePlayedConnections, isTransportSeen} from './d-shapes';
-import {HONEST} from './d-transport-rules';
+import {HONEST, NOT_REACHED} from './d-transport-rules';
 
 export const PARTS: TransportBegin = {
   reconnectMs: 50, queuedBytesMax: 2_000, frameBytesMax: 10_000, closeInDelivery: 0,
@@ -186,6 +186,22 @@ export class TransportStory {
         });
       }
     }
+  }
+
+  /**
+   * Explains why a server that is back gets no messages.
+   *
+   * @param away an attempt before `fromMs` opened a connection, and a later one failed.
+   */
+  async whyNotReached(
+    from: string, to: string, away: {readonly fromMs: number; readonly untilMs: number},
+  ): Promise<Origin | undefined> {
+    const {events} = await this.seen(from);
+    const last = events.findLast(event => event.kind === 'attempt' && event.to === to);
+    if (last === undefined) return undefined;
+    const way = last.atMs >= away.untilMs ? 'inVain' : last.atMs < away.fromMs ? 'ended' : 'failed';
+    const {text, ...advice} = NOT_REACHED[way];
+    return {...advice, text: `${from} last tried to connect to ${to} at t=${last.atMs}ms. ${text}`};
   }
 
   /** @throws LabFailure about a server, with the lines that caused the event */

@@ -132,7 +132,6 @@ function stageOfShards(
   return {
     verbs: {shards, byHand, groupServers},
     // The rules find their origins in the ledger, at the moment when they break.
-    originOf: ({origin}) => origin,
     remark: groupServers.boxes.length > 0 ? ONE_BOX : undefined,
     boot: async () => {
       await shards.boot();
