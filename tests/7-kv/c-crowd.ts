@@ -72,14 +72,15 @@ export async function serveCrowd(scene: Scene, scale: Scale): Promise<void> {
 async function askAll({world}: Scene, because: Because, all: readonly Asking[]): Promise<void> {
   for (let first = 0; first < all.length; first += BATCH) {
     const batch = all.slice(first, first + BATCH);
-    world.act(`${batch.length} clients ask ${SERVER}`, {kind: 'crowd', boxes: [SERVER]});
+    const who = batch.length === 1 ? '1 client asks' : `${batch.length} clients ask`;
+    world.act(`${who} ${SERVER}`, {kind: 'crowd', boxes: [SERVER]});
     const calls = batch.map(({clientId, serial, operation}) =>
       world.call(SERVER, 'request', {session: {clientId, serial}, operation}));
     await world.run(world.nowMs + WITHIN_MS, () => calls.every(({done}) => done));
     for (const [n, {clientId, serial, operation, outcome}] of batch.entries()) {
       const answer = JSON.parse(calls[n]?.value ?? '{}') as Partial<KvAnswer & {ok: true}>;
       expectOutcome({
-        who: `client ${JSON.stringify(clientId)}, with serial ${serial},`, operation,
+        who: `${JSON.stringify(clientId)} (serial ${serial})`, operation,
         outcome: answer.outcome === undefined ? 'nothing' : answer.outcome, atMs: world.nowMs,
       }, outcome, {...because, functions: ['kv-store.apply', 'kv-store.restore']});
     }

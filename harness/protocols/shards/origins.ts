@@ -94,6 +94,22 @@ export function lostSessionOrigin(
   };
 }
 
+/** A group keeps a dropped shard, and its memory lacks the number that the drop came with. */
+export function unstoredNumberOrigin(
+  group: BoxId, memory: string, frozenFor: number | undefined,
+): WithOrigin {
+  if (frozenFor === undefined || memory.match(/\d+/g)?.includes(String(frozenFor))) return {};
+  return {
+    origin: {
+      text: `${group} froze the shard for configuration ${frozenFor}, but that number is nowhere ` +
+        'in its memory.',
+      hint: 'Does freeze store the number that drop compares its own with? If drop compares ' +
+        'none, does it delete the shard\'s values and sessions?',
+      functions: ofGroup('freeze', 'drop'),
+    },
+  };
+}
+
 function ofGroup(...names: readonly string[]): readonly string[] {
   return names.map(name => `shards/shard-server.${name}`);
 }

@@ -82,6 +82,23 @@ const ROWS: readonly Row[] = [
   [7, 'one-partition', 'kv-client.ts',
     ['askNext(), this.side.requestTimeoutMs);', 'ask(server), this.side.requestTimeoutMs);'],
     'ask', /which leads|It leads now/],
+  [7, 'one-partition', 'kv-client.ts',
+    ['this.ask(leaderHint);', 'this.ask(leaderHint);\n      this.wake();'],
+    'receive', /^C\d still waits, but it has sent no request since t=\d+ms/],
+  [7, 'restored-stays-as-it-was', 'kv-server.ts',
+    ['command === null ? null', 'command === null || !this.waiters.has(index) ? null'],
+    'apply', /That snapshot lacks the text "x", but another snapshot of this run contains it/],
+  [7, 'restored-stays-as-it-was', 'kv-store.ts', ['new Map(values)', 'new Map()'],
+    'restore', /as if that key had been absent .* That snapshot contains the text "x"\.$/],
+  [7, 'reached-again-1', 'transport.ts', ['() => { this.waiting = undefined; }', '() => undefined'],
+    'tryToOpen', /^S1 last tried to connect to S2 at t=0ms\. It failed/],
+  [7, 'restarted', 'transport.ts', ['{ this.connection = undefined; }', 'undefined'],
+    'tryToOpen', /^S1 last tried to connect to S2 at t=0ms\. That connection opened and then/],
+  [7, 'reached-again-1', 'transport.ts',
+    ['this.connection = connection;', 'this.connection = connection;\n    connection.close();'],
+    'send', /The other server was up at that time/],
+  [7, 'driver-at-once', 'driver.ts', ['    this.mustSync = false;\n', ''],
+    'sync', /^Sync \d began at t=\d+ms, although the machine had asked for no new sync/],
   [6, 'read', 'reads.ts', ['if (this.confirming.length === 0) this.beginRound();', ''],
     'read', /began no round for it\. Its requests still carry no round/],
   [6, 'read-follower', 'reads.ts',
@@ -105,6 +122,10 @@ const ROWS: readonly Row[] = [
   [11, 'late-move', 'shards/shard-server.ts',
     ['{number, isServed: true, data};', '{number, isServed: number < 3, data};'],
     'install', /^Shard 0 left G1 in configuration 2, and came back in configuration 3/],
+  [11, 'dropped', 'shards/shard-server.ts', [
+    '{number, isServed: false});\n  return !one.isServed && number === one.number ?',
+    '{isServed: false});\n  return !one.isServed ?',
+  ], 'freeze', /^G1 froze the shard for configuration 2, but that number is nowhere in its memory/],
   [11, 'own-shards', 'shards/shard-server.ts', ['serial <= last.serial', 'serial >= last.serial'],
     'handleCommand', /^Command 3 of C1 is new, but it got the same outcome as command 1/],
   [11, 'sessions-move', 'shards/shard-server.ts',
@@ -125,8 +146,9 @@ describe('the cause of a failure', () => {
       const definition = registry.find(findLab(String(lab)), scenario);
       const {shown} =
         await resultOf(definition, {subject: layOver(mutants[n]!), host, explain: false});
-      const {origin, places = [], claim} = shown.failure!.parts;
+      const {origin, places = [], claim, hint} = shown.failure!.parts;
       expect(origin?.text, claim).to.match(says);
+      if (origin?.hint !== undefined) expect(hint).to.equal(origin.hint);
       expect(places[0]).to.match(new RegExp(`^${code} \\(`));
     });
   });

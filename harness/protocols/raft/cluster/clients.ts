@@ -220,7 +220,8 @@ export class Clients {
   private failWaiting(waiting: readonly Asked[], withinMs: number): never {
     const [first] = waiting;
     if (first === undefined) throw new Error('nobody waits, and yet the wait failed');
-    const others = waiting.length === 1 ? '' : `, nor to ${waiting.length - 1} others`;
+    const others = ['', ', nor to 1 other'][waiting.length - 1] ??
+      `, nor to ${waiting.length - 1} others`;
     throw new LabFailure({
       kind: 'progress', rule: 'client-gets-an-answer', instance: first.client,
       form: `${first.operation.op}${waiting.length === 1 ? '' : ' and others'}`,

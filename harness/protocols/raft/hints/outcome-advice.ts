@@ -34,8 +34,8 @@ export function unansweredAdvice(run: FailedRaftRun): Advice {
   const wasAsked = run.steps.some(step =>
     step.kind === 'input' && step.box === leader?.id && receivedRequest(step) !== undefined);
   const hint = run.parts.rule === 'client-gets-an-answer' && !wasAsked
-    ? 'The leader has not received the request. Does the client move on to the next server after ' +
-      'a timeout or a refusal?'
+    ? 'Does the client keep asking until it reaches the leader? Does it move on to the next ' +
+      'server after a timeout or a refusal?'
     : 'Does each request that reaches the leader get its own entry and its own answer? Can a ' +
       'request that still waits, or whose entry was overwritten, block a later one?';
   return delayAdvice(run) ?? {why: ANSWERED, hint};

@@ -16,6 +16,8 @@ import {turnsOf} from './turns';
 
 /** Most clients set their timeout in a helper, whose name is their own choice. */
 const TIMEOUT = 'kv-client.@requestTimeoutMs';
+/** A client that backs off may pause for seconds, so only a longer silence is reported. */
+const SILENCE_MS_MIN = 5_000;
 
 /** Undefined if the client is still asking, and may get its answer yet. */
 export function missingAnswer(client: string, cluster: StuckCluster): Origin | undefined {
@@ -26,7 +28,8 @@ export function missingAnswer(client: string, cluster: StuckCluster): Origin | u
   const requests = sent.filter(one => one.from === client && isNew(one));
   const request = requests.at(-1)?.message;
   if (request?.type !== 'KvRequest') {
-    return asked === undefined ? undefined : {text: `${client} sent no request.`, functions: []};
+    return asked === undefined ? silentClient(client, steps[0]?.atMs, cluster)
+      : {text: `${client} sent no request.`, functions: []};
   }
   const isAbout = ({message}: Passage): boolean => 'serial' in message &&
     message.serial === request.serial && message.clientId === request.clientId;
@@ -38,19 +41,36 @@ export function missingAnswer(client: string, cluster: StuckCluster): Origin | u
       functions: ['kv-client.receive'],
     };
   }
-  const leader = views.find(({state}) => state.role === 'leader');
-  if (leader === undefined || sent.some(isDone)) return undefined;
+  const [leader] = views.filter(({state}) => state.role === 'leader')
+    .sort((one, other) => other.state.currentTerm - one.state.currentTerm);
+  const silence = silentClient(client, requests.at(-1)?.atMs, cluster);
+  if (leader === undefined || sent.some(isDone)) return silence;
   // A server that has refused the request owes nothing until it is asked again.
   const refusal = sent.findLast(one => one.from === leader.id && isAbout(one));
   const isOpen = (one: Passage): boolean =>
     one.to === leader.id && isAbout(one) && one.sequence > (refusal?.sequence ?? -1);
   if (arrived.some(isOpen)) return unanswered(leader, request);
-  return requests.some(isOpen) ? undefined : {
-    text: refusal === undefined ? `The request was never sent to ${leader.id}, which leads.`
+  if (silence !== undefined || requests.some(isOpen)) return silence;
+  const since = asked === undefined ? ` since t=${steps[0]?.atMs}ms` : '';
+  return {
+    text: refusal === undefined
+      ? `${client} has not sent the request${since} to ${leader.id}, which leads.`
       : `${leader.id} refused the request at t=${refusal.atMs}ms. It leads now, but ${client} ` +
         'has not asked it again.',
     hint: 'Does the client move on to the next server after a timeout as well as after a refusal?',
     functions: retryingFunctions(client, steps),
+  };
+}
+
+/** The trace of a long wait may have lost the client's last request, and an answer to it. */
+function silentClient(
+  client: string, sinceMs: number | undefined, {nowMs}: StuckCluster,
+): Origin | undefined {
+  return sinceMs === undefined || nowMs - sinceMs < SILENCE_MS_MIN ? undefined : {
+    text: `${client} still waits, but it has sent no request since t=${sinceMs}ms.`,
+    hint: 'Does every request set a timer, including a retry and one that follows a leaderHint? ' +
+      'Can receive stop the timer, and then neither set a new one nor resolve the promise?',
+    functions: ['kv-client.receive', TIMEOUT],
   };
 }
 

@@ -89,7 +89,8 @@ function damagedSnapshot(
   const run = {commands, steps};
   return isAsRestored ? skippedWrites(answer, restore, run)
     : lostSession(answer, restore, commands) ?? lostEntry(answer, restore, commands) ??
-      repeatedEntries(answer, restore, run) ?? keptValue(answer, restore, run);
+      repeatedEntries(answer, restore, run) ?? keptValue(answer, restore, run) ??
+      lostValue(answer, restore, run);
 }
 
 /** Empty if a command has a form that the model does not know. */
@@ -241,8 +242,8 @@ function lostEntry(answer: GivenAnswer, restore: Restore, commands: Commands): O
         'up to that index that is not in the state is lost.',
     },
     evidence: restored(answer, restore),
-    hint: 'Has the store applied the entry at index by the time you call KvStore.snapshot? Does ' +
-      'that return the state as it is then?',
+    hint: 'Does apply give the entry to the store before it takes a snapshot? Does the snapshot ' +
+      'hold the state as it is then, and get the index of that entry?',
     functions: ['kv-server.apply', 'kv-store.snapshot'],
   };
 }
@@ -298,6 +299,42 @@ function keptValue(
     hint: 'Does KvStore.restore forget all old keys, or only add those of the snapshot? Does ' +
       'KvServer.restore always call it?',
     functions: ['kv-store.restore', 'kv-server.restore'],
+  };
+}
+
+function lostValue(
+  answer: GivenAnswer, restore: Restore, {commands, steps}: Run,
+): Origin | undefined {
+  const skipped = writesToKey(answer, commands, {after: 0, upTo: restore.index});
+  if (answer.outcome !== outcomeWith({skipped}, answer, commands)) return undefined;
+  const key = JSON.stringify(answer.command.operation.key);
+  // A snapshot may itself be JSON text, so the key may be quoted twice.
+  const hasKey = (snapshot: string): boolean =>
+    snapshot.includes(key) || snapshot.includes(JSON.stringify(key).slice(1, -1));
+  const isInAnother = steps.some(step =>
+    step.kind === 'effect' && step.effect.kind === 'restore' && hasKey(step.effect.snapshot));
+  const isSaved = hasKey(restore.snapshot);
+  const makers = ['kv-store.snapshot', 'kv-server.apply'];
+  return {
+    text: `${inWords(answer)}, as if that key had been absent after it restored the snapshot. ` +
+      `That snapshot ${isSaved ? 'contains' : 'lacks'} the text ${key}` +
+      `${isInAnother && !isSaved ? ', but another snapshot of this run contains it' : ''}.`,
+    why: {
+      source: '§5.3, §7',
+      text: 'A snapshot replaces all entries up to its index. A value that does not come back ' +
+        'with it is lost.',
+    },
+    evidence: restored(answer, restore),
+    steps: [...applyStep(skipped.at(-1) ?? 0, steps), ...restoreStep(answer, restore, steps)],
+    ...isSaved ? {
+      hint: 'Does restore bring all values back, in the form that the store looks for? Does ' +
+        'KvServer.restore always call it?',
+      functions: ['kv-store.restore', 'kv-server.restore', 'kv-store.snapshot'],
+    } : {
+      hint: 'Does apply give every entry to the store, also on a follower, where nobody waits ' +
+        'for it? Does snapshot keep every key, as plain JSON?',
+      functions: isInAnother ? makers.toReversed() : makers,
+    },
   };
 }
 
