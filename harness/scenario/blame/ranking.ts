@@ -10,6 +10,7 @@
 import type {Slip} from '../../host/reach';
 import {ClueFinder, WEIGHTS} from './clues';
 import type {Clues} from './clues';
+import {dutyInFailure} from './duties';
 import {ranIn} from './evidence';
 import type {Evidence} from './evidence';
 import type {SourceFunction} from './functions';
@@ -55,8 +56,12 @@ export function suspicionFromAllRuns(evidence: Evidence): Suspicion {
   const isUnsure = first.chance < SURE_CHANCE_MIN;
   const remark = isUnsure ? undefined : remarkOn(first.suspect, new ClueFinder(evidence));
   if (remark !== undefined) return {suspects: [first.suspect], remark};
-  const listed = ranked.filter(({chance}, n) => n === 0 || chance >= LISTED_CHANCE_MIN);
-  return {suspects: listed.slice(0, SUSPECTS_MAX).map(({suspect}) => suspect), isUnsure};
+  const likely = ranked.filter(({chance}, n) => n === 0 || chance >= LISTED_CHANCE_MIN)
+    .map(({suspect}) => suspect).slice(0, SUSPECTS_MAX);
+  // The function that the first failure's cause names is always listed.
+  const {hasOrigin, named: [cause]} = dutyInFailure(evidence.failing[0]!, evidence);
+  const isMissing = hasOrigin && cause !== undefined && !likely.includes(cause);
+  return {suspects: isMissing ? [...likely.slice(0, SUSPECTS_MAX - 1), cause] : likely, isUnsure};
 }
 
 function remarkOn(suspect: SourceFunction, finder: ClueFinder): string | undefined {

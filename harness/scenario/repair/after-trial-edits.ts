@@ -8,6 +8,7 @@ import type {LooseEnd} from '../../host/edits/class-members';
 import {isInsertion} from '../../host/edits/function-edits';
 import {ParsedFile} from '../../host/edits/parsed-file';
 import {compile} from '../../host/register.js';
+import {dutyInFailure} from '../blame/duties';
 import type {Evidence} from '../blame/evidence';
 import type {SourceFunction} from '../blame/functions';
 import {ranking} from '../blame/ranking';
@@ -44,9 +45,21 @@ export async function afterTrialEdits(
   const isElsewhere = first !== undefined && !isSame(first, repaired);
   return {
     suspects: isElsewhere ? [repaired, first] : [repaired],
-    isUnsure: isElsewhere && (kind === 'removal' || kind === 'insertion'),
+    isUnsure: isElsewhere &&
+      (kind === 'removal' || kind === 'insertion' || isBlamedByReport(first, evidence)),
     remark: `Look near line ${line}. ${edit} there fixed the failures in a trial run.`,
   };
+}
+
+/**
+ * Whether the first failure points to this suspect, by its cause or by the stack of an error. An
+ * edit elsewhere may then be only another way to make up for the mistake.
+ */
+function isBlamedByReport(suspect: SourceFunction, evidence: Evidence): boolean {
+  const run = evidence.failing[0]!;
+  const {hasOrigin, named, onStack} = dutyInFailure(run, evidence);
+  const [blamed] = hasOrigin ? named : run.parts.rule === 'survives-every-input' ? onStack : [];
+  return blamed !== undefined && isSame(blamed, suspect);
 }
 
 function isSame(one: SourceFunction, other: SourceFunction): boolean {

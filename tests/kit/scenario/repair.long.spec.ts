@@ -70,6 +70,18 @@ describe('a trial edit', () => {
     });
   }
 
+  it('is only a suspect if the stack of an error points to another function', async () => {
+    const file = 'persistence.ts';
+    const student = fs.readFileSync(path.join(root, 'tests/kit/mutants/made/fixtures/seen', file));
+    const text = changed(String(student), 'r.from - 1, state.log.termAt(r.from - 1)',
+      'r.from, state.log.termAt(r.from)');
+    const {named} = await fixFirstFor({file, text}, '7a', watchdog);
+
+    expect([named?.place, ...named?.otherPlaces ?? []].map(place => place?.split(' ')[0]))
+      .to.deep.equal(['answer', 'restore']);
+    expect(named?.isUnsure).to.equal(true);
+  });
+
   const ENDLESS = [
     ['a loop', 'this.isIdle = false;', 'for (;;) this.isIdle = false;'],
     ['a recursion', 'this.isIdle = false;', 'void this.work([]); void this.work([]);'],

@@ -56,6 +56,12 @@ describe('the suspects of a lab', () => {
       .to.deep.equal(['stand']);
   });
 
+  it('include the origin, however unlikely the runs make it', () => {
+    const parts = {origin: {text: '', functions: ['election.stand', 'election.vote']}};
+    const passing = Array.from({length: 200}, () => [1]);
+    expect(suspects({failing: [[1, 3]], passing, parts})).to.deep.equal(['vote', 'stand']);
+  });
+
   it('are the function that crashed, unless another one left it a wrong state', () => {
     const crash = {rule: 'survives-every-input', stack: [`lead (${FILE}:8)`]} as const;
     const origin = {text: '', functions: ['election.stand']};
