@@ -212,7 +212,7 @@ class Inquiry {
   private async withRepair(found: Suspicion): Promise<Suspicion> {
     const {subject, search: {watchdog, budget = new RerunBudget()}} = this;
     // A remark is stronger evidence than an edit, and an endless loop names its own line.
-    const isExplained = found.remark !== undefined || this.failures[0]!.isEndless;
+    const isExplained = found.remark !== undefined || this.failures.some(one => one.isEndless);
     if (watchdog === undefined || isExplained) return found;
     return afterTrialEdits(found, this.evidence(), {
       subject, watchdog, budget, lab: this.lab.lab.number, judged: this.judged,
