@@ -26,7 +26,7 @@ export type TrialVerdict = 'passed' | 'failed' | 'unclear';
 
 /** Calls and turns of loops in one input. The stack has room for this many calls. */
 const TURNS_MAX = 2_000;
-const TURNS_PER_EVENT = 4;
+const TURNS_PER_EVENT = 12;
 /** One error serves all trials, because making a stack costs more than most inputs. */
 const TOO_LONG = Object.freeze(new Error('this input is too long for a trial'));
 
