@@ -1,6 +1,6 @@
 /**
- * Computes the outcome that a store gives after it has applied a log, also a store that a snapshot
- * has damaged.
+ * Computes the outcome that a store gives after it has applied a log, also a store with a
+ * mistake.
  *
  * Paper: §7, §8.
  * Read next: wrong-answer.ts.
@@ -14,13 +14,15 @@ export type Commands = readonly (KvCommand | null)[];
 export interface Damage {
   /** Entries at these indexes are never applied. */
   readonly skipped?: readonly number[];
+  /** Entries at these indexes are performed, although their serials are not new. */
+  readonly repeated?: readonly number[];
   /** The store forgets all sessions after the entry at this index. */
   readonly sessionsLostAt?: number;
 }
 
 /** Undefined if the store cannot know the outcome, because it has not applied the write. */
 export function modelOutcome(
-  commands: Commands, asked: KvCommand, {skipped = [], sessionsLostAt}: Damage = {},
+  commands: Commands, asked: KvCommand, {skipped = [], repeated = [], sessionsLostAt}: Damage = {},
 ): KvOutcome | undefined {
   const values = new Map<string, string | null>();
   const serials = new Map<string, number>();
@@ -30,7 +32,8 @@ export function modelOutcome(
     if (position === sessionsLostAt) serials.clear();
     if (command === null || skipped.includes(position + 1)) continue;
     const {session, operation} = command;
-    if (session !== null && session.serial <= (serials.get(session.clientId) ?? 0)) continue;
+    const isKnown = session !== null && session.serial <= (serials.get(session.clientId) ?? 0);
+    if (isKnown && !repeated.includes(position + 1)) continue;
     if (session !== null) serials.set(session.clientId, session.serial);
     const value = values.get(operation.key) ?? null;
     if (identityOf(command) === askedIdentity) outcome = outputOf(value, operation);

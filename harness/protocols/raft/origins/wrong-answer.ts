@@ -42,7 +42,7 @@ export function wrongAnswer(
   const answer = answers.find(one => isWrong(one, commands));
   if (answer === undefined) return undefined;
   return earlyRead(answer, commands) ?? damagedSnapshot(answer, commands, steps) ??
-    skippedUnawaited(answer, {commands, steps});
+    skippedUnawaited(answer, {commands, steps}) ?? performedLateCopy(answer, {commands, steps});
 }
 
 /**
@@ -151,6 +151,34 @@ function skippedUnawaited(answer: GivenAnswer, {commands, steps}: Run): Origin |
     steps: applyStep(index, steps.toReversed(), server),
     hint: EVERY_ENTRY_HINT, functions: ['kv-server.apply', 'kv-store.apply'],
   };
+}
+
+/** After a restore, a session that the snapshot has lost would give the same outcome. */
+function performedLateCopy(answer: GivenAnswer, {commands, steps}: Run): Origin | undefined {
+  const {server, outcome, applied, restores} = answer;
+  if (restores.length > 0 || outcome === outcomeWith({}, answer, commands)) return undefined;
+  const index = writesToKey(answer, commands, {after: 0, upTo: applied}).findLast(one =>
+    isLateCopy(one, commands) && outcome === outcomeWith({repeated: [one]}, answer, commands));
+  if (index === undefined) return undefined;
+  return {
+    text: `${inWords(answer)}, as if it had performed the entry at index ${index}. An entry ` +
+      'before that one has a higher serial of the same client.',
+    why: {
+      source: '§8',
+      text: 'A copy of a request may reach the log after its client\'s next operation. It was ' +
+        'performed already, so it must change nothing.',
+    },
+    steps: applyStep(index, steps.toReversed(), server),
+    hint: 'What does KvStore.apply do with a serial below the last one of that client? A check ' +
+      'in handleRequest is not enough, because the copy may be in the log already.',
+    functions: ['kv-store.apply', 'kv-store.outcomeOf'],
+  };
+}
+
+function isLateCopy(index: number, commands: Commands): boolean {
+  const session = commands[index - 1]?.session;
+  return session != null && commands.slice(0, index - 1).some(one =>
+    one?.session?.clientId === session.clientId && one.session.serial > session.serial);
 }
 
 function skippedWrites(answer: GivenAnswer, restore: Restore, {commands, steps}: Run): Origin {
