@@ -124,8 +124,10 @@ function notSent(gap: Gap, lastTry: Passage | undefined, isTimed: boolean): Orig
   if (!isTimed) return {text, functions: [making]};
   if (last === undefined) return {text, functions: SENDING};
   // The heartbeat timer had the last chance. It sends what all other functions have left out.
+  const mayStayBusy = lastTry !== undefined && lastIncludedIndex < nextIndex && nextIndex <= index;
   return {
-    text: `${text} The heartbeat timer, which leadershipBegan starts, must send it.`,
+    text: `${text} The heartbeat timer, which leadershipBegan starts, must send it.` +
+      (mayStayBusy ? ' If that timer runs, check how it decides that a follower is busy.' : ''),
     functions: [...new Set([HEARTBEATS, ...SENDING, making])],
   };
 }
