@@ -18,7 +18,9 @@ interface NamedError extends Error {
   readonly lab?: number;
   readonly functionName?: string;
   readonly used?: string;
-  readonly culprit?: {readonly module: string; readonly function: string};
+  readonly culprit?: {
+    readonly module: string; readonly function: string; readonly isOnStack?: boolean;
+  };
   readonly isOfJson?: boolean;
 }
 
@@ -61,6 +63,9 @@ function faultOfAny(
   const error = thrown as NamedError;
   const frames = recursionIn(error, spec) ?? studentFrames(String(error.stack), spec);
   const kind = KIND_OF.get(error.name) ?? (rejected ? 'rejection' : 'throw');
+  if (error.culprit?.isOnStack === true && frames.length > 0) {
+    return fault(kind, String(error.message), frames);
+  }
   if (error.culprit !== undefined) return culpritFault(error, kind, spec, locate);
   const {lab, functionName} = error;
   const todo = kind === 'not written' && lab !== undefined && functionName !== undefined

@@ -99,8 +99,13 @@ export class ContractError extends Error {
 
   constructor(
     message: string,
-    /** Where to look: the module as imported ('#solution/election') and the function's name. */
-    readonly culprit: {readonly module: string; readonly function: string},
+    /**
+     * Where to look: the module as imported ('#solution/election') and the function's name. With
+     * `isOnStack` the value was an argument, and the host shows the line of that call.
+     */
+    readonly culprit: {
+      readonly module: string; readonly function: string; readonly isOnStack?: boolean;
+    },
     /** Whether a value is no plain JSON. */
     readonly isOfJson = false,
   ) {

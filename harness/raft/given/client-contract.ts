@@ -75,12 +75,17 @@ async function expectResolved(promise: Promise<unknown>, name: string): Promise<
 export function requireSendable(
   to: ServerId, message: KvMessage, servers: readonly ServerId[],
 ): void {
-  const rule = ruleBrokenByRequest(message)
-    ?? (servers.includes(to) ? undefined : `the servers are ${servers.join(', ')}`);
-  if (rule === undefined) return;
+  const sender = {...culprit('KvClient'), isOnStack: true};
+  const rule = ruleBrokenByRequest(message);
+  if (rule !== undefined) {
+    throw new ContractError(
+      `KvClient sent ${String(to)} ${String(JSON.stringify(message))}: ${rule} `
+        + '(harness/raft/kv-messages.ts).', sender);
+  }
+  if (servers.includes(to)) return;
   throw new ContractError(
-    `KvClient sent ${String(to)} ${String(JSON.stringify(message))}: ${rule} `
-      + '(harness/raft/kv-messages.ts).', culprit('KvClient'));
+    `KvClient sent a request to ${String(JSON.stringify(to))}, which is no server: the servers `
+      + `are ${servers.join(', ')} (harness/raft/service.ts).`, sender);
 }
 
 /** The rule that what a client sends breaks; undefined if it breaks none. */

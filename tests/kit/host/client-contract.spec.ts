@@ -7,6 +7,7 @@ import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {runSeed} from '../../../harness/scenario/run';
 import type {Subject} from '../../../harness/scenario/subject';
+import type {FailureParts} from '../../../harness/world/lab-failure';
 import {layOver} from '../mutants/lay-over';
 
 interface Mistake {
@@ -16,6 +17,8 @@ interface Mistake {
   readonly after: string;
   readonly code: string;
   readonly says: RegExp;
+  /** The hint. */
+  readonly asks?: RegExp;
 }
 
 const GET = 'get(key: string): Promise<string | null> {';
@@ -54,7 +57,8 @@ const MISTAKES: readonly Mistake[] = [
     says: /sent S1 .*: operation is a KvOperation/},
   {what: 'a message to nobody', file: 'kv-client.ts', after: ASK,
     code: 'this.side.send(\'S9\', {type: \'KvRequest\', ...this.open!.request});',
-    says: /sent S9 .*: the servers are S1/},
+    says: /sent a request to "S9", which is no server: the servers are S1/,
+    asks: /choose the server to ask/},
   {what: 'no answer', file: 'kv-server.ts', after: HANDLE, code: 'respond(undefined as never);',
     says: /^S1 broke the contract: handleRequest .* answered undefined: an answer is \{ok: true/},
   {what: 'an outcome that is no outcome', file: 'kv-server.ts', after: HANDLE,
@@ -72,7 +76,7 @@ describe('the contract of a client and of its servers', () => {
   const host = new InProcessHost();
   after(() => host.close());
 
-  async function claimFor(subject: Subject): Promise<string> {
+  async function failureFor(subject: Subject): Promise<FailureParts> {
     const {outcome} = await runSeed({
       lab: 7, labName: 'kv', section: '§8', group: 'any', title: 'any', name: 'any', points: 1,
       seeds: [1], options: {points: 1, servers: 1, clients: 1, about: ['keeps-the-contract']},
@@ -83,16 +87,19 @@ describe('the contract of a client and of its servers', () => {
       },
     }, {host, seed: 1, subject});
     expect(outcome.failure?.parts.kind).to.equal('contract');
-    return outcome.failure?.parts.claim ?? '';
+    return outcome.failure!.parts;
   }
 
-  for (const [n, {what, file, after: place, code, says}] of MISTAKES.entries()) {
+  for (const [n, {what, file, after: place, code, says, asks}] of MISTAKES.entries()) {
     it(`is broken by ${what}`, async () => {
       const edits = [{find: place, replace: `${place} ${code}`}];
       const subject = layOver({
         id: `contract-${n}`, lab: 7, file, edits, mistake: what, caughtBy: [], says,
       });
-      expect(await claimFor(subject)).to.match(says);
+      const {claim, stack = [], hint} = await failureFor(subject);
+      expect(claim).to.match(says);
+      if (place === ASK) expect(stack[0]).to.match(/^KvClient\.ask /);
+      if (asks !== undefined) expect(hint).to.match(asks);
     });
   }
 });

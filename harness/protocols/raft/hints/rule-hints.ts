@@ -171,6 +171,10 @@ function brokenContractHint(run: FailedRun): string {
     return 'On every path through answer, do you pass each element of outgoing to send exactly ' +
       'once, in order, before you return?';
   }
+  if (/^C\d.* sent a request to .*, which is no server/.test(claim)) {
+    return 'Where does your client choose the server to ask? Is that a name from side.servers ' +
+      'at the start, after the last server of the list, and when leaderHint is null?';
+  }
   if (/^C\d.* sent .*"KvRequest"/.test(claim)) {
     return 'The text after the colon says what is wrong with this request. Where does your ' +
       'client set that value, and is it set before the first request?';
