@@ -33,6 +33,19 @@ describe('the timers of electionTimerReset', () => {
     });
   }
 
+  it('stop a candidate that leaves a ticker behind at each election', async () => {
+    const {failure} = await runWith('leaves-tickers', 'setInterval(() => 0, 10);', 'spread');
+
+    expect(failure?.parts.rule).to.equal('timers-do-not-multiply');
+  });
+
+  it('may leave a slow timer behind at each election, which the lab does not forbid', async () => {
+    const line = 'if (this.server.state.role === \'candidate\') ' +
+      'setInterval(() => 0, this.server.settings.rpcTimeoutMs);';
+
+    expect((await runWith('leaves-retry-timers', line, 'spread')).verdict).to.equal('passed');
+  });
+
   for (const [id, line] of Object.entries({
     'one-endless-ticker': 'Object.assign(this, {one: Reflect.get(this, \'one\') ?? ' +
       'setInterval(() => undefined, 10)});',
