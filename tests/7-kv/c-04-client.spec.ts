@@ -9,12 +9,15 @@ import type {Row, Scene} from '../../harness/scenario';
 import {patternOf} from '../../harness/world/broken-rule';
 import {
   ASKS_ON, FOLLOWS_HINTS, LATE_IS_GOOD, NO_FLOOD, OF_ANOTHER, OWN_ID, SAME_NUMBER, STAYS,
+  TIMES_OUT,
 } from './c-because';
 import {append, compareAndSet, expectOutcome, get, inWords, remove, set} from './c-operations';
 import {PlayedServers} from './c-played-servers';
 import type {Heard} from './c-played-servers';
 
 const TIMEOUT_MS = 200;
+/** A client may wait longer after each silence or refusal. */
+const PATIENCE_MS = 15 * TIMEOUT_MS;
 const ONE = {
   servers: 3, serversPlayed: true, clients: 1, requestTimeoutMs: TIMEOUT_MS,
 } as const;
@@ -44,6 +47,11 @@ const OUTCOMES: readonly OutcomeRow[] = [
   },
 ];
 
+const REFUSALS: readonly (Row & {readonly namesLeader: boolean})[] = [
+  {because: 'the leader that a refusal names may be down', namesLeader: true},
+  {because: 'the next server after a refusal may be down', namesLeader: false},
+];
+
 lab('7c', 'service', () => {
   section('§8', 'a client alone', () => {
     table('a client sends the operation it was given, and returns the outcome', {
@@ -67,7 +75,7 @@ lab('7c', 'service', () => {
       scene.clients.begin('C1', append('x', 'a'));
 
       for (const server of [...scene.cluster.servers, ...scene.cluster.servers].reverse()) {
-        await servers.next({to: server, withinMs: 15 * TIMEOUT_MS, because: ASKS_ON});
+        await servers.next({to: server, withinMs: PATIENCE_MS, because: ASKS_ON});
       }
       expectOneQuestion(servers);
     });
@@ -181,7 +189,7 @@ lab('7c', 'service', () => {
 
   section('§8', 'finding the leader', () => {
     scenario('a client asks the leader that a refusal names, and goes on if it fails', {
-      ...ONE, servers: 5, points: 0.1, name: 'follows-hints',
+      ...ONE, servers: 5, points: 0.06, name: 'follows-hints',
     }, async scene => {
       const servers = new PlayedServers(scene);
       scene.clients.begin('C1', append('x', 'a'));
@@ -200,6 +208,21 @@ lab('7c', 'service', () => {
         await servers.next({to: first.to, withinMs: 3_000, because: ASKS_ON});
       }
       expectOneQuestion(servers);
+    });
+
+    table('a client asks again if the request after a refusal gets no results', {
+      ...ONE, points: 0.04, name: 'silence-after-refusal',
+    }, REFUSALS, async (scene, {namesLeader}) => {
+      const servers = new PlayedServers(scene);
+      scene.clients.begin('C1', append('x', 'a'));
+      const first = await servers.next({withinMs: 1_000, because: ASKS_ON});
+      const [other = ''] = scene.cluster.others(first.to);
+      const leaderHint = namesLeader ? other : null;
+
+      servers.answer(first, {ok: false, leaderHint});
+      const second = await servers.next({withinMs: PATIENCE_MS, because: ASKS_ON});
+
+      await expectRetry(scene, servers, {first, leaderHint, second});
     });
 
     scenario('a client stays with the leader it has found', {
@@ -352,6 +375,33 @@ function expectFollowed(
     hint: n === 1 ? 'Does receive ask the named server right away, or only after a pause? A ' +
       'pause is for refusals that name nobody, or that keep coming.'
       : 'If your client counts hints, when does the count begin at 0 again?',
+    functions: ['kv-client.receive'],
+  });
+}
+
+/** Any request counts, whichever server it goes to. */
+async function expectRetry(
+  {world}: Scene, {heard}: PlayedServers,
+  {first, leaderHint, second}: {
+    readonly first: Heard; readonly leaderHint: string | null; readonly second: Heard;
+  },
+): Promise<void> {
+  const before = heard.length;
+  await world.run(world.nowMs + PATIENCE_MS, () => heard.length > before);
+  if (heard.length > before) return;
+  const {client, to, atMs} = second;
+  const refusal = `refused, and named ${leaderHint ?? 'no server'} as the leader`;
+  throw new LabFailure({
+    kind: 'progress', rule: 'each-request-times-out', form: leaderHint === null ? 'pause' : 'hint',
+    claim: `No retry within ${PATIENCE_MS}ms of virtual time: ${client} asked ${to} after a ` +
+      `refusal, and still waits for it. Its requestTimeoutMs is ${TIMEOUT_MS}ms.`,
+    facts: [
+      {who: first.to, what: refusal, atMs: first.atMs},
+      {who: client, what: `asked ${to}, which never answers`, atMs},
+    ],
+    why: TIMES_OUT,
+    hint: `When your client asks ${leaderHint === null ? 'the next server after a pause'
+      : 'the leader that a refusal names'}, does it set a timer, as it does for its first request?`,
     functions: ['kv-client.receive'],
   });
 }

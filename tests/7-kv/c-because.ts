@@ -129,6 +129,12 @@ export const FOLLOWS_HINTS: Because = {
     'servers. The hint may be out of date; then the named server refuses too, or does not answer.',
 };
 
+export const TIMES_OUT: Because = {
+  source: '§8',
+  text: 'Any request may be lost, and a server that led a moment ago may be down by now. Only ' +
+    'its own timer tells a client that no results will come, so every request needs one.',
+};
+
 export const STAYS: Because = {
   source: '§8',
   text: 'Leaders change rarely. A client that begins each operation with some server pays a ' +

@@ -20,6 +20,29 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
     says: /^C1 did not follow the hint in operation 1/,
     hint: /right away, or only after a pause/,
   },
+  'c-no-timer-after-a-hint': {
+    mistake: 'Sets no timer when it follows the first hint of an operation.',
+    harms: 'progress',
+    edits: [[
+      '      this.ask(leaderHint);',
+      '      this.ask(leaderHint);\n      if (this.hintsFollowed === 1) this.wake();',
+    ]],
+    caughtBy: ['silence-after-refusal-1'],
+    says: /^No retry within 3000ms of virtual time: C1 asked S2 after a refusal/,
+    hint: /the leader that a refusal names, does it set a timer/,
+    golden: true,
+  },
+  'c-no-timer-after-a-pause': {
+    mistake: 'Sets no timer when it asks the next server after a pause.',
+    harms: 'progress',
+    edits: [[
+      '() => this.askNext(), this.side.requestTimeoutMs * REST_SHARE',
+      '() => { this.askNext(); this.wake(); }, this.side.requestTimeoutMs * REST_SHARE',
+    ]],
+    caughtBy: ['silence-after-refusal-2'],
+    says: /^No retry within 3000ms of virtual time: C1 asked S2 after a refusal/,
+    hint: /the next server after a pause, does it set a timer/,
+  },
   'c-counts-all-hints': {
     mistake: 'Counts the hints of its whole life, and rests before it follows the fourth.',
     harms: 'nothing',
