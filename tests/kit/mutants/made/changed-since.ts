@@ -3,11 +3,14 @@
  *
  * Promises: all mutants of a changed function run, and all whose tests have changed run against the
  * scenario that caught them. Of the others a few do, since the harness may have changed as well.
- * A mutant that gets through that scenario runs against all others.
+ * A mutant that gets through that scenario runs against all others. Listed survivors run against
+ * the new scenarios of their lab.
  * Read next: made.long.spec.ts.
  */
 import {compileAhead} from '../../../../harness/host/register.js';
 import {problemOf, unfitProblem, List} from './judge';
+import {scenariosOf} from './known-scenarios';
+import type {ScenarioNamesByLab} from './known-scenarios';
 import {nameOf} from './listed';
 import type {Entry} from './listed';
 import {digestOf} from './made-mutants';
@@ -20,6 +23,7 @@ import type {Trials} from './trials';
 
 export interface Since {
   readonly record: MadeRecord;
+  readonly knownScenarios: ScenarioNamesByLab;
   readonly entries: readonly Entry[];
   readonly trials: Trials;
   /** How many mutants run although nothing of theirs has changed. */
@@ -31,6 +35,7 @@ export interface Review {
   readonly problems: readonly string[];
   /** The record as it is today. It is true only if there are no problems. */
   readonly record: MadeRecord;
+  readonly knownScenarios: ScenarioNamesByLab;
 }
 
 /** @param functions all of the reference. */
@@ -41,9 +46,13 @@ export async function reviewSince(
   const list = new List(entries);
   const changed = functions.filter(made =>
     record[keyOf(made)]?.digest !== digestWithList(made, entries));
-  const lost = await findLostCatches(functions.filter(made => !changed.includes(made)), since);
-  const fates = await runByLab(
-    [...changed.flatMap(({mutants}) => mutants), ...lost.keys()], {list, trials});
+  const unchanged = functions.filter(made => !changed.includes(made));
+  const lost = await findLostCatches(unchanged, since);
+  const survivors = unchanged.flatMap(({mutants}) => mutants).filter(one => list.has(one));
+  const fates = [
+    ...await runByLab([...changed.flatMap(({mutants}) => mutants), ...lost.keys()], {list, trials}),
+    ...await runAgainstNewScenarios(survivors, since),
+  ];
   const weaker = fates.filter(({mutant, caughtIn}) => caughtIn === 'later lab' &&
     lost.get(mutant)?.startsWith(`${mutant.lab} `) === true);
   const problems = [
@@ -53,14 +62,31 @@ export async function reviewSince(
     ...fates.map(fate => problemOf(list.judge(fate))).filter(problem => problem !== undefined),
   ];
   const catchersByMutant = new Map([
-    ...functions.filter(made => !changed.includes(made)).flatMap(made => listCatches(made, record))
+    ...unchanged.flatMap(made => listCatches(made, record))
       .map(({mutant, by}) => [mutant, by] as const),
     ...fates.map(({mutant, caughtBy}) => [mutant, caughtBy] as const),
   ]);
   const today = functions.map(made => [keyOf(made), recordOf(made,
     made.mutants.map(mutant => ({mutant, caughtBy: catchersByMutant.get(mutant)})), entries,
   )] as const);
-  return {problems, record: Object.fromEntries(today)};
+  const labs = new Set(functions.flatMap(({mutants}) => mutants.map(({lab}) => lab)));
+  const knownScenarios = Object.fromEntries(
+    [...labs].map(lab => [lab, scenariosOf(lab).map(({name}) => name)]));
+  return {problems, record: Object.fromEntries(today), knownScenarios};
+}
+
+async function runAgainstNewScenarios(
+  survivors: readonly MadeMutant[], {knownScenarios, trials}: Since,
+): Promise<readonly Fate[]> {
+  const fates: Fate[] = [];
+  for (const lab of new Set(survivors.map(one => one.lab))) {
+    const names = scenariosOf(lab).map(({name}) => name)
+      .filter(name => knownScenarios[lab]?.includes(name) !== true);
+    if (names.length === 0) continue;
+    fates.push(...await runMutants(
+      lab, survivors.filter(one => one.lab === lab), {trials, names, isKnown: () => true}));
+  }
+  return fates;
 }
 
 /** Mutants that get through their recorded scenario, each with that scenario. */

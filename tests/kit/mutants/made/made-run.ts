@@ -31,15 +31,17 @@ export interface LabRun {
   readonly trials: Trials;
   /** Whether a mutant has been through the later labs before; none has if absent. */
   readonly isKnown?: (mutant: MadeMutant) => boolean;
+  /** Names of the scenarios of the own lab to run. The default is all. */
+  readonly names?: readonly string[];
 }
 
 /** The fates of mutants of one lab, in their order. */
 export async function runMutants(
-  lab: number, mutants: readonly MadeMutant[], {trials, isKnown = () => false}: LabRun,
+  lab: number, mutants: readonly MadeMutant[], {trials, isKnown = () => false, names}: LabRun,
 ): Promise<readonly Fate[]> {
-  const own = await runAgainst([lab], mutants, trials);
+  const own = await runAgainst([lab], mutants, {trials, names});
   const left = mutants.filter(mutant => !own.has(mutant) && !isKnown(mutant));
-  const later = await runAgainst(laterLabs(lab), left, trials);
+  const later = await runAgainst(laterLabs(lab), left, {trials});
   return mutants.map(mutant => ({
     mutant, caughtBy: own.get(mutant) ?? later.get(mutant),
     caughtIn: own.has(mutant) ? 'own lab' : later.has(mutant) ? 'later lab' : undefined,
@@ -53,7 +55,8 @@ function laterLabs(own: number): readonly number[] {
 
 /** The mutants that are caught, each with the first scenario to do it. */
 async function runAgainst(
-  labs: readonly number[], mutants: readonly MadeMutant[], trials: Trials,
+  labs: readonly number[], mutants: readonly MadeMutant[],
+  {trials, names}: {readonly trials: Trials; readonly names?: readonly string[] | undefined},
 ): Promise<ReadonlyMap<MadeMutant, string>> {
   if (labs.length === 0 || mutants.length === 0) return new Map();
   const files = [...byFile(mutants)];
@@ -67,7 +70,7 @@ async function runAgainst(
     probes += ofFile.length;
   }
   const scenarios = (await Promise.all([...labs].reverse().map(lab =>
-    trials.reach({lab, probed, probes})))).flat();
+    trials.reach({lab, probed, probes, names})))).flat();
   const caught = await Promise.all(files.map(([file, ofFile]) =>
     runFile(ofFile, {scenarios, trials, first: firsts.get(file)!})));
   return new Map(caught.flatMap(ofFile => [...ofFile]));

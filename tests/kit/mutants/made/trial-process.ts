@@ -6,13 +6,13 @@
 import {Worker} from 'node:worker_threads';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
 import {Watchdog} from '../../../../harness/host/watchdog';
-import type {ScenarioDefinition} from '../../../../harness/scenario/definition';
-import {findLab, findNamed} from '../../../../harness/scenario/labs';
+import {findNamed} from '../../../../harness/scenario/labs';
 import {registry} from '../../../../harness/scenario/registry';
 import {RepeatedLoop} from '../../../../harness/scenario/repeated-loop';
 import {resultOf, resultOfRun} from '../../../../harness/scenario/results';
 import {runSeed} from '../../../../harness/scenario/run';
 import {findSubject} from '../../../../harness/scenario/subject';
+import {scenariosOf} from './known-scenarios';
 import {noteProbes} from './probes';
 
 /** A scenario, as far as the other side knows it. */
@@ -30,6 +30,8 @@ export interface ReachQuestion {
   /** Files of the reference with probes in them. */
   readonly probed: Readonly<Record<string, string>>;
   readonly probes: number;
+  /** Names of the scenarios to run. The default is all of the lab. */
+  readonly names?: readonly string[] | undefined;
 }
 
 export interface TrialQuestion {
@@ -63,18 +65,14 @@ const watchdog = Watchdog.start();
 const host = new InProcessHost({watchdog});
 const reference = findSubject('reference');
 
-function scenariosOf(lab: number): readonly ScenarioDefinition[] {
-  const found = findLab(String(lab));
-  return [...registry.scenariosOf(found), ...registry.hiddenScenariosOf(found)];
-}
-
 async function reachOf(
-  {lab, probed, probes}: ReachQuestion,
+  {lab, probed, probes, names}: ReachQuestion,
 ): Promise<readonly ReachingScenario[]> {
   const subject = {...reference, name: 'skeleton', overlay: probed};
   const ran = noteProbes(probes);
   const found: ReachingScenario[] = [];
   for (const definition of scenariosOf(lab)) {
+    if (names?.includes(definition.name) === false) continue;
     ran.fill(0);
     const {verdict, shown, seedsRun} =
       await resultOf(definition, {subject, host, explain: false});
