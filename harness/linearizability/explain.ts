@@ -106,13 +106,16 @@ class Explanation<Input, Output, State> {
   parts(key: string, end: State | undefined, {applied}: ExplainOptions): FailureParts {
     const {model, words, diagnosis, evidence: {all, facts, last}} = this;
     const part = model.describePart(key);
-    const {claim, rule, hint, besides = []} = this.telling(part);
+    const telling = this.telling(part);
+    const {besides = []} = telling;
     // Where nothing else can be said, what would have been there.
     const isBare = diagnosis.kind === 'impossible' || diagnosis.kind === 'no order';
+    // A lost write and a repeated one can give the same history.
+    const isGuess = diagnosis.kind === 'lost' || diagnosis.kind === 'twice';
     return {
       kind: 'safety', property: 'Linearizability',
-      rule: 'linearizable-history', ...this.told(),
-      claim: `Linearizability is broken: ${claim}.`,
+      rule: 'linearizable-history', ...this.told(), ...textsOf(telling),
+      ...isGuess ? {withoutGuess: textsOf(this.noOrderGives(part))} : {},
       facts: factLines({
         words, all, facts, part,
         named: [last, ...besides, ...spokenOf(diagnosis)],
@@ -121,8 +124,6 @@ class Explanation<Input, Output, State> {
       }),
       operations: [...new Set([last, ...spokenOf(diagnosis), ...besides, ...facts])]
         .map(({client, invokedAtMs}) => ({client, invokedAtMs})),
-      why: {source: '§8', text: `${rule} ${DEFINITION}`},
-      ...(hint === undefined ? {} : {hint}),
     };
   }
 
@@ -161,8 +162,7 @@ class Explanation<Input, Output, State> {
       };
       case 'never written':
         return this.impossible(`and nobody ever wrote that to ${part}`);
-      case 'impossible':
-        return this.impossible(`which no order of the operations on ${part} can give`);
+      case 'impossible': return this.noOrderGives(part);
       case 'not both': return {
         claim: `${words.returned(diagnosis.other)} and ${words.returned(last)}, and no order of ` +
           `the operations on ${part} gives both`,
@@ -211,6 +211,10 @@ class Explanation<Input, Output, State> {
     };
   }
 
+  private noOrderGives(part: string): Telling<Input, Output> {
+    return this.impossible(`which no order of the operations on ${part} can give`);
+  }
+
   private impossible(clause: string): Telling<Input, Output> {
     const {words, evidence: {last}} = this;
     return {
@@ -239,6 +243,16 @@ class Explanation<Input, Output, State> {
     return all.filter(each => each.returnedAt !== null
       && each.invokedAt > (last.returnedAt ?? Infinity) && isQuiet(each)).slice(0, 1);
   }
+}
+
+function textsOf(
+  {claim, rule, hint}: Telling<unknown, unknown>,
+): Pick<FailureParts, 'claim' | 'why' | 'hint'> {
+  return {
+    claim: `Linearizability is broken: ${claim}.`,
+    why: {source: '§8', text: `${rule} ${DEFINITION}`},
+    ...(hint === undefined ? {} : {hint}),
+  };
 }
 
 /** The operations that a diagnosis names. */

@@ -5,7 +5,7 @@
  * the run. Evidence from the run replaces the reason that a test gave in advance.
  * Read next: code-hints.ts; protocols/raft/hints/index.ts.
  */
-import {LabFailure} from '../world/lab-failure';
+import {LabFailure, dropGuess} from '../world/lab-failure';
 import type {Fact, FailureParts, RuleId} from '../world/lab-failure';
 import type {Input} from '../host/box';
 import type {Step} from '../world/trace';
@@ -46,7 +46,7 @@ export function withAdvice<Run extends FailedRun>(
   const found = typeof entry === 'function' ? entry(run) : entry;
   const {evidence, ...texts}: Advice = typeof found === 'string' ? {hint: found} : found;
   if (evidence === undefined) return {...texts, ...parts};
-  return {...parts, ...texts, facts: [evidence, ...parts.facts ?? []]};
+  return {...dropGuess(parts), ...texts, facts: [evidence, ...parts.facts ?? []]};
 }
 
 export function lastInput({steps}: FailedRun): Input | undefined {

@@ -9,6 +9,7 @@ import {readActs} from '../protocols';
 import {CrashPoints, repeatedBy} from '../search/crash-points';
 import {StoryPlayer, playStory} from '../stories/play-story';
 import {Chance} from '../world/chance';
+import {dropGuess} from '../world/lab-failure';
 import type {Fact, FailureParts} from '../world/lab-failure';
 import type {Conditions} from '../world/network';
 import {showsTable} from '../world/notation';
@@ -120,7 +121,8 @@ export class Rig {
     if (origin === undefined) return parts;
     const {hint, why, evidence} = origin;
     return {
-      ...parts, origin, ...hint === undefined ? {} : {hint}, ...why === undefined ? {} : {why},
+      ...dropGuess(parts), origin,
+      ...hint === undefined ? {} : {hint}, ...why === undefined ? {} : {why},
       ...evidence === undefined ? {} : {facts: [evidence, ...parts.facts ?? []]},
     };
   }

@@ -8,6 +8,7 @@ import {InProcessHost} from '../../../harness/host/in-process-host';
 import {findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';
+import {runSeed} from '../../../harness/scenario/run';
 import {compileAll, layOver} from '../mutants/lay-over';
 import {mutantsOf} from '../mutants/mutants-of';
 
@@ -15,6 +16,8 @@ type Row = readonly [
   lab: number, scenario: string, file: string, edit: readonly [find: string, replace: string],
   code: string, says: RegExp,
 ];
+
+const LOST_ENTRY = /as if each snapshot that it restored lacked its last entry/;
 
 const ROWS: readonly Row[] = [
   [4, 'much-to-apply', 'replication.ts', ['log.entriesFrom(', 'log.entriesFrom(99 + '],
@@ -75,7 +78,7 @@ const ROWS: readonly Row[] = [
     '    const outcome = command === null ?',
     '    if (this.isSnapshotDue()) this.saveSnapshot(index);\n' +
       '    const outcome = command === null ?',
-  ], 'apply', /as if each snapshot that it restored lacked its last entry/],
+  ], 'apply', LOST_ENTRY],
   [7, 'snapshot-rpc', 'kv-client.ts',
     ['askNext(), this.side.requestTimeoutMs);', 'ask(server), this.side.requestTimeoutMs);'],
     'ask', /^S\d refused the request at t=\d+ms\. It leads now, but C1 has not asked it again/],
@@ -155,5 +158,16 @@ describe('the cause of a failure', () => {
       if (origin?.hint !== undefined) expect(hint).to.equal(origin.hint);
       expect(places[0]).to.match(new RegExp(`^${code} \\(`));
     });
+  });
+
+  it('replaces the guess that a write was done twice, if an entry was lost', async () => {
+    const subject = layOver(mutants.find(({says}) => says === LOST_ENTRY)!);
+    const definition = registry.find(findLab('7'), 'random-service-five');
+    const {outcome} = await runSeed(definition, {subject, host, seed: 2});
+    const {form, claim, origin} = outcome.failure!.parts;
+
+    expect(form, 'the history alone must suggest a repeated write').to.match(/^twice/);
+    expect(origin?.text).to.match(LOST_ENTRY);
+    expect(claim).to.match(/, which no order of the operations on key "\w" can give\.$/);
   });
 });
