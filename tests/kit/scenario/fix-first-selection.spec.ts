@@ -1,0 +1,66 @@
+/**
+ * "Fix first" finds the right function although only a few tests were selected.
+ *
+ * Read next: harness/scenario/blame/earlier-steps.ts; harness/scenario/repair/repair-search.ts.
+ */
+import {expect} from 'chai';
+import {InProcessHost} from '../../../harness/host/in-process-host';
+import {Reach} from '../../../harness/host/reach';
+import {Watchdog} from '../../../harness/host/watchdog';
+import {functionToFix, judgedAs} from '../../../harness/scenario/fix-first';
+import type {FixFirstSearch, FunctionToFix, Judged} from '../../../harness/scenario/fix-first';
+import {findLab} from '../../../harness/scenario/labs';
+import {registry} from '../../../harness/scenario/registry';
+import {resultOf} from '../../../harness/scenario/results';
+import {layOver} from '../freedoms/lay-over';
+
+interface Selection {
+  readonly lab: string;
+  readonly tests: readonly string[];
+  readonly file: string;
+  /** This statement is removed from the reference. */
+  readonly forgotten: string;
+}
+
+async function namedAfter(
+  {lab, tests, file, forgotten}: Selection, search: Omit<FixFirstSearch, 'host'>,
+): Promise<FunctionToFix | undefined> {
+  const id = `forgets ${forgotten}`;
+  const subject = layOver({id, change: id, edits: {[file]: [[forgotten, '']]}});
+  const [plainHost, host] = [new InProcessHost(), new InProcessHost({reach: new Reach()})];
+  try {
+    const judged: Judged[] = [];
+    for (const definition of tests.map(name => registry.find(findLab(lab), name))) {
+      const {shown} = await resultOf(definition, {subject, host: plainHost, explain: false});
+      judged.push(judgedAs(definition, shown));
+    }
+    return await functionToFix(judged, subject, {...search, host, plainHost});
+  } finally {
+    await Promise.all([plainHost.close(), host.close()]);
+  }
+}
+
+describe('the function to fix after a few tests', () => {
+  it('is found with the help of earlier steps that were not selected', async () => {
+    const selection = {
+      lab: '1', tests: ['bad-term-4'], file: 'log.ts',
+      forgotten: 'checkEntry(entry, \'entry\', this.lastTerm);',
+    };
+
+    expect((await namedAfter(selection, {isSelection: true}))?.place).to.match(/^append /);
+    expect((await namedAfter(selection, {}))?.place, 'the failure alone must not be enough')
+      .to.not.match(/^append /);
+  });
+
+  it('is the helper that lacks a statement, although its caller could have it too', async () => {
+    const selection = {
+      lab: '7', file: 'kv-client.ts', forgotten: 'clearTimeout(this.timer);',
+      tests: ['no-flood', 'no-circles', 'stays', 'outcomes-1', 'hears-nothing', 'late-answer'],
+    };
+    const watchdog = Watchdog.start()!;
+    const named = await namedAfter(selection, {watchdog}).finally(() => watchdog.stop());
+
+    expect(named?.place).to.match(/^wake /);
+    expect(named?.remark).to.include('One more statement');
+  });
+});
