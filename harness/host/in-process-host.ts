@@ -11,7 +11,7 @@ import type {BatchEffects, BoxInput, Effect, WireText} from './box';
 import {BoxRunner} from './box-runner';
 import type {Json} from './json';
 import {ModuleLoader} from './module-loader';
-import type {Patch} from './module-loader';
+import type {LoopGuards, Patch} from './module-loader';
 import type {Reach, WatchedHost, WhatRan} from './reach';
 import {rejections} from './rejections';
 import type {Guard} from './watchdog';
@@ -34,14 +34,16 @@ export class InProcessHost implements WatchedHost {
    * @param options.drain 'hop' forces the slow way, for the test that both give one trace.
    * @param options.read how messages and arguments are read, if they are no JSON text here.
    * @param options.reach notes what runs of students' files.
+   * @param options.loops hosts that share this do not wait for the same endless loop again.
    */
   constructor(private readonly options: {
     readonly watchdog?: Guard | undefined;
     readonly drain?: 'hop';
     readonly read?: (text: WireText) => Json;
     readonly reach?: Reach;
+    readonly loops?: LoopGuards | undefined;
   } = {}) {
-    this.loader = new ModuleLoader(options.reach);
+    this.loader = new ModuleLoader(options.reach, options.loops);
     rejections.open();
     // A server's local time is the same on every machine.
     process.env['TZ'] = 'UTC';

@@ -17,6 +17,9 @@ const TURNS_LEAST = 2_000;
 /** A loop with slow turns gets this share of those that it made before the watchdog stopped it. */
 const SLOW_SHARE = 1 / 8;
 
+/** A stopped box may catch this thousands of times, and making a stack costs more than a turn. */
+const STOPPED = Object.freeze(Object.assign(new Error('this box was stopped'), {stack: ''}));
+
 const LOOPS: ReadonlySet<string> = new Set([
   'ForStatement', 'ForInStatement', 'ForOfStatement', 'WhileStatement', 'DoWhileStatement',
 ]);
@@ -39,24 +42,36 @@ export class LoopGuard {
    */
   constructor(private readonly found: Fault, private readonly counter: string) {}
 
-  /** The compiled file with a counter in each loop around the line, or else in its function. */
-  insertInto(code: string): string {
-    const inserts = this.bodiesIn(code).flatMap(({type, start, end}) => (
+  get line(): number | null {
+    return this.found.line;
+  }
+
+  /**
+   * The compiled file with a counter in each loop around the line, or else in its function.
+   *
+   * @param unmarked the same file without the marks of reach.ts, which hide its source map.
+   */
+  insertInto(code: string, unmarked: string): string {
+    const inserts = this.bodiesIn(code, sourceLines(unmarked)).flatMap(({type, start, end}) => (
       type === 'BlockStatement' ? [{at: start + 1, text: `${this.counter}();`}]
         : [{at: start, text: `{${this.counter}();`}, {at: end, text: '}'}]));
     return inserts.sort((a, b) => b.at - a.at)
       .reduce((made, {at, text}) => made.slice(0, at) + text + made.slice(at), code);
   }
 
-  /** The function that the guarded code of one box calls at each turn. */
-  counterFor(box: GuardedBox): () => void {
+  /**
+   * The function that the guarded code of one box calls at each turn.
+   *
+   * @param isRepeat whether the run only repeats a test, to see which functions led to the loop.
+   */
+  counterFor(box: GuardedBox, {isRepeat}: {readonly isRepeat: boolean}): () => void {
     let [stretch, turns] = [box.stretch, 0];
     return Object.freeze((): void => {
       if (stretch !== box.stretch) [stretch, turns] = [box.stretch, 0];
       this.turns = ++turns;
-      if (!box.isStopped && turns > this.limit) box.stop(this.faultAtLimit());
+      if (!box.isStopped && turns > this.limit) box.stop(this.faultAtLimit(isRepeat));
       // A program may catch this and go on, so each further turn throws again.
-      if (box.isStopped) throw new Error('this box was stopped');
+      if (box.isStopped) throw STOPPED;
     });
   }
 
@@ -66,19 +81,18 @@ export class LoopGuard {
     if (share > 1) this.limit = Math.min(this.limit, 2 ** Math.floor(Math.log2(share)));
   }
 
-  private faultAtLimit(): Fault {
+  private faultAtLimit(withCallers: boolean): Fault {
     const {limit, found} = this;
     this.limit = Math.min(limit, Math.max(TURNS_LEAST, limit / 2));
     return {
-      ...found, stack: found.stack.slice(0, 1), isKnownLoop: true,
+      ...found, stack: withCallers ? found.stack : found.stack.slice(0, 1), isKnownLoop: true,
       text: 'stopped early in a loop that was endless in an earlier test',
     };
   }
 
-  private bodiesIn(code: string): readonly AnyNode[] {
+  private bodiesIn(code: string, lineAt: ReturnType<typeof sourceLines>): readonly AnyNode[] {
     const {parse} = require('acorn') as typeof import('acorn');
     const {full} = require('acorn-walk') as typeof import('acorn-walk');
-    const lineAt = sourceLines(code);
     const line = this.found.line ?? 0;
     const holdsLine = ({loc}: AnyNode): boolean => loc != null &&
       (lineAt(loc.start) ?? Infinity) <= line &&

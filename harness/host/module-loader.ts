@@ -89,12 +89,8 @@ interface Table {
   readonly files: string;
 }
 
-/** A file in which an endless loop was found. */
-interface GuardedFile {
-  readonly line: number;
-  readonly guard: LoopGuard;
-  readonly factory: Factory;
-}
+/** The outer key is a table's files, so a loop counts only for one lab of one subject. */
+export type LoopGuards = Map<string, Map<string, LoopGuard>>;
 
 /** Code that runs in place of a compiled file. */
 export interface Patch {
@@ -110,18 +106,22 @@ export class ModuleLoader {
   /** By the files of a table, the programs that were compiled with them. */
   private readonly prepared = new Map<string, Set<string>>();
   private readonly shared = new Map<string, {exports: object}>();
-  /** The key is a table's files, so a loop counts only for one lab of one subject. */
-  private readonly guarded = new Map<string, Map<string, GuardedFile>>();
+  private readonly guardedFactories = new WeakMap<LoopGuard, Factory>();
+  /** A file that notes what runs has its statements numbered once. */
+  private readonly codeByFile = new Map<string, string>();
   private readonly tables = new WeakMap<BoxSpec['modules'], Table>();
 
-  /** @param reach notes what runs of students' files. */
-  constructor(private readonly reach?: Reach) {}
+  /**
+   * @param reach notes what runs of students' files.
+   * @param guards the endless loops found so far, by file. Loaders may share them.
+   */
+  constructor(private readonly reach?: Reach, private readonly guards: LoopGuards = new Map()) {}
 
   /** Evaluates a box's program and all it imports, and returns the program's exports. */
   load(spec: BoxSpec, environment: readonly unknown[], clock: BoxClock, box?: GuardedBox): object {
     const loaded = new Map<string, {exports: object}>();
     const {sources, files} = this.tableOf(spec);
-    const guardedFiles = box === undefined ? undefined : this.guarded.get(files);
+    const guardsByFile = box === undefined ? undefined : this.guards.get(files);
 
     const evaluate = (file: string): object => {
       const known = loaded.get(file) ?? this.shared.get(file);
@@ -129,11 +129,12 @@ export class ModuleLoader {
       const module = {exports: {}};
       loaded.set(file, module);
       const source = sources.get(file);
-      const guarded = guardedFiles?.get(file);
+      const guard = guardsByFile?.get(file);
       const patched = this.patched?.file === file ? this.patched : undefined;
-      const instantiate = ((patched ?? guarded)?.factory ?? this.factoryOf(file, source))(
+      const instantiate = (patched?.factory ?? this.factoryOf(file, source, guard))(
         ...source?.isStateMachine === true ? environmentWithoutChance(environment) : environment,
-        patched?.probes ?? this.reach?.marks, box && guarded?.guard.counterFor(box));
+        patched?.probes ?? this.reach?.marks,
+        box && guard?.counterFor(box, {isRepeat: this.reach !== undefined}));
       const importFrom = (name: string): unknown => {
         const target = resolve(name, file, source, spec);
         if (typeof target === 'string') return evaluate(target);
@@ -149,6 +150,14 @@ export class ModuleLoader {
 
   /** Compiles a box's program and all it imports. What is wrong with them is said by `load`. */
   prepare(spec: BoxSpec): void {
+    this.compileImports(spec);
+    const {sources, files} = this.tableOf(spec);
+    for (const [file, guard] of this.guards.get(files) ?? []) {
+      this.factoryOf(file, sources.get(file), guard);
+    }
+  }
+
+  private compileImports(spec: BoxSpec): void {
     const {sources, files} = this.tableOf(spec);
     const programs = this.prepared.get(files) ?? new Set();
     if (programs.has(spec.program)) return;
@@ -180,17 +189,14 @@ export class ModuleLoader {
   guardLoop(spec: BoxSpec, found: Fault): void {
     const {sources, files} = this.tableOf(spec);
     const source = [...sources.values()].find(({shownAs}) => shownAs === found.file);
-    // A file that notes what runs has its statements numbered once.
-    if (source === undefined || found.line === null || this.reach !== undefined) return;
-    const guardedFiles = this.guarded.get(files) ?? new Map<string, GuardedFile>();
-    this.guarded.set(files, guardedFiles);
-    const known = guardedFiles.get(source.file);
-    if (known?.line === found.line) return known.guard.noteSlowTurns();
+    if (source === undefined || found.line === null) return;
+    const guardsByFile = this.guards.get(files) ?? new Map<string, LoopGuard>();
+    this.guards.set(files, guardsByFile);
+    const known = guardsByFile.get(source.file);
+    if (known?.line === found.line) return known.noteSlowTurns();
     // Most runs have no endless loop.
     const guards = require('./loop-guard') as typeof import('./loop-guard');
-    const guard = new guards.LoopGuard(found, TURN);
-    const factory = compileFactory(source.file, guard.insertInto(codeOf(source.file)));
-    guardedFiles.set(source.file, {line: found.line, guard, factory});
+    guardsByFile.set(source.file, new guards.LoopGuard(found, TURN));
   }
 
   private tableOf({modules}: BoxSpec): Table {
@@ -211,24 +217,25 @@ export class ModuleLoader {
     this.shared.set(file, module);
   }
 
-  private factoryOf(file: string, source: ModuleSource | undefined): Factory {
-    let factory = this.factories.get(file);
-    if (factory === undefined) {
-      factory = makeFactory(file, source, this.reach);
-      this.factories.set(file, factory);
-    }
+  private factoryOf(file: string, source: ModuleSource | undefined, guard?: LoopGuard): Factory {
+    let factory = guard === undefined ? this.factories.get(file) : this.guardedFactories.get(guard);
+    if (factory !== undefined) return factory;
+    const code = this.codeByFile.get(file) ?? checkedCode(file, source, this.reach);
+    this.codeByFile.set(file, code);
+    factory = compileFactory(file, guard?.insertInto(code, codeOf(file)) ?? code);
+    if (guard === undefined) this.factories.set(file, factory);
+    else this.guardedFactories.set(guard, factory);
     return factory;
   }
 }
 
-function makeFactory(
+function checkedCode(
   file: string, source: ModuleSource | undefined, reach: Reach | undefined,
-): Factory {
+): string {
   const isStudents = source !== undefined && !file.startsWith(kitFolder + path.sep);
   if (isStudents) refuseForbidden(file, source);
   const code = codeOf(file);
-  const watched = isStudents && reach !== undefined ? reach.watch(source.shownAs, code) : code;
-  return compileFactory(file, watched);
+  return isStudents && reach !== undefined ? reach.watch(source.shownAs, code) : code;
 }
 
 function compileFactory(file: string, code: string): Factory {

@@ -72,9 +72,9 @@ function endInput(count: number, missed: () => void): void {
     session.post('Debugger.pause');
     asking = setTimeout(pause, ASK_AGAIN_MS);
   };
-  const pauseAfterTurn = (sinceMs: number): void => {
-    if (Atomics.load(memory.numbers, COUNT) !== count || cpuMs() - sinceMs > TURN_CPU_MS) pause();
-    else asking = setTimeout(() => pauseAfterTurn(sinceMs), LOOK_AGAIN_MS);
+  const pauseAfterTurn = (untilMs: number): void => {
+    if (Atomics.load(memory.numbers, COUNT) !== count || cpuMs() > untilMs) pause();
+    else asking = setTimeout(() => pauseAfterTurn(untilMs), LOOK_AGAIN_MS);
   };
   const goOn = (): void => {
     isOver = true;
@@ -91,7 +91,7 @@ function endInput(count: number, missed: () => void): void {
       return goOn();
     }
     isAskedToPause = false;
-    pauseAfterTurn(cpuMs());
+    pauseAfterTurn(cpuMs() + search.turnMs);
     session.post('Debugger.resume');
   };
   session.connectToMainThread();
@@ -147,6 +147,11 @@ class LoopSearch {
   private readonly stops = new Map<string, string>();
 
   constructor(private readonly session: Session) {}
+
+  /** The CPU time until the next pause. A loop that awaits is often missed, and is soon back. */
+  get turnMs(): number {
+    return this.loop.length === 0 ? LOOK_AGAIN_MS : TURN_CPU_MS;
+  }
 
   /** Takes the stack of a pause. True if it tells nothing new, and something is known. */
   async look(frames: Frames): Promise<boolean> {

@@ -11,6 +11,7 @@ import {endReport, openReport} from '../report/console-report';
 import type {Host} from '../host/box';
 import {InProcessHost} from '../host/in-process-host';
 import {inMacrotask} from '../host/macrotask';
+import type {LoopGuards} from '../host/module-loader';
 import type {Watchdog} from '../host/watchdog';
 import {specFilesOf} from '../scenario/labs';
 import type {ScenarioDefinition} from '../scenario/definition';
@@ -62,8 +63,10 @@ export async function runScenarios(
 }
 
 /** The host for a subject's servers. @throws WrongUse if its program does not start. */
-export async function hostFor({program}: Subject, watchdog: Watchdog | undefined): Promise<Host> {
-  if (program === undefined) return new InProcessHost({watchdog});
+export async function hostFor(
+  {program}: Subject, watchdog: Watchdog | undefined, loops?: LoopGuards,
+): Promise<Host> {
+  if (program === undefined) return new InProcessHost({watchdog, loops});
   const {startProgramHost} =
     require('../programs/home-program') as typeof import('../programs/home-program');
   return startProgramHost(program);

@@ -8,6 +8,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {InProcessHost} from '../host/in-process-host';
+import type {LoopGuards} from '../host/module-loader';
 import {root} from '../host/register.js';
 import {Watchdog} from '../host/watchdog';
 import type {ReporterOptions} from '../report/mocha-reporter';
@@ -61,7 +62,8 @@ export interface LastRun {
 export async function runTests(run: TestRun): Promise<boolean> {
   const {subject, seeds, options, typesChecked, clockMs} = run;
   const watchdog = Watchdog.start();
-  const host = await hostFor(subject, watchdog);
+  const loops: LoopGuards = new Map();
+  const host = await hostFor(subject, watchdog, loops);
   const all = options.trace === true;
   const budget = new RerunBudget();
   const traces = new TraceWriter({subject, host, all, budget});
@@ -85,11 +87,9 @@ export async function runTests(run: TestRun): Promise<boolean> {
     isSummary: isSummary(run),
     ...subject.program === undefined ? {
       fixFirst: async () => suspect = await fixFirstOf(results, running,
-        {watchdog, isSelection: options.grep !== undefined}),
+        {watchdog, loops, isSelection: options.grep !== undefined}),
     } : {},
-    before: run.lastRun?.verdicts, inShort: look => random.inShort(look,
-      suspect?.kind === 'function' && suspect.isRunByMost !== true && suspect.isUnsure !== true
-        ? suspect.place.split(' ')[0] : undefined),
+    before: run.lastRun?.verdicts, inShort: look => random.inShort(look, sureFunction(suspect)),
     ...(options.plain === true ? {plain: true} : {}),
   };
   try {
@@ -107,6 +107,11 @@ export async function runTests(run: TestRun): Promise<boolean> {
     await host.close();
     void watchdog?.stop();
   }
+}
+
+function sureFunction(suspect: FixFirst | undefined): string | undefined {
+  return suspect?.kind === 'function' && suspect.isRunByMost !== true && suspect.isUnsure !== true
+    ? suspect.place.split(' ')[0] : undefined;
 }
 
 function subjectLine({subject: {name, program}, options}: TestRun): string {
@@ -137,14 +142,15 @@ function isSummary({words, options: {verbose, trace, grep}}: TestRun): boolean {
 /** The function to mend first, when all tests are over. */
 async function fixFirstOf(
   results: readonly Ran[], {subject, host: plainHost, budget}: ResultOptions,
-  {watchdog, isSelection = false}: Pick<FixFirstSearch, 'watchdog' | 'isSelection'>,
+  {watchdog, loops, isSelection = false}:
+    Pick<FixFirstSearch, 'watchdog' | 'isSelection'> & {readonly loops: LoopGuards},
 ): Promise<FixFirst | undefined> {
   if (results.every(({result}) => result.verdict !== 'failed')) return undefined;
   // Most runs have no use for it.
   const {findFixFirst, judgedAs} =
     require('../scenario/fix-first') as typeof import('../scenario/fix-first');
   const {Reach} = require('../host/reach') as typeof import('../host/reach');
-  const host = new InProcessHost({watchdog, reach: new Reach()});
+  const host = new InProcessHost({watchdog, loops, reach: new Reach()});
   const judged = results.map(({definition, result}) => judgedAs(definition, result.shown));
   try {
     return await findFixFirst(judged, subject, {host, plainHost, budget, watchdog, isSelection});

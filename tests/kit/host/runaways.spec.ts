@@ -5,6 +5,9 @@
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
+import {LoopGuard} from '../../../harness/host/loop-guard';
+import type {LoopGuards} from '../../../harness/host/module-loader';
+import {Reach} from '../../../harness/host/reach';
 import {Watchdog} from '../../../harness/host/watchdog';
 import {LabFailure} from '../../../harness/world/lab-failure';
 import type {FailureParts} from '../../../harness/world/lab-failure';
@@ -108,4 +111,30 @@ describe('an endless loop', () => {
       expect(again?.stack?.[0]).to.equal(first?.stack?.[0]);
     });
   }
+
+  it('is not waited for again where a failure is repeated to see what ran', async () => {
+    const watchdog = Watchdog.start(200);
+    const loops: LoopGuards = new Map();
+    const text = `function spin() {\n  for (;;) Math.sqrt(2);\n}\n${program('spin();')}`;
+    const work = (host: InProcessHost): Promise<FailureParts | undefined> => failureOf(() =>
+      new StudentBoxes({host, id: 'repeated-loop', text}).call('S1', 'work'))
+      .finally(() => host.close());
+    const reach = new Reach();
+    const first = await work(new InProcessHost({watchdog, loops}));
+    const again = await work(new InProcessHost({watchdog, loops, reach}));
+    await watchdog?.stop();
+    const {ran, statements} = reach.take();
+
+    expect(again?.claim).to.include('stopped early');
+    expect(again?.stack).to.have.lengthOf(2).and.to.deep.equal(first?.stack);
+    expect(ran.map(n => statements[n]?.inside)).to.include('spin');
+  });
+
+  it('makes no stack for each turn of a stopped box', () => {
+    const found = {kind: 'fault', fault: 'loop', text: '', file: '', line: 1, stack: []} as const;
+    const box = {stretch: 0, isStopped: true, stop: () => undefined};
+    const turn = new LoopGuard(found, 'turn').counterFor(box, {isRepeat: false});
+
+    expect(turn).to.throw().with.property('stack', '');
+  });
 });
