@@ -13,6 +13,8 @@ import type {Callback, Timer} from './timer-list';
 
 /** A chain of timers without delay this long is a storm. */
 const STORM_LENGTH = 1_000;
+/** More timers than these, with several tickers among them, have piled up. */
+const PILE_MIN = 8;
 const DELAY_MOST_MS = 2 ** 31 - 1;
 
 export class TimerStorm extends Error {
@@ -71,6 +73,12 @@ export class BoxClock {
   /** The earliest deadline in this box's ms, or null if no timer is pending. */
   get nextAtMs(): number | null {
     return this.pending.nextAtMs;
+  }
+
+  /** Whether timers have piled up, and one ticker follows another at this instant. */
+  get isPiledTickerDue(): boolean {
+    const {first, length} = this.pending;
+    return length > PILE_MIN && first!.atMs <= this.nowMs && this.tickers.followsAnother(first!);
   }
 
   /** An input begins: `isTimer` says whether it may fire one. */

@@ -31,6 +31,8 @@ const EFFECT_LIMIT = 20_000;
 const STACK_FRAMES = 50;
 /** How often one input may be settled: as often, something causes itself for ever. */
 const SETTLE_LIMIT = 1_000;
+/** Old tickers that may ring in one input, before the world gets its turn. */
+const IDLE_RINGS_MAX = 1_000;
 /** Characters of one console line that are kept. */
 const LOG_LINE_LIMIT = 2_000;
 /** Long work gets this multiple of the CPU limit, because one call may copy a very long log. */
@@ -67,6 +69,7 @@ export class BoxRunner implements GuardedBox {
   private effectCount = 0;
   private armedAtMs: number | null = null;
   private settled = 0;
+  private idleRings = 0;
   private dead = false;
   private lacksLine = false;
   private patience = 1;
@@ -127,17 +130,33 @@ export class BoxRunner implements GuardedBox {
     }
   }
 
+  /**
+   * Whether the same input is to be begun again, before it is finished. Tickers that pile up ring
+   * millions of times and do nothing, so those of one instant share an input.
+   */
+  ringsAgain(input: Input): boolean {
+    if (input.kind !== 'timer' || this.effects.length > 0 || !this.clock.isPiledTickerDue) {
+      return false;
+    }
+    if (this.guest?.hasMore === true || this.idleRings === IDLE_RINGS_MAX) return false;
+    this.stopIfTimersMultiply();
+    if (this.dead) return false;
+    this.idleRings++;
+    return true;
+  }
+
   /** The effects of the input that was begun, once its microtasks are drained. */
   finish(): readonly Effect[] {
-    const {effects} = this;
+    const {effects, idleRings} = this;
     this.stopIfTimersMultiply();
     const atMs = this.dead ? null : this.nextAtMs();
     if (atMs !== this.armedAtMs) {
       this.armedAtMs = atMs;
-      effects.push({kind: 'arm', atMs});
+      effects.push(idleRings === 0 ? {kind: 'arm', atMs} : {kind: 'arm', atMs, idleRings});
     }
     this.effects = [];
     this.effectCount = 0;
+    this.idleRings = 0;
     return effects;
   }
 

@@ -125,8 +125,11 @@ export type Effect =
     readonly index: number; readonly term: number; readonly command: WireText;
   }
   | {readonly kind: 'restore'; readonly index: number; readonly snapshot: WireText}
-  /** The box's one alarm, in its own time; it replaces the former. null: never. */
-  | {readonly kind: 'arm'; readonly atMs: number | null}
+  /**
+   * The box's one alarm, in its own time; it replaces the former. null: never.
+   * `idleRings` counts the old tickers that rang in this input before its last timer did.
+   */
+  | {readonly kind: 'arm'; readonly atMs: number | null; readonly idleRings?: number}
   | {readonly kind: 'result'; readonly callId: number; readonly value: WireText}
   | {readonly kind: 'reject'; readonly callId: number; readonly error: string}
   /** Both are JSON text: an object of the fields that changed; `{from, entries}` of the log. */

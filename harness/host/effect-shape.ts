@@ -103,7 +103,7 @@ function checkEffect(value: unknown): Effect {
     case 'restore': return {
       kind: 'restore', index: count(fields, 'index'), snapshot: json(fields, 'snapshot'),
     };
-    case 'arm': return {kind: 'arm', atMs: fields['atMs'] === null ? null : time(fields, 'atMs')};
+    case 'arm': return checkArm(fields);
     case 'result': return {
       kind: 'result', callId: count(fields, 'callId'), value: json(fields, 'value'),
     };
@@ -118,6 +118,12 @@ function checkEffect(value: unknown): Effect {
     case 'fault': return checkFault(fields);
     default: throw new Error(`no effect is called ${JSON.stringify(fields['kind'])}`);
   }
+}
+
+function checkArm(fields: Fields): Effect {
+  const atMs = fields['atMs'] === null ? null : time(fields, 'atMs');
+  return fields['idleRings'] === undefined ? {kind: 'arm', atMs}
+    : {kind: 'arm', atMs, idleRings: count(fields, 'idleRings')};
 }
 
 function checkFault(fields: Fields): Fault {

@@ -83,9 +83,15 @@ export class InProcessHost implements WatchedHost {
     return Promise.resolve();
   }
 
-  /** One input, drained at once. The watchdog may end the promise reaction it runs in. */
   private runNow(item: BoxInput): readonly Effect[] {
     const runner = this.runnerOf(item);
+    do this.drainNow(runner, item);
+    while (runner.ringsAgain(item.input));
+    return runner.finish();
+  }
+
+  /** One input, drained at once. The watchdog may end the promise reaction it runs in. */
+  private drainNow(runner: BoxRunner, item: BoxInput): void {
     const {watchdog, reach} = this.options;
     rejections.running = runner;
     reach?.nextInput(item.leftOut);
@@ -111,25 +117,29 @@ export class InProcessHost implements WatchedHost {
     rejections.running = undefined;
     if (!begun) throw new Error('a box was run from a microtask, where nothing can drain its own');
     if (stuck !== undefined) runner.failStuck(stuck.stack, stuck.text);
-    return runner.finish();
   }
 
   private async stepByHops(batch: readonly BoxInput[]): Promise<BatchEffects> {
     const effects: (readonly Effect[])[] = [];
     for (const item of batch) {
       const runner = this.runnerOf(item);
-      rejections.running = runner;
-      this.options.reach?.nextInput(item.leftOut);
-      runner.begin(item.input, item.leftOut);
-      await hop();
-      while (runner.isUnsettled) {
-        runner.settle();
-        await hop();
-      }
-      rejections.running = undefined;
+      do await this.drainByHops(runner, item);
+      while (runner.ringsAgain(item.input));
       effects.push(runner.finish());
     }
     return effects;
+  }
+
+  private async drainByHops(runner: BoxRunner, item: BoxInput): Promise<void> {
+    rejections.running = runner;
+    this.options.reach?.nextInput(item.leftOut);
+    runner.begin(item.input, item.leftOut);
+    await hop();
+    while (runner.isUnsettled) {
+      runner.settle();
+      await hop();
+    }
+    rejections.running = undefined;
   }
 
   private runnerOf(item: BoxInput): BoxRunner {

@@ -29,7 +29,7 @@ export class OldTickers {
 
   /** Runs a call whose timers are needed for at most this long. */
   runWithLease(leftMs: number, call: () => void): void {
-    this.granted = {call: ++this.calls, leftMs};
+    this.granted = {call: ++this.calls, leftMs, hasRung: false};
     try {
       call();
     } finally {
@@ -54,13 +54,18 @@ export class OldTickers {
     this.callsBeforeRing = this.calls;
     const {lease} = timer;
     if (lease === undefined) return;
-    timer.lease = {call: lease.call, leftMs: lease.leftMs - timer.delayMs};
+    timer.lease = {call: lease.call, leftMs: lease.leftMs - timer.delayMs, hasRung: true};
     if (lease.leftMs > 0) return;
     if (nowMs >= this.windowEndMs) {
       this.overdueCalls.clear();
       this.windowEndMs = nowMs + WINDOW_MS;
     }
     this.overdueCalls.add(lease.call);
+  }
+
+  /** Whether this timer is a ticker, and the one that is ringing stems from another call. */
+  followsAnother({lease}: Timer): boolean {
+    return lease?.hasRung === true && (this.ringing?.lease ?? lease).call !== lease.call;
   }
 
   /** Ends an input. Returns the stack at which an old ticker was set, if there are too many. */

@@ -23,7 +23,14 @@ export interface Timer {
   /** Holds the stack at which it was set, if that was kept. */
   origin: Error | undefined;
   /** Numbers the call that it stems from, with the time that is left; see old-tickers.ts. */
-  lease: {readonly call: number; readonly leftMs: number} | undefined;
+  lease: Lease | undefined;
+}
+
+export interface Lease {
+  readonly call: number;
+  readonly leftMs: number;
+  /** True once a timer of that call has rung, so a timer that is set with it is a ticker's. */
+  readonly hasRung: boolean;
 }
 
 /** An interval that is later than this, after a long pause, rings once and not for each beat. */
@@ -36,6 +43,10 @@ export class TimerList {
   /** The earliest deadline, or null. */
   get nextAtMs(): number | null {
     return this.pending[0]?.atMs ?? null;
+  }
+
+  get length(): number {
+    return this.pending.length;
   }
 
   /** The timer that fires next. */

@@ -21,7 +21,12 @@ export async function expectOneTimer({cluster, world}: Scene): Promise<void> {
   const {heartbeatIntervalMs, electionTimeoutMs} = cluster.settings;
   cluster.crash(...cluster.others(SELF));
   let rings = 0;
-  world.observe({input: (box, {kind}) => { if (box === SELF && kind === 'timer') rings++; }});
+  world.observe({
+    input: (box, {kind}) => { if (box === SELF && kind === 'timer') rings++; },
+    effect: (box, effect) => {
+      if (box === SELF && effect.kind === 'arm') rings += effect.idleRings ?? 0;
+    },
+  });
   const hear = async (times: number, everyMs: number): Promise<void> => {
     for (let n = 0; n < times; n++) {
       await cluster.receive(SELF, LEADER, {

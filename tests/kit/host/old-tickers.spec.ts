@@ -1,6 +1,8 @@
 /** A ticker that is left behind at each reset stops a long test early. Other designs go on. */
 import {expect} from 'chai';
+import type {Host} from '../../../harness/host/box';
 import {InProcessHost} from '../../../harness/host/in-process-host';
+import {ProcessHost} from '../../../harness/host/process-host';
 import {findLab} from '../../../harness/scenario/labs';
 import type {Outcome} from '../../../harness/scenario/outcome';
 import {registry} from '../../../harness/scenario/registry';
@@ -10,10 +12,11 @@ import {layOver} from '../freedoms/lay-over';
 const SETS_TIMER = 'this.electionTimer = setTimeout(() => this.onElectionTimeout(), timeoutMs);';
 
 /** Runs a test of lab 6 on the reference, with one more line in `electionTimerReset`. */
-async function runWith(id: string, line: string, scenario: string): Promise<Outcome> {
+async function runWith(
+  id: string, line: string, scenario: string, host: Host = new InProcessHost(),
+): Promise<Outcome> {
   const edits = {'timing.ts': [[SETS_TIMER, SETS_TIMER + line]]} as const;
   const subject = layOver({id, change: id, edits});
-  const host = new InProcessHost();
   const {outcome} = await runSeed(registry.find(findLab('6'), scenario), {subject, host, seed: 1});
   await host.close();
   return outcome;
@@ -29,7 +32,7 @@ describe('the timers of electionTimerReset', () => {
 
       expect(failure?.parts.rule).to.equal('timers-do-not-multiply');
       expect(failure?.parts.stack?.[0]).to.match(/timing\.ts:\d+/);
-      expect(events).to.be.below(150_000);
+      expect(events).to.be.below(30_000);
     });
   }
 
@@ -44,6 +47,21 @@ describe('the timers of electionTimerReset', () => {
       'setInterval(() => 0, this.server.settings.rpcTimeoutMs);';
 
     expect((await runWith('leaves-retry-timers', line, 'spread')).verdict).to.equal('passed');
+  });
+
+  it('share an input if they pile up and do nothing, in the same way on every host', async () => {
+    const hosts = [new InProcessHost(), new InProcessHost({drain: 'hop'}), new ProcessHost()];
+    const runs: (readonly [string | undefined, number])[] = [];
+    for (const host of hosts) {
+      const {failure, events} = await runWith(
+        'leaves-an-interval', 'setInterval(() => undefined, 10);', 'no-old-tickers', host);
+      runs.push([failure?.parts.claim, events]);
+    }
+    const [claim, events] = runs[0]!;
+
+    expect(runs).to.deep.equal(hosts.map(() => runs[0]));
+    expect(Number(/^Too many timers that ring: (\d+)/.exec(claim ?? '')?.[1])).to.be.above(10_000);
+    expect(events).to.be.below(15_000);
   });
 
   for (const [id, line] of Object.entries({
