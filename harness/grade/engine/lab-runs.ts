@@ -6,6 +6,7 @@
  * Promises: the runs of a task are in the order of its seeds. One that stops the code, or finds it
  * not written, is the last that begins. So is the fifth that fails, or an earlier one if the
  * failures are long. The others of its task may be under way by then.
+ * After long failures in a lab, the other seeds of a task wait for the end of its first.
  * Read next: run-tasks.ts, which runs what failed here again.
  */
 import {isRandom} from '../../scenario/definition';
@@ -36,11 +37,17 @@ export async function runsOf(
   // First seeds first: what stops one seed of a task most often stops all, and then one is enough.
   const waiting = all.flatMap(one => one.task.seeds.map((seed, n) => ({one, seed, n})))
     .sort((a, b) => a.n - b.n).values();
+  const firstRuns = new Map<Task, Promise<unknown>>();
+  let failedEvents = 0;
   const runNext = async (): Promise<void> => {
     // Each takes its next world from the same list.
     for (const {one, seed, n} of waiting) {
+      if (n > 0 && failedEvents >= FAILED_EVENTS_MAX) await firstRuns.get(one.task);
       if (one.isOver) continue;
-      const run = await runSeed(one.task, seed);
+      const running = runSeed(one.task, seed);
+      if (n === 0) firstRuns.set(one.task, running);
+      const run = await running;
+      if (run.outcome.verdict === 'failed') failedEvents += run.outcome.events;
       one.runs[n] = run;
       if (isStopped(run) || hasFailedEnough(one.task, one.runs)) one.isOver = true;
       keepFirstTrace(one.runs);

@@ -4,6 +4,7 @@
  * All worlds share one process for speed, and a few advance together; so what fails is run again
  * alone, in a process that saw none of what passed, and that is its last word. What a limit ended
  * is run alone in a process that saw nothing at all. What passes is confirmed.
+ * Long failures that are known to repeat are not run again (repeated-failures.ts).
  * Promises: the same tasks and files give the same findings in the same order, whatever else the
  * machine does; findings hold no more than a grade needs.
  * Read next: lab-runs.ts; confirm.ts; finding.ts.
@@ -32,6 +33,7 @@ import {Pictures} from './pictures';
 import type {ProcessBudget} from './process-budget';
 import {RecordingHost} from '../../host/recording-host';
 import {RenewableHost} from './renewable-host';
+import {RepeatedFailures, longFailuresLast} from './repeated-failures';
 import {RoutingHost, isOfReference} from './routing-host';
 import type {Task} from './tasks';
 import {UntilLoop} from './until-loop';
@@ -76,6 +78,12 @@ export async function runTasks(
   return run.confirmed(findings);
 }
 
+interface JudgedTask {
+  readonly result: ScenarioResult;
+  readonly broke: readonly string[];
+  readonly isByLimit: boolean;
+}
+
 class TaskRun {
   private readonly recorded = new Map<Task, Map<number, RecordingHost>>();
   private readonly pictures = new Pictures();
@@ -84,6 +92,7 @@ class TaskRun {
   /** Those that ran tests of the student's own. */
   private readonly withTests = new Set<Task>();
   private readonly loops: KnownLoops;
+  private readonly repeatsByLab = new Map<Task['lab'], RepeatedFailures>();
 
   constructor(private readonly grounds: Grounds) {
     this.loops = grounds.loops ?? new KnownLoops();
@@ -116,24 +125,31 @@ class TaskRun {
   private async findings(
     ran: readonly Ran[], host: FreshHost,
   ): Promise<readonly Finding[]> {
-    const findings: Finding[] = [];
-    for (const {task, runs} of ran) {
-      const {subject, mayTell, limits} = this.grounds;
-      const limitsBefore = limits?.boxes.count;
-      const last = await this.lastRuns(task, runs, host);
-      const result = await resultFrom(task.definition, last, {
-        subject, host, explain: mayTell, together: FAULTS_TOGETHER,
-        ...task.hasFewSeeds ? {seeds: task.seeds} : {},
-      });
-      const finding = findingOf(task, result, {
-        mayTell, picture: this.pictureOf(task, result), broke: brokenIn(result, last),
-      });
-      const isByLimit = limits?.boxes.count !== limitsBefore ||
-        last.some(({outcome}) => this.loops.isProven(outcome)) ||
-        this.withTests.has(task) && (limits?.tests.count ?? 0) > 0;
-      findings.push(isByLimit ? {...finding, isByLimit} : finding);
+    const judgedByTask = new Map<Task, JudgedTask>();
+    for (const one of longFailuresLast(ran)) {
+      judgedByTask.set(one.task, await this.judge(one, host));
     }
-    return findings;
+    return ran.map(({task}) => {
+      const {result, broke, isByLimit} = judgedByTask.get(task)!;
+      const finding = findingOf(task, result, {
+        mayTell: this.grounds.mayTell, picture: this.pictureOf(task, result), broke,
+      });
+      return isByLimit ? {...finding, isByLimit} : finding;
+    });
+  }
+
+  private async judge({task, runs}: Ran, host: FreshHost): Promise<JudgedTask> {
+    const {subject, mayTell, limits} = this.grounds;
+    const limitsBefore = limits?.boxes.count;
+    const last = await this.lastRuns(task, runs, host);
+    const result = await resultFrom(task.definition, last, {
+      subject, host, explain: mayTell, together: FAULTS_TOGETHER,
+      ...task.hasFewSeeds ? {seeds: task.seeds} : {},
+    });
+    const isByLimit = limits?.boxes.count !== limitsBefore ||
+      last.some(({outcome}) => this.loops.isProven(outcome)) ||
+      this.withTests.has(task) && (limits?.tests.count ?? 0) > 0;
+    return {result, broke: brokenIn(result, last), isByLimit};
   }
 
   private pictureOf(task: Task, result: ScenarioResult): string | null {
@@ -147,15 +163,18 @@ class TaskRun {
     task: Task, runs: readonly SeedRun[], host: FreshHost,
   ): Promise<readonly SeedRun[]> {
     const last: SeedRun[] = [];
+    const repeats = this.repeatsByLab.get(task.lab) ?? new RepeatedFailures();
+    this.repeatsByLab.set(task.lab, repeats);
     for (const [n, seed] of task.seeds.entries()) {
       const known = runs[n];
-      const isLast = known !== undefined &&
-        (known.outcome.verdict !== 'failed' || this.loops.isProven(known.outcome));
+      const isLast = known !== undefined && (known.outcome.verdict !== 'failed' ||
+        this.loops.isProven(known.outcome) || repeats.isProven(known.outcome));
       const hasLooped = known !== undefined && endedInLoop(known.outcome);
       const run = isLast ? known
         : hasLooped && await this.runUntilLoop(task, seed, host) ||
           await this.runAlone(task, seed, host);
       if (!isLast) this.loops.noteFullRun(run.outcome);
+      if (!isLast && known !== undefined) repeats.noteSecondRun(known.outcome, run.outcome);
       last.push({...run, trace: isLast ? runs[0]!.trace : run.trace});
       if (isStopped(run) || hasFailedEnough(task, last)) break;
     }

@@ -73,6 +73,17 @@ describe('the worlds of a lab', () => {
     expect(await countRuns('passed', 50_000)).to.equal(20);
   });
 
+  it('wait for the first of their scenario, once the lab has had long failures', async () => {
+    const stories = Array.from({length: 8}, () => withSeeds(1));
+    const ran = await runsOf([...stories, withSeeds(9, 8, 7)], async (_task, seed) => {
+      for (let turn = 0; turn < seed; turn++) await new Promise(setImmediate);
+      const run = endsAs('failed', seed);
+      return {...run, outcome: {...run.outcome, events: 50_000}};
+    });
+
+    expect(seedsOf(ran.at(-1)!)).to.deep.equal([9]);
+  });
+
   it('do not begin behind one of the same scenario that finds a function not written', async () => {
     const worlds = new Worlds([1]);
     const ran = await worlds.play([withSeeds(1, 12, 13, 14, 15, 16, 17, 18, 19, 20), withSeeds(2)]);
