@@ -13,15 +13,21 @@ import type {FailingSeed} from './told-in-short';
 
 /** Shrinking keeps whole traces, so its events cost more than those of a test. */
 const SHRINKING_EVENTS_MAX = 60_000;
+/** The first two runs only repeat the failure, so fewer than these shorten next to nothing. */
+const RUNS_MIN = 4;
+/** Tests that stall take long already. Shrinking gives up this share of their events. */
+const STALLED_SHARE = 1 / 8;
 
 export class FirstRandomFailure {
   private first: {definition: ScenarioDefinition; result: ScenarioResult} | undefined;
+  private failedEvents = 0;
 
   constructor(private readonly from: Pick<FailingSeed, 'subject' | 'host' | 'budget'>) {}
 
   note(definition: ScenarioDefinition, result: ScenarioResult): void {
-    if (result.verdict !== 'failed' || !isRandom(definition) || isCostly(result.shown)) return;
-    this.first ??= {definition, result};
+    if (result.verdict !== 'failed') return;
+    this.failedEvents += result.shown.events;
+    if (isRandom(definition) && !isCostly(result.shown)) this.first ??= {definition, result};
   }
 
   /**
@@ -34,8 +40,9 @@ export class FirstRandomFailure {
   ): Promise<{result: ScenarioResult; lines: string[]} | undefined> {
     if (this.first === undefined) return undefined;
     const {definition, result} = this.first;
-    const budget = this.from.budget?.share(SHRINKING_EVENTS_MAX);
-    if (budget?.allows(result.shown.events) === false) return undefined;
+    const eventsMax = SHRINKING_EVENTS_MAX - STALLED_SHARE * this.failedEvents;
+    const budget = this.from.budget?.share(eventsMax);
+    if (budget?.allows(RUNS_MIN * result.shown.events) === false) return undefined;
     const lines = await shortLines(definition, {
       ...this.from, seed: result.shown.seed, look, suspect, budget,
     });

@@ -30,7 +30,7 @@ import {FirstRandomFailure} from './first-random-failure';
 import {hostFor, runScenarios, scenariosWithoutMocha} from './lab-run';
 import type {TestOptions} from './test-options';
 import {noSuchTitle} from './test-list';
-import {TraceWriter} from './trace-writer';
+import {TRACE_EVENTS_MAX, TraceWriter} from './trace-writer';
 import {WrongUse} from '../system/wrong-use';
 
 export interface TestRun {
@@ -66,7 +66,7 @@ export async function runTests(run: TestRun): Promise<boolean> {
   const host = await hostFor(subject, watchdog, loops);
   const all = options.trace === true;
   const budget = new RerunBudget();
-  const traces = new TraceWriter({subject, host, all, budget});
+  const traces = new TraceWriter({subject, host, all, budget: budget.share(TRACE_EVENTS_MAX)});
   const random = new FirstRandomFailure({subject, host, budget});
   const results: Ran[] = [];
   const running: ResultOptions = {

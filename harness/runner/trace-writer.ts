@@ -30,6 +30,8 @@ export interface TraceWriterOptions {
   readonly budget?: RunOptions['budget'];
 }
 
+/** Drawing a step costs more than running it, so all whole traces of a report get this many. */
+export const TRACE_EVENTS_MAX = 30_000;
 /** A page holds no more, and reading a step costs time. */
 const STEPS_IN_PICTURE = 200_000;
 /** A run tells three failures and one short run, in seven files: less than 20 MB in all. */
@@ -75,9 +77,10 @@ export class TraceWriter {
     const kept = outcome.failure?.trace;
     // Only a run that is asked for its whole trace samples the table of servers.
     const isWhole = kept?.length === kept?.steps.length && !showsTable(kept?.notation);
-    const isTooLong = isCostly(outcome) || budget?.allows(outcome.events) === false;
+    const isTooLong = isCostly(outcome) || outcome.events > STEPS_IN_FILE ||
+      budget?.allows(outcome.events) === false;
     if (kept !== undefined && (isWhole || !all && isTooLong)) return kept;
-    const run = {subject, host, seed: outcome.seed, wholeTrace: true};
+    const run = {subject, host, seed: outcome.seed, searches: outcome.searches, wholeTrace: true};
     return (await runSeed(definition, all ? run : {...run, budget})).trace;
   }
 }

@@ -46,7 +46,7 @@ export interface ScheduleSearch {
   tryOut(body: (scene: Scene) => Promise<void>): Promise<Outcome>;
 }
 
-interface FoundSchedule {
+export interface FoundSchedule {
   readonly acts?: readonly AnyAct[];
   /** As tests name them. */
   readonly goals: readonly string[];

@@ -42,6 +42,7 @@ export interface Judged {
   readonly isEndless: boolean;
   /** Inputs and effects of that seed, if they are known. */
   readonly events?: number;
+  readonly hasLongLife?: boolean;
 }
 
 export interface FunctionToFix {
@@ -84,7 +85,7 @@ const FAILURES_EVENTS_MAX = 60_000;
 export function judgedAs(definition: ScenarioDefinition, shown: Outcome): Judged {
   return {
     definition, verdict: shown.verdict, seed: shown.seed, events: shown.events,
-    isEndless: wasEnded(shown) || endedInLoop(shown),
+    isEndless: wasEnded(shown) || endedInLoop(shown), hasLongLife: shown.hasLongLife === true,
   };
 }
 
@@ -103,6 +104,7 @@ export async function findFixFirst(
   const earlier = await earlierLabThatFails(inquiry.lab, {
     subject, host: plainHost, budget, files: await inquiry.filesThatRan(),
     passed: new Set(passed.map(({definition}) => definition)),
+    skipsLongLife: judged.some(one => one.verdict === 'failed' && one.hasLongLife !== true),
   });
   return earlier === undefined ? inquiry.functionToFix() : {kind: 'earlier lab', ...earlier};
 }

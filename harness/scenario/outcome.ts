@@ -7,6 +7,7 @@
  */
 import type {FailureParts} from '../world/lab-failure';
 import type {Trace} from '../world/trace';
+import type {FoundSchedule} from './every-schedule';
 
 /** One row of the failure's table of servers. Missing values print as '-'. */
 export interface ServerRow {
@@ -65,6 +66,10 @@ export interface Outcome {
   readonly events: number;
   /** A line for the report, if the run was smaller than its scenario says. */
   readonly remark?: string;
+  /** The results of its searches of all schedules, in order. Their work is not in `events`. */
+  readonly searches?: readonly FoundSchedule[];
+  /** True if it plays a server's long life in a few inputs, so that `events` hides its cost. */
+  readonly hasLongLife?: true;
   readonly failure?: FailureReport;
   readonly notWritten?: NotWrittenYet;
 }

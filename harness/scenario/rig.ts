@@ -15,8 +15,8 @@ import type {Conditions} from '../world/network';
 import {showsTable} from '../world/notation';
 import type {World} from '../world/world';
 import {protocolOf} from './definition';
-import type {ScenarioDefinition, Scene} from './definition';
-import type {ScheduleBounds, ScheduleSearch} from './every-schedule';
+import type {AddedProgram, ScenarioDefinition, Scene} from './definition';
+import type {FoundSchedule, ScheduleBounds, ScheduleSearch} from './every-schedule';
 import {FaultWatch} from './fault-watch';
 import {checkMix, specsOf} from './mixed-cluster';
 import {conditionsOf, freshWorld, openWorld} from './open-world';
@@ -28,6 +28,9 @@ import {StudentTests, TESTS_SEED, runsKnownOn} from './student-tests';
 import {PROGRAMS, modulesOf} from './subject';
 import {Variation} from './variation';
 
+/** These programs play thousands of inputs in one call, and weigh the memory that is left. */
+const LONG_LIVES = new Set<AddedProgram>(['longLife', 'manyReads', 'manyConnections']);
+
 export interface OtherRigs extends Pick<Scene, 'again'>, Pick<ScheduleSearch, 'tryOut'> {}
 
 export class Rig {
@@ -38,6 +41,8 @@ export class Rig {
   readonly scene: Scene;
   /** Goals that were reached so far. */
   readonly reached = new Set<string>();
+  readonly searches: FoundSchedule[] = [];
+  hasLongLife = false;
   private readonly stage: Stage<object>;
   /** Of the stories that its body has played. */
   private player: StoryPlayer | undefined;
@@ -141,7 +146,10 @@ export class Rig {
     const {searchSchedules} = require('./every-schedule') as typeof import('./every-schedule');
     const {definition, scene} = this;
     const {isChecked} = this.world;
-    const {acts, goals} = await searchSchedules({definition, run, bounds, tryOut, isChecked});
+    const found = run.searches?.[this.searches.length] ??
+      await searchSchedules({definition, run, bounds, tryOut, isChecked});
+    this.searches.push(found);
+    const {acts, goals} = found;
     for (const goal of goals) this.reached.add(goal);
     if (acts !== undefined) await playStory(acts, scene);
   }
@@ -167,7 +175,7 @@ export class Rig {
   }
 
   /** The object of labs 1 and 2, and boxes that a test adds. */
-  private addObject({subject}: RunOptions): Pick<Scene, 'object' | 'addBox'> {
+  private addObject({subject, skipsLongLife}: RunOptions): Pick<Scene, 'object' | 'addBox'> {
     const {world, definition: {lab, options}} = this;
     const modules = modulesOf(subject, lab);
     if (options.module !== undefined) {
@@ -176,6 +184,10 @@ export class Rig {
     return {
       object: new ScriptedObject(world, modules),
       addBox: (program, id, group) => {
+        if (LONG_LIVES.has(program)) {
+          this.hasLongLife = true;
+          if (skipsLongLife === true) throw new Error('this run is too long to be repeated');
+        }
         world.add({id, program: PROGRAMS[program], modules}, group);
         world.boot(id);
       },

@@ -48,6 +48,10 @@ export interface RunOptions {
   readonly servedTests?: ServedStudentTests;
   /** Sees the world before anything happens in it: digests, counters, recorders. */
   readonly prepare?: (world: World) => void;
+  /** The searches of an earlier run of the same seed, which are then not made again. */
+  readonly searches?: Outcome['searches'];
+  /** Ends the run where a long life would begin. Its verdict then says nothing. */
+  readonly skipsLongLife?: boolean;
   /** Pays for the run, if a report repeats it. */
   readonly budget?: RerunBudget | undefined;
 }
@@ -114,13 +118,14 @@ function seen({reached, scene, world: {trace}}: Rig, outcome: Outcome): SeedRun 
 }
 
 function outcomeOf(
-  run: RunOptions, {world, requests, remark}: Rig,
+  run: RunOptions, {world, requests, remark, searches, hasLongLife}: Rig,
   parts: Pick<Outcome, 'verdict' | 'failure' | 'notWritten'>,
 ): Outcome {
   const {messages, bytes, inputs, effects} = world.counts;
   return {
     ...parts, seed: run.seed, virtualMs: world.nowMs, messages, requests, bytes,
     events: inputs + effects, ...remark === undefined ? {} : {remark},
+    ...searches.length === 0 ? {} : {searches}, ...hasLongLife ? {hasLongLife} : {},
   };
 }
 

@@ -2,7 +2,8 @@
  * Finds an earlier lab, or an earlier part of the same lab, that fails too.
  *
  * Promises: only labs whose files ran in the failure are tried, and of these the tables and the
- * short stories. A lab that has just been run is not run again.
+ * short stories. A lab that has just been run is not run again. Tests of a long life take as long
+ * as hundreds of others, so they are tried only if nothing else has failed here.
  * Read next: ../fix-first.ts.
  */
 import type {ScenarioDefinition} from '../definition';
@@ -17,6 +18,8 @@ export interface EarlierLabSearch extends Pick<RunOptions, 'subject' | 'host' | 
   readonly files: ReadonlySet<string>;
   /** These have passed in this run. */
   readonly passed: ReadonlySet<ScenarioDefinition>;
+  /** True if an ordinary test has failed, which no leak of memory can explain. */
+  readonly skipsLongLife?: boolean;
 }
 
 /** The lab of a scenario, with its part if it has parts. */
@@ -46,13 +49,15 @@ export function testsCode({lab, options}: ScenarioDefinition): boolean {
 export async function earlierLabThatFails(
   failing: NamedLab, {files, passed, ...run}: EarlierLabSearch,
 ): Promise<NamedLab | undefined> {
+  // These failures are never shown, so they need no places in the code.
+  const subject = {...run.subject, isUnreadable: true};
   for (const earlier of labsBefore(failing)) {
     if (!filesWorkedOn(earlier, run.subject.name).some(file => files.has(file))) continue;
     const tried = registry.scenariosNamed(earlier)
       .filter(one => isTableOrStory(one) && testsCode(one) && !passed.has(one));
     for (const definition of tried) {
       if (run.budget?.allows() === false) return undefined;
-      const outcome = await runIfShort(definition, {...run, seed: definition.seeds[0]!});
+      const outcome = await runIfShort(definition, {...run, subject, seed: definition.seeds[0]!});
       if (outcome?.verdict === 'failed') return earlier;
     }
   }

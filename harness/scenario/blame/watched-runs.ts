@@ -40,7 +40,7 @@ export function mayBeShort(
   return isTableOrStory(definition) && events <= SHORT_EVENTS;
 }
 
-/** Undefined if the run has more than so many inputs and effects. */
+/** Undefined if the run has more than so many inputs and effects, or its long life was skipped. */
 export async function runIfShort(
   definition: ScenarioDefinition, run: RunOptions, eventsMost = SHORT_EVENTS,
 ): Promise<Outcome | undefined> {
@@ -54,6 +54,7 @@ export async function runIfShort(
       },
     }),
   });
+  isTooLong ||= run.skipsLongLife === true && outcome.hasLongLife === true;
   return isTooLong || outcome.events > eventsMost ? undefined : outcome;
 }
 

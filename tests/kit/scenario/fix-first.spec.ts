@@ -9,7 +9,9 @@ import {ProcessHost} from '../../../harness/host/process-host';
 import {Reach} from '../../../harness/host/reach';
 import type {WatchedHost} from '../../../harness/host/reach';
 import {earlierLabThatFails} from '../../../harness/scenario/blame/earlier-labs';
+import type {ScenarioDefinition} from '../../../harness/scenario/definition';
 import {findFixFirst, functionToFix, judgedAs} from '../../../harness/scenario/fix-first';
+import type {Judged} from '../../../harness/scenario/fix-first';
 import {findLab, findNamed} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';
@@ -56,6 +58,25 @@ describe('the function to fix first', () => {
     await host.close();
 
     expect(found).to.deep.include({kind: 'earlier lab', lab: findLab('log')});
+  });
+
+  it('waits for a leak in an earlier lab only if no ordinary test has failed', async () => {
+    const subject = brokenBy('keeps-answered-reads');
+    const definition = registry.find(findLab('7'), 'basic');
+    const hasNoLeak = (one: ScenarioDefinition): boolean => one.name !== 'read-forgotten';
+    const passed = ['1', '3', '4', '5', '6', '7a', '7b']
+      .flatMap(lab => registry.scenariosNamed(findNamed(lab))).filter(hasNoLeak)
+      .map((one): Judged => ({definition: one, verdict: 'passed', seed: 1, isEndless: false}));
+    const kindAfter = async (hasLongLife: boolean): Promise<string | undefined> => {
+      const host = new InProcessHost({reach: new Reach()});
+      const failed: Judged = {...passed[0]!, definition, verdict: 'failed', hasLongLife};
+      const found = await findFixFirst([...passed, failed], subject, {host});
+      await host.close();
+      return found?.kind;
+    };
+
+    expect(await kindAfter(true)).to.equal('earlier lab');
+    expect(await kindAfter(false)).to.equal(undefined);
   });
 
   it('waits for an earlier part whose mistake is in a file that it only extends', async () => {

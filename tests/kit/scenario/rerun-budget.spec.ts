@@ -6,13 +6,16 @@
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {FirstRandomFailure} from '../../../harness/runner/first-random-failure';
+import {TraceWriter} from '../../../harness/runner/trace-writer';
 import {PLAIN} from '../../../harness/report/look';
 import {isRandom} from '../../../harness/scenario/definition';
 import {findLab} from '../../../harness/scenario/labs';
+import type {ScenarioResult} from '../../../harness/scenario/outcome';
 import {registry} from '../../../harness/scenario/registry';
 import {RerunBudget} from '../../../harness/scenario/rerun-budget';
 import {resultOf} from '../../../harness/scenario/results';
 import {runSeed} from '../../../harness/scenario/run';
+import {computedOnce} from '../../../harness/system/computed-once';
 import {allMutants, layOver} from '../mutants/lay-over';
 
 describe('the budget of a report', () => {
@@ -40,5 +43,69 @@ describe('the budget of a report', () => {
     expect(budget.allows()).to.equal(false);
     expect(await random.inShort(PLAIN)).to.equal(undefined);
     await host.close();
+  });
+});
+
+class CountingHost extends InProcessHost {
+  booted = 0;
+
+  override newBox(): number {
+    this.booted++;
+    return super.newBox();
+  }
+}
+
+describe('a report', () => {
+  const host = new CountingHost();
+  after(() => host.close());
+  const subject = layOver(allMutants().find(({id}) => id === 'R16-half-is-a-majority')!);
+  const definition = registry.find(findLab('commit'), 'random-of-four');
+  const failure = computedOnce(() => resultOf(definition, {subject, host, explain: false}));
+  const withEvents = async (events: number): Promise<ScenarioResult> => {
+    const result = await failure();
+    return {...result, shown: {...result.shown, events}};
+  };
+  const boxesDuring = async (work: () => Promise<unknown>): Promise<number> => {
+    const before = host.booted;
+    await work();
+    return host.booted - before;
+  };
+
+  it('shrinks no run that it can repeat only a few times, or after long stalls', async () => {
+    const isShrunk = async (...results: readonly ScenarioResult[]): Promise<boolean> => {
+      const random = new FirstRandomFailure({subject, host, budget: new RerunBudget()});
+      for (const result of results) random.note(definition, result);
+      return await boxesDuring(() => random.inShort(PLAIN)) > 0;
+    };
+
+    expect(await isShrunk(await withEvents(5_000))).to.equal(true);
+    expect(await isShrunk(await withEvents(20_000))).to.equal(false);
+    expect(await isShrunk(await withEvents(5_000), await withEvents(400_000))).to.equal(false);
+  });
+
+  it('repeats no run for a trace that would not fit into its file', async () => {
+    const traces = new TraceWriter({subject, host, all: false, budget: new RerunBudget()});
+    const isRepeated = async (events: number): Promise<boolean> => {
+      const {shown, ...result} = await withEvents(events);
+      const cut = {...shown.failure!, trace: shown.failure!.trace.last(10)};
+      const write = (): Promise<void> =>
+        traces.write(definition, {...result, shown: {...shown, failure: cut}});
+      return await boxesDuring(write) > 0;
+    };
+
+    expect([await isRepeated(5_000), await isRepeated(25_000)]).to.deep.equal([true, false]);
+  });
+
+  it('plays the schedule that a search has found, and does not search again', async () => {
+    const searched = registry.find(findLab('10'), 'every-schedule');
+    const broken = layOver(allMutants()
+      .find(({lab, caughtBy}) => lab === 10 && caughtBy.includes(searched.name))!);
+    const result = await resultOf(searched, {subject: broken, host});
+    const {shown: {seed, searches, failure: first}} = result;
+    const traces = new TraceWriter({subject: broken, host, all: false});
+    const again = await runSeed(searched, {subject: broken, host, seed, searches});
+
+    expect(again.trace.steps).to.deep.equal(first?.trace.steps);
+    expect(await boxesDuring(() => traces.write(searched, result))).to.be.within(1, 10);
   });
 });
