@@ -136,6 +136,7 @@ function fieldNames(value: unknown): readonly string[] {
 /** Whether a call can be put around a node without changing what the code does. */
 function isValue(node: AnyNode, file: ParsedFile): boolean {
   if (!PROBED.test(node.type) || mainName(node) === 'undefined' || isInChain(node)) return false;
+  if (isConstructed(node, file)) return false;
   const parent = file.parentOf(node);
   switch (parent.type) {
     case 'MemberExpression': return parent.object === node || parent.computed;
@@ -148,6 +149,13 @@ function isValue(node: AnyNode, file: ParsedFile): boolean {
     case 'ArrowFunctionExpression': return parent.body === node;
     default: return TAKES_VALUES.test(parent.type);
   }
+}
+
+/** In `new a.B()`, a call around `a` would itself be constructed. */
+function isConstructed(node: AnyNode, file: ParsedFile): boolean {
+  const parent = file.parentOf(node);
+  return parent.type === 'NewExpression' ? parent.callee === node
+    : parent.type === 'MemberExpression' && parent.object === node && isConstructed(parent, file);
 }
 
 /** In `a?.b.c`, the part `a?.b` cannot stand alone. */
