@@ -30,6 +30,8 @@ export interface WatchedStatement {
   readonly inside: string;
   /** The line of the .ts file at which that function begins, if it is known. */
   readonly line?: number;
+  /** The line at which the statement itself begins. */
+  readonly ownLine?: number | undefined;
   /** The fields that the statement puts something into. */
   readonly fills?: readonly string[] | undefined;
   /** Present if this is no statement, but the first of the two marks of a value. */
@@ -105,13 +107,14 @@ export function checkWhatRan(answer: string, known: WhatRan['statements']): What
 }
 
 function statementIn(told: unknown): WatchedStatement | undefined {
-  const {file, inside, line, fills, value, facts} = partsOf(told);
+  const {file, inside, line, ownLine, fills, value, facts} = partsOf(told);
   if (!isName(file) || !isName(inside)) return undefined;
   if (!Number.isSafeInteger(line)) return {file, inside};
   const {role: toldRole, uses, resultOf} = partsOf(value);
   const role = ROLES.find(one => one === toldRole);
   return {
     file, inside, line: Number(line), fills: namesIn(fills),
+    ownLine: Number.isSafeInteger(ownLine) ? Number(ownLine) : undefined,
     value: role && {role, uses: namesIn(uses), resultOf: isName(resultOf) ? resultOf : ''},
     facts: facts === undefined ? undefined : factsIn(facts),
   };

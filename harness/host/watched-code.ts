@@ -66,6 +66,7 @@ export class WatchedCode {
       const line = lineOf(inside.node);
       return {
         inside: inside.name, ...line === null ? {} : {line},
+        ownLine: (node && lineOf(node)) ?? undefined,
         facts: inside === this.marks[n - 1]?.inside ? undefined : factsOf(inside.node),
         value: role && node && {role, uses: wordsInNode(node), resultOf: calledName(node)},
         fills: role === undefined && node !== undefined ? filledFields(node) : undefined,

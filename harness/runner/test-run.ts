@@ -87,7 +87,7 @@ export async function runTests(run: TestRun): Promise<boolean> {
     isSummary: isSummary(run),
     ...subject.program === undefined ? {
       fixFirst: async () => suspect = await fixFirstOf(results, running,
-        {watchdog, loops, isSelection: options.grep !== undefined}),
+        {watchdog, loops, isSelection: options.grep !== undefined, typeErrors: await typesChecked}),
     } : {},
     before: run.lastRun?.verdicts, inShort: look => random.inShort(look, sureFunction(suspect)),
     ...(options.plain === true ? {plain: true} : {}),
@@ -142,18 +142,18 @@ function isSummary({words, options: {verbose, trace, grep}}: TestRun): boolean {
 /** The function to mend first, when all tests are over. */
 async function fixFirstOf(
   results: readonly Ran[], {subject, host: plainHost, budget}: ResultOptions,
-  {watchdog, loops, isSelection = false}:
-    Pick<FixFirstSearch, 'watchdog' | 'isSelection'> & {readonly loops: LoopGuards},
+  {loops, ...search}:
+    Pick<FixFirstSearch, 'watchdog' | 'isSelection' | 'typeErrors'> & {readonly loops: LoopGuards},
 ): Promise<FixFirst | undefined> {
   if (results.every(({result}) => result.verdict !== 'failed')) return undefined;
   // Most runs have no use for it.
   const {findFixFirst, judgedAs} =
     require('../scenario/fix-first') as typeof import('../scenario/fix-first');
   const {Reach} = require('../host/reach') as typeof import('../host/reach');
-  const host = new InProcessHost({watchdog, loops, reach: new Reach()});
+  const host = new InProcessHost({watchdog: search.watchdog, loops, reach: new Reach()});
   const judged = results.map(({definition, result}) => judgedAs(definition, result.shown));
   try {
-    return await findFixFirst(judged, subject, {host, plainHost, budget, watchdog, isSelection});
+    return await findFixFirst(judged, subject, {...search, host, plainHost, budget});
   } finally {
     await host.close();
   }

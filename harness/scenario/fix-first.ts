@@ -15,7 +15,7 @@ import {
 } from './blame/earlier-labs';
 import {passedInEarlierSteps} from './blame/earlier-steps';
 import {ranIn} from './blame/evidence';
-import type {Evidence, FailedRun} from './blame/evidence';
+import type {Evidence, FailedRun, TypeErrorPlace} from './blame/evidence';
 import {functionsOf} from './blame/functions';
 import type {SourceFunction} from './blame/functions';
 import type {Suspicion} from './blame/ranking';
@@ -77,6 +77,7 @@ export interface FixFirstSearch {
   readonly watchdog?: Guard | undefined;
   /** True if only some tests were selected. The lab's later steps may not be written yet. */
   readonly isSelection?: boolean;
+  readonly typeErrors?: readonly TypeErrorPlace[];
 }
 
 /** In labs 3 to 5 even long failures are repeated, and they must leave something for the rest. */
@@ -213,8 +214,8 @@ class Inquiry {
 
   private async withRepair(found: Suspicion): Promise<Suspicion> {
     const {subject, search: {watchdog, budget = new RerunBudget()}} = this;
-    // A remark is stronger evidence than an edit, and an endless loop names its own line.
-    const isExplained = found.remark !== undefined || this.failures.some(one => one.isEndless);
+    // An endless loop names its own line.
+    const isExplained = found.isExplained === true || this.failures.some(one => one.isEndless);
     if (watchdog === undefined || isExplained) return found;
     return afterTrialEdits(found, this.evidence(), {
       subject, watchdog, budget, lab: this.lab.lab.number, judged: this.judged,
@@ -252,6 +253,7 @@ class Inquiry {
     return {
       functions: functions.filter(({file}) => isOwn(file)), passing,
       failing: [...this.runByFailure].flatMap(([{definition}, run]) => failedRun(definition, run)),
+      typeErrors: this.search.typeErrors ?? [],
       isOfPart: file => ofPart.includes(file),
       isOfLab: file => ofLab.includes(file),
     };

@@ -10,16 +10,14 @@ import type {TextEdit} from '../watched-code';
 import type {ParsedFile} from './parsed-file';
 import type {Kinds, Probes} from './probes';
 
-/**
- * The kinds of edit, the most trustworthy first. Adding one to an argument can make up for a
- * mistake in the function that is called. Taking code away, or adding a statement, can often hide a
- * mistake in another function. missing-statements.ts lists the first kind and the last.
- */
+/** statement-ideas.ts lists the edits of the first kind and of the last. */
 export const EDIT_KINDS = ['loose end', 'exchange', 'adjustment', 'removal', 'insertion'] as const;
 
 export interface Edit extends TextEdit {
   readonly line: number | undefined;
   readonly kind: (typeof EDIT_KINDS)[number];
+  /** How likely it is, compared with the function's other edits of its kind. */
+  readonly weight: number;
 }
 
 export function isInsertion(kind: Edit['kind']): boolean {
@@ -30,6 +28,8 @@ const OTHER_OPERATORS: Readonly<Record<string, readonly string[]>> = {
   '<': ['<=', '>='], '<=': ['<', '>'], '>': ['>=', '<='], '>=': ['>', '<'],
   '===': ['!=='], '!==': ['==='], '+': ['-'], '-': ['+'], '||': ['??', '&&'], '&&': ['||'],
 };
+/** A name has many alternatives and an operator has few, so each of these is more likely. */
+const OPERATOR_WEIGHT = 2;
 const PLAIN_KINDS: readonly (string | undefined)[] = ['number', 'string', 'boolean', undefined];
 /** A value in these nodes is kept or handed on, so it may need to be a copy. */
 const KEEPS_VALUE = /^(?:AssignmentExpression|ReturnStatement|Property|VariableDeclarator)$/;
@@ -86,7 +86,7 @@ export class FunctionEdits {
   private editOperation(node: BinaryExpression | LogicalExpression): void {
     const [left, right] = [node.left, node.right].map(side => `(${this.file.source(side)})`);
     for (const operator of OTHER_OPERATORS[node.operator] ?? []) {
-      this.add(node, `(${left} ${operator} ${right})`);
+      this.add(node, `(${left} ${operator} ${right})`, 'exchange', OPERATOR_WEIGHT);
     }
     if (/^[-+]$/.test(node.operator)) this.add(node, left!, 'adjustment');
     if (!/^(?:&&|\|\|)$/.test(node.operator)) return;
@@ -127,10 +127,10 @@ export class FunctionEdits {
     }
   }
 
-  private add(node: AnyNode, text: string, kind: Edit['kind'] = 'exchange'): void {
+  private add(node: AnyNode, text: string, kind: Edit['kind'] = 'exchange', weight = 1): void {
     this.all.push({
       at: node.start, until: node.end, text: `${this.file.keyBefore(node)} ${text}`, order: 0,
-      line: this.file.lineOf(node), kind,
+      line: this.file.lineOf(node), kind, weight,
     });
   }
 }

@@ -33,6 +33,8 @@ export const WEIGHTS = {
   rareBlock: 1.9,
   stuckResult: 3.3,
   stuckCondition: 1,
+  /** It has a type error that all failures ran. Several such functions share the weight. */
+  mistyped: 3,
   /** More code has more room for a mistake. */
   size: 0.3,
 } as const;
@@ -44,9 +46,11 @@ export class ClueFinder {
   private readonly duties: readonly Duty[];
   /** Many tests may fail alike, so each way to fail has the same share. */
   private readonly shares: readonly number[];
+  private readonly mistyped: readonly SourceFunction[];
 
   constructor(private readonly evidence: Evidence) {
     this.coverage = new Coverage(evidence);
+    this.mistyped = evidence.functions.filter(one => this.coverage.mistypedLine(one) !== undefined);
     this.duties = evidence.failing.map(run => dutyInFailure(run, evidence));
     const ways = this.duties.map(({named, onStack}, n) =>
       [evidence.failing[n]!.parts.rule, ...named.map(({name}) => name), onStack[0]?.name].join());
@@ -75,6 +79,7 @@ export class ClueFinder {
       rareBlock: -Math.log(3 + coverage.fewestPasses(one)),
       stuckResult: Number(coverage.hasStuckResult(one)),
       stuckCondition: Number(coverage.hasStuckCondition(one)),
+      mistyped: this.mistyped.includes(one) ? 1 / this.mistyped.length : 0,
       size: Math.log(one.statements.length + one.valuesByMark.size),
     };
   }

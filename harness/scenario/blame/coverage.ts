@@ -6,8 +6,12 @@
  * Read next: clues.ts.
  */
 import type {TestedValue} from '../../host/reach';
+import {holderOf} from './evidence';
 import type {Evidence} from './evidence';
 import type {SourceFunction} from './functions';
+
+/** These errors say that a value may not fit. Others are about syntax or annotations. */
+const MISFIT = /^TS(?:2|18)\d{3}:/;
 
 export class Coverage {
   private readonly everRan: ReadonlySet<number>;
@@ -47,6 +51,17 @@ export class Coverage {
     const results = [...valuesByMark].filter(([, {role}]) => role === 'result');
     const [wasTrue, wasFalse] = [0, 1].map(k => results.some(([n]) => this.everRan.has(n + k)));
     return wasTrue === wasFalse ? undefined : wasTrue;
+  }
+
+  /** Finds a type error in a statement that all failures ran. */
+  mistypedLine(one: SourceFunction): number | undefined {
+    const {functions, typeErrors = []} = this.evidence;
+    const statements = [...one.linesByStatement];
+    return typeErrors.find(({file, line, text}) => {
+      const start = Math.max(...statements.map(([, at]) => at).filter(at => at <= line));
+      return MISFIT.test(text) && holderOf(`${file}:${line}`, functions) === one &&
+        statements.some(([n, at]) => at === start && this.isInAllFailures(n));
+    })?.line;
   }
 
   /** Whether a value uses a function with a constant result, or a field that was never filled. */

@@ -5,6 +5,7 @@
  * Read next: suspects.ts, which draws the conclusion.
  */
 import type {FailureParts} from '../../world/lab-failure';
+import type {TypeError} from '../type-check';
 import type {SourceFunction} from './functions';
 
 /** Numbers of the marks that a scenario has set; see host/reach.ts. */
@@ -21,11 +22,14 @@ export interface FailedRun {
   readonly tasks: readonly string[];
 }
 
+export type TypeErrorPlace = Pick<TypeError, 'file' | 'line' | 'text'>;
+
 export interface Evidence {
   readonly functions: readonly SourceFunction[];
   /** In the order of the tests; at least one. */
   readonly failing: readonly FailedRun[];
   readonly passing: readonly RanStatements[];
+  readonly typeErrors?: readonly TypeErrorPlace[];
   /** Whether the lab that fails, or its part, asks for work in a file. */
   isOfLab(file: string): boolean;
   /** Whether a file is also new in it. */

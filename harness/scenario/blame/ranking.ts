@@ -10,6 +10,7 @@
 import type {Slip} from '../../host/reach';
 import {ClueFinder, WEIGHTS} from './clues';
 import type {Clues} from './clues';
+import {Coverage} from './coverage';
 import {dutyInFailure} from './duties';
 import {ranIn} from './evidence';
 import type {Evidence} from './evidence';
@@ -22,6 +23,8 @@ export interface Suspicion {
   readonly isUnsure?: boolean;
   /** A sentence about the first one, if its code shows something odd. */
   readonly remark?: string | undefined;
+  /** True if the remark is stronger evidence than a trial edit would be. */
+  readonly isExplained?: boolean;
 }
 
 export interface Ranked {
@@ -29,7 +32,7 @@ export interface Ranked {
   readonly chance: number;
 }
 
-const SUSPECTS_MAX = 3;
+export const SUSPECTS_MAX = 3;
 const SURE_CHANCE_MIN = 0.7;
 const LISTED_CHANCE_MIN = 0.08;
 
@@ -45,23 +48,37 @@ const SLIP_TEXTS: Readonly<Record<Slip['kind'], (names: readonly string[]) => st
 export function suspicionFromFailures(evidence: Evidence): Suspicion | undefined {
   const finder = new ClueFinder(evidence);
   const suspects = ranInAllFailures(evidence).filter(one => finder.hasSlip(one));
-  return suspects.length === 1 ? {suspects, remark: slipText(suspects[0]!)} : undefined;
+  return suspects.length === 1
+    ? {suspects, remark: slipText(suspects[0]!), isExplained: true}
+    : undefined;
 }
 
 export function suspicionFromAllRuns(evidence: Evidence): Suspicion {
-  const ranked = ranking(evidence);
+  const found = suspicionFromRanking(ranking(evidence), evidence);
+  const [first] = found.isUnsure === false ? found.suspects : [];
+  const remark = first && remarkOn(first, new ClueFinder(evidence));
+  return first === undefined || remark === undefined ? found
+    : {suspects: [first], remark, isExplained: true};
+}
+
+/** @param ranked the most likely first. */
+export function suspicionFromRanking(ranked: readonly Ranked[], evidence: Evidence): Suspicion {
   const [first] = ranked;
-  const isTied = ranked[SUSPECTS_MAX - 1]?.chance === first?.chance;
-  if (first === undefined || isTied) return {suspects: []};
+  if (first === undefined || ranked[SUSPECTS_MAX - 1]?.chance === first.chance) {
+    return {suspects: []};
+  }
   const isUnsure = first.chance < SURE_CHANCE_MIN;
-  const remark = isUnsure ? undefined : remarkOn(first.suspect, new ClueFinder(evidence));
-  if (remark !== undefined) return {suspects: [first.suspect], remark};
   const likely = ranked.filter(({chance}, n) => n === 0 || chance >= LISTED_CHANCE_MIN)
     .map(({suspect}) => suspect).slice(0, SUSPECTS_MAX);
-  // The function that the first failure's cause names is always listed.
-  const {hasOrigin, named: [cause]} = dutyInFailure(evidence.failing[0]!, evidence);
-  const isMissing = hasOrigin && cause !== undefined && !likely.includes(cause);
-  return {suspects: isMissing ? [...likely.slice(0, SUSPECTS_MAX - 1), cause] : likely, isUnsure};
+  // The function that the first failure's cause names is always listed. In doubt, so is its task.
+  const {hasOrigin, named: [blamed]} = dutyInFailure(evidence.failing[0]!, evidence);
+  const isMissing = (hasOrigin || isUnsure) && blamed !== undefined && !likely.includes(blamed);
+  const mistyped = new Coverage(evidence).mistypedLine(first.suspect);
+  return {
+    suspects: isMissing ? [...likely.slice(0, SUSPECTS_MAX - 1), blamed] : likely, isUnsure,
+    remark: mistyped === undefined ? undefined
+      : `Line ${mistyped} has a type error, and the failed tests ran it.`,
+  };
 }
 
 function remarkOn(suspect: SourceFunction, finder: ClueFinder): string | undefined {

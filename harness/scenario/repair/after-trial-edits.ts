@@ -1,54 +1,85 @@
 /**
  * Lets trial edits correct a suspicion, and says what they have found.
  *
- * Promises: a function that an edit repairs takes the first place. The edit is never shown.
+ * Promises: the edit is never shown. It does not hide the function that the failure blames.
  * Read next: repair-search.ts; host/edits/class-members.ts, for loose ends.
  */
 import type {LooseEnd} from '../../host/edits/class-members';
 import {isInsertion} from '../../host/edits/function-edits';
+import type {Edit} from '../../host/edits/function-edits';
 import {ParsedFile} from '../../host/edits/parsed-file';
 import {compile} from '../../host/register.js';
 import {dutyInFailure} from '../blame/duties';
 import type {Evidence} from '../blame/evidence';
 import type {SourceFunction} from '../blame/functions';
-import {ranking} from '../blame/ranking';
-import type {Suspicion} from '../blame/ranking';
+import {SUSPECTS_MAX, ranking, suspicionFromRanking} from '../blame/ranking';
+import type {Ranked, Suspicion} from '../blame/ranking';
 import {modulesOf} from '../subject';
-import {findRepair} from './repair-search';
+import type {Subject} from '../subject';
+import {tryEdits} from './repair-search';
 import type {RepairSearch} from './repair-search';
+import {revisedRanking} from './revised-ranking';
 
 const LOOSE_END_TEXTS: Readonly<Record<LooseEnd['kind'], (name: string) => string>> = {
   uncalled: name => `Nothing calls ${name}.`,
   unfilled: name => `Nothing ever puts a value into this.${name}.`,
   unstopped: name => `Nothing stops the timer in this.${name}.`,
 };
+/** A function that was left when all others were ruled out begins with this chance. */
+const SOLE_CHANCE = 0.7;
 
 export async function afterTrialEdits(
   found: Suspicion, evidence: Evidence,
-  {lab, ...search}: Omit<RepairSearch, 'parsed'> & {readonly lab: number},
+  {lab, ...search}: Omit<RepairSearch, 'parsed' | 'failureWords'> & {readonly lab: number},
 ): Promise<Suspicion> {
   if (evidence.failing.length === 0) return found;
-  const sources = Object.values(modulesOf(search.subject, lab));
+  const parsed = parserOf(search.subject, lab);
+  const failureWords = evidence.failing.map(run => dutyInFailure(run, evidence))
+    .flatMap(({keywords, mentions}) => [...keywords, ...mentions]);
+  const [first] = found.suspects;
+  const sole = found.isUnsure === undefined ? first : undefined;
+  const ranked = sole === undefined ? ranking(evidence) : rankingWith(sole, evidence);
+  const results = await tryEdits(ranked, {...search, parsed, failureWords});
+  const revised = sole !== undefined && results.repairs.length === 0 ? found
+    : suspicionFromRanking(revisedRanking(ranked, results), evidence);
+  const [best] = revised.suspects;
+  if (best === undefined) return revised;
+  const isAgainstReport =
+    first !== undefined && !isSame(first, best) && isBlamedByReport(first, evidence);
+  const repair = results.repairs.find(({suspect}) => suspect === best);
+  const told = repair === undefined ? withLooseEnd(revised, parsed(best.file))
+    : {...revised, remark: repairText(repair.edit)};
+  const listed = [
+    best, ...isAgainstReport ? [first] : [], ...results.repairs.map(({suspect}) => suspect),
+    ...revised.suspects,
+  ].filter((one, n, all) => all.findIndex(other => isSame(other, one)) === n);
+  return {
+    ...told, suspects: listed.slice(0, SUSPECTS_MAX), ...isAgainstReport ? {isUnsure: true} : {},
+  };
+}
+
+function parserOf(subject: Subject, lab: number): RepairSearch['parsed'] {
+  const sources = Object.values(modulesOf(subject, lab));
   const filesByName = new Map<string, ParsedFile>();
-  const parsed = (shownAs: string): ParsedFile => {
+  return shownAs => {
     const {file} = sources.find(source => source.shownAs === shownAs)!;
     if (!filesByName.has(shownAs)) filesByName.set(shownAs, new ParsedFile(file, compile(file)));
     return filesByName.get(shownAs)!;
   };
-  const [first] = found.suspects;
-  const others = ranking(evidence).map(({suspect}) => suspect)
-    .filter(one => !found.suspects.some(named => isSame(named, one)));
-  const repair = await findRepair([...found.suspects, ...others], {...search, parsed});
-  if (repair === undefined) return first ? withLooseEnd(found, parsed(first.file)) : found;
-  const {repaired, line, kind} = repair;
+}
+
+function rankingWith(sole: SourceFunction, evidence: Evidence): readonly Ranked[] {
+  const others = ranking(evidence).filter(({suspect}) => !isSame(suspect, sole));
+  const total = others.reduce((sum, {chance}) => sum + chance, 0);
+  return [
+    {suspect: evidence.functions.find(one => isSame(one, sole)) ?? sole, chance: SOLE_CHANCE},
+    ...others.map(({suspect, chance}) => ({suspect, chance: (1 - SOLE_CHANCE) * chance / total})),
+  ];
+}
+
+function repairText({kind, line}: Edit): string {
   const edit = isInsertion(kind) ? 'One more statement' : 'A small change';
-  const isElsewhere = first !== undefined && !isSame(first, repaired);
-  return {
-    suspects: isElsewhere ? [repaired, first] : [repaired],
-    isUnsure: isElsewhere &&
-      (kind === 'removal' || kind === 'insertion' || isBlamedByReport(first, evidence)),
-    remark: `Look near line ${line}. ${edit} there fixed the failures in a trial run.`,
-  };
+  return `Look near line ${line}. ${edit} there fixed the failures in a trial run.`;
 }
 
 /**
@@ -71,7 +102,7 @@ function withLooseEnd(found: Suspicion, file: ParsedFile): Suspicion {
   const first = found.suspects[0]!;
   const syntax = file.functionAt(first);
   const [end] = (syntax && file.classAround(syntax)?.looseEnds) ?? [];
-  if (end === undefined) return found;
+  if (end === undefined || found.remark !== undefined) return found;
   const hasStumbled = end.kind === 'unfilled' && first.words.has(end.name);
   return {
     ...found, remark: LOOSE_END_TEXTS[end.kind](end.name),

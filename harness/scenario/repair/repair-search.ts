@@ -1,115 +1,121 @@
 /**
- * Looks for one small edit of the student's code that makes the failed tests pass.
+ * Looks for small edits of the student's code that make the failed tests pass.
  *
  * A helper and its caller fail the same tests, so coverage cannot tell them apart. An edit that
- * repairs those tests and breaks no other can.
+ * repairs those tests and breaks no other can. The most likely edits are tried first.
  * Promises: only the place is reported, never the edit. No file is changed.
  * Read next: host/edits/function-edits.ts and host/edits/missing-statements.ts, which list the
- * edits; trial-tests.ts.
+ * edits; trial-tests.ts; revised-ranking.ts.
  */
-import {EDIT_KINDS, FunctionEdits, isInsertion} from '../../host/edits/function-edits';
+import {EDIT_KINDS, FunctionEdits} from '../../host/edits/function-edits';
 import type {Edit} from '../../host/edits/function-edits';
 import {MissingStatements} from '../../host/edits/missing-statements';
 import type {ParsedFile} from '../../host/edits/parsed-file';
 import {Probes} from '../../host/edits/probes';
 import type {Guard} from '../../host/watchdog';
-import {withCallees} from '../blame/duties';
-import type {SourceFunction} from '../blame/functions';
+import type {Ranked} from '../blame/ranking';
 import type {Judged} from '../fix-first';
 import type {RerunBudget} from '../rerun-budget';
 import type {Subject} from '../subject';
+import {isSameStatement, oddsAfterRepair} from './revised-ranking';
 import {TrialRuns} from './trial-runs';
 import {TrialTests} from './trial-tests';
 
-export interface Repair {
-  readonly repaired: SourceFunction;
-  readonly line: number;
-  readonly kind: Edit['kind'];
+export interface Candidate extends Ranked {
+  readonly file: ParsedFile;
+  readonly edit: Edit;
+  /** The chance that this edit undoes the mistake, if its function has the mistake. */
+  readonly share: number;
+}
+
+export interface TrialResults {
+  /** These edits passed all tests. */
+  readonly repairs: readonly Candidate[];
+  readonly misses: readonly Candidate[];
 }
 
 export interface RepairSearch {
   readonly subject: Subject;
   /** @param shownAs a file of the subject, as failures name it. */
   readonly parsed: (shownAs: string) => ParsedFile;
+  /** The names from code that the failures mention. */
+  readonly failureWords: readonly string[];
   readonly judged: readonly Judged[];
   readonly watchdog: Guard;
   readonly budget: RerunBudget;
 }
 
-interface Candidate {
-  readonly suspect: SourceFunction;
-  readonly file: ParsedFile;
-  readonly edit: Edit;
-}
-
 /** Compiling an edit and running it cold costs about as much as this many events. */
 const EVENTS_PER_EDIT = 100;
 const EVENTS_MAX = 100_000;
-/** Each kind of edit gets this many events, so that the later kinds are tried as well. */
-const EVENTS_BY_KIND: Readonly<Record<Edit['kind'], number>> = {
-  'loose end': 15_000, 'exchange': 45_000, 'adjustment': 15_000, 'removal': 10_000,
-  'insertion': 40_000,
+/** An edit counts this many times if it adds a word of the failure that the function lacks. */
+const MENTION_FACTOR = 6;
+/** The share of a function's mistakes that each kind of edit undoes. */
+const SHARES_BY_KIND: Readonly<Record<Edit['kind'], number>> = {
+  'loose end': 0.5, 'exchange': 0.4, 'adjustment': 0.1, 'removal': 0.08, 'insertion': 0.45,
 };
 
-/** @param suspects the most likely first. */
-export async function findRepair(
-  suspects: readonly SourceFunction[], {subject, parsed, judged, watchdog, ...search}: RepairSearch,
-): Promise<Repair | undefined> {
+export async function tryEdits(
+  ranked: readonly Ranked[], search: RepairSearch,
+): Promise<TrialResults> {
   const budget = search.budget.share(EVENTS_MAX);
-  const runs = new TrialRuns(subject, watchdog, budget);
-  const tests = new TrialTests(judged, runs);
+  const runs = new TrialRuns(search.subject, search.watchdog, budget);
+  const tests = new TrialTests(search.judged, runs);
   const mayGoOn = (): boolean => budget.allows() && !runs.hasWaited && tests.hasFailures;
-  const firstRepair = async (some: readonly Candidate[]): Promise<Candidate | undefined> => {
-    const until = budget.spent + EVENTS_BY_KIND[some[0]?.edit.kind ?? 'exchange'];
-    for (const one of some) {
-      if (!mayGoOn() || budget.spent >= until) break;
-      budget.charge(EVENTS_PER_EDIT);
-      if (await tests.allPass(one.file.edited([one.edit]))) return one;
-    }
-    return undefined;
-  };
   const candidates: Candidate[] = [];
+  const results = {repairs: [] as Candidate[], misses: [] as Candidate[]};
   try {
-    for (const shownAs of new Set(suspects.map(({file}) => file))) {
+    for (const shownAs of new Set(ranked.map(({suspect}) => suspect.file))) {
       if (!mayGoOn()) break;
-      const ofFile = suspects.filter(({file}) => file === shownAs);
-      candidates.push(...await candidatesInFile(parsed(shownAs), ofFile, tests));
+      const ofFile = ranked.filter(({suspect}) => suspect.file === shownAs);
+      candidates.push(...await candidatesInFile(ofFile, tests, search));
     }
-    candidates.sort((a, b) => suspects.indexOf(a.suspect) - suspects.indexOf(b.suspect));
-    for (const kind of EDIT_KINDS) {
-      const found = await firstRepair(candidates.filter(({edit}) => edit.kind === kind));
-      if (found === undefined) continue;
-      const {suspect, edit} = await firstRepair(inHelpers(found, candidates)) ?? found;
-      return {repaired: suspect, line: edit.line ?? suspect.line, kind};
+    // The clues were fitted to generated mistakes, so a real one is more often in a far suspect.
+    const promiseOf = ({chance, share}: Candidate): number => Math.sqrt(chance) * share;
+    let waiting = candidates.toSorted((a, b) => promiseOf(b) - promiseOf(a));
+    for (let one = waiting.shift(); one !== undefined && mayGoOn(); one = waiting.shift()) {
+      budget.charge(EVENTS_PER_EDIT);
+      const isRepair = await tests.allPass(one.file.edited([one.edit]));
+      (isRepair ? results.repairs : results.misses).push(one);
+      if (isRepair) waiting = rivalsOf(one, waiting);
     }
-    return undefined;
+    return results;
   } finally {
     await runs.close();
   }
 }
 
-/** Lists the same statement in the helpers of its function. There it serves all their callers. */
-function inHelpers({suspect, edit}: Candidate, all: readonly Candidate[]): readonly Candidate[] {
-  if (!isInsertion(edit.kind)) return [];
-  const helpers = [...withCallees(suspect.callees)].filter(({line}) => line !== suspect.line);
-  return all.filter(other => other.edit.text === edit.text && other.suspect.file === suspect.file &&
-    helpers.some(({line}) => line === other.suspect.line));
+/** Lists the edits that would matter if they were repairs too. */
+function rivalsOf(repair: Candidate, waiting: readonly Candidate[]): Candidate[] {
+  const elsewhere = waiting.filter(({suspect}) => suspect !== repair.suspect);
+  const alike = elsewhere.filter(one => isSameStatement(one, repair));
+  const strong = elsewhere.filter(one => 2 * oddsAfterRepair(one) > oddsAfterRepair(repair));
+  return [...new Set([...alike, ...strong])];
 }
 
 async function candidatesInFile(
-  file: ParsedFile, suspects: readonly SourceFunction[], tests: TrialTests,
+  ranked: readonly Ranked[], tests: TrialTests, {parsed, failureWords}: RepairSearch,
 ): Promise<readonly Candidate[]> {
-  const functions = suspects.flatMap(suspect => {
-    const syntax = file.functionAt(suspect);
-    return syntax === undefined ? [] : [{suspect, syntax}];
+  const file = parsed(ranked[0]!.suspect.file);
+  const functions = ranked.flatMap(one => {
+    const syntax = file.functionAt(one.suspect);
+    return syntax === undefined ? [] : [{...one, syntax}];
   });
   const probes = new Probes(file, functions.map(({syntax}) => syntax));
   await tests.runFailuresWith(probes);
   if (probes.failures === 0) return [];
-  return functions.flatMap(({suspect, syntax}) => {
-    const members = file.classAround(syntax);
-    const missing = members && new MissingStatements(syntax, file, probes, members).edits();
-    return [...new FunctionEdits(syntax, file, probes).all, ...missing ?? []]
-      .map(edit => ({suspect, file, edit}));
+  return functions.flatMap(({suspect, chance, syntax}) => {
+    const edits = [
+      ...new FunctionEdits(syntax, file, probes).all,
+      ...new MissingStatements(syntax, file, probes, failureWords).edits(),
+    ];
+    const lacked = failureWords.filter(word => !suspect.words.has(word));
+    const weightOf = ({text, weight}: Edit): number =>
+      weight * (text.match(/\w+/g)?.some(word => lacked.includes(word)) ? MENTION_FACTOR : 1);
+    const totalsByKind = new Map(EDIT_KINDS.map(kind => [kind, edits
+      .reduce((sum, edit) => sum + (edit.kind === kind ? weightOf(edit) : 0), 0)]));
+    const shareOf = (edit: Edit): number =>
+      SHARES_BY_KIND[edit.kind] * weightOf(edit) / totalsByKind.get(edit.kind)!;
+    return edits.map(edit => ({suspect, chance, file, edit, share: shareOf(edit)}));
   });
 }

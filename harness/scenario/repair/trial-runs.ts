@@ -17,7 +17,7 @@ import type {Subject} from '../subject';
 export interface TrialTest {
   readonly definition: ScenarioDefinition;
   readonly seed: number;
-  /** A run that gets this far counts as passed. Without it, the run must end and be short. */
+  /** A run that gets this far counts as passed. A test may be short only because of the mistake. */
   readonly enoughEvents?: number;
 }
 
@@ -74,17 +74,16 @@ export class TrialRuns {
     }
   }
 
-  async run({definition, seed, enoughEvents}: TrialTest): Promise<TrialVerdict> {
+  async run({definition, seed, enoughEvents = SHORT_EVENTS}: TrialTest): Promise<TrialVerdict> {
     const {subject, host, budget} = this;
     this.isUnclear = false;
     this.turnsOfRun = 0;
-    const eventsMax = enoughEvents ?? SHORT_EVENTS;
-    const outcome = await runIfShort(definition, {subject, host, seed, budget}, eventsMax);
+    const outcome = await runIfShort(definition, {subject, host, seed, budget}, enoughEvents);
     // Much work in one input takes time too, though it is a single event.
-    budget.charge(Math.max(0, this.turnsOfRun / TURNS_PER_EVENT - (outcome?.events ?? eventsMax)));
+    const charged = outcome?.events ?? enoughEvents;
+    budget.charge(Math.max(0, this.turnsOfRun / TURNS_PER_EVENT - charged));
     if (this.isUnclear) return 'unclear';
-    if (outcome === undefined) return enoughEvents === undefined ? 'failed' : 'passed';
-    return outcome.verdict === 'passed' ? 'passed' : 'failed';
+    return outcome === undefined || outcome.verdict === 'passed' ? 'passed' : 'failed';
   }
 
   close(): Promise<void> {

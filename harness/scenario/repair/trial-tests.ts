@@ -2,7 +2,7 @@
  * Chooses the tests that an edit must pass: the shortest failures, a sample of passed tests, and
  * the beginning of a few long ones.
  *
- * Most edits are wrong, so the test that refused the last edit is tried first.
+ * Most edits are wrong, so the tests that refused the last edits are tried first.
  * Read next: trial-runs.ts.
  */
 import type {EditedFile} from '../../host/edits/parsed-file';
@@ -21,13 +21,16 @@ const PROBED_MAX = 3;
 const CASES_MAX = 12;
 /** Events of all other passed tests in the sample. */
 const PASSED_EVENTS_MAX = 20_000;
+const REFUSERS_MAX = 3;
 const LONG_TESTS_MAX = 4;
 /** A long test counts as passed if it gets this far. */
 const LONG_TEST_EVENTS_MAX = 5_000;
 
 export class TrialTests {
-  private failing: TrialTest[];
-  private readonly passing: TrialTest[];
+  private failing: readonly TrialTest[];
+  private readonly passing: readonly TrialTest[];
+  /** The passed tests that have refused an edit, the latest first. */
+  private refusers: readonly TrialTest[] = [];
 
   constructor(all: readonly Judged[], private readonly runs: TrialRuns) {
     const judged = all.filter(mayBeShort);
@@ -56,21 +59,18 @@ export class TrialTests {
   }
 
   async allPass(edited: EditedFile): Promise<boolean> {
-    return this.runs.load(edited) && (await this.countPasses(this.failing) ?? 0) > 0 &&
-      await this.countPasses(this.passing) !== undefined;
-  }
-
-  /** Undefined if one of them fails. */
-  private async countPasses(tests: TrialTest[]): Promise<number | undefined> {
-    let passes = 0;
-    for (const [n, test] of tests.entries()) {
-      const verdict = await this.runs.run(test);
-      if (verdict === 'passed') passes++;
+    const {failing, passing, refusers, runs} = this;
+    if (!runs.load(edited)) return false;
+    let isFixed = false;
+    for (const test of new Set([...failing.slice(0, 1), ...refusers, ...failing, ...passing])) {
+      const [verdict, hadFailed] = [await runs.run(test), failing.includes(test)];
+      isFixed ||= hadFailed && verdict === 'passed';
       if (verdict !== 'failed') continue;
-      tests.unshift(...tests.splice(n, 1));
-      return undefined;
+      if (hadFailed) this.failing = [...new Set([test, ...failing])];
+      else this.refusers = [...new Set([test, ...refusers])].slice(0, REFUSERS_MAX);
+      return false;
     }
-    return passes;
+    return isFixed;
   }
 }
 

@@ -10,6 +10,8 @@ import {Probes} from '../../../harness/host/edits/probes';
 import {nodesIn} from '../../../harness/host/function-facts';
 import {compile, compileAhead, root} from '../../../harness/host/register.js';
 import {Watchdog} from '../../../harness/host/watchdog';
+import {nameOfTop} from '../../../harness/host/watched-code';
+import {filesAskedFor, testsCode} from '../../../harness/scenario/blame/earlier-labs';
 import {isTableOrStory} from '../../../harness/scenario/blame/watched-runs';
 import {findNamed} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
@@ -25,12 +27,14 @@ const MISTAKES = [
   ['another field', '10', 'mapreduce/worker.ts', 'map(split.name,', 'map(split.text,'],
   ['another operator', '2', 'framing.ts', 'bytes > this.limits', 'bytes >= this.limits'],
   ['a mistake that its caller could hide', '3', 'terms.ts', 'term > state.', 'term >= state.'],
+  ['another setting', '6', 'timing.ts', 'settings.heartbeatIntervalMs', 'settings.rpcTimeoutMs'],
   ['a missing await', '7d', 'driver.ts', 'await write();', 'write();'],
 ] as const;
 
 const FORGOTTEN = [
   ['a time', 'transport.ts', 'this.triedAtMs = nowMs;', 'tryToOpen', /One more statement/],
   ['a flag', 'driver.ts', 'this.isOver = true;', 'stop', /One more statement/],
+  ['a call on a field', 'transport.ts', 'this.connection?.close();', 'close', /One more statement/],
   ['a guard', 'driver.ts', 'if (!this.isDue()) return;', 'step', /One more statement/],
   [
     'a sum', 'transport.ts', 'this.waitingBytes += frame.length;', 'send',
@@ -70,7 +74,27 @@ describe('a trial edit', () => {
     });
   }
 
-  it('is only a suspect if the stack of an error points to another function', async () => {
+  it('calls a method of the kit that the hint names', async () => {
+    const file = 'timing.ts';
+    const text = changed(fs.readFileSync(pathOf(file), 'utf8'), 'this.server.startElection();', '');
+    const {named} = await fixFirstFor({file, text}, '6', watchdog);
+
+    expect([named?.place, ...named?.otherPlaces ?? []].join()).to.include('onElectionTimeout (');
+    expect(named?.remark).to.include('One more statement');
+  });
+
+  it('that fails leaves a type error to decide', async () => {
+    const [file, right] = ['driver.ts', 'this.alarmAtMs !== null && '];
+    const text = changed(fs.readFileSync(pathOf(file), 'utf8'), right, '');
+    const {named} = await fixFirstFor({file, text}, '7d', watchdog);
+
+    expect([named?.place.split(' ')[0], named?.isUnsure, named?.remark]).to.deep.equal([
+      'isDue', undefined,
+      `Line ${lineOf(file, right)} has a type error, and the failed tests ran it.`,
+    ]);
+  });
+
+  it('that makes up for a mistake elsewhere does not outrank the stack of an error', async () => {
     const file = 'persistence.ts';
     const student = fs.readFileSync(path.join(root, 'tests/kit/mutants/made/fixtures/seen', file));
     const text = changed(String(student), 'r.from - 1, state.log.termAt(r.from - 1)',
@@ -78,8 +102,8 @@ describe('a trial edit', () => {
     const {named} = await fixFirstFor({file, text}, '7a', watchdog);
 
     expect([named?.place, ...named?.otherPlaces ?? []].map(place => place?.split(' ')[0]))
-      .to.deep.equal(['answer', 'restore']);
-    expect(named?.isUnsure).to.equal(true);
+      .to.deep.equal(['restore', 'answer']);
+    expect(named?.remark).to.equal(undefined);
   });
 
   const ENDLESS = [
@@ -117,7 +141,7 @@ describe('a trial edit', () => {
       new vm.Script(probes.probedFile.code, {filename: name});
       const all = functions.flatMap(node => [
         ...new FunctionEdits(node, file, probes).all,
-        ...new MissingStatements(node, file, probes, file.classAround(node)!).edits(),
+        ...new MissingStatements(node, file, probes, ['close']).edits(),
       ]);
       for (const edit of all) {
         new vm.Script(file.edited([edit]).code, {filename: `${name} ${edit.text}`});
@@ -125,6 +149,27 @@ describe('a trial edit', () => {
       }
     }
     expect(edits).to.be.above(500);
+  });
+
+  it('relies on probes that leave correct code correct, in each lab', async () => {
+    for (const lab of ['0', '1', '2', '3', '6', '7a', '7b', '7c', '7d', '8', '9', '10', '11']) {
+      const named = findNamed(lab);
+      const tests = registry.scenariosNamed(named)
+        .filter(one => isTableOrStory(one) && testsCode(one))
+        .filter((_, n, all) => n % Math.ceil(all.length / 5) === 0);
+      for (const name of filesAskedFor(named, 'reference').filter(one => !one.includes('tests/'))) {
+        const file = new ParsedFile(path.join(root, name), compile(path.join(root, name)));
+        const probes = new Probes(file, file.nodes.filter(node => nameOfTop(node) !== '' &&
+          !file.pathTo(node).slice(1).some(outer => nameOfTop(outer) !== '')));
+        const runs = new TrialRuns(findReference()!, watchdog, new RerunBudget());
+        runs.load(probes.probedFile, probes.see);
+        for (const definition of tests) {
+          expect(await runs.run({definition, seed: definition.seeds[0]!, enoughEvents: 100}),
+            `${name} in ${definition.name}`).to.not.equal('failed');
+        }
+        await runs.close();
+      }
+    }
   });
 
   it('finds no loose end in any correct solution', () => {

@@ -22,6 +22,8 @@ const NAMES = Object.keys(WEIGHTS) as (keyof Clues)[];
 const ROUNDS = 2_000;
 /** A large weight is penalized, so that a rare clue does not get one by luck. */
 const PENALTY = 0.3;
+/** Students have harmless type errors too, so one in this many examples gets one. */
+const DECOY_PERIOD = 5;
 
 export async function examplesIn(
   sample: Sample, watchdog: Watchdog | undefined,
@@ -33,7 +35,9 @@ export async function examplesIn(
     if (!evidence || evidence.failing.length === 0) continue;
     const [finder, suspects] = [new ClueFinder(evidence), ranInAllFailures(evidence)];
     const culprit = suspects.findIndex(one => isPlaceOf(mutant, functionPlace(one)));
-    const cluesBySuspect = suspects.map(one => finder.against(one));
+    const decoy = examples.length % DECOY_PERIOD === 0 ? examples.length % suspects.length : -1;
+    const cluesBySuspect = suspects.map((one, n) =>
+      ({...finder.against(one), ...n === decoy ? {mistyped: 1} : {}}));
     if (culprit !== -1) examples.push({cluesBySuspect, culprit});
   }
   return examples;

@@ -44,6 +44,14 @@ const reference = path.join(root, 'reference');
 /** Characters of a statement that are enough to know it. */
 const STATEMENT_MOST = 60;
 
+export function referenceOptions(): ts.CompilerOptions {
+  return ts.getParsedCommandLineOfConfigFile(
+    path.join(root, 'tsconfig.reference.json'), {},
+    {...ts.sys, onUnRecoverableConfigFileDiagnostic: ({messageText}) => {
+      throw new Error(String(messageText));
+    }})!.options;
+}
+
 /**
  * @param isChosen which files are changed; all if absent.
  * @param folder holds these files, if they are not the reference's.
@@ -51,11 +59,7 @@ const STATEMENT_MOST = 60;
 export function makeMutants(
   isChosen: (file: string) => boolean = () => true, folder = reference,
 ): readonly MadeFunction[] {
-  const {options} = ts.getParsedCommandLineOfConfigFile(
-    path.join(root, 'tsconfig.reference.json'), {},
-    {...ts.sys, onUnRecoverableConfigFileDiagnostic: ({messageText}) => {
-      throw new Error(String(messageText));
-    }})!;
+  const options = referenceOptions();
   // Tests from outside cannot see every small change of a whole server. See ../wrapped/ instead.
   const labs = allLabs().filter(({isFromScratch}) => isFromScratch !== true);
   const files = labs.flatMap(({number, files: ofLab}) => ofLab

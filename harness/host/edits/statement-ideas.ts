@@ -1,0 +1,239 @@
+/**
+ * Lists the statements that a function may lack.
+ *
+ * A forgotten statement ties up a loose end, repeats one from elsewhere in the file, calls a
+ * function, or updates a field.
+ * Promises: statements are made of the student's names and the failure's, never of the reference's.
+ * Read next: missing-statements.ts, which finds places for them; class-members.ts.
+ */
+import type {AnyNode, Function as FunctionNode} from 'acorn';
+import {isFunction, isOwnMember, mainName, nodesIn, wordsInNode} from '../function-facts';
+import {nameOfTop} from '../watched-code';
+import type {ClassMembers, LooseEnd} from './class-members';
+import {mayBeAlike} from './function-edits';
+import type {ParsedFile} from './parsed-file';
+import type {Kinds, Probes} from './probes';
+
+export interface StatementIdea {
+  readonly text: string;
+  readonly kind: 'loose end' | 'insertion';
+  /** How likely it is, compared with the other ideas of its kind. */
+  readonly weight: number;
+}
+
+interface Callable {
+  readonly name: string;
+  /** 'this.save' or 'handOut'. */
+  readonly callee: string;
+  readonly node: AnyNode & FunctionNode;
+}
+
+const WEIGHTS = {oftenForgotten: 5, copy: 1, call: 1, guard: 8, update: 0.4, kitCall: 4} as const;
+const COPY_LENGTH_MAX = 100;
+const OFTEN_FORGOTTEN = new RegExp('^(?:clear(?:Timeout|Interval)\\(this\\.\\w+\\)|' +
+  'this\\.\\w+(?:\\(\\)|\\.clear\\(\\)| = (?:0|false|null|undefined|\\[\\])));$');
+
+export class StatementIdeas {
+  private readonly members: ClassMembers | undefined;
+  private readonly nodes: readonly AnyNode[];
+  private readonly callables: readonly Callable[];
+  private readonly lackedWords: readonly string[];
+  /** A function that only computes a result is not expected to do more. */
+  private readonly isQuery: boolean;
+  private readonly kindsByField = new Map<string, string | undefined>();
+
+  /** @param failureWords the names from code that the failures mention. */
+  constructor(
+    private readonly top: AnyNode, private readonly file: ParsedFile,
+    private readonly probes: Probes, failureWords: readonly string[],
+  ) {
+    this.members = file.classAround(top);
+    this.nodes = nodesIn(top);
+    this.isQuery = !hasEffects(top) &&
+      this.nodes.some(node => node.type === 'ReturnStatement' && node.argument != null);
+    const ownWords = wordsInNode(top);
+    this.lackedWords = failureWords.filter(word => !ownWords.includes(word));
+    this.callables = [
+      ...this.members?.methods.map(method => [method, 'this.', method.value] as const) ?? [],
+      ...file.nodes.filter(node => node.type === 'FunctionDeclaration')
+        .filter(node => file.parentOf(node).type === 'Program')
+        .map(node => [node, '', node] as const),
+    ].filter(([declared]) => declared !== top).map(([declared, prefix, node]) =>
+      ({name: nameOfTop(declared), callee: prefix + nameOfTop(declared), node}));
+    const fields = this.members?.nodes.filter(({type}) => type === 'ThisExpression')
+      .flatMap(node => [...probes.fieldsOf(node)]) ?? [];
+    for (const [name, kind] of fields) if (kind !== undefined) this.kindsByField.set(name, kind);
+  }
+
+  /** @param locals the variables that can be read at the place. */
+  at(locals: readonly string[]): readonly StatementIdea[] {
+    const weighted = (texts: readonly string[], weight: number): readonly StatementIdea[] => texts
+      .map(text => ({
+        text, kind: 'insertion',
+        weight: OFTEN_FORGOTTEN.test(text) ? WEIGHTS.oftenForgotten : weight,
+      }));
+    const ideas = [
+      ...(this.members?.looseEnds ?? []).flatMap(end => this.tyingUp(end, locals))
+        .map((text): StatementIdea => ({text, kind: 'loose end', weight: 1})),
+      ...weighted(this.kitCalls(locals), WEIGHTS.kitCall),
+      ...weighted(this.copies(locals), WEIGHTS.copy),
+      ...weighted(this.ownCalls(locals), WEIGHTS.call),
+      ...weighted(this.guards(), WEIGHTS.guard),
+      ...weighted(this.members?.fields.flatMap(one => this.updates(one, locals)) ?? [],
+        WEIGHTS.update),
+    ];
+    return ideas.filter(({text}, n) => ideas.findIndex(other => other.text === text) === n)
+      .filter(({text, kind}) => !this.isQuery || kind === 'loose end' || text.endsWith('return;'));
+  }
+
+  /** The names of the functions that a statement may affect. */
+  get functionNames(): readonly string[] {
+    return this.callables.map(({name}) => name);
+  }
+
+  /** Calls the methods that the failure mentions, on the objects that the kit has handed over. */
+  private kitCalls(locals: readonly string[]): readonly string[] {
+    const {file, probes} = this;
+    const values = ['', 'null', ...locals.filter(name => isPlain(this.kindsOfLocal(name)))];
+    return (this.members?.nodes ?? this.nodes)
+      .filter(node => isOwnMember(node) || locals.includes(file.source(node)))
+      .flatMap(node => this.lackedWords
+        .filter(word => probes.fieldsOf(node).get(word) === 'function')
+        .flatMap(word => values.map(value => `${file.source(node)}.${word}(${value});`)));
+  }
+
+  /** Copies short statements and guards from elsewhere in the file. */
+  private copies(locals: readonly string[]): readonly string[] {
+    const {file, members} = this;
+    return file.nodes.filter(isCopyable)
+      .filter(node => node.end - node.start <= COPY_LENGTH_MAX)
+      .filter(node => file.pathTo(node).some(isFunction))
+      .filter(node => file.classAround(node) === members || !/\bthis\b/.test(file.source(node)))
+      .filter(node => !file.source(node).includes(`this.${nameOfTop(this.top)}(`))
+      .flatMap(node => {
+        const text = file.source(node).replace(/\s+/g, ' ');
+        const [missing, ...others] = file.localsAt(node)
+          .filter(name => !locals.includes(name) && usesVariable(text, name));
+        if (missing === undefined) return [text];
+        // A field may hold the value that is a variable there.
+        return others.length > 0 || members?.fields.includes(missing) !== true ? []
+          : [text.replace(variablePattern(missing), `this.${missing}`)
+            .replace(`this.${missing}.`, `this.${missing}?.`)];
+      });
+  }
+
+  /** A call of one of its own callers would rarely end. */
+  private ownCalls(locals: readonly string[]): readonly string[] {
+    const callers = new Set([nameOfTop(this.top)]);
+    for (const called of callers) {
+      for (const {name, node} of this.callables) {
+        if (wordsInNode(node).includes(called)) callers.add(name);
+      }
+    }
+    return this.callables.filter(({name, node}) => hasEffects(node) && !callers.has(name))
+      .flatMap(one => this.callsOf(one, locals)).map(call => `${call};`);
+  }
+
+  private guards(): readonly string[] {
+    const flags = this.members?.fields.filter(name => this.kindsByField.get(name) === 'boolean');
+    const tests = this.callables.filter(({node}) => node.params.length === 0 && !hasEffects(node))
+      .filter(({name}) => /^(?:is|has|may|can|should)[A-Z]/.test(name));
+    return [
+      ...flags?.map(name => `this.${name}`) ?? [],
+      ...tests.flatMap(({callee}) => [`${callee}()`, `!${callee}()`]),
+    ].map(test => `if (${test}) return;`);
+  }
+
+  /** Unlike a loose end, an update only uses values whose kind is known to fit. */
+  private updates(field: string, locals: readonly string[]): readonly string[] {
+    const kind = this.kindsByField.get(field);
+    const plain = locals.filter(name => isPlain(this.kindsOfLocal(name)));
+    switch (kind) {
+      case undefined: case 'Object': return [];
+      case 'Map': case 'Set': return plain.map(name => `this.${field}.delete(${name});`);
+      case 'Array': return locals.map(name => `this.${field}.push(${name});`);
+      default:
+        return this.fillings(field, locals.filter(name => this.kindsOfLocal(name).has(kind)));
+    }
+  }
+
+  private tyingUp({kind, name}: LooseEnd, locals: readonly string[]): readonly string[] {
+    if (kind === 'unstopped') return [`clearTimeout(this.${name});`];
+    if (kind === 'unfilled') return this.fillings(name, locals);
+    const uncalled = this.callables
+      .filter(one => this.members?.looseEnds.some(end => end.name === one.name));
+    const method = uncalled.find(one => one.name === name);
+    if (method === undefined) return [];
+    const calls = this.callsOf(method, locals);
+    if (hasEffects(method.node)) return calls.map(call => `${call};`);
+    const actions = uncalled.filter(({node}) => hasEffects(node))
+      .flatMap(one => this.callsOf(one, locals));
+    return calls.flatMap(test => [
+      ...actions.map(action => `if (${test}) ${action};`),
+      `if (${test}) return;`, `if (!${test}) return;`,
+    ]);
+  }
+
+  /** Parameters get the local variables of the same names. A single one may get any other. */
+  private callsOf({callee, node}: Callable, locals: readonly string[]): readonly string[] {
+    const parameters = node.params.map(mainName);
+    if (parameters.every(name => locals.includes(name))) {
+      return [`${callee}(${parameters.join(', ')})`];
+    }
+    if (parameters.length > 1) return [];
+    const wanted = this.kindsOfLocal(parameters[0]!, nodesIn(node));
+    return locals.filter(name => mayBeAlike(wanted, this.kindsOfLocal(name)))
+      .map(name => `${callee}(${name})`);
+  }
+
+  private fillings(field: string, locals: readonly string[]): readonly string[] {
+    const [target, kind] = [`this.${field}`, this.kindsByField.get(field)];
+    const wanted: Kinds = new Set(kind === undefined ? [] : [kind]);
+    const lists = this.members?.fields
+      .filter(other => other !== field && this.kindsByField.get(other) === 'Array') ?? [];
+    const assigned = locals.filter(name => mayBeAlike(wanted, this.kindsOfLocal(name)))
+      .map(name => `${target} = ${name};`);
+    switch (kind) {
+      case 'boolean': return [`${target} = true;`];
+      case 'number': return [`${target}++;`, ...assigned];
+      case 'Set': return locals.map(name => `${target}.add(${name});`);
+      case 'Map':
+        return locals.slice(1).map((value, n) => `${target}.set(${locals[n]}, ${value});`);
+      case 'Array':
+        return [
+          ...lists.map(other => `${target} = this.${other};`),
+          ...locals.map(name => `${target}.push(${name});`),
+        ];
+      default: return assigned;
+    }
+  }
+
+  private kindsOfLocal(name: string, nodes = this.nodes): Kinds {
+    return new Set(nodes.filter(one => one.type === 'Identifier' && one.name === name)
+      .flatMap(one => [...this.probes.kindsOf(one)]));
+  }
+}
+
+function hasEffects(node: AnyNode): boolean {
+  return nodesIn(node).some(({type}) => type === 'ExpressionStatement');
+}
+
+function isPlain(kinds: Kinds): boolean {
+  return kinds.has('string') || kinds.has('number');
+}
+
+/** A statement with an effect, or a guard without a result. Neither may wait for a promise. */
+function isCopyable(node: AnyNode): boolean {
+  const isGuard = node.type === 'IfStatement' && node.alternate == null &&
+    node.consequent.type === 'ReturnStatement' && node.consequent.argument == null;
+  return (isGuard || node.type === 'ExpressionStatement') &&
+    !nodesIn(node).some(({type}) => /^(?:Await|Yield)Expression$|^Super$/.test(type));
+}
+
+function variablePattern(name: string): RegExp {
+  return new RegExp(`(?<![.\\w$])${name.replaceAll('$', '\\$')}(?![\\w$])`, 'g');
+}
+
+function usesVariable(text: string, name: string): boolean {
+  return variablePattern(name).test(text.replaceAll('...', ''));
+}
