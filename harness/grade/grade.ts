@@ -96,6 +96,8 @@ export interface FunctionToFix {
   readonly place: string;
   /** Places to look at if that function is right, the most likely first. */
   readonly otherPlaces?: readonly string[];
+  /** True if `place` is only the most likely of several places. */
+  readonly isUnsure?: boolean;
   /** Names of the failed tests, of those that students have, that ran through it. */
   readonly scenarios: readonly string[];
 }

@@ -191,7 +191,8 @@ class Grading {
     this.typeErrors = await typesChecked;
     const ofTypeScript = all.filter(({task}) => this.languageOf(task.lab, texts) === undefined);
     const fixFirst = await functionToFixOn(
-      stage, ofTypeScript.toSorted((a, b) => a.task.lab.number - b.task.lab.number), compile);
+      stage, ofTypeScript.toSorted((a, b) => a.task.lab.number - b.task.lab.number),
+      {compile, typeErrors: this.typeErrors});
     await stage.close();
     return fixFirst;
   }

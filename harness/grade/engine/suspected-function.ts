@@ -6,6 +6,7 @@
  * Read next: scenario/fix-first.ts, which students' own runs use as well.
  */
 import {testsCode} from '../../scenario/blame/earlier-labs';
+import type {TypeErrorPlace} from '../../scenario/blame/evidence';
 import {functionToFix} from '../../scenario/fix-first';
 import type {Judged} from '../../scenario/fix-first';
 import {needsOf} from '../../scenario/labs';
@@ -22,9 +23,13 @@ const DEADLINE_MS = 5_000;
  *
  * @param findings of all labs that were graded, on the student's own files.
  * @param compile is called if something is to run.
+ * @param typeErrors as the stage reports them: 'skeleton/log.ts:12 TS2532: …'.
  */
 export async function functionToFixOn(
-  stage: Stage, findings: readonly Finding[], compile: () => Promise<void>,
+  stage: Stage, findings: readonly Finding[],
+  {compile, typeErrors}: {
+    readonly compile: () => Promise<void>; readonly typeErrors: readonly string[];
+  },
 ): Promise<{readonly lab: Lab; readonly found: FunctionToFix} | undefined> {
   const lab = labToExplain(findings);
   if (lab === undefined) return undefined;
@@ -32,11 +37,15 @@ export async function functionToFixOn(
   const host = stage.newHost({isWatched: true, deadlineMs: DEADLINE_MS});
   try {
     const judged = findings.filter(({task}) => task.lab === lab && !task.isHidden).map(judgedAs);
-    const named = await functionToFix(judged, stage.subject, {host});
+    const named = await functionToFix(judged, stage.subject,
+      {host, typeErrors: typeErrors.flatMap(placeOfTypeError)});
     if (named === undefined) return undefined;
-    const {place, otherPlaces, through} = named;
-    const scenarios = through.map(({name}) => name);
-    return {lab, found: {place, scenarios, ...otherPlaces === undefined ? {} : {otherPlaces}}};
+    const {place, otherPlaces, isUnsure, through} = named;
+    const found = {
+      place, scenarios: through.map(({name}) => name),
+      ...otherPlaces === undefined ? {} : {otherPlaces}, ...isUnsure === true ? {isUnsure} : {},
+    };
+    return {lab, found};
   } catch {
     return undefined;
   } finally {
@@ -56,6 +65,11 @@ function labToExplain(findings: readonly Finding[]): Lab | undefined {
   const isEarlier = ({task: {lab}}: Finding): boolean => labs.includes(lab.number);
   const areGraded = labs.every(number => findings.some(({task}) => task.lab.number === number));
   return areGraded && !failures.some(isEarlier) ? first.task.lab : undefined;
+}
+
+function placeOfTypeError(error: string): readonly TypeErrorPlace[] {
+  const [, file, line, text] = /^(\S+):(\d+) (.*)$/.exec(error) ?? [];
+  return file === undefined || text === undefined ? [] : [{file, line: Number(line), text}];
 }
 
 function wasEnded({told: {cause}}: Finding): boolean {

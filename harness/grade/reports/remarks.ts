@@ -26,6 +26,8 @@ export interface CostlyFunction {
   readonly lab: number;
   /** 'becomeLeader (skeleton/election.ts:120)'. */
   readonly place: string;
+  /** It stands before the place, and tells how sure the kit is. */
+  readonly label: 'Fix first' | 'The most likely suspect';
   /** Places to look at if that function is right. */
   readonly otherPlaces: readonly string[];
   /** Number of failed tests that ran through it. */
@@ -44,12 +46,13 @@ export function costlyFunctionOf(
 ): CostlyFunction | undefined {
   const found = labs.find(({fixFirst}) => fixFirst !== undefined);
   if (found === undefined) return undefined;
-  const {place, scenarios, otherPlaces = []} = found.fixFirst!;
+  const {place, scenarios, otherPlaces = [], isUnsure} = found.fixFirst!;
   const tests = found.scenarios.filter(one =>
     scenarios.includes(one.name) && one.verdict === 'failed' && seen(one));
   if (tests.length === 0) return undefined;
   return {
     lab: found.lab, place, otherPlaces, tests: tests.length,
+    label: isUnsure === true ? 'The most likely suspect' : 'Fix first',
     points: tests.reduce((sum, {points, pointsMost}) => sum + pointsMost - points, 0),
   };
 }

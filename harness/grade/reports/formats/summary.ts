@@ -68,9 +68,9 @@ function pointsByLab(grade: Grade): readonly string[] {
 function fixFirst(grade: Grade, showsTotal: boolean): readonly string[] {
   const named = costlyFunctionOf(grade, ({visibility}) => visibility === 'visible');
   if (named === undefined) return [];
-  const {place, otherPlaces, tests, points} = named;
+  const {label, place, otherPlaces, tests, points} = named;
   const worth = showsTotal ? `, worth ${roundPoints(points)} points` : '';
-  return ['', `Fix first: ${oneLine(place)}. ${counted(tests, 'failed test')} ran through it` +
+  return ['', `${label}: ${oneLine(place)}. ${counted(tests, 'failed test')} ran through it` +
     `${worth}.`, ...otherPlaces.map(other => `Or else: ${oneLine(other)}.`)];
 }
 

@@ -86,9 +86,9 @@ ${howItWasGraded(grade, reader)}`;
 function whereToBegin(grade: Grade): Content {
   const named = costlyFunctionOf(grade);
   if (named !== undefined) {
-    const {lab, place, otherPlaces, tests, points} = named;
+    const {lab, label, place, otherPlaces, tests, points} = named;
     const others = otherPlaces.map(other => html` Or else: <code>${brief(other, 200)}</code>.`);
-    return html`<p class="lead">Fix first: <code>${brief(place, 200)}</code> in
+    return html`<p class="lead">${label}: <code>${brief(place, 200)}</code> in
 <a href="#lab-${lab}">lab ${lab}</a>. ${countOf(tests, 'failed test')} ran through it, worth
 ${pointsText(points)} points.${others}</p>`;
   }

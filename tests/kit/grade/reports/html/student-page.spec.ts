@@ -42,6 +42,11 @@ describe('the page of a student', () => {
       : {...lab, fixFirst: {place, scenarios: failed}}));
     expect(textOf(named)).to.include(`Fix first: ${place} in lab 4`)
       .and.include(`${failed.length} failed test`);
+
+    const unsure = pageOf(grade.labs.map(lab => lab.lab !== 4 ? lab
+      : {...lab, fixFirst: {place, scenarios: failed, isUnsure: true}}));
+    expect(textOf(unsure)).to.include(`The most likely suspect: ${place}`)
+      .and.not.include('Fix first');
   });
 
   it('compares no ways a lab was run where some of its tests are not shown', () => {
