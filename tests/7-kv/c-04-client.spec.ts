@@ -372,10 +372,10 @@ function expectFollowed(
         : [{who: '', what: 'each operation before this one was refused once, too, and then done'}],
     ],
     why: FOLLOWS_HINTS,
-    hint: n === 1 ? 'Does receive ask the named server right away, or only after a pause? A ' +
-      'pause is for refusals that name nobody, or that keep coming.'
-      : 'If your client counts hints, when does the count begin at 0 again?',
-    functions: ['kv-client.receive'],
+    hint: n === 1 ? 'Does receive ask the server in leaderHint right away, or only after a ' +
+      'pause? A pause is for refusals that name nobody, or that keep coming.'
+      : 'If your client counts hints, does the count begin at 0 again for each operation?',
+    functions: [...n === 1 ? [] : ['kv-client.set', 'kv-client.@Promise'], 'kv-client.receive'],
   });
 }
 

@@ -11,7 +11,7 @@ import type {Fact, Origin} from '../../harness/world/lab-failure';
 import {isDeepStrictEqual} from 'node:util';
 import {
   ALARM_MOVED, DEAD_DISK, DISK_ORDER, IN_ORDER, LEAVING_ORDER, ONE_AT_A_TIME, REWRITTEN_FIRST,
-  RINGS, SAFE_FIRST, STARTED, STOPPED,
+  RINGS, SAFE_FIRST, STARTED, STOPPED, SYNC_NOT_BEGUN,
 } from './d-driver-rules';
 import type {Finding, Rule} from './d-rule';
 import {effectWords, eventWords, leavingWords} from './d-words';
@@ -153,8 +153,9 @@ export class DriverRecord {
     let written = 0;
     let safe = 0;
     let writtenAtRewrite = 0;
+    let needed = 0;
     const begun = new Map<number, number>();
-    return this.first(event => {
+    const finding = this.first(event => {
       if (event.kind === 'append' || event.kind === 'rewrite') {
         written += writesCovered(event, wanted.slice(written));
       }
@@ -164,12 +165,15 @@ export class DriverRecord {
         safe = Math.max(safe, begun.get(event.n) ?? 0);
       }
       if (!isLeaving(event)) return undefined;
-      const needed = needs[left++] ?? 0;
+      needed = needs[left++] ?? 0;
       if (needed <= safe) return undefined;
       return needed === writtenAtRewrite
         ? [REWRITTEN_FIRST, `The driver ${leavingWords(event)} before its rewrite had resolved`]
         : [SAFE_FIRST, `The driver ${leavingWords(event)} before its sync had resolved`];
     });
+    const hasBegun = [...begun.values()].some(covered => covered >= needed);
+    const isOfSync = finding?.rule === SAFE_FIRST && wanted[needed - 1]?.kind === 'append';
+    return isOfSync && !hasBegun ? {...finding, origin: SYNC_NOT_BEGUN} : finding;
   }
 
   /** For each effect that leaves, how many writes stand before the last sync in front of it. */

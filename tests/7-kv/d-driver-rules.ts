@@ -3,6 +3,7 @@
  *
  * Source: skeleton/driver.ts, whose numbers they have.
  */
+import type {Origin} from '../../harness/world/lab-failure';
 import type {Rule} from './d-rule';
 
 export const ONE_AT_A_TIME: Rule = {
@@ -52,6 +53,14 @@ export const SAFE_FIRST: Rule = {
   source: 'Figure 2, "Persistent state"',
   hint: 'Has a sync resolved that began after the last record on which this message or answer ' +
     'depends?',
+};
+
+export const SYNC_NOT_BEGUN: Origin = {
+  text: 'The machine had asked for a sync before that, and the driver had not begun it yet.',
+  hint: 'What does your code note when an effect asks for a sync? Do all later messages and ' +
+    'answers wait because of that note, even those of later inputs?',
+  // The function that appends records also carries out the other effects.
+  functions: ['driver.@append', 'driver.@sync'],
 };
 
 export const REWRITTEN_FIRST: Rule = {
@@ -115,6 +124,7 @@ export const RINGS: Rule = {
   why: 'A timer that rings early starts an election against a leader who is alive; one that does ' +
     'not ring leaves a cluster without a leader.',
   hint: 'Which alarm is set when the timeout fires, and what does parts.now() say?',
+  functions: ['driver.@setTimeout', 'driver.@now'],
 };
 
 const IS_MISSED = 'The machine does nothing by itself. If its timer is late or never rings, a ' +
@@ -138,6 +148,7 @@ export const ALARM_MOVED: Rule = {
   ...RINGS,
   hint: 'The former alarm was due, but an input before the timer has set a new one. Is the timer ' +
     'input still in your queue, or in a batch that you have already taken from it?',
+  functions: ['driver.@step', 'driver.@setTimeout'],
 };
 
 export const STARTED: Rule = {

@@ -173,13 +173,13 @@ export const LEFT_OPEN = {
       'once, instead of calling onBytes?',
   },
   opened: {
-    ...CLOSED, functions: ['transport.close', 'transport.send'],
+    ...CLOSED, functions: ['transport.close'],
     hint: 'S1 had opened this connection before the end. Does close() end those, too?',
   },
   opening: {
-    ...CLOSED, functions: ['transport.send', 'transport.close'],
+    ...CLOSED, functions: ['transport.@connect', 'transport.@write', 'transport.close'],
     hint: 'This connection was still being opened at the end. When it is ready, do you check ' +
-      'whether the transport has ended, before you call onClose and write?',
+      'whether the transport has ended, before you call onClose() and write()?',
   },
   openedLater: {
     ...CLOSED, functions: ['transport.send'],

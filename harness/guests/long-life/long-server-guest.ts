@@ -194,6 +194,7 @@ class PlayedServer {
       'the last command': log.entryAt(log.lastIndex)?.command,
       'nextIndex[S2]': nextIndex[OTHER], 'matchIndex[S2]': matchIndex[OTHER],
       'snapshot.lastIncludedIndex': snapshot?.lastIncludedIndex, 'snapshot.data': snapshot?.data,
+      'log.lastIncludedIndex': snapshot ? log.lastIncludedIndex : undefined,
     };
     return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
   }

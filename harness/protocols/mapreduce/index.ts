@@ -13,6 +13,7 @@ import {JobLedger} from './job-ledger';
 import {JobRules} from './job-rules';
 import {MapReduce} from './map-reduce';
 import {notation} from './notation';
+import {originInJob} from './origins';
 import {searchedJob} from './searched-job';
 import {shapesOf} from './shapes';
 import {harbourTexts} from './texts';
@@ -77,6 +78,7 @@ export const protocol: Protocol<JobAsked, Verbs> = {
     return {
       verbs: {mapReduce, byHand}, boot: () => mapReduce.boot(), rows: () => mapReduce.rows,
       whatAllDid: () => mapReduce.whatAllDid(),
+      originOf: parts => originInJob(parts, ledger, mapReduce.isFinished),
     };
   },
 };

@@ -110,8 +110,8 @@ export class JobLedger {
   }
 
   /** A reduce task without pairs has no result but one, so a coordinator need not give it. */
-  private isEmpty({number}: LedgerTask): boolean {
-    return this.of('map').every(({result}) =>
+  isEmpty({kind, number}: LedgerTask): boolean {
+    return kind === 'reduce' && this.of('map').every(({result}) =>
       result?.kind === 'map' && result.partitions[number]?.length === 0);
   }
 

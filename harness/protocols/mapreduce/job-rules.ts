@@ -219,10 +219,13 @@ export class JobRules implements Observer {
 
   private refuse({rule, form = '', claim, facts, why, functions = [this.running]}: Broken): void {
     if (!this.isChecked(rule)) return;
+    // Until the first task is given out, the memory is nearly as startJob has made it.
+    const hasBegun = this.ledger.tasks.some(({assignments}) => assignments.length > 0);
+    const suspects = new Set([...functions, ...hasBegun ? [] : ['startJob']]);
     throw new LabFailure({
       kind: 'contract', rule, form, claim: `${claim}.`, facts,
       why: {source: 'the coordinator', text: why},
-      isOfLastInput: true, functions: functions.map(name => `mapreduce/coordinator.${name}`),
+      isOfLastInput: true, functions: [...suspects].map(name => `mapreduce/coordinator.${name}`),
     });
   }
 }

@@ -47,7 +47,7 @@ function differenceOf(
 ): Pick<FailureParts, 'form' | 'claim' | 'functions'> {
   const key = keyOf(line);
   const same = found.filter(one => keyOf(one) === key);
-  if (line === '' || (same.length === 0 && keyOf(other) < key)) {
+  if (line === '' || (same.length === 0 && other !== '' && keyOf(other) < key)) {
     return {
       form: 'more',
       claim: `The result has the line "${other}" — no text holds such a word.`,

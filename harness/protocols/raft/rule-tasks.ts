@@ -61,6 +61,13 @@ const TABLE: readonly Row[] = [
     'follows-who-sends-a-snapshot', 'enters-the-term-of-a-snapshot', 'knows-who-sent-the-snapshot',
     'snapshot-resets-the-timer', 'replaced-leader-resets-no-timer', 'follows-no-replaced-leader',
     'answers-a-replaced-leader-in-its-term', 'refuses-snapshots-of-a-replaced-leader',
+    'answers-a-snapshot', 'answers-a-snapshot-in-its-term', 'confirms-the-snapshot',
+    'confirms-an-installed-snapshot', 'confirms-a-snapshot-it-has', 'has-the-last-included-entry',
+    'keeps-what-follows-the-snapshot', 'snapshot-keeps-what-follows', 'applies-the-snapshot',
+  ]],
+  [['compaction.takeSnapshot'], ['snapshot-up-to-the-right-index']],
+  [['compaction.installSnapshotFor', 'compaction.takeSnapshot'], [
+    'names-the-last-included-entry', 'restored-by-a-snapshot',
   ]],
   [['kv-store.apply', 'kv-store.outcomeOf'], [
     'operations-have-their-outcome', 'one-outcome-of-one-request', 'answers-with-a-fitting-outcome',
@@ -75,6 +82,7 @@ const TABLE: readonly Row[] = [
     'no-snapshot-each-time', 'snapshots-pay-for-themselves', 'few-snapshots', 'stores-little',
   ]],
   [['kv-store.snapshot', 'kv-store.restore', 'kv-server.restore'], ['state-survives-restarts']],
+  [['kv-store.snapshot'], ['small-snapshots']],
   [['kv-client.receive'], [
     'client-asks-again', 'client-does-not-flood', 'client-repeats-its-question',
     'client-stays-with-the-leader', 'late-answers-count',

@@ -85,7 +85,7 @@ function originIn(
   return originOf(parts, {
     views: servers.map(id => cluster.view(id))
       .filter(({id, isUp}) => isUp && !playedByTest.has(id) && !world.isPaused(id)),
-    size: servers.length, steps: world.trace.steps, nowMs: world.nowMs,
+    size: servers.length, steps: world.trace.steps, nowMs: world.nowMs, heartbeatIntervalMs,
     resendMs: isTimed ? rpcTimeoutMs + 2 * heartbeatIntervalMs : undefined,
   }, lab);
 }

@@ -39,7 +39,7 @@ const HINTS: HintTable = {
   'one-holder-at-a-time': ({parts: {form = ''}}) => HOLDER_HINTS[form]!,
   'gives-back-its-own': 'Does release check whose id is in the register before every attempt to ' +
     'write, and name the version that it has just read?',
-  'asks-now-and-then': 'Does that loop pause before it tries again?',
+  'asks-now-and-then': 'Does that loop pause with wait() before it tries again, and await that?',
 
   'command-done-once': sessionHint,
   'repeat-changes-nothing': sessionHint,
@@ -81,7 +81,7 @@ const HINTS: HintTable = {
     'mover has already moved the shard? Does it pass on everything else unchanged?',
   'arrives-before-current': 'Does changeTo await every move before it writes the register? Does ' +
     'moveShard also install a shard that has no keys?',
-  'nobody-keeps-what-left': 'Does moveShard ask the old group to drop the shard, and await that?',
+  'nobody-keeps-what-left': 'Does moveShard call mover.drop() for the old group, and await that?',
   'done-when-current': 'Can changeTo resolve although its write was refused, or after a timeout? ' +
     'Does it read the register again to make sure?',
 

@@ -35,7 +35,7 @@ const TABLE: readonly Row[] = [
     'stores-little', 'snapshots-pay-for-themselves',
   ]],
   [['delete', 'set'], ['service-forgets-old-requests']],
-  [['leaderHint'], ['client-follows-each-hint', 'client-does-not-flood']],
+  [['leaderHint'], ['client-does-not-flood']],
   [['read'], ['service-does-not-do', 'two-of-five-decide-nothing']],
   [['setTimeout', 'now'], ['driver-rings-in-time']],
   [['failed'], ['driver-fails-once', 'driver-keeps-silent-without-disk']],

@@ -31,10 +31,14 @@ export function bySituation(hints: Situations): (run: FailedRun) => string | Adv
   return run => {
     const input = lastInput(run);
     const type = input?.kind === 'receive' ? fieldsOf(input.message)?.['type'] : undefined;
+    const about = (hint: string | undefined, ...functions: readonly string[]): Advice | undefined =>
+      hint === undefined ? undefined : {hint, functions};
     const applies: readonly (readonly [boolean, string | Advice | undefined])[] = [
-      [input?.kind === 'boot' && usesOwnDisk(run), hints.restart],
-      [type === 'InstallSnapshot', hints.install],
-      [type === 'InstallSnapshotResults', hints.installResults],
+      [input?.kind === 'boot' && usesOwnDisk(run),
+        about(hints.restart, 'persistence.restore', 'persistence.answer')],
+      [type === 'InstallSnapshot', about(hints.install, 'compaction.handleInstallSnapshot')],
+      [type === 'InstallSnapshotResults',
+        about(hints.installResults, 'compaction.receiveInstallSnapshotResults')],
       [hasSnapshot(run), hints.snapshot],
       [hasRestarted(run) && usesOwnDisk(run), hints.restarted],
     ];

@@ -4,8 +4,8 @@
  * Read next: outcome-advice.ts, for wrong outcomes.
  */
 import type {FailedRun, HintTable} from '../../../scenario/advice';
-import type {Step} from '../../../world/trace';
 import {retryingFunctions} from '../origins/missing-answer';
+import {lastCalledBox} from '../origins/missing-timer';
 import {outcomeAdvice, unansweredAdvice} from './outcome-advice';
 import type {FailedRaftRun} from './raft-run';
 
@@ -44,7 +44,8 @@ export const SERVICE_HINTS: HintTable<FailedRaftRun> = {
   'no-snapshot-below-the-limit': 'Does apply compare raft.storedBytes with raft.snapshotBytes ' +
     'before it takes a snapshot?',
   'no-snapshot-each-time': 'If the state alone is larger than snapshotBytes, is a snapshot ' +
-    'always due? Compare storedBytes with the size of your last snapshot, too.',
+    'always due? Note the size of the state when you call raft.takeSnapshot, and compare ' +
+    'storedBytes with that, too.',
   'snapshots-pay-for-themselves': 'raft.storedBytes only changes after the input is over. Does ' +
     'apply notice that it has just taken a snapshot?',
 
@@ -65,11 +66,6 @@ export const SERVICE_HINTS: HintTable<FailedRaftRun> = {
   'late-answers-count': 'Does receive accept an outcome with the right serial from any server, ' +
     'or only from the one that was asked last?',
 };
-
-function lastCalledBox(steps: readonly Step[]): string {
-  const call = steps.findLast(step => step.kind === 'input' && step.input.kind === 'call');
-  return call?.kind === 'input' ? call.box : '';
-}
 
 function requestHint({parts: {form = ''}}: FailedRun): string {
   if (form.startsWith('server')) {

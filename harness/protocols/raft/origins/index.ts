@@ -3,8 +3,8 @@
  *
  * Promises: decides no verdict, and costs a run that passes nothing.
  * Read next: state-writers.ts, lost-in-restart.ts and leftover-timer.ts, for a wrong state;
- * missing-link.ts, missing-round.ts and missing-vote.ts, for something that never happened;
- * wrong-answer.ts.
+ * missing-link.ts, missing-round.ts, missing-timer.ts and missing-vote.ts, for something that never
+ * happened; wrong-answer.ts and wrong-value.ts.
  */
 import type {FailureParts, Origin, RuleId} from '../../../world/lab-failure';
 import {Exchanges} from './exchanges';
@@ -16,9 +16,11 @@ import type {StuckCluster} from './missing-link';
 import {
   earlierRound, missingOwnEntry, missingRefusal, missingRound, roundsAsText,
 } from './missing-round';
+import {missingTimer} from './missing-timer';
 import {missingVote} from './missing-vote';
-import {stateWriter, wrongSnapshot} from './state-writers';
+import {logBesideSnapshot, stateWriter, wrongSnapshot} from './state-writers';
 import {wrongAnswer} from './wrong-answer';
+import {wrongValue} from './wrong-value';
 
 /** Beside failures of progress, these rules say that something has not happened. */
 const OF_MISSING_WORK: ReadonlySet<RuleId | undefined> = new Set<RuleId>([
@@ -32,13 +34,14 @@ export function originOf(
   parts: FailureParts, cluster: Omit<StuckCluster, 'exchanges'>, lab: number,
 ): Origin | undefined {
   const {views, steps} = cluster;
-  const written = wrongSnapshot(steps) ?? lostInRestart(parts, views, steps) ??
-    stateWriter(parts, views, steps) ?? leftoverTimer(parts, steps) ??
-    wrongAnswer(parts, views, steps);
+  const written = wrongSnapshot(steps) ?? logBesideSnapshot(steps) ??
+    lostInRestart(parts, views, steps) ?? stateWriter(parts, views, steps) ??
+    leftoverTimer(parts, steps) ?? wrongAnswer(parts, views, steps) ?? wrongValue(parts, steps) ??
+    (cluster.resendMs === undefined ? undefined : missingTimer(parts, cluster));
   const isMissing = parts.kind === 'progress' || OF_MISSING_WORK.has(parts.rule);
   if (written !== undefined) return written;
   if (!isMissing) {
-    return missingOwnEntry(parts, views) ?? earlierRound(parts, steps) ??
+    return missingOwnEntry(parts, views, steps) ?? earlierRound(parts, steps) ??
       roundsAsText(parts, steps) ??
       (lab === ELECTION_LAB ? missingVote(parts, steps, cluster.size) : undefined);
   }

@@ -15,7 +15,7 @@ import {reportedRole} from './missing-round';
 import {turnsOf} from './turns';
 
 /** Most clients set their timeout in a helper, whose name is their own choice. */
-const TIMEOUT = 'kv-client.@requestTimeoutMs';
+export const CLIENT_TIMEOUT = 'kv-client.@requestTimeoutMs';
 /** A client that backs off may pause for seconds, so only a longer silence is reported. */
 const SILENCE_MS_MIN = 5_000;
 
@@ -70,7 +70,7 @@ function silentClient(
     text: `${client} still waits, but it has sent no request since t=${sinceMs}ms.`,
     hint: 'Does every request set a timer, including a retry and one that follows a leaderHint? ' +
       'Can receive stop the timer, and then neither set a new one nor resolve the promise?',
-    functions: ['kv-client.receive', TIMEOUT],
+    functions: ['kv-client.receive', CLIENT_TIMEOUT],
   };
 }
 
@@ -103,10 +103,10 @@ export function retryingFunctions(client: string, steps: readonly Step[]): reado
   // The trace of a long wait no longer has the call.
   const own = call?.kind === 'call' ? [`kv-client.${call.method}`] : [];
   const heard = inputs.findLastIndex(({kind}) => kind === 'receive');
-  if (heard < called) return [TIMEOUT, ...own];
+  if (heard < called) return [CLIENT_TIMEOUT, ...own];
   // The first timer after a refusal may be a pause that receive has set.
-  return heard < 0 || inputs.length - heard > 2 ? [TIMEOUT, 'kv-client.receive', ...own]
-    : ['kv-client.receive', TIMEOUT, ...own];
+  return heard < 0 || inputs.length - heard > 2 ? [CLIENT_TIMEOUT, 'kv-client.receive', ...own]
+    : ['kv-client.receive', CLIENT_TIMEOUT, ...own];
 }
 
 function unanswered(leader: ServerView, {clientId, serial}: KvRequest): Origin | undefined {
@@ -121,6 +121,8 @@ function unanswered(leader: ServerView, {clientId, serial}: KvRequest): Origin |
     functions: ['kv-server.handleRequest'],
   } : {
     text: `The request was applied on ${id} at index ${index}, but it was not answered.`,
+    hint: 'Does handleRequest keep `respond` under the index of the new entry? Does apply look ' +
+      'it up under that index, and call it on every path?',
     functions: ['kv-server.apply', 'kv-server.handleRequest'],
   };
 }

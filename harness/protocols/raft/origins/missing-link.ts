@@ -23,6 +23,7 @@ export interface StuckCluster {
   readonly steps: readonly Step[];
   readonly exchanges: Exchanges;
   readonly nowMs: number;
+  readonly heartbeatIntervalMs: number;
   /** A leader sends again within this time. Undefined where only the test makes it send. */
   readonly resendMs: number | undefined;
 }

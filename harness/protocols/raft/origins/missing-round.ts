@@ -21,16 +21,24 @@ const OF_ALLOWED_READS: ReadonlySet<RuleId | undefined> =
 /** An answer to an older round comes from a follower that was away, and says nothing on digits. */
 const RECENT_ROUNDS = 4;
 
-/** Undefined unless a read was stale, and the latest leader has no entry of its term. */
+/** Undefined unless the latest leader has allowed a stale read, and has no entry of its term. */
 export function missingOwnEntry(
-  {rule}: FailureParts, views: readonly ServerView[],
+  {rule}: FailureParts, views: readonly ServerView[], steps: readonly Step[],
 ): Origin | undefined {
-  const [leader, ...others] = views.filter(({state}) => state.role === 'leader');
-  if (rule !== 'reads-show-what-was-applied' || !leader || others.length > 0) return undefined;
-  const {id, log, state: {currentTerm}} = leader;
+  if (rule !== 'reads-show-what-was-applied') return undefined;
+  const reader = lastAnsweredCall(steps)?.box;
+  const leader = views.find(({id, state}) => id === reader && state.role === 'leader');
+  if (leader === undefined) return undefined;
+  const isReplaced = views.some(({state}) => state.currentTerm > leader.state.currentTerm);
+  return isReplaced ? undefined : noOwnEntry(leader);
+}
+
+function noOwnEntry({id, log, state: {currentTerm}}: ServerView): Origin | undefined {
   return log.at(-1)?.term === currentTerm ? undefined : {
     text: `${id} leads term ${currentTerm}, but it has appended no entry of that term.`,
-    functions: ['reads.leadershipBegan'],
+    hint: 'Does leadershipBegan in reads.ts call server.append(null)? A read must wait until ' +
+      'that entry is applied.',
+    functions: ['reads.leadershipBegan', 'reads.@append'],
   };
 }
 
@@ -97,12 +105,12 @@ function lastAnsweredCall(steps: readonly Step[]): Step & {kind: 'input'} | unde
     .findLast(({input}) => input.kind === 'call' && input.callId === callId);
 }
 
-/** Undefined if a round has begun since the oldest read that waits at a leader. */
+/** Finds the first thing that the oldest read at a leader waits for in vain. */
 export function missingRound({rule}: FailureParts, cluster: StuckCluster): Origin | undefined {
   if (!OF_WAITING_READS.has(rule)) return undefined;
-  return cluster.views.filter(({state, log}) =>
-    state.role === 'leader' && log.at(-1)?.term === state.currentTerm)
-    .map(view => roundNotBegun(view, cluster) ?? notAllowed(view, cluster))
+  return cluster.views.filter(({id, state}) =>
+    state.role === 'leader' && oldestWaitingRead(id, cluster.steps) !== undefined)
+    .map(view => noOwnEntry(view) ?? roundNotBegun(view, cluster) ?? notAllowed(view, cluster))
     .find(origin => origin !== undefined);
 }
 
@@ -197,11 +205,12 @@ function roundNotBegun(
         'round? Does currentRound return it?'
       : 'This read arrived while another one was waiting. Who begins the next round when the ' +
         'current one is confirmed?',
-    functions: read.isAlone ? ['reads.read', 'reads.currentRound']
-      : ['reads.roundAnswered', 'reads.read'],
+    functions: read.isAlone ? ['reads.read', 'reads.currentRound'] : ['reads.roundAnswered'],
   };
 }
 
+/** The function that allows reads has to look at lastApplied, whatever its name. */
+const ALLOWING = 'reads.@lastApplied';
 const MAJORITY_ONLY = 'Not every follower has answered. Is a majority enough for your code, and ' +
   'does the leader count itself?';
 
@@ -231,8 +240,8 @@ function notAllowed(
     return {
       text: `${text} After that, ${leader} applied the first entry of its term.`,
       hint: 'Nothing else was missing then. Does entriesApplied look at the reads that are ' +
-        `confirmed, and do they wait for the right index?${majority}`,
-      functions: ['reads.entriesApplied', 'reads.roundAnswered', 'reads.read'],
+        `confirmed, and compare lastApplied with the right index?${majority}`,
+      functions: ['reads.entriesApplied', 'reads.roundAnswered', 'reads.read', ALLOWING],
       steps: [deciding.sequence, applied.sequence],
     };
   }

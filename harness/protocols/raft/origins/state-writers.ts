@@ -12,6 +12,7 @@ import {fieldsOf} from '../../../world/notation';
 import type {Fields} from '../../../world/notation';
 import type {Step} from '../../../world/trace';
 import type {ServerView} from '../cluster/server-view';
+import {turnsOf} from './turns';
 
 const RESTORE = 'persistence.restore';
 const TAKE = 'compaction.takeSnapshot';
@@ -59,6 +60,26 @@ export function wrongSnapshot(steps: readonly Step[]): Origin | undefined {
         `${saved[0]}, but its log had lastIncluded=${boundary}. The two must be equal.`,
       hint: `Does ${name} give state.snapshot and the log the same index, and the term of the ` +
         'entry at that index? Does answer save state.snapshot unchanged?',
+      functions: [writer],
+    };
+  }
+  return undefined;
+}
+
+/** Makes the same comparison for guests/long-life/long-server-guest.ts, whose disk is played. */
+export function logBesideSnapshot(steps: readonly Step[]): Origin | undefined {
+  for (const {input, effects} of turnsOf(steps)) {
+    const value = effects.find(one => one.kind === 'result')?.value ?? '';
+    if (input.kind !== 'call' || !value.includes('"log.lastIncludedIndex"')) continue;
+    const {'snapshot.lastIncludedIndex': end, 'log.lastIncludedIndex': start} =
+      fieldsOf(value) ?? {};
+    if (end === start) continue;
+    const writer = [RESTORE, TAKE, INSTALL].find(name => name.endsWith(`.${input.method}`));
+    return writer === undefined ? undefined : {
+      text: `After ${input.method}, the snapshot had lastIncludedIndex ${JSON.stringify(end)}, ` +
+        `but the log had ${JSON.stringify(start)}. The two must be equal.`,
+      hint: `Does ${input.method} call discardThrough or resetTo on every path that sets ` +
+        'state.snapshot, with the same index?',
       functions: [writer],
     };
   }

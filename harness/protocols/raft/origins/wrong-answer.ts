@@ -3,36 +3,30 @@
  *
  * Paper: §7, §8.
  * Promises: a mistake is named only if a model store with that mistake gives the very same outcome.
- * Read next: kv-answers.ts; model-store.ts.
+ * Read next: kv-answers.ts; model-store.ts; damaged-snapshot.ts.
  */
 import {kvModel} from '../../../linearizability/kv-model';
-import type {KvOutcome} from '../../../raft/kv-messages';
 import type {FailureParts, Origin, RuleId} from '../../../world/lab-failure';
+import {fieldsOf} from '../../../world/notation';
 import type {Step} from '../../../world/trace';
 import type {ServerView} from '../cluster/server-view';
+import {
+  EVERY_ENTRY_HINT, applyStep, describeAnswer, outcomeWith, writesToKey,
+} from './answer-context';
+import type {Run} from './answer-context';
+import {damagedSnapshot} from './damaged-snapshot';
 import {answersIn} from './kv-answers';
-import type {GivenAnswer, Restore} from './kv-answers';
+import type {GivenAnswer} from './kv-answers';
 import {isKvCommand, modelOutcome} from './model-store';
-import type {Commands, Damage} from './model-store';
+import type {Commands} from './model-store';
 
 const OF_OUTCOMES: ReadonlySet<RuleId | undefined> = new Set<RuleId>([
   'operations-have-their-outcome', 'linearizable-history', 'appends-once',
   'one-outcome-of-one-request',
 ]);
 
-/** A snapshot that is taken late is tried with up to this many entries too many. */
-const ENTRIES_AHEAD_MAX = 5;
-
-const EVERY_ENTRY_HINT = 'Does KvServer.apply give every entry to the store, also on a ' +
-  'follower, where nobody waits for it? If so, did the store take that write for a retry?';
-
-interface Run {
-  readonly commands: Commands;
-  readonly steps: readonly Step[];
-}
-
 export function wrongAnswer(
-  {rule}: FailureParts, views: readonly ServerView[], steps: readonly Step[],
+  {rule, form = ''}: FailureParts, views: readonly ServerView[], steps: readonly Step[],
 ): Origin | undefined {
   const commands = OF_OUTCOMES.has(rule) ? appliedCommands(views) : [];
   if (commands.length === 0) return undefined;
@@ -41,8 +35,12 @@ export function wrongAnswer(
   if (unlogged !== undefined) return answeredWithoutEntry(unlogged);
   const answer = answers.find(one => isWrong(one, commands));
   if (answer === undefined) return undefined;
+  const run = {commands, steps};
   return earlyRead(answer, commands) ?? damagedSnapshot(answer, commands, steps) ??
-    skippedUnawaited(answer, {commands, steps}) ?? performedLateCopy(answer, {commands, steps});
+    skippedUnawaited(answer, run) ?? performedLateCopy(answer, run) ??
+    // A history that shows a write done twice has said so already, in the clients' terms.
+    (form.startsWith('twice') ? undefined : performedRetry(answer, run)) ??
+    (wasReadBefore(answer, answers) ? undefined : ignoredWrite(answer, run));
 }
 
 /**
@@ -58,7 +56,7 @@ function hasNoEntry({command: {session, operation}, applied}: GivenAnswer, all: 
 
 function answeredWithoutEntry(answer: GivenAnswer): Origin {
   return {
-    text: `${inWords(answer)}, but it had applied no entry with that request.`,
+    text: `${describeAnswer(answer)}, but it had applied no entry with that request.`,
     why: {
       source: '§8',
       text: 'A write gets its outcome when its entry is applied. Only the retry of a write that ' +
@@ -75,22 +73,6 @@ function answeredWithoutEntry(answer: GivenAnswer): Origin {
       functions: ['kv-server.apply', 'kv-server.handleRequest'],
     },
   };
-}
-
-function damagedSnapshot(
-  answer: GivenAnswer, commands: Commands, steps: readonly Step[],
-): Origin | undefined {
-  const {command, outcome, restores} = answer;
-  const restore = restores.at(-1);
-  // A server that is merely behind gives the outcome of its own log, whatever it has restored.
-  if (restore === undefined || outcome === outcomeWith({}, answer, commands)) return undefined;
-  const isAsRestored = command.operation.op === 'get' &&
-    outcome === modelOutcome(commands.slice(0, restore.index), command);
-  const run = {commands, steps};
-  return isAsRestored ? skippedWrites(answer, restore, run)
-    : lostSession(answer, restore, commands) ?? lostEntry(answer, restore, commands) ??
-      repeatedEntries(answer, restore, run) ?? keptValue(answer, restore, run) ??
-      lostValue(answer, restore, run);
 }
 
 /** Empty if a command has a form that the model does not know. */
@@ -120,7 +102,7 @@ function earlyRead(answer: GivenAnswer, commands: Commands): Origin | undefined 
   const isOld = command.operation.op === 'get' && applied >= committedAtArrival &&
     outcome === modelOutcome(commands.slice(0, appliedAtArrival), command);
   return !isOld ? undefined : {
-    text: `${inWords(answer)}. That was the value when the request arrived, at index ` +
+    text: `${describeAnswer(answer)}. That was the value when the request arrived, at index ` +
       `${appliedAtArrival}. By the time of the answer, ${server} had applied index ${applied}.`,
     why: {
       source: '§8',
@@ -129,7 +111,7 @@ function earlyRead(answer: GivenAnswer, commands: Commands): Origin | undefined 
     },
     hint: 'Does handleRequest look at the store only after raft.read() has resolved? Does apply ' +
       'give each entry to the store at once, even if nobody waits for it?',
-    functions: ['kv-server.handleRequest', 'kv-server.apply'],
+    functions: ['kv-server.handleRequest', 'kv-server.apply', 'kv-store.apply'],
   };
 }
 
@@ -141,7 +123,7 @@ function skippedUnawaited(answer: GivenAnswer, {commands, steps}: Run): Origin |
   if (index === undefined || outcome === outcomeWith({}, answer, commands) ||
     outcome !== outcomeWith({skipped}, answer, commands)) return undefined;
   return {
-    text: `${inWords(answer)}, as if it had left out the writes to that key for which it ` +
+    text: `${describeAnswer(answer)}, as if it had left out the writes to that key for which it ` +
       `answered no client. The last of them is at index ${index}.`,
     why: {
       source: '§5.3, §8',
@@ -161,8 +143,8 @@ function performedLateCopy(answer: GivenAnswer, {commands, steps}: Run): Origin 
     isLateCopy(one, commands) && outcome === outcomeWith({repeated: [one]}, answer, commands));
   if (index === undefined) return undefined;
   return {
-    text: `${inWords(answer)}, as if it had performed the entry at index ${index}. An entry ` +
-      'before that one has a higher serial of the same client.',
+    text: `${describeAnswer(answer)}, as if it had performed the entry at index ${index}. An ` +
+      'entry before that one has a higher serial of the same client.',
     why: {
       source: '§8',
       text: 'A copy of a request may reach the log after its client\'s next operation. It was ' +
@@ -175,232 +157,79 @@ function performedLateCopy(answer: GivenAnswer, {commands, steps}: Run): Origin 
   };
 }
 
+function performedRetry(answer: GivenAnswer, {commands, steps}: Run): Origin | undefined {
+  const {server, outcome, applied, restores} = answer;
+  if (restores.length > 0 || outcome === outcomeWith({}, answer, commands)) return undefined;
+  const repeated = writesToKey(answer, commands, {after: 0, upTo: applied})
+    .filter(index => firstCopy(commands[index - 1], commands) < index);
+  const index = repeated.at(-1);
+  if (index === undefined) return undefined;
+  if (outcome !== outcomeWith({repeated}, answer, commands)) return undefined;
+  const first = firstCopy(commands[index - 1], commands);
+  const store = ['kv-store.apply', 'kv-store.outcomeOf'];
+  // With a working outcomeOf, a retry that arrives so late gets no second entry.
+  const appended = steps.filter(step => step.kind === 'effect')
+    .find(({effect}) => effect.kind === 'changed' && holdsEntry(effect.log, index));
+  const [firstApplied = Infinity] = applyStep(first, steps, server);
+  const wasKnown = appended?.box === server && firstApplied < appended.sequence;
+  return {
+    text: `${describeAnswer(answer)}, as if it had performed both the entry at index ${first} ` +
+      `and its retry at index ${index}.` +
+      (wasKnown ? ' It had applied the first one before it appended the retry.' : ''),
+    steps: [first, index].flatMap(one => applyStep(one, steps.toReversed(), server)),
+    hint: 'Does KvStore.apply note the serial and the outcome of each command, and look there ' +
+      'first? Does outcomeOf return that outcome, even if it is null, false or 0?',
+    functions: wasKnown ? store.toReversed() : store,
+  };
+}
+
+/** @param change the JSON text of `{from, entries}`. */
+function holdsEntry(change: string | null, index: number): boolean {
+  const {from, entries} = fieldsOf(change ?? '{}') ?? {};
+  return typeof from === 'number' && Array.isArray(entries) && entries[index - from] !== undefined;
+}
+
+/** The first index with the same clientId and serial. Infinity for a command without a session. */
+function firstCopy(command: Commands[number] | undefined, commands: Commands): number {
+  const session = command?.session;
+  return session == null ? Infinity : 1 + commands.findIndex(one =>
+    one?.session?.clientId === session.clientId && one.session.serial === session.serial);
+}
+
+/** Only a get shows the whole value. Another outcome may match the model by chance. */
+function ignoredWrite(answer: GivenAnswer, {commands, steps}: Run): Origin | undefined {
+  const {server, command, outcome, applied, restores, unawaited} = answer;
+  if (command.operation.op !== 'get' || restores.length > 0) return undefined;
+  if (outcome === outcomeWith({}, answer, commands)) return undefined;
+  const index = writesToKey(answer, commands, {after: 0, upTo: applied}).findLast(one =>
+    !unawaited.includes(one) && outcome === outcomeWith({skipped: [one]}, answer, commands));
+  const write = index === undefined ? undefined : commands[index - 1]?.operation;
+  if (index === undefined || write === undefined) return undefined;
+  const writing = ['kv-store.apply', 'kv-store.@op'];
+  return {
+    text: `${describeAnswer(answer)}, as if ${kvModel.describeInput(write)} had changed nothing. ` +
+      `It had applied that entry at index ${index}.`,
+    steps: applyStep(index, steps.toReversed(), server),
+    ...'value' in write && write.value === '' ? {
+      hint: 'Does your store tell an absent key from "", both when it writes and when it reads?',
+      functions: ['kv-store.read', ...writing],
+    } : {
+      hint: 'Does your store keep the new value, and treat every string as a key? Did it take ' +
+        'that write for a retry? Does a get always read the current value?',
+      functions: [...writing, 'kv-store.read', 'kv-server.apply'],
+    },
+  };
+}
+
+/** A server that keeps what it has read may repeat it, however right its store is. */
+function wasReadBefore(answer: GivenAnswer, all: readonly GivenAnswer[]): boolean {
+  return all.slice(0, all.indexOf(answer)).some(({server, command: {operation}, outcome}) =>
+    server === answer.server && outcome === answer.outcome && operation.op === 'get' &&
+    operation.key === answer.command.operation.key);
+}
+
 function isLateCopy(index: number, commands: Commands): boolean {
   const session = commands[index - 1]?.session;
   return session != null && commands.slice(0, index - 1).some(one =>
     one?.session?.clientId === session.clientId && one.session.serial > session.serial);
-}
-
-function skippedWrites(answer: GivenAnswer, restore: Restore, {commands, steps}: Run): Origin {
-  const [index = 0] = writesToKey(answer, commands, {after: restore.index, upTo: answer.applied});
-  const isSnapshotSound = isSavedBefore(index, restore, steps);
-  return {
-    text: `${inWords(answer)}. That was the value at index ${restore.index}, where its snapshot ` +
-      `ends. It has applied a write to that key at index ${index}, to no effect.`,
-    evidence: restored(answer, restore),
-    steps: [...restoreStep(answer, restore, steps), ...applyStep(index, steps, answer.server)],
-    ...isSnapshotSound ? {
-      why: {
-        source: '§5.3, §7',
-        text: 'After a snapshot, every server applies each later entry to its store, whether it ' +
-          'leads or not. A server that leaves one out gives wrong answers once it leads.',
-      },
-      hint: EVERY_ENTRY_HINT, functions: ['kv-server.apply', 'kv-store.apply'],
-    } : {
-      hint: 'Did the store take that write for a retry? Is the snapshot a copy of all values and ' +
-        'all sessions, or can later commands still change an object in it?',
-      functions: ['kv-store.snapshot', 'kv-store.apply', 'kv-server.apply'],
-    },
-  };
-}
-
-/** An entry cannot have changed a snapshot that a disk held before anybody applied the entry. */
-function isSavedBefore(index: number, {snapshot}: Restore, steps: readonly Step[]): boolean {
-  const [applied = 0] = applyStep(index, steps);
-  return steps.some(step => step.sequence < applied && step.kind === 'effect' &&
-    step.effect.kind === 'rewrite' && step.effect.records.some(one => one.includes(snapshot)));
-}
-
-function lostSession(
-  answer: GivenAnswer, restore: Restore, commands: Commands,
-): Origin | undefined {
-  const {index, snapshot} = restore;
-  const retrying = retryingClients(answer, restore, commands);
-  if (retrying.length === 0) return undefined;
-  if (answer.outcome !== outcomeWith({sessionsLostAt: index}, answer, commands)) return undefined;
-  const clientIds = commands.slice(0, index).flatMap(one => one?.session?.clientId ?? []);
-  const isSaved = (id: string): boolean => snapshot.includes(JSON.stringify(id).slice(1, -1));
-  const unsaved = retrying.find(id => !isSaved(id));
-  const hasSessions = clientIds.some(isSaved);
-  const contents = `${unsaved === undefined ? 'contains' : 'lacks'} the clientId ` +
-    `${JSON.stringify(unsaved ?? retrying[0])} of the retry`;
-  return {
-    text: `${inWords(answer)}, as if it had lost its sessions when it restored the snapshot. ` +
-      `That snapshot ${hasSessions ? contents : 'contains no clientId'}.`,
-    why: {
-      source: '§7, §8',
-      text: 'A snapshot replaces the entries from which a server knows its clients. If the ' +
-        'sessions do not come back with it, a retry is performed a second time.',
-    },
-    evidence: restored(answer, restore),
-    ...hasSessions && unsaved === undefined ? {
-      hint: 'Does restore bring all sessions back, in the form that apply looks for? Does ' +
-        'snapshot keep the last serial and the outcome of each?',
-      functions: ['kv-store.restore', 'kv-store.snapshot', 'kv-store.apply'],
-    } : {
-      hint: 'Print what KvStore.snapshot returns. Does it keep every session, whatever its ' +
-        'outcome, as plain JSON?',
-      functions: ['kv-store.snapshot'],
-    },
-  };
-}
-
-/** The clients that repeated, after the snapshot, a write to the answer's key from before it. */
-function retryingClients(
-  answer: GivenAnswer, {index}: Restore, commands: Commands,
-): readonly string[] {
-  const before = commands.slice(0, index).flatMap(one => one?.session ?? []);
-  return writesToKey(answer, commands, {after: index, upTo: answer.applied})
-    .flatMap(at => commands[at - 1]?.session ?? [])
-    .filter(({clientId, serial}) =>
-      before.some(one => one.clientId === clientId && one.serial >= serial))
-    .map(({clientId}) => clientId);
-}
-
-function lostEntry(answer: GivenAnswer, restore: Restore, commands: Commands): Origin | undefined {
-  // A server that has restored a short state takes its next snapshot of that state.
-  const skipped = [[restore], answer.restores].map(all => all.map(({index}) => index))
-    .find(indexes => answer.outcome === outcomeWith({skipped: indexes}, answer, commands));
-  return skipped === undefined ? undefined : {
-    text: `${inWords(answer)}, as if each snapshot that it restored lacked its last entry ` +
-      `(index ${[...new Set(skipped)].join(', ')}).`,
-    why: {
-      source: '§7, Figure 12',
-      text: 'A server that restores a snapshot goes on with the entry after its index. An entry ' +
-        'up to that index that is not in the state is lost.',
-    },
-    evidence: restored(answer, restore),
-    hint: 'Does apply give the entry to the store before it takes a snapshot? Does the snapshot ' +
-      'hold the state as it is then, and get the index of that entry?',
-    functions: ['kv-server.apply', 'kv-store.snapshot'],
-  };
-}
-
-function repeatedEntries(
-  answer: GivenAnswer, restore: Restore, {commands, steps}: Run,
-): Origin | undefined {
-  const {index} = restore;
-  const later = commands.slice(index, answer.applied);
-  const ahead = 1 + later.slice(0, ENTRIES_AHEAD_MAX).findIndex((_, n) => answer.outcome ===
-    modelOutcome([...commands.slice(0, index + n + 1), ...later], answer.command));
-  return ahead === 0 ? undefined : {
-    text: `${inWords(answer)}, as if its snapshot up to index ${index} already held the entry ` +
-      `at index ${index + ahead}, which it then applied again.`,
-    why: {
-      source: '§7, Figure 12',
-      text: 'A server that restores a snapshot goes on with the entry after its index. A later ' +
-        'entry that is already in the state takes effect twice.',
-    },
-    evidence: restored(answer, restore),
-    steps: [
-      ...restoreStep(answer, restore, steps),
-      ...applyStep(index + ahead, steps.filter(({atMs}) => atMs >= restore.atMs), answer.server),
-    ],
-    hint: 'Which index do you pass to raft.takeSnapshot? Is it that of the last entry that the ' +
-      'store has applied when you call KvStore.snapshot, and does that return a copy?',
-    functions: ['kv-server.apply', 'kv-store.snapshot'],
-  };
-}
-
-function keptValue(
-  answer: GivenAnswer, restore: Restore, {commands, steps}: Run,
-): Origin | undefined {
-  const {index, appliedBefore} = restore;
-  const {key} = answer.command.operation;
-  const valueAt = (upTo: number): KvOutcome | undefined =>
-    modelOutcome(commands.slice(0, upTo), {session: null, operation: {op: 'get', key}});
-  const skipped = writesToKey(answer, commands, {after: appliedBefore, upTo: index});
-  // An absent key may as well be missing from the snapshot.
-  if (valueAt(appliedBefore) === null) return undefined;
-  if (answer.outcome !== outcomeWith({skipped}, answer, commands)) return undefined;
-  const isDeleted = valueAt(index) === null;
-  return {
-    text: `${inWords(answer)}, as if it had kept its old value of that key when it restored the ` +
-      `snapshot. By index ${index}, the key was ${isDeleted ? 'deleted' : 'changed'}.`,
-    why: {
-      source: '§7; Figure 13, step 8',
-      text: 'A snapshot replaces everything that the store held before. A key that is not in ' +
-        'the snapshot is absent afterwards.',
-    },
-    evidence: restored(answer, restore),
-    steps: [...applyStep(skipped.at(-1) ?? 0, steps), ...restoreStep(answer, restore, steps)],
-    hint: 'Does KvStore.restore forget all old keys, or only add those of the snapshot? Does ' +
-      'KvServer.restore always call it?',
-    functions: ['kv-store.restore', 'kv-server.restore'],
-  };
-}
-
-function lostValue(
-  answer: GivenAnswer, restore: Restore, {commands, steps}: Run,
-): Origin | undefined {
-  const skipped = writesToKey(answer, commands, {after: 0, upTo: restore.index});
-  if (answer.outcome !== outcomeWith({skipped}, answer, commands)) return undefined;
-  const key = JSON.stringify(answer.command.operation.key);
-  // A snapshot may itself be JSON text, so the key may be quoted twice.
-  const hasKey = (snapshot: string): boolean =>
-    snapshot.includes(key) || snapshot.includes(JSON.stringify(key).slice(1, -1));
-  const isInAnother = steps.some(step =>
-    step.kind === 'effect' && step.effect.kind === 'restore' && hasKey(step.effect.snapshot));
-  const isSaved = hasKey(restore.snapshot);
-  const makers = ['kv-store.snapshot', 'kv-server.apply'];
-  return {
-    text: `${inWords(answer)}, as if that key had been absent after it restored the snapshot. ` +
-      `That snapshot ${isSaved ? 'contains' : 'lacks'} the text ${key}` +
-      `${isInAnother && !isSaved ? ', but another snapshot of this run contains it' : ''}.`,
-    why: {
-      source: '§5.3, §7',
-      text: 'A snapshot replaces all entries up to its index. A value that does not come back ' +
-        'with it is lost.',
-    },
-    evidence: restored(answer, restore),
-    steps: [...applyStep(skipped.at(-1) ?? 0, steps), ...restoreStep(answer, restore, steps)],
-    ...isSaved ? {
-      hint: 'Does restore bring all values back, in the form that the store looks for? Does ' +
-        'KvServer.restore always call it?',
-      functions: ['kv-store.restore', 'kv-server.restore', 'kv-store.snapshot'],
-    } : {
-      hint: 'Does apply give every entry to the store, also on a follower, where nobody waits ' +
-        'for it? Does snapshot keep every key, as plain JSON?',
-      functions: isInAnother ? makers.toReversed() : makers,
-    },
-  };
-}
-
-/** The indexes of the entries that write to the key of the answer. */
-function writesToKey(
-  {command}: GivenAnswer, commands: Commands,
-  {after, upTo}: {readonly after: number; readonly upTo: number},
-): readonly number[] {
-  return commands.slice(after, upTo).flatMap((one, n) =>
-    one?.operation.key === command.operation.key && one.operation.op !== 'get'
-      ? [after + n + 1] : []);
-}
-
-/** The first step that applies the entry, as a sequence number. Empty if the trace has none. */
-function applyStep(index: number, steps: readonly Step[], server?: string): readonly number[] {
-  const found = steps.find(step => step.kind === 'effect' && step.effect.kind === 'apply' &&
-    step.effect.index === index && step.box === (server ?? step.box));
-  return found === undefined ? [] : [found.sequence];
-}
-
-function restoreStep(
-  {server}: GivenAnswer, {atMs}: Restore, steps: readonly Step[],
-): readonly number[] {
-  return steps.filter(step => step.kind === 'effect' && step.effect.kind === 'restore' &&
-    step.box === server && step.atMs === atMs).map(({sequence}) => sequence);
-}
-
-function outcomeWith(
-  damage: Damage, {command, applied}: GivenAnswer, commands: Commands,
-): KvOutcome | undefined {
-  return modelOutcome(commands.slice(0, applied), command, damage);
-}
-
-function restored({server}: GivenAnswer, {index, atMs}: Restore): NonNullable<Origin['evidence']> {
-  return {who: server, atMs, what: `restored a snapshot to index ${index}`};
-}
-
-function inWords({server, atMs, command: {operation}, outcome}: GivenAnswer): string {
-  return `At t=${atMs}ms, ${server} answered ${kvModel.describeInput(operation)} with ` +
-    (kvModel.describeOutput(operation, outcome) || 'null');
 }

@@ -1,0 +1,87 @@
+/**
+ * Finds where a value came from over which the service or a client has stopped.
+ *
+ * The stack of such a failure shows the function that used the value, which is often right.
+ * Paper: §8.
+ * Read next: index.ts.
+ */
+import {kvModel} from '../../../linearizability/kv-model';
+import type {KvRequest} from '../../../raft/kv-messages';
+import type {FailureParts, Origin} from '../../../world/lab-failure';
+import type {Step} from '../../../world/trace';
+import {Exchanges} from './exchanges';
+import {turnsOf} from './turns';
+import type {Turn} from './turns';
+
+export function wrongValue(parts: FailureParts, steps: readonly Step[]): Origin | undefined {
+  const {rule, claim} = parts;
+  if (rule !== 'survives-every-input' && rule !== 'keeps-the-contract') return undefined;
+  const turns = turnsOf(steps);
+  const last = turns.at(-1);
+  if (last === undefined) return undefined;
+  if (rule === 'survives-every-input') return nullCommand(parts, last);
+  if (claim.includes(' answered {"ok":true}:')) return undefinedOutcome(last, steps);
+  return claim.includes(', which is no server') ? unchosenServer(last, turns) : undefined;
+}
+
+function nullCommand({claim, stack = []}: FailureParts, {box, effects}: Turn): Origin | undefined {
+  const applied = effects.findLast(one => one.kind === 'apply');
+  const isInApply = stack.some(frame => /\bapply \(.*kv-server\.ts/.test(frame));
+  if (applied?.command !== 'null' || !isInApply || !/\bnull\b/.test(claim)) return undefined;
+  return {
+    text: `${box} was applying the entry at index ${applied.index}, whose command is null.`,
+    hint: 'Each new leader appends such an entry. Does KvServer.apply check for null before it ' +
+      'looks into the command, or gives it to the store?',
+    functions: ['kv-server.apply'],
+  };
+}
+
+/** Undefined unless exactly one request was open at the server. */
+function undefinedOutcome(turn: Turn, steps: readonly Step[]): Origin | undefined {
+  const [request, ...others] = openRequests(turn.box, steps);
+  if (request === undefined || others.length > 0) return undefined;
+  const text = `${turn.box} was answering ${kvModel.describeInput(request.operation)}, and the ` +
+    'outcome was missing or undefined.';
+  if (request.operation.op === 'get') {
+    return {
+      text, functions: ['kv-store.read', 'kv-server.handleRequest'],
+      hint: 'Does KvStore.read return null for an absent key? Does handleRequest answer with ' +
+        'that result?',
+    };
+  }
+  return turn.effects.some(({kind}) => kind === 'apply') ? {
+    text, functions: ['kv-store.apply', 'kv-server.apply'],
+    hint: 'Does KvStore.apply return an outcome on every path, and null for a set? Does ' +
+      'KvServer.apply answer with that result?',
+  } : {
+    text: `${text} It applied no entry in that input.`,
+    hint: 'Does handleRequest answer a write at once only if the store knows its outcome?',
+    functions: ['kv-server.handleRequest'],
+  };
+}
+
+/** Empty if the test has also called the service directly. */
+function openRequests(server: string, steps: readonly Step[]): readonly KvRequest[] {
+  const isCalled = steps.some(step =>
+    step.kind === 'input' && step.input.kind === 'call' && step.input.method === 'request');
+  if (isCalled) return [];
+  const {sent, arrived} = new Exchanges(steps);
+  const open = new Map<string, KvRequest>();
+  const passages = [...arrived.filter(({to}) => to === server),
+    ...sent.filter(({from}) => from === server)].sort((a, b) => a.sequence - b.sequence);
+  for (const {message} of passages) {
+    if (message.type === 'KvRequest') open.set(`${message.serial} ${message.clientId}`, message);
+    if (message.type === 'KvResults') open.delete(`${message.serial} ${message.clientId}`);
+  }
+  return [...open.values()];
+}
+
+function unchosenServer({box, input}: Turn, turns: readonly Turn[]): Origin | undefined {
+  const before = turns.filter(one => one.box === box).at(-2);
+  return input.kind !== 'call' || before?.input.kind !== 'boot' ? undefined : {
+    text: `This was the first request of ${box} since it started, so no answer or timeout had ` +
+      'chosen a server yet.',
+    hint: 'Which server does a new client ask first? Is that a name from side.servers?',
+    functions: ['kv-client.constructor', 'kv-client.@send'],
+  };
+}
