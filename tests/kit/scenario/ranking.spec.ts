@@ -6,6 +6,7 @@
 import {expect} from 'chai';
 import vm from 'node:vm';
 import {MARKS, Reach, checkWhatRan} from '../../../harness/host/reach';
+import type {TypeErrorPlace} from '../../../harness/scenario/blame/evidence';
 import {functionsOf} from '../../../harness/scenario/blame/functions';
 import {finalSuspicion} from '../../../harness/scenario/blame/suspects';
 import type {RuleId} from '../../../harness/world/lab-failure';
@@ -13,6 +14,7 @@ import type {RuleId} from '../../../harness/world/lab-failure';
 /** Runs `answer(1)` as a test that fails and `answer(0)` as one that passes. */
 function blame(
   lines: readonly string[], rule: RuleId = 'few-effects', origins: readonly string[] = [],
+  typeErrors: readonly TypeErrorPlace[] = [],
 ): readonly unknown[] {
   const reach = new Reach();
   const context = vm.createContext({[MARKS]: reach.marks, disk: {sync: () => undefined}});
@@ -31,7 +33,7 @@ function blame(
       ran: new Set(failed!.ran), ranLast: new Set(), group: '', tasks: ['answer'],
       parts: {kind: 'contract', claim: '', rule, origin: {functions: origins, text: ''}},
     }],
-    isOfLab: () => true, isOfPart: () => true,
+    isOfLab: () => true, isOfPart: () => true, typeErrors,
   });
   return [suspects.map(({name}) => name).join(), remark];
 }
@@ -86,5 +88,27 @@ describe('a helper without a slip', () => {
     expect(blame([
       'function answer(n) { save(); return n; }', 'function save() { disk.sync(); }',
     ], 'synced-before-sent')).to.deep.equal(['save,answer', undefined]);
+  });
+});
+
+describe('a type error in a helper', () => {
+  const LINES = [
+    'function answer(n) { return help(n); }', 'function help(n) {', '  if (n === 0)',
+    '    return n;', '  return n + 1;', '}',
+  ];
+  const remarkOn = (line: number, code: string, file = 'a.ts') =>
+    blame(LINES, undefined, [], [{file, line, text: `${code}: wrong`}])[1];
+
+  it('leads to its line if the failure ran it', () => {
+    expect(remarkOn(5, 'TS2532')).to.equal('Line 5 has a type error, and the failed tests ran it.');
+  });
+
+  it('does not count in a line that only passing tests ran, or in another file', () => {
+    expect([remarkOn(4, 'TS2532'), remarkOn(5, 'TS2532', 'b.ts')])
+      .to.deep.equal([undefined, undefined]);
+  });
+
+  it('does not count if it only asks for an annotation', () => {
+    expect(remarkOn(5, 'TS7006')).to.equal(undefined);
   });
 });
