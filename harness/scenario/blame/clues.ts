@@ -74,7 +74,8 @@ export class ClueFinder {
         named.filter(other => withCallees([other]).has(one)).length / Math.max(1, named.length)),
       onStack: this.mean(({onStack}) => onStack.includes(one)),
       innermost: this.mean(({onStack}) => onStack[0] === one),
-      keyword: this.mean(({keywords}) => keywords.some(word => one.words.has(word))),
+      keyword: this.mean(({keywords}) =>
+        keywords.some(word => word.split('.').every(name => one.words.has(name)))),
       mentioned: this.mean(({mentions}) => this.mentionShare(one, mentions)),
       rareBlock: -Math.log(3 + coverage.fewestPasses(one)),
       stuckResult: Number(coverage.hasStuckResult(one)),

@@ -7,6 +7,7 @@
  */
 import type {RuleId} from '../../world/lab-failure';
 
+/** A function has a keyword with a dot if it uses both names. */
 type Row = readonly [keywords: readonly string[], rules: readonly RuleId[]];
 
 const TABLE: readonly Row[] = [
@@ -23,7 +24,7 @@ const TABLE: readonly Row[] = [
   [['sendHeartbeat'], ['leader-is-never-silent']],
   [['heartbeatIntervalMs'], ['heartbeats-in-time']],
   [['startElection'], ['timeouts-in-range']],
-  [['servers'], ['reads-are-confirmed-by-a-majority']],
+  [['servers.length'], ['reads-are-confirmed-by-a-majority']],
   [['lastApplied'], ['reads-show-what-was-applied', 'reads-are-forgotten']],
   [['sync'], [
     'synced-before-sent', 'synced-before-counted', 'little-work-for-the-disk', 'driver-syncs-first',
