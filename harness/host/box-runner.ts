@@ -54,6 +54,8 @@ const WITHOUT_LINE: Fault = {
 export interface BoxRunnerOptions {
   /** Called when the program says that its input gets somewhere. */
   readonly progress: (patience: number) => void;
+  /** Whether the input under way has used up its CPU time. */
+  readonly isOverdue?: () => boolean;
   /** How messages and arguments are read, if they are not JSON text. */
   readonly read?: (text: WireText) => Json;
 }
@@ -201,6 +203,10 @@ export class BoxRunner implements GuardedBox {
 
   get isStopped(): boolean {
     return this.dead;
+  }
+
+  get isOverdue(): boolean {
+    return this.options.isOverdue?.() === true;
   }
 
   stop(fault: Fault): void {

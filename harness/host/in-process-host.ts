@@ -148,7 +148,8 @@ export class InProcessHost implements WatchedHost {
       if (item.spec === undefined) throw new Error(`box ${item.box} was never booted`);
       const {watchdog, read} = this.options;
       runner = new BoxRunner(item.spec, this.loader, {
-        progress: patience => watchdog?.progress(patience), ...read === undefined ? {} : {read},
+        progress: patience => watchdog?.progress(patience),
+        isOverdue: () => watchdog?.isOverdue?.() === true, ...read === undefined ? {} : {read},
       });
       this.boxes.set(item.box, runner);
       runner.prepare();

@@ -29,6 +29,8 @@ export interface GuardedBox {
   /** Grows with each input, and whenever the program says that it gets somewhere. */
   readonly stretch: number;
   readonly isStopped: boolean;
+  /** True if the input has used up its CPU time. */
+  readonly isOverdue: boolean;
   stop(fault: Fault): void;
 }
 
@@ -70,24 +72,33 @@ export class LoopGuard {
       if (stretch !== box.stretch) [stretch, turns] = [box.stretch, 0];
       this.turns = ++turns;
       if (!box.isStopped && turns > this.limit) box.stop(this.faultAtLimit(isRepeat));
+      if (!box.isStopped && box.isOverdue) {
+        this.noteSlowTurns();
+        box.stop(this.foundAgain(isRepeat));
+      }
       // A program may catch this and go on, so each further turn throws again.
       if (box.isStopped) throw STOPPED;
     });
   }
 
-  /** The watchdog has stopped the same loop again, before it reached the limit. */
+  /** Lowers the limit, because the loop has used up its CPU time again before it got there. */
   noteSlowTurns(): void {
     const share = Math.floor(this.turns * SLOW_SHARE);
     if (share > 1) this.limit = Math.min(this.limit, 2 ** Math.floor(Math.log2(share)));
   }
 
   private faultAtLimit(withCallers: boolean): Fault {
-    const {limit, found} = this;
+    const {limit} = this;
     this.limit = Math.min(limit, Math.max(TURNS_LEAST, limit / 2));
     return {
-      ...found, stack: withCallers ? found.stack : found.stack.slice(0, 1), isKnownLoop: true,
+      ...this.foundAgain(withCallers), isKnownLoop: true,
       text: 'stopped early in a loop that was endless in an earlier test',
     };
+  }
+
+  private foundAgain(withCallers: boolean): Fault {
+    const {found} = this;
+    return withCallers ? found : {...found, stack: found.stack.slice(0, 1)};
   }
 
   private bodiesIn(code: string, lineAt: ReturnType<typeof sourceLines>): readonly AnyNode[] {

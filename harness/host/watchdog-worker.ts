@@ -20,6 +20,8 @@ const LOOK_EVERY_MS = 50;
 const TURN_CPU_MS = 100;
 const LOOK_AGAIN_MS = 2;
 const ASK_AGAIN_MS = 50;
+/** A known loop gets this long to see that it is overdue, and to end itself. */
+const GRACE_MS = 20;
 /** More are a recursion. */
 const FRAMES_TOLD = 100;
 
@@ -27,7 +29,7 @@ const FRAMES_TOLD = 100;
 const DRAINING = new Set(['runNextTicks', 'processTicksAndRejections']);
 
 const memory = workerData as WatchdogMemory;
-const {COUNT, PATIENCE, STACK_LENGTH, STUCK} = memory.places;
+const {COUNT, OVERDUE, PATIENCE, STACK_LENGTH, STUCK} = memory.places;
 
 /** The count at the last look, and the CPU time when it first had this value. */
 class Watch {
@@ -44,7 +46,11 @@ class Watch {
       this.cpuMs = nowMs;
     } else if (nowMs - this.cpuMs > limitMs && this.handled !== count) {
       this.handled = count;
-      endInput(count, () => { this.handled = -1; });
+      Atomics.store(memory.numbers, OVERDUE, count);
+      setTimeout(() => {
+        const isStillIn = Atomics.load(memory.numbers, COUNT) === count;
+        if (isStillIn) endInput(count, () => { this.handled = -1; });
+      }, GRACE_MS);
     }
   }
 }

@@ -22,8 +22,8 @@ const {add, load, store} = Atomics;
 const STACK_BYTES = 32_768;
 
 /** Positions in the shared numbers. */
-const PLACES = {COUNT: 0, STUCK: 1, STACK_LENGTH: 2, PATIENCE: 3} as const;
-const {COUNT, STUCK, STACK_LENGTH, PATIENCE} = PLACES;
+const PLACES = {COUNT: 0, STUCK: 1, STACK_LENGTH: 2, PATIENCE: 3, OVERDUE: 4} as const;
+const {COUNT, STUCK, STACK_LENGTH, PATIENCE, OVERDUE} = PLACES;
 
 export interface WatchdogMemory {
   readonly places: typeof PLACES;
@@ -51,6 +51,8 @@ export interface Guard {
    * @param patience the multiple of the limit that the input may take from here on.
    */
   progress(patience: number): void;
+  /** Whether the input has used up its time. It may then end itself, which spares the debugger. */
+  isOverdue?(): boolean;
   /** The input is over; what is returned says that it was ended because it was stuck. */
   leave(): StuckInput | undefined;
 }
@@ -72,7 +74,7 @@ export class Watchdog implements Guard {
     if (inspector.url() !== undefined) return undefined;
     return new Watchdog({
       places: PLACES,
-      numbers: new Int32Array(new SharedArrayBuffer(16)),
+      numbers: new Int32Array(new SharedArrayBuffer(20)),
       stack: new Uint8Array(new SharedArrayBuffer(STACK_BYTES)),
       cpuLimitMs,
     });
@@ -86,6 +88,10 @@ export class Watchdog implements Guard {
   progress(patience: number): void {
     store(this.memory.numbers, PATIENCE, patience);
     add(this.memory.numbers, COUNT, 2);
+  }
+
+  isOverdue(): boolean {
+    return load(this.memory.numbers, OVERDUE) === load(this.memory.numbers, COUNT);
   }
 
   leave(): StuckInput | undefined {

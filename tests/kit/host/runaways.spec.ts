@@ -130,9 +130,31 @@ describe('an endless loop', () => {
     expect(ran.map(n => statements[n]?.inside)).to.include('spin');
   });
 
+  it('with slow turns ends itself when its time is up again, without the debugger', async () => {
+    const watchdog = Watchdog.start(50)!;
+    let debuggerStops = 0;
+    const leave = watchdog.leave.bind(watchdog);
+    watchdog.leave = () => {
+      const stuck = leave();
+      if (stuck !== undefined) debuggerStops++;
+      return stuck;
+    };
+    const host = new InProcessHost({watchdog});
+    const text = program('for (;;) new Array(2_000).fill(1).sort();');
+    const work = (): Promise<FailureParts | undefined> =>
+      failureOf(() => new StudentBoxes({host, id: 'slow-turns', text}).call('S1', 'work'));
+    const [first, second, third] = [await work(), await work(), await work()];
+    await host.close();
+    await watchdog.stop();
+
+    expect(second?.claim).to.equal(first?.claim);
+    expect(third?.claim).to.include('stopped early');
+    expect(debuggerStops).to.equal(1);
+  });
+
   it('makes no stack for each turn of a stopped box', () => {
     const found = {kind: 'fault', fault: 'loop', text: '', file: '', line: 1, stack: []} as const;
-    const box = {stretch: 0, isStopped: true, stop: () => undefined};
+    const box = {stretch: 0, isStopped: true, isOverdue: false, stop: () => undefined};
     const turn = new LoopGuard(found, 'turn').counterFor(box, {isRepeat: false});
 
     expect(turn).to.throw().with.property('stack', '');
