@@ -53,6 +53,9 @@ const UNSENT: Why = {
 const MARKS_BUSY = 'Does each server.sendAppendEntries that carries entries make the follower ' +
   'busy, even if nextIndex equals log.lastIndex?';
 
+const LACKS_ONE = 'If nextIndex equals log.lastIndex, the follower lacks one entry. Does your ' +
+  'code see that?';
+
 const REPEAT_HINTS: Readonly<Record<Trigger, string>> = {
   'timer': 'A timer sent them again. Does your heartbeat timer use sendHeartbeat for a busy ' +
     'follower? And does the follower stay busy for rpcTimeoutMs?',
@@ -80,12 +83,12 @@ const WAIT_ADVICE: Readonly<Record<Wait, Advice>> = {
     why: TOO_LATE, functions: [APPENDED, BEGAN],
     hint: 'The last request to that follower had no entries. Does such a request make your code ' +
       'treat it as busy, even if server.sendAppendEntries sent it? Does entriesAppended send at ' +
-      'once to every follower that is not busy?',
+      `once to every follower that is not busy? ${LACKS_ONE}`,
   },
   'after answer': {
     why: TOO_LATE, functions: [RECEIVED, APPENDED],
     hint: 'That follower had answered its last entries. Does resultsReceived note that it is no ' +
-      'longer busy? Does entriesAppended then send to it at once?',
+      `longer busy? Does entriesAppended then send to it at once? ${LACKS_ONE}`,
   },
   'gathered': {
     why: TOO_LATE, functions: [RECEIVED],
@@ -95,7 +98,8 @@ const WAIT_ADVICE: Readonly<Record<Wait, Advice>> = {
   'after refusal': {
     why: TOO_LATE, functions: [RECEIVED],
     hint: 'That follower had just refused, and nextIndex had moved back. Does resultsReceived ' +
-      'count a refusal as an answer, and send again at once?',
+      'count a refusal as an answer, and send again at once? A follower stops being busy when ' +
+      'its nextIndex moves in either direction.',
   },
   'other is slow': {
     why: ONE_SLOW, functions: [APPENDED, RECEIVED],
