@@ -75,11 +75,22 @@ function missingAwait(
     .flatMap(one => (one.type === 'ExpressionStatement' && one.expression.type === 'CallExpression'
       ? [one.expression.callee] : []))
     .find(callee => (callee.type === 'Identifier' || isOwnMember(callee)) &&
-      functionsByName.get(mainName(callee))?.async === true);
+      returnsPromise(functionsByName.get(mainName(callee))));
   return node && {kind: 'unawaited', names: [mainName(node)], node};
 }
 
-/** A name that begins with `_` is unused on purpose. */
+function returnsPromise(called: FunctionNode | undefined): boolean {
+  if (called === undefined) return false;
+  const {body} = called;
+  const last = body.type === 'BlockStatement' ? body.body.at(-1) : body;
+  const value = last?.type === 'ReturnStatement' ? last.argument : last;
+  return called.async || value?.type === 'NewExpression' && mainName(value.callee) === 'Promise';
+}
+
+/**
+ * A name that begins with `_` is unused on purpose. The name in `const help = () => …` is used
+ * outside of that function.
+ */
 function unusedName(nodes: readonly AnyNode[], top: AnyNode): FoundSlip | undefined {
   const optional = top.type === 'MethodDefinition' && OPTIONAL_PARAMETERS.get(mainName(top.key));
   const declared = nodes.flatMap((node): readonly AnyNode[] => (
@@ -88,7 +99,8 @@ function unusedName(nodes: readonly AnyNode[], top: AnyNode): FoundSlip | undefi
   const notRead = new Set([...declared, ...nodes.flatMap(node => labelOrTarget(node) ?? [])]);
   const read = new Set(nodes
     .filter(node => node.type === 'Identifier' && !notRead.has(node)).map(mainName));
-  const node = declared.filter(one => mainName(one) !== optional)
+  const own = top.type === 'VariableDeclarator' && top.id;
+  const node = declared.filter(one => one !== own && mainName(one) !== optional)
     .find(one => !read.has(mainName(one)) && !mainName(one).startsWith('_'));
   return node && {kind: 'unused', names: [mainName(node)], node};
 }

@@ -50,6 +50,13 @@ describe('a slip in a helper', () => {
     ['function help(index, term) { return index < term; }', 'Line 2 mixes index with term.'],
     ['function help(a, b) { return b + (a < a); }', 'Line 2 has a on both sides of an operator.'],
     ['async function help(a) { if (a > 1) help(0); }', 'Line 2 does not await help.'],
+    ['const help = (a, b) => a + b;', undefined],
+    ['const help = (a, b) => a;', 'Line 2 declares b, which is never used.'],
+    ['async function help() { nap(); } const nap = () => new Promise(done => done());',
+      'Line 2 does not await nap.'],
+    ['async function help() { nap(); } function nap() { return new Promise(done => done()); }',
+      'Line 2 does not await nap.'],
+    ['async function help() { nap(); } function nap() { return new Map(); }', undefined],
     ['function help(a, b) { if (true) return a + b; }', undefined],
   ];
   for (const [helper, remark] of rows) {

@@ -175,6 +175,10 @@ function brokenContractHint(run: FailedRun): string {
     return 'Where does your client choose the server to ask? Is that a name from side.servers ' +
       'at the start, after the last server of the list, and when leaderHint is null?';
   }
+  if (/^C\d.*: operation is a KvOperation/.test(claim)) {
+    return 'An operation has the name of its method in `op`, and the arguments in `key`, `value` ' +
+      'and `expected`. Which of them is missing here, or has another name?';
+  }
   if (/^C\d.* sent .*"KvRequest"/.test(claim)) {
     return 'The text after the colon says what is wrong with this request. Where does your ' +
       'client set that value, and is it set before the first request?';
