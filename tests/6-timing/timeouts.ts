@@ -106,7 +106,8 @@ export function expectSpread(cluster: TimedCluster, candidacies: Candidacies): v
       return {who: server, what: `waited ${first.join(', ')}ms, and so on`};
     }),
     why: SPREAD, functions: FUNCTIONS,
-    hint: 'Which numbers does your formula turn into the same timeout?',
+    hint: 'Does every call of electionTimerReset draw a new number? If so, which numbers does ' +
+      'your formula turn into the same timeout?',
   });
 }
 

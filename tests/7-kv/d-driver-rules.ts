@@ -123,7 +123,8 @@ export const RINGS: Rule = {
     'and once (rule 6)',
   why: 'A timer that rings early starts an election against a leader who is alive; one that does ' +
     'not ring leaves a cluster without a leader.',
-  hint: 'Which alarm is set when the timeout fires, and what does parts.now() say?',
+  hint: 'Does your code compare the alarm with parts.now(), and not with Date.now()? Is it the ' +
+    'alarm that the machine set last, and do you clear it when it has rung?',
   functions: ['driver.@setTimeout', 'driver.@now'],
 };
 

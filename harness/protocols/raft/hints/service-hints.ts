@@ -56,8 +56,11 @@ export const SERVICE_HINTS: HintTable<FailedRaftRun> = {
       'client move on to the next server, and start over after the last one?',
     functions: retryingFunctions(lastCalledBox(steps), steps),
   }),
-  'client-does-not-flood': 'Does the client pause after a refusal that names nobody? Does it ' +
-    'also pause when servers keep pointing to each other?',
+  'client-does-not-flood': {
+    hint: 'Does the client pause after a refusal that names nobody? Does it also pause when ' +
+      'servers keep pointing to each other? Does the next request wait until the pause is over?',
+    functions: ['kv-client.@leaderHint'],
+  },
   'client-repeats-its-question': requestHint,
   'client-stays-with-the-leader': REMEMBER,
   'quick-operations': ({parts: {kind}}) => kind === 'cost' ? REMEMBER

@@ -25,6 +25,9 @@ const OF_OUTCOMES: ReadonlySet<RuleId | undefined> = new Set<RuleId>([
   'one-outcome-of-one-request',
 ]);
 
+const RETRY_HINT = 'Does KvStore.apply note the serial and the outcome of each command, and look ' +
+  'there first? Do apply and outcomeOf both take null, false and 0 for a known outcome?';
+
 export function wrongAnswer(
   {rule, form = ''}: FailureParts, views: readonly ServerView[], steps: readonly Step[],
 ): Origin | undefined {
@@ -36,11 +39,25 @@ export function wrongAnswer(
   const answer = answers.find(one => isWrong(one, commands));
   if (answer === undefined) return undefined;
   const run = {commands, steps};
+  const retry = performedRetry(answer, run);
+  const skip = skippedUnawaited(answer, run);
   return earlyRead(answer, commands) ?? damagedSnapshot(answer, commands, steps) ??
-    skippedUnawaited(answer, run) ?? performedLateCopy(answer, run) ??
+    (retry !== undefined && skip !== undefined ? retryOrSkip(retry) : skip) ??
+    performedLateCopy(answer, run) ??
     // A history that shows a write done twice has said so already, in the clients' terms.
-    (form.startsWith('twice') ? undefined : performedRetry(answer, run)) ??
+    (form.startsWith('twice') ? undefined : retry) ??
     (wasReadBefore(answer, answers) ? undefined : ignoredWrite(answer, run));
+}
+
+/** A repeated delete or set can give the same outcome as a write that was left out. */
+function retryOrSkip(retry: Origin): Origin {
+  return {
+    ...retry,
+    text: `${retry.text} Leaving out the writes for which it answered no client would give the ` +
+      'same outcome.',
+    hint: `${RETRY_HINT} Does KvServer.apply give every entry to the store?`,
+    functions: [...retry.functions, 'kv-server.apply'],
+  };
 }
 
 /**
@@ -160,11 +177,13 @@ function performedLateCopy(answer: GivenAnswer, {commands, steps}: Run): Origin 
 function performedRetry(answer: GivenAnswer, {commands, steps}: Run): Origin | undefined {
   const {server, outcome, applied, restores} = answer;
   if (restores.length > 0 || outcome === outcomeWith({}, answer, commands)) return undefined;
-  const repeated = writesToKey(answer, commands, {after: 0, upTo: applied})
+  const retries = writesToKey(answer, commands, {after: 0, upTo: applied})
     .filter(index => firstCopy(commands[index - 1], commands) < index);
-  const index = repeated.at(-1);
+  // `if (known)` repeats only the writes whose outcome is null, false or 0.
+  const falsy = retries.filter(one => !modelOutcome(commands.slice(0, one), commands[one - 1]!));
+  const index = [retries, falsy]
+    .find(repeated => outcome === outcomeWith({repeated}, answer, commands))?.at(-1);
   if (index === undefined) return undefined;
-  if (outcome !== outcomeWith({repeated}, answer, commands)) return undefined;
   const first = firstCopy(commands[index - 1], commands);
   const store = ['kv-store.apply', 'kv-store.outcomeOf'];
   // With a working outcomeOf, a retry that arrives so late gets no second entry.
@@ -177,9 +196,7 @@ function performedRetry(answer: GivenAnswer, {commands, steps}: Run): Origin | u
       `and its retry at index ${index}.` +
       (wasKnown ? ' It had applied the first one before it appended the retry.' : ''),
     steps: [first, index].flatMap(one => applyStep(one, steps.toReversed(), server)),
-    hint: 'Does KvStore.apply note the serial and the outcome of each command, and look there ' +
-      'first? Does outcomeOf return that outcome, even if it is null, false or 0?',
-    functions: wasKnown ? store.toReversed() : store,
+    hint: RETRY_HINT, functions: wasKnown ? store.toReversed() : store,
   };
 }
 
