@@ -58,7 +58,7 @@ const MISTAKES: readonly Mistake[] = [
   {what: 'a message to nobody', file: 'kv-client.ts', after: ASK,
     code: 'this.side.send(\'S9\', {type: \'KvRequest\', ...this.open!.request});',
     says: /sent a request to "S9", which is no server: the servers are S1/,
-    asks: /choose the server to ask/},
+    asks: /Which server does a new client ask first/},
   {what: 'no answer', file: 'kv-server.ts', after: HANDLE, code: 'respond(undefined as never);',
     says: /^S1 broke the contract: handleRequest .* answered undefined: an answer is \{ok: true/},
   {what: 'an outcome that is no outcome', file: 'kv-server.ts', after: HANDLE,
