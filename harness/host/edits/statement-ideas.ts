@@ -29,6 +29,9 @@ interface Callable {
 }
 
 const WEIGHTS = {oftenForgotten: 5, copy: 1, call: 1, guard: 8, update: 0.4, kitCall: 4} as const;
+const RESETS_BY_KIND: Readonly<Record<string, string>> = {
+  boolean: ' = false', number: ' = 0', Array: ' = []', Map: '.clear()', Set: '.clear()',
+};
 const COPY_LENGTH_MAX = 100;
 const OFTEN_FORGOTTEN = new RegExp('^(?:clear(?:Timeout|Interval)\\(this\\.\\w+\\)|' +
   'this\\.\\w+(?:\\(\\)|\\.clear\\(\\)| = (?:0|false|null|undefined|\\[\\])));$');
@@ -72,6 +75,7 @@ export class StatementIdeas {
         text, kind: 'insertion',
         weight: OFTEN_FORGOTTEN.test(text) ? WEIGHTS.oftenForgotten : weight,
       }));
+    const fields = this.members?.fields ?? [];
     const ideas = [
       ...(this.members?.looseEnds ?? []).flatMap(end => this.tyingUp(end, locals))
         .map((text): StatementIdea => ({text, kind: 'loose end', weight: 1})),
@@ -79,8 +83,8 @@ export class StatementIdeas {
       ...weighted(this.copies(locals), WEIGHTS.copy),
       ...weighted(this.ownCalls(locals), WEIGHTS.call),
       ...weighted(this.guards(), WEIGHTS.guard),
-      ...weighted(this.members?.fields.flatMap(one => this.updates(one, locals)) ?? [],
-        WEIGHTS.update),
+      ...weighted(fields.flatMap(one => this.reset(one) ?? []), WEIGHTS.oftenForgotten),
+      ...weighted(fields.flatMap(one => this.updates(one, locals)), WEIGHTS.update),
     ];
     return ideas.filter(({text}, n) => ideas.findIndex(other => other.text === text) === n)
       .filter(({text, kind}) => !this.isQuery || kind === 'loose end' || text.endsWith('return;'));
@@ -142,6 +146,13 @@ export class StatementIdeas {
       ...flags?.map(name => `this.${name}`) ?? [],
       ...tests.flatMap(({callee}) => [`${callee}()`, `!${callee}()`]),
     ].map(test => `if (${test}) return;`);
+  }
+
+  /** Only a function that uses a field is expected to reset it. */
+  private reset(field: string): string | undefined {
+    const text = RESETS_BY_KIND[this.kindsByField.get(field) ?? ''];
+    const isUsed = this.nodes.some(node => isOwnMember(node) && mainName(node) === field);
+    return isUsed && text !== undefined ? `this.${field}${text};` : undefined;
   }
 
   /** Unlike a loose end, an update only uses values whose kind is known to fit. */
@@ -222,11 +233,15 @@ function isPlain(kinds: Kinds): boolean {
   return kinds.has('string') || kinds.has('number');
 }
 
-/** A statement with an effect, or a guard without a result. Neither may wait for a promise. */
+/**
+ * A statement with an effect, or a guard without a result. Neither may wait for a promise. A second
+ * ticker would use up a trial's events before the failure, which looks like a repair.
+ */
 function isCopyable(node: AnyNode): boolean {
   const isGuard = node.type === 'IfStatement' && node.alternate == null &&
     node.consequent.type === 'ReturnStatement' && node.consequent.argument == null;
   return (isGuard || node.type === 'ExpressionStatement') &&
+    !wordsInNode(node).includes('setInterval') &&
     !nodesIn(node).some(({type}) => /^(?:Await|Yield)Expression$|^Super$/.test(type));
 }
 

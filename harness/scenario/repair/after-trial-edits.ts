@@ -20,6 +20,9 @@ import {tryEdits} from './repair-search';
 import type {RepairSearch} from './repair-search';
 import {revisedRanking} from './revised-ranking';
 
+type TrialSetting =
+  Pick<RepairSearch, 'subject' | 'judged' | 'watchdog' | 'budget'> & {readonly lab: number};
+
 const LOOSE_END_TEXTS: Readonly<Record<LooseEnd['kind'], (name: string) => string>> = {
   uncalled: name => `Nothing calls ${name}.`,
   unfilled: name => `Nothing ever puts a value into this.${name}.`,
@@ -30,16 +33,20 @@ const SOLE_CHANCE = 0.7;
 
 export async function afterTrialEdits(
   found: Suspicion, evidence: Evidence,
-  {lab, ...search}: Omit<RepairSearch, 'parsed' | 'failureWords'> & {readonly lab: number},
+  {lab, ...search}: TrialSetting,
 ): Promise<Suspicion> {
   if (evidence.failing.length === 0) return found;
   const parsed = parserOf(search.subject, lab);
-  const failureWords = evidence.failing.map(run => dutyInFailure(run, evidence))
-    .flatMap(({keywords, mentions}) => [...keywords, ...mentions]);
+  const duties = evidence.failing.map(run => dutyInFailure(run, evidence));
+  const failureWords = duties.flatMap(({keywords, mentions}) => [...keywords, ...mentions]);
+  // Far from a known cause, one statement more or less would only make up for the mistake.
+  const causes = duties.filter(({hasOrigin, responsible}) => hasOrigin && responsible.size > 0);
+  const mayBeRebuilt = (suspect: SourceFunction): boolean =>
+    causes.length === 0 || causes.some(({responsible}) => responsible.has(suspect));
   const [first] = found.suspects;
   const sole = found.isUnsure === undefined ? first : undefined;
   const ranked = sole === undefined ? ranking(evidence) : rankingWith(sole, evidence);
-  const results = await tryEdits(ranked, {...search, parsed, failureWords});
+  const results = await tryEdits(ranked, {...search, parsed, failureWords, mayBeRebuilt});
   const revised = sole !== undefined && results.repairs.length === 0 ? found
     : suspicionFromRanking(revisedRanking(ranked, results), evidence);
   const [best] = revised.suspects;

@@ -13,6 +13,7 @@ import {MissingStatements} from '../../host/edits/missing-statements';
 import type {ParsedFile} from '../../host/edits/parsed-file';
 import {Probes} from '../../host/edits/probes';
 import type {Guard} from '../../host/watchdog';
+import type {SourceFunction} from '../blame/functions';
 import type {Ranked} from '../blame/ranking';
 import type {Judged} from '../fix-first';
 import type {RerunBudget} from '../rerun-budget';
@@ -40,6 +41,8 @@ export interface RepairSearch {
   readonly parsed: (shownAs: string) => ParsedFile;
   /** The names from code that the failures mention. */
   readonly failureWords: readonly string[];
+  /** Whether a statement may be added to a function, or code removed from it. */
+  readonly mayBeRebuilt: (suspect: SourceFunction) => boolean;
   readonly judged: readonly Judged[];
   readonly watchdog: Guard;
   readonly budget: RerunBudget;
@@ -94,7 +97,7 @@ function rivalsOf(repair: Candidate, waiting: readonly Candidate[]): Candidate[]
 }
 
 async function candidatesInFile(
-  ranked: readonly Ranked[], tests: TrialTests, {parsed, failureWords}: RepairSearch,
+  ranked: readonly Ranked[], tests: TrialTests, {parsed, failureWords, mayBeRebuilt}: RepairSearch,
 ): Promise<readonly Candidate[]> {
   const file = parsed(ranked[0]!.suspect.file);
   const functions = ranked.flatMap(one => {
@@ -108,7 +111,7 @@ async function candidatesInFile(
     const edits = [
       ...new FunctionEdits(syntax, file, probes).all,
       ...new MissingStatements(syntax, file, probes, failureWords).edits(),
-    ];
+    ].filter(({kind}) => mayBeRebuilt(suspect) || kind !== 'insertion' && kind !== 'removal');
     const lacked = failureWords.filter(word => !suspect.words.has(word));
     const weightOf = ({text, weight}: Edit): number =>
       weight * (text.match(/\w+/g)?.some(word => lacked.includes(word)) ? MENTION_FACTOR : 1);

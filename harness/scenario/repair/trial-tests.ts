@@ -10,7 +10,7 @@ import type {Probes} from '../../host/edits/probes';
 import {mayBeShort} from '../blame/watched-runs';
 import {hasCases, isRandom} from '../definition';
 import type {Judged} from '../fix-first';
-import type {TrialRuns, TrialTest} from './trial-runs';
+import type {TrialRuns, TrialTest, TrialVerdict} from './trial-runs';
 
 const FAILURES_MAX = 12;
 /** A failure counts as gone if the run gets twice as far, and at least this far. */
@@ -22,6 +22,8 @@ const CASES_MAX = 12;
 /** Events of all other passed tests in the sample. */
 const PASSED_EVENTS_MAX = 20_000;
 const REFUSERS_MAX = 3;
+/** An edit that makes this many failures unclear has probably made a loop endless. */
+const UNCLEAR_MAX = 3;
 const LONG_TESTS_MAX = 4;
 /** A long test counts as passed if it gets this far. */
 const LONG_TEST_EVENTS_MAX = 5_000;
@@ -61,16 +63,26 @@ export class TrialTests {
   async allPass(edited: EditedFile): Promise<boolean> {
     const {failing, passing, refusers, runs} = this;
     if (!runs.load(edited)) return false;
-    let isFixed = false;
-    for (const test of new Set([...failing.slice(0, 1), ...refusers, ...failing, ...passing])) {
-      const [verdict, hadFailed] = [await runs.run(test), failing.includes(test)];
-      isFixed ||= hadFailed && verdict === 'passed';
-      if (verdict !== 'failed') continue;
-      if (hadFailed) this.failing = [...new Set([test, ...failing])];
-      else this.refusers = [...new Set([test, ...refusers])].slice(0, REFUSERS_MAX);
-      return false;
+    const waiting = new Set([...refusers, ...failing, ...passing]);
+    for (const test of failing.slice(0, UNCLEAR_MAX)) {
+      waiting.delete(test);
+      const verdict = await this.verdictOf(test);
+      if (verdict !== 'unclear') return verdict === 'passed' && this.noneFails(waiting);
     }
-    return isFixed;
+    return false;
+  }
+
+  private async noneFails(tests: ReadonlySet<TrialTest>): Promise<boolean> {
+    for (const test of tests) if (await this.verdictOf(test) === 'failed') return false;
+    return true;
+  }
+
+  private async verdictOf(test: TrialTest): Promise<TrialVerdict> {
+    const verdict = await this.runs.run(test);
+    if (verdict !== 'failed') return verdict;
+    if (this.failing.includes(test)) this.failing = [...new Set([test, ...this.failing])];
+    else this.refusers = [...new Set([test, ...this.refusers])].slice(0, REFUSERS_MAX);
+    return verdict;
   }
 }
 

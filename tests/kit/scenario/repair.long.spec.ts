@@ -27,6 +27,7 @@ const MISTAKES = [
   ['another field', '10', 'mapreduce/worker.ts', 'map(split.name,', 'map(split.text,'],
   ['another operator', '2', 'framing.ts', 'bytes > this.limits', 'bytes >= this.limits'],
   ['a mistake that its caller could hide', '3', 'terms.ts', 'term > state.', 'term >= state.'],
+  ['many edits that never end', '1', 'log.ts', 'length = position', 'length = prevLogIndex'],
   ['another setting', '6', 'timing.ts', 'settings.heartbeatIntervalMs', 'settings.rpcTimeoutMs'],
   ['a missing await', '7d', 'driver.ts', 'await write();', 'write();'],
 ] as const;
@@ -34,6 +35,7 @@ const MISTAKES = [
 const FORGOTTEN = [
   ['a time', 'transport.ts', 'this.triedAtMs = nowMs;', 'tryToOpen', /One more statement/],
   ['a flag', 'driver.ts', 'this.isOver = true;', 'stop', /One more statement/],
+  ['a reset', 'driver.ts', 'this.isIdle = false;', 'work', /One more statement/],
   ['a call on a field', 'transport.ts', 'this.connection?.close();', 'close', /One more statement/],
   ['a guard', 'driver.ts', 'if (!this.isDue()) return;', 'step', /One more statement/],
   [
