@@ -9,8 +9,8 @@ import {expectAtExtremes} from '../../harness/scenario/extremes';
 import {crashLater, letLead, untilCaughtUp} from './c-workload';
 import type {ServerId} from '../../harness/raft/messages';
 import {
-  ANY_OUTCOME, CHANGED_NOTHING, EACH_ITS_OWN, IN_THE_SNAPSHOT, NEVER_FORGOTTEN, NO_SESSION, ONCE,
-  ONE_LOG, READ_ANEW,
+  ANY_OUTCOME, CHANGED_NOTHING, EACH_ITS_OWN, FALSY_OUTCOME, IN_THE_SNAPSHOT, NEVER_FORGOTTEN,
+  NO_SESSION, ONCE, ONE_LOG, READ_ANEW,
 } from './c-because';
 import {expectOutcome} from './c-operations';
 import {append, compareAndSet, get, remove, set} from './c-operations';
@@ -34,6 +34,12 @@ const WITHOUT_EFFECT = [
   {operation: remove('x'), outcome: false},
   {operation: compareAndSet('x', {expected: 'a', value: 'b'}), outcome: false},
   {operation: append('x', ''), outcome: 0},
+] as const;
+
+/** These undo an append of "a" to the absent x. The values are x after both, in either order. */
+const OVERWRITING = [
+  {operation: set('x', 'old'), ifFirst: 'olda', ifSecond: 'old'},
+  {operation: remove('x'), ifFirst: 'a', ifSecond: null},
 ] as const;
 
 lab('7c', 'service', () => {
@@ -96,7 +102,7 @@ lab('7c', 'service', () => {
     });
 
     scenario('two waiting requests of one operation are done once', {
-      ...THREE, points: 0.15, name: 'waiting-together',
+      ...THREE, points: 0.12, name: 'waiting-together',
     }, async scene => {
       const ann = new PlayedClient(scene);
       const leader = await scene.cluster.checkOneLeader();
@@ -108,6 +114,27 @@ lab('7c', 'service', () => {
 
       ann.expectOneOutcome(1, ONE_LOG);
       await ann.expect(leader, {serial: 2, operation: get('x')}, {outcome: 'a', because: ONE_LOG});
+    });
+
+    scenario('a waiting copy is skipped even if the outcome was null or false', {
+      ...THREE, points: 0.03, name: 'copy-behind-a-write', cases: OVERWRITING.length,
+    }, async scene => {
+      const [ann, bob] = [new PlayedClient(scene), new PlayedClient(scene, 'bob')];
+      const {operation, ifFirst, ifSecond} = OVERWRITING[scene.seed - 1]!;
+      const leader = await scene.cluster.checkOneLeader();
+
+      ann.ask(leader, {serial: 1, operation});
+      bob.ask(leader, {serial: 1, operation: append('x', 'a')});
+      ann.ask(leader, {serial: 1, operation});
+      await ann.waitFor(1);
+      await bob.waitFor(1);
+      await scene.cluster.runFor(100);
+
+      // A server may put the two clients in either order, and their outcomes tell which it chose.
+      const isAnnFirst = ann.answers(1).some(({answer}) => answer.ok && answer.outcome === false) ||
+        bob.answers(1).some(({answer}) => answer.ok && answer.outcome === 'olda'.length);
+      await bob.expect(leader, {serial: 2, operation: get('x')},
+        {outcome: isAnnFirst ? ifFirst : ifSecond, because: FALSY_OUTCOME});
     });
 
     scenario('an operation that two leaders have put in the log is done once', {

@@ -25,6 +25,12 @@ export const ONE_LOG: Because = {
     'may be in the log and not applied yet. It knows when it applies the second one.',
 };
 
+export const FALSY_OUTCOME: Because = {
+  source: '§8', functions: ['kv-store.apply', 'kv-store.outcomeOf'],
+  text: 'null, false and 0 are outcomes like any other. If the store takes one for "no outcome ' +
+    'yet", it applies the copy, which undoes what another client wrote in between.',
+};
+
 export const EACH_ITS_OWN: Because = {
   source: '§8',
   text: 'Every client numbers its operations from 1. An operation is known by its client and its ' +

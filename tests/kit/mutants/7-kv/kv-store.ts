@@ -58,6 +58,13 @@ const {clientId, serial} = session ?? {clientId: JSON.stringify(operation), seri
       'Client ann got two outcomes of one append "a" to "x" — it was asked for|' +
       'Client ann got "aa" as the outcome of get "x" — it must be "a"\\.'),
   },
+  'c-falsy-outcome-is-none': {
+    mistake: 'Applies a copy again if the first outcome was null, false or 0.',
+    harms: 'data',
+    edits: [['    if (known !== undefined) return known;', '    if (known) return known;']],
+    caughtBy: ['copy-behind-a-write'],
+    says: /Client bob got "old" as the outcome of get "x" — it must be "olda"/,
+  },
   'c-remembers-every-answer': {
     mistake: 'Remembers every answer that a client was ever given.',
     harms: 'progress',
