@@ -174,7 +174,7 @@ describe('owed after a restart', () => {
       claim: 'Persistence is broken: S2 acknowledged index 1 to S1, and started again without ' +
         'entry 1/1.',
       facts: [
-        'S2: acknowledged index 1 to S1, t=0ms', 'S2: started again with the log empty, t=40ms',
+        'S2: acknowledged index 1 to S1, t=0ms', 'S2: started again with an empty log, t=40ms',
       ],
       source: SOURCE,
     });
@@ -188,7 +188,7 @@ describe('owed after a restart', () => {
         'without entry 1/1.',
       facts: [
         'S1: committed index 1, counting itself, t=20ms',
-        'S1: started again with the log empty, t=40ms',
+        'S1: started again with an empty log, t=40ms',
       ],
       source: SOURCE,
     });

@@ -209,7 +209,7 @@ describe('installing a snapshot', () => {
       claim: 'Persistence is broken: S3 acknowledged index 4 to S1, and started again without ' +
         'entry 1/1.',
       facts: [
-        'S3: acknowledged index 4 to S1, t=20ms', 'S3: started again with the log empty, t=40ms',
+        'S3: acknowledged index 4 to S1, t=20ms', 'S3: started again with an empty log, t=40ms',
       ],
       source: 'Figure 2, "State"',
     });

@@ -121,10 +121,12 @@ function isSame(one: Command, other: Command | undefined): boolean {
 
 function forgot({id, log}: ServerView, owed: Owed, index: number, atMs: number): never {
   const entry = at(index, owed.entries[index - 1]?.term ?? 0);
+  const left = log.length === 0 ? 'an empty log'
+    : `the log ${drawTerms(log.map(({term}) => term))}`;
   return broken('Persistence',
     `${id} ${owed.because}, and started again without entry ${entry}`, [
       fact(id, owed.because, owed.atMs),
-      fact(id, `started again with the log ${drawTerms(log.map(({term}) => term))}`, atMs),
+      fact(id, `started again with ${left}`, atMs),
     ], {
       rule: 'keeps-entries-over-a-restart', form: patternOf(owed.because),
       source: 'Figure 2, "State"',

@@ -49,7 +49,11 @@ function whereToLook(
     return {functions, hint: `Has a record of the change been appended when ${then}?`};
   }
   if (pending.length === 0) return {functions};
-  return {functions, hint: `Is the record synced when ${then}?`};
+  return {
+    functions,
+    hint: `Is the record synced when ${then}? Does answer sync after every change, even if it ` +
+      'has nothing to send?',
+  };
 }
 
 /** A leader counts itself only with what is on its disk. */

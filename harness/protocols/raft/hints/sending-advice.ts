@@ -72,6 +72,8 @@ const APPENDED = 'timing.entriesAppended';
 const RECEIVED = 'timing.resultsReceived';
 /** This function sets the heartbeat timer. */
 const BEGAN = 'timing.leadershipBegan';
+/** The function that sends entries usually marks the follower as busy, too. */
+const SENDING = 'timing.@sendAppendEntries';
 
 const SENDERS: Readonly<Record<Trigger, string>> = {
   'timer': BEGAN, 'command': APPENDED, 'read': 'reads.read', 'its answer': RECEIVED,
@@ -80,7 +82,7 @@ const SENDERS: Readonly<Record<Trigger, string>> = {
 
 const WAIT_ADVICE: Readonly<Record<Wait, Advice>> = {
   'after heartbeat': {
-    why: TOO_LATE, functions: [APPENDED, BEGAN],
+    why: TOO_LATE, functions: [SENDING, APPENDED, BEGAN],
     hint: 'The last request to that follower had no entries. Does such a request make your code ' +
       'treat it as busy, even if server.sendAppendEntries sent it? Does entriesAppended send at ' +
       `once to every follower that is not busy? ${LACKS_ONE}`,

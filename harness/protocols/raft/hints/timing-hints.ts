@@ -95,7 +95,7 @@ function timeoutHint({parts: {claim}}: FailedRaftRun): string {
   if (claim.includes('learned of a later term')) {
     return 'A leader has no election timer running. Does leadershipEnded start one, from T to 2T?';
   }
-  const range = 'Is it always between T and 2T, with T taken from server.settings?';
+  const range = 'Is it always between T and 2T, where T is server.settings.electionTimeoutMs?';
   return claim.includes('after it started')
     ? `Does start() set the election timer, and to which time? ${range}`
     : `Which time does electionTimerReset choose for a candidate? ${range}`;

@@ -14,7 +14,7 @@ import {missingAnswer, missingOutcome} from './missing-answer';
 import {missingLink} from './missing-link';
 import type {StuckCluster} from './missing-link';
 import {
-  earlierRound, missingOwnEntry, missingRefusal, missingRound, roundsAsText,
+  earlierRound, missingOwnEntry, missingRefusal, missingRound, noNewRound, roundsAsText,
 } from './missing-round';
 import {missingTimer} from './missing-timer';
 import {missingVote} from './missing-vote';
@@ -42,7 +42,7 @@ export function originOf(
   if (written !== undefined) return written;
   if (!isMissing) {
     return missingOwnEntry(parts, views, steps) ?? earlierRound(parts, steps) ??
-      roundsAsText(parts, steps) ??
+      roundsAsText(parts, steps) ?? noNewRound(parts, views, steps) ??
       (lab === ELECTION_LAB ? missingVote(parts, steps, cluster.size) : undefined);
   }
   const stuck = {...cluster, exchanges: new Exchanges(steps)};

@@ -65,6 +65,28 @@ export function earlierRound({rule}: FailureParts, steps: readonly Step[]): Orig
   };
 }
 
+/** Undefined unless a leader has allowed a read at once, with the round that it had before. */
+export function noNewRound(
+  {rule}: FailureParts, views: readonly ServerView[], steps: readonly Step[],
+): Origin | undefined {
+  if (!OF_ALLOWED_READS.has(rule)) return undefined;
+  const read = lastAnsweredCall(steps);
+  const atHand = steps.findLast(step => step.kind === 'input');
+  if (read === undefined || read !== atHand) return undefined;
+  if (!views.some(({id, state}) => id === read.box && state.role === 'leader')) return undefined;
+  const requests = new Exchanges(steps).sent.filter(one => isRequestOf(read.box, one));
+  const round = Math.max(0, ...requests.slice(-1).map(roundOf));
+  const begun = requests.find(one => roundOf(one) === round);
+  if (round === 0 || begun === undefined || begun.sequence > read.sequence) return undefined;
+  return {
+    text: `${read.box} allowed the read at once. Its latest round, ${round}, began at ` +
+      `t=${begun.atMs}ms, before the read arrived.`,
+    hint: 'Only a round that begins after a read can confirm it. Which round does read make it ' +
+      'wait for? Do answers to earlier rounds still count?',
+    functions: ['reads.read'], steps: [begun.sequence],
+  };
+}
+
 /**
  * Undefined unless a read went wrong just when its leader's round had gained a digit, and a
  * follower's latest answer still had the shorter number.

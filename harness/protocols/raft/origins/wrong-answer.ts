@@ -170,7 +170,7 @@ function performedLateCopy(answer: GivenAnswer, {commands, steps}: Run): Origin 
     steps: applyStep(index, steps.toReversed(), server),
     hint: 'What does KvStore.apply do with a serial below the last one of that client? A check ' +
       'in handleRequest is not enough, because the copy may be in the log already.',
-    functions: ['kv-store.apply', 'kv-store.outcomeOf'],
+    functions: ['kv-store.apply'],
   };
 }
 
