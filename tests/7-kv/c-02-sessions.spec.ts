@@ -10,7 +10,7 @@ import {crashLater, letLead, untilCaughtUp} from './c-workload';
 import type {ServerId} from '../../harness/raft/messages';
 import {
   ANY_OUTCOME, CHANGED_NOTHING, EACH_ITS_OWN, FALSY_OUTCOME, IN_THE_SNAPSHOT, NEVER_FORGOTTEN,
-  NO_SESSION, ONCE, ONE_LOG, READ_ANEW,
+  NO_SESSION, OLDER_SERIAL, ONCE, ONE_LOG, READ_ANEW,
 } from './c-because';
 import {expectOutcome} from './c-operations';
 import {append, compareAndSet, get, remove, set} from './c-operations';
@@ -88,7 +88,7 @@ lab('7c', 'service', () => {
     });
 
     scenario('a copy of a request that arrives after the next operation changes nothing', {
-      ...ALONE, points: 0.1, name: 'late-copy',
+      ...ALONE, points: 0.07, name: 'late-copy',
     }, async scene => {
       const ann = new PlayedClient(scene);
       await scene.cluster.checkOneLeader();
@@ -99,6 +99,30 @@ lab('7c', 'service', () => {
       await scene.cluster.runFor(100);
 
       await ann.expect('S1', {serial: 3, operation: get('x')}, {outcome: 'new', because: ONCE});
+    });
+
+    scenario('a late copy changes nothing at a new leader that has applied neither', {
+      ...THREE, points: 0.03, name: 'late-copy-at-a-new-leader',
+    }, async scene => {
+      const {cluster} = scene;
+      const ann = new PlayedClient(scene);
+      const [older, newer] = [set('x', 'old'), set('x', 'new')];
+      const first = await cluster.checkOneLeader();
+      await ann.perform(first, {serial: 1, operation: older});
+      cluster.crash(first);
+
+      cluster.hold({type: 'AppendEntriesResults'});
+      const second = await cluster.checkOneLeader();
+      ann.ask(second, {serial: 2, operation: newer});
+      ann.ask(second, {serial: 1, operation: older});
+      cluster.hold();
+      await cluster.runFor(300);
+
+      // A leader that heard no follower may have stepped down.
+      const leader = await cluster.checkOneLeader();
+      if (!ann.isDone(2)) await ann.perform(leader, {serial: 2, operation: newer});
+      await ann.expect(leader, {serial: 3, operation: get('x')},
+        {outcome: 'new', because: OLDER_SERIAL});
     });
 
     scenario('two waiting requests of one operation are done once', {

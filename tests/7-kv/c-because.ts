@@ -31,6 +31,12 @@ export const FALSY_OUTCOME: Because = {
     'yet", it applies the copy, which undoes what another client wrote in between.',
 };
 
+export const OLDER_SERIAL: Because = {
+  source: '§8', functions: ['kv-store.apply', 'kv-store.outcomeOf'],
+  text: 'A new leader may not know a request yet when a late copy of it arrives, so the copy gets ' +
+    'into the log. The store must skip every serial up to the last one of that client.',
+};
+
 export const EACH_ITS_OWN: Because = {
   source: '§8',
   text: 'Every client numbers its operations from 1. An operation is known by its client and its ' +

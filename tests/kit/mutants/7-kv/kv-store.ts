@@ -65,6 +65,17 @@ const {clientId, serial} = session ?? {clientId: JSON.stringify(operation), seri
     caughtBy: ['copy-behind-a-write'],
     says: /Client bob got "old" as the outcome of get "x" — it must be "olda"/,
   },
+  'c-applies-older-serials': {
+    mistake: 'Skips an older serial when it arrives, but not when it is applied.',
+    harms: 'data',
+    edits: [[
+      '    if (known !== undefined) return known;',
+      '    const last = session && this.sessions.get(session.clientId);\n' +
+        '    if (known !== undefined && last?.serial === session?.serial) return known;',
+    ]],
+    caughtBy: ['late-copy-at-a-new-leader'],
+    says: /Client ann got "old" as the outcome of get "x" — it must be "new"/,
+  },
   'c-remembers-every-answer': {
     mistake: 'Remembers every answer that a client was ever given.',
     harms: 'progress',
