@@ -33,8 +33,8 @@ export const FALSY_OUTCOME: Because = {
 
 export const OLDER_SERIAL: Because = {
   source: '§8', functions: ['kv-store.apply', 'kv-store.outcomeOf'],
-  text: 'A new leader may not know a request yet when a late copy of it arrives, so the copy gets ' +
-    'into the log. The store must skip every serial up to the last one of that client.',
+  text: 'A new leader may not know a request yet when a late copy of it arrives, so the copy ' +
+    'gets into the log. The store must skip every serial up to the last one of that client.',
 };
 
 export const EACH_ITS_OWN: Because = {

@@ -7,7 +7,9 @@
  */
 import type {AnyNode} from 'acorn';
 import fs from 'node:fs';
-import {childNodes, isFunction, mainName, nodesIn, variablesIn} from '../function-facts';
+import {
+  childNodes, isFunction, mainName, nodesIn, variablesIn, wordsInNode,
+} from '../function-facts';
 import type {Patch} from '../module-loader';
 import {MARKS} from '../reach';
 import {sourceLines, withoutSourceMap} from '../source-scan';
@@ -36,6 +38,11 @@ export class ParsedFile {
       for (const child of childNodes(node)) this.parents.set(child, node);
     }
     this.counters = this.nodes.flatMap(counterIn);
+  }
+
+  /** The names and strings in its code. */
+  get words(): readonly string[] {
+    return wordsInNode(this.nodes[0]!);
   }
 
   functionAt({name, line}: {readonly name: string; readonly line: number}): AnyNode | undefined {

@@ -2,7 +2,8 @@
  * Lists the statements that a function may lack.
  *
  * A forgotten statement ties up a loose end, repeats one from elsewhere in the file, calls a
- * function, or updates a field.
+ * method of the kit, or is a guard or a reset. Arbitrary calls and assignments are not tried,
+ * because they make up for a mistake more often than they undo one.
  * Promises: statements are made of the student's names and the failure's, never of the reference's.
  * Read next: missing-statements.ts, which finds places for them; class-members.ts.
  */
@@ -28,7 +29,7 @@ interface Callable {
   readonly node: AnyNode & FunctionNode;
 }
 
-const WEIGHTS = {oftenForgotten: 5, copy: 1, call: 1, guard: 8, update: 0.4, kitCall: 4} as const;
+const WEIGHTS = {oftenForgotten: 5, copy: 1, guard: 8, kitCall: 4} as const;
 const RESETS_BY_KIND: Readonly<Record<string, string>> = {
   boolean: ' = false', number: ' = 0', Array: ' = []', Map: '.clear()', Set: '.clear()',
 };
@@ -81,10 +82,8 @@ export class StatementIdeas {
         .map((text): StatementIdea => ({text, kind: 'loose end', weight: 1})),
       ...weighted(this.kitCalls(locals), WEIGHTS.kitCall),
       ...weighted(this.copies(locals), WEIGHTS.copy),
-      ...weighted(this.ownCalls(locals), WEIGHTS.call),
       ...weighted(this.guards(), WEIGHTS.guard),
       ...weighted(fields.flatMap(one => this.reset(one) ?? []), WEIGHTS.oftenForgotten),
-      ...weighted(fields.flatMap(one => this.updates(one, locals)), WEIGHTS.update),
     ];
     return ideas.filter(({text}, n) => ideas.findIndex(other => other.text === text) === n)
       .filter(({text, kind}) => !this.isQuery || kind === 'loose end' || text.endsWith('return;'));
@@ -126,18 +125,6 @@ export class StatementIdeas {
       });
   }
 
-  /** A call of one of its own callers would rarely end. */
-  private ownCalls(locals: readonly string[]): readonly string[] {
-    const callers = new Set([nameOfTop(this.top)]);
-    for (const called of callers) {
-      for (const {name, node} of this.callables) {
-        if (wordsInNode(node).includes(called)) callers.add(name);
-      }
-    }
-    return this.callables.filter(({name, node}) => hasEffects(node) && !callers.has(name))
-      .flatMap(one => this.callsOf(one, locals)).map(call => `${call};`);
-  }
-
   private guards(): readonly string[] {
     const flags = this.members?.fields.filter(name => this.kindsByField.get(name) === 'boolean');
     const tests = this.callables.filter(({node}) => node.params.length === 0 && !hasEffects(node))
@@ -153,19 +140,6 @@ export class StatementIdeas {
     const text = RESETS_BY_KIND[this.kindsByField.get(field) ?? ''];
     const isUsed = this.nodes.some(node => isOwnMember(node) && mainName(node) === field);
     return isUsed && text !== undefined ? `this.${field}${text};` : undefined;
-  }
-
-  /** Unlike a loose end, an update only uses values whose kind is known to fit. */
-  private updates(field: string, locals: readonly string[]): readonly string[] {
-    const kind = this.kindsByField.get(field);
-    const plain = locals.filter(name => isPlain(this.kindsOfLocal(name)));
-    switch (kind) {
-      case undefined: case 'Object': return [];
-      case 'Map': case 'Set': return plain.map(name => `this.${field}.delete(${name});`);
-      case 'Array': return locals.map(name => `this.${field}.push(${name});`);
-      default:
-        return this.fillings(field, locals.filter(name => this.kindsOfLocal(name).has(kind)));
-    }
   }
 
   private tyingUp({kind, name}: LooseEnd, locals: readonly string[]): readonly string[] {

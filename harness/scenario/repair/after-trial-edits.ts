@@ -10,6 +10,7 @@ import type {Edit} from '../../host/edits/function-edits';
 import {ParsedFile} from '../../host/edits/parsed-file';
 import {compile} from '../../host/register.js';
 import {dutyInFailure} from '../blame/duties';
+import type {Duty} from '../blame/duties';
 import type {Evidence} from '../blame/evidence';
 import type {SourceFunction} from '../blame/functions';
 import {SUSPECTS_MAX, ranking, suspicionFromRanking} from '../blame/ranking';
@@ -30,6 +31,7 @@ const LOOSE_END_TEXTS: Readonly<Record<LooseEnd['kind'], (name: string) => strin
 };
 /** A function that was left when all others were ruled out begins with this chance. */
 const SOLE_CHANCE = 0.7;
+const SETTING = /(?:Timeout|Interval|reconnect)Ms$|^snapshotBytes$|BytesMax$/;
 
 export async function afterTrialEdits(
   found: Suspicion, evidence: Evidence,
@@ -53,16 +55,18 @@ export async function afterTrialEdits(
   if (best === undefined) return revised;
   const isAgainstReport =
     first !== undefined && !isSame(first, best) && isBlamedByReport(first, evidence);
-  const repair = results.repairs.find(({suspect}) => suspect === best);
-  const told = repair === undefined ? withLooseEnd(revised, parsed(best.file))
-    : {...revised, remark: repairText(repair.edit)};
+  const isUnsure = revised.isUnsure === true || isAgainstReport;
+  // If another function may have the mistake, the line is too often one of correct code.
+  const repair = isUnsure ? undefined : results.repairs.find(({suspect}) => suspect === best);
+  const remark = repair === undefined
+    ? revised.remark ?? (isUnsure ? unusedSetting(duties[0]!, evidence, parsed) : undefined)
+    : repairText(repair.edit);
+  const told = withLooseEnd({...revised, isUnsure, remark}, parsed(best.file));
   const listed = [
     best, ...isAgainstReport ? [first] : [], ...results.repairs.map(({suspect}) => suspect),
     ...revised.suspects,
   ].filter((one, n, all) => all.findIndex(other => isSame(other, one)) === n);
-  return {
-    ...told, suspects: listed.slice(0, SUSPECTS_MAX), ...isAgainstReport ? {isUnsure: true} : {},
-  };
+  return {...told, suspects: listed.slice(0, SUSPECTS_MAX)};
 }
 
 function parserOf(subject: Subject, lab: number): RepairSearch['parsed'] {
@@ -82,6 +86,15 @@ function rankingWith(sole: SourceFunction, evidence: Evidence): readonly Ranked[
     {suspect: evidence.functions.find(one => isSame(one, sole)) ?? sole, chance: SOLE_CHANCE},
     ...others.map(({suspect, chance}) => ({suspect, chance: (1 - SOLE_CHANCE) * chance / total})),
   ];
+}
+
+function unusedSetting(
+  {mentions}: Duty, {functions, isOfLab}: Evidence, parsed: RepairSearch['parsed'],
+): string | undefined {
+  const files = new Set(functions.map(({file}) => file).filter(isOfLab));
+  const used = [...files].flatMap(file => parsed(file).words);
+  const unused = mentions.find(word => SETTING.test(word) && !used.includes(word));
+  return unused && `The failure mentions ${unused}, which your code for this lab never uses.`;
 }
 
 function repairText({kind, line}: Edit): string {

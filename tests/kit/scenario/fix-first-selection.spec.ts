@@ -61,6 +61,6 @@ describe('the function to fix after a few tests', () => {
     const named = await namedAfter(selection, {watchdog}).finally(() => watchdog.stop());
 
     expect(named?.place).to.match(/^wake /);
-    expect(named?.remark).to.include('One more statement');
+    expect(named?.remark).to.equal('Nothing stops the timer in this.timer.');
   });
 });

@@ -85,6 +85,16 @@ describe('a trial edit', () => {
     expect(named?.remark).to.include('One more statement');
   });
 
+  it('that fails leaves a setting of the hint to be mentioned, if no code uses it', async () => {
+    const file = 'timing.ts';
+    const student = fs.readFileSync(path.join(root, 'tests/kit/mutants/made/fixtures/seen', file));
+    const text = changed(String(student),
+      ' && Date.now() - b.at < this.server.settings.rpcTimeoutMs', '');
+    const {named} = await fixFirstFor({file, text}, '6', watchdog);
+
+    expect(named?.remark).to.include('mentions rpcTimeoutMs, which your code for this lab never');
+  });
+
   it('that fails leaves a type error to decide', async () => {
     const [file, right] = ['driver.ts', 'this.alarmAtMs !== null && '];
     const text = changed(fs.readFileSync(pathOf(file), 'utf8'), right, '');
