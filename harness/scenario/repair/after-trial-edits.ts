@@ -17,7 +17,7 @@ import {SUSPECTS_MAX, ranking, suspicionFromRanking} from '../blame/ranking';
 import type {Ranked, Suspicion} from '../blame/ranking';
 import {modulesOf} from '../subject';
 import type {Subject} from '../subject';
-import {tryEdits} from './repair-search';
+import {findRepairs} from './repair-search';
 import type {RepairSearch} from './repair-search';
 import {revisedRanking} from './revised-ranking';
 
@@ -48,22 +48,22 @@ export async function afterTrialEdits(
   const [first] = found.suspects;
   const sole = found.isUnsure === undefined ? first : undefined;
   const ranked = sole === undefined ? ranking(evidence) : rankingWith(sole, evidence);
-  const results = await tryEdits(ranked, {...search, parsed, failureWords, mayBeRebuilt});
-  const revised = sole !== undefined && results.repairs.length === 0 ? found
-    : suspicionFromRanking(revisedRanking(ranked, results), evidence);
+  const repairs = await findRepairs(ranked, {...search, parsed, failureWords, mayBeRebuilt});
+  const revised = sole !== undefined && repairs.length === 0 ? found
+    : suspicionFromRanking(revisedRanking(ranked, repairs), evidence);
   const [best] = revised.suspects;
   if (best === undefined) return revised;
   const isAgainstReport =
     first !== undefined && !isSame(first, best) && isBlamedByReport(first, evidence);
   const isUnsure = revised.isUnsure === true || isAgainstReport;
   // If another function may have the mistake, the line is too often one of correct code.
-  const repair = isUnsure ? undefined : results.repairs.find(({suspect}) => suspect === best);
+  const repair = isUnsure ? undefined : repairs.find(({suspect}) => suspect === best);
   const remark = repair === undefined
     ? revised.remark ?? (isUnsure ? unusedSetting(duties[0]!, evidence, parsed) : undefined)
     : repairText(repair.edit);
   const told = withLooseEnd({...revised, isUnsure, remark}, parsed(best.file));
   const listed = [
-    best, ...isAgainstReport ? [first] : [], ...results.repairs.map(({suspect}) => suspect),
+    best, ...isAgainstReport ? [first] : [], ...repairs.map(({suspect}) => suspect),
     ...revised.suspects,
   ].filter((one, n, all) => all.findIndex(other => isSame(other, one)) === n);
   return {...told, suspects: listed.slice(0, SUSPECTS_MAX)};

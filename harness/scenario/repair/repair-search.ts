@@ -29,12 +29,6 @@ export interface Candidate extends Ranked {
   readonly share: number;
 }
 
-export interface TrialResults {
-  /** These edits passed all tests. */
-  readonly repairs: readonly Candidate[];
-  readonly misses: readonly Candidate[];
-}
-
 export interface RepairSearch {
   readonly subject: Subject;
   /** @param shownAs a file of the subject, as failures name it. */
@@ -58,15 +52,16 @@ const SHARES_BY_KIND: Readonly<Record<Edit['kind'], number>> = {
   'loose end': 0.5, 'exchange': 0.4, 'adjustment': 0.1, 'removal': 0.08, 'insertion': 0.45,
 };
 
-export async function tryEdits(
+/** Returns the edits that passed all tests. */
+export async function findRepairs(
   ranked: readonly Ranked[], search: RepairSearch,
-): Promise<TrialResults> {
+): Promise<readonly Candidate[]> {
   const budget = search.budget.share(EVENTS_MAX);
   const runs = new TrialRuns(search.subject, search.watchdog, budget);
   const tests = new TrialTests(search.judged, runs);
   const mayGoOn = (): boolean => budget.allows() && !runs.hasWaited && tests.hasFailures;
   const candidates: Candidate[] = [];
-  const results = {repairs: [] as Candidate[], misses: [] as Candidate[]};
+  const repairs: Candidate[] = [];
   try {
     for (const shownAs of new Set(ranked.map(({suspect}) => suspect.file))) {
       if (!mayGoOn()) break;
@@ -78,11 +73,11 @@ export async function tryEdits(
     let waiting = candidates.toSorted((a, b) => promiseOf(b) - promiseOf(a));
     for (let one = waiting.shift(); one !== undefined && mayGoOn(); one = waiting.shift()) {
       budget.charge(EVENTS_PER_EDIT);
-      const isRepair = await tests.allPass(one.file.edited([one.edit]));
-      (isRepair ? results.repairs : results.misses).push(one);
-      if (isRepair) waiting = rivalsOf(one, waiting);
+      if (!await tests.allPass(one.file.edited([one.edit]))) continue;
+      repairs.push(one);
+      waiting = rivalsOf(one, waiting);
     }
-    return results;
+    return repairs;
   } finally {
     await runs.close();
   }

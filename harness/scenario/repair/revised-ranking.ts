@@ -1,15 +1,16 @@
 /**
- * Revises the chances of the suspects by the results of trial edits.
+ * Revises the chances of the suspects by the trial edits that passed all tests.
  *
  * The factors are rounded from a logistic regression on generated mutants.
- * Promises: a repair never lowers its function's odds. Edits that were tried in vain do.
+ * Promises: without a repair, the order stays as it was. No edit undoes the larger mistakes, so
+ * edits that fail say little.
  * Read next: repair-search.ts; after-trial-edits.ts.
  */
 import {isInsertion} from '../../host/edits/function-edits';
 import type {Edit} from '../../host/edits/function-edits';
 import {withCallees} from '../blame/duties';
 import type {Ranked} from '../blame/ranking';
-import type {Candidate, TrialResults} from './repair-search';
+import type {Candidate} from './repair-search';
 
 /**
  * A repair multiplies its function's odds by this. Adding one to an argument can make up for a
@@ -17,15 +18,15 @@ import type {Candidate, TrialResults} from './repair-search';
  * mistake in another function.
  */
 const FACTORS_BY_KIND: Readonly<Record<Edit['kind'], number>> = {
-  'loose end': 35, 'exchange': 45, 'adjustment': 8, 'removal': 8, 'insertion': 9,
+  'loose end': 50, 'exchange': 55, 'adjustment': 9, 'removal': 9, 'insertion': 10,
 };
 /** A statement counts this much less if it also works in a helper. */
 const HELPER_FACTOR = 0.3;
-/** The odds fall to this share if edits that cover all mistakes of a function have missed. */
-const IN_VAIN_FACTOR = 0.22;
+/** The clues can be wrong altogether, so no repaired function counts as less likely than this. */
+const CHANCE_MIN = 0.03;
 
 export function oddsAfterRepair({chance, edit}: Candidate): number {
-  return chance * FACTORS_BY_KIND[edit.kind];
+  return Math.max(chance, CHANCE_MIN) * FACTORS_BY_KIND[edit.kind];
 }
 
 export function isSameStatement(one: Candidate, other: Candidate): boolean {
@@ -39,16 +40,13 @@ function isSameInHelper(one: Candidate, repair: Candidate): boolean {
 }
 
 export function revisedRanking(
-  ranked: readonly Ranked[], {repairs, misses}: TrialResults,
+  ranked: readonly Ranked[], repairs: readonly Candidate[],
 ): readonly Ranked[] {
   const odds = ranked.map(({suspect, chance}) => {
     const repair = repairs.find(one => one.suspect === suspect);
-    if (repair !== undefined) {
-      const isInHelper = repairs.some(other => isSameInHelper(other, repair));
-      return oddsAfterRepair(repair) * (isInHelper ? HELPER_FACTOR : 1);
-    }
-    const tried = misses.reduce((sum, one) => sum + (one.suspect === suspect ? one.share : 0), 0);
-    return chance * IN_VAIN_FACTOR ** tried;
+    if (repair === undefined) return chance;
+    const isInHelper = repairs.some(other => isSameInHelper(other, repair));
+    return oddsAfterRepair(repair) * (isInHelper ? HELPER_FACTOR : 1);
   });
   const total = odds.reduce((sum, one) => sum + one, 0);
   return ranked.map(({suspect}, n) => ({suspect, chance: odds[n]! / total}))
