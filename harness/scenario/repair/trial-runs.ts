@@ -17,12 +17,15 @@ import type {Subject} from '../subject';
 export interface TrialTest {
   readonly definition: ScenarioDefinition;
   readonly seed: number;
-  /** A run that gets this far counts as passed. A test may be short only because of the mistake. */
+  /** A run that gets this far counts as passed. Without it, the run is expected to be short. */
   readonly enoughEvents?: number;
 }
 
-/** A run is 'unclear' if it has too much work in one input to be waited for. */
-export type TrialVerdict = 'passed' | 'failed' | 'unclear';
+/**
+ * A run is 'unclear' if it has too much work in one input to be waited for. It is 'long' if it was
+ * expected to be short, and has not ended.
+ */
+export type TrialVerdict = 'passed' | 'failed' | 'unclear' | 'long';
 
 /** Calls and turns of loops in one input. The stack has room for this many calls. */
 const TURNS_MAX = 2_000;
@@ -74,16 +77,17 @@ export class TrialRuns {
     }
   }
 
-  async run({definition, seed, enoughEvents = SHORT_EVENTS}: TrialTest): Promise<TrialVerdict> {
+  async run({definition, seed, enoughEvents}: TrialTest): Promise<TrialVerdict> {
     const {subject, host, budget} = this;
     this.isUnclear = false;
     this.turnsOfRun = 0;
-    const outcome = await runIfShort(definition, {subject, host, seed, budget}, enoughEvents);
+    const eventsMax = enoughEvents ?? SHORT_EVENTS;
+    const outcome = await runIfShort(definition, {subject, host, seed, budget}, eventsMax);
     // Much work in one input takes time too, though it is a single event.
-    const charged = outcome?.events ?? enoughEvents;
-    budget.charge(Math.max(0, this.turnsOfRun / TURNS_PER_EVENT - charged));
+    budget.charge(Math.max(0, this.turnsOfRun / TURNS_PER_EVENT - (outcome?.events ?? eventsMax)));
     if (this.isUnclear) return 'unclear';
-    return outcome === undefined || outcome.verdict === 'passed' ? 'passed' : 'failed';
+    if (outcome === undefined) return enoughEvents === undefined ? 'long' : 'passed';
+    return outcome.verdict === 'passed' ? 'passed' : 'failed';
   }
 
   close(): Promise<void> {

@@ -22,6 +22,7 @@ const CASES_MAX = 12;
 /** Events of all other passed tests in the sample. */
 const PASSED_EVENTS_MAX = 20_000;
 const REFUSERS_MAX = 3;
+const LONGER_RUNS_MAX = 5;
 /** An edit that makes this many failures unclear has probably made a loop endless. */
 const UNCLEAR_MAX = 3;
 const LONG_TESTS_MAX = 4;
@@ -72,8 +73,17 @@ export class TrialTests {
     return false;
   }
 
+  /**
+   * A few tests may have been short only because of the mistake. If more grow long, the edit has
+   * stalled the cluster, and they are waiting for a deadline.
+   */
   private async noneFails(tests: ReadonlySet<TrialTest>): Promise<boolean> {
-    for (const test of tests) if (await this.verdictOf(test) === 'failed') return false;
+    let longRuns = 0;
+    for (const test of tests) {
+      const verdict = await this.verdictOf(test);
+      if (verdict === 'long') longRuns++;
+      if (verdict === 'failed' || longRuns > LONGER_RUNS_MAX) return false;
+    }
     return true;
   }
 

@@ -95,6 +95,16 @@ describe('a trial edit', () => {
     expect(named?.remark).to.include('mentions rpcTimeoutMs, which your code for this lab never');
   });
 
+  it('is no repair if it stalls the cluster, so that no test gets to its end', async () => {
+    const file = 'compaction.ts';
+    const text = changed(fs.readFileSync(pathOf(file), 'utf8'),
+      'if (lastIncludedTerm === undefined) return;', 'return;');
+    const {named} = await fixFirstFor({file, text}, '7b', watchdog);
+
+    expect([named?.place.split(' ')[0], named?.otherPlaces])
+      .to.deep.equal(['takeSnapshot', undefined]);
+  });
+
   it('that fails leaves a type error to decide', async () => {
     const [file, right] = ['driver.ts', 'this.alarmAtMs !== null && '];
     const text = changed(fs.readFileSync(pathOf(file), 'utf8'), right, '');
