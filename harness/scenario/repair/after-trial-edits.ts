@@ -56,8 +56,9 @@ export async function afterTrialEdits(
   const isAgainstReport =
     first !== undefined && !isSame(first, best) && isBlamedByReport(first, evidence);
   const isUnsure = revised.isUnsure === true || isAgainstReport;
-  // If another function may have the mistake, the line is too often one of correct code.
-  const repair = isUnsure ? undefined : repairs.find(({suspect}) => suspect === best);
+  // In doubt, only an exchange gives a line. The other kinds too often point to correct code.
+  const repair = repairs
+    .find(({suspect, edit}) => suspect === best && (!isUnsure || edit.kind === 'exchange'));
   const remark = repair === undefined
     ? revised.remark ?? (isUnsure ? unusedSetting(duties[0]!, evidence, parsed) : undefined)
     : repairText(repair.edit);

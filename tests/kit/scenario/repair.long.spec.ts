@@ -35,7 +35,6 @@ const MISTAKES = [
 const FORGOTTEN = [
   ['a time', 'transport.ts', 'this.triedAtMs = nowMs;', 'tryToOpen', /One more statement/],
   ['a flag', 'driver.ts', 'this.isOver = true;', 'stop', /One more statement/],
-  ['a reset', 'driver.ts', 'this.isIdle = false;', 'work', /One more statement/],
   ['a call on a field', 'transport.ts', 'this.connection?.close();', 'close', /One more statement/],
   ['a guard', 'driver.ts', 'if (!this.isDue()) return;', 'step', /One more statement/],
   [
@@ -76,14 +75,23 @@ describe('a trial edit', () => {
     });
   }
 
-  it('calls a method of the kit that the hint names', async () => {
-    const file = 'timing.ts';
-    const text = changed(fs.readFileSync(pathOf(file), 'utf8'), 'this.server.startElection();', '');
-    const {named} = await fixFirstFor({file, text}, '6', watchdog);
+  const AMBIGUOUS = [
+    ['a reset', '7d', 'driver.ts', 'this.isIdle = false;', ['work', 'take']],
+    [
+      'a call that the hint names', '6', 'timing.ts', 'this.server.startElection();',
+      ['askAgain', 'onElectionTimeout'],
+    ],
+  ] as const;
+  for (const [what, lab, file, statement, functions] of AMBIGUOUS) {
+    it(`lists both functions in which ${what} would help, and names no line`, async () => {
+      const text = changed(fs.readFileSync(pathOf(file), 'utf8'), statement, '');
+      const {named} = await fixFirstFor({file, text}, lab, watchdog);
 
-    expect([named?.place, ...named?.otherPlaces ?? []].join()).to.include('onElectionTimeout (');
-    expect(named?.remark).to.include('One more statement');
-  });
+      expect([named?.place, named?.otherPlaces?.[0]].map(place => place?.split(' ')[0]))
+        .to.deep.equal(functions);
+      expect([named?.isUnsure, named?.remark]).to.deep.equal([true, undefined]);
+    });
+  }
 
   it('that fails leaves a setting of the hint to be mentioned, if no code uses it', async () => {
     const file = 'timing.ts';
