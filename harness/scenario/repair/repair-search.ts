@@ -25,7 +25,7 @@ import {TrialTests} from './trial-tests';
 export interface Candidate extends Ranked {
   readonly file: ParsedFile;
   readonly edit: Edit;
-  /** The chance that this edit undoes the mistake, if its function has the mistake. */
+  /** How likely this edit is, compared with the other edits of its function. */
   readonly share: number;
 }
 
@@ -47,12 +47,12 @@ const EVENTS_PER_EDIT = 100;
 const EVENTS_MAX = 100_000;
 /** An edit counts this many times if it adds a word of the failure that the function lacks. */
 const MENTION_FACTOR = 6;
-/** The share of a function's mistakes that each kind of edit undoes. */
-const SHARES_BY_KIND: Readonly<Record<Edit['kind'], number>> = {
+/** The edits of one kind in a function share this weight. The weights are set by hand. */
+const WEIGHTS_BY_KIND: Readonly<Record<Edit['kind'], number>> = {
   'loose end': 0.5, 'exchange': 0.4, 'adjustment': 0.1, 'removal': 0.08, 'insertion': 0.45,
 };
 
-/** Returns the edits that passed all tests. */
+/** Returns the edits that passed the sample of tests in trial-tests.ts. */
 export async function findRepairs(
   ranked: readonly Ranked[], search: RepairSearch,
 ): Promise<readonly Candidate[]> {
@@ -113,7 +113,7 @@ async function candidatesInFile(
     const totalsByKind = new Map(EDIT_KINDS.map(kind => [kind, edits
       .reduce((sum, edit) => sum + (edit.kind === kind ? weightOf(edit) : 0), 0)]));
     const shareOf = (edit: Edit): number =>
-      SHARES_BY_KIND[edit.kind] * weightOf(edit) / totalsByKind.get(edit.kind)!;
+      WEIGHTS_BY_KIND[edit.kind] * weightOf(edit) / totalsByKind.get(edit.kind)!;
     return edits.map(edit => ({suspect, chance, file, edit, share: shareOf(edit)}));
   });
 }

@@ -1,7 +1,8 @@
 /**
- * Revises the chances of the suspects by the trial edits that passed all tests.
+ * Revises the chances of the suspects by the trial edits that passed their tests.
  *
- * The factors are rounded from a logistic regression on generated mutants.
+ * The factors by kind are rounded from a regression on generated mutants. The other two constants
+ * are set by hand.
  * Promises: without a repair, the order stays as it was. No edit undoes the larger mistakes, so
  * edits that fail say little.
  * Read next: repair-search.ts; after-trial-edits.ts.
@@ -20,7 +21,7 @@ import type {Candidate} from './repair-search';
 const FACTORS_BY_KIND: Readonly<Record<Edit['kind'], number>> = {
   'loose end': 50, 'exchange': 55, 'adjustment': 9, 'removal': 9, 'insertion': 10,
 };
-/** A statement counts this much less if it also works in a helper. */
+/** A statement's factor is multiplied by this if it also works in a helper. */
 const HELPER_FACTOR = 0.3;
 /** The clues can be wrong altogether, so no repaired function counts as less likely than this. */
 const CHANCE_MIN = 0.03;
