@@ -11,6 +11,7 @@ import type {ServerId} from '../../harness/raft/messages';
 import {LabFailure} from '../../harness/scenario';
 import type {Because} from '../../harness/scenario';
 import {patternOf} from '../../harness/world/broken-rule';
+import type {FailureParts} from '../../harness/world/lab-failure';
 import {SLACK_MS} from './candidacies';
 import type {Candidacies, Candidacy} from './candidacies';
 
@@ -62,7 +63,7 @@ export function expectDrawnAnew(
     const since = `it stood in term ${term}`;
     expectInRange(cluster, {server, since, fromMs: atMs, next});
   });
-  const waits = all.slice(1).map(({atMs}, n) => atMs - (all[n]?.atMs ?? 0));
+  const waits = waitsBetween(all);
   const shortest = Math.min(...waits);
   const spreadMs = Math.max(...waits) - shortest;
   if (8 * spreadMs >= cluster.settings.electionTimeoutMs) return;
@@ -73,8 +74,33 @@ export function expectDrawnAnew(
       `${rangeOf(cluster)}.`,
     facts: all.slice(0, 4).map(({atMs, term}) =>
       ({who: server, what: `stood in term ${term}`, atMs})),
-    why: SPREAD, functions: FUNCTIONS,
+    why: SPREAD, functions: FUNCTIONS, ...findKeptTimeout(cluster, candidacies),
   });
+}
+
+function waitsBetween(all: readonly Candidacy[]): readonly number[] {
+  return all.slice(1).map(({atMs}, n) => atMs - (all[n]?.atMs ?? 0));
+}
+
+/** Empty unless the timeouts differ between the servers, and each server always has the same. */
+function findKeptTimeout(
+  cluster: TimedCluster, candidacies: Candidacies,
+): Pick<FailureParts, 'origin'> {
+  const waitsByServer = cluster.servers.map(server => waitsBetween(candidacies.of(server)));
+  const areAlike = (waits: readonly number[]): boolean =>
+    waits.length > 1 && Math.max(...waits) - Math.min(...waits) <= SLACK_MS;
+  if (!waitsByServer.every(areAlike) || areAlike(waitsByServer.flat())) return {};
+  const times = cluster.servers.slice(0, 3)
+    .map((server, n) => `${server} ${waitsByServer[n]?.[0]}ms`);
+  return {
+    origin: {
+      text: 'The servers chose different timeouts, but each kept its first one: ' +
+        `${times.join(', ')}.`,
+      hint: 'Does your code keep the timeout in a field, or compute it from the server\'s name? ' +
+        'Does electionTimerReset draw a new one on every call?',
+      functions: ['timing.electionTimerReset'],
+    },
+  };
 }
 
 /**
@@ -86,10 +112,7 @@ const CROWDED_SHARE = 2 / 5;
 
 /** The times between candidacies, of all servers, are spread over the whole range from T to 2T. */
 export function expectSpread(cluster: TimedCluster, candidacies: Candidacies): void {
-  const waits = cluster.servers.flatMap(server => {
-    const all = candidacies.of(server);
-    return all.slice(1).map(({atMs}, n) => atMs - (all[n]?.atMs ?? 0));
-  });
+  const waits = cluster.servers.flatMap(server => waitsBetween(candidacies.of(server)));
   const widthMs = cluster.settings.electionTimeoutMs / 10;
   const crowdAt = (fromMs: number): number =>
     waits.filter(waitMs => waitMs >= fromMs && waitMs < fromMs + widthMs).length;
@@ -101,11 +124,10 @@ export function expectSpread(cluster: TimedCluster, candidacies: Candidacies): v
     claim: `${count} of ${waits.length} election timeouts lasted ${fromMs} to ` +
       `${fromMs + widthMs}ms — they must be spread over the whole range of ${rangeOf(cluster)}.`,
     facts: cluster.servers.slice(0, 3).map(server => {
-      const all = candidacies.of(server).slice(0, 9);
-      const first = all.slice(1).map(({atMs}, n) => atMs - (all[n]?.atMs ?? 0));
+      const first = waitsBetween(candidacies.of(server).slice(0, 9));
       return {who: server, what: `waited ${first.join(', ')}ms, and so on`};
     }),
-    why: SPREAD, functions: FUNCTIONS,
+    why: SPREAD, functions: FUNCTIONS, ...findKeptTimeout(cluster, candidacies),
     hint: 'Does every call of electionTimerReset draw a new number? If so, which numbers does ' +
       'your formula turn into the same timeout?',
   });

@@ -14,7 +14,7 @@ import {LabFailure} from '../../harness/scenario';
 import type {Row} from '../../harness/scenario';
 import type {ScriptedObject} from '../../harness/scenario/scripted-object';
 import {patternOf} from '../../harness/world/broken-rule';
-import type {Fact, FailureParts, RuleId} from '../../harness/world/lab-failure';
+import type {Fact, FailureParts, Origin, RuleId} from '../../harness/world/lab-failure';
 import {appendAllCode, OPENING, printCode, requestCode} from '../1-log/log-code';
 import {codeOf, entriesOf, isSame, jsonOf, positionOf} from '../1-log/log-notation';
 import {shownAnswer} from '../1-log/log-verdicts';
@@ -77,12 +77,18 @@ export async function expectLog(object: ScriptedObject, row: LogCase): Promise<v
   const code = [...OPENING, ...appendAllCode(made)];
   const asked = answers.slice(opening.length + row.does.length);
   const about = {row, code, object, boundary: wrongBoundary(questions, asked)};
-  row.does.forEach((done, n) => {
-    judgeStep(done, answers[opening.length + n]!, about);
-    code.push(...done.answer === 'refused' ? [`try { ${done.code.join(' ')} } catch {}`]
-      : done.code);
-  });
-  questions.forEach((question, n) => judgeQuestion(question, asked[n]!, about));
+  try {
+    row.does.forEach((done, n) => {
+      judgeStep(done, answers[opening.length + n]!, about);
+      code.push(...done.answer === 'refused' ? [`try { ${done.code.join(' ')} } catch {}`]
+        : done.code);
+    });
+    questions.forEach((question, n) => judgeQuestion(question, asked[n]!, about));
+  } catch (error) {
+    if (!(error instanceof LabFailure)) throw error;
+    const origin = await findKeptEntries(object, opening, row);
+    throw origin === undefined ? error : new LabFailure({...error.parts, origin});
+  }
 }
 
 /** The first wrong answer about the snapshot's last entry, which appendEntries never changes. */
@@ -90,6 +96,33 @@ function wrongBoundary(questions: readonly Question[], asked: readonly Answer[])
   const n = questions.findIndex((question, at) => question.said.startsWith('lastIncluded') &&
     'value' in asked[at]! && !isRight(question, asked[at]));
   return n === -1 ? undefined : {who: questions[n]!.said, what: shownAnswer(asked[n]!)};
+}
+
+/**
+ * Repeats a row's first discardThrough on a new log, because later calls hide what it did.
+ *
+ * @returns undefined unless lastIndex has grown by as much as lastIncludedIndex.
+ */
+async function findKeptEntries(
+  object: ScriptedObject, opening: readonly Operation[], {log, does: [first]}: LogCase,
+): Promise<Origin | undefined> {
+  if (first === undefined || first.answer === 'refused') return undefined;
+  const {operation} = first;
+  if (!('call' in operation) || operation.call !== 'discardThrough') return undefined;
+  const answers = await object.run([
+    ...opening, operation, {get: 'lastIncludedIndex', on: 'log'}, {get: 'lastIndex', on: 'log'},
+  ]);
+  const [index, lastIndex] = answers.slice(-2).map(one => 'value' in one ? one.value : undefined);
+  const {length} = entriesOf(log);
+  if (typeof index !== 'number' || index <= 0 || lastIndex !== length + index) return undefined;
+  return {
+    text: `When lastIncludedIndex moved to ${index}, lastIndex went from ${length} to ` +
+      `${length + index}, as if discardThrough had removed no entry.`,
+    hint: 'How many entries does discardThrough remove? If it computes that from ' +
+      'lastIncludedIndex, does it do so before it changes lastIncludedIndex? Does it store the ' +
+      'shorter array?',
+    functions: ['log.discardThrough'],
+  };
 }
 
 interface About {

@@ -10,8 +10,8 @@ import type {Json, MachineEffect} from '../../harness/raft';
 import type {Fact, Origin} from '../../harness/world/lab-failure';
 import {isDeepStrictEqual} from 'node:util';
 import {
-  ALARM_MOVED, DEAD_DISK, DISK_ORDER, IN_ORDER, LEAVING_ORDER, ONE_AT_A_TIME, REWRITTEN_FIRST,
-  RINGS, SAFE_FIRST, STARTED, STOPPED, SYNC_NOT_BEGUN,
+  ALARM_MOVED, DEAD_DISK, DISK_ORDER, IN_ORDER, LEAVES_ONCE, LEAVING_ORDER, ONE_AT_A_TIME,
+  REWRITTEN_FIRST, RINGS, SAFE_FIRST, STARTED, STOPPED, SYNC_NOT_BEGUN, SYNC_TOO_OLD, TAKEN_ONCE,
 } from './d-driver-rules';
 import type {Finding, Rule} from './d-rule';
 import {effectWords, eventWords, leavingWords} from './d-words';
@@ -109,8 +109,10 @@ export class DriverRecord {
       if (event.kind !== 'step' || event.name === 'timer') return undefined;
       const due = this.given[taken++];
       if (due === event.name) return undefined;
-      return [IN_ORDER, due === undefined ? `The machine was given "${event.name}" again`
-        : `The machine was given "${event.name}" when "${due}" was next`];
+      const position = this.given.lastIndexOf(event.name);
+      return due === undefined || (position !== -1 && position < taken)
+        ? [TAKEN_ONCE, `The machine was given "${event.name}" again`]
+        : [IN_ORDER, `The machine was given "${event.name}" when "${due}" was next`];
     });
   }
 
@@ -139,6 +141,10 @@ export class DriverRecord {
       if (!isLeaving(event)) return undefined;
       const next = wanted[left++];
       if (next !== undefined && isThis(event, next)) return undefined;
+      const position = wanted.findLastIndex(effect => isThis(event, effect));
+      if (position !== -1 && position < left) {
+        return [LEAVES_ONCE, `The driver ${leavingWords(event)} a second time`];
+      }
       return [LEAVING_ORDER, next === undefined
         ? `The driver ${leavingWords(event)} although nothing more was to leave`
         : `The driver ${leavingWords(event)} when it was the turn of ${effectWords(next)}`];
@@ -173,7 +179,32 @@ export class DriverRecord {
     });
     const hasBegun = [...begun.values()].some(covered => covered >= needed);
     const isOfSync = finding?.rule === SAFE_FIRST && wanted[needed - 1]?.kind === 'append';
-    return isOfSync && !hasBegun ? {...finding, origin: SYNC_NOT_BEGUN} : finding;
+    if (!isOfSync || hasBegun) return finding;
+    const origin = this.olderSync(finding.event ?? 0, needed, begun) ?? SYNC_NOT_BEGUN;
+    return {...finding, origin};
+  }
+
+  /**
+   * Finds a sync that the driver took for the one that it needed.
+   *
+   * @param begun for each sync, the number of writes before its beginning.
+   */
+  private olderSync(
+    leaving: number, needed: number, begun: ReadonlyMap<number, number>,
+  ): Origin | undefined {
+    const before = this.events.slice(0, leaving);
+    const end = before.findLastIndex(({kind}) => kind !== 'send' && kind !== 'answer');
+    const synced = before[end];
+    if (synced?.kind !== 'synced') return undefined;
+    const start = before.findIndex(event => event.kind === 'sync' && event.n === synced.n);
+    const appends = before.slice(start, end).filter(event => event.kind === 'append');
+    const append = appends[needed - (begun.get(synced.n) ?? 0) - 1];
+    return append && {
+      ...SYNC_TOO_OLD,
+      text: `It left when sync ${synced.n} resolved. That sync began at ` +
+        `t=${before[start]?.atMs}ms, and the driver did ${effectWords(append)} only at ` +
+        `t=${append.atMs}ms, while the sync was running.`,
+    };
   }
 
   /** For each effect that leaves, how many writes stand before the last sync in front of it. */

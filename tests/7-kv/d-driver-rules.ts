@@ -21,6 +21,15 @@ export const IN_ORDER: Rule = {
   hint: 'How many queues are there, and from which end is an input taken?',
 };
 
+export const TAKEN_ONCE: Rule = {
+  ...IN_ORDER,
+  rule: 'each input is taken once (rule 1)',
+  why: 'A call that the machine takes twice is performed twice.',
+  hint: 'Does your code remove an input from the queue when it takes it, or when it takes its ' +
+    'batch?',
+  functions: ['driver.@step'],
+};
+
 export const NONE_LOST: Rule = {
   id: 'driver-loses-no-input',
   rule: 'no input is lost (rule 1)',
@@ -45,6 +54,15 @@ export const LEAVING_ORDER: Rule = {
   hint: 'Does an effect that need not wait overtake one that does?',
 };
 
+export const LEAVES_ONCE: Rule = {
+  ...LEAVING_ORDER,
+  rule: 'each message and each answer leaves once (rule 2)',
+  why: 'A driver that repeats old messages sends more and more of them, and it answers calls ' +
+    'that are long over.',
+  hint: 'Where do messages and answers wait for the disk, and does your code remove them from ' +
+    'there when they leave? Can one both leave at once and wait?',
+};
+
 export const SAFE_FIRST: Rule = {
   id: 'driver-syncs-first',
   rule: 'messages and answers after a sync leave when the sync has resolved (rule 3)',
@@ -61,6 +79,13 @@ export const SYNC_NOT_BEGUN: Origin = {
     'answers wait because of that note, even those of later inputs?',
   // The function that appends records also carries out the other effects.
   functions: ['driver.@append', 'driver.@sync'],
+};
+
+export const SYNC_TOO_OLD: Omit<Origin, 'text'> = {
+  hint: 'A sync saves only the records that were appended before it began. Does your loop await ' +
+    'the sync before it takes the next input? If it goes on by design, does it keep the later ' +
+    'messages and answers for the next sync?',
+  functions: ['driver.@step', 'driver.@sync'],
 };
 
 export const REWRITTEN_FIRST: Rule = {

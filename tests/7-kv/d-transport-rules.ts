@@ -195,3 +195,17 @@ export const HONEST: Rule = {
   hint: 'Is anything sent again when a connection breaks? Can a new message overtake those that ' +
     'waited for the connection? Does each connection have its own FrameDecoder?',
 };
+
+/** The two ends at which a message can be doubled. */
+export const DOUBLED = {
+  bySender: {
+    hint: 'Where do messages wait while a connection is being opened, and does your code empty ' +
+      'that place once it has written them? Is anything sent again after a connection breaks?',
+    functions: ['transport.@connect', 'transport.send'],
+  },
+  byReceiver: {
+    hint: 'Does your code call deliver once for each frame that push() returns? Does it keep ' +
+      'frames or bytes from an earlier piece?',
+    functions: ['transport.@deliver'],
+  },
+} as const satisfies Record<string, Omit<Origin, 'text'>>;

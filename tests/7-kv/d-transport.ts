@@ -15,6 +15,7 @@ import type {Scene} from '../../harness/scenario/definition';
 import type {Fact, Origin} from '../../harness/world/lab-failure';
 import type {Act} from '../../harness/world/trace';
 import type {Part} from '../2-network/frame-stream';
+import {findDoubler} from './d-doubled';
 import {ask, expectNothing} from './d-rule';
 import type {Finding, Rule} from './d-rule';
 import {arePlayedConnections, isTransportSeen} from './d-shapes';
@@ -182,7 +183,7 @@ export class TransportStory {
           .map(each => this.factOf(server, each));
         await this.expectNo(server, {
           rule: HONEST, facts, ...isOnlyReordered(got, due) ? {form: 'overtaken'} : {},
-          what: `${server} was given ${deliveryWords(got[odd]!)}, which was not to come any more`,
+          ...this.explainOdd({from, to: server}, got.slice(0, odd + 1), due),
         });
       }
     }
@@ -207,6 +208,23 @@ export class TransportStory {
   /** @throws LabFailure about a server, with the lines that caused the event */
   expectNo(server: string, finding: Finding | undefined): Promise<void> {
     return expectNothing(this.scene, server, finding);
+  }
+
+  /** Says what is wrong with the last of these deliveries. */
+  private explainOdd(
+    link: {readonly from: string; readonly to: string}, got: readonly Delivered[],
+    due: readonly Delivery[],
+  ): Pick<Finding, 'what' | 'origin'> {
+    const {from, to} = link;
+    const odd = {from, message: got.at(-1)?.message ?? null};
+    const given = `${to} was given ${deliveryWords(odd)}`;
+    const timesSent = due.filter(({message}) => isDeepStrictEqual(message, odd.message)).length;
+    const timesGiven = got.filter(each => isSame(odd, each)).length;
+    if (timesSent === 0) return {what: `${given}, which ${from} never sent to it`};
+    if (timesGiven <= timesSent) return {what: `${given} after a later message`};
+    const {steps} = this.scene.world.trace;
+    return timesSent > 1 ? {what: `${given} once too often`}
+      : {what: `${given} a second time`, origin: findDoubler(steps, {...odd, to})};
   }
 
   private async deliveredEvents(server: string): Promise<readonly Delivered[]> {

@@ -95,8 +95,9 @@ const TABLE: readonly Row[] = [
   ]],
   [['transport.constructor'], [
     'transport-keeps-connections-apart', 'transport-knows-who-speaks', 'transport-reads-any-pieces',
-    'transport-skips-bad-frames', 'transport-takes-long-messages', 'transport-invents-nothing',
+    'transport-skips-bad-frames', 'transport-takes-long-messages',
   ]],
+  [['transport.send', 'transport.constructor'], ['transport-invents-nothing']],
   [['driver.stop'], ['driver-stops']],
 ];
 

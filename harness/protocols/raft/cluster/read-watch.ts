@@ -175,17 +175,22 @@ export class ReadWatch implements RaftCheck {
 /** A read is stale because its server was replaced, or because it had not caught up. */
 function staleReadCause(
   {id, state, log}: ServerView, floor: Seen, lastApplied: number,
-): Pick<FailureParts, 'why' | 'hint'> {
+): Pick<FailureParts, 'why' | 'hint' | 'origin'> {
   const {role, currentTerm, commitIndex} = state;
   if (role !== 'leader') return {why: REPLACED, hint: NOT_LEADING};
   if (floor.term > currentTerm) {
     const hint = `How does ${id} know that nobody had replaced it when it was asked?`;
     return {why: REPLACED, hint};
   }
-  const hint = log[commitIndex - 1]?.term === currentTerm
-    ? `${id} had committed index ${commitIndex}, but applied only ${lastApplied}. Does a read ` +
-      `wait until an entry of term ${currentTerm} is applied, and not only committed?`
-    : `${id} has not committed any entry of term ${currentTerm} yet. Does it append one, and ` +
-      'does a read wait until that entry is applied?';
+  if (log[commitIndex - 1]?.term === currentTerm) {
+    const hint = `Does a read wait until an entry of term ${currentTerm} is applied, and not ` +
+      'only committed?';
+    const text = `When ${id} allowed the read, it had committed index ${commitIndex}, but ` +
+      `applied only ${lastApplied}.`;
+    const functions = ['reads.@lastApplied', 'reads.read'];
+    return {why: NEW_LEADER, hint, origin: {text, hint, functions}};
+  }
+  const hint = `${id} has not committed any entry of term ${currentTerm} yet. Does it append ` +
+    'one, and does a read wait until that entry is applied?';
   return {why: NEW_LEADER, hint};
 }

@@ -87,6 +87,12 @@ const WAIT_ADVICE: Readonly<Record<Wait, Advice>> = {
       'treat it as busy, even if server.sendAppendEntries sent it? Does entriesAppended send at ' +
       `once to every follower that is not busy? ${LACKS_ONE}`,
   },
+  'busy without entries': {
+    why: TOO_LATE, functions: [SENDING],
+    hint: 'That follower had answered all its entries. Yet it got a heartbeat without the new ' +
+      'ones, as if it were busy. Where does your code mark a follower as busy? Does it do so ' +
+      'even if server.sendAppendEntries has no entries to send?',
+  },
   'after answer': {
     why: TOO_LATE, functions: [RECEIVED, APPENDED],
     hint: 'That follower had answered its last entries. Does resultsReceived note that it is no ' +

@@ -28,7 +28,7 @@ export type Trigger = 'timer' | 'command' | 'read' | 'its answer' | 'other answe
 /** The state of a follower while entries for it were not sent. */
 export type Wait =
   | 'after heartbeat' | 'after answer' | 'gathered' | 'after refusal' | 'other is slow'
-  | 'unanswered' | 'only heartbeats';
+  | 'unanswered' | 'only heartbeats' | 'busy without entries';
 
 export interface Sending {
   /** Entries that were sent again before rpcTimeoutMs had passed. */
@@ -57,6 +57,10 @@ interface Link {
   ready?: Pick<Finding<Wait>, 'atMs' | 'cause' | 'steps'> | undefined;
   /** The step of the last request, if that had no entries. */
   lastEmpty?: number | undefined;
+  /** The time of the last request with entries. */
+  batchAtMs?: number;
+  /** The last heartbeat of a timer that left out entries, when none had been sent for long. */
+  skipped?: {readonly sequence: number; readonly lastIndex: number | undefined} | undefined;
   /** Requests with entries that the test has held back since the follower last heard anything. */
   held: number;
   heardAtMs: number;
@@ -189,9 +193,14 @@ class SendingReader {
     if (link.lastEmpty !== undefined) {
       link.held = 0;
       this.found.heartbeats.push({...request, ms: 0, steps: [sequence]});
+      const isIdle = atMs - (link.batchAtMs ?? Infinity) >= this.settings.rpcTimeoutMs;
+      if (request.cause === 'timer' && isIdle && link.ready?.cause === 'after heartbeat') {
+        link.skipped = {sequence, lastIndex: this.leader(leader).lastIndex};
+      }
       return;
     }
     this.found.batches++;
+    link.batchAtMs = atMs;
     // Entries that the follower has acknowledged need no answer.
     if ((link.nextIndex ?? 0) > (this.leader(leader).lastIndex ?? Infinity)) return;
     this.endWait(leader, follower, {atMs, steps: [sequence]});
@@ -202,6 +211,7 @@ class SendingReader {
     }
     link.underWay = {firstAtMs: link.underWay?.firstAtMs ?? atMs, last: now};
     link.ready = undefined;
+    link.skipped = undefined;
   }
 
   private askedForVote(follower: BoxId, atMs: number): void {
@@ -220,7 +230,8 @@ class SendingReader {
     leader: BoxId, follower: BoxId, end: Pick<Finding<Wait>, 'atMs' | 'steps'>,
   ): void {
     const endMs = end.atMs;
-    const {ready, underWay} = this.link(leader, follower);
+    const {ready, underWay, skipped} = this.link(leader, follower);
+    const {lastIndex} = this.leader(leader);
     const {rpcTimeoutMs, heartbeatIntervalMs} = this.settings;
     const note = (cause: Wait, {atMs, steps}: typeof end): void => {
       this.found.waits.push({
@@ -235,6 +246,9 @@ class SendingReader {
     } else if (ready?.cause === 'after heartbeat' && isLate(ready.atMs)) {
       // The request that made the follower busy may be older than the trace.
       note('only heartbeats', ready);
+    } else if (ready && end.steps.length > 0 && skipped && skipped.lastIndex === lastIndex) {
+      // The log has not grown since that heartbeat, so only time has made the follower free.
+      note('busy without entries', {...ready, steps: [...ready.steps, skipped.sequence]});
     } else if (ready !== undefined && endMs > ready.atMs) {
       const isOtherSlow = [...this.leader(leader).links.values()]
         .some(other => (other.underWay?.firstAtMs ?? Infinity) <= ready.atMs);

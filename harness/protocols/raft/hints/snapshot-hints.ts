@@ -83,8 +83,9 @@ function logHint({parts: {claim, code = []}}: FailedRun): string {
       'and lastTerm use that term?';
   }
   return /term/i.test(claim.split(' — ')[0] ?? '')
-    ? 'Does discardThrough remember the term of the entry at its index? Do termAt and lastTerm ' +
-      'use it, and subtract lastIncludedIndex for all later entries?'
+    ? 'Does discardThrough remember the term of the entry at its index, and read it before it ' +
+      'changes anything? Do termAt and lastTerm use it, and subtract lastIncludedIndex for all ' +
+      'later entries?'
     : 'Does discardThrough remove exactly the entries up to its index, and never move back? Do ' +
       'it and all other functions subtract lastIncludedIndex to find a position?';
 }

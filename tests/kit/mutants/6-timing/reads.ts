@@ -220,7 +220,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     ],
     caughtBy: ['read-new-leader'],
     says: /Linearizability is broken/,
-    hint: /is applied, and not only committed\? Seed 1 runs/,
+    hint: /is applied, and not only committed\?$/,
   },
   'a-round-for-each-read': {
     mistake: 'Asks all followers anew for every single read.',

@@ -149,6 +149,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     ],
     caughtBy: ['drawn-anew'],
     says: /give or take \d+ms/,
+    hint: /scale it to the whole range/,
   },
   'timeout-by-name': {
     mistake: 'Every server has an election timeout of its own, always the same.',
@@ -162,6 +163,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     ],
     caughtBy: ['drawn-anew'],
     says: /a new timeout each time/,
+    hint: /keep the timeout in a field, or compute it from the server's name/,
   },
   'up-to-three-times-T': {
     mistake: 'Draws election timeouts from T to 3T.',

@@ -18,7 +18,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     ],
     caughtBy: ['gathered'],
     says: /took \d+ms for/,
-    hint: /had no entries\. Does such a request make your code treat it as busy/,
+    hint: /as if it were busy\. Where does your code mark a follower as busy/,
   },
   'heartbeats-carry-entries': {
     mistake: 'Sends its heartbeats with sendAppendEntries, also to a busy follower.',

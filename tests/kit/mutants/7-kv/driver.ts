@@ -383,4 +383,38 @@ export const mutants = mutantsOf(7, 'driver.ts', {
     caughtBy: ['slow-disk'],
     says: /answered call 1 before its sync had resolved/,
   },
+
+  // These do no harm until the second batch.
+  'd-keeps-what-has-left': {
+    mistake: 'keeps messages that have left, and sends them again after each sync',
+    harms: 'data',
+    edits: [['    this.held = [];\n', '']],
+    caughtBy: ['driver-order'],
+    says: /^The driver sent "hello" to S2 a second time/,
+    hint: /remove them from there when they leave/,
+  },
+  'd-keeps-an-input': {
+    mistake: 'leaves an input in the queue when it takes a batch of several',
+    harms: 'data',
+    edits: [[`
+      const batch = this.inputs;
+      this.inputs = [];`, `
+      const batch = this.inputs;
+      this.inputs = batch.slice(1, 2);`]],
+    caughtBy: ['one-at-a-time'],
+    says: /^The machine was given ".*" again — each input is taken once/,
+  },
+  'd-does-not-await-its-sync': {
+    mistake: 'takes the next batch during a sync, and lets that sync count for it',
+    harms: 'data',
+    edits: [[`
+      for (const input of batch) await this.step(input);
+      await this.sync();`, `
+      for (const input of batch) await this.step(input);
+      void this.sync();`]],
+    caughtBy: ['one-at-a-time'],
+    says: /^The driver sent "b" to S2 before its sync had resolved/,
+    hint: /await the sync before it takes the next input/,
+    golden: true,
+  },
 });

@@ -276,4 +276,16 @@ export const mutants = mutantsOf(7, 'log.ts', {
     caughtBy: ['reset-1', 'reset-2', 'install-1'],
     says: /answers lastIncludedTerm with \d — it must be 3|snapshot ends with entry .\/0/,
   },
+  'b-moves-the-boundary-first': {
+    mistake: 'Moves lastIncludedIndex before it computes from it how many entries to discard.',
+    harms: 'data',
+    edits: [[`
+    this.entries = this.entries.slice(this.positionOf(index) + 1);
+    this.lastIncludedIndex = index;`, `
+    this.lastIncludedIndex = index;
+    this.entries = this.entries.slice(this.positionOf(index) + 1);`]],
+    caughtBy: ['discard-1', 'behind-4'],
+    says: /^RaftLog (answers lastIndex with \d+|refused appendEntries)/,
+    hint: /before it changes lastIncludedIndex/,
+  },
 });

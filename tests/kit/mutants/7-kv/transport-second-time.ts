@@ -54,4 +54,34 @@ export const mutants = mutantsOf(7, 'transport.ts', {
     says: /^Transport keeps most of 2000 connections/,
     golden: true,
   },
+  'd-writes-its-backlog-again': {
+    mistake: 'keeps the messages that waited for a connection, and writes them on the next one',
+    harms: 'data',
+    edits: [
+      ['  private waitingBytes = 0;', `
+  private waitingBytes = 0;
+  private readonly backlog: Uint8Array[] = [];`],
+      ['    this.waiting.push(frame);', '    this.backlog.push(frame);'],
+      ['for (const frame of frames)', 'for (const frame of [...frames, ...this.backlog])'],
+    ],
+    caughtBy: ['restarted'],
+    says: /^S2 was given 0 from S1 a second time/,
+    hint: /empty that place once it has written them/,
+    golden: true,
+  },
+  'd-delivers-old-frames-again': {
+    mistake: 'collects the frames of a connection, and delivers all of them after each piece',
+    harms: 'data',
+    edits: [
+      ['    connection.onBytes(bytes => decoder.push(bytes).forEach(take));', `
+    const frames: Frame[] = [];
+    connection.onBytes(bytes => {
+      frames.push(...decoder.push(bytes));
+      frames.slice(from === undefined ? 0 : 1).forEach(take);
+    });`],
+    ],
+    caughtBy: ['restarted'],
+    says: /^S\d was given 0 from S\d a second time/,
+    hint: /call deliver once for each frame/,
+  },
 });

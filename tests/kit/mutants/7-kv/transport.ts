@@ -276,7 +276,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
     if (this.waiting?.length === 1 && last !== undefined) this.waiting.push(last);`],
     ],
     caughtBy: ['transport-faults'],
-    says: /^S\d was given .*, which was not to come any more/,
+    says: /^S\d was given .* (a second time|after a later message)/,
   },
 
   // tryToOpen
