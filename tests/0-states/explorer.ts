@@ -9,13 +9,15 @@ import {MODELS, WANTED} from '../../harness/guests/states/models';
 import type {NamedModel} from '../../harness/guests/states/models';
 import type {ScriptedObject} from '../../harness/scenario/scripted-object';
 import {LabFailure} from '../../harness/world/lab-failure';
-import type {Fact, RuleId} from '../../harness/world/lab-failure';
+import type {Fact, FailureParts, RuleId} from '../../harness/world/lab-failure';
 import {canonical} from '../1-log/log-notation';
 import {answerOf} from './states-answer';
 
 type By = 'reachableStates' | 'shortestPath' | 'deadlocks' | 'pathToTrap';
 
 const SHOWN = 100;
+/** A search may ask this many questions too many, because its answer often shows the reason. */
+const SPARE_CALLS = 1_000;
 
 /** What the answer to a question must be like. */
 export interface Known {
@@ -168,22 +170,35 @@ export class Explorer {
   private async ask(by: By): Promise<unknown> {
     const {model, wanted} = this.known;
     this.by = by;
-    const asked: readonly unknown[] = wanted === undefined ? [by, model] : [by, model, wanted];
-    const {answer, calls} = await answerOf(this.object, 'explore', asked,
+    const callsMax = this.questions + SPARE_CALLS;
+    const asked = [by, model, {callsMax, ...wanted === undefined ? {} : {wanted}}];
+    const {answer, calls, stop} = await answerOf(this.object, 'explore', asked,
       {call: `${by} on the model ${model}`, code: this.code}) as Explored;
     this.calls = calls;
-    return answer;
+    if (stop === undefined) return answer;
+    throw new LabFailure({
+      ...this.partsOf('no-question-twice', this.tooManyCalls(`more than ${callsMax}`), []),
+      hint: 'Does it find the same state again and again, and never come to an end? Or does it ' +
+        'visit all states more than once?',
+      stack: this.object.framesOf(stop),
+    });
+  }
+
+  private get questions(): number {
+    return this.known.states * this.model.events.length;
+  }
+
+  private tooManyCalls(count: string): string {
+    const {by, questions, known: {states}, model: {events}} = this;
+    return `${by} called nextState ${count} times — ${states} states and ${events.length} ` +
+      `events are ${questions} questions, and none is asked twice.`;
   }
 
   /** Comes after all that explains why there were more. */
   private expectFewCalls(): void {
-    const {by, calls, known: {states}, model: {events}} = this;
-    const most = states * events.length;
-    if (calls <= most) return;
-    this.fail('no-question-twice',
-      `${by} called nextState ${calls} times — ${states} states and ${events.length} ` +
-      `events are ${most} questions, and none is asked twice.`, [],
-    'Does it visit all states more than once? One function of your own can keep what it finds ' +
+    if (this.calls <= this.questions) return;
+    this.fail('no-question-twice', this.tooManyCalls(String(this.calls)), [],
+      'Does it visit all states more than once? One function of your own can keep what it finds ' +
       'out for all four.');
   }
 
@@ -222,9 +237,14 @@ export class Explorer {
   }
 
   private fail(rule: RuleId, claim: string, facts: readonly Fact[], hint?: string): never {
+    const parts = this.partsOf(rule, claim, facts);
+    throw new LabFailure(hint === undefined ? parts : {...parts, hint});
+  }
+
+  private partsOf(rule: RuleId, claim: string, facts: readonly Fact[]): FailureParts {
     const {model, former} = this.known;
     const ofFormer = former === undefined ? [] : [{who: 'the one before', what: former}];
-    throw new LabFailure({
+    return {
       kind: 'contract', rule, form: this.by, claim,
       facts: [{who: 'the model', what: model}, ...ofFormer, ...facts],
       code: this.code,
@@ -233,8 +253,7 @@ export class Explorer {
         text: 'A program that visits every state proves a rule, or finds the shortest way to ' +
           'break it. It does either only if it misses no state.',
       },
-      ...hint === undefined ? {} : {hint},
-    });
+    };
   }
 }
 

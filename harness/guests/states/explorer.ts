@@ -5,6 +5,8 @@
  */
 import type {Model} from '#solution/states/explore';
 import {deadlocks, pathToTrap, reachableStates, shortestPath} from '#solution/states/explore';
+import type {Thrown} from '../scripted/script';
+import {thrownAs} from '../scripted/scripted-errors';
 import {frozen} from './frozen';
 import {MODELS, WANTED} from './models';
 import type {NamedModel} from './models';
@@ -27,28 +29,43 @@ export interface Explored {
   readonly answer: unknown;
   /** How often nextState was called. */
   readonly calls: number;
+  /** Present if the search was stopped for its calls. It has no answer then. */
+  readonly stop?: Thrown;
 }
 
-/**
- * @param asked a name in MODELS, or a list.
- * @param wanted a name in WANTED, for the functions that look for something.
- */
+export interface ExploreOptions {
+  /** A name in WANTED, for the functions that look for something. */
+  readonly wanted?: string;
+  /** A search that calls nextState more often is stopped. */
+  readonly callsMax?: number;
+}
+
+class TooManyCalls extends Error {}
+
+/** @param asked a name in MODELS, or a list. */
 export function explore(
-  by: keyof typeof EXPLORERS, asked: string | Listed, wanted = 'nothing',
+  by: keyof typeof EXPLORERS, asked: string | Listed,
+  {wanted = 'nothing', callsMax = Infinity}: ExploreOptions = {},
 ): Explored {
   const {initialState, events, nextState} = typeof asked === 'string' ? MODELS[asked]!
     : modelOf(asked);
   const isWanted = typeof asked === 'string' ? WANTED[wanted]!
     : (state: unknown): boolean => asked.wanted.includes(state as number);
   let calls = 0;
-  const answer = EXPLORERS[by]({
+  const model: Model<unknown, string> = {
     initialState: frozen(initialState), events: frozen([...events]),
     nextState: (state, event) => {
-      calls++;
+      if (++calls > callsMax) throw new TooManyCalls();
       return frozen(nextState(state, event));
     },
-  }, isWanted);
-  return {answer: answer === undefined ? null : answer ?? 'null', calls};
+  };
+  try {
+    const answer = EXPLORERS[by](model, isWanted);
+    return {answer: answer === undefined ? null : answer ?? 'null', calls};
+  } catch (error) {
+    if (error instanceof TooManyCalls) return {answer: null, calls, stop: thrownAs(error)};
+    throw error;
+  }
 }
 
 function modelOf({events, next}: Listed): NamedModel {

@@ -9,6 +9,7 @@ import type {Mutant} from './mutant';
 
 /** docs/rules.md quotes the failures of these later catchers. Each is 'lab mutant scenario'. */
 const QUOTED_CATCHES: readonly string[] = [
+  '0 X-from-the-end way-2',
   '1 L-lends-array array-out',
   '2 draws-duplication-late from-then-on',
   '2 cut-off-toggles random-network',

@@ -96,7 +96,16 @@ export const mutants = mutantsOf(0, 'states/explore.ts', {
       ['const text = textOf(state);', 'const text = state;'],
     ],
     caughtBy: ['every-state-3'],
-    says: /does not end|died|took/,
+    says: /called nextState more than 10\d\d times/,
+    golden: true,
+  },
+  'X-never-steps-back': {
+    mistake: 'stays at the last state when it collects the way back',
+    harms: 'progress',
+    edits: [['last !== undefined; last = last.former.by) path.push(last.event);',
+             'last !== undefined; last = by) path[0] = last.event;']],
+    caughtBy: ['way-2'],
+    says: /does not end/,
   },
   'X-without-the-first': {
     mistake: 'leaves out the initial state',
