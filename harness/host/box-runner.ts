@@ -58,6 +58,8 @@ export interface BoxRunnerOptions {
   readonly isOverdue?: () => boolean;
   /** How messages and arguments are read, if they are not JSON text. */
   readonly read?: (text: WireText) => Json;
+  /** Errors in the box get no stack, which is most of their cost. Its faults then name no line. */
+  readonly skipsStacks?: boolean | undefined;
 }
 
 const readText = (text: WireText): Json => JSON.parse(text) as Json;
@@ -102,7 +104,7 @@ export class BoxRunner implements GuardedBox {
     if (this.dead) return;
     this.lacksLine = leftOut !== undefined;
     // Mocha lifts the limit, and a program may change it; both would show in what is printed.
-    Error.stackTraceLimit = STACK_FRAMES;
+    Error.stackTraceLimit = this.options.skipsStacks === true ? 0 : STACK_FRAMES;
     this.settled = 0;
     this.stretch++;
     this.clock.begin(input.nowMs, input.kind === 'timer');
@@ -150,6 +152,7 @@ export class BoxRunner implements GuardedBox {
   /** The effects of the input that was begun, once its microtasks are drained. */
   finish(): readonly Effect[] {
     const {effects, idleRings} = this;
+    if (this.options.skipsStacks === true) Error.stackTraceLimit = STACK_FRAMES;
     this.stopIfTimersMultiply();
     const atMs = this.dead ? null : this.nextAtMs();
     if (atMs !== this.armedAtMs) {

@@ -8,9 +8,17 @@ import type {AnyNode, Function as FunctionNode} from 'acorn';
 
 const FILLING_METHODS = /^(?:set|add|push|unshift)$/;
 
+/** No tree is ever changed, and most nodes are visited dozens of times. */
+const childrenByNode = new WeakMap<AnyNode, readonly AnyNode[]>();
+
 export function childNodes(node: AnyNode): readonly AnyNode[] {
-  return Object.values(node).flat().filter((value): value is AnyNode =>
-    typeof value === 'object' && value !== null && typeof (value as AnyNode).type === 'string');
+  let children = childrenByNode.get(node);
+  if (children === undefined) {
+    children = Object.values(node).flat().filter((value): value is AnyNode =>
+      typeof value === 'object' && value !== null && typeof (value as AnyNode).type === 'string');
+    childrenByNode.set(node, children);
+  }
+  return children;
 }
 
 /** @param enters whether to look at a node below the first one, and into it. */

@@ -35,6 +35,7 @@ export class InProcessHost implements WatchedHost {
    * @param options.read how messages and arguments are read, if they are no JSON text here.
    * @param options.reach notes what runs of students' files.
    * @param options.loops hosts that share this do not wait for the same endless loop again.
+   * @param options.skipsStacks for runs whose failures nobody reads; see box-runner.ts.
    */
   constructor(private readonly options: {
     readonly watchdog?: Guard | undefined;
@@ -42,6 +43,7 @@ export class InProcessHost implements WatchedHost {
     readonly read?: (text: WireText) => Json;
     readonly reach?: Reach;
     readonly loops?: LoopGuards | undefined;
+    readonly skipsStacks?: boolean;
   } = {}) {
     this.loader = new ModuleLoader(options.reach, options.loops);
     rejections.open();
@@ -146,9 +148,9 @@ export class InProcessHost implements WatchedHost {
     let runner = this.boxes.get(item.box);
     if (runner === undefined) {
       if (item.spec === undefined) throw new Error(`box ${item.box} was never booted`);
-      const {watchdog, read} = this.options;
+      const {watchdog, read, skipsStacks} = this.options;
       runner = new BoxRunner(item.spec, this.loader, {
-        progress: patience => watchdog?.progress(patience),
+        progress: patience => watchdog?.progress(patience), skipsStacks,
         isOverdue: () => watchdog?.isOverdue?.() === true, ...read === undefined ? {} : {read},
       });
       this.boxes.set(item.box, runner);

@@ -79,6 +79,12 @@ export const STATELESS: readonly string[] = [
     .map(name => `${GIVEN}/${name}`),
 ];
 const stateless: ReadonlySet<string> = new Set(STATELESS.map(file => path.join(kitFolder, file)));
+/** All loaders share these files, because V8 would have to optimize each copy again. */
+const sharedModules = new Map<string, {exports: object}>();
+/** All loaders share compiled files for the same reason. The keys hold the file and its code. */
+const recentFactories = new Map<string, Factory>();
+/** A lab has up to 40 files. The limit is for processes that run thousands of mutants. */
+const RECENT_FACTORIES_MAX = 200;
 /** Logs that students' tests are tried on stand here, and share code. */
 const testsFolder = path.resolve(kitFolder, '../tests');
 
@@ -105,10 +111,11 @@ export class ModuleLoader {
   private readonly factories = new Map<string, Factory>();
   /** By the files of a table, the programs that were compiled with them. */
   private readonly prepared = new Map<string, Set<string>>();
-  private readonly shared = new Map<string, {exports: object}>();
   private readonly guardedFactories = new WeakMap<LoopGuard, Factory>();
   /** A file that notes what runs has its statements numbered once. */
   private readonly codeByFile = new Map<string, string>();
+  /** A process may prepare thousands of tables, which share most of their files. */
+  private readonly importsByFile = new Map<string, readonly string[]>();
   private readonly tables = new WeakMap<BoxSpec['modules'], Table>();
 
   /**
@@ -124,7 +131,7 @@ export class ModuleLoader {
     const guardsByFile = box === undefined ? undefined : this.guards.get(files);
 
     const evaluate = (file: string): object => {
-      const known = loaded.get(file) ?? this.shared.get(file);
+      const known = loaded.get(file) ?? sharedModules.get(file);
       if (known !== undefined) return known.exports;
       const module = {exports: {}};
       loaded.set(file, module);
@@ -142,7 +149,7 @@ export class ModuleLoader {
         return builtin(target.builtin, clock);
       };
       instantiate(module.exports, importFrom, module, file, path.dirname(file));
-      if (stateless.has(file)) this.share(file, module);
+      if (stateless.has(file)) share(file, module);
       return module.exports;
     };
     return evaluate(spec.program);
@@ -168,7 +175,9 @@ export class ModuleLoader {
       seen.add(file);
       try {
         this.factoryOf(file, sources.get(file));
-        for (const name of importsOf(file)) {
+        const imports = this.importsByFile.get(file) ?? importsOf(file);
+        this.importsByFile.set(file, imports);
+        for (const name of imports) {
           const target = resolve(name, file, sources.get(file), spec);
           if (typeof target === 'string') visit(target);
         }
@@ -208,25 +217,36 @@ export class ModuleLoader {
     return table;
   }
 
-  /** What the files export, students' code may get hold of; it can leave nothing there. */
-  private share(file: string, module: {exports: object}): void {
-    for (const exported of Object.values(module.exports) as readonly unknown[]) {
-      if (typeof exported === 'function') Object.freeze(exported.prototype);
-      Object.freeze(exported);
-    }
-    this.shared.set(file, module);
-  }
-
   private factoryOf(file: string, source: ModuleSource | undefined, guard?: LoopGuard): Factory {
     let factory = guard === undefined ? this.factories.get(file) : this.guardedFactories.get(guard);
     if (factory !== undefined) return factory;
     const code = this.codeByFile.get(file) ?? checkedCode(file, source, this.reach);
     this.codeByFile.set(file, code);
-    factory = compileFactory(file, guard?.insertInto(code, codeOf(file)) ?? code);
+    factory = guard === undefined ? recentFactory(file, code)
+      : compileFactory(file, guard.insertInto(code, codeOf(file)));
     if (guard === undefined) this.factories.set(file, factory);
     else this.guardedFactories.set(guard, factory);
     return factory;
   }
+}
+
+/** What the files export, students' code may get hold of; it can leave nothing there. */
+function share(file: string, module: {exports: object}): void {
+  for (const exported of Object.values(module.exports) as readonly unknown[]) {
+    if (typeof exported === 'function') Object.freeze(exported.prototype);
+    Object.freeze(exported);
+  }
+  sharedModules.set(file, module);
+}
+
+function recentFactory(file: string, code: string): Factory {
+  const key = `${file}\n${code}`;
+  const factory = recentFactories.get(key) ?? compileFactory(file, code);
+  recentFactories.delete(key);
+  recentFactories.set(key, factory);
+  const [oldest = ''] = recentFactories.keys();
+  if (recentFactories.size > RECENT_FACTORIES_MAX) recentFactories.delete(oldest);
+  return factory;
 }
 
 function checkedCode(

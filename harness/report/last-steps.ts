@@ -269,7 +269,8 @@ function weigh(about: {
       const isFact = facts.some(fact => fact.who === acting && fact.atMs === line.step.atMs);
       return isFact ? 90 : faded(isNamed ? 60 : 20);
     }
-    case 'message': return faded(weighMessage(line, named, describer));
+    // Reading a message is costly, and most are too old to count.
+    case 'message': return near === 0 ? 0 : faded(weighMessage(line, named, describer));
     case 'other': return faded(isRoutine(line.step) ? 3 : !isNamed ? 10 : isPrint(line) ? 75 : 30);
     case 'dull': return 0;
   }

@@ -149,9 +149,13 @@ async function fixFirstOf(
   // Most runs have no use for it.
   const {findFixFirst, judgedAs} =
     require('../scenario/fix-first') as typeof import('../scenario/fix-first');
+  const {withBulkNoted} =
+    require('../scenario/blame/watched-runs') as typeof import('../scenario/blame/watched-runs');
   const {Reach} = require('../host/reach') as typeof import('../host/reach');
   const host = new InProcessHost({watchdog: search.watchdog, loops, reach: new Reach()});
-  const judged = results.map(({definition, result}) => judgedAs(definition, result.shown));
+  const judged = withBulkNoted(
+    results.map(({definition, result}) => judgedAs(definition, result.shown)),
+    results.map(({result}) => result.shown));
   try {
     return await findFixFirst(judged, subject, {...search, host, plainHost, budget});
   } finally {

@@ -188,6 +188,11 @@ export class World {
     return {...this.mail.counts, ...this.work};
   }
 
+  /** Inputs and effects so far. It is cheap enough to be read at every input. */
+  get events(): number {
+    return this.work.inputs + this.work.effects;
+  }
+
   /**
    * The number of what happened last, -1 before anything has. Every input and every effect has a
    * number of its own, which is its step's `sequence` in the trace, and they only grow.

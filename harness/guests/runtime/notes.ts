@@ -15,7 +15,7 @@ export class Notes<Event extends object> {
 
   note(event: Event): void {
     const limit = Error.stackTraceLimit;
-    Error.stackTraceLimit = FRAMES_KEPT;
+    Error.stackTraceLimit = Math.min(limit, FRAMES_KEPT);
     this.noted.push({event, place: new Error()});
     Error.stackTraceLimit = limit;
   }

@@ -2,8 +2,9 @@
  * Finds an earlier lab, or an earlier part of the same lab, that fails too.
  *
  * Promises: only labs whose files ran in the failure are tried, and of these the tables and the
- * short stories. A lab that has just been run is not run again. Tests of a long life take as long
- * as hundreds of others, so they are tried only if nothing else has failed here.
+ * short stories. A test of one file alone is tried only if that file ran. A lab that has just been
+ * run is not run again. Tests of a long life take as long as hundreds of others, so they are tried
+ * only if nothing else has failed here.
  * Read next: ../fix-first.ts.
  */
 import type {ScenarioDefinition} from '../definition';
@@ -52,9 +53,14 @@ export async function earlierLabThatFails(
   // These failures are never shown, so they need no places in the code.
   const subject = {...run.subject, isUnreadable: true};
   for (const earlier of labsBefore(failing)) {
-    if (!filesWorkedOn(earlier, run.subject.name).some(file => files.has(file))) continue;
-    const tried = registry.scenariosNamed(earlier)
-      .filter(one => isTableOrStory(one) && testsCode(one) && !passed.has(one));
+    const ofLab = filesWorkedOn(earlier, subject.name);
+    if (!ofLab.some(file => files.has(file))) continue;
+    const testsIdleFile = ({options: {module, servers}}: ScenarioDefinition): boolean => {
+      const file = `${subject.name}/${module}.ts`;
+      return servers === undefined && ofLab.includes(file) && !files.has(file);
+    };
+    const tried = registry.scenariosNamed(earlier).filter(one =>
+      isTableOrStory(one) && testsCode(one) && !passed.has(one) && !testsIdleFile(one));
     for (const definition of tried) {
       if (run.budget?.allows() === false) return undefined;
       const outcome = await runIfShort(definition, {...run, subject, seed: definition.seeds[0]!});

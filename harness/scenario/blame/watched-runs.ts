@@ -9,7 +9,7 @@ import type {WatchedHost, WhatRan} from '../../host/reach';
 import type {FailureParts} from '../../world/lab-failure';
 import {isRandom} from '../definition';
 import type {ScenarioDefinition} from '../definition';
-import type {Outcome} from '../outcome';
+import type {Outcome, Verdict} from '../outcome';
 import {runSeed} from '../run';
 import type {RunOptions} from '../run';
 import type {Subject} from '../subject';
@@ -18,6 +18,19 @@ import type {Subject} from '../subject';
 export const SHORT_EVENTS = 1_500;
 /** No run is repeated beyond so many. */
 export const LONG_EVENTS = 50_000;
+
+/** A call that returns this many characters takes as long as thousands of events. */
+const BULKY_RESULT_LENGTH = 500_000;
+
+/** A test that has run, with all that is known of its cost. */
+export interface RanTest {
+  readonly definition: ScenarioDefinition;
+  readonly verdict?: Verdict;
+  readonly events?: number;
+  readonly hasLongLife?: boolean;
+  /** True if it failed with a huge result, and a cheaper failure can be repeated in its place. */
+  readonly isBulky?: boolean;
+}
 
 export interface WatchedRun extends WhatRan {
   /** Absent if it passed, or was ended for its length. */
@@ -34,10 +47,25 @@ export function isTableOrStory(definition: ScenarioDefinition): boolean {
   return !isRandom(definition) && definition.options.mustReach === undefined;
 }
 
+/** A long life that has failed counts as short, because no other test shows a leak. */
 export function mayBeShort(
-  {definition, events = 0}: {readonly definition: ScenarioDefinition; readonly events?: number},
+  {definition, verdict, events = 0, hasLongLife, isBulky}: RanTest,
 ): boolean {
+  if (isBulky === true || hasLongLife === true && verdict === 'passed') return false;
   return isTableOrStory(definition) && events <= SHORT_EVENTS;
+}
+
+/** @param outcomes the run that was shown of each test, in the same order. */
+export function withBulkNoted<Test extends RanTest>(
+  tests: readonly Test[], outcomes: readonly Outcome[],
+): readonly Test[] {
+  const noted = tests.map((one, n) => ({...one, isBulky: hasBulkyResult(outcomes[n]!)}));
+  return noted.some(one => one.verdict === 'failed' && mayBeShort(one)) ? noted : tests;
+}
+
+function hasBulkyResult({failure}: Outcome): boolean {
+  return failure?.trace.steps.some(step => step.kind === 'effect' &&
+    step.effect.kind === 'result' && step.effect.value.length > BULKY_RESULT_LENGTH) ?? false;
 }
 
 /** Undefined if the run has more than so many inputs and effects, or its long life was skipped. */
@@ -48,8 +76,7 @@ export async function runIfShort(
   const {outcome} = await runSeed(definition, {
     ...run, prepare: world => world.observe({
       input: () => {
-        const {inputs, effects} = world.counts;
-        isTooLong ||= inputs + effects > eventsMost;
+        isTooLong ||= world.events > eventsMost;
         if (isTooLong) throw new Error('this run is too long to be repeated');
       },
     }),

@@ -46,6 +46,7 @@ export class TrialRuns {
     // These failures are never shown, so they need no places in the code.
     this.subject = {...subject, isUnreadable: true};
     this.host = new InProcessHost({
+      skipsStacks: true,
       watchdog: {
         enter: () => {
           this.turns = 0;
