@@ -18,30 +18,51 @@ import {registry} from '../../../harness/scenario/registry';
 import {TrialRuns} from '../../../harness/scenario/repair/trial-runs';
 import {RerunBudget} from '../../../harness/scenario/rerun-budget';
 import {findReference} from '../../../harness/scenario/subject';
+import {IS_FULL_SIZE} from '../full-size';
 import {lineOf} from '../host/broken-subject';
 import {fixFirstFor} from '../mutants/made/named-first';
+import {isRepairedBy} from './proposed-edits';
 
 const SNAPSHOTS = 'global-snapshots/snapshots.ts';
-const MISTAKES = [
-  ['another variable', '8', SNAPSHOTS, 'recordings[snapshot] ??', 'recordings[from] ??'],
-  ['another field', '10', 'mapreduce/worker.ts', 'map(split.name,', 'map(split.text,'],
-  ['another operator', '2', 'framing.ts', 'bytes > this.limits', 'bytes >= this.limits'],
+
+/**
+ * A row with a test repeats the search of another row with another kind of edit. The usual run
+ * tries only its edits, on that test. FULL_SIZE=1 also runs its whole search.
+ */
+const MISTAKES: readonly (readonly [
+  mistake: string, lab: string, file: string, right: string, wrong: string, test?: string,
+])[] = [
   ['a mistake that its caller could hide', '3', 'terms.ts', 'term > state.', 'term >= state.'],
   ['many edits that never end', '1', 'log.ts', 'length = position', 'length = prevLogIndex'],
-  ['another setting', '6', 'timing.ts', 'settings.heartbeatIntervalMs', 'settings.rpcTimeoutMs'],
-  ['a missing await', '7d', 'driver.ts', 'await write();', 'write();'],
-] as const;
+  ['another variable', '8', SNAPSHOTS, 'recordings[snapshot] ??', 'recordings[from] ??', 'place-1'],
+  [
+    'another field', '10', 'mapreduce/worker.ts', 'map(split.name,', 'map(split.text,',
+    'index-by-hand',
+  ],
+  ['another operator', '2', 'framing.ts', 'bytes > this.limits', 'bytes >= this.limits', 'chunk-9'],
+  [
+    'another setting', '6', 'timing.ts', 'settings.heartbeatIntervalMs', 'settings.rpcTimeoutMs',
+    'never-silent',
+  ],
+  ['a missing await', '7d', 'driver.ts', 'await write();', 'write();', 'driver-order'],
+];
 
-const FORGOTTEN = [
-  ['a time', 'transport.ts', 'this.triedAtMs = nowMs;', 'tryToOpen', /One more statement/],
-  ['a flag', 'driver.ts', 'this.isOver = true;', 'stop', /One more statement/],
-  ['a call on a field', 'transport.ts', 'this.connection?.close();', 'close', /One more statement/],
-  ['a guard', 'driver.ts', 'if (!this.isDue()) return;', 'step', /One more statement/],
+const ONE_MORE = /One more statement/;
+const FORGOTTEN: readonly (readonly [
+  what: string, file: string, statement: string, inside: string, remark: RegExp, test?: string,
+])[] = [
+  ['a time', 'transport.ts', 'this.triedAtMs = nowMs;', 'tryToOpen', ONE_MORE],
   [
     'a sum', 'transport.ts', 'this.waitingBytes += frame.length;', 'send',
     /^Nothing ever puts a value into this.waitingBytes.$/,
   ],
-] as const;
+  ['a flag', 'driver.ts', 'this.isOver = true;', 'stop', ONE_MORE, 'failing-disk-1'],
+  [
+    'a call on a field', 'transport.ts', 'this.connection?.close();', 'close', ONE_MORE,
+    'transport-closed',
+  ],
+  ['a guard', 'driver.ts', 'if (!this.isDue()) return;', 'step', ONE_MORE, 'former-alarm'],
+];
 
 const pathOf = (file: string) => path.join(root, 'reference', file);
 const changed = (text: string, right: string, wrong: string) => {
@@ -54,10 +75,19 @@ describe('a trial edit', () => {
   before(() => { watchdog = Watchdog.start()!; });
   after(() => watchdog.stop());
 
-  for (const [mistake, lab, file, right, wrong] of MISTAKES) {
+  for (const [mistake, lab, file, right, wrong, test] of MISTAKES) {
+    const textOf = (): string => changed(fs.readFileSync(pathOf(file), 'utf8'), right, wrong);
+    if (test !== undefined) {
+      it(`in the line with ${mistake} makes a failed test pass`, async () => {
+        const line = lineOf(file, right);
+        expect(await isRepairedBy({file, text: textOf(), line, lab, test},
+          edit => edit.kind === 'exchange' && edit.line === line, watchdog)).to.equal(true);
+      });
+      if (!IS_FULL_SIZE) continue;
+    }
+
     it(`leads to the line with ${mistake}, and keeps the edit to itself`, async () => {
-      const text = changed(fs.readFileSync(pathOf(file), 'utf8'), right, wrong);
-      const {named} = await fixFirstFor({file, text}, lab, watchdog);
+      const {named} = await fixFirstFor({file, text: textOf()}, lab, watchdog);
 
       expect(named?.place).to.include(file);
       expect(named?.remark).to.equal(`Look near line ${lineOf(file, right)}. ` +
@@ -65,10 +95,19 @@ describe('a trial edit', () => {
     });
   }
 
-  for (const [what, file, statement, inside, remark] of FORGOTTEN) {
+  for (const [what, file, statement, inside, remark, test] of FORGOTTEN) {
+    const textOf = (): string => changed(fs.readFileSync(pathOf(file), 'utf8'), statement, '');
+    if (test !== undefined) {
+      it(`that puts back ${what} makes a failed test pass`, async () => {
+        const mistake = {file, text: textOf(), line: lineOf(file, statement), lab: '7d', test};
+        expect(await isRepairedBy(mistake, ({text}) => text.trim() === statement, watchdog))
+          .to.equal(true);
+      });
+      if (!IS_FULL_SIZE) continue;
+    }
+
     it(`or a loose end leads to ${what} that was forgotten`, async () => {
-      const text = changed(fs.readFileSync(pathOf(file), 'utf8'), statement, '');
-      const {named} = await fixFirstFor({file, text}, '7d', watchdog);
+      const {named} = await fixFirstFor({file, text: textOf()}, '7d', watchdog);
 
       expect([named?.place, ...named?.otherPlaces ?? []].join()).to.include(`${inside} (`);
       expect(named?.remark).to.match(remark);
