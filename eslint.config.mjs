@@ -71,7 +71,8 @@ const WRITTEN_BY_SYSTEM = [
 /** Code tells failures and acts apart by data, because sentences may change. */
 const NAMED = [
   {
-    selector: 'NewExpression[callee.name="LabFailure"] > ObjectExpression' +
+    // The parent is tested first, so the costly :has() is not tried on every object.
+    selector: 'NewExpression > ObjectExpression[parent.callee.name="LabFailure"]' +
       ':has(> Property[key.name="claim"])' +
       ':not(:has(> Property[key.name="rule"])):not(:has(> SpreadElement))',
     message: 'Name the rule that broke: rule: \'one-vote\'. docs/rules.md has all of them.',
@@ -94,7 +95,8 @@ const BLOCKS = [
     plugins: {'@stylistic': stylistic, flotilla: plugin},
     languageOptions: {
       globals: Object.fromEntries([...TRACKED_GLOBALS, 'console'].map(name => [name, 'readonly'])),
-      parserOptions: {jsDocParsingMode: 'none'},
+      // No rule needs the names of TypeScript's library, which would be declared for each file.
+      parserOptions: {jsDocParsingMode: 'none', lib: []},
     },
     rules: {
       // A file is loaded where it is needed first, so that a command starts fast.
@@ -166,8 +168,8 @@ const BLOCKS = [
       'no-restricted-syntax': ['error', ...[
         'CallExpression[callee.object.name="fc"][callee.property.name="assert"]' +
           '[arguments.length=1]',
-        'CallExpression[callee.object.name="fc"][callee.property.name="assert"]' +
-          ' > ObjectExpression:not(:has(Property[key.name="seed"]))',
+        'CallExpression[callee.property.name="assert"] > ' +
+          'ObjectExpression[parent.callee.object.name="fc"]:not(:has(Property[key.name="seed"]))',
       ].map(selector => ({selector, message: 'Give it a seed: a run must be repeatable.'}))],
     },
   },

@@ -15,14 +15,15 @@ import type {SentTest} from './spec-process';
 
 /** Files that take longest, by the list at the end of a whole run. */
 export const LONGEST: readonly string[] = [
-  'house/lint', 'mutants/mutants', 'install/installed-kit', 'alternatives/kv',
+  'house/lint', 'mutants/mutants', 'scenario/repair', 'install/installed-kit', 'alternatives/kv',
   'alternatives/alternatives', 'grade/engine/one-score', 'handout/handout-command', 'quiz/exam',
   'grade/samples', 'alternatives/electives', 'course-folder/first-term', 'attacks/attacks',
   'grade/reports/html/browser', 'grade/run/command', 'cli/subject-elsewhere', 'runtime/supervision',
   'grade/run/one-submission', 'compatibility/results', 'search/mistakes', 'report/short-runs',
   'play/page', 'install/own-lab', 'picture/failure-page',
   'grade/reports/formats/gradescope-autograder', 'runtime/cluster-check',
-  'protocols/shards/groups-check',
+  'protocols/shards/groups-check', 'mutants/slowest', 'mutants/slips', 'grade/run/large-class',
+  'cli/test-command',
 ];
 
 /** At the end no core shall wait for a long one. */

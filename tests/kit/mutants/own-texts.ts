@@ -27,6 +27,8 @@ export class OwnTexts {
   private readonly wordsByFile = new Map<string, string>();
   private readonly importsByFile = new Map<string, readonly string[]>();
   private readonly filesByRule = new Map<string, readonly string[]>();
+  /** Each is a rule and a text that was found to belong to it. Most failures repeat one. */
+  private readonly known = new Set<string>();
 
   constructor() {
     for (const folder of ['harness', 'tests']) {
@@ -54,7 +56,12 @@ export class OwnTexts {
     // The texts of an origin follow what the trace shows, whichever rule breaks later.
     return [origin?.why ? undefined : why?.text, origin?.hint === undefined ? hint : undefined]
       .filter(text => text !== undefined)
-      .filter(text => !this.isWrittenIn([...files, ...FOR_EVERY_RULE], text));
+      .filter(text => {
+        const key = `${rule} ${plainWords(text)}`;
+        const isOwn = this.known.has(key) || this.isWrittenIn([...files, ...FOR_EVERY_RULE], text);
+        if (isOwn) this.known.add(key);
+        return !isOwn;
+      });
   }
 
   private findFiles(rule: string): readonly string[] {

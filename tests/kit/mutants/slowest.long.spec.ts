@@ -1,8 +1,11 @@
 /** `mutants --slowest`: its limits, its screening, and a small run of the whole command. */
 import {expect} from 'chai';
+import {findLab} from '../../../harness/scenario/labs';
 import {measureFlotilla} from '../../../harness/tools/slowest/process-cost';
 import {sampleMutants, screenMutants} from '../../../harness/tools/slowest/screen';
 import {judgeComparison} from '../../../harness/tools/slowest/slowest';
+import {TimedRuns} from '../../../harness/tools/slowest/timed-runs';
+import {IS_FULL_SIZE, bySize} from '../full-size';
 import {layOver} from './made/made-run';
 
 describe('the slowest mutants', () => {
@@ -26,12 +29,21 @@ describe('the slowest mutants', () => {
     expect(ended?.homeMs).to.be.within(1, 30_000);
   });
 
-  it('are timed at home and in grading, beside the reference', async () => {
-    const {output} = await measureFlotilla(['mutants', '--slowest', '0', '--screen', '1'], 8);
-    for (const where of ['home', 'grading']) {
+  const places = bySize({usual: ['home'], full: ['home', 'grading']});
+  it(`are timed beside the reference: ${places.join(', ')}`, async () => {
+    const {output} = await measureFlotilla(
+      ['mutants', '--slowest', '0', '--screen', '1', '--graded', IS_FULL_SIZE ? '1' : '0'], 8);
+    for (const where of places) {
       expect(output.toString())
         .to.match(new RegExp(`^\\| 0 \\| 1 \\| ${where} \\| \`.+\`( \\| \\d+\\.\\d){4} \\|$`, 'm'));
     }
+  });
+
+  it('are timed in grading, where the reference must get its points', async () => {
+    const runs = new TimedRuns();
+    const timed = await runs.referenceInGrading(findLab('0')).finally(() => runs.close());
+    expect(timed.seconds).to.be.above(0);
+    expect(timed.bytes).to.be.above(1_000);
   });
 
   for (const words of [['--screen', '3'], ['--slowest', '--made'], ['--slowest', '--home', 'x']]) {

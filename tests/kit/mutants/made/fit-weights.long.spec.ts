@@ -19,7 +19,7 @@ const SIZES_BY_LAB = {
   '10': 40, '11': 45,
 };
 const SAMPLES = bySize<readonly Sample[]>({
-  usual: [['seen', '7d', 0, 3]],
+  usual: [['reference', '10', 0, 3]],
   full: [
     ...Object.entries(SIZES_BY_LAB).map(([lab, size]): Sample => ['reference', lab, 0, size]),
     ['seen', '6', 0, 60], ['seen', '7c', 0, 80], ['seen', '7d', 0, 20],

@@ -12,6 +12,7 @@ import {root} from '../../../../harness/host/register.js';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {changesAt, inOneLine} from './changes';
 import type {Change} from './changes';
+import {typedProgram} from './typed-program';
 
 /** How a survivor is named in the list. */
 export interface MutantName {
@@ -65,7 +66,7 @@ export function makeMutants(
   const files = labs.flatMap(({number, files: ofLab}) => ofLab
     .filter(({file}) => !file.startsWith('tests/') && isChosen(file))
     .map(({file}) => ({file, lab: number})));
-  const program = ts.createProgram(files.map(({file}) => path.join(folder, file)), options);
+  const program = typedProgram(files.map(({file}) => path.join(folder, file)), options);
   const checker = program.getTypeChecker();
   return files.flatMap(({file, lab}) =>
     functionsOf({file, lab}, program.getSourceFile(path.join(folder, file))!, checker));
