@@ -36,7 +36,17 @@ export interface FunctionPlace {
  */
 export function findFieldReader(file: string, field: string): FunctionPlace | undefined {
   // A call of the class's own method of that name is not a use of the field.
-  const use = new RegExp(`(?<!this)\\.${field}\\b|\\.${field}\\b(?!\\()`);
+  const access = `(?<!this)\\.${field}\\b|\\.${field}\\b(?!\\()`;
+  const destructuring = `\\{[^{}]*\\b${field}\\b[^{}]*\\} = `;
+  return findFirstUser(file, new RegExp(`${access}|${destructuring}`));
+}
+
+/** Finds the first function with this string in a comparison or a `case`. */
+export function findStringTester(file: string, text: string): FunctionPlace | undefined {
+  return findFirstUser(file, new RegExp(`(?:[=!]=|\\bcase) *['"]${text}['"]`));
+}
+
+function findFirstUser(file: string, use: RegExp): FunctionPlace | undefined {
   let open: FunctionPlace & {readonly end: string} | undefined;
   for (const [position, text] of fs.readFileSync(file, 'utf8').split('\n').entries()) {
     const code = text.trim();

@@ -7,7 +7,7 @@
  * Read next: guests/server.ts, which loads them.
  */
 import type {BoxId, Input, ModuleSource} from '../host/box';
-import {definitionLine, findFieldReader} from '../host/definition-line';
+import {definitionLine, findFieldReader, findStringTester} from '../host/definition-line';
 import type {FailureParts} from '../world/lab-failure';
 import type {Trace} from '../world/trace';
 
@@ -91,15 +91,17 @@ function functionsThatRan({trace, isSubjects}: CodeOfRun): readonly string[] {
 
 /**
  * 'advanceCommitIndex (skeleton/commit.ts:28)' for 'commit.advanceCommitIndex'. The name
- * 'kv-client.@requestTimeoutMs' stands for the function that reads this field.
+ * 'kv-client.@requestTimeoutMs' stands for the function that reads this field, and 'driver.=sync'
+ * for the one that compares something with this string.
  */
 function codeOf(functions: readonly string[], modules: Modules): readonly string[] {
   const places = functions.flatMap(name => {
     const [file = '', functionName = ''] = name.split('.');
     const source = modules[`#solution/${file}`];
     if (source === undefined || source.shownAs.startsWith('harness/')) return [];
-    if (functionName.startsWith('@')) {
-      const reader = findFieldReader(source.file, functionName.slice(1));
+    if (/^[@=]/.test(functionName)) {
+      const find = functionName.startsWith('@') ? findFieldReader : findStringTester;
+      const reader = find(source.file, functionName.slice(1));
       return reader === undefined ? [] : [`${reader.name} (${source.shownAs}:${reader.line})`];
     }
     const line = definitionLine(source.file, functionName);

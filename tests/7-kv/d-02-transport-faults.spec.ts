@@ -7,11 +7,10 @@ import {
 } from '../../harness/scenario';
 import type {Row} from '../../harness/scenario/language';
 import {message} from '../2-network/frame-stream';
+import {whyLeftOpen, whyNotWritten} from './d-connection-causes';
 import {lastFacts, PARTS, TransportStory, words} from './d-transport';
-import type {Rule} from './d-rule';
 import {
-  ARRIVES, BOUNDED, CLOSED, LEFT_OPEN, OPENS, REACHED_AGAIN, SNAPSHOTS_TOO, SNAPSHOTS_TAKEN,
-  THROWN_AWAY,
+  ARRIVES, BOUNDED, CLOSED, OPENS, REACHED_AGAIN, SNAPSHOTS_TOO, SNAPSHOTS_TAKEN, THROWN_AWAY,
 } from './d-transport-rules';
 import {expectForgottenConnections} from './long-life';
 import {expectBounded, expectOnWire, expectPaced, messagesIn} from './d-wire';
@@ -103,6 +102,7 @@ lab('7d', 'runtime', () => {
           ...lastFacts('S1', events),
           {who: 'S2', what: `read ${words(came)}`, atMs: story.nowMs},
         ],
+        origin: whyNotWritten(events, 'S2', came),
       });
     });
 
@@ -264,24 +264,20 @@ lab('7d', 'runtime', () => {
       story.send('S1', 'S3', 'on its way');
       story.write('S2', first, [{from: 'S2'}, '1', '2', '3', '4'].map(message));
       await story.pass(40);
-      const lateMs = scene.world.nowMs;
       const second = await story.open('S2', 'S1');
       story.write('S2', second, [{from: 'S2'}, '5'].map(message));
+      const sentAtMs = story.nowMs;
       for (const to of ['S2', 'S4']) story.send('S1', to, 'too late');
       await story.pass(60);
 
       const wanted = ['1', '2'].map(each => ({from: 'S2', message: each}));
       await story.expectDelivered('S1', wanted, CLOSED);
-      const ruleFor = (played: string, isOpenedByTest: boolean, atMs: number): Rule => {
-        if (isOpenedByTest) return atMs < lateMs ? LEFT_OPEN.accepted : LEFT_OPEN.acceptedLater;
-        if (atMs >= lateMs) return LEFT_OPEN.openedLater;
-        return played === 'S3' ? LEFT_OPEN.opening : LEFT_OPEN.opened;
-      };
+      const {events} = await story.seen('S1');
       for (const played of ['S2', 'S3', 'S4']) {
         const open = (await story.connections(played)).find(({endedAtMs}) => endedAtMs === null);
         await story.expectNo('S1', open === undefined ? undefined : {
-          rule: ruleFor(played, open.openedBy === 'test', open.atMs),
-          what: `S1 left a connection with ${played} open`,
+          rule: CLOSED, what: `S1 left a connection with ${played} open`,
+          origin: whyLeftOpen(events, {played, connection: open, sentAtMs}),
           facts: [{
             who: played, what: open.openedBy === 'test' ? 'opened it' : 'accepted it',
             atMs: open.atMs,

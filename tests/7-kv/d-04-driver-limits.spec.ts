@@ -14,7 +14,7 @@ interface AlarmCase extends Row {
   readonly boot: readonly MachineEffect[];
   readonly then?: readonly MachineEffect[];
   readonly timers?: readonly (readonly MachineEffect[])[];
-  readonly clock?: Partial<Pick<DriverBegin, 'clockRate' | 'clockStartMs'>>;
+  readonly clock?: Partial<Pick<DriverBegin, 'clockRate' | 'clockStartMs' | 'clockAheadMs'>>;
   readonly rings: readonly number[];
 }
 
@@ -32,6 +32,9 @@ const alarms: readonly AlarmCase[] = [
   // A time since 1970 is too long a delay for setTimeout, which then fires after 1 ms.
   {boot: [arm(30)], clock: {clockStartMs: 5_000}, rings: [30],
     because: 'the clock does not count from 1970'},
+  // A clock that is behind Date hides a delay taken from Date: that timeout only comes early.
+  {boot: [arm(30)], clock: {clockAheadMs: 5_000}, rings: [30],
+    because: 'the clock is ahead of Date.now()'},
 ];
 
 interface FailureCase extends Row {

@@ -77,8 +77,8 @@ export const SYNC_NOT_BEGUN: Origin = {
   text: 'The machine had asked for a sync before that, and the driver had not begun it yet.',
   hint: 'What does your code note when an effect asks for a sync? Do all later messages and ' +
     'answers wait because of that note, even those of later inputs?',
-  // The function that appends records also carries out the other effects.
-  functions: ['driver.@append', 'driver.@sync'],
+  // One function tells a sync from other effects. It often appends the records, too.
+  functions: ['driver.=sync', 'driver.@append', 'driver.@sync'],
 };
 
 export const SYNC_TOO_OLD: Omit<Origin, 'text'> = {
@@ -160,7 +160,8 @@ export const RINGS_LATE: Rule = {
   ...RINGS,
   why: IS_MISSED,
   hint: 'An alarm is a time on parts.now(), and setTimeout takes a delay. Does each `arm` set a ' +
-    'new timeout for the difference? Can other inputs keep the timer input waiting?',
+    'new timeout for the difference to parts.now(), and not to Date.now()? Can other inputs keep ' +
+    'the timer input waiting?',
 };
 
 export const RINGS_ON_SLOW_CLOCK: Rule = {

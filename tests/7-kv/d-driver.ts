@@ -185,9 +185,13 @@ export class DriverStory {
 
   /** Describes the machine's clock at the time of an alarm, if that clock is unusual. */
   private clockFacts(atMs: number): readonly Fact[] {
-    const {clockRate, clockStartMs} = this.begin;
+    const {clockRate, clockStartMs, clockAheadMs} = this.begin;
     if (clockRate < 1) {
       const what = `parts.now() runs slower than setTimeout, and reaches ${atMs * clockRate}ms`;
+      return [{who: 'clock', atMs, what}];
+    }
+    if (clockAheadMs !== undefined) {
+      const what = `parts.now() is ${clockAheadMs}ms ahead of Date.now(), and reaches the alarm`;
       return [{who: 'clock', atMs, what}];
     }
     if (clockStartMs === undefined) return [];

@@ -70,8 +70,27 @@ export const ONE_CONNECTION: Rule = {
   rule: 'one connection carries all messages from one server to another',
   why: 'Opening a connection takes a message there and one back before the first byte is sent. ' +
     'And what travels on two connections may arrive in another order.',
-  hint: 'What does send() do while the connection is still being opened?',
+  hint: 'When does send() open a connection, and when does it use the one that it has?',
 };
+
+/** The states of the first connection when a second one is opened. */
+export const OPENED_AGAIN = {
+  opening: {
+    hint: 'sockets.connect may take longer than reconnectMs. Do you note that an attempt is ' +
+      'under way before you wait for it, and does send() check that note?',
+    functions: ['transport.@connect', 'transport.send'],
+  },
+  open: {
+    hint: 'When sockets.connect resolves, do you store the connection for that server? Does ' +
+      'send() look for it in the same place, before it opens one?',
+    functions: ['transport.@connect', 'transport.send'],
+  },
+  closed: {
+    hint: 'Where does your code close a connection that it has opened? It should stay open for ' +
+      'all later messages.',
+    functions: ['transport.@connect', 'transport.send'],
+  },
+} as const satisfies Record<string, Omit<Origin, 'text'>>;
 
 export const PACED: Rule = {
   id: 'transport-pauses',
@@ -116,8 +135,27 @@ export const OPENS: Rule = {
   rule: 'a message that finds no connection opens one, waits for it, and is sent',
   why: 'A server that was away for long needs one message to catch up. If the message that opens ' +
     'the connection is always lost, the server waits until the next one.',
-  hint: 'What do you count while a connection is being opened, and when does it begin at 0 again?',
+  hint: 'Does the message that opens a connection wait for it, and is it written then?',
 };
+
+/** The things that a new connection may carry in place of the message that opened it. */
+export const NOT_WRITTEN = {
+  nothing: {
+    hint: 'When sockets.connect resolves, do you write the introduction and the messages that ' +
+      'waited, also if earlier attempts have failed?',
+    functions: ['transport.@connect', 'transport.send'],
+  },
+  introduction: {
+    hint: 'If you count the bytes that wait for a connection, does the count begin at 0 again ' +
+      'after a failed attempt? Does the message that opens a connection wait for it too?',
+    functions: ['transport.@connect', 'transport.send'],
+  },
+  oldMessages: {
+    hint: 'When sockets.connect rejects, do you throw away the messages that waited? Otherwise ' +
+      'they use up queuedBytesMax, and new messages find no room.',
+    functions: ['transport.@connect', 'transport.send'],
+  },
+} as const satisfies Record<string, Omit<Origin, 'text'>>;
 
 export const THROWN_AWAY: Rule = {
   id: 'transport-keeps-nothing-for-the-absent',
@@ -158,34 +196,40 @@ export const CLOSED: Rule = {
     'only half of a server.',
   hint: 'Does the loop over the frames of a piece check before each deliver() whether close() ' +
     'has been called?',
+  functions: ['transport.@deliver', 'transport.close'],
 };
 
 /** The ways in which a connection outlives close(). */
 export const LEFT_OPEN = {
   accepted: {
-    ...CLOSED, functions: ['transport.close', 'transport.constructor'],
-    hint: 'This connection was accepted before the end. Do you keep a list of those, and does ' +
-      'close() end each of them?',
+    hint: 'Do you keep a list of the connections that you accept, and does close() end each of ' +
+      'them?',
+    functions: ['transport.close', 'transport.constructor'],
   },
   acceptedLater: {
-    ...CLOSED, functions: ['transport.constructor', 'transport.close'],
-    hint: 'This connection came after the end. Does the callback of sockets.listen end it at ' +
-      'once, instead of calling onBytes?',
+    hint: 'After close(), does the callback of sockets.listen end a new connection at once, ' +
+      'instead of calling onBytes?',
+    functions: ['transport.@onBytes', 'transport.constructor', 'transport.close'],
   },
   opened: {
-    ...CLOSED, functions: ['transport.close'],
-    hint: 'S1 had opened this connection before the end. Does close() end those, too?',
+    hint: 'Does close() also end the connections that came from sockets.connect, to every server?',
+    functions: ['transport.close'],
   },
   opening: {
-    ...CLOSED, functions: ['transport.@connect', 'transport.@write', 'transport.close'],
-    hint: 'This connection was still being opened at the end. When it is ready, do you check ' +
-      'whether the transport has ended, before you call onClose() and write()?',
+    hint: 'When sockets.connect resolves, do you check whether the transport has ended, and ' +
+      'close the new connection, before you call onClose() and write()?',
+    functions: ['transport.@connect', 'transport.@write', 'transport.close'],
   },
-  openedLater: {
-    ...CLOSED, functions: ['transport.send'],
-    hint: 'S1 opened this connection after the end. Does send() return at once then?',
+  openedBySend: {
+    hint: 'Does close() note that the transport has ended, and does send() return at once then?',
+    functions: ['transport.send', 'transport.close'],
   },
-} as const satisfies Record<string, Rule>;
+  reopened: {
+    hint: 'Does a timer or an onClose listener of yours open connections? Does it check whether ' +
+      'the transport has ended?',
+    functions: ['transport.@connect', 'transport.close'],
+  },
+} as const satisfies Record<string, Omit<Origin, 'text'>>;
 
 export const HONEST: Rule = {
   id: 'transport-invents-nothing',

@@ -170,7 +170,10 @@ export class TransportStory {
     });
   }
 
-  /** Each delivery was sent to this server by that one, once, and in the order sent. */
+  /**
+   * Each delivery was sent to this server by that one, once, and in the order sent. The test must
+   * send no message twice from one server to another.
+   */
   async expectHonest(...servers: readonly string[]): Promise<void> {
     for (const server of servers) {
       const all = await this.deliveredEvents(server);
@@ -223,8 +226,7 @@ export class TransportStory {
     if (timesSent === 0) return {what: `${given}, which ${from} never sent to it`};
     if (timesGiven <= timesSent) return {what: `${given} after a later message`};
     const {steps} = this.scene.world.trace;
-    return timesSent > 1 ? {what: `${given} once too often`}
-      : {what: `${given} a second time`, origin: findDoubler(steps, {...odd, to})};
+    return {what: `${given} a second time`, origin: findDoubler(steps, {...odd, to})};
   }
 
   private async deliveredEvents(server: string): Promise<readonly Delivered[]> {

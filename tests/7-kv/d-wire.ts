@@ -8,6 +8,7 @@
 import {isDeepStrictEqual} from 'node:util';
 import type {PlayedConnection} from '../../harness/guests/runtime/transport-guest';
 import type {Json} from '../../harness/raft';
+import {whyOpenedAgain} from './d-connection-causes';
 import type {Rule} from './d-rule';
 import {lastFacts, words} from './d-transport';
 import type {TransportStory} from './d-transport';
@@ -88,6 +89,7 @@ export async function expectConnections(
     facts: opened.slice(0, 4).map(({atMs, bytes}) => (
       {who: played, what: `read ${words(messagesIn(bytes))} on a new connection`, atMs}
     )),
+    origin: whyOpenedAgain((await story.seen('S1')).events, played, opened[0]!),
   });
 }
 

@@ -24,6 +24,8 @@ export interface DriverBegin {
   readonly clockRate: number;
   /** The machine's clock at the beginning of the world. By default it counts from 1970. */
   readonly clockStartMs?: number;
+  /** Added to the machine's clock. */
+  readonly clockAheadMs?: number;
   /** What the machine answers to its timer, first to last; then nothing. */
   readonly timers: readonly (readonly MachineEffect[])[];
   /** When call n is answered, the client makes this call, from within `answer`. */
@@ -99,7 +101,8 @@ class DriverBox implements Guest {
     switch (given.does) {
       case 'begin':
         this.script = given.begin;
-        this.beganAtMs = given.begin.clockStartMs ?? this.beganAtMs;
+        this.beganAtMs = (given.begin.clockStartMs ?? this.beganAtMs) +
+          (given.begin.clockAheadMs ?? 0);
         this.driver = this.newDriver();
         return;
       case 'start':

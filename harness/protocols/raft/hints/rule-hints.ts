@@ -13,6 +13,12 @@ const RESTORED_LOG = 'Does restore let a later record replace the entries of ear
   'from that record\'s first index on?';
 const RESTORED_STATE = 'What does restore set besides currentTerm, votedFor and the log? A ' +
   'server starts as a follower, and only its snapshot counts as committed.';
+const RESTORES_RECORDS = 'Does restore handle an empty disk, and every kind of record that ' +
+  'answer writes? Do both mean the same by each field, such as the index of the first entry or ' +
+  'of the one before it? Does a later log record replace the entries from its first index on?';
+const RESTORES_SNAPSHOT = 'This server had rewritten its disk. Did rewrite get the snapshot, and ' +
+  'does restore call log.resetTo with it before it adds entries? Does restore count their ' +
+  'indexes from the end of the snapshot, also for records that were appended later?';
 const APPLIED_SURVIVES: Advice = {
   hint: 'Servers have restarted in this run. Is every new entry synced when answer returns, also ' +
     'if there is nothing to send? Does restore bring back the whole log?',
@@ -154,14 +160,21 @@ export const RULE_HINTS: HintTable = {
       'should have changed it?',
   })(run),
   'survives-every-input': run => bySituation({
-    restart: 'Does restore handle an empty disk, and every kind of record that answer writes? ' +
-      'Do both mean the same by each field, such as the index of the first entry or of the one ' +
-      'before it? Does a later log record replace the entries from its first index on?',
+    restart: hasRewritten(run) ? RESTORES_SNAPSHOT : RESTORES_RECORDS,
     ...run.parts.claim.includes('lastIncludedIndex') ? {snapshot: askedForDiscarded(run)} : {},
     otherwise: THROWN_HINT,
   })(run),
   'keeps-the-contract': brokenContractHint,
 };
+
+/** True if the server of the last input has a snapshot, and has called rewrite. */
+function hasRewritten({steps}: FailedRun): boolean {
+  const server = steps.findLast(step => step.kind === 'input')?.box;
+  const effects = steps.flatMap(step =>
+    step.kind === 'effect' && step.box === server ? [step.effect] : []);
+  return effects.some(({kind}) => kind === 'rewrite') &&
+    effects.some(one => one.kind === 'changed' && /"lastIncludedIndex":[1-9]/.test(one.fields));
+}
 
 function brokenContractHint(run: FailedRun): string {
   const {claim} = run.parts;

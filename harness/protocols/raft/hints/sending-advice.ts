@@ -56,6 +56,9 @@ const MARKS_BUSY = 'Does each server.sendAppendEntries that carries entries make
 const LACKS_ONE = 'If nextIndex equals log.lastIndex, the follower lacks one entry. Does your ' +
   'code see that?';
 
+const FREES_FIRST = 'Check the order too: is the follower marked as not busy before your code ' +
+  'decides whether to send?';
+
 const REPEAT_HINTS: Readonly<Record<Trigger, string>> = {
   'timer': 'A timer sent them again. Does your heartbeat timer use sendHeartbeat for a busy ' +
     'follower? And does the follower stay busy for rpcTimeoutMs?',
@@ -98,16 +101,21 @@ const WAIT_ADVICE: Readonly<Record<Wait, Advice>> = {
     hint: 'That follower had answered its last entries. Does resultsReceived note that it is no ' +
       `longer busy? Does entriesAppended then send to it at once? ${LACKS_ONE}`,
   },
+  'left to the timer': {
+    why: TOO_LATE, functions: ['timing.@lastIndex', APPENDED],
+    hint: 'The heartbeat timer sent the entries in the end, so it did not take that follower for ' +
+      `busy. Why did entriesAppended send it nothing? ${LACKS_ONE}`,
+  },
   'gathered': {
     why: TOO_LATE, functions: [RECEIVED],
     hint: 'That follower had just answered, and still lacked entries. Does resultsReceived send ' +
-      'them at once, even if there is only one?',
+      `them at once, even if there is only one? ${FREES_FIRST}`,
   },
   'after refusal': {
     why: TOO_LATE, functions: [RECEIVED],
     hint: 'That follower had just refused, and nextIndex had moved back. Does resultsReceived ' +
       'count a refusal as an answer, and send again at once? A follower stops being busy when ' +
-      'its nextIndex moves in either direction.',
+      `its nextIndex moves in either direction. ${FREES_FIRST}`,
   },
   'other is slow': {
     why: ONE_SLOW, functions: [APPENDED, RECEIVED],

@@ -28,7 +28,7 @@ export type Trigger = 'timer' | 'command' | 'read' | 'its answer' | 'other answe
 /** The state of a follower while entries for it were not sent. */
 export type Wait =
   | 'after heartbeat' | 'after answer' | 'gathered' | 'after refusal' | 'other is slow'
-  | 'unanswered' | 'only heartbeats' | 'busy without entries';
+  | 'unanswered' | 'only heartbeats' | 'busy without entries' | 'left to the timer';
 
 export interface Sending {
   /** Entries that were sent again before rpcTimeoutMs had passed. */
@@ -200,10 +200,11 @@ class SendingReader {
       return;
     }
     this.found.batches++;
-    link.batchAtMs = atMs;
     // Entries that the follower has acknowledged need no answer.
-    if ((link.nextIndex ?? 0) > (this.leader(leader).lastIndex ?? Infinity)) return;
-    this.endWait(leader, follower, {atMs, steps: [sequence]});
+    const isNeeded = (link.nextIndex ?? 0) <= (this.leader(leader).lastIndex ?? Infinity);
+    if (isNeeded) this.endWait(leader, follower, {atMs, steps: [sequence]});
+    link.batchAtMs = atMs;
+    if (!isNeeded) return;
     const last = link.underWay?.last;
     if (last !== undefined && atMs - last.atMs < EARLY_SHARE * this.settings.rpcTimeoutMs) {
       const steps = [last.sequence, ...this.messageAtHand(leader), sequence];
@@ -230,7 +231,7 @@ class SendingReader {
     leader: BoxId, follower: BoxId, end: Pick<Finding<Wait>, 'atMs' | 'steps'>,
   ): void {
     const endMs = end.atMs;
-    const {ready, underWay, skipped} = this.link(leader, follower);
+    const {ready, underWay, skipped, batchAtMs} = this.link(leader, follower);
     const {lastIndex} = this.leader(leader);
     const {rpcTimeoutMs, heartbeatIntervalMs} = this.settings;
     const note = (cause: Wait, {atMs, steps}: typeof end): void => {
@@ -252,7 +253,10 @@ class SendingReader {
     } else if (ready !== undefined && endMs > ready.atMs) {
       const isOtherSlow = [...this.leader(leader).links.values()]
         .some(other => (other.underWay?.firstAtMs ?? Infinity) <= ready.atMs);
-      note(isOtherSlow ? 'other is slow' : ready.cause, ready);
+      const isFree = ready.cause === 'after answer' && end.steps.length > 0 &&
+        this.trigger(leader, follower) === 'timer' &&
+        endMs - (batchAtMs ?? -Infinity) < EARLY_SHARE * rpcTimeoutMs;
+      note(isOtherSlow ? 'other is slow' : isFree ? 'left to the timer' : ready.cause, ready);
     }
   }
 

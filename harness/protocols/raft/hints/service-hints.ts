@@ -3,15 +3,18 @@
  *
  * Read next: outcome-advice.ts, for wrong outcomes.
  */
-import type {FailedRun, HintTable} from '../../../scenario/advice';
+import type {Advice, FailedRun, HintTable} from '../../../scenario/advice';
 import {retryingFunctions} from '../origins/missing-answer';
 import {lastCalledBox} from '../origins/missing-timer';
 import {outcomeAdvice, unansweredAdvice} from './outcome-advice';
 import type {FailedRaftRun} from './raft-run';
 
 const OWN_ID = 'Does the clientId have a random part, which you draw once in the constructor?';
-const REMEMBER = 'After an answer, does the client remember which server gave it, and send the ' +
-  'next operation only to that server?';
+const REMEMBER: Advice = {
+  hint: 'After an answer, does the client remember which server gave it, and send the next ' +
+    'operation only to that server?',
+  functions: ['kv-client.receive'],
+};
 const NOT_YET = 'Does your server answer a write only in apply, and a read only after ' +
   'raft.read() has resolved to true?';
 

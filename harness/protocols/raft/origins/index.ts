@@ -2,13 +2,13 @@
  * Finds where the trouble of a failed run began, if that is not where its rule broke.
  *
  * Promises: decides no verdict, and costs a run that passes nothing.
- * Read next: state-writers.ts, lost-in-restart.ts and leftover-timer.ts, for a wrong state;
- * missing-link.ts, missing-round.ts, missing-timer.ts and missing-vote.ts, for something that never
- * happened; wrong-answer.ts and wrong-value.ts.
+ * Read next: state-writers.ts, lost-in-restart.ts, record-order.ts and leftover-timer.ts, for a
+ * wrong state; missing-link.ts, missing-round.ts, missing-timer.ts and missing-vote.ts, for
+ * something that never happened; wrong-answer.ts and wrong-value.ts.
  */
 import type {FailureParts, Origin, RuleId} from '../../../world/lab-failure';
 import {Exchanges} from './exchanges';
-import {leftoverTimer} from './leftover-timer';
+import {earlyRetry, leftoverTimer} from './leftover-timer';
 import {lostInRestart} from './lost-in-restart';
 import {missingAnswer, missingOutcome} from './missing-answer';
 import {missingLink} from './missing-link';
@@ -18,6 +18,7 @@ import {
 } from './missing-round';
 import {missingTimer} from './missing-timer';
 import {missingVote} from './missing-vote';
+import {entriesBeforeSnapshot} from './record-order';
 import {logBesideSnapshot, stateWriter, wrongSnapshot} from './state-writers';
 import {wrongAnswer} from './wrong-answer';
 import {wrongValue} from './wrong-value';
@@ -35,8 +36,10 @@ export function originOf(
 ): Origin | undefined {
   const {views, steps} = cluster;
   const written = wrongSnapshot(steps) ?? logBesideSnapshot(steps) ??
+    entriesBeforeSnapshot(parts, steps) ??
     lostInRestart(parts, views, steps) ?? stateWriter(parts, views, steps) ??
-    leftoverTimer(parts, steps) ?? wrongAnswer(parts, views, steps) ?? wrongValue(parts, steps) ??
+    leftoverTimer(parts, steps) ?? earlyRetry(parts, steps) ??
+    wrongAnswer(parts, views, steps) ?? wrongValue(parts, steps) ??
     (cluster.resendMs === undefined ? undefined : missingTimer(parts, cluster));
   const isMissing = parts.kind === 'progress' || OF_MISSING_WORK.has(parts.rule);
   if (written !== undefined) return written;

@@ -1,19 +1,25 @@
 /**
- * Finds a timer that a client set for a request, and left running after the results had arrived.
+ * Finds a timer that a client left running after the results had arrived, or that rang too soon.
  *
  * Paper: §8.
- * Promises: it reports a timer only if the alarm shows that it ran all the time, and if the client
- * sent a request or threw when it rang. A client that polls its clock is never reported.
+ * Promises: it calls a timer left over only if the alarm shows that it ran all the time, and if the
+ * client sent a request or threw when it rang. A client that polls its clock is never reported.
  * Read next: index.ts.
  */
 import type {Effect} from '../../../host/box';
-import type {FailureParts, Origin} from '../../../world/lab-failure';
+import type {FailureParts, Origin, RuleId} from '../../../world/lab-failure';
 import type {Step} from '../../../world/trace';
+import {CLIENT_TIMEOUT} from './missing-answer';
 import {turnsOf} from './turns';
 import type {Turn} from './turns';
 
 /** A shorter timer is a tick or a pause, and not the timeout of a request. */
 const TIMEOUT_MS_MIN = 50;
+
+/** The tests of these rules have a requestTimeoutMs far above TIMEOUT_MS_MIN. */
+const LIMITS_ON_REQUESTS: ReadonlySet<RuleId | undefined> = new Set<RuleId>([
+  'quick-operations', 'client-stays-with-the-leader', 'client-does-not-flood',
+]);
 
 interface RequestTimer {
   readonly setAtMs: number;
@@ -50,6 +56,31 @@ export function leftoverTimer(
     timersByClient.set(box, timersAfter(turn, timers));
   }
   return undefined;
+}
+
+/** Covers the timers that overlap, which the alarm does not show. */
+export function earlyRetry({rule}: FailureParts, steps: readonly Step[]): Origin | undefined {
+  if (!LIMITS_ON_REQUESTS.has(rule)) return undefined;
+  const unansweredByClient = new Map<string, Turn>();
+  let last: readonly [request: Turn, retry: Turn] | undefined;
+  for (const turn of turnsOf(steps)) {
+    const {box, input, effects, atMs} = turn;
+    if (input.kind !== 'timer') unansweredByClient.delete(box);
+    if (!effects.some(isRequest)) continue;
+    const request = unansweredByClient.get(box);
+    if (request !== undefined && atMs - request.atMs < TIMEOUT_MS_MIN) last = [request, turn];
+    unansweredByClient.set(box, turn);
+  }
+  if (last === undefined) return undefined;
+  const [request, retry] = last;
+  return {
+    text: `${retry.box} sent a request at t=${request.atMs}ms. Only ` +
+      `${retry.atMs - request.atMs}ms later, before any results, a timer made it ask again.`,
+    hint: 'Was that the timer of an earlier request? Do you call clearTimeout when results ' +
+      'arrive, and before you set a new timer? Is its delay side.requestTimeoutMs?',
+    functions: [CLIENT_TIMEOUT, 'kv-client.receive'],
+    steps: last.flatMap(({effects, sequences}) => sequences[effects.findIndex(isRequest)] ?? []),
+  };
 }
 
 /** The alarm is the earliest deadline, so a later alarm shows that a timer has been stopped. */

@@ -87,7 +87,7 @@ export function logBesideSnapshot(steps: readonly Step[]): Origin | undefined {
 }
 
 /** Records have any form, so a snapshot is recognized by its three fields. */
-function snapshotsIn(value: unknown): readonly string[] {
+export function snapshotsIn(value: unknown): readonly string[] {
   if (typeof value !== 'object' || value === null || 'command' in value) return [];
   const isSnapshot = ['lastIncludedIndex', 'lastIncludedTerm', 'data'].every(key => key in value);
   return isSnapshot ? [lastIncluded(value as Fields)] : Object.values(value).flatMap(snapshotsIn);

@@ -13,6 +13,8 @@ import {Exchanges} from './exchanges';
 import {turnsOf} from './turns';
 import type {Turn} from './turns';
 
+const PATH_SHOWN = 5;
+
 export function wrongValue(parts: FailureParts, steps: readonly Step[]): Origin | undefined {
   const {rule, claim} = parts;
   if (rule !== 'survives-every-input' && rule !== 'keeps-the-contract') return undefined;
@@ -76,12 +78,40 @@ function openRequests(server: string, steps: readonly Step[]): readonly KvReques
   return [...open.values()];
 }
 
-function unchosenServer({box, input}: Turn, turns: readonly Turn[]): Origin | undefined {
-  const before = turns.filter(one => one.box === box).at(-2);
-  return input.kind !== 'call' || before?.input.kind !== 'boot' ? undefined : {
+function unchosenServer(turn: Turn, turns: readonly Turn[]): Origin | undefined {
+  const {box, input} = turn;
+  const own = turns.filter(one => one.box === box);
+  if (input.kind !== 'call') return unchosenForRetry(turn, own);
+  return own.at(-2)?.input.kind !== 'boot' ? undefined : {
     text: `This was the first request of ${box} since it started, so no answer or timeout had ` +
       'chosen a server yet.',
     hint: 'Which server does a new client ask first? Is that a name from side.servers?',
     functions: ['kv-client.constructor', 'kv-client.@send'],
+  };
+}
+
+/** @param own the client's turns, up to the one in which it asked no server. */
+function unchosenForRetry({box}: Turn, own: readonly Turn[]): Origin | undefined {
+  const asked = own.slice(0, -1).flatMap(({effects}) => effects).filter(one => one.kind === 'send');
+  const previous = asked.at(-1)?.to;
+  if (previous === undefined) return undefined;
+  const since = own.slice(own.findLastIndex(({effects}) => effects.includes(asked.at(-1)!)) + 1);
+  const isRefused = since.some(({input}) => input.kind === 'receive');
+  if (isRefused && asked.length === 1) {
+    return {
+      text: `${box} had asked only ${previous}, which refused. So this was its first change of ` +
+        'server.',
+      hint: 'Which server does the client ask after a refusal? Does it use leaderHint only if ' +
+        'that is not null, and take the next name from side.servers otherwise?',
+      functions: ['kv-client.@leaderHint', 'kv-client.@servers'],
+    };
+  }
+  const path = asked.slice(-PATH_SHOWN).map(({to}) => to).join(', ');
+  return {
+    text: `${box} had last asked ${path}. It was choosing the server to ask after ${previous}, ` +
+      `which ${isRefused ? 'had refused' : 'had not answered'}.`,
+    hint: 'How does the client compute the next server? Does the position in side.servers go ' +
+      'back to 0 after the last one?' + (isRefused ? ' Is a leaderHint of null skipped?' : ''),
+    functions: ['kv-client.@servers', ...isRefused ? ['kv-client.@leaderHint'] : []],
   };
 }

@@ -2,6 +2,17 @@
 import {mutantsOf} from '../mutants-of';
 
 export const mutants = mutantsOf(6, 'timing.ts', {
+  'one-entry-waits-for-the-timer': {
+    mistake: 'Takes a follower that lacks only the last entry for one that lacks nothing.',
+    harms: 'nothing',
+    edits: [['      if (!this.isWaitingFor(follower)) this.sendTo(follower);', `
+      const {nextIndex, log} = this.server.state;
+      const isBehind = (nextIndex[follower] ?? 0) < log.lastIndex;
+      if (isBehind && !this.isWaitingFor(follower)) this.sendTo(follower);`]],
+    caughtBy: ['speed'],
+    says: /for 200 commands, one after the other/,
+    hint: /^The heartbeat timer sent the entries in the end/,
+  },
   'one-entry-is-no-batch': {
     mistake: 'Does not count a follower as busy if it was sent only one entry.',
     harms: 'nothing',

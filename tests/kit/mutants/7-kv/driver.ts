@@ -340,6 +340,14 @@ export const mutants = mutantsOf(7, 'driver.ts', {
     says: /^No timer that is due at 30ms within/,
     hint: /setTimeout takes a delay/,
   },
+  'd-delay-from-date': {
+    mistake: 'takes the delay of its timeout from Date.now(), and not from the machine\'s clock',
+    harms: 'progress',
+    edits: [['Math.ceil(atMs - this.parts.now())', 'Math.ceil(atMs - Date.now())']],
+    caughtBy: ['alarm-10'],
+    says: /^No timer that is due at 30ms within/,
+    hint: /and not to Date\.now\(\)/,
+  },
   'd-rings-once-only': {
     mistake: 'sets no second alarm',
     harms: 'progress',

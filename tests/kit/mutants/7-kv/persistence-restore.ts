@@ -2,6 +2,14 @@
 import {mutantsOf} from '../mutants-of';
 
 export const mutants = mutantsOf(7, 'persistence.ts', {
+  'b-reads-entries-without-the-offset': {
+    mistake: 'Counts the entries of a record from index 1, although a snapshot comes before them.',
+    harms: 'progress',
+    edits: [['        firstIndex = snapshot.lastIncludedIndex + 1;\n', '']],
+    caughtBy: ['replaced-behind'],
+    says: /^S3 threw TypeError/,
+    hint: /^This server had rewritten its disk/,
+  },
   'a-drops-the-last-record': {
     mistake: 'Starts again without its newest record, which may be torn, as it believes.',
     harms: 'data',

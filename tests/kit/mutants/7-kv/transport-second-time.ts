@@ -69,6 +69,32 @@ export const mutants = mutantsOf(7, 'transport.ts', {
     hint: /empty that place once it has written them/,
     golden: true,
   },
+  'd-delivers-the-introduction': {
+    mistake: 'delivers the first frame of a connection as if it were a message',
+    harms: 'data',
+    edits: [[
+      "      } else if ('message' in frame) {",
+      "      }\n      if (from !== undefined && 'message' in frame) {",
+    ]],
+    caughtBy: ['restarted'],
+    says: /^S1 was given \{"from":"S2"\} from S2, which S2 never sent to it/,
+  },
+  'd-overtakes-its-backlog': {
+    mistake: 'writes the messages that waited for a connection only after the next message',
+    harms: 'nothing',
+    edits: [
+      ['  private waitingBytes = 0;', `
+  private waitingBytes = 0;
+  private backlog: Uint8Array[] = [];`],
+      ['    for (const frame of frames) connection.write(frame);', `
+    connection.write(frames[0]!);
+    this.backlog = frames.slice(1);`],
+      ['this.connection.write(frame);', 'this.connection.write(frame);\n' +
+        '      for (const old of this.backlog.splice(0)) this.connection.write(old);'],
+    ],
+    caughtBy: ['restarted'],
+    says: /^S1 was given 0 from S2 after a later message/,
+  },
   'd-delivers-old-frames-again': {
     mistake: 'collects the frames of a connection, and delivers all of them after each piece',
     harms: 'data',
