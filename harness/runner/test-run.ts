@@ -151,13 +151,15 @@ async function fixFirstOf(
     require('../scenario/fix-first') as typeof import('../scenario/fix-first');
   const {withBulkNoted} =
     require('../scenario/blame/watched-runs') as typeof import('../scenario/blame/watched-runs');
+  const {PASSED_LABS_FOLDER: notesFolder} =
+    require('../scenario/blame/passed-labs') as typeof import('../scenario/blame/passed-labs');
   const {Reach} = require('../host/reach') as typeof import('../host/reach');
   const host = new InProcessHost({watchdog: search.watchdog, loops, reach: new Reach()});
   const judged = withBulkNoted(
     results.map(({definition, result}) => judgedAs(definition, result.shown)),
     results.map(({result}) => result.shown));
   try {
-    return await findFixFirst(judged, subject, {...search, host, plainHost, budget});
+    return await findFixFirst(judged, subject, {...search, host, plainHost, budget, notesFolder});
   } finally {
     await host.close();
   }

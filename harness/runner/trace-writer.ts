@@ -32,6 +32,8 @@ export interface TraceWriterOptions {
 
 /** Drawing a step costs more than running it, so all whole traces of a report get this many. */
 export const TRACE_EVENTS_MAX = 30_000;
+/** Repeating and drawing a longer run takes a second. `--trace` still writes all of it. */
+const REPEATED_EVENTS_MAX = 10_000;
 /** A page holds no more, and reading a step costs time. */
 const STEPS_IN_PICTURE = 200_000;
 /** A run tells three failures and one short run, in seven files: less than 20 MB in all. */
@@ -77,7 +79,7 @@ export class TraceWriter {
     const kept = outcome.failure?.trace;
     // Only a run that is asked for its whole trace samples the table of servers.
     const isWhole = kept?.length === kept?.steps.length && !showsTable(kept?.notation);
-    const isTooLong = isCostly(outcome) || outcome.events > STEPS_IN_FILE ||
+    const isTooLong = isCostly(outcome) || outcome.events > REPEATED_EVENTS_MAX ||
       budget?.allows(outcome.events) === false;
     if (kept !== undefined && (isWhole || !all && isTooLong)) return kept;
     const run = {subject, host, seed: outcome.seed, searches: outcome.searches, wholeTrace: true};

@@ -77,6 +77,8 @@ export interface FixFirstSearch {
   readonly watchdog?: Guard | undefined;
   /** True if only some tests were selected. The lab's later steps may not be written yet. */
   readonly isSelection?: boolean;
+  /** The place for notes on earlier labs that have passed. Grading keeps none. */
+  readonly notesFolder?: string;
   readonly typeErrors?: readonly TypeErrorPlace[];
 }
 
@@ -98,12 +100,12 @@ export function judgedAs(definition: ScenarioDefinition, shown: Outcome): Judged
 export async function findFixFirst(
   judged: readonly Judged[], subject: Subject, search: FixFirstSearch,
 ): Promise<FixFirst | undefined> {
-  const {host, plainHost = host, budget} = search;
+  const {host, plainHost = host, budget, notesFolder} = search;
   const inquiry = Inquiry.of(judged, subject, search);
   if (inquiry === undefined) return undefined;
   const passed = judged.filter(({verdict}) => verdict === 'passed');
   const earlier = await earlierLabThatFails(inquiry.lab, {
-    subject, host: plainHost, budget, files: await inquiry.filesThatRan(),
+    subject, host: plainHost, budget, notesFolder, files: await inquiry.filesThatRan(),
     passed: new Set(passed.map(({definition}) => definition)),
     skipsLongLife: judged.some(one => one.verdict === 'failed' && one.hasLongLife !== true),
   });

@@ -10,7 +10,7 @@
 /** About as much work as the tests of lab 6, or of one part of lab 7. */
 const REPORT_EVENTS_MAX = 190_000;
 /** Setting up a world costs about as much as this many events. */
-const EVENTS_PER_START = 50;
+export const EVENTS_PER_START = 50;
 
 export class RerunBudget {
   /** Events that were charged so far. */
@@ -34,5 +34,10 @@ export class RerunBudget {
   charge(events: number): void {
     this.spent += events + EVENTS_PER_START;
     this.whole?.charge(events);
+  }
+
+  /** Charges what some runs were charged before, with their starts. */
+  chargeAgain(spent: number): void {
+    this.charge(spent - EVENTS_PER_START);
   }
 }

@@ -3,15 +3,19 @@
  *
  * Promises: only labs whose files ran in the failure are tried, and of these the tables and the
  * short stories. A test of one file alone is tried only if that file ran. A lab that has just been
- * run is not run again. Tests of a long life take as long as hundreds of others, so they are tried
- * only if nothing else has failed here.
+ * run is not run again. Tests of a long life or of a huge input take as long as hundreds of
+ * others, so they are tried only if nothing else has failed here.
  * Read next: ../fix-first.ts.
  */
 import type {ScenarioDefinition} from '../definition';
 import {allLabs, needsOf} from '../labs';
 import type {NamedLab} from '../labs';
 import {registry} from '../registry';
+import {RerunBudget} from '../rerun-budget';
 import type {RunOptions} from '../run';
+import {modulesOf} from '../subject';
+import type {Subject} from '../subject';
+import {PassedLab} from './passed-labs';
 import {isTableOrStory, runIfShort} from './watched-runs';
 
 export interface EarlierLabSearch extends Pick<RunOptions, 'subject' | 'host' | 'budget'> {
@@ -21,6 +25,8 @@ export interface EarlierLabSearch extends Pick<RunOptions, 'subject' | 'host' | 
   readonly passed: ReadonlySet<ScenarioDefinition>;
   /** True if an ordinary test has failed, which no leak of memory can explain. */
   readonly skipsLongLife?: boolean;
+  /** The place for notes on labs that have passed. Without it, all are tried each time. */
+  readonly notesFolder?: string | undefined;
 }
 
 /** The lab of a scenario, with its part if it has parts. */
@@ -48,26 +54,52 @@ export function testsCode({lab, options}: ScenarioDefinition): boolean {
 }
 
 export async function earlierLabThatFails(
-  failing: NamedLab, {files, passed, ...run}: EarlierLabSearch,
+  failing: NamedLab, search: EarlierLabSearch,
 ): Promise<NamedLab | undefined> {
+  const {host, budget = new RerunBudget(Infinity), skipsLongLife = false, notesFolder} = search;
   // These failures are never shown, so they need no places in the code.
-  const subject = {...run.subject, isUnreadable: true};
+  const subject = {...search.subject, isUnreadable: true};
   for (const earlier of labsBefore(failing)) {
-    const ofLab = filesWorkedOn(earlier, subject.name);
-    if (!ofLab.some(file => files.has(file))) continue;
-    const testsIdleFile = ({options: {module, servers}}: ScenarioDefinition): boolean => {
-      const file = `${subject.name}/${module}.ts`;
-      return servers === undefined && ofLab.includes(file) && !files.has(file);
-    };
-    const tried = registry.scenariosNamed(earlier).filter(one =>
-      isTableOrStory(one) && testsCode(one) && !passed.has(one) && !testsIdleFile(one));
-    for (const definition of tried) {
-      if (run.budget?.allows() === false) return undefined;
-      const outcome = await runIfShort(definition, {...run, subject, seed: definition.seeds[0]!});
-      if (outcome?.verdict === 'failed') return earlier;
+    const tried = testsToTry(earlier, search);
+    const note = notesFolder === undefined || tried.length === 0 ? undefined : new PassedLab(
+      notesFolder, [String(skipsLongLife), ...tried.map(({lab, name}) => `${lab} ${name}`)],
+      filesBehind(earlier, failing, search.subject));
+    const known = note?.events;
+    if (known !== undefined && budget.allows(known)) {
+      budget.chargeAgain(known);
+      continue;
     }
+    const spentBefore = budget.spent;
+    for (const definition of tried) {
+      if (!budget.allows()) return undefined;
+      const run = {subject, host, budget, skipsLongLife, seed: definition.seeds[0]!};
+      if ((await runIfShort(definition, run))?.verdict === 'failed') return earlier;
+    }
+    note?.remember(budget.spent - spentBefore);
   }
   return undefined;
+}
+
+function testsToTry(
+  earlier: NamedLab, {subject, files, passed}: EarlierLabSearch,
+): readonly ScenarioDefinition[] {
+  const ofLab = filesWorkedOn(earlier, subject.name);
+  if (!ofLab.some(file => files.has(file))) return [];
+  const testsIdleFile = ({options: {module, servers}}: ScenarioDefinition): boolean => {
+    const file = `${subject.name}/${module}.ts`;
+    return servers === undefined && ofLab.includes(file) && !files.has(file);
+  };
+  return registry.scenariosNamed(earlier).filter(one =>
+    isTableOrStory(one) && testsCode(one) && !passed.has(one) && !testsIdleFile(one));
+}
+
+/** Lists the subject's files that an earlier lab can run, except those of the failing part. */
+function filesBehind(earlier: NamedLab, failing: NamedLab, subject: Subject): readonly string[] {
+  const beingWritten = filesAskedFor(failing, subject.name);
+  return Object.values(modulesOf(subject, earlier.lab.number))
+    .filter(({shownAs}) => shownAs.startsWith(`${subject.name}/`))
+    .filter(({shownAs}) => !beingWritten.includes(shownAs))
+    .map(({file}) => file);
 }
 
 function labsBefore({lab: own, part}: NamedLab): readonly NamedLab[] {

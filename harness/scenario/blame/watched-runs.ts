@@ -5,6 +5,7 @@
  * else has failed. Length is counted in events, so every machine repeats the same runs.
  * Read next: evidence.ts, which holds what ran.
  */
+import type {Input} from '../../host/box';
 import type {WatchedHost, WhatRan} from '../../host/reach';
 import type {FailureParts} from '../../world/lab-failure';
 import {isRandom} from '../definition';
@@ -21,6 +22,7 @@ export const LONG_EVENTS = 50_000;
 
 /** A call that returns this many characters takes as long as thousands of events. */
 const BULKY_RESULT_LENGTH = 500_000;
+const BULKY_INPUT_LENGTH = 100_000;
 
 /** A test that has run, with all that is known of its cost. */
 export interface RanTest {
@@ -68,15 +70,28 @@ function hasBulkyResult({failure}: Outcome): boolean {
     step.effect.kind === 'result' && step.effect.value.length > BULKY_RESULT_LENGTH) ?? false;
 }
 
-/** Undefined if the run has more than so many inputs and effects, or its long life was skipped. */
+function lengthOf(input: Input): number {
+  switch (input.kind) {
+    case 'boot': return input.disk.reduce((sum, record) => sum + record.length, 0);
+    case 'receive': return input.message.length;
+    case 'call': return input.arguments.length;
+    case 'timer': return 0;
+  }
+}
+
+/**
+ * Undefined if the run has more than so many inputs and effects, or its long life was skipped. A
+ * run that skips long lives also stops at a huge input.
+ */
 export async function runIfShort(
   definition: ScenarioDefinition, run: RunOptions, eventsMost = SHORT_EVENTS,
 ): Promise<Outcome | undefined> {
   let isTooLong = false;
   const {outcome} = await runSeed(definition, {
     ...run, prepare: world => world.observe({
-      input: () => {
-        isTooLong ||= world.events > eventsMost;
+      input: (_box, input) => {
+        isTooLong ||= world.events > eventsMost ||
+          run.skipsLongLife === true && lengthOf(input) > BULKY_INPUT_LENGTH;
         if (isTooLong) throw new Error('this run is too long to be repeated');
       },
     }),

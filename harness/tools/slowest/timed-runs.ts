@@ -11,6 +11,7 @@ import path from 'node:path';
 import {labsUsedBy} from '../../grade/engine/stand-ins';
 import {userFolder} from '../../host/folders.js';
 import {root} from '../../host/register.js';
+import {PASSED_LABS_FOLDER} from '../../scenario/blame/passed-labs';
 import type {Lab} from '../../scenario/labs';
 import {copyFolder} from '../../system/copy-folder';
 import {removeFolder} from '../../system/remove-folder.js';
@@ -30,7 +31,9 @@ export class TimedRuns {
   private readonly folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-slowest-'));
   private readonly gradedReferences = new Map<Lab, Timed>();
 
+  /** Each run is timed as a first one, which knows of no earlier lab that has passed. */
   atHome(unit: string, candidate: Candidate): Promise<Timed> {
+    removeFolder(PASSED_LABS_FOLDER);
     return timeCommand(candidate, {
       words: ['test', unit, '--subject', this.copyWith(candidate)],
       semiSpaceMb: 8, writesTo: path.join(userFolder, 'traces'),

@@ -4,14 +4,20 @@
  * Read next: harness/scenario/blame/watched-runs.ts; harness/scenario/blame/earlier-labs.ts.
  */
 import {expect} from 'chai';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import sinon from 'sinon';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {earlierLabThatFails} from '../../../harness/scenario/blame/earlier-labs';
-import {mayBeShort, withBulkNoted} from '../../../harness/scenario/blame/watched-runs';
+import {mayBeShort, runIfShort, withBulkNoted} from '../../../harness/scenario/blame/watched-runs';
 import {judgedAs} from '../../../harness/scenario/fix-first';
 import {findLab, findNamed} from '../../../harness/scenario/labs';
 import type {Outcome} from '../../../harness/scenario/outcome';
 import {registry} from '../../../harness/scenario/registry';
+import {RerunBudget} from '../../../harness/scenario/rerun-budget';
 import {runSeed} from '../../../harness/scenario/run';
+import type {Subject} from '../../../harness/scenario/subject';
 import {layOver} from '../freedoms/lay-over';
 import {StudentBoxes} from '../host/student-boxes';
 
@@ -53,6 +59,58 @@ describe('a report', () => {
 
     expect([await labAfter('framing.ts'), await labAfter('network.ts')])
       .to.deep.equal([2, undefined]);
+  });
+
+  describe('with notes on the earlier labs that have passed', () => {
+    const changed = (file: string, right: string, wrong: string): Subject => ({
+      ...layOver({id: `noted-${file}`, change: 'has one edit', edits: {[file]: [[right, wrong]]}}),
+      name: 'reference',
+    });
+    const withDriver = (comment: string): Subject =>
+      changed('driver.ts', 'await write();', `await write(); // ${comment}`);
+    let notesFolder: string;
+    beforeEach(() => { notesFolder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-notes-')); });
+    afterEach(() => fs.rmSync(notesFolder, {recursive: true}));
+
+    /** Returns the lab that fails, the runs that were started, and the events charged. */
+    async function check(one: Subject): Promise<readonly (number | undefined)[]> {
+      const budget = new RerunBudget();
+      const charge = sinon.spy(budget, 'charge');
+      const found = await earlierLabThatFails(findNamed('7d'), {
+        subject: one, host, budget, notesFolder, skipsLongLife: true,
+        files: new Set(['reference/framing.ts']), passed: new Set([]),
+      });
+      return [found?.lab.number, charge.callCount, budget.spent];
+    }
+
+    it('runs none again while only the failing part changes, and charges the same', async () => {
+      const [found, runs, spent] = await check(withDriver('first'));
+
+      expect([found, runs! > 10]).to.deep.equal([undefined, true]);
+      expect(await check(withDriver('second'))).to.deep.equal([undefined, 1, spent]);
+    });
+
+    it('runs them again when one of their files changes, and notes no failure', async () => {
+      await check(withDriver('first'));
+
+      expect([(await check(subject))[0], (await check(subject))[0]]).to.deep.equal([2, 2]);
+    });
+
+    it('runs them again when a note is damaged', async () => {
+      const first = await check(withDriver('first'));
+      for (const name of fs.readdirSync(notesFolder)) fs.truncateSync(`${notesFolder}/${name}`, 2);
+
+      expect(await check(withDriver('first'))).to.deep.equal(first);
+    });
+  });
+
+  it('stops a repeated run at a huge input, if it skips long lives', async () => {
+    const definition = registry.find(findLab('1'), 'long-log');
+    const verdictWith = async (skipsLongLife: boolean): Promise<string | undefined> =>
+      (await runIfShort(definition, {subject, host, seed: 1, skipsLongLife}))?.verdict;
+
+    expect([await verdictWith(false), await verdictWith(true)])
+      .to.deep.equal(['passed', undefined]);
   });
 
   it('takes no stacks in a host that skips them, and takes them again afterwards', async () => {

@@ -1,0 +1,45 @@
+/**
+ * Remembers the earlier labs that have passed with exactly these files.
+ *
+ * A student changes one file between two runs, and the tests of earlier labs take seconds.
+ * Promises: a lost note costs only time. A note is charged as many events as its tests were, so the
+ * rest of the report is the same with and without it.
+ * Read next: earlier-labs.ts.
+ */
+import crypto from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+import {buildFolder} from '../../host/folders.js';
+import {buildDigest} from '../../parts/build';
+
+export const PASSED_LABS_FOLDER = path.join(buildFolder, 'passed-labs');
+
+export class PassedLab {
+  private readonly note: string;
+
+  /** @param testNames and `files` are all that the verdict depends on, besides the kit. */
+  constructor(folder: string, testNames: readonly string[], files: readonly string[]) {
+    const texts = files.map(file => [path.basename(file), fs.readFileSync(file, 'utf8')]);
+    const key = JSON.stringify([buildDigest(), testNames, texts]);
+    this.note = path.join(folder, crypto.createHash('sha1').update(key).digest('hex'));
+  }
+
+  /** The events that its tests were charged. Undefined if it is not known to pass. */
+  get events(): number | undefined {
+    try {
+      const [, events] = /^(\d+) events\n$/.exec(fs.readFileSync(this.note, 'utf8')) ?? [];
+      return events === undefined ? undefined : Number(events);
+    } catch {
+      return undefined;
+    }
+  }
+
+  remember(events: number): void {
+    try {
+      fs.mkdirSync(path.dirname(this.note), {recursive: true});
+      fs.writeFileSync(this.note, `${Math.round(events)} events\n`);
+    } catch {
+      // The next run tries the tests again.
+    }
+  }
+}
