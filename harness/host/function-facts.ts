@@ -64,6 +64,14 @@ export function wordsInNode(node: AnyNode): readonly string[] {
     ? one.value : one.type.endsWith('Identifier') ? mainName(one) : '')));
 }
 
+/** Lists the strings that a node compares with, each as '=sync'. */
+export function comparedStrings(node: AnyNode): readonly string[] {
+  return distinct(nodesIn(node).flatMap((one): readonly AnyNode[] => (
+    one.type === 'SwitchCase' ? one.test ? [one.test] : []
+      : one.type === 'BinaryExpression' && /^[=!]=/.test(one.operator) ? [one.left, one.right] : []
+  )).map(one => (one.type === 'Literal' && typeof one.value === 'string' ? `=${one.value}` : '')));
+}
+
 /** Getters and functions that are passed on count as called. */
 export function callsInNode(node: AnyNode): readonly string[] {
   return distinct(nodesIn(node).flatMap((one): readonly AnyNode[] => {

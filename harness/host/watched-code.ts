@@ -7,7 +7,7 @@
 import {parse} from 'acorn';
 import type {AnyNode, Function as FunctionNode, Program, Statement} from 'acorn';
 import {
-  calledName, callsInNode, childNodes, filledFields, isFunction, wordsInNode,
+  calledName, callsInNode, childNodes, comparedStrings, filledFields, isFunction, wordsInNode,
 } from './function-facts';
 import {MARKS} from './reach';
 import type {FunctionFacts, TestedValue, WatchedStatement} from './reach';
@@ -58,7 +58,7 @@ export class WatchedCode {
     const factsOf = (node: AnyNode): FunctionFacts => {
       const slip = findSlip(node, functionsByName);
       return {
-        words: wordsInNode(node), calls: callsInNode(node),
+        words: [...wordsInNode(node), ...comparedStrings(node)], calls: callsInNode(node),
         slip: slip && {kind: slip.kind, names: slip.names, line: lineOf(slip.node) ?? 0},
       };
     };

@@ -216,9 +216,7 @@ class Inquiry {
 
   private async withRepair(found: Suspicion): Promise<Suspicion> {
     const {subject, search: {watchdog, budget = new RerunBudget()}} = this;
-    // An endless loop names its own line.
-    const isExplained = found.isExplained === true || this.failures.some(one => one.isEndless);
-    if (watchdog === undefined || isExplained) return found;
+    if (watchdog === undefined || found.isExplained === true) return found;
     return afterTrialEdits(found, this.evidence(), {
       subject, watchdog, budget, lab: this.lab.lab.number, judged: this.judged,
     });

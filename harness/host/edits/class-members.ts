@@ -2,16 +2,17 @@
  * The methods and fields of a student's class, and the loose ends among them.
  *
  * A forgotten statement often leaves a loose end: a method that nothing calls, a field that nothing
- * fills, or a timer that nothing stops.
+ * fills or nothing reads, or a timer that nothing stops.
  * Promises: it knows no types, so everything is matched by name. In doubt there is no loose end.
  * Read next: missing-statements.ts, which ties them up.
  */
 import type {AnyNode, ClassBody, MethodDefinition} from 'acorn';
 import {filledFields, isBlank, isOwnMember, mainName, nodesIn} from '../function-facts';
+import {nameOfTop} from '../watched-code';
 import type {ParsedFile} from './parsed-file';
 
 export interface LooseEnd {
-  readonly kind: 'uncalled' | 'unfilled' | 'unstopped';
+  readonly kind: 'uncalled' | 'unfilled' | 'unstopped' | 'unread';
   /** The method or the field. */
   readonly name: string;
 }
@@ -41,6 +42,12 @@ export class ClassMembers {
     return [...this.valuesByField.keys()];
   }
 
+  /** Whether a field is null or undefined at first. */
+  startsMissing(field: string): boolean {
+    const first = this.valuesByField.get(field);
+    return first !== undefined && /^(?:null|undefined)$/.test(this.file.source(first));
+  }
+
   private findLooseEnds(): readonly LooseEnd[] {
     const {file, methods, nodes} = this;
     const listed = (kind: LooseEnd['kind'], names: readonly string[]): readonly LooseEnd[] =>
@@ -49,10 +56,12 @@ export class ClassMembers {
     const own = nodes.filter(one => one.type === 'PropertyDefinition')
       .filter(one => file.isPrivate(one) || !this.isUsedFromOutside(mainName(one.key)))
       .map(({key}) => mainName(key));
+    const unread = own.filter(name => this.isUnread(name));
     return nodes.some(one => this.givesThisAway(one)) ? [] : [
       ...listed('uncalled', uncalled),
       ...listed('unfilled', own.filter(name => this.isUnfilled(name))),
-      ...listed('unstopped', own.filter(name => this.isUnstopped(name))),
+      ...listed('unstopped', unread.filter(name => this.holdsTimer(name))),
+      ...listed('unread', unread.filter(name => !this.holdsTimer(name))),
     ];
   }
 
@@ -105,13 +114,15 @@ export class ClassMembers {
       : user.type === 'SpreadElement' || user.type === 'ForOfStatement';
   }
 
-  /** The field holds a timer, and is only ever assigned. */
-  private isUnstopped(field: string): boolean {
+  /** Methods assign the field, and do nothing else with it. */
+  private isUnread(field: string): boolean {
     const {file} = this;
     const users = this.usesOf(field).map(name => file.parentOf(name)).filter(isOwnMember)
-      .map(member => file.parentOf(member));
-    return users.every(({type}) => type === 'AssignmentExpression') &&
-      this.usesOf(field).length === users.length + 1 && this.holdsTimer(field);
+      .map(member => [member, file.parentOf(member)] as const);
+    return users.length > 0 && this.usesOf(field).length === users.length + 1 &&
+      users.every(([member, user]) => user.type === 'AssignmentExpression' &&
+        user.operator === '=' && user.left === member) &&
+      users.some(([member]) => nameOfTop(file.topOf(member)) !== 'constructor');
   }
 
   private holdsTimer(field: string): boolean {

@@ -7,11 +7,15 @@
 import type {AnyNode, BinaryExpression, CallExpression, LogicalExpression} from 'acorn';
 import {isFunction, mainName, nodesIn} from '../function-facts';
 import type {TextEdit} from '../watched-code';
+import {KnownValues, mayBeAlike} from './known-values';
 import type {ParsedFile} from './parsed-file';
-import type {Kinds, Probes} from './probes';
+import type {Probes} from './probes';
 
-/** statement-ideas.ts lists the edits of the first kind and of the last. */
-export const EDIT_KINDS = ['loose end', 'exchange', 'adjustment', 'removal', 'insertion'] as const;
+/** statement-ideas.ts lists the first two kinds, and condition-edits.ts the last three. */
+export const EDIT_KINDS = [
+  'loose end', 'insertion', 'exchange', 'adjustment', 'move', 'removal',
+  'condition', 'clause', 'blocker',
+] as const;
 
 export interface Edit extends TextEdit {
   readonly line: number | undefined;
@@ -30,18 +34,27 @@ const OTHER_OPERATORS: Readonly<Record<string, readonly string[]>> = {
 };
 /** A name has many alternatives and an operator has few, so each of these is more likely. */
 const OPERATOR_WEIGHT = 2;
+/** Students make some mistakes often, such as `<` for `<=`, or a missing `await`. */
+const LIKELY_WEIGHT = 8;
+const BOUND_WEIGHT = 0.5;
+const MOVE_MAX = 3;
 const PLAIN_KINDS: readonly (string | undefined)[] = ['number', 'string', 'boolean', undefined];
 /** A value in these nodes is kept or handed on, so it may need to be a copy. */
 const KEEPS_VALUE = /^(?:AssignmentExpression|ReturnStatement|Property|VariableDeclarator)$/;
 
 export class FunctionEdits {
   readonly all: Edit[] = [];
-  private readonly nodes: readonly AnyNode[];
+  private readonly known: KnownValues;
+  /** Fields that the class assigns and never reads, as 'this.first'. */
+  private readonly unread: readonly string[];
 
   constructor(top: AnyNode, private readonly file: ParsedFile, private readonly probes: Probes) {
+    this.known = new KnownValues(top, file, probes);
+    this.unread = file.looseEndsAround(top).filter(({kind}) => kind === 'unread')
+      .map(({name}) => `this.${name}`);
     // The text of an error fails no test.
-    this.nodes = [...new Set(nodesIn(top, ({type}) => type !== 'ThrowStatement'))];
-    for (const node of this.nodes.filter(one => probes.ranInAll(one))) {
+    const nodes = [...new Set(nodesIn(top, ({type}) => type !== 'ThrowStatement'))];
+    for (const node of nodes.filter(one => probes.ranInAll(one))) {
       this.editSyntax(node);
       this.editValue(node);
     }
@@ -57,9 +70,13 @@ export class FunctionEdits {
       case 'MemberExpression':
         return node.computed ? undefined : this.replaceField(node.object, node.property);
       case 'ExpressionStatement': return this.add(node, ';', 'removal');
-      case 'IfStatement': case 'ConditionalExpression':
-        if (node.alternate == null) this.add(node.test, 'false', 'removal');
-        return this.add(node.test, `!(${this.file.source(node.test)})`, 'removal');
+      case 'BlockStatement': return this.moveStatements(node.body);
+      case 'IfStatement':
+        if (node.alternate?.type !== 'IfStatement') return;
+        // The word `else` goes.
+        return this.add({...node.alternate, start: node.consequent.end, end: node.alternate.start},
+          '', 'exchange', LIKELY_WEIGHT);
+      case 'VariableDeclarator': return node.init == null ? undefined : this.addBounds(node.init);
       default:
     }
   }
@@ -79,14 +96,49 @@ export class FunctionEdits {
     }
     const isInAsync = this.file.pathTo(node).find(isFunction)?.async === true;
     if (kinds.has('Promise') && isInAsync && parent.type !== 'AwaitExpression') {
-      this.add(node, `(await ${text})`);
+      this.add(node, `(await ${text})`, 'exchange', LIKELY_WEIGHT);
+    }
+  }
+
+  /** Each statement with an effect is moved past a few of its neighbours, in both directions. */
+  private moveStatements(statements: readonly AnyNode[]): void {
+    const isMovable = ({type}: AnyNode): boolean => /^(?:Expression|If|For)/.test(type);
+    for (const [n, first] of statements.entries()) {
+      for (let count = 2; count <= Math.min(MOVE_MAX + 1, statements.length - n); count++) {
+        const run = statements.slice(n, n + count);
+        const [last, texts] = [run.at(-1)!, run.map(one => this.file.countedSource(one))];
+        const add = (moved: readonly string[]): void =>
+          this.add({...first, end: last.end}, moved.join(' '), 'move', 1 / (count - 1));
+        if (!isMovable(first) || !isMovable(last)) continue;
+        add([...texts.slice(1), texts[0]!]);
+        if (count > 2) add([texts.at(-1)!, ...texts.slice(0, -1)]);
+      }
+    }
+  }
+
+  /** A number that is computed may lack a `Math.min` or a `Math.max`. */
+  private addBounds(value: AnyNode): void {
+    if (!this.probes.kindsOf(value).has('number')) return;
+    const old = this.file.source(value);
+    const bounds = this.known.at(value).flatMap(({text, kinds}) => (kinds.has('number') ? text
+      : [...kinds].some(kind => kind.endsWith('Array')) ? `${text}.length` : []));
+    for (const bound of ['0', ...bounds].filter(text => text !== old)) {
+      for (const name of ['min', 'max']) {
+        const text = `Math.${name}(${old}, ${bound})`;
+        if (this.unread.includes(bound)) this.add(value, text, 'exchange', LIKELY_WEIGHT);
+        else this.add(value, text, 'adjustment', BOUND_WEIGHT);
+      }
     }
   }
 
   private editOperation(node: BinaryExpression | LogicalExpression): void {
     const [left, right] = [node.left, node.right].map(side => `(${this.file.source(side)})`);
+    const isTruthValue = this.probes.kindsOf(node.left).has('boolean');
     for (const operator of OTHER_OPERATORS[node.operator] ?? []) {
-      this.add(node, `(${left} ${operator} ${right})`, 'exchange', OPERATOR_WEIGHT);
+      if (operator === '??' && isTruthValue) continue;
+      const isOffByOne = /^[<>]/.test(operator) && operator[0] === node.operator[0];
+      const weight = isOffByOne ? LIKELY_WEIGHT : OPERATOR_WEIGHT;
+      this.add(node, `(${left} ${operator} ${right})`, 'exchange', weight);
     }
     if (/^[-+]$/.test(node.operator)) this.add(node, left!, 'adjustment');
     if (!/^(?:&&|\|\|)$/.test(node.operator)) return;
@@ -107,14 +159,18 @@ export class FunctionEdits {
 
   /** @param value the expression that has the variable's value. A target has none of its own. */
   private replaceVariable(node: AnyNode, value: AnyNode): void {
-    const {file, probes} = this;
+    const {file, probes, known} = this;
     const locals = file.localsAt(node);
     if (node.type !== 'Identifier' || !locals.includes(node.name)) return;
+    const [kinds, parent] = [probes.kindsOf(value), file.parentOf(node)];
+    const isObject = parent.type === 'MemberExpression' && !parent.computed;
     for (const name of locals.filter(one => one !== node.name)) {
-      const kinds = this.nodes.filter(one => one.type === 'Identifier' && one.name === name)
-        .flatMap(one => [...probes.kindsOf(one)]);
-      if (mayBeAlike(probes.kindsOf(value), new Set(kinds))) this.add(node, name);
+      const fields = isObject ? known.fieldsOfLocal(name) : [];
+      const lacksField = fields.length > 0 && !fields.includes(mainName(parent));
+      if (!lacksField && mayBeAlike(kinds, known.kindsOfLocal(name))) this.add(node, name);
     }
+    if (node !== value || !kinds.has('number')) return;
+    for (const constant of file.constants) this.add(node, constant);
   }
 
   private replaceField(object: AnyNode, field: AnyNode): void {
@@ -123,7 +179,8 @@ export class FunctionEdits {
     if (!PLAIN_KINDS.includes(own)) return;
     for (const [name, kind] of fields) {
       const isAlike = PLAIN_KINDS.includes(kind) && (kind ?? own) === (own ?? kind);
-      if (isAlike && name !== mainName(field)) this.add(field, name);
+      const weight = this.unread.includes(`this.${name}`) ? LIKELY_WEIGHT : 1;
+      if (isAlike && name !== mainName(field)) this.add(field, name, 'exchange', weight);
     }
   }
 
@@ -133,8 +190,4 @@ export class FunctionEdits {
       line: this.file.lineOf(node), kind, weight,
     });
   }
-}
-
-export function mayBeAlike(one: Kinds, other: Kinds): boolean {
-  return one.size === 0 || other.size === 0 || [...one].some(kind => other.has(kind));
 }

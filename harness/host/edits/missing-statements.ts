@@ -9,6 +9,7 @@ import type {Edit} from './function-edits';
 import type {ParsedFile} from './parsed-file';
 import type {Probes} from './probes';
 import {StatementIdeas} from './statement-ideas';
+import type {StatementIdea} from './statement-ideas';
 
 /** A place in a block, with the statements before and after it. */
 interface Gap {
@@ -18,6 +19,8 @@ interface Gap {
   readonly after: readonly AnyNode[];
 }
 
+/** A sum or a flag is usually updated after the work that it records. */
+const END_FACTOR = 2;
 const JUMP = /^(?:Return|Break|Continue|Throw)Statement$/;
 
 export class MissingStatements {
@@ -39,8 +42,11 @@ export class MissingStatements {
       const present = [...gap.before, ...gap.after]
         .map(node => file.source(node).replace(/\s+/g, ' '));
       return this.ideas.at(file.localsAt(gap.block, gap.at))
-        .filter(({text}) => !present.includes(text) && this.fits(text, gap))
-        .map(({text, ...idea}) => ({...idea, at: gap.at, text: ` ${text} `, order: 0, line}));
+        .filter(idea => !present.includes(idea.text) && this.fits(idea, gap))
+        .map(({text, kind, weight}) => ({
+          at: gap.at, text: ` ${text} `, order: 0, line, kind,
+          weight: kind === 'loose end' && gap.after.length === 0 ? END_FACTOR * weight : weight,
+        }));
     });
   }
 
@@ -59,9 +65,9 @@ export class MissingStatements {
   /**
    * Most places in a block would do the same. A guard stands before the block's first effect. Any
    * other statement stands at the block's end, before the first one that may depend on it, or
-   * before the first one that may return.
+   * before the first one that may return. A loose end is tried before each dependent statement.
    */
-  private fits(text: string, {before, after: [next]}: Gap): boolean {
+  private fits({text, kind}: StatementIdea, {before, after: [next]}: Gap): boolean {
     const isDeclaration = ({type}: AnyNode): boolean => type === 'VariableDeclaration';
     if (text.endsWith('return;')) {
       return next !== undefined && !isDeclaration(next) && !JUMP.test(next.type) &&
@@ -73,6 +79,7 @@ export class MissingStatements {
       wordsInNode(node).some(word => names.includes(word));
     const mayLeave = (node: AnyNode): boolean =>
       nodesIn(node, inner => !isFunction(inner)).some(({type}) => type === 'ReturnStatement');
-    return !before.some(mayDepend) && (mayDepend(next) || mayLeave(next) && !before.some(mayLeave));
+    return (kind === 'loose end' || !before.some(mayDepend)) &&
+      (mayDepend(next) || mayLeave(next) && !before.some(mayLeave));
   }
 }

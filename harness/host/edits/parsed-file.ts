@@ -5,7 +5,7 @@
  * the turns of its loops, because an edit can make either endless.
  * Read next: probes.ts; function-edits.ts.
  */
-import type {AnyNode} from 'acorn';
+import type {AnyNode, Function as FunctionNode} from 'acorn';
 import fs from 'node:fs';
 import {
   childNodes, isFunction, mainName, nodesIn, variablesIn, wordsInNode,
@@ -16,8 +16,12 @@ import {sourceLines, withoutSourceMap} from '../source-scan';
 import {nameOfTop, parseCompiled, withEdits} from '../watched-code';
 import type {TextEdit} from '../watched-code';
 import {ClassMembers} from './class-members';
+import type {LooseEnd} from './class-members';
 
 export type EditedFile = Omit<Patch, 'probes'>;
+
+/** `bodyAt` is a position in the function or the loop whose turns it counts. */
+type Counter = TextEdit & {readonly bodyAt: number};
 
 const TURN = `${MARKS}.turn();`;
 const LOOP = /^(?:For|While|DoWhile)/;
@@ -27,7 +31,7 @@ export class ParsedFile {
   private readonly lineAt: ReturnType<typeof sourceLines>;
   private readonly parents = new Map<AnyNode, AnyNode>();
   readonly nodes: readonly AnyNode[];
-  private readonly counters: readonly TextEdit[];
+  private readonly counters: readonly Counter[];
   private readonly membersByClass = new Map<AnyNode, ClassMembers>();
 
   constructor(private readonly path: string, compiled: string) {
@@ -47,6 +51,31 @@ export class ParsedFile {
 
   functionAt({name, line}: {readonly name: string; readonly line: number}): AnyNode | undefined {
     return this.nodes.find(node => nameOfTop(node) === name && this.lineOf(node) === line);
+  }
+
+  /** The function or method at the top of the file that holds a node. */
+  topOf(node: AnyNode): AnyNode {
+    return this.pathTo(node).findLast(one => nameOfTop(one) !== '') ?? node;
+  }
+
+  get topFunctions(): readonly (AnyNode & FunctionNode)[] {
+    return childNodes(this.nodes[0]!).filter(isFunction);
+  }
+
+  /** Lists the numbers that have a name at the top of the file, as the code refers to them. */
+  get constants(): readonly string[] {
+    return [...this.code.matchAll(/^(?:const (\w+)|(exports\.\w+)) = \d/gm)]
+      .map(([, own, exported]) => own ?? exported!);
+  }
+
+  /** Lists the loose ends of a function's class, and the file's functions that nothing calls. */
+  looseEndsAround(top: AnyNode): readonly LooseEnd[] {
+    const uncalled = this.topFunctions.map(nameOfTop).filter(name =>
+      this.nodes.filter(one => one.type === 'Identifier' && one.name === name).length === 1);
+    return [
+      ...this.classAround(top)?.looseEnds ?? [],
+      ...uncalled.map((name): LooseEnd => ({kind: 'uncalled', name})),
+    ];
   }
 
   /** The line of the .ts file. */
@@ -96,20 +125,27 @@ export class ParsedFile {
     return [...new Set(declared.flatMap(variablesIn).map(mainName))];
   }
 
+  /** Returns the source of a statement that is moved, so that its loops are still counted. */
+  countedSource({start, end}: AnyNode): string {
+    return withEdits(this.code.slice(start, end), this.counters
+      .filter(({bodyAt}) => start < bodyAt && bodyAt < end)
+      .map(one => ({...one, at: one.at - start})));
+  }
+
   /** @param edits must not overlap. Inserts at one position stay in their `order`. */
   edited(edits: readonly TextEdit[]): EditedFile {
-    const isReplaced = ({at}: TextEdit): boolean =>
-      edits.some(edit => edit.at < at && at < (edit.until ?? edit.at));
-    const counters = this.counters.filter(one => !isReplaced(one));
+    const counters = this.counters.filter(one => !edits.some(edit =>
+      edit.at < one.bodyAt && one.bodyAt < (edit.until ?? edit.at)));
     return {file: this.path, code: withEdits(this.code, [...counters, ...edits])};
   }
 }
 
-function counterIn(node: AnyNode): readonly TextEdit[] {
+function counterIn(node: AnyNode): readonly Counter[] {
   if (!isFunction(node) && !LOOP.test(node.type)) return [];
   const {type, start, end} = (node as {readonly body: AnyNode}).body;
   const [first, last] = [Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER];
-  if (type === 'BlockStatement') return [{at: start + 1, text: TURN, order: first}];
-  return isFunction(node) ? []
-    : [{at: start, text: `{${TURN}`, order: first}, {at: end, text: '}', order: last}];
+  const inserts = type === 'BlockStatement' ? [{at: start + 1, text: TURN, order: first}]
+    : isFunction(node) ? []
+      : [{at: start, text: `{${TURN}`, order: first}, {at: end, text: '}', order: last}];
+  return inserts.map(insert => ({...insert, bodyAt: inserts[0]!.at}));
 }

@@ -19,6 +19,7 @@ interface Probe {
   /** The kinds of the value's fields, if the code reads one of them. */
   readonly fields: Map<string, string | undefined> | undefined;
   visits: number;
+  wasMissing: boolean;
 }
 
 const PROBED =
@@ -78,6 +79,10 @@ export class Probes {
     return this.probesByNode.get(node)?.kinds ?? new Set();
   }
 
+  wasMissing(node: AnyNode): boolean {
+    return this.probesByNode.get(node)?.wasMissing ?? false;
+  }
+
   fieldsOf(node: AnyNode): ReadonlyMap<string, string | undefined> {
     return this.probesByNode.get(node)?.fields ?? new Map();
   }
@@ -97,9 +102,10 @@ export class Probes {
     const parent = this.file.parentOf(node);
     const hasField = parent.type === 'MemberExpression' && !parent.computed;
     const probe = this.probesByNode.get(node) ??
-      {kinds: new Set(), fields: hasField ? new Map() : undefined, visits: 0};
+      {kinds: new Set(), fields: hasField ? new Map() : undefined, visits: 0, wasMissing: false};
     this.probesByNode.set(node, probe);
     this.ran.add(node);
+    probe.wasMissing ||= value === undefined || value === null;
     // Visits 1, 2, 4, 8 and so on are enough.
     if (!Number.isInteger(Math.log2(++probe.visits))) return;
     const kind = kindOf(value);

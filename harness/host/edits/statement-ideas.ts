@@ -11,7 +11,7 @@ import type {AnyNode, Function as FunctionNode} from 'acorn';
 import {isFunction, isOwnMember, mainName, nodesIn, wordsInNode} from '../function-facts';
 import {nameOfTop} from '../watched-code';
 import type {ClassMembers, LooseEnd} from './class-members';
-import {mayBeAlike} from './function-edits';
+import {KnownValues, mayBeAlike, usesVariable, withVariableRenamed} from './known-values';
 import type {ParsedFile} from './parsed-file';
 import type {Kinds, Probes} from './probes';
 
@@ -44,7 +44,8 @@ export class StatementIdeas {
   private readonly lackedWords: readonly string[];
   /** A function that only computes a result is not expected to do more. */
   private readonly isQuery: boolean;
-  private readonly kindsByField = new Map<string, string | undefined>();
+  private readonly known: KnownValues;
+  private readonly looseEnds: readonly LooseEnd[];
 
   /** @param failureWords the names from code that the failures mention. */
   constructor(
@@ -52,21 +53,18 @@ export class StatementIdeas {
     private readonly probes: Probes, failureWords: readonly string[],
   ) {
     this.members = file.classAround(top);
+    this.looseEnds = file.looseEndsAround(top);
     this.nodes = nodesIn(top);
+    this.known = new KnownValues(top, file, probes);
     this.isQuery = !hasEffects(top) &&
       this.nodes.some(node => node.type === 'ReturnStatement' && node.argument != null);
     const ownWords = wordsInNode(top);
     this.lackedWords = failureWords.filter(word => !ownWords.includes(word));
     this.callables = [
       ...this.members?.methods.map(method => [method, 'this.', method.value] as const) ?? [],
-      ...file.nodes.filter(node => node.type === 'FunctionDeclaration')
-        .filter(node => file.parentOf(node).type === 'Program')
-        .map(node => [node, '', node] as const),
+      ...file.topFunctions.map(node => [node, '', node] as const),
     ].filter(([declared]) => declared !== top).map(([declared, prefix, node]) =>
       ({name: nameOfTop(declared), callee: prefix + nameOfTop(declared), node}));
-    const fields = this.members?.nodes.filter(({type}) => type === 'ThisExpression')
-      .flatMap(node => [...probes.fieldsOf(node)]) ?? [];
-    for (const [name, kind] of fields) if (kind !== undefined) this.kindsByField.set(name, kind);
   }
 
   /** @param locals the variables that can be read at the place. */
@@ -78,7 +76,7 @@ export class StatementIdeas {
       }));
     const fields = this.members?.fields ?? [];
     const ideas = [
-      ...(this.members?.looseEnds ?? []).flatMap(end => this.tyingUp(end, locals))
+      ...this.looseEnds.flatMap(end => this.tyingUp(end, locals))
         .map((text): StatementIdea => ({text, kind: 'loose end', weight: 1})),
       ...weighted(this.kitCalls(locals), WEIGHTS.kitCall),
       ...weighted(this.copies(locals), WEIGHTS.copy),
@@ -96,8 +94,8 @@ export class StatementIdeas {
 
   /** Calls the methods that the failure mentions, on the objects that the kit has handed over. */
   private kitCalls(locals: readonly string[]): readonly string[] {
-    const {file, probes} = this;
-    const values = ['', 'null', ...locals.filter(name => isPlain(this.kindsOfLocal(name)))];
+    const {file, probes, known} = this;
+    const values = ['', 'null', ...locals.filter(name => isPlain(known.kindsOfLocal(name)))];
     return (this.members?.nodes ?? this.nodes)
       .filter(node => isOwnMember(node) || locals.includes(file.source(node)))
       .flatMap(node => this.lackedWords
@@ -120,13 +118,14 @@ export class StatementIdeas {
         if (missing === undefined) return [text];
         // A field may hold the value that is a variable there.
         return others.length > 0 || members?.fields.includes(missing) !== true ? []
-          : [text.replace(variablePattern(missing), `this.${missing}`)
+          : [withVariableRenamed(text, missing, `this.${missing}`)
             .replace(`this.${missing}.`, `this.${missing}?.`)];
       });
   }
 
   private guards(): readonly string[] {
-    const flags = this.members?.fields.filter(name => this.kindsByField.get(name) === 'boolean');
+    const {kindsByField} = this.known;
+    const flags = this.members?.fields.filter(name => kindsByField.get(name) === 'boolean');
     const tests = this.callables.filter(({node}) => node.params.length === 0 && !hasEffects(node))
       .filter(({name}) => /^(?:is|has|may|can|should)[A-Z]/.test(name));
     return [
@@ -137,7 +136,7 @@ export class StatementIdeas {
 
   /** Only a function that uses a field is expected to reset it. */
   private reset(field: string): string | undefined {
-    const text = RESETS_BY_KIND[this.kindsByField.get(field) ?? ''];
+    const text = RESETS_BY_KIND[this.known.kindsByField.get(field) ?? ''];
     const isUsed = this.nodes.some(node => isOwnMember(node) && mainName(node) === field);
     return isUsed && text !== undefined ? `this.${field}${text};` : undefined;
   }
@@ -146,7 +145,7 @@ export class StatementIdeas {
     if (kind === 'unstopped') return [`clearTimeout(this.${name});`];
     if (kind === 'unfilled') return this.fillings(name, locals);
     const uncalled = this.callables
-      .filter(one => this.members?.looseEnds.some(end => end.name === one.name));
+      .filter(one => this.looseEnds.some(end => end.name === one.name));
     const method = uncalled.find(one => one.name === name);
     if (method === undefined) return [];
     const calls = this.callsOf(method, locals);
@@ -166,21 +165,27 @@ export class StatementIdeas {
       return [`${callee}(${parameters.join(', ')})`];
     }
     if (parameters.length > 1) return [];
-    const wanted = this.kindsOfLocal(parameters[0]!, nodesIn(node));
-    return locals.filter(name => mayBeAlike(wanted, this.kindsOfLocal(name)))
+    const wanted = this.known.kindsOfLocal(parameters[0]!, node);
+    return locals.filter(name => mayBeAlike(wanted, this.known.kindsOfLocal(name)))
       .map(name => `${callee}(${name})`);
   }
 
+  private sums(target: string, locals: readonly string[]): readonly string[] {
+    return locals.flatMap(name => [...this.known.kindsOfLocal(name)]
+      .filter(kind => /number|string|Array$/.test(kind))
+      .map(kind => `${target} += ${name}${kind === 'number' ? '' : '.length'};`));
+  }
+
   private fillings(field: string, locals: readonly string[]): readonly string[] {
-    const [target, kind] = [`this.${field}`, this.kindsByField.get(field)];
+    const [target, kind] = [`this.${field}`, this.known.kindsByField.get(field)];
     const wanted: Kinds = new Set(kind === undefined ? [] : [kind]);
     const lists = this.members?.fields
-      .filter(other => other !== field && this.kindsByField.get(other) === 'Array') ?? [];
-    const assigned = locals.filter(name => mayBeAlike(wanted, this.kindsOfLocal(name)))
+      .filter(other => other !== field && this.known.kindsByField.get(other) === 'Array') ?? [];
+    const assigned = locals.filter(name => mayBeAlike(wanted, this.known.kindsOfLocal(name)))
       .map(name => `${target} = ${name};`);
     switch (kind) {
       case 'boolean': return [`${target} = true;`];
-      case 'number': return [`${target}++;`, ...assigned];
+      case 'number': return [`${target}++;`, ...assigned, ...this.sums(target, locals)];
       case 'Set': return locals.map(name => `${target}.add(${name});`);
       case 'Map':
         return locals.slice(1).map((value, n) => `${target}.set(${locals[n]}, ${value});`);
@@ -191,11 +196,6 @@ export class StatementIdeas {
         ];
       default: return assigned;
     }
-  }
-
-  private kindsOfLocal(name: string, nodes = this.nodes): Kinds {
-    return new Set(nodes.filter(one => one.type === 'Identifier' && one.name === name)
-      .flatMap(one => [...this.probes.kindsOf(one)]));
   }
 }
 
@@ -217,12 +217,4 @@ function isCopyable(node: AnyNode): boolean {
   return (isGuard || node.type === 'ExpressionStatement') &&
     !wordsInNode(node).includes('setInterval') &&
     !nodesIn(node).some(({type}) => /^(?:Await|Yield)Expression$|^Super$/.test(type));
-}
-
-function variablePattern(name: string): RegExp {
-  return new RegExp(`(?<![.\\w$])${name.replaceAll('$', '\\$')}(?![\\w$])`, 'g');
-}
-
-function usesVariable(text: string, name: string): boolean {
-  return variablePattern(name).test(text.replaceAll('...', ''));
 }

@@ -24,6 +24,7 @@ export const WEIGHTS = {
   /** The share of the named functions that it is, or helps. */
   sharedHelper: 1.4,
   onStack: 1.5,
+  /** It threw the error. A loop is as often kept going by a function that it calls. */
   innermost: 1.2,
   /** It uses a name that code for the broken rule is likely to use. */
   keyword: 1.6,
@@ -73,13 +74,13 @@ export class ClueFinder {
       sharedHelper: this.mean(({named}) =>
         named.filter(other => withCallees([other]).has(one)).length / Math.max(1, named.length)),
       onStack: this.mean(({onStack}) => onStack.includes(one)),
-      innermost: this.mean(({onStack}) => onStack[0] === one),
+      innermost: this.mean(({onStack, isLoop}) => onStack[0] === one && !isLoop),
       keyword: this.mean(({keywords}) =>
         keywords.some(word => word.split('.').every(name => one.words.has(name)))),
       mentioned: this.mean(({mentions}) => this.mentionShare(one, mentions)),
       rareBlock: -Math.log(3 + coverage.fewestPasses(one)),
       stuckResult: Number(coverage.hasStuckResult(one)),
-      stuckCondition: Number(coverage.hasStuckCondition(one)),
+      stuckCondition: Number(coverage.stuckLines(one).length > 0),
       mistyped: this.mistyped.includes(one) ? 1 / this.mistyped.length : 0,
       size: Math.log(one.statements.length + one.valuesByMark.size),
     };

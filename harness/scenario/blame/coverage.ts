@@ -39,11 +39,12 @@ export class Coverage {
       ![...one.valuesByMark.values()].some(value => this.isExplained(value, one));
   }
 
-  /** Whether all failures test a condition that never changes for a reason of its own. */
-  hasStuckCondition(one: SourceFunction): boolean {
-    return [...one.valuesByMark].some(([n, value]) => value.role === 'condition' &&
+  /** Finds conditions that all failures test, and that never change for a reason of their own. */
+  stuckLines(one: SourceFunction): readonly number[] {
+    return [...one.valuesByMark].filter(([n, value]) => value.role === 'condition' &&
       this.everRan.has(n) !== this.everRan.has(n + 1) && !this.isExplained(value, one) &&
-      (this.isInAllFailures(n) || this.isInAllFailures(n + 1)));
+      (this.isInAllFailures(n) || this.isInAllFailures(n + 1)))
+      .map(([n]) => one.linesByMark.get(n)!);
   }
 
   /** True if all its results were truthy, false if none was, and otherwise undefined. */
@@ -56,7 +57,7 @@ export class Coverage {
   /** Finds a type error in a statement that all failures ran. */
   mistypedLine(one: SourceFunction): number | undefined {
     const {functions, typeErrors = []} = this.evidence;
-    const statements = [...one.linesByStatement];
+    const statements = one.statements.map(n => [n, one.linesByMark.get(n)!] as const);
     return typeErrors.find(({file, line, text}) => {
       const start = Math.max(...statements.map(([, at]) => at).filter(at => at <= line));
       return MISFIT.test(text) && holderOf(`${file}:${line}`, functions) === one &&

@@ -16,6 +16,8 @@ export interface Duty {
   /** The functions that the failure or its rule names, the most likely first. */
   readonly named: readonly SourceFunction[];
   readonly onStack: readonly SourceFunction[];
+  /** Whether the stack is that of an endless loop. */
+  readonly isLoop: boolean;
   /** The functions of both lists, and all that they call. Empty if it may be any. */
   readonly responsible: ReadonlySet<SourceFunction>;
   readonly keywords: readonly string[];
@@ -43,6 +45,7 @@ export function dutyInFailure({parts, tasks, ran}: FailedRun, evidence: Evidence
   const text = [claim, origin?.text, origin?.hint ?? parts.hint].join(' ');
   return {
     hasOrigin, named, onStack, responsible: withCallees([...named, ...onStack]),
+    isLoop: parts.rule === 'finishes-each-input',
     keywords: keywordsOfRule(parts.rule), mentions: [...new Set(text.match(CODE_NAMES))],
   };
 }

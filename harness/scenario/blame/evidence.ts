@@ -38,13 +38,14 @@ export interface Evidence {
 
 /**
  * @param name 'restore', or with its file 'persistence.restore'. 'kv-client.@requestTimeoutMs'
- * matches each function of that file that uses the word.
+ * matches each function of that file that uses the word, and 'driver.=sync' each that compares with
+ * the string.
  */
 export function matchesName({name: own, file, words}: SourceFunction, name: string): boolean {
   const [first, second] = name.split('.');
   if (second === undefined) return own === first;
   return file.endsWith(`/${first}.ts`) &&
-    (second.startsWith('@') ? words.has(second.slice(1)) : own === second);
+    (/^[@=]/.test(second) ? words.has(second.replace('@', '')) : own === second);
 }
 
 /** The function that holds a frame: 'RaftLog.append (skeleton/log.ts:61)'. */

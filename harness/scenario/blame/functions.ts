@@ -15,7 +15,8 @@ export interface SourceFunction {
   readonly line: number;
   /** Numbers of its statements. */
   readonly statements: readonly number[];
-  readonly linesByStatement: ReadonlyMap<number, number>;
+  /** The lines of its statements and of its tested values. */
+  readonly linesByMark: ReadonlyMap<number, number>;
   /** The values that it tests or returns, by the first of their two marks. */
   readonly valuesByMark: ReadonlyMap<number, TestedValue>;
   /** The fields that each statement fills. */
@@ -66,7 +67,7 @@ function functionWithCalls(marks: readonly Numbered[], mayBeStub: boolean): {
       name, file, line, valuesByMark, callees, words: new Set(facts?.words),
       slip: mayBeStub && marks.length === 1 ? undefined : facts?.slip,
       statements: statements.map(([n]) => n),
-      linesByStatement: new Map(statements.map(([n, {ownLine = line}]) => [n, ownLine])),
+      linesByMark: new Map(marks.map(([n, {ownLine = line}]) => [n, ownLine])),
       fieldsByStatement: new Map(statements.map(([n, {fills = []}]) => [n, fills])),
     },
   };

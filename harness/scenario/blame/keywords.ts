@@ -14,6 +14,7 @@ const TABLE: readonly Row[] = [
   [['freeze', 'structuredClone', 'stringify'], [
     'log-changes-by-its-methods', 'entries-are-stored-as-they-came',
   ]],
+  [['Error', 'RangeError', 'TypeError'], ['log-refuses-bad-arguments']],
   [['frameBytesMax'], [
     'frames-too-long-are-not-kept', 'frames-too-long-are-refused-at-once', 'frames-cost-no-others',
   ]],

@@ -56,9 +56,10 @@ export function suspicionFromFailures(evidence: Evidence): Suspicion | undefined
 export function suspicionFromAllRuns(evidence: Evidence): Suspicion {
   const found = suspicionFromRanking(ranking(evidence), evidence);
   const [first] = found.isUnsure === false ? found.suspects : [];
-  const remark = first && remarkOn(first, new ClueFinder(evidence));
+  const finder = new ClueFinder(evidence);
+  const remark = first && remarkOn(first, finder);
   return first === undefined || remark === undefined ? found
-    : {suspects: [first], remark, isExplained: true};
+    : {suspects: [first], remark, isUnsure: false, isExplained: finder.hasSlip(first)};
 }
 
 /** @param ranked the most likely first. */

@@ -9,17 +9,20 @@ import {isInsertion} from '../../host/edits/function-edits';
 import type {Edit} from '../../host/edits/function-edits';
 import {ParsedFile} from '../../host/edits/parsed-file';
 import {compile} from '../../host/register.js';
+import {Coverage} from '../blame/coverage';
 import {dutyInFailure} from '../blame/duties';
 import type {Duty} from '../blame/duties';
 import type {Evidence} from '../blame/evidence';
 import type {SourceFunction} from '../blame/functions';
 import {SUSPECTS_MAX, ranking, suspicionFromRanking} from '../blame/ranking';
 import type {Ranked, Suspicion} from '../blame/ranking';
+import {mayBeShort} from '../blame/watched-runs';
+import {protectedBy} from '../protection';
 import {modulesOf} from '../subject';
 import type {Subject} from '../subject';
 import {findRepairs} from './repair-search';
-import type {RepairSearch} from './repair-search';
-import {revisedRanking} from './revised-ranking';
+import type {Candidate, RepairSearch} from './repair-search';
+import {isSameStatement, revisedRanking} from './revised-ranking';
 
 type TrialSetting =
   Pick<RepairSearch, 'subject' | 'judged' | 'watchdog' | 'budget'> & {readonly lab: number};
@@ -27,10 +30,13 @@ type TrialSetting =
 const LOOSE_END_TEXTS: Readonly<Record<LooseEnd['kind'], (name: string) => string>> = {
   uncalled: name => `Nothing calls ${name}.`,
   unfilled: name => `Nothing ever puts a value into this.${name}.`,
+  unread: name => `Nothing ever reads this.${name}.`,
   unstopped: name => `Nothing stops the timer in this.${name}.`,
 };
 /** A function that was left when all others were ruled out begins with this chance. */
 const SOLE_CHANCE = 0.7;
+/** An endless loop has cost seconds already, and its failure names a line. */
+const LOOP_EVENTS_MAX = 30_000;
 const SETTING = /(?:Timeout|Interval|reconnect)Ms$|^snapshotBytes$|BytesMax$/;
 
 export async function afterTrialEdits(
@@ -40,34 +46,60 @@ export async function afterTrialEdits(
   if (evidence.failing.length === 0) return found;
   const parsed = parserOf(search.subject, lab);
   const duties = evidence.failing.map(run => dutyInFailure(run, evidence));
+  const [first] = found.suspects;
+  const sole = found.isUnsure === undefined ? first : undefined;
+  const ranked = sole === undefined ? ranking(evidence) : rankingWith(sole, evidence);
+  const repairs = await repairsAmong(ranked, {evidence, duties}, {...search, parsed});
+  const revised = repairs.length === 0 ? found
+    : suspicionFromRanking(revisedRanking(ranked, repairs), evidence);
+  const [best] = revised.suspects;
+  if (best === undefined) return revised;
+  const bestRepair = repairs.find(({suspect}) => suspect === best);
+  const isOverruled = first !== undefined && !isSame(first, best);
+  const listed = (...leading: readonly SourceFunction[]): readonly SourceFunction[] =>
+    [...leading, ...repairs.map(({suspect}) => suspect), ...revised.suspects]
+      .filter((one, n, all) => all.findIndex(other => isSame(other, one)) === n)
+      .slice(0, SUSPECTS_MAX);
+  if (isOverruled && isBlamedByReport(first, evidence, bestRepair)) {
+    return {...found, suspects: listed(first, best), isUnsure: true};
+  }
+  // If one statement works in two functions, only the clues can choose between them.
+  const hasTwin = bestRepair !== undefined &&
+    repairs.some(one => one !== bestRepair && isSameStatement(one, bestRepair));
+  const isUnsure = revised.isUnsure === true || isOverruled && hasTwin;
+  // In doubt, only an exchange gives a line. The other kinds too often point to correct code.
+  const repair = !isUnsure || bestRepair?.edit.kind === 'exchange' ? bestRepair : undefined;
+  const remark = repair === undefined
+    ? revised.remark ?? (isUnsure ? unusedSetting(duties[0]!, evidence, parsed) : undefined)
+    : repairText(repair.edit);
+  const told = withLooseEnd({...revised, isUnsure, remark}, parsed(best.file));
+  return {...told, suspects: listed(best)};
+}
+
+/** Lets the failures decide which functions are edited, and how. */
+function repairsAmong(
+  ranked: readonly Ranked[],
+  {evidence, duties}: {readonly evidence: Evidence; readonly duties: readonly Duty[]},
+  search: Omit<TrialSetting, 'lab'> & Pick<RepairSearch, 'parsed'>,
+): Promise<readonly Candidate[]> {
   const failureWords = duties.flatMap(({keywords, mentions}) => [...keywords, ...mentions]);
   // Far from a known cause, one statement more or less would only make up for the mistake.
   const causes = duties.filter(({hasOrigin, responsible}) => hasOrigin && responsible.size > 0);
   const mayBeRebuilt = (suspect: SourceFunction): boolean =>
     causes.length === 0 || causes.some(({responsible}) => responsible.has(suspect));
-  const [first] = found.suspects;
-  const sole = found.isUnsure === undefined ? first : undefined;
-  const ranked = sole === undefined ? ranking(evidence) : rankingWith(sole, evidence);
-  const repairs = await findRepairs(ranked, {...search, parsed, failureWords, mayBeRebuilt});
-  const revised = sole !== undefined && repairs.length === 0 ? found
-    : suspicionFromRanking(revisedRanking(ranked, repairs), evidence);
-  const [best] = revised.suspects;
-  if (best === undefined) return revised;
-  const isAgainstReport =
-    first !== undefined && !isSame(first, best) && isBlamedByReport(first, evidence);
-  const isUnsure = revised.isUnsure === true || isAgainstReport;
-  // In doubt, only an exchange gives a line. The other kinds too often point to correct code.
-  const repair = repairs
-    .find(({suspect, edit}) => suspect === best && (!isUnsure || edit.kind === 'exchange'));
-  const remark = repair === undefined
-    ? revised.remark ?? (isUnsure ? unusedSetting(duties[0]!, evidence, parsed) : undefined)
-    : repairText(repair.edit);
-  const told = withLooseEnd({...revised, isUnsure, remark}, parsed(best.file));
-  const listed = [
-    best, ...isAgainstReport ? [first] : [], ...repairs.map(({suspect}) => suspect),
-    ...revised.suspects,
-  ].filter((one, n, all) => all.findIndex(other => isSame(other, one)) === n);
-  return {...told, suspects: listed.slice(0, SUSPECTS_MAX)};
+  const coverage = new Coverage(evidence);
+  // Only an edited file counts its turns, so an endless loop in another one would be waited for.
+  const hasLoop = search.judged.some(({isEndless}) => isEndless);
+  const loopFile = duties.find(({isLoop}) => isLoop)?.onStack[0]?.file;
+  // One long run may lose data by a coincidence, which almost any edit would avoid.
+  const isCoincidence = protectedBy(evidence.failing[0]!.parts) === 'data' &&
+    !search.judged.some(one => one.verdict === 'failed' && mayBeShort(one));
+  const tried = isCoincidence ? []
+    : ranked.filter(({suspect}) => !hasLoop || suspect.file === loopFile);
+  return findRepairs(tried, {
+    ...search, failureWords, mayBeRebuilt, stuckLines: one => coverage.stuckLines(one),
+    budget: hasLoop ? search.budget.share(LOOP_EVENTS_MAX) : search.budget,
+  });
 }
 
 function parserOf(subject: Subject, lab: number): RepairSearch['parsed'] {
@@ -105,11 +137,17 @@ function repairText({kind, line}: Edit): string {
 
 /**
  * Whether the first failure points to this suspect, by its cause or by the stack of an error. An
- * edit elsewhere may then be only another way to make up for the mistake.
+ * edit elsewhere may then be only another way to make up for the mistake. A cause knows no helpers,
+ * so a repair in one of those agrees with it. An exchange is stronger evidence than a cause.
  */
-function isBlamedByReport(suspect: SourceFunction, evidence: Evidence): boolean {
+function isBlamedByReport(
+  suspect: SourceFunction, evidence: Evidence, repair: Candidate | undefined,
+): boolean {
   const run = evidence.failing[0]!;
-  const {hasOrigin, named, onStack} = dutyInFailure(run, evidence);
+  const {hasOrigin, named, onStack, responsible} = dutyInFailure(run, evidence);
+  if (hasOrigin && repair && (repair.edit.kind === 'exchange' || responsible.has(repair.suspect))) {
+    return false;
+  }
   const [blamed] = hasOrigin ? named : run.parts.rule === 'survives-every-input' ? onStack : [];
   return blamed !== undefined && isSame(blamed, suspect);
 }
@@ -122,7 +160,7 @@ function isSame(one: SourceFunction, other: SourceFunction): boolean {
 function withLooseEnd(found: Suspicion, file: ParsedFile): Suspicion {
   const first = found.suspects[0]!;
   const syntax = file.functionAt(first);
-  const [end] = (syntax && file.classAround(syntax)?.looseEnds) ?? [];
+  const [end] = syntax === undefined ? [] : file.looseEndsAround(syntax);
   if (end === undefined || found.remark !== undefined) return found;
   const hasStumbled = end.kind === 'unfilled' && first.words.has(end.name);
   return {

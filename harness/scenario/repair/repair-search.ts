@@ -4,15 +4,16 @@
  * A helper and its caller fail the same tests, so coverage cannot tell them apart. An edit that
  * repairs those tests and breaks no other can. The most likely edits are tried first.
  * Promises: only the place is reported, never the edit. No file is changed.
- * Read next: host/edits/function-edits.ts and host/edits/missing-statements.ts, which list the
- * edits; trial-tests.ts; revised-ranking.ts.
+ * Read next: host/edits/all-edits.ts, which lists the edits; trial-tests.ts; revised-ranking.ts.
  */
-import {EDIT_KINDS, FunctionEdits} from '../../host/edits/function-edits';
+import {editsOf} from '../../host/edits/all-edits';
+import {EDIT_KINDS} from '../../host/edits/function-edits';
 import type {Edit} from '../../host/edits/function-edits';
-import {MissingStatements} from '../../host/edits/missing-statements';
-import type {ParsedFile} from '../../host/edits/parsed-file';
+import type {EditedFile, ParsedFile} from '../../host/edits/parsed-file';
 import {Probes} from '../../host/edits/probes';
+import {findSlip} from '../../host/slips';
 import type {Guard} from '../../host/watchdog';
+import {parseCompiled} from '../../host/watched-code';
 import type {SourceFunction} from '../blame/functions';
 import type {Ranked} from '../blame/ranking';
 import type {Judged} from '../fix-first';
@@ -37,6 +38,8 @@ export interface RepairSearch {
   readonly failureWords: readonly string[];
   /** Whether a statement may be added to a function, or code removed from it. */
   readonly mayBeRebuilt: (suspect: SourceFunction) => boolean;
+  /** The lines of a function's conditions that came out the same in all tests. */
+  readonly stuckLines: (suspect: SourceFunction) => readonly number[];
   readonly judged: readonly Judged[];
   readonly watchdog: Guard;
   readonly budget: RerunBudget;
@@ -50,9 +53,15 @@ const MENTION_FACTOR = 6;
 /** The edits of one kind in a function share this weight. The weights are set by hand. */
 const WEIGHTS_BY_KIND: Readonly<Record<Edit['kind'], number>> = {
   'loose end': 0.5, 'exchange': 0.4, 'adjustment': 0.1, 'removal': 0.08, 'insertion': 0.45,
+  'condition': 0.6, 'clause': 0.15, 'blocker': 0.4, 'move': 0.25,
 };
+/** No list of edits is complete. The others of a kind have this weight together. */
+const UNLISTED_WEIGHTS: Readonly<Partial<Record<Edit['kind'], number>>> = {
+  insertion: 30, condition: 20, clause: 30, exchange: 4, adjustment: 4,
+};
+const REBUILDING_KINDS: readonly Edit['kind'][] = ['insertion', 'removal', 'clause'];
 
-/** Returns the edits that passed the sample of tests in trial-tests.ts. */
+/** Returns the edits that passed the sample of tests in trial-tests.ts, or else the blockers. */
 export async function findRepairs(
   ranked: readonly Ranked[], search: RepairSearch,
 ): Promise<readonly Candidate[]> {
@@ -62,6 +71,7 @@ export async function findRepairs(
   const mayGoOn = (): boolean => budget.allows() && !runs.hasWaited && tests.hasFailures;
   const candidates: Candidate[] = [];
   const repairs: Candidate[] = [];
+  const blockers: Candidate[] = [];
   try {
     for (const shownAs of new Set(ranked.map(({suspect}) => suspect.file))) {
       if (!mayGoOn()) break;
@@ -73,14 +83,25 @@ export async function findRepairs(
     let waiting = candidates.toSorted((a, b) => promiseOf(b) - promiseOf(a));
     for (let one = waiting.shift(); one !== undefined && mayGoOn(); one = waiting.shift()) {
       budget.charge(EVENTS_PER_EDIT);
-      if (!await tests.allPass(one.file.edited([one.edit]))) continue;
-      repairs.push(one);
-      waiting = rivalsOf(one, waiting);
+      const edited = one.file.edited([one.edit]);
+      if (one.edit.kind === 'blocker') {
+        if (await tests.failuresPass(edited)) blockers.push(one);
+      } else if (await tests.allPass(edited) && !mixesUnits(edited, one.file)) {
+        repairs.push(one);
+        waiting = rivalsOf(one, waiting);
+      }
     }
-    return repairs;
+    return repairs.length > 0 ? repairs : blockers;
   } finally {
     await runs.close();
   }
+}
+
+/** An edit that compares a time with an index can only pass by accident. */
+function mixesUnits(edited: EditedFile, file: ParsedFile): boolean {
+  const [before, after] = [file.edited([]), edited]
+    .map(({code}) => findSlip(parseCompiled(code), new Map())?.kind);
+  return after === 'mixed' && before !== 'mixed';
 }
 
 /** Lists the edits that would matter if they were repairs too. */
@@ -92,7 +113,8 @@ function rivalsOf(repair: Candidate, waiting: readonly Candidate[]): Candidate[]
 }
 
 async function candidatesInFile(
-  ranked: readonly Ranked[], tests: TrialTests, {parsed, failureWords, mayBeRebuilt}: RepairSearch,
+  ranked: readonly Ranked[], tests: TrialTests,
+  {parsed, failureWords, mayBeRebuilt, stuckLines}: RepairSearch,
 ): Promise<readonly Candidate[]> {
   const file = parsed(ranked[0]!.suspect.file);
   const functions = ranked.flatMap(one => {
@@ -103,15 +125,14 @@ async function candidatesInFile(
   await tests.runFailuresWith(probes);
   if (probes.failures === 0) return [];
   return functions.flatMap(({suspect, chance, syntax}) => {
-    const edits = [
-      ...new FunctionEdits(syntax, file, probes).all,
-      ...new MissingStatements(syntax, file, probes, failureWords).edits(),
-    ].filter(({kind}) => mayBeRebuilt(suspect) || kind !== 'insertion' && kind !== 'removal');
+    const edits = editsOf(syntax, {file, probes, failureWords, stuckLines: stuckLines(suspect)})
+      .filter(({kind}) => mayBeRebuilt(suspect) || !REBUILDING_KINDS.includes(kind));
     const lacked = failureWords.filter(word => !suspect.words.has(word));
     const weightOf = ({text, weight}: Edit): number =>
       weight * (text.match(/\w+/g)?.some(word => lacked.includes(word)) ? MENTION_FACTOR : 1);
     const totalsByKind = new Map(EDIT_KINDS.map(kind => [kind, edits
-      .reduce((sum, edit) => sum + (edit.kind === kind ? weightOf(edit) : 0), 0)]));
+      .reduce((sum, edit) => sum + (edit.kind === kind ? weightOf(edit) : 0),
+        UNLISTED_WEIGHTS[kind] ?? 1)]));
     const shareOf = (edit: Edit): number =>
       WEIGHTS_BY_KIND[edit.kind] * weightOf(edit) / totalsByKind.get(edit.kind)!;
     return edits.map(edit => ({suspect, chance, file, edit, share: shareOf(edit)}));

@@ -1,8 +1,8 @@
 /**
  * Revises the chances of the suspects by the trial edits that passed their tests.
  *
- * The factors by kind are rounded from a regression on generated mutants. The other two constants
- * are set by hand.
+ * The constants are set by hand, from how often each kind of repair was in the right function of
+ * generated mutants.
  * Promises: without a repair, the order stays as it was. No edit undoes the larger mistakes, so
  * edits that fail say little.
  * Read next: repair-search.ts; after-trial-edits.ts.
@@ -19,15 +19,18 @@ import type {Candidate} from './repair-search';
  * mistake in another function.
  */
 const FACTORS_BY_KIND: Readonly<Record<Edit['kind'], number>> = {
-  'loose end': 50, 'exchange': 55, 'adjustment': 9, 'removal': 9, 'insertion': 10,
+  'loose end': 50, 'exchange': 55, 'adjustment': 20, 'removal': 20, 'insertion': 20,
+  'condition': 50, 'clause': 10, 'blocker': 8, 'move': 20,
 };
 /** A statement's factor is multiplied by this if it also works in a helper. */
-const HELPER_FACTOR = 0.3;
+const HELPER_FACTOR = 0.5;
 /** The clues can be wrong altogether, so no repaired function counts as less likely than this. */
-const CHANCE_MIN = 0.03;
+const CHANCE_MIN = 0.05;
+/** A repair also shows that the clues were less certain than they seemed. */
+const CHANCE_EXPONENT = 0.7;
 
 export function oddsAfterRepair({chance, edit}: Candidate): number {
-  return Math.max(chance, CHANCE_MIN) * FACTORS_BY_KIND[edit.kind];
+  return Math.max(chance, CHANCE_MIN) ** CHANCE_EXPONENT * FACTORS_BY_KIND[edit.kind];
 }
 
 export function isSameStatement(one: Candidate, other: Candidate): boolean {

@@ -19,6 +19,8 @@ export interface TrialTest {
   readonly seed: number;
   /** A run that gets this far counts as passed. Without it, the run is expected to be short. */
   readonly enoughEvents?: number;
+  /** True if the test found an endless loop. Too much work in one input then means the same. */
+  readonly isEndless?: boolean;
 }
 
 /**
@@ -78,7 +80,7 @@ export class TrialRuns {
     }
   }
 
-  async run({definition, seed, enoughEvents}: TrialTest): Promise<TrialVerdict> {
+  async run({definition, seed, enoughEvents, isEndless}: TrialTest): Promise<TrialVerdict> {
     const {subject, host, budget} = this;
     this.isUnclear = false;
     this.turnsOfRun = 0;
@@ -86,7 +88,7 @@ export class TrialRuns {
     const outcome = await runIfShort(definition, {subject, host, seed, budget}, eventsMax);
     // Much work in one input takes time too, though it is a single event.
     budget.charge(Math.max(0, this.turnsOfRun / TURNS_PER_EVENT - (outcome?.events ?? eventsMax)));
-    if (this.isUnclear) return 'unclear';
+    if (this.isUnclear) return isEndless === true ? 'failed' : 'unclear';
     if (outcome === undefined) return enoughEvents === undefined ? 'long' : 'passed';
     return outcome.verdict === 'passed' ? 'passed' : 'failed';
   }

@@ -1,8 +1,8 @@
 /**
- * Chooses the tests that an edit must pass: the shortest failures, a sample of passed tests, and
- * the beginning of a few long ones.
+ * Chooses the tests that an edit must pass: the shortest failures, a sample of the other short
+ * tests, and the beginning of a few long ones.
  *
- * Most edits are wrong, so the tests that refused the last edits are tried first.
+ * Most edits are wrong, so the failure that refuses them with the fewest events is tried first.
  * Read next: trial-runs.ts.
  */
 import type {EditedFile} from '../../host/edits/parsed-file';
@@ -10,6 +10,7 @@ import type {Probes} from '../../host/edits/probes';
 import {mayBeShort} from '../blame/watched-runs';
 import {hasCases, isRandom} from '../definition';
 import type {Judged} from '../fix-first';
+import {EVENTS_PER_START} from '../rerun-budget';
 import type {TrialRuns, TrialTest, TrialVerdict} from './trial-runs';
 
 const FAILURES_MAX = 12;
@@ -17,33 +18,44 @@ const FAILURES_MAX = 12;
 const EVENTS_MIN = 300;
 /** Failures that are run with probes. */
 const PROBED_MAX = 3;
-/** Passed cases of the tables that have failed. */
-const CASES_MAX = 12;
-/** Events of all other passed tests in the sample. */
-const PASSED_EVENTS_MAX = 20_000;
+/** A table that has failed has this many cases in its first turn. */
+const CASES_AT_ONCE = 3;
+/** Events of all other short tests in the sample. */
+const SAMPLE_EVENTS_MAX = 26_000;
 const REFUSERS_MAX = 3;
 const LONGER_RUNS_MAX = 5;
 /** An edit that makes this many failures unclear has probably made a loop endless. */
 const UNCLEAR_MAX = 3;
-const LONG_TESTS_MAX = 4;
-/** A long test counts as passed if it gets this far. */
-const LONG_TEST_EVENTS_MAX = 5_000;
+const LONG_TESTS_MAX = 5;
+const NEAR_MAX = 3;
+/** A long test counts as passed if it gets this far. Those of lab 6 judge their speed by then. */
+const LONG_TEST_EVENTS_MAX = 8_000;
+const RANDOM_EVENTS_MAX = 3_000;
+
+/** Each failure begins with one run that refused an edit. */
+interface Tally {
+  readonly events: number;
+  runs: number;
+  refusals: number;
+}
 
 export class TrialTests {
   private failing: readonly TrialTest[];
   private readonly passing: readonly TrialTest[];
   /** The passed tests that have refused an edit, the latest first. */
   private refusers: readonly TrialTest[] = [];
+  private readonly talliesByFailure: ReadonlyMap<TrialTest, Tally>;
 
   constructor(all: readonly Judged[], private readonly runs: TrialRuns) {
     const judged = all.filter(mayBeShort);
-    const failed = judged.filter(({verdict}) => verdict === 'failed');
-    this.failing = failed.filter(({isEndless}) => !isEndless)
-      .sort((a, b) => (a.events ?? 0) - (b.events ?? 0)).slice(0, FAILURES_MAX)
-      .map(({definition, seed, events = 0}) => ({
-        definition, seed, enoughEvents: Math.max(EVENTS_MIN, 2 * events),
-      }));
-    this.passing = [...passedCases(failed), ...passedSample(judged, failed), ...longSample(all)];
+    const failed = shortestFailures(all);
+    this.talliesByFailure = new Map(failed.slice(0, FAILURES_MAX)
+      .map(({definition, seed, isEndless, events = 0}) => [
+        {definition, seed, isEndless, enoughEvents: Math.max(EVENTS_MIN, 2 * events)},
+        {events: events + EVENTS_PER_START, runs: 1, refusals: 1},
+      ]));
+    this.failing = [...this.talliesByFailure.keys()];
+    this.passing = [...otherSample(judged, failed), ...longSample(all)];
   }
 
   get hasFailures(): boolean {
@@ -61,10 +73,18 @@ export class TrialTests {
     }
   }
 
-  async allPass(edited: EditedFile): Promise<boolean> {
-    const {failing, passing, refusers, runs} = this;
+  allPass(edited: EditedFile): Promise<boolean> {
+    return this.passes(edited, [...this.refusers, ...this.failing, ...this.passing]);
+  }
+
+  failuresPass(edited: EditedFile): Promise<boolean> {
+    return this.passes(edited, this.failing);
+  }
+
+  private async passes(edited: EditedFile, tests: readonly TrialTest[]): Promise<boolean> {
+    const {failing, runs} = this;
     if (!runs.load(edited)) return false;
-    const waiting = new Set([...refusers, ...failing, ...passing]);
+    const waiting = new Set(tests);
     for (const test of failing.slice(0, UNCLEAR_MAX)) {
       waiting.delete(test);
       const verdict = await this.verdictOf(test);
@@ -89,37 +109,68 @@ export class TrialTests {
 
   private async verdictOf(test: TrialTest): Promise<TrialVerdict> {
     const verdict = await this.runs.run(test);
-    if (verdict !== 'failed') return verdict;
-    if (this.failing.includes(test)) this.failing = [...new Set([test, ...this.failing])];
-    else this.refusers = [...new Set([test, ...this.refusers])].slice(0, REFUSERS_MAX);
+    const tally = this.talliesByFailure.get(test);
+    if (tally !== undefined) {
+      tally.runs++;
+      if (verdict === 'failed') tally.refusals++;
+      this.failing = this.failing.toSorted((a, b) => this.refusalCost(a) - this.refusalCost(b));
+    } else if (verdict === 'failed') {
+      this.refusers = [...new Set([test, ...this.refusers])].slice(0, REFUSERS_MAX);
+    }
     return verdict;
+  }
+
+  private refusalCost(failure: TrialTest): number {
+    const {events, runs, refusals} = this.talliesByFailure.get(failure)!;
+    return events * runs / refusals;
   }
 }
 
-/** A table stops at its first failed case, so the cases before that one have passed. */
-function passedCases(failed: readonly Judged[]): readonly TrialTest[] {
-  return failed.filter(({definition}) => hasCases(definition))
-    .flatMap(({definition, seed: failedCase}) => definition.seeds
-      .slice(0, definition.seeds.indexOf(failedCase)).map(seed => ({definition, seed})))
-    .slice(0, CASES_MAX);
+/** If only long tests have failed, the shortest of them still allows a dozen edits. */
+function shortestFailures(all: readonly Judged[]): readonly Judged[] {
+  const failed = all.filter(isFailed).sort((a, b) => (a.events ?? 0) - (b.events ?? 0));
+  const short = failed.filter(mayBeShort);
+  return short.length > 0 ? short
+    : failed.filter(({events = 0}) => events <= LONG_TEST_EVENTS_MAX).slice(0, 1);
 }
 
-/** Tests in the group of a failure come first, because they try the other side of its rule. */
-function passedSample(judged: readonly Judged[], failed: readonly Judged[]): readonly TrialTest[] {
+/**
+ * Tests in the group of a failure come first, because they try the other side of its rule. Every
+ * test has its turn before any table has a second one. A table stops at its first failed case, so
+ * its later cases have not run yet, but a true repair passes them too.
+ */
+function otherSample(judged: readonly Judged[], failed: readonly Judged[]): readonly TrialTest[] {
   const groups = new Set(failed.map(({definition}) => definition.group));
-  const isFar = ({definition}: Judged): number => Number(!groups.has(definition.group));
+  const turns = judged.flatMap(({definition, verdict, seed: shown, events = 0}) => {
+    const cases = hasCases(definition) ? definition.seeds.filter(seed => seed !== shown) : [];
+    const hasFailed = verdict === 'failed';
+    const distance = hasFailed ? 0 : groups.has(definition.group) ? 1 : 2;
+    return (hasFailed ? cases : verdict === 'passed' ? [shown, ...cases] : []).map((seed, n) =>
+      ({definition, seed, events, distance, turn: hasFailed && n < CASES_AT_ONCE ? 0 : n}));
+  });
   let total = 0;
-  return judged.filter(({verdict}) => verdict === 'passed')
-    .sort((a, b) => isFar(a) - isFar(b) || (a.events ?? 0) - (b.events ?? 0))
-    .filter(({events = 0}) => (total += events) <= PASSED_EVENTS_MAX);
+  return turns.sort((a, b) => a.turn - b.turn || a.distance - b.distance || a.events - b.events)
+    .filter(({events}) => (total += events + EVENTS_PER_START) <= SAMPLE_EVENTS_MAX);
 }
 
-/** An edit that only hides a mistake often fails a random world, or a long test that had failed. */
+/**
+ * An edit that only hides a mistake often fails a long test that had failed, a long test of the
+ * same group, or a random world.
+ */
 function longSample(all: readonly Judged[]): readonly TrialTest[] {
-  const long = all.filter(one => !mayBeShort(one) && !one.isEndless);
-  const failedEarly = long.filter(({verdict, events = 0}) =>
-    verdict === 'failed' && events < LONG_TEST_EVENTS_MAX);
-  const random = long.filter(one => one.verdict === 'passed' && isRandom(one.definition));
-  return [...failedEarly, ...random].slice(0, LONG_TESTS_MAX)
-    .map(({definition, seed}) => ({definition, seed, enoughEvents: LONG_TEST_EVENTS_MAX}));
+  const groups = new Set(all.filter(isFailed).map(({definition}) => definition.group));
+  const long = all.filter(one => !mayBeShort(one) && !one.isEndless && one.hasLongLife !== true);
+  const failedEarly = long.filter(one => isFailed(one) && (one.events ?? 0) < LONG_TEST_EVENTS_MAX);
+  const passed = long.filter(({verdict}) => verdict === 'passed');
+  const near = passed.filter(({definition}) => groups.has(definition.group)).slice(0, NEAR_MAX);
+  const random = passed.filter(({definition}) => isRandom(definition));
+  return [...new Set([...failedEarly, ...near, ...random])].slice(0, LONG_TESTS_MAX)
+    .map(one => ({
+      definition: one.definition, seed: one.seed,
+      enoughEvents: random.includes(one) ? RANDOM_EVENTS_MAX : LONG_TEST_EVENTS_MAX,
+    }));
+}
+
+function isFailed({verdict}: Judged): boolean {
+  return verdict === 'failed';
 }

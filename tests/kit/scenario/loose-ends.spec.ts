@@ -16,7 +16,7 @@ function looseEnds(members: readonly string[], after = ''): string {
     const map = btoa(JSON.stringify({version: 3, sources: ['a.ts'], names: [], mappings}));
     const file = new ParsedFile(written, `${lines.join('\n').replaceAll('private ', '')}\n` +
       `//# sourceMappingURL=data:application/json;base64,${map}`);
-    return file.classAround(file.nodes.find(({type}) => type === 'ClassBody')!)!.looseEnds
+    return file.looseEndsAround(file.nodes.find(({type}) => type === 'ClassBody')!)
       .map(({kind, name}) => `${kind} ${name}`).join();
   } finally {
     fs.rmSync(folder, {recursive: true});
@@ -46,12 +46,23 @@ describe('the loose ends of a class', () => {
     ['unstopped timer', ...TIMER],
     ['', ...TIMER, 'stop() { clearTimeout(this.timer); }'],
     ['', ...TIMER, 'stop() { const {timer} = this; clearTimeout(timer); }'],
+    ['unread first', 'private first = 0;', 'begin(n) { this.first = n; }'],
+    ['', 'private first = 0;', 'begin(n) { this.first = n; }', 'copy(to) { to.n = this.first; }'],
+    ['', 'private first = 0;', 'begin(n) { this.first = n; }', 'has(n) { return n > this.first; }'],
+    ['', 'private parts;', 'constructor(parts) { this.parts = parts; }'],
   ];
   for (const [found, ...members] of rows) {
     it(`are ${found || 'none'} in ${members.join(' ')}`, () => {
       expect(looseEnds(members)).to.equal(found);
     });
   }
+
+  it('include a function of the file that nothing calls or exports', () => {
+    const helper = 'function help() {}';
+    expect(looseEnds([], helper)).to.equal('uncalled help');
+    expect(looseEnds(['start() { setTimeout(help, 1); }'], helper)).to.equal('');
+    expect(looseEnds([], `${helper} exports.help = help;`)).to.equal('');
+  });
 
   it('leave out a public field that other code of the file uses', () => {
     const members = ['n = 0;', 'count() { return this.n; }'];

@@ -5,9 +5,8 @@
  * and works.
  * Read next: repair.long.spec.ts.
  */
-import {FunctionEdits} from '../../../harness/host/edits/function-edits';
+import {editsOf} from '../../../harness/host/edits/all-edits';
 import type {Edit} from '../../../harness/host/edits/function-edits';
-import {MissingStatements} from '../../../harness/host/edits/missing-statements';
 import {ParsedFile} from '../../../harness/host/edits/parsed-file';
 import {Probes} from '../../../harness/host/edits/probes';
 import {InProcessHost} from '../../../harness/host/in-process-host';
@@ -31,8 +30,10 @@ export interface Mistake {
   /** The line that the mistake changed. */
   readonly line: number;
   readonly lab: string;
-  /** The name of a short test that fails. */
+  /** The name of a test that fails. */
   readonly test: string;
+  /** True if the line has a condition that comes out the same in all tests. */
+  readonly isStuck?: boolean;
 }
 
 /**
@@ -41,7 +42,8 @@ export interface Mistake {
  * @param isTried selects among the edits that are proposed.
  */
 export async function isRepairedBy(
-  {file, text, line, lab, test}: Mistake, isTried: (edit: Edit) => boolean, watchdog: Watchdog,
+  {file, text, line, lab, test, isStuck}: Mistake, isTried: (edit: Edit) => boolean,
+  watchdog: Watchdog,
 ): Promise<boolean> {
   const changed = layOver(file, text);
   const subject = {...findReference()!, overlay: {[file]: changed}};
@@ -59,10 +61,8 @@ export async function isRepairedBy(
   const tests = new TrialTests([judgedAs(definition, shown)], runs);
   try {
     await tests.runFailuresWith(probes);
-    const edits = [
-      ...new FunctionEdits(around, parsed, probes).all,
-      ...new MissingStatements(around, parsed, probes, []).edits(),
-    ];
+    const stuckLines = isStuck === true ? [line] : [];
+    const edits = editsOf(around, {file: parsed, probes, failureWords: [], stuckLines});
     for (const edit of edits.filter(isTried)) {
       if (await tests.allPass(parsed.edited([edit]))) return true;
     }

@@ -3,8 +3,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import vm from 'node:vm';
-import {FunctionEdits} from '../../../harness/host/edits/function-edits';
-import {MissingStatements} from '../../../harness/host/edits/missing-statements';
+import {editsOf} from '../../../harness/host/edits/all-edits';
 import {ParsedFile} from '../../../harness/host/edits/parsed-file';
 import {Probes} from '../../../harness/host/edits/probes';
 import {nodesIn} from '../../../harness/host/function-facts';
@@ -52,10 +51,7 @@ const FORGOTTEN: readonly (readonly [
   what: string, file: string, statement: string, inside: string, remark: RegExp, test?: string,
 ])[] = [
   ['a time', 'transport.ts', 'this.triedAtMs = nowMs;', 'tryToOpen', ONE_MORE],
-  [
-    'a sum', 'transport.ts', 'this.waitingBytes += frame.length;', 'send',
-    /^Nothing ever puts a value into this.waitingBytes.$/,
-  ],
+  ['a sum', 'transport.ts', 'this.waitingBytes += frame.length;', 'send', /line 120\. One more/],
   ['a flag', 'driver.ts', 'this.isOver = true;', 'stop', ONE_MORE, 'failing-disk-1'],
   [
     'a call on a field', 'transport.ts', 'this.connection?.close();', 'close', ONE_MORE,
@@ -114,23 +110,37 @@ describe('a trial edit', () => {
     });
   }
 
-  const AMBIGUOUS = [
-    ['a reset', '7d', 'driver.ts', 'this.isIdle = false;', ['work', 'take']],
+  /** One statement helps in both functions. The clues back the choice only in the first row. */
+  const TWINS = [
+    ['a reset', '7d', 'driver.ts', 'this.isIdle = false;', ['work', 'take'], true],
     [
       'a call that the hint names', '6', 'timing.ts', 'this.server.startElection();',
-      ['askAgain', 'onElectionTimeout'],
+      ['askAgain', 'onElectionTimeout'], false,
     ],
   ] as const;
-  for (const [what, lab, file, statement, functions] of AMBIGUOUS) {
-    it(`lists both functions in which ${what} would help, and names no line`, async () => {
-      const text = changed(fs.readFileSync(pathOf(file), 'utf8'), statement, '');
-      const {named} = await fixFirstFor({file, text}, lab, watchdog);
+  for (const [what, lab, file, statement, functions, isSure] of TWINS) {
+    it(`lists both functions in which ${what} would help, ${isSure ? 'with' : 'without'} a line`,
+      async () => {
+        const text = changed(fs.readFileSync(pathOf(file), 'utf8'), statement, '');
+        const {named} = await fixFirstFor({file, text}, lab, watchdog);
+        const line = /^Look near line (\d+)/.exec(named?.remark ?? '')?.[1];
 
-      expect([named?.place, named?.otherPlaces?.[0]].map(place => place?.split(' ')[0]))
-        .to.deep.equal(functions);
-      expect([named?.isUnsure, named?.remark]).to.deep.equal([true, undefined]);
-    });
+        expect([named?.place, named?.otherPlaces?.[0]].map(place => place?.split(' ')[0]))
+          .to.deep.equal(functions);
+        expect([named?.isUnsure, line ?? named?.remark]).to.deep
+          .equal(isSure ? [undefined, String(lineOf(file, statement) + 1)] : [true, undefined]);
+      });
   }
+
+  it('that fails leaves a loose end to be mentioned', async () => {
+    const [file, after] = ['transport.ts', '\n    this.connection = connection;'];
+    const text = changed(fs.readFileSync(pathOf(file), 'utf8'),
+      `if (this.isClosed) {\n      connection.close();\n      return;\n    }${after}`, after);
+    const {named} = await fixFirstFor({file, text}, '7d', watchdog);
+
+    expect([named?.place.split(' ')[0], named?.remark])
+      .to.deep.equal(['opened', 'Nothing ever reads this.isClosed.']);
+  });
 
   it('that fails leaves a setting of the hint to be mentioned, if no code uses it', async () => {
     const file = 'timing.ts';
@@ -208,10 +218,11 @@ describe('a trial edit', () => {
         .filter((one, _, all) => !all.some(other => other !== one && nodesIn(other).includes(one)));
       const probes = new Probes(file, functions);
       new vm.Script(probes.probedFile.code, {filename: name});
-      const all = functions.flatMap(node => [
-        ...new FunctionEdits(node, file, probes).all,
-        ...new MissingStatements(node, file, probes, ['close']).edits(),
-      ]);
+      const stuckLines = Array.from({length: 100}, (_, n) => 2 * n);
+      const all = functions
+        .flatMap(node => editsOf(node, {file, probes, failureWords: ['close'], stuckLines}))
+        // Edits of conditions differ only in their tests, and there are thousands.
+        .filter(({kind}, n) => kind !== 'clause' && kind !== 'condition' || n % 7 === 0);
       for (const edit of all) {
         new vm.Script(file.edited([edit]).code, {filename: `${name} ${edit.text}`});
         edits++;
@@ -251,7 +262,7 @@ describe('a trial edit', () => {
     for (const name of files) {
       const file = new ParsedFile(name, compile(name));
       expect(file.nodes.filter(({type}) => type === 'ClassBody')
-        .flatMap(body => file.classAround(body)!.looseEnds), name).to.deep.equal([]);
+        .flatMap(body => file.looseEndsAround(body)), name).to.deep.equal([]);
     }
     expect(files.length).to.be.above(40);
   });

@@ -1,0 +1,102 @@
+/**
+ * Trial edits repair wrong conditions, a wrong order and missing bounds, also behind a loop or a
+ * long test.
+ *
+ * Read next: repair.long.spec.ts, for exchanges and missing statements.
+ */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import path from 'node:path';
+import type {Edit} from '../../../harness/host/edits/function-edits';
+import {root} from '../../../harness/host/register.js';
+import {Watchdog} from '../../../harness/host/watchdog';
+import {lineOf} from '../host/broken-subject';
+import {fixFirstFor} from '../mutants/made/named-first';
+import {isRepairedBy} from './proposed-edits';
+
+const COORDINATOR = 'mapreduce/coordinator.ts';
+const FREES = 'workers[worker] = null;\n  handOut(coordinator);';
+/** The mistakes are small, so a loop that takes this long is endless. */
+const LOOP_CPU_MS = 400;
+
+const REPAIRS: readonly (readonly [
+  mistake: string, kind: Edit['kind'], lab: string, test: string,
+  file: string, right: string, wrong: string,
+])[] = [
+  [
+    'a condition that is never true', 'condition', '7d', 'transport-opening',
+    'transport.ts', 'if (link === undefined)', 'if (link === null)',
+  ],
+  [
+    'a missing clause', 'clause', '10', 'idle-starts-again',
+    COORDINATOR, 'task === null || task.isOverdue', 'task.isOverdue',
+  ],
+  [
+    'a wrong order', 'move', '10', 'one-worker',
+    COORDINATOR, FREES, 'handOut(coordinator);\n  workers[worker] = null;',
+  ],
+  [
+    'an else too many', 'exchange', '7a', 'told-7',
+    'persistence.ts', 'if (log !== undefined) this.disk', 'else if (log !== undefined) this.disk',
+  ],
+  [
+    'a missing bound', 'adjustment', '2', 'oversize-split-1',
+    'framing.ts', 'Math.min(this.bytesToSkip, chunk.length)', 'chunk.length',
+  ],
+  [
+    'a variable in place of a constant', 'exchange', '10', 'two-are-late',
+    COORDINATOR, '< TASK_TIMEOUT_MS', '< nowMs',
+  ],
+  [
+    'a function that nothing calls', 'loose end', '10', 'late-reduce',
+    COORDINATOR, 'endPhase(coordinator, kind);', '',
+  ],
+  [
+    'a slip that only a long test shows', 'removal', '6', 'speed',
+    'timing.ts', '(!this.isWaitingFor(follower))', '(this.isWaitingFor(follower))',
+  ],
+];
+
+function withMistake(file: string, right: string, wrong: string): string {
+  const text = fs.readFileSync(path.join(root, 'reference', file), 'utf8');
+  expect(text.split(right), right).to.have.lengthOf(2);
+  return text.replace(right, wrong);
+}
+
+describe('the kinds of trial edit', () => {
+  let watchdog: Watchdog;
+  before(() => { watchdog = Watchdog.start(LOOP_CPU_MS)!; });
+  after(() => watchdog.stop());
+
+  for (const [mistake, kind, lab, test, file, right, wrong] of REPAIRS) {
+    it(`repair ${mistake}`, async () => {
+      const line = lineOf(file, right.split('\n')[0]!);
+      const isStuck = kind === 'condition';
+      const isNear = (edit: Edit): boolean => edit.kind === kind && Math.abs(edit.line! - line) < 2;
+      const text = withMistake(file, right, wrong);
+
+      expect(await isRepairedBy({file, text, line, lab, test, isStuck}, isNear, watchdog))
+        .to.equal(true);
+    });
+  }
+
+  const SEARCHES = [
+    [
+      'a helper that keeps a loop going', '2', 'framing.ts', 'skip',
+      'Math.min(this.bytesToSkip, chunk.length)', 'Math.max(this.bytesToSkip, chunk.length)',
+    ],
+    [
+      'a guard that lets nothing through, and that no edit repairs', '7d', 'transport.ts', 'send',
+      'this.waiting === undefined || this.waitingBytes > queuedBytesMax', 'queuedBytesMax',
+    ],
+  ] as const;
+  for (const [mistake, lab, file, inside, right, wrong] of SEARCHES) {
+    it(`lead to the line of ${mistake}`, async () => {
+      const text = withMistake(file, right, wrong);
+      const {named} = await fixFirstFor({file, text}, lab, watchdog);
+
+      expect([named?.place.split(' ')[0], named?.isUnsure]).to.deep.equal([inside, undefined]);
+      expect(named?.remark).to.include(`Look near line ${lineOf(file, right)}.`);
+    });
+  }
+});
