@@ -42,6 +42,7 @@ export interface Judged {
   readonly isEndless: boolean;
   /** Inputs and effects of that seed, if they are known. */
   readonly events?: number;
+  readonly virtualMs?: number;
   readonly hasLongLife?: boolean;
 }
 
@@ -88,6 +89,7 @@ const FAILURES_EVENTS_MAX = 60_000;
 export function judgedAs(definition: ScenarioDefinition, shown: Outcome): Judged {
   return {
     definition, verdict: shown.verdict, seed: shown.seed, events: shown.events,
+    virtualMs: shown.virtualMs,
     isEndless: wasEnded(shown) || endedInLoop(shown), hasLongLife: shown.hasLongLife === true,
   };
 }

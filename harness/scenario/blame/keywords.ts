@@ -43,6 +43,7 @@ const TABLE: readonly Row[] = [
   [['failed'], ['driver-fails-once', 'driver-keeps-silent-without-disk']],
   [['reconnectMs'], ['transport-pauses']],
   [['queuedBytesMax'], ['transport-bounds-its-queue', 'transport-keeps-nothing-for-the-absent']],
+  [['add', 'push', 'onClose'], ['transport-forgets-connections']],
   [['deliver'], ['transport-knows-who-speaks', 'transport-skips-bad-frames']],
   [['finish'], ['part-waits-for-all-markers', 'one-part-of-a-server']],
   [['sendMarker'], ['marker-comes-first', 'one-marker-on-a-link', 'marker-of-a-known-snapshot']],

@@ -86,6 +86,14 @@ function lengthOf(input: Input): number {
 export async function runIfShort(
   definition: ScenarioDefinition, run: RunOptions, eventsMost = SHORT_EVENTS,
 ): Promise<Outcome | undefined> {
+  const {outcome, isTooLong} = await runUpTo(definition, run, eventsMost);
+  return isTooLong ? undefined : outcome;
+}
+
+/** A run that was too long has no verdict, but its outcome tells how far it got. */
+export async function runUpTo(
+  definition: ScenarioDefinition, run: RunOptions, eventsMost: number,
+): Promise<{readonly outcome: Outcome; readonly isTooLong: boolean}> {
   let isTooLong = false;
   const {outcome} = await runSeed(definition, {
     ...run, prepare: world => world.observe({
@@ -97,7 +105,7 @@ export async function runIfShort(
     }),
   });
   isTooLong ||= run.skipsLongLife === true && outcome.hasLongLife === true;
-  return isTooLong || outcome.events > eventsMost ? undefined : outcome;
+  return {outcome, isTooLong: isTooLong || outcome.events > eventsMost};
 }
 
 export class WatchedRuns {

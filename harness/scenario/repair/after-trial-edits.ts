@@ -22,7 +22,7 @@ import {modulesOf} from '../subject';
 import type {Subject} from '../subject';
 import {findRepairs} from './repair-search';
 import type {Candidate, RepairSearch} from './repair-search';
-import {isSameStatement, revisedRanking} from './revised-ranking';
+import {revisedRanking} from './revised-ranking';
 
 type TrialSetting =
   Pick<RepairSearch, 'subject' | 'judged' | 'watchdog' | 'budget'> & {readonly lab: number};
@@ -35,6 +35,8 @@ const LOOSE_END_TEXTS: Readonly<Record<LooseEnd['kind'], (name: string) => strin
 };
 /** A function that was left when all others were ruled out begins with this chance. */
 const SOLE_CHANCE = 0.7;
+/** If edits of two functions work, only clues of this strength can choose between them. */
+const DECISIVE_CHANCE = 0.9;
 /** An endless loop has cost seconds already, and its failure names a line. */
 const LOOP_EVENTS_MAX = 30_000;
 const SETTING = /(?:Timeout|Interval|reconnect)Ms$|^snapshotBytes$|BytesMax$/;
@@ -60,13 +62,13 @@ export async function afterTrialEdits(
     [...leading, ...repairs.map(({suspect}) => suspect), ...revised.suspects]
       .filter((one, n, all) => all.findIndex(other => isSame(other, one)) === n)
       .slice(0, SUSPECTS_MAX);
-  if (isOverruled && isBlamedByReport(first, evidence, bestRepair)) {
+  if (isOverruled &&
+    (isWeak(bestRepair, evidence) || isBlamedByReport(first, evidence, bestRepair))) {
     return {...found, suspects: listed(first, best), isUnsure: true};
   }
-  // If one statement works in two functions, only the clues can choose between them.
-  const hasTwin = bestRepair !== undefined &&
-    repairs.some(one => one !== bestRepair && isSameStatement(one, bestRepair));
-  const isUnsure = revised.isUnsure === true || isOverruled && hasTwin;
+  const isContested = repairs.some(({suspect}) => suspect !== best) &&
+    bestRepair !== undefined && bestRepair.chance < DECISIVE_CHANCE;
+  const isUnsure = revised.isUnsure === true || isContested;
   // In doubt, only an exchange gives a line. The other kinds too often point to correct code.
   const repair = !isUnsure || bestRepair?.edit.kind === 'exchange' ? bestRepair : undefined;
   const remark = repair === undefined
@@ -150,6 +152,12 @@ function isBlamedByReport(
   }
   const [blamed] = hasOrigin ? named : run.parts.rule === 'survives-every-input' ? onStack : [];
   return blamed !== undefined && isSame(blamed, suspect);
+}
+
+/** Many edits get one test under its bound on messages or bytes, or past one guard. */
+function isWeak(repair: Candidate | undefined, {failing}: Evidence): boolean {
+  return failing.length === 1 &&
+    (protectedBy(failing[0]!.parts) === 'nothing' || repair?.edit.kind === 'blocker');
 }
 
 function isSame(one: SourceFunction, other: SourceFunction): boolean {

@@ -9,7 +9,7 @@ import type {EditedFile} from '../../host/edits/parsed-file';
 import type {Probes} from '../../host/edits/probes';
 import {InProcessHost} from '../../host/in-process-host';
 import type {Guard} from '../../host/watchdog';
-import {SHORT_EVENTS, runIfShort} from '../blame/watched-runs';
+import {SHORT_EVENTS, runUpTo} from '../blame/watched-runs';
 import type {ScenarioDefinition} from '../definition';
 import type {RerunBudget} from '../rerun-budget';
 import type {Subject} from '../subject';
@@ -19,6 +19,8 @@ export interface TrialTest {
   readonly seed: number;
   /** A run that gets this far counts as passed. Without it, the run is expected to be short. */
   readonly enoughEvents?: number;
+  /** The virtual time of the test's failure. A run that is cut off before it has not passed. */
+  readonly failedAtMs?: number | undefined;
   /** True if the test found an endless loop. Too much work in one input then means the same. */
   readonly isEndless?: boolean;
 }
@@ -80,16 +82,19 @@ export class TrialRuns {
     }
   }
 
-  async run({definition, seed, enoughEvents, isEndless}: TrialTest): Promise<TrialVerdict> {
+  async run(
+    {definition, seed, enoughEvents, failedAtMs = 0, isEndless}: TrialTest,
+  ): Promise<TrialVerdict> {
     const {subject, host, budget} = this;
     this.isUnclear = false;
     this.turnsOfRun = 0;
     const eventsMax = enoughEvents ?? SHORT_EVENTS;
-    const outcome = await runIfShort(definition, {subject, host, seed, budget}, eventsMax);
+    const {outcome, isTooLong} = await runUpTo(definition, {subject, host, seed, budget}, eventsMax);
     // Much work in one input takes time too, though it is a single event.
-    budget.charge(Math.max(0, this.turnsOfRun / TURNS_PER_EVENT - (outcome?.events ?? eventsMax)));
+    budget.charge(Math.max(0, this.turnsOfRun / TURNS_PER_EVENT - outcome.events));
     if (this.isUnclear) return isEndless === true ? 'failed' : 'unclear';
-    if (outcome === undefined) return enoughEvents === undefined ? 'long' : 'passed';
+    if (isTooLong && enoughEvents === undefined) return 'long';
+    if (isTooLong) return outcome.virtualMs < failedAtMs ? 'failed' : 'passed';
     return outcome.verdict === 'passed' ? 'passed' : 'failed';
   }
 

@@ -50,8 +50,8 @@ export class TrialTests {
     const judged = all.filter(mayBeShort);
     const failed = shortestFailures(all);
     this.talliesByFailure = new Map(failed.slice(0, FAILURES_MAX)
-      .map(({definition, seed, isEndless, events = 0}) => [
-        {definition, seed, isEndless, enoughEvents: Math.max(EVENTS_MIN, 2 * events)},
+      .map(({definition, seed, isEndless, virtualMs: failedAtMs, events = 0}) => [
+        {definition, seed, isEndless, failedAtMs, enoughEvents: Math.max(EVENTS_MIN, 2 * events)},
         {events: events + EVENTS_PER_START, runs: 1, refusals: 1},
       ]));
     this.failing = [...this.talliesByFailure.keys()];

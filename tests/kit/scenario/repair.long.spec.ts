@@ -110,26 +110,22 @@ describe('a trial edit', () => {
     });
   }
 
-  /** One statement helps in both functions. The clues back the choice only in the first row. */
-  const TWINS = [
-    ['a reset', '7d', 'driver.ts', 'this.isIdle = false;', ['work', 'take'], true],
+  const AMBIGUOUS = [
+    ['a reset', '7d', 'driver.ts', 'this.isIdle = false;', ['work', 'take']],
     [
       'a call that the hint names', '6', 'timing.ts', 'this.server.startElection();',
-      ['askAgain', 'onElectionTimeout'], false,
+      ['askAgain', 'onElectionTimeout'],
     ],
   ] as const;
-  for (const [what, lab, file, statement, functions, isSure] of TWINS) {
-    it(`lists both functions in which ${what} would help, ${isSure ? 'with' : 'without'} a line`,
-      async () => {
-        const text = changed(fs.readFileSync(pathOf(file), 'utf8'), statement, '');
-        const {named} = await fixFirstFor({file, text}, lab, watchdog);
-        const line = /^Look near line (\d+)/.exec(named?.remark ?? '')?.[1];
+  for (const [what, lab, file, statement, functions] of AMBIGUOUS) {
+    it(`lists both functions in which ${what} would help, and names no line`, async () => {
+      const text = changed(fs.readFileSync(pathOf(file), 'utf8'), statement, '');
+      const {named} = await fixFirstFor({file, text}, lab, watchdog);
 
-        expect([named?.place, named?.otherPlaces?.[0]].map(place => place?.split(' ')[0]))
-          .to.deep.equal(functions);
-        expect([named?.isUnsure, line ?? named?.remark]).to.deep
-          .equal(isSure ? [undefined, String(lineOf(file, statement) + 1)] : [true, undefined]);
-      });
+      expect([named?.place, named?.otherPlaces?.[0]].map(place => place?.split(' ')[0]))
+        .to.deep.equal(functions);
+      expect([named?.isUnsure, named?.remark]).to.deep.equal([true, undefined]);
+    });
   }
 
   it('that fails leaves a loose end to be mentioned', async () => {
@@ -160,6 +156,15 @@ describe('a trial edit', () => {
 
     expect([named?.place.split(' ')[0], named?.otherPlaces])
       .to.deep.equal(['takeSnapshot', undefined]);
+  });
+
+  it('is no repair if its messages use up a test\'s events before the failure', async () => {
+    const file = 'timing.ts';
+    const text = changed(fs.readFileSync(pathOf(file), 'utf8'),
+      ' + Math.floor(Math.random() * (electionTimeoutMs + 1))', '');
+    const {named} = await fixFirstFor({file, text}, '6', watchdog);
+
+    expect(named?.remark ?? '').to.not.include('Look near');
   });
 
   it('that fails leaves a type error to decide', async () => {
