@@ -31,14 +31,14 @@ export interface FunctionPlace {
 }
 
 /**
- * Finds the first function that reads `.field`, except a constructor. A function ends at the brace
- * that is indented like its first line.
+ * Finds the first function that reads `.field` or has `new field`, except a constructor. A function
+ * ends at the brace that is indented like its first line.
  */
 export function findFieldReader(file: string, field: string): FunctionPlace | undefined {
   // A call of the class's own method of that name is not a use of the field.
   const access = `(?<!this)\\.${field}\\b|\\.${field}\\b(?!\\()`;
   const destructuring = `\\{[^{}]*\\b${field}\\b[^{}]*\\} = `;
-  return findFirstUser(file, new RegExp(`${access}|${destructuring}`));
+  return findFirstUser(file, new RegExp(`${access}|${destructuring}|\\bnew ${field}\\b`));
 }
 
 /** Finds the first function with this string in a comparison or a `case`. */

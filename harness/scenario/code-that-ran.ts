@@ -91,8 +91,9 @@ function functionsThatRan({trace, isSubjects}: CodeOfRun): readonly string[] {
 
 /**
  * 'advanceCommitIndex (skeleton/commit.ts:28)' for 'commit.advanceCommitIndex'. The name
- * 'kv-client.@requestTimeoutMs' stands for the function that reads this field, and 'driver.=sync'
- * for the one that compares something with this string.
+ * 'kv-client.@requestTimeoutMs' stands for the function that reads this field,
+ * 'kv-client.@Promise' for the one that creates such an object, and 'driver.=sync' for the one that
+ * compares something with this string.
  */
 function codeOf(functions: readonly string[], modules: Modules): readonly string[] {
   const places = functions.flatMap(name => {

@@ -14,6 +14,12 @@ import {ALL_HAVE_LED} from './pasts';
 
 const SIXTY = ['1', ...Array.from({length: 59}, () => '6')].join(' ');
 
+/** A round trip takes 60 ms, and heartbeats are too rare to help a command along. */
+const FAR_APART = {
+  conditions: {delayMsMin: 30, delayMsMax: 30},
+  settings: {heartbeatIntervalMs: 300, electionTimeoutMs: 3_000, rpcTimeoutMs: 1_000},
+};
+
 lab(6, 'timing', () => {
   section('§5.2', 'what standing and leading cost', () => {
     scenario('a leader that has no entries to send sends one heartbeat per interval', {
@@ -106,9 +112,7 @@ lab(6, 'timing', () => {
     });
 
     scenario('commands that arrive during a request are sent when its answer comes', {
-      points: 0.3, servers: 3, name: 'gathered', pasts: [ALL_HAVE_LED],
-      conditions: {delayMsMin: 30, delayMsMax: 30},
-      settings: {heartbeatIntervalMs: 300, electionTimeoutMs: 3_000, rpcTimeoutMs: 1_000},
+      points: 0.3, servers: 3, name: 'gathered', pasts: [ALL_HAVE_LED], ...FAR_APART,
     }, async ({cluster}) => {
       await cluster.one('first', {servers: 3});
       const leader = await cluster.checkOneLeader();
@@ -130,7 +134,7 @@ lab(6, 'timing', () => {
     });
 
     scenario('a thousand commands at one moment cross to each follower about once', {
-      points: 0.4, servers: 3, name: 'burst',
+      points: 0.3, servers: 3, name: 'burst',
     }, async scene => {
       const {cluster} = scene;
       await cluster.one('first', {servers: 3});
@@ -151,6 +155,28 @@ lab(6, 'timing', () => {
       traffic.expectAtMost('requests', {
         most: (1_000 + 1 + 3) * 3, what: '1000 commands to 2 followers',
       });
+    });
+
+    scenario('commands that keep coming cross to each follower about once', {
+      points: 0.1, servers: 3, name: 'steady-commands', ...FAR_APART,
+    }, async scene => {
+      const {cluster} = scene;
+      await cluster.one('first', {servers: 3});
+      const leader = await cluster.checkOneLeader();
+      const traffic = new Traffic(scene);
+
+      let last = 0;
+      for (let n = 0; n < 60; n++) {
+        last = (await cluster.submit(leader, `x = ${n}`)).index;
+        await cluster.runFor(7);
+      }
+      await untilApplied(cluster, leader, {index: last, withinMs: 1_000});
+
+      for (const to of cluster.others(leader)) {
+        traffic.expectAtMost('entries', {
+          most: 1.5 * 60, to, what: `60 commands to ${to}, one every 7ms`, why: GATHER,
+        });
+      }
     });
 
     scenario('a follower that lacks sixty entries has them within three heartbeats', {

@@ -8,13 +8,14 @@
  * Read next: b-02-receiver.spec.ts.
  */
 import {drawLog, hasApplied} from '../../harness/protocols/raft/cluster/server-view';
+import type {ServerView} from '../../harness/protocols/raft/cluster/server-view';
 import type {SentMessage} from '../../harness/cluster/message-pattern';
 import type {InstallSnapshotResults} from '../../harness/raft/messages';
 import type {Role} from '../../harness/raft/state';
 import {LabFailure, inThePast} from '../../harness/scenario';
 import type {Because, Past, Row, Scene} from '../../harness/scenario';
 import {patternOf} from '../../harness/world/broken-rule';
-import type {Fact, RuleId} from '../../harness/world/lab-failure';
+import type {Fact, FailureParts, RuleId} from '../../harness/world/lab-failure';
 import {giveLog, lead, placeOf, snapshotOf} from './b-scene';
 import type {InstallSnapshot} from './b-scene';
 
@@ -61,11 +62,21 @@ export async function expectInstalled(scene: Scene, row: InstallCase): Promise<v
   await giveLog(scene, FOLLOWER, {like: LEADER, log, commitIndex});
   await inThePast(() => row.meanwhile?.(scene));
   const snapshot = snapshotOf(scene, LEADER, placeOf(row.snapshot).index);
+  const path = describePath(cluster.view(FOLLOWER), snapshot);
   const sent = await cluster.receive(FOLLOWER, LEADER, snapshot);
   const complain = complaintsOf(scene, row, `held ${showLog(log)}, commitIndex ${commitIndex}`);
   expectResults(sent, snapshot, complain);
   expectLog(scene, row, complain);
   expectStateMachine(scene, row, complain);
+  expectRestored(cluster.view(FOLLOWER), path, complain);
+}
+
+/** Says which of the three cases of Figure 13 this snapshot is for the follower. */
+function describePath({state, log}: ServerView, snapshot: InstallSnapshot): string {
+  const {lastIncludedIndex: index, lastIncludedTerm: term} = snapshot;
+  if (index <= state.commitIndex) return `${FOLLOWER} knew that index ${index} is committed`;
+  const has = log[index - 1]?.term === term ? 'already had' : 'did not have';
+  return `The log of ${FOLLOWER} ${has} the snapshot's last entry, ${index}/${term}`;
 }
 
 /** S1 brings its log about with S2's help; whatever it sends S3 is held back. */
@@ -74,13 +85,15 @@ async function leadAlone(scene: Scene): Promise<void> {
   await lead(scene, LEADER, LEADERS_LOG);
 }
 
-type Complain = (rule: RuleId, what: string, why: Because, hint?: string) => never;
+type Complain = (
+  rule: RuleId, what: string, why: Because, more?: Pick<FailureParts, 'hint' | 'origin'>,
+) => never;
 
 function complaintsOf(
   {cluster}: Scene, {because, snapshot}: {readonly because: string; readonly snapshot: string},
   before: string, sender = LEADER,
 ): Complain {
-  return (rule, what, why, hint) => {
+  return (rule, what, why, more) => {
     const {state, log} = cluster.view(FOLLOWER);
     const facts: Fact[] = [
       {who: FOLLOWER, what: before},
@@ -91,8 +104,7 @@ function complaintsOf(
     ];
     throw new LabFailure({
       kind: 'contract', rule, form: patternOf(what), isOfRow: true,
-      claim: `${FOLLOWER} ${what} — ${because}.`, facts, why,
-      ...hint === undefined ? {} : {hint},
+      claim: `${FOLLOWER} ${what} — ${because}.`, facts, why, ...more,
     });
   };
 }
@@ -140,8 +152,10 @@ function expectLog({cluster}: Scene, row: InstallCase, complain: Complain): void
   complain('keeps-what-follows-the-snapshot',
     `must hold ${showLog(row.keeps)} behind the snapshot, and holds ${showLog(behind)}`,
     row.keeps === '' ? CONFLICTS : KEEPS,
-    row.keeps === '' ? undefined : 'Does your code discard the whole log without looking at the ' +
-      'entry at lastIncludedIndex (Figure 13)?');
+    row.keeps === '' ? {} : {
+      hint: 'Does your code discard the whole log without looking at the entry at ' +
+        'lastIncludedIndex (Figure 13)?',
+    });
 }
 
 const COVERED: Because = {
@@ -178,9 +192,19 @@ function expectStateMachine({cluster}: Scene, row: InstallCase, complain: Compla
     complain('applies-the-snapshot',
       `has ${name} ${found}, and it must be ${right}`, found < least ? APPLIED : BACKWARDS);
   }
+}
+
+function expectRestored(view: ServerView, path: string, complain: Complain): void {
+  const {lastApplied} = view.state;
   if (hasApplied(view, lastApplied) || lastApplied === 0) return;
   complain('last-applied-is-true',
-    `says lastApplied ${lastApplied}, but its state machine has not got there`, APPLIED);
+    `says lastApplied ${lastApplied}, but its state machine has not got there`, APPLIED, {
+      origin: {
+        text: `${path}. On the path for that case, handleInstallSnapshot moved lastApplied to ` +
+          `${lastApplied}, but the state machine got no snapshot up to there.`,
+        functions: ['compaction.handleInstallSnapshot'],
+      },
+    });
 }
 
 const APPLIED: Because = {

@@ -375,7 +375,14 @@ function expectFollowed(
     hint: n === 1 ? 'Does receive ask the server in leaderHint right away, or only after a ' +
       'pause? A pause is for refusals that name nobody, or that keep coming.'
       : 'If your client counts hints, does the count begin at 0 again for each operation?',
-    functions: [...n === 1 ? [] : ['kv-client.set', 'kv-client.@Promise'], 'kv-client.receive'],
+    functions: ['kv-client.receive'],
+    ...n === 1 ? {} : {
+      origin: {
+        text: `${client} followed such a hint at once in each earlier operation. It may have ` +
+          `kept something from those, instead of resetting it when operation ${n} began.`,
+        functions: ['kv-client.@Promise', 'kv-client.set', 'kv-client.receive'],
+      },
+    },
   });
 }
 

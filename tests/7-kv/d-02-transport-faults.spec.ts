@@ -13,7 +13,8 @@ import {
   ARRIVES, BOUNDED, CLOSED, OPENS, REACHED_AGAIN, SNAPSHOTS_TOO, SNAPSHOTS_TAKEN, THROWN_AWAY,
 } from './d-transport-rules';
 import {expectForgottenConnections} from './long-life';
-import {expectBounded, expectOnWire, expectPaced, messagesIn} from './d-wire';
+import {messagesIn} from './d-frames';
+import {expectBounded, expectOnWire, expectPaced} from './d-wire';
 
 const {reconnectMs, queuedBytesMax} = PARTS;
 const MESSAGE = 'm'.repeat(94);

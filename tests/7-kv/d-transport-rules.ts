@@ -253,3 +253,35 @@ export const DOUBLED = {
     functions: ['transport.@deliver'],
   },
 } as const satisfies Record<string, Omit<Origin, 'text'>>;
+
+/** The ways in which a message is lost on connections that do not break. */
+export const UNDELIVERED = {
+  bySender: {
+    hint: 'What happens to a message while its connection is being opened? Is each one that ' +
+      'waited written after the introduction, and does send() write the later ones?',
+    functions: ['transport.@connect', 'transport.send'],
+  },
+  byReceiver: {
+    hint: 'Does each connection keep its own FrameDecoder and its own sender, from one piece of ' +
+      'bytes to the next? Is every frame after the first delivered, even if its message is null, ' +
+      '0 or false?',
+    functions: ['transport.@deliver', 'transport.@onBytes'],
+  },
+  refused: {
+    hint: 'When does your code close a connection that it has accepted? Does it wait for the ' +
+      'first whole frame, and find the name in its message? Does each connection have its own ' +
+      'sender and its own FrameDecoder, which last from one piece of bytes to the next?',
+    functions: ['transport.@onBytes', 'transport.@deliver'],
+  },
+  refusedAgain: {
+    hint: 'A server that was restarted opens a new connection, perhaps before its old one is ' +
+      'over. Does your code accept it? Which of your variables belong to one connection?',
+    functions: ['transport.@onBytes', 'transport.@deliver'],
+  },
+  closedLater: {
+    hint: 'Does your code take a later frame for the introduction? The name of the sender and ' +
+      'the FrameDecoder must last as long as the connection. Are both declared outside the ' +
+      'listener that you pass to onBytes, and once for each connection?',
+    functions: ['transport.@onBytes', 'transport.@deliver'],
+  },
+} as const satisfies Record<string, Omit<Origin, 'text'>>;

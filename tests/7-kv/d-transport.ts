@@ -19,7 +19,8 @@ import {findDoubler} from './d-doubled';
 import {ask, expectNothing} from './d-rule';
 import type {Finding, Rule} from './d-rule';
 import {arePlayedConnections, isTransportSeen} from './d-shapes';
-import {HONEST, NOT_REACHED} from './d-transport-rules';
+import {ANY_PIECES, ARRIVES, BY_CONNECTION, HONEST, NOT_REACHED} from './d-transport-rules';
+import {findLoser} from './d-undelivered';
 
 export const PARTS: TransportBegin = {
   reconnectMs: 50, queuedBytesMax: 2_000, frameBytesMax: 10_000, closeInDelivery: 0,
@@ -32,6 +33,9 @@ export interface Delivery {
 }
 
 type Delivered = TransportEvent & {readonly kind: 'delivered'};
+
+/** The tests of these rules break no connection, and send no bad frame. */
+const FAULTLESS: readonly Rule[] = [ARRIVES, ANY_PIECES, BY_CONNECTION];
 
 const FACTS = 6;
 const WORDS_MOST = 40;
@@ -157,15 +161,17 @@ export class TransportStory {
       ...delivered.slice(Math.max(0, at - 2), at + 2).map(each => this.factOf(server, each)),
       ...due === undefined ? [] : [{who: 'next due', what: deliveryWords(due)}],
     ];
+    const origin = due && FAULTLESS.includes(rule) ? this.whyLost(server, due, delivered)
+      : undefined;
     if (got === undefined) {
       await this.expectNo(server, {
-        rule, what: `${server} was never given ${deliveryWords(due ?? wanted[0]!)}`, facts,
+        rule, what: `${server} was never given ${deliveryWords(due ?? wanted[0]!)}`, facts, origin,
       });
       return;
     }
     const what = due === undefined ? 'when nothing was due' : `when ${words(due.message)} was next`;
     await this.expectNo(server, {
-      rule, what: `${server} was given ${deliveryWords(got)} ${what}`, facts,
+      rule, what: `${server} was given ${deliveryWords(got)} ${what}`, facts, origin,
       event: events.indexOf(got),
     });
   }
@@ -211,6 +217,15 @@ export class TransportStory {
   /** @throws LabFailure about a server, with the lines that caused the event */
   expectNo(server: string, finding: Finding | undefined): Promise<void> {
     return expectNothing(this.scene, server, finding);
+  }
+
+  /** Undefined if the message was delivered, but out of turn or under another name. */
+  private whyLost(to: string, due: Delivery, delivered: readonly Delivered[]): Origin | undefined {
+    if (delivered.some(({message}) => isDeepStrictEqual(message, due.message))) return undefined;
+    const sent = this.sent.filter(one => one.from === due.from && one.to === to)
+      .map(({message}) => message);
+    const deliveredCount = delivered.filter(({from}) => from === due.from).length;
+    return findLoser(this.scene.world.trace.steps, {...due, to, sent, deliveredCount});
   }
 
   /** Says what is wrong with the last of these deliveries. */

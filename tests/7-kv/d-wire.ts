@@ -1,46 +1,19 @@
 /**
  * What a server that the test plays has read from its connections.
  *
- * The frames are taken apart here a second time, on purpose: what a test awaits must not come from
- * the code under test.
  * Read next: d-transport.ts.
  */
 import {isDeepStrictEqual} from 'node:util';
 import type {PlayedConnection} from '../../harness/guests/runtime/transport-guest';
 import type {Json} from '../../harness/raft';
 import {whyOpenedAgain} from './d-connection-causes';
+import {HALF, messagesIn, NO_JSON} from './d-frames';
 import type {Rule} from './d-rule';
 import {lastFacts, words} from './d-transport';
 import type {TransportStory} from './d-transport';
 import {
   BOUNDED, ON_THE_WIRE, ONE_CONNECTION, ONE_WAY, PACED, THROWN_AWAY,
 } from './d-transport-rules';
-
-const LENGTH_BYTES = 4;
-const HALF = 'half a frame';
-const NO_JSON = 'no JSON';
-
-/** The messages in a stream; HALF or NO_JSON where there is no message. */
-export function messagesIn(stream: string): readonly Json[] {
-  const bytes = Buffer.from(stream, 'latin1');
-  const messages: Json[] = [];
-  for (let at = 0; at < bytes.length;) {
-    const length = at + LENGTH_BYTES > bytes.length ? Infinity : bytes.readUInt32BE(at);
-    const end = at + LENGTH_BYTES + length;
-    if (end > bytes.length) return [...messages, HALF];
-    messages.push(parsed(bytes.toString('utf8', at + LENGTH_BYTES, end)));
-    at = end;
-  }
-  return messages;
-}
-
-function parsed(text: string): Json {
-  try {
-    return JSON.parse(text) as Json;
-  } catch {
-    return NO_JSON;
-  }
-}
 
 /** All that came on one connection is the introduction of S1 and these messages. */
 export async function expectOnWire(

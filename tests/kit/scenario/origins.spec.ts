@@ -172,7 +172,7 @@ const ROWS: readonly Row[] = [
   [7, 'late-copy', 'kv-store.ts', ['serial > last.serial', 'serial !== last.serial'],
     'apply', /as if it had performed the entry at index 4\. An entry before that one has a higher/],
   [6, 'lost', 'timing.ts', ['Date.now() - conversation.sentAtMs <', '0 <'],
-    'leadershipBegan', /must send it\. If that timer runs, check how it decides that a follower/],
+    'onHeartbeat', /must send it\. If that timer runs, check how it decides that a follower/],
   [6, 'read-new-leader', 'reads.ts', ['this.server.append(null)', '0'],
     'leadershipBegan', /^S2 leads term 2, but it has appended no entry of that term/],
   [6, 'read-no-writes', 'reads.ts', ['this.server.append(null)', '1'],
@@ -228,6 +228,27 @@ const ROWS: readonly Row[] = [
     'handleInstallSnapshot', /the snapshot had lastIncludedIndex 4, but the log had 2/],
   [7, 'driver-order', 'driver.ts', ['this.mustSync ||= this.hasUnsynced;', ''],
     'carryOut', /^The machine had asked for a sync before that, and the driver had not begun it/],
+  [7, 'transport-arrives', 'transport.ts',
+    ['bytes => decoder.push(bytes)', 'bytes => (from = undefined, decoder).push(bytes)'],
+    'accept', /^S\d closed the connection from S\d .* had already delivered messages/],
+  [7, 'transport-pieces', 'transport.ts', ['server !== self', 'server === self'],
+    'accept', /^S1 closed the connection from S2 .* began with a correct introduction\.$/],
+  [7, 'transport-pieces', 'transport.ts', ["if ('message' in frame) {", 'if (frame.message) {'],
+    'accept', /and S1 read all of its bytes\. So S1 has lost it/],
+  [7, 'transport-arrives', 'transport.ts', ['    this.waiting.push(frame);\n', ''],
+    'tryToOpen', /^S1 never wrote that message on a connection to S2/],
+  [7, 'connections-apart', 'transport.ts',
+    ['isRefused = from === undefined;', 'isRefused = this.accepted.size > 2;'],
+    'accept', /S1 had accepted an earlier connection from S2/],
+  [7, 'install-9', 'compaction.ts',
+    ['    state.snapshot = {lastIncludedIndex, lastIncludedTerm, data};\n', ''],
+    'handleInstallSnapshot', /^The log of S3 already had the snapshot's last entry, 4\/3\. On/],
+  [7, 'reads-what-was-committed', 'kv-server.ts',
+    ['command === null ? null', 'command === null || !this.waiters.has(index) ? null'],
+    'handleRequest', /when the request arrived, .* Leaving out the writes/],
+  [7, 'hints-again', 'kv-client.ts',
+    ['{clientId} = this;\n    this.hintsFollowed = 0;', '{clientId} = this;'],
+    'perform', /^C1 followed such a hint at once in each earlier operation/],
   [10, 'one-worker', 'mapreduce/coordinator.ts',
     ["if (kind === 'map') memory.waiting", 'if (false) memory.waiting'],
     'endPhase', /^C finished the job before it had the result of reduce 0/],
@@ -269,6 +290,23 @@ describe('the cause of a failure', () => {
       if (origin?.hint !== undefined) expect(hint).to.equal(origin.hint);
       expect(places[0]).to.match(new RegExp(`^${code} \\(`));
     });
+  });
+
+  it('is an entry that was never saved, if restore has closed the gap', async () => {
+    const says = /^S1 got entry 1\/1 at t=0ms\. No record that answer wrote then has it/;
+    const [mutant] = mutantsOf(7, 'persistence.ts', {
+      'origin-closed-gap': {
+        mistake: 'answer', caughtBy: [], says,
+        edits: [
+          ['    if (log !== undefined) t', ' if (!vote && log) t'],
+          ['entries.length = record.from - firstIndex', 'entries.splice(record.from - firstIndex)'],
+        ],
+      },
+    });
+    const definition = registry.find(findLab('7'), 'restored-10');
+    const {shown} = await resultOf(definition, {subject: layOver(mutant!), host, explain: false});
+
+    expect(shown.failure!.parts.origin?.text).to.match(says);
   });
 
   it('replaces the guess that a write was done twice, if an entry was lost', async () => {

@@ -10,7 +10,7 @@ import {traceCutAtMs} from '../origins/exchanges';
 import {hasSnapshot} from './raft-run';
 import type {FailedRaftRun} from './raft-run';
 import {readSending} from './sending';
-import type {Finding, Sending, Trigger, Wait} from './sending';
+import type {Finding, Repeat, Sending, Trigger, Wait} from './sending';
 
 type Why = NonNullable<Advice['why']>;
 
@@ -61,7 +61,8 @@ const FREES_FIRST = 'Check the order too: is the follower marked as not busy bef
 
 const REPEAT_HINTS: Readonly<Record<Trigger, string>> = {
   'timer': 'A timer sent them again. Does your heartbeat timer use sendHeartbeat for a busy ' +
-    'follower? And does the follower stay busy for rpcTimeoutMs?',
+    'follower? And does the follower stay busy for rpcTimeoutMs, also after entries that the ' +
+    'timer has sent?',
   'command': 'A new command sent them again. Does entriesAppended skip a follower that has not ' +
     `answered its last entries? ${MARKS_BUSY}`,
   'read': 'A read sent them again. Does a round use sendHeartbeat, which carries no entries?',
@@ -75,6 +76,8 @@ const APPENDED = 'timing.entriesAppended';
 const RECEIVED = 'timing.resultsReceived';
 /** This function sets the heartbeat timer. */
 const BEGAN = 'timing.leadershipBegan';
+/** The callback of that timer may be a helper with any name. */
+const BEATING = 'timing.@sendHeartbeat';
 /** The function that sends entries usually marks the follower as busy, too. */
 const SENDING = 'timing.@sendAppendEntries';
 
@@ -123,12 +126,12 @@ const WAIT_ADVICE: Readonly<Record<Wait, Advice>> = {
       'follower separately?',
   },
   'only heartbeats': {
-    why: LOST, functions: [BEGAN],
+    why: LOST, functions: [BEATING, BEGAN],
     hint: 'That follower got only heartbeats, for longer than rpcTimeoutMs. Does it stop being ' +
       'busy after that time, even if it never answers? Does a heartbeat make it busy again?',
   },
   'unanswered': {
-    why: LOST, functions: [BEGAN],
+    why: LOST, functions: [BEATING, BEGAN],
     hint: 'When does a follower that never answers stop being busy, and which timer checks that? ' +
       'Do you count server.settings.rpcTimeoutMs from the entries, and not from a heartbeat?',
   },
@@ -163,6 +166,9 @@ const TRIGGER_WORDS: Readonly<Record<Trigger, string>> = {
 /** Fewer repeats per heartbeat than this do not explain why there are too many requests. */
 const REPEATS_SHARE = 0.25;
 
+/** So many repeats that all follow the same kind of request are no accident. */
+const PATTERN_COUNT_MIN = 3;
+
 /** Three heartbeats in a row show two gaps, so they reveal a second timer. */
 const HEARTBEATS_SHOWN = 3;
 
@@ -176,7 +182,9 @@ export function trafficAdvice(run: FailedRaftRun): string | Advice {
   const countsRequests = run.parts.form?.startsWith('requests') === true;
   const repeat = mostCommon(repeats, () => 1);
   const isRepeating = !countsRequests || repeats.length > REPEATS_SHARE * heartbeats.length;
-  if (repeat !== undefined && isRepeating) return repeatAdvice(repeat);
+  if (repeat !== undefined && isRepeating) {
+    return unmarkedAdvice(repeat, repeats) ?? repeatAdvice(repeat);
+  }
   if (!countsRequests) {
     return 'Does each request start at nextIndex? Do entriesAppended and resultsReceived both ' +
       'skip a follower that has not answered its last entries?';
@@ -235,8 +243,22 @@ function hasReads({steps}: FailedRaftRun): boolean {
 function repeatAdvice({cause, leader, follower, atMs, ms, steps}: Finding<Trigger>): Advice {
   const what = `sent ${follower} entries again after ${ms}ms, before their answer had arrived`;
   return {
-    why: TOO_MUCH, hint: REPEAT_HINTS[cause], functions: [SENDERS[cause]],
+    why: TOO_MUCH, hint: REPEAT_HINTS[cause],
+    functions: cause === 'timer' ? [BEATING, BEGAN] : [SENDERS[cause]],
     evidence: {who: leader, what, atMs}, hintSteps: steps,
+  };
+}
+
+/** Commands that repeat only the entries of resultsReceived do respect a busy follower. */
+function unmarkedAdvice(repeat: Finding<Trigger>, repeats: readonly Repeat[]): Advice | undefined {
+  const alike = repeats.filter(({cause}) => cause === repeat.cause);
+  const isUnmarked = repeat.cause === 'command' && alike.length >= PATTERN_COUNT_MIN &&
+    alike.every(({earlier}) => earlier === 'its answer');
+  return !isUnmarked ? undefined : {
+    ...repeatAdvice(repeat), functions: [RECEIVED],
+    hint: 'A new command sent entries again, but only those that had left right after an answer. ' +
+      'When resultsReceived sends entries, is the follower marked as busy, and does it stay so ' +
+      'for the rest of that function?',
   };
 }
 

@@ -30,9 +30,14 @@ export type Wait =
   | 'after heartbeat' | 'after answer' | 'gathered' | 'after refusal' | 'other is slow'
   | 'unanswered' | 'only heartbeats' | 'busy without entries' | 'left to the timer';
 
+export interface Repeat extends Finding<Trigger> {
+  /** The input that had sent these entries the time before. */
+  readonly earlier: Trigger;
+}
+
 export interface Sending {
   /** Entries that were sent again before rpcTimeoutMs had passed. */
-  readonly repeats: Finding<Trigger>[];
+  readonly repeats: Repeat[];
   readonly waits: Finding<Wait>[];
   /** Requests without entries. */
   readonly heartbeats: Finding<Trigger>[];
@@ -49,10 +54,12 @@ export interface Sending {
 
 export type Moment = Pick<Step, 'atMs' | 'sequence'>;
 
+type Batch = Moment & {readonly trigger: Trigger};
+
 interface Link {
   nextIndex?: number;
   /** The request with entries that has not been answered. */
-  underWay?: {readonly firstAtMs: number; readonly last: Moment} | undefined;
+  underWay?: {readonly firstAtMs: number; readonly last: Batch} | undefined;
   /** Since this time the follower has lacked entries, and none were under way. */
   ready?: Pick<Finding<Wait>, 'atMs' | 'cause' | 'steps'> | undefined;
   /** The step of the last request, if that had no entries. */
@@ -208,9 +215,10 @@ class SendingReader {
     const last = link.underWay?.last;
     if (last !== undefined && atMs - last.atMs < EARLY_SHARE * this.settings.rpcTimeoutMs) {
       const steps = [last.sequence, ...this.messageAtHand(leader), sequence];
-      this.found.repeats.push({...request, ms: atMs - last.atMs, steps});
+      this.found.repeats.push({...request, ms: atMs - last.atMs, steps, earlier: last.trigger});
     }
-    link.underWay = {firstAtMs: link.underWay?.firstAtMs ?? atMs, last: now};
+    const firstAtMs = link.underWay?.firstAtMs ?? atMs;
+    link.underWay = {firstAtMs, last: {atMs, sequence, trigger: request.cause}};
     link.ready = undefined;
     link.skipped = undefined;
   }

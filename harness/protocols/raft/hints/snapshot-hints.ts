@@ -68,9 +68,10 @@ export const SNAPSHOT_HINTS: HintTable = {
   'snapshot-never-goes-back': OLD,
   'service-never-goes-back': OLD,
   'applies-the-snapshot': 'Does handleInstallSnapshot move both commitIndex and lastApplied to ' +
-    'lastIncludedIndex, and only if that is higher than commitIndex?',
+    'lastIncludedIndex, whether it keeps a part of the log or not? Does it do so only if that ' +
+    'index is higher than commitIndex?',
   'last-applied-is-true': 'The kit gives the state machine whatever is in state.snapshot. Does ' +
-    'handleInstallSnapshot set it?',
+    'handleInstallSnapshot set it on every path that moves lastApplied?',
 };
 
 function logHint({parts: {claim, code = []}}: FailedRun): string {

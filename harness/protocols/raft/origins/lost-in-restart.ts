@@ -214,7 +214,12 @@ function lostEntry(turns: readonly Turn[], {log}: ServerView, boot: Turn): Lost 
   const isLost = ({index, entry}: Stored): boolean => log[index - 1]?.term !== entry.term;
   const [newest, first] = [stored.at(-1), stored.find(isLost)];
   if (newest === undefined || first === undefined) return undefined;
-  const isUnsaved = !diskAt(boot).some(describeEntry(first).mayBeIn);
+  const lacks = (one: Stored): boolean => !diskAt(boot).some(describeEntry(one).mayBeIn);
+  // After a gap on the disk, restore may move later entries up, so that only the last seems lost.
+  const isReadable = !hasSnapshot(turns) && diskAt(boot).some(describeEntry(newest).isIn);
+  const gap = isReadable ? stored.find(lacks) : undefined;
+  if (gap !== undefined) return describeEntry(gap);
+  const isUnsaved = lacks(first);
   if (!hasSnapshot(turns) && (isUnsaved || !isLost(newest))) return describeEntry(first);
   return isLost(newest) ? describeEntry(newest) : undefined;
 }

@@ -41,7 +41,9 @@ export function wrongAnswer(
   const run = {commands, steps};
   const retry = performedRetry(answer, run);
   const skip = skippedUnawaited(answer, run);
-  return earlyRead(answer, commands) ?? damagedSnapshot(answer, commands, steps) ??
+  const early = earlyRead(answer, commands);
+  if (early !== undefined) return skip === undefined ? early : orSkip(early);
+  return damagedSnapshot(answer, commands, steps) ??
     (retry !== undefined && skip !== undefined ? retryOrSkip(retry) : skip) ??
     performedLateCopy(answer, run) ??
     // A history that shows a write done twice has said so already, in the clients' terms.
@@ -49,12 +51,18 @@ export function wrongAnswer(
     (wasReadBefore(answer, answers) ? undefined : ignoredWrite(answer, run));
 }
 
+function orSkip(origin: Origin): Origin {
+  return {
+    ...origin,
+    text: `${origin.text} Leaving out the writes for which it answered no client would give the ` +
+      'same outcome.',
+  };
+}
+
 /** A repeated delete or set can give the same outcome as a write that was left out. */
 function retryOrSkip(retry: Origin): Origin {
   return {
-    ...retry,
-    text: `${retry.text} Leaving out the writes for which it answered no client would give the ` +
-      'same outcome.',
+    ...orSkip(retry),
     hint: `${RETRY_HINT} Does KvServer.apply give every entry to the store?`,
     functions: [...retry.functions, 'kv-server.apply'],
   };

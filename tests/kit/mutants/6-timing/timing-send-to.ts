@@ -21,6 +21,14 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     says: /^Too many entries/,
     hint: /even if nextIndex equals log\.lastIndex/,
   },
+  'second-batch-is-no-batch': {
+    mistake: 'Does not count a follower as busy if its entries left right after an answer.',
+    harms: 'nothing',
+    edits: [['this.sendTo(from);', 'this.server.sendAppendEntries(from);']],
+    caughtBy: ['steady-commands'],
+    says: /^Too many entries/,
+    hint: /When resultsReceived sends entries, is the follower marked as busy/,
+  },
   'heartbeat-makes-busy': {
     mistake: 'Takes a follower for busy after a request without entries.',
     harms: 'nothing',

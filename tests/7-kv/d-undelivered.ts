@@ -1,0 +1,104 @@
+/**
+ * Finds out which transport has lost a message, from the bytes on the connections.
+ *
+ * Promises: decides no verdict. It names an end only if the trace is complete.
+ * Read next: d-transport.ts.
+ */
+import {isDeepStrictEqual} from 'node:util';
+import {traceCutAtMs} from '../../harness/protocols/raft/origins/exchanges';
+import type {Json} from '../../harness/raft';
+import type {Origin} from '../../harness/world/lab-failure';
+import {fieldsOf} from '../../harness/world/notation';
+import type {Step} from '../../harness/world/trace';
+import {messagesIn} from './d-frames';
+import {UNDELIVERED} from './d-transport-rules';
+
+interface LostMessage {
+  readonly from: string;
+  readonly to: string;
+  readonly message: Json;
+  /** The messages that the test gave to the sender's transport. Empty if it plays the sender. */
+  readonly sent: readonly Json[];
+  /** The number of messages from that sender that were delivered. */
+  readonly deliveredCount: number;
+}
+
+/** The sender's bytes on one connection, and what the receiver did with them. */
+interface Stream {
+  bytes: string;
+  bytesRead: number;
+  closed?: Pick<Step, 'atMs' | 'sequence'>;
+}
+
+/** Takes a message that was never delivered, in a run without broken connections or bad frames. */
+export function findLoser(steps: readonly Step[], lost: LostMessage): Origin | undefined {
+  if (traceCutAtMs(steps) !== undefined) return undefined;
+  const {from, to, message, sent} = lost;
+  const streams = readStreams(steps, lost).filter(({bytes}) => bytes !== '');
+  const isIntroduced = ({bytes}: Stream): boolean =>
+    isDeepStrictEqual(messagesIn(bytes)[0], {from});
+  if (!streams.every(isIntroduced)) return undefined;
+  // A receiver may close an old connection once its sender has opened a new one.
+  const {closed} = streams.find(({bytes}) => includes(afterIntroduction(bytes), message)) ??
+    streams.find(stream => stream.closed !== undefined) ?? {};
+  const isFirstOpen = streams[0]?.closed === undefined;
+  if (closed !== undefined) return closedByReceiver(closed, lost, {isFirstOpen});
+
+  const read = streams.flatMap(one => afterIntroduction(one.bytes.slice(0, one.bytesRead)));
+  if (includes(read, message)) {
+    return {
+      ...UNDELIVERED.byReceiver,
+      text: `${from} wrote that message after a correct introduction, and ${to} read all of its ` +
+        `bytes. So ${to} has lost it.`,
+    };
+  }
+  const written = streams.flatMap(({bytes}) => afterIntroduction(bytes));
+  const isLeftOut = includes(sent, message) && !includes(written, message) &&
+    written.every(one => includes(sent, one));
+  return !isLeftOut ? undefined : {
+    ...UNDELIVERED.bySender, text: `${from} never wrote that message on a connection to ${to}.`,
+  };
+}
+
+function closedByReceiver(
+  {atMs, sequence}: NonNullable<Stream['closed']>, {from, to, deliveredCount}: LostMessage,
+  {isFirstOpen}: {readonly isFirstOpen: boolean},
+): Origin {
+  const text = `${to} closed the connection from ${from} at t=${atMs}ms, although it began with ` +
+    'a correct introduction.';
+  if (isFirstOpen) {
+    return {
+      ...UNDELIVERED.refusedAgain, steps: [sequence],
+      text: `${text} ${to} had accepted an earlier connection from ${from}.`,
+    };
+  }
+  return deliveredCount === 0 ? {...UNDELIVERED.refused, text, steps: [sequence]} : {
+    ...UNDELIVERED.closedLater, steps: [sequence],
+    text: `${text} ${to} had already delivered messages from ${from}.`,
+  };
+}
+
+function readStreams(steps: readonly Step[], {from, to}: LostMessage): readonly Stream[] {
+  const streamsByConnection = new Map<unknown, Stream>();
+  for (const step of steps) {
+    if (step.kind !== 'effect' || step.effect.kind !== 'send') continue;
+    const {connection, does, bytes, count} = fieldsOf(step.effect.message) ?? {};
+    if (step.box === from && step.effect.to === to && does === 'opens') {
+      streamsByConnection.set(connection, {bytes: '', bytesRead: 0});
+    }
+    const stream = streamsByConnection.get(connection);
+    if (stream === undefined) continue;
+    if (step.box === from && typeof bytes === 'string') stream.bytes += bytes;
+    if (step.box === to && typeof count === 'number') stream.bytesRead += count;
+    if (step.box === to && does === 'closes') stream.closed ??= step;
+  }
+  return [...streamsByConnection.values()];
+}
+
+function afterIntroduction(bytes: string): readonly Json[] {
+  return messagesIn(bytes).slice(1);
+}
+
+function includes(messages: readonly Json[], message: Json): boolean {
+  return messages.some(one => isDeepStrictEqual(one, message));
+}
