@@ -9,11 +9,9 @@
 import {editsOf} from '../../host/edits/all-edits';
 import {EDIT_KINDS} from '../../host/edits/function-edits';
 import type {Edit} from '../../host/edits/function-edits';
-import type {EditedFile, ParsedFile} from '../../host/edits/parsed-file';
+import type {ParsedFile} from '../../host/edits/parsed-file';
 import {Probes} from '../../host/edits/probes';
-import {findSlip} from '../../host/slips';
 import type {Guard} from '../../host/watchdog';
-import {parseCompiled} from '../../host/watched-code';
 import type {SourceFunction} from '../blame/functions';
 import type {Ranked} from '../blame/ranking';
 import type {Judged} from '../fix-first';
@@ -86,7 +84,7 @@ export async function findRepairs(
       const edited = one.file.edited([one.edit]);
       if (one.edit.kind === 'blocker') {
         if (await tests.failuresPass(edited)) blockers.push(one);
-      } else if (await tests.allPass(edited) && !mixesUnits(edited, one.file)) {
+      } else if (await tests.allPass(edited)) {
         repairs.push(one);
         waiting = rivalsOf(one, waiting);
       }
@@ -95,13 +93,6 @@ export async function findRepairs(
   } finally {
     await runs.close();
   }
-}
-
-/** An edit that compares a time with an index can only pass by accident. */
-function mixesUnits(edited: EditedFile, file: ParsedFile): boolean {
-  const [before, after] = [file.edited([]), edited]
-    .map(({code}) => findSlip(parseCompiled(code), new Map())?.kind);
-  return after === 'mixed' && before !== 'mixed';
 }
 
 /** Lists the edits that would matter if they were repairs too. */
