@@ -11,7 +11,7 @@ import type {Slip} from '../../host/reach';
 import {ClueFinder, WEIGHTS} from './clues';
 import type {Clues} from './clues';
 import {Coverage} from './coverage';
-import {dutyInFailure} from './duties';
+import {dutyInFailure, withCallees} from './duties';
 import {ranIn} from './evidence';
 import type {Evidence} from './evidence';
 import type {SourceFunction} from './functions';
@@ -35,6 +35,8 @@ export interface Ranked {
 export const SUSPECTS_MAX = 3;
 const SURE_CHANCE_MIN = 0.7;
 const LISTED_CHANCE_MIN = 0.08;
+/** With so few failures, neither clues nor trial edits are stronger than a cause. */
+const FEW_FAILURES_MAX = 2;
 
 const SLIP_TEXTS: Readonly<Record<Slip['kind'], (names: readonly string[]) => string>> = {
   unused: ([name]) => `declares ${name}, which is never used`,
@@ -73,6 +75,10 @@ export function suspicionFromRanking(ranked: readonly Ranked[], evidence: Eviden
     .map(({suspect}) => suspect).slice(0, SUSPECTS_MAX);
   // The function that the first failure's cause names is always listed. In doubt, so is its task.
   const {hasOrigin, named: [blamed]} = dutyInFailure(evidence.failing[0]!, evidence);
+  if (hasOrigin && blamed !== undefined && evidence.failing.length <= FEW_FAILURES_MAX &&
+    !withCallees([blamed]).has(first.suspect)) {
+    return {suspects: [...new Set([blamed, ...likely])].slice(0, SUSPECTS_MAX), isUnsure: true};
+  }
   const isMissing = (hasOrigin || isUnsure) && blamed !== undefined && !likely.includes(blamed);
   const mistyped = new Coverage(evidence).mistypedLine(first.suspect);
   return {

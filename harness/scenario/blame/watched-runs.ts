@@ -90,15 +90,21 @@ export async function runIfShort(
   return isTooLong ? undefined : outcome;
 }
 
-/** A run that was too long has no verdict, but its outcome tells how far it got. */
+/**
+ * A run that was too long has no verdict, but its outcome tells how far it got.
+ *
+ * @param isFarEnough ends it early, at an input.
+ */
 export async function runUpTo(
   definition: ScenarioDefinition, run: RunOptions, eventsMost: number,
+  isFarEnough?: (events: number, nowMs: number) => boolean,
 ): Promise<{readonly outcome: Outcome; readonly isTooLong: boolean}> {
   let isTooLong = false;
   const {outcome} = await runSeed(definition, {
     ...run, prepare: world => world.observe({
       input: (_box, input) => {
         isTooLong ||= world.events > eventsMost ||
+          isFarEnough?.(world.events, input.nowMs) === true ||
           run.skipsLongLife === true && lengthOf(input) > BULKY_INPUT_LENGTH;
         if (isTooLong) throw new Error('this run is too long to be repeated');
       },

@@ -19,7 +19,7 @@ export interface TrialTest {
   readonly seed: number;
   /** A run that gets this far counts as passed. Without it, the run is expected to be short. */
   readonly enoughEvents?: number;
-  /** The virtual time of the test's failure. A run that is cut off before it has not passed. */
+  /** The virtual time of the test's failure. A run must get that far too. */
   readonly failedAtMs?: number | undefined;
   /** True if the test found an endless loop. Too much work in one input then means the same. */
   readonly isEndless?: boolean;
@@ -33,6 +33,8 @@ export type TrialVerdict = 'passed' | 'failed' | 'unclear' | 'long';
 
 /** Calls and turns of loops in one input. The stack has room for this many calls. */
 const TURNS_MAX = 2_000;
+/** A repaired cluster sends heartbeats where the failed one was silent, and needs more events. */
+const CATCH_UP_EVENTS_MAX = 5_000;
 const TURNS_PER_EVENT = 12;
 /** One error serves all trials, because making a stack costs more than most inputs. */
 const TOO_LONG = Object.freeze(new Error('this input is too long for a trial'));
@@ -88,8 +90,11 @@ export class TrialRuns {
     const {subject, host, budget} = this;
     this.isUnclear = false;
     this.turnsOfRun = 0;
-    const eventsMax = enoughEvents ?? SHORT_EVENTS;
-    const {outcome, isTooLong} = await runUpTo(definition, {subject, host, seed, budget}, eventsMax);
+    const eventsMax = enoughEvents === undefined ? SHORT_EVENTS
+      : Math.max(enoughEvents, CATCH_UP_EVENTS_MAX);
+    const {outcome, isTooLong} = await runUpTo(
+      definition, {subject, host, seed, budget}, eventsMax,
+      (events, nowMs) => events >= (enoughEvents ?? Infinity) && nowMs >= failedAtMs);
     // Much work in one input takes time too, though it is a single event.
     budget.charge(Math.max(0, this.turnsOfRun / TURNS_PER_EVENT - outcome.events));
     if (this.isUnclear) return isEndless === true ? 'failed' : 'unclear';

@@ -52,6 +52,10 @@ const REPAIRS: readonly (readonly [
     COORDINATOR, 'endPhase(coordinator, kind);', '',
   ],
   [
+    'a cluster that is silent until its deadline', 'insertion', '6', 're-election',
+    'timing.ts', 'start(): void {\n    this.electionTimerReset();', 'start(): void {',
+  ],
+  [
     'a slip that only a long test shows', 'removal', '6', 'speed',
     'timing.ts', '(!this.isWaitingFor(follower))', '(this.isWaitingFor(follower))',
   ],

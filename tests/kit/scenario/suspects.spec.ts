@@ -56,10 +56,14 @@ describe('the suspects of a lab', () => {
       .to.deep.equal(['stand']);
   });
 
-  it('include the origin, however unlikely the runs make it', () => {
+  it('include the origin against all clues, and begin with it if few tests failed', () => {
     const parts = {origin: {text: '', functions: ['election.stand', 'election.vote']}};
     const passing = Array.from({length: 200}, () => [1]);
-    expect(suspects({failing: [[1, 3]], passing, parts})).to.deep.equal(['vote', 'stand']);
+    const withFailures = (length: number): readonly string[] =>
+      suspects({failing: Array.from({length}, () => [1, 3]), passing, parts});
+
+    expect([withFailures(2), withFailures(3)])
+      .to.deep.equal([['stand', 'vote'], ['vote', 'stand']]);
   });
 
   it('are the function that crashed, unless another one left it a wrong state', () => {
