@@ -2,7 +2,8 @@
  * A compiled file of a student's, as a syntax tree that can be edited.
  *
  * Promises: it knows no types, so variables are matched by name. Edited code counts its calls and
- * the turns of its loops, because an edit can make either endless.
+ * the turns of its loops, because an edit can make either endless. It also reports the size of each
+ * new buffer, because one of gigabytes takes a second.
  * Read next: probes.ts; function-edits.ts.
  */
 import type {AnyNode, Function as FunctionNode} from 'acorn';
@@ -24,6 +25,7 @@ export type EditedFile = Omit<Patch, 'probes'>;
 type Counter = TextEdit & {readonly bodyAt: number};
 
 const TURN = `${MARKS}.turn();`;
+const ALLOCATOR = /^(?:\w+\d+Array|ArrayBuffer|Array|Buffer\.alloc\w*)$/;
 const LOOP = /^(?:For|While|DoWhile)/;
 
 export class ParsedFile {
@@ -41,7 +43,7 @@ export class ParsedFile {
     for (const node of this.nodes) {
       for (const child of childNodes(node)) this.parents.set(child, node);
     }
-    this.counters = this.nodes.flatMap(counterIn);
+    this.counters = this.nodes.flatMap(node => [...counterIn(node), ...this.sizeCheckIn(node)]);
   }
 
   /** The names and strings in its code. */
@@ -137,6 +139,17 @@ export class ParsedFile {
     const counters = this.counters.filter(one => !edits.some(edit =>
       edit.at < one.bodyAt && one.bodyAt < (edit.until ?? edit.at)));
     return {file: this.path, code: withEdits(this.code, [...counters, ...edits])};
+  }
+
+  private sizeCheckIn(node: AnyNode): readonly Counter[] {
+    if (node.type !== 'NewExpression' && node.type !== 'CallExpression') return [];
+    const [size, ...others] = node.arguments;
+    const isAllocation = size !== undefined && size.type !== 'SpreadElement' &&
+      others.length === 0 && ALLOCATOR.test(this.source(node.callee));
+    return !isAllocation ? [] : [
+      {at: size.start, text: `${MARKS}.turn(`, order: Number.MIN_SAFE_INTEGER, bodyAt: size.start},
+      {at: size.end, text: ')', order: Number.MAX_SAFE_INTEGER, bodyAt: size.start},
+    ];
   }
 }
 

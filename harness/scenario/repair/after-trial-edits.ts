@@ -79,7 +79,7 @@ export async function afterTrialEdits(
 }
 
 /** Lets the failures decide which functions are edited, and how. */
-function repairsAmong(
+async function repairsAmong(
   ranked: readonly Ranked[],
   {evidence, duties}: {readonly evidence: Evidence; readonly duties: readonly Duty[]},
   search: Omit<TrialSetting, 'lab'> & Pick<RepairSearch, 'parsed'>,
@@ -93,15 +93,18 @@ function repairsAmong(
   // Only an edited file counts its turns, so an endless loop in another one would be waited for.
   const hasLoop = search.judged.some(({isEndless}) => isEndless);
   const loopFile = duties.find(({isLoop}) => isLoop)?.onStack[0]?.file;
+  const harmsData = protectedBy(evidence.failing[0]!.parts) === 'data';
   // One long run may lose data by a coincidence, which almost any edit would avoid.
-  const isCoincidence = protectedBy(evidence.failing[0]!.parts) === 'data' &&
+  const isCoincidence = harmsData &&
     !search.judged.some(one => one.verdict === 'failed' && mayBeShort(one));
   const tried = isCoincidence ? []
     : ranked.filter(({suspect}) => !hasLoop || suspect.file === loopFile);
-  return findRepairs(tried, {
+  const repairs = await findRepairs(tried, {
     ...search, failureWords, mayBeRebuilt, stuckLines: one => coverage.stuckLines(one),
     budget: hasLoop ? search.budget.share(LOOP_EVENTS_MAX) : search.budget,
   });
+  // A blocker explains work that was not done. Switching code off only hides a wrong answer.
+  return repairs.filter(({edit}) => !harmsData || edit.kind !== 'blocker');
 }
 
 function parserOf(subject: Subject, lab: number): RepairSearch['parsed'] {

@@ -35,6 +35,8 @@ export type TrialVerdict = 'passed' | 'failed' | 'unclear' | 'long';
 const TURNS_MAX = 2_000;
 /** A repaired cluster sends heartbeats where the failed one was silent, and needs more events. */
 const CATCH_UP_EVENTS_MAX = 5_000;
+/** A longer buffer takes as long to fill as dozens of trials. */
+const BUFFER_LENGTH_MAX = 4_000_000;
 const TURNS_PER_EVENT = 12;
 /** One error serves all trials, because making a stack costs more than most inputs. */
 const TOO_LONG = Object.freeze(new Error('this input is too long for a trial'));
@@ -71,9 +73,10 @@ export class TrialRuns {
 
   /** Returns false if the code has a syntax error. */
   load({file, code}: EditedFile, see?: Probes['see']): boolean {
-    const turn = (): void => {
+    const turn = (size?: unknown): unknown => {
       this.turnsOfRun++;
-      if (++this.turns > TURNS_MAX) this.giveUp();
+      const isHuge = typeof size === 'number' && size > BUFFER_LENGTH_MAX;
+      return ++this.turns > TURNS_MAX || isHuge ? this.giveUp() : size;
     };
     try {
       this.host.patch({file, code, probes: {turn, see}});

@@ -194,6 +194,7 @@ describe('a trial edit', () => {
     ['a loop', 'this.isIdle = false;', 'for (;;) this.isIdle = false;'],
     ['a recursion', 'this.isIdle = false;', 'void this.work([]); void this.work([]);'],
     ['a chain of promises', 'this.isIdle = false;', 'while (true) await 0;'],
+    ['a buffer', 'this.isIdle = false;', 'new Uint8Array(2 ** 30); this.isIdle = false;'],
   ] as const;
   for (const [what, right, wrong] of ENDLESS) {
     it(`that makes ${what} endless is stopped without the watchdog`, async () => {
