@@ -15,6 +15,9 @@ import {
   BOUNDED, ON_THE_WIRE, ONE_CONNECTION, ONE_WAY, PACED, THROWN_AWAY,
 } from './d-transport-rules';
 
+// Tests that instructors have copied import it from here.
+export {messagesIn};
+
 /** All that came on one connection is the introduction of S1 and these messages. */
 export async function expectOnWire(
   story: TransportStory, played: string, wanted: readonly Json[],
