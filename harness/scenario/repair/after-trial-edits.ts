@@ -157,10 +157,11 @@ function isBlamedByReport(
   return blamed !== undefined && isSame(blamed, suspect);
 }
 
-/** Many edits get one test under its bound on messages or bytes, or past one guard. */
+/** Many edits get one test under its bound, past one guard, or out of its loop. */
 function isWeak(repair: Candidate | undefined, {failing}: Evidence): boolean {
-  return failing.length === 1 &&
-    (protectedBy(failing[0]!.parts) === 'nothing' || repair?.edit.kind === 'blocker');
+  const {parts} = failing[0]!;
+  return failing.length === 1 && (protectedBy(parts) === 'nothing' ||
+    parts.rule === 'finishes-each-input' || repair?.edit.kind === 'blocker');
 }
 
 function isSame(one: SourceFunction, other: SourceFunction): boolean {
