@@ -230,7 +230,7 @@ export class ModuleLoader {
   }
 }
 
-/** What the files export, students' code may get hold of; it can leave nothing there. */
+/** Freezes the exports, because a student's code can reach them and must leave nothing there. */
 function share(file: string, module: {exports: object}): void {
   for (const exported of Object.values(module.exports) as readonly unknown[]) {
     if (typeof exported === 'function') Object.freeze(exported.prototype);
