@@ -92,8 +92,9 @@ function linesOfOthers(groups: readonly Group[], look: Look): readonly string[] 
   const [first] = groups;
   if (first === undefined) return [];
   const {result} = first[0];
+  const form = groups.length > 1 ? ', in a line each' : '';
   return [
-    `  ${counted(groups.length, 'other failure')}, in a line each:`,
+    `  ${counted(groups.length, 'other failure')}${form}:`,
     ...groups.map(([told, ...alike]) => {
       const more = alike.length === 0 ? '' : ` (and ${numbersOf(alike.map(numberOf))})`;
       const line = tidy(lineOfFailure(told), look);

@@ -136,27 +136,6 @@ lab('7d', 'runtime', () => {
 
       await driver.expectAllDone();
     });
-
-    scenario('nothing leaves early or is lost, however long the disk takes', {
-      points: 0.05, name: 'slow-disk', cases: 2,
-    }, async scene => {
-      const {count, outageMs: syncMs} = SCALES[scene.seed - 1]!;
-      const driver = new DriverStory(scene, {syncMs}).start({kind: 'arm', atMs: 100 * syncMs});
-      driver.call(write);
-      await driver.pass(5);
-      for (let n = 0; n < count; n++) {
-        const value = AWKWARD_VALUES[n % AWKWARD_VALUES.length]!;
-        driver.call(callId => [
-          {kind: 'append', record: value}, sync, {kind: 'send', to: 'S2', message: value},
-          {kind: 'result', callId, value},
-        ]);
-      }
-      driver.receive('last', {kind: 'rewrite', records: AWKWARD_VALUES}, send('done'));
-
-      for (let writes = 0; writes < 5; writes++) await passTime(scene.world, syncMs + 10);
-
-      await driver.expectAllDone();
-    });
   });
 
   section('the driver', 'many inputs, one sync', () => {
@@ -182,6 +161,27 @@ lab('7d', 'runtime', () => {
       }
 
       await driver.expectLeftBy(10);
+    });
+
+    scenario('nothing leaves early or is lost, however long the disk takes', {
+      points: 0.05, name: 'slow-disk', cases: 2,
+    }, async scene => {
+      const {count, outageMs: syncMs} = SCALES[scene.seed - 1]!;
+      const driver = new DriverStory(scene, {syncMs}).start({kind: 'arm', atMs: 100 * syncMs});
+      driver.call(write);
+      await driver.pass(5);
+      for (let n = 0; n < count; n++) {
+        const value = AWKWARD_VALUES[n % AWKWARD_VALUES.length]!;
+        driver.call(callId => [
+          {kind: 'append', record: value}, sync, {kind: 'send', to: 'S2', message: value},
+          {kind: 'result', callId, value},
+        ]);
+      }
+      driver.receive('last', {kind: 'rewrite', records: AWKWARD_VALUES}, send('done'));
+
+      for (let writes = 0; writes < 5; writes++) await passTime(scene.world, syncMs + 10);
+
+      await driver.expectAllDone();
     });
   });
 });

@@ -117,6 +117,13 @@ export const ONE_SYNC_FOR_MANY: Rule = {
   hint: 'When a sync has resolved, do you take one input before the next sync, or all that wait?',
 };
 
+export const SYNC_NOT_SHARED: Omit<Origin, 'text'> = {
+  why: {source: 'skeleton/driver.ts, rule 4', text: ONE_SYNC_FOR_MANY.why},
+  hint: 'Does your loop wait for disk.sync after each input, or once after all inputs of a ' +
+    'batch? Does a batch hold all inputs that wait (step 5)?',
+  functions: ['driver.@step', 'driver.@sync'],
+};
+
 export const SYNC_IS_DUE: Rule = {
   id: 'driver-sync-is-due',
   rule: 'inputs that keep coming do not put off the sync (rule 4)',

@@ -8,7 +8,7 @@
 import type {DriverBegin} from '../../harness/guests/runtime/driver-guest';
 import type {MachineEffect} from '../../harness/raft';
 import type {Scene} from '../../harness/scenario/definition';
-import type {Fact} from '../../harness/world/lab-failure';
+import type {Fact, Origin} from '../../harness/world/lab-failure';
 import {DriverRecord} from './d-driver-record';
 import {
   AT_ONCE, LEAVES, NONE_LOST, ONE_SYNC_FOR_MANY, RINGS, RINGS_LATE, RINGS_ON_SLOW_CLOCK,
@@ -17,6 +17,7 @@ import {
 import {ask, expectNothing} from './d-rule';
 import type {Finding} from './d-rule';
 import {areDriverEvents} from './d-shapes';
+import {findUnsharedSyncs} from './d-unshared-syncs';
 import {effectsWords, effectWords} from './d-words';
 
 const BOX = 'S1';
@@ -29,6 +30,7 @@ const CALM: DriverBegin = {syncMs: 10, stepMs: 0, clockRate: 1, timers: [], next
 export class DriverStory {
   private readonly begin: DriverBegin;
   private readonly given: string[] = [];
+  private readonly arrivalsAtMs: number[] = [];
   private calls = 0;
 
   constructor(private readonly scene: Scene, begin: Partial<DriverBegin> = {}) {
@@ -54,6 +56,7 @@ export class DriverStory {
       `receive "${name}", for which the machine wants ${effectsWords(effects)}`,
       {kind: 'receive', name, effects});
     this.given.push(name);
+    this.arrivalsAtMs.push(this.nowMs);
     this.tell('receive', {from: 'S2', input: {name, effects}});
   }
 
@@ -65,6 +68,7 @@ export class DriverStory {
       kind: 'call', callId, effects: wanted,
     });
     this.given.push(`call ${callId}`);
+    this.arrivalsAtMs.push(this.nowMs);
     this.tell('call', {callId, input: {name: `call ${callId}`, effects: wanted}});
   }
 
@@ -97,17 +101,19 @@ export class DriverStory {
     const left = record.leaving().length;
     const [next, waiting] = [this.given[taken], record.wantedOut()[left]];
     const within = `within ${this.nowMs}ms of virtual time.`;
+    const isSyncing = record.count('sync') > record.count('synced');
+    const origin = isSyncing ? this.whySlow(record) : undefined;
     if (next !== undefined) {
       await this.expectNo({
         rule: NONE_LOST, what: '', missing: `No step of "${next}" ${within}`,
-        facts: record.facts(),
+        facts: record.facts(), origin,
       });
     }
     if (waiting !== undefined) {
       const what = effectWords(waiting).replace(/^send (.*) to (.*)$/, 'message $1 for $2')
         .replace(/^the /, '');
       await this.expectNo({
-        rule: LEAVES, what: '', missing: `No ${what} ${within}`, facts: record.facts(),
+        rule: LEAVES, what: '', missing: `No ${what} ${within}`, facts: record.facts(), origin,
       });
     }
     return record;
@@ -132,7 +138,7 @@ export class DriverStory {
     const syncs = record.count('sync');
     if (syncs <= most) return;
     await this.expectNo({
-      rule: ONE_SYNC_FOR_MANY, what: '', facts: record.facts(),
+      rule: ONE_SYNC_FOR_MANY, what: '', facts: record.facts(), origin: this.whySlow(record),
       event: record.events.findLastIndex(({kind}) => kind === 'sync'),
       cost: `Too many syncs: ${syncs}, at most ${most} allowed for ${what}.`,
     });
@@ -141,10 +147,11 @@ export class DriverStory {
   /** At this time something has left already, although inputs keep coming. */
   async expectLeftBy(count: number): Promise<void> {
     const record = await this.record();
-    if (record.leaving().length >= count) return;
+    const left = record.leaving().length;
+    if (left >= count) return;
     await this.expectNo({
-      rule: SYNC_IS_DUE, what: '', facts: record.facts(),
-      missing: `No ${count} answers within ${this.nowMs}ms of virtual time.`,
+      rule: SYNC_IS_DUE, what: '', facts: record.facts(), origin: this.whySlow(record),
+      missing: `No answer to call ${left + 1} within ${this.nowMs}ms of virtual time.`,
     });
   }
 
@@ -160,7 +167,8 @@ export class DriverStory {
       await this.expectNo({
         what: '', missing: `No timer that is due at ${dueMs}ms within ${until}ms of virtual time.`,
         rule: this.begin.clockRate < 1 ? RINGS_ON_SLOW_CLOCK : RINGS_LATE,
-        facts: [...facts, ...this.clockFacts(dueMs)], origin: record.needlessSyncAt(dueMs),
+        facts: [...facts, ...this.clockFacts(dueMs)],
+        origin: record.needlessSyncAt(dueMs) ?? this.whySlow(record),
       });
     }
     const extra = rings[dueAtMs.length];
@@ -181,6 +189,10 @@ export class DriverStory {
       rule: TOLD_ONCE, what, facts: record.facts(),
       ...second === undefined ? {} : {event: record.events.indexOf(second)},
     });
+  }
+
+  private whySlow({events}: DriverRecord): Origin | undefined {
+    return findUnsharedSyncs(events, this.arrivalsAtMs);
   }
 
   /** Describes the machine's clock at the time of an alarm, if that clock is unusual. */

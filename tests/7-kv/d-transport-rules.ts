@@ -57,6 +57,12 @@ export const ON_THE_WIRE: Rule = {
   functions: ['transport.@connect', 'transport.send'],
 };
 
+export const WRONG_INTRODUCTION: Omit<Origin, 'text'> = {
+  hint: 'Which name does your code put into the introduction: that of the server that opens the ' +
+    'connection, or that of the other one? Is the name in a field called `from`?',
+  functions: ['transport.@connect', 'transport.send'],
+};
+
 export const ONE_WAY: Rule = {
   id: 'transport-speaks-one-way',
   rule: 'on a connection only the server that opened it speaks',

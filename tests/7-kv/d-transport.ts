@@ -20,7 +20,7 @@ import {ask, expectNothing} from './d-rule';
 import type {Finding, Rule} from './d-rule';
 import {arePlayedConnections, isTransportSeen} from './d-shapes';
 import {ANY_PIECES, ARRIVES, BY_CONNECTION, HONEST, NOT_REACHED} from './d-transport-rules';
-import {findLoser} from './d-undelivered';
+import {findLoser, findWrongIntroduction} from './d-undelivered';
 
 export const PARTS: TransportBegin = {
   reconnectMs: 50, queuedBytesMax: 2_000, frameBytesMax: 10_000, closeInDelivery: 0,
@@ -209,9 +209,16 @@ export class TransportStory {
     const {events} = await this.seen(from);
     const last = events.findLast(event => event.kind === 'attempt' && event.to === to);
     if (last === undefined) return undefined;
+    const wrongIntroduction = this.whyNotIntroduced(from, to);
+    if (wrongIntroduction !== undefined) return wrongIntroduction;
     const way = last.atMs >= away.untilMs ? 'inVain' : last.atMs < away.fromMs ? 'ended' : 'failed';
     const {text, ...advice} = NOT_REACHED[way];
     return {...advice, text: `${from} last tried to connect to ${to} at t=${last.atMs}ms. ${text}`};
+  }
+
+  whyNotIntroduced(from: string, to: string): Origin | undefined {
+    const sent = this.sentMessages(from, to);
+    return findWrongIntroduction(this.scene.world.trace.steps, {from, to, sent});
   }
 
   /** @throws LabFailure about a server, with the lines that caused the event */
@@ -222,10 +229,13 @@ export class TransportStory {
   /** Undefined if the message was delivered, but out of turn or under another name. */
   private whyLost(to: string, due: Delivery, delivered: readonly Delivered[]): Origin | undefined {
     if (delivered.some(({message}) => isDeepStrictEqual(message, due.message))) return undefined;
-    const sent = this.sent.filter(one => one.from === due.from && one.to === to)
-      .map(({message}) => message);
+    const sent = this.sentMessages(due.from, to);
     const deliveredCount = delivered.filter(({from}) => from === due.from).length;
     return findLoser(this.scene.world.trace.steps, {...due, to, sent, deliveredCount});
+  }
+
+  private sentMessages(from: string, to: string): readonly Json[] {
+    return this.sent.filter(one => one.from === from && one.to === to).map(({message}) => message);
   }
 
   /** Says what is wrong with the last of these deliveries. */

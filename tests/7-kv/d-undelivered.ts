@@ -10,15 +10,19 @@ import type {Json} from '../../harness/raft';
 import type {Origin} from '../../harness/world/lab-failure';
 import {fieldsOf} from '../../harness/world/notation';
 import type {Step} from '../../harness/world/trace';
-import {messagesIn} from './d-frames';
-import {UNDELIVERED} from './d-transport-rules';
+import {HALF, messagesIn, NO_JSON} from './d-frames';
+import {UNDELIVERED, WRONG_INTRODUCTION} from './d-transport-rules';
+import {written as quote} from './d-words';
 
-interface LostMessage {
+interface Link {
   readonly from: string;
   readonly to: string;
-  readonly message: Json;
   /** The messages that the test gave to the sender's transport. Empty if it plays the sender. */
   readonly sent: readonly Json[];
+}
+
+interface LostMessage extends Link {
+  readonly message: Json;
   /** The number of messages from that sender that were delivered. */
   readonly deliveredCount: number;
 }
@@ -37,7 +41,7 @@ export function findLoser(steps: readonly Step[], lost: LostMessage): Origin | u
   const streams = readStreams(steps, lost).filter(({bytes}) => bytes !== '');
   const isIntroduced = ({bytes}: Stream): boolean =>
     isDeepStrictEqual(messagesIn(bytes)[0], {from});
-  if (!streams.every(isIntroduced)) return undefined;
+  if (!streams.every(isIntroduced)) return findWrongIntroduction(steps, lost);
   // A receiver may close an old connection once its sender has opened a new one.
   const {closed} = streams.find(({bytes}) => includes(afterIntroduction(bytes), message)) ??
     streams.find(stream => stream.closed !== undefined) ?? {};
@@ -60,6 +64,19 @@ export function findLoser(steps: readonly Step[], lost: LostMessage): Origin | u
   };
 }
 
+/** Finds a first frame that is neither the sender's introduction nor one of its messages. */
+export function findWrongIntroduction(steps: readonly Step[], link: Link): Origin | undefined {
+  const {from, to, sent} = link;
+  if (traceCutAtMs(steps) !== undefined || sent.length === 0) return undefined;
+  const wrong = readStreams(steps, link).flatMap(({bytes}) => messagesIn(bytes).slice(0, 1))
+    .find(first => !includes([{from}, HALF, NO_JSON, ...sent], first));
+  return wrong === undefined ? undefined : {
+    ...WRONG_INTRODUCTION,
+    text: `${from} began its connection to ${to} with ${quote(wrong)}. ` +
+      `The introduction of ${from} is ${quote({from})}.`,
+  };
+}
+
 function closedByReceiver(
   {atMs, sequence}: NonNullable<Stream['closed']>, {from, to, deliveredCount}: LostMessage,
   {isFirstOpen}: {readonly isFirstOpen: boolean},
@@ -78,7 +95,7 @@ function closedByReceiver(
   };
 }
 
-function readStreams(steps: readonly Step[], {from, to}: LostMessage): readonly Stream[] {
+function readStreams(steps: readonly Step[], {from, to}: Link): readonly Stream[] {
   const streamsByConnection = new Map<unknown, Stream>();
   for (const step of steps) {
     if (step.kind !== 'effect' || step.effect.kind !== 'send') continue;

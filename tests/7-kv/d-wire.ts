@@ -34,7 +34,7 @@ export async function expectOnWire(
   const what = came[at] === undefined ? `no ${frame}` : `${words(came[at])} in ${frame}`;
   const dueWords = due[at] === undefined ? '' : ` where ${words(due[at])} was due`;
   await story.expectNo('S1', {
-    rule: ON_THE_WIRE,
+    rule: ON_THE_WIRE, origin: story.whyNotIntroduced('S1', played),
     what: `${played} read ${what}${dueWords}`,
     facts: came.slice(Math.max(0, at - 2), at + 3)
       .map((message, offset) => ({

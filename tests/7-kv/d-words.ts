@@ -32,7 +32,7 @@ export function arm(atMs: number | null): MachineEffect {
   return {kind: 'arm', atMs};
 }
 
-function written(value: Json): string {
+export function written(value: Json): string {
   const text = JSON.stringify(value);
   return text.length > WORDS_MOST ? `${text.slice(0, WORDS_MOST)}…` : text;
 }

@@ -61,7 +61,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
       }`],
     ],
     caughtBy: ['endless-load'],
-    says: /^No 10 answers within/,
+    says: /^No answer to call 2 within/,
   },
   'd-newest-first': {
     mistake: 'takes the newest input first',
@@ -83,8 +83,9 @@ export const mutants = mutantsOf(7, 'driver.ts', {
         await this.sync();
       }`],
     ],
-    caughtBy: ['group-commit'],
-    says: /^Too many syncs: 21, at most 3 allowed for 21 calls/,
+    caughtBy: ['group-commit', 'endless-load', 'slow-disk'],
+    says: /^Too many syncs: 21, at most 3 allowed for 21 calls|^No (answer to|step of) "?call/,
+    hint: /^Does your loop wait for disk.sync after each input/,
     golden: true,
   },
   'd-forgets-to-look-again': {

@@ -310,6 +310,14 @@ export const mutants = mutantsOf(7, 'transport.ts', {
     says: /^S2 read \{"term":1\} in frame 1 where \{"from":"S1"\} was due/,
     golden: true,
   },
+  'd-introduces-the-receiver': {
+    mistake: 'puts the name of the other server into its introduction',
+    harms: 'progress',
+    edits: [['Introduction = {from: self};', 'Introduction = {from: this.to};\n    void self;']],
+    caughtBy: ['transport-wire', 'transport-arrives', 'restarted'],
+    says: /^S2 read \{"from":"S2"\} in frame 1|was never given/,
+    hint: /^Which name does your code put into the introduction/,
+  },
   'd-gives-up': {
     mistake: 'never tries again when nobody answered',
     harms: 'progress',
