@@ -4,11 +4,17 @@
  * No clock is read. Memory is what is left after a collection (harness/guests/long-life).
  * Read next: 06-reads.spec.ts.
  */
+import type {GrownField} from '../../harness/guests/long-life/grown-field';
 import type {ReadCalls} from '../../harness/guests/long-life/many-reads-guest';
 import {LabFailure} from '../../harness/scenario';
 import type {Scene} from '../../harness/scenario';
+import type {Origin} from '../../harness/world/lab-failure';
 
 const BOX = 'a long life';
+/** The repeat is short, because a leader that keeps its reads gets slower with each one. */
+const REPEATED_READS = 5_000;
+/** A name from the student's process goes into a text and a pattern, so it must be a plain word. */
+const PLAIN_NAME = /^[\p{L}_][\p{L}\p{N}_]{0,59}$/u;
 
 interface Life {
   readonly program: 'longLife' | 'manyReads' | 'manyConnections';
@@ -40,6 +46,40 @@ export async function liveLong(
   });
 }
 
+interface Leak extends Omit<Life, 'program'> {
+  /** The work in words: '20000 reads'. */
+  readonly work: string;
+  /** Returns the functions to look at. The one that should remove the items comes first. */
+  readonly functionsFor: (grown: GrownField) => readonly string[];
+}
+
+/**
+ * Repeats a long life that has kept too much, and names the field that grew. Returns nothing if no
+ * field is found. Call it after `liveLong`, with the same name.
+ */
+export async function explainLeak(
+  {world}: Pick<Scene, 'world'>, {name, given, work, functionsFor}: Leak,
+): Promise<{readonly origin?: Origin}> {
+  const call = world.call(BOX, `${name}Field`, given);
+  try {
+    await world.run(world.nowMs);
+  } catch (error) {
+    // The test has failed already, and a fault in the repeat must not replace that failure.
+    if (!(error instanceof LabFailure)) throw error;
+  }
+  const grown: unknown = JSON.parse(call.value ?? 'null');
+  if (!isGrownField(grown)) return {};
+  const text = `The field ${grown.field} of ${grown.className} holds ${grown.items} items after ` +
+    `${work}.`;
+  return {origin: {text, functions: functionsFor(grown)}};
+}
+
+function isGrownField(answer: unknown): answer is GrownField {
+  const {className, field, items} = (answer ?? {}) as Readonly<Record<string, unknown>>;
+  return [className, field].every(name => typeof name === 'string' && PLAIN_NAME.test(name)) &&
+    Number.isSafeInteger(items) && Number(items) > 0;
+}
+
 /** A leader forgets reads that it has answered. @throws LabFailure */
 export async function expectForgottenReads(scene: Pick<Scene, 'world' | 'addBox'>): Promise<void> {
   // A kept read weighs some 200 bytes: 4 MB in all, where a collection is half a megabyte off.
@@ -62,6 +102,10 @@ export async function expectForgottenReads(scene: Pick<Scene, 'world' | 'addBox'
     code: [],
     hint: 'From which list is a read removed when it is answered?',
     functions: ['reads.entriesApplied', 'reads.roundAnswered', 'reads.read'],
+    ...await explainLeak(scene, {
+      name: 'kept', given: {reads: REPEATED_READS}, work: `${REPEATED_READS} reads`,
+      functionsFor: ({field}) => ['reads.entriesApplied', 'reads.roundAnswered', `reads.@${field}`],
+    }),
   });
 }
 

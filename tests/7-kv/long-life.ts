@@ -9,7 +9,7 @@ import type {LifeCalls} from '../../harness/guests/long-life/long-life-guest';
 import type {ConnectionCalls} from '../../harness/guests/long-life/many-connections-guest';
 import {LabFailure} from '../../harness/scenario';
 import type {Scene} from '../../harness/scenario';
-import {liveLong} from '../6-timing/long-life';
+import {explainLeak, liveLong} from '../6-timing/long-life';
 
 function live<Name extends keyof LifeCalls>(
   scene: Pick<Scene, 'world' | 'addBox'>, name: Name, given: LifeCalls[Name],
@@ -20,7 +20,8 @@ function live<Name extends keyof LifeCalls>(
 /** A log that is always cut soon stays small. @throws LabFailure */
 export async function expectForgetfulLog(scene: Pick<Scene, 'world' | 'addBox'>): Promise<void> {
   const entries = 10_000;
-  if (await live(scene, 'log', {entries, characters: 1_000}) !== true) return;
+  const given = {entries, characters: 1_000};
+  if (await live(scene, 'log', given) !== true) return;
   throw new LabFailure({
     kind: 'contract', rule: 'log-forgets-what-it-discards',
     claim: `RaftLog keeps most of ${entries} entries in memory after discardThrough — what a ` +
@@ -38,15 +39,22 @@ export async function expectForgetfulLog(scene: Pick<Scene, 'world' | 'addBox'>)
     code: [],
     hint: 'discardThrough moves lastIncludedIndex. What still refers to the entries before it?',
     functions: ['log.discardThrough'],
+    ...await explainLeak(scene, {
+      name: 'log', given, work: `${entries} entries were appended and discarded`,
+      functionsFor: () => ['log.discardThrough'],
+    }),
   });
 }
+
+const SERVICE_FILES = new Map([['KvServer', 'kv-server'], ['KvStore', 'kv-store']]);
 
 /** A client that asks again and again leaves one session, not a thousand answers. */
 export async function expectForgottenRequests(
   scene: Pick<Scene, 'world' | 'addBox'>,
 ): Promise<void> {
   const requests = 20_000;
-  if (await live(scene, 'requests', {requests, bytesMost: 400_000}) !== true) return;
+  const given = {requests, bytesMost: 400_000};
+  if (await live(scene, 'requests', given) !== true) return;
   throw new LabFailure({
     kind: 'contract', rule: 'service-forgets-old-requests',
     claim: `KvServer keeps something of each of ${requests} requests that one client has been ` +
@@ -64,6 +72,13 @@ export async function expectForgottenRequests(
     code: [],
     hint: 'What is added for each request, and where is it taken away again?',
     functions: ['kv-store.apply', 'kv-server.handleRequest', 'kv-server.apply'],
+    ...await explainLeak(scene, {
+      name: 'requests', given, work: `${requests} requests`,
+      functionsFor: ({className, field}) => {
+        const file = SERVICE_FILES.get(className);
+        return file === undefined ? [] : [`${file}.apply`, `${file}.@${field}`];
+      },
+    }),
   });
 }
 
@@ -126,6 +141,11 @@ export async function expectForgottenConnections(
     code: [],
     hint: 'Where do you store a connection that you accept, and what removes it in onClose?',
     functions: ['transport.Transport'],
+    ...await explainLeak(scene, {
+      name: 'kept', given, work: `${connections} connections have ended`,
+      // Each accepted connection gets a decoder. The field would also lead to close().
+      functionsFor: () => ['transport.@FrameDecoder', 'transport.Transport'],
+    }),
   });
 }
 

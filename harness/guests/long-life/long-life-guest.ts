@@ -13,6 +13,8 @@ import {KvServer} from '#solution/kv-server';
 import {KvStore} from '#solution/kv-store';
 import {RaftLog} from '#solution/log';
 import type {Guest, GuestContext} from '../../host/guest';
+import {findGrownField} from './grown-field';
+import type {Workload} from './grown-field';
 import {bytesKeptBy, keepsMoreThan} from './kept-memory';
 import {answerLongCalls} from './long-work';
 import {SeenValues} from './seen-values';
@@ -39,37 +41,52 @@ export function boot(context: GuestContext): Guest {
   return answerLongCalls(context, {
     log: (given: LifeCalls['log']) => keepsEntries(given, progress),
     requests: (given: LifeCalls['requests']) => keepsRequests(given, progress),
+    logField: (given: LifeCalls['log']) =>
+      findGrownField(logWorkload(given), given.entries, progress),
+    requestsField: ({requests}: LifeCalls['requests']) =>
+      findGrownField(serviceWorkload(), requests, progress),
     state: (given: LifeCalls['state']) => looksAtState(given),
     snapshots: (given: LifeCalls['snapshots']) => countSnapshots(given),
   });
 }
 
-function keepsEntries(
-  {entries, characters}: LifeCalls['log'], progress: () => void,
-): Promise<boolean> {
+async function keepsEntries(given: LifeCalls['log'], progress: () => void): Promise<boolean> {
+  const {entries, characters} = given;
+  const {work} = logWorkload(given);
+  return await bytesKeptBy(() => work(entries), progress) > entries * characters / 4;
+}
+
+function logWorkload({characters}: LifeCalls['log']): Workload {
   const log = new RaftLog();
   const filling = 'x'.repeat(characters);
-  const kept = bytesKeptBy(() => {
-    for (let index = 1; index <= entries; index++) {
+  let index = 0;
+  const work = (times: number): void => {
+    for (let n = 0; n < times; n++) {
+      index++;
       // Text of its own, and not a view of the filling.
       const command = JSON.parse(JSON.stringify(`${index} ${filling}`)) as string;
       log.append({term: 1, command});
       if (index % HELD === 0) log.discardThrough(index);
     }
-  }, progress);
-  return kept.then(bytes => bytes > entries * characters / 4);
+  };
+  return {subject: log, work};
 }
 
 /** The first requests do not count: some are remembered, and that is well. */
 async function keepsRequests(
   {requests, bytesMost}: LifeCalls['requests'], progress: () => void,
 ): Promise<boolean> {
+  const {work} = serviceWorkload();
+  await work(requests / 4);
+  return keepsMoreThan(bytesMost, () => work(requests), progress);
+}
+
+function serviceWorkload(): Workload {
   const service = new Service();
-  const ask = async (times: number): Promise<void> => {
+  const work = async (times: number): Promise<void> => {
     for (let n = 0; n < times; n++) await service.ask({op: 'set', key: 'x', value: `${n}`});
   };
-  await ask(requests / 4);
-  return keepsMoreThan(bytesMost, () => ask(requests), progress);
+  return {subject: service.server, work};
 }
 
 function looksAtState({keys, entries}: LifeCalls['state']): number {
@@ -101,9 +118,9 @@ const ROOMY = {snapshotBytes: 1_000_000_000, storedBytes: 1_000};
 /** A student's service on top of a leader that commits at once, and whose disk never changes. */
 class Service {
   snapshots = 0;
+  readonly server: KvServer;
   private index = 0;
   private serial = 0;
-  private readonly server: KvServer;
 
   constructor(disk: Pick<RaftService, 'snapshotBytes' | 'storedBytes'> = ROOMY) {
     this.server = new KvServer({

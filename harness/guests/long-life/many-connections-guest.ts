@@ -8,6 +8,8 @@
 import type {Connection} from '#raft';
 import {Transport} from '#solution/transport';
 import type {Guest, GuestContext} from '../../host/guest';
+import {findGrownField} from './grown-field';
+import type {Workload} from './grown-field';
 import {bytesKeptBy} from './kept-memory';
 import {answerLongCalls} from './long-work';
 
@@ -28,12 +30,22 @@ export function boot(context: GuestContext): Guest {
   const {progress = () => undefined} = context;
   return answerLongCalls(context, {
     kept: (given: ConnectionCalls['kept']) => keepsConnections(given, progress),
+    keptField: (given: ConnectionCalls['kept']) =>
+      findGrownField(transportWorkload(given), given.connections, progress),
   });
 }
 
 async function keepsConnections(
-  {connections, characters}: ConnectionCalls['kept'], progress: () => void,
+  given: ConnectionCalls['kept'], progress: () => void,
 ): Promise<boolean> {
+  const {connections, characters} = given;
+  const {subject: transport, work} = transportWorkload(given);
+  const bytes = await bytesKeptBy(() => work(connections), progress);
+  transport.close();
+  return bytes > connections * characters / 4;
+}
+
+function transportWorkload({characters}: ConnectionCalls['kept']): Workload<Transport> {
   let accept: (connection: Connection) => void = () => undefined;
   const transport = new Transport({
     self: 'S1', servers: ['S1', 'S2'], reconnectMs: 50, queuedBytesMax: BYTES_MAX,
@@ -44,8 +56,8 @@ async function keepsConnections(
     },
   });
   const filling = 'x'.repeat(characters);
-  const bytes = await bytesKeptBy(async () => {
-    for (let n = 0; n < connections; n++) {
+  const work = async (times: number): Promise<void> => {
+    for (let n = 0; n < times; n++) {
       // Text of its own, and not a view of the filling.
       const connection = new ShortConnection(JSON.parse(JSON.stringify(`${n} ${filling}`)));
       accept(connection);
@@ -53,9 +65,8 @@ async function keepsConnections(
       connection.live();
       for (let turn = 0; turn < TURNS; turn++) await null;
     }
-  }, progress);
-  transport.close();
-  return bytes > connections * characters / 4;
+  };
+  return {subject: transport, work};
 }
 
 class ShortConnection implements Connection {

@@ -11,6 +11,8 @@ import type {RaftState, TimedServer} from '#raft';
 import {RaftLog} from '#solution/log';
 import {Reads} from '#solution/reads';
 import type {Guest, GuestContext} from '../../host/guest';
+import {findGrownField} from './grown-field';
+import type {Workload} from './grown-field';
 import {keepsMoreThan} from './kept-memory';
 import {answerLongCalls} from './long-work';
 
@@ -38,6 +40,8 @@ export function boot(context: GuestContext): Guest {
   const {progress = () => undefined} = context;
   return answerLongCalls(context, {
     kept: (given: ReadCalls['kept']) => keepsReads(given, progress),
+    keptField: ({reads}: Pick<ReadCalls['kept'], 'reads'>) =>
+      findGrownField(readsWorkload(progress), reads, progress),
     waiting: answeredReads,
     readInTurn: ({count}: {readonly count: number}) => readInTurn(count, progress),
     readAtOnce: ({count}: {readonly count: number}) => readAtOnce(count, progress),
@@ -87,9 +91,16 @@ function isAllowed({answer}: {readonly answer?: boolean}): boolean {
 async function keepsReads(
   {reads, bytesMost}: ReadCalls['kept'], progress: () => void,
 ): Promise<boolean | null> {
+  const {work, hasOpenReads} = readsWorkload(progress);
+  await work(reads / 4);
+  const isKept = await keepsMoreThan(bytesMost, () => work(reads), progress);
+  return hasOpenReads() ? null : isKept;
+}
+
+function readsWorkload(progress: () => void): Workload & {readonly hasOpenReads: () => boolean} {
   const leader = new Leader();
   let open = 0;
-  const ask = async (times: number): Promise<void> => {
+  const work = async (times: number): Promise<void> => {
     // An open read means no verdict, and each further read may have to go through all open ones.
     for (let n = 0; n < times && open === 0; n += TOGETHER) {
       const asked = Array.from({length: TOGETHER}, () => leader.read());
@@ -99,9 +110,7 @@ async function keepsReads(
       open += asked.filter(({answer}) => answer === undefined).length;
     }
   };
-  await ask(reads / 4);
-  const isKept = await keepsMoreThan(bytesMost, () => ask(reads), progress);
-  return open > 0 ? null : isKept;
+  return {subject: leader.reads, work, hasOpenReads: () => open > 0};
 }
 
 async function answeredReads(): Promise<readonly number[]> {
@@ -128,7 +137,7 @@ class Leader {
     nextIndex: {S2: 1, S3: 1}, matchIndex: {S2: 0, S3: 0}, role: 'leader', leaderId: 'S1',
     votesGranted: new Set(['S1', 'S2']),
   };
-  private readonly reads: Reads;
+  readonly reads: Reads;
   private answeredRound = 0;
 
   constructor() {
