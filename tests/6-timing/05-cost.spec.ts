@@ -140,18 +140,26 @@ lab(6, 'timing', () => {
       await cluster.one('first', {servers: 3});
       const leader = await cluster.checkOneLeader();
       const traffic = new Traffic(scene);
+      const expectFewEntries = (): void => {
+        for (const to of cluster.others(leader)) {
+          traffic.expectAtMost('entries', {
+            most: 1_500, to, what: `1000 commands to ${to}`, why: GATHER,
+            functions: ['timing.entriesAppended'],
+          });
+        }
+      };
 
-      const last = await submitBurst(cluster, leader, 1_000);
+      let last = 0;
+      for (let n = 1; n <= 1_000; n++) {
+        last = (await cluster.submit(leader, `burst ${n - 1}`)).index;
+        // A leader that floods would go on to send a million entries.
+        if (n % 100 === 0) expectFewEntries();
+      }
       await untilApplied(cluster, leader, {
         index: last, withinMs: 10 * cluster.settings.heartbeatIntervalMs,
       });
 
-      for (const to of cluster.others(leader)) {
-        traffic.expectAtMost('entries', {
-          most: 1_500, to, what: `1000 commands to ${to}`, why: GATHER,
-          functions: ['timing.entriesAppended'],
-        });
-      }
+      expectFewEntries();
       traffic.expectAtMost('requests', {
         most: (1_000 + 1 + 3) * 3, what: '1000 commands to 2 followers',
       });

@@ -5,6 +5,8 @@
  * An input carries the effects that the machine answers it with, so a test says both in one line.
  * Everything that the Driver does is noted in order and handed out by `inspect`; it is judged
  * outside. The only call is `run`, which says what it `does`.
+ * A machine that gets far more steps than there were inputs and alarms stops answering. The notes
+ * show the broken rule by then, and nobody has to wait for the driver's endless loop.
  * Read next: tests/7-kv/d-driver.ts, which makes the calls.
  */
 import {Driver} from '#solution/driver';
@@ -68,6 +70,8 @@ interface Calls {
 }
 
 const TIMER = 'timer';
+/** Steps that the machine still answers, although no input or alarm is left for them. */
+const EXTRA_STEPS_MAX = 20;
 
 export function boot(context: GuestContext): Guest {
   return new DriverBox(context);
@@ -80,6 +84,8 @@ class DriverBox implements Guest {
   private stepping: string | null = null;
   private timersRung = 0;
   private writes = 0;
+  private inputsLeft = 0;
+  private alarmsLeft = 0;
   /** The machine's clock at the beginning of the world. */
   private beganAtMs: number;
 
@@ -108,11 +114,12 @@ class DriverBox implements Guest {
       case 'start':
         this.note({kind: 'start'});
         this.note({kind: 'stepped', name: 'boot', effects: given.effects});
+        this.countAlarms(given.effects);
         return this.driver?.start(this.onItsClock(given.effects));
       case 'receive':
-        return this.driver?.receive(given.from, asJson(input));
+        return this.driver?.receive(given.from, this.handOver(input));
       case 'call':
-        return this.driver?.call(given.callId, input.name, asJson(input));
+        return this.driver?.call(given.callId, input.name, this.handOver(input));
       case 'stop':
         this.driver?.stop();
         return this.note({kind: 'stop'});
@@ -147,6 +154,8 @@ class DriverBox implements Guest {
 
   /** Even a step that takes no time ends in a later microtask, as a real one does. */
   private async step(input: MachineInput): Promise<readonly MachineEffect[]> {
+    const left = input.kind === 'timer' ? --this.alarmsLeft : --this.inputsLeft;
+    if (left < -EXTRA_STEPS_MAX) return new Promise(() => undefined);
     const {name, effects} = this.scripted(input);
     this.note({kind: 'step', name, during: this.stepping});
     this.stepping = name;
@@ -155,7 +164,17 @@ class DriverBox implements Guest {
     else await Promise.resolve();
     this.stepping = null;
     this.note({kind: 'stepped', name, effects});
+    this.countAlarms(effects);
     return this.onItsClock(effects);
+  }
+
+  private handOver(input: ScriptedInput): Json {
+    this.inputsLeft++;
+    return asJson(input);
+  }
+
+  private countAlarms(effects: readonly MachineEffect[]): void {
+    this.alarmsLeft += effects.filter(({kind}) => kind === 'arm').length;
   }
 
   /** What an input carries, and for the timer what the test has said before. */
@@ -186,7 +205,7 @@ class DriverBox implements Guest {
   private answer(callId: number, value: Json): void {
     this.note({kind: 'answer', callId, value: copy(value)});
     const next = this.script?.nextCalls[callId];
-    if (next !== undefined) this.driver?.call(next.callId, next.name, asJson(next));
+    if (next !== undefined) this.driver?.call(next.callId, next.name, this.handOver(next));
   }
 
   private now(): number {

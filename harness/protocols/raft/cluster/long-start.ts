@@ -19,6 +19,8 @@ const ROUNDS_MAX = 4;
 const ROUND_MS = 10;
 /** The effects of one batch have a limit, and a server may save its whole log with each entry. */
 const BATCH = 50;
+/** A leader floods its followers if it sends each of them an entry more often than this. */
+const COPIES_MAX = 5;
 
 export async function startAtScale(
   cluster: Cluster, world: World, {count, firstNumber}: Scale, commands: readonly Command[],
@@ -28,11 +30,7 @@ export async function startAtScale(
   network.conditions = CALM;
   await cluster.appoint(LEADER, {term: firstNumber});
   await cluster.runFor(ROUND_MS);
-  world.act(`submit ${count} commands to ${LEADER}`, {kind: 'burst', boxes: [LEADER], count});
-  for (let n = 1; n <= count; n++) {
-    world.call(LEADER, 'submit', {command: commands[n - 1] ?? null});
-    if (n % BATCH === 0 || n === count) await cluster.now();
-  }
+  await submitAll(cluster, world, Array.from({length: count}, (_, n) => commands[n] ?? null));
   const leader = cluster.view(LEADER);
   const behind = (): ServerView | undefined => cluster.others(LEADER)
     .map(id => cluster.view(id)).find(({log}) => log.length < leader.log.length);
@@ -44,6 +42,27 @@ export async function startAtScale(
   const follower = behind();
   if (follower !== undefined) refuseShortLog(leader, follower, cluster.nowMs);
   network.conditions = conditions;
+}
+
+/**
+ * Submits all commands at one moment, except to a leader that floods. It sends all unanswered
+ * entries again with each command, a million in all, so it gets its answers after each batch.
+ */
+async function submitAll(
+  cluster: Cluster, world: World, commands: readonly Command[],
+): Promise<void> {
+  const count = commands.length;
+  const followers = cluster.others(LEADER).length;
+  let entriesSent = 0;
+  const stopListening = cluster.listenToRequests((_to, entries) => { entriesSent += entries; });
+  world.act(`submit ${count} commands to ${LEADER}`, {kind: 'burst', boxes: [LEADER], count});
+  for (let n = 1; n <= count; n++) {
+    world.call(LEADER, 'submit', {command: commands[n - 1] ?? null});
+    if (n % BATCH !== 0 && n !== count) continue;
+    await cluster.now();
+    if (entriesSent > COPIES_MAX * followers * n) await cluster.runFor(ROUND_MS);
+  }
+  stopListening();
 }
 
 function refuseShortLog(leader: ServerView, follower: ServerView, atMs: number): never {
