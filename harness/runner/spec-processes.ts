@@ -3,6 +3,7 @@
  *
  * Promises: the tests of a file are told together, files in their order; a process that dies is a
  * failed test that names the file, and the others still run. Whoever watches sees how far it is.
+ * Tests often wait for timers or the disk, so a further file starts whenever a core is idle.
  * Read next: spec-process.ts, the other side; cli/test.ts.
  */
 import {fork} from 'node:child_process';
@@ -10,20 +11,22 @@ import type {ChildProcess} from 'node:child_process';
 import path from 'node:path';
 import {root} from '../host/register.js';
 import type {PlainTest} from '../report/plain-test';
+import {idleCoresMeter} from './idle-cores';
 import {isLong, testedPart} from './spec-choice';
 import type {SentTest} from './spec-process';
 
 /** Files that take longest, by the list at the end of a whole run. */
 export const LONGEST: readonly string[] = [
-  'house/lint', 'mutants/mutants', 'scenario/repair', 'install/installed-kit', 'alternatives/kv',
-  'alternatives/alternatives', 'grade/engine/one-score', 'handout/handout-command', 'quiz/exam',
-  'grade/samples', 'alternatives/electives', 'course-folder/first-term', 'attacks/attacks',
-  'grade/reports/html/browser', 'grade/run/command', 'cli/subject-elsewhere', 'runtime/supervision',
-  'grade/run/one-submission', 'compatibility/results', 'search/mistakes', 'report/short-runs',
-  'play/page', 'install/own-lab', 'picture/failure-page',
-  'grade/reports/formats/gradescope-autograder', 'runtime/cluster-check',
-  'protocols/shards/groups-check', 'mutants/slowest', 'mutants/slips', 'grade/run/large-class',
-  'cli/test-command',
+  'scenario/repair', 'house/lint', 'mutants/mutants', 'install/installed-kit', 'alternatives/kv',
+  'alternatives/alternatives', 'handout/handout-command', 'runtime/supervision',
+  'grade/engine/one-score', 'alternatives/electives', 'attacks/attacks', 'quiz/exam',
+  'course-folder/first-term', 'picture/failure-page', 'mutants/slowest', 'play/page',
+  'grade/reports/formats/gradescope-autograder', 'mutants/slips', 'grade/reports/html/browser',
+  'grade/run/command', 'compatibility/results', 'runtime/cluster-check', 'grade/run/one-submission',
+  'grade/samples', 'cli/subject-elsewhere', 'scenario/edit-kinds', 'grade/run/interrupted',
+  'search/mistakes', 'grade/run/large-class', 'protocols/shards/groups-check', 'report/short-runs',
+  'install/own-lab', 'cli/test-command', 'mutants/made/made', 'mutants/made/named-first',
+  'mutants/without-points', 'runtime/large-state',
 ];
 
 /** At the end no core shall wait for a long one. */
@@ -38,6 +41,12 @@ const NAMED_FROM_S = 20;
 
 /** A terminal rewrites one line of progress. A log gets a new line each time. */
 const PROGRESS_EVERY_MS = process.stderr.isTTY ? 1_000 : 30_000;
+
+/** A further file starts if this many cores were idle, on average, between two measurements. */
+const IDLE_CORES_MIN = 0.25;
+const MEASURE_EVERY_MS = 250;
+/** Further files at a time. They need a limit, because a container may not use all idle cores. */
+const FURTHER_FILES_MAX = 2;
 
 /** A process that is spent must run no further file. */
 type FromChild = SentTest | {readonly over: true; readonly isSpent: boolean};
@@ -55,8 +64,13 @@ export class SpecProcesses {
   private readonly failedFiles: string[] = [];
   private readonly running = new Set<string>();
   private readonly secondsByFile = new Map<string, number>();
+  /** Processes between two files. They are used again, because V8 has optimized their code. */
+  private readonly free: ChildProcess[] = [];
+  private furtherFiles = 0;
+  private measuring: NodeJS.Timeout | undefined;
 
-  constructor(files: readonly string[]) {
+  /** @param idleCores gives the mean number of idle cores since its previous call. */
+  constructor(files: readonly string[], private readonly idleCores = idleCoresMeter()) {
     this.results = files.map(file => new Promise(resolve => {
       this.waiting.push({
         file, done: tests => {
@@ -73,20 +87,36 @@ export class SpecProcesses {
 
   /** One more process takes files until none is left. */
   async work(): Promise<void> {
-    for (let job = this.waiting.shift(); job !== undefined; job = this.waiting.shift()) {
-      const child = start();
-      let isAlive = true;
-      for (let next: Job | undefined = job; next !== undefined; next = this.waiting.shift()) {
-        this.running.add(next.file);
-        const beganMs = performance.now();
-        const {tests, how, isSpent} = await run(child, next.file);
-        this.secondsByFile.set(next.file, (performance.now() - beganMs) / 1000);
-        next.done(how === null ? tests : [...tests, died(next.file, how)]);
-        isAlive = how === null;
-        if (!isAlive || isSpent) break;
-      }
-      if (isAlive) child.disconnect();
-    }
+    this.measuring ??= setInterval(() => void this.useIdleCore(), MEASURE_EVERY_MS).unref();
+    while (this.waiting.length > 0) await this.runNext();
+    clearInterval(this.measuring);
+  }
+
+  private async useIdleCore(): Promise<void> {
+    if (this.idleCores() < IDLE_CORES_MIN || this.furtherFiles >= FURTHER_FILES_MAX) return;
+    this.furtherFiles++;
+    await this.runNext();
+    this.furtherFiles--;
+  }
+
+  private async runNext(): Promise<void> {
+    const job = this.waiting.shift();
+    if (job === undefined) return;
+    const child = this.takeFree() ?? start();
+    this.running.add(job.file);
+    const beganMs = performance.now();
+    const {tests, how, isSpent} = await run(child, job.file);
+    this.secondsByFile.set(job.file, (performance.now() - beganMs) / 1000);
+    job.done(how === null ? tests : [...tests, died(job.file, how)]);
+    if (how === null && !isSpent) this.free.push(child);
+    else dismiss(child);
+    if (this.waiting.length === 0) this.free.splice(0).forEach(dismiss);
+  }
+
+  /** A process may have ended while it was free. */
+  private takeFree(): ChildProcess | undefined {
+    const child = this.free.pop();
+    return child?.connected === false ? this.takeFree() : child;
   }
 
   /** The tests of one file after the other, as soon as they are over. */
@@ -132,6 +162,10 @@ function start(): ChildProcess {
     execArgv: [...process.execArgv, '--max-semi-space-size=32'],
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
   });
+}
+
+function dismiss(child: ChildProcess): void {
+  if (child.connected) child.disconnect();
 }
 
 /** Never rejects. `how` says how the process ended, if it did before the file was over. */

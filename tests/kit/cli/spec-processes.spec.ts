@@ -2,6 +2,8 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
+import sinon from 'sinon';
+import {idleCoresMeter} from '../../../harness/runner/idle-cores';
 import {LONGEST, SpecProcesses, longestFiles} from '../../../harness/runner/spec-processes';
 import {root} from '../../../harness/host/register.js';
 import {renderError} from '../../../harness/report/plain-test';
@@ -18,7 +20,7 @@ describe('tests beside', () => {
 
   it('are told file by file, and one that ends its process takes no other with it', async () => {
     const names = ['sound', 'alone', 'deadly', 'sound'];
-    const beside = new SpecProcesses(names.map(name => path.join(fixtures, `${name}.ts`)));
+    const beside = onBusyMachine(names);
     const working = beside.work();
 
     const files: string[][] = [];
@@ -52,7 +54,7 @@ describe('tests beside', () => {
   });
 
   it('say how far they are, with the files under way and the failures so far', async () => {
-    const beside = new SpecProcesses(['sound', 'alone'].map(name => `${fixtures}/${name}.ts`));
+    const beside = onBusyMachine(['sound', 'alone']);
     const working = beside.work();
     expect(beside.progress())
       .to.equal('0 of 2 files of the kit\'s tests are done; running: sound.ts');
@@ -74,7 +76,7 @@ describe('tests beside', () => {
 
   it('leave a process in which somebody follows every promise', async () => {
     const names = ['follows-promises', 'fresh'];
-    const beside = new SpecProcesses(names.map(name => path.join(fixtures, `${name}.ts`)));
+    const beside = onBusyMachine(names);
     const working = beside.work();
     const states: string[] = [];
     for await (const tests of beside.all()) states.push(...tests.map(({state}) => state));
@@ -82,6 +84,41 @@ describe('tests beside', () => {
     expect(states).to.deep.equal(['passed', 'passed']);
   });
 });
+
+describe('idle cores', () => {
+  it('get a further file each time they are seen, and two at most', async () => {
+    const clock = sinon.useFakeTimers({toFake: ['setInterval', 'clearInterval']});
+    const readings = [0.1, 1, 0, 1, 1];
+    const files = ['sound', 'alone', 'fresh', 'long-values'].map(name => `${fixtures}/${name}.ts`);
+    const beside = new SpecProcesses(files, () => readings.shift() ?? 0);
+    const working = beside.work();
+    const running = [...readings].map(() => {
+      clock.next();
+      return beside.progress().split(', ').length;
+    });
+    clock.restore();
+    const finished: (readonly PlainTest[])[] = [];
+    for await (const tests of beside.all()) finished.push(tests);
+    await working;
+
+    expect(running).to.deep.equal([1, 2, 2, 3, 3]);
+    expect(finished.map(tests => tests.length)).to.deep.equal([3, 1, 1, 1]);
+  });
+
+  it('are counted since the previous measurement', () => {
+    const core = (user: number, idle: number) => ({user, idle, nice: 0, sys: 0, irq: 0});
+    const readings = [
+      [core(0, 90), core(0, 90)], [core(10, 90), core(5, 95)], [core(10, 90), core(5, 99)],
+    ];
+    const idleCores = idleCoresMeter(() => readings.shift()!);
+    expect([idleCores(), idleCores()]).to.deep.equal([0.5, 1]);
+  });
+});
+
+/** No core is idle here, so each file runs after the one before it. */
+function onBusyMachine(names: readonly string[]): SpecProcesses {
+  return new SpecProcesses(names.map(name => path.join(fixtures, `${name}.ts`)), () => 0);
+}
 
 function told({path: names, title, state, error}: PlainTest): string {
   const why = error instanceof Error ? `, ${error.message}` : '';
