@@ -6,8 +6,7 @@
  * Read next: exit-codes.ts; test.ts.
  */
 import {Command, CommanderError} from 'commander';
-import {setFlagsFromString} from 'node:v8';
-import {OPTIMIZE_LATE} from '../host/inline-little';
+import {OPTIMIZE_LATE, setV8Flags} from '../host/inline-little';
 import {kitBuild} from '../parts/build';
 import {removeLeftovers} from '../system/remove-folder.js';
 import {addCommands} from './commands';
@@ -36,7 +35,7 @@ const KIT_BUG = 'This is a bug in the lab kit, not in your code. Please send us 
 
 /** Runs a command and sets the process's exit code. */
 export async function main(words: readonly string[]): Promise<void> {
-  for (const flag of OPTIMIZE_LATE) setFlagsFromString(flag);
+  setV8Flags(OPTIMIZE_LATE);
   const program = new Command('flotilla');
   program
     .description('Learn distributed systems by building Raft, lab by lab.')

@@ -5,6 +5,7 @@
  * in seconds, and V8 would spend a fifth of their time on it. It takes the settings at any time.
  */
 import {setFlagsFromString} from 'node:v8';
+import {saveCodeCache} from './register.js';
 
 export const INLINE_LITTLE = '--max-inlined-bytecode-size-cumulative=200';
 
@@ -16,10 +17,19 @@ export const OPTIMIZE_LATE: readonly string[] =
   Number.parseInt(process.versions.node, 10) < 22 ? ['--interrupt-budget=600000'] : [];
 
 export function inlineLittle(): void {
-  setFlagsFromString(INLINE_LITTLE);
+  setV8Flags([INLINE_LITTLE]);
 }
 
 /** For a process in which most code runs a few thousand times. */
 export function optimizeLittle(): void {
-  for (const flag of [INLINE_LITTLE, ...OPTIMIZE_LATE]) setFlagsFromString(flag);
+  setV8Flags([INLINE_LITTLE, ...OPTIMIZE_LATE]);
+}
+
+/**
+ * V8 accepts bytecode only under the flags with which it was saved. The files that are loaded so
+ * far will be loaded under the old flags again, so their bytecode is saved first.
+ */
+export function setV8Flags(flags: readonly string[]): void {
+  if (flags.length > 0) saveCodeCache();
+  for (const flag of flags) setFlagsFromString(flag);
 }

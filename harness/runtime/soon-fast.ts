@@ -6,8 +6,7 @@
  * A server that is soon killed would spend 40 % of its CPU time on that, so it optimizes late.
  * Must be imported before all else.
  */
-import v8 from 'node:v8';
-import {optimizeLittle} from '../host/inline-little';
+import {optimizeLittle, setV8Flags} from '../host/inline-little';
 import {SHORT_LIVED} from './server-options';
 
 const ALWAYS = ['--always-sparkplug', '--no-lazy-feedback-allocation'];
@@ -23,7 +22,5 @@ const SETTINGS: Readonly<Record<string, readonly string[]>> = {
 if (process.argv.includes(SHORT_LIVED)) {
   optimizeLittle();
 } else {
-  for (const setting of SETTINGS[Number.parseInt(process.versions.v8, 10)] ?? []) {
-    v8.setFlagsFromString(setting);
-  }
+  setV8Flags(SETTINGS[Number.parseInt(process.versions.v8, 10)] ?? []);
 }

@@ -17,6 +17,7 @@ const NOT_LOADED = ['mocha', 'typescript', 'ts-node', 'sinon', 'chai'];
 interface Counts {
   readonly loaded: readonly string[];
   readonly compiled: readonly string[];
+  readonly rejected: readonly string[];
 }
 
 /** Runs a part of lab 1, and says what that process did. */
@@ -49,6 +50,10 @@ describe('the way from a saved file to the verdict', () => {
   it('compiles the saved file and no other', () => {
     expect(afterSave.compiled).to.deep.equal([log]);
     expect(unchanged.compiled).to.deep.equal([]);
+  });
+
+  it('finds no cached bytecode that V8 rejects', () => {
+    expect(unchanged.rejected).to.deep.equal([]);
   });
 
   it('loads what the lab needs, and little else', () => {
