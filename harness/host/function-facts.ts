@@ -6,7 +6,10 @@
  */
 import type {AnyNode, Function as FunctionNode} from 'acorn';
 
-const FILLING_METHODS = /^(?:set|add|push|unshift)$/;
+export const FILLING_METHODS = /^(?:set|add|push|unshift)$/;
+/** These members of a list, a set or a map put nothing into it. */
+export const READING_MEMBERS = new RegExp('^(?:length|size|get|has|includes|keys|values|entries|' +
+  'filter|some|every|find|map|forEach|slice|delete|clear|shift|pop)$');
 
 /** No tree is ever changed, and most nodes are visited dozens of times. */
 const childrenByNode = new WeakMap<AnyNode, readonly AnyNode[]>();
@@ -104,13 +107,27 @@ export function filledFields(statement: AnyNode): readonly string[] {
 
 function filledTarget(node: AnyNode): AnyNode | undefined {
   switch (node.type) {
-    case 'AssignmentExpression': return isBlank(node.right) ? undefined : node.left;
+    case 'AssignmentExpression':
+      return isBlank(node.right) || isPartOfItself(node.left, node.right) ? undefined : node.left;
     case 'UpdateExpression': return node.argument;
     case 'CallExpression':
       return node.callee.type === 'MemberExpression' && FILLING_METHODS.test(mainName(node.callee))
         ? node.callee.object : undefined;
     default: return undefined;
   }
+}
+
+/** Whether an assignment has the form `list = list.filter(…)`. */
+function isPartOfItself(target: AnyNode, value: AnyNode): boolean {
+  return value.type === 'CallExpression' && value.callee.type === 'MemberExpression' &&
+    /^(?:filter|slice)$/.test(mainName(value.callee)) && isOwnMember(value.callee.object) &&
+    isOwnMember(target) && mainName(value.callee.object) === mainName(target);
+}
+
+export function isEmptyCollection(node: AnyNode): boolean {
+  return node.type === 'ArrayExpression' ? node.elements.length === 0
+    : node.type === 'NewExpression' && node.arguments.length === 0 &&
+      /^(?:Map|Set)$/.test(mainName(node.callee));
 }
 
 export function isBlank(node: AnyNode): boolean {

@@ -41,7 +41,9 @@ export interface WatchedStatement {
 }
 
 const ROLES = ['condition', 'operand', 'result'] as const;
-const SLIP_KINDS = ['unused', 'empty', 'mixed', 'same', 'unawaited'] as const;
+const SLIP_KINDS = [
+  'unused', 'unread', 'unchanged', 'unfilled', 'empty', 'mixed', 'same', 'unawaited',
+] as const;
 
 /** A value has two marks in a row. The first is set if it is truthy, the second if it is not. */
 export interface TestedValue {

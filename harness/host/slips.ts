@@ -4,10 +4,11 @@
  * Promises: it knows no solution, and fails no test. A slip only chooses among the functions that a
  * failure holds responsible. Constant conditions and stray semicolons are no slips, because
  * generated mutants have them and students do not.
- * Read next: scenario/blame/ranking.ts.
+ * Read next: idle-variables.ts; scenario/blame/ranking.ts.
  */
 import type {AnyNode, Function as FunctionNode} from 'acorn';
-import {isFunction, isOwnMember, mainName, nodesIn, variablesIn} from './function-facts';
+import {isFunction, isOwnMember, mainName, nodesIn} from './function-facts';
+import {idleVariable} from './idle-variables';
 import type {Slip} from './reach';
 
 export type FoundSlip = Omit<Slip, 'line'> & {readonly node: AnyNode};
@@ -16,47 +17,60 @@ type Functions = ReadonlyMap<string, FunctionNode>;
 
 const COMPARISON = /^(?:[<>]=?|[=!]==?|-)$/;
 /** Names that end differently here do not hold the same kind of number. */
-const UNITS: readonly RegExp[] = [/index$/i, /term$/i, /[a-z]Ms(?:Min|Max)?$|_MS$/];
+const UNITS: readonly RegExp[] = [
+  /index$|^lastApplied$/i, /term$/i, /round$/i, /[a-z]Ms(?:Min|Max)?$|_MS$/,
+];
+/** `firstIndexOfTerm` is an index. */
+const QUALIFIER = /(?:Of|In|For|By)[A-Z]\w*$/;
 /** The parameters of the log's methods and of the service's, which other files call. */
 const GIVEN_PARAMETERS: ReadonlyMap<string, readonly string[]> = new Map(Object.entries({
   termAt: ['index'], entryAt: ['index'], entriesFrom: ['index'], discardThrough: ['index'],
   takeSnapshot: ['index'], resetTo: ['index', 'term'],
 }));
-/** A correct solution may have no use for these parameters of the skeleton's methods. */
-const OPTIONAL_PARAMETERS: ReadonlyMap<string, string> = new Map([['restore', 'index']]);
 
-/** @param functionsByName all functions of its file. */
+/** @param functionsByName all functions of its file. A constructor has its class's name. */
 export function findSlip(top: AnyNode, functionsByName: Functions): FoundSlip | undefined {
   const nodes = nodesIn(top);
   const empty = nodes.find(isEmpty);
-  return mixedUnits(nodes, functionsByName) ?? selfComparison(nodes) ?? unusedName(nodes, top) ??
-    missingAwait(nodes, functionsByName) ?? (empty && {kind: 'empty', names: [], node: empty});
+  return mixedUnits(nodes, functionsByName) ?? selfComparison(nodes) ??
+    idleVariable(top, [...functionsByName.values()]) ?? missingAwait(nodes, functionsByName) ??
+    (empty && {kind: 'empty', names: [], node: empty});
 }
 
 function mixedUnits(nodes: readonly AnyNode[], functionsByName: Functions): FoundSlip | undefined {
   return nodes.flatMap(node => pairedNames(node, functionsByName).filter(names => {
-    const [one, other] = names.map(name => UNITS.findIndex(unit => unit.test(name)));
+    const [one, other] = names.map(name => name.replace(QUALIFIER, ''))
+      .map(name => UNITS.findIndex(unit => unit.test(name)));
     return one !== other && one !== -1 && other !== -1;
   }).map((names): FoundSlip => ({kind: 'mixed', names, node})))[0];
 }
 
 /** Lists the pairs of names that a node compares, assigns or passes to each other. */
 function pairedNames(node: AnyNode, functionsByName: Functions): readonly (readonly string[])[] {
-  const pair = (...two: AnyNode[]): readonly (readonly string[])[] => [two.map(mainName)];
+  const pairsWith = (name: string, value: AnyNode): readonly (readonly string[])[] =>
+    candidatesIn(value).map(one => [name, mainName(one)]);
+  const pair = (one: AnyNode, other: AnyNode): readonly (readonly string[])[] =>
+    pairsWith(mainName(one), other);
   switch (node.type) {
     case 'BinaryExpression':
       return COMPARISON.test(node.operator) ? pair(node.left, node.right) : [];
     case 'AssignmentExpression': return pair(node.left, node.right);
     case 'Property': return node.computed ? [] : pair(node.key, node.value);
     case 'VariableDeclarator': return node.init ? pair(node.id, node.init) : [];
-    case 'CallExpression': {
+    case 'CallExpression': case 'NewExpression': {
       const name = mainName(node.callee);
       const parameters = GIVEN_PARAMETERS.get(name) ??
         functionsByName.get(name)?.params.map(mainName) ?? [];
-      return node.arguments.map((given, n) => [parameters[n] ?? '', mainName(given)]);
+      return node.arguments.flatMap((given, n) => pairsWith(parameters[n] ?? '', given));
     }
     default: return [];
   }
+}
+
+/** The value of `Math.max(a, b)` is `a` or `b`. */
+function candidatesIn(value: AnyNode): readonly AnyNode[] {
+  const isChoice = value.type === 'CallExpression' && /^(?:min|max)$/.test(mainName(value.callee));
+  return isChoice ? value.arguments : [value];
 }
 
 function selfComparison(nodes: readonly AnyNode[]): FoundSlip | undefined {
@@ -85,34 +99,6 @@ function returnsPromise(called: FunctionNode | undefined): boolean {
   const last = body.type === 'BlockStatement' ? body.body.at(-1) : body;
   const value = last?.type === 'ReturnStatement' ? last.argument : last;
   return called.async || value?.type === 'NewExpression' && mainName(value.callee) === 'Promise';
-}
-
-/**
- * A name that begins with `_` is unused on purpose. The name in `const help = () => …` is used
- * outside of that function.
- */
-function unusedName(nodes: readonly AnyNode[], top: AnyNode): FoundSlip | undefined {
-  const optional = top.type === 'MethodDefinition' && OPTIONAL_PARAMETERS.get(mainName(top.key));
-  const declared = nodes.flatMap((node): readonly AnyNode[] => (
-    isFunction(node) ? node.params : node.type === 'VariableDeclarator' ? [node.id] : []
-  )).flatMap(variablesIn);
-  const notRead = new Set([...declared, ...nodes.flatMap(node => labelOrTarget(node) ?? [])]);
-  const read = new Set(nodes
-    .filter(node => node.type === 'Identifier' && !notRead.has(node)).map(mainName));
-  const own = top.type === 'VariableDeclarator' && top.id;
-  const node = declared.filter(one => one !== own && mainName(one) !== optional)
-    .find(one => !read.has(mainName(one)) && !mainName(one).startsWith('_'));
-  return node && {kind: 'unused', names: [mainName(node)], node};
-}
-
-function labelOrTarget(node: AnyNode): AnyNode | undefined {
-  switch (node.type) {
-    case 'MemberExpression': return node.computed ? undefined : node.property;
-    case 'Property': case 'MethodDefinition':
-      return node.computed || node.key === node.value ? undefined : node.key;
-    case 'AssignmentExpression': return node.operator === '=' ? node.left : undefined;
-    default: return undefined;
-  }
 }
 
 /** Whether a function, a branch or a loop does nothing. Constructors and callbacks often do. */

@@ -42,6 +42,7 @@ interface Mark {
 export class WatchedCode {
   private readonly marks: Mark[] = [];
   private readonly inserts: TextEdit[] = [];
+  private readonly constructorsByClass = new Map<string, FunctionNode>();
 
   /** @param first the number of its first mark. */
   constructor(private readonly code: string, private readonly first: number) {
@@ -52,9 +53,10 @@ export class WatchedCode {
   statements(): readonly Omit<WatchedStatement, 'file'>[] {
     const lineAt = sourceLines(this.code);
     const lineOf = ({loc}: AnyNode): number | null => (loc == null ? null : lineAt(loc.start));
-    const functionsByName = new Map([...new Set(this.marks.map(({inside}) => inside))]
+    const functionsByName = new Map<string, FunctionNode>([...new Set(this.marks.map(({inside}) => inside))]
       .flatMap(({name, node}) => [node, ...childNodes(node)].filter(isFunction).slice(0, 1)
-        .map(found => [name, found] as const)));
+        .map((found): [string, FunctionNode] => [name, found]))
+      .filter(([name]) => name !== 'constructor').concat([...this.constructorsByClass]));
     const factsOf = (node: AnyNode): FunctionFacts => {
       const slip = findSlip(node, functionsByName);
       return {
@@ -81,6 +83,11 @@ export class WatchedCode {
   private visit(node: AnyNode, inside: TopFunction | undefined): void {
     const name = inside === undefined ? nameOfTop(node) : '';
     const within = name === '' ? inside : {name, node};
+    if (node.type === 'ClassDeclaration' && node.id !== null) {
+      const found = node.body.body.filter(one => one.type === 'MethodDefinition')
+        .find(({kind}) => kind === 'constructor');
+      if (found !== undefined) this.constructorsByClass.set(node.id.name, found.value);
+    }
     if (within !== undefined) {
       this.markIn(node, within);
       for (const [value, role] of testedValues(node)) this.markValue(value, role, within);

@@ -7,7 +7,10 @@
  * Read next: missing-statements.ts, which ties them up.
  */
 import type {AnyNode, ClassBody, MethodDefinition} from 'acorn';
-import {filledFields, isBlank, isOwnMember, mainName, nodesIn} from '../function-facts';
+import {
+  FILLING_METHODS, READING_MEMBERS, filledFields, isBlank, isEmptyCollection, isOwnMember, mainName,
+  nodesIn,
+} from '../function-facts';
 import {nameOfTop} from '../watched-code';
 import type {ParsedFile} from './parsed-file';
 
@@ -16,10 +19,6 @@ export interface LooseEnd {
   /** The method or the field. */
   readonly name: string;
 }
-
-/** These members of a list, a set or a map put nothing into it. */
-const READS_OR_EMPTIES = new RegExp('^(?:length|size|get|has|keys|values|entries|filter|some|' +
-  'every|find|map|forEach|delete|clear|shift|pop)$');
 
 export class ClassMembers {
   readonly methods: readonly MethodDefinition[];
@@ -88,9 +87,9 @@ export class ClassMembers {
     const {file, nodes} = this;
     const first = this.valuesByField.get(field);
     const firstText = first === undefined ? '' : file.source(first);
-    const isCollection = /^(?:new (?:Map|Set)\(\)|\[\])$/.test(firstText);
+    const isCollection = first !== undefined && isEmptyCollection(first);
     const startsEmpty = first === undefined || isCollection || isBlank(first) ||
-      /^-(?:1|Infinity)$/.test(firstText);
+      /^(?:-1|-Infinity|new \w+Array\(0?\))$/.test(firstText);
     const uses = this.usesOf(field).filter(one => file.parentOf(one).type !== 'PropertyDefinition');
     const isFilled = nodes.filter(({type}) => /(?:Statement|ArrowFunctionExpression)$/.test(type))
       .some(one => filledFields(one).includes(field));
@@ -110,19 +109,32 @@ export class ClassMembers {
     const user = this.file.parentOf(member);
     if (!isOwnMember(member)) return false;
     if (user.type === 'AssignmentExpression') return user.left === member;
-    return user.type === 'MemberExpression' ? READS_OR_EMPTIES.test(mainName(user))
+    return user.type === 'MemberExpression' ? READING_MEMBERS.test(mainName(user))
       : user.type === 'SpreadElement' || user.type === 'ForOfStatement';
   }
 
-  /** Methods assign the field, and do nothing else with it. */
+  /** Methods assign the field or put values into it, and do nothing else with it. */
   private isUnread(field: string): boolean {
     const {file} = this;
     const users = this.usesOf(field).map(name => file.parentOf(name)).filter(isOwnMember)
       .map(member => [member, file.parentOf(member)] as const);
     return users.length > 0 && this.usesOf(field).length === users.length + 1 &&
-      users.every(([member, user]) => user.type === 'AssignmentExpression' &&
-        user.operator === '=' && user.left === member) &&
+      users.every(([member, user]) => this.onlyWrites(user, member)) &&
       users.some(([member]) => nameOfTop(file.topOf(member)) !== 'constructor');
+  }
+
+  private onlyWrites(user: AnyNode, member: AnyNode): boolean {
+    const {file} = this;
+    const isStatement = (node: AnyNode): boolean =>
+      file.parentOf(node).type === 'ExpressionStatement';
+    if (user.type === 'AssignmentExpression') {
+      return user.left === member && (user.operator === '=' || isStatement(user));
+    }
+    if (user.type === 'UpdateExpression') return isStatement(user);
+    const first = this.valuesByField.get(mainName(member));
+    return first !== undefined && isEmptyCollection(first) && user.type === 'MemberExpression' &&
+      !user.computed && isStatement(file.parentOf(user)) &&
+      (FILLING_METHODS.test(mainName(user)) || /^(?:clear|delete)$/.test(mainName(user)));
   }
 
   private holdsTimer(field: string): boolean {

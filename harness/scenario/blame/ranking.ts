@@ -40,6 +40,9 @@ const FEW_FAILURES_MAX = 2;
 
 const SLIP_TEXTS: Readonly<Record<Slip['kind'], (names: readonly string[]) => string>> = {
   unused: ([name]) => `declares ${name}, which is never used`,
+  unread: ([name]) => `declares ${name}, whose value is never read`,
+  unchanged: ([name]) => `declares ${name} with let, and nothing ever changes it`,
+  unfilled: ([name]) => `declares ${name}, and nothing ever puts a value into it`,
   empty: () => 'begins a block that does nothing',
   mixed: ([one, other]) => `mixes ${one} with ${other}`,
   same: ([name]) => `has ${name} on both sides of an operator`,
