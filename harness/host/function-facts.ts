@@ -9,7 +9,7 @@ import type {AnyNode, Function as FunctionNode} from 'acorn';
 export const FILLING_METHODS = /^(?:set|add|push|unshift)$/;
 /** These members of a list, a set or a map put nothing into it. */
 export const READING_MEMBERS = new RegExp('^(?:length|size|get|has|includes|keys|values|entries|' +
-  'filter|some|every|find|map|forEach|slice|delete|clear|shift|pop)$');
+  'filter|some|every|find|map|forEach|slice|reduce|delete|clear|shift|pop)$');
 
 /** No tree is ever changed, and most nodes are visited dozens of times. */
 const childrenByNode = new WeakMap<AnyNode, readonly AnyNode[]>();
@@ -102,6 +102,12 @@ export function filledFields(statement: AnyNode): readonly string[] {
   return distinct(nodesIn(statement, ({type}) => !type.endsWith('Statement'))
     .flatMap(node => filledTarget(node) ?? [])
     .map(target => nodesIn(target).find(isOwnMember) ?? target)
+    .filter(({type}) => type === 'MemberExpression').map(mainName));
+}
+
+/** Lists every field on the way to a filled place: `peer` and `n` for `this.peer.n++`. */
+export function fieldsOnFilledPaths(nodes: readonly AnyNode[]): ReadonlySet<string> {
+  return new Set(nodes.flatMap(node => filledTarget(node) ?? []).flatMap(target => nodesIn(target))
     .filter(({type}) => type === 'MemberExpression').map(mainName));
 }
 

@@ -53,10 +53,11 @@ export class WatchedCode {
   statements(): readonly Omit<WatchedStatement, 'file'>[] {
     const lineAt = sourceLines(this.code);
     const lineOf = ({loc}: AnyNode): number | null => (loc == null ? null : lineAt(loc.start));
-    const functionsByName = new Map<string, FunctionNode>([...new Set(this.marks.map(({inside}) => inside))]
+    const functionsByName = new Map([...new Set(this.marks.map(({inside}) => inside))]
+      .filter(({name}) => name !== 'constructor')
       .flatMap(({name, node}) => [node, ...childNodes(node)].filter(isFunction).slice(0, 1)
-        .map((found): [string, FunctionNode] => [name, found]))
-      .filter(([name]) => name !== 'constructor').concat([...this.constructorsByClass]));
+        .map((found): readonly [string, FunctionNode] => [name, found]))
+      .concat([...this.constructorsByClass]));
     const factsOf = (node: AnyNode): FunctionFacts => {
       const slip = findSlip(node, functionsByName);
       return {

@@ -8,16 +8,18 @@
  */
 import type {AnyNode, ClassBody, MethodDefinition} from 'acorn';
 import {
-  FILLING_METHODS, READING_MEMBERS, filledFields, isBlank, isEmptyCollection, isOwnMember, mainName,
-  nodesIn,
+  FILLING_METHODS, filledFields, isBlank, isEmptyCollection, isOwnMember, mainName, nodesIn,
 } from '../function-facts';
 import {nameOfTop} from '../watched-code';
 import type {ParsedFile} from './parsed-file';
+import {leavesEmpty} from './record-fields';
 
 export interface LooseEnd {
   readonly kind: 'uncalled' | 'unfilled' | 'unstopped' | 'unread';
   /** The method or the field. */
   readonly name: string;
+  /** True for a field of a plain record. */
+  readonly isOfRecord?: boolean;
 }
 
 export class ClassMembers {
@@ -103,14 +105,9 @@ export class ClassMembers {
       isOwnMember(this.file.parentOf(name));
   }
 
-  /** A collection that gets another name, or is passed on, may be filled there. */
   private leavesCollectionEmpty(name: AnyNode): boolean {
     const member = this.file.parentOf(name);
-    const user = this.file.parentOf(member);
-    if (!isOwnMember(member)) return false;
-    if (user.type === 'AssignmentExpression') return user.left === member;
-    return user.type === 'MemberExpression' ? READING_MEMBERS.test(mainName(user))
-      : user.type === 'SpreadElement' || user.type === 'ForOfStatement';
+    return isOwnMember(member) && leavesEmpty(member, this.file);
   }
 
   /** Methods assign the field or put values into it, and do nothing else with it. */

@@ -4,7 +4,7 @@
  * Promises: edits come from the student's own code and from JavaScript, never from the reference.
  * Read next: scenario/repair/repair-search.ts, which tries them.
  */
-import type {AnyNode, BinaryExpression, CallExpression, LogicalExpression} from 'acorn';
+import type {AnyNode, BinaryExpression, CallExpression, Literal, LogicalExpression} from 'acorn';
 import {isFunction, mainName, nodesIn} from '../function-facts';
 import type {TextEdit} from '../watched-code';
 import {KnownValues, mayBeAlike} from './known-values';
@@ -13,7 +13,7 @@ import type {Probes} from './probes';
 
 /** statement-ideas.ts lists the first two kinds, and condition-edits.ts the last three. */
 export const EDIT_KINDS = [
-  'loose end', 'insertion', 'exchange', 'adjustment', 'move', 'removal',
+  'loose end', 'insertion', 'exchange', 'reversal', 'adjustment', 'move', 'removal',
   'condition', 'clause', 'blocker',
 ] as const;
 
@@ -22,6 +22,8 @@ export interface Edit extends TextEdit {
   readonly kind: (typeof EDIT_KINDS)[number];
   /** How likely it is, compared with the function's other edits of its kind. */
   readonly weight: number;
+  /** How often an added statement would have run in the failures. */
+  readonly visits?: number;
 }
 
 export function isInsertion(kind: Edit['kind']): boolean {
@@ -32,8 +34,8 @@ const OTHER_OPERATORS: Readonly<Record<string, readonly string[]>> = {
   '<': ['<=', '>='], '<=': ['<', '>'], '>': ['>=', '<='], '>=': ['>', '<'],
   '===': ['!=='], '!==': ['==='], '+': ['-'], '-': ['+'], '||': ['??', '&&'], '&&': ['||'],
 };
-/** A name has many alternatives and an operator has few, so each of these is more likely. */
-const OPERATOR_WEIGHT = 2;
+/** A name has many alternatives and a count's first value has one, so that is more likely. */
+const LITERAL_WEIGHT = 2;
 /** Students make some mistakes often, such as `<` for `<=`, or a missing `await`. */
 const LIKELY_WEIGHT = 8;
 const BOUND_WEIGHT = 0.5;
@@ -45,12 +47,12 @@ const KEEPS_VALUE = /^(?:AssignmentExpression|ReturnStatement|Property|VariableD
 export class FunctionEdits {
   readonly all: Edit[] = [];
   private readonly known: KnownValues;
-  /** Fields that the class assigns and never reads, as 'this.first'. */
+  /** Fields that a class of the file assigns and never reads, as 'this.first'. */
   private readonly unread: readonly string[];
 
   constructor(top: AnyNode, private readonly file: ParsedFile, private readonly probes: Probes) {
     this.known = new KnownValues(top, file, probes);
-    this.unread = file.looseEndsAround(top).filter(({kind}) => kind === 'unread')
+    this.unread = file.looseEnds.filter(({kind}) => kind === 'unread')
       .map(({name}) => `this.${name}`);
     // The text of an error fails no test.
     const nodes = [...new Set(nodesIn(top, ({type}) => type !== 'ThrowStatement'))];
@@ -58,6 +60,7 @@ export class FunctionEdits {
       this.editSyntax(node);
       this.editValue(node);
     }
+    for (const node of nodes.filter(one => one.type === 'Literal')) this.editLiteral(node);
   }
 
   private editSyntax(node: AnyNode): void {
@@ -100,6 +103,16 @@ export class FunctionEdits {
     }
   }
 
+  /** A count may begin at the wrong number, and a flag may get the wrong value. */
+  private editLiteral(node: Literal): void {
+    const {value} = node;
+    const parent = this.file.parentOf(node);
+    const isStored = KEEPS_VALUE.test(parent.type) || parent.type === 'CallExpression';
+    if (!isStored || !this.probes.mayHaveRun(node)) return;
+    if (typeof value === 'boolean') this.add(node, String(!value), 'reversal');
+    if (value === 0 || value === 1) this.add(node, String(1 - value), 'exchange', LITERAL_WEIGHT);
+  }
+
   /** Each statement with an effect is moved past a few of its neighbours, in both directions. */
   private moveStatements(statements: readonly AnyNode[]): void {
     const isMovable = ({type}: AnyNode): boolean => /^(?:Expression|If|For)/.test(type);
@@ -137,8 +150,9 @@ export class FunctionEdits {
     for (const operator of OTHER_OPERATORS[node.operator] ?? []) {
       if (operator === '??' && isTruthValue) continue;
       const isOffByOne = /^[<>]/.test(operator) && operator[0] === node.operator[0];
-      const weight = isOffByOne ? LIKELY_WEIGHT : OPERATOR_WEIGHT;
-      this.add(node, `(${left} ${operator} ${right})`, 'exchange', weight);
+      const text = `(${left} ${operator} ${right})`;
+      if (isOffByOne || operator === '??') this.add(node, text, 'exchange', LIKELY_WEIGHT);
+      else this.add(node, text, 'reversal');
     }
     if (/^[-+]$/.test(node.operator)) this.add(node, left!, 'adjustment');
     if (!/^(?:&&|\|\|)$/.test(node.operator)) return;
@@ -165,8 +179,8 @@ export class FunctionEdits {
     const [kinds, parent] = [probes.kindsOf(value), file.parentOf(node)];
     const isObject = parent.type === 'MemberExpression' && !parent.computed;
     for (const name of locals.filter(one => one !== node.name)) {
-      const fields = isObject ? known.fieldsOfLocal(name) : [];
-      const lacksField = fields.length > 0 && !fields.includes(mainName(parent));
+      const fields = known.fieldsOfLocal(name);
+      const lacksField = isObject && fields.size > 0 && !fields.has(mainName(parent));
       if (!lacksField && mayBeAlike(kinds, known.kindsOfLocal(name))) this.add(node, name);
     }
     if (node !== value || !kinds.has('number')) return;

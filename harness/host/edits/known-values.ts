@@ -53,9 +53,9 @@ export class KnownValues {
     return new Set(this.valuesOfLocal(name, within).flatMap(one => [...this.probes.kindsOf(one)]));
   }
 
-  /** Lists the fields of the objects in a local variable. Empty if the code reads none of them. */
-  fieldsOfLocal(name: string): readonly string[] {
-    return this.valuesOfLocal(name).flatMap(one => [...this.probes.fieldsOf(one).keys()]);
+  /** The kinds of the fields of a local variable's objects. Empty if the code reads no field. */
+  fieldsOfLocal(name: string): ReadonlyMap<string, string | undefined> {
+    return new Map(this.valuesOfLocal(name).flatMap(one => [...this.probes.fieldsOf(one)]));
   }
 
   private valuesOfLocal(name: string, within = this.top): readonly AnyNode[] {

@@ -21,6 +21,8 @@ interface Gap {
 
 /** A sum or a flag is usually updated after the work that it records. */
 const END_FACTOR = 2;
+/** It is small, so that it only orders the places of one statement. */
+const RARITY_EXPONENT = 0.03;
 const JUMP = /^(?:Return|Break|Continue|Throw)Statement$/;
 
 export class MissingStatements {
@@ -41,11 +43,14 @@ export class MissingStatements {
       const line = file.lineOf(gap.after[0] ?? gap.before.at(-1) ?? gap.block);
       const present = [...gap.before, ...gap.after]
         .map(node => file.source(node).replace(/\s+/g, ' '));
+      const visits = this.probes.visitsOf(gap.after[0] ?? gap.before.at(-1) ?? gap.block);
+      const factorOf = (kind: Edit['kind']): number =>
+        (kind === 'loose end' && gap.after.length === 0 ? END_FACTOR : 1) * rarity(visits);
       return this.ideas.at(file.localsAt(gap.block, gap.at))
         .filter(idea => !present.includes(idea.text) && this.fits(idea, gap))
         .map(({text, kind, weight}) => ({
-          at: gap.at, text: ` ${text} `, order: 0, line, kind,
-          weight: kind === 'loose end' && gap.after.length === 0 ? END_FACTOR * weight : weight,
+          at: gap.at, text: ` ${text} `, order: 0, line, kind, visits,
+          weight: factorOf(kind) * weight,
         }));
     });
   }
@@ -66,8 +71,10 @@ export class MissingStatements {
    * Most places in a block would do the same. A guard stands before the block's first effect. Any
    * other statement stands at the block's end, before the first one that may depend on it, or
    * before the first one that may return. A loose end is tried before each dependent statement.
+   * One more place is behind the last statement that may return.
    */
-  private fits({text, kind}: StatementIdea, {before, after: [next]}: Gap): boolean {
+  private fits({text, kind}: StatementIdea, {before, after}: Gap): boolean {
+    const [next] = after;
     const isDeclaration = ({type}: AnyNode): boolean => type === 'VariableDeclaration';
     if (text.endsWith('return;')) {
       return next !== undefined && !isDeclaration(next) && !JUMP.test(next.type) &&
@@ -79,7 +86,14 @@ export class MissingStatements {
       wordsInNode(node).some(word => names.includes(word));
     const mayLeave = (node: AnyNode): boolean =>
       nodesIn(node, inner => !isFunction(inner)).some(({type}) => type === 'ReturnStatement');
+    const isBehindGuards = before.length > 0 && mayLeave(before.at(-1)!) && !after.some(mayLeave);
+    if (isBehindGuards && after.some(mayDepend)) return true;
     return (kind === 'loose end' || !before.some(mayDepend)) &&
       (mayDepend(next) || mayLeave(next) && !before.some(mayLeave));
   }
+}
+
+/** If a statement helps at several places, the one that runs least is most often its own. */
+function rarity(visits: number): number {
+  return (visits + 1) ** -RARITY_EXPONENT;
 }

@@ -18,6 +18,7 @@ import {nameOfTop, parseCompiled, withEdits} from '../watched-code';
 import type {TextEdit} from '../watched-code';
 import {ClassMembers} from './class-members';
 import type {LooseEnd} from './class-members';
+import {unfilledRecordFields} from './record-fields';
 
 export type EditedFile = Omit<Patch, 'probes'>;
 
@@ -35,6 +36,8 @@ export class ParsedFile {
   readonly nodes: readonly AnyNode[];
   private readonly counters: readonly Counter[];
   private readonly membersByClass = new Map<AnyNode, ClassMembers>();
+  /** Functions that nothing calls, and fields of records that nothing fills. */
+  private readonly ownEnds: readonly LooseEnd[];
 
   constructor(private readonly path: string, compiled: string) {
     this.code = withoutSourceMap(compiled);
@@ -44,6 +47,7 @@ export class ParsedFile {
       for (const child of childNodes(node)) this.parents.set(child, node);
     }
     this.counters = this.nodes.flatMap(node => [...counterIn(node), ...this.sizeCheckIn(node)]);
+    this.ownEnds = this.findOwnEnds();
   }
 
   /** The names and strings in its code. */
@@ -70,14 +74,15 @@ export class ParsedFile {
       .map(([, own, exported]) => own ?? exported!);
   }
 
-  /** Lists the loose ends of a function's class, and the file's functions that nothing calls. */
+  /** The loose ends of all its classes, and its own. */
+  get looseEnds(): readonly LooseEnd[] {
+    const bodies = this.nodes.filter(({type}) => type === 'ClassBody');
+    return [...bodies.flatMap(body => this.classAround(body)!.looseEnds), ...this.ownEnds];
+  }
+
+  /** Lists the loose ends of a function's class, and the file's own. */
   looseEndsAround(top: AnyNode): readonly LooseEnd[] {
-    const uncalled = this.topFunctions.map(nameOfTop).filter(name =>
-      this.nodes.filter(one => one.type === 'Identifier' && one.name === name).length === 1);
-    return [
-      ...this.classAround(top)?.looseEnds ?? [],
-      ...uncalled.map((name): LooseEnd => ({kind: 'uncalled', name})),
-    ];
+    return [...this.classAround(top)?.looseEnds ?? [], ...this.ownEnds];
   }
 
   /** The line of the .ts file. */
@@ -139,6 +144,16 @@ export class ParsedFile {
     const counters = this.counters.filter(one => !edits.some(edit =>
       edit.at < one.bodyAt && one.bodyAt < (edit.until ?? edit.at)));
     return {file: this.path, code: withEdits(this.code, [...counters, ...edits])};
+  }
+
+  private findOwnEnds(): readonly LooseEnd[] {
+    const uncalled = this.topFunctions.map(nameOfTop).filter(name =>
+      this.nodes.filter(one => one.type === 'Identifier' && one.name === name).length === 1);
+    return [
+      ...uncalled.map((name): LooseEnd => ({kind: 'uncalled', name})),
+      ...unfilledRecordFields(this)
+        .map((name): LooseEnd => ({kind: 'unfilled', name, isOfRecord: true})),
+    ];
   }
 
   private sizeCheckIn(node: AnyNode): readonly Counter[] {

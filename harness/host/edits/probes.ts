@@ -75,6 +75,14 @@ export class Probes {
     return hasValue ? this.ranInAll(node) : isFunction(parent) || this.mayHaveRun(parent);
   }
 
+  /** Counts how often a statement has begun in the probed runs. */
+  visitsOf(node: AnyNode): number {
+    const first = nodesIn(node, inner => !isFunction(inner)).find(one => isValue(one, this.file));
+    if (first !== undefined) return this.probesByNode.get(first)?.visits ?? 0;
+    const parent = this.file.parentOf(node);
+    return isFunction(parent) ? 0 : this.visitsOf(parent);
+  }
+
   kindsOf(node: AnyNode): Kinds {
     return this.probesByNode.get(node)?.kinds ?? new Set();
   }

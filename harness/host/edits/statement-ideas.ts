@@ -8,7 +8,9 @@
  * Read next: missing-statements.ts, which finds places for them; class-members.ts.
  */
 import type {AnyNode, Function as FunctionNode} from 'acorn';
-import {isFunction, isOwnMember, mainName, nodesIn, wordsInNode} from '../function-facts';
+import {
+  fieldsOnFilledPaths, isBlank, isFunction, isOwnMember, mainName, nodesIn, wordsInNode,
+} from '../function-facts';
 import {nameOfTop} from '../watched-code';
 import type {ClassMembers, LooseEnd} from './class-members';
 import {KnownValues, mayBeAlike, usesVariable, withVariableRenamed} from './known-values';
@@ -82,6 +84,7 @@ export class StatementIdeas {
       ...weighted(this.copies(locals), WEIGHTS.copy),
       ...weighted(this.guards(), WEIGHTS.guard),
       ...weighted(fields.flatMap(one => this.reset(one) ?? []), WEIGHTS.oftenForgotten),
+      ...weighted(this.resetsOfRecords(locals), WEIGHTS.oftenForgotten),
     ];
     return ideas.filter(({text}, n) => ideas.findIndex(other => other.text === text) === n)
       .filter(({text, kind}) => !this.isQuery || kind === 'loose end' || text.endsWith('return;'));
@@ -141,9 +144,32 @@ export class StatementIdeas {
     return isUsed && text !== undefined ? `this.${field}${text};` : undefined;
   }
 
-  private tyingUp({kind, name}: LooseEnd, locals: readonly string[]): readonly string[] {
+  /** A function that resets one field of a record, such as `peer.queue`, may lack another one. */
+  private resetsOfRecords(locals: readonly string[]): readonly string[] {
+    const {file, known} = this;
+    const filled = fieldsOnFilledPaths(file.nodes);
+    const records = this.nodes.flatMap(node => (node.type === 'AssignmentExpression' &&
+      node.left.type === 'MemberExpression' && isBlank(node.right) ? [node.left.object] : []))
+      .map(node => file.source(node)).filter(name => locals.includes(name));
+    return [...new Set(records)].flatMap(record => [...known.fieldsOfLocal(record)]
+      .filter(([field, kind = '']) => filled.has(field) && kind in RESETS_BY_KIND)
+      .map(([field, kind = '']) => `${record}.${field}${RESETS_BY_KIND[kind]};`));
+  }
+
+  private tyingUp(
+    {kind, name, isOfRecord}: LooseEnd, locals: readonly string[],
+  ): readonly string[] {
     if (kind === 'unstopped') return [`clearTimeout(this.${name});`];
-    if (kind === 'unfilled') return this.fillings(name, locals);
+    if (isOfRecord === true) {
+      return locals.flatMap(record => {
+        const fields = this.known.fieldsOfLocal(record);
+        return fields.has(name) ? this.fillings(`${record}.${name}`, fields.get(name), locals) : [];
+      });
+    }
+    if (kind === 'unfilled') {
+      return this.fillings(`this.${name}`, this.known.kindsByField.get(name), locals);
+    }
+    if (kind === 'unread') return this.drainings(name);
     const uncalled = this.callables
       .filter(one => this.looseEnds.some(end => end.name === one.name));
     const method = uncalled.find(one => one.name === name);
@@ -156,6 +182,13 @@ export class StatementIdeas {
       ...actions.map(action => `if (${test}) ${action};`),
       `if (${test}) return;`, `if (!${test}) return;`,
     ]);
+  }
+
+  /** A list that nothing reads may have been meant for a function with one parameter. */
+  private drainings(field: string): readonly string[] {
+    if (this.known.kindsByField.get(field) !== 'Array') return [];
+    return this.callables.filter(({node}) => node.params.length === 1)
+      .map(({callee}) => `for (const $item of this.${field}.splice(0)) ${callee}($item);`);
   }
 
   /** Parameters get the local variables of the same names. A single one may get any other. */
@@ -176,22 +209,27 @@ export class StatementIdeas {
       .map(kind => `${target} += ${name}${kind === 'number' ? '' : '.length'};`));
   }
 
-  private fillings(field: string, locals: readonly string[]): readonly string[] {
-    const [target, kind] = [`this.${field}`, this.known.kindsByField.get(field)];
+  private fillings(
+    target: string, kind: string | undefined, locals: readonly string[],
+  ): readonly string[] {
     const wanted: Kinds = new Set(kind === undefined ? [] : [kind]);
-    const lists = this.members?.fields
-      .filter(other => other !== field && this.known.kindsByField.get(other) === 'Array') ?? [];
+    const lists = this.members?.fields.filter(other =>
+      `this.${other}` !== target && this.known.kindsByField.get(other) === 'Array') ?? [];
     const assigned = locals.filter(name => mayBeAlike(wanted, this.known.kindsOfLocal(name)))
       .map(name => `${target} = ${name};`);
     switch (kind) {
       case 'boolean': return [`${target} = true;`];
-      case 'number': return [`${target}++;`, ...assigned, ...this.sums(target, locals)];
+      case 'number':
+        return [
+          `${target}++;`, `${target} = Date.now();`, ...assigned, ...this.sums(target, locals),
+        ];
       case 'Set': return locals.map(name => `${target}.add(${name});`);
       case 'Map':
         return locals.slice(1).map((value, n) => `${target}.set(${locals[n]}, ${value});`);
       case 'Array':
         return [
           ...lists.map(other => `${target} = this.${other};`),
+          ...lists.map(other => `${target}.push(...this.${other});`),
           ...locals.map(name => `${target}.push(${name});`),
         ];
       default: return assigned;

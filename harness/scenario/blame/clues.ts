@@ -30,6 +30,8 @@ export const WEIGHTS = {
   keyword: 1.6,
   /** It uses a name that the failure's text mentions, and few other functions do. */
   mentioned: 2.7,
+  /** The cause names it first, and the hint mentions a setting that no code uses. */
+  lacksSetting: 2,
   /** A block of it ran in all failures, and in few tests that passed. */
   rareBlock: 1.9,
   stuckResult: 3.3,
@@ -78,6 +80,8 @@ export class ClueFinder {
       keyword: this.mean(({keywords}) =>
         keywords.some(word => word.split('.').every(name => one.words.has(name)))),
       mentioned: this.mean(({mentions}) => this.mentionShare(one, mentions)),
+      lacksSetting: Number(duties.some(({hasOrigin, named, unusedSetting}) =>
+        hasOrigin && named[0] === one && unusedSetting !== undefined)),
       rareBlock: -Math.log(3 + coverage.fewestPasses(one)),
       stuckResult: Number(coverage.hasStuckResult(one)),
       stuckCondition: Number(coverage.stuckLines(one).length > 0),

@@ -23,12 +23,15 @@ export interface Duty {
   readonly keywords: readonly string[];
   /** The names from code that the claim, the cause and the hint contain. */
   readonly mentions: readonly string[];
+  /** One of these that is a setting, and that no function of the lab uses. */
+  readonly unusedSetting: string | undefined;
 }
 
 /** Calls in a claim, and a function that begins it. */
 const CALLED = /\w+(?=\()|^[a-z]+[A-Z]\w+/g;
 /** Names in a text: `leaderHint`, `close()` and the `read` of `raft.read`. */
 const CODE_NAMES = /\b[a-z]+[A-Z]\w+|\w+(?=\()|(?<=\w\.)[a-z]\w+/g;
+const SETTING = /(?:Timeout|Interval|reconnect)Ms$|^snapshotBytes$|BytesMax$/;
 
 export function dutyInFailure({parts, tasks, ran}: FailedRun, evidence: Evidence): Duty {
   const {functions, isOfLab} = evidence;
@@ -43,10 +46,14 @@ export function dutyInFailure({parts, tasks, ran}: FailedRun, evidence: Evidence
   const onStack = hasOrigin ? []
     : stack.flatMap(frame => holderOf(frame, functions) ?? []).filter(({file}) => isOfLab(file));
   const text = [claim, origin?.text, origin?.hint ?? parts.hint].join(' ');
+  const mentions = [...new Set(text.match(CODE_NAMES))];
+  const isUsed = (word: string): boolean =>
+    functions.some(({file, words}) => isOfLab(file) && words.has(word));
   return {
     hasOrigin, named, onStack, responsible: withCallees([...named, ...onStack]),
     isLoop: parts.rule === 'finishes-each-input',
-    keywords: keywordsOfRule(parts.rule), mentions: [...new Set(text.match(CODE_NAMES))],
+    keywords: keywordsOfRule(parts.rule), mentions,
+    unusedSetting: mentions.find(word => SETTING.test(word) && !isUsed(word)),
   };
 }
 

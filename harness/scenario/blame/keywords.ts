@@ -25,6 +25,8 @@ const TABLE: readonly Row[] = [
   [['sendHeartbeat'], ['leader-is-never-silent']],
   [['heartbeatIntervalMs'], ['heartbeats-in-time']],
   [['startElection'], ['timeouts-in-range']],
+  [['random', 'electionTimeoutMs'], ['timeouts-are-drawn-anew']],
+  [['servers'], ['sends-nothing-to-itself']],
   [['servers.length'], ['reads-are-confirmed-by-a-majority']],
   [['lastApplied'], ['reads-show-what-was-applied', 'reads-are-forgotten']],
   [['sync'], [

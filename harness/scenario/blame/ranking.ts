@@ -35,8 +35,9 @@ export interface Ranked {
 export const SUSPECTS_MAX = 3;
 const SURE_CHANCE_MIN = 0.7;
 const LISTED_CHANCE_MIN = 0.08;
-/** With so few failures, neither clues nor trial edits are stronger than a cause. */
+/** With so few failures, only a repair that leaves almost no doubt is stronger than a cause. */
 const FEW_FAILURES_MAX = 2;
+const CERTAIN_CHANCE = 0.97;
 
 const SLIP_TEXTS: Readonly<Record<Slip['kind'], (names: readonly string[]) => string>> = {
   unused: ([name]) => `declares ${name}, which is never used`,
@@ -68,7 +69,9 @@ export function suspicionFromAllRuns(evidence: Evidence): Suspicion {
 }
 
 /** @param ranked the most likely first. */
-export function suspicionFromRanking(ranked: readonly Ranked[], evidence: Evidence): Suspicion {
+export function suspicionFromRanking(
+  ranked: readonly Ranked[], evidence: Evidence, {isAfterRepair} = {isAfterRepair: false},
+): Suspicion {
   const [first] = ranked;
   if (first === undefined || ranked[SUSPECTS_MAX - 1]?.chance === first.chance) {
     return {suspects: []};
@@ -79,6 +82,7 @@ export function suspicionFromRanking(ranked: readonly Ranked[], evidence: Eviden
   // The function that the first failure's cause names is always listed. In doubt, so is its task.
   const {hasOrigin, named: [blamed]} = dutyInFailure(evidence.failing[0]!, evidence);
   if (hasOrigin && blamed !== undefined && evidence.failing.length <= FEW_FAILURES_MAX &&
+    !(isAfterRepair && first.chance >= CERTAIN_CHANCE) &&
     !withCallees([blamed]).has(first.suspect)) {
     return {suspects: [...new Set([blamed, ...likely])].slice(0, SUSPECTS_MAX), isUnsure: true};
   }

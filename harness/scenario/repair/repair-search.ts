@@ -50,13 +50,16 @@ const EVENTS_MAX = 100_000;
 const MENTION_FACTOR = 6;
 /** The edits of one kind in a function share this weight. The weights are set by hand. */
 const WEIGHTS_BY_KIND: Readonly<Record<Edit['kind'], number>> = {
-  'loose end': 0.5, 'exchange': 0.4, 'adjustment': 0.1, 'removal': 0.08, 'insertion': 0.45,
-  'condition': 0.6, 'clause': 0.15, 'blocker': 0.4, 'move': 0.25,
+  'loose end': 0.5, 'exchange': 0.34, 'reversal': 0.15, 'adjustment': 0.1, 'removal': 0.08,
+  'insertion': 0.45, 'condition': 0.6, 'clause': 0.15, 'blocker': 0.4, 'move': 0.25,
 };
 /** No list of edits is complete. The others of a kind have this weight together. */
 const UNLISTED_WEIGHTS: Readonly<Partial<Record<Edit['kind'], number>>> = {
-  insertion: 30, condition: 20, clause: 30, exchange: 4, adjustment: 4,
+  insertion: 30, condition: 20, clause: 30, exchange: 4, reversal: 2, adjustment: 4,
 };
+/** A second repair leaves the first one in doubt if it has this share of its odds. */
+const RIVAL_ODDS_MIN = 0.4;
+const LAST_RIVALS_MAX = 4;
 const REBUILDING_KINDS: readonly Edit['kind'][] = ['insertion', 'removal', 'clause'];
 
 /** Returns the edits that passed the sample of tests in trial-tests.ts, or else the blockers. */
@@ -79,7 +82,8 @@ export async function findRepairs(
     // The clues were fitted to generated mistakes, so a real one is more often in a far suspect.
     const promiseOf = ({chance, share}: Candidate): number => Math.sqrt(chance) * share;
     let waiting = candidates.toSorted((a, b) => promiseOf(b) - promiseOf(a));
-    for (let one = waiting.shift(); one !== undefined && mayGoOn(); one = waiting.shift()) {
+    while (waiting.length > 0 && mayGoOn()) {
+      const one = waiting.shift()!;
       budget.charge(EVENTS_PER_EDIT);
       const edited = one.file.edited([one.edit]);
       if (one.edit.kind === 'blocker') {
@@ -89,17 +93,36 @@ export async function findRepairs(
         waiting = rivalsOf(one, waiting);
       }
     }
+    repairs.push(...await lastRivals(repairs, waiting, {tests, runs}));
     return repairs.length > 0 ? repairs : blockers;
   } finally {
     await runs.close();
   }
 }
 
+/**
+ * The budget may end before a repair's statement is tried in other functions. It would then name a
+ * place by luck, so a few of those edits are still tried on the failures alone.
+ */
+async function lastRivals(
+  repairs: readonly Candidate[], waiting: readonly Candidate[],
+  {tests, runs}: {readonly tests: TrialTests; readonly runs: TrialRuns},
+): Promise<readonly Candidate[]> {
+  const rivals: Candidate[] = [];
+  const alike = waiting.filter(one => repairs.some(repair => isSameStatement(one, repair)));
+  for (const one of alike.slice(0, LAST_RIVALS_MAX)) {
+    if (runs.hasWaited || rivals.some(({suspect}) => suspect === one.suspect)) continue;
+    if (await tests.failuresPass(one.file.edited([one.edit]))) rivals.push(one);
+  }
+  return rivals;
+}
+
 /** Lists the edits that would matter if they were repairs too. */
 function rivalsOf(repair: Candidate, waiting: readonly Candidate[]): Candidate[] {
   const elsewhere = waiting.filter(({suspect}) => suspect !== repair.suspect);
   const alike = elsewhere.filter(one => isSameStatement(one, repair));
-  const strong = elsewhere.filter(one => 2 * oddsAfterRepair(one) > oddsAfterRepair(repair));
+  const strong =
+    elsewhere.filter(one => oddsAfterRepair(one) > RIVAL_ODDS_MIN * oddsAfterRepair(repair));
   return [...new Set([...alike, ...strong])];
 }
 

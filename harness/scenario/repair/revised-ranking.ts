@@ -1,11 +1,11 @@
 /**
  * Revises the chances of the suspects by the trial edits that passed their tests.
  *
- * The constants are set by hand, from how often each kind of repair was in the right function of
- * generated mutants.
+ * The factors of kinds, shares and failures are rounded from a logistic regression on repairs of
+ * mutants, and of mistakes that models planted in their own solutions. The others are set by hand.
  * Promises: without a repair, the order stays as it was. No edit undoes the larger mistakes, so
  * edits that fail say little.
- * Read next: repair-search.ts; after-trial-edits.ts.
+ * Read next: repair-search.ts; conclusion.ts.
  */
 import {isInsertion} from '../../host/edits/function-edits';
 import type {Edit} from '../../host/edits/function-edits';
@@ -14,45 +14,52 @@ import type {Ranked} from '../blame/ranking';
 import type {Candidate} from './repair-search';
 
 /**
- * A repair multiplies its function's odds by this. Adding one to an argument can make up for a
- * mistake in the function that is called. Taking code away, or adding a statement, can often hide a
- * mistake in another function.
+ * A repair multiplies its function's odds by this. Another order, the opposite of a test or a
+ * switched-off guard often only hides a mistake in another function.
  */
 const FACTORS_BY_KIND: Readonly<Record<Edit['kind'], number>> = {
-  'loose end': 50, 'exchange': 55, 'adjustment': 20, 'removal': 20, 'insertion': 20,
-  'condition': 50, 'clause': 10, 'blocker': 8, 'move': 20,
+  'exchange': 220, 'removal': 180, 'clause': 160, 'insertion': 130, 'condition': 90,
+  'adjustment': 80, 'reversal': 40, 'loose end': 35, 'move': 8, 'blocker': 8,
 };
-/** A statement's factor is multiplied by this if it also works in a helper. */
+/** The factors hold for an edit with this share. One that was expected to help counts for more. */
+const USUAL_SHARE = 0.02;
+const SHARE_EXPONENT = 0.6;
+/** A single failure is easily hidden, so its repair counts only this much. */
+const SINGLE_FAILURE_FACTOR = 0.15;
+/** A statement counts this much if it also works in a helper, where it serves all callers. */
 const HELPER_FACTOR = 0.5;
-/** The clues can be wrong altogether, so no repaired function counts as less likely than this. */
-const CHANCE_MIN = 0.05;
-/** A repair also shows that the clues were less certain than they seemed. */
-const CHANCE_EXPONENT = 0.7;
+/** A statement counts for less if it would run over this many times as often as elsewhere. */
+const VISITS_RATIO_MAX = 3;
+/** The clues can be wrong altogether, so each function gets this on top of its chance. */
+const CHANCE_ADDED = 0.01;
 
-export function oddsAfterRepair({chance, edit}: Candidate): number {
-  return Math.max(chance, CHANCE_MIN) ** CHANCE_EXPONENT * FACTORS_BY_KIND[edit.kind];
+export function oddsAfterRepair({chance, edit, share}: Candidate): number {
+  return (chance + CHANCE_ADDED) * FACTORS_BY_KIND[edit.kind] *
+    (share / USUAL_SHARE) ** SHARE_EXPONENT;
 }
 
 export function isSameStatement(one: Candidate, other: Candidate): boolean {
   return isInsertion(one.edit.kind) && one.edit.text === other.edit.text;
 }
 
-/** In a helper, the same statement serves all its callers. */
-function isSameInHelper(one: Candidate, repair: Candidate): boolean {
-  return isSameStatement(one, repair) && one.suspect !== repair.suspect &&
-    withCallees(repair.suspect.callees).has(one.suspect);
-}
-
 export function revisedRanking(
-  ranked: readonly Ranked[], repairs: readonly Candidate[],
+  ranked: readonly Ranked[], repairs: readonly Candidate[], failures: number,
 ): readonly Ranked[] {
   const odds = ranked.map(({suspect, chance}) => {
     const repair = repairs.find(one => one.suspect === suspect);
-    if (repair === undefined) return chance;
-    const isInHelper = repairs.some(other => isSameInHelper(other, repair));
-    return oddsAfterRepair(repair) * (isInHelper ? HELPER_FACTOR : 1);
+    return repair === undefined ? chance + CHANCE_ADDED : oddsAfterRepair(repair) *
+      SINGLE_FAILURE_FACTOR ** (1 / failures) * placeFactor(repair, repairs);
   });
   const total = odds.reduce((sum, one) => sum + one, 0);
   return ranked.map(({suspect}, n) => ({suspect, chance: odds[n]! / total}))
     .sort((a, b) => b.chance - a.chance);
+}
+
+/** Compares a statement's place with the other places at which it works. */
+function placeFactor(repair: Candidate, repairs: readonly Candidate[]): number {
+  const visitsOf = ({edit}: Candidate): number => Math.max(1, edit.visits ?? 1);
+  const others = repairs.filter(one => one !== repair && isSameStatement(one, repair));
+  const helpers = withCallees(repair.suspect.callees);
+  return Math.min(1, ...others.map(one => VISITS_RATIO_MAX * visitsOf(one) / visitsOf(repair))) *
+    (others.some(({suspect}) => helpers.has(suspect)) ? HELPER_FACTOR : 1);
 }

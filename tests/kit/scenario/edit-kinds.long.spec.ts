@@ -48,6 +48,18 @@ const REPAIRS: readonly (readonly [
     COORDINATOR, '< TASK_TIMEOUT_MS', '< nowMs',
   ],
   [
+    'a count that begins at the wrong number', 'exchange', '6', 'read-majority',
+    'reads.ts', 'let followers = 0;', 'let followers = 1;',
+  ],
+  [
+    'a flag with the wrong value', 'reversal', '7d', 'failing-disk-1',
+    'driver.ts', 'this.isOver = true;', 'this.isOver = false;',
+  ],
+  [
+    'a list that nothing fills', 'loose end', '6', 'read',
+    'reads.ts', 'for (const read of this.confirming) this.confirmed.push(read);', '',
+  ],
+  [
     'a function that nothing calls', 'loose end', '10', 'late-reduce',
     COORDINATOR, 'endPhase(coordinator, kind);', '',
   ],

@@ -1,26 +1,11 @@
 /** A loose end is only reported if the sentence about it is true. */
 import {expect} from 'chai';
-import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
-import {ParsedFile} from '../../../harness/host/edits/parsed-file';
+import {withParsedFile} from './small-programs';
 
-/** Each line is one member. The word `private` is only in the written file. */
+/** Each line is one member. */
 function looseEnds(members: readonly string[], after = ''): string {
-  const lines = ['class Server {', ...members, '}', after];
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-loose-'));
-  try {
-    const written = path.join(folder, 'a.ts');
-    fs.writeFileSync(written, lines.join('\r\n'));
-    const mappings = lines.map((_, n) => (n === 0 ? 'AAAA' : 'AACA')).join(';');
-    const map = btoa(JSON.stringify({version: 3, sources: ['a.ts'], names: [], mappings}));
-    const file = new ParsedFile(written, `${lines.join('\n').replaceAll('private ', '')}\n` +
-      `//# sourceMappingURL=data:application/json;base64,${map}`);
-    return file.looseEndsAround(file.nodes.find(({type}) => type === 'ClassBody')!)
-      .map(({kind, name}) => `${kind} ${name}`).join();
-  } finally {
-    fs.rmSync(folder, {recursive: true});
-  }
+  return withParsedFile(['class Server {', ...members, '}', after],
+    file => file.looseEnds.map(({kind, name}) => `${kind} ${name}`).join());
 }
 
 describe('the loose ends of a class', () => {
@@ -68,6 +53,19 @@ describe('the loose ends of a class', () => {
     expect(looseEnds([], helper)).to.equal('uncalled help');
     expect(looseEnds(['start() { setTimeout(help, 1); }'], helper)).to.equal('');
     expect(looseEnds([], `${helper} exports.help = help;`)).to.equal('');
+  });
+
+  it('include a field of a record that the file reads and never fills', () => {
+    const PEER = 'const peer = {queue: [], triedAt: -Infinity, isOpen: false}; peer.isOpen = true;';
+    const among = (uses: string) => looseEnds([], `${PEER} ${uses}`);
+    expect(among('f(peer.triedAt, peer.queue.length);'))
+      .to.equal('unfilled queue,unfilled triedAt');
+    expect(among('this.peer.triedAt = 1;')).to.equal('');
+    expect(among('peer.triedAt = 1; peer.queue.push(1);')).to.equal('');
+    expect(among('f(peer.queue);')).to.equal('');
+    expect(among('f(peer.triedAt, {...peer, triedAt: 1});')).to.equal('');
+    expect(looseEnds([], 'exports.f = () => { return {a: 0, b: 0}; }; x.a = x.b;')).to.equal('');
+    expect(looseEnds([], 'const results = {ok: false}; f(results.ok);')).to.equal('');
   });
 
   it('leave out a public field that other code of the file uses', () => {

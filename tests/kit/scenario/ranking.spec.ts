@@ -4,37 +4,16 @@
  * Read next: harness/scenario/blame/ranking.ts; harness/host/slips.ts.
  */
 import {expect} from 'chai';
-import vm from 'node:vm';
-import {MARKS, Reach, checkWhatRan} from '../../../harness/host/reach';
 import type {TypeErrorPlace} from '../../../harness/scenario/blame/evidence';
-import {functionsOf} from '../../../harness/scenario/blame/functions';
 import {finalSuspicion} from '../../../harness/scenario/blame/suspects';
 import type {RuleId} from '../../../harness/world/lab-failure';
+import {evidenceAgainst} from './small-programs';
 
-/** Runs `answer(1)` as a test that fails and `answer(0)` as one that passes. */
 function blame(
-  lines: readonly string[], rule: RuleId = 'few-effects', origins: readonly string[] = [],
-  typeErrors: readonly TypeErrorPlace[] = [],
+  lines: readonly string[], rule?: RuleId, origins?: readonly string[],
+  typeErrors?: readonly TypeErrorPlace[],
 ): readonly unknown[] {
-  const reach = new Reach();
-  const context = vm.createContext({[MARKS]: reach.marks, disk: {sync: () => undefined}});
-  const mappings = lines.map((_, n) => (n === 0 ? 'AAAA' : 'AACA')).join(';');
-  const map = btoa(JSON.stringify({version: 3, sources: ['a.ts'], names: [], mappings}));
-  const code = `${lines.join('\n')}\n//# sourceMappingURL=data:application/json;base64,${map}`;
-  vm.runInContext(reach.watch('a.ts', code), context);
-  const [failed, passed] = [1, 0].map(given => {
-    reach.nextInput();
-    vm.runInContext(`answer(${given})`, context);
-    return checkWhatRan(JSON.stringify(reach.take()), []);
-  });
-  const {suspects, remark} = finalSuspicion({
-    functions: functionsOf(failed!.statements), passing: [new Set(passed!.ran)],
-    failing: [{
-      ran: new Set(failed!.ran), ranLast: new Set(), group: '', tasks: ['answer'],
-      parts: {kind: 'contract', claim: '', rule, origin: {functions: origins, text: ''}},
-    }],
-    isOfLab: () => true, isOfPart: () => true, typeErrors,
-  });
+  const {suspects, remark} = finalSuspicion(evidenceAgainst(lines, {rule, origins, typeErrors}));
   return [suspects.map(({name}) => name).join(), remark];
 }
 
@@ -115,6 +94,17 @@ describe('a helper without a slip', () => {
     expect(blame([
       'function answer(n) { if (isDue(n)) disk.sync(); }', 'function isDue(n) { return n > 5; }',
     ])).to.deep.equal(['isDue', 'It never returned a true value in the short tests.']);
+  });
+
+  it('comes first if the cause names a string that it compares with', () => {
+    const lines = [
+      'function answer(n) { sort(n); return make(); }', 'function make() { return "sync"; }',
+      'function sort(kind) { return kind === "sync"; }',
+    ];
+    const evidence = evidenceAgainst(lines, {origins: ['a.=sync']});
+    const inFolder = evidence.functions.map(one => ({...one, file: 'skeleton/a.ts'}));
+
+    expect(finalSuspicion({...evidence, functions: inFolder}).suspects[0]?.name).to.equal('sort');
   });
 
   it('comes first if it uses the keyword of the rule', () => {

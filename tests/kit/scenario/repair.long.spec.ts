@@ -1,4 +1,8 @@
-/** A trial edit leads to the line of each kind of small mistake, and harms nothing. */
+/**
+ * A trial edit leads to the line of each kind of small mistake, and harms nothing.
+ *
+ * Read next: conclusion.spec.ts, for what is said once the edits have been tried.
+ */
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -9,7 +13,7 @@ import {Probes} from '../../../harness/host/edits/probes';
 import {nodesIn} from '../../../harness/host/function-facts';
 import {compile, compileAhead, root} from '../../../harness/host/register.js';
 import {Watchdog} from '../../../harness/host/watchdog';
-import {nameOfTop} from '../../../harness/host/watched-code';
+import {WatchedCode, nameOfTop} from '../../../harness/host/watched-code';
 import {filesAskedFor, testsCode} from '../../../harness/scenario/blame/earlier-labs';
 import {isTableOrStory} from '../../../harness/scenario/blame/watched-runs';
 import {findNamed} from '../../../harness/scenario/labs';
@@ -110,42 +114,14 @@ describe('a trial edit', () => {
     });
   }
 
-  const AMBIGUOUS = [
-    ['a reset', '7d', 'driver.ts', 'this.isIdle = false;', ['work', 'take']],
-    [
-      'a call that the hint names', '6', 'timing.ts', 'this.server.startElection();',
-      ['askAgain', 'onElectionTimeout'],
-    ],
-  ] as const;
-  for (const [what, lab, file, statement, functions] of AMBIGUOUS) {
-    it(`lists both functions in which ${what} would help, and names no line`, async () => {
-      const text = changed(fs.readFileSync(pathOf(file), 'utf8'), statement, '');
-      const {named} = await fixFirstFor({file, text}, lab, watchdog);
-
-      expect([named?.place, named?.otherPlaces?.[0]].map(place => place?.split(' ')[0]))
-        .to.deep.equal(functions);
-      expect([named?.isUnsure, named?.remark]).to.deep.equal([true, undefined]);
-    });
-  }
-
-  it('that fails leaves a loose end to be mentioned', async () => {
-    const [file, after] = ['transport.ts', '\n    this.connection = connection;'];
-    const text = changed(fs.readFileSync(pathOf(file), 'utf8'),
-      `if (this.isClosed) {\n      connection.close();\n      return;\n    }${after}`, after);
-    const {named} = await fixFirstFor({file, text}, '7d', watchdog);
-
-    expect([named?.place.split(' ')[0], named?.remark])
-      .to.deep.equal(['opened', 'Nothing ever reads this.isClosed.']);
-  });
-
-  it('that fails leaves a setting of the hint to be mentioned, if no code uses it', async () => {
+  it('lists both functions in which a call from the hint would help, and no line', async () => {
     const file = 'timing.ts';
-    const student = fs.readFileSync(path.join(root, 'tests/kit/mutants/made/fixtures/seen', file));
-    const text = changed(String(student),
-      ' && Date.now() - b.at < this.server.settings.rpcTimeoutMs', '');
+    const text = changed(fs.readFileSync(pathOf(file), 'utf8'), 'this.server.startElection();', '');
     const {named} = await fixFirstFor({file, text}, '6', watchdog);
 
-    expect(named?.remark).to.include('mentions rpcTimeoutMs, which your code for this lab never');
+    expect([named?.place, named?.otherPlaces?.[0]].map(place => place?.split(' ')[0]))
+      .to.deep.equal(['askAgain', 'onElectionTimeout']);
+    expect([named?.isUnsure, named?.remark]).to.deep.equal([true, undefined]);
   });
 
   it('is no repair if it stalls the cluster, so that no test gets to its end', async () => {
@@ -165,17 +141,6 @@ describe('a trial edit', () => {
     const {named} = await fixFirstFor({file, text}, '6', watchdog);
 
     expect(named?.remark ?? '').to.not.include('Look near');
-  });
-
-  it('that fails leaves a type error to decide', async () => {
-    const [file, right] = ['driver.ts', 'this.alarmAtMs !== null && '];
-    const text = changed(fs.readFileSync(pathOf(file), 'utf8'), right, '');
-    const {named} = await fixFirstFor({file, text}, '7d', watchdog);
-
-    expect([named?.place.split(' ')[0], named?.isUnsure, named?.remark]).to.deep.equal([
-      'isDue', undefined,
-      `Line ${lineOf(file, right)} has a type error, and the failed tests ran it.`,
-    ]);
   });
 
   it('that makes up for a mistake elsewhere does not outrank the stack of an error', async () => {
@@ -258,17 +223,18 @@ describe('a trial edit', () => {
     }
   });
 
-  it('finds no loose end in any correct solution', () => {
+  it('finds no loose end, idle variable or mixed unit in any correct solution', () => {
     const folders = ['reference', 'tests/kit/alternatives', 'tests/kit/mutants/made/fixtures'];
     const files = folders.map(folder => path.join(root, folder))
       .flatMap(folder => fs.readdirSync(folder, {recursive: true})
         .map(name => path.join(folder, String(name))))
-      .filter(name => name.endsWith('.ts') && /\bclass /.test(fs.readFileSync(name, 'utf8')));
+      .filter(name => name.endsWith('.ts'));
     compileAhead(files);
     for (const name of files) {
-      const file = new ParsedFile(name, compile(name));
-      expect(file.nodes.filter(({type}) => type === 'ClassBody')
-        .flatMap(body => file.looseEndsAround(body)), name).to.deep.equal([]);
+      const code = compile(name);
+      expect(new ParsedFile(name, code).looseEnds, name).to.deep.equal([]);
+      expect(new WatchedCode(code, 1).statements().map(({facts}) => facts?.slip?.kind ?? '')
+        .filter(kind => /^(?:unread|unchanged|unfilled|mixed)$/.test(kind)), name).to.eql([]);
     }
     expect(files.length).to.be.above(40);
   });

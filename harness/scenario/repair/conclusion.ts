@@ -1,0 +1,122 @@
+/**
+ * Says which function and which line the trial edits point to.
+ *
+ * Promises: the edit is never shown. It does not hide the function that the failure blames.
+ * Read next: revised-ranking.ts; host/edits/class-members.ts, for loose ends.
+ */
+import type {LooseEnd} from '../../host/edits/class-members';
+import {isInsertion} from '../../host/edits/function-edits';
+import type {Edit} from '../../host/edits/function-edits';
+import type {ParsedFile} from '../../host/edits/parsed-file';
+import {dutyInFailure} from '../blame/duties';
+import type {Evidence} from '../blame/evidence';
+import type {SourceFunction} from '../blame/functions';
+import {SUSPECTS_MAX, suspicionFromRanking} from '../blame/ranking';
+import type {Ranked, Suspicion} from '../blame/ranking';
+import {protectedBy} from '../protection';
+import type {Candidate, RepairSearch} from './repair-search';
+import {isSameStatement, revisedRanking} from './revised-ranking';
+
+interface Trials extends Pick<RepairSearch, 'parsed'> {
+  /** The suspects before any edit was tried. */
+  readonly ranked: readonly Ranked[];
+  readonly repairs: readonly Candidate[];
+}
+
+const LOOSE_END_TEXTS: Readonly<Record<LooseEnd['kind'], (name: string) => string>> = {
+  uncalled: name => `Nothing calls ${name}.`,
+  unfilled: field => `Nothing ever puts a value into ${field}.`,
+  unread: field => `Nothing ever reads ${field}.`,
+  unstopped: field => `Nothing stops the timer in ${field}.`,
+};
+/** A statement that works in two functions may belong to either, unless one has this chance. */
+const DECISIVE_CHANCE = 0.85;
+
+/** @param found the suspicion before any edit was tried. */
+export function conclusion(
+  found: Suspicion, evidence: Evidence, {ranked, repairs: all, parsed}: Trials,
+): Suspicion {
+  const repairs = all.filter(({edit}) => edit.kind !== 'blocker' || mayBeBlocked(evidence));
+  const [first] = found.suspects;
+  const chances = revisedRanking(ranked, repairs, evidence.failing.length);
+  const revised = repairs.length === 0 ? found
+    : suspicionFromRanking(chances, evidence, {isAfterRepair: true});
+  const [best] = revised.suspects;
+  if (best === undefined) return revised;
+  const bestRepair = repairs.find(({suspect}) => suspect === best);
+  const isOverruled = first !== undefined && !isSame(first, best);
+  const listed = (...leading: readonly SourceFunction[]): readonly SourceFunction[] =>
+    [...leading, ...repairs.map(({suspect}) => suspect), ...revised.suspects]
+      .filter((one, n, all) => all.findIndex(other => isSame(other, one)) === n)
+      .slice(0, SUSPECTS_MAX);
+  // Many reversed tests get one failure under its bound, or out of its loop.
+  const isWeak = evidence.failing.length === 1 && bestRepair?.edit.kind === 'reversal';
+  if (isOverruled && (isWeak || isBlamedByReport(first, evidence, bestRepair))) {
+    return {...found, suspects: listed(first, best), isUnsure: true};
+  }
+  const worksElsewhere = bestRepair !== undefined &&
+    repairs.some(one => one !== bestRepair && isSameStatement(one, bestRepair));
+  const isUnsure =
+    revised.isUnsure === true || worksElsewhere && chances[0]!.chance < DECISIVE_CHANCE;
+  // In doubt, only an exchange gives a line. The other kinds too often point to correct code.
+  const hasLine = !isUnsure && !worksElsewhere || bestRepair?.edit.kind === 'exchange';
+  const repair = hasLine ? bestRepair : undefined;
+  const remark =
+    repair === undefined ? revised.remark ?? settingText(evidence) : repairText(repair.edit);
+  const told = withLooseEnd({...revised, isUnsure, remark}, parsed(best.file));
+  return {...told, suspects: listed(best)};
+}
+
+/**
+ * A blocker explains work that was not done. Switching code off only hides a wrong answer, and it
+ * gets almost any single test past its check.
+ */
+function mayBeBlocked({failing}: Evidence): boolean {
+  return failing.length > 1 && protectedBy(failing[0]!.parts) !== 'data';
+}
+
+function settingText(evidence: Evidence): string | undefined {
+  const {unusedSetting: name} = dutyInFailure(evidence.failing[0]!, evidence);
+  return name && `The failure mentions ${name}, which your code for this lab never uses.`;
+}
+
+function repairText({kind, line}: Edit): string {
+  const edit = isInsertion(kind) ? 'One more statement' : 'A small change';
+  return `Look near line ${line}. ${edit} there fixed the failures in a trial run.`;
+}
+
+/**
+ * Whether the first failure points to this suspect, by its cause or by the stack of an error. An
+ * edit elsewhere may then be only another way to make up for the mistake. A cause knows no helpers,
+ * so a repair in one of those agrees with it. An exchange is stronger evidence than a cause.
+ */
+function isBlamedByReport(
+  suspect: SourceFunction, evidence: Evidence, repair: Candidate | undefined,
+): boolean {
+  const run = evidence.failing[0]!;
+  const {hasOrigin, named, onStack, responsible} = dutyInFailure(run, evidence);
+  if (hasOrigin && repair && (repair.edit.kind === 'exchange' || responsible.has(repair.suspect))) {
+    return false;
+  }
+  const [blamed] = hasOrigin ? named : run.parts.rule === 'survives-every-input' ? onStack : [];
+  return blamed !== undefined && isSame(blamed, suspect);
+}
+
+export function isSame(one: SourceFunction, other: SourceFunction): boolean {
+  return one.file === other.file && one.line === other.line && one.name === other.name;
+}
+
+/** Adds the first loose end of the suspect's class. The reader of an empty field may be right. */
+function withLooseEnd(found: Suspicion, file: ParsedFile): Suspicion {
+  const first = found.suspects[0]!;
+  const syntax = file.functionAt(first);
+  const [end] = syntax === undefined ? [] : file.looseEndsAround(syntax);
+  if (end === undefined || found.remark !== undefined) return found;
+  const name = end.kind === 'uncalled' ? end.name
+    : end.isOfRecord === true ? `the field ${end.name}` : `this.${end.name}`;
+  const hasStumbled = end.kind === 'unfilled' && first.words.has(end.name);
+  return {
+    ...found, remark: LOOSE_END_TEXTS[end.kind](name),
+    isUnsure: found.isUnsure === true || hasStumbled,
+  };
+}

@@ -1,0 +1,107 @@
+/**
+ * The trial edits that worked decide which function and which line are named.
+ *
+ * Read next: harness/scenario/repair/conclusion.ts; repair.long.spec.ts, for whole searches.
+ */
+import {expect} from 'chai';
+import type {Edit} from '../../../harness/host/edits/function-edits';
+import {ranking} from '../../../harness/scenario/blame/ranking';
+import {finalSuspicion} from '../../../harness/scenario/blame/suspects';
+import {conclusion} from '../../../harness/scenario/repair/conclusion';
+import {evidenceAgainst, withParsedFile} from './small-programs';
+import type {FailureSetting} from './small-programs';
+
+type Repair = readonly [inside: string, kind: Edit['kind'], edit?: Partial<Edit>];
+
+const PROGRAM = [
+  'function answer(n) { return help(n) + other(n); }',
+  'function help(n) { return n + 1; }',
+  'function other(n) { return n + 2; }',
+  'globalThis.run = answer;',
+];
+const LINE = (edit: string) => `Look near line 7. ${edit} there fixed the failures in a trial run.`;
+const CHANGE = LINE('A small change');
+
+/** Returns the first suspect, with a question mark if it is not named for sure, and the remark. */
+function concluded(repairs: readonly Repair[], setting: FailureSetting = {}, lines = PROGRAM) {
+  const evidence = evidenceAgainst(lines, {failures: 5, ...setting});
+  const ranked = ranking(evidence);
+  return withParsedFile(lines, file => {
+    const {suspects, isUnsure, remark} = conclusion(finalSuspicion(evidence), evidence, {
+      ranked, parsed: () => file,
+      repairs: repairs.map(([inside, kind, edit]) => ({
+        ...ranked.find(({suspect}) => suspect.name === inside)!, file, share: 0.02,
+        edit: {at: 0, text: inside, order: 0, line: 7, kind, weight: 1, ...edit},
+      })),
+    });
+    return [`${suspects[0]!.name}${isUnsure === true ? '?' : ''}`, remark];
+  });
+}
+
+describe('the conclusion from trial edits', () => {
+  const reset = (visits: number) => ({text: 'this.isIdle = false;', visits});
+  const rows: readonly (readonly [string, readonly Repair[], FailureSetting, ...unknown[]])[] = [
+    ['names the line of the only repair', [['help', 'exchange']], {}, 'help', CHANGE],
+    ['says if a statement is missing', [['help', 'insertion']], {}, 'help',
+      LINE('One more statement')],
+    ['prefers an exchange to a move', [['help', 'move'], ['other', 'exchange']], {}, 'other',
+      CHANGE],
+    ['doubts a move that hides one failure', [['help', 'move']], {failures: 1}, 'answer?',
+      undefined],
+    ['doubts a statement that works in two functions',
+      [['help', 'insertion', reset(3)], ['other', 'insertion', reset(9)]], {}, 'help?', undefined],
+    ['names the function in which that statement hardly runs, but no line',
+      [['help', 'insertion', reset(200)], ['other', 'insertion', reset(1)]], {}, 'other',
+      undefined],
+    ['keeps the function of a cause first', [['other', 'insertion']], {origins: ['help']}, 'help?',
+      undefined],
+    ['puts an exchange before a cause', [['other', 'exchange']], {origins: ['help']}, 'other?',
+      CHANGE],
+  ];
+  for (const [what, repairs, setting, ...expected] of rows) {
+    it(what, () => {
+      expect(concluded(repairs, setting)).to.deep.equal(expected);
+    });
+  }
+
+  it('counts a switched-off guard only for several failures that harm no data', () => {
+    const remarkAfter = (setting: FailureSetting) =>
+      concluded([['answer', 'blocker']], setting)[1];
+    expect(remarkAfter({})).to.equal(CHANGE);
+    expect(remarkAfter({failures: 1})).to.equal(undefined);
+    expect(remarkAfter({rule: 'synced-before-sent'})).to.equal(undefined);
+  });
+
+  it('mentions a setting of the hint that no code uses, and trusts the cause more', () => {
+    const setting = {origins: ['answer'], hint: 'Is rpcTimeoutMs the limit?'};
+    const chanceOf = (lines: readonly string[]) => ranking(evidenceAgainst(lines, setting))
+      .find(({suspect}) => suspect.name === 'answer')!.chance;
+    const using = ['function answer(n) { return help(n) + other(n.rpcTimeoutMs); }',
+      ...PROGRAM.slice(1)];
+
+    expect(concluded([], setting)).to.deep.equal(
+      ['answer', 'The failure mentions rpcTimeoutMs, which your code for this lab never uses.']);
+    expect(concluded([], setting, using)[1]).to.equal(undefined);
+    expect(chanceOf(PROGRAM)).to.be.above(0.9);
+  });
+
+  it('mentions a loose end, and doubts the function that reads an empty field', () => {
+    const lines = [
+      'class Server {', 'private n = 0;', 'private isOver = false;',
+      'stop() { this.isOver = true; }', 'count(k) { return k + this.n; }', '}',
+      'function answer(k) { return new Server().count(k); }',
+    ];
+    const setting = {origins: ['count']};
+
+    expect(concluded([], setting, lines))
+      .to.deep.equal(['count?', 'Nothing ever puts a value into this.n.']);
+    expect(concluded([], setting, lines.with(1, 'private n = 1;')))
+      .to.deep.equal(['count', 'Nothing ever reads this.isOver.']);
+  });
+
+  it('leaves a type error to decide if no edit works', () => {
+    const typeErrors = [{file: 'a.ts', line: 3, text: 'TS2532: wrong'}];
+    expect(concluded([], {typeErrors}))
+      .to.deep.equal(['other', 'Line 3 has a type error, and the failed tests ran it.']);
+  });
+});

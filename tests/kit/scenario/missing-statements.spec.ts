@@ -1,0 +1,55 @@
+/**
+ * Forgotten statements are proposed, and the place that runs least is tried first.
+ *
+ * Read next: harness/host/edits/missing-statements.ts; edit-kinds.long.spec.ts, which runs edits.
+ */
+import {expect} from 'chai';
+import vm from 'node:vm';
+import {MissingStatements} from '../../../harness/host/edits/missing-statements';
+import {Probes} from '../../../harness/host/edits/probes';
+import {MARKS} from '../../../harness/host/reach';
+import {withParsedFile} from './small-programs';
+
+/** Calls `run` with 0, 1 and 2, and lists the lines at which a statement is proposed in it. */
+function linesOf(statement: string, members: readonly string[]): readonly unknown[] {
+  const lines = ['class A {', ...members, '}', 'const a = new A(); [0, 1, 2].map(n => a.run(n));'];
+  return withParsedFile(lines, file => {
+    const methods = file.nodes.filter(({type}) => type === 'MethodDefinition');
+    const probes = new Probes(file, methods);
+    vm.runInNewContext(probes.probedFile.code, {[MARKS]: {see: probes.see, turn: () => 0}});
+    probes.endRun({hasFailed: true});
+    return new MissingStatements(methods[0]!, file, probes, []).edits()
+      .filter(({text}) => text.trim() === statement).sort((a, b) => b.weight - a.weight)
+      .map(({line}) => line);
+  });
+}
+
+describe('a forgotten statement', () => {
+  const PEER = 'private peer = {queue: [], bytes: 0, triedAt: -Infinity};';
+
+  it('may reset a second field of a record', () => {
+    expect(linesOf('peer.bytes = 0;', [
+      PEER, 'run(n) { const {peer} = this; peer.queue = []; }',
+      'add(n) { this.peer.bytes += n; this.peer.triedAt = n; this.peer.queue.push(n); }',
+    ])).to.include(3);
+  });
+
+  it('may note the time in a record', () => {
+    expect(linesOf('peer.triedAt = Date.now();', [
+      PEER, 'run(n) { const {peer} = this; if (n > peer.triedAt) peer.bytes += n; }',
+    ])).to.include(3);
+  });
+
+  it('may hand on the items of a list that nothing reads', () => {
+    expect(linesOf('for (const $item of this.held.splice(0)) this.emit($item);', [
+      'private held = [];', 'run(n) { this.held.push(n); }', 'emit(n) { return n; }',
+    ])).to.include(3);
+  });
+
+  it('is tried behind the last guard before it is tried above the first', () => {
+    expect(linesOf('this.stop();', [
+      'run(n) {', 'if (n === 0) { this.stop(); return; }', 'if (n === 1) return;',
+      'this.start(n);', '}', 'start(n) { this.n = n; }', 'stop() { this.n = 0; }',
+    ]).filter((_, n, all) => n === 0 || n === all.length - 1)).to.deep.equal([5, 3]);
+  });
+});
