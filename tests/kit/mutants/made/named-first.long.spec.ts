@@ -27,11 +27,13 @@ const OF_REFERENCE = [
 const OF_UNSEEN = [
   ['6', 0, 30, 25], ['7a', 0, 15, 15], ['7c', 0, 30, 24], ['7d', 0, 30, 25], ['11', 0, 20, 17],
 ] as const;
+const OF_LAYERED = [['6', 50, 30, 0], ['7c', 20, 25, 0], ['7d', 20, 25, 0]] as const;
 const ROWS = bySize<readonly Row[]>({
   usual: [['reference', '9', 0, 2, 2], ['unseen', '7d', 0, 1, 1]],
   full: [
     ...OF_REFERENCE.map((row): Row => ['reference', ...row]),
     ...OF_UNSEEN.map((row): Row => ['unseen', ...row]),
+    ...OF_LAYERED.map((row): Row => ['layered', ...row]),
   ],
 });
 /** The mutants are small, so a loop that takes this long is endless. */
