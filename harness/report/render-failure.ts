@@ -94,6 +94,18 @@ export function renderParts(parts: FailureParts, look: Look): string[] {
   return [...claim.map(line => paint.red(line)), ...facts.map(line => `  ${line}`)];
 }
 
+/**
+ * Cuts a stack to `most` frames, and prefers the innermost frame of each file. A helper that
+ * rejects an argument is rarely at fault, so the caller from another file must stay visible.
+ */
+export function chooseFrames(frames: readonly string[], most: number): readonly string[] {
+  const files = frames.map(frame => /([^\s(]+):\d+\)?$/.exec(frame)?.[1]);
+  const positions = [...frames.keys()];
+  const innermost = positions.filter(position => files.indexOf(files[position]) === position);
+  const kept = [...new Set([...innermost, ...positions])].slice(0, most);
+  return frames.filter((_, position) => kept.includes(position));
+}
+
 class FailureWriter {
   private readonly paint: Paint;
   private readonly facts: readonly Fact[];
@@ -216,8 +228,7 @@ class FailureWriter {
   }
 
   private frames(most: number): string[] {
-    const frames = this.report.parts.stack ?? [];
-    return frames.slice(0, most).map(frame => (
+    return chooseFrames(this.report.parts.stack ?? [], most).map(frame => (
       this.paint.dim(cut(` at ${tidy(frame, this.options)}`, FAILURE_WIDTH))
     ));
   }

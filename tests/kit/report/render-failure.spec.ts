@@ -1,7 +1,7 @@
 /** The text of each kind of failure, byte for byte. Read next: golden/*.txt. */
 import {expect} from 'chai';
 import {PLAIN} from '../../../harness/report/look';
-import {FIRST_LINES, renderFailure} from '../../../harness/report/render-failure';
+import {FIRST_LINES, chooseFrames, renderFailure} from '../../../harness/report/render-failure';
 import type {ScenarioResult} from '../../../harness/scenario/outcome';
 import {expectGolden} from './golden';
 import {contractStory, costStory, kitStory, progressStory, safetyStory} from './stories';
@@ -28,6 +28,19 @@ describe('the text of a failure', () => {
       expect(first).to.match(FIRST_LINES[kind as keyof typeof FIRST_LINES]);
     });
   }
+
+  it('keeps the caller from another file when it has to cut a stack', () => {
+    const [check, append, load, restore] = [
+      'checkEntry (skeleton/log.ts:173)', 'RaftLog.append (skeleton/log.ts:81)',
+      'skeleton/persistence.ts:41', 'Persistence.restore (skeleton/persistence.ts:60)',
+    ] as const;
+    const stack = [check, append, load, restore];
+
+    expect(chooseFrames(stack, 1)).to.deep.equal([check]);
+    expect(chooseFrames(stack, 2)).to.deep.equal([check, load]);
+    expect(chooseFrames(stack, 3)).to.deep.equal([check, append, load]);
+    expect(chooseFrames(stack, 5)).to.deep.equal(stack);
+  });
 
   it('is ASCII when it is to be plain', () => {
     const text = textOf(safetyStory(), PLAIN);

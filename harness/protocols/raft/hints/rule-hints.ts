@@ -162,10 +162,15 @@ export const RULE_HINTS: HintTable = {
   'survives-every-input': run => bySituation({
     restart: hasRewritten(run) ? RESTORES_SNAPSHOT : RESTORES_RECORDS,
     ...run.parts.claim.includes('lastIncludedIndex') ? {snapshot: askedForDiscarded(run)} : {},
-    otherwise: THROWN_HINT,
+    otherwise: isThrownInRestore(run) ? RESTORES_RECORDS : THROWN_HINT,
   })(run),
   'keeps-the-contract': brokenContractHint,
 };
+
+/** Some tests call restore directly, so their last input is not a start. */
+function isThrownInRestore({parts: {stack = []}}: FailedRun): boolean {
+  return stack.some(frame => frame.startsWith('Persistence.restore '));
+}
 
 /** True if the server of the last input has a snapshot, and has called rewrite. */
 function hasRewritten({steps}: FailedRun): boolean {

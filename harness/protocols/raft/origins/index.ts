@@ -19,7 +19,7 @@ import {
 import {missingTimer} from './missing-timer';
 import {missingVote} from './missing-vote';
 import {entriesBeforeSnapshot} from './record-order';
-import {logBesideSnapshot, stateWriter, wrongSnapshot} from './state-writers';
+import {logBesideSnapshot, refusedInRestore, stateWriter, wrongSnapshot} from './state-writers';
 import {wrongAnswer} from './wrong-answer';
 import {wrongValue} from './wrong-value';
 
@@ -38,7 +38,7 @@ export function originOf(
   const written = wrongSnapshot(steps) ?? logBesideSnapshot(steps) ??
     entriesBeforeSnapshot(parts, steps) ??
     lostInRestart(parts, views, steps) ?? stateWriter(parts, views, steps) ??
-    leftoverTimer(parts, steps) ?? earlyRetry(parts, steps) ??
+    refusedInRestore(parts) ?? leftoverTimer(parts, steps) ?? earlyRetry(parts, steps) ??
     wrongAnswer(parts, views, steps) ?? wrongValue(parts, steps) ??
     (cluster.resendMs === undefined ? undefined : missingTimer(parts, cluster));
   const isMissing = parts.kind === 'progress' || OF_MISSING_WORK.has(parts.rule);

@@ -37,6 +37,21 @@ export function stateWriter(
       ? stumbledOver(thrownIn, stopped, nameOf(last.input)) : undefined);
 }
 
+/** Undefined unless the log threw while restore was adding entries to it. */
+export function refusedInRestore({rule, stack = []}: FailureParts): Origin | undefined {
+  const position = stack.findIndex(frame => frame.includes('persistence.ts:'));
+  const method = /^RaftLog\.(append|appendEntries) /.exec(stack[position - 1] ?? '')?.[1];
+  const caller = stack[position];
+  if (rule !== 'survives-every-input' || method === undefined || caller === undefined) {
+    return undefined;
+  }
+  const name = /(\w+) \(/.exec(caller)?.[1] ?? 'restore';
+  return {
+    text: `The error came from log.${method}, which got its arguments from ${caller}.`,
+    functions: [...new Set([`persistence.${name}`, RESTORE])],
+  };
+}
+
 /** Undefined if each snapshot that was saved ends where the log of its server began. */
 export function wrongSnapshot(steps: readonly Step[]): Origin | undefined {
   const boundaryByServer = new Map<string, string>();
@@ -78,8 +93,11 @@ export function logBesideSnapshot(steps: readonly Step[]): Origin | undefined {
     return writer === undefined ? undefined : {
       text: `After ${input.method}, the snapshot had lastIncludedIndex ${JSON.stringify(end)}, ` +
         `but the log had ${JSON.stringify(start)}. The two must be equal.`,
-      hint: `Does ${input.method} call discardThrough or resetTo on every path that sets ` +
-        'state.snapshot, with the same index?',
+      hint: Number(start) > Number(end)
+        ? `Does ${input.method} set state.snapshot on every path that calls discardThrough or ` +
+          'resetTo, with the same index?'
+        : `Does ${input.method} call discardThrough or resetTo on every path that sets ` +
+          'state.snapshot, with the same index?',
       functions: [writer],
     };
   }
