@@ -54,6 +54,8 @@ const NEW_LEADER = {
     'is only up to date when it has applied an entry of its own term.',
 };
 
+const EXACTLY_HALF = 'Does your code take exactly half of the servers for a majority? If it ' +
+  'sorts their rounds, check the direction and the position for an even number of servers.';
 const NOT_LEADING = 'What does read() resolve to on a server that does not lead? What does ' +
   'leadershipEnded resolve the waiting reads to?';
 
@@ -148,6 +150,8 @@ export class ReadWatch implements RaftCheck {
 
   private unconfirmed(asked: Asked, server: ServerId, followers: readonly ServerId[]): never {
     const who = followers.length === 0 ? 'nobody' : `only ${followers.join(' ')}`;
+    const counting = 2 * (followers.length + 1) === this.servers.length ? EXACTLY_HALF
+      : 'How many different servers must answer that round?';
     throw new LabFailure({
       kind: 'contract',
       rule: 'reads-are-confirmed-by-a-majority',
@@ -157,8 +161,7 @@ export class ReadWatch implements RaftCheck {
         'included.',
       facts: this.ask(asked, server), why: REPLACED,
       hint: this.view(server).state.role !== 'leader' ? NOT_LEADING
-        : 'Does each read wait for a round that began after it arrived? How many different ' +
-          'servers must answer that round?',
+        : `Does each read wait for a round that began after it arrived? ${counting}`,
       functions: ['reads.read', 'reads.roundAnswered'],
     });
   }
@@ -183,7 +186,8 @@ function staleReadCause(
     return {why: REPLACED, hint};
   }
   if (log[commitIndex - 1]?.term === currentTerm) {
-    const hint = `Does a read wait until an entry of term ${currentTerm} is applied, and not ` +
+    const hint = 'Which index does a read wait for? The commitIndex at its arrival is too low ' +
+      `on a new leader. Does it wait until an entry of term ${currentTerm} is applied, and not ` +
       'only committed?';
     const text = `When ${id} allowed the read, it had committed index ${commitIndex}, but ` +
       `applied only ${lastApplied}.`;

@@ -59,6 +59,9 @@ const LACKS_ONE = 'If nextIndex equals log.lastIndex, the follower lacks one ent
 const FREES_FIRST = 'Check the order too: is the follower marked as not busy before your code ' +
   'decides whether to send?';
 
+const NOTED_INDEX = 'If it compares nextIndex with a number that you noted when sending, is that ' +
+  'number the nextIndex before the answer?';
+
 const REPEAT_HINTS: Readonly<Record<Trigger, string>> = {
   'timer': 'A timer sent them again. Does your heartbeat timer use sendHeartbeat for a busy ' +
     'follower? And does the follower stay busy for rpcTimeoutMs, also after entries that the ' +
@@ -67,7 +70,8 @@ const REPEAT_HINTS: Readonly<Record<Trigger, string>> = {
     `answered its last entries? ${MARKS_BUSY}`,
   'read': 'A read sent them again. Does a round use sendHeartbeat, which carries no entries?',
   'its answer': 'They were sent again after an answer that did not move nextIndex, such as the ' +
-    'answer to a heartbeat. Does resultsReceived treat every answer as the one it waits for?',
+    'answer to a heartbeat. Does resultsReceived treat every answer as the one it waits for? ' +
+    NOTED_INDEX,
   'other answer': 'They were sent again when a different follower answered. Does resultsReceived ' +
     'send only to the follower that has answered?',
 };
@@ -102,7 +106,7 @@ const WAIT_ADVICE: Readonly<Record<Wait, Advice>> = {
   'after answer': {
     why: TOO_LATE, functions: [RECEIVED, APPENDED],
     hint: 'That follower had answered its last entries. Does resultsReceived note that it is no ' +
-      `longer busy? Does entriesAppended then send to it at once? ${LACKS_ONE}`,
+      `longer busy? ${NOTED_INDEX} Does entriesAppended then send at once, even a single entry?`,
   },
   'left to the timer': {
     why: TOO_LATE, functions: ['timing.@lastIndex', APPENDED],

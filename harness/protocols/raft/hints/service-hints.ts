@@ -18,6 +18,9 @@ const REMEMBER: Advice = {
 const NOT_YET = 'Does your server answer a write only in apply, and a read only after ' +
   'raft.read() has resolved to true?';
 
+/** A correct client may try one server a few times before it moves on. */
+const SAME_SERVER_COUNT = 5;
+
 export const SERVICE_HINTS: HintTable<FailedRaftRun> = {
   'operations-have-their-outcome': outcomeAdvice,
   'linearizable-history': outcomeAdvice,
@@ -54,11 +57,7 @@ export const SERVICE_HINTS: HintTable<FailedRaftRun> = {
 
   'own-client-id': OWN_ID,
   'client-id-for-each-life': OWN_ID,
-  'client-asks-again': ({steps}) => ({
-    hint: 'Does every request set a timer, and does an answer stop it? When it fires, does the ' +
-      'client move on to the next server, and start over after the last one?',
-    functions: retryingFunctions(lastCalledBox(steps), steps),
-  }),
+  'client-asks-again': retryAdvice,
   'client-does-not-flood': {
     hint: 'Does the client pause after a refusal that names nobody? Does it also pause when ' +
       'servers keep pointing to each other? Does the next request wait until the pause is over?',
@@ -73,9 +72,30 @@ export const SERVICE_HINTS: HintTable<FailedRaftRun> = {
     'or only from the one that was asked last?',
 };
 
+function retryAdvice({steps, parts}: FailedRun): Advice {
+  const client = lastCalledBox(steps);
+  const receivers = steps.flatMap(step =>
+    step.kind === 'effect' && step.box === client && step.effect.kind === 'send'
+      ? [step.effect.to] : []).slice(-SAME_SERVER_COUNT);
+  // The form 'anybody' means that the client has stopped sending.
+  const isStuck = parts.form !== 'anybody' && receivers.length === SAME_SERVER_COUNT &&
+    new Set(receivers).size === 1;
+  return {
+    hint: isStuck
+      ? `The last ${SAME_SERVER_COUNT} requests all went to ${receivers[0]}. Does the client ` +
+        'move on to the next server after a timeout? If it computes that server from a ' +
+        'variable, does every request update the variable?'
+      : 'Does every request set a timer, and does an answer stop it? When it fires, does the ' +
+        'client move on to the next server, and start over after the last one?',
+    functions: retryingFunctions(client, steps),
+  };
+}
+
 function requestHint({parts: {form = ''}}: FailedRun): string {
   if (form.startsWith('server')) {
-    return 'If a refusal has a leaderHint, does the client ask that server next, and at once?';
+    return 'If a refusal has a leaderHint, does the client ask that server next, and at once? ' +
+      'If receive ignores refusals of other servers than the one asked last, does every request ' +
+      'note which one that is?';
   }
   if (form.startsWith('operation')) {
     return 'Compare the operation that your method builds with its arguments. Which field differs?';

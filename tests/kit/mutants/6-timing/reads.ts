@@ -378,6 +378,14 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     caughtBy: ['read-majority', 'read-cut-off'],
     says: /Linearizability is broken|only S\d had answered/,
   },
+  'half-confirm-a-read': {
+    mistake: 'Takes half of the servers for a majority when it confirms a read.',
+    harms: 'nothing',
+    edits: [['2 * (followers + 1) <= this', '2 * (followers + 1) < this']],
+    caughtBy: ['two-servers'],
+    says: /more than half of 2 servers/,
+    hint: /exactly half of the servers/,
+  },
   'does-not-count-itself': {
     mistake: 'Leaves itself out when it counts who follows it.',
     harms: 'progress',

@@ -365,6 +365,7 @@ this.perform({
     ],
     caughtBy: ['follows-hints'],
     says: /C\d+ asked with server "S\d" — it must be "S\d"\./,
+    hint: /does every request note which one that is/,
   },
   'c-runs-in-circles': {
     mistake: 'Follows hints for ever, without a rest.',
