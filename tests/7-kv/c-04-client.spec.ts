@@ -346,9 +346,13 @@ function expectSame({client, to, atMs}: Heard, {what, wanted, found, form}: {
     : [wanted, found].map(value => JSON.stringify(value));
   throw new LabFailure({
     kind: 'contract', rule: 'client-repeats-its-question', form: form ?? patternOf(`${what} ${is}`),
-    claim: `${client} asked with ${what} ${is} — it must be ${must}.`,
-    facts: [{who: client, what: `asked ${to} with ${what} ${is}`, atMs}],
-    why: what === 'server' ? FOLLOWS_HINTS : SAME_NUMBER,
+    ...what === 'server' ? {
+      claim: `${client} asked ${to} — the refusal had named ${String(wanted)} as the leader.`,
+      facts: [{who: client, what: `asked ${to}`, atMs}], why: FOLLOWS_HINTS,
+    } : {
+      claim: `${client} asked with ${what} ${is} — it must be ${must}.`,
+      facts: [{who: client, what: `asked ${to} with ${what} ${is}`, atMs}], why: SAME_NUMBER,
+    },
   });
 }
 

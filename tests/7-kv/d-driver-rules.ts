@@ -190,7 +190,8 @@ export const STARTED: Rule = {
   rule: 'inputs that arrive before start() wait for it',
   why: 'start() brings the effects of the machine\'s boot. The effects of all inputs come after ' +
     'them, or the order is wrong from the beginning.',
-  hint: 'What tells a driver that is idle from one that has not started?',
+  hint: 'Does a new driver count as idle? Then the first input sets it to work before start().',
+  functions: ['driver.constructor', 'driver.start'],
 };
 
 export const STOPPED: Rule = {

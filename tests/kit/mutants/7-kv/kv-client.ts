@@ -364,7 +364,7 @@ this.perform({
        'const isUseful = leaderHint === this.asked && leaderHint !== null;'],
     ],
     caughtBy: ['follows-hints'],
-    says: /C\d+ asked with server "S\d" — it must be "S\d"\./,
+    says: /C\d+ asked S\d — the refusal had named S\d as the leader\./,
     hint: /does every request note which one that is/,
   },
   'c-runs-in-circles': {
