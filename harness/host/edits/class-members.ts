@@ -43,6 +43,10 @@ export class ClassMembers {
     return [...this.valuesByField.keys()];
   }
 
+  get firstValues(): readonly AnyNode[] {
+    return [...this.valuesByField.values()].filter(value => value !== undefined);
+  }
+
   /** Whether a field is null or undefined at first. */
   startsMissing(field: string): boolean {
     const first = this.valuesByField.get(field);

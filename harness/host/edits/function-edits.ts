@@ -6,6 +6,7 @@
  */
 import type {AnyNode, BinaryExpression, CallExpression, Literal, LogicalExpression} from 'acorn';
 import {isFunction, mainName, nodesIn} from '../function-facts';
+import {nameOfTop} from '../watched-code';
 import type {TextEdit} from '../watched-code';
 import {KnownValues, mayBeAlike} from './known-values';
 import type {ParsedFile} from './parsed-file';
@@ -42,7 +43,7 @@ const BOUND_WEIGHT = 0.5;
 const MOVE_MAX = 3;
 const PLAIN_KINDS: readonly (string | undefined)[] = ['number', 'string', 'boolean', undefined];
 /** A value in these nodes is kept or handed on, so it may need to be a copy. */
-const KEEPS_VALUE = /^(?:AssignmentExpression|ReturnStatement|Property|VariableDeclarator)$/;
+const KEEPS_VALUE = /^(?:AssignmentExpression|ReturnStatement|Property\w*|VariableDeclarator)$/;
 
 export class FunctionEdits {
   readonly all: Edit[] = [];
@@ -60,7 +61,11 @@ export class FunctionEdits {
       this.editSyntax(node);
       this.editValue(node);
     }
-    for (const node of nodes.filter(one => one.type === 'Literal')) this.editLiteral(node);
+    // The first values of fields are the constructor's work.
+    const firstValues = nameOfTop(top) === 'constructor' ? file.classAround(top)?.firstValues : [];
+    for (const node of [...nodes, ...firstValues ?? []].filter(one => one.type === 'Literal')) {
+      this.editLiteral(node);
+    }
   }
 
   private editSyntax(node: AnyNode): void {
@@ -153,6 +158,10 @@ export class FunctionEdits {
       const text = `(${left} ${operator} ${right})`;
       if (isOffByOne || operator === '??') this.add(node, text, 'exchange', LIKELY_WEIGHT);
       else this.add(node, text, 'reversal');
+    }
+    // A comparator in the wrong order sorts the other way round.
+    if (node.operator === '-' && isFunction(this.file.parentOf(node))) {
+      this.add(node, `(${right} - ${left})`, 'exchange', LIKELY_WEIGHT);
     }
     if (/^[-+]$/.test(node.operator)) this.add(node, left!, 'adjustment');
     if (!/^(?:&&|\|\|)$/.test(node.operator)) return;

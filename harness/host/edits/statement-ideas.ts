@@ -84,6 +84,7 @@ export class StatementIdeas {
       ...weighted(this.copies(locals), WEIGHTS.copy),
       ...weighted(this.guards(), WEIGHTS.guard),
       ...weighted(fields.flatMap(one => this.reset(one) ?? []), WEIGHTS.oftenForgotten),
+      ...weighted(this.notes(locals), WEIGHTS.oftenForgotten),
       ...weighted(this.resetsOfRecords(locals), WEIGHTS.oftenForgotten),
     ];
     return ideas.filter(({text}, n) => ideas.findIndex(other => other.text === text) === n)
@@ -142,6 +143,15 @@ export class StatementIdeas {
     const text = RESETS_BY_KIND[this.known.kindsByField.get(field) ?? ''];
     const isUsed = this.nodes.some(node => isOwnMember(node) && mainName(node) === field);
     return isUsed && text !== undefined ? `this.${field}${text};` : undefined;
+  }
+
+  /** A parameter may have been meant for the field of the same name. */
+  private notes(locals: readonly string[]): readonly string[] {
+    const [own] = this.nodes.filter(isFunction);
+    const hasField = (owner: string, name: string): boolean => (owner === 'this'
+      ? this.members?.fields.includes(name) === true : this.known.fieldsOfLocal(owner).has(name));
+    return (own?.params.map(mainName) ?? []).flatMap(name => ['this', ...locals]
+      .filter(owner => hasField(owner, name)).map(owner => `${owner}.${name} = ${name};`));
   }
 
   /** A function that resets one field of a record, such as `peer.queue`, may lack another one. */

@@ -17,7 +17,7 @@ import type {Ranked} from '../blame/ranking';
 import type {Judged} from '../fix-first';
 import type {RerunBudget} from '../rerun-budget';
 import type {Subject} from '../subject';
-import {isSameStatement, oddsAfterRepair} from './revised-ranking';
+import {CHANCE_ADDED, isSameStatement, oddsAfterRepair} from './revised-ranking';
 import {TrialRuns} from './trial-runs';
 import {TrialTests} from './trial-tests';
 
@@ -80,7 +80,8 @@ export async function findRepairs(
       candidates.push(...await candidatesInFile(ofFile, tests, search));
     }
     // The clues were fitted to generated mistakes, so a real one is more often in a far suspect.
-    const promiseOf = ({chance, share}: Candidate): number => Math.sqrt(chance) * share;
+    const promiseOf = ({chance, share}: Candidate): number =>
+      Math.sqrt(chance + CHANCE_ADDED) * share;
     let waiting = candidates.toSorted((a, b) => promiseOf(b) - promiseOf(a));
     while (waiting.length > 0 && mayGoOn()) {
       const one = waiting.shift()!;

@@ -31,7 +31,7 @@ const HELPER_FACTOR = 0.5;
 /** A statement counts for less if it would run over this many times as often as elsewhere. */
 const VISITS_RATIO_MAX = 3;
 /** The clues can be wrong altogether, so each function gets this on top of its chance. */
-const CHANCE_ADDED = 0.01;
+export const CHANCE_ADDED = 0.01;
 
 export function oddsAfterRepair({chance, edit, share}: Candidate): number {
   return (chance + CHANCE_ADDED) * FACTORS_BY_KIND[edit.kind] *

@@ -1,28 +1,41 @@
 /**
- * Forgotten statements are proposed, and the place that runs least is tried first.
+ * Edits are proposed for common mistakes, and the place that runs least is tried first.
  *
- * Read next: harness/host/edits/missing-statements.ts; edit-kinds.long.spec.ts, which runs edits.
+ * Read next: harness/host/edits/all-edits.ts; edit-kinds.long.spec.ts, which runs edits.
  */
 import {expect} from 'chai';
 import vm from 'node:vm';
-import {MissingStatements} from '../../../harness/host/edits/missing-statements';
+import {editsOf} from '../../../harness/host/edits/all-edits';
 import {Probes} from '../../../harness/host/edits/probes';
 import {MARKS} from '../../../harness/host/reach';
 import {withParsedFile} from './small-programs';
 
-/** Calls `run` with 0, 1 and 2, and lists the lines at which a statement is proposed in it. */
-function linesOf(statement: string, members: readonly string[]): readonly unknown[] {
+/** Calls `run` with 0, 1 and 2, and lists the lines at which the first method gets this edit. */
+function linesOf(edit: string, members: readonly string[]): readonly unknown[] {
   const lines = ['class A {', ...members, '}', 'const a = new A(); [0, 1, 2].map(n => a.run(n));'];
   return withParsedFile(lines, file => {
     const methods = file.nodes.filter(({type}) => type === 'MethodDefinition');
     const probes = new Probes(file, methods);
     vm.runInNewContext(probes.probedFile.code, {[MARKS]: {see: probes.see, turn: () => 0}});
     probes.endRun({hasFailed: true});
-    return new MissingStatements(methods[0]!, file, probes, []).edits()
-      .filter(({text}) => text.trim() === statement).sort((a, b) => b.weight - a.weight)
+    return editsOf(methods[0]!, {file, probes, failureWords: [], stuckLines: []})
+      .filter(({text}) => text.trim() === edit).sort((a, b) => b.weight - a.weight)
       .map(({line}) => line);
   });
 }
+
+describe('a changed expression', () => {
+  it('may be the first value of a field', () => {
+    expect(linesOf('false', ['isIdle = true;', 'constructor(n) { this.n = n; }', 'run() {}']))
+      .to.deep.equal([2]);
+  });
+
+  it('may turn a comparator round, but no other difference', () => {
+    const run = (body: string) => linesOf('((b) - (a))', [`run(n) { ${body} }`]);
+    expect(run('[n, 1].sort((a, b) => a - b);')).to.deep.equal([2]);
+    expect(run('const [a, b] = [n, 1]; return a - b;')).to.deep.equal([]);
+  });
+});
 
 describe('a forgotten statement', () => {
   const PEER = 'private peer = {queue: [], bytes: 0, triedAt: -Infinity};';
@@ -38,6 +51,11 @@ describe('a forgotten statement', () => {
     expect(linesOf('peer.triedAt = Date.now();', [
       PEER, 'run(n) { const {peer} = this; if (n > peer.triedAt) peer.bytes += n; }',
     ])).to.include(3);
+  });
+
+  it('may store a parameter in the field of the same name', () => {
+    expect(linesOf('this.to = to;', ['private to = 1;', 'run(to) { this.other = this.to + to; }']))
+      .to.include(3);
   });
 
   it('may hand on the items of a list that nothing reads', () => {
