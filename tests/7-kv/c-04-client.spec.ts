@@ -344,15 +344,13 @@ function expectSame({client, to, atMs}: Heard, {what, wanted, found, form}: {
   const operation = what === 'operation' ? [wanted, found] as KvOperation[] : [];
   const [must, is] = operation.length > 0 ? operation.map(inWords)
     : [wanted, found].map(value => JSON.stringify(value));
+  const isServer = what === 'server';
   throw new LabFailure({
     kind: 'contract', rule: 'client-repeats-its-question', form: form ?? patternOf(`${what} ${is}`),
-    ...what === 'server' ? {
-      claim: `${client} asked ${to} — the refusal had named ${String(wanted)} as the leader.`,
-      facts: [{who: client, what: `asked ${to}`, atMs}], why: FOLLOWS_HINTS,
-    } : {
-      claim: `${client} asked with ${what} ${is} — it must be ${must}.`,
-      facts: [{who: client, what: `asked ${to} with ${what} ${is}`, atMs}], why: SAME_NUMBER,
-    },
+    claim: isServer ? `${client} asked ${to} — the refusal named ${String(wanted)} as leader.`
+      : `${client} asked with ${what} ${is} — it must be ${must}.`,
+    facts: [{who: client, what: `asked ${to}${isServer ? '' : ` with ${what} ${is}`}`, atMs}],
+    why: isServer ? FOLLOWS_HINTS : SAME_NUMBER,
   });
 }
 

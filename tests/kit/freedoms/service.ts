@@ -58,7 +58,10 @@ export const freedoms: readonly Freedom[] = [
       'return {ok: false, leaderHint: leaderId === self ? null : leaderId};',
       'return {ok: false, leaderHint: leaderId === self ? null : null};',
     ]]},
-    forbiddenBy: {page: SERVICE_RULES, says: 'A server that refuses a client names the leader.'},
+    forbiddenBy: {
+      page: SERVICE_RULES,
+      says: 'A server that refuses a client names the leader, if it knows one.',
+    },
   },
   {
     id: 'begins-anywhere', change: 'a client begins with any server but the first',

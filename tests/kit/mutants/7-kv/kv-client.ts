@@ -364,7 +364,7 @@ this.perform({
        'const isUseful = leaderHint === this.asked && leaderHint !== null;'],
     ],
     caughtBy: ['follows-hints'],
-    says: /C\d+ asked S\d — the refusal had named S\d as the leader\./,
+    says: /C\d+ asked S\d — the refusal named S\d as leader\./,
     hint: /does every request note which one that is/,
   },
   'c-runs-in-circles': {
