@@ -6,6 +6,7 @@
  * Read next: kill-tree.ts; ../grade/sandbox/memory-watch-thread.ts.
  */
 import fs from 'node:fs';
+import {listProcFolder, readProcFile} from './proc-files';
 
 const LISTS_CHILDREN = fs.existsSync('/proc/thread-self/children');
 
@@ -13,8 +14,8 @@ const LISTS_CHILDREN = fs.existsSync('/proc/thread-self/children');
 export function childrenOf(pid: number, listsChildren = LISTS_CHILDREN): readonly number[] {
   if (!listsChildren) return processes().filter(one => parentOf(one) === pid);
   // Each thread has its own.
-  return namesIn(`/proc/${pid}/task`).flatMap(thread =>
-    textOf(`/proc/${pid}/task/${thread}/children`).split(' ')
+  return listProcFolder(`${pid}/task`).flatMap(thread =>
+    readProcFile(`${pid}/task/${thread}/children`).split(' ')
       .filter(one => one !== '').map(Number));
 }
 
@@ -37,17 +38,8 @@ export function processesOfUser(user: number): readonly number[] {
     fs.statSync(`/proc/${pid}`, {throwIfNoEntry: false})?.uid === user);
 }
 
-/** A file of /proc; empty if it is gone. */
-export function textOf(file: string): string {
-  try {
-    return fs.readFileSync(file, 'utf8');
-  } catch {
-    return '';
-  }
-}
-
 function processes(): readonly number[] {
-  return namesIn('/proc').map(Number).filter(pid => pid > 0);
+  return listProcFolder().map(Number).filter(pid => pid > 0);
 }
 
 function parentOf(pid: number): number {
@@ -60,14 +52,6 @@ function stateOf(pid: number): string {
 
 /** 'pid (name) state parent …', and a name may hold anything. */
 function statusOf(pid: number): readonly string[] {
-  const text = textOf(`/proc/${pid}/stat`);
+  const text = readProcFile(`${pid}/stat`);
   return text.slice(text.lastIndexOf(')') + 2).split(' ');
-}
-
-function namesIn(folder: string): readonly string[] {
-  try {
-    return fs.readdirSync(folder);
-  } catch {
-    return [];
-  }
 }

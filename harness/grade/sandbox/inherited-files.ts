@@ -7,6 +7,7 @@
  */
 import fs from 'node:fs';
 import type {StdioOptions} from 'node:child_process';
+import {HAS_PROC} from '../../system/proc-files';
 
 /** Set for files that are closed in a new program. */
 const CLOSE_ON_EXEC = 0o2000000;
@@ -30,7 +31,7 @@ export function withoutInherited<T>(
 
 /** Open files that a new program would find open. */
 function inherited(): readonly number[] {
-  if (!fs.existsSync('/proc/self/fdinfo')) return [];
+  if (!HAS_PROC || !fs.existsSync('/proc/self/fdinfo')) return [];
   return fs.readdirSync('/proc/self/fdinfo').map(Number).filter(fd => {
     if (fd < STDIO) return false;
     try {

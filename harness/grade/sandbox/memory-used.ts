@@ -4,7 +4,7 @@
  * Counted are the pages that are its own, in memory or in swap, and those it shares with what it
  * has started. Not counted are the files it runs from, which all processes share.
  */
-import {textOf} from '../../system/process-tree';
+import {readProcFile} from '../../system/proc-files';
 
 /** Whether this system tells it at all. */
 export function canSeeMemory(): boolean {
@@ -13,7 +13,7 @@ export function canSeeMemory(): boolean {
 
 /** 0 if it is gone. */
 export function memoryUsedMb(pid: number): number {
-  const status = textOf(`/proc/${pid}/status`);
+  const status = readProcFile(`${pid}/status`);
   const kilobytes = (field: string): number =>
     Number(new RegExp(`^${field}:\\s*(\\d+)`, 'm').exec(status)?.[1] ?? 0);
   return (kilobytes('RssAnon') + kilobytes('RssShmem') + kilobytes('VmSwap')) / 1024;

@@ -11,6 +11,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {Worker} from 'node:worker_threads';
+import {HAS_PROC} from '../../system/proc-files';
 
 export interface Watched {
   /** Of the process that was started. */
@@ -49,6 +50,7 @@ class MemoryWatch {
 
   /** Call it as soon as the program is started: what it starts later inherits its part of this. */
   watch(program: Watched): Watching {
+    if (!HAS_PROC) return {end: () => false};
     preferToEnd(program.pid);
     const state = new Int32Array(new SharedArrayBuffer(4));
     this.thread ??= startThread();

@@ -7,7 +7,7 @@
  * Read next: ../run/worker.ts.
  */
 import {spawnSync} from 'node:child_process';
-import fs from 'node:fs';
+import {readProcFile} from '../../system/proc-files';
 import {findTool} from './tools';
 
 /** As they were when this process started, whatever it was kept to since. */
@@ -23,8 +23,7 @@ export function stayOnOneCore(number: number): void {
 
 /** None where the system does not say: 'Cpus_allowed_list: 0-3,8'. */
 function coresAllowed(): readonly number[] {
-  if (!fs.existsSync('/proc/self/status')) return [];
-  const status = fs.readFileSync('/proc/self/status', 'utf8');
+  const status = readProcFile('self/status');
   const [, list = ''] = /^Cpus_allowed_list:\s*(\S+)/m.exec(status) ?? [];
   return list.split(',').filter(range => range !== '').flatMap(range => {
     const [first = 0, last = first] = range.split('-').map(Number);
