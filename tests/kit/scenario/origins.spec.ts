@@ -9,6 +9,7 @@ import {findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';
 import {runSeed} from '../../../harness/scenario/run';
+import type {FailureParts} from '../../../harness/world/lab-failure';
 import {compileAll, layOver} from '../mutants/lay-over';
 import {mutantsOf} from '../mutants/mutants-of';
 
@@ -172,12 +173,20 @@ const ROWS: readonly Row[] = [
     'handleRequest', /refused the request as soon as it arrived, although it was the leader/],
   [7, 'own-numbers', 'kv-server.ts', ['this.waiters.set(place.index,', 'void (place.index,'],
     'apply', /^The request was applied on S\d at index \d+, but it was not answered/],
+  [7, 'operations-2', 'kv-store.ts', [
+    'undefined || session.serial > last.serial) return undefined;\n' +
+      '    return session.serial === last',
+    'undefined) return undefined;\n    return session.serial >= last',
+  ], 'outcomeOf', /has serial 3, but it got the outcome of serial 1, the previous write/],
   [7, 'late-copy', 'kv-store.ts', ['serial > last.serial', 'serial !== last.serial'],
     'apply', /as if it had performed the entry at index 4\. An entry before that one has a higher/],
   [6, 'lost', 'timing.ts', ['Date.now() - conversation.sentAtMs <', '0 <'],
     'onHeartbeat', /must send it\. If that timer runs, check how it decides that a follower/],
   [6, 'read-new-leader', 'reads.ts', ['this.server.append(null)', '0'],
     'leadershipBegan', /^S2 leads term 2, but it has appended no entry of that term/],
+  [6, 'read-new-leader', 'reads.ts',
+    ['Math.max(state.commitIndex, this.firstIndexOfTerm)', 'state.commitIndex'],
+    'read', /^S2 allowed the read with commitIndex 2\. The first entry of its term is at index 4/],
   [6, 'read-no-writes', 'reads.ts', ['this.server.append(null)', '1'],
     'leadershipBegan', /^S\d leads term 1, but it has appended no entry of that term/],
   [6, 'never-silent', 'timing.ts',
@@ -283,6 +292,18 @@ describe('the cause of a failure', () => {
   before(() => compileAll(mutants));
   after(() => host.close());
 
+  async function failureWith(
+    lab: number, scenario: string,
+    {file, edits}: {readonly file: string; readonly edits: readonly Row[3][]},
+  ): Promise<FailureParts> {
+    const [mutant] = mutantsOf(lab, file, {
+      [`origin-${scenario}`]: {mistake: scenario, caughtBy: [], says: /./, edits},
+    });
+    const definition = registry.find(findLab(String(lab)), scenario);
+    const {shown} = await resultOf(definition, {subject: layOver(mutant!), host, explain: false});
+    return shown.failure!.parts;
+  }
+
   ROWS.forEach(([lab, scenario, , , code, says], n) => {
     it(`is found in ${code}, by row ${n + 1}`, async () => {
       const definition = registry.find(findLab(String(lab)), scenario);
@@ -296,20 +317,46 @@ describe('the cause of a failure', () => {
   });
 
   it('is an entry that was never saved, if restore has closed the gap', async () => {
-    const says = /^S1 got entry 1\/1 at t=0ms\. No record that answer wrote then has it/;
-    const [mutant] = mutantsOf(7, 'persistence.ts', {
-      'origin-closed-gap': {
-        mistake: 'answer', caughtBy: [], says,
-        edits: [
-          ['    if (log !== undefined) t', ' if (!vote && log) t'],
-          ['entries.length = record.from - firstIndex', 'entries.splice(record.from - firstIndex)'],
-        ],
-      },
+    const {origin} = await failureWith(7, 'restored-10', {
+      file: 'persistence.ts',
+      edits: [
+        ['    if (log !== undefined) t', ' if (!vote && log) t'],
+        ['entries.length = record.from - firstIndex', 'entries.splice(record.from - firstIndex)'],
+      ],
     });
-    const definition = registry.find(findLab('7'), 'restored-10');
-    const {shown} = await resultOf(definition, {subject: layOver(mutant!), host, explain: false});
 
-    expect(shown.failure!.parts.origin?.text).to.match(says);
+    expect(origin?.text).to.match(/^S1 got entry 1\/1 at t=0ms\. No record that answer wrote then/);
+  });
+
+  it('is the order of a rewrite, also if no entry follows the snapshot', async () => {
+    const {origin} = await failureWith(7, 'a-server-begins-behind-its-snapshot', {
+      file: 'persistence.ts',
+      edits: [
+        ['if (log.lastIndex >= from) records.push(', 'records.unshift('],
+        ['entries.length = record.from - firstIndex',
+          'state.log.appendEntries(record.from - 1, state.log.termAt(record.from - 1)!, [])'],
+      ],
+    });
+
+    expect(origin?.text).to.match(/with an empty list of entries in record 1, and the snapshot/);
+  });
+
+  it('may be read, if the value that a restored store lacks is empty', async () => {
+    const {hint, places} = await failureWith(7, 'odd-keys-in-a-snapshot', {
+      file: 'kv-store.ts', edits: [['values.get(key) ?? null', 'values.get(key) || null']],
+    });
+
+    expect(hint).to.include('This value was ""');
+    expect(places?.[1]).to.match(/^read \(/);
+  });
+
+  it('is a wait within the time that the test has measured', async () => {
+    const {claim, facts} = await failureWith(6, 'gathered', {
+      file: 'timing.ts', edits: [['? firstIndex : 0', '? log.lastIndex + 1 : 0']],
+    });
+    const duration = (text = ''): number => Number(/(\d+)ms/.exec(text)?.[1]);
+
+    expect(duration(facts?.[0]?.what), claim).to.be.at.most(duration(claim));
   });
 
   it('replaces the guess that a write was done twice, if an entry was lost', async () => {

@@ -29,7 +29,8 @@ export function syncedBeforeSent(durable: DurableLogs): RaftCheck {
         rule: 'synced-before-sent', form, source: 'Figure 2, "State"',
         text: 'The server may crash after the message and before the sync. When it restarts, it ' +
           'has forgotten what it told the others.',
-        ...whereToLook(durable.of(id), 'the message leaves'),
+        ...whereToLook(durable.of(id), 'the message leaves',
+          'of the term or the vote as well as of the log'),
       });
     },
   };
@@ -42,7 +43,7 @@ function onDisk({currentTerm, votedFor, terms}: Durable): string {
 
 /** Of three steps, to append, to sync and to go on, the first that is missing or late. */
 function whereToLook(
-  {pending, unappended}: Durable, then: string,
+  {pending, unappended}: Durable, then: string, syncCase: string,
 ): Pick<Why, 'functions' | 'hint'> {
   const functions = ['persistence.answer'];
   if (unappended.length > 0) {
@@ -51,8 +52,7 @@ function whereToLook(
   if (pending.length === 0) return {functions};
   return {
     functions,
-    hint: `Is the record synced when ${then}? Does answer sync after every change, even if it ` +
-      'has nothing to send?',
+    hint: `Is the record synced when ${then}? Does answer sync after every change, ${syncCase}?`,
   };
 }
 
@@ -70,7 +70,8 @@ export function syncedBeforeCounted(durable: DurableLogs, servers: readonly Serv
         rule: 'synced-before-counted', source: '§5.3; Figure 2, "State"',
         text: 'A leader may count itself towards the majority only when the entry is on its own ' +
           'disk. Otherwise it may crash, lose the entry, and vote for a leader that never had it.',
-        ...whereToLook(durable.of(id), 'the leader counts the entry'),
+        ...whereToLook(durable.of(id), 'the leader counts the entry',
+          'even if it has nothing to send'),
       });
   };
   return {

@@ -21,7 +21,7 @@ interface Situations {
   /** The last input was the results of an InstallSnapshot. */
   readonly installResults?: string;
   /** Some server's log starts after a snapshot. */
-  readonly snapshot?: string;
+  readonly snapshot?: string | Advice;
   /** Some server has restarted with records on its disk. */
   readonly restarted?: string | Advice;
   readonly otherwise: string;

@@ -42,8 +42,11 @@ const COMMITTING = bySituation({
     'far may learnCommitIndex go?',
 });
 const APPLYING = bySituation({
-  snapshot: 'When a server installs or restores a snapshot, do you set state.snapshot, ' +
-    'commitIndex and lastApplied, all three?',
+  snapshot: {
+    hint: 'When a server installs or restores a snapshot, do you set state.snapshot, ' +
+      'commitIndex and lastApplied, all three?',
+    functions: ['compaction.handleInstallSnapshot', 'persistence.restore'],
+  },
   restarted: RESTORED_STATE,
   otherwise: 'Does takeCommitted return the entry right after lastApplied, and only up to ' +
     'commitIndex?',

@@ -94,8 +94,9 @@ const WAIT_ADVICE: Readonly<Record<Wait, Advice>> = {
   'after heartbeat': {
     why: TOO_LATE, functions: [SENDING, APPENDED, BEGAN],
     hint: 'The last request to that follower had no entries. Does such a request make your code ' +
-      'treat it as busy, even if server.sendAppendEntries sent it? Does entriesAppended send at ' +
-      `once to every follower that is not busy? ${LACKS_ONE}`,
+      'treat it as busy, even if server.sendAppendEntries sent it? Or is it still busy with ' +
+      'entries that it has answered? Does entriesAppended send at once to every follower that is ' +
+      `not busy? ${LACKS_ONE}`,
   },
   'busy without entries': {
     why: TOO_LATE, functions: [SENDING],
@@ -220,7 +221,7 @@ export function delayAdvice(run: FailedRaftRun): Advice | undefined {
   const blocked = silenceIn(sending) ?? refusalIn(sending, run);
   if (blocked !== undefined) return blocked;
   const tickMs = Math.min(TICK_MS_MAX, run.settings.heartbeatIntervalMs / 2);
-  const waits = sending.waits.filter(({ms}) => ms > tickMs);
+  const waits = inMeasuredTime(sending.waits.filter(({ms}) => ms > tickMs), run);
   // A slow follower is to blame only if the leader never waited without one.
   const own = waits.filter(({cause}) => cause !== 'other is slow');
   const wait = mostCommon(own.length > 0 ? own : waits, ({ms}) => ms);
@@ -232,6 +233,15 @@ export function delayAdvice(run: FailedRaftRun): Advice | undefined {
   const isWholeRun = traceCutAtMs(run.steps) === undefined;
   const advice = isWholeRun && sending.batches === 0 ? NO_ENTRIES : WAIT_ADVICE[cause];
   return {...advice, evidence: {who: leader, what, atMs}, hintSteps: steps};
+}
+
+/** A wait from before the commands that a test has timed is shown only if there is no other. */
+function inMeasuredTime(
+  waits: readonly Finding<Wait>[], {parts, atMs: endMs}: FailedRaftRun,
+): readonly Finding<Wait>[] {
+  const tookMs = Number(/ took (\d+)ms /.exec(parts.claim)?.[1] ?? Infinity);
+  const measured = waits.filter(({atMs, ms}) => atMs + ms > endMs - tookMs);
+  return measured.length > 0 ? measured : waits;
 }
 
 /** Advice for a leader that was replaced because it sent entries in place of heartbeats. */

@@ -197,6 +197,7 @@ function lostValue(
     step.kind === 'effect' && step.effect.kind === 'restore' && hasKey(step.effect.snapshot));
   const isSaved = hasKey(restore.snapshot);
   const makers = ['kv-store.snapshot', 'kv-server.apply'];
+  const isEmpty = outcomeWith({}, answer, commands) === '';
   return {
     text: `${describeAnswer(answer)}, as if that key had been absent after it restored the ` +
       `snapshot. That snapshot ${isSaved ? 'contains' : 'lacks'} the text ${key}` +
@@ -210,8 +211,12 @@ function lostValue(
     steps: [...applyStep(skipped.at(-1) ?? 0, steps), ...restoreStep(answer, restore, steps)],
     ...isSaved ? {
       hint: 'Does restore bring all values back, in the form that the store looks for? Does ' +
-        'KvServer.restore always call it?',
-      functions: ['kv-store.restore', 'kv-server.restore', 'kv-store.snapshot'],
+        'KvServer.restore always call it?' +
+        (isEmpty ? ' This value was "". Do restore and read both tell that from no value?' : ''),
+      functions: [
+        'kv-store.restore', ...isEmpty ? ['kv-store.read'] : [], 'kv-server.restore',
+        'kv-store.snapshot',
+      ],
     } : {
       hint: 'Does apply give every entry to the store, also on a follower, where nobody waits ' +
         'for it? Does snapshot keep every key, as plain JSON?',

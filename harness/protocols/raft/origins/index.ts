@@ -15,6 +15,7 @@ import {missingLink} from './missing-link';
 import type {StuckCluster} from './missing-link';
 import {
   earlierRound, missingOwnEntry, missingRefusal, missingRound, noNewRound, roundsAsText,
+  uncommittedOwnEntry,
 } from './missing-round';
 import {missingTimer} from './missing-timer';
 import {missingVote} from './missing-vote';
@@ -46,6 +47,7 @@ export function originOf(
   if (!isMissing) {
     return missingOwnEntry(parts, views, steps) ?? earlierRound(parts, steps) ??
       roundsAsText(parts, steps) ?? noNewRound(parts, views, steps) ??
+      uncommittedOwnEntry(parts, views, steps) ??
       (lab === ELECTION_LAB ? missingVote(parts, steps, cluster.size) : undefined);
   }
   const stuck = {...cluster, exchanges: new Exchanges(steps)};

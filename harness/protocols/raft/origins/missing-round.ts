@@ -20,17 +20,42 @@ const OF_ALLOWED_READS: ReadonlySet<RuleId | undefined> =
   new Set<RuleId>(['reads-show-what-was-applied', 'reads-are-confirmed-by-a-majority']);
 /** An answer to an older round comes from a follower that was away, and says nothing on digits. */
 const RECENT_ROUNDS = 4;
+/** The function that allows reads has to look at lastApplied, whatever its name. */
+const ALLOWING = 'reads.@lastApplied';
 
 /** Undefined unless the latest leader has allowed a stale read, and has no entry of its term. */
 export function missingOwnEntry(
   {rule}: FailureParts, views: readonly ServerView[], steps: readonly Step[],
 ): Origin | undefined {
-  if (rule !== 'reads-show-what-was-applied') return undefined;
-  const reader = lastAnsweredCall(steps)?.box;
-  const leader = views.find(({id, state}) => id === reader && state.role === 'leader');
+  const leader = rule === 'reads-show-what-was-applied' ? latestReader(views, steps) : undefined;
+  return leader && noOwnEntry(leader);
+}
+
+/** Undefined unless the latest leader has allowed a stale read before its entry was committed. */
+export function uncommittedOwnEntry(
+  {rule}: FailureParts, views: readonly ServerView[], steps: readonly Step[],
+): Origin | undefined {
+  const leader = rule === 'reads-show-what-was-applied' ? latestReader(views, steps) : undefined;
   if (leader === undefined) return undefined;
-  const isReplaced = views.some(({state}) => state.currentTerm > leader.state.currentTerm);
-  return isReplaced ? undefined : noOwnEntry(leader);
+  const {id, log, state: {currentTerm, commitIndex}} = leader;
+  const ownIndex = log.findIndex(({term}) => term === currentTerm) + 1;
+  return ownIndex <= commitIndex ? undefined : {
+    text: `${id} allowed the read with commitIndex ${commitIndex}. The first entry of its term ` +
+      `is at index ${ownIndex}, and the read did not wait for it.`,
+    hint: 'On a new leader, the commitIndex at the arrival of a read is too low. Where does your ' +
+      'code make a read wait until the first entry of the term is applied?',
+    functions: ['reads.read', ALLOWING],
+  };
+}
+
+/** The server that allowed the last read, if it leads the latest term. */
+function latestReader(
+  views: readonly ServerView[], steps: readonly Step[],
+): ServerView | undefined {
+  const reader = lastAnsweredCall(steps)?.box;
+  const term = Math.max(...views.map(({state}) => state.currentTerm));
+  return views.find(({id, state}) =>
+    id === reader && state.role === 'leader' && state.currentTerm === term);
 }
 
 function noOwnEntry({id, log, state: {currentTerm}}: ServerView): Origin | undefined {
@@ -226,13 +251,11 @@ function roundNotBegun(
       ? 'Does a read wait for a later round than the current one, and does read begin that ' +
         'round? Does currentRound return it?'
       : 'This read arrived while another one was waiting. Who begins the next round when the ' +
-        'current one is confirmed?',
+        'current one is confirmed? Only roundAnswered and its helpers see that moment.',
     functions: read.isAlone ? ['reads.read', 'reads.currentRound'] : ['reads.roundAnswered'],
   };
 }
 
-/** The function that allows reads has to look at lastApplied, whatever its name. */
-const ALLOWING = 'reads.@lastApplied';
 const MAJORITY_ONLY = 'Not every follower has answered. Is a majority enough for your code, and ' +
   'does the leader count itself?';
 

@@ -14,9 +14,11 @@ import {turnsOf} from './turns';
 import type {Turn} from './turns';
 
 const ENTRY = /\{"term":\d+,"command":/;
+/** The record of the log has an empty list if the snapshot covers every entry. */
+const EMPTY_LIST = /\[\]/;
 
 export function entriesBeforeSnapshot(
-  {rule}: FailureParts, steps: readonly Step[],
+  {rule, stack = []}: FailureParts, steps: readonly Step[],
 ): Origin | undefined {
   const turns = turnsOf(steps);
   const boot = turns.findLast(({input}) => input.kind === 'boot' && input.incarnation > 0);
@@ -30,11 +32,16 @@ export function entriesBeforeSnapshot(
   const rewrite = writer?.effects.findLast(one => one.kind === 'rewrite');
   if (writer === undefined || rewrite === undefined) return undefined;
   const snapshot = rewrite.records.findIndex(record => snapshotsIn(JSON.parse(record)).length > 0);
-  const entries = rewrite.records.findIndex(record => ENTRY.test(record));
+  const full = rewrite.records.findIndex(record => ENTRY.test(record));
+  // An empty list does harm only if restore asks the log to add it at an index that it lacks.
+  const isRefused = hasThrown && stack.some(frame => frame.startsWith('RaftLog.appendEntries '));
+  const entries = full === -1 && isRefused
+    ? rewrite.records.findIndex(record => EMPTY_LIST.test(record)) : full;
+  const list = full === -1 ? 'an empty list of entries' : 'entries';
   return entries === -1 || entries >= snapshot ? undefined : {
-    text: `At t=${writer.atMs}ms, ${boot.box} rewrote its disk with entries in record ` +
+    text: `At t=${writer.atMs}ms, ${boot.box} rewrote its disk with ${list} in record ` +
       `${entries + 1}, and the snapshot that they follow only in record ${snapshot + 1}.`,
-    hint: 'The log can take these entries only after resetTo, which also removes all entries. ' +
+    hint: 'The log can take that record only after resetTo, which also removes all entries. ' +
       'Does restore read the records in order? Then give rewrite the snapshot first.',
     functions: ['persistence.@rewrite', 'persistence.restore'],
     steps: [writer.sequences[writer.effects.indexOf(rewrite)]!],

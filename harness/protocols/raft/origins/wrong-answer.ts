@@ -35,7 +35,9 @@ export function wrongAnswer(
   if (commands.length === 0) return undefined;
   const answers = answersIn(steps);
   const unlogged = answers.find(one => hasNoEntry(one, commands));
-  if (unlogged !== undefined) return answeredWithoutEntry(unlogged);
+  if (unlogged !== undefined) {
+    return {...answeredWithoutEntry(unlogged), ...previousOutcome(unlogged, commands)};
+  }
   const answer = answers.find(one => isWrong(one, commands));
   if (answer === undefined) return undefined;
   const run = {commands, steps};
@@ -97,6 +99,23 @@ function answeredWithoutEntry(answer: GivenAnswer): Origin {
         'the term that raft.submit returned?',
       functions: ['kv-server.apply', 'kv-server.handleRequest'],
     },
+  };
+}
+
+/** Undefined unless a new write was answered at once, with the outcome of its client's last. */
+function previousOutcome(answer: GivenAnswer, commands: Commands): Origin | undefined {
+  const {command: {session}, outcome, applied, appliedAtArrival} = answer;
+  if (session === null || applied !== appliedAtArrival) return undefined;
+  const log = commands.slice(0, applied);
+  const previous = log.findLast(one => one?.session?.clientId === session.clientId);
+  if (previous?.session == null || outcome !== modelOutcome(log, previous)) return undefined;
+  return {
+    text: `${describeAnswer(answer)}, without an entry. That request has serial ` +
+      `${session.serial}, but it got the outcome of serial ${previous.session.serial}, the ` +
+      'previous write of its client.',
+    hint: 'How does outcomeOf compare the serial of a request with the last one of that client? ' +
+      'A higher serial is a new write, so the result must be undefined.',
+    functions: ['kv-store.outcomeOf', 'kv-server.handleRequest'],
   };
 }
 
