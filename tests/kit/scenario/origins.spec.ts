@@ -350,6 +350,16 @@ describe('the cause of a failure', () => {
     expect(places?.[1]).to.match(/^read \(/);
   });
 
+  it('lies in the snapshot code, if a server with a snapshot skips an index', async () => {
+    const {claim, places} = await failureWith(7, 'none-one-all-behind', {
+      file: 'compaction.ts',
+      edits: [['    state.snapshot = {lastIncludedIndex, lastIncludedTerm, data};\n', '']],
+    });
+
+    expect(claim).to.include('skipped index');
+    expect(places?.[0]).to.match(/^handleInstallSnapshot \(/);
+  });
+
   it('is a wait within the time that the test has measured', async () => {
     const {claim, facts} = await failureWith(6, 'gathered', {
       file: 'timing.ts', edits: [['? firstIndex : 0', '? log.lastIndex + 1 : 0']],
