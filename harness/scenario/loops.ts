@@ -13,6 +13,7 @@ const EVENTS_MOST = 50_000;
 const RUNAWAYS: ReadonlySet<RuleId | undefined> = new Set<RuleId>([
   'timers-do-not-multiply', 'timers-take-time', 'few-effects-of-an-input', 'no-storm-of-messages',
   'events-come-to-an-end', 'program-speaks-the-protocol', 'program-repeats',
+  'answers-end-an-exchange',
 ]);
 
 /** Whether a box did what takes too much CPU time. Such a fault is the last that it does. */

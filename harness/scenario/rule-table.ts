@@ -38,11 +38,11 @@ export const RULE_TABLE = [
       'synced-before-sent', 'true-match-index', 'votes-for-up-to-date-logs',
     ],
     progress: [
-      'agreement-in-time', 'all-logs-become-equal', 'candidate-wins-with-a-majority',
-      'client-gets-an-answer', 'gets-there-in-time', 'holds-what-it-must', 'known-shapes',
-      'leader-takes-commands', 'long-logs-are-replicated', 'names-itself', 'no-storm-of-messages',
-      'one-term-among-connected', 'sends-its-current-term', 'sends-nothing-to-itself',
-      'sends-what-its-role-sends', 'servers-come-to-rest',
+      'agreement-in-time', 'all-logs-become-equal', 'answers-end-an-exchange',
+      'candidate-wins-with-a-majority', 'client-gets-an-answer', 'gets-there-in-time',
+      'holds-what-it-must', 'known-shapes', 'leader-takes-commands', 'long-logs-are-replicated',
+      'names-itself', 'no-storm-of-messages', 'one-term-among-connected', 'sends-its-current-term',
+      'sends-nothing-to-itself', 'sends-what-its-role-sends', 'servers-come-to-rest',
     ],
     nothing: [
       'history-too-long-to-judge', 'match-index-rises', 'next-index-beyond-match-index',

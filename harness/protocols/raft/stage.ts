@@ -41,6 +41,7 @@ export function setRaftStage(ground: Ground, options: RaftOptions): Stage<RaftVe
   const {watch, requests} = watchServers(ground, servers, options, harm);
   const cluster = new TimedCluster({
     world, watch, servers, isTimed, settings: settingsWith(options),
+    hasClients: options.clients !== undefined,
     initial: options.initial ?? {}, specOf: id => specOf(id, 'server.ts'),
   });
   const clients = new Clients({

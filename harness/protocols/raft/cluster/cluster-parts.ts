@@ -18,6 +18,8 @@ export interface ClusterParts {
   readonly settings: Settings;
   /** Whether servers act by themselves: from lab 6 on. */
   readonly isTimed?: boolean;
+  /** Whether clients send requests. The test cannot see which of their reads are waiting. */
+  readonly hasClients?: boolean;
   /** The file whose `boot` makes a server, and its import table. */
   specOf(server: ServerId): BoxSpec;
   readonly initial: Readonly<Record<ServerId, InitialServer>>;

@@ -83,6 +83,11 @@ export class ReadWatch implements RaftCheck {
     return [...this.open].map(({call}) => call).filter(call => !call.done);
   }
 
+  isWaitingAt(server: ServerId): boolean {
+    for (const {call} of this.open) if (call.box === server && !call.done) return true;
+    return false;
+  }
+
   /** Who has answered the server since a read was asked for that is still open. */
   answeredSince(call: Call): readonly AnsweredSince[] {
     const asked = [...this.open].find(one => one.call === call);

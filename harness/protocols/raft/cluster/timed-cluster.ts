@@ -14,6 +14,7 @@ import {LabFailure} from '../../../world/lab-failure';
 import {Cluster} from './cluster';
 import type {Because, Submitted} from './cluster';
 import type {ClusterParts} from './cluster-parts';
+import {EchoWatch} from './echo-watch';
 import {expectElected} from './expectations';
 import {ReadWatch} from './read-watch';
 import type {AnsweredSince} from './read-watch';
@@ -59,12 +60,14 @@ export class TimedCluster extends Cluster {
 
   constructor(parts: ClusterParts) {
     super(parts);
-    const {world, watch, servers, isTimed = false} = parts;
+    const {world, watch, servers, isTimed = false, hasClients = false} = parts;
     this.reads = new ReadWatch(servers, id => watch.view(id), () => world.nowMs);
     this.isTimed = isTimed;
     if (!isTimed || servers.length === 0) return;
     watch.add(selfTalk);
     watch.add(new StormWatch());
+    watch.add(new EchoWatch(parts.settings.heartbeatIntervalMs,
+      leader => hasClients || this.reads.isWaitingAt(leader)));
     watch.add(this.reads);
     world.observe({effect: (box, effect) => this.reads.effect(box, effect)});
   }

@@ -184,7 +184,8 @@ const TICK_MS_MAX = 25;
 export function trafficAdvice(run: FailedRaftRun): string | Advice {
   const sending = readSending(run.steps, run.settings, run.atMs);
   const {repeats, heartbeats, voteRequests} = sending;
-  const countsRequests = run.parts.form?.startsWith('requests') === true;
+  const countsRequests =
+    run.parts.form?.startsWith('requests') === true || run.parts.rule === 'no-storm-of-messages';
   const repeat = mostCommon(repeats, () => 1);
   const isRepeating = !countsRequests || repeats.length > REPEATS_SHARE * heartbeats.length;
   if (repeat !== undefined && isRepeating) {
@@ -249,9 +250,11 @@ export function silenceAdvice(run: FailedRaftRun): Advice | undefined {
   return silenceIn(readSending(run.steps, run.settings, run.atMs));
 }
 
+/** A long trace may have lost the read, but its round stays on all later requests. */
 function hasReads({steps}: FailedRaftRun): boolean {
-  return steps.some(step =>
-    step.kind === 'input' && step.input.kind === 'call' && step.input.method === 'read');
+  return steps.some(step => step.kind === 'input' && (step.input.kind === 'receive'
+    ? step.input.message.includes('"round":')
+    : step.input.kind === 'call' && step.input.method === 'read'));
 }
 
 function repeatAdvice({cause, leader, follower, atMs, ms, steps}: Finding<Trigger>): Advice {

@@ -425,6 +425,18 @@ const needed = Math.floor(this.server.servers.length / 2) + 1;
     caughtBy: ['read-new-leader', 'read-leads-again'],
     says: /Linearizability is broken/,
   },
+  'rounds-without-end': {
+    mistake: 'Begins the next round after each one, even if no read waits for it.',
+    harms: 'progress',
+    edits: [
+      ['    if (this.confirming.length === 0) return;\n', ''],
+      ['    if (this.queued.length > 0) this.beginRound();',
+        '    if (followers > 0) this.beginRound();'],
+    ],
+    caughtBy: ['random-three'],
+    says: /keeps replying to answers with a new round, though no read is waiting/,
+    hint: /start the next one only if a read is waiting for it/,
+  },
   'forgets-who-came-late': {
     mistake: 'Reads that come while a round is under way are never asked for.',
     harms: 'progress',

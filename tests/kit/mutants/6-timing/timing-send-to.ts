@@ -13,6 +13,14 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     says: /for 200 commands, one after the other/,
     hint: /^The heartbeat timer sent the entries in the end/,
   },
+  'replies-to-every-answer': {
+    mistake: 'Sends a request after every answer, even to a follower that lacks nothing.',
+    harms: 'progress',
+    edits: [['if (hasMore && !this.isWaitingFor(from))', 'if (!this.isWaitingFor(from))']],
+    caughtBy: ['calm', 'idle'],
+    says: /keeps replying to answers with a new request, though S\d lacks nothing/,
+    hint: /^Does resultsReceived send only if the follower lacks entries/,
+  },
   'one-entry-is-no-batch': {
     mistake: 'Does not count a follower as busy if it was sent only one entry.',
     harms: 'nothing',

@@ -1,0 +1,105 @@
+/**
+ * Ends a world in which a leader replies to every answer with another request that has no news.
+ *
+ * Paper: §5.2.
+ * Promises: a request is an echo only if it follows an answer that confirms the whole log, and says
+ * the same as the last one. A new commitIndex is news, and so is a new round for a waiting read.
+ * Read next: storm-watch.ts, which would end such a world only after many seconds, or never.
+ */
+import type {AppendEntriesArguments, RaftMessage, ServerId} from '../../../raft/messages';
+import {LabFailure} from '../../../world/lab-failure';
+import type {RaftCheck} from './raft-watch';
+import type {ServerView} from './server-view';
+
+/** So many echoes per heartbeat are a waste that comes to an end. The tests of cost judge it. */
+const ECHOES_PER_INTERVAL = 4;
+const EXCESS_MAX = 50;
+
+interface Link {
+  request: AppendEntriesArguments;
+  sentAtMs: number;
+  /** The time of the last request that had news. */
+  readonly newsAtMs: number;
+  /** Requests since then that followed an answer. */
+  echoes: number;
+  /** The echoes beyond ECHOES_PER_INTERVAL. */
+  excess: number;
+}
+
+export class EchoWatch implements RaftCheck {
+  private readonly linksByLeader = new Map<ServerId, Map<ServerId, Link>>();
+  /** These servers are handling an answer that confirms their whole log. */
+  private readonly confirmed = new Set<ServerId>();
+
+  constructor(
+    private readonly heartbeatIntervalMs: number,
+    private readonly mayHaveRead: (leader: ServerId) => boolean,
+  ) {}
+
+  received({id, log}: ServerView, _from: ServerId, message: RaftMessage): void {
+    if (message.type !== 'AppendEntriesResults' || !message.success) return;
+    if (message.matchIndex >= log.length) this.confirmed.add(id);
+  }
+
+  inputDone({id}: ServerView): void {
+    this.confirmed.delete(id);
+  }
+
+  sent({id}: ServerView, to: ServerId, request: RaftMessage, atMs: number): void {
+    if (request.type !== 'AppendEntries') return;
+    const links = this.linksByLeader.get(id) ?? new Map<ServerId, Link>();
+    this.linksByLeader.set(id, links);
+    const link = links.get(to);
+    if (link === undefined || this.hasNews(request, link.request)) {
+      links.set(to, {request, sentAtMs: atMs, newsAtMs: atMs, echoes: 0, excess: 0});
+      return;
+    }
+    const intervals = (atMs - link.sentAtMs) / this.heartbeatIntervalMs;
+    const isNewRound = request.round !== link.request.round;
+    link.request = request;
+    link.sentAtMs = atMs;
+    link.excess = Math.max(0, link.excess - ECHOES_PER_INTERVAL * intervals);
+    if (!this.confirmed.has(id)) return;
+    link.echoes++;
+    if (++link.excess > EXCESS_MAX) refuseEchoes({leader: id, follower: to, isNewRound}, link);
+  }
+
+  private hasNews(request: AppendEntriesArguments, last: AppendEntriesArguments): boolean {
+    return request.entries.length > 0 || request.term !== last.term ||
+      request.prevLogIndex !== last.prevLogIndex || request.leaderCommit !== last.leaderCommit ||
+      request.round !== last.round && this.mayHaveRead(request.leaderId);
+  }
+}
+
+function refuseEchoes(
+  {leader, follower, isNewRound}: {
+    readonly leader: ServerId; readonly follower: ServerId; readonly isNewRound: boolean;
+  },
+  {newsAtMs, sentAtMs, echoes}: Link,
+): never {
+  throw new LabFailure({
+    kind: 'cost', rule: 'answers-end-an-exchange', form: isNewRound ? 'round' : 'request',
+    claim: `${leader} keeps replying to answers with ${isNewRound
+      ? 'a new round, though no read is waiting' : `a new request, though ${follower} lacks nothing`
+    } — only the heartbeat timer repeats a request without entries.`,
+    facts: [
+      {who: leader, what: `last had news for ${follower}`, atMs: newsAtMs},
+      {who: leader, what: `has since sent it ${echoes} requests right after an answer`,
+        atMs: sentAtMs},
+    ],
+    why: {
+      source: '§5.2',
+      text: 'Every request gets an answer. If every answer causes another request, the exchange ' +
+        'never ends, and takes all the time and bandwidth that there is.',
+    },
+    ...isNewRound ? {
+      hint: 'When a majority has answered a round, do you start the next one only if a read is ' +
+        'waiting for it?',
+      functions: ['reads.roundAnswered'],
+    } : {
+      hint: 'Does resultsReceived send only if the follower lacks entries? It lacks some if its ' +
+        'nextIndex is at most log.lastIndex.',
+      functions: ['timing.resultsReceived'],
+    },
+  });
+}
