@@ -36,6 +36,8 @@ export interface ScheduleBounds {
 
 /** Code whose states never return is asked no more than this. */
 const QUESTIONS_MOST = 3_000;
+/** A state of a search costs about as much as this many events of a run. */
+const EVENTS_PER_STATE = 3;
 
 export interface ScheduleSearch {
   readonly definition: ScenarioDefinition;
@@ -62,7 +64,7 @@ export async function searchSchedules(
     searchedBy(options, {lab, most: {...named as typeof most, ...most}, isChecked});
   const protocol = searchable(searched, options, specsOf(definition, run.subject).specOf);
   let acts: readonly AnyAct[] | undefined;
-  const {goals, hidden} = await explore({
+  const {goals, hidden, states: visited} = await explore({
     protocol, host: run.host, statesMost: states, questionsMost: QUESTIONS_MOST,
     isThorough: false, areAlike: options.reference === undefined,
     confirm: async steps => {
@@ -72,6 +74,7 @@ export async function searchSchedules(
       return found !== undefined;
     },
   });
+  run.budget?.charge(EVENTS_PER_STATE * visited);
   // A search can't follow code that keeps things to itself, and is nothing to lose points for.
   const reached = [...hidden === undefined ? goals : protocol.goals]
     .map(goal => searched.goalInTests?.(goal) ?? goal);

@@ -155,11 +155,12 @@ function otherSample(judged: readonly Judged[], failed: readonly Judged[]): read
 
 /**
  * An edit that only hides a mistake often fails a long test that had failed, a long test of the
- * same group, or a random world.
+ * same group, or a random world. A search of all schedules cannot be stopped early.
  */
 function longSample(all: readonly Judged[]): readonly TrialTest[] {
   const groups = new Set(all.filter(isFailed).map(({definition}) => definition.group));
-  const long = all.filter(one => !mayBeShort(one) && !one.isEndless && one.hasLongLife !== true);
+  const long = all.filter(one => !mayBeShort(one) && !one.isEndless && one.hasLongLife !== true &&
+    one.definition.options.isSearched !== true);
   const failedEarly = long.filter(one => isFailed(one) && (one.events ?? 0) < LONG_TEST_EVENTS_MAX);
   const passed = long.filter(({verdict}) => verdict === 'passed');
   const near = passed.filter(({definition}) => groups.has(definition.group)).slice(0, NEAR_MAX);

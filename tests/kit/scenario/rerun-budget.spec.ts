@@ -15,6 +15,7 @@ import {registry} from '../../../harness/scenario/registry';
 import {RerunBudget} from '../../../harness/scenario/rerun-budget';
 import {resultOf} from '../../../harness/scenario/results';
 import {runSeed} from '../../../harness/scenario/run';
+import {findSubject} from '../../../harness/scenario/subject';
 import {computedOnce} from '../../../harness/system/computed-once';
 import {allMutants, layOver} from '../mutants/lay-over';
 
@@ -43,6 +44,18 @@ describe('the budget of a report', () => {
     expect(budget.allows()).to.equal(false);
     expect(await random.inShort(PLAIN)).to.equal(undefined);
     await host.close();
+  });
+
+  it('is charged for the states of a search, which are no events', async () => {
+    const host = new InProcessHost();
+    const budget = new RerunBudget();
+    const search = registry.find(findLab('10'), 'every-schedule');
+    const {outcome} = await runSeed({
+      ...search, body: async ({everySchedule}) => { await everySchedule({states: 300}); },
+    }, {subject: findSubject('reference'), host, budget, seed: 1});
+    await host.close();
+
+    expect(budget.spent - outcome.events).to.be.at.least(900);
   });
 });
 
