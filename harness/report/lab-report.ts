@@ -119,7 +119,7 @@ export class LabReport {
     this.begin(one);
     this.tellLabInFull();
     this.left.push(one);
-    if (this.left.length > 1) return;
+    if (one.loop === undefined || this.left.find(({loop}) => loop !== undefined) !== one) return;
     this.print(this.clean('    - the rest did not run: the code does not end'));
   }
 

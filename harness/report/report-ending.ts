@@ -37,12 +37,12 @@ export interface ReportEnd {
   readonly fixFirst?: FixFirst | undefined;
 }
 
-/** A scenario that was left out since three others ended in one loop. */
+/** A scenario that was left out, because three others ended in one loop or many took long. */
 export interface NotRun extends LabName {
   readonly title: string;
   readonly points: number;
-  /** 'receive (skeleton/framing.ts:40)'. */
-  readonly loop: string;
+  /** The place of the loop, if there is one: 'receive (skeleton/framing.ts:40)'. */
+  readonly loop?: string;
 }
 
 interface Ending {
@@ -100,10 +100,18 @@ function skippedLines(tests: readonly PlainTest[]): string[] {
 }
 
 function notRunLines(notRun: readonly NotRun[]): readonly string[] {
-  return [...new Set(notRun.map(({loop}) => loop))].map(loop => {
-    const {length} = notRun.filter(one => one.loop === loop);
-    return `${counted(length, 'scenario')} did not run: three others ended in the same loop, in ` +
-      `${loop}.`;
+  return [...new Set(notRun.map(({loop}) => loop))].flatMap(loop => {
+    const alike = notRun.filter(one => one.loop === loop);
+    if (loop !== undefined) {
+      return `${counted(alike.length, 'scenario')} did not run: three others ended in the same ` +
+        `loop, in ${loop}.`;
+    }
+    const worth = points(alike.reduce((sum, one) => sum + one.points, 0));
+    return [
+      `${counted(alike.length, 'long test')} for ${worth} of the points did not run, because ` +
+        'many failures had taken long.',
+      'To run all tests, add --verbose.',
+    ];
   });
 }
 

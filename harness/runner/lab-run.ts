@@ -3,11 +3,11 @@
  *
  * Mocha is not needed for that, and takes longer to load than a lab to run. A spec file that also
  * has tests in mocha's own words needs it.
- * Promises: prints what mocha would with the kit's reporter.
+ * Promises: prints what mocha would with the kit's reporter, unless slow-failures.ts steps in.
  * Read next: scenario/results.ts; report/console-report.ts.
  */
 import type {ConsoleReportOptions} from '../report/console-report';
-import {endReport, openReport} from '../report/console-report';
+import {endReport, isBrief, openReport} from '../report/console-report';
 import type {Host} from '../host/box';
 import {InProcessHost} from '../host/in-process-host';
 import {inMacrotask} from '../host/macrotask';
@@ -21,6 +21,7 @@ import type {ResultOptions} from '../scenario/results';
 import type {Subject} from '../scenario/subject';
 import {WrongUse} from '../system/wrong-use';
 import {scenariosOf} from './own-scenarios';
+import {SlowFailures} from './slow-failures';
 import type {TestRun} from './test-run';
 
 /** The scenarios of what was named; undefined if their files can be loaded by mocha only. */
@@ -43,6 +44,7 @@ export async function runScenarios(
 ): Promise<boolean> {
   const report = openReport(shown);
   const loops = new RepeatedLoop();
+  const slow = isBrief(shown) ? new SlowFailures() : undefined;
   let failed = false;
   for (const definition of definitions) {
     const loop = loops.placeIn(definition.lab);
@@ -52,10 +54,15 @@ export async function runScenarios(
     }
     // Boxes run from outside of any promise, and a Ctrl-C is heard between two scenarios.
     await new Promise<void>(inMacrotask);
+    if (await slow?.leavesOut(definition, options) === true) {
+      report.notRun(describeScenario(definition));
+      continue;
+    }
     const result = await resultOf(definition, options);
     await options.onResult?.(definition, result);
     report.result(result);
     loops.note(result);
+    slow?.note(definition, result);
     failed ||= result.verdict !== 'passed';
   }
   await endReport(report, shown);

@@ -1,0 +1,47 @@
+/**
+ * Leaves out a lab's long tests once its failures have taken longer than the whole lab should.
+ *
+ * If no client ever gets an answer, dozens of long tests wait for their deadlines, and all say the
+ * same.
+ * Promises: it counts events, never seconds. Short tests always run. Grading leaves out nothing.
+ * Read next: lab-run.ts; scenario/repeated-loop.ts, which does the same for an endless loop.
+ */
+import type {ScenarioDefinition} from '../scenario/definition';
+import type {ScenarioResult} from '../scenario/outcome';
+import type {ResultOptions} from '../scenario/results';
+
+/** The reference needs about this many events for all tests of lab 7c. */
+const FAILURE_EVENTS_MAX = 120_000;
+/** Fewer failures may have different causes, however long each of them has taken. */
+const FAILURES_MIN = 10;
+
+export class SlowFailures {
+  private readonly eventsByPart = new Map<string, readonly number[]>();
+
+  note(definition: ScenarioDefinition, {verdict, shown}: ScenarioResult): void {
+    if (verdict !== 'failed') return;
+    this.eventsByPart.set(partOf(definition), [...this.eventsOfFailures(definition), shown.events]);
+  }
+
+  /** A test is long if its first seed has not ended after a few events. */
+  async leavesOut(definition: ScenarioDefinition, options: ResultOptions): Promise<boolean> {
+    const events = this.eventsOfFailures(definition);
+    const total = events.reduce((sum, one) => sum + one, 0);
+    if (events.length < FAILURES_MIN || total <= FAILURE_EVENTS_MAX) return false;
+    if (definition.options.isSearched === true) return true;
+    // Most runs have no use for it.
+    const {runIfShort} =
+      require('../scenario/blame/watched-runs') as typeof import('../scenario/blame/watched-runs');
+    const {subject, host} = options;
+    const run = {subject, host, seed: definition.seeds[0]!, skipsLongLife: true};
+    return await runIfShort(definition, run) === undefined;
+  }
+
+  private eventsOfFailures(definition: ScenarioDefinition): readonly number[] {
+    return this.eventsByPart.get(partOf(definition)) ?? [];
+  }
+}
+
+function partOf({lab, part = ''}: ScenarioDefinition): string {
+  return `${lab}${part}`;
+}

@@ -1,0 +1,71 @@
+/**
+ * A lab whose failures have taken long leaves out its other long tests, and says so.
+ *
+ * Read next: harness/runner/slow-failures.ts.
+ */
+import {expect} from 'chai';
+import sinon from 'sinon';
+import {InProcessHost} from '../../../harness/host/in-process-host';
+import {runScenarios} from '../../../harness/runner/lab-run';
+import type {ScenarioDefinition, Scene} from '../../../harness/scenario/definition';
+import {findSubject} from '../../../harness/scenario/subject';
+import {LabFailure} from '../../../harness/world/lab-failure';
+
+interface Run {
+  readonly failures: number;
+  readonly eventsEach: number;
+  readonly isWhole?: boolean;
+  readonly ci?: string;
+  readonly lastPart?: string;
+}
+
+function scenario(title: string, part: string, body: ScenarioDefinition['body']) {
+  return {
+    lab: 7, labName: 'kv', part, section: '§8', group: 'any', title, name: 'any', points: 1,
+    seeds: [1], options: {points: 1, servers: 3}, body,
+  };
+}
+
+/** The failures only claim their events, which would take seconds to run. */
+async function reportOf({failures, eventsEach, isWhole = true, ci = '', lastPart = 'c'}: Run) {
+  const failing = ({world}: Scene) => {
+    sinon.stub(world, 'counts').value({...world.counts, inputs: eventsEach});
+    throw new LabFailure({kind: 'progress', rule: 'gets-there-in-time', claim: 'No answer.'});
+  };
+  sinon.stub(process, 'env').value({...process.env, CI: ci});
+  const host = new InProcessHost();
+  let text = '';
+  await runScenarios([
+    ...Array.from({length: failures}, () => scenario('fails', 'c', failing)),
+    scenario('short', lastPart, ({cluster}) => cluster.runFor(10)),
+    scenario('long', lastPart, ({cluster}) => cluster.runFor(10_000)),
+  ], {subject: findSubject('reference'), host}, {isWhole, write: more => { text += more; }});
+  await host.close();
+  return text;
+}
+
+describe('a run with slow failures', () => {
+  afterEach(() => sinon.restore());
+  const slow = {failures: 10, eventsEach: 20_000};
+
+  it('leaves out long tests, but runs the short ones', async () => {
+    const text = await reportOf(slow);
+
+    expect(text).to.include('1 long test for 1 of the points did not run, because many failures ' +
+      'had taken long.\nTo run all tests, add --verbose.');
+    expect(text).to.include('1 passed, 10 failed, 1 skipped');
+    expect(text).not.to.include('the code does not end');
+  });
+
+  for (const [reason, run] of Object.entries<Run>({
+    'the failures are few': {failures: 9, eventsEach: 100_000},
+    'the failures are short': {failures: 20, eventsEach: 1_000},
+    'they are of another part': {...slow, lastPart: 'd'},
+    'an option such as --verbose is given': {...slow, isWhole: false},
+    'it is part of a CI job': {...slow, ci: 'true'},
+  })) {
+    it(`leaves out nothing if ${reason}`, async () => {
+      expect(await reportOf(run)).to.include(`2 passed, ${run.failures} failed\n`);
+    });
+  }
+});
