@@ -3,13 +3,17 @@
  *
  * Read next: advice.ts.
  */
+import {lastInput} from './advice';
 import type {FailedRun, HintTable} from './advice';
 
-export const THROWN_HINT = 'Which value in that line is not what the code expects? Which of your ' +
+const THROWN_HINT = 'Which value in that line is not what the code expects? Which of your ' +
   'functions gave it that value?';
+const LOST_THIS = 'A method loses its `this` when you pass it on as a value, as in ' +
+  'setTimeout(object.method, ms). Does each of your callbacks call its method from an arrow ' +
+  'function?';
 
 export const CODE_HINTS: HintTable = {
-  'survives-every-input': THROWN_HINT,
+  'survives-every-input': thrownHint,
   'keeps-the-contract': contractHint,
   'handles-its-rejections': 'Which promise is rejected there, and who awaits it? Should your ' +
     'code return a value or try again, instead of throwing?',
@@ -33,6 +37,17 @@ export const CODE_HINTS: HintTable = {
     hint: 'Which answer makes your code send again, although nothing is left to send?',
   },
 };
+
+export function thrownHint(run: FailedRun): string {
+  const {claim, stack = []} = run.parts;
+  if (claim.includes("of 'this' as it is")) return LOST_THIS;
+  // A timer calls its callback with null as `this`. The frame then has no class in its name.
+  const isInCallback = lastInput(run)?.kind === 'timer' && stack.length <= 1 &&
+    !/^\w+\.\w+ \(/.test(stack[0] ?? '');
+  if (!isInCallback || !/Cannot (read|set) properties of null/.test(claim)) return THROWN_HINT;
+  return stack.length === 0 ? LOST_THIS
+    : `Which value in that line is null? It may be \`this\`. ${LOST_THIS}`;
+}
 
 export function contractHint({parts: {claim}}: FailedRun): string {
   if (claim.includes('plain JSON')) {

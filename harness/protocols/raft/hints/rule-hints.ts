@@ -6,7 +6,7 @@
  * Read next: raft-run.ts.
  */
 import type {Advice, FailedRun, HintTable} from '../../../scenario/advice';
-import {contractHint, THROWN_HINT} from '../../../scenario/code-hints';
+import {contractHint, thrownHint} from '../../../scenario/code-hints';
 import {bySituation, hasSnapshot} from './raft-run';
 
 const RESTORED_LOG = 'Does restore let a later record replace the entries of earlier records, ' +
@@ -165,7 +165,7 @@ export const RULE_HINTS: HintTable = {
   'survives-every-input': run => bySituation({
     restart: hasRewritten(run) ? RESTORES_SNAPSHOT : RESTORES_RECORDS,
     ...run.parts.claim.includes('lastIncludedIndex') ? {snapshot: askedForDiscarded(run)} : {},
-    otherwise: isThrownInRestore(run) ? RESTORES_RECORDS : THROWN_HINT,
+    otherwise: isThrownInRestore(run) ? RESTORES_RECORDS : thrownHint(run),
   })(run),
   'keeps-the-contract': brokenContractHint,
 };
