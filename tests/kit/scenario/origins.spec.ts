@@ -150,6 +150,11 @@ const ROWS: readonly Row[] = [
   [7, 'random-snapshots-three', 'persistence.ts',
     ['records.push({from, entries:', 'records.unshift({from: 1, entries: [], unread:'],
     'answer', /with entries in record 1, and the snapshot that they follow only in record 3/],
+  [7, 'former-alarm', 'driver.ts', [
+    'for (const input of batch) await this.step(input);',
+    "for (const input of batch) if (input.kind === 'timer' && !this.isDue()) return;\n" +
+      '      else await this.step(input);',
+  ], 'step', /^The alarm for 20ms was due, but had not rung, when "heartbeat" replaced it at t=35/],
   [7, 'driver-at-once', 'driver.ts', ['    this.mustSync = false;\n', ''],
     'sync', /^Sync \d began at t=\d+ms, although the machine had asked for no new sync/],
   [6, 'read', 'reads.ts', ['if (this.confirming.length === 0) this.beginRound();', ''],
@@ -292,12 +297,15 @@ describe('the cause of a failure', () => {
   before(() => compileAll(mutants));
   after(() => host.close());
 
+  /** Files are loaded once, so each mutant needs a name of its own. */
+  let mutantCount = 0;
+
   async function failureWith(
     lab: number, scenario: string,
     {file, edits}: {readonly file: string; readonly edits: readonly Row[3][]},
   ): Promise<FailureParts> {
     const [mutant] = mutantsOf(lab, file, {
-      [`origin-${scenario}`]: {mistake: scenario, caughtBy: [], says: /./, edits},
+      [`origin-other-${mutantCount++}`]: {mistake: scenario, caughtBy: [], says: /./, edits},
     });
     const definition = registry.find(findLab(String(lab)), scenario);
     const {shown} = await resultOf(definition, {subject: layOver(mutant!), host, explain: false});
@@ -328,18 +336,49 @@ describe('the cause of a failure', () => {
     expect(origin?.text).to.match(/^S1 got entry 1\/1 at t=0ms\. No record that answer wrote then/);
   });
 
-  it('is the order of a rewrite, also if no entry follows the snapshot', async () => {
-    const {origin} = await failureWith(7, 'a-server-begins-behind-its-snapshot', {
-      file: 'persistence.ts',
-      edits: [
-        ['if (log.lastIndex >= from) records.push(', 'records.unshift('],
-        ['entries.length = record.from - firstIndex',
-          'state.log.appendEntries(record.from - 1, state.log.termAt(record.from - 1)!, [])'],
-      ],
+  for (const [scenario, list] of [
+    ['a-server-begins-behind-its-snapshot', 'an empty list of entries'],
+    ['extreme-snapshots', 'entries'],
+  ] as const) {
+    it(`is the order of a rewrite with ${list}, in ${scenario}`, async () => {
+      const {origin} = await failureWith(7, scenario, {
+        file: 'persistence.ts',
+        edits: [
+          ['if (log.lastIndex >= from) records.push(', 'records.unshift('],
+          ['entries.length = record.from - firstIndex',
+            'state.log.appendEntries(record.from - 1, state.log.termAt(record.from - 1)!, [])'],
+        ],
+      });
+
+      expect(origin?.text).to.include(`with ${list} in record 1, and the snapshot`);
+    });
+  }
+
+  it('is not a replaced alarm, if that alarm was not due yet', async () => {
+    const {rule, origin} = await failureWith(7, 'alarm-3', {
+      file: 'driver.ts',
+      edits: [['    if (atMs === null) return;', '    if (atMs === null || this.alarm) return;']],
     });
 
-    expect(origin?.text).to.match(/with an empty list of entries in record 1, and the snapshot/);
+    expect(rule).to.equal('driver-rings-in-time');
+    expect(origin).to.equal(undefined);
   });
+
+  for (const [callback, says] of [
+    ['this.server.startElection', /^A method loses its `this`/],
+    ['this.onElectionTimeout', /It may be `this`/],
+    ['function () { this.onElectionTimeout(); }', /It may be `this`/],
+    ['() => [null].forEach(one => one.x)', /^Which value in that line is not what/],
+  ] as const) {
+    it(`is a lost this only if it can be, when a timer calls ${callback}`, async () => {
+      const {rule, hint} = await failureWith(6, 'first-timeout', {
+        file: 'timing.ts', edits: [['() => this.onElectionTimeout()', callback]],
+      });
+
+      expect(rule).to.equal('survives-every-input');
+      expect(hint).to.match(says);
+    });
+  }
 
   it('may be read, if the value that a restored store lacks is empty', async () => {
     const {hint, places} = await failureWith(7, 'odd-keys-in-a-snapshot', {

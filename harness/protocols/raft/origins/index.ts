@@ -3,8 +3,8 @@
  *
  * Promises: decides no verdict, and costs a run that passes nothing.
  * Read next: state-writers.ts, lost-in-restart.ts, record-order.ts and leftover-timer.ts, for a
- * wrong state; missing-link.ts, missing-round.ts, missing-timer.ts and missing-vote.ts, for
- * something that never happened; wrong-answer.ts and wrong-value.ts.
+ * wrong state; missing-link.ts, missing-round.ts, missing-timer.ts, missing-vote.ts and
+ * replaced-alarm.ts, for something that never happened; wrong-answer.ts and wrong-value.ts.
  */
 import type {FailureParts, Origin, RuleId} from '../../../world/lab-failure';
 import {Exchanges} from './exchanges';
@@ -20,6 +20,7 @@ import {
 import {missingTimer} from './missing-timer';
 import {missingVote} from './missing-vote';
 import {entriesBeforeSnapshot} from './record-order';
+import {replacedAlarm} from './replaced-alarm';
 import {logBesideSnapshot, refusedInRestore, stateWriter, wrongSnapshot} from './state-writers';
 import {wrongAnswer} from './wrong-answer';
 import {wrongValue} from './wrong-value';
@@ -40,7 +41,7 @@ export function originOf(
     entriesBeforeSnapshot(parts, steps) ??
     lostInRestart(parts, views, steps) ?? stateWriter(parts, views, steps) ??
     refusedInRestore(parts) ?? leftoverTimer(parts, steps) ?? earlyRetry(parts, steps) ??
-    wrongAnswer(parts, views, steps) ?? wrongValue(parts, steps) ??
+    wrongAnswer(parts, views, steps) ?? wrongValue(parts, steps) ?? replacedAlarm(parts, steps) ??
     (cluster.resendMs === undefined ? undefined : missingTimer(parts, cluster));
   const isMissing = parts.kind === 'progress' || OF_MISSING_WORK.has(parts.rule);
   if (written !== undefined) return written;

@@ -17,35 +17,77 @@ const ENTRY = /\{"term":\d+,"command":/;
 /** The record of the log has an empty list if the snapshot covers every entry. */
 const EMPTY_LIST = /\[\]/;
 
+/** The last rewrite before a restart that has gone wrong. */
+interface Rewrite {
+  /** The beginning of a sentence: 'At t=4ms, S1'. */
+  readonly writer: string;
+  readonly records: readonly string[];
+  readonly steps: readonly number[];
+}
+
 export function entriesBeforeSnapshot(
-  {rule, stack = []}: FailureParts, steps: readonly Step[],
+  parts: FailureParts, steps: readonly Step[],
 ): Origin | undefined {
+  const {rule, stack = []} = parts;
   const turns = turnsOf(steps);
+  const rewrite = rewriteBeforeBoot(parts, turns) ?? rewriteOfPlayedDisk(parts, turns);
+  if (rewrite === undefined) return undefined;
+  const {writer, records} = rewrite;
+  const snapshot = records.findIndex(record => snapshotsIn(JSON.parse(record)).length > 0);
+  const full = records.findIndex(record => ENTRY.test(record));
+  // An empty list does harm only if restore asks the log to add it at an index that it lacks.
+  const isRefused = rule === 'survives-every-input' &&
+    stack.some(frame => frame.startsWith('RaftLog.appendEntries '));
+  const entries = full === -1 && isRefused
+    ? records.findIndex(record => EMPTY_LIST.test(record)) : full;
+  const list = full === -1 ? 'an empty list of entries' : 'entries';
+  return entries === -1 || entries >= snapshot ? undefined : {
+    text: `${writer} rewrote its disk with ${list} in record ${entries + 1}, and the snapshot ` +
+      `that they follow only in record ${snapshot + 1}.`,
+    hint: 'The log can take that record only after resetTo, which also removes all entries. ' +
+      'Does restore read the records in order? Then give rewrite the snapshot first.',
+    functions: ['persistence.@rewrite', 'persistence.restore'],
+    steps: rewrite.steps,
+  };
+}
+
+function rewriteBeforeBoot({rule}: FailureParts, turns: readonly Turn[]): Rewrite | undefined {
   const boot = turns.findLast(({input}) => input.kind === 'boot' && input.incarnation > 0);
   if (boot === undefined) return undefined;
   const hasThrown = rule === 'survives-every-input' && boot === turns.at(-1);
   if (!hasThrown && !(rule === 'keeps-entries-over-a-restart' && hasNoEntries(boot))) {
     return undefined;
   }
-  const writer = turns.slice(0, turns.indexOf(boot))
+  const turn = turns.slice(0, turns.indexOf(boot))
     .findLast(({box, effects}) => box === boot.box && effects.some(isRewrite));
-  const rewrite = writer?.effects.findLast(one => one.kind === 'rewrite');
-  if (writer === undefined || rewrite === undefined) return undefined;
-  const snapshot = rewrite.records.findIndex(record => snapshotsIn(JSON.parse(record)).length > 0);
-  const full = rewrite.records.findIndex(record => ENTRY.test(record));
-  // An empty list does harm only if restore asks the log to add it at an index that it lacks.
-  const isRefused = hasThrown && stack.some(frame => frame.startsWith('RaftLog.appendEntries '));
-  const entries = full === -1 && isRefused
-    ? rewrite.records.findIndex(record => EMPTY_LIST.test(record)) : full;
-  const list = full === -1 ? 'an empty list of entries' : 'entries';
-  return entries === -1 || entries >= snapshot ? undefined : {
-    text: `At t=${writer.atMs}ms, ${boot.box} rewrote its disk with ${list} in record ` +
-      `${entries + 1}, and the snapshot that they follow only in record ${snapshot + 1}.`,
-    hint: 'The log can take that record only after resetTo, which also removes all entries. ' +
-      'Does restore read the records in order? Then give rewrite the snapshot first.',
-    functions: ['persistence.@rewrite', 'persistence.restore'],
-    steps: [writer.sequences[writer.effects.indexOf(rewrite)]!],
+  const rewrite = turn?.effects.findLast(one => one.kind === 'rewrite');
+  return turn && rewrite && {
+    writer: `At t=${turn.atMs}ms, ${boot.box}`, records: rewrite.records,
+    steps: [turn.sequences[turn.effects.indexOf(rewrite)]!],
   };
+}
+
+/** guests/long-life/long-server-guest.ts calls restore itself, and reports its last rewrite. */
+function rewriteOfPlayedDisk({rule}: FailureParts, turns: readonly Turn[]): Rewrite | undefined {
+  const input = turns.at(-1)?.input;
+  if (rule !== 'survives-every-input' || input?.kind !== 'call' || input.method !== 'restore') {
+    return undefined;
+  }
+  const answer = turns.at(-2)?.effects.find(one => one.kind === 'result');
+  const records = fieldsOf(answer?.value ?? '{}')?.['lastRewrite'];
+  return Array.isArray(records) && records.every(isRecordText)
+    ? {writer: 'Before this restart, the server', records, steps: []} : undefined;
+}
+
+/** An answer comes from a box, so it may hold anything. */
+function isRecordText(text: unknown): text is string {
+  if (typeof text !== 'string') return false;
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 function isRewrite({kind}: Turn['effects'][number]): boolean {
