@@ -23,7 +23,7 @@ export interface Duty {
   readonly keywords: readonly string[];
   /** The names from code that the claim, the cause and the hint contain. */
   readonly mentions: readonly string[];
-  /** One of these that is a setting, and that no function of the lab uses. */
+  /** One of these that is a setting or `random`, and that no function of the lab uses. */
   readonly unusedSetting: string | undefined;
 }
 
@@ -31,7 +31,7 @@ export interface Duty {
 const CALLED = /\w+(?=\()|^[a-z]+[A-Z]\w+/g;
 /** Names in a text: `leaderHint`, `close()` and the `read` of `raft.read`. */
 const CODE_NAMES = /\b[a-z]+[A-Z]\w+|\w+(?=\()|(?<=\w\.)[a-z]\w+/g;
-const SETTING = /(?:Timeout|Interval|reconnect)Ms$|^snapshotBytes$|BytesMax$/;
+const SETTING = /(?:Timeout|Interval|reconnect)Ms$|^snapshotBytes$|BytesMax$|^random$/;
 
 export function dutyInFailure({parts, tasks, ran}: FailedRun, evidence: Evidence): Duty {
   const {functions, isOfLab} = evidence;

@@ -77,7 +77,8 @@ function mayBeBlocked({failing}: Evidence): boolean {
 
 function settingText(evidence: Evidence): string | undefined {
   const {unusedSetting: name} = dutyInFailure(evidence.failing[0]!, evidence);
-  return name && `The failure mentions ${name}, which your code for this lab never uses.`;
+  const shown = name === 'random' ? 'Math.random()' : name;
+  return shown && `The failure mentions ${shown}, which your code for this lab never uses.`;
 }
 
 function repairText({kind, line}: Edit): string {

@@ -205,6 +205,8 @@ const ROWS: readonly Row[] = [
   [6, 'timer-1', 'timing.ts',
     ['start(): void {\n    this.electionTimerReset();', 'start(): void {'],
     'start', /^S\d has had no timer running since t=0ms, when it started/],
+  [6, 'initial-election', 'timing.ts', ['Timeout(), timeoutMs)', 'Timeout(), electionTimeoutMs)'],
+    'electionTimerReset', /^All servers stand for election at the same moment, exactly every/],
   [6, 'deposed', 'timing.ts', ['Timer);\n    this.electionTimerReset();', 'Timer);'],
     'leadershipEnded', /^S\d has had no timer running since t=\d+ms, when it stepped down/],
   [6, 'last-heartbeat', 'timing.ts', ['    this.server.startElection();\n', ''],

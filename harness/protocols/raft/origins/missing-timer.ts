@@ -1,5 +1,6 @@
 /**
- * Finds a server or a client that had to act by itself, and had no timer running for that.
+ * Finds a server or a client that had to act by itself, and had no timer running for that. It also
+ * finds election timers that all have the same length.
  *
  * Paper: §5.2; §8 for the client.
  * Promises: it reads only the alarm, which is the earliest deadline of all timers. Code that polls
@@ -42,8 +43,8 @@ export function missingTimer(parts: FailureParts, cluster: Cluster): Origin | un
   }
   if (kind !== 'progress' && !form.startsWith('has not stood')) return undefined;
   const leader = views.find(({state}) => state.role === 'leader');
-  return leader === undefined ? first(id => noElectionTimer(id, steps))
-    : noHeartbeatTimer(leader.id, cluster);
+  if (leader !== undefined) return noHeartbeatTimer(leader.id, cluster);
+  return first(id => noElectionTimer(id, steps)) ?? sameTimeouts(cluster);
 }
 
 export function lastCalledBox(steps: readonly Step[]): string {
@@ -87,7 +88,7 @@ function noElectionTimer(server: string, steps: readonly Step[]): Origin | undef
   const turn = sinceWithoutTimer(turnsOfLife(server, steps).map(one =>
     one.isLeader ? {...one, dueInMs: undefined} : one));
   if (turn === undefined) return undefined;
-  const {input, effects, atMs, wasLeader} = turn;
+  const {input, atMs, wasLeader} = turn;
   const since = (event: string): string =>
     `${server} has had no timer running since t=${atMs}ms, when ${event}.`;
   if (input.kind === 'boot') {
@@ -102,9 +103,7 @@ function noElectionTimer(server: string, steps: readonly Step[]): Origin | undef
       hint: 'A leader has no election timer running. Does leadershipEnded start one?',
     };
   }
-  const hasStood = effects.some(one =>
-    one.kind === 'changed' && fieldsOf(one.fields)?.['currentTerm'] !== undefined);
-  return input.kind === 'timer' && !hasStood ? {
+  return input.kind === 'timer' && !changesTerm(turn) ? {
     text: since('its last one rang and started no election'),
     hint: 'Does the election timer call server.startElection() when it runs out, on a follower ' +
       'as well as on a candidate?',
@@ -115,6 +114,27 @@ function noElectionTimer(server: string, steps: readonly Step[]): Origin | undef
       'candidate?',
     functions: [RESET, ...input.kind === 'timer' ? ['election.becomeCandidate'] : []],
   };
+}
+
+/** Servers that stand together and wait equally long split the vote for ever. */
+function sameTimeouts({views, steps}: Cluster): Origin | undefined {
+  const timesByServer = views.map(({id}) => turnsOfLife(id, steps)
+    .filter(turn => turn.input.kind === 'timer' && changesTerm(turn)).map(({atMs}) => atMs));
+  const [first = 0, second = 0, last] = timesByServer[0]?.slice(-3) ?? [];
+  const isRegular = last !== undefined && last - second === second - first;
+  const isTogether = timesByServer.every(times => times.at(-1) === last && times.at(-2) === second);
+  return !isRegular || !isTogether || views.length === 1 ? undefined : {
+    text: `All servers stand for election at the same moment, exactly every ${last - second}ms. ` +
+      'So each votes for itself.',
+    hint: 'Does each reset draw a new timeout with Math.random(), from T to 2T? Does setTimeout ' +
+      'get that number?',
+    functions: ['timing.@electionTimeoutMs', RESET],
+  };
+}
+
+function changesTerm({effects}: Turn): boolean {
+  return effects.some(one =>
+    one.kind === 'changed' && fieldsOf(one.fields)?.['currentTerm'] !== undefined);
 }
 
 /** A timer that receive has stopped is left to missing-answer.ts. */
