@@ -35,10 +35,15 @@ const OTHER_OPERATORS: Readonly<Record<string, readonly string[]>> = {
   '<': ['<=', '>='], '<=': ['<', '>'], '>': ['>=', '<='], '>=': ['>', '<'],
   '===': ['!=='], '!==': ['==='], '+': ['-'], '-': ['+'], '||': ['??', '&&'], '&&': ['||'],
 };
+/** Numbers may have been compared for equality where a range was meant, or the other way round. */
+const OTHER_RANGES: Readonly<Record<string, readonly string[]>> = {
+  '===': ['<=', '>='], '<=': ['==='], '>=': ['==='],
+};
 /** A name has many alternatives and a count's first value has one, so that is more likely. */
 const LITERAL_WEIGHT = 2;
 /** Students make some mistakes often, such as `<` for `<=`, or a missing `await`. */
 const LIKELY_WEIGHT = 8;
+const RANGE_WEIGHT = 2;
 const BOUND_WEIGHT = 0.5;
 const MOVE_MAX = 3;
 const PLAIN_KINDS: readonly (string | undefined)[] = ['number', 'string', 'boolean', undefined];
@@ -158,6 +163,11 @@ export class FunctionEdits {
       const text = `(${left} ${operator} ${right})`;
       if (isOffByOne || operator === '??') this.add(node, text, 'exchange', LIKELY_WEIGHT);
       else this.add(node, text, 'reversal');
+    }
+    if (this.probes.kindsOf(node.left).has('number') && node.right.type !== 'Literal') {
+      for (const operator of OTHER_RANGES[node.operator] ?? []) {
+        this.add(node, `(${left} ${operator} ${right})`, 'exchange', RANGE_WEIGHT);
+      }
     }
     // A comparator in the wrong order sorts the other way round.
     if (node.operator === '-' && isFunction(this.file.parentOf(node))) {

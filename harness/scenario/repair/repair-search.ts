@@ -71,7 +71,7 @@ export async function findRepairs(
   const tests = new TrialTests(search.judged, runs);
   const mayGoOn = (): boolean => budget.allows() && !runs.hasWaited && tests.hasFailures;
   const candidates: Candidate[] = [];
-  const repairs: Candidate[] = [];
+  let repairs: Candidate[] = [];
   const blockers: Candidate[] = [];
   try {
     for (const shownAs of new Set(ranked.map(({suspect}) => suspect.file))) {
@@ -90,7 +90,7 @@ export async function findRepairs(
       if (one.edit.kind === 'blocker') {
         if (await tests.failuresPass(edited)) blockers.push(one);
       } else if (await tests.allPass(edited)) {
-        repairs.push(one);
+        repairs = [...repairs.filter(({suspect}) => suspect !== one.suspect), one];
         waiting = rivalsOf(one, waiting);
       }
     }
@@ -124,7 +124,10 @@ function rivalsOf(repair: Candidate, waiting: readonly Candidate[]): Candidate[]
   const alike = elsewhere.filter(one => isSameStatement(one, repair));
   const strong =
     elsewhere.filter(one => oddsAfterRepair(one) > RIVAL_ODDS_MIN * oddsAfterRepair(repair));
-  return [...new Set([...alike, ...strong])];
+  // The opposite of a test is weak evidence, and another operator in its place would be strong.
+  const better = repair.edit.kind !== 'reversal' ? [] : waiting.filter(({suspect, edit}) =>
+    suspect === repair.suspect && edit.kind === 'exchange' && edit.at === repair.edit.at);
+  return [...new Set([...alike, ...better, ...strong])];
 }
 
 async function candidatesInFile(

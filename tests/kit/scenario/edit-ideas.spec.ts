@@ -30,6 +30,13 @@ describe('a changed expression', () => {
       .to.deep.equal([2]);
   });
 
+  it('may ask for equal numbers in place of a range, and the other way round', () => {
+    const run = (edit: string, body: string) => linesOf(edit, [`run(n) { const m = 1; ${body} }`]);
+    expect(run('((n) === (m))', 'return n <= m;')).to.deep.equal([2]);
+    expect(run('((n) >= (m))', 'return n === m;')).to.deep.equal([2]);
+    expect(run('((a) >= (b))', 'const [a, b] = [`${n}`, "1"]; return a === b;')).to.deep.equal([]);
+  });
+
   it('may turn a comparator round, but no other difference', () => {
     const run = (body: string) => linesOf('((b) - (a))', [`run(n) { ${body} }`]);
     expect(run('[n, 1].sort((a, b) => a - b);')).to.deep.equal([2]);
