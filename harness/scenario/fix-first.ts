@@ -241,8 +241,8 @@ class Inquiry {
       if (!run.isTooLong) runByFailure.set(one, run);
     }
     if (runByFailure.size > 0) return;
-    const run = await runs.repeat(failures[0]!, {eventsMost: LONG_EVENTS, budget});
-    runByFailure.set(failures[0]!, run);
+    const long = failures.find(({events = 0}) => events <= LONG_EVENTS) ?? failures[0]!;
+    runByFailure.set(long, await runs.repeat(long, {eventsMost: LONG_EVENTS, budget}));
   }
 
   private evidence(): Evidence {

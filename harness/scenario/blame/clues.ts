@@ -42,6 +42,9 @@ export const WEIGHTS = {
   size: 0.3,
 } as const;
 
+/** A hint asks about these calls because one is missing, so their users are no more suspect. */
+const MISSED_CALL = /^clear(?:Timeout|Interval)$/;
+
 export type Clues = Readonly<Record<keyof typeof WEIGHTS, number>>;
 
 export class ClueFinder {
@@ -99,7 +102,8 @@ export class ClueFinder {
     const {functions, isOfLab} = this.evidence;
     const users = (word: string): number =>
       functions.filter(({file, words}) => isOfLab(file) && words.has(word)).length;
-    return Math.min(1, mentions.filter(word => word !== one.name && one.words.has(word))
+    return Math.min(1, mentions
+      .filter(word => word !== one.name && one.words.has(word) && !MISSED_CALL.test(word))
       .reduce((sum, word) => sum + 1 / users(word), 0));
   }
 }

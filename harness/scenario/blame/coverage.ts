@@ -2,11 +2,12 @@
  * Compares what the repeated tests have run: which code is rare, and which values never change.
  *
  * The tests try both sides of most conditions that a solution needs. So a condition that always
- * comes out the same is suspicious, unless another function explains that.
+ * comes out the same is suspicious, unless another function explains that. A function that ran in
+ * failures alone may never have got to its other cases.
  * Read next: clues.ts.
  */
 import type {TestedValue} from '../../host/reach';
-import {holderOf} from './evidence';
+import {holderOf, ranIn} from './evidence';
 import type {Evidence} from './evidence';
 import type {SourceFunction} from './functions';
 
@@ -35,12 +36,13 @@ export class Coverage {
     const isTested = this.evidence.functions.some(({callees, valuesByMark}) =>
       callees.includes(one) && [...valuesByMark.values()]
         .some(({role, resultOf}) => role !== 'result' && resultOf === one.name));
-    return isTested && this.constantResult(one) !== undefined &&
+    return isTested && !this.ranInFailuresAlone(one) && this.constantResult(one) !== undefined &&
       ![...one.valuesByMark.values()].some(value => this.isExplained(value, one));
   }
 
   /** Finds conditions that all failures test, and that never change for a reason of their own. */
   stuckLines(one: SourceFunction): readonly number[] {
+    if (this.ranInFailuresAlone(one)) return [];
     return [...one.valuesByMark].filter(([n, value]) => value.role === 'condition' &&
       this.everRan.has(n) !== this.everRan.has(n + 1) && !this.isExplained(value, one) &&
       (this.isInAllFailures(n) || this.isInAllFailures(n + 1)))
@@ -75,6 +77,12 @@ export class Coverage {
       const fillers = statements.filter(([, fields]) => fields.includes(name));
       return fillers.length > 0 && fillers.every(([n]) => !this.everRan.has(n));
     });
+  }
+
+  /** False as long as no passing test was repeated. */
+  private ranInFailuresAlone(one: SourceFunction): boolean {
+    const {passing} = this.evidence;
+    return passing.length > 0 && !passing.some(ran => ranIn(one, ran));
   }
 
   private isInAllFailures(mark: number): boolean {

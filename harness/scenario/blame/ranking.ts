@@ -81,9 +81,10 @@ export function suspicionFromRanking(
     .map(({suspect}) => suspect).slice(0, SUSPECTS_MAX);
   // The function that the first failure's cause names is always listed. In doubt, so is its task.
   const {hasOrigin, named: [blamed]} = dutyInFailure(evidence.failing[0]!, evidence);
+  // A helper of that function goes before it only with a good chance, or with a repair.
   if (hasOrigin && blamed !== undefined && evidence.failing.length <= FEW_FAILURES_MAX &&
     !(isAfterRepair && first.chance >= CERTAIN_CHANCE) &&
-    !withCallees([blamed]).has(first.suspect)) {
+    (!withCallees([blamed]).has(first.suspect) || isUnsure && !isAfterRepair)) {
     return {suspects: [...new Set([blamed, ...likely])].slice(0, SUSPECTS_MAX), isUnsure: true};
   }
   const isMissing = (hasOrigin || isUnsure) && blamed !== undefined && !likely.includes(blamed);

@@ -20,10 +20,12 @@ interface Selection {
   readonly file: string;
   /** This statement is removed from the reference. */
   readonly forgotten: string;
+  /** Each test claims to have failed after so many events. */
+  readonly claimedEvents?: readonly number[];
 }
 
 async function namedAfter(
-  {lab, tests, file, forgotten}: Selection, search: Omit<FixFirstSearch, 'host'>,
+  {lab, tests, file, forgotten, claimedEvents}: Selection, search: Omit<FixFirstSearch, 'host'>,
 ): Promise<FunctionToFix | undefined> {
   const id = `forgets ${forgotten}`;
   const subject = layOver({id, change: id, edits: {[file]: [[forgotten, '']]}});
@@ -32,7 +34,9 @@ async function namedAfter(
     const judged: Judged[] = [];
     for (const definition of tests.map(name => registry.find(findLab(lab), name))) {
       const {shown} = await resultOf(definition, {subject, host: plainHost, explain: false});
-      judged.push(judgedAs(definition, shown));
+      const events = claimedEvents?.[judged.length];
+      judged.push(judgedAs(
+        definition, events === undefined ? shown : {...shown, events, verdict: 'failed'}));
     }
     return await functionToFix(judged, subject, {...search, host, plainHost});
   } finally {
@@ -50,6 +54,15 @@ describe('the function to fix after a few tests', () => {
     expect((await namedAfter(selection, {isSelection: true}))?.place).to.match(/^append /);
     expect((await namedAfter(selection, {}))?.place, 'the failure alone must not be enough')
       .to.not.match(/^append /);
+  });
+
+  it('is found from a later failure if the first is too long to be repeated', async () => {
+    const selection = {
+      lab: '1', tests: ['long-log', 'bad-term-4'], claimedEvents: [60_000, 5_000], file: 'log.ts',
+      forgotten: 'checkEntry(entry, \'entry\', this.lastTerm);',
+    };
+
+    expect((await namedAfter(selection, {}))?.place).to.include('log.ts');
   });
 
   it('is the helper that lacks a statement, although its caller could have it too', async () => {

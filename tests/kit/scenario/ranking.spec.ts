@@ -5,6 +5,7 @@
  */
 import {expect} from 'chai';
 import type {TypeErrorPlace} from '../../../harness/scenario/blame/evidence';
+import {suspicionFromRanking} from '../../../harness/scenario/blame/ranking';
 import {finalSuspicion} from '../../../harness/scenario/blame/suspects';
 import type {RuleId} from '../../../harness/world/lab-failure';
 import {evidenceAgainst} from './small-programs';
@@ -18,6 +19,14 @@ function blame(
 }
 
 const ANSWER = 'function answer(n) { return help(n, n); }';
+
+function rankedAs(chancesByName: Readonly<Record<string, number>>) {
+  const evidence =
+    evidenceAgainst([ANSWER, 'function help(a, b) { return a + b; }'], {origins: ['answer']});
+  const ranked = Object.entries(chancesByName).map(([name, chance]) =>
+    ({suspect: evidence.functions.find(one => one.name === name)!, chance}));
+  return [ranked, evidence] as const;
+}
 
 describe('a slip in a helper', () => {
   const rows: readonly (readonly [helper: string, remark: string | undefined])[] = [
@@ -94,6 +103,28 @@ describe('a helper without a slip', () => {
     expect(blame([
       'function answer(n) { if (isDue(n)) disk.sync(); }', 'function isDue(n) { return n > 5; }',
     ])).to.deep.equal(['isDue', 'It never returned a true value in the short tests.']);
+  });
+
+  it('is not named for a constant result if it ran only in failures', () => {
+    expect(blame([
+      'function answer(n) { if (n > 0 && isDue(n)) disk.sync(); }',
+      'function isDue(n) { return n > 5; }',
+    ])[1]).to.equal(undefined);
+  });
+
+  it('is no more suspect for a call of clearTimeout that the hint misses', () => {
+    const firstFor = (call: string) => finalSuspicion(evidenceAgainst([
+      'function answer(n) { stop(n); return n; }', `function stop(n) { disk.${call}?.(n); }`,
+    ], {hint: `Which ${call} stops it?`})).suspects[0]?.name;
+
+    expect([firstFor('endTimer'), firstFor('clearTimeout')]).to.deep.equal(['stop', 'answer']);
+  });
+
+  it('follows the function that the cause names, as long as it is in doubt', () => {
+    const {suspects, isUnsure} = suspicionFromRanking(...rankedAs({help: 0.6, answer: 0.4}));
+    expect([suspects.map(({name}) => name), isUnsure]).to.deep.equal([['answer', 'help'], true]);
+    expect(suspicionFromRanking(...rankedAs({help: 0.8, answer: 0.2})).suspects[0]?.name)
+      .to.equal('help');
   });
 
   it('comes first if the cause names a string that it compares with', () => {
