@@ -4,7 +4,9 @@
  * Promises: edits come from the student's own code and from JavaScript, never from the reference.
  * Read next: scenario/repair/repair-search.ts, which tries them.
  */
-import type {AnyNode, BinaryExpression, CallExpression, Literal, LogicalExpression} from 'acorn';
+import type {
+  AnyNode, BinaryExpression, CallExpression, Literal, LogicalExpression, UpdateExpression,
+} from 'acorn';
 import {isFunction, mainName, nodesIn} from '../function-facts';
 import {nameOfTop} from '../watched-code';
 import type {TextEdit} from '../watched-code';
@@ -44,8 +46,11 @@ const LITERAL_WEIGHT = 2;
 /** Students make some mistakes often, such as `<` for `<=`, or a missing `await`. */
 const LIKELY_WEIGHT = 8;
 const RANGE_WEIGHT = 2;
+const COUNT_WEIGHT = 16;
 const BOUND_WEIGHT = 0.5;
 const MOVE_MAX = 3;
+const FILTERED_COUNT = /\.filter\(.*\)\.length$/s;
+const CLOCK_READING = /\bnow(?:Ms)?\b/;
 const PLAIN_KINDS: readonly (string | undefined)[] = ['number', 'string', 'boolean', undefined];
 /** A value in these nodes is kept or handed on, so it may need to be a copy. */
 const KEEPS_VALUE = /^(?:AssignmentExpression|ReturnStatement|Property\w*|VariableDeclarator)$/;
@@ -78,7 +83,7 @@ export class FunctionEdits {
       case 'BinaryExpression': case 'LogicalExpression': return this.editOperation(node);
       case 'CallExpression': return this.editCall(node);
       case 'Identifier': return this.replaceVariable(node, node);
-      case 'UpdateExpression': return this.replaceVariable(node.argument, node);
+      case 'UpdateExpression': return this.editUpdate(node);
       case 'AssignmentExpression': return this.replaceVariable(node.left, node);
       case 'MemberExpression':
         return node.computed ? undefined : this.replaceField(node.object, node.property);
@@ -101,7 +106,10 @@ export class FunctionEdits {
     // A whole sum is moved by one instead of its operands, and a comparison gets another operator.
     const isOperand = parent.type === 'BinaryExpression' && /[-+<>]/.test(parent.operator);
     if (kinds.has('number') && !isOperand && parent.type !== 'ExpressionStatement') {
-      for (const sign of '+-') this.add(node, `((${text}) ${sign} 1)`, 'adjustment');
+      // A server that counts answers often forgets itself.
+      const weight = FILTERED_COUNT.test(text) ? COUNT_WEIGHT : 1;
+      this.add(node, `((${text}) + 1)`, 'adjustment', weight);
+      this.add(node, `((${text}) - 1)`, 'adjustment');
     }
     if (/^(?:Identifier|MemberExpression)$/.test(node.type) && KEEPS_VALUE.test(parent.type)) {
       if (kinds.has('Array')) this.add(node, `[...${text}]`, 'adjustment');
@@ -169,13 +177,23 @@ export class FunctionEdits {
         this.add(node, `(${left} ${operator} ${right})`, 'exchange', RANGE_WEIGHT);
       }
     }
-    // A comparator in the wrong order sorts the other way round.
-    if (node.operator === '-' && isFunction(this.file.parentOf(node))) {
+    // A comparator in the wrong order sorts the other way round, and an age is then negative.
+    const mayBeReversed = isFunction(this.file.parentOf(node)) || CLOCK_READING.test(right!);
+    if (node.operator === '-' && mayBeReversed) {
       this.add(node, `(${right} - ${left})`, 'exchange', LIKELY_WEIGHT);
     }
     if (/^[-+]$/.test(node.operator)) this.add(node, left!, 'adjustment');
     if (!/^(?:&&|\|\|)$/.test(node.operator)) return;
     for (const side of [left!, right!]) this.add(node, side, 'removal');
+  }
+
+  /** The value of `n++` is the old one, and that of `++n` the new one. */
+  private editUpdate(node: UpdateExpression): void {
+    this.replaceVariable(node.argument, node);
+    if (/^(?:Expression|For)Statement$/.test(this.file.parentOf(node).type)) return;
+    const operand = this.file.source(node.argument);
+    const text = node.prefix ? `${operand}${node.operator}` : `${node.operator}${operand}`;
+    this.add(node, `(${text})`, 'exchange', LIKELY_WEIGHT);
   }
 
   private editCall({callee, arguments: given}: CallExpression): void {

@@ -37,6 +37,16 @@ describe('a changed expression', () => {
     expect(run('((a) >= (b))', 'const [a, b] = [`${n}`, "1"]; return a === b;')).to.deep.equal([]);
   });
 
+  it('may count up before the value is taken, if anything takes it', () => {
+    expect(linesOf('(++n)', ['run(n) { return n++; }'])).to.deep.equal([2]);
+    expect(linesOf('(++n)', ['run(n) { n++; return n; }'])).to.deep.equal([]);
+  });
+
+  it('may subtract a time from the clock', () => {
+    expect(linesOf('((Date.now()) - (n))', ['run(n) { const age = n - Date.now(); return age; }']))
+      .to.deep.equal([2]);
+  });
+
   it('may turn a comparator round, but no other difference', () => {
     const run = (body: string) => linesOf('((b) - (a))', [`run(n) { ${body} }`]);
     expect(run('[n, 1].sort((a, b) => a - b);')).to.deep.equal([2]);
