@@ -87,7 +87,7 @@ export class ClueFinder {
         hasOrigin && named[0] === one && unusedSetting !== undefined)),
       rareBlock: -Math.log(3 + coverage.fewestPasses(one)),
       stuckResult: Number(coverage.hasStuckResult(one)),
-      stuckCondition: Number(coverage.stuckLines(one).length > 0),
+      stuckCondition: Number(coverage.hasStuckCondition(one)),
       mistyped: this.mistyped.includes(one) ? 1 / this.mistyped.length : 0,
       size: Math.log(one.statements.length + one.valuesByMark.size),
     };

@@ -40,9 +40,12 @@ export class Coverage {
       ![...one.valuesByMark.values()].some(value => this.isExplained(value, one));
   }
 
+  hasStuckCondition(one: SourceFunction): boolean {
+    return !this.ranInFailuresAlone(one) && this.stuckLines(one).length > 0;
+  }
+
   /** Finds conditions that all failures test, and that never change for a reason of their own. */
   stuckLines(one: SourceFunction): readonly number[] {
-    if (this.ranInFailuresAlone(one)) return [];
     return [...one.valuesByMark].filter(([n, value]) => value.role === 'condition' &&
       this.everRan.has(n) !== this.everRan.has(n + 1) && !this.isExplained(value, one) &&
       (this.isInAllFailures(n) || this.isInAllFailures(n + 1)))
