@@ -35,7 +35,7 @@ export function isForTheHost(thrown: unknown): boolean {
 }
 
 /** @throws what is for the host */
-export function thrownAs(thrown: unknown): Thrown {
+export function thrownAs(thrown: unknown, {hasFrames} = {hasFrames: true}): Thrown {
   if (!(thrown instanceof Error)) {
     return {name: 'not an Error', message: String(thrown), frames: []};
   }
@@ -43,7 +43,8 @@ export function thrownAs(thrown: unknown): Thrown {
   const {name, message} = thrown;
   // A script goes on after an error, and mapping a full stack for each overflow is slow.
   if (message === STACK_OVERFLOW) Error.stackTraceLimit = FRAMES_AFTER_OVERFLOW;
-  return {name: String(name), message: String(message), frames: framesOf(String(thrown.stack))};
+  const frames = hasFrames ? framesOf(String(thrown.stack)) : [];
+  return {name: String(name), message: String(message), frames};
 }
 
 /** The frames inside the operation that are neither the kit's, nor Node's, nor a package's. */

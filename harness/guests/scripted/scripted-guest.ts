@@ -18,6 +18,8 @@ import {bytesHeldBy} from './scripted-weight';
 
 /** More messages than any test sends: a `receive()` that never gives undefined ends here. */
 const DRAIN_LIMIT = 200_000;
+/** A stack is slow to read. For thousands of errors in a row, that would look like a loop. */
+const STACKS_IN_A_ROW_MAX = 50;
 
 type Callable = (...values: readonly unknown[]) => unknown;
 type Constructor = new (...values: readonly unknown[]) => unknown;
@@ -33,7 +35,7 @@ export function boot(context: GuestContext): Guest {
     call(callId: number, method: string, args: Json): void {
       if (method !== 'run') throw new ScriptError(`a scripted object has no call '${method}'`);
       const script = args as readonly Json[] as readonly Operation[];
-      context.result(callId, script.map(operation => runner.run(operation)));
+      context.result(callId, runner.runAll(script));
     },
   };
 }
@@ -47,22 +49,29 @@ interface Done {
 class ScriptRunner {
   private readonly names = new NamedValues();
   private readonly time = new ScriptedTime();
+  private errorsInARow = 0;
 
   constructor(
     private readonly moduleName: string, private readonly exports: Record<string, unknown>,
   ) {}
 
-  run(operation: Operation): Answer {
+  runAll(script: readonly Operation[]): readonly Answer[] {
+    this.errorsInARow = 0;
+    return script.map(operation => this.run(operation));
+  }
+
+  private run(operation: Operation): Answer {
     const as = 'as' in operation ? operation.as : undefined;
     try {
       const {value, what} = this.perform(operation);
+      this.errorsInARow = 0;
       if (as === undefined) return show(value, what);
       this.names.set(as, value);
       return {kept: as};
     } catch (error) {
       if (as !== undefined) this.names.unset(as);
       if (error instanceof NoValue) return {skipped: error.missing};
-      return {threw: thrownAs(error)};
+      return {threw: thrownAs(error, {hasFrames: ++this.errorsInARow <= STACKS_IN_A_ROW_MAX})};
     }
   }
 

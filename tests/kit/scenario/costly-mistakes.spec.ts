@@ -9,6 +9,7 @@ import {findLab} from '../../../harness/scenario/labs';
 import type {Outcome} from '../../../harness/scenario/outcome';
 import {registry} from '../../../harness/scenario/registry';
 import {runSeed} from '../../../harness/scenario/run';
+import {findSubject} from '../../../harness/scenario/subject';
 import {layOver} from '../mutants/lay-over';
 import {mutantsOf} from '../mutants/mutants-of';
 
@@ -36,6 +37,22 @@ describe('a mistake that repeats its work', () => {
     const {failure} = await run(7, 'alarm-3', {file: 'driver.ts', edit, seed: 1});
 
     expect(failure?.parts.claim).to.match(/^The machine was given "a" again/);
+  });
+
+  it('has only its first errors traced if each of many calls throws', async () => {
+    const calls = Array.from({length: 100}, () => ({call: 'termAt', on: 'log', arguments: [-1]}));
+    const frames: number[] = [];
+    await runSeed({
+      ...registry.find(findLab('1'), 'bad-term-4'),
+      body: async ({object}) => {
+        const answers = await object.run([{construct: 'RaftLog', as: 'log'}, ...calls]);
+        frames.push(...answers.flatMap(one => ('threw' in one ? one.threw.frames.length : [])));
+      },
+    }, {subject: findSubject('reference'), host, seed: 1});
+
+    expect(frames).to.have.lengthOf(100);
+    expect(frames[0]).to.be.above(0);
+    expect(frames.at(-1)).to.equal(0);
   });
 
   it('does not send a long log once per command at the start of a varied world', async () => {
