@@ -37,7 +37,7 @@ export interface ReportEnd {
   readonly fixFirst?: FixFirst | undefined;
 }
 
-/** A scenario that was left out, because three others ended in one loop or many took long. */
+/** A scenario that was left out, because three others ended in one loop or several took long. */
 export interface NotRun extends LabName {
   readonly title: string;
   readonly points: number;
@@ -109,7 +109,7 @@ function notRunLines(notRun: readonly NotRun[]): readonly string[] {
     const worth = points(alike.reduce((sum, one) => sum + one.points, 0));
     return [
       `${counted(alike.length, 'long test')} for ${worth} of the points did not run, because ` +
-        'many failures had taken long.',
+        'several failures had taken long.',
       'To run all tests, add --verbose.',
     ];
   });

@@ -13,7 +13,7 @@ import type {ResultOptions} from '../scenario/results';
 /** The reference needs about this many events for all tests of lab 7c. */
 const FAILURE_EVENTS_MAX = 120_000;
 /** Fewer failures may have different causes, however long each of them has taken. */
-const FAILURES_MIN = 10;
+const FAILURES_MIN = 3;
 
 export class SlowFailures {
   private readonly eventsByPart = new Map<string, readonly number[]>();

@@ -46,19 +46,19 @@ async function reportOf({failures, eventsEach, isWhole = true, ci = '', lastPart
 
 describe('a run with slow failures', () => {
   afterEach(() => sinon.restore());
-  const slow = {failures: 10, eventsEach: 20_000};
+  const slow = {failures: 3, eventsEach: 50_000};
 
   it('leaves out long tests, but runs the short ones', async () => {
     const text = await reportOf(slow);
 
-    expect(text).to.include('1 long test for 1 of the points did not run, because many failures ' +
-      'had taken long.\nTo run all tests, add --verbose.');
-    expect(text).to.include('1 passed, 10 failed, 1 skipped');
+    expect(text).to.include('1 long test for 1 of the points did not run, because several ' +
+      'failures had taken long.\nTo run all tests, add --verbose.');
+    expect(text).to.include('1 passed, 3 failed, 1 skipped');
     expect(text).not.to.include('the code does not end');
   });
 
   for (const [reason, run] of Object.entries<Run>({
-    'the failures are few': {failures: 9, eventsEach: 100_000},
+    'the failures are few': {failures: 2, eventsEach: 100_000},
     'the failures are short': {failures: 20, eventsEach: 1_000},
     'they are of another part': {...slow, lastPart: 'd'},
     'an option such as --verbose is given': {...slow, isWhole: false},
