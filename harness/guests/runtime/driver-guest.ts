@@ -13,7 +13,10 @@ import {Driver} from '#solution/driver';
 import type {Guest, GuestContext} from '../../host/guest';
 import type {Json} from '../../host/json';
 import type {MachineEffect, MachineInput} from '../../raft/runtime-interfaces';
+import type {DriverEvent} from './driver-events';
 import {Notes} from './notes';
+
+export type {DriverEvent};
 
 export interface DriverBegin {
   /** How long a sync or a rewrite takes. */
@@ -39,21 +42,6 @@ export interface ScriptedInput {
   readonly name: string;
   readonly effects: readonly MachineEffect[];
 }
-
-export type DriverEvent = {readonly atMs: number} & (
-  /** A step has begun. `during`: the name of the input that is still being stepped. */
-  | {readonly kind: 'step'; readonly name: string; readonly during: string | null}
-  /** It has ended, with these effects. */
-  | {readonly kind: 'stepped'; readonly name: string; readonly effects: readonly MachineEffect[]}
-  | {readonly kind: 'append'; readonly record: Json}
-  /** Writes are counted from 1, syncs and rewrites together. */
-  | {readonly kind: 'rewrite'; readonly n: number; readonly records: readonly Json[]}
-  | {readonly kind: 'sync' | 'synced' | 'rewritten' | 'sync failed'; readonly n: number}
-  | {readonly kind: 'send'; readonly to: string; readonly message: Json}
-  | {readonly kind: 'answer'; readonly callId: number; readonly value: Json}
-  | {readonly kind: 'failed'; readonly message: string}
-  | {readonly kind: 'start' | 'stop'}
-);
 
 /** What an event is before it is noted. */
 type Noted<E = DriverEvent> = E extends {readonly atMs: number} ? Omit<E, 'atMs'> : never;

@@ -5,7 +5,7 @@
  * Source: skeleton/driver.ts, rule 6.
  * Read next: guests/runtime/driver-guest.ts, which notes the events.
  */
-import type {DriverEvent} from '../../../guests/runtime/driver-guest';
+import type {DriverEvent} from '../../../guests/runtime/driver-events';
 import type {FailureParts, Origin} from '../../../world/lab-failure';
 import type {Step} from '../../../world/trace';
 import {turnsOf} from './turns';
