@@ -16,6 +16,7 @@ interface Exchange {
   readonly matchIndex?: number;
   readonly isOfTimer?: boolean;
   readonly hasRead?: boolean;
+  readonly to?: string;
 }
 
 const INTERVAL_MS = 50;
@@ -25,13 +26,15 @@ const LEADER: ServerView = {
   restoredIndex: 0,
 };
 
-function play({request, everyMs = 2, matchIndex = 1, isOfTimer, hasRead}: Exchange): void {
+function play(
+  {request, everyMs = 2, matchIndex = 1, isOfTimer, hasRead, to = 'S2'}: Exchange,
+): void {
   const watch = new EchoWatch(INTERVAL_MS, () => hasRead === true);
   const answer = {type: 'AppendEntriesResults', term: 1, success: true, matchIndex} as const;
   for (let n = 0; n < 1_000; n++) {
     watch.received(LEADER, 'S2', answer);
     if (isOfTimer === true) watch.inputDone(LEADER);
-    watch.sent(LEADER, 'S2', {
+    watch.sent(LEADER, to, {
       type: 'AppendEntries', term: 1, leaderId: 'S1', prevLogIndex: 1, prevLogTerm: 1, entries: [],
       leaderCommit: 1, ...request?.(n),
     }, n * everyMs);
@@ -42,6 +45,10 @@ function play({request, everyMs = 2, matchIndex = 1, isOfTimer, hasRead}: Exchan
 describe('a leader that sends a request after each answer', () => {
   it('is stopped if the follower lacks nothing', () => {
     expect(() => play({})).to.throw(/a new request, though S2 lacks nothing/);
+  });
+
+  it('is not told that a follower lacks nothing if only another one has answered', () => {
+    expect(() => play({to: 'S3'})).to.throw(/though S2 lacks nothing/);
   });
 
   it('is stopped if only the round changes, and no read is waiting', () => {

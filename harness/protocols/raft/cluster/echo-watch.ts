@@ -11,7 +11,7 @@ import {LabFailure} from '../../../world/lab-failure';
 import type {RaftCheck} from './raft-watch';
 import type {ServerView} from './server-view';
 
-/** So many echoes per heartbeat are a waste that comes to an end. The tests of cost judge it. */
+/** A few echoes for each heartbeat are only wasteful, and are left to the tests of cost. */
 const ECHOES_PER_INTERVAL = 4;
 const EXCESS_MAX = 50;
 
@@ -26,23 +26,31 @@ interface Link {
   excess: number;
 }
 
+interface Echo {
+  readonly leader: ServerId;
+  readonly follower: ServerId;
+  /** The sender of the answer, which need not be the follower that gets the request. */
+  readonly confirmer: ServerId;
+  readonly isNewRound: boolean;
+}
+
 export class EchoWatch implements RaftCheck {
   private readonly linksByLeader = new Map<ServerId, Map<ServerId, Link>>();
-  /** These servers are handling an answer that confirms their whole log. */
-  private readonly confirmed = new Set<ServerId>();
+  /** A leader is listed while it handles an answer that confirms its whole log. */
+  private readonly confirmersByLeader = new Map<ServerId, ServerId>();
 
   constructor(
     private readonly heartbeatIntervalMs: number,
     private readonly mayHaveRead: (leader: ServerId) => boolean,
   ) {}
 
-  received({id, log}: ServerView, _from: ServerId, message: RaftMessage): void {
+  received({id, log}: ServerView, from: ServerId, message: RaftMessage): void {
     if (message.type !== 'AppendEntriesResults' || !message.success) return;
-    if (message.matchIndex >= log.length) this.confirmed.add(id);
+    if (message.matchIndex >= log.length) this.confirmersByLeader.set(id, from);
   }
 
   inputDone({id}: ServerView): void {
-    this.confirmed.delete(id);
+    this.confirmersByLeader.delete(id);
   }
 
   sent({id}: ServerView, to: ServerId, request: RaftMessage, atMs: number): void {
@@ -59,9 +67,11 @@ export class EchoWatch implements RaftCheck {
     link.request = request;
     link.sentAtMs = atMs;
     link.excess = Math.max(0, link.excess - ECHOES_PER_INTERVAL * intervals);
-    if (!this.confirmed.has(id)) return;
+    const confirmer = this.confirmersByLeader.get(id);
+    if (confirmer === undefined) return;
     link.echoes++;
-    if (++link.excess > EXCESS_MAX) refuseEchoes({leader: id, follower: to, isNewRound}, link);
+    if (++link.excess <= EXCESS_MAX) return;
+    refuseEchoes({leader: id, follower: to, confirmer, isNewRound}, link);
   }
 
   private hasNews(request: AppendEntriesArguments, last: AppendEntriesArguments): boolean {
@@ -72,16 +82,14 @@ export class EchoWatch implements RaftCheck {
 }
 
 function refuseEchoes(
-  {leader, follower, isNewRound}: {
-    readonly leader: ServerId; readonly follower: ServerId; readonly isNewRound: boolean;
-  },
-  {newsAtMs, sentAtMs, echoes}: Link,
+  {leader, follower, confirmer, isNewRound}: Echo, {newsAtMs, sentAtMs, echoes}: Link,
 ): never {
+  const reply = isNewRound ? 'a new round, though no read is waiting'
+    : `a new request, though ${confirmer} lacks nothing`;
   throw new LabFailure({
     kind: 'cost', rule: 'answers-end-an-exchange', form: isNewRound ? 'round' : 'request',
-    claim: `${leader} keeps replying to answers with ${isNewRound
-      ? 'a new round, though no read is waiting' : `a new request, though ${follower} lacks nothing`
-    } — only the heartbeat timer repeats a request without entries.`,
+    claim: `${leader} keeps replying to answers with ${reply} — only the heartbeat timer ` +
+      'repeats a request without entries.',
     facts: [
       {who: leader, what: `last had news for ${follower}`, atMs: newsAtMs},
       {who: leader, what: `has since sent it ${echoes} requests right after an answer`,
