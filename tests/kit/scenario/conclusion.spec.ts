@@ -72,6 +72,11 @@ describe('the conclusion from trial edits', () => {
     expect(remarkAfter({rule: 'synced-before-sent'})).to.equal(undefined);
   });
 
+  it('mentions Math.random() if the hint does, and no code calls it', () => {
+    expect(concluded([], {origins: ['answer'], hint: 'Does it call Math.random()?'})[1])
+      .to.equal('The failure mentions Math.random(), which your code for this lab never uses.');
+  });
+
   it('mentions a setting of the hint that no code uses, and trusts the cause more', () => {
     const setting = {origins: ['answer'], hint: 'Is rpcTimeoutMs the limit?'};
     const chanceOf = (lines: readonly string[]) => ranking(evidenceAgainst(lines, setting))
