@@ -3,7 +3,8 @@
  *
  * Mocha is not needed for that, and takes longer to load than a lab to run. A spec file that also
  * has tests in mocha's own words needs it.
- * Promises: prints what mocha would with the kit's reporter, unless slow-failures.ts steps in.
+ * Promises: prints what mocha would with the kit's reporter, except for the long tests that
+ * slow-failures.ts leaves out.
  * Read next: scenario/results.ts; report/console-report.ts.
  */
 import type {ConsoleReportOptions} from '../report/console-report';

@@ -177,7 +177,7 @@ export class FunctionEdits {
         this.add(node, `(${left} ${operator} ${right})`, 'exchange', RANGE_WEIGHT);
       }
     }
-    // A comparator in the wrong order sorts the other way round, and an age is then negative.
+    // Swapped operands make a comparator sort the other way round, or make an age negative.
     const mayBeReversed = isFunction(this.file.parentOf(node)) || CLOCK_READING.test(right!);
     if (node.operator === '-' && mayBeReversed) {
       this.add(node, `(${right} - ${left})`, 'exchange', LIKELY_WEIGHT);
