@@ -12,8 +12,8 @@ import type {Outcome} from '../../scenario/outcome';
 import type {Ran} from './lab-runs';
 
 const REPEATS_FOR_PROOF = 3;
-/** Shorter failures cost little, so they always run again. */
-const LONG_EVENTS = 10_000;
+/** Shorter failures always run again. A client of lab 7c that waits in vain needs about 9,000. */
+const LONG_EVENTS = 5_000;
 
 export class RepeatedFailures {
   private readonly repeatsByRule = new Map<string, number>();
@@ -39,6 +39,11 @@ export function longFailuresLast(ran: readonly Ran[]): readonly Ran[] {
   const length = ({runs}: Ran): number => Math.max(LONG_EVENTS,
     ...runs.filter(({outcome}) => outcome.verdict === 'failed').map(({outcome}) => outcome.events));
   return ran.toSorted((a, b) => a.task.lab.number - b.task.lab.number || length(a) - length(b));
+}
+
+/** Finding the faults that such a failure needs would mean the same wait for each fault. */
+export function isLongStall({failure, events}: Outcome): boolean {
+  return failure?.parts.kind === 'progress' && events >= LONG_EVENTS;
 }
 
 function ruleIfSparable(outcome: Outcome): string | undefined {

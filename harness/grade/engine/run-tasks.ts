@@ -33,7 +33,7 @@ import {Pictures} from './pictures';
 import type {ProcessBudget} from './process-budget';
 import {RecordingHost} from '../../host/recording-host';
 import {RenewableHost} from './renewable-host';
-import {RepeatedFailures, longFailuresLast} from './repeated-failures';
+import {RepeatedFailures, isLongStall, longFailuresLast} from './repeated-failures';
 import {RoutingHost, isOfReference} from './routing-host';
 import type {Task} from './tasks';
 import {UntilLoop} from './until-loop';
@@ -142,8 +142,10 @@ class TaskRun {
     const {subject, mayTell, limits} = this.grounds;
     const limitsBefore = limits?.boxes.count;
     const last = await this.lastRuns(task, runs, host);
+    // A cached verdict is checked by its text, so this must not depend on the other tests.
+    const explain = mayTell && !last.some(({outcome}) => isLongStall(outcome));
     const result = await resultFrom(task.definition, last, {
-      subject, host, explain: mayTell, together: FAULTS_TOGETHER,
+      subject, host, explain, together: FAULTS_TOGETHER,
       ...task.hasFewSeeds ? {seeds: task.seeds} : {},
     });
     const isByLimit = limits?.boxes.count !== limitsBefore ||

@@ -11,9 +11,10 @@ import {findReference} from '../../../../harness/scenario/subject';
 import {LabFailure} from '../../../../harness/world/lab-failure';
 import type {FailureParts} from '../../../../harness/world/lab-failure';
 
-interface FailingTest extends Partial<Pick<FailureParts, 'rule' | 'cause'>> {
+interface FailingTest extends Partial<Pick<FailureParts, 'rule' | 'cause' | 'kind'>> {
   readonly events: number;
   readonly passesAlone?: boolean;
+  readonly faults?: readonly string[];
 }
 
 const story = tasksOf(findLab('3'), DEFAULT_POLICY)[0]!;
@@ -21,10 +22,10 @@ const story = tasksOf(findLab('3'), DEFAULT_POLICY)[0]!;
 /** Grades tests that have no servers, and only claim to be long. Returns how often each ran. */
 async function countRuns(...tests: readonly FailingTest[]): Promise<readonly number[]> {
   const runs = tests.map(() => 0);
-  const tasks = tests.map(({events, passesAlone = false, ...parts}, n): Task => ({
+  const tasks = tests.map(({events, passesAlone = false, faults = [], ...parts}, n): Task => ({
     ...story, seeds: [1], confirmedSeeds: new Set(),
     definition: {
-      ...story.definition, seeds: [1], options: {points: 1},
+      ...story.definition, seeds: [1], options: {points: 1, faults},
       body: ({world}) => {
         Object.defineProperty(world, 'counts', {value: {...world.counts, inputs: events}});
         return ++runs[n]! > 1 && passesAlone ? Promise.resolve() : Promise.reject(new LabFailure({
@@ -34,7 +35,7 @@ async function countRuns(...tests: readonly FailingTest[]): Promise<readonly num
     },
   }));
   await runTasks(tasks, {
-    subject: findReference()!, mayTell: false, newHost: () => new InProcessHost(),
+    subject: findReference()!, mayTell: true, newHost: () => new InProcessHost(),
     budget: {running: new ProcessBudget(), confirming: new ProcessBudget()},
     servedTests: {run: () => Promise.reject(new Error('none of these has tests'))},
   });
@@ -46,6 +47,17 @@ describe('a failure in grading', () => {
 
   it('runs once if it is long, and three shorter ones of its rule have repeated', async () => {
     expect(await countRuns(LONG, SHORT, {events: 20_000}, SHORT)).to.deep.equal([1, 2, 2, 2]);
+  });
+
+  it('counts as long if a client has waited in vain', async () => {
+    expect(await countRuns(SHORT, SHORT, SHORT, {events: 9_000})).to.deep.equal([2, 2, 2, 1]);
+  });
+
+  it('is tried without its faults, unless it is a long stall', async () => {
+    const faults = ['loss'];
+    const stalled = {events: 9_000, faults};
+    expect(await countRuns({...SHORT, faults}, stalled, {...stalled, kind: 'contract'}))
+      .to.deep.equal([3, 2, 3]);
   });
 
   it('runs again if it is short, of another rule, or ended by a limit', async () => {
