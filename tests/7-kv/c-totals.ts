@@ -90,7 +90,7 @@ export function expectStoredAtMost(
     throw new LabFailure({
       kind: 'cost', rule: 'little-on-the-disk',
       claim: `Too many bytes on the disk of ${server}: ${bytes}, at most ` +
-        `${BOUND * snapshotBytes} allowed with snapshotBytes = ${snapshotBytes}.`,
+        `${BOUND * snapshotBytes} allowed with a snapshot due at ${snapshotBytes} bytes.`,
       facts: [{
         who: server, atMs: cluster.nowMs,
         what: lastIncludedIndex === 0 ? 'has taken no snapshot'

@@ -3,8 +3,9 @@
  *
  * Promises: decides no verdict, and costs a run that passes nothing.
  * Read next: state-writers.ts, lost-in-restart.ts, record-order.ts and leftover-timer.ts, for a
- * wrong state; missing-link.ts, missing-round.ts, missing-timer.ts, missing-vote.ts and
- * replaced-alarm.ts, for something that never happened; wrong-answer.ts and wrong-value.ts.
+ * wrong state; missing-link.ts, missing-round.ts, missing-snapshot.ts, missing-timer.ts,
+ * missing-vote.ts and replaced-alarm.ts, for something that never happened; wrong-answer.ts and
+ * wrong-value.ts.
  */
 import type {FailureParts, Origin, RuleId} from '../../../world/lab-failure';
 import {Exchanges} from './exchanges';
@@ -17,6 +18,7 @@ import {
   earlierRound, missingOwnEntry, missingRefusal, missingRound, noNewRound, roundsAsText,
   uncommittedOwnEntry,
 } from './missing-round';
+import {snapshotNotRestored, snapshotsInOneRole} from './missing-snapshot';
 import {missingTimer} from './missing-timer';
 import {missingVote} from './missing-vote';
 import {entriesBeforeSnapshot} from './record-order';
@@ -40,6 +42,7 @@ export function originOf(
   const written = wrongSnapshot(steps) ?? logBesideSnapshot(steps) ??
     entriesBeforeSnapshot(parts, steps) ??
     lostInRestart(parts, views, steps) ?? stateWriter(parts, views, steps) ??
+    snapshotNotRestored(steps) ?? snapshotsInOneRole(parts, views, steps) ??
     refusedInRestore(parts) ?? leftoverTimer(parts, steps) ?? earlyRetry(parts, steps) ??
     wrongAnswer(parts, views, steps) ?? wrongValue(parts, steps) ?? replacedAlarm(parts, steps) ??
     (cluster.resendMs === undefined ? undefined : missingTimer(parts, cluster));

@@ -10,11 +10,10 @@ import type {Effect} from '../../../host/box';
 import type {LogEntry} from '../../../raft/messages';
 import type {FailureParts, Origin, RuleId} from '../../../world/lab-failure';
 import {fieldsOf} from '../../../world/notation';
-import type {Fields} from '../../../world/notation';
-import {cut} from '../../../world/text-layout';
+import {cut, howMany} from '../../../world/text-layout';
 import type {Step} from '../../../world/trace';
 import type {ServerView} from '../cluster/server-view';
-import {turnsOf} from './turns';
+import {reported, turnsOf} from './turns';
 import type {Turn} from './turns';
 
 const OF_RESTARTS: ReadonlySet<RuleId | undefined> = new Set<RuleId>([
@@ -42,6 +41,8 @@ interface Lost {
   readonly change: 'vote' | 'log';
   /** The hint if the value was on the disk. */
   readonly readHint: string;
+  /** The entry and its index, if the value is an entry. */
+  readonly stored?: Stored;
   isIn(record: string): boolean;
   /** False only if the record cannot hold the value, whatever its form. */
   mayBeIn(record: string): boolean;
@@ -65,7 +66,8 @@ export function lostInRestart(
   const lost = lostField(owed, view.state) ?? lostEntry(owed, view, boot);
   const last = turns.slice(0, turns.indexOf(boot)).findLast(({box}) => box === view.id);
   if (lost !== undefined) {
-    return voteWithoutTerm(last, boot, view) ?? notRead(lost, boot) ??
+    return voteWithoutTerm(last, boot, view) ?? movedEntry(lost, owed, boot) ??
+      notRead(lost, boot) ??
       notSaved(lost, {isCutShort: lost.turn === last && endsOnDisk(last)});
   }
   return boots.slice(0, -1).filter(({box}) => box === view.id)
@@ -137,11 +139,6 @@ function undefinedField({box, atMs, input, effects}: Turn): Origin | undefined {
 
 function hasGoneOn({effects}: Turn): boolean {
   return effects.some(({kind}) => ['sync', 'rewrite', 'send'].includes(kind));
-}
-
-function reported({effects}: Turn, part: 'fields' | 'log'): Fields {
-  return Object.assign({}, ...effects
-    .map(one => (one.kind === 'changed' ? fieldsOf(one[part] ?? '{}') : {}))) as Fields;
 }
 
 function lostField(
@@ -224,11 +221,12 @@ function lostEntry(turns: readonly Turn[], {log}: ServerView, boot: Turn): Lost 
   return isLost(newest) ? describeEntry(newest) : undefined;
 }
 
-function describeEntry({index, entry, turn, isReplacing}: Stored): Lost {
+function describeEntry(stored: Stored): Lost {
+  const {index, entry, turn, isReplacing} = stored;
   // A record may be a string that holds JSON.
   const unescaped = (text: string): string => text.replaceAll('\\', '');
   return {
-    name: `entry ${index}/${entry.term}`, turn, change: 'log',
+    name: `entry ${index}/${entry.term}`, turn, change: 'log', stored,
     readHint: isReplacing ? REPLACING_HINT : READ_HINT,
     isIn: record => record.includes(JSON.stringify(entry)),
     mayBeIn: record => unescaped(record).includes(unescaped(JSON.stringify(entry.command))),
@@ -261,6 +259,34 @@ function notRead({name, turn, isIn, readHint}: Lost, boot: Turn): Origin | undef
     text: `The disk of ${boot.box} had ${name}, in ${cut(kept, RECORD_LENGTH_MAX, '…')}, but ` +
       'restore did not put it back.',
     hint: readHint, functions: ['persistence.restore'], steps: stepsOf(turn, isIn),
+  };
+}
+
+/** Undefined unless the lost entry came back at another index, and no other entry looks like it. */
+function movedEntry(lost: Lost, owed: readonly Turn[], boot: Turn): Origin | undefined {
+  const {name, turn, isIn, stored} = lost;
+  const record = diskAt(boot).findLast(isIn);
+  const copiesAfter = (turns: readonly Turn[]): readonly Stored[] =>
+    storedEntries(turns).filter(({entry}) => isIn(JSON.stringify(entry)));
+  if (stored === undefined || record === undefined) return undefined;
+  const index = copiesAfter([boot]).at(-1)?.index ?? stored.index;
+  if (index === stored.index || copiesAfter(owed).length > 1) return undefined;
+  const text = `The disk of ${boot.box} had ${name}, in ${cut(record, RECORD_LENGTH_MAX, '…')}, ` +
+    `but restore put it at index ${index} instead of ${stored.index}.`;
+  const origin = {functions: ['persistence.restore'], steps: stepsOf(turn, isIn)};
+  if (hasSnapshot(owed) && !hasSnapshot([boot])) {
+    return {
+      ...origin, text: `${text} The log no longer begins after the snapshot.`,
+      hint: 'Did answer save the snapshot? Does restore call log.resetTo with it before it adds ' +
+        'entries?',
+    };
+  }
+  const count = howMany(Math.abs(index - stored.index), 'old entry', 'old entries');
+  return {
+    ...origin, text: `${text} It kept ${count} too ${index > stored.index ? 'many' : 'few'}.`,
+    hint: 'A record replaces the entries from its first index on. Does restore keep exactly the ' +
+      'entries before that index? Position 0 of an array holds ' +
+      (hasSnapshot([boot]) ? 'the first entry after the snapshot.' : 'index 1.'),
   };
 }
 

@@ -117,9 +117,9 @@ function lastIncluded({lastIncludedIndex, lastIncludedTerm}: Fields): string {
 
 function behindSnapshot({id, state}: ServerView, steps: readonly Step[]): Origin | undefined {
   const {lastIncludedIndex} = state;
-  const field = (['lastApplied', 'commitIndex'] as const)
-    .find(name => state[name] < lastIncludedIndex);
-  if (field === undefined) return undefined;
+  const fields = (['commitIndex', 'lastApplied'] as const)
+    .filter(name => state[name] < lastIncludedIndex).map(name => `${name} ${state[name]}`);
+  if (fields.length === 0) return undefined;
   const written = steps.findLastIndex(step => step.kind === 'effect' && step.box === id &&
     step.effect.kind === 'changed' && 'lastIncludedIndex' in (fieldsOf(step.effect.fields) ?? {}));
   const during = steps.slice(0, Math.max(0, written)).findLast(step => step.kind === 'input');
@@ -127,7 +127,8 @@ function behindSnapshot({id, state}: ServerView, steps: readonly Step[]): Origin
   const writer = SNAPSHOT_WRITERS[nameOf(during.input)] ?? TAKE;
   return {
     text: `At t=${during.atMs}ms, ${writer.split('.')[1]} left ${id} with a snapshot up to index ` +
-      `${lastIncludedIndex} and ${field} ${state[field]}. A snapshot is committed and applied.`,
+      `${[lastIncludedIndex, ...fields.slice(0, -1)].join(', ')} and ${fields.at(-1)}. ` +
+      'A snapshot is committed and applied.',
     functions: [writer],
   };
 }

@@ -4,6 +4,8 @@
  * Read next: lost-in-restart.ts; leftover-timer.ts.
  */
 import type {Effect, Input} from '../../../host/box';
+import {fieldsOf} from '../../../world/notation';
+import type {Fields} from '../../../world/notation';
 import type {Step} from '../../../world/trace';
 
 export interface Turn {
@@ -29,4 +31,10 @@ export function turnsOf(steps: readonly Step[]): readonly Turn[] {
     lastByBox.set(step.box, turn);
   }
   return turns;
+}
+
+/** The changes of the state, or of the log, that a turn reported. */
+export function reported({effects}: Turn, part: 'fields' | 'log'): Fields {
+  return Object.assign({}, ...effects
+    .map(one => (one.kind === 'changed' ? fieldsOf(one[part] ?? '{}') : {}))) as Fields;
 }

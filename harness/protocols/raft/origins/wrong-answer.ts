@@ -50,7 +50,7 @@ export function wrongAnswer(
     performedLateCopy(answer, run) ??
     // A history that shows a write done twice has said so already, in the clients' terms.
     (form.startsWith('twice') ? undefined : retry) ??
-    (wasReadBefore(answer, answers) ? undefined : ignoredWrite(answer, run));
+    (wasReadBefore(answer, answers) ? ignoredWriteOrOldRead : ignoredWrite)(answer, run);
 }
 
 function orSkip(origin: Origin): Origin {
@@ -262,6 +262,16 @@ function ignoredWrite(answer: GivenAnswer, {commands, steps}: Run): Origin | und
         'that write for a retry? Does a get always read the current value?',
       functions: [...writing, 'kv-store.read', 'kv-server.apply'],
     },
+  };
+}
+
+function ignoredWriteOrOldRead(answer: GivenAnswer, run: Run): Origin | undefined {
+  const origin = ignoredWrite(answer, run);
+  return origin && {
+    ...origin, text: `${origin.text} An earlier get had the same outcome.`,
+    hint: 'Does that operation change the value in your store? If it does, can a get return a ' +
+      'value that your code kept from an earlier get?',
+    functions: [...origin.functions, 'kv-server.handleRequest'],
   };
 }
 
