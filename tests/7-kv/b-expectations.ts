@@ -6,6 +6,7 @@
  * Read next: b-03-taking.spec.ts.
  */
 import type {SentMessage} from '../../harness/cluster/message-pattern';
+import {refuseSnapshotTerm} from '../../harness/protocols/raft/checks/snapshots';
 import {hasApplied} from '../../harness/protocols/raft/cluster/server-view';
 import type {ServerView} from '../../harness/protocols/raft/cluster/server-view';
 import type {InstallSnapshotArguments, ServerId} from '../../harness/raft/messages';
@@ -13,19 +14,30 @@ import {LabFailure} from '../../harness/scenario';
 import type {Because, Scene} from '../../harness/scenario';
 import {explaining} from '../../harness/scenario/advice';
 
+/** The last entry of state.snapshot. Both numbers are 0 if there is no snapshot. */
+type SnapshotEnd = Readonly<Record<'index' | 'term', number>>;
+
 /** How far a server's latest snapshot goes; 0 if it has none. */
-export async function snapshotIndexOf({cluster, world}: Scene, server: ServerId): Promise<number> {
+export async function snapshotIndexOf(scene: Scene, server: ServerId): Promise<number> {
+  return (await inspectSnapshot(scene, server)).index;
+}
+
+async function inspectSnapshot({cluster, world}: Scene, server: ServerId): Promise<SnapshotEnd> {
   const call = world.call(server, 'inspect', {});
   await cluster.now();
-  return (JSON.parse(call.value ?? '{}') as {snapshotIndex?: number}).snapshotIndex ?? 0;
+  const state = JSON.parse(call.value ?? '{}') as {snapshotIndex?: number; snapshotTerm?: number};
+  return {index: state.snapshotIndex ?? 0, term: state.snapshotTerm ?? 0};
 }
 
 export async function expectSnapshot(
   scene: Scene, server: ServerId, wanted: {readonly index: number; readonly because: string},
 ): Promise<void> {
   const {cluster} = scene;
-  const index = await snapshotIndexOf(scene, server);
-  if (index === wanted.index) return expectShortLog(cluster.view(server), index, cluster.nowMs);
+  const {index, term} = await inspectSnapshot(scene, server);
+  if (index === wanted.index) {
+    expectShortLog(cluster.view(server), index, cluster.nowMs);
+    return expectLastTerm(cluster.view(server), {index, term}, cluster.nowMs);
+  }
   const {state, log} = cluster.view(server);
   const named = (upTo: number): string => upTo === 0 ? 'no snapshot' : `one up to index ${upTo}`;
   throw new LabFailure({
@@ -77,6 +89,12 @@ function expectShortLog({id, state, log}: ServerView, index: number, atMs: numbe
     },
     functions: ['compaction.takeSnapshot', 'log.discardThrough'],
   });
+}
+
+/** The checks of every run see only the log's lastIncludedTerm, until the snapshot is sent. */
+function expectLastTerm(view: ServerView, {index, term}: SnapshotEnd, atMs: number): void {
+  const truth = view.log[index - 1]?.term ?? term;
+  if (term !== truth) refuseSnapshotTerm(view, {index, term, truth}, atMs);
 }
 
 /** The snapshots that are sent from now on, to whom, and when. */
@@ -147,7 +165,8 @@ export function expectAllApplied({cluster}: Scene, index: number, because: Becau
         const {state: {commitIndex, lastApplied}, restoredIndex} = cluster.view(id);
         return {
           who: id, atMs: cluster.nowMs,
-          what: `commitIndex ${commitIndex}, lastApplied ${lastApplied}, restored ${restoredIndex}`,
+          what: `commitIndex ${commitIndex}, lastApplied ${lastApplied}, restored ` +
+            (restoredIndex === 0 ? 'no snapshot' : `a snapshot up to index ${restoredIndex}`),
         };
       }),
       why: because,

@@ -47,22 +47,32 @@ export function expectBehind(
   {cluster}: Scene, server: ServerId, {index, length}: Record<'index' | 'length', number>,
 ): void {
   const {state: {commitIndex, lastApplied}, log, restoredIndex} = cluster.view(server);
-  const must = (what: string, found: number, least: number): void => {
-    if (found >= least) return;
+  const fail = (form: string, how: string, hint: string): never => {
+    const snapshot = restoredIndex === 0 ? 'no snapshot' : `a snapshot to index ${restoredIndex}`;
     throw new LabFailure({
-      kind: 'contract', rule: 'restarts-behind-its-snapshot', form: what,
-      claim: `${server} started again with ${what} ${found} — it must be ${least}.`,
+      kind: 'contract', rule: 'restarts-behind-its-snapshot', form,
+      claim: `${server} started again ${how}.`,
       facts: [
         {who: server, what: `had a snapshot up to index ${index} and a log to index ${length}`},
-        {who: server, atMs: cluster.nowMs, what: `restored ${restoredIndex}, commitIndex ` +
+        {who: server, atMs: cluster.nowMs, what: `has ${snapshot}, commitIndex ` +
           `${commitIndex}, lastApplied ${lastApplied}, log to index ${log.length}`},
       ],
-      why: BEGINS,
-      hint: 'Which values follow from the snapshot alone, before any entry after it is read (§7)?',
+      why: BEGINS, hint,
     });
   };
-  must('a snapshot up to index', restoredIndex, index);
-  must('a log up to index', log.length, length);
-  must('commitIndex', commitIndex, index);
-  must('lastApplied', lastApplied, index);
+  if (restoredIndex < index) {
+    const found = restoredIndex === 0 ? 'without state.snapshot'
+      : `with a state.snapshot up to index ${restoredIndex}`;
+    fail('a snapshot up to index', `${found} — it must have its snapshot up to index ${index}`,
+      'Does restore set state.snapshot to the latest snapshot on the disk? Did answer save it?');
+  }
+  if (log.length < length) {
+    fail('a log up to index', `with log.lastIndex ${log.length} — it must be ${length}`,
+      'Does restore add the entries that follow the snapshot? Did answer save them with it?');
+  }
+  for (const [field, found] of Object.entries({commitIndex, lastApplied})) {
+    if (found >= index) continue;
+    fail(field, `with ${field} ${found} — it must be ${index}`,
+      `Does restore set ${field} to the last index of the snapshot (§7)?`);
+  }
 }

@@ -141,6 +141,7 @@ export function inspect(server: RaftServer, electionTimerResets: number): Json {
     votesGranted: inOrder(server.servers, state.votesGranted),
     electionTimerResets,
     snapshotIndex: state.snapshot?.lastIncludedIndex ?? 0,
+    snapshotTerm: state.snapshot?.lastIncludedTerm ?? 0,
     log: {from, entries: state.log.entriesFrom(from).map(({term, command}) => ({term, command}))},
   };
 }

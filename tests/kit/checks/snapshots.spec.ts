@@ -33,7 +33,9 @@ describe('a snapshot', () => {
       kind: 'safety',
       claim: 'State Machine Safety is broken: the state machine of S1 was taken back from index ' +
         '4 to a snapshot at index 2.',
-      facts: ['S1: had applied up to index 4, t=20ms', 'S1: restored 2, t=20ms'],
+      facts: [
+        'S1: had applied up to index 4, t=20ms', 'S1: restored a snapshot up to index 2, t=20ms',
+      ],
       source: '§7; Figure 13',
     });
   });

@@ -31,7 +31,7 @@ export function snapshots(isRecording: boolean): RaftCheck {
       const {lastIncludedIndex: index, lastIncludedTerm: term} = server.state;
       const entry = known[index - 1];
       if (entry === undefined) nobodyApplied(server, known.length, atMs);
-      if (entry.term !== term) wrongTerm(server, {index, term, truth: entry.term}, atMs);
+      if (entry.term !== term) refuseSnapshotTerm(server, {index, term, truth: entry.term}, atMs);
     },
     applied(server, {index, command}) {
       applied.set(server.id, index);
@@ -80,7 +80,7 @@ function nobodyApplied({id, state}: ServerView, last: number, atMs: number): nev
   [fact(id, `lastIncludedIndex ${index}, lastApplied ${state.lastApplied}`, atMs)], WHY_APPLIED);
 }
 
-function wrongTerm(
+export function refuseSnapshotTerm(
   {id}: ServerView, {index, term, truth}: Record<'index' | 'term' | 'truth', number>,
   atMs: number,
 ): never {
@@ -99,7 +99,8 @@ function wentBack(
 ): never {
   return broken('State Machine Safety',
     `the state machine of ${id} was taken back from index ${last} to a snapshot at index ${index}`,
-    [fact(id, `had applied up to index ${last}`, atMs), fact(id, `restored ${index}`, atMs)], {
+    [fact(id, `had applied up to index ${last}`, atMs),
+      fact(id, `restored a snapshot up to index ${index}`, atMs)], {
       rule: 'snapshot-never-goes-back', source: '§7; Figure 13',
       text: 'Clients may have seen results of the commands that were applied. A snapshot that is ' +
         'older than the state machine arrives too late to be of use.',

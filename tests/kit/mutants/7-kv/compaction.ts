@@ -84,7 +84,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
     says: new RegExp(
       'and must have one up to index|' +
       'was not brought up by a snapshot|' +
-      'started again with a snapshot up to index 0'),
+      'started again without state.snapshot'),
   },
   'b-keeps-ten': {
     mistake: 'Keeps the last ten entries that the snapshot covers.',
@@ -152,7 +152,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
       ['  state.snapshot = {lastIncludedIndex: index, lastIncludedTerm, data};',
        '  state.snapshot = {lastIncludedIndex: index, lastIncludedTerm: state.currentTerm, data};'],
     ],
-    caughtBy: ['needs-1', 'needs-2', 'random-snapshots-five'],
+    caughtBy: ['take-4', 'needs-1', 'needs-2', 'random-snapshots-five'],
     says: /name the last entry in the snapshot|lastIncludedTerm is the term of the entry/,
   },
 
