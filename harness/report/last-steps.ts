@@ -125,7 +125,8 @@ function weighSteps(
   const acts = new Set(steps.flatMap(step => step.kind === 'act' ? actsOn(step) : []));
   const booting = new Set<string>();
   const crashes = crashesAtWork(steps);
-  const keys = isUntimed ? keyMessages(steps, {facts, named, flights, atHand}) : new Set<Step>();
+  const keys = isUntimed ? keyMessages(steps, {facts, named, flights, atHand})
+    : failedRestart(steps);
   return steps.flatMap((step, position): Weighed[] => {
     const line = describer.describe(step);
     noteBoot(step, booting);
@@ -198,6 +199,19 @@ function keyMessages(
   const isAnswer = before !== undefined && linkOf(before)?.from === link?.to;
   // The input at hand has a line of its own.
   return new Set([...last === atHand ? [] : [key], ...isAnswer ? [told(before)] : []]);
+}
+
+/** The crash and the restart of a server that had a fault while it was starting again. */
+function failedRestart(steps: readonly Step[]): ReadonlySet<Step> {
+  const boot = steps.findLast(step => step.kind === 'input');
+  const last = steps.findLast(step => step.kind === 'effect');
+  if (boot?.input.kind !== 'boot' || last?.effect.kind !== 'fault') return new Set();
+  const crash = steps.findLast(step => step.kind === 'crash' && step.box === boot.box);
+  if (crash === undefined) return new Set();
+  const acts = ['crash', 'restart'].flatMap(kind => steps.findLast(step => step.kind === 'act' &&
+    step.atMs >= crash.atMs && step.act?.kind === kind &&
+    step.act.boxes?.includes(boot.box)) ?? []);
+  return new Set([crash, ...acts]);
 }
 
 /** Undefined for what is no message. */

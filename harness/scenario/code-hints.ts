@@ -12,11 +12,13 @@ const LOST_THIS = 'A method loses its `this` when you pass it on as a value, as 
   'setTimeout(object.method, ms). Does each of your callbacks call its method from an arrow ' +
   'function?';
 
+export const REJECTION_HINT = 'Which promise is rejected there? If that error can happen in a ' +
+  'correct run, where does your code catch it? If it cannot, why was it thrown?';
+
 export const CODE_HINTS: HintTable = {
   'survives-every-input': thrownHint,
   'keeps-the-contract': contractHint,
-  'handles-its-rejections': 'Which promise is rejected there, and who awaits it? Should your ' +
-    'code return a value or try again, instead of throwing?',
+  'handles-its-rejections': REJECTION_HINT,
   'same-commands-same-state': 'Can you compute that value from the commands alone? Each server ' +
     'applies them at a different time.',
   'needs-only-messages-disk-and-clock': 'Can you do the same with a message, the disk or a timer?',
@@ -55,6 +57,5 @@ export function contractHint({parts: {claim}}: FailedRun): string {
       'you store that value with these, and where does it come from?';
   }
   if (claim.includes('returned a promise')) return 'Does that function have to be async?';
-  return 'The text after the colon says what the function must do. On which path through your ' +
-    'code does it do something else?';
+  return 'On which path through your code does that function break this rule?';
 }

@@ -8,8 +8,9 @@
 import type {BoxId, Effect, Fault, FaultKind, Input} from '../host/box';
 import {halvesOf, patternOf} from '../world/broken-rule';
 import {LabFailure} from '../world/lab-failure';
-import type {RuleId} from '../world/lab-failure';
+import type {Fact, RuleId} from '../world/lab-failure';
 import type {Observer} from '../world/observer';
+import {counted, cut} from '../world/text-layout';
 import type {NotWrittenYet} from './outcome';
 import {OBJECT} from './scripted-object';
 
@@ -66,8 +67,8 @@ const RULES: Readonly<Record<Told, Rule>> = {
   contract: {
     id: 'keeps-the-contract',
     rule: 'messages, records and results are plain JSON of the agreed shape',
-    why: 'Other code goes on with what it is given here. What is not as agreed would do its harm ' +
-      'later and somewhere else, where it is harder to find.',
+    why: 'Other code relies on this contract. Without this check, the mistake would cause a ' +
+      'failure later and somewhere else, where it is harder to find.',
   },
   loop: {
     id: 'finishes-each-input',
@@ -124,6 +125,10 @@ const OF_OBJECTS: Readonly<Partial<Record<Told, Omit<Rule, 'id'>>>> = {
   },
 };
 
+/** The shortest form of a failure has room for this many records, at one line each. */
+const RECORDS_SHOWN = 3;
+const RECORD_LENGTH_MAX = 72;
+
 const CLIENT = /^C\d+$/;
 
 const THROW_OF_CLIENT: Omit<Rule, 'id'> = {
@@ -160,7 +165,8 @@ export class FaultWatch implements Observer {
       form: effect.fault === 'loop' ? '' : patternOf(halvesOf(effect.text)[0]) +
         (input.kind === 'boot' && input.incarnation > 0 ? ' at a restart' : ''),
       claim: claimOf(box, effect, effect.fault),
-      facts: [{who: box, what: `was handling ${nameOf(input)}`, atMs: this.now()}],
+      facts: [{who: box, what: describeWork(input, effect), atMs: this.now()}, ...diskFacts(input)],
+      ...isAfterWait(input, effect) ? {isOfLastInput: false} : {},
       why: {
         source: (box === OBJECT ? null : this.section) ?? effect.file ?? 'HANDOUT.md',
         text: this.whyOf(box, effect, effect.fault),
@@ -214,10 +220,28 @@ function missingOf(fault: Fault): NotWrittenYet {
   };
 }
 
-/** 'AppendEntries from S1', 'the call submit', 'its boot'. */
-function nameOf(input: Input): string {
+/** A simulated disk or socket settles its promises from a timer that the student never set. */
+function isAfterWait(input: Input, {fault}: Fault): boolean {
+  return input.kind === 'timer' && fault === 'rejection';
+}
+
+function describeWork(input: Input, fault: Fault): string {
+  if (isAfterWait(input, fault)) return 'had been waiting for a promise or a timeout';
+  if (input.kind !== 'boot') return `was handling ${nameOf(input)}`;
+  return input.incarnation === 0 ? 'was starting'
+    : `was starting again, with ${counted(input.disk.length, 'record')} on its disk`;
+}
+
+/** The last records that a restarting server found on its disk. */
+function diskFacts(input: Input): readonly Fact[] {
+  if (input.kind !== 'boot' || input.incarnation === 0) return [];
+  return [...input.disk.entries()].slice(-RECORDS_SHOWN).map(([n, record]) =>
+    ({who: 'disk', what: `record ${n + 1}: ${cut(record, RECORD_LENGTH_MAX)}`}));
+}
+
+/** 'AppendEntries from S1', 'the call submit'. */
+function nameOf(input: Exclude<Input, {kind: 'boot'}>): string {
   switch (input.kind) {
-    case 'boot': return 'its boot';
     case 'timer': return 'a timer';
     case 'call': return `the call ${input.method}`;
     case 'receive': {

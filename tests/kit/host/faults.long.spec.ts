@@ -57,7 +57,8 @@ describe('a fault', () => {
       const {verdict, failure} = await outcomeOf(subject, host);
       expect(failure?.parts.claim, host.name).to.equal(claim);
       expect([verdict, failure?.parts.kind]).to.deep.equal(['failed', 'contract']);
-      expect(failure?.parts.facts?.[0]?.what).to.equal(`was handling ${doing}`);
+      expect(failure?.parts.facts?.[0]?.what)
+        .to.equal(doing === 'its boot' ? 'was starting' : `was handling ${doing}`);
       const next = await outcomeOf(findSubject('reference'), host);
       expect(next.verdict, `${host.name}, the next world`).to.equal('passed');
     }

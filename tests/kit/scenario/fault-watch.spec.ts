@@ -35,7 +35,7 @@ describe('a broken contract', () => {
     'handleAccept returned {"type":"Accepted","ballot":1,"by":"S1"}: Accepted has no field by.',
   ]) {
     it(`does not where ${text.slice(0, text.indexOf(':'))}`, () => {
-      expect(whyOf(text)).to.match(/^Other code goes on with what it is given/);
+      expect(whyOf(text)).to.match(/^Other code relies on this contract/);
     });
   }
 });

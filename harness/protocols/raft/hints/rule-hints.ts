@@ -6,7 +6,7 @@
  * Read next: raft-run.ts.
  */
 import type {Advice, FailedRun, HintTable} from '../../../scenario/advice';
-import {contractHint, thrownHint} from '../../../scenario/code-hints';
+import {REJECTION_HINT, contractHint, thrownHint} from '../../../scenario/code-hints';
 import {bySituation, hasSnapshot} from './raft-run';
 
 const RESTORED_LOG = 'Does restore let a later record replace the entries of earlier records, ' +
@@ -168,7 +168,19 @@ export const RULE_HINTS: HintTable = {
     otherwise: isThrownInRestore(run) ? RESTORES_RECORDS : thrownHint(run),
   })(run),
   'keeps-the-contract': brokenContractHint,
+  'handles-its-rejections': rejectionHint,
 };
+
+/** In lab 7d the kit's disk and sockets reject promises on purpose. */
+function rejectionHint({parts: {claim}}: FailedRun): string {
+  if (claim.includes('the disk is full')) {
+    return 'The test made this write fail. Is it awaited inside a try, with an await at every ' +
+      'call in between? Does the catch stop the driver and call parts.failed?';
+  }
+  return !/Error: S\d+ (?:refuses|does not answer|is gone)/.test(claim) ? REJECTION_HINT
+    : 'sockets.connect rejects if the other server cannot be reached. Does your code catch that, ' +
+      'so that a later send can connect again?';
+}
 
 /** Some tests call restore directly, so their last input is not a start. */
 function isThrownInRestore({parts: {stack = []}}: FailedRun): boolean {
@@ -201,8 +213,8 @@ function brokenContractHint(run: FailedRun): string {
       'and `expected`. Which of them is missing here, or has another name?';
   }
   if (/^C\d.* sent .*"KvRequest"/.test(claim)) {
-    return 'The text after the colon says what is wrong with this request. Where does your ' +
-      'client set that value, and is it set before the first request?';
+    return 'One field of this request is wrong. Where does your client set that field? Does it ' +
+      'do so before the first request?';
   }
   return /^C\d/.test(claim)
     ? 'Does the client resolve only when results.ok is true, with the outcome unchanged? Does ' +

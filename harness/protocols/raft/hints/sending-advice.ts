@@ -233,7 +233,10 @@ export function delayAdvice(run: FailedRaftRun): Advice | undefined {
     : `had entries that ${follower} lacked, and did not send them for ${ms}ms`;
   const isWholeRun = traceCutAtMs(run.steps) === undefined;
   const advice = isWholeRun && sending.batches === 0 ? NO_ENTRIES : WAIT_ADVICE[cause];
-  return {...advice, evidence: {who: leader, what, atMs}, hintSteps: steps};
+  // Such a wait may have begun before the oldest step that was kept, so its length is unknown.
+  const evidence = isWholeRun || cause !== 'only heartbeats' ? {who: leader, what, atMs}
+    : {who: leader, what: `had entries that ${follower} lacked, but sent it only heartbeats`};
+  return {...advice, evidence, hintSteps: steps};
 }
 
 /** A wait from before the commands that a test has timed is shown only if there is no other. */
