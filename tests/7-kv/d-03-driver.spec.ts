@@ -125,14 +125,20 @@ lab('7d', 'runtime', () => {
     });
 
     scenario('inputs that arrive during a sync wait for the next one', {
-      points: 0.05, name: 'during-a-sync',
+      points: 0.05, name: 'during-a-sync', cases: 2,
     }, async scene => {
-      const driver = new DriverStory(scene).start();
+      // In case 2 the machine is slow, so an input is already waiting when the first sync begins.
+      const isSlow = scene.seed === 2;
+      const driver = new DriverStory(scene, {stepMs: isSlow ? 2 : 0}).start();
       driver.call(write);
+      if (isSlow) {
+        await driver.pass(1);
+        driver.call(write);
+      }
       await driver.pass(5);
       driver.call(write);
       driver.call(read);
-      await driver.pass(50);
+      await driver.pass(isSlow ? 100 : 50);
 
       await driver.expectAllDone();
     });

@@ -179,8 +179,9 @@ export class DriverRecord {
     });
     const hasBegun = [...begun.values()].some(covered => covered >= needed);
     const isOfSync = finding?.rule === SAFE_FIRST && wanted[needed - 1]?.kind === 'append';
-    if (!isOfSync || hasBegun) return finding;
-    const origin = this.olderSync(finding.event ?? 0, needed, begun) ?? SYNC_NOT_BEGUN;
+    if (!isOfSync) return finding;
+    const origin = this.olderSync(finding.event ?? 0, needed, begun) ??
+      (hasBegun ? undefined : SYNC_NOT_BEGUN);
     return {...finding, origin};
   }
 

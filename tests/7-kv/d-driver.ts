@@ -165,7 +165,9 @@ export class DriverStory {
       const until = ring === undefined ? this.nowMs : ring.atMs;
       const facts = record.facts(ring === undefined ? undefined : record.events.indexOf(ring) - 1);
       await this.expectNo({
-        what: '', missing: `No timer that is due at ${dueMs}ms within ${until}ms of virtual time.`,
+        what: '',
+        missing: `No timer input for the alarm due at t=${dueMs}ms within ${until}ms of ` +
+          'virtual time.',
         rule: this.begin.clockRate < 1 ? RINGS_ON_SLOW_CLOCK : RINGS_LATE,
         facts: [...facts, ...this.clockFacts(dueMs)],
         origin: record.needlessSyncAt(dueMs) ?? this.whySlow(record),

@@ -63,7 +63,7 @@ export function leavingWords(event: DriverEvent & {readonly kind: 'send' | 'answ
 export function eventWords(event: DriverEvent): string {
   switch (event.kind) {
     case 'step': return event.during === null ? '' : `was given "${event.name}"`;
-    case 'stepped': return `answers "${event.name}": ${effectsWords(event.effects)}`;
+    case 'stepped': return `took "${event.name}", returned: ${effectsWords(event.effects)}`;
     case 'append': return `append ${written(event.record)}`;
     case 'sync': return `sync ${event.n} begins`;
     case 'synced': return `sync ${event.n} resolves`;

@@ -119,7 +119,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
       }`],
     ],
     caughtBy: ['long-queue'],
-    says: /^No timer that is due at 70ms within/,
+    says: /^No timer input for the alarm due at t=70ms within/,
   },
   'd-rings-for-a-former-alarm': {
     mistake: 'rings although an input that waited before the timer has set its alarm anew',
@@ -329,7 +329,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
     harms: 'progress',
     edits: [['      else this.arm(atMs);\n', '']],
     caughtBy: ['alarm-7'],
-    says: /^No timer that is due at 60ms within/,
+    says: /^No timer input for the alarm due at t=60ms within/,
     hint: /set another timeout for the time that is left/,
     golden: true,
   },
@@ -338,7 +338,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
     harms: 'progress',
     edits: [['Math.max(0, Math.ceil(atMs - this.parts.now()))', 'atMs']],
     caughtBy: ['alarm-9'],
-    says: /^No timer that is due at 30ms within/,
+    says: /^No timer input for the alarm due at t=30ms within/,
     hint: /setTimeout takes a delay/,
   },
   'd-delay-from-date': {
@@ -346,7 +346,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
     harms: 'progress',
     edits: [['Math.ceil(atMs - this.parts.now())', 'Math.ceil(atMs - Date.now())']],
     caughtBy: ['alarm-10'],
-    says: /^No timer that is due at 30ms within/,
+    says: /^No timer input for the alarm due at t=30ms within/,
     hint: /and not to Date\.now\(\)/,
   },
   'd-rings-once-only': {
@@ -360,7 +360,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
     this.alarm =`],
     ],
     caughtBy: ['alarm-2'],
-    says: /^No timer that is due at 60ms within/,
+    says: /^No timer input for the alarm due at t=60ms within/,
   },
   'd-rings-on-and-on': {
     mistake: 'sets an interval where the machine wants one alarm',
@@ -425,5 +425,16 @@ export const mutants = mutantsOf(7, 'driver.ts', {
     says: /^The driver sent "b" to S2 before its sync had resolved/,
     hint: /await the sync before it takes the next input/,
     golden: true,
+  },
+  'd-next-batch-during-the-sync': {
+    mistake: 'awaits a sync only if no further input is waiting',
+    harms: 'data',
+    edits: [['      await this.sync();\n    }', `
+      if (this.inputs.length > 0) void this.sync();
+      else await this.sync();
+    }`]],
+    caughtBy: ['during-a-sync'],
+    says: /^The driver answered call 2 before its sync had resolved/,
+    hint: /await the sync before it takes the next input/,
   },
 });
