@@ -15,7 +15,10 @@ export interface RaftService {
   readonly self: ServerId;
   /** Whom this server takes for the leader: itself, another, or nobody. */
   readonly leaderId: ServerId | null;
-  /** The stored bytes above which a snapshot is due; null if none is wanted, ever or now (§7). */
+  /**
+   * A snapshot is due when storedBytes is above this limit (§7). Take no snapshot while it is null.
+   * It is null if snapshots are switched off, and while this server is catching up.
+   */
   readonly snapshotBytes: number | null;
   /** How many bytes the records on this server's disk have now. */
   readonly storedBytes: number;

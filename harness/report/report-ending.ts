@@ -120,7 +120,7 @@ function typeErrorLines(
 ): string[] {
   if (errors.length === 0) return [];
   return [
-    paint.bold(`${counted(errors.length, 'type error')}, told beside the tests:`),
+    paint.bold(`${counted(errors.length, 'type error')} (the tests ran anyway):`),
     ...errors.flatMap(({file, line, column, text, more = []}) => [
       `  ${file}:${line}:${column}  ${tidy(text, look)}`,
       ...more.map(cause => `    ${tidy(cause, look)}`),

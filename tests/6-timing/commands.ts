@@ -55,8 +55,8 @@ export function expectQuick(
   if (tookMs <= mostMs) return;
   throw new LabFailure({
     kind: 'contract', rule: 'quick-commands', form: patternOf(what),
-    claim: `${leader} took ${tookMs}ms for ${what} — at most ${Math.floor(mostMs)}ms are needed ` +
-      'in this network.',
+    claim: `${leader} took ${tookMs}ms for ${what} — the limit in this network is ` +
+      `${Math.floor(mostMs)}ms.`,
     facts: cluster.whatAllDid(), why, functions,
   });
 }
@@ -75,7 +75,7 @@ export async function untilApplied(
   cluster: TimedCluster, server: ServerId, {index, withinMs, ...more}: Application,
 ): Promise<void> {
   await cluster.runUntil(() => cluster.view(server).state.lastApplied >= index, {
-    withinMs, what: `index ${index} applied by ${server}`,
+    withinMs, what: `entry with index ${index} at the state machine of ${server}`,
     explain: () => ({functions: SENDING, ...more}),
   });
 }

@@ -58,13 +58,13 @@ function expectInTime(cluster: TimedCluster, {rule, undisturbed, next}: Observed
     form: rule.startsAfresh ? 'too early' : 'too late',
     claim: rule.startsAfresh
       ? `${SELF} stood for election ${afterMs}ms after it had to reset its election timer — it ` +
-        `waits at least ${electionTimeoutMs}ms: ${rule.because}.`
-      : `${SELF} put its election off by ${afterMs - 1}ms — its timer had to run on: ` +
-        `${rule.because}.`,
+        `must wait at least ${electionTimeoutMs}ms after a reset. In this test, ${rule.because}.`
+      : `${SELF} put its election off by ${afterMs - 1}ms — its timer must keep running, because ` +
+        'this message is no reason to reset it.',
     facts: [
       {who: OTHER, what: `gave ${SELF} ${type} ${inWords(fields)}`, atMs: arrivedAtMs},
       {who: SELF, what: `stood for election in term ${next.term}`, atMs: next.atMs},
-      {who: SELF, what: 'stands, if nothing arrives', atMs: undisturbed.atMs},
+      {who: SELF, what: 'would have stood without that message', atMs: undisturbed.atMs},
     ],
     why: rule.startsAfresh ? TOO_EARLY : TOO_LATE,
     hint: rule.startsAfresh ? tooEarlyHint(undisturbed, next, electionTimeoutMs)

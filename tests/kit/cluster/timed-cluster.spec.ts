@@ -95,7 +95,8 @@ describe('a cluster with clocks', () => {
       expect(await cluster.wait(never, {servers: 1, term})).to.equal(null);
     });
     const {claim} = await failureOf(({cluster}) => cluster.wait(9, {servers: 1}).then(() => {}));
-    expect(claim).to.equal('No index 9 applied by 1 servers within 30000ms of virtual time.');
+    expect(claim)
+      .to.equal('No entry with index 9 at 1 state machine within 30000ms of virtual time.');
   });
 
   it('again is the same world until something is done differently', async () => {

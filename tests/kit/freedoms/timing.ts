@@ -9,7 +9,7 @@ const RULES = 'labs/6-timing/README.md';
 
 const ANSWERS_OLD_LEADERS = {
   id: 'ignores-earlier-terms', page: RULES,
-  says: 'you cannot also ignore an AppendEntries of an earlier term',
+  says: 'must also answer an AppendEntries of an earlier term with a refusal',
 };
 
 export const freedoms: readonly Freedom[] = [

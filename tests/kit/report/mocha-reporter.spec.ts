@@ -76,7 +76,7 @@ describe('the mocha reporter', () => {
       }],
     });
 
-    expect(text).to.include('1 type error, told beside the tests:\n');
+    expect(text).to.include('1 type error (the tests ran anyway):\n');
     expect(text).to.include('  skeleton/log.ts:1:2  TS1: wrong\n      The cause.\n');
   });
 });

@@ -11,6 +11,7 @@ import type {Command, RequestVoteArguments, ServerId} from '../../../raft/messag
 import type {Call} from '../../../world/calls';
 import {patternOf} from '../../../world/broken-rule';
 import {LabFailure} from '../../../world/lab-failure';
+import {counted} from '../../../world/text-layout';
 import {Cluster} from './cluster';
 import type {Because, Submitted} from './cluster';
 import type {ClusterParts} from './cluster-parts';
@@ -107,7 +108,8 @@ export class TimedCluster extends Cluster {
       this.servers.some(id => this.view(id).state.currentTerm > term);
     const isThere = (): boolean => this.countApplied(index) >= servers;
     await this.runUntil(() => hasMovedOn() || isThere(), {
-      withinMs: WAIT_WITHIN_MS, what: `index ${index} applied by ${servers} servers`,
+      withinMs: WAIT_WITHIN_MS,
+      what: `entry with index ${index} at ${counted(servers, 'state machine')}`,
     });
     return isThere() ? {command: this.nCommitted(index).command ?? null} : null;
   }

@@ -50,7 +50,7 @@ export const mutants = mutantsOf(6, 'election.ts', {
   if (voteGranted) state.votedFor = candidateId;`],
     ],
     caughtBy: ['timer-7', 'timer-8', 'timer-9'],
-    says: /had to run on/,
+    says: /its timer must keep running/,
   },
 
   // receiveRequestVoteResults

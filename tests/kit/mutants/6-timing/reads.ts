@@ -33,7 +33,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
        '    this.firstIndexOfTerm = this.server.state.log.lastIndex + 1;'],
     ],
     caughtBy: ['read-no-writes', 'one-server'],
-    says: /No permission for 1 of 1 reads/,
+    says: /No answer to the read/,
   },
   'no-op-once': {
     mistake: 'Appends the entry that does nothing only the first time it leads.',
@@ -55,7 +55,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
        '    const waiting = [...this.queued, ...this.confirming];'],
     ],
     caughtBy: ['read-deposed'],
-    says: /No refusal of 1 of 3 reads/,
+    says: /No refusal of 1 of the 3 reads/,
   },
   'forgets-the-queued': {
     mistake: 'When it is deposed, it forgets the reads whose round has not begun.',
@@ -65,7 +65,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
        '    const waiting = [...this.confirming, ...this.confirmed];'],
     ],
     caughtBy: ['read-deposed'],
-    says: /No refusal of 1 of 3 reads/,
+    says: /No refusal of 1 of the 3 reads/,
   },
   'allows-in-the-end': {
     mistake: 'Allows the reads that wait when it is deposed.',
@@ -204,7 +204,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
       if (isOver && this.confirming.length === 0) this.beginRound();`],
     ],
     caughtBy: ['read-no-writes'],
-    says: /No permission for 1 of 1 reads/,
+    says: /No answer to the read/,
     hint: /treat round \d+ as still under way/,
   },
   'applied-term-from-commit-index': {
@@ -252,7 +252,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
    * A follower has answered`],
     ],
     caughtBy: ['read', 'read-no-writes'],
-    says: /No permission for 1 of 1 reads/,
+    says: /No answer to the read/,
   },
   'says-the-round-once': {
     mistake: 'Puts the round on the first messages that leave, not on those that repeat the ' +
@@ -278,7 +278,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     this.told = 0;`],
     ],
     caughtBy: ['read-lost'],
-    says: /No permission for 1 of 1 reads/,
+    says: /No answer to the read/,
   },
 
   // entriesApplied
@@ -300,7 +300,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     this.allowWhatIsApplied();`],
     ],
     caughtBy: ['read-new-leader', 'read-leads-again'],
-    says: /No permission for 1 of 1 reads/,
+    says: /No answer to the read/,
   },
   'waits-for-one-more': {
     mistake: 'Waits until something is applied behind what it needs.',
@@ -312,7 +312,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
        '    this.confirmed = this.confirmed.filter(({index}) => index >= lastApplied);'],
     ],
     caughtBy: ['read', 'read-no-writes'],
-    says: /No permission for 1 of 1 reads/,
+    says: /No answer to the read/,
   },
   'answers-an-index': {
     mistake: 'Resolves a read to an index instead of true or false.',
@@ -356,7 +356,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     }`],
     ],
     caughtBy: ['one-server'],
-    says: /No permission for 1 of 1 reads/,
+    says: /No answer to the read/,
     hint: /No follower will ever answer/,
   },
 
@@ -391,7 +391,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     harms: 'progress',
     edits: [['2 * (followers + 1) <= this', '2 * followers <= this']],
     caughtBy: ['read-new-leader', 'read-majority'],
-    says: /No permission for 1 of 1 reads/,
+    says: /No answer to the read/,
     hint: /does the leader count itself/,
   },
   'needs-all': {
@@ -402,7 +402,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
        '    if (followers + 1 < this.server.servers.length) return;'],
     ],
     caughtBy: ['read-majority'],
-    says: /No permission for 1 of 1 reads/,
+    says: /No answer to the read/,
   },
   'three-are-enough': {
     mistake: 'Lets clients read when three servers have answered, however many there are.',
@@ -442,6 +442,6 @@ const needed = Math.floor(this.server.servers.length / 2) + 1;
     harms: 'progress',
     edits: [['    if (this.queued.length > 0) this.beginRound();\n', '']],
     caughtBy: ['read-many'],
-    says: /No permission for 199 of 200 reads/,
+    says: /No answer to 199 of the 200 reads/,
   },
 });

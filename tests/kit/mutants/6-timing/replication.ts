@@ -21,7 +21,7 @@ export const mutants = mutantsOf(6, 'replication.ts', {
        '    entries: log.entriesFrom(firstIndex).slice(0, 1),'],
     ],
     caughtBy: ['burst'],
-    says: /No index \d+ applied/,
+    says: /No entry with index \d+ at/,
   },
 
   // handleAppendEntries

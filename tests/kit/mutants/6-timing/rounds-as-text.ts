@@ -35,7 +35,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     const rounds = [...this.answered.values()].sort().reverse();
     if (needed > 0 && (rounds[needed - 1] ?? 0) < this.round) return;`]],
     caughtBy: ['read-round-10'],
-    says: /^No permission for 1 of 1 reads/,
+    says: /^No answer to the read/,
     hint: /"10" comes before "9"/,
   },
 });

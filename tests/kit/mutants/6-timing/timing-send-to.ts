@@ -52,7 +52,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     harms: 'progress',
     edits: [['this.server.sendHeartbeat(follower);', 'this.server.sendAppendEntries(follower);']],
     caughtBy: ['slow-entries'],
-    says: /No index \d+ applied|Too many entries/,
+    says: /No entry with index \d+ at|Too many entries/,
     hint: /heartbeat timer .*sendHeartbeat/,
     golden: true,
   },
@@ -65,7 +65,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
       this.conversations.get(follower)!.sentAtMs = Date.now();`],
     ],
     caughtBy: ['lost', 'never-gives-up'],
-    says: /No index \d+ applied|No agreement/,
+    says: /No entry with index \d+ at|No agreement/,
     golden: true,
   },
 });

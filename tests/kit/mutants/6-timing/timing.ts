@@ -380,7 +380,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
        '    return true;'],
     ],
     caughtBy: ['lost', 'settings-1'],
-    says: /No index \d+ applied/,
+    says: /No entry with index \d+ at/,
     hint: /never answers stop being busy/,
   },
   'own-rpc-timeout': {
