@@ -71,7 +71,7 @@ const REPEAT_HINTS: Readonly<Record<Trigger, string>> = {
   'read': 'A read sent them again. Does a round use sendHeartbeat, which carries no entries?',
   'its answer': 'They were sent again after an answer that did not move nextIndex, such as the ' +
     'answer to a heartbeat. Does resultsReceived treat every answer as the one it waits for? ' +
-    NOTED_INDEX,
+    `${NOTED_INDEX} Or does your wait for an answer time out too early?`,
   'other answer': 'They were sent again when a different follower answered. Does resultsReceived ' +
     'send only to the follower that has answered?',
 };
@@ -196,8 +196,11 @@ export function trafficAdvice(run: FailedRaftRun): string | Advice {
       'skip a follower that has not answered its last entries?';
   }
   if (voteRequests > heartbeats.length) {
-    return 'Most requests were RequestVotes. Do you wait rpcTimeoutMs before you ask again, and ' +
-      'do you stop asking when that election is over?';
+    return {
+      hint: 'Most requests were RequestVotes. Do you wait rpcTimeoutMs before you ask again, and ' +
+        'do you stop asking when that election is over?',
+      functions: ['timing.@sendRequestVote', 'timing.electionTimerReset'],
+    };
   }
   const heartbeat = mostCommon(heartbeats, () => 1);
   if (heartbeat === undefined) return HEARTBEAT_HINTS.timer;

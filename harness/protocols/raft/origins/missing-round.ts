@@ -22,6 +22,8 @@ const OF_ALLOWED_READS: ReadonlySet<RuleId | undefined> =
 const RECENT_ROUNDS = 4;
 /** The function that allows reads has to look at lastApplied, whatever its name. */
 const ALLOWING = 'reads.@lastApplied';
+/** The function that begins a round usually sends its heartbeats. */
+const BEGINNING = 'reads.@sendHeartbeat';
 
 /** Undefined unless the latest leader has allowed a stale read, and has no entry of its term. */
 export function missingOwnEntry(
@@ -252,7 +254,8 @@ function roundNotBegun(
         'round? Does currentRound return it?'
       : 'This read arrived while another one was waiting. Who begins the next round when the ' +
         'current one is confirmed? Only roundAnswered and its helpers see that moment.',
-    functions: read.isAlone ? ['reads.read', 'reads.currentRound'] : ['reads.roundAnswered'],
+    functions: read.isAlone ? ['reads.read', BEGINNING, 'reads.currentRound']
+      : ['reads.roundAnswered'],
   };
 }
 
