@@ -72,7 +72,9 @@ function placeOfTypeError(error: string): readonly TypeErrorPlace[] {
   return file === undefined || text === undefined ? [] : [{file, line: Number(line), text}];
 }
 
-function wasEnded({told: {cause}}: Finding): boolean {
+function wasEnded({told: {cause, rule}}: Finding): boolean {
+  // A malformed message has the cause 'process', although its process goes on.
+  if (rule === 'known-shapes') return false;
   return cause === 'time' || cause === 'memory' || cause === 'output' || cause === 'process';
 }
 
