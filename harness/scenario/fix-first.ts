@@ -87,10 +87,12 @@ export interface FixFirstSearch {
 const FAILURES_EVENTS_MAX = 60_000;
 
 export function judgedAs(definition: ScenarioDefinition, shown: Outcome): Judged {
+  // A malformed message counts as the end of its process, but nobody has waited for it.
+  const hasDied = wasEnded(shown) && shown.failure?.parts.rule !== 'known-shapes';
   return {
     definition, verdict: shown.verdict, seed: shown.seed, events: shown.events,
     virtualMs: shown.virtualMs,
-    isEndless: wasEnded(shown) || endedInLoop(shown), hasLongLife: shown.hasLongLife === true,
+    isEndless: hasDied || endedInLoop(shown), hasLongLife: shown.hasLongLife === true,
   };
 }
 

@@ -39,7 +39,8 @@ const OTHER_OPERATORS: Readonly<Record<string, readonly string[]>> = {
 };
 /** Numbers may have been compared for equality where a range was meant, or the other way round. */
 const OTHER_RANGES: Readonly<Record<string, readonly string[]>> = {
-  '===': ['<=', '>='], '<=': ['==='], '>=': ['==='],
+  '===': ['<=', '>='], '<=': ['==='], '>=': ['==='], '<': ['!=='], '>': ['!=='],
+  '!==': ['<', '>'],
 };
 /** A name has many alternatives and a count's first value has one, so that is more likely. */
 const LITERAL_WEIGHT = 2;
@@ -51,6 +52,7 @@ const BOUND_WEIGHT = 0.5;
 const MOVE_MAX = 3;
 const FILTERED_COUNT = /\.filter\(.*\)\.length$/s;
 const CLOCK_READING = /\bnow(?:Ms)?\b/;
+const TIME_SETTING = /(?:Timeout|Interval)Ms$/;
 const PLAIN_KINDS: readonly (string | undefined)[] = ['number', 'string', 'boolean', undefined];
 /** A value in these nodes is kept or handed on, so it may need to be a copy. */
 const KEEPS_VALUE = /^(?:AssignmentExpression|ReturnStatement|Property\w*|VariableDeclarator)$/;
@@ -178,7 +180,9 @@ export class FunctionEdits {
       }
     }
     // Swapped operands make a comparator sort the other way round, or make an age negative.
-    const mayBeReversed = isFunction(this.file.parentOf(node)) || CLOCK_READING.test(right!);
+    // A positive delay stays, because a timer without one polls, which hides other mistakes.
+    const mayBeReversed = isFunction(this.file.parentOf(node)) ||
+      CLOCK_READING.test(right!) && !this.probes.wasPositive(node);
     if (node.operator === '-' && mayBeReversed) {
       this.add(node, `(${right} - ${left})`, 'exchange', LIKELY_WEIGHT);
     }
@@ -230,7 +234,8 @@ export class FunctionEdits {
     if (!PLAIN_KINDS.includes(own)) return;
     for (const [name, kind] of fields) {
       const isAlike = PLAIN_KINDS.includes(kind) && (kind ?? own) === (own ?? kind);
-      const weight = this.unread.includes(`this.${name}`) ? LIKELY_WEIGHT : 1;
+      const isOtherSetting = [name, mainName(field)].every(one => TIME_SETTING.test(one));
+      const weight = isOtherSetting || this.unread.includes(`this.${name}`) ? LIKELY_WEIGHT : 1;
       if (isAlike && name !== mainName(field)) this.add(field, name, 'exchange', weight);
     }
   }

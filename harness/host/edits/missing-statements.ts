@@ -73,7 +73,8 @@ export class MissingStatements {
    * before the first one that may return. A loose end is tried before each dependent statement.
    * One more place is behind the last statement that may return.
    */
-  private fits({text, kind}: StatementIdea, {before, after}: Gap): boolean {
+  private fits({text, kind}: StatementIdea, {block, before, after}: Gap): boolean {
+    if (/\bawait\b/.test(text) && !this.file.pathTo(block).find(isFunction)?.async) return false;
     const [next] = after;
     const isDeclaration = ({type}: AnyNode): boolean => type === 'VariableDeclaration';
     if (text.endsWith('return;')) {

@@ -39,7 +39,7 @@ export class ParsedFile {
   /** Functions that nothing calls, and fields of records that nothing fills. */
   private readonly ownEnds: readonly LooseEnd[];
 
-  constructor(private readonly path: string, compiled: string) {
+  constructor(private readonly path: string, private readonly compiled: string) {
     this.code = withoutSourceMap(compiled);
     this.lineAt = sourceLines(compiled);
     this.nodes = nodesIn(parseCompiled(this.code));
@@ -144,6 +144,14 @@ export class ParsedFile {
     const counters = this.counters.filter(one => !edits.some(edit =>
       edit.at < one.bodyAt && one.bodyAt < (edit.until ?? edit.at)));
     return {file: this.path, code: withEdits(this.code, [...counters, ...edits])};
+  }
+
+  /** Returns the file as it would be after an edit. A shorter text keeps the old line ends. */
+  withEdit({at, until = at, text}: TextEdit): ParsedFile {
+    const lineEnds = this.code.slice(at, until).split('\n').length - text.split('\n').length;
+    const padded = text + '\n'.repeat(Math.max(0, lineEnds));
+    const edited = withEdits(this.compiled, [{at, until, text: padded, order: 0}]);
+    return new ParsedFile(this.path, edited);
   }
 
   private findOwnEnds(): readonly LooseEnd[] {

@@ -20,6 +20,7 @@ interface Probe {
   readonly fields: Map<string, string | undefined> | undefined;
   visits: number;
   wasMissing: boolean;
+  wasPositive: boolean;
 }
 
 const PROBED =
@@ -91,6 +92,10 @@ export class Probes {
     return this.probesByNode.get(node)?.wasMissing ?? false;
   }
 
+  wasPositive(node: AnyNode): boolean {
+    return this.probesByNode.get(node)?.wasPositive ?? false;
+  }
+
   fieldsOf(node: AnyNode): ReadonlyMap<string, string | undefined> {
     return this.probesByNode.get(node)?.fields ?? new Map();
   }
@@ -109,11 +114,14 @@ export class Probes {
   private note(node: AnyNode, value: unknown): void {
     const parent = this.file.parentOf(node);
     const hasField = parent.type === 'MemberExpression' && !parent.computed;
-    const probe = this.probesByNode.get(node) ??
-      {kinds: new Set(), fields: hasField ? new Map() : undefined, visits: 0, wasMissing: false};
+    const probe = this.probesByNode.get(node) ?? {
+      kinds: new Set(), fields: hasField ? new Map() : undefined, visits: 0, wasMissing: false,
+      wasPositive: false,
+    };
     this.probesByNode.set(node, probe);
     this.ran.add(node);
     probe.wasMissing ||= value === undefined || value === null;
+    probe.wasPositive ||= typeof value === 'number' && value > 0;
     // Visits 1, 2, 4, 8 and so on are enough.
     if (!Number.isInteger(Math.log2(++probe.visits))) return;
     const kind = kindOf(value);

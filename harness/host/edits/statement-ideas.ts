@@ -36,8 +36,9 @@ const RESETS_BY_KIND: Readonly<Record<string, string>> = {
   boolean: ' = false', number: ' = 0', Array: ' = []', Map: '.clear()', Set: '.clear()',
 };
 const COPY_LENGTH_MAX = 100;
+const TIME_NAME = /(?:Ms|At|[tT]ime|[sS]ince)$/;
 const OFTEN_FORGOTTEN = new RegExp('^(?:clear(?:Timeout|Interval)\\(this\\.\\w+\\)|' +
-  'this\\.\\w+(?:\\(\\)|\\.clear\\(\\)| = (?:0|false|null|undefined|\\[\\])));$');
+  '(?:await )?this\\.\\w+(?:\\(\\)|\\.clear\\(\\)| = (?:0|false|null|undefined|\\[\\])));$');
 
 export class StatementIdeas {
   private readonly members: ClassMembers | undefined;
@@ -219,6 +220,11 @@ export class StatementIdeas {
       .map(kind => `${target} += ${name}${kind === 'number' ? '' : '.length'};`));
   }
 
+  /** The clock only grows, so it would also pass for a counter, and in any function. */
+  private isTime(target: string): boolean {
+    return TIME_NAME.test(target) || this.file.words.includes('now');
+  }
+
   private fillings(
     target: string, kind: string | undefined, locals: readonly string[],
   ): readonly string[] {
@@ -231,7 +237,8 @@ export class StatementIdeas {
       case 'boolean': return [`${target} = true;`];
       case 'number':
         return [
-          `${target}++;`, `${target} = Date.now();`, ...assigned, ...this.sums(target, locals),
+          `${target}++;`, ...this.isTime(target) ? [`${target} = Date.now();`] : [], ...assigned,
+          ...this.sums(target, locals),
         ];
       case 'Set': return locals.map(name => `${target}.add(${name});`);
       case 'Map':
@@ -256,13 +263,13 @@ function isPlain(kinds: Kinds): boolean {
 }
 
 /**
- * A statement with an effect, or a guard without a result. Neither may wait for a promise. A second
- * ticker would use up a trial's events before the failure, which looks like a repair.
+ * A statement with an effect, or a guard without a result. A second ticker would use up a trial's
+ * events before the failure, which looks like a repair.
  */
 function isCopyable(node: AnyNode): boolean {
   const isGuard = node.type === 'IfStatement' && node.alternate == null &&
     node.consequent.type === 'ReturnStatement' && node.consequent.argument == null;
   return (isGuard || node.type === 'ExpressionStatement') &&
     !wordsInNode(node).includes('setInterval') &&
-    !nodesIn(node).some(({type}) => /^(?:Await|Yield)Expression$|^Super$/.test(type));
+    !nodesIn(node).some(({type}) => type === 'YieldExpression' || type === 'Super');
 }

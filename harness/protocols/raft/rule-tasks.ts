@@ -98,6 +98,7 @@ const TABLE: readonly Row[] = [
     'transport-skips-bad-frames', 'transport-takes-long-messages',
   ]],
   [['transport.send', 'transport.constructor'], ['transport-invents-nothing']],
+  [['driver.take'], ['driver-loses-no-input']],
   [['driver.stop'], ['driver-stops']],
 ];
 

@@ -1,45 +1,55 @@
 /**
  * The clues against a function, and how much each one counts.
  *
- * The weights come from a logistic regression on generated mutants. tests/kit/mutants/made/
- * fit-weights.ts repeats it.
+ * The weights come from a logistic regression on mutants. tests/kit/mutants/made/
+ * fit-weights.ts repeats it. Only `lacksSetting` and `mistyped` are set by hand.
  * Promises: no clue uses a name that only the reference has.
  * Read next: duties.ts and coverage.ts, which find the clues; ranking.ts, which adds them up.
  */
 import {Coverage} from './coverage';
 import {dutyInFailure, withCallees} from './duties';
 import type {Duty} from './duties';
+import {ranIn} from './evidence';
 import type {Evidence} from './evidence';
 import type {SourceFunction} from './functions';
 
 export const WEIGHTS = {
   /** It is responsible, and its code shows something odd, such as an unused variable. */
-  slip: 6.2,
-  /** It wrote the wrong state or its link of the chain is missing, or it helps such a function. */
-  underOrigin: 1.4,
-  firstOrigin: 0.8,
+  slip: 6.5,
+  /** It wrote the wrong state, or its link of the chain is missing. */
+  firstOrigin: 1.2,
   /** The failure or its rule names it. */
-  named: 0.8,
-  responsibleForFirst: 0.9,
+  named: 0.7,
+  responsibleForFirst: 0.8,
   /** The share of the named functions that it is, or helps. */
-  sharedHelper: 1.4,
-  onStack: 1.5,
+  sharedHelper: 1.7,
+  /** A responsible function is in its file, and may share fields with it. */
+  sameFile: 1.9,
+  /** It ran during the input at which the rule broke. */
+  ranLast: 0.6,
+  onStack: 2.2,
   /** It threw the error. A loop is as often kept going by a function that it calls. */
-  innermost: 1.2,
+  innermost: 1.5,
   /** It uses a name that code for the broken rule is likely to use. */
-  keyword: 1.6,
+  keyword: 2.4,
+  /** A cause is more specific than its rule, so a keyword counts for less beside one. */
+  keywordBesideOrigin: 0.6,
   /** It uses a name that the failure's text mentions, and few other functions do. */
-  mentioned: 2.7,
+  mentioned: 2,
   /** The cause names it first, and the hint mentions a setting that no code uses. */
   lacksSetting: 2,
   /** A block of it ran in all failures, and in few tests that passed. */
-  rareBlock: 1.9,
-  stuckResult: 3.3,
-  stuckCondition: 1,
+  rareBlock: 0.9,
+  /** A single failure runs rare code by chance, and many failures do not. */
+  rareInManyFailures: 0.5,
+  stuckResult: 3.2,
+  stuckCondition: 0.6,
   /** It has a type error that all failures ran. Several such functions share the weight. */
   mistyped: 3,
-  /** More code has more room for a mistake. */
-  size: 0.3,
+  /** The statements that all failures ran. More code has more room for a mistake. */
+  size: 1.2,
+  /** A function with many names matches keywords and mentions by chance. */
+  vocabulary: -1.1,
 } as const;
 
 /** A hint asks about these calls because one is missing, so their users are no more suspect. */
@@ -69,27 +79,32 @@ export class ClueFinder {
   }
 
   against(one: SourceFunction): Clues {
-    const {duties, coverage} = this;
+    const {duties, coverage, evidence: {failing}} = this;
+    const hasKeyword = ({keywords}: Duty): boolean =>
+      keywords.some(word => word.split('.').every(name => one.words.has(name)));
+    const rareBlock = -Math.log(3 + coverage.fewestPasses(one));
     return {
       slip: Number(this.hasSlip(one)),
-      underOrigin: Number(duties.some(duty => duty.hasOrigin && duty.responsible.has(one))),
       firstOrigin: this.mean(({hasOrigin, named}) => hasOrigin && named[0] === one),
       named: this.mean(({named}) => named.includes(one)),
       responsibleForFirst: Number(duties[0]?.responsible.has(one) === true),
       sharedHelper: this.mean(({named}) =>
         named.filter(other => withCallees([other]).has(one)).length / Math.max(1, named.length)),
+      sameFile: this.mean(({responsible}) => [...responsible].some(({file}) => file === one.file)),
+      ranLast: failing.filter(({ranLast}) => ranIn(one, ranLast)).length / failing.length,
       onStack: this.mean(({onStack}) => onStack.includes(one)),
       innermost: this.mean(({onStack, isLoop}) => onStack[0] === one && !isLoop),
-      keyword: this.mean(({keywords}) =>
-        keywords.some(word => word.split('.').every(name => one.words.has(name)))),
+      keyword: this.mean(duty => !duty.hasOrigin && hasKeyword(duty)),
+      keywordBesideOrigin: this.mean(duty => duty.hasOrigin && hasKeyword(duty)),
       mentioned: this.mean(({mentions}) => this.mentionShare(one, mentions)),
       lacksSetting: Number(duties.some(({hasOrigin, named, unusedSetting}) =>
         hasOrigin && named[0] === one && unusedSetting !== undefined)),
-      rareBlock: -Math.log(3 + coverage.fewestPasses(one)),
+      rareBlock, rareInManyFailures: rareBlock * Math.log(failing.length),
       stuckResult: Number(coverage.hasStuckResult(one)),
       stuckCondition: Number(coverage.hasStuckCondition(one)),
       mistyped: this.mistyped.includes(one) ? 1 / this.mistyped.length : 0,
-      size: Math.log(one.statements.length + one.valuesByMark.size),
+      size: Math.log(1 + one.statements.filter(n => coverage.isInAllFailures(n)).length),
+      vocabulary: Math.log(1 + one.words.size),
     };
   }
 

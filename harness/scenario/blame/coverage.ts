@@ -70,6 +70,10 @@ export class Coverage {
     })?.line;
   }
 
+  isInAllFailures(mark: number): boolean {
+    return this.evidence.failing.every(({ran}) => ran.has(mark));
+  }
+
   /** Whether a value uses a function with a constant result, or a field that was never filled. */
   private isExplained({uses, resultOf}: TestedValue, {callees, file}: SourceFunction): boolean {
     const statements = this.evidence.functions.filter(one => one.file === file)
@@ -86,9 +90,5 @@ export class Coverage {
   private ranInFailuresAlone(one: SourceFunction): boolean {
     const {passing} = this.evidence;
     return passing.length > 0 && !passing.some(ran => ranIn(one, ran));
-  }
-
-  private isInAllFailures(mark: number): boolean {
-    return this.evidence.failing.every(({ran}) => ran.has(mark));
   }
 }

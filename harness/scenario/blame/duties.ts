@@ -29,8 +29,8 @@ export interface Duty {
 
 /** Calls in a claim, and a function that begins it. */
 const CALLED = /\w+(?=\()|^[a-z]+[A-Z]\w+/g;
-/** Names in a text: `leaderHint`, `close()` and the `read` of `raft.read`. */
-const CODE_NAMES = /\b[a-z]+[A-Z]\w+|\w+(?=\()|(?<=\w\.)[a-z]\w+/g;
+/** Names in a text: `leaderHint`, `close()`, the `read` of `raft.read`, and a field that grew. */
+const CODE_NAMES = /\b[a-z]+[A-Z]\w+|\w+(?=\()|(?<=\w\.)[a-z]\w+|(?<=The field )\w+/g;
 const SETTING = /(?:Timeout|Interval|reconnect)Ms$|^snapshotBytes$|BytesMax$|^random$/;
 
 export function dutyInFailure({parts, tasks, ran}: FailedRun, evidence: Evidence): Duty {

@@ -11,6 +11,7 @@ import type {RuleId} from '../../world/lab-failure';
 type Row = readonly [keywords: readonly string[], rules: readonly RuleId[]];
 
 const TABLE: readonly Row[] = [
+  [['stringify'], ['each-state-once', 'no-question-twice']],
   [['freeze', 'structuredClone', 'stringify'], [
     'log-changes-by-its-methods', 'entries-are-stored-as-they-came',
   ]],
@@ -25,7 +26,7 @@ const TABLE: readonly Row[] = [
   [['sendHeartbeat'], ['leader-is-never-silent']],
   [['heartbeatIntervalMs'], ['heartbeats-in-time']],
   [['startElection'], ['timeouts-in-range']],
-  [['random', 'electionTimeoutMs'], ['timeouts-are-drawn-anew']],
+  [['random', 'electionTimeoutMs'], ['timeouts-are-drawn-anew', 'timeouts-are-spread']],
   [['servers'], ['sends-nothing-to-itself']],
   [['servers.length'], ['reads-are-confirmed-by-a-majority']],
   [['lastApplied'], ['reads-show-what-was-applied', 'reads-are-forgotten']],
@@ -33,13 +34,17 @@ const TABLE: readonly Row[] = [
     'synced-before-sent', 'synced-before-counted', 'little-work-for-the-disk', 'driver-syncs-first',
     'driver-sends-after-the-sync', 'driver-sync-is-due',
   ]],
-  [['append'], ['keeps-entries-over-a-restart', 'remembers-its-term', 'remembers-its-vote']],
+  [['append'], [
+    'keeps-entries-over-a-restart', 'remembers-its-term', 'remembers-its-vote',
+    'reads-add-no-entries',
+  ]],
+  [['op.expected'], ['operations-have-their-outcome']],
   [['snapshotBytes'], [
     'little-on-the-disk', 'no-snapshot-below-the-limit', 'no-snapshot-each-time', 'few-snapshots',
     'stores-little', 'snapshots-pay-for-themselves',
   ]],
   [['delete', 'set'], ['service-forgets-old-requests']],
-  [['leaderHint'], ['client-does-not-flood']],
+  [['leaderHint'], ['client-does-not-flood', 'client-follows-each-hint']],
   [['read'], ['service-does-not-do', 'two-of-five-decide-nothing']],
   [['setTimeout', 'now'], ['driver-rings-in-time']],
   [['failed'], ['driver-fails-once', 'driver-keeps-silent-without-disk']],

@@ -34,6 +34,13 @@ export interface Ranked {
 
 export const SUSPECTS_MAX = 3;
 const SURE_CHANCE_MIN = 0.7;
+/** A lower chance is enough for the function that the first failure names too. */
+const BLAMED_CHANCE_MIN = 0.55;
+/** A lower one still is enough if all others are far behind. */
+const LEADING_CHANCE_MIN = 0.35;
+const LEAD_RATIO_MIN = 2.5;
+/** A function that the cause does not hold responsible needs a higher chance. */
+const AGAINST_CAUSE_CHANCE_MIN = 0.85;
 const LISTED_CHANCE_MIN = 0.08;
 /** With so few failures, only a repair that leaves almost no doubt is stronger than a cause. */
 const FEW_FAILURES_MAX = 2;
@@ -76,17 +83,17 @@ export function suspicionFromRanking(
   if (first === undefined || ranked[SUSPECTS_MAX - 1]?.chance === first.chance) {
     return {suspects: []};
   }
-  const isUnsure = first.chance < SURE_CHANCE_MIN;
+  const {hasOrigin, named: [blamed]} = dutyInFailure(evidence.failing[0]!, evidence);
+  const isUnsure = first.chance < chanceToBeNamed(ranked, evidence, {isAfterRepair});
   const likely = ranked.filter(({chance}, n) => n === 0 || chance >= LISTED_CHANCE_MIN)
     .map(({suspect}) => suspect).slice(0, SUSPECTS_MAX);
-  // The function that the first failure's cause names is always listed. In doubt, so is its task.
-  const {hasOrigin, named: [blamed]} = dutyInFailure(evidence.failing[0]!, evidence);
-  // A helper of that function goes before it only with a good chance, or with a repair.
+  // A helper of the blamed function goes before it only with a good chance, or with a repair.
   if (hasOrigin && blamed !== undefined && evidence.failing.length <= FEW_FAILURES_MAX &&
     !(isAfterRepair && first.chance >= CERTAIN_CHANCE) &&
     (!withCallees([blamed]).has(first.suspect) || isUnsure && !isAfterRepair)) {
     return {suspects: [...new Set([blamed, ...likely])].slice(0, SUSPECTS_MAX), isUnsure: true};
   }
+  // The function that the first failure's cause names is always listed. In doubt, so is its task.
   const isMissing = (hasOrigin || isUnsure) && blamed !== undefined && !likely.includes(blamed);
   const mistyped = new Coverage(evidence).mistypedLine(first.suspect);
   return {
@@ -94,6 +101,19 @@ export function suspicionFromRanking(
     remark: mistyped === undefined ? undefined
       : `Line ${mistyped} has a type error, and the failed tests ran it.`,
   };
+}
+
+/** Returns the chance that the first suspect needs for "Fix first". */
+function chanceToBeNamed(
+  [first, second]: readonly Ranked[], evidence: Evidence,
+  {isAfterRepair}: {readonly isAfterRepair: boolean},
+): number {
+  const {hasOrigin, responsible, named: [blamed]} = dutyInFailure(evidence.failing[0]!, evidence);
+  if (hasOrigin && blamed && !responsible.has(first!.suspect)) return AGAINST_CAUSE_CHANCE_MIN;
+  // A single cause puts its function far ahead of the helpers, though it cannot tell them apart.
+  if (hasOrigin && evidence.failing.length === 1 && !isAfterRepair) return SURE_CHANCE_MIN;
+  return Math.min(first!.suspect === blamed ? BLAMED_CHANCE_MIN : SURE_CHANCE_MIN,
+    Math.max(LEADING_CHANCE_MIN, LEAD_RATIO_MIN * (second?.chance ?? 0)));
 }
 
 function remarkOn(suspect: SourceFunction, finder: ClueFinder): string | undefined {

@@ -6,7 +6,6 @@
  */
 import type {LooseEnd} from '../../host/edits/class-members';
 import {isInsertion} from '../../host/edits/function-edits';
-import type {Edit} from '../../host/edits/function-edits';
 import type {ParsedFile} from '../../host/edits/parsed-file';
 import {dutyInFailure} from '../blame/duties';
 import type {Evidence} from '../blame/evidence';
@@ -15,7 +14,7 @@ import {SUSPECTS_MAX, suspicionFromRanking} from '../blame/ranking';
 import type {Ranked, Suspicion} from '../blame/ranking';
 import {protectedBy} from '../protection';
 import type {Candidate, RepairSearch} from './repair-search';
-import {isSameStatement, revisedRanking} from './revised-ranking';
+import {isSameStatement, looseEndFactor, revisedRanking} from './revised-ranking';
 
 interface Trials extends Pick<RepairSearch, 'parsed'> {
   /** The suspects before any edit was tried. */
@@ -38,7 +37,7 @@ export function conclusion(
 ): Suspicion {
   const repairs = all.filter(({edit}) => edit.kind !== 'blocker' || mayBeBlocked(evidence));
   const [first] = found.suspects;
-  const chances = revisedRanking(ranked, repairs, evidence.failing.length);
+  const chances = revisedRanking(ranked, repairs, evidence);
   const revised = repairs.length === 0 ? found
     : suspicionFromRanking(chances, evidence, {isAfterRepair: true});
   const [best] = revised.suspects;
@@ -60,9 +59,11 @@ export function conclusion(
     revised.isUnsure === true || worksElsewhere && chances[0]!.chance < DECISIVE_CHANCE;
   // In doubt, only an exchange gives a line. The other kinds too often point to correct code.
   const hasLine = !isUnsure && !worksElsewhere || bestRepair?.edit.kind === 'exchange';
-  const repair = hasLine ? bestRepair : undefined;
+  // A loose end says more than one of several repairs that leaves it open.
+  const leavesEnd = repairs.length > 1 && bestRepair && looseEndFactor(bestRepair) < 1;
+  const repair = hasLine && !leavesEnd ? bestRepair : undefined;
   const remark =
-    repair === undefined ? revised.remark ?? settingText(evidence) : repairText(repair.edit);
+    repair === undefined ? revised.remark ?? settingText(evidence) : repairText(repair);
   const told = withLooseEnd({...revised, isUnsure, remark}, parsed(best.file));
   return {...told, suspects: listed(best)};
 }
@@ -81,9 +82,12 @@ function settingText(evidence: Evidence): string | undefined {
   return shown && `The failure mentions ${shown}, which your code for this lab never uses.`;
 }
 
-function repairText({kind, line}: Edit): string {
+function repairText({edit: {kind, line}, otherLine}: Candidate): string {
   const edit = isInsertion(kind) ? 'One more statement' : 'A small change';
-  return `Look near line ${line}. ${edit} there fixed the failures in a trial run.`;
+  return otherLine === undefined
+    ? `Look near line ${line}. ${edit} there fixed the failures in a trial run.`
+    : `Look near line ${line} or ${otherLine}. A small change to either fixed the failures in ` +
+      'a trial run.';
 }
 
 /**

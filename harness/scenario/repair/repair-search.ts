@@ -26,6 +26,8 @@ export interface Candidate extends Ranked {
   readonly edit: Edit;
   /** How likely this edit is, compared with the other edits of its function. */
   readonly share: number;
+  /** Another line of the function at which an edit works as well. */
+  readonly otherLine?: number | undefined;
 }
 
 export interface RepairSearch {
@@ -60,6 +62,7 @@ const UNLISTED_WEIGHTS: Readonly<Partial<Record<Edit['kind'], number>>> = {
 /** A second repair leaves the first one in doubt if it has this share of its odds. */
 const RIVAL_ODDS_MIN = 0.4;
 const LAST_RIVALS_MAX = 4;
+const FIRST_VALUE = /^ [01]$/;
 const REBUILDING_KINDS: readonly Edit['kind'][] = ['insertion', 'removal', 'clause'];
 
 /** Returns the edits that passed the sample of tests in trial-tests.ts, or else the blockers. */
@@ -90,7 +93,7 @@ export async function findRepairs(
       if (one.edit.kind === 'blocker') {
         if (await tests.failuresPass(edited)) blockers.push(one);
       } else if (await tests.allPass(edited)) {
-        repairs = [...repairs.filter(({suspect}) => suspect !== one.suspect), one];
+        repairs = withRepair(repairs, one);
         waiting = rivalsOf(one, waiting);
       }
     }
@@ -99,6 +102,14 @@ export async function findRepairs(
   } finally {
     await runs.close();
   }
+}
+
+/** Each function has one repair. A better one replaces it, and one elsewhere adds its line. */
+function withRepair(repairs: readonly Candidate[], repair: Candidate): Candidate[] {
+  const known = repairs.find(({suspect}) => suspect === repair.suspect);
+  const {line} = repair.edit;
+  const kept = known && known.edit.line !== line ? {...known, otherLine: line} : repair;
+  return [...repairs.filter(one => one !== known), kept];
 }
 
 /**
@@ -127,7 +138,10 @@ function rivalsOf(repair: Candidate, waiting: readonly Candidate[]): Candidate[]
   // The opposite of a test is weak evidence, and another operator in its place would be strong.
   const better = repair.edit.kind !== 'reversal' ? [] : waiting.filter(({suspect, edit}) =>
     suspect === repair.suspect && edit.kind === 'exchange' && edit.at === repair.edit.at);
-  return [...new Set([...alike, ...better, ...strong])];
+  // A number that is off by one can be corrected where it begins, or where it is used.
+  const uses = !FIRST_VALUE.test(repair.edit.text) ? [] : waiting.filter(({suspect, edit}) =>
+    suspect === repair.suspect && edit.kind === 'adjustment' && edit.line !== repair.edit.line);
+  return [...new Set([...alike, ...better, ...uses, ...strong])];
 }
 
 async function candidatesInFile(

@@ -9,7 +9,8 @@
  */
 import {isInsertion} from '../../host/edits/function-edits';
 import type {Edit} from '../../host/edits/function-edits';
-import {withCallees} from '../blame/duties';
+import {dutyInFailure, withCallees} from '../blame/duties';
+import type {Evidence} from '../blame/evidence';
 import type {Ranked} from '../blame/ranking';
 import type {Candidate} from './repair-search';
 
@@ -19,7 +20,7 @@ import type {Candidate} from './repair-search';
  */
 const FACTORS_BY_KIND: Readonly<Record<Edit['kind'], number>> = {
   'exchange': 220, 'removal': 180, 'clause': 160, 'insertion': 130, 'condition': 90,
-  'adjustment': 80, 'reversal': 40, 'loose end': 35, 'move': 8, 'blocker': 8,
+  'adjustment': 80, 'reversal': 40, 'loose end': 35, 'move': 6, 'blocker': 8,
 };
 /** The factors hold for an edit with this share. One that was expected to help counts for more. */
 const USUAL_SHARE = 0.02;
@@ -27,9 +28,16 @@ const SHARE_EXPONENT = 0.6;
 /** A single failure is easily hidden, so its repair counts only this much. */
 const SINGLE_FAILURE_FACTOR = 0.15;
 /** A statement counts this much if it also works in a helper, where it serves all callers. */
-const HELPER_FACTOR = 0.5;
+const HELPER_FACTOR = 0.7;
 /** A statement counts for less if it would run over this many times as often as elsewhere. */
 const VISITS_RATIO_MAX = 3;
+/** It also counts for less if its field is new to this function, and another one uses it. */
+const NEW_FIELD_FACTOR = 0.4;
+/** A loose end is rarely there by chance, so the true repair usually ties it up. */
+const TIED_END_FACTOR = 6;
+const OPEN_END_FACTOR = 0.2;
+/** An edit in a file that no failure holds responsible usually just makes up for the mistake. */
+const OTHER_FILE_FACTOR = 0.1;
 /** The clues can be wrong altogether, so each function gets this on top of its chance. */
 export const CHANCE_ADDED = 0.01;
 
@@ -43,12 +51,13 @@ export function isSameStatement(one: Candidate, other: Candidate): boolean {
 }
 
 export function revisedRanking(
-  ranked: readonly Ranked[], repairs: readonly Candidate[], failures: number,
+  ranked: readonly Ranked[], repairs: readonly Candidate[], evidence: Evidence,
 ): readonly Ranked[] {
   const odds = ranked.map(({suspect, chance}) => {
     const repair = repairs.find(one => one.suspect === suspect);
     return repair === undefined ? chance + CHANCE_ADDED : oddsAfterRepair(repair) *
-      SINGLE_FAILURE_FACTOR ** (1 / failures) * placeFactor(repair, repairs);
+      SINGLE_FAILURE_FACTOR ** (1 / evidence.failing.length) * placeFactor(repair, repairs) *
+      looseEndFactor(repair) * (isFarFromFailures(repair, evidence) ? OTHER_FILE_FACTOR : 1);
   });
   const total = odds.reduce((sum, one) => sum + one, 0);
   return ranked.map(({suspect}, n) => ({suspect, chance: odds[n]! / total}))
@@ -61,5 +70,24 @@ function placeFactor(repair: Candidate, repairs: readonly Candidate[]): number {
   const others = repairs.filter(one => one !== repair && isSameStatement(one, repair));
   const helpers = withCallees(repair.suspect.callees);
   return Math.min(1, ...others.map(one => VISITS_RATIO_MAX * visitsOf(one) / visitsOf(repair))) *
-    (others.some(({suspect}) => helpers.has(suspect)) ? HELPER_FACTOR : 1);
+    (others.some(({suspect}) => helpers.has(suspect)) ? HELPER_FACTOR : 1) *
+    (!usesSameFields(repair) && others.some(usesSameFields) ? NEW_FIELD_FACTOR : 1);
+}
+
+function usesSameFields({suspect, edit}: Candidate): boolean {
+  return edit.text.match(/(?<=this\.)\w+/g)?.every(name => suspect.words.has(name)) ?? false;
+}
+
+/** A statement that was made for a loose end has its own factor. A blocker is no repair. */
+export function looseEndFactor({suspect, file, edit}: Candidate): number {
+  const syntax = file.functionAt(suspect);
+  const ends = syntax === undefined ? [] : file.looseEndsAround(syntax);
+  if (ends.length === 0 || edit.kind === 'loose end' || edit.kind === 'blocker') return 1;
+  const left = file.withEdit(edit).looseEnds;
+  return left.length < file.looseEnds.length ? TIED_END_FACTOR : OPEN_END_FACTOR;
+}
+
+function isFarFromFailures({suspect}: Candidate, evidence: Evidence): boolean {
+  return evidence.failing.map(run => [...dutyInFailure(run, evidence).responsible])
+    .every(all => all.length > 0 && all.every(({file}) => file !== suspect.file));
 }

@@ -27,7 +27,7 @@ export interface TrialTest {
 
 /**
  * A run is 'unclear' if it has too much work in one input to be waited for. It is 'long' if it was
- * expected to be short, and has not ended.
+ * expected to be short and has not ended, or if its events ran out before the time of its failure.
  */
 export type TrialVerdict = 'passed' | 'failed' | 'unclear' | 'long';
 
@@ -102,7 +102,7 @@ export class TrialRuns {
     budget.charge(Math.max(0, this.turnsOfRun / TURNS_PER_EVENT - outcome.events));
     if (this.isUnclear) return isEndless === true ? 'failed' : 'unclear';
     if (isTooLong && enoughEvents === undefined) return 'long';
-    if (isTooLong) return outcome.virtualMs < failedAtMs ? 'failed' : 'passed';
+    if (isTooLong) return outcome.virtualMs < failedAtMs ? 'long' : 'passed';
     return outcome.verdict === 'passed' ? 'passed' : 'failed';
   }
 

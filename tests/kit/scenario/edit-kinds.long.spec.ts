@@ -68,6 +68,10 @@ const REPAIRS: readonly (readonly [
     'timing.ts', 'start(): void {\n    this.electionTimerReset();', 'start(): void {',
   ],
   [
+    'a change that is noticed in one direction only', 'exchange', '6', 'catch-up',
+    'timing.ts', 'sentFrom !== nextIndex[from]', 'sentFrom < nextIndex[from]',
+  ],
+  [
     'a slip that only a long test shows', 'removal', '6', 'speed',
     'timing.ts', '(!this.isWaitingFor(follower))', '(this.isWaitingFor(follower))',
   ],
@@ -96,7 +100,44 @@ describe('the kinds of trial edit', () => {
     });
   }
 
+  it('put back a statement that awaits', async () => {
+    const [file, call] = ['driver.ts', 'carryOut(first);'];
+    const text = withMistake(file, `${call}\n    await this.sync();`, call);
+    const mistake = {file, text, line: lineOf(file, call), lab: '7d', test: 'boots-alone'};
+
+    expect(await isRepairedBy(mistake, edit => edit.text.includes('await this.sync()'), watchdog))
+      .to.equal(true);
+  });
+
+  const MASKS = [
+    [
+      'make a delay negative', '7d', 'any-machine', 'driver.ts', '      this.arm(null);',
+      'setTimeout(', /now\(\)\) - /,
+    ],
+    [
+      'put the clock into a counter', '6', 'read', 'reads.ts', 'this.round++;',
+      'this.round++;', /Date/,
+    ],
+  ] as const;
+  for (const [mask, lab, test, file, forgotten, near, pattern] of MASKS) {
+    it(`do not ${mask}, which would hide a mistake`, async () => {
+      const text = withMistake(file, forgotten, '');
+      const mistake = {file, text, line: lineOf(file, near), lab, test};
+
+      expect(await isRepairedBy(mistake, edit => pattern.test(edit.text), watchdog))
+        .to.equal(false);
+    });
+  }
+
   const SEARCHES = [
+    [
+      'an argument that makes a message malformed', '11', 'shards/mover.ts', 'moveShard',
+      'install(to, shard,', 'install(to, number,',
+    ],
+    [
+      'a mistake whose repair makes a failed test much longer', '11', 'shards/mover.ts',
+      'moveShard', 'freeze(from, shard, number)', 'freeze(from, shard, shard)',
+    ],
     [
       'a helper that keeps a loop going', '2', 'framing.ts', 'skip',
       'Math.min(this.bytesToSkip, chunk.length)', 'Math.max(this.bytesToSkip, chunk.length)',

@@ -47,13 +47,13 @@ async function namedAfter(
 describe('the function to fix after a few tests', () => {
   it('is found with the help of earlier steps that were not selected', async () => {
     const selection = {
-      lab: '1', tests: ['bad-term-4'], file: 'log.ts',
-      forgotten: 'checkEntry(entry, \'entry\', this.lastTerm);',
+      lab: '1', tests: ['bad-term-5'], file: 'log.ts',
+      forgotten: 'checkEntries(entries, prevLogTerm);',
     };
 
-    expect((await namedAfter(selection, {isSelection: true}))?.place).to.match(/^append /);
+    expect((await namedAfter(selection, {isSelection: true}))?.place).to.match(/^appendEntries /);
     expect((await namedAfter(selection, {}))?.place, 'the failure alone must not be enough')
-      .to.not.match(/^append /);
+      .to.not.match(/^appendEntries /);
   });
 
   it('is found from a later failure if the first is too long to be repeated', async () => {

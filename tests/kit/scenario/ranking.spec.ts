@@ -5,10 +5,11 @@
  */
 import {expect} from 'chai';
 import type {TypeErrorPlace} from '../../../harness/scenario/blame/evidence';
-import {suspicionFromRanking} from '../../../harness/scenario/blame/ranking';
+import {ranking, suspicionFromRanking} from '../../../harness/scenario/blame/ranking';
 import {finalSuspicion} from '../../../harness/scenario/blame/suspects';
 import type {RuleId} from '../../../harness/world/lab-failure';
 import {evidenceAgainst} from './small-programs';
+import type {FailureSetting} from './small-programs';
 
 function blame(
   lines: readonly string[], rule?: RuleId, origins?: readonly string[],
@@ -20,9 +21,10 @@ function blame(
 
 const ANSWER = 'function answer(n) { return help(n, n); }';
 
-function rankedAs(chancesByName: Readonly<Record<string, number>>) {
-  const evidence =
-    evidenceAgainst([ANSWER, 'function help(a, b) { return a + b; }'], {origins: ['answer']});
+function rankedAs(
+  chancesByName: Readonly<Record<string, number>>, setting: FailureSetting = {origins: ['answer']},
+) {
+  const evidence = evidenceAgainst([ANSWER, 'function help(a, b) { return a + b; }'], setting);
   const ranked = Object.entries(chancesByName).map(([name, chance]) =>
     ({suspect: evidence.functions.find(one => one.name === name)!, chance}));
   return [ranked, evidence] as const;
@@ -138,11 +140,41 @@ describe('a helper without a slip', () => {
     expect(finalSuspicion({...evidence, functions: inFolder}).suspects[0]?.name).to.equal('sort');
   });
 
+  it('gains much less by a keyword if the failure has a cause', () => {
+    const lines = ['function answer(n) { save(); return n; }', 'function save() { disk.sync(); }'];
+    const oddsOfHelper = (setting: FailureSetting) => {
+      const {chance} =
+        ranking(evidenceAgainst(lines, setting)).find(({suspect}) => suspect.name === 'save')!;
+      return chance / (1 - chance);
+    };
+    const gain = (origins: readonly string[]) =>
+      oddsOfHelper({origins, rule: 'synced-before-sent'}) / oddsOfHelper({origins});
+
+    expect(gain(['answer'])).to.be.below(gain([]) / 2);
+  });
+
   it('comes first if it uses the keyword of the rule', () => {
     expect(blame([
       'function answer(n) { save(); return n; }', 'function save() { disk.sync(); }',
     ], 'synced-before-sent')).to.deep.equal(['save,answer', undefined]);
   });
+});
+
+describe('a suspect with a chance below 70 %', () => {
+  const rows: readonly (readonly [string, Record<string, number>, FailureSetting, boolean])[] = [
+    ['is named if it is far ahead', {help: 0.5, answer: 0.15}, {}, true],
+    ['is not named if another one is close', {help: 0.6, answer: 0.4}, {}, false],
+    ['is not named if its chance is poor', {help: 0.3, answer: 0.1}, {}, false],
+    ['is named if the rule is its task', {answer: 0.6, help: 0.4}, {}, true],
+    ['is not named for a single cause', {answer: 0.6, help: 0.2}, {origins: ['answer']}, false],
+    ['is not named against a cause', {answer: 0.6, help: 0.2}, {origins: ['help'], failures: 3},
+      false],
+  ];
+  for (const [what, chancesByName, setting, isNamed] of rows) {
+    it(what, () => {
+      expect(suspicionFromRanking(...rankedAs(chancesByName, setting)).isUnsure).to.equal(!isNamed);
+    });
+  }
 });
 
 describe('a type error in a helper', () => {

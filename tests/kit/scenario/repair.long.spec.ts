@@ -155,6 +155,15 @@ describe('a trial edit', () => {
     expect(named?.remark).to.equal(undefined);
   });
 
+  it('names both lines at which a number that is off by one can be corrected', async () => {
+    const file = 'persistence.ts';
+    const text =
+      changed(fs.readFileSync(pathOf(file), 'utf8'), 'firstIndex = 1;', 'firstIndex = 0;');
+    const {named} = await fixFirstFor({file, text}, '7a', watchdog);
+
+    expect(named?.remark).to.match(/^Look near line \d+ or \d+\. A small change to either/);
+  });
+
   const ENDLESS = [
     ['a loop', 'this.isIdle = false;', 'for (;;) this.isIdle = false;'],
     ['a recursion', 'this.isIdle = false;', 'void this.work([]); void this.work([]);'],

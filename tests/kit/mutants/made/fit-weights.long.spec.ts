@@ -12,18 +12,21 @@ import {Watchdog} from '../../../../harness/host/watchdog';
 import {IS_FULL_SIZE, bySize} from '../../full-size';
 import {examplesIn, fitWeights} from './fit-weights';
 import type {Example} from './fit-weights';
-import type {Sample} from './named-first';
+import type {Sample, Solution} from './named-first';
 
-const SIZES_BY_LAB = {
-  '0': 20, '1': 40, '2': 50, '6': 55, '7a': 35, '7b': 25, '7c': 55, '7d': 70, '8': 10, '9': 20,
-  '10': 40, '11': 45,
-};
+const SIZES: readonly (readonly [Solution, sizesByLab: Readonly<Record<string, number>>])[] = [
+  ['reference', {
+    '0': 15, '1': 50, '2': 40, '3': 15, '4': 10, '5': 15, '6': 75, '7a': 35, '7b': 20, '7c': 50,
+    '7d': 60, '9': 25, '10': 25, '11': 25,
+  }],
+  ['written', {'6': 50, '7a': 25, '7c': 40, '7d': 35}],
+  ['seen', {'6': 25, '7c': 30, '7d': 30}],
+  ['layered', {'6': 50, '7c': 20, '7d': 20}],
+];
 const SAMPLES = bySize<readonly Sample[]>({
   usual: [['reference', '10', 0, 3]],
-  full: [
-    ...Object.entries(SIZES_BY_LAB).map(([lab, size]): Sample => ['reference', lab, 0, size]),
-    ['seen', '6', 0, 60], ['seen', '7c', 0, 80], ['seen', '7d', 0, 20],
-  ],
+  full: SIZES.flatMap(([solution, sizesByLab]) =>
+    Object.entries(sizesByLab).map(([lab, size]): Sample => [solution, lab, 0, size])),
 });
 const LOOP_CPU_MS = 400;
 

@@ -1,5 +1,5 @@
 /**
- * Fits the weights of harness/scenario/blame/clues.ts to generated mutants, by logistic regression.
+ * Fits the weights of harness/scenario/blame/clues.ts to mutants, by logistic regression.
  *
  * Promises: it uses no mutant of the samples in named-first.long.spec.ts.
  * Read next: fit-weights.long.spec.ts, which runs it.

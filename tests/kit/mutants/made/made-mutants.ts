@@ -100,7 +100,7 @@ function functionsOf(
 }
 
 /** Functions and methods with their names; a function in a function belongs to the outer one. */
-function functionNodes(source: ts.SourceFile): readonly (readonly [ts.Node, string])[] {
+export function functionNodes(source: ts.SourceFile): readonly (readonly [ts.Node, string])[] {
   return source.statements.flatMap((statement): (readonly [ts.Node, string])[] => {
     if (ts.isFunctionDeclaration(statement)) return [[statement, statement.name?.text ?? '']];
     if (!ts.isClassDeclaration(statement)) return [[statement, '']];

@@ -29,7 +29,7 @@ const OF_UNSEEN = [
 ] as const;
 const OF_LAYERED = [['6', 50, 30, 23], ['7c', 20, 25, 23], ['7d', 20, 25, 18]] as const;
 const ROWS = bySize<readonly Row[]>({
-  usual: [['reference', '9', 0, 2, 2], ['unseen', '7d', 0, 1, 1]],
+  usual: [['reference', '9', 0, 2, 2], ['unseen', '7d', 0, 1, 1], ['written', '7d', 0, 1, 1]],
   full: [
     ...OF_REFERENCE.map((row): Row => ['reference', ...row]),
     ...OF_UNSEEN.map((row): Row => ['unseen', ...row]),
