@@ -238,7 +238,9 @@ lab('7c', 'service', () => {
       if (asked.every(({to}) => to === 'S3')) return;
       throw new LabFailure({
         kind: 'cost', rule: 'client-stays-with-the-leader', found: 'requests for operations',
-        claim: `Too many requests: ${asked.length}, at most 3 allowed for 3 operations.`,
+        claim: asked.length > 3
+          ? `Too many requests: ${asked.length}, at most 3 allowed for 3 operations.`
+          : 'C1 finished an operation without asking S3 — only S3 gives outcomes in this test.',
         facts: asked.slice(0, 6).map(({client, to, request, atMs}) =>
           ({who: client, what: `asked ${to}, #${request.serial}`, atMs})),
         why: STAYS,

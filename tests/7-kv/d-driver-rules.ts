@@ -56,7 +56,7 @@ export const LEAVING_ORDER: Rule = {
 
 export const LEAVES_ONCE: Rule = {
   ...LEAVING_ORDER,
-  rule: 'each message and each answer leaves once (rule 2)',
+  rule: 'each message and each answer leaves once',
   why: 'A driver that repeats old messages sends more and more of them, and it answers calls ' +
     'that are long over.',
   hint: 'Where do messages and answers wait for the disk, and does your code remove them from ' +

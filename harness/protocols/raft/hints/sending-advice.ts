@@ -267,7 +267,8 @@ function repeatAdvice({cause, leader, follower, atMs, ms, steps}: Finding<Trigge
   const what = `sent ${follower} entries again after ${ms}ms, before their answer had arrived`;
   return {
     why: TOO_MUCH, hint: REPEAT_HINTS[cause],
-    functions: cause === 'timer' ? [BEATING, BEGAN] : [SENDERS[cause]],
+    functions: cause === 'timer' ? [BEATING, BEGAN]
+      : cause === 'its answer' ? [RECEIVED, SENDING] : [SENDERS[cause]],
     evidence: {who: leader, what, atMs}, hintSteps: steps,
   };
 }

@@ -4,10 +4,11 @@
  * Promises: decides no verdict, and costs a run that passes nothing.
  * Read next: state-writers.ts, lost-in-restart.ts, record-order.ts and leftover-timer.ts, for a
  * wrong state; missing-link.ts, missing-round.ts, missing-snapshot.ts, missing-timer.ts,
- * missing-vote.ts and replaced-alarm.ts, for something that never happened; wrong-answer.ts and
- * wrong-value.ts.
+ * missing-vote.ts and replaced-alarm.ts, for something that never happened; wrong-answer.ts,
+ * wrong-value.ts and early-outcome.ts.
  */
 import type {FailureParts, Origin, RuleId} from '../../../world/lab-failure';
+import {earlyOutcome} from './early-outcome';
 import {Exchanges} from './exchanges';
 import {earlyRetry, leftoverTimer} from './leftover-timer';
 import {lostInRestart} from './lost-in-restart';
@@ -39,7 +40,7 @@ export function originOf(
   parts: FailureParts, cluster: Omit<StuckCluster, 'exchanges'>, lab: number,
 ): Origin | undefined {
   const {views, steps} = cluster;
-  const written = wrongSnapshot(steps) ?? logBesideSnapshot(steps) ??
+  const written = wrongSnapshot(steps) ?? logBesideSnapshot(steps) ?? earlyOutcome(steps) ??
     entriesBeforeSnapshot(parts, steps) ??
     lostInRestart(parts, views, steps) ?? stateWriter(parts, views, steps) ??
     snapshotNotRestored(steps) ?? snapshotsInOneRole(parts, views, steps) ??

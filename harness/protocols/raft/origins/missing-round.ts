@@ -104,7 +104,15 @@ export function noNewRound(
   const requests = new Exchanges(steps).sent.filter(one => isRequestOf(read.box, one));
   const round = Math.max(0, ...requests.slice(-1).map(roundOf));
   const begun = requests.find(one => roundOf(one) === round);
-  if (round === 0 || begun === undefined || begun.sequence > read.sequence) return undefined;
+  if (begun === undefined || begun.sequence > read.sequence) return undefined;
+  if (round === 0) {
+    return {
+      text: `${read.box} allowed the read at once, and none of its requests has carried a round.`,
+      hint: `How does ${read.box} know that nobody had replaced it? Which round does the read ` +
+        'wait for? It must be later than the current one.',
+      functions: ['reads.read'],
+    };
+  }
   return {
     text: `${read.box} allowed the read at once. Its latest round, ${round}, began at ` +
       `t=${begun.atMs}ms, before the read arrived.`,
@@ -287,7 +295,7 @@ function notAllowed(
       : ` ${MAJORITY_ONLY}`;
     return {
       text: `${text} After that, ${leader} applied the first entry of its term.`,
-      hint: 'Nothing else was missing then. Does entriesApplied look at the reads that are ' +
+      hint: 'The read was safe from then on. Does entriesApplied look at the reads that are ' +
         `confirmed, and compare lastApplied with the right index?${majority}`,
       functions: ['reads.entriesApplied', 'reads.roundAnswered', 'reads.read', ALLOWING],
       steps: [deciding.sequence, applied.sequence],
