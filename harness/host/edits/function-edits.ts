@@ -89,7 +89,9 @@ export class FunctionEdits {
       case 'AssignmentExpression': return this.replaceVariable(node.left, node);
       case 'MemberExpression':
         return node.computed ? undefined : this.replaceField(node.object, node.property);
-      case 'ExpressionStatement': return this.add(node, ';', 'removal');
+      case 'ExpressionStatement':
+        this.keepResult(node.expression);
+        return this.add(node, ';', 'removal');
       case 'BlockStatement': return this.moveStatements(node.body);
       case 'IfStatement':
         if (node.alternate?.type !== 'IfStatement') return;
@@ -120,6 +122,16 @@ export class FunctionEdits {
     const isInAsync = this.file.pathTo(node).find(isFunction)?.async === true;
     if (kinds.has('Promise') && isInAsync && parent.type !== 'AwaitExpression') {
       this.add(node, `(await ${text})`, 'exchange', LIKELY_WEIGHT);
+    }
+  }
+
+  /** The result of a call may have been meant for a field that nothing fills. */
+  private keepResult(call: AnyNode): void {
+    const {file, probes} = this;
+    if (call.type !== 'CallExpression' || probes.kindsOf(call).size === 0) return;
+    const unfilled = file.classAround(call)?.looseEnds.filter(({kind}) => kind === 'unfilled');
+    for (const {name} of unfilled ?? []) {
+      this.add(call, `this.${name} = ${file.source(call)}`, 'exchange', LIKELY_WEIGHT);
     }
   }
 

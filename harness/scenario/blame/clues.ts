@@ -26,16 +26,16 @@ export const WEIGHTS = {
   /** A responsible function is in its file, and may share fields with it. */
   sameFile: 1.9,
   /** It ran during the input at which the rule broke. */
-  ranLast: 0.6,
+  ranLast: 0.7,
   onStack: 2.2,
   /** It threw the error. A loop is as often kept going by a function that it calls. */
   innermost: 1.5,
   /** It uses a name that code for the broken rule is likely to use. */
-  keyword: 2.4,
+  keyword: 2.3,
   /** A cause is more specific than its rule, so a keyword counts for less beside one. */
   keywordBesideOrigin: 0.6,
   /** It uses a name that the failure's text mentions, and few other functions do. */
-  mentioned: 2,
+  mentioned: 2.3,
   /** The cause names it first, and the hint mentions a setting that no code uses. */
   lacksSetting: 2,
   /** A block of it ran in all failures, and in few tests that passed. */
@@ -96,7 +96,7 @@ export class ClueFinder {
       innermost: this.mean(({onStack, isLoop}) => onStack[0] === one && !isLoop),
       keyword: this.mean(duty => !duty.hasOrigin && hasKeyword(duty)),
       keywordBesideOrigin: this.mean(duty => duty.hasOrigin && hasKeyword(duty)),
-      mentioned: this.mean(({mentions}) => this.mentionShare(one, mentions)),
+      mentioned: isAccessor(one) ? 0 : this.mean(({mentions}) => this.mentionShare(one, mentions)),
       lacksSetting: Number(duties.some(({hasOrigin, named, unusedSetting}) =>
         hasOrigin && named[0] === one && unusedSetting !== undefined)),
       rareBlock, rareInManyFailures: rareBlock * Math.log(failing.length),
@@ -121,4 +121,10 @@ export class ClueFinder {
       .filter(word => word !== one.name && one.words.has(word) && !MISSED_CALL.test(word))
       .reduce((sum, word) => sum + 1 / users(word), 0));
   }
+}
+
+/** A function such as `next(id) { return nextIndex[id] ?? 1; }` only fetches a name for others. */
+function isAccessor({statements, valuesByMark, callees}: SourceFunction): boolean {
+  const roles = [...valuesByMark.values()].map(({role}) => role);
+  return statements.length <= 2 && callees.length === 0 && roles.join() === 'result';
 }

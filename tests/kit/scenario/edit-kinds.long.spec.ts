@@ -72,6 +72,10 @@ const REPAIRS: readonly (readonly [
     'timing.ts', 'sentFrom !== nextIndex[from]', 'sentFrom < nextIndex[from]',
   ],
   [
+    'a result that is not kept', 'exchange', '6', 'read-new-leader',
+    'reads.ts', 'this.firstIndexOfTerm = this.server', 'this.server',
+  ],
+  [
     'a slip that only a long test shows', 'removal', '6', 'speed',
     'timing.ts', '(!this.isWaitingFor(follower))', '(this.isWaitingFor(follower))',
   ],

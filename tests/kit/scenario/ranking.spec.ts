@@ -140,6 +140,14 @@ describe('a helper without a slip', () => {
     expect(finalSuspicion({...evidence, functions: inFolder}).suspects[0]?.name).to.equal('sort');
   });
 
+  it('is no more suspect for a name of the hint that it only fetches', () => {
+    const lines = ['function answer(n) { next(n); }', 'function next(n) { return n.nextIndex; }'];
+    const chances = (hint: string) =>
+      ranking(evidenceAgainst(lines, {hint})).map(({chance}) => chance);
+
+    expect(chances('Has nextIndex moved?')).to.deep.equal(chances(''));
+  });
+
   it('gains much less by a keyword if the failure has a cause', () => {
     const lines = ['function answer(n) { save(); return n; }', 'function save() { disk.sync(); }'];
     const oddsOfHelper = (setting: FailureSetting) => {
