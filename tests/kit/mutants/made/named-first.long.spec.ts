@@ -2,7 +2,8 @@
  * A run names the function with the mistake.
  *
  * With FULL_SIZE=1 it runs the samples of docs/figures.md, and writes the rows of that table to
- * build/named-first.md. Nobody may tune "Fix first" on the mutants of these samples.
+ * build/named-first.md. Nobody may tune "Fix first" on the mutants of the held-out solution.
+ * The other samples have been used to find faults.
  * Read next: named-first.ts.
  */
 import {expect} from 'chai';
@@ -20,20 +21,23 @@ type Row = readonly [...Sample, rightMin: number];
 /** Lab 8 is missing, because all its mutants were used for development. */
 const OF_REFERENCE = [
   ['0', 50, 30, 30], ['1', 70, 25, 25], ['2', 90, 25, 23], ['3', 65, 15, 15],
-  ['4', 20, 15, 15], ['5', 40, 15, 15], ['6', 75, 30, 27], ['7a', 35, 26, 12],
-  ['7b', 55, 20, 19], ['7c', 75, 30, 29], ['7d', 90, 30, 28], ['9', 40, 15, 15],
-  ['10', 60, 25, 23], ['11', 70, 30, 28],
+  ['4', 20, 15, 15], ['5', 40, 15, 15], ['6', 75, 30, 29], ['7a', 35, 26, 12],
+  ['7b', 55, 20, 19], ['7c', 75, 30, 29], ['7d', 90, 30, 29], ['9', 40, 15, 15],
+  ['10', 60, 25, 23], ['11', 70, 30, 30],
 ] as const;
 const OF_UNSEEN = [
   ['6', 0, 30, 27], ['7a', 0, 15, 15], ['7c', 0, 30, 24], ['7d', 0, 30, 26], ['11', 0, 20, 17],
 ] as const;
 const OF_LAYERED = [['6', 50, 30, 23], ['7c', 20, 25, 23], ['7d', 20, 25, 18]] as const;
+const OF_HELD_OUT =
+  [['6', 0, 30, 22], ['7a', 0, 10, 3], ['7c', 0, 30, 25], ['7d', 0, 30, 27]] as const;
 const ROWS = bySize<readonly Row[]>({
   usual: [['reference', '9', 0, 2, 2], ['unseen', '7d', 0, 1, 1], ['written', '7d', 0, 1, 1]],
   full: [
     ...OF_REFERENCE.map((row): Row => ['reference', ...row]),
     ...OF_UNSEEN.map((row): Row => ['unseen', ...row]),
     ...OF_LAYERED.map((row): Row => ['layered', ...row]),
+    ...OF_HELD_OUT.map((row): Row => ['held-out', ...row]),
   ],
 });
 /** The mutants are small, so a loop that takes this long is endless. */
