@@ -11,6 +11,7 @@ import {
   ASKS_ON, FOLLOWS_HINTS, LATE_IS_GOOD, NO_FLOOD, OF_ANOTHER, OWN_ID, SAME_NUMBER, STAYS,
   TIMES_OUT,
 } from './c-because';
+import {expectOnlyLeaderAsked} from './c-known-leader';
 import {append, compareAndSet, expectOutcome, get, inWords, remove, set} from './c-operations';
 import {PlayedServers} from './c-played-servers';
 import type {Heard} from './c-played-servers';
@@ -234,17 +235,7 @@ lab('7c', 'service', () => {
 
       const before = servers.heard.length;
       for (const value of ['b', 'c', 'd']) await scene.clients.set('C1', 'x', value);
-      const asked = servers.heard.slice(before);
-      if (asked.every(({to}) => to === 'S3')) return;
-      throw new LabFailure({
-        kind: 'cost', rule: 'client-stays-with-the-leader', found: 'requests for operations',
-        claim: asked.length > 3
-          ? `Too many requests: ${asked.length}, at most 3 allowed for 3 operations.`
-          : 'C1 finished an operation without asking S3 — only S3 gives outcomes in this test.',
-        facts: asked.slice(0, 6).map(({client, to, request, atMs}) =>
-          ({who: client, what: `asked ${to}, #${request.serial}`, atMs})),
-        why: STAYS,
-      });
+      expectOnlyLeaderAsked(servers.heard.slice(before), {leader: 'S3', operations: 3});
     });
 
     scenario('a client still follows hints at once after many operations', {
