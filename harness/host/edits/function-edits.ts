@@ -7,7 +7,7 @@
 import type {
   AnyNode, BinaryExpression, CallExpression, Literal, LogicalExpression, UpdateExpression,
 } from 'acorn';
-import {isFunction, mainName, nodesIn} from '../function-facts';
+import {FILLING_METHODS, isFunction, mainName, nodesIn} from '../function-facts';
 import {nameOfTop} from '../watched-code';
 import type {TextEdit} from '../watched-code';
 import {KnownValues, mayBeAlike} from './known-values';
@@ -86,7 +86,9 @@ export class FunctionEdits {
       case 'CallExpression': return this.editCall(node);
       case 'Identifier': return this.replaceVariable(node, node);
       case 'UpdateExpression': return this.editUpdate(node);
-      case 'AssignmentExpression': return this.replaceVariable(node.left, node);
+      case 'AssignmentExpression':
+        if (node.operator === '=') this.keepMaximum(node.left, node.right);
+        return this.replaceVariable(node.left, node);
       case 'MemberExpression':
         return node.computed ? undefined : this.replaceField(node.object, node.property);
       case 'ExpressionStatement':
@@ -127,12 +129,24 @@ export class FunctionEdits {
 
   /** The result of a call may have been meant for a field that nothing fills. */
   private keepResult(call: AnyNode): void {
-    const {file, probes} = this;
-    if (call.type !== 'CallExpression' || probes.kindsOf(call).size === 0) return;
+    const {file, probes, known} = this;
+    const kinds = probes.kindsOf(call);
+    if (call.type !== 'CallExpression' || kinds.size === 0) return;
+    // The result of `list.push(x)` is a number too, but nobody means to keep it.
+    if (FILLING_METHODS.test(mainName(call.callee))) return;
     const unfilled = file.classAround(call)?.looseEnds.filter(({kind}) => kind === 'unfilled');
     for (const {name} of unfilled ?? []) {
+      const kind = known.kindsByField.get(name);
+      if (kind !== undefined && !kinds.has(kind)) continue;
       this.add(call, `this.${name} = ${file.source(call)}`, 'exchange', LIKELY_WEIGHT);
     }
+  }
+
+  /** A field such as matchIndex must not fall when a late message arrives. */
+  private keepMaximum(target: AnyNode, value: AnyNode): void {
+    if (target.type !== 'MemberExpression' || !this.probes.kindsOf(value).has('number')) return;
+    const [old, fresh] = [target, value].map(one => this.file.source(one));
+    this.add(value, `Math.max(${old} ?? 0, ${fresh})`, 'adjustment', RANGE_WEIGHT);
   }
 
   /** A count may begin at the wrong number, and a flag may get the wrong value. */
@@ -215,7 +229,8 @@ export class FunctionEdits {
   private editCall({callee, arguments: given}: CallExpression): void {
     const {file, probes} = this;
     if (callee.type === 'MemberExpression' && /^Math\.(?:min|max)$/.test(file.source(callee))) {
-      this.add(callee.property, mainName(callee) === 'min' ? 'max' : 'min');
+      this.add(callee.property, mainName(callee) === 'min' ? 'max' : 'min', 'exchange',
+        LIKELY_WEIGHT);
     }
     for (const [n, second] of given.slice(1).entries()) {
       const first = given[n]!;

@@ -115,8 +115,12 @@ describe('the kinds of trial edit', () => {
 
   const MASKS = [
     [
+      'put the result of a push into a counter', '6', 'read', 'reads.ts', 'this.round++;',
+      'this.queued.push(', /= this\.queued\.push/,
+    ],
+    [
       'make a delay negative', '7d', 'any-machine', 'driver.ts', '      this.arm(null);',
-      'setTimeout(', /now\(\)\) - /,
+      'setTimeout(', /now\(\)\) - \(atMs/,
     ],
     [
       'put the clock into a counter', '6', 'read', 'reads.ts', 'this.round++;',
@@ -127,13 +131,23 @@ describe('the kinds of trial edit', () => {
     it(`do not ${mask}, which would hide a mistake`, async () => {
       const text = withMistake(file, forgotten, '');
       const mistake = {file, text, line: lineOf(file, near), lab, test};
+      const proposed: string[] = [];
+      const isMask = (edit: Edit): boolean => {
+        proposed.push(edit.text);
+        return pattern.test(edit.text);
+      };
 
-      expect(await isRepairedBy(mistake, edit => pattern.test(edit.text), watchdog))
-        .to.equal(false);
+      expect(await isRepairedBy(mistake, isMask, watchdog)).to.equal(false);
+      expect(proposed.length).to.be.above(0);
+      expect(proposed.filter(one => pattern.test(one))).to.deep.equal([]);
     });
   }
 
   const SEARCHES = [
+    [
+      'a field that a late message lowers', '9', 'paxos/paxos.ts', 'receiveRefused',
+      'Math.max(server.state.refusedFor, promised)', 'promised',
+    ],
     [
       'an argument that makes a message malformed', '11', 'shards/mover.ts', 'moveShard',
       'install(to, shard,', 'install(to, number,',
