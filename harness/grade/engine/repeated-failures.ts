@@ -41,7 +41,7 @@ export function longFailuresLast(ran: readonly Ran[]): readonly Ran[] {
   return ran.toSorted((a, b) => a.task.lab.number - b.task.lab.number || length(a) - length(b));
 }
 
-/** Finding the faults that such a failure needs would mean the same wait for each fault. */
+/** A long stall is not rerun with faults switched off, because each such run may stall too. */
 export function isLongStall({failure, events}: Outcome): boolean {
   return failure?.parts.kind === 'progress' && events >= LONG_EVENTS;
 }

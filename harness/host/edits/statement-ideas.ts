@@ -220,7 +220,7 @@ export class StatementIdeas {
       .map(kind => `${target} += ${name}${kind === 'number' ? '' : '.length'};`));
   }
 
-  /** The clock only grows, so it would also pass for a counter, and in any function. */
+  /** Only a time gets Date.now(). In a counter it would hide a missing `++`, because it grows. */
   private isTime(target: string): boolean {
     return TIME_NAME.test(target) || this.file.words.includes('now');
   }

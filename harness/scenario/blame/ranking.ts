@@ -36,7 +36,7 @@ export const SUSPECTS_MAX = 3;
 const SURE_CHANCE_MIN = 0.7;
 /** A lower chance is enough for the function that the first failure names too. */
 const BLAMED_CHANCE_MIN = 0.55;
-/** A lower one still is enough if all others are far behind. */
+/** An even lower chance is enough if all other functions are far behind. */
 const LEADING_CHANCE_MIN = 0.35;
 const LEAD_RATIO_MIN = 2.5;
 /** A function that the cause does not hold responsible needs a higher chance. */

@@ -59,7 +59,7 @@ export function conclusion(
     revised.isUnsure === true || worksElsewhere && chances[0]!.chance < DECISIVE_CHANCE;
   // In doubt, only an exchange gives a line. The other kinds too often point to correct code.
   const hasLine = !isUnsure && !worksElsewhere || bestRepair?.edit.kind === 'exchange';
-  // A loose end says more than one of several repairs that leaves it open.
+  // If several repairs work and the best leaves a loose end, the report names that end instead.
   const leavesEnd = repairs.length > 1 && bestRepair && looseEndFactor(bestRepair) < 1;
   const repair = hasLine && !leavesEnd ? bestRepair : undefined;
   const remark =
