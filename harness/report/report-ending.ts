@@ -109,7 +109,7 @@ function notRunLines(notRun: readonly NotRun[]): readonly string[] {
     const worth = points(alike.reduce((sum, one) => sum + one.points, 0));
     return [
       `${counted(alike.length, 'long test')} for ${worth} of the points did not run, because ` +
-        'several failures had taken long.',
+        'several failures were slow or had to be stopped.',
       'To run all tests, add --verbose.',
     ];
   });

@@ -2,11 +2,12 @@
  * Leaves out a lab's long tests once its failures have taken longer than the whole lab should.
  *
  * If no client ever gets an answer, dozens of long tests wait for their deadlines, and all say the
- * same.
+ * same. A run that was stopped as a runaway counts as slow, however early that was.
  * Promises: it counts events, never seconds. Short tests always run. Grading leaves out nothing.
  * Read next: lab-run.ts; scenario/repeated-loop.ts, which does the same for an endless loop.
  */
 import type {ScenarioDefinition} from '../scenario/definition';
+import {isRunaway} from '../scenario/loops';
 import type {ScenarioResult} from '../scenario/outcome';
 import type {ResultOptions} from '../scenario/results';
 
@@ -14,13 +15,16 @@ import type {ResultOptions} from '../scenario/results';
 const FAILURE_EVENTS_MAX = 120_000;
 /** Fewer failures may have different causes, however long each of them has taken. */
 const FAILURES_MIN = 3;
+/** That many runaways are enough by themselves. */
+const RUNAWAY_EVENTS = FAILURE_EVENTS_MAX / FAILURES_MIN + 1;
 
 export class SlowFailures {
   private readonly eventsByPart = new Map<string, readonly number[]>();
 
   note(definition: ScenarioDefinition, {verdict, shown}: ScenarioResult): void {
     if (verdict !== 'failed') return;
-    this.eventsByPart.set(partOf(definition), [...this.eventsOfFailures(definition), shown.events]);
+    const events = Math.max(shown.events, isRunaway(shown) ? RUNAWAY_EVENTS : 0);
+    this.eventsByPart.set(partOf(definition), [...this.eventsOfFailures(definition), events]);
   }
 
   /** A test is long if its first seed has not ended after a few events. */

@@ -34,8 +34,12 @@ export function waitedForLoop(outcome: Outcome): boolean {
 
 /** Whether a run is too costly to repeat for the sake of a better report. */
 export function isCostly(outcome: Outcome): boolean {
-  return outcome.events > EVENTS_MOST || endedInLoop(outcome) ||
-    RUNAWAYS.has(outcome.failure?.parts.rule);
+  return outcome.events > EVENTS_MOST || endedInLoop(outcome) || isRunaway(outcome);
+}
+
+/** Whether a run was stopped because its timers, messages or effects kept growing. */
+export function isRunaway({failure}: Outcome): boolean {
+  return RUNAWAYS.has(failure?.parts.rule);
 }
 
 function lastEffect({failure}: Outcome): Effect | undefined {

@@ -10,6 +10,7 @@ import {runScenarios} from '../../../harness/runner/lab-run';
 import type {ScenarioDefinition, Scene} from '../../../harness/scenario/definition';
 import {findSubject} from '../../../harness/scenario/subject';
 import {LabFailure} from '../../../harness/world/lab-failure';
+import type {RuleId} from '../../../harness/world/lab-failure';
 
 interface Run {
   readonly failures: number;
@@ -17,7 +18,10 @@ interface Run {
   readonly isWhole?: boolean;
   readonly ci?: string;
   readonly lastPart?: string;
+  readonly rule?: RuleId;
 }
+
+const TIMEOUT = 'gets-there-in-time';
 
 function scenario(title: string, part: string, body: ScenarioDefinition['body']) {
   return {
@@ -27,10 +31,12 @@ function scenario(title: string, part: string, body: ScenarioDefinition['body'])
 }
 
 /** The failures only claim their events, which would take seconds to run. */
-async function reportOf({failures, eventsEach, isWhole = true, ci = '', lastPart = 'c'}: Run) {
+async function reportOf(
+  {failures, eventsEach, isWhole = true, ci = '', lastPart = 'c', rule = TIMEOUT}: Run,
+) {
   const failing = ({world}: Scene) => {
     sinon.stub(world, 'counts').value({...world.counts, inputs: eventsEach});
-    throw new LabFailure({kind: 'progress', rule: 'gets-there-in-time', claim: 'No answer.'});
+    throw new LabFailure({kind: 'progress', rule, claim: 'No answer.'});
   };
   sinon.stub(process, 'env').value({...process.env, CI: ci});
   const host = new InProcessHost();
@@ -52,13 +58,20 @@ describe('a run with slow failures', () => {
     const text = await reportOf(slow);
 
     expect(text).to.include('1 long test for 1 of the points did not run, because several ' +
-      'failures had taken long.\nTo run all tests, add --verbose.');
+      'failures were slow or had to be stopped.\nTo run all tests, add --verbose.');
     expect(text).to.include('1 passed, 3 failed, 1 skipped');
     expect(text).not.to.include('the code does not end');
   });
 
+  it('leaves out long tests after three runaways, though each was stopped early', async () => {
+    const text = await reportOf({failures: 3, eventsEach: 800, rule: 'answers-end-an-exchange'});
+
+    expect(text).to.include('1 passed, 3 failed, 1 skipped');
+  });
+
   for (const [reason, run] of Object.entries<Run>({
     'the failures are few': {failures: 2, eventsEach: 100_000},
+    'only two were runaways': {failures: 2, eventsEach: 800, rule: 'answers-end-an-exchange'},
     'the failures are short': {failures: 20, eventsEach: 1_000},
     'they are of another part': {...slow, lastPart: 'd'},
     'an option such as --verbose is given': {...slow, isWhole: false},
