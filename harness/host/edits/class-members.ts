@@ -53,6 +53,19 @@ export class ClassMembers {
     return first !== undefined && /^(?:null|undefined)$/.test(this.file.source(first));
   }
 
+  /** Whether a field has a value from the start and keeps it, as a client's id does. */
+  isConstant(field: string): boolean {
+    const {file} = this;
+    const isAssigned = this.nodes.some(node =>
+      /^(?:Assignment|Update)Expression$/.test(node.type) &&
+      nameOfTop(file.topOf(node)) !== 'constructor' &&
+      file.source(node).replace(/^\W+/, '').match(/^this\.(\w+)/)?.[1] === field);
+    const isLoose = this.looseEnds.some(({kind, name}) => kind === 'unfilled' && name === field);
+    const first = this.valuesByField.get(field);
+    // A literal may be the first value of a field whose only assignment is the mistake.
+    return !isAssigned && !isLoose && first?.type !== 'Literal';
+  }
+
   private findLooseEnds(): readonly LooseEnd[] {
     const {file, methods, nodes} = this;
     const listed = (kind: LooseEnd['kind'], names: readonly string[]): readonly LooseEnd[] =>

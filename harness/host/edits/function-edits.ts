@@ -212,7 +212,9 @@ export class FunctionEdits {
     if (node.operator === '-' && mayBeReversed) {
       this.add(node, `(${right} - ${left})`, 'exchange', LIKELY_WEIGHT);
     }
-    if (/^[-+]$/.test(node.operator)) this.add(node, left!, 'adjustment');
+    if (/^[-+]$/.test(node.operator)) {
+      this.add(node, left!, 'adjustment', right === '(1)' ? LIKELY_WEIGHT : 1);
+    }
     if (!/^(?:&&|\|\|)$/.test(node.operator)) return;
     for (const side of [left!, right!]) this.add(node, side, 'removal');
   }
@@ -259,7 +261,13 @@ export class FunctionEdits {
     const fields = this.probes.fieldsOf(object);
     const own = fields.get(mainName(field));
     if (!PLAIN_KINDS.includes(own)) return;
+    const member = this.file.parentOf(field);
+    const user = this.file.parentOf(member);
+    const isTarget = object.type === 'ThisExpression' &&
+      (user.type === 'UpdateExpression' || user.type === 'AssignmentExpression' &&
+        user.left === member);
     for (const [name, kind] of fields) {
+      if (isTarget && this.file.classAround(object)?.isConstant(name) === true) continue;
       const isAlike = PLAIN_KINDS.includes(kind) && (kind ?? own) === (own ?? kind);
       const isOtherSetting = [name, mainName(field)].every(one => TIME_SETTING.test(one));
       const weight = isOtherSetting || this.unread.includes(`this.${name}`) ? LIKELY_WEIGHT : 1;

@@ -40,9 +40,11 @@ export class MissingStatements {
     const {file} = this;
     const nodes = nodesIn(this.top);
     return nodes.flatMap(node => this.gapsIn(node)).flatMap(gap => {
-      const line = file.lineOf(gap.after[0] ?? gap.before.at(-1) ?? gap.block);
-      const present = [...gap.before, ...gap.after]
-        .map(node => file.source(node).replace(/\s+/g, ' '));
+      const line = this.lineOf(gap);
+      // A statement that a return may skip can be needed before that return.
+      const firstExit = gap.after.findIndex(mayLeave);
+      const sure = firstExit === -1 ? gap.after : gap.after.slice(0, firstExit + 1);
+      const present = [...gap.before, ...sure].map(node => file.source(node).replace(/\s+/g, ' '));
       const visits = this.probes.visitsOf(gap.after[0] ?? gap.before.at(-1) ?? gap.block);
       const factorOf = (kind: Edit['kind']): number =>
         (kind === 'loose end' && gap.after.length === 0 ? END_FACTOR : 1) * rarity(visits);
@@ -53,6 +55,13 @@ export class MissingStatements {
           weight: factorOf(kind) * weight,
         }));
     });
+  }
+
+  /** The end of a block is where its last statement ends, and that may be a long loop. */
+  private lineOf({block, before, after: [next]}: Gap): number | undefined {
+    const last = before.at(-1);
+    return next !== undefined || last === undefined ? this.file.lineOf(next ?? block)
+      : this.file.lastLineOf(last) ?? this.file.lineOf(last);
   }
 
   private gapsIn(block: AnyNode): readonly Gap[] {
@@ -85,13 +94,15 @@ export class MissingStatements {
     const names = [...text.match(/(?<=this\.)\w+/g) ?? [], ...this.ideas.functionNames];
     const mayDepend = (node: AnyNode): boolean =>
       wordsInNode(node).some(word => names.includes(word));
-    const mayLeave = (node: AnyNode): boolean =>
-      nodesIn(node, inner => !isFunction(inner)).some(({type}) => type === 'ReturnStatement');
     const isBehindGuards = before.length > 0 && mayLeave(before.at(-1)!) && !after.some(mayLeave);
     if (isBehindGuards && after.some(mayDepend)) return true;
     return (kind === 'loose end' || !before.some(mayDepend)) &&
       (mayDepend(next) || mayLeave(next) && !before.some(mayLeave));
   }
+}
+
+function mayLeave(node: AnyNode): boolean {
+  return nodesIn(node, inner => !isFunction(inner)).some(({type}) => type === 'ReturnStatement');
 }
 
 /** If a statement helps at several places, the one that runs least is most often its own. */

@@ -90,6 +90,11 @@ export class ParsedFile {
     return (loc == null ? null : this.lineAt(loc.start)) ?? undefined;
   }
 
+  lastLineOf({loc}: AnyNode): number | undefined {
+    const end = loc && {line: loc.end.line, column: loc.end.column - 1};
+    return (end == null ? null : this.lineAt(end)) ?? undefined;
+  }
+
   classAround(node: AnyNode): ClassMembers | undefined {
     const body = this.pathTo(node).find(one => one.type === 'ClassBody');
     if (body === undefined) return undefined;

@@ -116,6 +116,7 @@ export class StatementIdeas {
       .filter(node => file.pathTo(node).some(isFunction))
       .filter(node => file.classAround(node) === members || !/\bthis\b/.test(file.source(node)))
       .filter(node => !file.source(node).includes(`this.${nameOfTop(this.top)}(`))
+      .filter(node => !this.setsConstant(file.source(node)))
       .flatMap(node => {
         const text = file.source(node).replace(/\s+/g, ' ');
         const [missing, ...others] = file.localsAt(node)
@@ -126,6 +127,12 @@ export class StatementIdeas {
           : [withVariableRenamed(text, missing, `this.${missing}`)
             .replace(`this.${missing}.`, `this.${missing}?.`)];
       });
+  }
+
+  /** A new id makes later messages look foreign, which only hides a missing check. */
+  private setsConstant(statement: string): boolean {
+    const field = /^this\.(\w+) = /.exec(statement)?.[1];
+    return field !== undefined && this.members?.isConstant(field) === true;
   }
 
   private guards(): readonly string[] {

@@ -49,7 +49,7 @@ const CERTAIN_CHANCE = 0.97;
 const SLIP_TEXTS: Readonly<Record<Slip['kind'], (names: readonly string[]) => string>> = {
   unused: ([name]) => `declares ${name}, which is never used`,
   unread: ([name]) => `declares ${name}, whose value is never read`,
-  unchanged: ([name]) => `declares ${name} with let, and nothing ever changes it`,
+  unchanged: ([name]) => `declares ${name} with let, but never assigns a new value to it`,
   unfilled: ([name]) => `declares ${name}, and nothing ever puts a value into it`,
   empty: () => 'begins a block that does nothing',
   mixed: ([one, other]) => `mixes ${one} with ${other}`,

@@ -62,8 +62,8 @@ export function conclusion(
   // If several repairs work and the best leaves a loose end, the report names that end instead.
   const leavesEnd = repairs.length > 1 && bestRepair && looseEndFactor(bestRepair) < 1;
   const repair = hasLine && !leavesEnd ? bestRepair : undefined;
-  const remark =
-    repair === undefined ? revised.remark ?? settingText(evidence) : repairText(repair);
+  const remark = repair === undefined ? revised.remark ?? settingText(evidence)
+    : repairText(repair, repairs);
   const told = withLooseEnd({...revised, isUnsure, remark}, parsed(best.file));
   return {...told, suspects: listed(best)};
 }
@@ -82,7 +82,12 @@ function settingText(evidence: Evidence): string | undefined {
   return shown && `The failure mentions ${shown}, which your code for this lab never uses.`;
 }
 
-function repairText({edit: {kind, line}, otherLine}: Candidate): string {
+function repairText(repair: Candidate, repairs: readonly Candidate[]): string {
+  const {kind, line} = repair.edit;
+  // One function writes a number and another reads it, so either can make up for the other.
+  const counterpart = kind !== 'adjustment' ? undefined
+    : repairs.find(one => one !== repair && one.file === repair.file && one.edit.kind === kind);
+  const otherLine = repair.otherLine ?? counterpart?.edit.line;
   const edit = isInsertion(kind) ? 'One more statement' : 'A small change';
   return otherLine === undefined
     ? `Look near line ${line}. ${edit} there fixed the failures in a trial run.`

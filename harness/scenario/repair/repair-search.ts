@@ -94,7 +94,7 @@ export async function findRepairs(
         if (await tests.failuresPass(edited)) blockers.push(one);
       } else if (await tests.allPass(edited)) {
         repairs = withRepair(repairs, one);
-        waiting = rivalsOf(one, waiting);
+        waiting = rivalsOf(one, waiting, search.failureWords);
       }
     }
     repairs.push(...await lastRivals(repairs, waiting, {tests, runs}));
@@ -108,7 +108,8 @@ export async function findRepairs(
 function withRepair(repairs: readonly Candidate[], repair: Candidate): Candidate[] {
   const known = repairs.find(({suspect}) => suspect === repair.suspect);
   const {line} = repair.edit;
-  const kept = known && known.edit.line !== line ? {...known, otherLine: line} : repair;
+  const isElsewhere = known !== undefined && known.edit.line !== line && known.edit.kind !== 'move';
+  const kept = isElsewhere ? {...known, otherLine: line} : repair;
   return [...repairs.filter(one => one !== known), kept];
 }
 
@@ -130,7 +131,9 @@ async function lastRivals(
 }
 
 /** Lists the edits that would matter if they were repairs too. */
-function rivalsOf(repair: Candidate, waiting: readonly Candidate[]): Candidate[] {
+function rivalsOf(
+  repair: Candidate, waiting: readonly Candidate[], failureWords: readonly string[],
+): Candidate[] {
   const elsewhere = waiting.filter(({suspect}) => suspect !== repair.suspect);
   const alike = elsewhere.filter(one => isSameStatement(one, repair));
   const strong =
@@ -138,10 +141,14 @@ function rivalsOf(repair: Candidate, waiting: readonly Candidate[]): Candidate[]
   // The opposite of a test is weak evidence, and another operator in its place would be strong.
   const better = repair.edit.kind !== 'reversal' ? [] : waiting.filter(({suspect, edit}) =>
     suspect === repair.suspect && edit.kind === 'exchange' && edit.at === repair.edit.at);
+  // Another order is weak evidence too, and a name that the failure mentions would be strong.
+  const names = repair.edit.kind !== 'move' ? [] : waiting.filter(({suspect, edit}) =>
+    suspect === repair.suspect && edit.kind === 'exchange' &&
+    failureWords.includes(edit.text.trim()));
   // A number that is off by one can be corrected where it begins, or where it is used.
   const uses = !FIRST_VALUE.test(repair.edit.text) ? [] : waiting.filter(({suspect, edit}) =>
     suspect === repair.suspect && edit.kind === 'adjustment' && edit.line !== repair.edit.line);
-  return [...new Set([...alike, ...better, ...uses, ...strong])];
+  return [...new Set([...alike, ...better, ...names, ...uses, ...strong])];
 }
 
 async function candidatesInFile(

@@ -113,6 +113,45 @@ describe('the kinds of trial edit', () => {
       .to.equal(true);
   });
 
+  it('give the last line of a block for a statement at its end', async () => {
+    const [file, forgotten] = ['driver.ts', '    this.isIdle = true;\n'];
+    const line = lineOf(file, forgotten.trim());
+    const mistake = {file, text: withMistake(file, forgotten, ''), line: line - 1, lab: '7d'};
+    const isAtEnd = (edit: Edit): boolean =>
+      edit.text.includes('isIdle = true') && edit.line === line - 1;
+
+    expect(await isRepairedBy({...mistake, test: 'one-at-a-time'}, isAtEnd, watchdog))
+      .to.equal(true);
+  });
+
+  it('put a statement before the return that skips it', async () => {
+    const [file, note] = ['transport.ts', '    this.triedAtMs = nowMs;\n'];
+    const last = '() => { this.waiting = undefined; });\n';
+    const text = withMistake(file, note, '')
+      .replace(last, `${last}    if (this.waiting !== undefined) return;\n${note}`);
+    const mistake = {file, text, line: lineOf(file, note.trim()), lab: '7d', test: 'paced-1'};
+    const isCopy = ({kind, text: added}: Edit): boolean =>
+      kind === 'insertion' && added.includes(note.trim());
+
+    expect(await isRepairedBy(mistake, isCopy, watchdog)).to.equal(true);
+  });
+
+  it('do not overwrite the id of a client, which would hide a missing check', async () => {
+    const file = 'kv-client.ts';
+    const text = withMistake(file, ' || results.serial !== open.request.serial', '');
+    const target = lineOf(file, 'this.asked = from;');
+    const overwrites: string[] = [];
+    const note = ({text: added, line, at, until}: Edit): boolean => {
+      const isTarget = added === ' clientId' && line === target && until === at + 'asked'.length;
+      if (isTarget || added.includes('this.clientId = ')) overwrites.push(`${line}:${added}`);
+      return false;
+    };
+    const line = lineOf(file, 'if (results.clientId !== clientId)');
+    await isRepairedBy({file, text, line, lab: '7c', test: 'over-is-over'}, note, watchdog);
+
+    expect(overwrites).to.deep.equal([]);
+  });
+
   const MASKS = [
     [
       'put the result of a push into a counter', '6', 'read', 'reads.ts', 'this.round++;',
