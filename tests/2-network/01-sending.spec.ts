@@ -8,8 +8,8 @@ import {expectAtExtremes} from '../../harness/scenario/extremes';
 import {VERY_MANY_MESSAGES} from './extremes';
 import {NetworkScript} from './network-script';
 import {
-  ANY_JSON, ARRIVES, ASYNCHRONOUS, CUTS_OUTLIVE, DEAD_ENDPOINT, FRESH_ENDPOINT, IN_ORDER,
-  STILL_COMES, THROWN_AWAY,
+  ANY_JSON, ARRIVES, ASYNCHRONOUS, CUTS_OUTLIVE, DEAD_ENDPOINT, DEAD_SENDER, FRESH_ENDPOINT,
+  IN_ORDER, STILL_COMES, THROWN_AWAY,
 } from './rules';
 
 lab(2, 'network', () => {
@@ -144,7 +144,7 @@ lab(2, 'network', () => {
       network.advance(0);
 
       await network.expectNothing('Former S1', DEAD_ENDPOINT);
-      await network.expectNothing('S2', DEAD_ENDPOINT);
+      await network.expectNothing('S2', DEAD_SENDER);
       await network.expectReceived('S1', {from: 'S2', messages: ['to the living']}, DEAD_ENDPOINT);
     });
 

@@ -141,6 +141,7 @@ export class RecordedScript {
       facts: facts.map(fact => ({...fact, atMs: nowMs})),
       why: {source: rule.source ?? '§2', text: rule.why},
       ...(hint === undefined ? {} : {hint}),
+      ...(rule.origin === undefined || thrown !== undefined ? {} : {origin: rule.origin}),
       ...(thrown === undefined ? {} : {stack: this.scene.object.framesOf(thrown)}),
     });
   }

@@ -5,7 +5,7 @@
  * Promises: a hint is shown only for the symptom it stands under, and it is a question.
  * Read next: control-rules.ts and framing-rules.ts, the same for the rest of the lab.
  */
-import type {RuleId} from '../../harness/world/lab-failure';
+import type {Origin, RuleId} from '../../harness/world/lab-failure';
 
 /** More was seen than the rule allows, less, the same in another order, or something else. */
 export type Symptom = 'more' | 'fewer' | 'order' | 'other';
@@ -18,6 +18,8 @@ export interface Rule {
   /** Where the rule stands; §2 if absent. */
   readonly source?: string;
   readonly hints?: Readonly<Partial<Record<Symptom, string>>>;
+  /** Is set if only one of the rule's functions can cause what the test looks for. */
+  readonly origin?: Origin;
 }
 
 /** The rule with one hint for whatever is seen: of a row that only one mistake breaks. */
@@ -92,6 +94,15 @@ export const DEAD_ENDPOINT: Rule = {
   why: 'The process that held it has crashed. If its messages were still sent, one server could ' +
     'vote twice in a term.',
   hints: {more: 'How does an endpoint find out that it has been replaced?'},
+};
+
+export const DEAD_SENDER: Rule = {
+  ...DEAD_ENDPOINT,
+  origin: {
+    text: 'An endpoint sent that message after it had been replaced.',
+    hint: 'Does send() check that its endpoint is still the one that its server has?',
+    functions: ['network.send'],
+  },
 };
 
 export const CUTS_OUTLIVE: Rule = {

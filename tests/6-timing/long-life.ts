@@ -10,7 +10,7 @@ import {LabFailure} from '../../harness/scenario';
 import type {Scene} from '../../harness/scenario';
 import type {Origin} from '../../harness/world/lab-failure';
 
-const BOX = 'a long life';
+const BOX = 'a long-running server';
 /** The repeat is short, because a leader that keeps its reads gets slower with each one. */
 const REPEATED_READS = 5_000;
 /** A name from the student's process goes into a text and a pattern, so it must be a plain word. */

@@ -27,6 +27,8 @@ export interface Allowance {
   readonly hint: string;
   /** Where to look; defaults to what writes to the disk. */
   readonly functions?: readonly string[];
+  /** A sentence for the line "Cause", if the test has ruled out all but those functions. */
+  readonly cause?: string;
 }
 
 /** Counts from now on. */
@@ -49,7 +51,7 @@ export class DiskMeter {
   }
 
   expectAtMost(unit: Unit, server: ServerId, allowance: Allowance): void {
-    const {most, what, why, hint, functions = ['persistence.answer']} = allowance;
+    const {most, what, why, hint, cause, functions = ['persistence.answer']} = allowance;
     const found = this.count(unit, server);
     if (found <= most) return;
     const {world, cluster} = this.scene;
@@ -62,7 +64,7 @@ export class DiskMeter {
         what: `${this.count('records', who)} records, ${this.count('syncs', who)} syncs, ` +
           `${world.storedBytes(who)} bytes stored`,
       })),
-      why, hint, functions,
+      why, hint, functions, ...cause === undefined ? {} : {origin: {text: cause, functions}},
     });
   }
 

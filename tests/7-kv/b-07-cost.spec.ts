@@ -111,7 +111,8 @@ lab('7b', 'snapshots', () => {
       meter.expectAtMost('syncs', 'S1', {
         most: 0, what: 'a snapshot up to index 4, which S1 has already', why: SAVED,
         hint: 'What does takeSnapshot change when the service hands over the same state again?',
-        functions: ['compaction.takeSnapshot', 'persistence.answer'],
+        cause: 'The disk of S1 was idle until the service handed over that state a second time.',
+        functions: ['compaction.takeSnapshot'],
       });
     });
 

@@ -6,15 +6,15 @@
 import type {KvOperation, KvOutcome} from '../../harness/raft/kv-messages';
 import {LabFailure, SCALES, lab, scenario, section, table} from '../../harness/scenario';
 import type {Row, Scene} from '../../harness/scenario';
-import {patternOf} from '../../harness/world/broken-rule';
 import {
   ASKS_ON, FOLLOWS_HINTS, LATE_IS_GOOD, NO_FLOOD, OF_ANOTHER, OWN_ID, SAME_NUMBER, STAYS,
   TIMES_OUT,
 } from './c-because';
 import {expectOnlyLeaderAsked} from './c-known-leader';
-import {append, compareAndSet, expectOutcome, get, inWords, remove, set} from './c-operations';
+import {append, compareAndSet, expectOutcome, get, remove, set} from './c-operations';
 import {PlayedServers} from './c-played-servers';
 import type {Heard} from './c-played-servers';
+import {expectOneQuestion, expectSame} from './c-same-request';
 
 const TIMEOUT_MS = 200;
 /** A client may wait longer after each silence or refusal. */
@@ -178,6 +178,8 @@ lab('7c', 'service', () => {
       servers.answer(first, {ok: true, outcome: 'a'});
       await scene.cluster.runFor(20);
       if (asked.isOver) return;
+      // A client that has changed its serial is right to ignore that answer.
+      expectOneQuestion(servers);
       throw new LabFailure({
         kind: 'contract', rule: 'late-answers-count',
         claim: 'C1 ignored an answer that came after it had asked another server — it is the ' +
@@ -318,34 +320,6 @@ lab('7c', 'service', () => {
     });
   });
 });
-
-/** All requests so far are one question of one client: the same number, the same operation. */
-function expectOneQuestion(servers: PlayedServers): void {
-  const [first, ...others] = servers.heard;
-  if (first === undefined) throw new Error('nobody has asked for anything');
-  for (const heard of others) {
-    for (const field of ['clientId', 'serial', 'operation'] as const) {
-      expectSame(heard, {what: field, wanted: first.request[field], found: heard.request[field]});
-    }
-  }
-}
-
-function expectSame({client, to, atMs}: Heard, {what, wanted, found, form}: {
-  readonly what: string; readonly wanted: unknown; readonly found: unknown; readonly form?: string;
-}): void {
-  if (JSON.stringify(wanted) === JSON.stringify(found)) return;
-  const operation = what === 'operation' ? [wanted, found] as KvOperation[] : [];
-  const [must, is] = operation.length > 0 ? operation.map(inWords)
-    : [wanted, found].map(value => JSON.stringify(value));
-  const isServer = what === 'server';
-  throw new LabFailure({
-    kind: 'contract', rule: 'client-repeats-its-question', form: form ?? patternOf(`${what} ${is}`),
-    claim: isServer ? `${client} asked ${to} — the refusal named ${String(wanted)} as leader.`
-      : `${client} asked with ${what} ${is} — it must be ${must}.`,
-    facts: [{who: client, what: `asked ${to}${isServer ? '' : ` with ${what} ${is}`}`, atMs}],
-    why: isServer ? FOLLOWS_HINTS : SAME_NUMBER,
-  });
-}
 
 /** Hint n of a client's life was followed at once; it arrives 1 ms after the refusal. */
 function expectFollowed(

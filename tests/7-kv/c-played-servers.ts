@@ -23,6 +23,8 @@ export class PlayedServers {
   readonly heard: Heard[] = [];
   /** What a server says at once to whatever it is asked; silence if undefined. */
   always: ((heard: Heard) => KvAnswer | undefined) | undefined;
+  /** The time at which a server first answered. */
+  firstAnswerAtMs = Infinity;
 
   constructor(private readonly scene: Scene) {
     const {world, cluster, clients} = scene;
@@ -86,6 +88,7 @@ export class PlayedServers {
   }
 
   private send(from: ServerId, to: string, message: KvMessage): void {
+    this.firstAnswerAtMs = Math.min(this.firstAnswerAtMs, this.scene.world.nowMs);
     this.scene.world.mail.arrive({from, to, message: JSON.stringify(message)}, 1);
   }
 }

@@ -6,20 +6,22 @@
  * Read next: d-driver.ts.
  */
 import type {DriverEvent} from '../../harness/guests/runtime/driver-guest';
-import type {Json, MachineEffect} from '../../harness/raft';
+import type {MachineEffect} from '../../harness/raft';
 import type {Fact, Origin} from '../../harness/world/lab-failure';
 import {isDeepStrictEqual} from 'node:util';
 import {
-  ALARM_MOVED, DEAD_DISK, DISK_ORDER, IN_ORDER, LEAVES_ONCE, LEAVING_ORDER, ONE_AT_A_TIME,
-  REWRITTEN_FIRST, RINGS, SAFE_FIRST, STARTED, STOPPED, SYNC_NOT_BEGUN, SYNC_TOO_OLD, TAKEN_ONCE,
+  DEAD_DISK, DISK_ORDER, IN_ORDER, LEAVES_ONCE, LEAVING_ORDER, ONE_AT_A_TIME,
+  REWRITTEN_FIRST, RANG_TWICE, RINGS, SAFE_FIRST, STALE_TIMER, STARTED, STOPPED, SYNC_NOT_BEGUN,
+  SYNC_TOO_OLD, TAKEN_ONCE,
 } from './d-driver-rules';
+import {findMissingWrite, findSkippedRecord, isWrite, writesCovered} from './d-missing-link';
+import type {Write} from './d-missing-link';
 import type {Finding, Rule} from './d-rule';
 import {effectWords, eventWords, leavingWords} from './d-words';
 
 type Kind = DriverEvent['kind'];
 type Event<K extends Kind> = Extract<DriverEvent, {readonly kind: K}>;
 type Leaving = Event<'send' | 'answer'>;
-type Write = Extract<MachineEffect, {readonly kind: 'append' | 'rewrite'}>;
 
 const FACTS = 9;
 
@@ -95,6 +97,11 @@ export class DriverRecord {
     };
   }
 
+  /** Finds the reason why the next message or answer has not left. */
+  whyWaiting(): Origin | undefined {
+    return findMissingWrite(this.events, this.needsOf()[this.leaving().length] ?? 0);
+  }
+
   private overlap(): Finding | undefined {
     const n = this.events.findIndex(event => event.kind === 'step' && event.during !== null);
     const event = this.events[n];
@@ -131,7 +138,7 @@ export class DriverRecord {
   }
 
   private wantedWrites(): readonly Write[] {
-    return this.wanted.filter(effect => effect.kind === 'append' || effect.kind === 'rewrite');
+    return this.wanted.filter(isWrite);
   }
 
   private leavingOrder(): Finding | undefined {
@@ -173,14 +180,20 @@ export class DriverRecord {
       if (!isLeaving(event)) return undefined;
       needed = needs[left++] ?? 0;
       if (needed <= safe) return undefined;
-      return needed === writtenAtRewrite
+      return needed <= writtenAtRewrite
         ? [REWRITTEN_FIRST, `The driver ${leavingWords(event)} before its rewrite had resolved`]
         : [SAFE_FIRST, `The driver ${leavingWords(event)} before its sync had resolved`];
     });
     const hasBegun = [...begun.values()].some(covered => covered >= needed);
     const isOfSync = finding?.rule === SAFE_FIRST && wanted[needed - 1]?.kind === 'append';
     if (!isOfSync) return finding;
-    const origin = this.olderSync(finding.event ?? 0, needed, begun) ??
+    const leaving = finding.event ?? 0;
+    const skipped = findSkippedRecord(this.events.slice(0, leaving), needed);
+    if (skipped !== undefined) {
+      const what = finding.what.replace(/its sync had resolved$/, 'its record was on the disk');
+      return {...finding, what, origin: skipped};
+    }
+    const origin = this.olderSync(leaving, needed, begun) ??
       (hasBegun ? undefined : SYNC_NOT_BEGUN);
     return {...finding, origin};
   }
@@ -246,23 +259,33 @@ export class DriverRecord {
   /** A timer needs an alarm that is set and due. */
   private alarms(): Finding | undefined {
     let alarmAtMs: number | null = null;
-    let wasDueWhenMoved = false;
-    return this.first(event => {
+    let origin: Origin | undefined;
+    const finding = this.first(event => {
       for (const effect of event.kind === 'stepped' ? event.effects : []) {
         if (effect.kind !== 'arm') continue;
-        wasDueWhenMoved = alarmAtMs !== null && alarmAtMs <= event.atMs * this.clockRate;
+        const wasDue = alarmAtMs !== null && alarmAtMs <= event.atMs * this.clockRate;
+        origin = !wasDue ? undefined : {
+          ...STALE_TIMER,
+          text: `The alarm for ${alarmAtMs}ms was due, but "${nameOf(event)}" ` +
+            `${effect.atMs === null ? 'cleared' : 'replaced'} it before the timer had its turn.`,
+        };
         alarmAtMs = effect.atMs;
       }
       if (event.kind !== 'step' || event.name !== 'timer') return undefined;
-      const setTo = alarmAtMs;
-      const rule = wasDueWhenMoved ? ALARM_MOVED : RINGS;
-      alarmAtMs = null;
-      wasDueWhenMoved = false;
       const nowMs = event.atMs * this.clockRate;
-      if (setTo === null) return [rule, 'The timer rang although no alarm was set'];
-      if (setTo <= nowMs) return undefined;
-      return [rule, `The timer rang at ${nowMs}ms although the alarm was set to ${setTo}ms`];
+      if (alarmAtMs === null) return [RINGS, 'The timer rang although no alarm was set'];
+      if (alarmAtMs > nowMs) {
+        return [RINGS, `The timer rang at ${nowMs}ms although the alarm was set to ${alarmAtMs}ms`];
+      }
+      origin = {
+        ...RANG_TWICE,
+        text: `The timer had already rung at t=${event.atMs}ms for the alarm at ${alarmAtMs}ms, ` +
+          'and the machine has set no alarm since.',
+      };
+      alarmAtMs = null;
+      return undefined;
     });
+    return finding && {...finding, origin};
   }
 
   private first(
@@ -282,24 +305,6 @@ function nameOf(event: DriverEvent): string {
 
 function isLeaving(event: DriverEvent): event is Leaving {
   return event.kind === 'send' || event.kind === 'answer';
-}
-
-/**
- * Counts the due writes that one write of the driver carries out: 0 if it is out of order.
- *
- * A rewrite replaces all earlier writes, and it may include the appends that follow it. The disk
- * then holds the same records as if each write had been done by itself.
- */
-function writesCovered(done: Write, due: readonly Write[]): number {
-  if (done.kind === 'append') {
-    return Number(due[0]?.kind === 'append' && isDeepStrictEqual(due[0].record, done.record));
-  }
-  let records: readonly Json[] | undefined;
-  for (const [n, write] of due.entries()) {
-    records = write.kind === 'rewrite' ? write.records : records && [...records, write.record];
-    if (isDeepStrictEqual(records, done.records)) return n + 1;
-  }
-  return 0;
 }
 
 function isThis(event: Leaving, wanted: MachineEffect): boolean {

@@ -34,7 +34,14 @@ export const NONE_LOST: Rule = {
   id: 'driver-loses-no-input',
   rule: 'no input is lost (rule 1)',
   why: 'A network may lose messages, and a driver may not: a call that is lost is never answered.',
-  hint: 'What starts the work again if an input arrives when the last one has just ended?',
+  hint: 'If a flag says that work is under way, is it cleared when the queue is empty? What ' +
+    'starts the work again if an input arrives when the last one has just ended?',
+};
+
+export const NONE_TAKEN: Rule = {
+  ...NONE_LOST,
+  hint: 'The machine has taken no input at all. Do receive() and call() start the work if none ' +
+    'is under way, and does that work pass each input to machine.step?',
 };
 
 export const DISK_ORDER: Rule = {
@@ -81,6 +88,23 @@ export const SYNC_NOT_BEGUN: Origin = {
   functions: ['driver.=sync', 'driver.@append', 'driver.@sync'],
 };
 
+export const NOT_APPENDED: Omit<Origin, 'text'> = {
+  hint: 'Does each `append` effect pass its record to disk.append, before the sync after it?',
+  functions: ['driver.=append', 'driver.@append'],
+};
+
+export const NOT_SYNCED: Omit<Origin, 'text'> = {
+  hint: 'What does your code note when an effect asks for a sync? Does it call disk.sync after ' +
+    'the last input of a batch, even if no further input comes?',
+  functions: ['driver.@sync', 'driver.=sync'],
+};
+
+export const BOOT_NOT_SYNCED: Omit<Origin, 'text'> = {
+  hint: 'The effects that start() gets may ask for a sync. Does your code call disk.sync after ' +
+    'them, even if no input is waiting?',
+  functions: ['driver.@sync', 'driver.=sync', 'driver.start'],
+};
+
 export const SYNC_TOO_OLD: Omit<Origin, 'text'> = {
   hint: 'A sync saves only the records that were appended before it began. Does your loop await ' +
     'the sync before it takes the next input? If it goes on by design, does it keep the later ' +
@@ -92,6 +116,7 @@ export const REWRITTEN_FIRST: Rule = {
   ...SAFE_FIRST,
   rule: 'messages and answers after a rewrite leave when the rewrite has resolved (rule 3)',
   hint: 'disk.rewrite returns a promise, as disk.sync does. Do the effects after it wait for that?',
+  functions: ['driver.@rewrite'],
 };
 
 export const LEAVES: Rule = {
@@ -127,9 +152,13 @@ export const SYNC_NOT_SHARED: Omit<Origin, 'text'> = {
 export const SYNC_IS_DUE: Rule = {
   id: 'driver-sync-is-due',
   rule: 'inputs that keep coming do not put off the sync (rule 4)',
-  why: 'A server under load always has another input waiting. If it looks for one before each ' +
-    'sync, it never syncs, and nobody is ever answered.',
-  hint: 'Is there a limit to the inputs that you take before a sync?',
+  why: 'A server under load always has another input waiting. If it syncs only when the queue ' +
+    'is empty, it never syncs, and nobody is ever answered.',
+  hint: 'Does a batch hold only the inputs that were waiting when it began?',
+};
+
+export const ENDLESS_BATCH: Omit<Origin, 'text'> = {
+  functions: ['driver.@machine', 'driver.@step'],
 };
 
 export const DEAD_DISK: Rule = {
@@ -178,11 +207,16 @@ export const RINGS_ON_SLOW_CLOCK: Rule = {
     'then set another timeout for the time that is left?',
 };
 
-export const ALARM_MOVED: Rule = {
-  ...RINGS,
-  hint: 'The former alarm was due, but an input before the timer has set a new one. Is the timer ' +
-    'input still in your queue, or in a batch that you have already taken from it?',
-  functions: ['driver.@step', 'driver.@setTimeout'],
+export const STALE_TIMER: Omit<Origin, 'text'> = {
+  hint: 'Is the timer input of the former alarm still in your queue, or in a batch that you have ' +
+    'already taken from it? Does your code check the alarm again when that input has its turn?',
+  functions: ['driver.=timer', 'driver.@step', 'driver.@setTimeout'],
+};
+
+export const RANG_TWICE: Omit<Origin, 'text'> = {
+  hint: 'When the machine takes a timer input, does your code forget the alarm and stop its ' +
+    'timeout? Can two timer inputs for one alarm be in the queue?',
+  functions: ['driver.=timer', 'driver.@setTimeout'],
 };
 
 export const STARTED: Rule = {

@@ -11,9 +11,10 @@ import type {Scene} from '../../harness/scenario/definition';
 import type {Fact, Origin} from '../../harness/world/lab-failure';
 import {DriverRecord} from './d-driver-record';
 import {
-  AT_ONCE, LEAVES, NONE_LOST, ONE_SYNC_FOR_MANY, RINGS, RINGS_LATE, RINGS_ON_SLOW_CLOCK,
-  SYNC_IS_DUE, TOLD_ONCE,
+  AT_ONCE, LEAVES, NONE_LOST, NONE_TAKEN, ONE_SYNC_FOR_MANY, RINGS, RINGS_LATE,
+  RINGS_ON_SLOW_CLOCK, SYNC_IS_DUE, TOLD_ONCE,
 } from './d-driver-rules';
+import {findEndlessBatch} from './d-missing-link';
 import {ask, expectNothing} from './d-rule';
 import type {Finding} from './d-rule';
 import {areDriverEvents} from './d-shapes';
@@ -105,15 +106,16 @@ export class DriverStory {
     const origin = isSyncing ? this.whySlow(record) : undefined;
     if (next !== undefined) {
       await this.expectNo({
-        rule: NONE_LOST, what: '', missing: `No step of "${next}" ${within}`,
-        facts: record.facts(), origin,
+        rule: taken === 0 ? NONE_TAKEN : NONE_LOST, what: '',
+        missing: `No step of "${next}" ${within}`, facts: record.facts(), origin,
       });
     }
     if (waiting !== undefined) {
       const what = effectWords(waiting).replace(/^send (.*) to (.*)$/, 'message $1 for $2')
         .replace(/^the /, '');
       await this.expectNo({
-        rule: LEAVES, what: '', missing: `No ${what} ${within}`, facts: record.facts(), origin,
+        rule: LEAVES, what: '', missing: `No ${what} ${within}`, facts: record.facts(),
+        origin: isSyncing ? origin : record.whyWaiting(),
       });
     }
     return record;
@@ -150,7 +152,8 @@ export class DriverStory {
     const left = record.leaving().length;
     if (left >= count) return;
     await this.expectNo({
-      rule: SYNC_IS_DUE, what: '', facts: record.facts(), origin: this.whySlow(record),
+      rule: SYNC_IS_DUE, what: '', facts: record.facts(),
+      origin: this.whySlow(record) ?? findEndlessBatch(record.events),
       missing: `No answer to call ${left + 1} within ${this.nowMs}ms of virtual time.`,
     });
   }

@@ -102,8 +102,9 @@ export const PACED: Rule = {
   id: 'transport-pauses',
   rule: 'between two attempts to reach one server lie at least reconnectMs',
   why: 'A leader sends twenty heartbeats a second to a server that is down. Without a pause each ' +
-    'of them opens a connection, and each answer costs another one.',
+    'of them opens a connection, which costs work at both ends.',
   hint: 'When does the pause begin if the attempt fails, or if the connection ends at once?',
+  functions: ['transport.@connect', 'transport.@reconnectMs'],
 };
 
 export const REACHED_AGAIN: Rule = {

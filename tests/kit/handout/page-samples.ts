@@ -82,7 +82,7 @@ export const failureSamples: readonly FailureSample[] = [
   {
     page: 'labs/7-kv/d-runtime.md',
     mutant: 'd-rings-for-a-former-alarm', scenario: 'former-alarm',
-    shown: [['The timer rang', 'alarm at 90ms'], ['Hint', 'taken from it'], 'at Driver.step'],
+    shown: [['The timer rang', 'alarm at 90ms'], ['Cause', 'Code'], 'at Driver.step'],
   },
   {
     page: 'labs/8-global-snapshots/README.md',

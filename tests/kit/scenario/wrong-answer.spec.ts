@@ -41,7 +41,7 @@ describe('the cause of a wrong answer', () => {
     const origin =
       wrongAnswer({kind: 'safety', rule: 'linearizable-history', claim: ''}, [view], steps);
 
-    expect(origin?.text).to.match(/index 1 and its retry at index 3\. Leaving out the writes/);
+    expect(origin?.text).to.match(/index 1 and its retry at index 3\. The outcome would be/);
     expect(origin?.functions).to.include.members(['kv-store.apply', 'kv-server.apply']);
   });
 });

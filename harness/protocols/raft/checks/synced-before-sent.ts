@@ -47,7 +47,9 @@ function whereToLook(
 ): Pick<Why, 'functions' | 'hint'> {
   const functions = ['persistence.answer'];
   if (unappended.length > 0) {
-    return {functions, hint: `Has a record of the change been appended when ${then}?`};
+    const hint = `The change has no record yet when ${then}. Does answer append every kind of ` +
+      'change before it sends, and also if it has nothing to send?';
+    return {functions, hint};
   }
   if (pending.length === 0) return {functions};
   return {

@@ -322,7 +322,11 @@ function notSaved(
   const got = `${box} got ${name} at t=${atMs}ms.`;
   const origin = {functions: ['persistence.answer'], steps: stepsOf(turn, () => true)};
   if (written.some(isIn)) {
-    return {...origin, text: `${got} Its record was never synced, or a rewrite dropped it.`};
+    const position = effects.findIndex(effect => recordsOf(effect).some(isIn));
+    const next = effects.slice(position + 1).find(({kind}) => /^(?:sync|rewrite)$/.test(kind));
+    const fate = next?.kind === 'sync' ? 'Its record was synced, but a later rewrite left it out.'
+      : 'Its record was never synced, or a rewrite dropped it.';
+    return {...origin, text: `${got} ${fate}`};
   }
   const [record] = written.slice(-1);
   if (record === undefined) return {...origin, text: `${got} answer wrote no record then.`};

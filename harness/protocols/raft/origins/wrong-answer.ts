@@ -56,8 +56,8 @@ export function wrongAnswer(
 function orSkip(origin: Origin): Origin {
   return {
     ...origin,
-    text: `${origin.text} Leaving out the writes for which it answered no client would give the ` +
-      'same outcome.',
+    text: `${origin.text} The outcome would be the same if apply skipped entries for which no ` +
+      'client waits at that server.',
   };
 }
 

@@ -136,6 +136,7 @@ message: packet.text as Json};
     edits: [['    if (!this.isCurrent(sender)) return;\n', '']],
     caughtBy: ['replaced-endpoint'],
     says: /S2 received "from the dead" from S1/,
+    hint: /^Does send\(\) check/,
   },
   'copies-travel-together': {
     mistake: 'both copies of a message have the same delay',

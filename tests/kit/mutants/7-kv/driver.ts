@@ -62,6 +62,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
     ],
     caughtBy: ['endless-load'],
     says: /^No answer to call 2 within/,
+    hint: /^Does a batch hold only the inputs that were waiting/,
   },
   'd-newest-first': {
     mistake: 'takes the newest input first',
@@ -140,6 +141,15 @@ export const mutants = mutantsOf(7, 'driver.ts', {
     edits: [['      this.arm(null);', '      this.alarmAtMs = null;']],
     caughtBy: ['any-machine'],
     says: /^The timer rang although no alarm was set/,
+    hint: /forget the alarm and stop its timeout/,
+  },
+  'd-never-steps': {
+    mistake: 'takes inputs from its queue, and gives none to the machine',
+    harms: 'progress',
+    edits: [['    await this.carryOut(await this.parts.machine.step(input));\n', '']],
+    caughtBy: ['driver-order'],
+    says: /^No step of /,
+    hint: /^The machine has taken no input at all/,
   },
 
   // carryOut
