@@ -125,13 +125,11 @@ describe('the kinds of trial edit', () => {
   });
 
   it('put a statement before the return that skips it', async () => {
-    const [file, note] = ['transport.ts', '    this.triedAtMs = nowMs;\n'];
-    const last = '() => { this.waiting = undefined; });\n';
-    const text = withMistake(file, note, '')
-      .replace(last, `${last}    if (this.waiting !== undefined) return;\n${note}`);
-    const mistake = {file, text, line: lineOf(file, note.trim()), lab: '7d', test: 'paced-1'};
+    const [file, note] = ['driver.ts', 'this.isOver = true;'];
+    const text = withMistake(file, note, `if (!this.isIdle) return;\n    ${note}`);
+    const mistake = {file, text, line: lineOf(file, note), lab: '7d', test: 'failing-disk-1'};
     const isCopy = ({kind, text: added}: Edit): boolean =>
-      kind === 'insertion' && added.includes(note.trim());
+      kind === 'insertion' && added.includes(note);
 
     expect(await isRepairedBy(mistake, isCopy, watchdog)).to.equal(true);
   });

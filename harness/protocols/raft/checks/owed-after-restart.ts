@@ -9,11 +9,12 @@
  * Read next: after-restart.ts, the stricter check for labs whose records are known.
  */
 import type {RaftCheck} from '../cluster/raft-watch';
+import {drawHeld} from '../cluster/server-view';
 import type {ServerView} from '../cluster/server-view';
 import type {Command, LogEntry, RaftMessage, ServerId} from '../../../raft/messages';
 import {patternOf} from '../../../world/broken-rule';
 import {hadToCountItself} from './counted-itself';
-import {at, broken, drawTerms, fact, show} from './failures';
+import {at, broken, fact, show} from './failures';
 
 interface Owed {
   /** entries[i - 1] is the entry at index i that others rely on. */
@@ -119,10 +120,10 @@ function isSame(one: Command, other: Command | undefined): boolean {
   return one === other || JSON.stringify(one) === JSON.stringify(other);
 }
 
-function forgot({id, log}: ServerView, owed: Owed, index: number, atMs: number): never {
+function forgot(view: ServerView, owed: Owed, index: number, atMs: number): never {
+  const {id, log} = view;
   const entry = at(index, owed.entries[index - 1]?.term ?? 0);
-  const left = log.length === 0 ? 'an empty log'
-    : `the log ${drawTerms(log.map(({term}) => term))}`;
+  const left = log.length === 0 ? 'an empty log' : `the log ${drawHeld(view)}`;
   return broken('Persistence',
     `${id} ${owed.because}, and started again without entry ${entry}`, [
       fact(id, owed.because, owed.atMs),
