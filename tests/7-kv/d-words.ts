@@ -69,7 +69,7 @@ export function eventWords(event: DriverEvent): string {
     case 'synced': return `sync ${event.n} resolves`;
     case 'rewrite': return `rewrite ${event.n} begins`;
     case 'rewritten': return `rewrite ${event.n} resolves`;
-    case 'sync failed': return `write ${event.n} is rejected: the disk is full`;
+    case 'sync failed': return `sync or rewrite ${event.n} is rejected: the disk is full`;
     case 'send':
     case 'answer': return leavingWords(event);
     case 'failed': return `failed(${event.message})`;
