@@ -127,7 +127,7 @@ lab(6, 'timing', () => {
 
         expectQuick(cluster, leader, {
           tookMs: cluster.nowMs - fromMs, mostMs: 2 * 60 + 40,
-          what: `${commands} that came during a request, and need two round trips of 60ms`,
+          what: `${commands} that came during a request, where two round trips of 60ms would do`,
           why: QUICK, functions: ['timing.resultsReceived'],
         });
       }
