@@ -13,13 +13,13 @@ import {root} from '../../../harness/host/register.js';
 import {coreLabs, folderOf} from '../../../harness/scenario/labs';
 import {filesBelow} from './archive';
 import {RELEASES} from './fixtures';
-import {kitWithTests} from './kit-with-tests';
+import {wholeKitWithTests} from './kit-with-tests';
 import {IS_FULL_SIZE} from '../full-size';
 
 const MOCHA = path.join(root, 'node_modules/mocha/bin/mocha.js');
+const SAMPLE_HOOK = 'tests/kit/compatibility/scenario-sample.ts';
 const SAMPLE = IS_FULL_SIZE ? [] : [
-  '--require', path.join(root, 'harness/host/register.js'),
-  '--require', path.join(__dirname, 'scenario-sample.ts'),
+  '--require', './harness/host/register.js', '--require', `./${SAMPLE_HOOK}`,
 ];
 
 /** Of what mocha's reporter `json` prints. */
@@ -34,9 +34,12 @@ for (const release of RELEASES) {
     let specs: readonly string[] = [];
     let report: Report;
     before(async () => {
-      kit = await kitWithTests(release, {beside: false});
+      kit = fs.realpathSync(await wholeKitWithTests(release));
+      for (const file of ['.mocharc.json', SAMPLE_HOOK]) {
+        fs.cpSync(path.join(root, file), path.join(kit, file));
+      }
       specs = filesBelow(path.join(kit, 'tests')).filter(file => file.endsWith('.spec.ts'));
-      report = await run(specs.map(file => path.join(kit, 'tests', file)));
+      report = await run(kit, specs.map(file => path.join(kit, 'tests', file)));
     });
     after(() => fs.rmSync(kit, {recursive: true, force: true}));
 
@@ -56,10 +59,10 @@ for (const release of RELEASES) {
   });
 }
 
-async function run(files: readonly string[]): Promise<Report> {
+async function run(kit: string, files: readonly string[]): Promise<Report> {
   const words = [MOCHA, ...SAMPLE, '--exit', '--reporter', 'json', ...files];
   const child = spawn(process.execPath, words, {
-    cwd: root, stdio: ['ignore', 'pipe', 'inherit'],
+    cwd: kit, stdio: ['ignore', 'pipe', 'inherit'],
   });
   return await json(child.stdout) as Report;
 }

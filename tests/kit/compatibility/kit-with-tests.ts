@@ -7,12 +7,13 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import {buildFolder} from '../../../harness/host/folders.js';
 import {root} from '../../../harness/host/register.js';
 import {filesBelow, unpack} from './archive';
 import {fixture} from './fixtures';
 
-/** Below `tests/`, as copies of tests are; git and those who look for tests pass it over. */
-const COPIES = path.join(__dirname, 'fixtures/copies');
+/** The copies stay out of `tests/`, because other specs read that whole folder meanwhile. */
+const COPIES = path.join(buildFolder, 'former-kits');
 
 /** A folder that has today's harness, and nothing else. Whoever asks for it removes it. */
 export function kitCopy(release: string): string {
