@@ -35,14 +35,17 @@ const SETTING = /(?:Timeout|Interval|reconnect)Ms$|^snapshotBytes$|BytesMax$|^ra
 
 export function dutyInFailure({parts, tasks, ran}: FailedRun, evidence: Evidence): Duty {
   const {functions, isOfLab} = evidence;
-  const {origin, claim, form = '', code = [], stack = []} = parts;
+  const {origin, claim, form = '', code = [], stack = [], places = []} = parts;
   const hasOrigin = origin !== undefined && origin.functions.length > 0;
   const names = hasOrigin ? origin.functions : [
     ...claim.match(CALLED) ?? [], ...form.match(CALLED) ?? [],
     ...code.findLast(line => !line.startsWith('//'))?.match(/(?<=\.)\w+/g) ?? [], ...tasks,
   ];
+  // A name such as '@sync' matches several functions. The one under "Code" goes first.
+  const shown = holderOf(places[0] ?? '', functions);
   const named = names.flatMap(name => functions
-    .filter(one => matchesName(one, name) && isOfLab(one.file) && ranIn(one, ran)));
+    .filter(one => matchesName(one, name) && isOfLab(one.file) && ranIn(one, ran))
+    .sort((a, b) => Number(b === shown) - Number(a === shown)));
   const onStack = hasOrigin ? []
     : stack.flatMap(frame => holderOf(frame, functions) ?? []).filter(({file}) => isOfLab(file));
   const text = [claim, origin?.text, origin?.hint ?? parts.hint].join(' ');
