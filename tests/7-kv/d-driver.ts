@@ -107,7 +107,8 @@ export class DriverStory {
     if (next !== undefined) {
       await this.expectNo({
         rule: taken === 0 ? NONE_TAKEN : NONE_LOST, what: '',
-        missing: `No step of "${next}" ${within}`, facts: record.facts(), origin,
+        missing: `No call of machine.step with the input "${next}" ${within}`,
+        facts: record.facts(), origin,
       });
     }
     if (waiting !== undefined) {

@@ -27,7 +27,7 @@ export interface Finding {
   readonly rule: Rule;
   /** 'The driver sent "a" to S2 before …': the first half of the claim. */
   readonly what: string;
-  /** 'No step of "b" within 50ms of virtual time.': instead of `what` and the rule. */
+  /** 'No answer to call 1 within 50ms of virtual time.': instead of `what` and the rule. */
   readonly missing?: string;
   /** 'Too many syncs: 20, at most 2 allowed for 20 calls.': likewise. */
   readonly cost?: string;

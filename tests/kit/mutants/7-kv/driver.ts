@@ -35,7 +35,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
     this.inputs.push`],
     ],
     caughtBy: ['during-a-sync'],
-    says: /^No step of "call 2" within/,
+    says: /^No call of machine\.step with the input "call 2" within/,
   },
   'd-steps-at-once': {
     mistake: 'hands each input to the machine as it arrives, also while another runs',
@@ -104,7 +104,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
     this.isIdle = true;`],
     ],
     caughtBy: ['call-in-answer'],
-    says: /^No step of "call 9" within/,
+    says: /^No call of machine\.step with the input "call 9" within/,
   },
 
   // step
@@ -148,7 +148,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
     harms: 'progress',
     edits: [['    await this.carryOut(await this.parts.machine.step(input));\n', '']],
     caughtBy: ['driver-order'],
-    says: /^No step of /,
+    says: /^No call of machine\.step /,
     hint: /^The machine has taken no input at all/,
   },
 
