@@ -32,7 +32,10 @@ const OF_LAYERED = [['6', 50, 30, 23], ['7c', 20, 25, 23], ['7d', 20, 25, 19]] a
 const OF_HELD_OUT =
   [['6', 0, 30, 22], ['7a', 0, 10, 3], ['7c', 0, 30, 25], ['7d', 0, 30, 28]] as const;
 const ROWS = bySize<readonly Row[]>({
-  usual: [['reference', '9', 0, 2, 2], ['unseen', '7d', 0, 1, 1], ['written', '7d', 0, 1, 1]],
+  usual: [
+    ['reference', '9', 0, 2, 2], ['reference', '7d', 114, 1, 1], ['unseen', '7d', 0, 1, 1],
+    ['written', '7d', 0, 1, 1],
+  ],
   full: [
     ...OF_REFERENCE.map((row): Row => ['reference', ...row]),
     ...OF_UNSEEN.map((row): Row => ['unseen', ...row]),
