@@ -82,16 +82,21 @@ lab('7d', 'runtime', () => {
     });
 
     scenario('a waiting heartbeat can move the alarm before the timer rings', {
-      points: 0.05, name: 'former-alarm',
+      points: 0.05, name: 'former-alarm', cases: 2,
     }, async scene => {
       const driver = new DriverStory(scene, {syncMs: 30}).start(arm(20));
       await driver.pass(5);
       driver.call(callId => [append('entry'), sync, result(callId)]);
       await driver.pass(5);
       driver.receive('heartbeat', arm(90));
+      // In case 2 a call waits after the timer input that the driver must skip.
+      if (scene.seed === 2) {
+        await driver.pass(20);
+        driver.call(callId => [result(callId)]);
+      }
       await driver.pass(100);
 
-      await driver.expectRings(90);
+      await (scene.seed === 2 ? driver.expectAllDone() : driver.expectRings(90));
     });
 
     scenario('a long queue does not keep the timer waiting', {

@@ -10,10 +10,11 @@ import type {MachineEffect} from '../../harness/raft';
 import type {Fact, Origin} from '../../harness/world/lab-failure';
 import {isDeepStrictEqual} from 'node:util';
 import {
-  DEAD_DISK, DISK_ORDER, IN_ORDER, LEAVES_ONCE, LEAVING_ORDER, ONE_AT_A_TIME,
-  REWRITTEN_FIRST, RANG_TWICE, RINGS, SAFE_FIRST, STALE_TIMER, STARTED, STOPPED, SYNC_NOT_BEGUN,
-  SYNC_TOO_OLD, TAKEN_ONCE,
+  DEAD_DISK, DISK_ORDER, IN_ORDER, LEAVES_ONCE, LEAVING_ORDER, NONE_LOST, ONE_AT_A_TIME,
+  PASSED_OVER, REWRITE_ORDER, REWRITTEN_FIRST, RANG_TWICE, RINGS, SAFE_FIRST, STALE_TIMER, STARTED,
+  STOPPED, SYNC_NOT_BEGUN, SYNC_TOO_OLD, TAKEN_ONCE,
 } from './d-driver-rules';
+import {explainLostInput, isIdle} from './d-missing-input';
 import {findMissingWrite, findSkippedRecord, isWrite, writesCovered} from './d-missing-link';
 import type {Write} from './d-missing-link';
 import type {Finding, Rule} from './d-rule';
@@ -34,6 +35,7 @@ export class DriverRecord {
     /** Names of the inputs that the test has given, in order. */
     private readonly given: readonly string[],
     private readonly clockRate: number,
+    private readonly arrivalsAtMs: readonly number[] = [],
   ) {
     this.wanted = events.flatMap(event => event.kind === 'stepped' ? event.effects : []);
   }
@@ -102,6 +104,11 @@ export class DriverRecord {
     return findMissingWrite(this.events, this.needsOf()[this.leaving().length] ?? 0);
   }
 
+  whyLost(position: number): Origin | undefined {
+    const {events, given, arrivalsAtMs} = this;
+    return explainLostInput(events, {given, arrivalsAtMs, position});
+  }
+
   private overlap(): Finding | undefined {
     const n = this.events.findIndex(event => event.kind === 'step' && event.during !== null);
     const event = this.events[n];
@@ -112,7 +119,7 @@ export class DriverRecord {
 
   private inputOrder(): Finding | undefined {
     let taken = 0;
-    return this.first(event => {
+    const finding = this.first(event => {
       if (event.kind !== 'step' || event.name === 'timer') return undefined;
       const due = this.given[taken++];
       if (due === event.name) return undefined;
@@ -121,6 +128,14 @@ export class DriverRecord {
         ? [TAKEN_ONCE, `The machine was given "${event.name}" again`]
         : [IN_ORDER, `The machine was given "${event.name}" when "${due}" was next`];
     });
+    const due = this.given[taken - 1];
+    if (finding?.rule !== IN_ORDER || this.steps().some(({name}) => name === due)) return finding;
+    if (!isIdle(this.events)) return {...finding, rule: PASSED_OVER};
+    const origin = this.whyLost(taken - 1);
+    return origin === undefined ? finding : {
+      rule: NONE_LOST, what: `The machine was never given "${due}", although it took later inputs`,
+      facts: finding.facts, origin,
+    };
   }
 
   private diskOrder(): Finding | undefined {
@@ -133,7 +148,8 @@ export class DriverRecord {
       done += count;
       if (count > 0) return undefined;
       const due = next === undefined ? 'nothing was' : `${effectWords(next)} was`;
-      return [DISK_ORDER, `The driver did ${effectWords(event)} when ${due} next`];
+      const rule = [event.kind, next?.kind].includes('rewrite') ? REWRITE_ORDER : DISK_ORDER;
+      return [rule, `The driver did ${effectWords(event)} when ${due} next`];
     });
   }
 

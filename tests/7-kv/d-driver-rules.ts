@@ -21,6 +21,12 @@ export const IN_ORDER: Rule = {
   hint: 'How many queues are there, and from which end is an input taken?',
 };
 
+export const PASSED_OVER: Rule = {
+  ...IN_ORDER,
+  hint: 'The machine had not taken the earlier input when the test ended. Is it still in your ' +
+    'queue, or was it dropped?',
+};
+
 export const TAKEN_ONCE: Rule = {
   ...IN_ORDER,
   rule: 'each input is taken once (rule 1)',
@@ -38,6 +44,23 @@ export const NONE_LOST: Rule = {
     'starts the work again if an input arrives when the last one has just ended?',
 };
 
+/** The places at which an input is lost. */
+export const LOST_INPUT = {
+  afterStaleTimer: {
+    hint: 'When your code skips a timer input, does it go on with the inputs that wait after it?',
+    functions: ['driver.=timer', 'driver.@step'],
+  },
+  beforeStart: {
+    hint: 'Does an input that arrives before start() go into the queue, and stay there?',
+    functions: ['driver.receive', 'driver.start'],
+  },
+  inQueue: {
+    hint: 'Does every input go into the queue, even while the driver is busy? Can one leave the ' +
+      'queue without reaching machine.step?',
+    functions: ['driver.@step'],
+  },
+} as const satisfies Record<string, Omit<Origin, 'text'>>;
+
 export const NONE_TAKEN: Rule = {
   ...NONE_LOST,
   hint: 'The machine has taken no input at all. Do receive() and call() start the work if none ' +
@@ -49,8 +72,13 @@ export const DISK_ORDER: Rule = {
   rule: 'records reach the disk in the machine\'s order (rule 2)',
   why: 'After a crash the disk holds the first of the records that were appended. In another ' +
     'order, they are a state that the server never had.',
-  hint: 'Does each record reach the disk once, and unchanged? Can a rewrite overtake what was ' +
-    'appended before it, or be overtaken?',
+  hint: 'Does each record reach the disk once, and unchanged?',
+};
+
+export const REWRITE_ORDER: Rule = {
+  ...DISK_ORDER,
+  hint: 'Does each rewrite reach the disk with its records? Can it overtake what was appended ' +
+    'before it, or be overtaken?',
 };
 
 export const LEAVING_ORDER: Rule = {
@@ -100,9 +128,9 @@ export const NOT_SYNCED: Omit<Origin, 'text'> = {
 };
 
 export const BOOT_NOT_SYNCED: Omit<Origin, 'text'> = {
-  hint: 'The effects that start() gets may ask for a sync. Does your code call disk.sync after ' +
-    'them, even if no input is waiting?',
-  functions: ['driver.@sync', 'driver.=sync', 'driver.start'],
+  hint: 'The effects that start() gets may ask for a sync. Follow them from start(): does ' +
+    'that path reach your code that syncs, even if no input is waiting?',
+  functions: ['driver.start', 'driver.@step'],
 };
 
 export const SYNC_TOO_OLD: Omit<Origin, 'text'> = {
@@ -195,14 +223,34 @@ const IS_MISSED = 'The machine does nothing by itself. If its timer is late or n
 export const RINGS_LATE: Rule = {
   ...RINGS,
   why: IS_MISSED,
-  hint: 'An alarm is a time on parts.now(), and setTimeout takes a delay. Does each `arm` set a ' +
-    'new timeout for the difference to parts.now(), and not to Date.now()? Can other inputs keep ' +
-    'the timer input waiting?',
+  hint: 'Does each `arm` set a new timeout for the time that is left on parts.now()? Does that ' +
+    'timeout lead to a timer input?',
+  functions: ['driver.@setTimeout'],
 };
 
+/** The ways in which an alarm is missed. */
+export const MISSED_ALARM = {
+  busy: {
+    hint: 'The machine took other inputs while the alarm was due. Does the timer get its turn ' +
+      'even if the queue is never empty?',
+    functions: ['driver.@step', 'driver.@setTimeout'],
+  },
+  notSet: {hint: 'Does each `arm` set a new timeout, whatever alarm was set before?'},
+  timeAsDelay: {
+    hint: 'The delay equals the alarm\'s atMs. An alarm is a time on parts.now(), and ' +
+      'setTimeout takes a delay. How much time is left until the alarm?',
+  },
+  otherClock: {hint: 'Is the delay the difference to parts.now(), and not to Date.now()?'},
+  tooLong: {hint: 'That delay ends after the alarm is due. How does your code compute it?'},
+  fired: {
+    hint: 'That delay is right. When the timeout fires, does your code find the alarm due on ' +
+      'parts.now(), and start the work for a timer input?',
+    functions: ['driver.@setTimeout', 'driver.=timer'],
+  },
+} as const;
+
 export const RINGS_ON_SLOW_CLOCK: Rule = {
-  ...RINGS,
-  why: IS_MISSED,
+  ...RINGS_LATE,
   hint: 'In this test a timeout fires before parts.now() has reached the alarm. Does your code ' +
     'then set another timeout for the time that is left?',
 };

@@ -14,6 +14,7 @@ import {
   AT_ONCE, LEAVES, NONE_LOST, NONE_TAKEN, ONE_SYNC_FOR_MANY, RINGS, RINGS_LATE,
   RINGS_ON_SLOW_CLOCK, SYNC_IS_DUE, TOLD_ONCE,
 } from './d-driver-rules';
+import {explainMissedAlarm} from './d-missing-input';
 import {findEndlessBatch} from './d-missing-link';
 import {ask, expectNothing} from './d-rule';
 import type {Finding} from './d-rule';
@@ -90,7 +91,7 @@ export class DriverStory {
   /** Nothing that was seen so far breaks a rule. */
   async record(): Promise<DriverRecord> {
     const events = await ask(this.scene, BOX, 'inspect', {shape: areDriverEvents});
-    const record = new DriverRecord(events, this.given, this.begin.clockRate);
+    const record = new DriverRecord(events, this.given, this.begin.clockRate, this.arrivalsAtMs);
     await this.expectNo(record.firstFinding());
     return record;
   }
@@ -108,7 +109,7 @@ export class DriverStory {
       await this.expectNo({
         rule: taken === 0 ? NONE_TAKEN : NONE_LOST, what: '',
         missing: `No call of machine.step with the input "${next}" ${within}`,
-        facts: record.facts(), origin,
+        facts: record.facts(), origin: origin ?? record.whyLost(taken),
       });
     }
     if (waiting !== undefined) {
@@ -167,13 +168,15 @@ export class DriverStory {
       const ring = rings[n];
       if (ring !== undefined && ring.atMs <= dueMs + LATE_MS_MAX) continue;
       const until = ring === undefined ? this.nowMs : ring.atMs;
-      const facts = record.facts(ring === undefined ? undefined : record.events.indexOf(ring) - 1);
+      const before = record.events.slice(0, ring && record.events.indexOf(ring));
+      const {facts = [], ...advice} =
+        explainMissedAlarm(before, this.scene.world.trace.steps, {...this.begin, dueMs});
       await this.expectNo({
         what: '',
         missing: `No timer input for the alarm due at t=${dueMs}ms within ${until}ms of ` +
           'virtual time.',
-        rule: this.begin.clockRate < 1 ? RINGS_ON_SLOW_CLOCK : RINGS_LATE,
-        facts: [...facts, ...this.clockFacts(dueMs)],
+        rule: {...this.begin.clockRate < 1 ? RINGS_ON_SLOW_CLOCK : RINGS_LATE, ...advice},
+        facts: [...record.facts(before.length - 1), ...facts, ...this.clockFacts(dueMs)],
         origin: record.needlessSyncAt(dueMs) ?? this.whySlow(record),
       });
     }
@@ -191,8 +194,11 @@ export class DriverStory {
     const what = told.length === 0 ? 'The driver never called failed() although the disk failed'
       : `The driver called failed() ${told.length} times`;
     const second = told[1];
+    const write = record.events.find(one => 'n' in one && one.n === this.begin.failsAt);
+    const hint = second !== undefined ? 'Does your code note that it has called failed()?'
+      : write && `What handles a rejected promise of disk.${write.kind}?`;
     await this.expectNo({
-      rule: TOLD_ONCE, what, facts: record.facts(),
+      rule: hint === undefined ? TOLD_ONCE : {...TOLD_ONCE, hint}, what, facts: record.facts(),
       ...second === undefined ? {} : {event: record.events.indexOf(second)},
     });
   }

@@ -28,4 +28,17 @@ export const mutants = mutantsOf(7, 'driver.ts', {
     caughtBy: ['stopped-4'],
     says: /^The driver called failed\(\) after stop/,
   },
+  'd-stops-at-a-stale-timer': {
+    mistake: 'drops the rest of its batch when it skips a timer input',
+    harms: 'progress',
+    edits: [['      for (const input of batch) await this.step(input);', `
+      for (const input of batch) {
+        if (input.kind === 'timer' && !this.isDue()) break;
+        await this.step(input);
+      }`]],
+    caughtBy: ['former-alarm'],
+    says: /^No call of machine.step with the input "call 2"/,
+    hint: /^When your code skips a timer input/,
+    golden: true,
+  },
 });

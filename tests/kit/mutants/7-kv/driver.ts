@@ -85,7 +85,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
       }`],
     ],
     caughtBy: ['group-commit', 'endless-load', 'slow-disk'],
-    says: /^Too many syncs: 21, at most 3 allowed for 21 calls|^No (answer to|step of) "?call/,
+    says: /^Too many syncs: 21, at most 3 allowed for 21 calls|^No (answer to |call of .* ")call/,
     hint: /^Does your loop wait for disk.sync after each input/,
     golden: true,
   },
