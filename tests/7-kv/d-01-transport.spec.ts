@@ -10,7 +10,7 @@ import {broken, message} from '../2-network/frame-stream';
 import type {Part} from '../2-network/frame-stream';
 import {PARTS, TransportStory} from './d-transport';
 import {
-  ANY_PIECES, ARRIVES, BY_CONNECTION, COSTS_ITSELF, INTRODUCED,
+  ANY_PIECES, ARRIVES, BY_CONNECTION, COSTS_ITSELF, HEARD_AFTER_REFUSAL, INTRODUCED, NOT_CLOSED,
 } from './d-transport-rules';
 import {expectOnWire} from './d-wire';
 
@@ -161,9 +161,10 @@ lab('7d', 'runtime', () => {
       story.write('S2', known, [hello, message('true')]);
       await story.pass(20);
 
-      await story.expectDelivered('S1', [{from: 'S2', message: 'true'}], INTRODUCED);
+      await story.expectDelivered('S1', [{from: 'S2', message: 'true'}],
+        endedAtMs === null ? INTRODUCED : HEARD_AFTER_REFUSAL);
       await story.expectNo('S1', endedAtMs !== null ? undefined : {
-        rule: INTRODUCED, what: 'S1 left a connection open that does not say who speaks',
+        rule: NOT_CLOSED, what: 'S1 left a connection open that does not say who speaks',
         facts: [{who: 'S1', what: 'still listens to it', atMs: story.nowMs}],
       });
     });

@@ -11,6 +11,7 @@ import {whyLeftOpen, whyNotWritten} from './d-connection-causes';
 import {lastFacts, PARTS, TransportStory, words} from './d-transport';
 import {
   ARRIVES, BOUNDED, CLOSED, OPENS, REACHED_AGAIN, SNAPSHOTS_TOO, SNAPSHOTS_TAKEN, THROWN_AWAY,
+  WRITES_AGAIN,
 } from './d-transport-rules';
 import {expectForgottenConnections} from './long-life';
 import {messagesIn} from './d-frames';
@@ -144,9 +145,14 @@ lab('7d', 'runtime', () => {
       await story.expectHonest('S1', 'S2');
       for (const [server, from] of [['S1', 'S2'], ['S2', 'S1']] as const) {
         const last = (await story.delivered(server)).at(-1);
+        const attempts = (await story.seen(from)).events.filter(({kind}) => kind === 'attempt');
         await story.expectNo(server, last?.message === 39 ? undefined : {
           rule: REACHED_AGAIN, what: `${server} was never given the last message of ${from}`,
-          facts: lastFacts(from, (await story.seen(from)).events),
+          facts: [
+            ...lastFacts(from, attempts),
+            {who: 'S2', what: 'was down from t=70ms to t=105ms'},
+            {who: server, what: `was last given ${words(last?.message)} from ${from}, not 39`},
+          ],
           origin: await story.whyNotReached(from, server, {fromMs: 70, untilMs: 105}),
         });
       }
@@ -223,7 +229,7 @@ lab('7d', 'runtime', () => {
       await expectBounded(story, 'S2', queuedBytesMax + MESSAGE_BYTES, BOUNDED);
       const came = (await story.connections('S2')).flatMap(({bytes}) => messagesIn(bytes));
       await story.expectNo('S1', came.includes('since') ? undefined : {
-        rule: {...BOUNDED, rule: 'when the queue is short again, messages are written again'},
+        rule: WRITES_AGAIN,
         what: 'S1 sent S2 nothing more', facts: [{who: 'S2', what: 'reads again', atMs: 100}],
       });
     });

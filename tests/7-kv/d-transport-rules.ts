@@ -36,7 +36,19 @@ export const INTRODUCED: Rule = {
   why: 'Raft counts votes by who sent them. Messages from an unknown sender, or from a server ' +
     'outside this cluster, must not count.',
   hint: 'Do you check that the first frame names a server of this cluster, and not this server ' +
-    'itself? What becomes of the frames that have arrived together with a wrong one?',
+    'itself?',
+};
+
+export const HEARD_AFTER_REFUSAL: Rule = {
+  ...INTRODUCED,
+  hint: 'S1 was right to close that connection. Does the refusal cover the frames that arrived ' +
+    'together with the wrong one, and no other connection?',
+};
+
+export const NOT_CLOSED: Rule = {
+  ...INTRODUCED,
+  hint: 'S1 was right to deliver nothing from that connection. Does that path also close it?',
+  functions: ['transport.@onBytes'],
 };
 
 export const BY_CONNECTION: Rule = {
@@ -120,7 +132,13 @@ export const NOT_REACHED = {
   failed: {
     text: 'It failed, and no other attempt followed.',
     hint: 'When sockets.connect rejects, do you clear everything that says a connection is being ' +
-      'opened? Does the pause end, however many attempts have failed?',
+      'opened, so that a message after the pause tries again?',
+    functions: ['transport.@connect', 'transport.send'],
+  },
+  failedAgain: {
+    text: 'It failed, and no other attempt followed. After earlier failures it had tried again.',
+    hint: 'What grows with each failed attempt: a count, a pause, or the bytes that wait? Can ' +
+      'that prevent the next attempt?',
     functions: ['transport.@connect', 'transport.send'],
   },
   ended: {
@@ -178,6 +196,13 @@ export const BOUNDED: Rule = {
   why: 'A server that does not read is as good as down, but its connection stands. Whatever is ' +
     'written to it stays in the memory of the writer.',
   hint: 'Do you compare connection.bytesQueued with queuedBytesMax before each write?',
+};
+
+export const WRITES_AGAIN: Rule = {
+  ...BOUNDED,
+  rule: 'when the queue is short again, messages are written again',
+  hint: 'connection.bytesQueued falls when the other server reads. Does send() look at it each ' +
+    'time, or at a count or a flag of your own?',
 };
 
 export const SNAPSHOTS_TOO: Rule = {
@@ -243,8 +268,18 @@ export const HONEST: Rule = {
   rule: 'what is delivered was sent by that server, once, and nothing overtakes on a connection',
   why: 'A network may lose messages, and TCP neither doubles nor changes them. If that happens, ' +
     'the transport has done it.',
-  hint: 'Is anything sent again when a connection breaks? Can a new message overtake those that ' +
-    'waited for the connection? Does each connection have its own FrameDecoder?',
+  hint: 'Is anything sent again when a connection breaks?',
+};
+
+export const OVERTAKEN: Rule = {
+  ...HONEST,
+  hint: 'Can a new message overtake those that waited for a connection?',
+};
+
+export const INVENTED: Rule = {
+  ...HONEST,
+  hint: 'Does each connection have its own sender and its own FrameDecoder? Does deliver get ' +
+    'only the messages of the frames after the introduction?',
 };
 
 /** The two ends at which a message can be doubled. */
@@ -270,8 +305,21 @@ export const UNDELIVERED = {
   },
   byReceiver: {
     hint: 'Does each connection keep its own FrameDecoder and its own sender, from one piece of ' +
-      'bytes to the next? Is every frame after the first delivered, even if its message is null, ' +
-      '0 or false?',
+      'bytes to the next? Does your loop pass every frame after the first to deliver?',
+    functions: ['transport.@deliver', 'transport.@onBytes'],
+  },
+  withIntroduction: {
+    hint: 'One piece of bytes may hold the introduction and further frames. Does your loop over ' +
+      'the frames go on after the introduction?',
+    functions: ['transport.@onBytes', 'transport.@deliver'],
+  },
+  falsy: {
+    hint: 'How does your code tell a frame without a message from one with null, 0 or false?',
+    functions: ['transport.@deliver', 'transport.@onBytes'],
+  },
+  skipped: {
+    hint: 'One piece of bytes may hold several frames, or part of one. Does every piece go to ' +
+      'the same FrameDecoder, and every message that push() returns to deliver?',
     functions: ['transport.@deliver', 'transport.@onBytes'],
   },
   refused: {

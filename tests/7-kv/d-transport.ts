@@ -19,7 +19,9 @@ import {findDoubler} from './d-doubled';
 import {ask, expectNothing} from './d-rule';
 import type {Finding, Rule} from './d-rule';
 import {arePlayedConnections, isTransportSeen} from './d-shapes';
-import {ANY_PIECES, ARRIVES, BY_CONNECTION, HONEST, NOT_REACHED} from './d-transport-rules';
+import {
+  ANY_PIECES, ARRIVES, BY_CONNECTION, HONEST, INVENTED, NOT_REACHED, OVERTAKEN,
+} from './d-transport-rules';
 import {findLoser, findWrongIntroduction} from './d-undelivered';
 
 export const PARTS: TransportBegin = {
@@ -88,9 +90,7 @@ export class TransportStory {
 
   /** How a server's end of each connection behaves from now on. */
   behave(server: string, manners: Partial<Manners & {hangsUp: boolean}>): void {
-    const told = Object.entries(manners).map(([name, value]) => `${name}: ${words(value)}`);
-    const how = told.length === 0 ? 'as they should be' : told.join(', ');
-    this.act(`${server}'s connections: ${how}`, {kind: 'behave', boxes: [server], manners});
+    this.act(`${server} ${mannersWords(manners)}`, {kind: 'behave', boxes: [server], manners});
     this.tell(server, 'behave', {manners: {...GOOD_MANNERS, ...manners}});
   }
 
@@ -163,6 +163,9 @@ export class TransportStory {
     ];
     const origin = due && FAULTLESS.includes(rule) ? this.whyLost(server, due, delivered)
       : undefined;
+    // The line that delivered a later message is not the one that lost this one.
+    const isLost = due !== undefined && !delivered.some(one => isSame(due, one)) &&
+      wanted.slice(at).some(one => isSame(one, got));
     if (got === undefined) {
       await this.expectNo(server, {
         rule, what: `${server} was never given ${deliveryWords(due ?? wanted[0]!)}`, facts, origin,
@@ -171,8 +174,9 @@ export class TransportStory {
     }
     const what = due === undefined ? 'when nothing was due' : `when ${words(due.message)} was next`;
     await this.expectNo(server, {
-      rule, what: `${server} was given ${deliveryWords(got)} ${what}`, facts, origin,
-      event: events.indexOf(got),
+      rule: {functions: ['transport.@deliver'], ...rule},
+      what: `${server} was given ${deliveryWords(got)} ${what}`, facts, origin,
+      ...isLost ? {} : {event: events.indexOf(got)},
     });
   }
 
@@ -191,7 +195,7 @@ export class TransportStory {
         const facts = got.slice(Math.max(0, odd - 3), odd + 1)
           .map(each => this.factOf(server, each));
         await this.expectNo(server, {
-          rule: HONEST, facts, ...isOnlyReordered(got, due) ? {form: 'overtaken'} : {},
+          facts, ...isOnlyReordered(got, due) ? {form: 'overtaken'} : {},
           ...this.explainOdd({from, to: server}, got.slice(0, odd + 1), due),
         });
       }
@@ -207,11 +211,13 @@ export class TransportStory {
     from: string, to: string, away: {readonly fromMs: number; readonly untilMs: number},
   ): Promise<Origin | undefined> {
     const {events} = await this.seen(from);
-    const last = events.findLast(event => event.kind === 'attempt' && event.to === to);
+    const attempts = events.filter(event => event.kind === 'attempt' && event.to === to);
+    const last = attempts.at(-1);
     if (last === undefined) return undefined;
     const wrongIntroduction = this.whyNotIntroduced(from, to);
     if (wrongIntroduction !== undefined) return wrongIntroduction;
-    const way = last.atMs >= away.untilMs ? 'inVain' : last.atMs < away.fromMs ? 'ended' : 'failed';
+    const failed = (attempts.at(-2)?.atMs ?? -1) >= away.fromMs ? 'failedAgain' : 'failed';
+    const way = last.atMs >= away.untilMs ? 'inVain' : last.atMs < away.fromMs ? 'ended' : failed;
     const {text, ...advice} = NOT_REACHED[way];
     return {...advice, text: `${from} last tried to connect to ${to} at t=${last.atMs}ms. ${text}`};
   }
@@ -230,8 +236,8 @@ export class TransportStory {
   private whyLost(to: string, due: Delivery, delivered: readonly Delivered[]): Origin | undefined {
     if (delivered.some(({message}) => isDeepStrictEqual(message, due.message))) return undefined;
     const sent = this.sentMessages(due.from, to);
-    const deliveredCount = delivered.filter(({from}) => from === due.from).length;
-    return findLoser(this.scene.world.trace.steps, {...due, to, sent, deliveredCount});
+    const given = delivered.filter(({from}) => from === due.from).map(({message}) => message);
+    return findLoser(this.scene.world.trace.steps, {...due, to, sent, delivered: given});
   }
 
   private sentMessages(from: string, to: string): readonly Json[] {
@@ -242,16 +248,16 @@ export class TransportStory {
   private explainOdd(
     link: {readonly from: string; readonly to: string}, got: readonly Delivered[],
     due: readonly Delivery[],
-  ): Pick<Finding, 'what' | 'origin'> {
+  ): Pick<Finding, 'rule' | 'what' | 'origin'> {
     const {from, to} = link;
     const odd = {from, message: got.at(-1)?.message ?? null};
     const given = `${to} was given ${deliveryWords(odd)}`;
     const timesSent = due.filter(({message}) => isDeepStrictEqual(message, odd.message)).length;
     const timesGiven = got.filter(each => isSame(odd, each)).length;
-    if (timesSent === 0) return {what: `${given}, which ${from} never sent to it`};
-    if (timesGiven <= timesSent) return {what: `${given} after a later message`};
+    if (timesSent === 0) return {rule: INVENTED, what: `${given}, which ${from} never sent to it`};
+    if (timesGiven <= timesSent) return {rule: OVERTAKEN, what: `${given} after a later message`};
     const {steps} = this.scene.world.trace;
-    return {what: `${given} a second time`, origin: findDoubler(steps, {...odd, to})};
+    return {rule: HONEST, what: `${given} a second time`, origin: findDoubler(steps, {...odd, to})};
   }
 
   private async deliveredEvents(server: string): Promise<readonly Delivered[]> {
@@ -292,6 +298,19 @@ export function deliveryWords({from, message}: {from: unknown; message: unknown}
 /** The events of a list that are no deliveries are facts of their own. */
 export function lastFacts(who: string, events: readonly TransportEvent[]): readonly Fact[] {
   return events.slice(-FACTS).map(event => ({who, what: eventWords(event), atMs: event.atMs}));
+}
+
+function mannersWords(
+  {accepts, reads, cuts, hangsUp}: Partial<Manners & {hangsUp: boolean}>,
+): string {
+  return [
+    accepts === 'refuses' && 'refuses new connections',
+    accepts === 'never' && 'does not answer attempts to connect',
+    typeof accepts === 'object' && `takes ${accepts.afterMs}ms to accept a connection`,
+    hangsUp === true && 'accepts each connection and closes it at once',
+    reads !== undefined && (reads ? 'reads its connections again' : 'stops reading'),
+    cuts === false && 'gets the bytes of each write in one piece',
+  ].filter(Boolean).join(', and ') || 'accepts connections normally again';
 }
 
 function eventWords(event: TransportEvent): string {

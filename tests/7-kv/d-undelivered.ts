@@ -23,14 +23,15 @@ interface Link {
 
 interface LostMessage extends Link {
   readonly message: Json;
-  /** The number of messages from that sender that were delivered. */
-  readonly deliveredCount: number;
+  /** The messages from that sender that were delivered. */
+  readonly delivered: readonly Json[];
 }
 
 /** The sender's bytes on one connection, and what the receiver did with them. */
 interface Stream {
   bytes: string;
-  bytesRead: number;
+  /** The total of bytes read after each read. One read may consist of several pieces. */
+  readonly readEnds: number[];
   closed?: Pick<Step, 'atMs' | 'sequence'>;
 }
 
@@ -48,14 +49,8 @@ export function findLoser(steps: readonly Step[], lost: LostMessage): Origin | u
   const isFirstOpen = streams[0]?.closed === undefined;
   if (closed !== undefined) return closedByReceiver(closed, lost, {isFirstOpen});
 
-  const read = streams.flatMap(one => afterIntroduction(one.bytes.slice(0, one.bytesRead)));
-  if (includes(read, message)) {
-    return {
-      ...UNDELIVERED.byReceiver,
-      text: `${from} wrote that message after a correct introduction, and ${to} read all of its ` +
-        `bytes. So ${to} has lost it.`,
-    };
-  }
+  const carrier = streams.find(stream => includes(messagesRead(stream), message));
+  if (carrier !== undefined) return lostByReceiver(carrier, lost);
   const written = streams.flatMap(({bytes}) => afterIntroduction(bytes));
   const isLeftOut = includes(sent, message) && !includes(written, message) &&
     written.every(one => includes(sent, one));
@@ -77,8 +72,31 @@ export function findWrongIntroduction(steps: readonly Step[], link: Link): Origi
   };
 }
 
+function lostByReceiver(stream: Stream, {from, to, message, delivered}: LostMessage): Origin {
+  const because = (way: keyof typeof UNDELIVERED, more = ''): Origin => ({
+    ...UNDELIVERED[way],
+    text: `${from} wrote that message after a correct introduction, and ${to} read all of its ` +
+      `bytes. So ${to} has lost it.${more}`,
+  });
+  const read = messagesRead(stream);
+  const missing = read.filter(one => !includes(delivered, one));
+  if (!missing.some(Boolean)) return because('falsy', ' It lost only falsy messages.');
+  const position = read.findIndex(one => isDeepStrictEqual(one, message));
+  if (position + missing.length === read.length) return because('byReceiver');
+  const firstRead = stream.readEnds.map(end => messagesIn(stream.bytes.slice(0, end)))
+    .find(([first]) => first !== HALF) ?? [];
+  return position === 0 && missing.every(one => includes(firstRead, one))
+    ? because('withIntroduction', ' It lost only messages that it read together with the ' +
+      'introduction, and delivered all later ones.')
+    : because('skipped', ' It delivered later messages of that connection.');
+}
+
+function messagesRead({bytes, readEnds}: Stream): readonly Json[] {
+  return afterIntroduction(bytes.slice(0, readEnds.at(-1) ?? 0));
+}
+
 function closedByReceiver(
-  {atMs, sequence}: NonNullable<Stream['closed']>, {from, to, deliveredCount}: LostMessage,
+  {atMs, sequence}: NonNullable<Stream['closed']>, {from, to, delivered}: LostMessage,
   {isFirstOpen}: {readonly isFirstOpen: boolean},
 ): Origin {
   const text = `${to} closed the connection from ${from} at t=${atMs}ms, although it began with ` +
@@ -89,7 +107,7 @@ function closedByReceiver(
       text: `${text} ${to} had accepted an earlier connection from ${from}.`,
     };
   }
-  return deliveredCount === 0 ? {...UNDELIVERED.refused, text, steps: [sequence]} : {
+  return delivered.length === 0 ? {...UNDELIVERED.refused, text, steps: [sequence]} : {
     ...UNDELIVERED.closedLater, steps: [sequence],
     text: `${text} ${to} had already delivered messages from ${from}.`,
   };
@@ -101,12 +119,14 @@ function readStreams(steps: readonly Step[], {from, to}: Link): readonly Stream[
     if (step.kind !== 'effect' || step.effect.kind !== 'send') continue;
     const {connection, does, bytes, count} = fieldsOf(step.effect.message) ?? {};
     if (step.box === from && step.effect.to === to && does === 'opens') {
-      streamsByConnection.set(connection, {bytes: '', bytesRead: 0});
+      streamsByConnection.set(connection, {bytes: '', readEnds: []});
     }
     const stream = streamsByConnection.get(connection);
     if (stream === undefined) continue;
     if (step.box === from && typeof bytes === 'string') stream.bytes += bytes;
-    if (step.box === to && typeof count === 'number') stream.bytesRead += count;
+    if (step.box === to && typeof count === 'number') {
+      stream.readEnds.push((stream.readEnds.at(-1) ?? 0) + count);
+    }
     if (step.box === to && does === 'closes') stream.closed ??= step;
   }
   return [...streamsByConnection.values()];

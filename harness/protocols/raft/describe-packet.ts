@@ -14,7 +14,9 @@ const BYTES_SHOWN = 60;
 export function packet({connection, does, bytes, count}: Fields): string {
   const on = shortValue(connection);
   if (typeof bytes === 'string') return `writes on ${on}: ${bytesWords(bytes)}`;
-  if (typeof count === 'number') return `has read ${counted(count, 'byte')} of ${on}`;
+  if (typeof count === 'number') {
+    return `acknowledges ${counted(count, 'byte')} on connection ${on}`;
+  }
   return `${shortValue(does)} connection ${on}`;
 }
 
