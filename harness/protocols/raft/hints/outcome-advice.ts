@@ -45,13 +45,15 @@ export function unansweredAdvice(run: FailedRaftRun): Advice {
 function clientAdvice(steps: readonly Step[]): Advice | undefined {
   const requests = new Map<BoxId, Request>();
   const results = new Map<BoxId, Results | undefined>();
-  const used = new Set<string>();
+  const usersBySession = new Map<string, User>();
+  const bootsByBox = new Map<BoxId, number>();
   for (const step of steps) {
     if (step.kind === 'input') {
       const {box, input} = step;
       const message = input.kind === 'receive' ? kvMessage(input.message) : undefined;
       results.set(box, message?.type === 'KvResults' ? message : undefined);
       if (input.kind === 'call' || input.kind === 'boot') requests.delete(box);
+      if (input.kind === 'boot') bootsByBox.set(box, step.sequence);
     }
     if (step.kind !== 'effect') continue;
     const {box, effect, atMs} = step;
@@ -63,8 +65,10 @@ function clientAdvice(steps: readonly Step[]): Advice | undefined {
         return renumbered(box, atMs, request);
       }
       const session = `${request.clientId} ${request.serial}`;
-      if (open === undefined && used.has(session)) return reused(box, atMs, request);
-      used.add(session);
+      const user = {box, atMs, boot: bootsByBox.get(box)};
+      const former = usersBySession.get(session);
+      if (open === undefined && former !== undefined) return reused(user, former, request);
+      usersBySession.set(session, user);
       requests.set(box, request);
     } else if (effect.kind === 'result' && open !== undefined) {
       const advice = misread(open, results.get(box), {box, atMs, value: effect.value});
@@ -87,17 +91,37 @@ function renumbered(client: BoxId, atMs: number, {operation}: Request): Advice {
   };
 }
 
-function reused(client: BoxId, atMs: number, {operation}: Request): Advice {
+/** The client that sent a request. */
+interface User {
+  readonly box: BoxId;
+  readonly atMs: number;
+  /** The sequence number of its last start. */
+  readonly boot: number | undefined;
+}
+
+function reused({box, atMs, boot}: User, former: User, request: Request): Advice {
+  const {clientId, serial, operation} = request;
+  const isSameClient = former.box === box && former.boot === boot;
+  const as = isSameClient ? 'for an earlier operation'
+    : former.box === box ? 'before its restart' : `${former.box} did`;
   return {
     why: {
       source: '§8',
       text: 'A server takes a request with a known clientId and serial for a retry. It repeats ' +
         'the old outcome, and does not perform the operation.',
     },
-    hint: 'Does each operation get a new serial? Does each client get its own clientId, and a ' +
-      'new one after a restart?',
-    functions: ['kv-client.constructor', `kv-client.${operation.op}`],
-    evidence: {who: client, atMs, what: 'used a clientId and serial again for a new operation'},
+    ...isSameClient ? {
+      hint: 'Does each operation get a new serial?',
+      functions: ['kv-client.@Promise', `kv-client.${operation.op}`],
+    } : {
+      hint: 'Where does the clientId come from? Does it differ between two clients, even if they ' +
+        'have the same name or start in the same millisecond?',
+      functions: ['kv-client.constructor'],
+    },
+    evidence: {
+      who: box, atMs,
+      what: `used clientId ${JSON.stringify(clientId)} with serial ${serial}, as ${as}`,
+    },
   };
 }
 
@@ -151,9 +175,14 @@ function ignoredOutcome(steps: readonly Step[]): Advice | undefined {
     if (!isSameOperation(request, results)) continue;
     const outcome = JSON.stringify(results.outcome);
     return {
-      why: {source: '§8', text: 'null, false, 0 and "" are outcomes like any other.'},
-      hint: 'Does receive decide by results.ok, or by whether the outcome is truthy? Does it ' +
-        'stop the timer when the outcome arrives?',
+      ...results.outcome ? {
+        why: {source: '§8', text: 'An outcome ends the operation, whichever server sends it.'},
+        hint: 'Does receive accept that outcome, and stop the timer?',
+      } : {
+        why: {source: '§8', text: 'null, false, 0 and "" are outcomes like any other.'},
+        hint: 'Does receive decide by results.ok, or by whether the outcome is truthy? Does it ' +
+          'stop the timer when the outcome arrives?',
+      },
       functions: ['kv-client.receive'],
       evidence: {who: step.box, atMs: step.atMs, what: `was answered ${outcome}, and asked again`},
     };

@@ -9,6 +9,7 @@
 import type {Effect} from '../../../host/box';
 import type {FailureParts, Origin, RuleId} from '../../../world/lab-failure';
 import type {Step} from '../../../world/trace';
+import {kvMessage} from './kv-answers';
 import {CLIENT_TIMEOUT} from './missing-answer';
 import {turnsOf} from './turns';
 import type {Turn} from './turns';
@@ -26,6 +27,7 @@ interface RequestTimer {
   /** The time on the client's own clock. */
   readonly dueAtMs: number;
   answeredAtMs?: number;
+  isRefused?: boolean;
   /** The client has finished the operation or sent another request since the answer. */
   isObsolete: boolean;
 }
@@ -35,6 +37,9 @@ export function leftoverTimer(
 ): Origin | undefined {
   const isOfClient = rule?.startsWith('client-') === true || rule === 'quick-operations';
   const last = steps.findLast(step => step.kind === 'input');
+  if (rule === 'timers-do-not-multiply') {
+    return multipliedByRefusal(turnsOf(steps).filter(({box}) => box === last?.box));
+  }
   const hasThrownInTimer = rule === 'survives-every-input' && last?.input.kind === 'timer';
   if (!isOfClient && !hasThrownInTimer) return undefined;
   const timersByClient = new Map<string, readonly RequestTimer[]>();
@@ -45,17 +50,39 @@ export function leftoverTimer(
     const rung = input.kind === 'timer' && hasActed
       ? timers.find(({dueAtMs, isObsolete}) => isObsolete && dueAtMs <= input.nowMs) : undefined;
     if (rung !== undefined) {
+      const results = rung.isRefused === true ? 'a refusal' : 'an outcome';
       return {
         text: `${box} set a timer with its request at t=${rung.setAtMs}ms. The results arrived ` +
-          `at t=${rung.answeredAtMs}ms, but the timer kept running, and rang at t=${atMs}ms.`,
-        hint: 'Does receive stop the timer of the request on every path, both when the operation ' +
-          'is done and when it is refused?',
+          `at t=${rung.answeredAtMs}ms with ${results}, but the timer kept running, and rang at ` +
+          `t=${atMs}ms.`,
+        hint: `When receive gets ${results}, does it stop the timer of the request on every path?`,
         functions: ['kv-client.receive'],
       };
     }
     timersByClient.set(box, timersAfter(turn, timers));
   }
   return undefined;
+}
+
+/** Evenly spaced retries show that the client had a single timer until its first refusal. */
+function multipliedByRefusal(turns: readonly Turn[]): Origin | undefined {
+  const refusal = turns.find(({input}) => input.kind === 'receive');
+  if (refusal?.input.kind !== 'receive' || !refusal.input.message.includes('"ok":false')) {
+    return undefined;
+  }
+  const times = turns.flatMap(({input, effects, atMs}) =>
+    input.kind === 'timer' ? effects.filter(isRequest).map(() => atMs) : []);
+  const before = times.filter(atMs => atMs < refusal.atMs);
+  const [gapMs, ...otherGaps] = new Set(before.slice(1).map((atMs, n) => atMs - before[n]!));
+  if (gapMs === undefined || otherGaps.length > 0) return undefined;
+  const dueMs = before.at(-1)! + gapMs;
+  return !times.includes(dueMs) ? undefined : {
+    text: `${refusal.box} asked once every ${gapMs}ms, until a refusal arrived at ` +
+      `t=${refusal.atMs}ms. The timer of its request kept running, and rang at t=${dueMs}ms.`,
+    hint: 'When receive gets a refusal, does it stop the timer of the request before it sets ' +
+      'another?',
+    functions: ['kv-client.receive'],
+  };
 }
 
 /** Covers the timers that overlap, which the alarm does not show. */
@@ -93,8 +120,12 @@ function timersAfter(
   const alarmAtMs = arm === undefined ? -Infinity : arm.atMs ?? Infinity;
   const timers = input.kind === 'boot' ? []
     : before.filter(({dueAtMs}) => dueAtMs >= alarmAtMs && dueAtMs > input.nowMs);
+  const results = input.kind === 'receive' ? kvMessage(input.message) : undefined;
   for (const timer of timers) {
-    if (input.kind === 'receive') timer.answeredAtMs ??= atMs;
+    if (results?.type === 'KvResults' && !timer.isObsolete) {
+      timer.answeredAtMs = atMs;
+      timer.isRefused = !results.ok;
+    }
     timer.isObsolete ||= hasMovedOn && timer.answeredAtMs !== undefined;
   }
   const isSet = hasAsked && Number.isFinite(alarmAtMs) && alarmAtMs >= input.nowMs + TIMEOUT_MS_MIN;

@@ -6,6 +6,7 @@
  * Read next: kv-answers.ts; model-store.ts; damaged-snapshot.ts.
  */
 import {kvModel} from '../../../linearizability/kv-model';
+import type {KvCommand} from '../../../raft/kv-messages';
 import type {FailureParts, Origin, RuleId} from '../../../world/lab-failure';
 import {fieldsOf} from '../../../world/notation';
 import type {Step} from '../../../world/trace';
@@ -25,8 +26,13 @@ const OF_OUTCOMES: ReadonlySet<RuleId | undefined> = new Set<RuleId>([
   'one-outcome-of-one-request',
 ]);
 
-const RETRY_HINT = 'Does KvStore.apply note the serial and the outcome of each command, and look ' +
-  'there first? Do apply and outcomeOf both take null, false and 0 for a known outcome?';
+const OUTCOME_HINTS = {
+  set: 'Does your store return null for a set?',
+  delete: 'Does a delete return whether the key was there before?',
+  append: 'Does an append return the `length` of the whole new value?',
+  compareAndSet: 'Does compareAndSet return whether that value equals `expected`? Only an absent ' +
+    'key equals null.',
+};
 
 export function wrongAnswer(
   {rule, form = ''}: FailureParts, views: readonly ServerView[], steps: readonly Step[],
@@ -41,7 +47,7 @@ export function wrongAnswer(
   const answer = answers.find(one => isWrong(one, commands));
   if (answer === undefined) return undefined;
   const run = {commands, steps};
-  const retry = performedRetry(answer, run);
+  const retry = performedRetry(answer, run, answers);
   const skip = skippedUnawaited(answer, run);
   const early = earlyRead(answer, commands);
   if (early !== undefined) return skip === undefined ? early : orSkip(early);
@@ -50,7 +56,33 @@ export function wrongAnswer(
     performedLateCopy(answer, run) ??
     // A history that shows a write done twice has said so already, in the clients' terms.
     (form.startsWith('twice') ? undefined : retry) ??
-    (wasReadBefore(answer, answers) ? ignoredWriteOrOldRead : ignoredWrite)(answer, run);
+    (wasReadBefore(answer, answers) ? ignoredWriteOrOldRead : ignoredWrite)(answer, run) ??
+    miscomputedOutcome(answer, commands, answers);
+}
+
+/** Undefined if a retry, another client, a snapshot or a skipped entry may explain the outcome. */
+function miscomputedOutcome(
+  answer: GivenAnswer, commands: Commands, answers: readonly GivenAnswer[],
+): Origin | undefined {
+  const {command: {session, operation: {op, key}}, applied, restores, unawaited} = answer;
+  const earlier = answers.slice(0, answers.indexOf(answer));
+  const isPlain = restores.length === 0 && unawaited.every(index => commands[index - 1] === null) &&
+    firstCopy(answer.command, commands) === applied &&
+    [...earlier, answer].every(({command}, n) =>
+      command.session?.serial === n + 1 && command.session.clientId === session?.clientId);
+  const lastWrite = earlier.findLast(({command}) => command.operation.op !== 'get');
+  if (op === 'get' || !isPlain || lastWrite?.outcome === answer.outcome) return undefined;
+  const value =
+    modelOutcome(commands.slice(0, applied - 1), {session: null, operation: {op: 'get', key}});
+  const previous = earlier.findLast(({command}) => command.operation.key === key)?.command;
+  const doubt = key in {} ? ` Does your store find "${key}" in the prototype of an object?`
+    : previous === undefined || previous.operation.op === 'get' ? ''
+      : ` If so, did the earlier ${kvModel.describeInput(previous.operation)} take effect?`;
+  return {
+    text: `${describeAnswer(answer)}. According to the log, the key ` +
+      `${value === null ? 'was absent' : `held ${JSON.stringify(value)}`} before that operation.`,
+    hint: OUTCOME_HINTS[op] + doubt, functions: [`kv-store.=${op}`, 'kv-store.@op'],
+  };
 }
 
 function orSkip(origin: Origin): Origin {
@@ -65,7 +97,7 @@ function orSkip(origin: Origin): Origin {
 function retryOrSkip(retry: Origin): Origin {
   return {
     ...orSkip(retry),
-    hint: `${RETRY_HINT} Does KvServer.apply give every entry to the store?`,
+    hint: `${retry.hint} Does KvServer.apply give every entry to the store?`,
     functions: [...retry.functions, 'kv-server.apply'],
   };
 }
@@ -167,8 +199,9 @@ function skippedUnawaited(answer: GivenAnswer, {commands, steps}: Run): Origin |
   if (index === undefined || outcome === outcomeWith({}, answer, commands) ||
     outcome !== outcomeWith({skipped}, answer, commands)) return undefined;
   return {
-    text: `${describeAnswer(answer)}, as if it had left out the writes to that key for which it ` +
-      `answered no client. The last of them is at index ${index}.`,
+    text: `${describeAnswer(answer)}, as if its store had missed the write at index ${index}` +
+      `${skipped.length > 1 ? ' and earlier ones' : ''}. ${server} answered no client when it ` +
+      `applied ${skipped.length > 1 ? 'those entries' : 'that entry'}.`,
     why: {
       source: '§5.3, §8',
       text: 'Every server applies every entry to its store: as a follower, and again after a ' +
@@ -197,11 +230,13 @@ function performedLateCopy(answer: GivenAnswer, {commands, steps}: Run): Origin 
     steps: applyStep(index, steps.toReversed(), server),
     hint: 'What does KvStore.apply do with a serial below the last one of that client? A check ' +
       'in handleRequest is not enough, because the copy may be in the log already.',
-    functions: ['kv-store.apply'],
+    functions: ['kv-store.apply', 'kv-store.outcomeOf'],
   };
 }
 
-function performedRetry(answer: GivenAnswer, {commands, steps}: Run): Origin | undefined {
+function performedRetry(
+  answer: GivenAnswer, {commands, steps}: Run, answers: readonly GivenAnswer[],
+): Origin | undefined {
   const {server, outcome, applied, restores} = answer;
   if (restores.length > 0 || outcome === outcomeWith({}, answer, commands)) return undefined;
   const retries = writesToKey(answer, commands, {after: 0, upTo: applied})
@@ -218,13 +253,32 @@ function performedRetry(answer: GivenAnswer, {commands, steps}: Run): Origin | u
     .find(({effect}) => effect.kind === 'changed' && holdsEntry(effect.log, index));
   const [firstApplied = Infinity] = applyStep(first, steps, server);
   const wasKnown = appended?.box === server && firstApplied < appended.sequence;
+  const retried = commands[index - 1]!;
+  const known = modelOutcome(commands.slice(0, first), retried);
+  const serial = recognizedSerial(retried, answers.filter(one => one.applied < first));
+  const hint = !known ? `The first outcome was ${JSON.stringify(known)}. Does KvStore.apply note ` +
+    'it, and do apply and outcomeOf both take it for a known outcome?'
+    : serial !== undefined ? 'Does KvStore.apply note the serial and the outcome of every write, ' +
+      'whatever its operation, and even if the client already has a session?'
+      : 'Does KvStore.apply note the serial and the outcome of each command, and look there ' +
+        'first? Does an equal serial count as a retry?';
   return {
     text: `${describeAnswer(answer)}, as if it had performed both the entry at index ${first} ` +
       `and its retry at index ${index}.` +
-      (wasKnown ? ' It had applied the first one before it appended the retry.' : ''),
+      (wasKnown ? ' It had applied the first one before it appended the retry.' : '') +
+      (serial === undefined ? '' : ` That client's retry of serial ${serial} was recognized.`),
     steps: [first, index].flatMap(one => applyStep(one, steps.toReversed(), server)),
-    hint: RETRY_HINT, functions: wasKnown ? store.toReversed() : store,
+    hint, functions: wasKnown && (serial === undefined || !known) ? store.toReversed() : store,
   };
+}
+
+/** Finds a write of the same client that a server answered twice from one entry. */
+function recognizedSerial({session}: KvCommand, all: readonly GivenAnswer[]): number | undefined {
+  const own = all.filter(({command}) =>
+    command.session?.clientId === session?.clientId && command.operation.op !== 'get');
+  return own.findLast(({command, applied, server}, n) => own.slice(0, n).some(one =>
+    one.command.session?.serial === command.session?.serial && one.applied === applied &&
+    one.server === server))?.command.session?.serial;
 }
 
 /** @param change the JSON text of `{from, entries}`. */
@@ -258,8 +312,10 @@ function ignoredWrite(answer: GivenAnswer, {commands, steps}: Run): Origin | und
       hint: 'Does your store tell an absent key from "", both when it writes and when it reads?',
       functions: ['kv-store.read', ...writing],
     } : {
-      hint: 'Does your store keep the new value, and treat every string as a key? Did it take ' +
-        'that write for a retry? Does a get always read the current value?',
+      hint: write.key === '' || write.key in {}
+        ? `Does your store treat "${write.key}" like any other key?`
+        : `Does ${write.op} change the value that read looks up? If so, did the store take that ` +
+          'write for a retry?',
       functions: [...writing, 'kv-store.read', 'kv-server.apply'],
     },
   };

@@ -10,6 +10,7 @@ import type {KvRequest} from '../../../raft/kv-messages';
 import type {FailureParts, Origin} from '../../../world/lab-failure';
 import type {Step} from '../../../world/trace';
 import {Exchanges} from './exchanges';
+import {CLIENT_TIMEOUT} from './missing-answer';
 import {turnsOf} from './turns';
 import type {Turn} from './turns';
 
@@ -23,7 +24,7 @@ export function wrongValue(parts: FailureParts, steps: readonly Step[]): Origin 
   if (last === undefined) return undefined;
   if (rule === 'survives-every-input') return nullCommand(parts, last);
   if (claim.includes(' answered {"ok":true}:')) return undefinedOutcome(last, steps);
-  return claim.includes(', which is no server') ? unchosenServer(last, turns) : undefined;
+  return claim.includes(', which is no server') ? unchosenServer(last, turns, parts) : undefined;
 }
 
 function nullCommand({claim, stack = []}: FailureParts, {box, effects}: Turn): Origin | undefined {
@@ -78,10 +79,12 @@ function openRequests(server: string, steps: readonly Step[]): readonly KvReques
   return [...open.values()];
 }
 
-function unchosenServer(turn: Turn, turns: readonly Turn[]): Origin | undefined {
+function unchosenServer(
+  turn: Turn, turns: readonly Turn[], parts: FailureParts,
+): Origin | undefined {
   const {box, input} = turn;
   const own = turns.filter(one => one.box === box);
-  if (input.kind !== 'call') return unchosenForRetry(turn, own);
+  if (input.kind !== 'call') return unchosenForRetry(turn, own, parts);
   return own.at(-2)?.input.kind !== 'boot' ? undefined : {
     text: `This was the first request of ${box} since it started, so no answer or timeout had ` +
       'chosen a server yet.',
@@ -91,7 +94,9 @@ function unchosenServer(turn: Turn, turns: readonly Turn[]): Origin | undefined 
 }
 
 /** @param own the client's turns, up to the one in which it asked no server. */
-function unchosenForRetry({box}: Turn, own: readonly Turn[]): Origin | undefined {
+function unchosenForRetry(
+  {box}: Turn, own: readonly Turn[], {stack = []}: FailureParts,
+): Origin | undefined {
   const asked = own.slice(0, -1).flatMap(({effects}) => effects).filter(one => one.kind === 'send');
   const previous = asked.at(-1)?.to;
   if (previous === undefined) return undefined;
@@ -106,12 +111,17 @@ function unchosenForRetry({box}: Turn, own: readonly Turn[]): Origin | undefined
       functions: ['kv-client.@leaderHint', 'kv-client.@servers'],
     };
   }
+  const hasNoHint = since.some(({input}) =>
+    input.kind === 'receive' && input.message.includes('"leaderHint":null'));
+  // A frame without a name is the timeout's callback, which then has chosen the server.
+  const chooser = isRefused || stack[1]?.includes(' (') ? 'kv-client.@servers' : CLIENT_TIMEOUT;
   const path = asked.slice(-PATH_SHOWN).map(({to}) => to).join(', ');
   return {
     text: `${box} had last asked ${path}. It was choosing the server to ask after ${previous}, ` +
       `which ${isRefused ? 'had refused' : 'had not answered'}.`,
-    hint: 'How does the client compute the next server? Does the position in side.servers go ' +
-      'back to 0 after the last one?' + (isRefused ? ' Is a leaderHint of null skipped?' : ''),
-    functions: ['kv-client.@servers', ...isRefused ? ['kv-client.@leaderHint'] : []],
+    hint: `Which code chooses the next server after a ${isRefused ? 'refusal' : 'timeout'}? Does ` +
+      'the position in side.servers go back to 0 after the last one?' +
+      (hasNoHint ? ' Is a leaderHint of null skipped?' : ''),
+    functions: [chooser, ...isRefused ? ['kv-client.@leaderHint'] : []],
   };
 }
