@@ -35,6 +35,7 @@ export interface FunctionPlace {
  * ends at the brace that is indented like its first line.
  */
 export function findFieldReader(file: string, field: string): FunctionPlace | undefined {
+  if (field === 'setTimeout') return findFirstUser(file, /\bsetTimeout\(/);
   // A call of the class's own method of that name is not a use of the field.
   const access = `(?<!this)\\.${field}\\b|\\.${field}\\b(?!\\()`;
   const destructuring = `\\{[^{}]*\\b${field}\\b[^{}]*\\} = `;
@@ -44,6 +45,15 @@ export function findFieldReader(file: string, field: string): FunctionPlace | un
 /** Finds the first function with this string in a comparison or a `case`. */
 export function findStringTester(file: string, text: string): FunctionPlace | undefined {
   return findFirstUser(file, new RegExp(`(?:[=!]=|\\bcase) *['"]${text}['"]`));
+}
+
+/** Finds the method that a timer calls, if this word is in its delay and it does nothing else. */
+export function findTimerCallback(file: string, delayWord: string): FunctionPlace | undefined {
+  const callback = '(?:\\(\\) =>[\\s{]*)?this\\.(\\w+)(?:\\(\\)|\\.bind\\(this\\))[;\\s}]*';
+  const timer = new RegExp(`set(?:Interval|Timeout)\\(\\s*${callback},[^;]*\\b${delayWord}\\b`);
+  const [, name] = timer.exec(fs.readFileSync(file, 'utf8')) ?? [];
+  return name === undefined ? undefined
+    : findFirstUser(file, new RegExp(`^(?:\\w+ )*${name}\\(`));
 }
 
 function findFirstUser(file: string, use: RegExp): FunctionPlace | undefined {

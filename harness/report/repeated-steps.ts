@@ -61,7 +61,7 @@ function lineFor(group: readonly StepLine[], {notation, fateOf}: FoldOptions): S
   const fate = fateOf(last);
   const since = `since t=${group[0]!.step.atMs}ms${fate === '' ? '' : `, ${fate}`}`;
   if (last.kind === 'act') {
-    return {...last, brief: `${last.brief}, after ${group.length - 1} more ${since}`};
+    return {...last, brief: `${last.brief} (request ${group.length} ${since})`};
   }
   if (!isHeartbeat(last, notation)) {
     return {...last, brief: `${group.length} times ${since}: ${last.brief}`};

@@ -7,7 +7,9 @@
  * Read next: guests/server.ts, which loads them.
  */
 import type {BoxId, Input, ModuleSource} from '../host/box';
-import {definitionLine, findFieldReader, findStringTester} from '../host/definition-line';
+import {
+  definitionLine, findFieldReader, findStringTester, findTimerCallback,
+} from '../host/definition-line';
 import type {FailureParts} from '../world/lab-failure';
 import type {Trace} from '../world/trace';
 
@@ -40,6 +42,10 @@ const RUNS: Readonly<Record<string, readonly string[]>> = {
 
 /** Where the rest stands that a rule may speak of. */
 const OTHERS = ['terms.observeTerm', 'terms.becomeFollower', 'replication.initializeLeader'];
+
+const FINDERS_BY_SIGN: Readonly<Record<string, typeof findFieldReader>> = {
+  '@': findFieldReader, '=': findStringTester, '>': findTimerCallback,
+};
 
 type Modules = Readonly<Record<string, ModuleSource>>;
 
@@ -93,15 +99,16 @@ function functionsThatRan({trace, isSubjects}: CodeOfRun): readonly string[] {
  * 'advanceCommitIndex (skeleton/commit.ts:28)' for 'commit.advanceCommitIndex'. The name
  * 'kv-client.@requestTimeoutMs' stands for the function that reads this field,
  * 'kv-client.@Promise' for the one that creates such an object, and 'driver.=sync' for the one that
- * compares something with this string.
+ * compares something with this string. 'timing.>heartbeatIntervalMs' is the callback of the timer
+ * with that delay, and must be first in its list.
  */
 function codeOf(functions: readonly string[], modules: Modules): readonly string[] {
   const places = functions.flatMap(name => {
     const [file = '', functionName = ''] = name.split('.');
     const source = modules[`#solution/${file}`];
     if (source === undefined || source.shownAs.startsWith('harness/')) return [];
-    if (/^[@=]/.test(functionName)) {
-      const find = functionName.startsWith('@') ? findFieldReader : findStringTester;
+    const find = FINDERS_BY_SIGN[functionName.charAt(0)];
+    if (find !== undefined) {
       const reader = find(source.file, functionName.slice(1));
       return reader === undefined ? [] : [`${reader.name} (${source.shownAs}:${reader.line})`];
     }

@@ -143,8 +143,8 @@ lab(6, 'timing', () => {
       const expectFewEntries = (): void => {
         for (const to of cluster.others(leader)) {
           traffic.expectAtMost('entries', {
-            most: 1_500, to, what: `1000 commands to ${to}`, why: GATHER,
-            functions: ['timing.entriesAppended'],
+            most: 1_500, to, what: `follower ${to} in a burst of up to 1000 commands`,
+            why: GATHER, functions: ['timing.entriesAppended'],
           });
         }
       };
@@ -182,7 +182,7 @@ lab(6, 'timing', () => {
 
       for (const to of cluster.others(leader)) {
         traffic.expectAtMost('entries', {
-          most: 1.5 * 60, to, what: `60 commands to ${to}, one every 7ms`, why: GATHER,
+          most: 1.5 * 60, to, what: `follower ${to} and 60 commands, one every 7ms`, why: GATHER,
         });
       }
     });
@@ -244,7 +244,7 @@ lab(6, 'timing', () => {
       for (const to of cluster.others(leader)) {
         traffic.expectAtMost('entries', {
           most: 20 * 1.5 * (10 + 2), to, why: GATHER,
-          what: `20 commands to ${to}, sent again every ${rpcTimeoutMs}ms`,
+          what: `follower ${to} and 20 commands, sent again every ${rpcTimeoutMs}ms`,
           functions: ['timing.resultsReceived', 'timing.leadershipBegan'],
         });
       }
@@ -275,7 +275,7 @@ lab(6, 'timing', () => {
       await cluster.runFor(8_000);
       traffic.expectAtMost('entries', {
         most: 20 * 1.5 * (7_000 / rpcTimeoutMs + 2), to: late!, why: GATHER,
-        what: `20 commands to ${late!}, sent again every ${rpcTimeoutMs}ms`,
+        what: `follower ${late!} and 20 commands, sent again every ${rpcTimeoutMs}ms`,
       });
       traffic.expectAtMost('requests', {
         most: 1.5 * (cluster.nowMs - fromMs) * (1 / heartbeatIntervalMs + 1 / rpcTimeoutMs) + 40,

@@ -74,7 +74,8 @@ function expectInTime(cluster: TimedCluster, {rule, undisturbed, next}: Observed
 }
 
 function tooEarlyHint(undisturbed: Candidacy, next: Candidacy, electionTimeoutMs: number): string {
-  const oldTimer = 'What happens to the running timer when electionTimerReset() is called?';
+  const oldTimer = 'What happens to the running timer when electionTimerReset() is called? ' +
+    'Can it stop the timer that start() has set?';
   const range = 'Is each timeout at least server.settings.electionTimeoutMs?';
   if (undisturbed.atMs < electionTimeoutMs) return `The first timeout was too short too. ${range}`;
   return next.atMs <= undisturbed.atMs + SLACK_MS ? oldTimer : `${range} ${oldTimer}`;

@@ -98,7 +98,7 @@ const EDGES: readonly RestoreCase[] = [
 /** The records of a row come from several lives. */
 function pastsBefore(row: RestoreCase): readonly Past<Scene, RestoreCase>[] {
   return row.told.length < 2 ? [] : [{
-    told: 'S1 had started again before each of its inputs',
+    told: 'in this run, the test also restarts S1 before each input',
     row: {...row, told: row.told.flatMap(act => [restarts, act])},
   }];
 }

@@ -198,7 +198,7 @@ function expectRestored(view: ServerView, path: string, complain: Complain): voi
   const {lastApplied} = view.state;
   if (hasApplied(view, lastApplied) || lastApplied === 0) return;
   complain('last-applied-is-true',
-    `says lastApplied ${lastApplied}, but its state machine has not got there`, APPLIED, {
+    `says lastApplied ${lastApplied}, but its state machine has not got there`, SKIPPED, {
       origin: {
         text: `${path}. On the path for that case, handleInstallSnapshot moved lastApplied to ` +
           `${lastApplied}, but the state machine got no snapshot up to there.`,
@@ -212,6 +212,11 @@ const APPLIED: Because = {
   text: 'The entries that a snapshot replaces are committed, and they are applied as soon as the ' +
     'state machine has the snapshot. They are no longer in the log: a server with a lower ' +
     'lastApplied waits for them for ever.',
+};
+const SKIPPED: Because = {
+  source: '§7, Figure 12; Figure 13, step 8',
+  text: 'No entry up to lastApplied is applied again. If the state machine does not get the ' +
+    'snapshot, it lacks all those commands.',
 };
 const BACKWARDS: Because = {
   source: '§7; Figure 13',

@@ -31,6 +31,8 @@ export interface Duty {
 const CALLED = /\w+(?=\()|^[a-z]+[A-Z]\w+/g;
 /** Names in a text: `leaderHint`, `close()`, the `read` of `raft.read`, and a field that grew. */
 const CODE_NAMES = /\b[a-z]+[A-Z]\w+|\w+(?=\()|(?<=\w\.)[a-z]\w+|(?<=The field )\w+/g;
+/** A name with this sign needs the source text, where code-that-ran.ts has looked it up. */
+const TIMER_CALLBACK = '.>';
 const SETTING = /(?:Timeout|Interval|reconnect)Ms$|^snapshotBytes$|BytesMax$|^random$/;
 
 export function dutyInFailure({parts, tasks, ran}: FailedRun, evidence: Evidence): Duty {
@@ -44,7 +46,8 @@ export function dutyInFailure({parts, tasks, ran}: FailedRun, evidence: Evidence
   // A name such as '@sync' matches several functions. The one under "Code" goes first.
   const shown = holderOf(places[0] ?? '', functions);
   const named = names.flatMap(name => functions
-    .filter(one => matchesName(one, name) && isOfLab(one.file) && ranIn(one, ran))
+    .filter(one => (name.includes(TIMER_CALLBACK) ? one === shown : matchesName(one, name)))
+    .filter(one => isOfLab(one.file) && ranIn(one, ran))
     .sort((a, b) => Number(b === shown) - Number(a === shown)));
   const onStack = hasOrigin ? []
     : stack.flatMap(frame => holderOf(frame, functions) ?? []).filter(({file}) => isOfLab(file));

@@ -3,7 +3,9 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {definitionLine, findFieldReader} from '../../../harness/host/definition-line';
+import {
+  definitionLine, findFieldReader, findTimerCallback,
+} from '../../../harness/host/definition-line';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 
 const TEXT = `export class Reads {
@@ -55,11 +57,27 @@ describe('the line of a definition', () => {
   for (const [field, reader] of [
     ['timeoutMs', {name: 'ask', line: 14}], ['timer', {name: 'receive', line: 7}],
     ['turn', {name: 'next', line: 5}], ['pauseMs', undefined],
+    ['setTimeout', {name: 'ask', line: 14}],
   ] as const) {
     it(`that reads ${field} is ${reader?.line ?? 'not found'}`, () => {
       const client = path.join(folder, 'client.ts');
       fs.writeFileSync(client, CLIENT);
       expect(findFieldReader(client, field)).to.deep.equal(reader);
+    });
+  }
+
+  for (const [callback, line] of [
+    ['() => this.beat()', 3], ['() => { this.beat(); }', 3], ['this.beat.bind(this)', 3],
+    ['() => { this.beat(); this.count++; }', undefined],
+  ] as const) {
+    it(`that the timer callback ${callback} stands for is ${line ?? 'not found'}`, () => {
+      const timing = path.join(folder, 'timing.ts');
+      fs.writeFileSync(timing, [
+        'class Timing {', `  begin() { setInterval(${callback}, settings.intervalMs); }`,
+        '  private beat(): void {', '  }', '}',
+      ].join('\n'));
+      expect(findTimerCallback(timing, 'intervalMs')?.line).to.equal(line);
+      expect(findTimerCallback(timing, 'timeoutMs')).to.equal(undefined);
     });
   }
 });

@@ -39,6 +39,9 @@ const ROWS: readonly Row[] = [
     'leadershipBegan', /^Entry 1 has not been sent to S\d since t=\d{5}ms or earlier/],
   [6, 'read', 'reads.ts', ['this.queued.push({index, allow});', 'return allow(true);'],
     'read', /^S\d allowed the read at once, and none of its requests has carried a round/],
+  [6, 'read-many', 'reads.ts', ['this.confirming = this.queued;',
+    'this.confirming = this.round === 0 ? this.queued : [];'],
+  'entriesApplied', /An earlier read was answered at t=\d+ms\.$/],
   [7, 'stays', 'kv-client.ts', ['.then(() => undefined)', ' && Promise.resolve()'],
     'set', /^The set of C1 resolved at t=0ms, before any server had answered/],
   [7, 'speed', 'kv-server.ts',
@@ -100,7 +103,7 @@ const ROWS: readonly Row[] = [
     'snapshot', /That snapshot lacks the clientId "ann" of the retry/],
   [7, 'exact-snapshot', 'kv-server.ts',
     ['command === null ? null', 'command === null || !this.waiters.has(index) ? null'],
-    'apply', /as if it had left out the writes to that key for which it answered no client/],
+    'apply', /as if its store had missed the write at index \d+/],
   [7, 'exact-snapshot', 'kv-server.ts', [
     '    const outcome = command === null ?',
     '    if (this.isSnapshotDue()) this.saveSnapshot(index);\n' +

@@ -59,8 +59,8 @@ const LACKS_ONE = 'If nextIndex equals log.lastIndex, the follower lacks one ent
 const FREES_FIRST = 'Check the order too: is the follower marked as not busy before your code ' +
   'decides whether to send?';
 
-const NOTED_INDEX = 'If it compares nextIndex with a number that you noted when sending, is that ' +
-  'number the nextIndex before the answer?';
+const NOTED_INDEX = 'Does it compare the current nextIndex with the nextIndex that you noted ' +
+  'when sending?';
 
 const REPEAT_HINTS: Readonly<Record<Trigger, string>> = {
   'timer': 'A timer sent them again. Does your heartbeat timer use sendHeartbeat for a busy ' +
@@ -82,6 +82,8 @@ const RECEIVED = 'timing.resultsReceived';
 const BEGAN = 'timing.leadershipBegan';
 /** The callback of that timer may be a helper with any name. */
 const BEATING = 'timing.@sendHeartbeat';
+/** This name finds that callback even if it never calls sendHeartbeat. */
+const CALLBACK = 'timing.>heartbeatIntervalMs';
 /** The function that sends entries usually marks the follower as busy, too. */
 const SENDING = 'timing.@sendAppendEntries';
 
@@ -144,7 +146,7 @@ const WAIT_ADVICE: Readonly<Record<Wait, Advice>> = {
 
 /** In step 3 of lab 6 no follower is busy yet, so the first question does not use that word. */
 const NO_ENTRIES: Advice = {
-  why: UNSENT, functions: [BEGAN, APPENDED],
+  why: UNSENT, functions: [CALLBACK, BEGAN, APPENDED],
   hint: 'No request in this run carried entries. Does your heartbeat timer call ' +
     'server.sendAppendEntries, or only server.sendHeartbeat, which never carries any? From step ' +
     '4 of lab 6 on: does a follower count as busy before it was sent any entries?',
@@ -267,7 +269,7 @@ function repeatAdvice({cause, leader, follower, atMs, ms, steps}: Finding<Trigge
   const what = `sent ${follower} entries again after ${ms}ms, before their answer had arrived`;
   return {
     why: TOO_MUCH, hint: REPEAT_HINTS[cause],
-    functions: cause === 'timer' ? [BEATING, BEGAN]
+    functions: cause === 'timer' ? [CALLBACK, BEATING, BEGAN]
       : cause === 'its answer' ? [RECEIVED, SENDING] : [SENDERS[cause]],
     evidence: {who: leader, what, atMs}, hintSteps: steps,
   };
@@ -307,7 +309,7 @@ function silenceIn({silences: [silence]}: Sending): Advice | undefined {
   if (silence === undefined) return undefined;
   const {leader, follower, atMs} = silence;
   return {
-    why: UNHEARD, functions: [BEGAN],
+    why: UNHEARD, functions: [CALLBACK, BEGAN],
     hint: `Every request from ${leader} carried entries. Does your heartbeat timer send a busy ` +
       'follower server.sendHeartbeat, which carries none (step 4 of lab 6)?',
     evidence: {

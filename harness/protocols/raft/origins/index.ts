@@ -22,6 +22,7 @@ import {
 import {snapshotNotRestored, snapshotsInOneRole} from './missing-snapshot';
 import {missingTimer} from './missing-timer';
 import {missingVote} from './missing-vote';
+import {wrongFirstIndex} from './record-index';
 import {entriesBeforeSnapshot} from './record-order';
 import {replacedAlarm} from './replaced-alarm';
 import {logBesideSnapshot, refusedInRestore, stateWriter, wrongSnapshot} from './state-writers';
@@ -41,7 +42,7 @@ export function originOf(
 ): Origin | undefined {
   const {views, steps} = cluster;
   const written = wrongSnapshot(steps) ?? logBesideSnapshot(steps) ?? earlyOutcome(steps) ??
-    entriesBeforeSnapshot(parts, steps) ??
+    entriesBeforeSnapshot(parts, steps) ?? wrongFirstIndex(views, steps) ??
     lostInRestart(parts, views, steps) ?? stateWriter(parts, views, steps) ??
     snapshotNotRestored(steps) ?? snapshotsInOneRole(parts, views, steps) ??
     refusedInRestore(parts) ?? leftoverTimer(parts, steps) ?? earlyRetry(parts, steps) ??

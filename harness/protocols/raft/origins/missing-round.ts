@@ -214,21 +214,29 @@ interface WaitingRead {
   readonly atMs: number;
   /** No other read was waiting when it arrived. */
   readonly isAlone: boolean;
+  /** The last time at which an earlier read was answered while this one waited. */
+  readonly passedAtMs?: number;
 }
 
 function oldestWaitingRead(leader: string, steps: readonly Step[]): WaitingRead | undefined {
   const waiting = new Map<number, WaitingRead>();
+  let oldestAnswer: Step | undefined;
   for (const step of steps) {
     if (!('box' in step) || step.box !== leader) continue;
     if (step.kind === 'crash') waiting.clear();
-    if (step.kind === 'effect' && step.effect.kind === 'result') waiting.delete(step.effect.callId);
+    if (step.kind === 'effect' && step.effect.kind === 'result') {
+      const [oldest] = waiting.keys();
+      if (oldest === step.effect.callId) oldestAnswer = step;
+      waiting.delete(step.effect.callId);
+    }
     if (step.kind === 'input' && step.input.kind === 'call' && step.input.method === 'read') {
       const {sequence, atMs} = step;
       waiting.set(step.input.callId, {sequence, atMs, isAlone: waiting.size === 0});
     }
   }
   const [read] = waiting.values();
-  return read;
+  return read && oldestAnswer && oldestAnswer.sequence > read.sequence
+    ? {...read, passedAtMs: oldestAnswer.atMs} : read;
 }
 
 function roundNotBegun(
@@ -302,11 +310,15 @@ function notAllowed(
     };
   }
   const ownRound = roundOf(sent.find(one => isRequestOf(leader, one) && roundOf(one) > before));
+  const isPassedOver = read.passedAtMs !== undefined;
   return {
-    text: `${text} An entry of the leader's term had been applied before.`,
-    hint: `${overlookedAnswers(answers, ownRound, size)} Has read() stored this read, with the ` +
-      'right round and index?',
-    functions: ['reads.roundAnswered', 'reads.read'], steps: [deciding.sequence],
+    text: `${text} An entry of the leader's term had been applied before.` +
+      (isPassedOver ? ` An earlier read was answered at t=${read.passedAtMs}ms.` : ''),
+    hint: (isPassedOver ? 'When your code answers one read, does it keep those that must go on ' +
+      'waiting?' : overlookedAnswers(answers, ownRound, size)) +
+      ' Has read() stored this read, with the right round and index?',
+    functions: [...isPassedOver ? [ALLOWING] : [], 'reads.roundAnswered', 'reads.read'],
+    steps: [deciding.sequence],
   };
 }
 
