@@ -43,6 +43,10 @@ export class ClassMembers {
     return [...this.valuesByField.keys()];
   }
 
+  get timerFields(): readonly string[] {
+    return this.fields.filter(name => this.holdsTimer(name));
+  }
+
   get firstValues(): readonly AnyNode[] {
     return [...this.valuesByField.values()].filter(value => value !== undefined);
   }

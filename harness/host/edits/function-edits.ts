@@ -53,6 +53,11 @@ const MOVE_MAX = 3;
 const FILTERED_COUNT = /\.filter\(.*\)\.length$/s;
 const CLOCK_READING = /\bnow(?:Ms)?\b/;
 const TIME_SETTING = /(?:Timeout|Interval)Ms$/;
+/** These names are easily mixed up, and the type checker accepts both. */
+const TWIN_NAMES: ReadonlyMap<string, string> = new Map(([
+  ['nextIndex', 'matchIndex'], ['sendHeartbeat', 'sendAppendEntries'], ['shift', 'pop'],
+  ['push', 'unshift'], ['slice', 'splice'], ['some', 'every'],
+] as const).flatMap(([one, other]) => [[one, other], [other, one]]));
 const PLAIN_KINDS: readonly (string | undefined)[] = ['number', 'string', 'boolean', undefined];
 /** A value in these nodes is kept or handed on, so it may need to be a copy. */
 const KEEPS_VALUE = /^(?:AssignmentExpression|ReturnStatement|Property\w*|VariableDeclarator)$/;
@@ -72,6 +77,9 @@ export class FunctionEdits {
     for (const node of nodes.filter(one => probes.ranInAll(one))) {
       this.editSyntax(node);
       this.editValue(node);
+    }
+    for (const node of nodes.filter(({type}) => /^(?:Break|Return)/.test(type))) {
+      if (probes.mayHaveRun(node)) this.stayInLoop(node);
     }
     // The first values of fields are the constructor's work.
     const firstValues = nameOfTop(top) === 'constructor' ? file.classAround(top)?.firstValues : [];
@@ -93,6 +101,7 @@ export class FunctionEdits {
         return node.computed ? undefined : this.replaceField(node.object, node.property);
       case 'ExpressionStatement':
         this.keepResult(node.expression);
+        this.editTimerCall(node.expression);
         return this.add(node, ';', 'removal');
       case 'BlockStatement': return this.moveStatements(node.body);
       case 'IfStatement':
@@ -139,6 +148,27 @@ export class FunctionEdits {
       const kind = known.kindsByField.get(name);
       if (kind !== undefined && !kinds.has(kind)) continue;
       this.add(call, `this.${name} = ${file.source(call)}`, 'exchange', LIKELY_WEIGHT);
+    }
+  }
+
+  /** A new timer may not have been kept, or the wrong one may have been stopped. */
+  private editTimerCall(call: AnyNode): void {
+    const [, verb] = /^(set|clear)(?:Timeout|Interval)\(/.exec(this.file.source(call)) ?? [];
+    if (verb === undefined) return;
+    for (const field of this.file.classAround(call)?.timerFields ?? []) {
+      const text = verb === 'set' ? `this.${field} = ${this.file.countedSource(call)}`
+        : `clearTimeout(this.${field})`;
+      this.add(call, text, 'exchange', LIKELY_WEIGHT);
+    }
+  }
+
+  /** A loop may end where it was meant to skip one element. */
+  private stayInLoop(exit: AnyNode): void {
+    const outer = this.file.pathTo(exit)
+      .find(one => isFunction(one) || /^(?:For|While|Switch)/.test(one.type));
+    const isBare = /^\w+;$/.test(this.file.source(exit));
+    if (isBare && /^(?:For|While)/.test(outer?.type ?? '')) {
+      this.add(exit, 'continue;', 'exchange', LIKELY_WEIGHT);
     }
   }
 
@@ -260,6 +290,8 @@ export class FunctionEdits {
   private replaceField(object: AnyNode, field: AnyNode): void {
     const fields = this.probes.fieldsOf(object);
     const own = fields.get(mainName(field));
+    const twin = TWIN_NAMES.get(mainName(field));
+    if (twin !== undefined) this.add(field, twin, 'exchange', LIKELY_WEIGHT);
     if (!PLAIN_KINDS.includes(own)) return;
     const member = this.file.parentOf(field);
     const user = this.file.parentOf(member);

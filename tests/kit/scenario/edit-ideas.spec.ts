@@ -54,6 +54,33 @@ describe('a changed expression', () => {
   });
 });
 
+describe('a mix-up', () => {
+  const TIMER = ['timer;', 'other;', 'arm() { this.timer = setTimeout(() => 0); }'];
+  const FAKES = 'const setTimeout = () => 1, clearInterval = () => 1;';
+
+  it('may be one of two names with the same type', () => {
+    expect(linesOf('nextIndex', ['run(n) { const s = {matchIndex: {}}; return s.matchIndex[n]; }']))
+      .to.deep.equal([2]);
+    expect(linesOf('shift', ['run(n) { return [n].pop(); }'])).to.deep.equal([2]);
+  });
+
+  it('may stop the wrong timer, or not keep a new one', () => {
+    const run = (edit: string, body: string) =>
+      linesOf(edit, [`run(n) { ${FAKES}`, `${body} }`, ...TIMER]);
+    expect(run('clearTimeout(this.timer)', 'clearInterval(this.other);')).to.deep.equal([3]);
+    expect(run('this.timer = setTimeout(n)', 'setTimeout(n);')).to.deep.equal([3]);
+    expect(run('this.other = setTimeout(n)', 'setTimeout(n);')).to.deep.equal([]);
+  });
+
+  it('may end a loop that should skip one element', () => {
+    const run = (body: string) => linesOf('continue;', [`run(n) { for (const k of [n]) ${body} }`]);
+    expect(run('if (k > 0) break;')).to.deep.equal([2]);
+    expect(run('if (k > 0) return;')).to.deep.equal([2]);
+    expect(run('if (k > 0) return k;')).to.deep.equal([]);
+    expect(run('switch (k) { case 1: break; }')).to.deep.equal([]);
+  });
+});
+
 describe('a forgotten statement', () => {
   const PEER = 'private peer = {queue: [], bytes: 0, triedAt: -Infinity};';
 
