@@ -30,6 +30,7 @@ const LOOSE_END_TEXTS: Readonly<Record<LooseEnd['kind'], (name: string) => strin
 };
 /** A statement that works in two functions may belong to either, unless one has this chance. */
 const DECISIVE_CHANCE = 0.85;
+const WEAK_KINDS: readonly Candidate['edit']['kind'][] = ['reversal', 'insertion'];
 
 /** @param found the suspicion before any edit was tried. */
 export function conclusion(
@@ -48,15 +49,16 @@ export function conclusion(
     [...leading, ...repairs.map(({suspect}) => suspect), ...revised.suspects]
       .filter((one, n, all) => all.findIndex(other => isSame(other, one)) === n)
       .slice(0, SUSPECTS_MAX);
-  // Many reversed tests get one failure under its bound, or out of its loop.
-  const isWeak = evidence.failing.length === 1 && bestRepair?.edit.kind === 'reversal';
+  // Many reversed tests or added statements get one failure under its bound, or out of its loop.
+  const isSingle = evidence.failing.length === 1;
+  const isWeak = isSingle && WEAK_KINDS.some(kind => kind === bestRepair?.edit.kind);
   if (isOverruled && (isWeak || isBlamedByReport(first, evidence, bestRepair))) {
     return {...found, suspects: listed(first, best), isUnsure: true};
   }
   const worksElsewhere = bestRepair !== undefined &&
     repairs.some(one => one !== bestRepair && isSameStatement(one, bestRepair));
-  const isUnsure =
-    revised.isUnsure === true || worksElsewhere && chances[0]!.chance < DECISIVE_CHANCE;
+  const isUnsure = revised.isUnsure === true ||
+    worksElsewhere && (isWeak || chances[0]!.chance < DECISIVE_CHANCE);
   // In doubt, only an exchange gives a line. The other kinds too often point to correct code.
   const hasLine = !isUnsure && !worksElsewhere || bestRepair?.edit.kind === 'exchange';
   // If several repairs work and the best leaves a loose end, the report names that end instead.
