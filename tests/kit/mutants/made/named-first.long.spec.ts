@@ -12,7 +12,7 @@ import path from 'node:path';
 import {buildFolder} from '../../../../harness/host/folders.js';
 import {Watchdog} from '../../../../harness/host/watchdog';
 import {IS_FULL_SIZE, bySize} from '../../full-size';
-import {nameFirst} from './named-first';
+import {fixFirstInStep, nameFirst} from './named-first';
 import type {Named, Sample} from './named-first';
 
 /** A sample, and how many of its mutants have the right function in the first place today. */
@@ -62,6 +62,11 @@ describe('the function to fix first', () => {
       expect(found.length - misses.length, misses.join('\n')).to.be.at.least(rightMin);
     });
   }
+
+  it('is also found from the tests of a single step of the page.', async () => {
+    const [found] = await nameFirst(['unseen', '6', 1, 1], watchdog, fixFirstInStep);
+    expect(found).to.include({isNamed: true, rank: 0});
+  });
 });
 
 function writeTable(foundByRow: ReadonlyMap<string, readonly Named[]>): void {
