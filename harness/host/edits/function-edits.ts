@@ -55,8 +55,7 @@ const CLOCK_READING = /\bnow(?:Ms)?\b/;
 const TIME_SETTING = /(?:Timeout|Interval)Ms$/;
 /** These names are easily mixed up, and the type checker accepts both. */
 const TWIN_NAMES: ReadonlyMap<string, string> = new Map(([
-  ['nextIndex', 'matchIndex'], ['sendHeartbeat', 'sendAppendEntries'], ['shift', 'pop'],
-  ['push', 'unshift'], ['slice', 'splice'], ['some', 'every'],
+  ['nextIndex', 'matchIndex'], ['sendHeartbeat', 'sendAppendEntries'],
 ] as const).flatMap(([one, other]) => [[one, other], [other, one]]));
 const PLAIN_KINDS: readonly (string | undefined)[] = ['number', 'string', 'boolean', undefined];
 /** A value in these nodes is kept or handed on, so it may need to be a copy. */

@@ -61,7 +61,6 @@ describe('a mix-up', () => {
   it('may be one of two names with the same type', () => {
     expect(linesOf('nextIndex', ['run(n) { const s = {matchIndex: {}}; return s.matchIndex[n]; }']))
       .to.deep.equal([2]);
-    expect(linesOf('shift', ['run(n) { return [n].pop(); }'])).to.deep.equal([2]);
   });
 
   it('may stop the wrong timer, or not keep a new one', () => {
