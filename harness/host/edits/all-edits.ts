@@ -1,9 +1,10 @@
 /**
  * Lists all edits that might repair one function.
  *
- * Read next: function-edits.ts; condition-edits.ts; missing-statements.ts.
+ * Read next: function-edits.ts; common-slips.ts; condition-edits.ts; missing-statements.ts.
  */
 import type {AnyNode} from 'acorn';
+import {slipCorrections} from './common-slips';
 import {ConditionEdits} from './condition-edits';
 import {FunctionEdits} from './function-edits';
 import type {Edit} from './function-edits';
@@ -24,6 +25,7 @@ export function editsOf(
   top: AnyNode, {file, probes, failureWords, stuckLines}: EditSources,
 ): readonly Edit[] {
   return [
+    ...slipCorrections(top, file, probes),
     ...new FunctionEdits(top, file, probes).all,
     ...new ConditionEdits(top, file, probes, stuckLines).edits(),
     ...new MissingStatements(top, file, probes, failureWords).edits(),

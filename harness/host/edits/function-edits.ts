@@ -45,13 +45,13 @@ const OTHER_RANGES: Readonly<Record<string, readonly string[]>> = {
 /** A name has many alternatives and a count's first value has one, so that is more likely. */
 const LITERAL_WEIGHT = 2;
 /** Students make some mistakes often, such as `<` for `<=`, or a missing `await`. */
-const LIKELY_WEIGHT = 8;
+export const LIKELY_WEIGHT = 8;
 const RANGE_WEIGHT = 2;
 const COUNT_WEIGHT = 16;
 const BOUND_WEIGHT = 0.5;
 const MOVE_MAX = 3;
 const FILTERED_COUNT = /\.filter\(.*\)\.length$/s;
-const CLOCK_READING = /\bnow(?:Ms)?\b/;
+export const CLOCK_READING = /\bnow(?:Ms)?\b/;
 const TIME_SETTING = /(?:Timeout|Interval)Ms$/;
 /** These names are easily mixed up, and the type checker accepts both. */
 const TWIN_NAMES: ReadonlyMap<string, string> = new Map(([

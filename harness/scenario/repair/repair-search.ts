@@ -7,7 +7,7 @@
  * Read next: host/edits/all-edits.ts, which lists the edits; trial-tests.ts; revised-ranking.ts.
  */
 import {editsOf} from '../../host/edits/all-edits';
-import {EDIT_KINDS} from '../../host/edits/function-edits';
+import {EDIT_KINDS, LIKELY_WEIGHT} from '../../host/edits/function-edits';
 import type {Edit} from '../../host/edits/function-edits';
 import type {ParsedFile} from '../../host/edits/parsed-file';
 import {Probes} from '../../host/edits/probes';
@@ -63,6 +63,8 @@ const UNLISTED_WEIGHTS: Readonly<Partial<Record<Edit['kind'], number>>> = {
 const RIVAL_ODDS_MIN = 0.4;
 const LAST_RIVALS_MAX = 4;
 const FIRST_VALUE = /^ [01]$/;
+/** These repairs often make up for a mistake in another line of their function. */
+const ROUGH_KINDS: readonly Edit['kind'][] = ['move', 'insertion'];
 const REBUILDING_KINDS: readonly Edit['kind'][] = ['insertion', 'removal', 'clause'];
 
 /** Returns the edits that passed the sample of tests in trial-tests.ts, or else the blockers. */
@@ -108,7 +110,8 @@ export async function findRepairs(
 function withRepair(repairs: readonly Candidate[], repair: Candidate): Candidate[] {
   const known = repairs.find(({suspect}) => suspect === repair.suspect);
   const {line} = repair.edit;
-  const isElsewhere = known !== undefined && known.edit.line !== line && known.edit.kind !== 'move';
+  const isElsewhere = known !== undefined && known.edit.line !== line &&
+    !ROUGH_KINDS.includes(known.edit.kind);
   const kept = isElsewhere ? {...known, otherLine: line} : repair;
   return [...repairs.filter(one => one !== known), kept];
 }
@@ -141,10 +144,10 @@ function rivalsOf(
   // The opposite of a test is weak evidence, and another operator in its place would be strong.
   const better = repair.edit.kind !== 'reversal' ? [] : waiting.filter(({suspect, edit}) =>
     suspect === repair.suspect && edit.kind === 'exchange' && edit.at === repair.edit.at);
-  // Another order is weak evidence too, and a name that the failure mentions would be strong.
-  const names = repair.edit.kind !== 'move' ? [] : waiting.filter(({suspect, edit}) =>
+  // A rough repair gives way to a common slip, or to a name that the failure mentions.
+  const names = !ROUGH_KINDS.includes(repair.edit.kind) ? [] : waiting.filter(({suspect, edit}) =>
     suspect === repair.suspect && edit.kind === 'exchange' &&
-    failureWords.includes(edit.text.trim()));
+    (edit.weight >= LIKELY_WEIGHT || failureWords.includes(edit.text.trim())));
   // A number that is off by one can be corrected where it begins, or where it is used.
   const uses = !FIRST_VALUE.test(repair.edit.text) ? [] : waiting.filter(({suspect, edit}) =>
     suspect === repair.suspect && edit.kind === 'adjustment' && edit.line !== repair.edit.line);

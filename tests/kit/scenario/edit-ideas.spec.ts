@@ -80,6 +80,31 @@ describe('a mix-up', () => {
   });
 });
 
+describe('a common slip', () => {
+  const FIELDS = 'queue = [1, 2]; at = 0; bytes = 0; tried = new Map();';
+  const rows = [
+    ['if for while', `while (this.queue.length) { ${MARKS}.turn(); this.queue.shift(); }`,
+      'if (this.queue.length) this.queue.shift();',
+      'if (this.queue.length) this.queue.shift(); else n++;'],
+    ['slice for splice', 'this.queue.splice(0)', 'this.queue.slice(0);', 'this.queue.slice(1);'],
+    ['an inverted filter', '!(k)', '[n].filter(k => { return k; });', '[n].map(k => k);'],
+    ['a sum without brackets', '((n) + (1)) % (3)', 'n + 1 % 3;', 'n - 1 % 3;'],
+    ['a position that never wraps', 'this.at = (this.at + 1) % this.queue.length;',
+      'this.at += 1; this.queue[this.at];', 'this.at += 1; this.queue[n];'],
+    ['a time taken for a delay', 'this.at', 'Date.now() + this.at;', '1 + this.at;'],
+    ['0 for long ago', '-Infinity', 'this.tried.get(n) ?? 0; this.tried.set(n, Date.now());',
+      'this.tried.get(n) ?? 0; this.tried.set(n, n);'],
+    ['items counted as bytes', 'this.bytes += n.length;', 'this.queue.push(n); this.bytes++;',
+      'this.bytes++;'],
+  ] as const;
+  for (const [slip, edit, body, harmless] of rows) {
+    it(`may be ${slip}`, () => {
+      expect(linesOf(edit, [FIELDS, `run(n) { ${body} }`])).to.deep.equal([3]);
+      expect(linesOf(edit, [FIELDS, `run(n) { ${harmless} }`])).to.deep.equal([]);
+    });
+  }
+});
+
 describe('a forgotten statement', () => {
   const PEER = 'private peer = {queue: [], bytes: 0, triedAt: -Infinity};';
 

@@ -1,0 +1,112 @@
+/**
+ * Lists the edits that undo well-known slips in JavaScript, such as `if` for `while`.
+ *
+ * Each applies only to code that has the shape of its slip, so there are few, and they go first.
+ * Read next: function-edits.ts, whose edits apply to any expression.
+ */
+import type {AnyNode} from 'acorn';
+import {isFunction, isOwnMember, mainName, nodesIn} from '../function-facts';
+import {MARKS} from '../reach';
+import {CLOCK_READING, LIKELY_WEIGHT} from './function-edits';
+import type {Edit} from './function-edits';
+import type {ParsedFile} from './parsed-file';
+import type {Probes} from './probes';
+
+/** Returns the text that replaces a node, if the node may be this slip. */
+type Correction = (node: AnyNode, file: ParsedFile) => string | undefined;
+
+const CORRECTIONS: readonly Correction[] = [
+  loopOverQueue, drainedQueue, oppositeFilter, bracketedSum, wrappedPosition, absoluteTime,
+  earliestTime, summedLength,
+];
+
+export function slipCorrections(top: AnyNode, file: ParsedFile, probes: Probes): readonly Edit[] {
+  return nodesIn(top).flatMap(node => CORRECTIONS.flatMap(correct => correct(node, file) ?? [])
+    .filter(() => probes.mayHaveRun(node))
+    .map((text): Edit => ({
+      at: node.start, until: node.end, text: ` ${text}`, order: 0, line: file.lineOf(node),
+      kind: 'exchange', weight: LIKELY_WEIGHT,
+    })));
+}
+
+/** An `if` that takes from a queue may have to repeat. */
+function loopOverQueue(node: AnyNode, file: ParsedFile): string | undefined {
+  if (node.type !== 'IfStatement' || node.alternate != null) return undefined;
+  const test = file.source(node.test);
+  const queue = /[\w.]+(?=\.length\b)/.exec(test)?.[0];
+  const body = file.countedSource(node.consequent);
+  const takes = ['shift', 'splice'].some(method => body.includes(`${queue}.${method}(`));
+  return takes ? `while (${test}) { ${MARKS}.turn(); ${body} }` : undefined;
+}
+
+/** `slice` leaves the items in their list. */
+function drainedQueue(node: AnyNode, file: ParsedFile): string | undefined {
+  if (node.type !== 'CallExpression') return undefined;
+  const queue = /^\w+\.[\w.]+(?=\.slice\(0?\)$)/.exec(file.source(node))?.[0];
+  return queue && `${queue}.splice(0)`;
+}
+
+/** A filter may keep the items that it was meant to drop. */
+function oppositeFilter(node: AnyNode, file: ParsedFile): string | undefined {
+  if (!/^(?:Identifier|(?:Unary|Call|Member)Expression)$/.test(node.type)) return undefined;
+  const parent = file.parentOf(node);
+  const isResult = parent.type === 'ReturnStatement' || isFunction(parent) && parent.body === node;
+  if (!isResult) return undefined;
+  const call = file.parentOf(file.pathTo(node).find(isFunction)!);
+  return call.type === 'CallExpression' && mainName(call.callee) === 'filter'
+    ? `!(${file.countedSource(node)})` : undefined;
+}
+
+/** In `n + 1 % count`, the remainder is taken first. */
+function bracketedSum(node: AnyNode, file: ParsedFile): string | undefined {
+  if (node.type !== 'BinaryExpression' || node.operator !== '+') return undefined;
+  const {left, right} = node;
+  if (right.type !== 'BinaryExpression' || !/^[%/]$/.test(right.operator)) return undefined;
+  return `((${file.source(left)}) + (${file.source(right.left)})) ${right.operator} ` +
+    `(${file.source(right.right)})`;
+}
+
+/** A position in a list that only counts up runs off the end. */
+function wrappedPosition(node: AnyNode, file: ParsedFile): string | undefined {
+  const counter = incrementedField(node, file);
+  if (counter === undefined) return undefined;
+  const use = file.nodes.filter(one => one.type === 'MemberExpression')
+    .find(({computed, property}) => computed && file.source(property) === counter);
+  return use && `${counter} = (${counter} + 1) % ${file.source(use.object)}.length;`;
+}
+
+/** A time may have been taken for a delay, and added to the clock. */
+function absoluteTime(node: AnyNode, file: ParsedFile): string | undefined {
+  if (node.type !== 'BinaryExpression' || node.operator !== '+') return undefined;
+  const others = [node.left, node.right].map(side => file.source(side))
+    .filter(side => !CLOCK_READING.test(side));
+  return others.length === 1 && /(?:\bat|At)(?:Ms)?$/.test(others[0]!) ? others[0] : undefined;
+}
+
+/** A clock may begin at 0, so that number cannot stand for "long ago". */
+function earliestTime(node: AnyNode, file: ParsedFile): string | undefined {
+  if (node.type !== 'Literal' || node.value !== 0) return undefined;
+  const parent = file.parentOf(node);
+  const holder = parent.type === 'Property' ? parent.key
+    : parent.type === 'LogicalExpression' ? parent.left : undefined;
+  if (holder === undefined) return undefined;
+  const names = nodesIn(holder).filter(one => one === holder || isOwnMember(one)).map(mainName);
+  const clockWrites = file.nodes.filter(({type}) => type === 'ExpressionStatement')
+    .map(one => file.source(one)).filter(text => CLOCK_READING.test(text))
+    .map(text => /^[\w.]*\.(\w+)(?: =|\.set\()/.exec(text)?.[1]);
+  return names.some(name => clockWrites.includes(name)) ? '-Infinity' : undefined;
+}
+
+/** A count of bytes may count the items that are pushed beside it. */
+function summedLength(node: AnyNode, file: ParsedFile): string | undefined {
+  const counter = incrementedField(node, file);
+  if (counter === undefined || !/bytes|size/i.test(counter)) return undefined;
+  const item = /(?<=\.push\()\w+(?=\))/.exec(file.source(file.parentOf(node)))?.[0];
+  return item && `${counter} += ${item}.length;`;
+}
+
+/** Returns 'this.n' for a statement such as `this.n++`, `this.n += 1` or `this.n = this.n + 1`. */
+function incrementedField(node: AnyNode, file: ParsedFile): string | undefined {
+  return node.type !== 'ExpressionStatement' ? undefined
+    : /^(\w+\.\w+)(?:\+\+| \+= 1| = \1 \+ 1);$/.exec(file.source(node))?.[1];
+}
