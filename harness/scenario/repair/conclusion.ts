@@ -2,7 +2,7 @@
  * Says which function and which line the trial edits point to.
  *
  * Promises: the edit is never shown. It does not hide the function that the failure blames.
- * Read next: revised-ranking.ts; host/edits/class-members.ts, for loose ends.
+ * Read next: revised-ranking.ts; repair-strength.ts; host/edits/class-members.ts, for loose ends.
  */
 import type {LooseEnd} from '../../host/edits/class-members';
 import {isInsertion} from '../../host/edits/function-edits';
@@ -11,16 +11,14 @@ import {dutyInFailure} from '../blame/duties';
 import type {Evidence} from '../blame/evidence';
 import type {SourceFunction} from '../blame/functions';
 import {SUSPECTS_MAX, suspicionFromRanking} from '../blame/ranking';
-import type {Ranked, Suspicion} from '../blame/ranking';
+import type {Suspicion} from '../blame/ranking';
 import {protectedBy} from '../protection';
 import type {Candidate, RepairSearch} from './repair-search';
-import {isSameStatement, looseEndFactor, revisedRanking} from './revised-ranking';
+import {repairStrength} from './repair-strength';
+import type {RepairStrength, TrialResults} from './repair-strength';
+import {revisedRanking} from './revised-ranking';
 
-interface Trials extends Pick<RepairSearch, 'parsed'> {
-  /** The suspects before any edit was tried. */
-  readonly ranked: readonly Ranked[];
-  readonly repairs: readonly Candidate[];
-}
+type Trials = TrialResults & Pick<RepairSearch, 'parsed'>;
 
 const LOOSE_END_TEXTS: Readonly<Record<LooseEnd['kind'], (name: string) => string>> = {
   uncalled: name => `Nothing calls ${name}.`,
@@ -30,7 +28,7 @@ const LOOSE_END_TEXTS: Readonly<Record<LooseEnd['kind'], (name: string) => strin
 };
 /** A statement that works in two functions may belong to either, unless one has this chance. */
 const DECISIVE_CHANCE = 0.85;
-const WEAK_KINDS: readonly Candidate['edit']['kind'][] = ['reversal', 'insertion'];
+const INITIALIZERS_TEXT = 'That includes the initial values of the fields of its class.';
 
 /** @param found the suspicion before any edit was tried. */
 export function conclusion(
@@ -44,30 +42,32 @@ export function conclusion(
   const [best] = revised.suspects;
   if (best === undefined) return revised;
   const bestRepair = repairs.find(({suspect}) => suspect === best);
-  const isOverruled = first !== undefined && !isSame(first, best);
+  const {isWeak, worksElsewhere, isConfirmed, mayCompensate}: Partial<RepairStrength> =
+    bestRepair === undefined ? {} : repairStrength(bestRepair, evidence, {ranked, repairs});
   const listed = (...leading: readonly SourceFunction[]): readonly SourceFunction[] =>
     [...leading, ...repairs.map(({suspect}) => suspect), ...revised.suspects]
       .filter((one, n, all) => all.findIndex(other => isSame(other, one)) === n)
       .slice(0, SUSPECTS_MAX);
-  // Many reversed tests or added statements get one failure under its bound, or out of its loop.
-  const isSingle = evidence.failing.length === 1;
-  const isWeak = isSingle && WEAK_KINDS.some(kind => kind === bestRepair?.edit.kind);
+  const [blamed] = dutyInFailure(evidence.failing[0]!, evidence).named;
+  // A failure that almost any function can hide says more than its repairs do.
+  if (isWeak && repairs.length >= SUSPECTS_MAX && blamed !== undefined) {
+    return {suspects: listed(blamed, first ?? best), isUnsure: true};
+  }
+  const isOverruled = first !== undefined && !isSame(first, best);
   if (isOverruled && (isWeak || isBlamedByReport(first, evidence, bestRepair))) {
     return {...found, suspects: listed(first, best), isUnsure: true};
   }
-  const worksElsewhere = bestRepair !== undefined &&
-    repairs.some(one => one !== bestRepair && isSameStatement(one, bestRepair));
-  const isUnsure = revised.isUnsure === true ||
-    worksElsewhere && (isWeak || chances[0]!.chance < DECISIVE_CHANCE);
+  const isUnsure = !isConfirmed && (revised.isUnsure === true ||
+    worksElsewhere === true && (isWeak || chances[0]!.chance < DECISIVE_CHANCE));
   // In doubt, only an exchange gives a line. The other kinds too often point to correct code.
   const hasLine = !isUnsure && !worksElsewhere || bestRepair?.edit.kind === 'exchange';
-  // If several repairs work and the best leaves a loose end, the report names that end instead.
-  const leavesEnd = repairs.length > 1 && bestRepair && looseEndFactor(bestRepair) < 1;
-  const repair = hasLine && !leavesEnd ? bestRepair : undefined;
-  const remark = repair === undefined ? revised.remark ?? settingText(evidence)
-    : repairText(repair, repairs);
+  const remark = bestRepair !== undefined && hasLine && !mayCompensate
+    ? repairText(bestRepair, repairs) : revised.remark ?? settingText(evidence);
   const told = withLooseEnd({...revised, isUnsure, remark}, parsed(best.file));
-  return {...told, suspects: listed(best)};
+  return {
+    ...told, suspects: listed(best), isUnsure: !isConfirmed && told.isUnsure === true,
+    remark: told.remark ?? (best.name === 'constructor' ? INITIALIZERS_TEXT : undefined),
+  };
 }
 
 /**

@@ -36,13 +36,18 @@ const NEW_FIELD_FACTOR = 0.4;
 /** A loose end is rarely there by chance, so the true repair usually ties it up. */
 const TIED_END_FACTOR = 6;
 const OPEN_END_FACTOR = 0.2;
+/** The clues point to the reader of an empty field, so they say little about its missing writer. */
+const EMPTY_FIELD_EXPONENT = 0.4;
+/** A field that nothing assigns is rarely meant to be assigned by the function that reads it. */
+const READER_FACTOR = 0.1;
 /** An edit in a file that no failure holds responsible usually just makes up for the mistake. */
 const OTHER_FILE_FACTOR = 0.1;
 /** The clues can be wrong altogether, so each function gets this on top of its chance. */
 export const CHANCE_ADDED = 0.01;
 
 export function oddsAfterRepair({chance, edit, share}: Candidate): number {
-  return (chance + CHANCE_ADDED) * FACTORS_BY_KIND[edit.kind] *
+  const exponent = assignedField(edit) === undefined ? 1 : EMPTY_FIELD_EXPONENT;
+  return (chance + CHANCE_ADDED) ** exponent * FACTORS_BY_KIND[edit.kind] *
     (share / USUAL_SHARE) ** SHARE_EXPONENT;
 }
 
@@ -71,7 +76,24 @@ function placeFactor(repair: Candidate, repairs: readonly Candidate[]): number {
   const helpers = withCallees(repair.suspect.callees);
   return Math.min(1, ...others.map(one => VISITS_RATIO_MAX * visitsOf(one) / visitsOf(repair))) *
     (others.some(({suspect}) => helpers.has(suspect)) ? HELPER_FACTOR : 1) *
-    (!usesSameFields(repair) && others.some(usesSameFields) ? NEW_FIELD_FACTOR : 1);
+    fieldFactor(repair, others);
+}
+
+function fieldFactor(repair: Candidate, others: readonly Candidate[]): number {
+  const {kind, text} = repair.edit;
+  const field = assignedField(repair.edit);
+  if (field !== undefined) {
+    const isReader = ({suspect}: Candidate): boolean => suspect.words.has(field);
+    return isReader(repair) && !others.every(isReader) ? READER_FACTOR : 1;
+  }
+  // A timer is as often stopped far from the code that starts it.
+  if (kind === 'loose end' && /clear(?:Timeout|Interval)/.test(text)) return 1;
+  return !usesSameFields(repair) && others.some(usesSameFields) ? NEW_FIELD_FACTOR : 1;
+}
+
+/** Returns the empty field that an edit assigns. A counter is often read where it grows. */
+export function assignedField({kind, text}: Edit): string | undefined {
+  return kind === 'loose end' ? /^\s*\w+\.(\w+) = /.exec(text)?.[1] : undefined;
 }
 
 function usesSameFields({suspect, edit}: Candidate): boolean {

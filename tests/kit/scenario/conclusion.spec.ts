@@ -62,6 +62,22 @@ describe('the conclusion from trial edits', () => {
       undefined],
     ['puts an exchange before a cause', [['other', 'exchange']], {origins: ['help']}, 'other?',
       CHANGE],
+    ['lets a cause choose between the places of a statement',
+      [['help', 'insertion', reset(3)], ['answer', 'insertion', reset(3)]], {origins: ['answer']},
+      'answer', undefined],
+    ['lets the clues choose between the places that tie up a loose end',
+      [['help', 'loose end', {text: 'this.n++;'}], ['answer', 'loose end', {text: 'this.n++;'}]],
+      {origins: ['answer']}, 'answer', undefined],
+    ['gives no line for a reset that hides one failure', [['answer', 'insertion', reset(1)]],
+      {failures: 1}, 'answer', undefined],
+    ['gives no line for a reset in the function where the stack ends',
+      [['answer', 'insertion', reset(1)]], {stack: ['answer (a.ts:1)']}, 'answer', undefined],
+    ['gives the line of a guard that fixes one failure',
+      [['answer', 'insertion', {text: 'if (this.isOver) return;'}]], {failures: 1}, 'answer',
+      LINE('One more statement')],
+    ['follows a single failure that every function can hide',
+      ['help', 'other', 'answer'].map(name => [name, 'insertion', reset(1)]),
+      {failures: 1, stack: ['help (a.ts:2)']}, 'answer?', undefined],
   ];
   for (const [what, repairs, setting, ...expected] of rows) {
     it(what, () => {
@@ -107,6 +123,14 @@ describe('the conclusion from trial edits', () => {
       .to.deep.equal(['count?', 'Nothing ever puts a value into this.n.']);
     expect(concluded([], setting, lines.with(1, 'private n = 1;')))
       .to.deep.equal(['count', 'Nothing ever reads this.isOver.']);
+  });
+
+  it('says that a constructor stands for the initial values of fields too', () => {
+    const lines = [
+      'class Client {', 'constructor(n) { this.n = n; }', '}',
+      'function answer(n) { return new Client(n); }', 'globalThis.run = answer;',
+    ];
+    expect(concluded([], {origins: ['constructor']}, lines)[1]).to.include('initial values');
   });
 
   it('leaves a type error to decide if no edit works', () => {

@@ -44,6 +44,15 @@ describe('the better of two repairs', () => {
     expect(firstAfter('loose end', ['this.sent++;', 'this.sent++;'])).to.equal('count');
   });
 
+  it('is not in the reader of an empty field, if both assign it', () => {
+    expect(firstAfter('loose end', ['this.sent = 1;', 'this.sent = 1;'])).to.equal('check');
+  });
+
+  it('may stop a timer in a function that does not use it yet', () => {
+    const stop = 'clearTimeout(this.sent);';
+    expect(firstAfter('loose end', [stop, stop])).to.equal('check');
+  });
+
   it('is in a file that the failures hold responsible', () => {
     expect(firstAfter('exchange', ['this.limit++;', 'this.limit--;'], 'b.ts')).to.equal('count');
   });

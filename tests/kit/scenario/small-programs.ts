@@ -19,6 +19,7 @@ export interface FailureSetting {
   /** The functions that the failure's cause names. */
   readonly origins?: readonly string[] | undefined;
   readonly hint?: string;
+  readonly stack?: readonly string[];
   readonly typeErrors?: readonly TypeErrorPlace[] | undefined;
   /** The number of tests that fail in this way. */
   readonly failures?: number;
@@ -34,7 +35,9 @@ function compiled(lines: readonly string[]): string {
 /** Runs `answer(1)` as a test that fails and `answer(0)` as one that passes. */
 export function evidenceAgainst(
   lines: readonly string[],
-  {rule = 'few-effects', origins = [], hint = '', typeErrors = [], failures = 1}: FailureSetting,
+  {
+    rule = 'few-effects', origins = [], hint = '', stack = [], typeErrors = [], failures = 1,
+  }: FailureSetting,
 ): Evidence {
   const reach = new Reach();
   const context = vm.createContext({[MARKS]: reach.marks, disk: {sync: () => undefined}});
@@ -48,7 +51,9 @@ export function evidenceAgainst(
     functions: functionsOf(failed!.statements), passing: [new Set(passed!.ran)],
     failing: Array.from({length: failures}, () => ({
       ran: new Set(failed!.ran), ranLast: new Set(), group: '', tasks: ['answer'],
-      parts: {kind: 'contract', claim: '', rule, hint, origin: {functions: origins, text: ''}},
+      parts: {
+        kind: 'contract', claim: '', rule, hint, stack, origin: {functions: origins, text: ''},
+      },
     })),
     isOfLab: () => true, isOfPart: () => true, typeErrors,
   };
