@@ -104,7 +104,8 @@ function functionsThatRan({trace, isSubjects}: CodeOfRun): readonly string[] {
  */
 function codeOf(functions: readonly string[], modules: Modules): readonly string[] {
   const places = functions.flatMap(name => {
-    const [file = '', functionName = ''] = name.split('.');
+    const [file = '', ...path] = name.split('.');
+    const functionName = path.join('.');
     const source = modules[`#solution/${file}`];
     if (source === undefined || source.shownAs.startsWith('harness/')) return [];
     const find = FINDERS_BY_SIGN[functionName.charAt(0)];

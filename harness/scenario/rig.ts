@@ -124,9 +124,9 @@ export class Rig {
     if (parts.kind === 'kit') return parts;
     const origin = this.stage.originOf?.(parts) ?? parts.origin;
     if (origin === undefined) return parts;
-    const {hint, why, evidence} = origin;
+    const {hint, why, evidence, restated} = origin;
     return {
-      ...dropGuess(parts), origin,
+      ...dropGuess(parts), ...restated, origin,
       ...hint === undefined ? {} : {hint}, ...why === undefined ? {} : {why},
       ...evidence === undefined ? {} : {facts: [evidence, ...parts.facts ?? []]},
     };

@@ -4,11 +4,13 @@
  * No clock is read. Memory is what is left after a collection (harness/guests/long-life).
  * Read next: 06-reads.spec.ts.
  */
+import type {TwoReads} from '../../harness/guests/long-life/many-reads-guest';
 import type {GrownField} from '../../harness/guests/long-life/grown-field';
 import type {ReadCalls} from '../../harness/guests/long-life/many-reads-guest';
 import {LabFailure} from '../../harness/scenario';
 import type {Scene} from '../../harness/scenario';
 import type {Origin} from '../../harness/world/lab-failure';
+import type {FailureParts} from '../../harness/world/lab-failure';
 
 const BOX = 'a long-running server';
 /** The repeat is short, because a leader that keeps its reads gets slower with each one. */
@@ -114,8 +116,9 @@ export async function expectForgottenReads(scene: Pick<Scene, 'world' | 'addBox'
  * before it has been applied. @throws LabFailure
  */
 export async function expectWaitingRead(scene: Pick<Scene, 'world' | 'addBox'>): Promise<void> {
-  const answered = await liveLong(scene, {program: 'manyReads', name: 'waiting', given: {}});
-  const [early, late] = (answered ?? []) as readonly (number | undefined)[];
+  const found = await liveLong(scene, {program: 'manyReads', name: 'waiting', given: {}});
+  const reads = (found ?? {}) as Partial<TwoReads>;
+  const [early, late] = reads.answered ?? [];
   if (early === undefined || late === undefined || late === 2) return;
   throw new LabFailure({
     kind: 'progress', rule: 'reads-wait-side-by-side',
@@ -133,8 +136,27 @@ export async function expectWaitingRead(scene: Pick<Scene, 'world' | 'addBox'>):
         'whose read is forgotten waits for ever.',
     },
     code: [],
-    hint: 'When one read is allowed, what happens to those that must go on waiting? Who begins ' +
-      'the round for a read that came later?',
-    functions: ['reads.entriesApplied', 'reads.roundAnswered', 'reads.read'],
+    ...waitingReadAdvice(reads),
   });
+}
+
+function waitingReadAdvice(
+  {lacksRound, isDropped}: Partial<TwoReads>,
+): Pick<FailureParts, 'hint' | 'functions'> {
+  if (lacksRound === true) {
+    return {
+      hint: 'No round began after the second read had arrived. Does roundAnswered begin the next ' +
+        'round when the current one is confirmed? Is that read still stored then?',
+      functions: ['reads.roundAnswered', 'reads.read'],
+    };
+  }
+  return isDropped === true ? {
+    hint: 'The test then called leadershipEnded, and a read still got no answer. When your code ' +
+      'goes through the waiting reads, does it keep those that are not safe yet?',
+    functions: ['reads.@lastApplied', 'reads.roundAnswered', 'reads.read'],
+  } : {
+    hint: 'Does entriesApplied check every waiting read again? Which index and which round does ' +
+      'each wait for, and who begins that round?',
+    functions: ['reads.entriesApplied', 'reads.roundAnswered', 'reads.read'],
+  };
 }

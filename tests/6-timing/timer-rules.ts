@@ -11,6 +11,7 @@ import type {TimedCluster} from '../../harness/protocols/raft/cluster/timed-clus
 import type {RaftMessage, ServerId} from '../../harness/raft/messages';
 import {LabFailure} from '../../harness/scenario';
 import type {Because, Row, Scene} from '../../harness/scenario';
+import type {FailureParts} from '../../harness/world/lab-failure';
 import {Candidacies, SLACK_MS} from './candidacies';
 import type {Candidacy} from './candidacies';
 
@@ -33,9 +34,11 @@ export async function expectRule({cluster, again}: Scene, rule: TimerRule): Prom
     same.crash(...SILENT);
     const candidacies = new Candidacies(same);
     await same.runFor(undisturbed.atMs - 1);
+    const resets = same.view(SELF).state.electionTimerResets;
     await same.receive(SELF, OTHER, rule.message);
+    const wasReset = same.view(SELF).state.electionTimerResets > resets;
     const next = await candidacies.next(SELF);
-    expectInTime(same, {rule, undisturbed, next});
+    expectInTime(same, {rule, undisturbed, next, wasReset});
   });
 }
 
@@ -43,9 +46,12 @@ interface Observed {
   readonly rule: TimerRule;
   readonly undisturbed: Candidacy;
   readonly next: Candidacy;
+  /** The handler of the message called server.resetElectionTimer(). */
+  readonly wasReset: boolean;
 }
 
-function expectInTime(cluster: TimedCluster, {rule, undisturbed, next}: Observed): void {
+function expectInTime(cluster: TimedCluster, observed: Observed): void {
+  const {rule, undisturbed, next} = observed;
   const {electionTimeoutMs} = cluster.settings;
   const arrivedAtMs = undisturbed.atMs - 1;
   const isAfresh = next.atMs >= arrivedAtMs + electionTimeoutMs;
@@ -67,18 +73,37 @@ function expectInTime(cluster: TimedCluster, {rule, undisturbed, next}: Observed
       {who: SELF, what: 'would have stood without that message', atMs: undisturbed.atMs},
     ],
     why: rule.startsAfresh ? TOO_EARLY : TOO_LATE,
-    hint: rule.startsAfresh ? tooEarlyHint(undisturbed, next, electionTimeoutMs)
-      : 'What else resets the election timer, besides electionTimerReset()?',
-    functions: ['timing.electionTimerReset', HANDLED_BY[type] ?? ''],
+    ...adviceFor(observed, electionTimeoutMs),
   });
 }
 
+function adviceFor(
+  {rule, undisturbed, next, wasReset}: Observed, electionTimeoutMs: number,
+): Pick<FailureParts, 'hint' | 'functions'> {
+  const handler = HANDLED_BY[rule.message.type] ?? '';
+  if (!rule.startsAfresh) {
+    return {
+      hint: 'What else resets the election timer, besides electionTimerReset()?',
+      functions: ['timing.electionTimerReset', handler],
+    };
+  }
+  return wasReset ? {
+    hint: tooEarlyHint(undisturbed, next, electionTimeoutMs),
+    functions: ['timing.electionTimerReset', 'timing.start'],
+  } : {
+    hint: 'Nothing called server.resetElectionTimer() for this message. Which path does it take ' +
+      'through its handler?',
+    functions: [handler],
+  };
+}
+
 function tooEarlyHint(undisturbed: Candidacy, next: Candidacy, electionTimeoutMs: number): string {
-  const oldTimer = 'What happens to the running timer when electionTimerReset() is called? ' +
-    'Can it stop the timer that start() has set?';
+  const oldTimer = 'Does a reset stop the running timer? Is the handle of every timer stored, ' +
+    'also of the one that start() sets?';
   const range = 'Is each timeout at least server.settings.electionTimeoutMs?';
   if (undisturbed.atMs < electionTimeoutMs) return `The first timeout was too short too. ${range}`;
-  return next.atMs <= undisturbed.atMs + SLACK_MS ? oldTimer : `${range} ${oldTimer}`;
+  return next.atMs > undisturbed.atMs + SLACK_MS ? `${range} ${oldTimer}`
+    : `electionTimerReset() was called, but ${SELF} stood all the same. ${oldTimer}`;
 }
 
 /** 'term=4 lastLogIndex=1 lastLogTerm=1': who sent it is said already. */

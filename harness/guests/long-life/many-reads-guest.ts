@@ -19,11 +19,17 @@ import {answerLongCalls} from './long-work';
 export interface ReadCalls {
   /** Whether more than `bytesMost` are kept after so many answered reads; null if some are open. */
   readonly kept: {readonly reads: number; readonly bytesMost: number};
-  /**
-   * Two reads whose entries are applied one after the other: how many were answered by then, and
-   * in the end.
-   */
+  /** Two reads whose entries are applied one after the other. The answer is a TwoReads. */
   readonly waiting: object;
+}
+
+export interface TwoReads {
+  /** The number of answered reads after each entry. */
+  readonly answered: readonly number[];
+  /** No round began after the second read had arrived. */
+  readonly lacksRound?: boolean;
+  /** A read stayed open even when the leader stepped down. */
+  readonly isDropped?: boolean;
 }
 
 /** Reads that are asked for at one moment. */
@@ -113,11 +119,12 @@ function readsWorkload(progress: () => void): Workload & {readonly hasOpenReads:
   return {subject: leader.reads, work, hasOpenReads: () => open > 0};
 }
 
-async function answeredReads(): Promise<readonly number[]> {
+async function answeredReads(): Promise<TwoReads> {
   const leader = new Leader();
   const one = leader.commit();
   const first = leader.read();
   const other = leader.commit();
+  const heartbeatsBefore = leader.heartbeatCount;
   const second = leader.read();
   await leader.confirm();
   const answered: number[] = [];
@@ -126,7 +133,12 @@ async function answeredReads(): Promise<readonly number[]> {
     await leader.confirm();
     answered.push([first, second].filter(({answer}) => answer !== undefined).length);
   }
-  return answered;
+  if (answered.at(-1) === 2) return {answered};
+  const lacksRound = heartbeatsBefore > 0 && leader.heartbeatCount === heartbeatsBefore &&
+    leader.seenRounds === 1 && first.answer !== undefined;
+  const isDropped =
+    await leader.stepDown() && [first, second].some(({answer}) => answer === undefined);
+  return {answered, lacksRound, isDropped};
 }
 
 /** A leader of three whose followers agree with everything. */
@@ -138,6 +150,9 @@ class Leader {
     votesGranted: new Set(['S1', 'S2']),
   };
   readonly reads: Reads;
+  heartbeatCount = 0;
+  /** The number of different rounds that the followers have answered. */
+  seenRounds = 0;
   private answeredRound = 0;
 
   constructor() {
@@ -149,7 +164,7 @@ class Leader {
         return this.log.lastIndex;
       },
       startElection: () => undefined, sendRequestVote: () => undefined,
-      sendAppendEntries: () => undefined, sendHeartbeat: () => undefined,
+      sendAppendEntries: () => undefined, sendHeartbeat: () => { this.heartbeatCount++; },
       resetElectionTimer: () => undefined, log: () => undefined,
     };
     this.reads = new Reads(server);
@@ -183,9 +198,22 @@ class Leader {
     }
   }
 
+  /** False if leadershipEnded throws. Other tests judge that, and it may not be written yet. */
+  async stepDown(): Promise<boolean> {
+    this.state.role = 'follower';
+    try {
+      this.reads.leadershipEnded();
+    } catch {
+      return false;
+    }
+    for (let turn = 0; turn < TURNS; turn++) await null;
+    return true;
+  }
+
   answerHeartbeat(): void {
     const {reads} = this;
     const [first, second] = [reads.currentRound(), reads.currentRound()];
+    if (first !== this.answeredRound) this.seenRounds++;
     this.answeredRound = first;
     reads.roundAnswered('S2', first);
     reads.roundAnswered('S3', second);

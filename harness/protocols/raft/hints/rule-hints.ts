@@ -5,6 +5,7 @@
  * a restart, or a snapshot.
  * Read next: raft-run.ts.
  */
+import {lastInput} from '../../../scenario/advice';
 import type {Advice, FailedRun, HintTable} from '../../../scenario/advice';
 import {REJECTION_HINT, contractHint, thrownHint} from '../../../scenario/code-hints';
 import {bySituation, hasSnapshot} from './raft-run';
@@ -13,7 +14,7 @@ const RESTORED_LOG = 'Does restore let a later record replace the entries of ear
   'from that record\'s first index on?';
 const RESTORED_STATE = 'What does restore set besides currentTerm, votedFor and the log? A ' +
   'server starts as a follower, and only its snapshot counts as committed.';
-const RESTORES_RECORDS = 'Does restore handle an empty disk, and every kind of record that ' +
+const RESTORES_RECORDS = 'Does restore handle every kind of record that ' +
   'answer writes? Do both mean the same by each field, such as the index of the first entry or ' +
   'of the one before it? Does a later log record replace the entries from its first index on?';
 const RESTORES_SNAPSHOT = 'This server had rewritten its disk. Did rewrite get the snapshot, and ' +
@@ -163,9 +164,9 @@ export const RULE_HINTS: HintTable = {
       'should have changed it?',
   })(run),
   'survives-every-input': run => bySituation({
-    restart: hasRewritten(run) ? RESTORES_SNAPSHOT : RESTORES_RECORDS,
+    restart: hasRewritten(run) ? RESTORES_SNAPSHOT : restoreHint(run),
     ...run.parts.claim.includes('lastIncludedIndex') ? {snapshot: askedForDiscarded(run)} : {},
-    otherwise: isThrownInRestore(run) ? RESTORES_RECORDS : thrownHint(run),
+    otherwise: isThrownInRestore(run) ? restoreHint(run) : thrownHint(run),
   })(run),
   'keeps-the-contract': brokenContractHint,
   'handles-its-rejections': rejectionHint,
@@ -183,6 +184,18 @@ function rejectionHint({parts: {claim}}: FailedRun): string {
 }
 
 /** Some tests call restore directly, so their last input is not a start. */
+function restoreHint(run: FailedRun): string {
+  const input = lastInput(run);
+  if (input?.kind === 'boot' && input.disk.length === 0) {
+    return 'The disk was empty. Does restore expect at least one record?';
+  }
+  return run.parts.stack?.some(frame => frame.startsWith('RaftLog.appendEntries ')) === true
+    ? 'Is prevLogTerm the term of the entry at prevLogIndex, also if the record replaces ' +
+      'entries? Is prevLogIndex the index before the record\'s first entry? Does restore read ' +
+      'the fields that answer wrote?'
+    : RESTORES_RECORDS;
+}
+
 function isThrownInRestore({parts: {stack = []}}: FailedRun): boolean {
   return stack.some(frame => frame.startsWith('Persistence.restore '));
 }

@@ -188,7 +188,7 @@ export function trafficAdvice(run: FailedRaftRun): string | Advice {
   const {repeats, heartbeats, voteRequests} = sending;
   const countsRequests =
     run.parts.form?.startsWith('requests') === true || run.parts.rule === 'no-storm-of-messages';
-  const repeat = mostCommon(repeats, () => 1);
+  const repeat = mostCommon(ofNamedFollower(repeats, run), () => 1);
   const isRepeating = !countsRequests || repeats.length > REPEATS_SHARE * heartbeats.length;
   if (repeat !== undefined && isRepeating) {
     return unmarkedAdvice(repeat, repeats) ?? repeatAdvice(repeat);
@@ -204,7 +204,7 @@ export function trafficAdvice(run: FailedRaftRun): string | Advice {
       functions: ['timing.@sendRequestVote', 'timing.electionTimerReset'],
     };
   }
-  const heartbeat = mostCommon(heartbeats, () => 1);
+  const heartbeat = mostCommon(ofNamedFollower(heartbeats, run), () => 1);
   if (heartbeat === undefined) return HEARTBEAT_HINTS.timer;
   const {cause, leader, follower, atMs, steps} = heartbeat;
   const isAfterAnswer = SENDERS[cause] === RECEIVED;
@@ -327,6 +327,14 @@ function refusalIn({refusals: [refusal]}: Sending, run: FailedRaftRun): Advice |
     : 'How far does receiveAppendEntriesResults move nextIndex back after this refusal?';
   const what = `refused every request with prevLogIndex ${index} from ${leader} for ${ms}ms`;
   return {why: STUCK, hint, evidence: {who: follower, what, atMs}};
+}
+
+/** The findings about the follower that the claim names, or all if there are none. */
+function ofNamedFollower<Cause>(
+  findings: readonly Finding<Cause>[], {parts: {claim}}: FailedRaftRun,
+): readonly Finding<Cause>[] {
+  const named = findings.filter(({follower}) => claim.includes(follower));
+  return named.length > 0 ? named : findings;
 }
 
 /** The last finding of the cause that weighs most in all. */

@@ -57,7 +57,7 @@ export function originOf(
       (lab === ELECTION_LAB ? missingVote(parts, steps, cluster.size) : undefined);
   }
   const stuck = {...cluster, exchanges: new Exchanges(steps)};
-  return missingRefusal(parts, views, steps) ?? missingLink(stuck) ??
+  return missingRefusal(parts, views, steps) ?? missingLink(parts, stuck) ??
     roundsAsText(parts, steps) ?? lastLink(parts, stuck);
 }
 

@@ -30,7 +30,8 @@ const READ_HINT = 'Does restore read the fields of that record that answer wrote
 const NO_VOTE_HINT = 'A record without a vote replaces the vote of an earlier term. Does restore ' +
   'set votedFor from every record that has a term, even if the vote is null?';
 const REPLACING_HINT = 'That record replaces older entries. Does restore drop them, from the ' +
-  'record\'s first index on? If it calls log.appendEntries, does that return true?';
+  'record\'s first index on? log.appendEntries returns false and changes nothing, unless ' +
+  'prevLogTerm is the term of the entry at prevLogIndex.';
 
 interface Lost {
   /** 'currentTerm 3'. */
@@ -49,12 +50,13 @@ interface Lost {
 }
 
 export function lostInRestart(
-  {rule}: FailureParts, views: readonly ServerView[], steps: readonly Step[],
+  parts: FailureParts, views: readonly ServerView[], steps: readonly Step[],
 ): Origin | undefined {
   if (views.every(({incarnation}) => incarnation === 0)) return undefined;
+  const {rule} = parts;
   const turns = turnsOf(steps);
   const boots = turns.filter(({input}) => input.kind === 'boot' && input.incarnation > 0);
-  const unset = boots.map(undefinedField).find(origin => origin !== undefined);
+  const unset = boots.map(one => undefinedField(one, parts)).find(origin => origin !== undefined);
   const boot = boots.at(-1);
   const view = views.find(({id}) => id === boot?.box);
   if (unset !== undefined || !boot || !view) return unset;
@@ -123,17 +125,30 @@ function gapOnDisk(owed: readonly Turn[], boot: Turn): Origin | undefined {
 }
 
 /** The first report after a boot has every field, except one that is undefined. */
-function undefinedField({box, atMs, input, effects}: Turn): Origin | undefined {
+function undefinedField(
+  {box, atMs, input, effects}: Turn, parts: FailureParts,
+): Origin | undefined {
   const report = effects.find(one => one.kind === 'changed');
   const field = report && FIELDS.find(name => !(name in (fieldsOf(report.fields) ?? {})));
   if (field === undefined || input.kind !== 'boot') return undefined;
   const record = input.disk.findLast(one => /vote/i.test(one)) ?? input.disk.at(-1);
+  // The checks and the table take a missing field for its initial value.
+  const {claim, facts = []} = parts;
+  const booted = facts.find(one =>
+    one.who === box && one.atMs === atMs && one.what.startsWith(`booted with ${field} `));
+  const unset = `with ${field} undefined`;
+  const isTerm = field === 'currentTerm';
   return {
     text: `At t=${atMs}ms, restore set the ${field} of ${box} to undefined.` +
-      (record === undefined ? '' : ` The disk had ${cut(record, RECORD_LENGTH_MAX, '…')}.`),
+      (record === undefined ? '' : ` The disk had ${cut(record, RECORD_LENGTH_MAX, '…')}.`) +
+      (booted && isTerm ? ' The table shows 0 for undefined.' : ''),
+    restated: booted === undefined ? {} : {
+      claim: claim.replace(isTerm ? 'in term 0' : 'with votedFor null', unset),
+      facts: facts.map(one => (one === booted ? {...one, what: `booted ${unset}`} : one)),
+    },
     hint: `Which field of a record does restore read for ${field}? Does answer write it under ` +
       'that name?',
-    functions: ['persistence.restore'],
+    functions: ['persistence.restore', 'persistence.answer'],
   };
 }
 
@@ -343,7 +358,18 @@ function notSaved(
     ...origin,
     text: `${got} No record that answer wrote then has it. ` +
       `${written.length === 1 ? 'The only' : 'The last'} one was ${shown}.`,
-    hint: `Does answer save all that changes.${change} reports, also when something else has ` +
-      'changed in the same input?',
+    hint: unsavedHint(turn, change),
   };
+}
+
+function unsavedHint(turn: Turn, change: Lost['change']): string {
+  const written = turn.effects.flatMap(recordsOf);
+  const added = storedEntries([turn]).map(describeEntry);
+  if (change === 'log' && added.some(({isIn}) => written.some(isIn))) {
+    return `That input added ${added.length} entries, and answer saved only some. Does it save ` +
+      'every entry from changes.log.from on?';
+  }
+  const hasBoth = added.length > 0 && FIELDS.some(field => field in reported(turn, 'fields'));
+  return `Does answer save all that changes.${change} reports` +
+    (hasBoth ? ', also when something else has changed in the same input?' : '?');
 }

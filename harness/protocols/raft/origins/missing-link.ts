@@ -7,7 +7,7 @@
  * time to send it. Servers that are down, cut off or played by the test are never the cause.
  * Read next: exchanges.ts; missing-answer.ts, for the last link.
  */
-import type {Origin} from '../../../world/lab-failure';
+import type {FailureParts, Origin} from '../../../world/lab-failure';
 import {fieldsOf} from '../../../world/notation';
 import type {Step} from '../../../world/trace';
 import {counted} from '../../../world/text-layout';
@@ -47,12 +47,15 @@ const BEATING = 'timing.@sendHeartbeat';
 const SENDING = ['timing.entriesAppended', 'timing.resultsReceived', HEARTBEATS];
 
 /** Undefined if nobody leads, or if every link holds. */
-export function missingLink(cluster: StuckCluster): Origin | undefined {
+export function missingLink({facts}: FailureParts, cluster: StuckCluster): Origin | undefined {
   const [leader] = cluster.views.filter(({state}) => state.role === 'leader')
     .sort((a, b) => b.state.currentTerm - a.state.currentTerm);
   if (leader === undefined) return undefined;
   const followers = cluster.views.filter(({id, state}) => id !== leader.id &&
     state.currentTerm <= leader.state.currentTerm && !cluster.exchanges.isBlocked(leader.id, id));
+  // The cause stays with the follower that the first fact is about.
+  const isNamed = ({id}: ServerView): boolean => facts?.[0]?.what.includes(id) === true;
+  followers.sort((a, b) => Number(isNamed(b)) - Number(isNamed(a)));
   return [
     ...followers.map(follower => notStored(leader, follower, cluster)),
     notCommitted(leader, followers, cluster),

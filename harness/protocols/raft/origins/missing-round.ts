@@ -22,6 +22,8 @@ const OF_ALLOWED_READS: ReadonlySet<RuleId | undefined> =
 const RECENT_ROUNDS = 4;
 /** The function that allows reads has to look at lastApplied, whatever its name. */
 const ALLOWING = 'reads.@lastApplied';
+/** The function that looks for a majority needs the size of the cluster. */
+const COUNTING = 'reads.@servers.length';
 /** The function that begins a round usually sends its heartbeats. */
 const BEGINNING = 'reads.@sendHeartbeat';
 
@@ -44,9 +46,9 @@ export function uncommittedOwnEntry(
   return ownIndex <= commitIndex ? undefined : {
     text: `${id} allowed the read with commitIndex ${commitIndex}. The first entry of its term ` +
       `is at index ${ownIndex}, and the read did not wait for it.`,
-    hint: 'On a new leader, the commitIndex at the arrival of a read is too low. Where does your ' +
-      'code make a read wait until the first entry of the term is applied?',
-    functions: ['reads.read', ALLOWING],
+    hint: 'Where does your code make a read wait until that entry is applied, and not only in ' +
+      'the log? On a new leader, the commitIndex at the arrival of a read is too low.',
+    functions: ['reads.@currentTerm', 'reads.read', ALLOWING],
   };
 }
 
@@ -83,9 +85,20 @@ export function earlierRound({rule}: FailureParts, steps: readonly Step[]): Orig
   const begun = sent.find(one => isRequestOf(read.box, one) && roundOf(one) === round);
   if (round === 0 || begun === undefined || begun.sequence > read.sequence) return undefined;
   if (answers.some(one => roundOf(one) > round)) return undefined;
+  const text = `${read.box} allowed the read when ${answer.from} answered round ${round}. That ` +
+    `round began at t=${begun.atMs}ms, before the read arrived.`;
+  const next = sent.find(one => isRequestOf(read.box, one) && roundOf(one) > round &&
+    read.sequence < one.sequence && one.sequence < answer.sequence);
+  if (next !== undefined) {
+    return {
+      text: `${text} Round ${roundOf(next)} had begun since, but had no answer yet.`,
+      hint: 'Only a round that begins after a read can confirm it. Does roundAnswered use the ' +
+        'round that it is given, or the current one? Which round does the read wait for?',
+      functions: ['reads.roundAnswered', 'reads.read'], steps: [begun.sequence],
+    };
+  }
   return {
-    text: `${read.box} allowed the read when ${answer.from} answered round ${round}. That round ` +
-      `began at t=${begun.atMs}ms, before the read arrived.`,
+    text,
     hint: 'Only a round that begins after a read can confirm it. Which round does read make it ' +
       'wait for? Does roundAnswered compare each answer with that round?',
     functions: ['reads.read', 'reads.roundAnswered'], steps: [begun.sequence],
@@ -173,33 +186,38 @@ export function missingRound({rule}: FailureParts, cluster: StuckCluster): Origi
 
 /** Undefined unless a read waits at a server that did not lead all the time. */
 export function missingRefusal(
-  {rule}: FailureParts, views: readonly ServerView[], steps: readonly Step[],
+  {rule, claim}: FailureParts, views: readonly ServerView[], steps: readonly Step[],
 ): Origin | undefined {
   if (!OF_WAITING_READS.has(rule)) return undefined;
-  return views.map(({id}) => notRefused(id, steps)).find(origin => origin !== undefined);
+  return views.map(({id}) => notRefused(id, steps, claim)).find(origin => origin !== undefined);
 }
 
-function notRefused(server: string, steps: readonly Step[]): Origin | undefined {
+function notRefused(server: string, steps: readonly Step[], claim: string): Origin | undefined {
   const read = oldestWaitingRead(server, steps);
   if (read === undefined) return undefined;
   const roles = steps.filter(step => reportedRole(step, server) !== undefined);
   const before = roles.findLast(({sequence}) => sequence < read.sequence);
   const end = roles.find(({sequence}) => sequence > read.sequence);
   const role = before ? reportedRole(before, server) : undefined;
+  // The check sees only the end of the run, when the server may lead again.
+  const unanswered = `${server} never answered the read of t=${read.atMs}ms`;
+  const dueAt = (moment: string): Pick<Origin, 'restated'> => !claim.startsWith(unanswered) ? {}
+    : {restated: {claim: `${unanswered} — it had to refuse it when it ${moment}.`}};
   if (role === 'follower' || role === 'candidate') {
     return {
       text: `${server} was a ${role} when the read arrived at t=${read.atMs}ms, and did not ` +
         'refuse it.',
       hint: 'Does read() check the role first, and resolve to false at once?',
-      functions: ['reads.read'], steps: [read.sequence],
+      functions: ['reads.read'], steps: [read.sequence], ...dueAt('was asked'),
     };
   }
   if (role !== 'leader' || !end) return undefined;
   return {
     text: `${server} stepped down at t=${end.atMs}ms, and did not refuse the read that had been ` +
       `waiting since t=${read.atMs}ms.`,
-    hint: 'Where do reads wait, and does leadershipEnded resolve each of them to false?',
-    functions: ['reads.leadershipEnded'], steps: [end.sequence],
+    hint: 'Where do reads wait, and does leadershipEnded resolve each of them to false? Can a ' +
+      'read be removed before that, without an answer?',
+    functions: ['reads.leadershipEnded'], steps: [end.sequence], ...dueAt('stepped down'),
   };
 }
 
@@ -250,16 +268,17 @@ function roundNotBegun(
   if (since.length === 0 || since.some(one => roundOf(one) !== before)) return undefined;
   const text = `${leader} was asked for a read at t=${read.atMs}ms, and began no round for it. ` +
     `Its requests still carry ${before === 0 ? 'no round' : `round ${before}`}.`;
-  const confirmers = new Set(exchanges.arrived
-    .filter(one => isAnswerTo(leader, one) && one.sequence < read.sequence)
-    .filter(one => roundOf(one) === before && 'term' in one.message &&
-      one.message.term === state.currentTerm)
-    .map(({from}) => from));
-  if (read.isAlone && before > 0 && 2 * (confirmers.size + 1) <= size) {
+  const answers = exchanges.arrived.filter(one => isAnswerTo(leader, one) &&
+    roundOf(one) === before && 'term' in one.message && one.message.term === state.currentTerm);
+  const earlier = answers.filter(one => one.sequence < read.sequence);
+  if (read.isAlone && before > 0 && 2 * withLeader(earlier) <= size) {
+    const underWay = `Does your code treat round ${before} as still under way?`;
     return {
       text: `${text} When the read arrived, no majority had answered that round in this term.`,
-      hint: `Does your code treat round ${before} as still under way? Then who begins the next ` +
-        'round when a majority has answered it?',
+      hint: 2 * withLeader(answers) <= size
+        ? `${underWay} Then who begins the next round when a majority has answered it?`
+        : 'A majority has answered it since. Does roundAnswered begin the next round then? ' +
+          underWay,
       functions: ['reads.roundAnswered', 'reads.read'],
     };
   }
@@ -277,6 +296,12 @@ function roundNotBegun(
 
 const MAJORITY_ONLY = 'Not every follower has answered. Is a majority enough for your code, and ' +
   'does the leader count itself?';
+
+const STORED = 'Is the read still stored, with the right round and index?';
+const PASSED_OVER: Pick<Origin, 'hint' | 'functions'> = {
+  hint: `When your code answers one read, does it keep those that must go on waiting? ${STORED}`,
+  functions: [ALLOWING, 'reads.roundAnswered', 'reads.read'],
+};
 
 /** Undefined unless a waiting read has all that it needs. The last thing to come was overlooked. */
 function notAllowed(
@@ -299,13 +324,13 @@ function notAllowed(
   const applied = steps.find(step => step.kind === 'effect' && step.box === leader &&
     step.effect.kind === 'apply' && step.effect.index === ownIndex);
   if (applied !== undefined && applied.sequence > deciding.sequence) {
-    const majority = new Set(answers.map(({from}) => from)).size + 1 === size ? ''
-      : ` ${MAJORITY_ONLY}`;
+    const majority = withLeader(answers) === size ? '' : ` ${MAJORITY_ONLY}`;
     return {
       text: `${text} After that, ${leader} applied the first entry of its term.`,
       hint: 'The read was safe from then on. Does entriesApplied look at the reads that are ' +
         `confirmed, and compare lastApplied with the right index?${majority}`,
-      functions: ['reads.entriesApplied', 'reads.roundAnswered', 'reads.read', ALLOWING],
+      functions: ['reads.entriesApplied', ...majority === '' ? [] : [COUNTING],
+        'reads.roundAnswered', 'reads.read', ALLOWING],
       steps: [deciding.sequence, applied.sequence],
     };
   }
@@ -314,26 +339,37 @@ function notAllowed(
   return {
     text: `${text} An entry of the leader's term had been applied before.` +
       (isPassedOver ? ` An earlier read was answered at t=${read.passedAtMs}ms.` : ''),
-    hint: (isPassedOver ? 'When your code answers one read, does it keep those that must go on ' +
-      'waiting?' : overlookedAnswers(answers, ownRound, size)) +
-      ' Has read() stored this read, with the right round and index?',
-    functions: [...isPassedOver ? [ALLOWING] : [], 'reads.roundAnswered', 'reads.read'],
+    ...isPassedOver ? PASSED_OVER : overlookedAnswers(answers, ownRound, size),
     steps: [deciding.sequence],
   };
 }
 
 /** @param ownRound the first round that began after the read had arrived. */
-function overlookedAnswers(answers: readonly Passage[], ownRound: number, size: number): string {
-  const withLeader = (some: readonly Passage[]): number =>
-    new Set(some.map(({from}) => from)).size + 1;
+function overlookedAnswers(
+  answers: readonly Passage[], ownRound: number, size: number,
+): Pick<Origin, 'hint' | 'functions'> {
+  const functions = ['reads.roundAnswered', 'reads.read'];
   if (2 * withLeader(answers.filter(one => roundOf(one) === ownRound)) <= size) {
-    return `No majority answered round ${ownRound} itself. Does an answer to a later round ` +
-      'confirm the read as well?';
+    return {
+      hint: `No majority answered round ${ownRound} itself. Does an answer to a later round ` +
+        `confirm the read as well? ${STORED}`,
+      functions,
+    };
   }
-  return withLeader(answers) < size
-    ? `${MAJORITY_ONLY} Does roundAnswered then allow the reads at once?`
-    : 'Nothing else was missing then. Does roundAnswered note each answer, and allow the reads ' +
-      'at once?';
+  return withLeader(answers) < size ? {
+    hint: `${MAJORITY_ONLY} Does roundAnswered then allow the reads at once? ${STORED}`,
+    functions: [COUNTING, ...functions],
+  } : {
+    hint: 'Nothing else was missing then. Is the read still stored, with the right round and ' +
+      'index, or does your code drop reads that are not safe yet? Does roundAnswered note each ' +
+      'answer, and allow the reads at once?',
+    functions: [ALLOWING, ...functions],
+  };
+}
+
+/** The number of servers that gave these answers, plus their leader. */
+function withLeader(answers: readonly Passage[]): number {
+  return new Set(answers.map(({from}) => from)).size + 1;
 }
 
 function isRequestOf(leader: string, {from, message}: Passage): boolean {

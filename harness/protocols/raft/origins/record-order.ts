@@ -6,8 +6,9 @@
  * with no entries. The cause names both functions, because either can be changed to fit the other.
  * Read next: lost-in-restart.ts.
  */
-import type {FailureParts, Origin} from '../../../world/lab-failure';
+import type {Fact, FailureParts, Origin} from '../../../world/lab-failure';
 import {fieldsOf} from '../../../world/notation';
+import {cut} from '../../../world/text-layout';
 import type {Step} from '../../../world/trace';
 import {snapshotsIn} from './state-writers';
 import {turnsOf} from './turns';
@@ -16,6 +17,7 @@ import type {Turn} from './turns';
 const ENTRY = /\{"term":\d+,"command":/;
 /** The record of the log has an empty list if the snapshot covers every entry. */
 const EMPTY_LIST = /\[\]/;
+const RECORD_LENGTH_MAX = 72;
 
 /** The last rewrite before a restart that has gone wrong. */
 interface Rewrite {
@@ -47,8 +49,16 @@ export function entriesBeforeSnapshot(
     hint: 'The log can take that record only after resetTo, which also removes all entries. ' +
       'Does restore read the records in order? Then give rewrite the snapshot first.',
     functions: ['persistence.@rewrite', 'persistence.restore'],
-    steps: rewrite.steps,
+    steps: rewrite.steps, restated: {facts: withRecords(parts, records, [entries, snapshot])},
   };
+}
+
+/** The facts list the records at these positions, instead of the last ones of the disk. */
+function withRecords(
+  {facts = []}: FailureParts, records: readonly string[], positions: readonly number[],
+): readonly Fact[] {
+  return [...facts.filter(({who}) => who !== 'disk'), ...positions.map(n =>
+    ({who: 'disk', what: `record ${n + 1}: ${cut(records[n]!, RECORD_LENGTH_MAX)}`}))];
 }
 
 function rewriteBeforeBoot({rule}: FailureParts, turns: readonly Turn[]): Rewrite | undefined {

@@ -1,0 +1,117 @@
+/**
+ * The texts of a failure in labs 6, 7a and 7b agree with each other, and with what the run showed.
+ *
+ * Read next: origins.spec.ts.
+ */
+import {expect} from 'chai';
+import {InProcessHost} from '../../../harness/host/in-process-host';
+import {findLab} from '../../../harness/scenario/labs';
+import {registry} from '../../../harness/scenario/registry';
+import {resultOf} from '../../../harness/scenario/results';
+import type {FailureParts} from '../../../harness/world/lab-failure';
+import {compileAll, layOver} from '../mutants/lay-over';
+import {mutantsOf} from '../mutants/mutants-of';
+
+type Edit = readonly [find: string, replace: string];
+type Row = readonly [
+  mistake: string, scenario: string, file: string, edits: readonly Edit[], says: RegExp,
+];
+
+const NO_LEADER: Edit = ['2 * (followers + 1)', '2 * followers'];
+const NO_NEXT_ROUND: Edit = ['if (this.queued.length > 0) this.beginRound();', ''];
+const DROPS_WAITING: Edit = ['if (allowed.length === 0) return;', 'this.confirmed = [];'];
+const LAST_TERM: readonly Edit[] = [
+  ['entries.length = record.from - firstIndex;',
+    'state.log.appendEntries(record.from - 1, state.log.lastTerm, record.entries);'],
+  ['for (const entry of record.entries) entries.push(entry);', ''],
+];
+
+const ROWS: readonly Row[] = [
+  ['the old timer runs on', 'timer-1', 'timing', [['this.electionTimer = setT', 'setT']],
+    /^Hint electionTimerReset\(\) was called, but .*\nCode electionTimerReset start$/m],
+  ['a vote resets no timer', 'timer-5', 'election',
+    [['export function handleRequestVote(', `export function handleRequestVote(server, request) {
+      return vote({...server, resetElectionTimer() {}}, request); } function vote(`]],
+    /^Hint Nothing called server.resetElectionTimer.*\nCode handleRequestVote$/m],
+  ['one entry makes nobody busy', 'burst', 'timing', [['firstIndex <= log', 'firstIndex < log']],
+    /for follower (S\d) .*\nS\d sent \1 entries again/],
+  ['a follower stays busy', 'lost', 'timing',
+    [['Date.now() - conversation.sentAtMs', 'conversation.sentAtMs - Date.now()']],
+    /sent (S\d) entries, got no answer[^]*last sent to \1/],
+  ['the leader is not counted', 'read-no-writes', 'reads', [NO_LEADER],
+    /count itself.*still stored.*\nCode concludeRound/],
+  ['a new leader is not counted', 'read-new-leader', 'reads', [NO_LEADER],
+    /count itself.*\nCode entriesApplied concludeRound/],
+  ['an answer counts for the current round', 'read-old-answer', 'reads',
+    [['Math.max(round,', 'Math.max(this.round,']],
+    /Round 2 had begun since.*\nHint .* the round that it is given.*\nCode roundAnswered/],
+  ['the first entry only has to be in the log', 'read-new-leader', 'reads', [
+    ['state.commitIndex, this.firstIndexOfTerm', 'state.commitIndex'],
+    ['allowed.length === 0', 'this.server.state.log.lastTerm !== this.server.state.currentTerm'],
+  ], /and not only in the log.*\nCode entriesApplied/],
+  ['no second round begins', 'read-waits-on', 'reads', [NO_NEXT_ROUND],
+    /^Hint No round began after the second read.*\nCode roundAnswered/m],
+  ['the round of an earlier term is never followed', 'read-no-writes', 'reads',
+    [['if (this.confirming.length === 0) this.b', 'if (this.round === 0) this.b']],
+    /^Hint A majority has answered it since\. Does roundAnswered begin/m],
+  ['waiting reads are dropped', 'read-waits-on', 'reads', [DROPS_WAITING],
+    /^Hint The test then called leadershipEnded.*\nCode entriesApplied/m],
+  ['a read waits for one entry too many', 'read-waits-on', 'reads',
+    [['index <= lastApplied', 'index < lastApplied'], ['index > lastA', 'index >= lastA']],
+    /^Hint Does entriesApplied check every waiting read/m],
+  ['confirmed reads are dropped', 'read', 'reads', [['this.confirmed.push(read)', '']],
+    /^Hint Nothing else was missing then. Is the read still stored.*\nCode entriesApplied/m],
+  ['no read is refused', 'read-follower', 'reads', [['allow(false)', '']],
+    /t=\d+ms — it had to refuse it when it stepped down\.[^]*removed before that/],
+  ['a follower keeps a read', 'random-three', 'reads',
+    [['Promise.resolve(false)', 'new Promise(() => {})']], /had to refuse it when it was asked/],
+  ['entries alone are not saved', 'restored-10', 'persistence',
+    [['log as LogRecord & Json', 'vote ? log : this.vote()']], /changes\.log reports\?$/m],
+  ['prevLogTerm is refused', 'restored-12', 'persistence', LAST_TERM,
+    /^Hint .*returns false.*prevLogTerm/m],
+  ['prevLogTerm makes the log throw', 'restored-15', 'persistence', LAST_TERM,
+    /^Hint Is prevLogTerm the term/m],
+  ['a record is misread', 'restored-2', 'persistence', [['= record.votedFor', '= record.a.b']],
+    /^Hint Does restore handle every kind/m],
+  ['an empty disk is misread', 'restored-1', 'persistence',
+    [['let firstIndex = 1', 'let firstIndex = this.disk.records[0].from']],
+    /^Hint The disk was empty/m],
+  ['the term is undefined', 'restored-2', 'persistence', [['= record.currentTerm', '= record.t']],
+    /back with currentTerm undefined[^]*booted with currentTerm undefined[^]*table shows 0/],
+  ['the vote is undefined', 'restored-2', 'persistence', [['= record.votedFor', '= record.v']],
+    /with votedFor undefined, though[^]*booted with votedFor undefined/],
+  ['only the last entry is saved', 'restored-8', 'persistence', [['log as LogRecord & Json',
+    '{from: this.server.state.log.lastIndex, entries: log.entries.slice(-1)}']],
+  /^Hint That input added 3 entries, and answer saved only some/m],
+  ['the entries precede the snapshot', 'replaced-behind', 'persistence',
+    [...LAST_TERM, ['state.log.lastTerm,', 'state.log.termAt(record.from - 1),'],
+      ['records.push({from,', 'records.unshift({from,']],
+    /disk record 1: .*\ndisk record 3: .*\nCause .* in record 1, .* in record 3/],
+];
+
+function textOf({claim, facts = [], origin, hint, places = []}: FailureParts): string {
+  return [
+    claim, ...facts.map(({who, what}) => `${who} ${what}`), `Cause ${origin?.text}`,
+    `Hint ${hint}`, `Code ${places.map(place => place.split(' ')[0]).join(' ')}`,
+  ].join('\n');
+}
+
+describe('a failure of timing or of the disk', () => {
+  const host = new InProcessHost();
+  const mutants = ROWS.flatMap(([mistake, scenario, file, edits, says], n) =>
+    mutantsOf(file === 'persistence' ? 7 : 6, `${file}.ts`, {
+      [`timing-and-disk-${n}`]: {mistake, edits, caughtBy: [scenario], says},
+    }));
+  before(() => compileAll(mutants));
+  after(() => host.close());
+
+  for (const mutant of mutants) {
+    it(`follows the run if ${mutant.mistake}`, async () => {
+      const definition = registry.find(findLab(String(mutant.lab)), mutant.caughtBy[0]!);
+      const {shown} = await resultOf(definition, {subject: layOver(mutant), host, explain: false});
+      const text = textOf(shown.failure!.parts);
+
+      expect(text, text).to.match(mutant.says);
+    });
+  }
+});
