@@ -17,7 +17,7 @@ type Correction = (node: AnyNode, file: ParsedFile) => string | undefined;
 
 const CORRECTIONS: readonly Correction[] = [
   loopOverQueue, drainedQueue, oppositeFilter, bracketedSum, wrappedPosition, absoluteTime,
-  earliestTime, summedLength,
+  earliestTime, summedLength, numericSort, secondBound,
 ];
 
 export function slipCorrections(top: AnyNode, file: ParsedFile, probes: Probes): readonly Edit[] {
@@ -103,6 +103,21 @@ function summedLength(node: AnyNode, file: ParsedFile): string | undefined {
   if (counter === undefined || !/bytes|size/i.test(counter)) return undefined;
   const item = /(?<=\.push\()\w+(?=\))/.exec(file.source(file.parentOf(node)))?.[0];
   return item && `${counter} += ${item}.length;`;
+}
+
+/** Without a comparator, `sort` puts 10 before 9. */
+function numericSort(node: AnyNode, file: ParsedFile): string | undefined {
+  const isPlainSort = node.type === 'CallExpression' && node.arguments.length === 0 &&
+    /^(?:sort|toSorted)$/.test(mainName(node.callee));
+  return isPlainSort ? `${file.countedSource(node.callee)}((a, b) => a - b)` : undefined;
+}
+
+/** A field that nothing reads may be a second bound of a comparison. */
+function secondBound(node: AnyNode, file: ParsedFile): string | undefined {
+  if (node.type !== 'BinaryExpression' || !/^[<>]=$/.test(node.operator)) return undefined;
+  const unread = file.classAround(node)?.looseEnds.find(({kind}) => kind === 'unread');
+  const greater = node.operator === '>=' ? node.left : node.right;
+  return unread && `(${file.source(node)} && ${file.source(greater)} >= this.${unread.name})`;
 }
 
 /** Returns 'this.n' for a statement such as `this.n++`, `this.n += 1` or `this.n = this.n + 1`. */

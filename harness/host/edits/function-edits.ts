@@ -301,7 +301,10 @@ export class FunctionEdits {
       if (isTarget && this.file.classAround(object)?.isConstant(name) === true) continue;
       const isAlike = PLAIN_KINDS.includes(kind) && (kind ?? own) === (own ?? kind);
       const isOtherSetting = [name, mainName(field)].every(one => TIME_SETTING.test(one));
-      const weight = isOtherSetting || this.unread.includes(`this.${name}`) ? LIKELY_WEIGHT : 1;
+      const tiesEnd = isTarget ? this.file.looseEndsAround(object)
+        .some(end => end.kind === 'unfilled' && end.name === name)
+        : this.unread.includes(`this.${name}`);
+      const weight = isOtherSetting || tiesEnd ? LIKELY_WEIGHT : 1;
       if (isAlike && name !== mainName(field)) this.add(field, name, 'exchange', weight);
     }
   }

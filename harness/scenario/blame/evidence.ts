@@ -39,12 +39,12 @@ export interface Evidence {
 /**
  * @param name 'restore', or with its file 'persistence.restore'. 'kv-client.@requestTimeoutMs'
  * matches each function of that file that uses the word, and 'driver.=sync' each that compares with
- * the string.
+ * the string. 'reads.@servers.length' needs both words.
  */
 export function matchesName({name: own, file, words}: SourceFunction, name: string): boolean {
-  const [first, second] = name.split('.');
+  const [first, second, ...members] = name.split('.');
   if (second === undefined) return own === first;
-  return file.endsWith(`/${first}.ts`) &&
+  return file.endsWith(`/${first}.ts`) && members.every(member => words.has(member)) &&
     (/^[@=]/.test(second) ? words.has(second.replace('@', '')) : own === second);
 }
 

@@ -96,6 +96,10 @@ describe('a common slip', () => {
       'this.tried.get(n) ?? 0; this.tried.set(n, n);'],
     ['items counted as bytes', 'this.bytes += n.length;', 'this.queue.push(n); this.bytes++;',
       'this.bytes++;'],
+    ['a sort without a comparator', '[n].sort((a, b) => a - b)', '[n].sort();',
+      '[n].sort(Math.max);'],
+    ['a bound that is stored and forgotten', '(1 <= n && n >= this.at)',
+      'this.at = n; return 1 <= n;', 'return 1 <= n;'],
   ] as const;
   for (const [slip, edit, body, harmless] of rows) {
     it(`may be ${slip}`, () => {
