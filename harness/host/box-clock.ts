@@ -15,7 +15,7 @@ import type {Callback, Timer} from './timer-list';
 const STORM_LENGTH = 1_000;
 /** More timers than these, with several tickers among them, have piled up. */
 const PILE_MIN = 8;
-const DELAY_MOST_MS = 2 ** 31 - 1;
+export const DELAY_MOST_MS = 2 ** 31 - 1;
 
 export class TimerStorm extends Error {
   override readonly name = 'TimerStorm';
@@ -58,6 +58,8 @@ class BoxTimer {
 
 export class BoxClock {
   nowMs = 0;
+  /** Gets the delay of each new timer, as the program passed it. */
+  delayListener: ((delayMs: number) => void) | undefined;
   readonly chains = new TimerChains();
   readonly tickers = new OldTickers();
   private readonly pending = new TimerList();
@@ -107,6 +109,7 @@ export class BoxClock {
   }
 
   setInterval(callback: Callback, delayMs: number, ...values: unknown[]): object {
+    this.delayListener?.(delayMs);
     const everyMs = isDelay(delayMs) ? delayMs : 1;
     const {nowMs} = this;
     const timer = this.pending.set(callback, values, {nowMs, delayMs: everyMs, isRepeated: true});
@@ -125,6 +128,7 @@ export class BoxClock {
     values: unknown[],
   ): object {
     this.noticeChain(delayMs);
+    this.delayListener?.(delayMs);
     const afterMs = isDelay(delayMs) ? delayMs : leastMs;
     const timer = this.pending.set(callback, values, {nowMs: this.nowMs, delayMs: afterMs});
     return this.handle(timer, delayMs);

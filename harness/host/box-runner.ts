@@ -290,6 +290,7 @@ export class BoxRunner implements GuardedBox {
       incarnation: input.incarnation,
       isLenient: this.spec.isLenient === true,
       now: () => this.clock.nowMs,
+      watchDelays: listener => { this.clock.delayListener = listener; },
       random: () => this.random(),
       send: (to, message) => emit({kind: 'send', to, message: toWire(message, 'message')}),
       append: given => {

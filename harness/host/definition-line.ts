@@ -47,9 +47,10 @@ export function findStringTester(file: string, text: string): FunctionPlace | un
   return findFirstUser(file, new RegExp(`(?:[=!]=|\\bcase) *['"]${text}['"]`));
 }
 
-/** Finds the method that a timer calls, if this word is in its delay and it does nothing else. */
+/** Finds the first method that a timer calls, if this word is in its delay and it only calls. */
 export function findTimerCallback(file: string, delayWord: string): FunctionPlace | undefined {
-  const callback = '(?:\\(\\) =>[\\s{]*)?this\\.(\\w+)(?:\\(\\)|\\.bind\\(this\\))[;\\s}]*';
+  const callback = '(?:\\(\\) =>[\\s{]*)?this\\.(\\w+)(?:\\(\\)|\\.bind\\(this\\))' +
+    '(?:;\\s*this\\.\\w+\\(\\))*[;\\s}]*';
   const timer = new RegExp(`set(?:Interval|Timeout)\\(\\s*${callback},[^;]*\\b${delayWord}\\b`);
   const [, name] = timer.exec(fs.readFileSync(file, 'utf8')) ?? [];
   return name === undefined ? undefined

@@ -33,6 +33,8 @@ export interface GuestContext<
   readonly isLenient?: boolean;
   /** This box's time in ms, as traces count it: from 0. The program's own `Date` is a real one. */
   now(): number;
+  /** Reports the delay of each new timer of this box, as the program passed it. */
+  watchDelays?(listener: (delayMs: number) => void): void;
   /** Seeded from (seed, box, incarnation): uniform in [0, 1). */
   random(): number;
 

@@ -96,7 +96,7 @@ export function expectStoredAtMost(
         what: lastIncludedIndex === 0 ? 'has taken no snapshot'
           : `its last snapshot ends at index ${lastIncludedIndex}`,
       }],
-      why: SNAPSHOT_BOUND, functions: ['kv-server.apply'],
+      why: SNAPSHOT_BOUND, functions: ['kv-server.@snapshotBytes', 'kv-server.apply'],
     });
   }
 }

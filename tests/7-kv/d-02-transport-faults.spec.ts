@@ -10,8 +10,8 @@ import {message} from '../2-network/frame-stream';
 import {whyLeftOpen, whyNotWritten} from './d-connection-causes';
 import {lastFacts, PARTS, TransportStory, words} from './d-transport';
 import {
-  ARRIVES, BOUNDED, CLOSED, OPENS, REACHED_AGAIN, SNAPSHOTS_TOO, SNAPSHOTS_TAKEN, THROWN_AWAY,
-  WRITES_AGAIN,
+  ARRIVES, BOUNDED, BOUNDED_WHILE_OPENING, CLOSED, OPENS, REACHED_AGAIN, SNAPSHOTS_TOO,
+  SNAPSHOTS_TAKEN, THROWN_AWAY, WRITES_AGAIN,
 } from './d-transport-rules';
 import {expectForgottenConnections} from './long-life';
 import {messagesIn} from './d-frames';
@@ -123,7 +123,8 @@ lab('7d', 'runtime', () => {
       }
       await story.pass(40);
 
-      await expectBounded(story, 'S2', queuedBytesMax + MESSAGE_BYTES, THROWN_AWAY);
+      await expectBounded(story, 'S2', queuedBytesMax + MESSAGE_BYTES,
+        manners.accepts === 'refuses' ? THROWN_AWAY : BOUNDED_WHILE_OPENING);
     });
 
     scenario('a server that was restarted is heard and reached on new connections', {
@@ -249,6 +250,7 @@ lab('7d', 'runtime', () => {
       await story.expectNo('S1', came.includes(snapshot) ? undefined : {
         rule: SNAPSHOTS_TOO, what: 'S1 never sent a message longer than queuedBytesMax',
         facts: [{who: 'the message', what: `${snapshot.length + 6} bytes with its frame`}],
+        origin: story.whyNotWritten('S1', 'S2', 'before'),
       });
       await expectOnWire(story, 'S2', ['before', snapshot]);
 

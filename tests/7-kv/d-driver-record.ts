@@ -12,17 +12,24 @@ import {isDeepStrictEqual} from 'node:util';
 import {
   DEAD_DISK, DISK_ORDER, IN_ORDER, LEAVES_ONCE, LEAVING_ORDER, NONE_LOST, ONE_AT_A_TIME,
   PASSED_OVER, REWRITE_ORDER, REWRITTEN_FIRST, RANG_TWICE, RINGS, SAFE_FIRST, STALE_TIMER, STARTED,
-  STOPPED, SYNC_NOT_BEGUN, SYNC_TOO_OLD, TAKEN_ONCE,
+  STOPPED, SWITCHED_OFF, SYNC_NOT_BEGUN, SYNC_TOO_OLD, TAKEN_ONCE,
 } from './d-driver-rules';
-import {explainLostInput, isIdle} from './d-missing-input';
-import {findMissingWrite, findSkippedRecord, isWrite, writesCovered} from './d-missing-link';
+import {
+  explainAfterFailure, explainAfterStop, explainChanged, explainLeftBehind, explainOvertaken,
+  explainRepeated, isLeaving,
+} from './d-leaving-causes';
+import type {Leaving} from './d-leaving-causes';
+import {explainLostInput, explainWaitingInput, isIdle} from './d-missing-input';
+import {
+  findIgnoredWrite, findMissingWrite, findSkippedRecord, isWrite, writesCovered,
+} from './d-missing-link';
 import type {Write} from './d-missing-link';
 import type {Finding, Rule} from './d-rule';
 import {effectWords, eventWords, leavingWords} from './d-words';
 
 type Kind = DriverEvent['kind'];
 type Event<K extends Kind> = Extract<DriverEvent, {readonly kind: K}>;
-type Leaving = Event<'send' | 'answer'>;
+type Broken = readonly [rule: Rule, what: string, origin?: Origin | undefined];
 
 const FACTS = 9;
 
@@ -101,10 +108,18 @@ export class DriverRecord {
 
   /** Finds the reason why the next message or answer has not left. */
   whyWaiting(): Origin | undefined {
-    return findMissingWrite(this.events, this.needsOf()[this.leaving().length] ?? 0);
+    const left = this.leaving().length;
+    const [effect, needed = 0] = [this.wantedOut()[left], this.needsOf()[left]];
+    return findMissingWrite(this.events, needed) ??
+      (effect && explainLeftBehind(this.events, {effect, needed}));
   }
 
-  whyLost(position: number): Origin | undefined {
+  whyNotTaken(position: number): Origin | undefined {
+    const {events, given, arrivalsAtMs} = this;
+    return this.whyLost(position) ?? explainWaitingInput(events, {given, arrivalsAtMs, position});
+  }
+
+  private whyLost(position: number): Origin | undefined {
     const {events, given, arrivalsAtMs} = this;
     return explainLostInput(events, {given, arrivalsAtMs, position});
   }
@@ -128,6 +143,7 @@ export class DriverRecord {
         ? [TAKEN_ONCE, `The machine was given "${event.name}" again`]
         : [IN_ORDER, `The machine was given "${event.name}" when "${due}" was next`];
     });
+    if (finding?.rule === TAKEN_ONCE) return {...finding, origin: this.whyCalledTwice(finding)};
     const due = this.given[taken - 1];
     if (finding?.rule !== IN_ORDER || this.steps().some(({name}) => name === due)) return finding;
     if (!isIdle(this.events)) return {...finding, rule: PASSED_OVER};
@@ -136,6 +152,15 @@ export class DriverRecord {
       rule: NONE_LOST, what: `The machine was never given "${due}", although it took later inputs`,
       facts: finding.facts, origin,
     };
+  }
+
+  /** A call from within an answer has no time of arrival. It is made again if the answer is. */
+  private whyCalledTwice({event = 0}: Finding): Origin | undefined {
+    const {what, origin, rule, event: repeated = Infinity} = this.leavingOrder() ?? {};
+    const isOfAnswer = rule === LEAVES_ONCE && this.events[repeated]?.kind === 'answer' &&
+      repeated < event && this.given.length > this.arrivalsAtMs.length;
+    return !isOfAnswer || origin === undefined ? undefined
+      : {...origin, text: `${what}, and the test makes its next call from within each answer.`};
   }
 
   private diskOrder(): Finding | undefined {
@@ -149,7 +174,8 @@ export class DriverRecord {
       if (count > 0) return undefined;
       const due = next === undefined ? 'nothing was' : `${effectWords(next)} was`;
       const rule = [event.kind, next?.kind].includes('rewrite') ? REWRITE_ORDER : DISK_ORDER;
-      return [rule, `The driver did ${effectWords(event)} when ${due} next`];
+      const what = `The driver did ${effectWords(event)} when ${due} next`;
+      return [rule, what, findIgnoredWrite(this.events)];
     });
   }
 
@@ -160,17 +186,23 @@ export class DriverRecord {
   private leavingOrder(): Finding | undefined {
     const wanted = this.wantedOut();
     let left = 0;
-    return this.first(event => {
+    return this.first((event, n) => {
       if (!isLeaving(event)) return undefined;
       const next = wanted[left++];
       if (next !== undefined && isThis(event, next)) return undefined;
       const position = wanted.findLastIndex(effect => isThis(event, effect));
-      if (position !== -1 && position < left) {
-        return [LEAVES_ONCE, `The driver ${leavingWords(event)} a second time`];
+      const did = `The driver ${leavingWords(event)}`;
+      if (position === -1) {
+        return [LEAVING_ORDER, `${did}, but not as the machine asked`, explainChanged(event)];
       }
-      return [LEAVING_ORDER, next === undefined
-        ? `The driver ${leavingWords(event)} although nothing more was to leave`
-        : `The driver ${leavingWords(event)} when it was the turn of ${effectWords(next)}`];
+      if (next === undefined || position < left) {
+        const first = this.events.indexOf(this.leaving()[position]!);
+        return [LEAVES_ONCE, `${did} a second time`, explainRepeated(this.events, [first, n])];
+      }
+      const needs = this.needsOf();
+      const due = {effect: next, needed: needs[left - 1]!, neededByLater: needs[position]!};
+      const origin = explainOvertaken(this.events, n, due);
+      return [LEAVING_ORDER, `${did} when it was the turn of ${effectWords(next)}`, origin];
     });
   }
 
@@ -202,7 +234,7 @@ export class DriverRecord {
     });
     const hasBegun = [...begun.values()].some(covered => covered >= needed);
     const isOfSync = finding?.rule === SAFE_FIRST && wanted[needed - 1]?.kind === 'append';
-    if (!isOfSync) return finding;
+    if (!isOfSync) return finding && {...finding, origin: findIgnoredWrite(this.events)};
     const leaving = finding.event ?? 0;
     const skipped = findSkippedRecord(this.events.slice(0, leaving), needed);
     if (skipped !== undefined) {
@@ -252,17 +284,19 @@ export class DriverRecord {
 
   /** Nothing happens before start(), and nothing leaves after a failed sync or after stop(). */
   private outsideItsLife(): Finding | undefined {
+    const {events} = this;
     let hasStarted = false;
     let hasFailed = false;
     let isStopped = false;
-    return this.first(event => {
+    return this.first((event, n) => {
       hasStarted ||= event.kind === 'start';
       if (!hasStarted) return [STARTED, `The machine was given "${nameOf(event)}" before start()`];
       hasFailed ||= event.kind === 'sync failed';
       isStopped ||= event.kind === 'stop';
       if (isLeaving(event)) {
-        if (isStopped) return [STOPPED, `The driver ${leavingWords(event)} after stop()`];
-        if (hasFailed) return [DEAD_DISK, `The driver ${leavingWords(event)} after a failed sync`];
+        const after = (end: string): string => `The driver ${leavingWords(event)} after ${end}`;
+        if (isStopped) return [STOPPED, after('stop()'), explainAfterStop(events, n)];
+        if (hasFailed) return [DEAD_DISK, after('a failed sync'), explainAfterFailure(events, n)];
       }
       if (event.kind === 'failed' && isStopped) {
         return [STOPPED, 'The driver called failed() after stop()'];
@@ -280,7 +314,11 @@ export class DriverRecord {
       for (const effect of event.kind === 'stepped' ? event.effects : []) {
         if (effect.kind !== 'arm') continue;
         const wasDue = alarmAtMs !== null && alarmAtMs <= event.atMs * this.clockRate;
-        origin = !wasDue ? undefined : {
+        const switchedOff = effect.atMs !== null ? undefined : {
+          ...SWITCHED_OFF,
+          text: `"${nameOf(event)}" had switched the alarm off at t=${event.atMs}ms.`,
+        };
+        origin = !wasDue ? switchedOff : {
           ...STALE_TIMER,
           text: `The alarm for ${alarmAtMs}ms was due, but "${nameOf(event)}" ` +
             `${effect.atMs === null ? 'cleared' : 'replaced'} it before the timer had its turn.`,
@@ -305,11 +343,13 @@ export class DriverRecord {
   }
 
   private first(
-    judge: (event: DriverEvent) => readonly [rule: Rule, what: string] | undefined,
+    judge: (event: DriverEvent, n: number) => Broken | undefined,
   ): Finding | undefined {
     for (const [n, event] of this.events.entries()) {
-      const broken = judge(event);
-      if (broken !== undefined) return this.found(...broken, n);
+      const broken = judge(event, n);
+      if (broken === undefined) continue;
+      const [rule, what, origin] = broken;
+      return {...this.found(rule, what, n), origin};
     }
     return undefined;
   }
@@ -317,10 +357,6 @@ export class DriverRecord {
 
 function nameOf(event: DriverEvent): string {
   return 'name' in event ? event.name : event.kind;
-}
-
-function isLeaving(event: DriverEvent): event is Leaving {
-  return event.kind === 'send' || event.kind === 'answer';
 }
 
 function isThis(event: Leaving, wanted: MachineEffect): boolean {

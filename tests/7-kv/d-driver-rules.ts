@@ -11,7 +11,8 @@ export const ONE_AT_A_TIME: Rule = {
   rule: 'the machine takes no input while another runs (rule 1)',
   why: 'In the middle of a message a server has changed only half of its state. An input that ' +
     'comes in between sees that half.',
-  hint: 'What happens if an input arrives while `await machine.step(…)` waits?',
+  hint: 'What happens if an input arrives while `await machine.step(…)` waits? If a flag says ' +
+    'that work is under way, is it set before the first `await`, and cleared only after the last?',
 };
 
 export const IN_ORDER: Rule = {
@@ -54,6 +55,11 @@ export const LOST_INPUT = {
     hint: 'Does an input that arrives before start() go into the queue, and stay there?',
     functions: ['driver.receive', 'driver.start'],
   },
+  duringWork: {
+    hint: 'Does an input go into the queue while the driver is busy? After each batch and its ' +
+      'sync, does your code look at the queue again, until it is empty?',
+    functions: ['driver.@step'],
+  },
   inQueue: {
     hint: 'Does every input go into the queue, even while the driver is busy? Can one leave the ' +
       'queue without reaching machine.step?',
@@ -86,8 +92,37 @@ export const LEAVING_ORDER: Rule = {
   rule: 'messages and answers leave in the machine\'s order, each once (rule 2)',
   why: 'The machine orders its effects so that a crash between them does no harm. In another ' +
     'order, a crash may break a rule of Raft.',
-  hint: 'Does an effect that need not wait overtake one that does?',
+  hint: 'Do messages and answers all take the same path through your code, first in, first out?',
 };
+
+/** The ways in which a message or an answer leaves wrongly, or not at all. */
+export const WRONG_LEAVING = {
+  bypassed: {
+    hint: 'Once something waits for the disk, every later message and answer must wait too. Do ' +
+      'both kinds pass the same check, and wait in the same list?',
+    functions: ['driver.=sync', 'driver.=result'],
+  },
+  leftBehind: {
+    hint: 'When the disk is done, do all messages and answers that waited leave, in the order in ' +
+      'which they came? Does your loop await the effects of one input before it takes the next?',
+    functions: ['driver.@sync', 'driver.=sync', 'driver.@step'],
+  },
+  kept: {
+    hint: 'Where do messages and answers wait for a sync, and does your code remove them from ' +
+      'there when they leave?',
+    functions: ['driver.@sync'],
+  },
+  wronglyHeld: {
+    hint: 'Which condition decides whether an effect waits for the disk or leaves at once? Does ' +
+      'each effect do exactly one of the two?',
+    functions: ['driver.=sync', 'driver.@send'],
+  },
+  afterFailed: {
+    hint: 'parts.failed only reports the error. Does the code that calls it also stop the ' +
+      'driver, so that neither the waiting effects nor those of later inputs leave?',
+    functions: ['driver.@failed'],
+  },
+} as const satisfies Record<string, Omit<Origin, 'text'>>;
 
 export const LEAVES_ONCE: Rule = {
   ...LEAVING_ORDER,
@@ -119,6 +154,18 @@ export const SYNC_NOT_BEGUN: Origin = {
 export const NOT_APPENDED: Omit<Origin, 'text'> = {
   hint: 'Does each `append` effect pass its record to disk.append, before the sync after it?',
   functions: ['driver.=append', 'driver.@append'],
+};
+
+export const NOT_REWRITTEN: Origin = {
+  text: 'The machine had asked for a rewrite, but the driver never called disk.rewrite.',
+  hint: 'Does a `rewrite` effect pass its records to disk.rewrite, and await it?',
+  functions: ['driver.=rewrite', 'driver.=append'],
+};
+
+export const BOOT_IGNORED: Origin = {
+  text: 'The driver carried out none of the writes and messages that start() was given.',
+  hint: 'Do the effects of the boot take the same path as those that machine.step returns?',
+  functions: ['driver.start', 'driver.@step'],
 };
 
 export const NOT_SYNCED: Omit<Origin, 'text'> = {
@@ -204,6 +251,7 @@ export const TOLD_ONCE: Rule = {
   why: 'failed() tells the program around the driver to stop the server. If it is not called, ' +
     'clients are the first to notice.',
   hint: 'What handles a rejected promise of sync(), and of rewrite()?',
+  functions: ['driver.@failed', 'driver.@sync'],
 };
 
 export const RINGS: Rule = {
@@ -236,9 +284,22 @@ export const MISSED_ALARM = {
     functions: ['driver.@step', 'driver.@setTimeout'],
   },
   notSet: {hint: 'Does each `arm` set a new timeout, whatever alarm was set before?'},
+  neverSet: {
+    hint: 'Does an `arm` effect reach your code that sets a timeout, even among the effects that ' +
+      'start() gets?',
+    functions: ['driver.=arm', 'driver.@atMs', 'driver.@setTimeout'],
+  },
   timeAsDelay: {
-    hint: 'The delay equals the alarm\'s atMs. An alarm is a time on parts.now(), and ' +
-      'setTimeout takes a delay. How much time is left until the alarm?',
+    hint: 'atMs is a time on parts.now(), and setTimeout takes a delay. Do you store atMs ' +
+      'unchanged, and pass only the time that is left until then?',
+    functions: ['driver.@setTimeout', 'driver.@atMs'],
+  },
+  notRenewed: {functions: ['driver.@setTimeout']},
+  replaced: {
+    hint: 'If simpler tests of the timer fail too, fix those first. Here a timer input for the ' +
+      'former alarm may have been waiting. When your code skips it, does the loop go on, and can ' +
+      'the next input wake the driver again? Do the new alarm and its timeout stay in place?',
+    functions: ['driver.@step', 'driver.@setTimeout'],
   },
   otherClock: {hint: 'Is the delay the difference to parts.now(), and not to Date.now()?'},
   tooLong: {hint: 'That delay ends after the alarm is due. How does your code compute it?'},
@@ -259,6 +320,11 @@ export const STALE_TIMER: Omit<Origin, 'text'> = {
   hint: 'Is the timer input of the former alarm still in your queue, or in a batch that you have ' +
     'already taken from it? Does your code check the alarm again when that input has its turn?',
   functions: ['driver.=timer', 'driver.@step', 'driver.@setTimeout'],
+};
+
+export const SWITCHED_OFF: Omit<Origin, 'text'> = {
+  hint: 'If the atMs of an `arm` is null, does your code forget the alarm and stop its timeout?',
+  functions: ['driver.@atMs', 'driver.@setTimeout'],
 };
 
 export const RANG_TWICE: Omit<Origin, 'text'> = {

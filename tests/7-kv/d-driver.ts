@@ -14,11 +14,11 @@ import {
   AT_ONCE, LEAVES, NONE_LOST, NONE_TAKEN, ONE_SYNC_FOR_MANY, RINGS, RINGS_LATE,
   RINGS_ON_SLOW_CLOCK, SYNC_IS_DUE, TOLD_ONCE,
 } from './d-driver-rules';
-import {explainMissedAlarm} from './d-missing-input';
+import {adviseOnMissedAlarm, findReplacedAlarm, findWrongTimeout} from './d-missed-alarm';
 import {findEndlessBatch} from './d-missing-link';
 import {ask, expectNothing} from './d-rule';
 import type {Finding} from './d-rule';
-import {areDriverEvents} from './d-shapes';
+import {areDriverEvents, areDriverTimeouts} from './d-shapes';
 import {findUnsharedSyncs} from './d-unshared-syncs';
 import {effectsWords, effectWords} from './d-words';
 
@@ -109,7 +109,7 @@ export class DriverStory {
       await this.expectNo({
         rule: taken === 0 ? NONE_TAKEN : NONE_LOST, what: '',
         missing: `No call of machine.step with the input "${next}" ${within}`,
-        facts: record.facts(), origin: origin ?? record.whyLost(taken),
+        facts: record.facts(), origin: origin ?? record.whyNotTaken(taken),
       });
     }
     if (waiting !== undefined) {
@@ -169,15 +169,17 @@ export class DriverStory {
       if (ring !== undefined && ring.atMs <= dueMs + LATE_MS_MAX) continue;
       const until = ring === undefined ? this.nowMs : ring.atMs;
       const before = record.events.slice(0, ring && record.events.indexOf(ring));
-      const {facts = [], ...advice} =
-        explainMissedAlarm(before, this.scene.world.trace.steps, {...this.begin, dueMs});
+      const timeouts = await ask(this.scene, BOX, 'timeouts', {shape: areDriverTimeouts});
+      const missed = {...this.begin, dueMs, events: before, timeouts};
+      const {facts = [], ...advice} = adviseOnMissedAlarm(missed, this.scene.world.trace.steps);
       await this.expectNo({
         what: '',
         missing: `No timer input for the alarm due at t=${dueMs}ms within ${until}ms of ` +
           'virtual time.',
         rule: {...this.begin.clockRate < 1 ? RINGS_ON_SLOW_CLOCK : RINGS_LATE, ...advice},
         facts: [...record.facts(before.length - 1), ...facts, ...this.clockFacts(dueMs)],
-        origin: record.needlessSyncAt(dueMs) ?? this.whySlow(record),
+        origin: record.needlessSyncAt(dueMs) ?? this.whySlow(record) ?? findWrongTimeout(missed) ??
+          findReplacedAlarm(record.events),
       });
     }
     const extra = rings[dueAtMs.length];
@@ -196,7 +198,8 @@ export class DriverStory {
     const second = told[1];
     const write = record.events.find(one => 'n' in one && one.n === this.begin.failsAt);
     const hint = second !== undefined ? 'Does your code note that it has called failed()?'
-      : write && `What handles a rejected promise of disk.${write.kind}?`;
+      : write && `What handles a rejected promise of disk.${write.kind}? Does it reach ` +
+        'parts.failed, even if it has just stopped the driver?';
     await this.expectNo({
       rule: hint === undefined ? TOLD_ONCE : {...TOLD_ONCE, hint}, what, facts: record.facts(),
       ...second === undefined ? {} : {event: record.events.indexOf(second)},

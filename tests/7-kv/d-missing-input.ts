@@ -1,13 +1,12 @@
 /**
- * Explains an input that the machine never got: a message, a call or the timer.
+ * Explains a message or a call that the machine never got.
  *
  * Promises: decides no verdict.
  * Read next: d-driver-rules.ts, for the hints.
  */
-import type {DriverBegin, DriverEvent} from '../../harness/guests/runtime/driver-guest';
-import type {Fact, Origin} from '../../harness/world/lab-failure';
-import type {Step} from '../../harness/world/trace';
-import {LOST_INPUT, MISSED_ALARM} from './d-driver-rules';
+import type {DriverEvent} from '../../harness/guests/runtime/driver-guest';
+import type {Origin} from '../../harness/world/lab-failure';
+import {LOST_INPUT} from './d-driver-rules';
 
 /** A busy driver may still have a missing input in its queue. A stopped one may drop it. */
 export function isIdle(events: readonly DriverEvent[]): boolean {
@@ -50,6 +49,24 @@ export function explainLostInput(
   return {...LOST_INPUT.inQueue, text: `${arrived}, ${place}. The driver went idle without it.`};
 }
 
+/** Explains the next input of a driver that has ended its work, if it arrived before that end. */
+export function explainWaitingInput(
+  events: readonly DriverEvent[], {given, arrivalsAtMs, position}: LostInput,
+): Origin | undefined {
+  const atMs = arrivalsAtMs[position];
+  const end = events.at(-1);
+  if (position === 0 || end === undefined || !isIdle(events)) return undefined;
+  // Only a call from within an answer has no time of arrival.
+  const wasBusy = atMs === undefined ? events.some(({kind}) => kind === 'answer')
+    : !isIdle(events.filter(event => event.atMs <= atMs));
+  const when = atMs === undefined ? 'from within parts.answer' : `at t=${atMs}ms`;
+  return !wasBusy ? undefined : {
+    ...LOST_INPUT.duringWork,
+    text: `"${given[position]}" arrived ${when}, while the driver was at work. The driver ended ` +
+      `its work at t=${end.atMs}ms without taking it.`,
+  };
+}
+
 interface StaleAlarm {
   readonly dueMs: number;
   readonly replacedBy: string;
@@ -66,37 +83,4 @@ function staleAlarms(events: readonly DriverEvent[]): readonly StaleAlarm[] {
     dueMs = Math.max(atMs, arm.atMs ?? Infinity);
   }
   return stale;
-}
-
-/**
- * Chooses the hint for a late timer by the timeout that the driver had running.
- *
- * @param events those before the late ring, or all if the timer never rang.
- */
-export function explainMissedAlarm(
-  events: readonly DriverEvent[], steps: readonly Step[],
-  {dueMs, clockStartMs, clockAheadMs, clockRate}: DriverBegin & {readonly dueMs: number},
-): {readonly hint?: string; readonly functions?: readonly string[]; readonly facts?: Fact[]} {
-  if (events.some(({kind, atMs}) => kind === 'step' && atMs > dueMs)) return MISSED_ALARM.busy;
-  const last = events.at(-1);
-  // The box's alarm is its earliest timeout, which may also be the disk's or the machine's.
-  if (last?.kind !== 'stepped' || !last.effects.some(({kind}) => kind === 'arm')) return {};
-  const timeout = steps.flatMap(step => step.kind === 'effect' && step.effect.kind === 'arm'
-    ? [{setAtMs: step.atMs, firesAtMs: step.effect.atMs}] : [])
-    .findLast(({setAtMs}) => setAtMs <= last.atMs);
-  const facts = (what: string): Fact[] => [{who: 'driver', what, atMs: last.atMs}];
-  if (timeout?.firesAtMs == null) {
-    return {...MISSED_ALARM.notSet, facts: facts('has no timeout running')};
-  }
-  const {setAtMs, firesAtMs} = timeout;
-  if (setAtMs < last.atMs) {
-    return firesAtMs <= dueMs ? {}
-      : {...MISSED_ALARM.notSet, facts: facts(`keeps its timeout for t=${firesAtMs}ms`)};
-  }
-  const delayMs = firesAtMs - setAtMs;
-  const set = {facts: facts(`set a timeout with a delay of ${delayMs}ms`)};
-  if (delayMs - dueMs === clockStartMs) return {...MISSED_ALARM.timeAsDelay, ...set};
-  if (firesAtMs - dueMs === clockAheadMs) return {...MISSED_ALARM.otherClock, ...set};
-  if (firesAtMs > dueMs + 1) return {...MISSED_ALARM.tooLong, ...set};
-  return clockRate < 1 || firesAtMs < dueMs ? set : {...MISSED_ALARM.fired, ...set};
 }

@@ -9,7 +9,9 @@ import {isDeepStrictEqual} from 'node:util';
 import type {DriverEvent} from '../../harness/guests/runtime/driver-guest';
 import type {Json, MachineEffect} from '../../harness/raft';
 import type {Origin} from '../../harness/world/lab-failure';
-import {BOOT_NOT_SYNCED, ENDLESS_BATCH, NOT_APPENDED, NOT_SYNCED} from './d-driver-rules';
+import {
+  BOOT_IGNORED, BOOT_NOT_SYNCED, ENDLESS_BATCH, NOT_APPENDED, NOT_REWRITTEN, NOT_SYNCED,
+} from './d-driver-rules';
 import {effectWords} from './d-words';
 
 export type Write = Extract<MachineEffect, {readonly kind: 'append' | 'rewrite'}>;
@@ -67,13 +69,38 @@ export function findSkippedRecord(
   };
 }
 
+/** Finds a whole class of writes that the driver has left out: the boot's, or the rewrites. */
+export function findIgnoredWrite(events: readonly DriverEvent[]): Origin | undefined {
+  const {wanted, written} = diskProgress(events);
+  const next = wanted[written];
+  if (next === undefined) return undefined;
+  const done = events.flatMap(one => one.kind === 'sync' ? ['sync']
+    : isWrite(one) || one.kind === 'send' ? [effectWords(one)] : []);
+  const [boot = [], ...later] = events.filter(one => one.kind === 'stepped')
+    .map(({effects}) => effects.filter(({kind}) => kind !== 'sync').map(effectWords));
+  const beginsAfterBoot = done[0] === undefined || later.flat().includes(done[0]);
+  if (next.input === 'boot' && beginsAfterBoot && !boot.some(one => done.includes(one))) {
+    return BOOT_IGNORED;
+  }
+  return next.write.kind === 'rewrite' && !events.some(({kind}) => kind === 'rewrite')
+    ? NOT_REWRITTEN : undefined;
+}
+
+/** Counts the writes that a resolved sync or rewrite has saved. */
+export function countSavedWrites(events: readonly DriverEvent[]): number {
+  const end = events.findLast(({kind}) => kind === 'synced' || kind === 'rewritten');
+  if (end === undefined || !('n' in end)) return 0;
+  const start = events.findIndex(event => 'n' in event && event.n === end.n);
+  return diskProgress(events.slice(0, start + 1)).covered;
+}
+
 /** Explains why a message is still waiting at the end of a test. */
 export function findMissingWrite(
   events: readonly DriverEvent[], needed: number,
 ): Origin | undefined {
   const {wanted, written, covered} = diskProgress(events);
   const last = wanted[needed - 1];
-  if (written < needed) return findSkippedRecord(events, needed);
+  if (written < needed) return findIgnoredWrite(events) ?? findSkippedRecord(events, needed);
   if (last === undefined || covered >= needed) return undefined;
   return {
     ...last.input === 'boot' ? BOOT_NOT_SYNCED : NOT_SYNCED,

@@ -3,7 +3,7 @@
  *
  * Read next: d-rule.ts, which asks.
  */
-import type {DriverEvent} from '../../harness/guests/runtime/driver-guest';
+import type {DriverEvent, DriverTimeout} from '../../harness/guests/runtime/driver-guest';
 import type {
   PlayedConnection, TransportEvent, TransportSeen,
 } from '../../harness/guests/runtime/transport-guest';
@@ -56,6 +56,11 @@ function areEvents(kinds: Kinds, value: unknown): boolean {
 
 export function areDriverEvents(value: unknown): value is readonly DriverEvent[] {
   return areEvents(DRIVER_EVENTS, value);
+}
+
+export function areDriverTimeouts(value: unknown): value is readonly DriverTimeout[] {
+  const parts = {atMs: isNumber, delay: isText, clockStartMs: isNumber};
+  return listOf(timeout => hasParts(timeout, parts))(value);
 }
 
 export function areTransportEvents(value: unknown): value is readonly TransportEvent[] {

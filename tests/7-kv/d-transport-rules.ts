@@ -28,6 +28,7 @@ export const COSTS_ITSELF: Rule = {
   why: 'One program with a mistake may send one bad frame a minute. If that ends a ' +
     'connection, or a server, the mistake is contagious.',
   hint: 'What does the loop over the frames do with one that has an `error`?',
+  functions: ['transport.@deliver', 'transport.@onBytes'],
 };
 
 export const INTRODUCED: Rule = {
@@ -75,6 +76,11 @@ export const WRONG_INTRODUCTION: Omit<Origin, 'text'> = {
   functions: ['transport.@connect', 'transport.send'],
 };
 
+export const NO_INTRODUCTION: Omit<Origin, 'text'> = {
+  hint: 'When sockets.connect has resolved, do you write the introduction before any message?',
+  functions: WRONG_INTRODUCTION.functions,
+};
+
 export const ONE_WAY: Rule = {
   id: 'transport-speaks-one-way',
   rule: 'on a connection only the server that opened it speaks',
@@ -115,8 +121,13 @@ export const PACED: Rule = {
   rule: 'between two attempts to reach one server lie at least reconnectMs',
   why: 'A leader sends twenty heartbeats a second to a server that is down. Without a pause each ' +
     'of them opens a connection, which costs work at both ends.',
-  hint: 'When does the pause begin if the attempt fails, or if the connection ends at once?',
-  functions: ['transport.@connect', 'transport.@reconnectMs'],
+};
+
+export const NO_PAUSE: Omit<Origin, 'text'> = {
+  hint: 'Do you note the time of each attempt, and keep it when the attempt fails or the ' +
+    'connection ends? Before the next one, do you compare the time since then, on the same ' +
+    'clock, with reconnectMs?',
+  functions: ['transport.@reconnectMs', 'transport.send', 'transport.@connect'],
 };
 
 export const REACHED_AGAIN: Rule = {
@@ -132,8 +143,9 @@ export const NOT_REACHED = {
   failed: {
     text: 'It failed, and no other attempt followed.',
     hint: 'When sockets.connect rejects, do you clear everything that says a connection is being ' +
-      'opened, so that a message after the pause tries again?',
-    functions: ['transport.@connect', 'transport.send'],
+      'opened, so that a message after the pause tries again? Does the pause count from the ' +
+      'last attempt, and not from the last message?',
+    functions: ['transport.@connect', 'transport.@reconnectMs', 'transport.send'],
   },
   failedAgain: {
     text: 'It failed, and no other attempt followed. After earlier failures it had tried again.',
@@ -144,8 +156,9 @@ export const NOT_REACHED = {
   ended: {
     text: 'That connection opened and then ended, and no other attempt followed.',
     hint: 'Does a connection from sockets.connect get an onClose listener? Does that clear ' +
-      'everything that keeps the next message from opening a new one?',
-    functions: ['transport.@connect', 'transport.send'],
+      'everything that keeps the next message from opening a new one? Does the pause count from ' +
+      'the last attempt, and not from the last message?',
+    functions: ['transport.@connect', 'transport.@reconnectMs', 'transport.send'],
   },
   inVain: {
     text: 'The other server was up at that time.',
@@ -187,7 +200,18 @@ export const THROWN_AWAY: Rule = {
   rule: 'for a server that is away nothing is kept',
   why: 'Raft sends important messages again. Messages that are kept are out of date when they ' +
     'arrive, and until then they fill the memory of the sender.',
-  hint: 'How long can the list of messages become that wait for a connection?',
+  hint: 'Do you throw away the messages that waited when sockets.connect rejects, and those that ' +
+    'come during the pause?',
+};
+
+export const BOUNDED_WHILE_OPENING: Rule = {
+  ...THROWN_AWAY,
+  rule: 'queuedBytesMax also limits the messages that wait while a connection is being opened',
+  why: 'Opening a connection can take long. Without a limit, the messages that wait for it fill ' +
+    'the memory of the sender.',
+  hint: 'Do you add the length in bytes of each waiting frame to a total, and compare that total ' +
+    'with queuedBytesMax before you keep another?',
+  functions: ['transport.@queuedBytesMax', 'transport.send'],
 };
 
 export const BOUNDED: Rule = {
@@ -298,10 +322,25 @@ export const DOUBLED = {
 
 /** The ways in which a message is lost on connections that do not break. */
 export const UNDELIVERED = {
-  bySender: {
-    hint: 'What happens to a message while its connection is being opened? Is each one that ' +
-      'waited written after the introduction, and does send() write the later ones?',
+  notOpened: {
+    hint: 'Which condition keeps the first message for a server from opening a connection? No ' +
+      'pause of reconnectMs comes before the first attempt. performance.now() starts near 0, so ' +
+      'a time of 0 cannot mean "never tried".',
+    functions: ['transport.@reconnectMs', 'transport.send'],
+  },
+  whileOpening: {
+    hint: 'Do you keep each message while its connection is being opened, even the one that ' +
+      'opens it? Is each one that waited written after the introduction?',
     functions: ['transport.@connect', 'transport.send'],
+  },
+  whileOpen: {
+    hint: 'Does send() find the open connection, and write to it unless connection.bytesQueued ' +
+      'is above queuedBytesMax?',
+    functions: ['transport.@bytesQueued', 'transport.send', 'transport.@connect'],
+  },
+  notListening: {
+    hint: 'Does your constructor call sockets.listen?',
+    functions: ['transport.constructor'],
   },
   byReceiver: {
     hint: 'Does each connection keep its own FrameDecoder and its own sender, from one piece of ' +
@@ -340,3 +379,12 @@ export const UNDELIVERED = {
     functions: ['transport.@onBytes', 'transport.@deliver'],
   },
 } as const satisfies Record<string, Omit<Origin, 'text'>>;
+
+/** The hints for a call of deliver with wrong arguments. */
+export const MISDELIVERED = {
+  sender: 'Does deliver get the name from the introduction of that same connection?',
+  introduction: 'After your loop has read the introduction, does it go on to the next frame ' +
+    'without calling deliver?',
+  frame: 'Does deliver get the frame\'s field `message`, and does send() encode the message as ' +
+    'it is?',
+} as const;

@@ -20,9 +20,13 @@ import {ask, expectNothing} from './d-rule';
 import type {Finding, Rule} from './d-rule';
 import {arePlayedConnections, isTransportSeen} from './d-shapes';
 import {
-  ANY_PIECES, ARRIVES, BY_CONNECTION, HONEST, INVENTED, NOT_REACHED, OVERTAKEN,
+  ANY_PIECES, ARRIVES, BY_CONNECTION, HONEST, INVENTED, NOT_REACHED, OVERTAKEN, UNDELIVERED,
 } from './d-transport-rules';
-import {findLoser, findWrongIntroduction} from './d-undelivered';
+import {
+  findLoser, findMisdelivery, findSecondIntroduction, findSplitStream, findUnwritten,
+  findWrongIntroduction,
+} from './d-undelivered';
+import type {SentMessage} from './d-undelivered';
 
 export const PARTS: TransportBegin = {
   reconnectMs: 50, queuedBytesMax: 2_000, frameBytesMax: 10_000, closeInDelivery: 0,
@@ -44,7 +48,7 @@ const WORDS_MOST = 40;
 
 export class TransportStory {
   private readonly group: string[];
-  private readonly sent: (Delivery & {readonly to: string})[] = [];
+  private readonly sent: (Delivery & {readonly to: string; readonly atMs: number})[] = [];
   /** What was delivered in earlier lives of a server. */
   private readonly before = new Map<string, readonly Delivered[]>();
 
@@ -79,7 +83,7 @@ export class TransportStory {
 
   /** One of many: an act of the test has told of all of them. */
   sendSilently(from: string, to: string, message: Json): void {
-    this.sent.push({from, to, message});
+    this.sent.push({from, to, message, atMs: this.nowMs});
     this.tell(from, 'send', {to, message});
   }
 
@@ -161,8 +165,9 @@ export class TransportStory {
       ...delivered.slice(Math.max(0, at - 2), at + 2).map(each => this.factOf(server, each)),
       ...due === undefined ? [] : [{who: 'next due', what: deliveryWords(due)}],
     ];
-    const origin = due && FAULTLESS.includes(rule) ? this.whyLost(server, due, delivered)
-      : undefined;
+    const origin = due && FAULTLESS.includes(rule)
+      ? this.whyNotDelivered(this.describeSent(server, due), delivered, at)
+      : due && this.whyNotWritten(due.from, server, due.message);
     // The line that delivered a later message is not the one that lost this one.
     const isLost = due !== undefined && !delivered.some(one => isSame(due, one)) &&
       wanted.slice(at).some(one => isSame(one, got));
@@ -213,7 +218,7 @@ export class TransportStory {
     const {events} = await this.seen(from);
     const attempts = events.filter(event => event.kind === 'attempt' && event.to === to);
     const last = attempts.at(-1);
-    if (last === undefined) return undefined;
+    if (last === undefined) return this.whyNotWritten(from, to, this.sentMessages(from, to)[0]!);
     const wrongIntroduction = this.whyNotIntroduced(from, to);
     if (wrongIntroduction !== undefined) return wrongIntroduction;
     const failed = (attempts.at(-2)?.atMs ?? -1) >= away.fromMs ? 'failedAgain' : 'failed';
@@ -227,17 +232,37 @@ export class TransportStory {
     return findWrongIntroduction(this.scene.world.trace.steps, {from, to, sent});
   }
 
+  /** Leaves out a loss while connecting, which does not tell send() from the connecting code. */
+  whyNotWritten(from: string, to: string, message: Json): Origin | undefined {
+    const {steps} = this.scene.world.trace;
+    const origin = findUnwritten(steps, this.describeSent(to, {from, message}));
+    return origin?.hint === UNDELIVERED.whileOpening.hint ? undefined : origin;
+  }
+
   /** @throws LabFailure about a server, with the lines that caused the event */
   expectNo(server: string, finding: Finding | undefined): Promise<void> {
     return expectNothing(this.scene, server, finding);
   }
 
-  /** Undefined if the message was delivered, but out of turn or under another name. */
-  private whyLost(to: string, due: Delivery, delivered: readonly Delivered[]): Origin | undefined {
-    if (delivered.some(({message}) => isDeepStrictEqual(message, due.message))) return undefined;
-    const sent = this.sentMessages(due.from, to);
+  /** @param at the position among the deliveries at which the message was due. */
+  private whyNotDelivered(
+    due: SentMessage, delivered: readonly Delivered[], at: number,
+  ): Origin | undefined {
+    const {steps} = this.scene.world.trace;
+    const got = delivered[at];
+    const wrong = got && (findSecondIntroduction(steps, due) ?? findMisdelivery(due, got));
+    if (wrong !== undefined) return wrong;
+    if (delivered.some(({message}) => isDeepStrictEqual(message, due.message))) {
+      return findSplitStream(steps, due);
+    }
     const given = delivered.filter(({from}) => from === due.from).map(({message}) => message);
-    return findLoser(this.scene.world.trace.steps, {...due, to, sent, delivered: given});
+    return findLoser(steps, {...due, delivered: given});
+  }
+
+  private describeSent(to: string, {from, message}: Delivery): SentMessage {
+    const first = this.sent.find(one =>
+      one.from === from && one.to === to && isDeepStrictEqual(one.message, message));
+    return {from, to, message, sent: this.sentMessages(from, to), sentAtMs: first?.atMs};
   }
 
   private sentMessages(from: string, to: string): readonly Json[] {

@@ -11,7 +11,7 @@ import type {Origin} from '../../harness/world/lab-failure';
 import {fieldsOf} from '../../harness/world/notation';
 import type {Step} from '../../harness/world/trace';
 import {HALF, messagesIn, NO_JSON} from './d-frames';
-import {UNDELIVERED, WRONG_INTRODUCTION} from './d-transport-rules';
+import {MISDELIVERED, NO_INTRODUCTION, UNDELIVERED, WRONG_INTRODUCTION} from './d-transport-rules';
 import {written as quote} from './d-words';
 
 interface Link {
@@ -21,14 +21,22 @@ interface Link {
   readonly sent: readonly Json[];
 }
 
-interface LostMessage extends Link {
+export interface SentMessage extends Link {
   readonly message: Json;
+  /** Undefined if the test plays the sender. */
+  readonly sentAtMs: number | undefined;
+}
+
+interface LostMessage extends SentMessage {
   /** The messages from that sender that were delivered. */
   readonly delivered: readonly Json[];
 }
 
 /** The sender's bytes on one connection, and what the receiver did with them. */
 interface Stream {
+  readonly openedAtMs: number;
+  isRefused?: boolean;
+  firstWriteAtMs?: number;
   bytes: string;
   /** The total of bytes read after each read. One read may consist of several pieces. */
   readonly readEnds: number[];
@@ -38,7 +46,7 @@ interface Stream {
 /** Takes a message that was never delivered, in a run without broken connections or bad frames. */
 export function findLoser(steps: readonly Step[], lost: LostMessage): Origin | undefined {
   if (traceCutAtMs(steps) !== undefined) return undefined;
-  const {from, to, message, sent} = lost;
+  const {from, message} = lost;
   const streams = readStreams(steps, lost).filter(({bytes}) => bytes !== '');
   const isIntroduced = ({bytes}: Stream): boolean =>
     isDeepStrictEqual(messagesIn(bytes)[0], {from});
@@ -51,25 +59,85 @@ export function findLoser(steps: readonly Step[], lost: LostMessage): Origin | u
 
   const carrier = streams.find(stream => includes(messagesRead(stream), message));
   if (carrier !== undefined) return lostByReceiver(carrier, lost);
-  const written = streams.flatMap(({bytes}) => afterIntroduction(bytes));
-  const isLeftOut = includes(sent, message) && !includes(written, message) &&
-    written.every(one => includes(sent, one));
-  return !isLeftOut ? undefined : {
-    ...UNDELIVERED.bySender, text: `${from} never wrote that message on a connection to ${to}.`,
-  };
+  return findUnwritten(steps, lost);
 }
 
-/** Finds a first frame that is neither the sender's introduction nor one of its messages. */
+/** Finds the state that the sender's connection was in, if it never wrote the message. */
+export function findUnwritten(steps: readonly Step[], lost: SentMessage): Origin | undefined {
+  const {from, to, message, sent, sentAtMs} = lost;
+  if (traceCutAtMs(steps) !== undefined) return undefined;
+  const streams = readStreams(steps, lost);
+  if (streams.length > 0 && streams.every(({isRefused}) => isRefused)) {
+    return {...UNDELIVERED.notListening, text: `${to} accepted no connection from ${from}.`};
+  }
+  const written = streams.flatMap(({bytes}) => messagesIn(bytes));
+  if (sentAtMs === undefined || includes(written, message) ||
+    !written.every(one => includes([{from}, ...sent], one))) return undefined;
+  const because = (way: keyof typeof UNDELIVERED, state: string): Origin => ({
+    ...UNDELIVERED[way],
+    text: `${from} never wrote ${quote(message)} on a connection to ${to}. send() got it ` +
+      `at t=${sentAtMs}ms, ${state}.`,
+  });
+  const stream = streams.findLast(({openedAtMs}) => openedAtMs <= sentAtMs);
+  if (stream === undefined) {
+    return because('notOpened', streams[0] === undefined
+      ? `but sockets.connect was never called for ${to}`
+      : `but sockets.connect was not called for ${to} until t=${streams[0].openedAtMs}ms`);
+  }
+  return (stream.firstWriteAtMs ?? Infinity) <= sentAtMs
+    ? because('whileOpen', 'after the introduction was written')
+    : because('whileOpening', `and sockets.connect was called at t=${stream.openedAtMs}ms`);
+}
+
+/** Finds a whole first frame that is not the sender's introduction. */
 export function findWrongIntroduction(steps: readonly Step[], link: Link): Origin | undefined {
   const {from, to, sent} = link;
   if (traceCutAtMs(steps) !== undefined || sent.length === 0) return undefined;
   const wrong = readStreams(steps, link).flatMap(({bytes}) => messagesIn(bytes).slice(0, 1))
-    .find(first => !includes([{from}, HALF, NO_JSON, ...sent], first));
+    .find(first => !includes([{from}, HALF, NO_JSON], first));
   return wrong === undefined ? undefined : {
-    ...WRONG_INTRODUCTION,
+    ...includes(sent, wrong) ? NO_INTRODUCTION : WRONG_INTRODUCTION,
     text: `${from} began its connection to ${to} with ${quote(wrong)}. ` +
       `The introduction of ${from} is ${quote({from})}.`,
   };
+}
+
+/** Explains a message that came out of turn, if its sender has used several connections. */
+export function findSplitStream(steps: readonly Step[], link: Link): Origin | undefined {
+  const {length} = readStreams(steps, link).filter(({bytes}) => bytes !== '');
+  return length < 2 || link.sent.length === 0 ? undefined : {
+    text: `${link.from} wrote to ${link.to} on ${length} connections, which keep no common order.`,
+    hint: 'Do you remember for each server that a connection is open or being opened, and does ' +
+      'the next send() find that note?',
+    functions: ['transport.send', 'transport.@connect'],
+  };
+}
+
+/** Finds a sender that repeats its introduction, which the receiver must then deliver. */
+export function findSecondIntroduction(steps: readonly Step[], link: Link): Origin | undefined {
+  const {from} = link;
+  const frames = readStreams(steps, link).flatMap(({bytes}) => afterIntroduction(bytes));
+  return !includes(frames, {from}) ? undefined : {
+    text: `${from} wrote its introduction after the first frame of a connection.`,
+    hint: 'Do you write the introduction only once for each connection, before any message?',
+    functions: ['transport.send', 'transport.@connect'],
+  };
+}
+
+/** Finds a call of deliver that has the wrong sender, or something else for the message. */
+export function findMisdelivery(
+  due: Pick<SentMessage, 'from' | 'message'>, got: {readonly from: unknown; readonly message: Json},
+): Origin | undefined {
+  const because = (way: keyof typeof MISDELIVERED, text: string): Origin =>
+    ({text, hint: MISDELIVERED[way], functions: ['transport.@deliver']});
+  if (isDeepStrictEqual(got.message, due.message)) {
+    return because('sender', `The message is right, but its sender was ${due.from}.`);
+  }
+  if (isDeepStrictEqual(got.message, {from: due.from})) {
+    return because('introduction', `That is the introduction of ${due.from}, and no message.`);
+  }
+  return !isDeepStrictEqual(got.message, {message: due.message}) ? undefined
+    : because('frame', 'That is the right message, wrapped in an object.');
 }
 
 function lostByReceiver(stream: Stream, {from, to, message, delivered}: LostMessage): Origin {
@@ -119,11 +187,15 @@ function readStreams(steps: readonly Step[], {from, to}: Link): readonly Stream[
     if (step.kind !== 'effect' || step.effect.kind !== 'send') continue;
     const {connection, does, bytes, count} = fieldsOf(step.effect.message) ?? {};
     if (step.box === from && step.effect.to === to && does === 'opens') {
-      streamsByConnection.set(connection, {bytes: '', readEnds: []});
+      streamsByConnection.set(connection, {openedAtMs: step.atMs, bytes: '', readEnds: []});
     }
     const stream = streamsByConnection.get(connection);
     if (stream === undefined) continue;
-    if (step.box === from && typeof bytes === 'string') stream.bytes += bytes;
+    if (step.box === from && typeof bytes === 'string') {
+      stream.bytes += bytes;
+      stream.firstWriteAtMs ??= step.atMs;
+    }
+    if (step.box === to && does === 'refuses') stream.isRefused = true;
     if (step.box === to && typeof count === 'number') {
       stream.readEnds.push((stream.readEnds.at(-1) ?? 0) + count);
     }

@@ -12,7 +12,7 @@ import type {Rule} from './d-rule';
 import {lastFacts, words} from './d-transport';
 import type {TransportStory} from './d-transport';
 import {
-  BOUNDED, ON_THE_WIRE, ONE_CONNECTION, ONE_WAY, PACED, THROWN_AWAY,
+  BOUNDED, NO_PAUSE, ON_THE_WIRE, ONE_CONNECTION, ONE_WAY, PACED, THROWN_AWAY,
 } from './d-transport-rules';
 
 // Tests that instructors have copied import it from here.
@@ -30,11 +30,14 @@ export async function expectOnWire(
   const n = due.findIndex((message, at) => !isDeepStrictEqual(message, came[at]));
   if (n === -1 && came.length === due.length) return;
   const at = n === -1 ? due.length : n;
+  const message = wanted[Math.max(0, at - 1)];
   const frame = `frame ${at + 1}`;
   const what = came[at] === undefined ? `no ${frame}` : `${words(came[at])} in ${frame}`;
   const dueWords = due[at] === undefined ? '' : ` where ${words(due[at])} was due`;
   await story.expectNo('S1', {
-    rule: ON_THE_WIRE, origin: story.whyNotIntroduced('S1', played),
+    rule: ON_THE_WIRE,
+    origin: story.whyNotIntroduced('S1', played) ??
+      (message === undefined ? undefined : story.whyNotWritten('S1', played, message)),
     what: `${played} read ${what}${dueWords}`,
     facts: came.slice(Math.max(0, at - 2), at + 3)
       .map((message, offset) => ({
@@ -84,6 +87,11 @@ export async function expectPaced(
   await story.expectNo('S1', {
     rule: PACED, what: `S1 tried to reach ${to} again after ${pauseMs}ms`,
     facts: lastFacts('S1', attempts.slice(0, n + 1)), event: events.indexOf(soon),
+    origin: {
+      ...NO_PAUSE,
+      text: `S1 called sockets.connect at t=${soon.atMs - pauseMs}ms and at t=${soon.atMs}ms, ` +
+        `although reconnectMs is ${reconnectMs}.`,
+    },
   });
 }
 

@@ -33,7 +33,7 @@ export function arm(atMs: number | null): MachineEffect {
 }
 
 export function written(value: Json): string {
-  const text = JSON.stringify(value);
+  const text = JSON.stringify(value) as string | undefined ?? 'undefined';
   return text.length > WORDS_MOST ? `${text.slice(0, WORDS_MOST)}…` : text;
 }
 

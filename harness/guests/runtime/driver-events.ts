@@ -21,3 +21,12 @@ export type DriverEvent = {readonly atMs: number} & (
   | {readonly kind: 'failed'; readonly message: string}
   | {readonly kind: 'start' | 'stop'}
 );
+
+/** A timer that the driver has set. */
+export interface DriverTimeout {
+  readonly atMs: number;
+  /** The delay as the driver passed it. It is text, because JSON has no Infinity. */
+  readonly delay: string;
+  /** The value of parts.now() at t=0ms. */
+  readonly clockStartMs: number;
+}

@@ -13,10 +13,10 @@ import {Driver} from '#solution/driver';
 import type {Guest, GuestContext} from '../../host/guest';
 import type {Json} from '../../host/json';
 import type {MachineEffect, MachineInput} from '../../raft/runtime-interfaces';
-import type {DriverEvent} from './driver-events';
+import type {DriverEvent, DriverTimeout} from './driver-events';
 import {Notes} from './notes';
 
-export type {DriverEvent};
+export type {DriverEvent, DriverTimeout};
 
 export interface DriverBegin {
   /** How long a sync or a rewrite takes. */
@@ -47,7 +47,7 @@ export interface ScriptedInput {
 type Noted<E = DriverEvent> = E extends {readonly atMs: number} ? Omit<E, 'atMs'> : never;
 
 interface Calls {
-  readonly does: 'begin' | 'start' | 'receive' | 'call' | 'stop' | 'inspect' | 'where';
+  readonly does: 'begin' | 'start' | 'receive' | 'call' | 'stop' | 'inspect' | 'timeouts' | 'where';
   readonly begin: DriverBegin;
   readonly effects: readonly MachineEffect[];
   readonly from: string;
@@ -60,6 +60,8 @@ interface Calls {
 const TIMER = 'timer';
 /** Steps that the machine still answers, although no input or alarm is left for them. */
 const EXTRA_STEPS_MAX = 20;
+/** A driver that polls sets timeouts without end. No test of the timer needs more than these. */
+const TIMEOUTS_MAX = 1_000;
 
 export function boot(context: GuestContext): Guest {
   return new DriverBox(context);
@@ -67,6 +69,8 @@ export function boot(context: GuestContext): Guest {
 
 class DriverBox implements Guest {
   private readonly notes = new Notes<DriverEvent>();
+  private readonly timeouts: DriverTimeout[] = [];
+  private isOwnTimeout = false;
   private driver: Driver | undefined;
   private script: DriverBegin | undefined;
   private stepping: string | null = null;
@@ -79,6 +83,10 @@ class DriverBox implements Guest {
 
   constructor(private readonly context: GuestContext) {
     this.beganAtMs = Date.now() - context.now();
+    context.watchDelays?.(delayMs => {
+      if (this.isOwnTimeout || this.timeouts.length === TIMEOUTS_MAX) return;
+      this.timeouts.push({atMs: context.now(), delay: `${delayMs}`, clockStartMs: this.beganAtMs});
+    });
   }
 
   receive(): void {
@@ -113,6 +121,8 @@ class DriverBox implements Guest {
         return this.note({kind: 'stop'});
       case 'inspect':
         return this.notes.events;
+      case 'timeouts':
+        return this.timeouts;
       case 'where':
         return this.notes.framesOf(given.n);
     }
@@ -148,7 +158,7 @@ class DriverBox implements Guest {
     this.note({kind: 'step', name, during: this.stepping});
     this.stepping = name;
     const stepMs = this.script?.stepMs ?? 0;
-    if (stepMs > 0) await new Promise(done => { setTimeout(done, stepMs); });
+    if (stepMs > 0) await new Promise<void>(done => { this.setOwnTimeout(done, stepMs); });
     else await Promise.resolve();
     this.stepping = null;
     this.note({kind: 'stepped', name, effects});
@@ -181,12 +191,18 @@ class DriverBox implements Guest {
     // Made here, where the student's code is on the stack.
     const failure = new Error('the disk is full');
     return new Promise((resolve, reject) => {
-      setTimeout(() => {
+      this.setOwnTimeout(() => {
         this.note({kind: n === failsAt ? 'sync failed' : done, n});
         if (n === failsAt) reject(failure);
         else resolve();
       }, syncMs);
     });
+  }
+
+  private setOwnTimeout(callback: () => void, delayMs: number): void {
+    this.isOwnTimeout = true;
+    setTimeout(callback, delayMs);
+    this.isOwnTimeout = false;
   }
 
   /** A client that asks the next thing as soon as it is answered. */

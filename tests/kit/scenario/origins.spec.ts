@@ -281,7 +281,7 @@ const ROWS: readonly Row[] = [
   [7, 'transport-pieces', 'transport.ts', ["if ('message' in frame) {", 'if (frame.message) {'],
     'accept', /and S1 read all of its bytes\. So S1 has lost it/],
   [7, 'transport-arrives', 'transport.ts', ['    this.waiting.push(frame);\n', ''],
-    'tryToOpen', /^S1 never wrote that message on a connection to S2/],
+    'tryToOpen', /^S1 never wrote \{"to":"S2","n":0,\S+ on a connection to S2/],
   [7, 'connections-apart', 'transport.ts',
     ['isRefused = from === undefined;', 'isRefused = this.accepted.size > 2;'],
     'accept', /S1 had accepted an earlier connection from S2/],

@@ -43,8 +43,9 @@ export const SERVICE_HINTS: HintTable<FailedRaftRun> = {
   'client-reads-add-no-entries': 'Does handleRequest use raft.read() for a get, instead of ' +
     'raft.submit?',
 
-  'little-on-the-disk': 'Does apply take a snapshot whenever raft.storedBytes is above ' +
-    'raft.snapshotBytes? Which other condition of yours delays it?',
+  'little-on-the-disk': 'Does apply check after each entry whether raft.storedBytes is above ' +
+    'raft.snapshotBytes, and call raft.takeSnapshot? If it also waits for the disk to outgrow ' +
+    'the last snapshot, which two numbers does it compare?',
   'small-snapshots': 'What does KvStore.snapshot contain besides the values and the last outcome ' +
     'of each client?',
   'no-snapshot-below-the-limit': 'Does apply compare raft.storedBytes with raft.snapshotBytes ' +

@@ -204,8 +204,11 @@ function lostValue(
       `${isInAnother && !isSaved ? ', but another snapshot of this run contains it' : ''}.`,
     why: {
       source: '§5.3, §7',
-      text: 'A snapshot replaces all entries up to its index. A value that does not come back ' +
-        'with it is lost.',
+      text: isSaved
+        ? 'A snapshot replaces all entries up to its index. A value that does not come back ' +
+          'with it is lost.'
+        : 'Every server applies every committed entry to its own store, and makes its snapshots ' +
+          'from that store. A write that misses either step is lost on that server.',
     },
     evidence: restored(answer, restore),
     steps: [...applyStep(skipped.at(-1) ?? 0, steps), ...restoreStep(answer, restore, steps)],

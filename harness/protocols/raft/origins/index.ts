@@ -3,8 +3,8 @@
  *
  * Promises: decides no verdict, and costs a run that passes nothing.
  * Read next: state-writers.ts, lost-in-restart.ts, record-order.ts and leftover-timer.ts, for a
- * wrong state; missing-link.ts, missing-round.ts, missing-snapshot.ts, missing-timer.ts,
- * missing-vote.ts and replaced-alarm.ts, for something that never happened; wrong-answer.ts,
+ * wrong state; missing-link.ts, missing-round.ts, missing-snapshot.ts, missing-timer.ts
+ * and missing-vote.ts, for something that never happened; wrong-answer.ts,
  * wrong-value.ts and early-outcome.ts.
  */
 import type {FailureParts, Origin, RuleId} from '../../../world/lab-failure';
@@ -19,12 +19,11 @@ import {
   earlierRound, missingOwnEntry, missingRefusal, missingRound, noNewRound, roundsAsText,
   uncommittedOwnEntry,
 } from './missing-round';
-import {snapshotNotRestored, snapshotsInOneRole} from './missing-snapshot';
+import {laterSnapshots, snapshotNotRestored, snapshotsInOneRole} from './missing-snapshot';
 import {missingTimer} from './missing-timer';
 import {missingVote} from './missing-vote';
 import {wrongFirstIndex} from './record-index';
 import {entriesBeforeSnapshot} from './record-order';
-import {replacedAlarm} from './replaced-alarm';
 import {logBesideSnapshot, refusedInRestore, stateWriter, wrongSnapshot} from './state-writers';
 import {wrongAnswer} from './wrong-answer';
 import {wrongValue} from './wrong-value';
@@ -46,7 +45,7 @@ export function originOf(
     lostInRestart(parts, views, steps) ?? stateWriter(parts, views, steps) ??
     snapshotNotRestored(steps) ?? snapshotsInOneRole(parts, views, steps) ??
     refusedInRestore(parts) ?? leftoverTimer(parts, steps) ?? earlyRetry(parts, steps) ??
-    wrongAnswer(parts, views, steps) ?? wrongValue(parts, steps) ?? replacedAlarm(parts, steps) ??
+    wrongAnswer(parts, views, steps) ?? wrongValue(parts, steps) ?? laterSnapshots(parts, steps) ??
     (cluster.resendMs === undefined ? undefined : missingTimer(parts, cluster));
   const isMissing = parts.kind === 'progress' || OF_MISSING_WORK.has(parts.rule);
   if (written !== undefined) return written;

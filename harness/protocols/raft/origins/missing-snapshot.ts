@@ -1,5 +1,6 @@
 /**
- * Finds out why a server lacks a snapshot: it takes none in its role, or a restart lost it.
+ * Finds out why a server lacks a snapshot: it takes none in its role, it waits longer for each, or
+ * a restart lost it.
  *
  * Paper: §7.
  * Promises: a role is blamed only if the server has applied more entries than another server needed
@@ -11,8 +12,13 @@ import {fieldsOf} from '../../../world/notation';
 import {howMany} from '../../../world/text-layout';
 import type {Step} from '../../../world/trace';
 import type {ServerView} from '../cluster/server-view';
+import {traceCutAtMs} from './exchanges';
 import {reported, turnsOf} from './turns';
 import type {Turn} from './turns';
+
+/** The disk at a snapshot counts as fuller than at the one before from this factor on. */
+const GROWTH_MIN = 1.5;
+const SIZES_SHOWN = 4;
 
 interface TurnInRole extends Turn {
   /** The role after the turn. It is undefined if the trace has lost the step that set it. */
@@ -44,6 +50,49 @@ export function snapshotsInOneRole(
       `entry, even if ${role === 'leader' ? 'no' : 'a'} request is waiting for that entry?`,
     functions: ['kv-server.apply'],
   };
+}
+
+/** Undefined unless a disk is too full, and was fuller at each snapshot of a steady state. */
+export function laterSnapshots(
+  {rule, facts}: FailureParts, steps: readonly Step[],
+): Origin | undefined {
+  if (rule !== 'little-on-the-disk' || traceCutAtMs(steps) !== undefined) return undefined;
+  const server = facts?.[0]?.who;
+  const sizes = sizesAtSnapshots(turnsOf(steps).filter(({box}) => box === server));
+  const [former, last] = sizes.slice(-2);
+  if (former === undefined || last === undefined || last.before < GROWTH_MIN * former.before ||
+    last.after >= GROWTH_MIN * former.after) return undefined;
+  const earlier = sizes.slice(-SIZES_SHOWN, -1).map(({before}) => before).join(', ');
+  return {
+    text: `${server} waits longer and longer. Its disk held ${earlier} and ${last.before} bytes ` +
+      `before its last snapshots, but only ${last.after} bytes after the last one.`,
+    hint: 'Which number do you remember as the size of the last snapshot? Is it the size of the ' +
+      'state alone? raft.storedBytes also counts the log that the snapshot replaces.',
+    functions: ['kv-server.@takeSnapshot', 'kv-server.@snapshotBytes'],
+  };
+}
+
+/** The bytes on a disk before and after a snapshot was written. */
+interface DiskSizes {
+  readonly before: number;
+  readonly after: number;
+}
+
+/** Empty if the server has restarted, because a crash may lose records. */
+function sizesAtSnapshots(turns: readonly Turn[]): readonly DiskSizes[] {
+  if (turns.slice(1).some(({input}) => input.kind === 'boot')) return [];
+  const sizes: DiskSizes[] = [];
+  let bytes = 0;
+  for (const turn of turns) {
+    for (const effect of turn.effects) {
+      if (effect.kind === 'append') bytes += Buffer.byteLength(effect.record);
+      if (effect.kind !== 'rewrite') continue;
+      const after = Buffer.byteLength(effect.records.join(''));
+      if (takesSnapshot(turn) && after < bytes) sizes.push({before: bytes, after});
+      bytes = after;
+    }
+  }
+  return sizes;
 }
 
 /** Undefined unless a restarted server applied an entry without the snapshot before it. */

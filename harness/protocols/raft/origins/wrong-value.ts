@@ -113,8 +113,9 @@ function unchosenForRetry(
   }
   const hasNoHint = since.some(({input}) =>
     input.kind === 'receive' && input.message.includes('"leaderHint":null'));
-  // A frame without a name is the timeout's callback, which then has chosen the server.
-  const chooser = isRefused || stack[1]?.includes(' (') ? 'kv-client.@servers' : CLIENT_TIMEOUT;
+  // A frame without a name is the timeout's callback, which has chosen the server or had it chosen.
+  const choosers = isRefused || stack[1]?.includes(' (') ? ['kv-client.@servers']
+    : ['kv-client.>requestTimeoutMs', CLIENT_TIMEOUT];
   const path = asked.slice(-PATH_SHOWN).map(({to}) => to).join(', ');
   return {
     text: `${box} had last asked ${path}. It was choosing the server to ask after ${previous}, ` +
@@ -122,6 +123,6 @@ function unchosenForRetry(
     hint: `Which code chooses the next server after a ${isRefused ? 'refusal' : 'timeout'}? Does ` +
       'the position in side.servers go back to 0 after the last one?' +
       (hasNoHint ? ' Is a leaderHint of null skipped?' : ''),
-    functions: [chooser, ...isRefused ? ['kv-client.@leaderHint'] : []],
+    functions: [...choosers, ...isRefused ? ['kv-client.@leaderHint'] : []],
   };
 }
