@@ -229,7 +229,8 @@ export class FunctionEdits {
       if (isOffByOne || operator === '??') this.add(node, text, 'exchange', LIKELY_WEIGHT);
       else this.add(node, text, 'reversal');
     }
-    if (this.probes.kindsOf(node.left).has('number') && node.right.type !== 'Literal') {
+    const isConstant = node.right.type === 'Literal' || right === '(undefined)';
+    if (this.probes.kindsOf(node.left).has('number') && !isConstant) {
       for (const operator of OTHER_RANGES[node.operator] ?? []) {
         this.add(node, `(${left} ${operator} ${right})`, 'exchange', RANGE_WEIGHT);
       }

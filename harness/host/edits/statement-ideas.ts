@@ -59,7 +59,7 @@ export class StatementIdeas {
     this.looseEnds = file.looseEndsAround(top);
     this.nodes = nodesIn(top);
     this.known = new KnownValues(top, file, probes);
-    this.isQuery = !hasEffects(top) &&
+    this.isQuery = this.nodes.every(node => !hasOuterEffect(node, file)) &&
       this.nodes.some(node => node.type === 'ReturnStatement' && node.argument != null);
     const ownWords = wordsInNode(top);
     this.lackedWords = failureWords.filter(word => !ownWords.includes(word));
@@ -263,6 +263,13 @@ export class StatementIdeas {
 
 function hasEffects(node: AnyNode): boolean {
   return nodesIn(node).some(({type}) => type === 'ExpressionStatement');
+}
+
+/** A statement such as `count++` changes only a local variable. */
+function hasOuterEffect(node: AnyNode, file: ParsedFile): boolean {
+  if (node.type !== 'ExpressionStatement') return false;
+  const [, target = ''] = /^(\w+)(?:\+\+|--| [-+]?= |\.sort\()/.exec(file.source(node)) ?? [];
+  return !file.localsAt(node).includes(target);
 }
 
 function isPlain(kinds: Kinds): boolean {

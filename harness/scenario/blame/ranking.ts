@@ -57,8 +57,13 @@ const SLIP_TEXTS: Readonly<Record<Slip['kind'], (names: readonly string[]) => st
   unawaited: ([name]) => `does not await ${name}`,
 };
 
+const STUB_TEXT = 'It only returns a constant. Is it still a placeholder?';
+
 /** Undefined if the failures alone do not decide, so that passing tests have to be repeated. */
 export function suspicionFromFailures(evidence: Evidence): Suspicion | undefined {
+  const {hasOrigin, named} = dutyInFailure(evidence.failing[0]!, evidence);
+  const stub = hasOrigin ? named.find(returnsLiteral) : undefined;
+  if (stub !== undefined) return {suspects: [stub], remark: STUB_TEXT, isExplained: true};
   const finder = new ClueFinder(evidence);
   const suspects = ranInAllFailures(evidence).filter(one => finder.hasSlip(one));
   return suspects.length === 1
@@ -148,6 +153,10 @@ export function ranInAllFailures(
   const inFirst = functions.filter(one => isOfLab(one.file) && ranIn(one, failing[0]!.ran));
   const inAll = inFirst.filter(one => failing.every(({ran}) => ranIn(one, ran)));
   return inAll.length > 0 ? inAll : inFirst;
+}
+
+function returnsLiteral({name, valuesByMark, words}: SourceFunction): boolean {
+  return valuesByMark.size === 1 && [...words].every(word => word === name);
 }
 
 function slipText({slip}: SourceFunction): string | undefined {

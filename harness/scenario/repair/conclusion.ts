@@ -14,7 +14,7 @@ import {SUSPECTS_MAX, suspicionFromRanking} from '../blame/ranking';
 import type {Suspicion} from '../blame/ranking';
 import {protectedBy} from '../protection';
 import type {Candidate, RepairSearch} from './repair-search';
-import {repairStrength} from './repair-strength';
+import {repairStrength, soleExchange} from './repair-strength';
 import type {RepairStrength, TrialResults} from './repair-strength';
 import {revisedRanking} from './revised-ranking';
 
@@ -39,7 +39,7 @@ export function conclusion(
   const chances = revisedRanking(ranked, repairs, evidence);
   const revised = repairs.length === 0 ? found
     : suspicionFromRanking(chances, evidence, {isAfterRepair: true});
-  const [best] = revised.suspects;
+  const best = soleExchange(repairs, evidence)?.suspect ?? revised.suspects[0];
   if (best === undefined) return revised;
   const bestRepair = repairs.find(({suspect}) => suspect === best);
   const {isWeak, worksElsewhere, isConfirmed, mayCompensate}: Partial<RepairStrength> =
@@ -63,7 +63,8 @@ export function conclusion(
   const hasLine = !isUnsure && !worksElsewhere || bestRepair?.edit.kind === 'exchange';
   const remark = bestRepair !== undefined && hasLine && !mayCompensate
     ? repairText(bestRepair, repairs) : revised.remark ?? settingText(evidence);
-  const told = withLooseEnd({...revised, isUnsure, remark}, parsed(best.file));
+  const isSymptom = bestRepair === undefined && revised.remark !== undefined;
+  const told = withLooseEnd({...revised, isUnsure, remark}, parsed(best.file), {isSymptom});
   return {
     ...told, suspects: listed(best), isUnsure: !isConfirmed && told.isUnsure === true,
     remark: told.remark ?? (best.name === 'constructor' ? INITIALIZERS_TEXT : undefined),
@@ -118,15 +119,22 @@ export function isSame(one: SourceFunction, other: SourceFunction): boolean {
   return one.file === other.file && one.line === other.line && one.name === other.name;
 }
 
-/** Adds the first loose end of the suspect's class. The reader of an empty field may be right. */
-function withLooseEnd(found: Suspicion, file: ParsedFile): Suspicion {
+/**
+ * Adds the first loose end of the suspect's class. The reader of an empty field may be right.
+ *
+ * @param isSymptom whether an empty field may explain the remark, such as a constant result.
+ */
+function withLooseEnd(
+  found: Suspicion, file: ParsedFile, {isSymptom}: {readonly isSymptom: boolean},
+): Suspicion {
   const first = found.suspects[0]!;
   const syntax = file.functionAt(first);
   const [end] = syntax === undefined ? [] : file.looseEndsAround(syntax);
-  if (end === undefined || found.remark !== undefined) return found;
+  if (end === undefined) return found;
   const name = end.kind === 'uncalled' ? end.name
     : end.isOfRecord === true ? `the field ${end.name}` : `this.${end.name}`;
   const hasStumbled = end.kind === 'unfilled' && first.words.has(end.name);
+  if (found.remark !== undefined && !(isSymptom && hasStumbled)) return found;
   return {
     ...found, remark: LOOSE_END_TEXTS[end.kind](name),
     isUnsure: found.isUnsure === true || hasStumbled,

@@ -42,6 +42,19 @@ export function repairStrength(
   };
 }
 
+/**
+ * Finds an exchange in responsible code that fixes several failures. Only added statements may
+ * have worked besides, because they often imitate it.
+ */
+export function soleExchange(
+  repairs: readonly Candidate[], evidence: Evidence,
+): Candidate | undefined {
+  const [sole, rival] = repairs.filter(({edit}) => edit.kind !== 'insertion');
+  const {responsible} = dutyInFailure(evidence.failing[0]!, evidence);
+  return evidence.failing.length > 1 && rival === undefined && sole?.edit.kind === 'exchange' &&
+    responsible.has(sole.suspect) ? sole : undefined;
+}
+
 function hasTwin(repair: Candidate, repairs: readonly Candidate[]): boolean {
   return repairs.some(one => one !== repair && isSameStatement(one, repair));
 }
@@ -50,14 +63,14 @@ function hasSecondClue(
   repair: Candidate, evidence: Evidence, {ranked, repairs}: TrialResults,
 ): boolean {
   const {suspect, edit} = repair;
-  const {hasOrigin, named: [blamed], responsible} = dutyInFailure(evidence.failing[0]!, evidence);
+  const {hasOrigin, named: [blamed]} = dutyInFailure(evidence.failing[0]!, evidence);
   if (edit.kind === 'loose end') {
     return assignedField(edit) !== undefined && suspect === blamed ||
       suspect === ranked[0]!.suspect;
   }
   if (evidence.failing.length === 1) return false;
   return edit.kind === 'insertion' ? hasOrigin && suspect === blamed && hasTwin(repair, repairs)
-    : edit.kind === 'exchange' && repairs.length === 1 && responsible.has(suspect);
+    : repair === soleExchange(repairs, evidence);
 }
 
 /**

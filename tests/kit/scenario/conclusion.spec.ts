@@ -62,6 +62,8 @@ describe('the conclusion from trial edits', () => {
       undefined],
     ['puts an exchange before a cause', [['other', 'exchange']], {origins: ['help']}, 'other?',
       CHANGE],
+    ['prefers an exchange in a helper to a statement that imitates it',
+      [['help', 'exchange'], ['answer', 'insertion']], {origins: ['answer']}, 'help', CHANGE],
     ['lets a cause choose between the places of a statement',
       [['help', 'insertion', reset(3)], ['answer', 'insertion', reset(3)]], {origins: ['answer']},
       'answer', undefined],
@@ -123,6 +125,15 @@ describe('the conclusion from trial edits', () => {
       .to.deep.equal(['count?', 'Nothing ever puts a value into this.n.']);
     expect(concluded([], setting, lines.with(1, 'private n = 1;')))
       .to.deep.equal(['count', 'Nothing ever reads this.isOver.']);
+  });
+
+  it('blames an empty field for a result that never changes', () => {
+    const lines = [
+      'class Server {', 'private isBusy = false;', 'waits() { return this.isBusy; }', '}',
+      'function answer(n) { if (new Server().waits()) return n; }', 'globalThis.run = answer;',
+    ];
+    expect(concluded([], {}, lines))
+      .to.deep.equal(['waits?', 'Nothing ever puts a value into this.isBusy.']);
   });
 
   it('says that a constructor stands for the initial values of fields too', () => {

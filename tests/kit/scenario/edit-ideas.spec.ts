@@ -34,6 +34,7 @@ describe('a changed expression', () => {
     const run = (edit: string, body: string) => linesOf(edit, [`run(n) { const m = 1; ${body} }`]);
     expect(run('((n) === (m))', 'return n <= m;')).to.deep.equal([2]);
     expect(run('((n) >= (m))', 'return n === m;')).to.deep.equal([2]);
+    expect(run('((n) < (undefined))', 'return n !== undefined;')).to.deep.equal([]);
     expect(run('((a) >= (b))', 'const [a, b] = [`${n}`, "1"]; return a === b;')).to.deep.equal([]);
   });
 
@@ -117,6 +118,14 @@ describe('a forgotten statement', () => {
       PEER, 'run(n) { const {peer} = this; peer.queue = []; }',
       'add(n) { this.peer.bytes += n; this.peer.triedAt = n; this.peer.queue.push(n); }',
     ])).to.include(3);
+  });
+
+  it('is not tried in a function that changes only its own variables', () => {
+    const run = (change: string) => linesOf('this.send();', [
+      `run(n) { ${change}; return n; }`, 'send() {}', 'other() { this.send(); }',
+    ]);
+    expect(run('n++')).to.deep.equal([]);
+    expect(run('this.n = n')).to.include(2);
   });
 
   it('may note the time in a record', () => {

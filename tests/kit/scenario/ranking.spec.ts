@@ -30,6 +30,16 @@ function rankedAs(
   return [ranked, evidence] as const;
 }
 
+describe('a function that returns a constant', () => {
+  const lines = [ANSWER, 'function help() { return 0; }'];
+
+  it('is taken for a placeholder only if a cause names it', () => {
+    expect(blame(lines, undefined, ['answer', 'help']))
+      .to.deep.equal(['help', 'It only returns a constant. Is it still a placeholder?']);
+    expect(blame(lines, undefined, ['answer'])[1]).to.equal(undefined);
+  });
+});
+
 describe('a slip in a helper', () => {
   const rows: readonly (readonly [helper: string, remark: string | undefined])[] = [
     ['function help(a, b) { return a; }', 'Line 2 declares b, which is never used.'],
