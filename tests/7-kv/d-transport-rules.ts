@@ -268,8 +268,9 @@ export const LEFT_OPEN = {
     functions: ['transport.@onBytes', 'transport.constructor', 'transport.close'],
   },
   opened: {
-    hint: 'Does close() also end the connections that came from sockets.connect, to every server?',
-    functions: ['transport.close'],
+    hint: 'Does close() also end the connections that came from sockets.connect, to every ' +
+      'server? When sockets.connect resolves, do you store the connection where close() looks?',
+    functions: ['transport.close', 'transport.@connect'],
   },
   opening: {
     hint: 'When sockets.connect resolves, do you check whether the transport has ended, and ' +

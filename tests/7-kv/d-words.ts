@@ -45,7 +45,7 @@ export function effectWords(effect: MachineEffect): string {
     case 'rewrite': return `rewrite ${written(effect.records)}`;
     case 'send': return `send ${written(effect.message)} to ${effect.to}`;
     case 'result': return `the answer to call ${effect.callId}`;
-    case 'arm': return effect.atMs === null ? 'no alarm' : `alarm at ${effect.atMs}ms`;
+    case 'arm': return effect.atMs === null ? 'alarm off' : `alarm at ${effect.atMs}ms`;
   }
 }
 

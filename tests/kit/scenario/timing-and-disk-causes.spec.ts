@@ -49,6 +49,8 @@ const ROWS: readonly Row[] = [
     ['state.commitIndex, this.firstIndexOfTerm', 'state.commitIndex'],
     ['allowed.length === 0', 'this.server.state.log.lastTerm !== this.server.state.currentTerm'],
   ], /and not only in the log.*\nCode entriesApplied/],
+  ['currentRound is still a placeholder', 'read', 'reads', [['return this.round;', 'return 0;']],
+    /currentRound has returned 0 every time\.\nHint .* the 0 of step 3/],
   ['no second round begins', 'read-waits-on', 'reads', [NO_NEXT_ROUND],
     /^Hint No round began after the second read.*\nCode roundAnswered/m],
   ['the round of an earlier term is never followed', 'read-no-writes', 'reads',

@@ -15,7 +15,7 @@ export const PERSISTENCE_HINTS: HintTable = {
     'even without a vote? Does restore use the newest record that has a term?'),
   'remembers-its-vote': afterRewrite('the term and the vote', 'Are the term and the vote in one ' +
     'record, so that a crash cannot separate them? Does restore use the newest such record?'),
-  'keeps-entries-over-a-restart': afterRewrite('the entries after the snapshot', LOG_SURVIVES),
+  'keeps-entries-over-a-restart': afterRewrite('all entries of the log', LOG_SURVIVES),
   'remembers-what-it-synced': afterRewrite('the term, the vote and the log', 'Did answer append ' +
     'that value before the sync? Does restore read all records, from the oldest to the newest?'),
   'keeps-commands-over-a-restart': COMMAND_SURVIVES,
@@ -46,6 +46,7 @@ function afterRewrite(lost: string, otherwise: string): (run: FailedRun) => stri
       step.kind === 'effect' && step.box === restarted && step.effect.kind === 'rewrite');
     if (rewrite === undefined) return otherwise;
     return `${restarted} called rewrite at t=${rewrite.atMs}ms, which replaces all records. Do ` +
-      `you pass it ${lost} too, and does restore read them from there?`;
+      `you pass it ${lost} too, and does restore read them from there? To keep the older ` +
+      'records, use append.';
   };
 }

@@ -68,8 +68,8 @@ const VOTING = bySituation({
 const WINNING = 'Does a candidate count each voter once, only in its own term, and against all ' +
   'servers of the cluster?';
 const MATCHING = bySituation({
-  installResults: 'Does receiveInstallSnapshotResults check role and term first? Does it set ' +
-    'matchIndex from results.lastIncludedIndex, and never lower it?',
+  installResults: 'Does receiveInstallSnapshotResults take matchIndex from ' +
+    'results.lastIncludedIndex, only as the leader of that term, and never lower it?',
   otherwise: 'Do you set matchIndex only from a success of this term, and never lower it?',
 });
 const TERMS = bySituation({
@@ -147,7 +147,7 @@ export const RULE_HINTS: HintTable = {
   'one-term-among-connected': TERMS,
   'sends-its-current-term': bySituation({
     install: INSTALL_TERM,
-    otherwise: 'Do you read currentTerm when the message is sent, or reuse an older message?',
+    otherwise: 'Is the term of the message state.currentTerm, read at the moment of sending?',
   }),
   'names-the-previous-entry': SENDING,
   'sends-the-entries-that-follow': SENDING,

@@ -37,7 +37,7 @@ export const SNAPSHOT_HINTS: HintTable = {
     'snapshot is taken, sent and installed? Which index belongs to this data?',
   'snapshot-knows-its-last-term': bySituation({
     restart: 'Does restore pass both the index and the term of the snapshot to resetTo?',
-    install: `${KEEP} Do both store the right term?`,
+    install: `Does the log get the lastIncludedTerm of the request, and not its term? ${KEEP}`,
     otherwise: 'Where do takeSnapshot and discardThrough get lastIncludedTerm from? It must be ' +
       'the term of the entry at that index, read before that entry is gone.',
   }),

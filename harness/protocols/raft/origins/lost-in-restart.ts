@@ -339,9 +339,10 @@ function notSaved(
   if (written.some(isIn)) {
     const position = effects.findIndex(effect => recordsOf(effect).some(isIn));
     const next = effects.slice(position + 1).find(({kind}) => /^(?:sync|rewrite)$/.test(kind));
-    const fate = next?.kind === 'sync' ? 'Its record was synced, but a later rewrite left it out.'
-      : 'Its record was never synced, or a rewrite dropped it.';
-    return {...origin, text: `${got} ${fate}`};
+    return next?.kind === 'sync' ? {
+      ...origin, text: `${got} Its record was synced, but a later rewrite left it out.`,
+      functions: ['persistence.@rewrite', ...origin.functions],
+    } : {...origin, text: `${got} Its record was never synced, or a rewrite dropped it.`};
   }
   const [record] = written.slice(-1);
   if (record === undefined) return {...origin, text: `${got} answer wrote no record then.`};

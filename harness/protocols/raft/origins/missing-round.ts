@@ -266,6 +266,15 @@ function roundNotBegun(
   const before = roundOf(requests.findLast(({sequence}) => sequence < read.sequence));
   const since = requests.filter(({sequence}) => sequence > read.sequence);
   if (since.length === 0 || since.some(one => roundOf(one) !== before)) return undefined;
+  if (before === 0 && since[0]!.atMs === read.atMs) {
+    return {
+      text: `${leader} sent requests when it was asked for a read at t=${read.atMs}ms, but they ` +
+        'carry no round. currentRound has returned 0 every time.',
+      hint: 'Does currentRound return your round, or still the 0 of step 3? Does your code ' +
+        'increase that number when it begins a round?',
+      functions: [BEGINNING, 'reads.currentRound', 'reads.read'],
+    };
+  }
   const text = `${leader} was asked for a read at t=${read.atMs}ms, and began no round for it. ` +
     `Its requests still carry ${before === 0 ? 'no round' : `round ${before}`}.`;
   const answers = exchanges.arrived.filter(one => isAnswerTo(leader, one) &&
@@ -328,7 +337,7 @@ function notAllowed(
     return {
       text: `${text} After that, ${leader} applied the first entry of its term.`,
       hint: 'The read was safe from then on. Does entriesApplied look at the reads that are ' +
-        `confirmed, and compare lastApplied with the right index?${majority}`,
+        `confirmed, and compare lastApplied with the right index?${majority} ${STORED}`,
       functions: ['reads.entriesApplied', ...majority === '' ? [] : [COUNTING],
         'reads.roundAnswered', 'reads.read', ALLOWING],
       steps: [deciding.sequence, applied.sequence],
