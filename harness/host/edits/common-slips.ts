@@ -17,7 +17,7 @@ type Correction = (node: AnyNode, file: ParsedFile) => string | undefined;
 
 const CORRECTIONS: readonly Correction[] = [
   loopOverQueue, drainedQueue, oppositeFilter, bracketedSum, wrappedPosition, absoluteTime,
-  earliestTime, summedLength, numericSort, secondBound,
+  earliestTime, summedLength, numericSort, secondBound, calledMethod, singleRange,
 ];
 
 export function slipCorrections(top: AnyNode, file: ParsedFile, probes: Probes): readonly Edit[] {
@@ -118,6 +118,22 @@ function secondBound(node: AnyNode, file: ParsedFile): string | undefined {
   const unread = file.classAround(node)?.looseEnds.find(({kind}) => kind === 'unread');
   const greater = node.operator === '>=' ? node.left : node.right;
   return unread && `(${file.source(node)} && ${file.source(greater)} >= this.${unread.name})`;
+}
+
+/** In `() => this.beat`, the method is never called. */
+function calledMethod(node: AnyNode, file: ParsedFile): string | undefined {
+  const isDropped = /^(?:ExpressionStatement|ArrowFunction)/.test(file.parentOf(node).type);
+  const isMethod = isDropped && isOwnMember(node) &&
+    file.classAround(node)?.methods.some(({key}) => mainName(key) === mainName(node)) === true;
+  return isMethod ? `${file.source(node)}()` : undefined;
+}
+
+/** A random number from T to 2T has a range of T. */
+function singleRange(node: AnyNode, file: ParsedFile): string | undefined {
+  if (node.type !== 'Literal' || node.value !== 2) return undefined;
+  const product = file.pathTo(node)
+    .findLast(one => one.type === 'BinaryExpression' && one.operator === '*');
+  return product !== undefined && file.source(product).includes('Math.random()') ? '1' : undefined;
 }
 
 /** Returns 'this.n' for a statement such as `this.n++`, `this.n += 1` or `this.n = this.n + 1`. */

@@ -59,8 +59,9 @@ export function conclusion(
   }
   const isUnsure = !isConfirmed && (revised.isUnsure === true ||
     worksElsewhere === true && (isWeak || chances[0]!.chance < DECISIVE_CHANCE));
-  // In doubt, only an exchange gives a line. The other kinds too often point to correct code.
-  const hasLine = !isUnsure && !worksElsewhere || bestRepair?.edit.kind === 'exchange';
+  // In doubt, only an exchange that fixes several failures is reliable enough for a line.
+  const hasLine = !isUnsure && !worksElsewhere ||
+    bestRepair?.edit.kind === 'exchange' && evidence.failing.length > 1;
   const remark = bestRepair !== undefined && hasLine && !mayCompensate
     ? repairText(bestRepair, repairs) : revised.remark ?? settingText(evidence);
   const isSymptom = bestRepair === undefined && revised.remark !== undefined;

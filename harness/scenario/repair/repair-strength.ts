@@ -34,11 +34,12 @@ export function repairStrength(
 ): RepairStrength {
   const {kind} = repair.edit;
   const leavesLooseEnd = results.repairs.length > 1 && looseEndFactor(repair) < 1;
+  const isWeak = evidence.failing.length === 1 && (kind === 'reversal' || kind === 'insertion');
   return {
-    isWeak: evidence.failing.length === 1 && (kind === 'reversal' || kind === 'insertion'),
-    worksElsewhere: hasTwin(repair, results.repairs),
+    isWeak, worksElsewhere: hasTwin(repair, results.repairs),
     isConfirmed: hasSecondClue(repair, evidence, results),
-    mayCompensate: leavesLooseEnd || kind === 'insertion' && isLikelyWorkaround(repair, evidence),
+    mayCompensate: leavesLooseEnd ||
+      (kind === 'insertion' ? isLikelyWorkaround(repair, evidence) : isWeak),
   };
 }
 
