@@ -12,8 +12,8 @@ import {giveLog, lead} from './b-scene';
 const BEGINS: Because = {
   source: '§7; Figure 2, "State"',
   text: 'All entries that the snapshot replaces are committed and applied, even after a crash. ' +
-    'They are no longer in the log, so a server that begins at 0 waits for them for ever, or ' +
-    'applies others in their place.',
+    'They are no longer in the log, so a restarted server needs that snapshot for its state, and ' +
+    'must go on from its index.',
 };
 
 /** The log of S3. */

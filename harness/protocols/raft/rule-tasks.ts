@@ -78,7 +78,7 @@ const TABLE: readonly Row[] = [
     'refusals-name-the-leader', 'service-does-not-do', 'two-of-five-decide-nothing',
     'client-reads-add-no-entries',
   ]],
-  [['kv-server.apply'], [
+  [['kv-server.@snapshotBytes', 'kv-server.apply'], [
     'no-snapshot-each-time', 'snapshots-pay-for-themselves', 'few-snapshots', 'stores-little',
   ]],
   [['kv-store.snapshot', 'kv-store.restore', 'kv-server.restore'], ['state-survives-restarts']],

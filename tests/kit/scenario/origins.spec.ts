@@ -193,7 +193,7 @@ const ROWS: readonly Row[] = [
     'read', /^S\d was a follower when the read arrived/],
   [6, 'read-majority', 'reads.ts',
     ['2 * (followers + 1) <= this', 'followers + 2 <= this'],
-    'concludeRound', /a majority had answered a later round .* had been applied before/],
+    'concludeRound', /a majority had answered a later round .* had been applied by then/],
   [6, 'read-new-leader', 'reads.ts',
     ['index <= lastApplied);', 'index < lastApplied);'],
     'entriesApplied', /After that, S\d applied the first entry of its term/],

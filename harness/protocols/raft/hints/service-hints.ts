@@ -52,7 +52,8 @@ export const SERVICE_HINTS: HintTable<FailedRaftRun> = {
     'before it takes a snapshot?',
   'no-snapshot-each-time': 'If the state alone is larger than snapshotBytes, is a snapshot ' +
     'always due? Note the size of the state when you call raft.takeSnapshot, and compare ' +
-    'storedBytes with that, too.',
+    'storedBytes with that, too. If you do, is the size that you note ' +
+    'JSON.stringify(data).length?',
   'snapshots-pay-for-themselves': 'raft.storedBytes only changes after the input is over. Does ' +
     'apply notice that it has just taken a snapshot?',
 

@@ -15,7 +15,7 @@ const PROGRESS = {
 };
 
 const HEARTBEATS = 'Does a timer send to every follower once per ' +
-  'server.settings.heartbeatIntervalMs, even to a busy one? Use sendHeartbeat for that one.';
+  'server.settings.heartbeatIntervalMs? From step 4 on, a busy one needs sendHeartbeat.';
 
 export const TIMING_HINTS: HintTable<FailedRaftRun> = {
   'few-messages': trafficAdvice,

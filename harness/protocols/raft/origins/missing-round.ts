@@ -346,7 +346,7 @@ function notAllowed(
   const ownRound = roundOf(sent.find(one => isRequestOf(leader, one) && roundOf(one) > before));
   const isPassedOver = read.passedAtMs !== undefined;
   return {
-    text: `${text} An entry of the leader's term had been applied before.` +
+    text: `${text} An entry of the leader's term had been applied by then.` +
       (isPassedOver ? ` An earlier read was answered at t=${read.passedAtMs}ms.` : ''),
     ...isPassedOver ? PASSED_OVER : overlookedAnswers(answers, ownRound, size),
     steps: [deciding.sequence],
