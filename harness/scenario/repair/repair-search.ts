@@ -17,7 +17,7 @@ import type {Ranked} from '../blame/ranking';
 import type {Judged} from '../fix-first';
 import type {RerunBudget} from '../rerun-budget';
 import type {Subject} from '../subject';
-import {CHANCE_ADDED, isSameStatement, oddsAfterRepair} from './revised-ranking';
+import {CHANCE_ADDED, isSameStatement, looseEndFactor, oddsAfterRepair} from './revised-ranking';
 import {TrialRuns} from './trial-runs';
 import {TrialTests} from './trial-tests';
 
@@ -139,8 +139,9 @@ function rivalsOf(
 ): Candidate[] {
   const elsewhere = waiting.filter(({suspect}) => suspect !== repair.suspect);
   const alike = elsewhere.filter(one => isSameStatement(one, repair));
-  const strong =
-    elsewhere.filter(one => oddsAfterRepair(one) > RIVAL_ODDS_MIN * oddsAfterRepair(repair));
+  // A repair that leaves a loose end has more rivals.
+  const oddsMin = RIVAL_ODDS_MIN * oddsAfterRepair(repair) * Math.min(1, looseEndFactor(repair));
+  const strong = elsewhere.filter(one => oddsAfterRepair(one) > oddsMin);
   // The opposite of a test is weak evidence, and another operator in its place would be strong.
   const better = repair.edit.kind !== 'reversal' ? [] : waiting.filter(({suspect, edit}) =>
     suspect === repair.suspect && edit.kind === 'exchange' && edit.at === repair.edit.at);

@@ -44,13 +44,14 @@ export function repairStrength(
 }
 
 /**
- * Finds an exchange in responsible code that fixes several failures. Only added statements may
- * have worked besides, because they often imitate it.
+ * Finds an exchange in responsible code that fixes several failures. Only added code may
+ * have worked besides, because that often imitates it.
  */
 export function soleExchange(
   repairs: readonly Candidate[], evidence: Evidence,
 ): Candidate | undefined {
-  const [sole, rival] = repairs.filter(({edit}) => edit.kind !== 'insertion');
+  const [sole, rival] =
+    repairs.filter(({edit}) => edit.kind !== 'insertion' && edit.kind !== 'clause');
   const {responsible} = dutyInFailure(evidence.failing[0]!, evidence);
   return evidence.failing.length > 1 && rival === undefined && sole?.edit.kind === 'exchange' &&
     responsible.has(sole.suspect) ? sole : undefined;
