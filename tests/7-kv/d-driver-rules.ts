@@ -177,7 +177,7 @@ export const NOT_SYNCED: Omit<Origin, 'text'> = {
 export const BOOT_NOT_SYNCED: Omit<Origin, 'text'> = {
   hint: 'The effects that start() gets may ask for a sync. Follow them from start(): does ' +
     'that path reach your code that syncs, even if no input is waiting?',
-  functions: ['driver.start', 'driver.@step'],
+  functions: ['driver.@step', 'driver.start'],
 };
 
 export const SYNC_TOO_OLD: Omit<Origin, 'text'> = {

@@ -325,8 +325,9 @@ export const DOUBLED = {
 export const UNDELIVERED = {
   notOpened: {
     hint: 'Which condition keeps the first message for a server from opening a connection? No ' +
-      'pause of reconnectMs comes before the first attempt. performance.now() starts near 0, so ' +
-      'a time of 0 cannot mean "never tried".',
+      'pause of reconnectMs comes before the first attempt. Which time of the last attempt ' +
+      'does a new server start with? Neither the present time nor 0 can mean "never tried", ' +
+      'because performance.now() starts near 0.',
     functions: ['transport.@reconnectMs', 'transport.send'],
   },
   whileOpening: {

@@ -115,6 +115,8 @@ const ROWS_BY_FILE: Readonly<Record<string, readonly Row[]>> = {
   'driver': DRIVER,
   'transport': TRANSPORT,
   'kv-server': [
+    ['submits no session', 'retried', ['.submit(request)', '.submit({...request, session: null})'],
+      'handleRequest', /had a session, but its entry has none.* raft\.submit/],
     ['measures the disk for the snapshot', 'saved-again',
       ['sizeOf(data);\n    this.storedAt', 'this.raft.storedBytes;\n    this.storedAt'],
       'saveSnapshot', /Its disk held [\d, ]+ and \d+ bytes before its last snapshots, but only/],

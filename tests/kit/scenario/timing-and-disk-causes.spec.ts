@@ -38,6 +38,11 @@ const ROWS: readonly Row[] = [
   ['a follower stays busy', 'lost', 'timing',
     [['Date.now() - conversation.sentAtMs', 'conversation.sentAtMs - Date.now()']],
     /sent (S\d) entries, got no answer[^]*last sent to \1/],
+  ...['never-silent', 'late-follower'].map((scenario): Row => [
+    `the heartbeats of ${scenario} end at a busy follower`, scenario, 'timing',
+    [['this.server.sendHeartbeat(follower);', 'return this.server.sendHeartbeat(follower);']],
+    /a timer of S\d sent S1 \d+ requests\. S2 got none\.\nHint .* return.*\nCode onHeartbeat/,
+  ]),
   ['the leader is not counted', 'read-no-writes', 'reads', [NO_LEADER],
     /count itself.*still stored.*\nCode concludeRound/],
   ['a new leader is not counted', 'read-new-leader', 'reads', [NO_LEADER],

@@ -46,7 +46,6 @@ function afterRewrite(lost: string, otherwise: string): (run: FailedRun) => stri
       step.kind === 'effect' && step.box === restarted && step.effect.kind === 'rewrite');
     if (rewrite === undefined) return otherwise;
     return `${restarted} called rewrite at t=${rewrite.atMs}ms, which replaces all records. Do ` +
-      `you pass it ${lost} too, and does restore read them from there? Only a new ` +
-      'snapshot needs a rewrite.';
+      `you pass it ${lost} too, and does restore read them from there?`;
   };
 }

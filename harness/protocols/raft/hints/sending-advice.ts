@@ -59,8 +59,8 @@ const LACKS_ONE = 'If nextIndex equals log.lastIndex, the follower lacks one ent
 const FREES_FIRST = 'Check the order too: is the follower marked as not busy before your code ' +
   'decides whether to send?';
 
-const NOTED_INDEX = 'Does it compare the current nextIndex with the nextIndex that you noted ' +
-  'when sending?';
+const NOTED_INDEX = 'Does it compare the current nextIndex with the number that you noted ' +
+  'when sending, and is that number the nextIndex of that moment?';
 
 const REPEAT_HINTS: Readonly<Record<Trigger, string>> = {
   'timer': 'A timer sent them again. Does your heartbeat timer use sendHeartbeat for a busy ' +

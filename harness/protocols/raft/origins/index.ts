@@ -24,6 +24,7 @@ import {missingTimer} from './missing-timer';
 import {missingVote} from './missing-vote';
 import {wrongFirstIndex} from './record-index';
 import {entriesBeforeSnapshot} from './record-order';
+import {skippedFollower} from './skipped-follower';
 import {logBesideSnapshot, refusedInRestore, stateWriter, wrongSnapshot} from './state-writers';
 import {wrongAnswer} from './wrong-answer';
 import {wrongValue} from './wrong-value';
@@ -46,6 +47,7 @@ export function originOf(
     snapshotNotRestored(steps) ?? snapshotsInOneRole(parts, views, steps) ??
     refusedInRestore(parts) ?? leftoverTimer(parts, steps) ?? earlyRetry(parts, steps) ??
     wrongAnswer(parts, views, steps) ?? wrongValue(parts, steps) ?? laterSnapshots(parts, steps) ??
+    skippedFollower(parts, steps, cluster.heartbeatIntervalMs) ??
     (cluster.resendMs === undefined ? undefined : missingTimer(parts, cluster));
   const isMissing = parts.kind === 'progress' || OF_MISSING_WORK.has(parts.rule);
   if (written !== undefined) return written;

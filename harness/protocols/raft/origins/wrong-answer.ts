@@ -44,6 +44,8 @@ export function wrongAnswer(
   if (unlogged !== undefined) {
     return {...answeredWithoutEntry(unlogged), ...previousOutcome(unlogged, commands)};
   }
+  const stripped = strippedSession(answers, commands);
+  if (stripped !== undefined) return stripped;
   const answer = answers.find(one => isWrong(one, commands));
   if (answer === undefined) return undefined;
   const run = {commands, steps};
@@ -58,6 +60,18 @@ export function wrongAnswer(
     (form.startsWith('twice') ? undefined : retry) ??
     (wasReadBefore(answer, answers) ? ignoredWriteOrOldRead : ignoredWrite)(answer, run) ??
     miscomputedOutcome(answer, commands, answers);
+}
+
+/** Undefined unless the answered writes had sessions, and no entry of the log has one. */
+function strippedSession(answers: readonly GivenAnswer[], commands: Commands): Origin | undefined {
+  const write = answers.find(({command: {session, operation}, applied}) =>
+    session !== null && operation.op !== 'get' && applied <= commands.length);
+  return write === undefined || commands.some(entry => entry?.session != null) ? undefined : {
+    text: `${describeAnswer(write)}. That request had a session, but its entry has none, so the ` +
+      'store cannot recognize a retry.',
+    hint: 'Does handleRequest pass the whole request to raft.submit, with its session?',
+    functions: ['kv-server.@submit', 'kv-server.handleRequest'],
+  };
 }
 
 /** Undefined if a retry, another client, a snapshot or a skipped entry may explain the outcome. */
