@@ -12,7 +12,7 @@ import path from 'node:path';
 import {buildFolder} from '../../../../harness/host/folders.js';
 import {Watchdog} from '../../../../harness/host/watchdog';
 import {IS_FULL_SIZE, bySize} from '../../full-size';
-import {fixFirstInStep, nameFirst} from './named-first';
+import {fixFirstFor, fixFirstInStep, nameFirst} from './named-first';
 import type {Named, Sample} from './named-first';
 
 /** A sample, and how many of its mutants have the right function in the first place today. */
@@ -28,7 +28,7 @@ const OF_REFERENCE = [
 const OF_UNSEEN = [
   ['6', 0, 30, 27], ['7a', 0, 15, 15], ['7c', 0, 30, 24], ['7d', 0, 30, 27], ['11', 0, 20, 18],
 ] as const;
-const OF_LAYERED = [['6', 50, 30, 23], ['7c', 20, 25, 23], ['7d', 20, 25, 19]] as const;
+const OF_LAYERED = [['6', 50, 30, 26], ['7c', 20, 25, 23], ['7d', 20, 25, 19]] as const;
 const OF_HELD_OUT =
   [['6', 0, 30, 22], ['7a', 0, 10, 3], ['7c', 0, 30, 25], ['7d', 0, 30, 28]] as const;
 const ROWS = bySize<readonly Row[]>({
@@ -43,6 +43,13 @@ const ROWS = bySize<readonly Row[]>({
     ...OF_HELD_OUT.map((row): Row => ['held-out', ...row]),
   ],
 });
+/** "Fix first" gets only the tests of the page's first `--grep` command that fails. */
+const STEP_ROWS = bySize<readonly Row[]>({
+  usual: [],
+  full: [
+    ['held-out', '6', 0, 30, 19], ['held-out', '7c', 0, 30, 23], ['held-out', '7d', 0, 30, 25],
+  ],
+});
 /** The mutants are small, so a loop that takes this long is endless. */
 const LOOP_CPU_MS = 400;
 
@@ -52,15 +59,18 @@ describe('the function to fix first', () => {
   before(() => { watchdog = Watchdog.start(LOOP_CPU_MS); });
   after(() => watchdog?.stop());
 
-  for (const [solution, lab, skipped, size, rightMin] of ROWS) {
-    it(`is the one with the mistake in lab ${lab} of the ${solution} solution.`, async () => {
-      const found = await nameFirst([solution, lab, skipped, size], watchdog);
-      foundByRow.set(`${solution} | ${lab}`, found);
-      if (IS_FULL_SIZE) writeTable(foundByRow);
-      const misses = found.filter(({rank}) => rank !== 0)
-        .map(({mutant, places}) => `${mutant}: ${places.join(', ') || 'no name'}`);
-      expect(found.length - misses.length, misses.join('\n')).to.be.at.least(rightMin);
-    });
+  const modes = [['', ROWS, fixFirstFor], [' in one step', STEP_ROWS, fixFirstInStep]] as const;
+  for (const [scope, rows, fixFirst] of modes) {
+    for (const [solution, lab, skipped, size, rightMin] of rows) {
+      it(`has the mistake in lab ${lab} of the ${solution} solution${scope}.`, async () => {
+        const found = await nameFirst([solution, lab, skipped, size], watchdog, fixFirst);
+        foundByRow.set(`${solution}${scope} | ${lab}`, found);
+        if (IS_FULL_SIZE) writeTable(foundByRow);
+        const misses = found.filter(({rank}) => rank !== 0)
+          .map(({mutant, places}) => `${mutant}: ${places.join(', ') || 'no name'}`);
+        expect(found.length - misses.length, misses.join('\n')).to.be.at.least(rightMin);
+      });
+    }
   }
 
   it('is also found from the tests of a single step of the page.', async () => {
