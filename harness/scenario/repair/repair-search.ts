@@ -146,13 +146,13 @@ function rivalsOf(
   const better = repair.edit.kind !== 'reversal' ? [] : waiting.filter(({suspect, edit}) =>
     suspect === repair.suspect && edit.kind === 'exchange' && edit.at === repair.edit.at);
   // A rough repair gives way to a common slip, or to a name that the failure mentions.
-  const names = !ROUGH_KINDS.includes(repair.edit.kind) ? [] : waiting.filter(({suspect, edit}) =>
+  const finer = !ROUGH_KINDS.includes(repair.edit.kind) ? [] : waiting.filter(({suspect, edit}) =>
     suspect === repair.suspect && edit.kind === 'exchange' &&
     (edit.weight >= LIKELY_WEIGHT || failureWords.includes(edit.text.trim())));
   // A number that is off by one can be corrected where it begins, or where it is used.
   const uses = !FIRST_VALUE.test(repair.edit.text) ? [] : waiting.filter(({suspect, edit}) =>
     suspect === repair.suspect && edit.kind === 'adjustment' && edit.line !== repair.edit.line);
-  return [...new Set([...alike, ...better, ...names, ...uses, ...strong])];
+  return [...new Set([...alike, ...better, ...finer, ...uses, ...strong])];
 }
 
 async function candidatesInFile(

@@ -64,6 +64,8 @@ describe('the conclusion from trial edits', () => {
       CHANGE],
     ['prefers an exchange in a helper to a statement that imitates it',
       [['help', 'exchange'], ['answer', 'insertion']], {origins: ['answer']}, 'help', CHANGE],
+    ['prefers it to an added clause too', [['help', 'exchange'], ['answer', 'clause']],
+      {origins: ['answer']}, 'help', CHANGE],
     ['lets a cause choose between the places of a statement',
       [['help', 'insertion', reset(3)], ['answer', 'insertion', reset(3)]], {origins: ['answer']},
       'answer', undefined],
