@@ -33,6 +33,8 @@ export interface FailureOptions extends Look {
   readonly readPath?: string;
   /** What brings it back; without it the replay of its token. */
   readonly replayCommand?: string;
+  /** The function that "Fix first" names. "Code" shows it beside its first caller. */
+  readonly helper?: {readonly place: string; readonly callers?: readonly string[]} | undefined;
 }
 
 /** How the first line of each kind of failure begins; the kit's tests hold every check to it. */
@@ -221,7 +223,8 @@ class FailureWriter {
 
   /** One below the other, in the order in which they run: no stack. */
   private places(most: number): string[] {
-    return (this.report.parts.places ?? []).slice(0, most).map((place, position) => (
+    const places = (this.report.parts.places ?? []).slice(0, most);
+    return withHelper(places, this.options.helper).map((place, position) => (
       `${position === 0 ? this.paint.bold('Code    ') : '        '}` +
       cut(tidy(place, this.options), FAILURE_WIDTH - 8)
     ));
@@ -289,4 +292,13 @@ function seedText(result: ScenarioResult, report: FailureReport): string {
 
 function indent(lines: readonly string[]): string[] {
   return lines.map(line => `  ${line}`);
+}
+
+function withHelper(
+  places: readonly string[], helper: FailureOptions['helper'],
+): readonly string[] {
+  if (helper === undefined || places.includes(helper.place)) return places;
+  const caller = places.find(place => helper.callers?.includes(place));
+  const shortPlace = helper.place.replace(/\(.*:(?=\d+\)$)/, '(line ');
+  return places.map(place => (place === caller ? `${place}, which uses ${shortPlace}` : place));
 }

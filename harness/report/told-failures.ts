@@ -18,6 +18,7 @@ import type {Look} from './look';
 import {paintFor, tidy} from './look';
 import {renderError} from './plain-test';
 import {renderFailure} from './render-failure';
+import type {FailureOptions} from './render-failure';
 
 const IN_FULL = 3;
 /** Lines of one failure, if the whole run is to fit a page or two. Fewer if a story follows. */
@@ -70,10 +71,11 @@ export function toldFailures(
   const hasStory = failures.some(isThrough) &&
     failures.some(({result}) => (result?.seedsRun ?? 0) > 1);
   const {inFull, inLines} = groupsByRoom(failures, fixFirst);
+  const helper = fixFirst?.kind === 'function' && fixFirst.isUnsure !== true ? fixFirst : undefined;
   return [
     ...fixFirst?.kind === 'earlier lab' ? [fixFirstLines(fixFirst, options)] : [],
     ...inFull.map(([told, ...alike]) => [
-      ...failureLines(told, options, hasStory ? BESIDE_STORY_LINES : BRIEF_LINES),
+      ...failureLines(told, {...options, helper}, hasStory ? BESIDE_STORY_LINES : BRIEF_LINES),
       ...alikeLines(told, alike, {
         ...options, ...isThrough(told) && fixFirst?.kind === 'function'
           ? {inWhatWay: `where ${nameIn(fixFirst.place)} ran`} : {},
@@ -109,7 +111,8 @@ function linesOfOthers(groups: readonly Group[], look: Look): readonly string[] 
 }
 
 function failureLines(
-  failure: NumberedFailure, options: LabReportOptions, linesAtMost: number,
+  failure: NumberedFailure, options: LabReportOptions & Pick<FailureOptions, 'helper'>,
+  linesAtMost: number,
 ): readonly string[] {
   const {number, result, test} = failure;
   const [outer, title, body] = result === undefined

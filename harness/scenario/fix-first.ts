@@ -10,6 +10,7 @@
 import type {Host} from '../host/box';
 import type {WatchedHost} from '../host/reach';
 import type {Guard} from '../host/watchdog';
+import {withCallees} from './blame/duties';
 import {
   earlierLabThatFails, filesAskedFor, filesWorkedOn, labOf, testsCode,
 } from './blame/earlier-labs';
@@ -52,6 +53,8 @@ export interface FunctionToFix {
   readonly place: string;
   /** Places to look at if that function is right, the most likely first. */
   readonly otherPlaces?: readonly string[];
+  /** Places of the functions that call it, directly or through other helpers. */
+  readonly callers?: readonly string[];
   /** True if `place` is only the most likely of several places. */
   readonly isUnsure?: boolean;
   /** A sentence about something odd in that function. */
@@ -184,10 +187,17 @@ class Inquiry {
     return {
       kind: 'function', place: functionPlace(suspect), failures: failures.length,
       through: failures.filter(wentThrough).map(({definition}) => definition),
+      callers: this.callersOf(suspect).map(functionPlace),
       ...others.length === 0 ? {} : {otherPlaces: others.map(functionPlace)},
       ...remark === undefined ? {} : {remark}, ...isUnsure === true ? {isUnsure} : {},
       ...functionsBehind === undefined || this.hasSkippedFailure ? {isRunByMost: true} : {},
     };
+  }
+
+  private callersOf(helper: SourceFunction): readonly SourceFunction[] {
+    const isHelper = (one: SourceFunction): boolean => functionPlace(one) === functionPlace(helper);
+    return this.evidence().functions
+      .filter(one => !isHelper(one) && [...withCallees([one])].some(isHelper));
   }
 
   private async addEarlierSteps(): Promise<void> {

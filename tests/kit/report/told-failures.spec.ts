@@ -67,6 +67,19 @@ describe('failures of a run', () => {
     expect(countTold('devote (skeleton/election.ts:15)')).to.equal(2);
   });
 
+  it('show under Code how the function to fix is reached', () => {
+    const [caller, other] = ['tally (skeleton/election.ts:40)', 'stand (skeleton/election.ts:60)'];
+    const told = (places: readonly string[], isUnsure = false): string => {
+      const all = [{number: 1, result: failed({kind: 'contract', claim: 'S1 lost.', places})}];
+      const found = {...through(all, 1), callers: [caller], isUnsure};
+      return toldFailures(all, OPTIONS, found).flat().join('\n');
+    };
+    expect(told([other, caller])).to.include(`${caller}, which uses vote (line 12)\n`);
+    for (const text of [told([other]), told([caller, PLACE]), told([caller], true)]) {
+      expect(text).to.not.include('which uses');
+    }
+  });
+
   it('are all told where they are no scenarios', () => {
     const tests = [1, 2, 3, 4, 5].map(number => ({
       number, test: {path: ['the kit'], title: `test ${number}`, state: 'failed' as const},
