@@ -14,7 +14,7 @@ import {withCallees} from './blame/duties';
 import {
   earlierLabThatFails, filesAskedFor, filesWorkedOn, labOf, testsCode,
 } from './blame/earlier-labs';
-import {passedInEarlierSteps} from './blame/earlier-steps';
+import {unselectedThatPass} from './blame/unselected-tests';
 import {ranIn} from './blame/evidence';
 import type {Evidence, FailedRun, TypeErrorPlace} from './blame/evidence';
 import {functionsOf} from './blame/functions';
@@ -174,7 +174,7 @@ class Inquiry {
   }
 
   async functionToFix(): Promise<FunctionToFix | undefined> {
-    if (this.search.isSelection === true) await this.addEarlierSteps();
+    if (this.search.isSelection === true) await this.addUnselected();
     const {suspects, isUnsure, remark} = await this.withRepair(await this.suspicion());
     const [suspect, ...others] = suspects;
     if (suspect === undefined) return undefined;
@@ -200,10 +200,10 @@ class Inquiry {
       .filter(one => !isHelper(one) && [...withCallees([one])].some(isHelper));
   }
 
-  private async addEarlierSteps(): Promise<void> {
+  private async addUnselected(): Promise<void> {
     const {judged, failures, subject, search: {host, plainHost = host, budget}} = this;
     const selected = new Set(judged.map(({definition}) => definition));
-    const passed = await passedInEarlierSteps(
+    const passed = await unselectedThatPass(
       failures[0]!.definition, selected, {subject, host: plainHost, budget});
     this.judged = [...judged, ...[...passed].map(([one, outcome]) => judgedAs(one, outcome))];
   }

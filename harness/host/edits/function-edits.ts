@@ -69,7 +69,7 @@ export class FunctionEdits {
 
   constructor(top: AnyNode, private readonly file: ParsedFile, private readonly probes: Probes) {
     this.known = new KnownValues(top, file, probes);
-    this.unread = file.looseEnds.filter(({kind}) => kind === 'unread')
+    this.unread = file.looseEnds.filter(({kind, isOfRecord}) => kind === 'unread' && !isOfRecord)
       .map(({name}) => `this.${name}`);
     // The text of an error fails no test.
     const nodes = [...new Set(nodesIn(top, ({type}) => type !== 'ThrowStatement'))];
@@ -304,7 +304,7 @@ export class FunctionEdits {
       const isOtherSetting = [name, mainName(field)].every(one => TIME_SETTING.test(one));
       const tiesEnd = isTarget ? this.file.looseEndsAround(object)
         .some(end => end.kind === 'unfilled' && end.name === name)
-        : this.unread.includes(`this.${name}`);
+        : this.file.looseEnds.some(end => end.kind === 'unread' && end.name === name);
       const weight = isOtherSetting || tiesEnd ? LIKELY_WEIGHT : 1;
       if (isAlike && name !== mainName(field)) this.add(field, name, 'exchange', weight);
     }

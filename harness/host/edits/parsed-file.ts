@@ -18,7 +18,7 @@ import {nameOfTop, parseCompiled, withEdits} from '../watched-code';
 import type {TextEdit} from '../watched-code';
 import {ClassMembers} from './class-members';
 import type {LooseEnd} from './class-members';
-import {unfilledRecordFields} from './record-fields';
+import {unfilledRecordFields, unreadRecordFields} from './record-fields';
 
 export type EditedFile = Omit<Patch, 'probes'>;
 
@@ -36,7 +36,7 @@ export class ParsedFile {
   readonly nodes: readonly AnyNode[];
   private readonly counters: readonly Counter[];
   private readonly membersByClass = new Map<AnyNode, ClassMembers>();
-  /** Functions that nothing calls, and fields of records that nothing fills. */
+  /** Functions that nothing calls, and fields of records that nothing fills or reads. */
   private readonly ownEnds: readonly LooseEnd[];
 
   constructor(private readonly path: string, private readonly compiled: string) {
@@ -57,6 +57,17 @@ export class ParsedFile {
 
   functionAt({name, line}: {readonly name: string; readonly line: number}): AnyNode | undefined {
     return this.nodes.find(node => nameOfTop(node) === name && this.lineOf(node) === line);
+  }
+
+  hasEmptyBody(place: {readonly name: string; readonly line: number}): boolean {
+    const top = this.functionAt(place);
+    const block = top && nodesIn(top).find(node => node.type === 'BlockStatement');
+    return block?.body.every(({type}) => type === 'EmptyStatement') ?? false;
+  }
+
+  linesOfStatement(text: string): readonly number[] {
+    return this.nodes.filter(node => node.type.endsWith('Statement') && this.source(node) === text)
+      .flatMap(node => this.lineOf(node) ?? []);
   }
 
   /** The function or method at the top of the file that holds a node. */
@@ -166,6 +177,8 @@ export class ParsedFile {
       ...uncalled.map((name): LooseEnd => ({kind: 'uncalled', name})),
       ...unfilledRecordFields(this)
         .map((name): LooseEnd => ({kind: 'unfilled', name, isOfRecord: true})),
+      ...unreadRecordFields(this)
+        .map((name): LooseEnd => ({kind: 'unread', name, isOfRecord: true})),
     ];
   }
 

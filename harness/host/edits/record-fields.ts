@@ -1,5 +1,5 @@
 /**
- * Finds the fields of a student's plain records that nothing ever fills.
+ * Finds the fields of a student's plain records that nothing ever fills, or ever reads.
  *
  * A record is an object literal whose fields the file changes later, such as the state of a peer.
  * Promises: it knows no types, so fields are matched by name. In doubt a field is in order.
@@ -23,6 +23,20 @@ export function unfilledRecordFields(file: ParsedFile): readonly string[] {
   return properties.filter(one => isRecord(file.parentOf(one)) && isOnlyProperty(one))
     .filter(({key, value}) => !filled.has(mainName(key)) && staysEmpty(mainName(key), value, file))
     .map(({key}) => mainName(key));
+}
+
+/** Only a record in a map counts. If more of its fields are unread, it is used as a whole. */
+export function unreadRecordFields(file: ParsedFile): readonly string[] {
+  const readNames = new Set(file.nodes.flatMap(node => (
+    node.type === 'MemberExpression' ? [mainName(node)]
+      : node.type === 'Property' && file.parentOf(node).type === 'ObjectPattern'
+        ? [mainName(node.key)] : [])));
+  const unread = file.nodes.filter(node => node.type === 'ObjectExpression')
+    .filter(literal => /^this\.\w+\.set\(/.test(file.source(file.parentOf(literal))))
+    .filter(({properties}) => properties.length > 1)
+    .map(({properties}) => properties.filter(one => one.type === 'Property')
+      .map(({key}) => mainName(key)).filter(name => !readNames.has(name)));
+  return [...new Set(unread.filter(names => names.length === 1).flat())];
 }
 
 function staysEmpty(field: string, first: AnyNode, file: ParsedFile): boolean {

@@ -178,6 +178,7 @@ export class StatementIdeas {
     {kind, name, isOfRecord}: LooseEnd, locals: readonly string[],
   ): readonly string[] {
     if (kind === 'unstopped') return [`clearTimeout(this.${name});`];
+    if (kind === 'unread') return this.drainings(name);
     if (isOfRecord === true) {
       return locals.flatMap(record => {
         const fields = this.known.fieldsOfLocal(record);
@@ -187,7 +188,6 @@ export class StatementIdeas {
     if (kind === 'unfilled') {
       return this.fillings(`this.${name}`, this.known.kindsByField.get(name), locals);
     }
-    if (kind === 'unread') return this.drainings(name);
     const uncalled = this.callables
       .filter(one => this.looseEnds.some(end => end.name === one.name));
     const method = uncalled.find(one => one.name === name);

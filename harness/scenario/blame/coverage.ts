@@ -70,6 +70,12 @@ export class Coverage {
     })?.line;
   }
 
+  /** Whether all failures entered the function, and no test ever reached this line. */
+  isSkipped({statements, linesByMark}: SourceFunction, line: number): boolean {
+    return statements.some(n => this.isInAllFailures(n)) &&
+      statements.some(n => linesByMark.get(n) === line && !this.everRan.has(n));
+  }
+
   isInAllFailures(mark: number): boolean {
     return this.evidence.failing.every(({ran}) => ran.has(mark));
   }

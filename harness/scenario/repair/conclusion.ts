@@ -14,9 +14,9 @@ import {SUSPECTS_MAX, suspicionFromRanking} from '../blame/ranking';
 import type {Suspicion} from '../blame/ranking';
 import {protectedBy} from '../protection';
 import type {Candidate, RepairSearch} from './repair-search';
-import {repairStrength, soleExchange} from './repair-strength';
+import {decisiveRepair, repairStrength} from './repair-strength';
 import type {RepairStrength, TrialResults} from './repair-strength';
-import {revisedRanking} from './revised-ranking';
+import {looseEndFactor, revisedRanking} from './revised-ranking';
 
 type Trials = TrialResults & Pick<RepairSearch, 'parsed'>;
 
@@ -39,21 +39,27 @@ export function conclusion(
   const chances = revisedRanking(ranked, repairs, evidence);
   const revised = repairs.length === 0 ? found
     : suspicionFromRanking(chances, evidence, {isAfterRepair: true});
-  const best = soleExchange(repairs, evidence)?.suspect ?? revised.suspects[0];
+  const decisive = decisiveRepair(evidence, {ranked, repairs});
+  const best = decisive?.suspect ?? revised.suspects[0];
   if (best === undefined) return revised;
   const bestRepair = repairs.find(({suspect}) => suspect === best);
   const {isWeak, worksElsewhere, isConfirmed, mayCompensate}: Partial<RepairStrength> =
     bestRepair === undefined ? {} : repairStrength(bestRepair, evidence, {ranked, repairs});
+  const {named, named: [blamed]} = dutyInFailure(evidence.failing[0]!, evidence);
+  // Without a repair, nothing has ruled out the other functions that the failure names.
+  const open = repairs.length === 0 || isWeak ? named : [];
   const listed = (...leading: readonly SourceFunction[]): readonly SourceFunction[] =>
-    [...leading, ...repairs.map(({suspect}) => suspect), ...revised.suspects]
+    [...leading, ...repairs.map(({suspect}) => suspect), ...revised.suspects, ...open]
       .filter((one, n, all) => all.findIndex(other => isSame(other, one)) === n)
       .slice(0, SUSPECTS_MAX);
-  const [blamed] = dutyInFailure(evidence.failing[0]!, evidence).named;
   // A failure that almost any function can hide says more than its repairs do.
-  if (isWeak && repairs.length >= SUSPECTS_MAX && blamed !== undefined) {
-    return {suspects: listed(blamed, first ?? best), isUnsure: true};
+  const isHidden = repairs.length >= SUSPECTS_MAX ||
+    repairs.length > 1 && repairs.every(one => looseEndFactor(one) < 1);
+  if (isWeak && isHidden && blamed !== undefined) {
+    const doubt = {suspects: listed(blamed, first ?? best), isUnsure: true};
+    return withLooseEnd(doubt, parsed(blamed.file), {isSymptom: false});
   }
-  const isOverruled = first !== undefined && !isSame(first, best);
+  const isOverruled = first !== undefined && decisive === undefined && !isSame(first, best);
   if (isOverruled && (isWeak || isBlamedByReport(first, evidence, bestRepair))) {
     return {...found, suspects: listed(first, best), isUnsure: true};
   }

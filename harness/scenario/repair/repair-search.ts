@@ -152,7 +152,14 @@ function rivalsOf(
   // A number that is off by one can be corrected where it begins, or where it is used.
   const uses = !FIRST_VALUE.test(repair.edit.text) ? [] : waiting.filter(({suspect, edit}) =>
     suspect === repair.suspect && edit.kind === 'adjustment' && edit.line !== repair.edit.line);
-  return [...new Set([...alike, ...better, ...finer, ...uses, ...strong])];
+  // A move is the weakest evidence, and often gets a statement around a wrong condition.
+  const stronger = repair.edit.kind !== 'move' ? [] : waiting.filter(one =>
+    one.suspect === repair.suspect && !ROUGH_KINDS.includes(one.edit.kind) &&
+    oddsAfterRepair(one) > oddsAfterRepair(repair));
+  const others = new Set([...stronger, ...strong]);
+  return [
+    ...new Set([...alike, ...better, ...finer, ...uses, ...waiting.filter(one => others.has(one))]),
+  ];
 }
 
 async function candidatesInFile(

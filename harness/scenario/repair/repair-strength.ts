@@ -17,7 +17,7 @@ export interface TrialResults {
 }
 
 export interface RepairStrength {
-  /** Reversed tests and added statements easily get one failure under its bound. */
+  /** It may just hide the failure, as a reversed test or an added statement easily does. */
   readonly isWeak: boolean;
   /** Its statement also repairs the failures from another function. */
   readonly worksElsewhere: boolean;
@@ -34,22 +34,33 @@ export function repairStrength(
 ): RepairStrength {
   const {kind} = repair.edit;
   const leavesLooseEnd = results.repairs.length > 1 && looseEndFactor(repair) < 1;
-  const isWeak = evidence.failing.length === 1 && (kind === 'reversal' || kind === 'insertion');
+  const isConfirmed = hasSecondClue(repair, evidence, results);
+  const isRough = kind === 'reversal' || kind === 'insertion' || leavesLooseEnd;
+  // If code can be removed in several places, each removal only keeps the mistake from running.
+  const isOneOfRemovals = results.repairs.length > 1 &&
+    results.repairs.every(({edit}) => edit.kind === 'removal');
+  const isWeak = isOneOfRemovals || evidence.failing.length === 1 && isRough && !isConfirmed;
   return {
-    isWeak, worksElsewhere: hasTwin(repair, results.repairs),
-    isConfirmed: hasSecondClue(repair, evidence, results),
+    isWeak, worksElsewhere: hasTwin(repair, results.repairs), isConfirmed,
     mayCompensate: leavesLooseEnd ||
       (kind === 'insertion' ? isLikelyWorkaround(repair, evidence) : isWeak),
   };
 }
 
+/** Finds a repair that decides the matter, whatever the chances were before. */
+export function decisiveRepair(evidence: Evidence, results: TrialResults): Candidate | undefined {
+  const {repairs, repairs: [only]} = results;
+  return repairs.length === 1 && hasSecondClue(only!, evidence, results) ? only
+    : soleExchange(repairs, evidence);
+}
+
 /**
- * Finds an exchange in responsible code that fixes several failures. Only added code may
- * have worked besides, because that often imitates it.
+ * Finds the only exchange that ties up a loose end, or else one in responsible code that fixes
+ * several failures. Only added code may have worked besides that one, because it often imitates it.
  */
-export function soleExchange(
-  repairs: readonly Candidate[], evidence: Evidence,
-): Candidate | undefined {
+function soleExchange(repairs: readonly Candidate[], evidence: Evidence): Candidate | undefined {
+  const tying = repairs.filter(one => one.edit.kind === 'exchange' && looseEndFactor(one) > 1);
+  if (tying.length === 1) return tying[0];
   const [sole, rival] =
     repairs.filter(({edit}) => edit.kind !== 'insertion' && edit.kind !== 'clause');
   const {responsible} = dutyInFailure(evidence.failing[0]!, evidence);
@@ -65,13 +76,15 @@ function hasSecondClue(
   repair: Candidate, evidence: Evidence, {ranked, repairs}: TrialResults,
 ): boolean {
   const {suspect, edit} = repair;
-  const {hasOrigin, named: [blamed]} = dutyInFailure(evidence.failing[0]!, evidence);
+  const {hasOrigin, named, named: [blamed]} = dutyInFailure(evidence.failing[0]!, evidence);
+  const isOnlyLead = repairs.length === 1 && named.includes(suspect);
+  if (isOnlyLead && (edit.kind === 'loose end' || repair.file.hasEmptyBody(suspect))) return true;
   if (edit.kind === 'loose end') {
     return assignedField(edit) !== undefined && suspect === blamed ||
       suspect === ranked[0]!.suspect;
   }
-  if (evidence.failing.length === 1) return false;
-  return edit.kind === 'insertion' ? hasOrigin && suspect === blamed && hasTwin(repair, repairs)
+  return edit.kind === 'insertion'
+    ? evidence.failing.length > 1 && hasOrigin && suspect === blamed && hasTwin(repair, repairs)
     : repair === soleExchange(repairs, evidence);
 }
 

@@ -9,7 +9,9 @@
  */
 import {isInsertion} from '../../host/edits/function-edits';
 import type {Edit} from '../../host/edits/function-edits';
+import {Coverage} from '../blame/coverage';
 import {dutyInFailure, withCallees} from '../blame/duties';
+import {holderOf} from '../blame/evidence';
 import type {Evidence} from '../blame/evidence';
 import type {Ranked} from '../blame/ranking';
 import type {Candidate} from './repair-search';
@@ -33,6 +35,8 @@ const HELPER_FACTOR = 0.7;
 const VISITS_RATIO_MAX = 3;
 /** It also counts for less if its field is new to this function, and another one uses it. */
 const NEW_FIELD_FACTOR = 0.4;
+/** A statement hardly belongs in a helper if a caller has it already, or if it stands unreached. */
+const DUPLICATE_FACTOR = 0.15;
 /** A loose end is rarely there by chance, so the true repair usually ties it up. */
 const TIED_END_FACTOR = 6;
 const OPEN_END_FACTOR = 0.2;
@@ -62,6 +66,7 @@ export function revisedRanking(
     const repair = repairs.find(one => one.suspect === suspect);
     return repair === undefined ? chance + CHANCE_ADDED : oddsAfterRepair(repair) *
       SINGLE_FAILURE_FACTOR ** (1 / evidence.failing.length) * placeFactor(repair, repairs) *
+      (isDuplicate(repair, evidence) ? DUPLICATE_FACTOR : 1) *
       looseEndFactor(repair) * (isFarFromFailures(repair, evidence) ? OTHER_FILE_FACTOR : 1);
   });
   const total = odds.reduce((sum, one) => sum + one, 0);
@@ -77,6 +82,16 @@ function placeFactor(repair: Candidate, repairs: readonly Candidate[]): number {
   return Math.min(1, ...others.map(one => VISITS_RATIO_MAX * visitsOf(one) / visitsOf(repair))) *
     (others.some(({suspect}) => helpers.has(suspect)) ? HELPER_FACTOR : 1) *
     fieldFactor(repair, others);
+}
+
+function isDuplicate({suspect, file, edit}: Candidate, evidence: Evidence): boolean {
+  if (!isInsertion(edit.kind)) return false;
+  const coverage = new Coverage(evidence);
+  return file.linesOfStatement(edit.text.trim()).some(line => {
+    const holder = holderOf(`${suspect.file}:${line}`, evidence.functions);
+    return holder !== undefined && holder !== suspect &&
+      (holder.callees.includes(suspect) || coverage.isSkipped(holder, line));
+  });
 }
 
 function fieldFactor(repair: Candidate, others: readonly Candidate[]): number {

@@ -24,18 +24,21 @@ const CHANGE = LINE('A small change');
 
 /** Returns the first suspect, with a question mark if it is not named for sure, and the remark. */
 function concluded(repairs: readonly Repair[], setting: FailureSetting = {}, lines = PROGRAM) {
+  const {suspects, isUnsure, remark} = suspicionAfter(repairs, setting, lines);
+  return [`${suspects[0]!.name}${isUnsure === true ? '?' : ''}`, remark];
+}
+
+function suspicionAfter(repairs: readonly Repair[], setting: FailureSetting, lines: string[]) {
   const evidence = evidenceAgainst(lines, {failures: 5, ...setting});
   const ranked = ranking(evidence);
-  return withParsedFile(lines, file => {
-    const {suspects, isUnsure, remark} = conclusion(finalSuspicion(evidence), evidence, {
+  return withParsedFile(lines, file =>
+    conclusion(finalSuspicion(evidence), evidence, {
       ranked, parsed: () => file,
       repairs: repairs.map(([inside, kind, edit]) => ({
         ...ranked.find(({suspect}) => suspect.name === inside)!, file, share: 0.02,
         edit: {at: 0, text: inside, order: 0, line: 7, kind, weight: 1, ...edit},
       })),
-    });
-    return [`${suspects[0]!.name}${isUnsure === true ? '?' : ''}`, remark];
-  });
+    }));
 }
 
 describe('the conclusion from trial edits', () => {
@@ -83,6 +86,11 @@ describe('the conclusion from trial edits', () => {
     ['gives the line of a guard that fixes one failure',
       [['answer', 'insertion', {text: 'if (this.isOver) return;'}]], {failures: 1}, 'answer',
       LINE('One more statement')],
+    ['keeps the first suspect if code can be removed in two others',
+      [['help', 'removal'], ['other', 'removal']], {}, 'answer?', undefined],
+    ['trusts the only statement for a loose end, if the cause lists its function',
+      [['other', 'loose end']], {origins: ['help', 'other'], failures: 1}, 'other',
+      LINE('One more statement')],
     ['follows a single failure that every function can hide',
       ['help', 'other', 'answer'].map(name => [name, 'insertion', reset(1)]),
       {failures: 1, stack: ['help (a.ts:2)']}, 'answer?', undefined],
@@ -92,6 +100,53 @@ describe('the conclusion from trial edits', () => {
       expect(concluded(repairs, setting)).to.deep.equal(expected);
     });
   }
+
+  it('lists all functions of a cause, if no edit has ruled them out', () => {
+    const typeErrors = [{file: 'a.ts', line: 2, text: 'TS2532: wrong'}];
+    const {suspects} = suspicionAfter([], {origins: ['help', 'other'], typeErrors}, PROGRAM);
+    expect(suspects.map(({name}) => name)).to.deep.equal(['help', 'other']);
+  });
+
+  it('trusts a statement for an empty function that the cause lists', () => {
+    const lines = PROGRAM.with(2, 'function other() {}');
+    const setting = {origins: ['help', 'other'], failures: 1, hasStubs: true};
+    expect(concluded([['other', 'insertion']], setting, lines))
+      .to.deep.equal(['other', LINE('One more statement')]);
+  });
+
+  for (const [where, line] of [
+    ['in its caller', 'function answer(n) { help(n); disk.sync(); return other(n); }'],
+    ['behind a guard', 'function other(n) { if (n < 9) return n; disk.sync(); }'],
+  ] as const) {
+    it(`does not put a statement into a helper if it stands ${where} already`, () => {
+      const lines = PROGRAM.map(old => (old.slice(0, 14) === line.slice(0, 14) ? line : old));
+      const rival = line.includes('answer') ? 'answer' : 'other';
+      const firstAfter = (text: string) => suspicionAfter(
+        [['help', 'insertion', {text}], [rival, 'reversal']],
+        {origins: ['answer', 'help', 'other']}, lines).suspects[0]!.name;
+      expect(['disk.wipe();', 'disk.sync();'].map(firstAfter)).to.deep.equal(['help', rival]);
+    });
+  }
+
+  describe('beside a field that nothing fills', () => {
+    const lines = [
+      'class Server {', 'private n = 0;', 'private m = 1;',
+      'begin(k) { this.m = k; }', 'count(k) { return k + this.n + this.m; }', '}',
+      'function answer(k) { const server = new Server(); server.begin(k); server.count(k); }',
+    ];
+    const setting = {origins: ['count'], failures: 1};
+
+    it('trusts the exchange that fills it, against the cause', () => {
+      const at = lines.join('\n').replaceAll('private ', '').indexOf('m = k');
+      expect(concluded([['begin', 'exchange', {at, until: at + 1, text: 'n'}]], setting, lines))
+        .to.deep.equal(['begin', CHANGE]);
+    });
+
+    it('doubts two edits that leave it empty', () => {
+      const repairs = ['begin', 'count'].map((name): Repair => [name, 'exchange', {text: ';'}]);
+      expect(concluded(repairs, {failures: 1}, lines)[0]).to.equal('answer?');
+    });
+  });
 
   it('counts a switched-off guard only for several failures that harm no data', () => {
     const remarkAfter = (setting: FailureSetting) =>

@@ -1,12 +1,13 @@
 /**
  * "Fix first" finds the right function although only a few tests were selected.
  *
- * Read next: harness/scenario/blame/earlier-steps.ts; harness/scenario/repair/repair-search.ts.
+ * Read next: harness/scenario/blame/unselected-tests.ts; harness/scenario/repair/repair-search.ts.
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Reach} from '../../../harness/host/reach';
 import {Watchdog} from '../../../harness/host/watchdog';
+import {unselectedThatPass} from '../../../harness/scenario/blame/unselected-tests';
 import {functionToFix, judgedAs} from '../../../harness/scenario/fix-first';
 import type {FixFirstSearch, FunctionToFix, Judged} from '../../../harness/scenario/fix-first';
 import {findLab} from '../../../harness/scenario/labs';
@@ -43,6 +44,25 @@ async function namedAfter(
     await Promise.all([plainHost.close(), host.close()]);
   }
 }
+
+describe('the tests of later steps', () => {
+  it('count as evidence only if they pass', async () => {
+    const host = new InProcessHost();
+    const [first, ...later] = registry.scenariosNamed({lab: findLab('1')});
+    const passedBy = async (id: string, edits: Record<string, [string, string][]>) => {
+      const subject = {...layOver({id, change: id, edits}), isUnreadable: true};
+      const skipped = new Set([first!, ...later.filter(({name}) => !/^bad-/.test(name))]);
+      return [...(await unselectedThatPass(first!, skipped, {subject, host})).keys()];
+    };
+    const whole = await passedBy('whole', {});
+    const unchecked = await passedBy('no checks yet',
+      {'log.ts': [['checkEntries(entries, prevLogTerm);', 'throw new Error(\'not yet\');']]});
+    await host.close();
+
+    expect(whole).to.deep.equal(later.filter(({name}) => /^bad-/.test(name)));
+    expect(unchecked.length).to.be.below(whole.length);
+  });
+});
 
 describe('the function to fix after a few tests', () => {
   it('is found with the help of earlier steps that were not selected', async () => {

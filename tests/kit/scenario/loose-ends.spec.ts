@@ -68,6 +68,15 @@ describe('the loose ends of a class', () => {
     expect(looseEnds([], 'const results = {ok: false}; f(results.ok);')).to.equal('');
   });
 
+  it('include the one field of a stored record that nothing reads', () => {
+    const among = (uses: string) =>
+      looseEnds(['note(to, next, at) { this.sent.set(to, {next, at}); }'], uses);
+    expect(among('f(batch.at);')).to.equal('unread next');
+    for (const uses of ['f(batch.at, batch.next);', 'const {next, at} = batch;', 'f(batch);']) {
+      expect(among(uses), uses).to.equal('');
+    }
+  });
+
   it('leave out a public field that other code of the file uses', () => {
     const members = ['n = 0;', 'count() { return this.n; }'];
     expect(looseEnds(members)).to.equal('unfilled n');

@@ -23,6 +23,8 @@ export interface FailureSetting {
   readonly typeErrors?: readonly TypeErrorPlace[] | undefined;
   /** The number of tests that fail in this way. */
   readonly failures?: number;
+  /** Whether an empty function may be the placeholder of a later step. */
+  readonly hasStubs?: boolean;
 }
 
 function compiled(lines: readonly string[]): string {
@@ -37,6 +39,7 @@ export function evidenceAgainst(
   lines: readonly string[],
   {
     rule = 'few-effects', origins = [], hint = '', stack = [], typeErrors = [], failures = 1,
+    hasStubs = false,
   }: FailureSetting,
 ): Evidence {
   const reach = new Reach();
@@ -48,7 +51,7 @@ export function evidenceAgainst(
     return checkWhatRan(JSON.stringify(reach.take()), []);
   });
   return {
-    functions: functionsOf(failed!.statements), passing: [new Set(passed!.ran)],
+    functions: functionsOf(failed!.statements, {hasStubs}), passing: [new Set(passed!.ran)],
     failing: Array.from({length: failures}, () => ({
       ran: new Set(failed!.ran), ranLast: new Set(), group: '', tasks: ['answer'],
       parts: {
