@@ -143,6 +143,15 @@ lab('7d', 'runtime', () => {
 
       const wanted = ['before', 'behind', 'later'].map(each => ({from: 'S2', message: each}));
       await story.expectDelivered('S1', wanted, COSTS_ITSELF);
+
+      story.behave('S1', {cuts: false});
+      story.write('S2', connection, [...bad, message('same piece')]);
+      await story.pass(40);
+      await story.expectDelivered('S1', [...wanted, {from: 'S2', message: 'same piece'}], {
+        ...COSTS_ITSELF,
+        hint: 'That message arrived in the same piece of bytes as a bad frame. Does your loop go ' +
+          'on with the next frame, or does it return?',
+      });
     });
 
     table('a connection that does not begin with the sender\'s name is closed', {

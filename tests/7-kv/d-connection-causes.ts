@@ -7,7 +7,7 @@
 import type {PlayedConnection, TransportEvent} from '../../harness/guests/runtime/transport-guest';
 import type {Json} from '../../harness/raft';
 import type {Origin} from '../../harness/world/lab-failure';
-import {LEFT_OPEN, NOT_WRITTEN, OPENED_AGAIN} from './d-transport-rules';
+import {CLOSED, LEFT_OPEN, NOT_WRITTEN, OPENED_AGAIN} from './d-transport-rules';
 
 /** An end of a connection learns this much later what the other end has done. */
 const TRAVEL_MS = 1;
@@ -44,6 +44,18 @@ export function whyLeftOpen(
     ? because('opened', `S1 had opened this connection before, at t=${attempt.atMs}ms.`)
     : because('opening', 'This connection was still being opened then: sockets.connect was ' +
       `called at t=${attempt.atMs}ms, and resolved at t=${readyAtMs}ms.`);
+}
+
+/** Undefined unless this message was delivered after close(). */
+export function whyDeliveredLate(
+  events: readonly TransportEvent[], delivery: TransportEvent,
+): Origin | undefined {
+  const closed = events.slice(0, events.indexOf(delivery)).find(({kind}) => kind === 'closed');
+  return closed && {
+    text: `close() was called at t=${closed.atMs}ms, before this delivery.`,
+    hint: `Does close() note that the transport has ended? ${CLOSED.hint}`,
+    functions: ['transport.@deliver', 'transport.close'],
+  };
 }
 
 export function whyOpenedAgain(

@@ -12,7 +12,7 @@ import {isDeepStrictEqual} from 'node:util';
 import {
   DEAD_DISK, DISK_ORDER, IN_ORDER, LEAVES_ONCE, LEAVING_ORDER, NONE_LOST, ONE_AT_A_TIME,
   PASSED_OVER, REWRITE_ORDER, REWRITTEN_FIRST, RANG_TWICE, RINGS, SAFE_FIRST, STALE_TIMER, STARTED,
-  STOPPED, SWITCHED_OFF, SYNC_NOT_BEGUN, SYNC_TOO_OLD, TAKEN_ONCE,
+  STOPPED, SWITCHED_OFF, SYNC_NOT_BEGUN, SYNC_TOO_OLD, TAKEN_ONCE, TAKEN_LATER, WOKEN_EARLY,
 } from './d-driver-rules';
 import {
   explainAfterFailure, explainAfterStop, explainChanged, explainLeftBehind, explainOvertaken,
@@ -145,7 +145,8 @@ export class DriverRecord {
     });
     if (finding?.rule === TAKEN_ONCE) return {...finding, origin: this.whyCalledTwice(finding)};
     const due = this.given[taken - 1];
-    if (finding?.rule !== IN_ORDER || this.steps().some(({name}) => name === due)) return finding;
+    if (finding?.rule !== IN_ORDER) return finding;
+    if (this.steps().some(({name}) => name === due)) return {...finding, origin: TAKEN_LATER};
     if (!isIdle(this.events)) return {...finding, rule: PASSED_OVER};
     const origin = this.whyLost(taken - 1);
     return origin === undefined ? finding : {
@@ -286,17 +287,23 @@ export class DriverRecord {
   private outsideItsLife(): Finding | undefined {
     const {events} = this;
     let hasStarted = false;
-    let hasFailed = false;
+    let failedCall: string | undefined;
     let isStopped = false;
     return this.first((event, n) => {
       hasStarted ||= event.kind === 'start';
-      if (!hasStarted) return [STARTED, `The machine was given "${nameOf(event)}" before start()`];
-      hasFailed ||= event.kind === 'sync failed';
+      if (!hasStarted) {
+        return [STARTED, `The machine was given "${nameOf(event)}" before start()`, WOKEN_EARLY];
+      }
+      if (event.kind === 'sync failed') {
+        failedCall ??= events.find(one => 'n' in one && one.n === event.n)?.kind ?? 'sync';
+      }
       isStopped ||= event.kind === 'stop';
       if (isLeaving(event)) {
         const after = (end: string): string => `The driver ${leavingWords(event)} after ${end}`;
         if (isStopped) return [STOPPED, after('stop()'), explainAfterStop(events, n)];
-        if (hasFailed) return [DEAD_DISK, after('a failed sync'), explainAfterFailure(events, n)];
+        if (failedCall !== undefined) {
+          return [DEAD_DISK, after(`a failed ${failedCall}`), explainAfterFailure(events, n)];
+        }
       }
       if (event.kind === 'failed' && isStopped) {
         return [STOPPED, 'The driver called failed() after stop()'];

@@ -19,7 +19,13 @@ export const IN_ORDER: Rule = {
   id: 'driver-takes-inputs-in-order',
   rule: 'inputs are taken in the order of their arrival, whatever their kind (rule 1)',
   why: 'An input that later ones can overtake may wait for ever while the server is busy.',
-  hint: 'How many queues are there, and from which end is an input taken?',
+  hint: 'How many queues are there, and from which end is an input taken? At which end is ' +
+    'one added?',
+};
+
+export const TAKEN_LATER: Origin = {
+  text: 'The machine got the earlier input afterwards, so only the order is wrong.',
+  functions: ['driver.@unshift', 'driver.@pop', 'driver.@step', 'driver.receive', 'driver.call'],
 };
 
 export const PASSED_OVER: Rule = {
@@ -71,6 +77,7 @@ export const NONE_TAKEN: Rule = {
   ...NONE_LOST,
   hint: 'The machine has taken no input at all. Do receive() and call() start the work if none ' +
     'is under way, and does that work pass each input to machine.step?',
+  functions: ['driver.@step', 'driver.receive', 'driver.call'],
 };
 
 export const DISK_ORDER: Rule = {
@@ -104,7 +111,8 @@ export const WRONG_LEAVING = {
   },
   leftBehind: {
     hint: 'When the disk is done, do all messages and answers that waited leave, in the order in ' +
-      'which they came? Does your loop await the effects of one input before it takes the next?',
+      'which they came? Does your loop await the effects of one input before it takes the next? ' +
+      'Does it go on with the effects that follow a `sync` or a `rewrite`?',
     functions: ['driver.@sync', 'driver.=sync', 'driver.@step'],
   },
   kept: {
@@ -119,8 +127,9 @@ export const WRONG_LEAVING = {
   },
   afterFailed: {
     hint: 'parts.failed only reports the error. Does the code that calls it also stop the ' +
-      'driver, so that neither the waiting effects nor those of later inputs leave?',
-    functions: ['driver.@failed'],
+      'driver, so that neither the waiting effects nor those of later inputs leave? If it calls ' +
+      'stop(), does that note that the driver has ended?',
+    functions: ['driver.@failed', 'driver.stop'],
   },
 } as const satisfies Record<string, Omit<Origin, 'text'>>;
 
@@ -239,9 +248,9 @@ export const ENDLESS_BATCH: Omit<Origin, 'text'> = {
 export const DEAD_DISK: Rule = {
   id: 'driver-keeps-silent-without-disk',
   rule: 'when the disk has failed, nothing leaves any more (rule 5)',
-  why: 'After a failed sync nobody knows which records are on the disk, and a second sync may ' +
+  why: 'After a disk error nobody knows which records are on the disk, and a second sync may ' +
     'succeed although the records of the first are gone.',
-  hint: 'What happens to the messages and answers that waited for the failed sync, and to the ' +
+  hint: 'What happens to the messages and answers that waited for the disk, and to the ' +
     'inputs after it?',
 };
 
@@ -286,7 +295,7 @@ export const MISSED_ALARM = {
   notSet: {hint: 'Does each `arm` set a new timeout, whatever alarm was set before?'},
   neverSet: {
     hint: 'Does an `arm` effect reach your code that sets a timeout, even among the effects that ' +
-      'start() gets?',
+      'start() gets? Does that code see the new atMs, or still the old one?',
     functions: ['driver.=arm', 'driver.@atMs', 'driver.@setTimeout'],
   },
   timeAsDelay: {
@@ -340,6 +349,11 @@ export const STARTED: Rule = {
     'them, or the order is wrong from the beginning.',
   hint: 'Does a new driver count as idle? Then the first input sets it to work before start().',
   functions: ['driver.constructor', 'driver.start'],
+};
+
+export const WOKEN_EARLY: Origin = {
+  text: 'That input started the work while the driver\'s fields still had their initial values.',
+  functions: ['driver.constructor', 'driver.receive', 'driver.call'],
 };
 
 export const STOPPED: Rule = {

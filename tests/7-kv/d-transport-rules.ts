@@ -106,7 +106,8 @@ export const OPENED_AGAIN = {
   },
   open: {
     hint: 'When sockets.connect resolves, do you store the connection for that server? Does ' +
-      'send() look for it in the same place, before it opens one?',
+      'send() look for it in the same place, before it opens one? Does it return once it has ' +
+      'written the message?',
     functions: ['transport.@connect', 'transport.send'],
   },
   closed: {
@@ -164,7 +165,7 @@ export const NOT_REACHED = {
     text: 'The other server was up at that time.',
     hint: 'Does a new connection start afresh, with an introduction and no bytes counted as ' +
       'waiting? Do later messages use it? Does the receiver accept a sender a second time?',
-    functions: ['transport.send', 'transport.@connect', 'transport.constructor'],
+    functions: ['transport.send', 'transport.@connect', 'transport.@onBytes'],
   },
 } as const satisfies Record<string, Origin>;
 
@@ -210,7 +211,8 @@ export const BOUNDED_WHILE_OPENING: Rule = {
   why: 'Opening a connection can take long. Without a limit, the messages that wait for it fill ' +
     'the memory of the sender.',
   hint: 'Do you add the length in bytes of each waiting frame to a total, and compare that total ' +
-    'with queuedBytesMax before you keep another?',
+    'with queuedBytesMax before you keep another? Once the connection is open, do you compare ' +
+    'connection.bytesQueued instead?',
   functions: ['transport.@queuedBytesMax', 'transport.send'],
 };
 
@@ -243,6 +245,7 @@ export const SNAPSHOTS_TAKEN: Rule = {
   why: 'queuedBytesMax limits how much waits to be sent. A snapshot may be longer, and a ' +
     'follower that does not accept it never catches up.',
   hint: 'Which limit does your FrameDecoder get?',
+  functions: ['transport.@FrameDecoder', 'transport.@onBytes'],
 };
 
 export const CLOSED: Rule = {
@@ -260,7 +263,7 @@ export const LEFT_OPEN = {
   accepted: {
     hint: 'Do you keep a list of the connections that you accept, and does close() end each of ' +
       'them?',
-    functions: ['transport.close', 'transport.constructor'],
+    functions: ['transport.close', 'transport.@onBytes', 'transport.constructor'],
   },
   acceptedLater: {
     hint: 'After close(), does the callback of sockets.listen end a new connection at once, ' +
@@ -365,8 +368,9 @@ export const UNDELIVERED = {
   },
   refused: {
     hint: 'When does your code close a connection that it has accepted? Does it wait for the ' +
-      'first whole frame, and find the name in its message? Does each connection have its own ' +
-      'sender and its own FrameDecoder, which last from one piece of bytes to the next?',
+      'first whole frame, and find the name in its message? Does your check of that name accept ' +
+      'every other server? Does each connection have its own sender and its own FrameDecoder, ' +
+      'which last from one piece of bytes to the next?',
     functions: ['transport.@onBytes', 'transport.@deliver'],
   },
   refusedAgain: {

@@ -17,14 +17,15 @@ import type {Act} from '../../harness/world/trace';
 import type {Part} from '../2-network/frame-stream';
 import {findDoubler} from './d-doubled';
 import {ask, expectNothing} from './d-rule';
+import {whyDeliveredLate} from './d-connection-causes';
 import type {Finding, Rule} from './d-rule';
 import {arePlayedConnections, isTransportSeen} from './d-shapes';
 import {
-  ANY_PIECES, ARRIVES, BY_CONNECTION, HONEST, INVENTED, NOT_REACHED, OVERTAKEN, UNDELIVERED,
+  ANY_PIECES, ARRIVES, BY_CONNECTION, HONEST, INVENTED, NOT_REACHED, OVERTAKEN,
 } from './d-transport-rules';
 import {
-  findLoser, findMisdelivery, findSecondIntroduction, findSplitStream, findUnwritten,
-  findWrongIntroduction,
+  findLoser, findMisdelivery, findReordering, findSecondIntroduction, findSplitStream,
+  findUnwritten, findWrongIntroduction,
 } from './d-undelivered';
 import type {SentMessage} from './d-undelivered';
 
@@ -167,7 +168,8 @@ export class TransportStory {
     ];
     const origin = due && FAULTLESS.includes(rule)
       ? this.whyNotDelivered(this.describeSent(server, due), delivered, at)
-      : due && this.whyNotWritten(due.from, server, due.message);
+      : due ? this.whyNotWritten(due.from, server, due.message)
+        : got && whyDeliveredLate(events, got);
     // The line that delivered a later message is not the one that lost this one.
     const isLost = due !== undefined && !delivered.some(one => isSame(due, one)) &&
       wanted.slice(at).some(one => isSame(one, got));
@@ -235,8 +237,8 @@ export class TransportStory {
   /** Leaves out a loss while connecting, which does not tell send() from the connecting code. */
   whyNotWritten(from: string, to: string, message: Json): Origin | undefined {
     const {steps} = this.scene.world.trace;
-    const origin = findUnwritten(steps, this.describeSent(to, {from, message}));
-    return origin?.hint === UNDELIVERED.whileOpening.hint ? undefined : origin;
+    const found = findUnwritten(steps, this.describeSent(to, {from, message}));
+    return found?.way === 'whileOpening' ? undefined : found?.origin;
   }
 
   /** @throws LabFailure about a server, with the lines that caused the event */
@@ -253,7 +255,7 @@ export class TransportStory {
     const wrong = got && (findSecondIntroduction(steps, due) ?? findMisdelivery(due, got));
     if (wrong !== undefined) return wrong;
     if (delivered.some(({message}) => isDeepStrictEqual(message, due.message))) {
-      return findSplitStream(steps, due);
+      return findSplitStream(steps, due) ?? findReordering(steps, due);
     }
     const given = delivered.filter(({from}) => from === due.from).map(({message}) => message);
     return findLoser(steps, {...due, delivered: given});

@@ -32,6 +32,11 @@ interface LostMessage extends SentMessage {
   readonly delivered: readonly Json[];
 }
 
+interface Unwritten {
+  readonly way: keyof typeof UNDELIVERED;
+  readonly origin: Origin;
+}
+
 /** The sender's bytes on one connection, and what the receiver did with them. */
 interface Stream {
   readonly openedAtMs: number;
@@ -59,25 +64,26 @@ export function findLoser(steps: readonly Step[], lost: LostMessage): Origin | u
 
   const carrier = streams.find(stream => includes(messagesRead(stream), message));
   if (carrier !== undefined) return lostByReceiver(carrier, lost);
-  return findUnwritten(steps, lost);
+  return findUnwritten(steps, lost)?.origin;
 }
 
 /** Finds the state that the sender's connection was in, if it never wrote the message. */
-export function findUnwritten(steps: readonly Step[], lost: SentMessage): Origin | undefined {
+export function findUnwritten(steps: readonly Step[], lost: SentMessage): Unwritten | undefined {
   const {from, to, message, sent, sentAtMs} = lost;
   if (traceCutAtMs(steps) !== undefined) return undefined;
   const streams = readStreams(steps, lost);
   if (streams.length > 0 && streams.every(({isRefused}) => isRefused)) {
-    return {...UNDELIVERED.notListening, text: `${to} accepted no connection from ${from}.`};
+    const text = `${to} accepted no connection from ${from}.`;
+    return {way: 'notListening', origin: {...UNDELIVERED.notListening, text}};
   }
   const written = streams.flatMap(({bytes}) => messagesIn(bytes));
   if (sentAtMs === undefined || includes(written, message) ||
     !written.every(one => includes([{from}, ...sent], one))) return undefined;
-  const because = (way: keyof typeof UNDELIVERED, state: string): Origin => ({
-    ...UNDELIVERED[way],
-    text: `${from} never wrote ${quote(message)} on a connection to ${to}. send() got it ` +
-      `at t=${sentAtMs}ms, ${state}.`,
-  });
+  const because = (way: keyof typeof UNDELIVERED, state: string): Unwritten => {
+    const text = `${from} never wrote ${quote(message)} on a connection to ${to}. send() got it ` +
+      `at t=${sentAtMs}ms, ${state}.`;
+    return {way, origin: {...UNDELIVERED[way], text}};
+  };
   const stream = streams.findLast(({openedAtMs}) => openedAtMs <= sentAtMs);
   if (stream === undefined) {
     return because('notOpened', streams[0] === undefined
@@ -110,6 +116,23 @@ export function findSplitStream(steps: readonly Step[], link: Link): Origin | un
     hint: 'Do you remember for each server that a connection is open or being opened, and does ' +
       'the next send() find that note?',
     functions: ['transport.send', 'transport.@connect'],
+  };
+}
+
+/** Explains a message that came out of turn, if its sender wrote it after a later one. */
+export function findReordering(steps: readonly Step[], due: SentMessage): Origin | undefined {
+  const {from, to, message, sent} = due;
+  const written = readStreams(steps, due).flatMap(({bytes}) => afterIntroduction(bytes));
+  const position = (all: readonly Json[], wanted: Json): number =>
+    all.findIndex(one => isDeepStrictEqual(one, wanted));
+  const later = written.slice(0, Math.max(0, position(written, message)))
+    .find(one => position(sent, one) > position(sent, message));
+  return later === undefined ? undefined : {
+    text: `${from} wrote ${quote(later)} before ${quote(message)}, so the order was wrong before ` +
+      `${to} read them.`,
+    hint: 'Do you write the messages that waited for the connection oldest first, and before any ' +
+      'new one?',
+    functions: ['transport.@connect', 'transport.send'],
   };
 }
 

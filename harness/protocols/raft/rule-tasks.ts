@@ -93,7 +93,7 @@ const TABLE: readonly Row[] = [
     'transport-opens-by-a-message', 'transport-one-connection', 'transport-sends-long-messages',
     'transport-speaks-the-format', 'transport-tries-again',
   ]],
-  [['transport.constructor'], [
+  [['transport.@onBytes', 'transport.constructor'], [
     'transport-keeps-connections-apart', 'transport-knows-who-speaks', 'transport-reads-any-pieces',
     'transport-skips-bad-frames', 'transport-takes-long-messages',
   ]],

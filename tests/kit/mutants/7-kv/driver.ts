@@ -250,7 +250,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
     }`],
     ],
     caughtBy: ['failing-disk-1', 'failing-disk-3'],
-    says: /after a failed sync/,
+    says: /"a" to S2 after a failed sync|"done" to S2 after a failed rewrite/,
   },
   'd-tries-the-sync-again': {
     mistake: 'syncs once more when a sync was rejected',

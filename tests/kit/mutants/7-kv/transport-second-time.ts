@@ -2,6 +2,14 @@
 import {mutantsOf} from '../mutants-of';
 
 export const mutants = mutantsOf(7, 'transport.ts', {
+  'd-returns-at-a-bad-frame': {
+    mistake: 'Drops the frames that follow a bad one in the same piece of bytes.',
+    harms: 'progress',
+    edits: [['.forEach(take)', '.some(frame => { take(frame); return \'error\' in frame; })']],
+    caughtBy: ['bad-frame-1'],
+    says: /^S1 was never given "same piece"/,
+    hint: /or does it return/,
+  },
   'd-accepts-short-frames-only': {
     mistake: 'takes queuedBytesMax for the longest frame that it accepts',
     harms: 'progress',
