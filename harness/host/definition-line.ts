@@ -32,14 +32,22 @@ export interface FunctionPlace {
 
 /**
  * Finds the first function that reads `.field` or has `new field`, except a constructor. A function
- * ends at the brace that is indented like its first line.
+ * ends at the brace that is indented like its first line. Failing that, an object literal with
+ * that field counts.
  */
 export function findFieldReader(file: string, field: string): FunctionPlace | undefined {
   if (field === 'setTimeout') return findFirstUser(file, /\bsetTimeout\(/);
   // A call of the class's own method of that name is not a use of the field.
   const access = `(?<!this)\\.${field}\\b|\\.${field}\\b(?!\\()`;
   const destructuring = `\\{[^{}]*\\b${field}\\b[^{}]*\\} = `;
-  return findFirstUser(file, new RegExp(`${access}|${destructuring}|\\bnew ${field}\\b`));
+  return findFirstUser(file, new RegExp(`${access}|${destructuring}|\\bnew ${field}\\b`)) ??
+    findFirstUser(file, new RegExp(`\\{.*\\b${field}:`));
+}
+
+/** Whether a file has `.method` anywhere outside its comments. */
+export function mentionsMethod(file: string, method: string): boolean {
+  const code = fs.readFileSync(file, 'utf8').replace(/\/\*[^]*?\*\/|\/\/.*/g, '');
+  return new RegExp(`\\.${method}\\b`).test(code);
 }
 
 /** Finds the first function with this string in a comparison or a `case`. */

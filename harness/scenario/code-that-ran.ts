@@ -8,7 +8,7 @@
  */
 import type {BoxId, Input, ModuleSource} from '../host/box';
 import {
-  definitionLine, findFieldReader, findStringTester, findTimerCallback,
+  definitionLine, findFieldReader, findStringTester, findTimerCallback, mentionsMethod,
 } from '../host/definition-line';
 import type {FailureParts} from '../world/lab-failure';
 import type {Trace} from '../world/trace';
@@ -62,7 +62,8 @@ export interface CodeOfRun {
 }
 
 /** A broken property has no stack: the functions that ran in that step lead to the line. */
-export function withCode(parts: FailureParts, code: CodeOfRun): FailureParts {
+export function withCode(found: FailureParts, code: CodeOfRun): FailureParts {
+  const parts = withMissingCall(found, code.modules);
   const {functions, origin} = parts;
   const ofOrigin = codeOf(origin?.functions ?? [], code.modules);
   if (ofOrigin.length > 0) return {...parts, places: ofOrigin};
@@ -81,6 +82,15 @@ export function withCode(parts: FailureParts, code: CodeOfRun): FailureParts {
   const places = codeOf([...new Set([...Object.values(RUNS).flat(), ...OTHERS])].filter(isBehind),
     modules);
   return places.length === 0 ? parts : {...parts, places};
+}
+
+/** A function that is never called cannot be at fault, but its caller is. */
+function withMissingCall(parts: FailureParts, modules: Modules): FailureParts {
+  if (parts.origin?.unlessCalled === undefined) return parts;
+  const {unlessCalled: {module, method, hint, functions}, ...origin} = parts.origin;
+  const source = modules[`#solution/${module}`];
+  const isMissing = source?.file.endsWith('.ts') === true && !mentionsMethod(source.file, method);
+  return isMissing ? {...parts, hint, origin: {...origin, hint, functions}} : {...parts, origin};
 }
 
 /** Removes the stack, and the file and line that the claim of a thrown error names. */

@@ -17,7 +17,7 @@ import type {Notation} from '../world/notation';
 import type {Observer} from '../world/observer';
 import type {Step} from '../world/trace';
 import type {World} from '../world/world';
-import type {FailedRun} from './advice';
+import type {Advice, FailedRun} from './advice';
 import type {ServerRow} from './outcome';
 
 /** Where a stage is set: a world in which nothing has happened yet. */
@@ -206,6 +206,8 @@ export interface Protocol<Asked extends object, Verbs extends object> {
   readonly blame?: Blame;
   /** A failure's parts with the hint of its rule (advice.ts). Absent: checks give all hints. */
   advise?(run: FailedRun, asked: Asked): FailureParts;
+  /** Advice for runs that broke no rule, but missed these goals of `mustReach`. */
+  adviseOnGoals?(missed: readonly string[], asked: Asked): Advice | undefined;
   /** Absent: nobody can search its schedules. */
   searched?(asked: Asked, part: SearchedPart): Searched;
   /** What every box is told at boot. */

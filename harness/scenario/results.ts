@@ -8,14 +8,18 @@
 import {LabFailure} from '../world/lab-failure';
 import type {Host} from '../host/box';
 import {partNamed} from './labs';
-import {hasCases} from './definition';
+import {hasCases, protocolOf} from './definition';
 import type {ScenarioDefinition} from './definition';
 import {isCostly, wasEnded} from './loops';
 import type {Outcome, ScenarioResult} from './outcome';
 import {runSeed} from './run';
 import type {RunOptions, SeedRun} from './run';
+import {modulesOf} from './subject';
 import type {Subject} from './subject';
 import {kitVersion, writeToken} from './token';
+
+/** The whole trace of a longer run would take seconds to describe. */
+const WHOLE_EVENTS_MAX = 50_000;
 
 export interface ResultOptions {
   readonly subject: Subject;
@@ -111,13 +115,27 @@ async function runSeeds(
   return runs;
 }
 
+/** Repeats a run in which heartbeats have pushed a waiting client's steps out of the trace. */
+async function withClientSteps(
+  definition: ScenarioDefinition, outcome: Outcome, options: ResultOptions,
+): Promise<Outcome> {
+  const {subject, host, budget, explain} = options;
+  const {failure, seed, events} = outcome;
+  if (failure?.parts.rule !== 'client-gets-an-answer' || explain === false) return outcome;
+  const isWhole = failure.trace.length === failure.trace.steps.length;
+  if (isWhole || events > WHOLE_EVENTS_MAX || budget?.allows(events) === false) return outcome;
+  const whole = await runSeed(definition, {subject, host, seed, budget, wholeTrace: true});
+  return whole.outcome.failure?.parts.claim === failure.parts.claim ? whole.outcome : outcome;
+}
+
 /**
  * Adds which kinds of fault the failing seed needs. A loop or a runaway names its line, and each
  * further run of it would take long.
  */
 export async function explained(
-  definition: ScenarioDefinition, outcome: Outcome, options: ResultOptions,
+  definition: ScenarioDefinition, found: Outcome, options: ResultOptions,
 ): Promise<Outcome> {
+  const outcome = await withClientSteps(definition, found, options);
   const {failure} = outcome;
   const faults = definition.options.faults ?? [];
   if (failure === undefined || faults.length === 0 || options.explain === false) return outcome;
@@ -200,11 +218,17 @@ function missedGoals(
       text: 'No rule was broken, but the servers never got this far, so the scenario has shown ' +
         'nothing.',
     },
+    ...protocolOf(definition.options).adviseOnGoals?.(missed, definition.options),
   });
+  const {subject} = options;
+  const {trace} = runs[0]!;
+  const {withCode} = require('./code-that-ran') as typeof import('./code-that-ran');
   return {
     ...first, verdict: 'failed',
     failure: {
-      parts, atMs: first.virtualMs, servers: [], trace: runs[0]!.trace, needs: [],
+      parts: subject.isUnreadable === true ? parts
+        : withCode(parts, {trace, modules: modulesOf(subject, lab), isSubjects: () => true}),
+      atMs: first.virtualMs, servers: [], trace, needs: [],
       token: writeToken({lab, name, seed: first.seed, off: [], version: kitVersion()}),
       conditions: null,
       ...options.subject.named === undefined ? {} : {subject: options.subject.named},

@@ -6,6 +6,7 @@
  */
 import {LabFailure, UNRELIABLE, lab, scenario, section} from '../../harness/scenario';
 import type {ScenarioOptions} from '../../harness/scenario';
+import {explaining} from '../../harness/scenario/advice';
 import {NOT_EACH_TIME, NO_LIMIT, SPEED} from './c-because';
 import {get, set} from './c-operations';
 import {expectSmallSnapshots, expectSpeed, expectStoredAtMost} from './c-totals';
@@ -117,8 +118,11 @@ lab('7c', 'service', () => {
       servers: 1, clients: 1, points: 0.05, name: 'no-limit',
     }, async ({cluster, clients}) => {
       await clients.each({times: 40}, (_client, n) => set('x', `${n}`.padEnd(200, '.')));
-      cluster.expectSame('S1', 'lastIncludedIndex',
-        cluster.view('S1').state.lastIncludedIndex, 0, NO_LIMIT);
+      const {lastIncludedIndex} = cluster.view('S1').state;
+      const hint = 'S1 took a snapshot, although raft.snapshotBytes is null. Does your code ' +
+        'check for null first? In a comparison, null counts as 0.';
+      await explaining(['holds-what-it-must'], () => ({hint}),
+        async () => cluster.expectSame('S1', 'lastIncludedIndex', lastIncludedIndex, 0, NO_LIMIT));
     });
   });
 

@@ -197,7 +197,7 @@ export const NOT_EACH_TIME: Because = {
 };
 
 export const NO_LIMIT: Because = {
-  source: '§7',
+  source: '§7', functions: ['kv-server.@snapshotBytes', 'kv-server.@takeSnapshot'],
   text: 'When to take snapshots is a setting of the service. Where snapshotBytes is null, the ' +
     'whole log is to be kept.',
 };

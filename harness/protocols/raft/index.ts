@@ -21,7 +21,7 @@ export const raft: Protocol<Asked, RaftVerbs> & {readonly stories: OwnStories<Ra
     if (servers === undefined && module !== undefined) return {};
     return {
       ...settingsWith(options), service: serviceOf(options), snapshotEvery, snapshotBytes,
-      requestTimeoutMs,
+      requestTimeoutMs, forbidsSecondAnswer: options.forbidsSecondAnswer,
     };
   },
   // A run that passes needs neither table.
@@ -39,6 +39,10 @@ export const raft: Protocol<Asked, RaftVerbs> & {readonly stories: OwnStories<Ra
     const {withRaftAdvice} = require('./hints') as typeof import('./hints');
     return withRaftAdvice({...run, settings: settingsWith(options)});
   },
+  adviseOnGoals: (missed, options) =>
+    serviceOf(options) === 'kv' && missed.some(goal => goal.startsWith('snapshot'))
+      ? (require('./hints/service-hints') as typeof import('./hints/service-hints')).NO_SNAPSHOT
+      : undefined,
   searched: (options, part) => {
     // Most scenarios search nothing.
     const {searchedRaft} =

@@ -211,8 +211,8 @@ function storeAdvice({steps, parts: {claim}}: FailedRun): string | Advice {
   if (requests.length === 0) {
     return {
       hint: 'Does every server apply every command exactly once, even if it has no session and ' +
-        'nobody waits for it?',
-      functions: ['kv-store.apply', 'kv-server.apply'],
+        'nobody waits for it? Does handleRequest leave every write to apply?',
+      functions: ['kv-store.apply', 'kv-server.apply', 'kv-server.handleRequest'],
     };
   }
   // Copies of earlier tests write "asked for get".

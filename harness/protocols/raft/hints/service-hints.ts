@@ -12,8 +12,8 @@ import type {FailedRaftRun} from './raft-run';
 const OWN_ID = 'Does the clientId have a random part, which you draw once in the constructor?';
 const REMEMBER: Advice = {
   hint: 'After an answer, does the client remember which server gave it, and send the next ' +
-    'operation only to that server?',
-  functions: ['kv-client.receive'],
+    'operation only to that server? Does the start of an operation leave that choice alone?',
+  functions: ['kv-client.receive', 'kv-client.@Promise'],
 };
 const NOT_YET = 'Does your server answer a write only in apply, and a read only after ' +
   'raft.read() has resolved to true?';
@@ -39,9 +39,12 @@ export const SERVICE_HINTS: HintTable<FailedRaftRun> = {
   'refusals-name-the-leader': ({parts: {claim}}) => claim.includes('"ok":true')
     ? 'What does handleRequest answer if raft.submit returns null, or raft.read() resolves to ' +
       'false?'
-    : 'Does a refusal carry raft.leaderId, or null if that is this server itself?',
+    : {
+      hint: 'Does a refusal carry raft.leaderId, or null if that is this server itself?',
+      functions: ['kv-server.@leaderHint'],
+    },
   'client-reads-add-no-entries': 'Does handleRequest use raft.read() for a get, instead of ' +
-    'raft.submit?',
+    'raft.submit? Does it return before it gets to the code for writes?',
 
   'little-on-the-disk': 'Does apply check after each entry whether raft.storedBytes is above ' +
     'raft.snapshotBytes, and call raft.takeSnapshot? If it also waits for the disk to outgrow ' +
@@ -74,6 +77,14 @@ export const SERVICE_HINTS: HintTable<FailedRaftRun> = {
     'or only from the one that was asked last?',
 };
 
+/** Advice for a service whose run never got to a snapshot that the test needs. */
+export const NO_SNAPSHOT: Advice = {
+  why: {source: '§7', text: 'This test writes more than snapshotBytes, and needs a snapshot.'},
+  hint: 'Does apply call raft.takeSnapshot when raft.storedBytes is above raft.snapshotBytes? ' +
+    'Does it pass the index of the entry that it has just applied?',
+  functions: ['kv-server.@snapshotBytes', 'kv-server.@takeSnapshot', 'kv-server.apply'],
+};
+
 function retryAdvice({steps, parts}: FailedRun): Advice {
   const client = lastCalledBox(steps);
   const receivers = steps.flatMap(step =>
@@ -88,7 +99,8 @@ function retryAdvice({steps, parts}: FailedRun): Advice {
         'move on to the next server after a timeout? If it computes that server from a ' +
         'variable, does every request update the variable?'
       : 'Does every request set a timer, and does an answer stop it? When it fires, does the ' +
-        'client move on to the next server, and start over after the last one?',
+        'client move on to the next server, and start over after the last one? Is the delay ' +
+        'side.requestTimeoutMs?',
     functions: retryingFunctions(client, steps),
   };
 }

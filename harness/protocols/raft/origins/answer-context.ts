@@ -49,3 +49,10 @@ export function describeAnswer(
   return `At t=${atMs}ms, ${server} answered ${kvModel.describeInput(operation)} with ` +
     (kvModel.describeOutput(operation, outcome) || 'null');
 }
+
+/** The first index with the same clientId and serial. Infinity for a command without a session. */
+export function firstCopy(command: Commands[number] | undefined, commands: Commands): number {
+  const session = command?.session;
+  return session == null ? Infinity : 1 + commands.findIndex(one =>
+    one?.session?.clientId === session.clientId && one.session.serial === session.serial);
+}

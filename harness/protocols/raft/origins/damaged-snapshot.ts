@@ -18,6 +18,11 @@ import type {Commands} from './model-store';
 
 /** A snapshot that is taken late is tried with up to this many entries too many. */
 const ENTRIES_AHEAD_MAX = 5;
+const TAKING = 'kv-server.@takeSnapshot';
+const NEVER_RESTORED = {
+  module: 'kv-server', method: 'restore', functions: ['kv-server.restore'],
+  hint: 'Nothing in kv-server.ts calls KvStore.restore. How does `data` get into your store?',
+};
 
 export function damagedSnapshot(
   answer: GivenAnswer, commands: Commands, steps: readonly Step[],
@@ -29,10 +34,20 @@ export function damagedSnapshot(
   const isAsRestored = command.operation.op === 'get' &&
     outcome === modelOutcome(commands.slice(0, restore.index), command);
   const run = {commands, steps};
-  return isAsRestored ? skippedWrites(answer, restore, run)
-    : lostSession(answer, restore, commands) ?? lostEntry(answer, restore, commands) ??
-      repeatedEntries(answer, restore, run) ?? keptValue(answer, restore, run) ??
-      lostValue(answer, restore, run);
+  const origin = isAsRestored ? skippedWrites(answer, restore, run)
+    : noteText(lostSession(answer, restore, commands), restore) ??
+      lostEntry(answer, restore, commands) ?? repeatedEntries(answer, restore, run) ??
+      keptValue(answer, restore, run) ?? noteText(lostValue(answer, restore, run), restore);
+  return origin && {...origin, unlessCalled: NEVER_RESTORED};
+}
+
+/** A snapshot may be JSON text, but then restore finds no fields in it unless it parses it. */
+function noteText(origin: Origin | undefined, {snapshot}: Restore): Origin | undefined {
+  return origin === undefined || !snapshot.startsWith('"') ? origin : {
+    ...origin, text: `${origin.text} The whole snapshot is one string.`,
+    hint: `Is there a JSON.parse for your JSON.stringify? You need neither. ${origin.hint}`,
+    functions: [...origin.functions, TAKING],
+  };
 }
 
 function skippedWrites(answer: GivenAnswer, restore: Restore, {commands, steps}: Run): Origin {
@@ -89,12 +104,13 @@ function lostSession(
     evidence: restored(answer, restore),
     ...hasSessions && unsaved === undefined ? {
       hint: 'Does restore bring all sessions back, in the form that apply looks for? Does ' +
-        'snapshot keep the last serial and the outcome of each?',
-      functions: ['kv-store.restore', 'kv-store.snapshot', 'kv-store.apply'],
+        'snapshot keep the last serial and the outcome of each? Does KvServer.restore load the ' +
+        'store that apply uses?',
+      functions: ['kv-store.restore', 'kv-store.snapshot', 'kv-server.restore', 'kv-store.apply'],
     } : {
       hint: 'Print what KvStore.snapshot returns. Does it keep every session, whatever its ' +
-        'outcome, as plain JSON?',
-      functions: ['kv-store.snapshot'],
+        'outcome, as plain JSON? Does raft.takeSnapshot get all of it?',
+      functions: ['kv-store.snapshot', TAKING],
     },
   };
 }
@@ -126,7 +142,7 @@ function lostEntry(answer: GivenAnswer, restore: Restore, commands: Commands): O
     evidence: restored(answer, restore),
     hint: 'Does apply give the entry to the store before it takes a snapshot? Does the snapshot ' +
       'hold the state as it is then, and get the index of that entry?',
-    functions: ['kv-server.apply', 'kv-store.snapshot'],
+    functions: ['kv-server.apply', TAKING, 'kv-store.snapshot'],
   };
 }
 
@@ -152,7 +168,7 @@ function repeatedEntries(
     ],
     hint: 'Which index do you pass to raft.takeSnapshot? Is it that of the last entry that the ' +
       'store has applied when you call KvStore.snapshot, and does that return a copy?',
-    functions: ['kv-server.apply', 'kv-store.snapshot'],
+    functions: [TAKING, 'kv-server.apply', 'kv-store.snapshot'],
   };
 }
 
@@ -214,7 +230,7 @@ function lostValue(
     steps: [...applyStep(skipped.at(-1) ?? 0, steps), ...restoreStep(answer, restore, steps)],
     ...isSaved ? {
       hint: 'Does restore bring all values back, in the form that the store looks for? Does ' +
-        'KvServer.restore always call it?' +
+        'KvServer.restore always call it, with `data` and on the store that apply uses?' +
         (isEmpty ? ' This value was "". Do restore and read both tell that from no value?' : ''),
       functions: [
         'kv-store.restore', ...isEmpty ? ['kv-store.read'] : [], 'kv-server.restore',
@@ -222,8 +238,9 @@ function lostValue(
       ],
     } : {
       hint: 'Does apply give every entry to the store, also on a follower, where nobody waits ' +
-        'for it? Does snapshot keep every key, as plain JSON?',
-      functions: isInAnother ? makers.toReversed() : makers,
+        'for it? Does snapshot keep every key, as plain JSON? Does the server pass that to ' +
+        'raft.takeSnapshot, and go on with the same store?',
+      functions: [...isInAnother ? makers.toReversed() : makers, TAKING],
     },
   };
 }

@@ -12,7 +12,7 @@ import {earlyOutcome} from './early-outcome';
 import {Exchanges} from './exchanges';
 import {earlyRetry, leftoverTimer} from './leftover-timer';
 import {lostInRestart} from './lost-in-restart';
-import {missingAnswer, missingOutcome} from './missing-answer';
+import {missingAnswer, missingOutcome, missingRequest} from './missing-answer';
 import {missingLink} from './missing-link';
 import type {StuckCluster} from './missing-link';
 import {
@@ -20,7 +20,7 @@ import {
   uncommittedOwnEntry,
 } from './missing-round';
 import {laterSnapshots, snapshotNotRestored, snapshotsInOneRole} from './missing-snapshot';
-import {missingTimer} from './missing-timer';
+import {lastCalledBox, missingTimer} from './missing-timer';
 import {missingVote} from './missing-vote';
 import {wrongFirstIndex} from './record-index';
 import {entriesBeforeSnapshot} from './record-order';
@@ -67,5 +67,6 @@ function lastLink(parts: FailureParts, stuck: StuckCluster): Origin | undefined 
   const {rule, instance: client} = parts;
   if (client !== undefined && rule === 'client-gets-an-answer') return missingAnswer(client, stuck);
   if (client !== undefined && rule === 'outcome-in-time') return missingOutcome(client, stuck);
+  if (rule === 'client-asks-again') return missingRequest(lastCalledBox(stuck.steps), stuck.steps);
   return missingRound(parts, stuck);
 }

@@ -9,7 +9,7 @@ import type {Effect, Input} from '../../../host/box';
 import type {KvCommand, KvMessage, KvOutcome} from '../../../raft/kv-messages';
 import {fieldsOf} from '../../../world/notation';
 import type {Step} from '../../../world/trace';
-import {turnsOf} from './turns';
+import {reported, turnsOf} from './turns';
 
 export interface Restore {
   readonly index: number;
@@ -34,14 +34,20 @@ export interface GivenAnswer {
   readonly restores: readonly Restore[];
   /** The entries since its last start or snapshot that it applied without answering anybody. */
   readonly unawaited: readonly number[];
+  /** Its last applied index when it last stepped down. Undefined if it has not in this life. */
+  readonly appliedAtStepDown: number | undefined;
+  /** Whether it stepped down in the input in which it answered. */
+  readonly isSteppingDown: boolean;
 }
 
 type Arrival = Pick<GivenAnswer, 'command' | 'appliedAtArrival' | 'committedAtArrival'>;
 
 export function answersIn(steps: readonly Step[]): readonly GivenAnswer[] {
   const reader = new AnswerReader();
-  for (const {box, atMs, input, effects} of turnsOf(steps)) {
+  for (const turn of turnsOf(steps)) {
+    const {box, atMs, input, effects} = turn;
     reader.input(box, input);
+    reader.role(box, reported(turn, 'fields')['role']);
     for (const effect of effects) reader.effect(box, effect, atMs);
     reader.inputDone(box);
   }
@@ -60,10 +66,15 @@ class AnswerReader {
   private readonly firstArrivalByRequest = new Map<string, Omit<Arrival, 'appliedAtArrival'>>();
   private readonly arrivalByServerAndRequest = new Map<string, Arrival>();
   private readonly ambiguousRequests = new Set<string>();
+  private readonly leaders = new Set<string>();
+  private readonly stepDownByServer = new Map<string, number | undefined>();
+  private isSteppingDown = false;
 
   input(server: string, input: Input): void {
     if (input.kind === 'boot') {
       this.appliedByServer.set(server, 0);
+      this.leaders.delete(server);
+      this.stepDownByServer.delete(server);
       this.unawaitedByServer.delete(server);
     }
     if (input.kind === 'call' && input.method === 'request') {
@@ -73,6 +84,13 @@ class AnswerReader {
     if (message?.type !== 'KvRequest') return;
     const {clientId, serial, operation} = message;
     this.arrived(server, `${serial} ${clientId}`, {session: {clientId, serial}, operation});
+  }
+
+  /** @param role undefined if this input does not change it. */
+  role(server: string, role: unknown): void {
+    if (role === 'leader') this.leaders.add(server);
+    this.isSteppingDown = role === 'follower' && this.leaders.delete(server);
+    if (this.isSteppingDown) this.stepDownByServer.set(server, this.appliedByServer.get(server));
   }
 
   effect(server: string, effect: Effect, atMs: number): void {
@@ -130,6 +148,7 @@ class AnswerReader {
     this.answers.push({
       ...arrival, ...answer, applied: this.appliedByServer.get(server) ?? 0,
       restores: this.restoresByServer.get(server) ?? [], unawaited: this.unawaited(server),
+      appliedAtStepDown: this.stepDownByServer.get(server), isSteppingDown: this.isSteppingDown,
     });
   }
 }

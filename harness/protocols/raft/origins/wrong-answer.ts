@@ -12,12 +12,13 @@ import {fieldsOf} from '../../../world/notation';
 import type {Step} from '../../../world/trace';
 import type {ServerView} from '../cluster/server-view';
 import {
-  EVERY_ENTRY_HINT, applyStep, describeAnswer, outcomeWith, writesToKey,
+  EVERY_ENTRY_HINT, applyStep, describeAnswer, firstCopy, outcomeWith, writesToKey,
 } from './answer-context';
 import type {Run} from './answer-context';
 import {damagedSnapshot} from './damaged-snapshot';
 import {answersIn} from './kv-answers';
 import type {GivenAnswer} from './kv-answers';
+import {forgottenOutcome, miscomputedOutcome} from './miscomputed-outcome';
 import {isKvCommand, modelOutcome} from './model-store';
 import type {Commands} from './model-store';
 
@@ -26,29 +27,47 @@ const OF_OUTCOMES: ReadonlySet<RuleId | undefined> = new Set<RuleId>([
   'one-outcome-of-one-request',
 ]);
 
-const OUTCOME_HINTS = {
-  set: 'Does your store return null for a set?',
-  delete: 'Does a delete return whether the key was there before?',
-  append: 'Does an append return the `length` of the whole new value?',
-  compareAndSet: 'Does compareAndSet return whether that value equals `expected`? Only an absent ' +
-    'key equals null.',
-};
+/** The claims of these rules quote one operation. */
+const OF_ONE_OPERATION: ReadonlySet<RuleId | undefined> =
+  new Set<RuleId>(['operations-have-their-outcome', 'linearizable-history']);
+
+interface AnsweredRun extends Run {
+  readonly answers: readonly GivenAnswer[];
+}
 
 export function wrongAnswer(
-  {rule, form = ''}: FailureParts, views: readonly ServerView[], steps: readonly Step[],
+  parts: FailureParts, views: readonly ServerView[], steps: readonly Step[],
 ): Origin | undefined {
-  const commands = OF_OUTCOMES.has(rule) ? appliedCommands(views) : [];
+  const isPremature = parts.rule === 'service-does-not-do';
+  const commands = isPremature || OF_OUTCOMES.has(parts.rule) ? appliedCommands(views) : [];
   if (commands.length === 0) return undefined;
   const answers = answersIn(steps);
   const unlogged = answers.find(one => hasNoEntry(one, commands));
   if (unlogged !== undefined) {
-    return {...answeredWithoutEntry(unlogged), ...previousOutcome(unlogged, commands)};
+    const origin = {...answeredWithoutEntry(unlogged), ...previousOutcome(unlogged, commands)};
+    return relateToClaim(origin, unlogged, parts);
   }
+  if (isPremature) return undefined;
   const stripped = strippedSession(answers, commands);
   if (stripped !== undefined) return stripped;
   const answer = answers.find(one => isWrong(one, commands));
   if (answer === undefined) return undefined;
-  const run = {commands, steps};
+  const origin = explainAnswer(answer, {commands, steps, answers}, parts);
+  return origin && relateToClaim(origin, answer, parts);
+}
+
+/** A test does not check every outcome, so its claim may be about a later one. */
+function relateToClaim(
+  origin: Origin, {command}: GivenAnswer, {rule, claim}: FailureParts,
+): Origin {
+  return !OF_ONE_OPERATION.has(rule) || claim.includes(kvModel.describeInput(command.operation))
+    ? origin : {...origin, text: `Another operation went wrong first. ${origin.text}`};
+}
+
+function explainAnswer(
+  answer: GivenAnswer, run: AnsweredRun, {form = ''}: FailureParts,
+): Origin | undefined {
+  const {commands, steps, answers} = run;
   const retry = performedRetry(answer, run, answers);
   const skip = skippedUnawaited(answer, run);
   const early = earlyRead(answer, commands);
@@ -57,8 +76,9 @@ export function wrongAnswer(
     (retry !== undefined && skip !== undefined ? retryOrSkip(retry) : skip) ??
     performedLateCopy(answer, run) ??
     // A history that shows a write done twice has said so already, in the clients' terms.
-    (form.startsWith('twice') ? undefined : retry) ??
+    (form.startsWith('twice') ? undefined : retry) ?? lostInStepDown(answer, commands) ??
     (wasReadBefore(answer, answers) ? ignoredWriteOrOldRead : ignoredWrite)(answer, run) ??
+    (retry === undefined ? forgottenOutcome(answer, commands, answers) : undefined) ??
     miscomputedOutcome(answer, commands, answers);
 }
 
@@ -74,28 +94,21 @@ function strippedSession(answers: readonly GivenAnswer[], commands: Commands): O
   };
 }
 
-/** Undefined if a retry, another client, a snapshot or a skipped entry may explain the outcome. */
-function miscomputedOutcome(
-  answer: GivenAnswer, commands: Commands, answers: readonly GivenAnswer[],
-): Origin | undefined {
-  const {command: {session, operation: {op, key}}, applied, restores, unawaited} = answer;
-  const earlier = answers.slice(0, answers.indexOf(answer));
-  const isPlain = restores.length === 0 && unawaited.every(index => commands[index - 1] === null) &&
-    firstCopy(answer.command, commands) === applied &&
-    [...earlier, answer].every(({command}, n) =>
-      command.session?.serial === n + 1 && command.session.clientId === session?.clientId);
-  const lastWrite = earlier.findLast(({command}) => command.operation.op !== 'get');
-  if (op === 'get' || !isPlain || lastWrite?.outcome === answer.outcome) return undefined;
-  const value =
-    modelOutcome(commands.slice(0, applied - 1), {session: null, operation: {op: 'get', key}});
-  const previous = earlier.findLast(({command}) => command.operation.key === key)?.command;
-  const doubt = key in {} ? ` Does your store find "${key}" in the prototype of an object?`
-    : previous === undefined || previous.operation.op === 'get' ? ''
-      : ` If so, did the earlier ${kvModel.describeInput(previous.operation)} take effect?`;
-  return {
-    text: `${describeAnswer(answer)}. According to the log, the key ` +
-      `${value === null ? 'was absent' : `held ${JSON.stringify(value)}`} before that operation.`,
-    hint: OUTCOME_HINTS[op] + doubt, functions: [`kv-store.=${op}`, 'kv-store.@op'],
+function lostInStepDown(answer: GivenAnswer, commands: Commands): Origin | undefined {
+  const {appliedAtStepDown: upTo = 0, outcome, restores} = answer;
+  const skipped = writesToKey(answer, commands, {after: 0, upTo});
+  const fits = restores.length === 0 && outcome !== outcomeWith({}, answer, commands) &&
+    outcome === outcomeWith({skipped}, answer, commands);
+  return !fits ? undefined : {
+    text: `${describeAnswer(answer)}, as if it had lost the writes up to index ${upTo}. It had ` +
+      'applied those before it stepped down.',
+    why: {
+      source: '§5.3',
+      text: 'A server applies each entry only once in its life, so its store must outlast every ' +
+        'change of role.',
+    },
+    hint: 'Does leadershipEnded leave the store alone? If so, did those writes reach the store?',
+    functions: ['kv-server.leadershipEnded', 'kv-server.apply', 'kv-store.apply'],
   };
 }
 
@@ -135,23 +148,39 @@ function answeredWithoutEntry(answer: GivenAnswer): Origin {
       text: 'A write gets its outcome when its entry is applied. Only the retry of a write that ' +
         'was already applied can be answered at once.',
     },
-    ...answer.applied === answer.appliedAtArrival ? {
+    ...adviseOnOccasion(answer),
+  };
+}
+
+function adviseOnOccasion(answer: GivenAnswer): Pick<Origin, 'hint' | 'functions'> {
+  const {applied, appliedAtArrival, isSteppingDown, restores, atMs} = answer;
+  const occasions = [
+    ...isSteppingDown ? ['leadershipEnded'] : [],
+    ...restores.at(-1)?.atMs === atMs ? ['restore'] : [],
+  ];
+  const hasApplied = applied > appliedAtArrival;
+  if (occasions.length === 0 && !hasApplied) {
+    return {
       hint: 'Does handleRequest call raft.submit for every new write, and leave the answer to ' +
         'apply? Does outcomeOf return undefined for a serial that this client has not used yet, ' +
         'even if another client has?',
       functions: ['kv-server.handleRequest', 'kv-store.outcomeOf'],
-    } : {
-      hint: 'Does apply answer a waiting request only for the entry that has both the index and ' +
-        'the term that raft.submit returned?',
-      functions: ['kv-server.apply', 'kv-server.handleRequest'],
-    },
+    };
+  }
+  const hints = occasions.map(name =>
+    `${name} ran at that moment. Does it answer waiting requests only with a refusal?`);
+  const functions = occasions.map(name => `kv-server.${name}`);
+  return !hasApplied ? {hint: hints.join(' '), functions} : {
+    hint: ['Does apply answer a waiting request only for the entry that has both the index and ' +
+      'the term that raft.submit returned?', ...hints].join(' '),
+    functions: ['kv-server.apply', ...functions, 'kv-server.handleRequest'],
   };
 }
 
 /** Undefined unless a new write was answered at once, with the outcome of its client's last. */
 function previousOutcome(answer: GivenAnswer, commands: Commands): Origin | undefined {
   const {command: {session}, outcome, applied, appliedAtArrival} = answer;
-  if (session === null || applied !== appliedAtArrival) return undefined;
+  if (session === null || applied !== appliedAtArrival || answer.isSteppingDown) return undefined;
   const log = commands.slice(0, applied);
   const previous = log.findLast(one => one?.session?.clientId === session.clientId);
   if (previous?.session == null || outcome !== modelOutcome(log, previous)) return undefined;
@@ -160,8 +189,9 @@ function previousOutcome(answer: GivenAnswer, commands: Commands): Origin | unde
       `${session.serial}, but it got the outcome of serial ${previous.session.serial}, the ` +
       'previous write of its client.',
     hint: 'How does outcomeOf compare the serial of a request with the last one of that client? ' +
-      'A higher serial is a new write, so the result must be undefined.',
-    functions: ['kv-store.outcomeOf', 'kv-server.handleRequest'],
+      'A higher serial is a new write, so the result must be undefined. Does KvStore.apply ' +
+      'note the serial unchanged?',
+    functions: ['kv-store.outcomeOf', 'kv-store.apply', 'kv-server.handleRequest'],
   };
 }
 
@@ -179,7 +209,9 @@ function isWrong(answer: GivenAnswer, commands: Commands): boolean {
   const last = Math.max(applied, committedAtArrival);
   if (last > commands.length) return false;
   if (command.operation.op !== 'get') {
-    return outcome !== null && outcome !== modelOutcome(commands.slice(0, applied), command);
+    const log = commands.slice(0, applied);
+    const mayBeNull = command.session === null || isLateCopy(applied + 1, [...log, command]);
+    return !(outcome === null && mayBeNull) && outcome !== modelOutcome(log, command);
   }
   for (let index = last; index >= committedAtArrival; index--) {
     if (outcome === modelOutcome(commands.slice(0, index), command)) return false;
@@ -274,8 +306,8 @@ function performedRetry(
     'it, and do apply and outcomeOf both take it for a known outcome?'
     : serial !== undefined ? 'Does KvStore.apply note the serial and the outcome of every write, ' +
       'whatever its operation, and even if the client already has a session?'
-      : 'Does KvStore.apply note the serial and the outcome of each command, and look there ' +
-        'first? Does an equal serial count as a retry?';
+      : 'Does KvStore.apply note the serial and the outcome of each command under its ' +
+        'clientId, and look there first? Does an equal serial count as a retry?';
   return {
     text: `${describeAnswer(answer)}, as if it had performed both the entry at index ${first} ` +
       `and its retry at index ${index}.` +
@@ -301,13 +333,6 @@ function holdsEntry(change: string | null, index: number): boolean {
   return typeof from === 'number' && Array.isArray(entries) && entries[index - from] !== undefined;
 }
 
-/** The first index with the same clientId and serial. Infinity for a command without a session. */
-function firstCopy(command: Commands[number] | undefined, commands: Commands): number {
-  const session = command?.session;
-  return session == null ? Infinity : 1 + commands.findIndex(one =>
-    one?.session?.clientId === session.clientId && one.session.serial === session.serial);
-}
-
 /** Only a get shows the whole value. Another outcome may match the model by chance. */
 function ignoredWrite(answer: GivenAnswer, {commands, steps}: Run): Origin | undefined {
   const {server, command, outcome, applied, restores, unawaited} = answer;
@@ -317,7 +342,7 @@ function ignoredWrite(answer: GivenAnswer, {commands, steps}: Run): Origin | und
     !unawaited.includes(one) && outcome === outcomeWith({skipped: [one]}, answer, commands));
   const write = index === undefined ? undefined : commands[index - 1]?.operation;
   if (index === undefined || write === undefined) return undefined;
-  const writing = ['kv-store.apply', 'kv-store.@op'];
+  const writing = [`kv-store.=${write.op}`, 'kv-store.apply', 'kv-store.@op'];
   return {
     text: `${describeAnswer(answer)}, as if ${kvModel.describeInput(write)} had changed nothing. ` +
       `It had applied that entry at index ${index}.`,
@@ -340,7 +365,7 @@ function ignoredWriteOrOldRead(answer: GivenAnswer, run: Run): Origin | undefine
   return origin && {
     ...origin, text: `${origin.text} An earlier get had the same outcome.`,
     hint: 'Does that operation change the value in your store? If it does, can a get return a ' +
-      'value that your code kept from an earlier get?',
+      'value that your code kept from an earlier get? Did the store take that write for a retry?',
     functions: [...origin.functions, 'kv-server.handleRequest'],
   };
 }

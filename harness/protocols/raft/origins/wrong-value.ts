@@ -10,11 +10,14 @@ import type {KvRequest} from '../../../raft/kv-messages';
 import type {FailureParts, Origin} from '../../../world/lab-failure';
 import type {Step} from '../../../world/trace';
 import {Exchanges} from './exchanges';
+import {kvMessage} from './kv-answers';
 import {CLIENT_TIMEOUT} from './missing-answer';
+import {isKvCommand} from './model-store';
 import {turnsOf} from './turns';
 import type {Turn} from './turns';
 
 const PATH_SHOWN = 5;
+const SNAPSHOT_CHARACTERS_SHOWN = 60;
 
 export function wrongValue(parts: FailureParts, steps: readonly Step[]): Origin | undefined {
   const {rule, claim} = parts;
@@ -22,7 +25,13 @@ export function wrongValue(parts: FailureParts, steps: readonly Step[]): Origin 
   const turns = turnsOf(steps);
   const last = turns.at(-1);
   if (last === undefined) return undefined;
-  if (rule === 'survives-every-input') return nullCommand(parts, last);
+  if (rule === 'survives-every-input') {
+    return nullCommand(parts, last) ?? foreignCommand(parts, last) ??
+      unreadableSnapshot(parts, last) ?? restoredField(parts, turns);
+  }
+  if (claim.includes('not plain JSON')) return snapshotWithoutJson(parts, last);
+  if (claim.includes('respond a second time')) return secondAnswer(last, steps);
+  if (claim.includes(' resolved to ')) return changedOutcome(last, turns);
   if (claim.includes(' answered {"ok":true}:')) return undefinedOutcome(last, steps);
   return claim.includes(', which is no server') ? unchosenServer(last, turns, parts) : undefined;
 }
@@ -37,6 +46,91 @@ function nullCommand({claim, stack = []}: FailureParts, {box, effects}: Turn): O
       'looks into the command, or gives it to the store?',
     functions: ['kv-server.apply'],
   };
+}
+
+function foreignCommand({stack = []}: FailureParts, {box, effects}: Turn): Origin | undefined {
+  const applied = effects.findLast(one => one.kind === 'apply');
+  if (applied === undefined || !stack.some(frame => /\bapply \(.*kv-store\.ts/.test(frame)) ||
+    applied.command === 'null' || isKvCommand(JSON.parse(applied.command))) return undefined;
+  return {
+    text: `${box} was applying the entry at index ${applied.index}, whose command does not have ` +
+      'the form {session, operation}.',
+    hint: 'What does handleRequest pass to raft.submit? Does apply expect the same form?',
+    functions: ['kv-server.@submit', 'kv-server.apply', 'kv-store.apply'],
+  };
+}
+
+function unreadableSnapshot({stack = []}: FailureParts, {box, effects}: Turn): Origin | undefined {
+  const {snapshot} = effects.findLast(one => one.kind === 'restore') ?? {};
+  const readers = stack.flatMap(frame => /\brestore \(.*(kv-\w+)\.ts/.exec(frame)?.[1] ?? []);
+  if (snapshot === undefined || readers.length === 0) return undefined;
+  const start = snapshot.slice(0, SNAPSHOT_CHARACTERS_SHOWN);
+  return {
+    text: `${box} was restoring this snapshot: ${start}${start === snapshot ? '' : '…'}`,
+    hint: '`data` is the value that you passed to raft.takeSnapshot. Is that what you meant to ' +
+      'save? Does restore expect the same form?',
+    functions: [
+      ...readers.map(file => `${file}.restore`), 'kv-store.snapshot', 'kv-server.@takeSnapshot',
+    ],
+  };
+}
+
+/** Undefined unless a store threw a TypeError some time after it was restored. */
+function restoredField(
+  {claim, stack = []}: FailureParts, turns: readonly Turn[],
+): Origin | undefined {
+  if (!claim.includes('TypeError') || stack[0]?.includes('kv-store.ts') !== true) return undefined;
+  const restoring = turns.findLast(({box, effects}) =>
+    box === turns.at(-1)?.box && effects.some(({kind}) => kind === 'restore'));
+  return restoring && {
+    text: `${restoring.box} had restored its store from a snapshot at t=${restoring.atMs}ms.`,
+    hint: 'Does restore give each field the type that it has in a new store? A snapshot holds ' +
+      'only plain JSON, so a Map must be built again. Does restore use the same names as snapshot?',
+    functions: ['kv-store.restore', 'kv-store.snapshot'],
+  };
+}
+
+/** The disk is the first to look into a snapshot, so the stack shows only persistence.ts. */
+function snapshotWithoutJson({claim}: FailureParts, {box, effects}: Turn): Origin | undefined {
+  const hasStore = effects.some(one => one.kind === 'apply' && one.command.includes('"operation"'));
+  return !hasStore || !/\.(?:data|snapshot)\b/.test(claim) ? undefined : {
+    text: `${box} was saving the state that its service had passed to raft.takeSnapshot.`,
+    hint: 'Does KvStore.snapshot return only plain JSON, without a Map, a Set or undefined? Does ' +
+      'raft.takeSnapshot get that result?',
+    functions: ['kv-store.snapshot', 'kv-server.@takeSnapshot'],
+  };
+}
+
+function secondAnswer({box, effects}: Turn, steps: readonly Step[]): Origin | undefined {
+  const request = new Exchanges(steps).arrived.filter(({to}) => to === box)
+    .map(({message}) => message).findLast(one => one.type === 'KvRequest');
+  return request && {
+    text: `The last request that ${box} got was ${kvModel.describeInput(request.operation)}. The ` +
+      'stack shows the second call, not the first.',
+    hint: 'respond does not end your function. Does your code return after it has answered or ' +
+      'refused, and after it has begun a read?',
+    functions: [
+      ...request.operation.op === 'get' ? ['kv-server.@read'] : [], 'kv-server.handleRequest',
+      ...effects.some(({kind}) => kind === 'apply') ? ['kv-server.apply'] : [],
+    ],
+  };
+}
+
+function changedOutcome({box, input}: Turn, turns: readonly Turn[]): Origin | undefined {
+  const results = input.kind === 'receive' ? kvMessage(input.message) : undefined;
+  const own = turns.filter(one => one.box === box);
+  const call = own.map(one => one.input).findLast(one => one.kind === 'call');
+  const sent = own.flatMap(({effects}) => effects).findLast(one => one.kind === 'send');
+  const request = kvMessage(sent?.message ?? '');
+  if (results?.type !== 'KvResults' || request?.type !== 'KvRequest' || call === undefined) {
+    return undefined;
+  }
+  const method = `kv-client.${call.method}`;
+  const text = `${box} had sent ${kvModel.describeInput(request.operation)} with serial ` +
+    `${request.serial}. It got ${results.ok ? JSON.stringify(results.outcome) : 'a refusal'} ` +
+    `for serial ${results.serial}.`;
+  return request.operation.op === call.method ? {text, functions: ['kv-client.receive', method]}
+    : {text, hint: `Which \`op\` does your ${call.method} send?`, functions: [method]};
 }
 
 /** Undefined unless exactly one request was open at the server. */
@@ -107,7 +201,8 @@ function unchosenForRetry(
       text: `${box} had asked only ${previous}, which refused. So this was its first change of ` +
         'server.',
       hint: 'Which server does the client ask after a refusal? Does it use leaderHint only if ' +
-        'that is not null, and take the next name from side.servers otherwise?',
+        'that is not null, and take the next name from side.servers otherwise? If it turns ' +
+        'a name into a position, is that the position in side.servers?',
       functions: ['kv-client.@leaderHint', 'kv-client.@servers'],
     };
   }
