@@ -280,6 +280,7 @@ lab('7c', 'service', () => {
       await cluster.checkOneLeader();
 
       const because = IN_THE_SNAPSHOT;
+      await expectRestored(scene, 'S1', 'x');
       await ann.expect('S1', {serial: 1, operation: append('x', 'a')}, {outcome: 1, because});
       await ann.expect('S1', {serial: 2, operation: get('x')}, {outcome: 'a', because});
     });
@@ -303,6 +304,7 @@ lab('7c', 'service', () => {
       await letLead(scene, away);
 
       const because = IN_THE_SNAPSHOT;
+      await expectRestored(scene, away, 'y');
       await ann.expect(away, {serial: 3, operation: append('y', 'a')}, {outcome: 1, because});
       await ann.expect(away, {serial: 4, operation: get('y')}, {outcome: 'a', because});
       await ann.expect(away, {serial: 5, operation: get('x')}, {outcome: null, because});
@@ -403,6 +405,12 @@ lab('7c', 'service', () => {
     });
   });
 });
+
+/** An empty store would perform the retry of an append of "a", and give the right outcome. */
+function expectRestored(scene: Scene, server: ServerId, key: string): Promise<void> {
+  return new PlayedClient(scene, 'reader')
+    .expect(server, {serial: 1, operation: get(key)}, {outcome: 'a', because: IN_THE_SNAPSHOT});
+}
 
 /** Writes enough for a snapshot to be due, and due again; or only until some servers have one. */
 async function fill(

@@ -11,10 +11,11 @@ import {
   TIMES_OUT,
 } from './c-because';
 import {expectOnlyLeaderAsked} from './c-known-leader';
+import {LATE_ANSWERS, expectRetryAfterLateResults} from './c-late-results';
 import {append, compareAndSet, expectOutcome, get, remove, set} from './c-operations';
 import {PlayedServers} from './c-played-servers';
 import type {Heard} from './c-played-servers';
-import {expectOneQuestion, expectSame} from './c-same-request';
+import {expectOneQuestion, expectOperation, expectSame, expectSerial} from './c-same-request';
 
 const TIMEOUT_MS = 200;
 /** A client may wait longer after each silence or refusal. */
@@ -61,7 +62,7 @@ lab('7c', 'service', () => {
       const servers = new PlayedServers(scene);
       const asked = scene.clients.begin('C1', operation);
       const heard = await servers.next({withinMs: 1_000, because: ASKS_ON});
-      expectSame(heard, {what: 'operation', wanted: operation, found: heard.request.operation});
+      expectOperation(heard, operation);
 
       servers.answer(heard, {ok: true, outcome});
       await scene.clients.finish({}, [asked]);
@@ -114,17 +115,14 @@ lab('7c', 'service', () => {
       for (const [n, operation] of [append('x', 'a'), get('x'), set('x', 'b')].entries()) {
         const asked = scene.clients.begin('C1', operation);
         const heard = await servers.next({withinMs: 1_000, because: ASKS_ON});
-        const {serial} = heard.request;
-        expectSame(heard, {
-          what: 'serial', wanted: n + 1, found: serial, ...serial > n + 1 ? {form: 'skips'} : {},
-        });
+        expectSerial(heard, n + 1);
         servers.answer(heard, {ok: true, outcome: n === 0 ? 1 : null});
         await scene.clients.finish({}, [asked]);
       }
     });
 
     scenario('late results of a finished operation do not answer the next one', {
-      ...ONE, points: 0.1, name: 'over-is-over',
+      ...ONE, points: 0.07, name: 'over-is-over',
     }, async scene => {
       const servers = new PlayedServers(scene);
       scene.clients.begin('C1', get('x'));
@@ -144,6 +142,10 @@ lab('7c', 'service', () => {
         who: 'C1', operation: get('x'), outcome: asked.outcome ?? null, atMs: scene.world.nowMs,
       }, 'new', OF_ANOTHER);
     });
+
+    scenario('late results of a finished operation do not stop the timer of the next one', {
+      ...ONE, points: 0.03, name: 'silence-after-late-results', cases: LATE_ANSWERS.length,
+    }, scene => expectRetryAfterLateResults(scene, PATIENCE_MS));
 
     scenario('results for a client before its restart answer nothing', {
       ...ONE, points: 0.1, name: 'former-life',
@@ -341,9 +343,11 @@ function expectFollowed(
         : [{who: '', what: 'each operation before this one was refused once, too, and then done'}],
     ],
     why: FOLLOWS_HINTS,
-    hint: n === 1 ? 'Does receive ask the server in leaderHint right away, or only after a ' +
-      'pause? A pause is for refusals that name nobody, or that keep coming.'
-      : 'If your client counts hints, does the count begin at 0 again for each operation?',
+    hint: n === 1 && to !== leader ? 'Does receive choose the server in leaderHint? Does ' +
+      'anything change that choice before the request is sent?'
+      : n === 1 ? 'Does receive ask the server in leaderHint right away, or only after a ' +
+        'pause? A pause is for refusals that name nobody, or that keep coming.'
+        : 'If your client counts hints, does the count begin at 0 again for each operation?',
     functions: ['kv-client.receive'],
     ...n === 1 ? {} : {
       origin: {

@@ -37,6 +37,30 @@ function changedSerial(
   };
 }
 
+export function expectOperation(heard: Heard, wanted: KvOperation): void {
+  const found = heard.request.operation;
+  const origin = {
+    text: `The test called ${wanted.op}, and the request carried ${JSON.stringify(found)}.`,
+    functions: [`kv-client.${wanted.op}`, 'kv-client.@send'],
+  };
+  expectSame(heard, {what: 'operation', wanted, found, origin});
+}
+
+/** Takes the first request of a client's n-th operation. */
+export function expectSerial(heard: Heard, n: number): void {
+  const {client, request: {serial}} = heard;
+  const origin = n === 1 ? {
+    text: `This was the first request of ${client}.`,
+    hint: 'With which value does your counter start, and does it go up before or after you use it?',
+    functions: ['kv-client.constructor', 'kv-client.@Promise', 'kv-client.@send'],
+  } : {
+    text: `The previous operation of ${client} had serial ${n - 1}, and was answered at once.`,
+    functions: ['kv-client.@Promise', 'kv-client.receive', 'kv-client.@send'],
+  };
+  const form = serial > n ? {form: 'skips'} : {};
+  expectSame(heard, {what: 'serial', wanted: n, found: serial, origin, ...form});
+}
+
 export function expectSame({client, to, atMs}: Heard, {what, wanted, found, form, origin}: {
   readonly what: string; readonly wanted: unknown; readonly found: unknown; readonly form?: string;
   readonly origin?: Origin;

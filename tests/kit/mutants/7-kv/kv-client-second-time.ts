@@ -43,6 +43,14 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
     says: /^No retry within 3000ms of virtual time: C1 asked S2 after a refusal/,
     hint: /the next server after a pause, does it set a timer/,
   },
+  'c-late-results-stop-the-timer': {
+    mistake: 'Stops its timer before it checks which operation the results answer.',
+    harms: 'progress',
+    edits: [['const {open, clientId} = this;', 'const {open, clientId} = this;\n    this.wake();']],
+    caughtBy: ['silence-after-late-results'],
+    says: /C1 stopped asking when results of its previous operation arrived/,
+    hint: /before it stops the timer/,
+  },
   'c-counts-all-hints': {
     mistake: 'Counts the hints of its whole life, and rests before it follows the fourth.',
     harms: 'nothing',

@@ -2,6 +2,15 @@
 import {mutantsOf} from '../mutants-of';
 
 export const mutants = mutantsOf(7, 'kv-server.ts', {
+  'c-answers-a-retry-twice': {
+    mistake: 'Answers a retry from the store, and then submits it as well.',
+    harms: 'nothing',
+    edits: [['undefined) return respond({ok: true', 'undefined) respond({ok: true']],
+    caughtBy: ['responds-once'],
+    says: /called respond a second time/,
+    hint: /Does your code return after it has answered/,
+  },
+
   // store
   'c-K7-remembers-reads': {
     mistake: 'Answers a read with what it has read before.',
@@ -218,7 +227,7 @@ const isMine = command !== null && this.waiters.has(index);
     edits: [['    this.store.restore(data);\n', '']],
     caughtBy: ['travels-with-a-snapshot', 'odd-keys-in-a-snapshot'],
     says: new RegExp(
-      'Client ann got "a" as the outcome of get "x" — it must be null\\.|' +
+      'Client reader got null as the outcome of get "y" — it must be "a"\\.|' +
       'Client ann got null as the outcome of get "" — it must be ""\\.'),
   },
 

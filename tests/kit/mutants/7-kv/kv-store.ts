@@ -339,7 +339,7 @@ sessions: [...this.sessions].map(([id, last]) => [id, {...last}])};`],
     ],
     caughtBy: ['travels-with-a-snapshot', 'odd-keys-in-a-snapshot'],
     says: new RegExp(
-      'Client ann got "a" as the outcome of get "x" — it must be null\\.|' +
+      'Client reader got null as the outcome of get "y" — it must be "a"\\.|' +
       'Client ann got null as the outcome of get "" — it must be ""\\.'),
   },
   'c-K19-restore-adds': {
