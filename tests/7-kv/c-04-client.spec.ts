@@ -8,18 +8,16 @@ import {LabFailure, SCALES, lab, scenario, section, table} from '../../harness/s
 import type {Row, Scene} from '../../harness/scenario';
 import {
   ASKS_ON, FOLLOWS_HINTS, LATE_IS_GOOD, NO_FLOOD, OF_ANOTHER, OWN_ID, SAME_NUMBER, STAYS,
-  TIMES_OUT,
 } from './c-because';
 import {expectOnlyLeaderAsked} from './c-known-leader';
-import {LATE_ANSWERS, expectRetryAfterLateResults} from './c-late-results';
 import {append, compareAndSet, expectOutcome, get, remove, set} from './c-operations';
 import {PlayedServers} from './c-played-servers';
 import type {Heard} from './c-played-servers';
+import {
+  LATE_ANSWERS, PATIENCE_MS, TIMEOUT_MS, expectRetry, expectRetryAfterLateResults,
+} from './c-request-timers';
 import {expectOneQuestion, expectOperation, expectSame, expectSerial} from './c-same-request';
 
-const TIMEOUT_MS = 200;
-/** A client may wait longer after each silence or refusal. */
-const PATIENCE_MS = 15 * TIMEOUT_MS;
 const ONE = {
   servers: 3, serversPlayed: true, clients: 1, requestTimeoutMs: TIMEOUT_MS,
 } as const;
@@ -145,7 +143,7 @@ lab('7c', 'service', () => {
 
     scenario('late results of a finished operation do not stop the timer of the next one', {
       ...ONE, points: 0.03, name: 'silence-after-late-results', cases: LATE_ANSWERS.length,
-    }, scene => expectRetryAfterLateResults(scene, PATIENCE_MS));
+    }, expectRetryAfterLateResults);
 
     scenario('results for a client before its restart answer nothing', {
       ...ONE, points: 0.1, name: 'former-life',
@@ -356,33 +354,6 @@ function expectFollowed(
         functions: ['kv-client.@Promise', 'kv-client.set', 'kv-client.receive'],
       },
     },
-  });
-}
-
-/** Any request counts, whichever server it goes to. */
-async function expectRetry(
-  {world}: Scene, {heard}: PlayedServers,
-  {first, leaderHint, second}: {
-    readonly first: Heard; readonly leaderHint: string | null; readonly second: Heard;
-  },
-): Promise<void> {
-  const before = heard.length;
-  await world.run(world.nowMs + PATIENCE_MS, () => heard.length > before);
-  if (heard.length > before) return;
-  const {client, to, atMs} = second;
-  const refusal = `refused, and named ${leaderHint ?? 'no server'} as the leader`;
-  throw new LabFailure({
-    kind: 'progress', rule: 'each-request-times-out', form: leaderHint === null ? 'pause' : 'hint',
-    claim: `No retry within ${PATIENCE_MS}ms of virtual time: ${client} asked ${to} after a ` +
-      `refusal, and still waits for it. Its requestTimeoutMs is ${TIMEOUT_MS}ms.`,
-    facts: [
-      {who: first.to, what: refusal, atMs: first.atMs},
-      {who: client, what: `asked ${to}, which never answers`, atMs},
-    ],
-    why: TIMES_OUT,
-    hint: `When your client asks ${leaderHint === null ? 'the next server after a pause'
-      : 'the leader that a refusal names'}, does it set a timer, as it does for its first request?`,
-    functions: ['kv-client.receive'],
   });
 }
 
