@@ -23,7 +23,7 @@ export function definitionLine(file: string, name: string): number | null {
 }
 
 /** The first line of a function or a method, with its indentation and its name. */
-const HEAD = /^(\s*)(?:(?:export|async|function|private|protected|public) ){0,3}(#?\w+)[(<]/;
+const HEAD = /^(\s*)(?:(?:export|async|function|get|private|protected|public) ){0,3}(#?\w+)[(<]/;
 
 export interface FunctionPlace {
   readonly name: string;
@@ -65,7 +65,36 @@ export function findTimerCallback(file: string, delayWord: string): FunctionPlac
     : findFirstUser(file, new RegExp(`^(?:\\w+ )*${name}\\(`));
 }
 
+/** Finds the first function that has this word on either side of a `<` or a `>`. */
+export function findComparer(file: string, word: string): FunctionPlace | undefined {
+  return findFirstUser(file, new RegExp(` [<>]=? .*\\b${word}\\b|\\b${word}\\b.* [<>]=? `));
+}
+
+/**
+ * Finds the helper to which a method without an `if` leaves its decisions. For
+ * 'roundAnswered.round' that is a method which roundAnswered calls, and which uses `this.round`.
+ */
+export function findDelegate(file: string, methodAndField: string): FunctionPlace | undefined {
+  const [method = '', field = ''] = methodAndField.split('.');
+  const lines = codeLines(file);
+  const body = lines.filter(({place}) => place.name === method).map(({code}) => code).join('\n');
+  const use = new RegExp(`this\\.${field}\\b`);
+  return /\bif\b/.test(body) ? undefined
+    : lines.find(({place, code}) => body.includes(`this.${place.name}(`) && use.test(code))?.place;
+}
+
 function findFirstUser(file: string, use: RegExp): FunctionPlace | undefined {
+  return codeLines(file).find(({code}) => use.test(code))?.place;
+}
+
+interface CodeLine {
+  readonly code: string;
+  readonly place: FunctionPlace;
+}
+
+/** The lines of all functions except constructors, without comments. */
+function codeLines(file: string): readonly CodeLine[] {
+  const lines: CodeLine[] = [];
   let open: FunctionPlace & {readonly end: string} | undefined;
   for (const [position, text] of fs.readFileSync(file, 'utf8').split('\n').entries()) {
     const code = text.trim();
@@ -73,11 +102,9 @@ function findFirstUser(file: string, use: RegExp): FunctionPlace | undefined {
     const [, indent = '', name] = HEAD.exec(text) ?? [];
     if (name !== undefined) open ??= {name, line: position + 1, end: `${indent}}`};
     if (open === undefined) continue;
-    if (open.name !== 'constructor' && use.test(code)) {
-      return {name: open.name, line: open.line};
-    }
+    if (open.name !== 'constructor') lines.push({code, place: {name: open.name, line: open.line}});
     const isOneLine = open.line === position + 1 && /[};]$/.test(code);
     if (isOneLine || text.trimEnd() === open.end) open = undefined;
   }
-  return undefined;
+  return lines;
 }

@@ -8,7 +8,8 @@
  */
 import type {BoxId, Input, ModuleSource} from '../host/box';
 import {
-  definitionLine, findFieldReader, findStringTester, findTimerCallback, mentionsMethod,
+  definitionLine, findComparer, findDelegate, findFieldReader, findStringTester, findTimerCallback,
+  mentionsMethod,
 } from '../host/definition-line';
 import type {FailureParts} from '../world/lab-failure';
 import type {Trace} from '../world/trace';
@@ -44,7 +45,8 @@ const RUNS: Readonly<Record<string, readonly string[]>> = {
 const OTHERS = ['terms.observeTerm', 'terms.becomeFollower', 'replication.initializeLeader'];
 
 const FINDERS_BY_SIGN: Readonly<Record<string, typeof findFieldReader>> = {
-  '@': findFieldReader, '=': findStringTester, '>': findTimerCallback,
+  '@': findFieldReader, '=': findStringTester, '>': findTimerCallback, '<': findComparer,
+  '~': findDelegate,
 };
 
 type Modules = Readonly<Record<string, ModuleSource>>;
@@ -110,7 +112,8 @@ function functionsThatRan({trace, isSubjects}: CodeOfRun): readonly string[] {
  * 'kv-client.@requestTimeoutMs' stands for the function that reads this field,
  * 'kv-client.@Promise' for the one that creates such an object, and 'driver.=sync' for the one that
  * compares something with this string. 'timing.>heartbeatIntervalMs' is the callback of the timer
- * with that delay, and must be first in its list.
+ * with that delay, and must be first in its list. 'timing.<lastIndex' compares that number with
+ * another, and 'reads.~roundAnswered.round' is the helper of roundAnswered that uses this.round.
  */
 function codeOf(functions: readonly string[], modules: Modules): readonly string[] {
   const places = functions.flatMap(name => {
