@@ -29,7 +29,9 @@ export const CODE_HINTS: HintTable = {
     'stops the previous one?',
   'few-effects-of-an-input': 'Which loop sends or writes here, and what should end it?',
   'events-come-to-an-end': 'Which message or timer causes more than one new message or timer?',
-  'sends-to-known-servers': 'Where does the name of the receiver come from? Can it be undefined?',
+  'sends-to-known-servers': ({parts: {claim}}) => (/ to "\d+"/.test(claim)
+    ? 'That looks like a position in an array. Does a loop use `for … in` instead of `for … of`?'
+    : 'Where does the name of the receiver come from? Can it be undefined?'),
   'known-shapes': 'Compare that value with its type, field by field. Which field differs?',
   'servers-come-to-rest': {
     why: {

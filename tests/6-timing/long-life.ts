@@ -9,6 +9,7 @@ import type {GrownField} from '../../harness/guests/long-life/grown-field';
 import type {ReadCalls} from '../../harness/guests/long-life/many-reads-guest';
 import {LabFailure} from '../../harness/scenario';
 import type {Scene} from '../../harness/scenario';
+import {explaining} from '../../harness/scenario/advice';
 import type {Origin} from '../../harness/world/lab-failure';
 import type {FailureParts} from '../../harness/world/lab-failure';
 
@@ -87,7 +88,12 @@ export async function expectForgottenReads(scene: Pick<Scene, 'world' | 'addBox'
   // A kept read weighs some 200 bytes: 4 MB in all, where a collection is half a megabyte off.
   const reads = 20_000;
   const given = {reads, bytesMost: 60 * reads} satisfies ReadCalls['kept'];
-  if (await liveLong(scene, {program: 'manyReads', name: 'kept', given}) !== true) return;
+  const isKept = await explaining(['finishes-each-input'], () => ({
+    hint: `This test asks for ${reads} reads. If answered reads stay in your list, each new one ` +
+      'takes longer. Does your code remove them, and store the shorter list?',
+    functions: ['reads.@lastApplied'],
+  }), () => liveLong(scene, {program: 'manyReads', name: 'kept', given}));
+  if (isKept !== true) return;
   throw new LabFailure({
     kind: 'contract', rule: 'reads-are-forgotten',
     claim: `Reads keeps something of each of ${reads} reads that were answered — a read is over ` +
@@ -141,22 +147,32 @@ export async function expectWaitingRead(scene: Pick<Scene, 'world' | 'addBox'>):
 }
 
 function waitingReadAdvice(
-  {lacksRound, isDropped}: Partial<TwoReads>,
+  {lacksRound, isDropped, answered}: Partial<TwoReads>,
 ): Pick<FailureParts, 'hint' | 'functions'> {
   if (lacksRound === true) {
     return {
       hint: 'No round began after the second read had arrived. Does roundAnswered begin the next ' +
         'round when the current one is confirmed? Is that read still stored then?',
-      functions: ['reads.roundAnswered', 'reads.read'],
+      functions: ['reads.~roundAnswered.round', 'reads.roundAnswered', 'reads.read'],
+    };
+  }
+  if (isDropped === false && answered?.[1] === 0) {
+    return {
+      hint: 'Neither read was allowed. Does a round begin? Does roundAnswered note a number for ' +
+        'each follower, also at its first answer, and are those counted? Does entriesApplied ' +
+        'check every waiting read again?',
+      functions: ['reads.roundAnswered', 'reads.@servers.length', 'reads.entriesApplied',
+        'reads.@lastApplied', 'reads.read'],
     };
   }
   return isDropped === true ? {
     hint: 'The test then called leadershipEnded, and a read still got no answer. When your code ' +
-      'goes through the waiting reads, does it keep those that are not safe yet?',
+      'goes through the waiting reads, does it keep those that are not safe yet, and resolve ' +
+      'the others?',
     functions: ['reads.@lastApplied', 'reads.roundAnswered', 'reads.read'],
   } : {
     hint: 'Does entriesApplied check every waiting read again? Which index and which round does ' +
       'each wait for, and who begins that round?',
-    functions: ['reads.entriesApplied', 'reads.roundAnswered', 'reads.read'],
+    functions: ['reads.entriesApplied', 'reads.@lastApplied', 'reads.roundAnswered', 'reads.read'],
   };
 }

@@ -141,6 +141,7 @@ function expectShort({cluster, world}: Scene): void {
     const {state, log} = cluster.view(server);
     throw new LabFailure({
       kind: 'cost', rule: 'stores-little',
+      functions: ['compaction.takeSnapshot', 'persistence.answer'],
       claim: `Too many bytes stored: ${bytes} by ${server}, fewer than ${STORED_BYTES_BELOW} ` +
         `allowed with a snapshot every ${EVERY} entries.`,
       facts: log.length === 0 ? [] : [{

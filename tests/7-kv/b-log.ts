@@ -23,7 +23,7 @@ import {shownAnswer} from '../1-log/log-verdicts';
 interface Step {
   readonly operation: Operation;
   readonly code: readonly string[];
-  readonly answer?: boolean | 'refused';
+  readonly answer?: boolean | number | 'refused';
 }
 
 export interface LogCase extends Row {
@@ -49,7 +49,8 @@ export function reset(place: string): Step {
 
 /** @param place where the new entry will be: '5/3'. */
 export function append(place: string): Step {
-  return step('append', [{term: positionOf(place).term, command: place}]);
+  const {index, term} = positionOf(place);
+  return {...step('append', [{term, command: place}]), answer: index};
 }
 
 /** An AppendEntries whose entries, drawn, follow the one at `prev`. */
@@ -133,7 +134,7 @@ interface About {
   readonly boundary: Fact | undefined;
 }
 
-function judgeStep({code, answer: wanted}: Step, answer: Answer, about: About): void {
+function judgeStep({operation, code, answer: wanted}: Step, answer: Answer, about: About): void {
   const said = code.map(line => line.trim()).join(' ').replace(/^log\.|;$/g, '');
   if (wanted === 'refused') {
     if ('threw' in answer) return;
@@ -149,6 +150,9 @@ function judgeStep({code, answer: wanted}: Step, answer: Answer, about: About): 
       claim: `RaftLog threw ${answer.threw.name} in ${said} — nothing is wrong with this call`,
       got: answer, shows: code, said,
     });
+  }
+  if (typeof wanted === 'number') {
+    return judgeQuestion({operation, said, right: wanted}, answer, about);
   }
   if (wanted === undefined || ('value' in answer && answer.value === wanted)) return;
   throw failure(about, {
@@ -184,20 +188,39 @@ function judgeQuestion(question: Question, answer: Answer, about: About): void {
 }
 
 /** The functions that moved the boundary are to blame if it is wrong. */
-function blameOf({row, boundary}: About, rule: RuleId): Pick<FailureParts, 'functions' | 'hint'> {
+function blameOf(
+  {row, boundary}: About, rule: RuleId, said: string,
+): Pick<FailureParts, 'functions' | 'hint'> {
   const called = [...new Set(row.does.flatMap(({operation}) =>
     'call' in operation ? [operation.call] : []))];
   const movers = called.filter(name => name === 'discardThrough' || name === 'resetTo');
   const inLog = (names: readonly string[]): readonly string[] => names.map(name => `log.${name}`);
   if (movers.length === 0 || rule === 'log-refuses-what-it-cannot-discard') return {};
   if (boundary === undefined) {
-    return rule === 'log-goes-on-behind-a-snapshot' ? {functions: inLog(called.toReversed())} : {};
+    if (rule !== 'log-goes-on-behind-a-snapshot') return {};
+    const [member = ''] = said.split('(');
+    const hint = memberHint(member, row);
+    return hint === undefined ? {functions: inLog([...called.toReversed(), member])}
+      : {functions: inLog([member, ...called.toReversed()]), hint};
   }
   return movers.length === called.length ? {functions: inLog(movers)} : {
     functions: inLog(movers),
     hint: `Which value does ${movers.join(' or ')} give to ${boundary.who}? The calls after it ` +
       'rely on that value.',
   };
+}
+
+/** The questions come in a fixed order, so the right answers before this one narrow it down. */
+function memberHint(member: string, {then}: LogCase): string | undefined {
+  if (member === 'append') {
+    return 'Does append return the index of the new entry? After a snapshot, that is not the ' +
+      'length of your array.';
+  }
+  if (member === 'entriesFrom') {
+    return 'entryAt found every entry. Does entriesFrom compute its position in the same way?';
+  }
+  return member !== 'lastTerm' || parsed(then).entries.length > 0 ? undefined
+    : 'lastIncludedTerm is right. Does lastTerm return it if no entry follows the snapshot?';
 }
 
 function failure(about: About, {rule, claim, got, shows, said}: {
@@ -208,7 +231,8 @@ function failure(about: About, {rule, claim, got, shows, said}: {
   const thrown = 'threw' in got ? {stack: object.framesOf(got.threw)} : {};
   return new LabFailure({
     kind: 'contract', rule, form: patternOf(`${said} ${shownAnswer(got)}`), isOfRow: true,
-    claim: `${claim}: ${row.because}.`, ...thrown, ...'threw' in got ? {} : blameOf(about, rule),
+    claim: `${claim}: ${row.because}.`, ...thrown,
+    ...'threw' in got ? {} : blameOf(about, rule, said),
     code: [...code, ...shows],
     facts: [
       {who: 'before', what: row.log === '' ? '(empty)' : row.log},

@@ -36,7 +36,7 @@ const ROWS: readonly Row[] = [
   [6, 'burst', 'commit.ts', ['index <= state.commitIndex ?', 'index < 0 ?'],
     'takeCommitted', /^S\d knows that entry 1 is committed, but it has not applied it/],
   [6, 'concurrent-starts', 'timing.ts', ['server.sendAppendEntries(f', 'server.sendHeartbeat(f'],
-    'leadershipBegan', /^Entry 1 has not been sent to S\d since t=\d{5}ms or earlier/],
+    'onHeartbeat', /^Entry 1 has not been sent to S\d since t=\d{5}ms or earlier/],
   [6, 'read', 'reads.ts', ['this.queued.push({index, allow});', 'return allow(true);'],
     'read', /^S\d allowed the read at once, and none of its requests has carried a round/],
   [6, 'read-many', 'reads.ts', ['this.confirming = this.queued;',

@@ -5,6 +5,7 @@
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
+import {stepsThatMatter} from '../../../harness/report/last-steps';
 import {findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';
@@ -25,6 +26,8 @@ const LAST_TERM: readonly Edit[] = [
     'state.log.appendEntries(record.from - 1, state.log.lastTerm, record.entries);'],
   ['for (const entry of record.entries) entries.push(entry);', ''],
 ];
+const DISCARD = 'state.log.discardThrough(index);';
+const TAIL = 'log.lastIncludedIndex + 1';
 
 const ROWS: readonly Row[] = [
   ['the old timer runs on', 'timer-1', 'timing', [['this.electionTimer = setT', 'setT']],
@@ -46,7 +49,7 @@ const ROWS: readonly Row[] = [
   ['the leader is not counted', 'read-no-writes', 'reads', [NO_LEADER],
     /count itself.*still stored.*\nCode concludeRound/],
   ['a new leader is not counted', 'read-new-leader', 'reads', [NO_LEADER],
-    /count itself.*\nCode entriesApplied concludeRound/],
+    /count itself.*Does entriesApplied.*\nCode entriesApplied concludeRound/],
   ['an answer counts for the current round', 'read-old-answer', 'reads',
     [['Math.max(round,', 'Math.max(this.round,']],
     /Round 2 had begun since.*\nHint .* the round that it is given.*\nCode roundAnswered/],
@@ -57,7 +60,7 @@ const ROWS: readonly Row[] = [
   ['currentRound is still a placeholder', 'read', 'reads', [['return this.round;', 'return 0;']],
     /currentRound has returned 0 every time\.\nHint .* the 0 of step 3/],
   ['no second round begins', 'read-waits-on', 'reads', [NO_NEXT_ROUND],
-    /^Hint No round began after the second read.*\nCode roundAnswered/m],
+    /^Hint No round began after the second read.*\nCode concludeRound roundAnswered/m],
   ['the round of an earlier term is never followed', 'read-no-writes', 'reads',
     [['if (this.confirming.length === 0) this.b', 'if (this.round === 0) this.b']],
     /^Hint A majority has answered it since\. Does roundAnswered begin/m],
@@ -94,6 +97,86 @@ const ROWS: readonly Row[] = [
     [...LAST_TERM, ['state.log.lastTerm,', 'state.log.termAt(record.from - 1),'],
       ['records.push({from,', 'records.unshift({from,']],
     /disk record 1: .*\ndisk record 3: .*\nCause .* in record 1, .* in record 3/],
+  ['start stands at once', 'timer-1', 'timing',
+    [['start(): void {', 'start(): void {\nthis.server.startElection();']],
+    /the moment it started.*\n.*\nCode start/],
+  ['the timer is stopped after it is set', 'timer-1', 'timing',
+    [['(), timeoutMs);', '(), timeoutMs); clearTimeout(this.electionTimer);']],
+    /old timer before it sets the new one/],
+  ['a follower is not in the list', 'at-once', 'timing',
+    [['servers.filter', 'servers.slice(1).filter']], /never to S1\.\n.*\nCode followers/],
+  ['the leader is in the list', 'at-once', 'timing', [['server !== self', 'true']],
+    /^Code followers/m],
+  ['a loop goes over positions', 'at-once', 'timing',
+    [['servers.filter', 'Object.keys(servers).filter']], /for … in/],
+  ['an old handle blocks the heartbeats', 'lost', 'timing',
+    [['heartbeatTimer = setI', 'heartbeatTimer ??= setI']], /has led before\. Does the old handle/],
+  ['the sender notes lastIndex', 'slow-entries', 'timing', [['? firstIndex', '? log.lastIndex']],
+    /not after the later ones.*\nCode sendTo$/m],
+  ['the sender uses another clock', 'steady-commands', 'timing',
+    [['sentAtMs: Date', 'sentAtMs: performance']], /same clock\?\nCode sendTo isWaitingFor/],
+  ['a new follower is busy', 'speed', 'timing', [['=== 0) return false', '=== 0) return true']],
+    /^Code onHeartbeat isWaitingFor/m],
+  ['a read is dropped while a follower is down', 'read-new-leader', 'reads',
+    [['this.confirmed.push(read)', '']], /If reads fail only then/],
+  ['any answer confirms a read', 'read', 'reads', [['round >= this.round', 'round']],
+    /Its last answer was to round \d.*\n.*\nCode read concludeRound/],
+  ['no answer is needed', 'read', 'reads', [['followers = 0', 'followers = 1']],
+    /No follower had answered any round/],
+  ['a deposed leader allows its reads', 'read-deposed', 'reads', [['allow(false)', 'allow(true)']],
+    /^Code read leadershipEnded/m],
+  ['the first answer gives NaN', 'read-waits-on', 'reads', [['get(from) ?? 0', 'get(from)']],
+    /at its first answer.*\nCode roundAnswered concludeRound/],
+  ['a read waits beyond the first entry', 'read-no-writes', 'reads',
+    [['= this.server.append(null)', '= this.server.append(null) + 1']], /No index above 1 /],
+  ['no entry is restored', 'restored-8', 'persistence', [['state.log.append(entry)', '']],
+    /without entry 1\/1[^]*had entry 1\/1.*\n.*oldest record/],
+  ['a rewrite drops the term', 'none-one-all-behind', 'persistence', [['[this.vote()]', '[]']],
+    /rewrite left it out[^]*Steps .*rewrite/],
+  ['a rewrite leaves a gap', 'none-one-all-behind', 'persistence',
+    [[TAIL, `${TAIL} + 1`], ['if (log.lastIndex >= from) ', '']],
+    /restore met a gap.*\nCode answer everything/],
+  ['a rewrite asks for a discarded entry', 'take-1', 'persistence', [[TAIL, '1']],
+    /ask for an earlier entry.*\nCode .*takeSnapshot/],
+  ['the log begins after its snapshot', 'take-1', 'persistence',
+    [[TAIL, `${TAIL}; log.discardThrough(4)`]], /left the log with lastIncludedIndex 4\./],
+  ['a rewrite gets only the data', 'replaced-behind', 'persistence',
+    [['push({snapshot})', 'push({snapshot: snapshot.data})']],
+    /the whole snapshot.*\nCode answer restore/],
+  ['a rewrite gets no snapshot', 'replaced-behind', 'persistence',
+    [['records.push({snapshot})', '']], /up to index 2\. No record.*\n.*\nCode answer/],
+  ['a rewrite counts from 1', 'none-one-all-behind', 'persistence',
+    [['push({from,', 'push({from: 1,']], /with "from":1\.\n.*\nCode answer restore/],
+  ['a record is restored as the snapshot', 'replaced-behind', 'persistence',
+    [['state.snapshot = snapshot', 'state.snapshot = record']], /not its record.*\nCode restore/],
+  ['takeSnapshot resets the log', 'take-1', 'compaction',
+    [[DISCARD, 'state.log.resetTo(index, lastIncludedTerm);']], /resetTo.*\nCode takeSnapshot/],
+  ['takeSnapshot moves lastApplied', 'take-1', 'compaction',
+    [[DISCARD, `${DISCARD} state.lastApplied = index;`]], /as they are\?\nCode takeSnapshot/],
+  ['takeSnapshot wraps the data', 'replaced-behind', 'compaction',
+    [['index, lastIncludedTerm, data}', 'index, lastIncludedTerm, data: [data]}']],
+    /held that data already.*\nCode takeSnapshot/],
+  ['the request wraps the data', 'needs-1', 'compaction',
+    [['...snapshot}', '...snapshot, data: snapshot}']], /^Code installSnapshotFor/m],
+  ['the request names the follower', 'needs-1', 'compaction',
+    [['leaderId: server.self', 'leaderId: follower']], /^Hint .*server\.self/m],
+  ['a request is stored as the snapshot', 'it-wins-an-election-leads-and-passes', 'compaction',
+    [['= {lastIncludedIndex, lastIncludedTerm, data}', '= request']],
+    /whole request there\?\nCode installSnapshotFor handleInstallSnapshot/],
+  ['a long log skips the snapshot', 'install-6', 'compaction',
+    [['> state.commitIndex', '> state.log.lastIndex']], /skip only snapshots up to commitIndex/],
+  ['nextIndex jumps to the end', 'entries-follow', 'compaction',
+    [['lastIncludedIndex + 1', 'state.log.lastIndex + 1']],
+    /moved its nextIndex to.*\n.*\nCode receiveInstallSnapshotResults/],
+  ['append returns the length', 'discard-8', 'log',
+    [['return this.lastIndex;', 'return this.entries.length;']], /your array\.\nCode append/],
+  ['lastTerm ignores the snapshot', 'discard-3', 'log', [['?? this.lastIncludedTerm', '?? 0']],
+    /^Code lastTerm/m],
+  ['entriesFrom ignores the snapshot', 'discard-1', 'log',
+    [['slice(this.positionOf(index));', 'slice(index - 1);']], /^Code entriesFrom/m],
+  ['a lone server skips entries', 'crowd', 'kv-server',
+    [['const outcome = command === null', 'const outcome = !this.waiters.has(index)']],
+    /also after a restart/],
 ];
 
 function textOf({claim, facts = [], origin, hint, places = []}: FailureParts): string {
@@ -106,7 +189,7 @@ function textOf({claim, facts = [], origin, hint, places = []}: FailureParts): s
 describe('a failure of timing or of the disk', () => {
   const host = new InProcessHost();
   const mutants = ROWS.flatMap(([mistake, scenario, file, edits, says], n) =>
-    mutantsOf(file === 'persistence' ? 7 : 6, `${file}.ts`, {
+    mutantsOf(['timing', 'reads', 'election'].includes(file) ? 6 : 7, `${file}.ts`, {
       [`timing-and-disk-${n}`]: {mistake, edits, caughtBy: [scenario], says},
     }));
   before(() => compileAll(mutants));
@@ -116,7 +199,8 @@ describe('a failure of timing or of the disk', () => {
     it(`follows the run if ${mutant.mistake}`, async () => {
       const definition = registry.find(findLab(String(mutant.lab)), mutant.caughtBy[0]!);
       const {shown} = await resultOf(definition, {subject: layOver(mutant), host, explain: false});
-      const text = textOf(shown.failure!.parts);
+      const steps = stepsThatMatter(shown.failure!, mutant.lab, 3).map(({brief}) => brief);
+      const text = `${textOf(shown.failure!.parts)}\nSteps ${steps.join('; ')}`;
 
       expect(text, text).to.match(mutant.says);
     });

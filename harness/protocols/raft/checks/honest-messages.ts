@@ -16,9 +16,6 @@ import {EVERY_RULE} from '../../../world/lab-failure';
 import type {RuleFilter, RuleId} from '../../../world/lab-failure';
 import {at, refuse} from './failures';
 
-/** Functions of a leader that decide what an InstallSnapshot says. */
-const MAKERS_OF_SNAPSHOTS = ['compaction.installSnapshotFor', 'compaction.takeSnapshot'] as const;
-
 /** Functions that set nextIndex, which appendEntriesFor follows. */
 const SETTERS_OF_NEXT_INDEX = [
   'replication.receiveAppendEntriesResults', 'replication.initializeLeader',
@@ -52,7 +49,7 @@ export function honestMessages(isChecked = EVERY_RULE): RaftCheck {
         {
           rule: wrong.id, form: message.type, source: wrong.source, text: wrong.why,
           ...wrong.functions === undefined ? {} : {functions: wrong.functions},
-          ...message.type === 'InstallSnapshot' ? {functions: MAKERS_OF_SNAPSHOTS} : {},
+          ...message.type === 'InstallSnapshot' ? {functions: snapshotMakers(wrong)} : {},
         });
     },
     inputDone: act,
@@ -74,6 +71,12 @@ interface Wrong {
   readonly why: string;
   /** Functions to look at, if the one that made the message did as it should. */
   readonly functions?: readonly string[];
+}
+
+/** A request that was stored as the snapshot passes on the term and the name of its sender. */
+function snapshotMakers({id}: Wrong): readonly string[] {
+  const writer = id === 'names-the-last-included-entry' ? 'takeSnapshot' : 'handleInstallSnapshot';
+  return ['compaction.installSnapshotFor', `compaction.${writer}`];
 }
 
 function whatIsWrong(server: Sender, to: ServerId, message: RaftMessage): Wrong | null {

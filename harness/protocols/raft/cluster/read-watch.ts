@@ -149,7 +149,7 @@ export class ReadWatch implements RaftCheck {
         ...this.ask(asked, server),
       ],
       ...staleReadCause(this.view(server), floor, lastApplied),
-      functions: ['reads.read', 'reads.roundAnswered'],
+      functions: this.allowingFunctions(server),
     });
   }
 
@@ -167,8 +167,14 @@ export class ReadWatch implements RaftCheck {
       facts: this.ask(asked, server), why: REPLACED,
       hint: this.view(server).state.role !== 'leader' ? NOT_LEADING
         : `Does each read wait for a round that began after it arrived? ${counting}`,
-      functions: ['reads.read', 'reads.roundAnswered'],
+      functions: this.allowingFunctions(server),
     });
+  }
+
+  private allowingFunctions(server: ServerId): readonly string[] {
+    return this.view(server).state.role === 'leader'
+      ? ['reads.read', 'reads.@servers.length', 'reads.roundAnswered']
+      : ['reads.read', 'reads.leadershipEnded'];
   }
 
   private ask({atMs}: Asked, server: ServerId): readonly Fact[] {
@@ -196,7 +202,7 @@ function staleReadCause(
       'only committed?';
     const text = `When ${id} allowed the read, it had committed index ${commitIndex}, but ` +
       `applied only ${lastApplied}.`;
-    const functions = ['reads.@lastApplied', 'reads.read'];
+    const functions = ['reads.@lastApplied', 'reads.<commitIndex', 'reads.read'];
     return {why: NEW_LEADER, hint, origin: {text, hint, functions}};
   }
   const hint = `${id} has not committed any entry of term ${currentTerm} yet. Does it append ` +

@@ -8,8 +8,10 @@ import {LabFailure} from '../../../world/lab-failure';
 import type {RaftCheck} from './raft-watch';
 
 export const selfTalk: RaftCheck = {
-  sent({id}, to, {type}, atMs) {
+  sent({id}, to, message, atMs) {
     if (to !== id) return;
+    const {type} = message;
+    const hasRound = 'round' in message;
     throw new LabFailure({
       kind: 'contract', rule: 'sends-nothing-to-itself', form: type,
       claim: `${id} sent ${type} to itself — requests go to the other servers.`,
@@ -20,7 +22,8 @@ export const selfTalk: RaftCheck = {
           'of its own term would become its own follower.',
       },
       hint: 'Does `servers` include this server too?',
-      functions: ['timing.leadershipBegan', 'timing.entriesAppended', 'reads.read'],
+      functions: [hasRound ? 'reads.@sendHeartbeat' : 'timing.@servers', 'timing.leadershipBegan',
+        'timing.entriesAppended', 'reads.read'],
     });
   },
 };

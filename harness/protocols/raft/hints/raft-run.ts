@@ -20,6 +20,8 @@ interface Situations {
   readonly install?: string;
   /** The last input was the results of an InstallSnapshot. */
   readonly installResults?: string;
+  /** The last input was a call of takeSnapshot. */
+  readonly take?: string;
   /** Some server's log starts after a snapshot. */
   readonly snapshot?: string | Advice;
   /** Some server has restarted with records on its disk. */
@@ -39,6 +41,8 @@ export function bySituation(hints: Situations): (run: FailedRun) => string | Adv
       [type === 'InstallSnapshot', about(hints.install, 'compaction.handleInstallSnapshot')],
       [type === 'InstallSnapshotResults',
         about(hints.installResults, 'compaction.receiveInstallSnapshotResults')],
+      [input?.kind === 'call' && input.method === 'takeSnapshot',
+        about(hints.take, 'compaction.takeSnapshot')],
       [hasSnapshot(run), hints.snapshot],
       [hasRestarted(run) && usesOwnDisk(run), hints.restarted],
     ];

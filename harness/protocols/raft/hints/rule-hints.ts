@@ -18,8 +18,8 @@ const RESTORES_RECORDS = 'Does restore handle every kind of record that ' +
   'answer writes? Do both mean the same by each field, such as the index of the first entry or ' +
   'of the one before it? Does a later log record replace the entries from its first index on?';
 const RESTORES_SNAPSHOT = 'This server had rewritten its disk. Did rewrite get the snapshot, and ' +
-  'does restore call log.resetTo with it before it adds entries? Does restore count their ' +
-  'indexes from the end of the snapshot, also for records that were appended later?';
+  'does restore call log.resetTo with its index and its term before it adds entries? Do answer ' +
+  'and restore count their indexes from the end of the snapshot, also in later records?';
 const APPLIED_SURVIVES: Advice = {
   hint: 'Servers have restarted in this run. Is every new entry synced when answer returns, also ' +
     'if there is nothing to send? Does restore bring back the whole log?',
@@ -35,6 +35,10 @@ const INSTALL_KEEPS = 'Which entries does handleInstallSnapshot keep if the log 
   'snapshot\'s last entry, and which if it does not?';
 const LAST_TERM = 'If no entry follows the snapshot, what do your log\'s lastIndex and lastTerm ' +
   'return?';
+const LATE_SNAPSHOT = 'The service may hand over a snapshot long after its last entry. Does ' +
+  'takeSnapshot leave commitIndex and lastApplied as they are?';
+const OWN_FIELDS = 'Does installSnapshotFor send state.currentTerm and server.self? If it ' +
+  'spreads state.snapshot over them, has handleInstallSnapshot stored a whole request there?';
 
 const COMMITTING = bySituation({
   restart: RESTORED_STATE,
@@ -43,6 +47,7 @@ const COMMITTING = bySituation({
     'far may learnCommitIndex go?',
 });
 const APPLYING = bySituation({
+  take: LATE_SNAPSHOT,
   snapshot: {
     hint: 'When a server installs or restores a snapshot, do you set state.snapshot, ' +
       'commitIndex and lastApplied, all three?',
@@ -92,6 +97,7 @@ export const RULE_HINTS: HintTable = {
   'leader-commits-first': COMMITTING,
   'applies-by-majority-only': COMMITTING,
   'never-goes-back': bySituation({
+    take: LATE_SNAPSHOT,
     install: 'What does handleInstallSnapshot do with a snapshot that ends at or before ' +
       'commitIndex?',
     otherwise: 'Which line assigns that field without comparing it with its old value?',
@@ -114,6 +120,8 @@ export const RULE_HINTS: HintTable = {
   'confirms-what-was-sent': STORING,
   'success-means-equal-logs': STORING,
   'leader-only-appends': bySituation({
+    take: 'Does takeSnapshot keep the entries after its index? resetTo removes them, and ' +
+      'discardThrough must not.',
     snapshot: `Does takeSnapshot keep the entries after its index? ${OFFSET}`,
     otherwise: 'Which of your functions changes a leader\'s log, other than by appending to it?',
   }),
@@ -145,15 +153,16 @@ export const RULE_HINTS: HintTable = {
   'refuses-earlier-terms': TERMS,
   'ignores-earlier-leaders': TERMS,
   'one-term-among-connected': TERMS,
-  'sends-its-current-term': bySituation({
+  'sends-its-current-term': run => isOfSnapshot(run) ? OWN_FIELDS : bySituation({
     install: INSTALL_TERM,
     otherwise: 'Is the term of the message state.currentTerm, read at the moment of sending?',
-  }),
+  })(run),
   'names-the-previous-entry': SENDING,
   'sends-the-entries-that-follow': SENDING,
   'sends-its-commit-index': SENDING,
   'sends-what-its-role-sends': SENDING,
-  'names-itself': SENDING,
+  'names-itself': run => isOfSnapshot(run) ? OWN_FIELDS
+    : 'Does the function that builds this message put server.self into that field?',
   'holds-what-it-must': run => bySituation({
     restart: RESTORED_STATE,
     installResults: 'What should receiveInstallSnapshotResults do with these results? Does it ' +
@@ -165,6 +174,7 @@ export const RULE_HINTS: HintTable = {
   })(run),
   'survives-every-input': run => bySituation({
     restart: hasRewritten(run) ? RESTORES_SNAPSHOT : restoreHint(run),
+    ...run.parts.stack?.[0]?.startsWith('RaftLog.discardThrough ') ? {install: INSTALL_KEEPS} : {},
     ...run.parts.claim.includes('lastIncludedIndex') ? {snapshot: askedForDiscarded(run)} : {},
     otherwise: isThrownInRestore(run) ? restoreHint(run) : thrownHint(run),
   })(run),
@@ -189,11 +199,19 @@ function restoreHint(run: FailedRun): string {
   if (input?.kind === 'boot' && input.disk.length === 0) {
     return 'The disk was empty. Does restore expect at least one record?';
   }
+  if (input?.kind === 'call' && /snapshot.* undefined/.test(run.parts.claim)) {
+    return 'Does answer rewrite the disk for every new snapshot, with all entries after it? Does ' +
+      'restore call log.resetTo before it adds entries, and read the fields that answer wrote?';
+  }
   return run.parts.stack?.some(frame => frame.startsWith('RaftLog.appendEntries ')) === true
     ? 'Is prevLogTerm the term of the entry at prevLogIndex, also if the record replaces ' +
       'entries? Is prevLogIndex the index before the record\'s first entry? Does restore read ' +
       'the fields that answer wrote?'
     : RESTORES_RECORDS;
+}
+
+function isOfSnapshot({parts}: FailedRun): boolean {
+  return parts.form === 'InstallSnapshot';
 }
 
 function isThrownInRestore({parts: {stack = []}}: FailedRun): boolean {

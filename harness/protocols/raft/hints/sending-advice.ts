@@ -64,14 +64,14 @@ const NOTED_INDEX = 'Does it compare the current nextIndex with the number that 
 
 const REPEAT_HINTS: Readonly<Record<Trigger, string>> = {
   'timer': 'A timer sent them again. Does your heartbeat timer use sendHeartbeat for a busy ' +
-    'follower? And does the follower stay busy for rpcTimeoutMs, also after entries that the ' +
-    'timer has sent?',
+    'follower, and nothing else? Does the follower stay busy for rpcTimeoutMs from the latest ' +
+    'request with entries, also if the timer has sent it?',
   'command': 'A new command sent them again. Does entriesAppended skip a follower that has not ' +
     `answered its last entries? ${MARKS_BUSY}`,
   'read': 'A read sent them again. Does a round use sendHeartbeat, which carries no entries?',
   'its answer': 'They were sent again after an answer that did not move nextIndex, such as the ' +
-    'answer to a heartbeat. Does resultsReceived treat every answer as the one it waits for? ' +
-    `${NOTED_INDEX} Or does your wait for an answer time out too early?`,
+    'answer to a heartbeat. Does resultsReceived treat every answer as the one it waits for, or ' +
+    `send to a busy follower? ${NOTED_INDEX} Or does busy end before rpcTimeoutMs?`,
   'other answer': 'They were sent again when a different follower answered. Does resultsReceived ' +
     'send only to the follower that has answered?',
 };
@@ -86,6 +86,15 @@ const BEATING = 'timing.@sendHeartbeat';
 const CALLBACK = 'timing.>heartbeatIntervalMs';
 /** The function that sends entries usually marks the follower as busy, too. */
 const SENDING = 'timing.@sendAppendEntries';
+/** These helpers decide whether a follower is busy, and whether it lacks entries. */
+const BUSY = 'timing.<rpcTimeoutMs';
+const LACKING = 'timing.<lastIndex';
+
+const REPEATERS: Readonly<Record<Trigger, readonly string[]>> = {
+  'timer': [CALLBACK, BEATING, SENDING, BUSY, BEGAN], 'command': [APPENDED, SENDING, LACKING, BUSY],
+  'read': ['reads.@sendAppendEntries', 'reads.read'], 'its answer': [RECEIVED, SENDING, BUSY],
+  'other answer': [RECEIVED],
+};
 
 const SENDERS: Readonly<Record<Trigger, string>> = {
   'timer': BEGAN, 'command': APPENDED, 'read': 'reads.read', 'its answer': RECEIVED,
@@ -94,14 +103,14 @@ const SENDERS: Readonly<Record<Trigger, string>> = {
 
 const WAIT_ADVICE: Readonly<Record<Wait, Advice>> = {
   'after heartbeat': {
-    why: TOO_LATE, functions: [SENDING, APPENDED, BEGAN],
+    why: TOO_LATE, functions: [SENDING, APPENDED, LACKING, BEGAN],
     hint: 'The last request to that follower had no entries. Does such a request make your code ' +
       'treat it as busy, even if server.sendAppendEntries sent it? Or is it still busy with ' +
       'entries that it has answered? Does entriesAppended send at once to every follower that is ' +
       `not busy? ${LACKS_ONE}`,
   },
   'busy without entries': {
-    why: TOO_LATE, functions: [SENDING],
+    why: TOO_LATE, functions: [SENDING, LACKING],
     hint: 'That follower had answered all its entries. Yet it got a heartbeat without the new ' +
       'ones, as if it were busy. Where does your code mark a follower as busy? Does it do so ' +
       'even if server.sendAppendEntries has no entries to send?',
@@ -130,23 +139,25 @@ const WAIT_ADVICE: Readonly<Record<Wait, Advice>> = {
   'other is slow': {
     why: ONE_SLOW, functions: [APPENDED, RECEIVED],
     hint: 'A different follower had not answered yet. Do you keep track of who is busy for each ' +
-      'follower separately?',
+      'follower separately? Does the loop in entriesAppended go on after a busy follower, or ' +
+      'does it return?',
   },
   'only heartbeats': {
-    why: LOST, functions: [BEATING, BEGAN],
+    why: LOST, functions: [BEATING, BUSY, BEGAN],
     hint: 'That follower got only heartbeats, for longer than rpcTimeoutMs. Does it stop being ' +
       'busy after that time, even if it never answers? Does a heartbeat make it busy again?',
   },
   'unanswered': {
-    why: LOST, functions: [BEATING, BEGAN],
+    why: LOST, functions: [BEATING, BUSY, BEGAN],
     hint: 'When does a follower that never answers stop being busy, and which timer checks that? ' +
-      'Do you count server.settings.rpcTimeoutMs from the entries, and not from a heartbeat?',
+      'Do you count server.settings.rpcTimeoutMs from the entries, and not from a heartbeat ' +
+      'or its answer?',
   },
 };
 
 /** In step 3 of lab 6 no follower is busy yet, so the first question does not use that word. */
 const NO_ENTRIES: Advice = {
-  why: UNSENT, functions: [CALLBACK, BEGAN, APPENDED],
+  why: UNSENT, functions: [CALLBACK, BUSY, BEGAN, APPENDED],
   hint: 'No request in this run carried entries. Does your heartbeat timer call ' +
     'server.sendAppendEntries, or only server.sendHeartbeat, which never carries any? From step ' +
     '4 of lab 6 on: does a follower count as busy before it was sent any entries?',
@@ -158,7 +169,7 @@ const HEARTBEAT_HINTS: Readonly<Record<Trigger, string>> = {
   'command': 'Most requests had no entries and followed a command. What does entriesAppended ' +
     'send to a busy follower? It should send nothing.',
   'read': 'Most requests had no entries and followed a read. Can reads that arrive during a ' +
-    'round wait, and share the next round?',
+    'round wait, and share the next round? Does your code note that a round is under way?',
   'its answer': 'Most requests had no entries and followed an answer. Does resultsReceived send ' +
     'even if the follower lacks nothing? Does each read get its own round?',
   'other answer': 'Most requests had no entries and followed an answer. Does each read get its ' +
@@ -191,7 +202,7 @@ export function trafficAdvice(run: FailedRaftRun): string | Advice {
   const repeat = mostCommon(ofNamedFollower(repeats, run), () => 1);
   const isRepeating = !countsRequests || repeats.length > REPEATS_SHARE * heartbeats.length;
   if (repeat !== undefined && isRepeating) {
-    return unmarkedAdvice(repeat, repeats) ?? repeatAdvice(repeat);
+    return {...repeatAdvice(repeat), ...patternAdvice(repeat.cause, repeats)};
   }
   if (!countsRequests) {
     return 'Does each request start at nextIndex? Do entriesAppended and resultsReceived both ' +
@@ -209,7 +220,7 @@ export function trafficAdvice(run: FailedRaftRun): string | Advice {
   const {cause, leader, follower, atMs, steps} = heartbeat;
   const isAfterAnswer = SENDERS[cause] === RECEIVED;
   const senders = isAfterAnswer && hasReads(run) ? ['reads.roundAnswered', RECEIVED]
-    : [SENDERS[cause]];
+    : [SENDERS[cause], ...cause === 'read' ? ['reads.@sendHeartbeat'] : []];
   const count = heartbeats.filter(one => one.cause === cause).length;
   return oldTimerAdvice(heartbeat, sending) ?? {
     hint: HEARTBEAT_HINTS[cause], functions: senders, hintSteps: steps,
@@ -268,20 +279,37 @@ function hasReads({steps}: FailedRaftRun): boolean {
 function repeatAdvice({cause, leader, follower, atMs, ms, steps}: Finding<Trigger>): Advice {
   const what = `sent ${follower} entries again after ${ms}ms, before their answer had arrived`;
   return {
-    why: TOO_MUCH, hint: REPEAT_HINTS[cause],
-    functions: cause === 'timer' ? [CALLBACK, BEATING, BEGAN]
-      : cause === 'its answer' ? [RECEIVED, SENDING] : [SENDERS[cause]],
+    why: TOO_MUCH, hint: REPEAT_HINTS[cause], functions: REPEATERS[cause],
     evidence: {who: leader, what, atMs}, hintSteps: steps,
   };
 }
 
-/** Commands that repeat only the entries of resultsReceived do respect a busy follower. */
-function unmarkedAdvice(repeat: Finding<Trigger>, repeats: readonly Repeat[]): Advice | undefined {
-  const alike = repeats.filter(({cause}) => cause === repeat.cause);
-  const isUnmarked = repeat.cause === 'command' && alike.length >= PATTERN_COUNT_MIN &&
-    alike.every(({earlier}) => earlier === 'its answer');
+/** The repeats as a whole may show that the function which sent them was misinformed. */
+function patternAdvice(trigger: Trigger, repeats: readonly Repeat[]): Advice | undefined {
+  const alike = repeats.filter(({cause}) => cause === trigger);
+  if (alike.length < PATTERN_COUNT_MIN) return undefined;
+  if (repeats.every(({hadWaited}) => hadWaited)) {
+    return {
+      hint: 'The leader waited rpcTimeoutMs after the first request, but not after the later ' +
+        'ones. When your code sends entries again, does it note the new time? Does it note the ' +
+        'follower\'s nextIndex, and not the end of the log?',
+      functions: trigger === 'timer' ? [CALLBACK, SENDING, BEGAN] : [SENDING],
+    };
+  }
+  const repeatsItself = (sender: Trigger): boolean =>
+    repeats.some(({cause, earlier}) => cause === sender && earlier === sender);
+  if (repeatsItself('command') && repeatsItself('its answer')) {
+    return {
+      hint: 'Both entriesAppended and resultsReceived sent entries again, as if no follower were ' +
+        'ever busy. Does your code mark that follower when it sends? Is your check for busy true ' +
+        'right afterwards, and do both use the same clock?',
+      functions: [SENDING, BUSY, APPENDED],
+    };
+  }
+  // Commands that repeat only the entries of resultsReceived do respect a busy follower.
+  const isUnmarked = trigger === 'command' && alike.every(({earlier}) => earlier === 'its answer');
   return !isUnmarked ? undefined : {
-    ...repeatAdvice(repeat), functions: [RECEIVED],
+    functions: [RECEIVED],
     hint: 'A new command sent entries again, but only those that had left right after an answer. ' +
       'When resultsReceived sends entries, is the follower marked as busy, and does it stay so ' +
       'for the rest of that function?',

@@ -33,6 +33,8 @@ export type Wait =
 export interface Repeat extends Finding<Trigger> {
   /** The input that had sent these entries the time before. */
   readonly earlier: Trigger;
+  /** The leader had waited rpcTimeoutMs for their answer once, before it began to hurry. */
+  readonly hadWaited: boolean;
 }
 
 export interface Sending {
@@ -54,7 +56,7 @@ export interface Sending {
 
 export type Moment = Pick<Step, 'atMs' | 'sequence'>;
 
-type Batch = Moment & {readonly trigger: Trigger};
+type Batch = Moment & {readonly trigger: Trigger; readonly hadWaited: boolean};
 
 interface Link {
   nextIndex?: number;
@@ -213,12 +215,15 @@ class SendingReader {
     link.batchAtMs = atMs;
     if (!isNeeded) return;
     const last = link.underWay?.last;
-    if (last !== undefined && atMs - last.atMs < EARLY_SHARE * this.settings.rpcTimeoutMs) {
+    const ms = atMs - (last?.atMs ?? atMs);
+    const isEarly = ms < EARLY_SHARE * this.settings.rpcTimeoutMs;
+    const hadWaited = !isEarly || last?.hadWaited === true;
+    if (last !== undefined && isEarly) {
       const steps = [last.sequence, ...this.messageAtHand(leader), sequence];
-      this.found.repeats.push({...request, ms: atMs - last.atMs, steps, earlier: last.trigger});
+      this.found.repeats.push({...request, ms, steps, earlier: last.trigger, hadWaited});
     }
     const firstAtMs = link.underWay?.firstAtMs ?? atMs;
-    link.underWay = {firstAtMs, last: {atMs, sequence, trigger: request.cause}};
+    link.underWay = {firstAtMs, last: {atMs, sequence, trigger: request.cause, hadWaited}};
     link.ready = undefined;
     link.skipped = undefined;
   }

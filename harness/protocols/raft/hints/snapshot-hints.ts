@@ -3,7 +3,8 @@
  *
  * Read next: service-hints.ts.
  */
-import type {FailedRun, HintTable} from '../../../scenario/advice';
+import {lastInput} from '../../../scenario/advice';
+import type {Advice, FailedRun, HintTable} from '../../../scenario/advice';
 import {bySituation} from './raft-run';
 
 const ANSWER = 'Does every path through handleInstallSnapshot return results, with currentTerm ' +
@@ -29,12 +30,12 @@ export const SNAPSHOT_HINTS: HintTable = {
     'already covers? Its comment in log.ts says so.',
 
   'snapshot-up-to-the-right-index': 'takeSnapshot must accept every index above ' +
-    'lastIncludedIndex, up to and including lastApplied. Does it, and does it store that index?',
+    'lastIncludedIndex, up to and including lastApplied. Does it, in every role, and does it ' +
+    'store that index in state.snapshot?',
   'snapshot-of-applied-entries': 'Does takeSnapshot compare its index with lastApplied?',
   'log-begins-behind-the-snapshot': 'Which index does takeSnapshot pass to discardThrough?',
   'stores-little': DISCARD,
-  'snapshot-is-the-state': 'Do the data and lastIncludedIndex always change together, when a ' +
-    'snapshot is taken, sent and installed? Which index belongs to this data?',
+  'snapshot-is-the-state': wrongStateAdvice,
   'snapshot-knows-its-last-term': bySituation({
     restart: 'Does restore pass both the index and the term of the snapshot to resetTo?',
     install: `Does the log get the lastIncludedTerm of the request, and not its term? ${KEEP}`,
@@ -62,7 +63,7 @@ export const SNAPSHOT_HINTS: HintTable = {
   'follows-no-replaced-leader': REFUSE,
   'answers-a-replaced-leader-in-its-term': REFUSE,
   'refuses-snapshots-of-a-replaced-leader': REFUSE,
-  'has-the-last-included-entry': KEEP,
+  'has-the-last-included-entry': `${KEEP} Does it skip only snapshots up to commitIndex?`,
   'keeps-what-follows-the-snapshot': KEEP,
   'snapshot-keeps-what-follows': `${OLD} And does it keep the entries after a matching one?`,
   'snapshot-never-goes-back': OLD,
@@ -73,6 +74,23 @@ export const SNAPSHOT_HINTS: HintTable = {
   'last-applied-is-true': 'The kit gives the state machine whatever is in state.snapshot. Does ' +
     'handleInstallSnapshot set it on every path that moves lastApplied?',
 };
+
+function wrongStateAdvice(run: FailedRun): Advice {
+  const hint = 'Is the data passed on unchanged? Do the data and lastIncludedIndex always change ' +
+    'together, when a snapshot is taken, sent and installed?';
+  const [take, install] = ['compaction.takeSnapshot', 'compaction.handleInstallSnapshot'];
+  if (run.parts.form === 'sent') {
+    return {hint, functions: ['compaction.installSnapshotFor', take, install]};
+  }
+  const input = lastInput(run);
+  if (input?.kind !== 'boot') return {hint, functions: [install]};
+  const given = run.steps.flatMap(step =>
+    step.kind === 'effect' && step.effect.kind === 'restore' ? [step.effect.snapshot] : []).at(-1);
+  return input.disk.some(record => record.includes(`"data":${given}`)) ? {
+    hint: `The disk held that data already. ${hint}`,
+    functions: [take, 'persistence.@rewrite', 'persistence.restore'],
+  } : {hint, functions: ['persistence.restore', 'persistence.@rewrite']};
+}
 
 function logHint({parts: {claim, code = []}}: FailedRun): string {
   if (code.some(line => line.includes('appendEntries('))) {

@@ -47,7 +47,7 @@ export const TIMING_HINTS: HintTable<FailedRaftRun> = {
 
   'reads-are-answered': run => silenceAdvice(run) ?? 'Does read() resolve to false at once on a ' +
     'server that does not lead? Does leadershipEnded do so for every read that is waiting?',
-  'leader-allows-reads': run => silenceAdvice(run) ?? 'When does your read() resolve to false? A ' +
+  'leader-allows-reads': run => silenceAdvice(run) ?? 'Where can a read resolve to false? A ' +
     'leader that is not sure yet must keep the read waiting.',
   'only-leaders-allow-reads': 'What does read() resolve to on a follower? What does ' +
     'leadershipEnded resolve the waiting reads to?',

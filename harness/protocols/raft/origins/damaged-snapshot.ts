@@ -23,6 +23,8 @@ const NEVER_RESTORED = {
   module: 'kv-server', method: 'restore', functions: ['kv-server.restore'],
   hint: 'Nothing in kv-server.ts calls KvStore.restore. How does `data` get into your store?',
 };
+const AFTER_RESTART_HINT = 'Does KvServer.apply give every entry to the store, also after a ' +
+  'restart, when nobody waits for it? If so, did the store take that write for a retry?';
 
 export function damagedSnapshot(
   answer: GivenAnswer, commands: Commands, steps: readonly Step[],
@@ -64,13 +66,20 @@ function skippedWrites(answer: GivenAnswer, restore: Restore, {commands, steps}:
         text: 'After a snapshot, every server applies each later entry to its store, whether it ' +
           'leads or not. A server that leaves one out gives wrong answers once it leads.',
       },
-      hint: EVERY_ENTRY_HINT, functions: ['kv-server.apply', 'kv-store.apply'],
+      hint: isAlone(answer, steps) ? AFTER_RESTART_HINT : EVERY_ENTRY_HINT,
+      functions: ['kv-server.apply', 'kv-store.apply'],
     } : {
       hint: 'Did the store take that write for a retry? Is the snapshot a copy of all values and ' +
         'all sessions, or can later commands still change an object in it?',
       functions: ['kv-store.snapshot', 'kv-store.apply', 'kv-server.apply'],
     },
   };
+}
+
+/** A cluster of one server has no follower to ask about. */
+function isAlone({server}: GivenAnswer, steps: readonly Step[]): boolean {
+  return steps.every(step =>
+    step.kind !== 'effect' || step.effect.kind !== 'apply' || step.box === server);
 }
 
 /** An entry cannot have changed a snapshot that a disk held before anybody applied the entry. */
@@ -237,9 +246,10 @@ function lostValue(
         'kv-store.snapshot',
       ],
     } : {
-      hint: 'Does apply give every entry to the store, also on a follower, where nobody waits ' +
-        'for it? Does snapshot keep every key, as plain JSON? Does the server pass that to ' +
-        'raft.takeSnapshot, and go on with the same store?',
+      hint: 'Does apply give every entry to the store, also ' +
+        (isAlone(answer, steps) ? 'after a restart, when' : 'on a follower, where') +
+        ' nobody waits for it? Does snapshot keep every key, as plain JSON? Does the server pass ' +
+        'that to raft.takeSnapshot, and go on with the same store?',
       functions: [...isInAnother ? makers.toReversed() : makers, TAKING],
     },
   };

@@ -5,27 +5,28 @@
  * Read next: state-writers.ts, lost-in-restart.ts, record-order.ts and leftover-timer.ts, for a
  * wrong state; missing-link.ts, missing-round.ts, missing-snapshot.ts, missing-timer.ts
  * and missing-vote.ts, for something that never happened; wrong-answer.ts,
- * wrong-value.ts and early-outcome.ts.
+ * wrong-value.ts, early-read.ts and early-outcome.ts.
  */
 import type {FailureParts, Origin, RuleId} from '../../../world/lab-failure';
 import {earlyOutcome} from './early-outcome';
+import {allowedAtOnce, earlierRound, missingOwnEntry, uncommittedOwnEntry} from './early-read';
 import {Exchanges} from './exchanges';
 import {earlyRetry, leftoverTimer} from './leftover-timer';
 import {lostInRestart} from './lost-in-restart';
 import {missingAnswer, missingOutcome, missingRequest} from './missing-answer';
 import {missingLink} from './missing-link';
 import type {StuckCluster} from './missing-link';
-import {
-  earlierRound, missingOwnEntry, missingRefusal, missingRound, noNewRound, roundsAsText,
-  uncommittedOwnEntry,
-} from './missing-round';
+import {missingRefusal, missingRound, roundsAsText} from './missing-round';
 import {laterSnapshots, snapshotNotRestored, snapshotsInOneRole} from './missing-snapshot';
 import {lastCalledBox, missingTimer} from './missing-timer';
 import {missingVote} from './missing-vote';
 import {wrongFirstIndex} from './record-index';
 import {entriesBeforeSnapshot} from './record-order';
-import {skippedFollower} from './skipped-follower';
-import {logBesideSnapshot, refusedInRestore, stateWriter, wrongSnapshot} from './state-writers';
+import {badlySavedSnapshot, snapshotWithoutIndex} from './saved-snapshot';
+import {forgottenFollower, skippedFollower} from './skipped-follower';
+import {
+  logBesideSnapshot, overshotNextIndex, refusedByLog, stateWriter, wrongSnapshot,
+} from './state-writers';
 import {wrongAnswer} from './wrong-answer';
 import {wrongValue} from './wrong-value';
 
@@ -43,17 +44,19 @@ export function originOf(
   const {views, steps} = cluster;
   const written = wrongSnapshot(steps) ?? logBesideSnapshot(steps) ?? earlyOutcome(steps) ??
     entriesBeforeSnapshot(parts, steps) ?? wrongFirstIndex(views, steps) ??
+    badlySavedSnapshot(parts, steps) ?? snapshotWithoutIndex(parts, steps) ??
     lostInRestart(parts, views, steps) ?? stateWriter(parts, views, steps) ??
     snapshotNotRestored(steps) ?? snapshotsInOneRole(parts, views, steps) ??
-    refusedInRestore(parts) ?? leftoverTimer(parts, steps) ?? earlyRetry(parts, steps) ??
+    refusedByLog(parts, steps) ?? leftoverTimer(parts, steps) ?? earlyRetry(parts, steps) ??
     wrongAnswer(parts, views, steps) ?? wrongValue(parts, steps) ?? laterSnapshots(parts, steps) ??
+    overshotNextIndex(parts, steps) ?? forgottenFollower(parts, views, steps) ??
     skippedFollower(parts, steps, cluster.heartbeatIntervalMs) ??
     (cluster.resendMs === undefined ? undefined : missingTimer(parts, cluster));
   const isMissing = parts.kind === 'progress' || OF_MISSING_WORK.has(parts.rule);
   if (written !== undefined) return written;
   if (!isMissing) {
     return missingOwnEntry(parts, views, steps) ?? earlierRound(parts, steps) ??
-      roundsAsText(parts, steps) ?? noNewRound(parts, views, steps) ??
+      roundsAsText(parts, steps) ?? allowedAtOnce(parts, cluster) ??
       uncommittedOwnEntry(parts, views, steps) ??
       (lab === ELECTION_LAB ? missingVote(parts, steps, cluster.size) : undefined);
   }

@@ -13,7 +13,7 @@ import {fieldsOf} from '../../../world/notation';
 import {cut, howMany} from '../../../world/text-layout';
 import type {Step} from '../../../world/trace';
 import type {ServerView} from '../cluster/server-view';
-import {reported, turnsOf} from './turns';
+import {reported, snapshotEnd, turnsOf} from './turns';
 import type {Turn} from './turns';
 
 const OF_RESTARTS: ReadonlySet<RuleId | undefined> = new Set<RuleId>([
@@ -23,10 +23,10 @@ const OF_RESTARTS: ReadonlySet<RuleId | undefined> = new Set<RuleId>([
 const FIELDS = ['currentTerm', 'votedFor'] as const;
 const RECORD_LENGTH_MAX = 70;
 /** A word this long may be encoded or compressed data, in which any value can hide. */
-const ENCODED = /[\w+/=]{24}/;
+export const ENCODED = /[\w+/=]{24}/;
 
-const READ_HINT = 'Does restore read the fields of that record that answer wrote? Does a later ' +
-  'record overwrite what it has read?';
+const READ_HINT = 'Does restore read the fields of that record that answer wrote? Does it go ' +
+  'from the oldest record to the newest? Does a later record overwrite what it has read?';
 const NO_VOTE_HINT = 'A record without a vote replaces the vote of an earlier term. Does restore ' +
   'set votedFor from every record that has a term, even if the vote is null?';
 const REPLACING_HINT = 'That record replaces older entries. Does restore drop them, from the ' +
@@ -68,16 +68,25 @@ export function lostInRestart(
   const lost = lostField(owed, view.state) ?? lostEntry(owed, view, boot);
   const last = turns.slice(0, turns.indexOf(boot)).findLast(({box}) => box === view.id);
   if (lost !== undefined) {
+    const named = claimedEntry(parts, {lost, owed, boot}) ?? lost;
     return voteWithoutTerm(last, boot, view) ?? movedEntry(lost, owed, boot) ??
-      notRead(lost, boot) ??
-      notSaved(lost, {isCutShort: lost.turn === last && endsOnDisk(last)});
+      notRead(named, boot) ??
+      notSaved(named, {owed, isCutShort: named.turn === last && endsOnDisk(last)});
   }
   return boots.slice(0, -1).filter(({box}) => box === view.id)
     .map(earlier => lostEarlier(earlier, turns)).find(origin => origin !== undefined);
 }
 
+/** The entry that the claim names, if it has had the same fate as the lost one. */
+function claimedEntry(
+  {claim}: FailureParts, {lost, owed, boot}: {lost: Lost; owed: readonly Turn[]; boot: Turn},
+): Lost | undefined {
+  return lost.stored && storedEntries(owed).map(describeEntry).find(({name, isIn}) =>
+    claim.endsWith(`without ${name}.`) && diskAt(boot).some(isIn) === diskAt(boot).some(lost.isIn));
+}
+
 /** A crash may cut the last input short, and then its changes need not survive. */
-function turnsOwedAt(boot: Turn, turns: readonly Turn[]): readonly Turn[] {
+export function turnsOwedAt(boot: Turn, turns: readonly Turn[]): readonly Turn[] {
   const before = turns.slice(0, turns.indexOf(boot)).filter(({box}) => box === boot.box);
   return before.slice(0, before.findLastIndex(hasGoneOn) + 1);
 }
@@ -118,10 +127,15 @@ function reportedEntries({effects}: Turn): readonly string[] {
 
 /** A correct restore may throw if the records skip an entry. */
 function gapOnDisk(owed: readonly Turn[], boot: Turn): Origin | undefined {
-  if (hasSnapshot(owed)) return undefined;
-  const missing = storedEntries(owed).map(describeEntry)
+  const covered = Math.max(0, ...owed.map(snapshotEnd));
+  const missing = storedEntries(owed).filter(({index}) => index > covered).map(describeEntry)
     .find(({mayBeIn}) => !diskAt(boot).some(mayBeIn));
-  return missing && notSaved(missing, {isCutShort: false});
+  const origin = missing && notSaved(missing, {owed, isCutShort: false});
+  return !origin || covered === 0 ? origin : {
+    ...origin, functions: [...origin.functions, 'persistence.@entriesFrom'],
+    hint: 'restore met a gap in the records. Does rewrite get all entries after the snapshot, ' +
+      'from lastIncludedIndex + 1 on? Does answer save every later entry?',
+  };
 }
 
 /** The first report after a boot has every field, except one that is undefined. */
@@ -249,14 +263,14 @@ function describeEntry(stored: Stored): Lost {
 }
 
 function hasSnapshot(turns: readonly Turn[]): boolean {
-  return turns.some(turn => Number(reported(turn, 'fields')['lastIncludedIndex']) > 0);
+  return turns.some(turn => snapshotEnd(turn) > 0);
 }
 
 function diskAt({input}: Turn): readonly string[] {
   return input.kind === 'boot' ? input.disk : [];
 }
 
-function recordsOf(effect: Effect): readonly string[] {
+export function recordsOf(effect: Effect): readonly string[] {
   if (effect.kind === 'append') return [effect.record];
   return effect.kind === 'rewrite' ? effect.records : [];
 }
@@ -329,7 +343,8 @@ function endsOnDisk({effects}: Turn): boolean {
 }
 
 function notSaved(
-  {name, turn, change, isIn, mayBeIn}: Lost, {isCutShort}: {readonly isCutShort: boolean},
+  {name, turn, change, isIn, mayBeIn}: Lost,
+  {owed, isCutShort}: {readonly owed: readonly Turn[]; readonly isCutShort: boolean},
 ): Origin | undefined {
   const {box, atMs, input, effects} = turn;
   if (input.kind === 'boot') return undefined;
@@ -339,9 +354,12 @@ function notSaved(
   if (written.some(isIn)) {
     const position = effects.findIndex(effect => recordsOf(effect).some(isIn));
     const next = effects.slice(position + 1).find(({kind}) => /^(?:sync|rewrite)$/.test(kind));
+    const rewrites = owed.flatMap(one =>
+      one.sequences.filter((_, n) => one.effects[n]?.kind === 'rewrite'));
     return next?.kind === 'sync' ? {
       ...origin, text: `${got} Its record was synced, but a later rewrite left it out.`,
       functions: ['persistence.@rewrite', ...origin.functions],
+      steps: [...origin.steps.slice(-1), ...rewrites.slice(-1)],
     } : {...origin, text: `${got} Its record was never synced, or a rewrite dropped it.`};
   }
   const [record] = written.slice(-1);

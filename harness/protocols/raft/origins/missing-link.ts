@@ -44,6 +44,8 @@ const RESULTS = 'replication.receiveAppendEntriesResults';
 const HEARTBEATS = 'timing.leadershipBegan';
 /** The callback of the heartbeat timer may be a helper with any name. */
 const BEATING = 'timing.@sendHeartbeat';
+const CALLBACK = 'timing.>heartbeatIntervalMs';
+const BUSY = 'timing.<rpcTimeoutMs';
 const SENDING = ['timing.entriesAppended', 'timing.resultsReceived', HEARTBEATS];
 
 /** Undefined if nobody leads, or if every link holds. */
@@ -134,7 +136,8 @@ function notSent(gap: Gap, lastTry: Passage | undefined, isTimed: boolean): Orig
   return {
     text: `${text} The heartbeat timer, which leadershipBegan starts, must send it.` +
       (mayStayBusy ? ' If that timer runs, check how it decides that a follower is busy.' : ''),
-    functions: [...new Set([...mayStayBusy ? [BEATING] : [], HEARTBEATS, ...SENDING, making])],
+    functions: [...new Set([mayStayBusy ? BEATING : CALLBACK, BUSY, HEARTBEATS, ...SENDING,
+      making])],
   };
 }
 

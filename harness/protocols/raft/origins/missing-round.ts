@@ -1,10 +1,9 @@
 /**
  * Finds the first missing link of a read: the leader appends an entry of its term, and it begins a
- * round after the read has arrived. If it steps down first, it refuses the read. For a read that
- * was allowed too early, it finds the link that was skipped.
+ * round after the read has arrived. If it steps down first, it refuses the read.
  *
  * Paper: §8.
- * Read next: index.ts.
+ * Read next: early-read.ts.
  */
 import type {FailureParts, Origin, RuleId} from '../../../world/lab-failure';
 import {fieldsOf} from '../../../world/notation';
@@ -16,122 +15,25 @@ import type {StuckCluster} from './missing-link';
 
 const OF_WAITING_READS: ReadonlySet<RuleId | undefined> =
   new Set<RuleId>(['reads-are-answered', 'no-read-waits-for-ever']);
-const OF_ALLOWED_READS: ReadonlySet<RuleId | undefined> =
+export const OF_ALLOWED_READS: ReadonlySet<RuleId | undefined> =
   new Set<RuleId>(['reads-show-what-was-applied', 'reads-are-confirmed-by-a-majority']);
 /** An answer to an older round comes from a follower that was away, and says nothing on digits. */
 const RECENT_ROUNDS = 4;
 /** The function that allows reads has to look at lastApplied, whatever its name. */
-const ALLOWING = 'reads.@lastApplied';
+export const ALLOWING = 'reads.@lastApplied';
 /** The function that looks for a majority needs the size of the cluster. */
-const COUNTING = 'reads.@servers.length';
+export const COUNTING = 'reads.@servers.length';
 /** The function that begins a round usually sends its heartbeats. */
 const BEGINNING = 'reads.@sendHeartbeat';
+/** A helper of roundAnswered may be the function that ends a round. */
+const SETTLING = 'reads.~roundAnswered.round';
 
-/** Undefined unless the latest leader has allowed a stale read, and has no entry of its term. */
-export function missingOwnEntry(
-  {rule}: FailureParts, views: readonly ServerView[], steps: readonly Step[],
-): Origin | undefined {
-  const leader = rule === 'reads-show-what-was-applied' ? latestReader(views, steps) : undefined;
-  return leader && noOwnEntry(leader);
-}
-
-/** Undefined unless the latest leader has allowed a stale read before its entry was committed. */
-export function uncommittedOwnEntry(
-  {rule}: FailureParts, views: readonly ServerView[], steps: readonly Step[],
-): Origin | undefined {
-  const leader = rule === 'reads-show-what-was-applied' ? latestReader(views, steps) : undefined;
-  if (leader === undefined) return undefined;
-  const {id, log, state: {currentTerm, commitIndex}} = leader;
-  const ownIndex = log.findIndex(({term}) => term === currentTerm) + 1;
-  return ownIndex <= commitIndex ? undefined : {
-    text: `${id} allowed the read with commitIndex ${commitIndex}. The first entry of its term ` +
-      `is at index ${ownIndex}, and the read did not wait for it.`,
-    hint: 'Where does your code make a read wait until that entry is applied, and not only in ' +
-      'the log? On a new leader, the commitIndex at the arrival of a read is too low.',
-    functions: ['reads.@currentTerm', 'reads.read', ALLOWING],
-  };
-}
-
-/** The server that allowed the last read, if it leads the latest term. */
-function latestReader(
-  views: readonly ServerView[], steps: readonly Step[],
-): ServerView | undefined {
-  const reader = lastAnsweredCall(steps)?.box;
-  const term = Math.max(...views.map(({state}) => state.currentTerm));
-  return views.find(({id, state}) =>
-    id === reader && state.role === 'leader' && state.currentTerm === term);
-}
-
-function noOwnEntry({id, log, state: {currentTerm}}: ServerView): Origin | undefined {
+export function noOwnEntry({id, log, state: {currentTerm}}: ServerView): Origin | undefined {
   return log.at(-1)?.term === currentTerm ? undefined : {
     text: `${id} leads term ${currentTerm}, but it has appended no entry of that term.`,
     hint: 'Does leadershipBegan in reads.ts call server.append(null)? A read must wait until ' +
       'that entry is applied.',
     functions: ['reads.leadershipBegan', 'reads.@append'],
-  };
-}
-
-/** Undefined unless a leader has just allowed a read on an answer to a round from before it. */
-export function earlierRound({rule}: FailureParts, steps: readonly Step[]): Origin | undefined {
-  if (!OF_ALLOWED_READS.has(rule)) return undefined;
-  const read = lastAnsweredCall(steps);
-  if (read === undefined) return undefined;
-  const {sent, arrived} = new Exchanges(steps);
-  const answers = arrived.filter(one => isAnswerTo(read.box, one) && one.sequence > read.sequence);
-  const answer = answers.at(-1);
-  const atHand = steps.findLast(step => step.kind === 'input');
-  if (answer === undefined || answer.sequence !== atHand?.sequence) return undefined;
-  const round = roundOf(answer);
-  const begun = sent.find(one => isRequestOf(read.box, one) && roundOf(one) === round);
-  if (round === 0 || begun === undefined || begun.sequence > read.sequence) return undefined;
-  if (answers.some(one => roundOf(one) > round)) return undefined;
-  const text = `${read.box} allowed the read when ${answer.from} answered round ${round}. That ` +
-    `round began at t=${begun.atMs}ms, before the read arrived.`;
-  const next = sent.find(one => isRequestOf(read.box, one) && roundOf(one) > round &&
-    read.sequence < one.sequence && one.sequence < answer.sequence);
-  if (next !== undefined) {
-    return {
-      text: `${text} Round ${roundOf(next)} had begun since, but had no answer yet.`,
-      hint: 'Only a round that begins after a read can confirm it. Does roundAnswered use the ' +
-        'round that it is given, or the current one? Which round does the read wait for?',
-      functions: ['reads.roundAnswered', 'reads.read'], steps: [begun.sequence],
-    };
-  }
-  return {
-    text,
-    hint: 'Only a round that begins after a read can confirm it. Which round does read make it ' +
-      'wait for? Does roundAnswered compare each answer with that round?',
-    functions: ['reads.read', 'reads.roundAnswered'], steps: [begun.sequence],
-  };
-}
-
-/** Undefined unless a leader has allowed a read at once, with the round that it had before. */
-export function noNewRound(
-  {rule}: FailureParts, views: readonly ServerView[], steps: readonly Step[],
-): Origin | undefined {
-  if (!OF_ALLOWED_READS.has(rule)) return undefined;
-  const read = lastAnsweredCall(steps);
-  const atHand = steps.findLast(step => step.kind === 'input');
-  if (read === undefined || read !== atHand) return undefined;
-  if (!views.some(({id, state}) => id === read.box && state.role === 'leader')) return undefined;
-  const requests = new Exchanges(steps).sent.filter(one => isRequestOf(read.box, one));
-  const round = Math.max(0, ...requests.slice(-1).map(roundOf));
-  const begun = requests.find(one => roundOf(one) === round);
-  if (begun === undefined || begun.sequence > read.sequence) return undefined;
-  if (round === 0) {
-    return {
-      text: `${read.box} allowed the read at once, and none of its requests has carried a round.`,
-      hint: `How does ${read.box} know that nobody had replaced it? Which round does the read ` +
-        'wait for? It must be later than the current one.',
-      functions: ['reads.read'],
-    };
-  }
-  return {
-    text: `${read.box} allowed the read at once. Its latest round, ${round}, began at ` +
-      `t=${begun.atMs}ms, before the read arrived.`,
-    hint: 'Only a round that begins after a read can confirm it. Which round does read make it ' +
-      'wait for? Do answers to earlier rounds still count?',
-    functions: ['reads.read'], steps: [begun.sequence],
   };
 }
 
@@ -164,15 +66,6 @@ export function roundsAsText({rule}: FailureParts, steps: readonly Step[]): Orig
     functions: ['reads.roundAnswered', 'reads.read'],
     steps: [...answers, read].map(one => one.sequence),
   };
-}
-
-/** The step in which the call arrived that was answered last. */
-function lastAnsweredCall(steps: readonly Step[]): Step & {kind: 'input'} | undefined {
-  const last = steps.findLast(step => step.kind === 'effect' && step.effect.kind === 'result');
-  if (last?.kind !== 'effect' || last.effect.kind !== 'result') return undefined;
-  const {box, effect: {callId}} = last;
-  return steps.filter(step => step.kind === 'input').filter(step => step.box === box)
-    .findLast(({input}) => input.kind === 'call' && input.callId === callId);
 }
 
 /** Finds the first thing that the oldest read at a leader waits for in vain. */
@@ -288,23 +181,24 @@ function roundNotBegun(
         ? `${underWay} Then who begins the next round when a majority has answered it?`
         : 'A majority has answered it since. Does roundAnswered begin the next round then? ' +
           underWay,
-      functions: ['reads.roundAnswered', 'reads.read'],
+      functions: [SETTLING, 'reads.roundAnswered', 'reads.read'],
     };
   }
   return {
     text,
     hint: read.isAlone
       ? 'Does a read wait for a later round than the current one, and does read begin that ' +
-        'round? Does currentRound return it?'
+        `round? Is the read stored by then? Does your code treat round ${before} as still under ` +
+        'way? Does currentRound return the new one?'
       : 'This read arrived while another one was waiting. Who begins the next round when the ' +
         'current one is confirmed? Only roundAnswered and its helpers see that moment.',
-    functions: read.isAlone ? ['reads.read', BEGINNING, 'reads.currentRound']
-      : ['reads.roundAnswered'],
+    functions: read.isAlone ? ['reads.read', BEGINNING, 'reads.currentRound', COUNTING]
+      : [SETTLING, 'reads.roundAnswered'],
   };
 }
 
-const MAJORITY_ONLY = 'Not every follower has answered. Is a majority enough for your code, and ' +
-  'does the leader count itself?';
+const MAJORITY_ONLY = 'Not every follower has answered. If reads fail only then: is a majority ' +
+  'enough, and does the leader count itself?';
 
 const STORED = 'Is the read still stored, with the right round and index?';
 const PASSED_OVER: Pick<Origin, 'hint' | 'functions'> = {
@@ -333,13 +227,14 @@ function notAllowed(
   const applied = steps.find(step => step.kind === 'effect' && step.box === leader &&
     step.effect.kind === 'apply' && step.effect.index === ownIndex);
   if (applied !== undefined && applied.sequence > deciding.sequence) {
-    const majority = withLeader(answers) === size ? '' : ` ${MAJORITY_ONLY}`;
+    const isUnanimous = withLeader(answers) === size;
     return {
       text: `${text} After that, ${leader} applied the first entry of its term.`,
-      hint: 'The read was safe from then on. Does entriesApplied look at the reads that are ' +
-        `confirmed, and compare lastApplied with the right index?${majority} ${STORED}`,
-      functions: ['reads.entriesApplied', ...majority === '' ? [] : [COUNTING],
-        'reads.roundAnswered', 'reads.read', ALLOWING],
+      hint: `${isUnanimous ? 'The read was safe from then on.' : MAJORITY_ONLY} Does ` +
+        'entriesApplied look at the reads that are confirmed, and compare lastApplied with the ' +
+        `right index? ${STORED}`,
+      functions: ['reads.entriesApplied', ...isUnanimous ? [] : [COUNTING], ALLOWING,
+        'reads.roundAnswered', 'reads.read'],
       steps: [deciding.sequence, applied.sequence],
     };
   }
@@ -347,7 +242,8 @@ function notAllowed(
   const isPassedOver = read.passedAtMs !== undefined;
   return {
     text: `${text} An entry of the leader's term had been applied by then.` +
-      (isPassedOver ? ` An earlier read was answered at t=${read.passedAtMs}ms.` : ''),
+      (isPassedOver ? ` An earlier read was answered at t=${read.passedAtMs}ms.`
+        : ` No index above ${lastApplied} is needed.`),
     ...isPassedOver ? PASSED_OVER : overlookedAnswers(answers, ownRound, size),
     steps: [deciding.sequence],
   };
@@ -366,13 +262,13 @@ function overlookedAnswers(
     };
   }
   return withLeader(answers) < size ? {
-    hint: `${MAJORITY_ONLY} Does roundAnswered then allow the reads at once? ${STORED}`,
-    functions: [COUNTING, ...functions],
+    hint: `${MAJORITY_ONLY} If they also fail when all answer, fix that first. ${STORED}`,
+    functions: [COUNTING, ALLOWING, ...functions],
   } : {
     hint: 'Nothing else was missing then. Is the read still stored, with the right round and ' +
       'index, or does your code drop reads that are not safe yet? Does roundAnswered note each ' +
-      'answer, and allow the reads at once?',
-    functions: [ALLOWING, ...functions],
+      'answer, also a follower\'s first? Are the answers counted, and is the read then resolved?',
+    functions: [ALLOWING, 'reads.roundAnswered', COUNTING, 'reads.read'],
   };
 }
 
@@ -381,14 +277,14 @@ function withLeader(answers: readonly Passage[]): number {
   return new Set(answers.map(({from}) => from)).size + 1;
 }
 
-function isRequestOf(leader: string, {from, message}: Passage): boolean {
+export function isRequestOf(leader: string, {from, message}: Passage): boolean {
   return from === leader && message.type === 'AppendEntries';
 }
 
-function isAnswerTo(leader: string, {to, message}: Passage): boolean {
+export function isAnswerTo(leader: string, {to, message}: Passage): boolean {
   return to === leader && message.type === 'AppendEntriesResults';
 }
 
-function roundOf(passage: Passage | undefined): number {
+export function roundOf(passage: Passage | undefined): number {
   return passage !== undefined && 'round' in passage.message ? passage.message.round ?? 0 : 0;
 }

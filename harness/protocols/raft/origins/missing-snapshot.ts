@@ -13,7 +13,7 @@ import {howMany} from '../../../world/text-layout';
 import type {Step} from '../../../world/trace';
 import type {ServerView} from '../cluster/server-view';
 import {traceCutAtMs} from './exchanges';
-import {reported, turnsOf} from './turns';
+import {reported, snapshotEnd, turnsOf} from './turns';
 import type {Turn} from './turns';
 
 /** The disk at a snapshot counts as fuller than at the one before from this factor on. */
@@ -127,9 +127,4 @@ function takesSnapshot(turn: Turn): boolean {
   const {input} = turn;
   if (input.kind === 'boot' || snapshotEnd(turn) === 0) return false;
   return input.kind !== 'receive' || fieldsOf(input.message)?.['type'] !== 'InstallSnapshot';
-}
-
-/** The new lastIncludedIndex of the log, or 0 if the turn did not change it. */
-function snapshotEnd(turn: Turn): number {
-  return Number(reported(turn, 'fields')['lastIncludedIndex'] ?? 0);
 }

@@ -37,6 +37,8 @@ export function missingTimer(parts: FailureParts, cluster: Cluster): Origin | un
   const {views, steps} = cluster;
   const first = (find: (server: string) => Origin | undefined): Origin | undefined =>
     views.map(({id}) => find(id)).find(origin => origin !== undefined);
+  const hasty = first(id => electionAtStart(id, steps));
+  if (hasty !== undefined) return hasty;
   if (OF_SILENT_LEADERS.has(rule)) return first(id => noHeartbeatTimer(id, cluster));
   if (rule === 'client-asks-again' || rule === 'client-gets-an-answer') {
     return noRequestTimer(instance ?? lastCalledBox(steps), steps);
@@ -52,6 +54,18 @@ export function lastCalledBox(steps: readonly Step[]): string {
   return call?.kind === 'input' ? call.box : '';
 }
 
+function electionAtStart(server: string, steps: readonly Step[]): Origin | undefined {
+  const boot = turnsOf(steps).find(({box, input, effects}) =>
+    box === server && input.kind === 'boot' &&
+    effects.some(one => one.kind === 'send' && fieldsOf(one.message)?.['type'] === 'RequestVote'));
+  return boot && {
+    text: `${server} stood for election at t=${boot.atMs}ms, the moment it started.`,
+    hint: 'Does start only set the election timer? Does setTimeout get a function that calls ' +
+      'server.startElection() later, and not the result of that call?',
+    functions: ['timing.start', RESET], steps: boot.sequences.slice(0, 1),
+  };
+}
+
 function noHeartbeatTimer(
   server: string, {steps, size, nowMs, heartbeatIntervalMs}: Cluster,
 ): Origin | undefined {
@@ -63,10 +77,12 @@ function noHeartbeatTimer(
     : `its next timer was due only ${Math.round(turn.dueInMs ?? 0)}ms later`;
   const shown = turn.sequences.slice(0, 1);
   if (!turn.wasLeader) {
+    const hasLed = turnsOfLife(server, steps).some(one => one.isLeader && one.atMs < turn.atMs);
     return {
       text: `${server} became leader at t=${turn.atMs}ms, but after that ${timer}.`,
       hint: 'Does leadershipBegan start a timer, such as setInterval(), with ' +
-        'server.settings.heartbeatIntervalMs as its delay?',
+        'server.settings.heartbeatIntervalMs as its delay?' + (hasLed ? ` ${server} has led ` +
+        'before. Does the old handle keep your code from starting a new timer?' : ''),
       functions: [BEGAN], steps: shown,
     };
   }
@@ -94,7 +110,8 @@ function noElectionTimer(server: string, steps: readonly Step[]): Origin | undef
   if (input.kind === 'boot') {
     return {
       text: since('it started'), functions: ['timing.start', RESET],
-      hint: 'Does start set the election timer, just as a reset does?',
+      hint: 'Does start set the election timer, just as a reset does? Does a reset stop the old ' +
+        'timer before it sets the new one?',
     };
   }
   if (wasLeader) {

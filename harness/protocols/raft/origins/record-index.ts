@@ -14,7 +14,7 @@ import type {ServerView} from '../cluster/server-view';
 import {reported, turnsOf} from './turns';
 import type {Turn} from './turns';
 
-const FIRST_INDEX_FIELD = /^(?:from|first|start)(?:Index)?$/;
+export const FIRST_INDEX_FIELD = /^(?:from|first|start)(?:Index)?$/;
 
 export function wrongFirstIndex(
   views: readonly ServerView[], steps: readonly Step[],

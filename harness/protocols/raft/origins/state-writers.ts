@@ -12,7 +12,7 @@ import {fieldsOf} from '../../../world/notation';
 import type {Fields} from '../../../world/notation';
 import type {Step} from '../../../world/trace';
 import type {ServerView} from '../cluster/server-view';
-import {turnsOf} from './turns';
+import {reported, turnsOf} from './turns';
 
 const RESTORE = 'persistence.restore';
 const TAKE = 'compaction.takeSnapshot';
@@ -37,19 +37,71 @@ export function stateWriter(
       ? stumbledOver(thrownIn, stopped, nameOf(last.input)) : undefined);
 }
 
-/** Undefined unless the log threw while restore was adding entries to it. */
-export function refusedInRestore({rule, stack = []}: FailureParts): Origin | undefined {
+/** Undefined unless the log threw at a call from persistence.ts. */
+export function refusedByLog(
+  {rule, claim, stack = []}: FailureParts, steps: readonly Step[],
+): Origin | undefined {
   const position = stack.findIndex(frame => frame.includes('persistence.ts:'));
-  const method = /^RaftLog\.(append|appendEntries) /.exec(stack[position - 1] ?? '')?.[1];
+  const method = /^RaftLog\.(\w+) /.exec(stack[position - 1] ?? '')?.[1];
   const caller = stack[position];
-  if (rule !== 'survives-every-input' || method === undefined || caller === undefined) {
-    return undefined;
+  const last = steps.findLast(step => step.kind === 'input');
+  if (rule !== 'survives-every-input' || !method || !caller || !last) return undefined;
+  const name = `persistence.${/(\w+) \(/.exec(caller)?.[1] ?? 'restore'}`;
+  const text = `The error came from log.${method}, which got its arguments from ${caller}.`;
+  if (method === 'entriesFrom') {
+    const writer = SNAPSHOT_WRITERS[nameOf(last.input)] ?? TAKE;
+    return discardedTooMuch(claim, last.input) ?? {
+      text, functions: [name, writer],
+      hint: 'The log begins at log.lastIncludedIndex + 1. Does that line ask for an earlier ' +
+        `entry? If its index comes from state.snapshot, does ${writer.split('.')[1]} give the ` +
+        'snapshot and the log the same index?',
+    };
   }
-  const name = /(\w+) \(/.exec(caller)?.[1] ?? 'restore';
-  return {
-    text: `The error came from log.${method}, which got its arguments from ${caller}.`,
-    functions: [...new Set([`persistence.${name}`, RESTORE])],
-  };
+  if (method === 'resetTo') {
+    const rewrite = steps.findLast(step =>
+      step.kind === 'effect' && step.box === last.box && step.effect.kind === 'rewrite');
+    const isUnsaved = last.input.kind === 'boot' && !/index/i.test(last.input.disk.join());
+    return {
+      text: isUnsaved ? `${text} No record on the disk has a field lastIncludedIndex.` : text,
+      functions: isUnsaved ? ['persistence.@rewrite', name] : [name, 'persistence.@rewrite'],
+      steps: rewrite ? [rewrite.sequence] : [],
+      hint: 'Does rewrite get the whole snapshot, with its index and its term? Does restore read ' +
+        'them from that record, under the same names?',
+    };
+  }
+  const writers = method.startsWith('append') ? [] : ['persistence.answer'];
+  return {text, functions: [...new Set([name, RESTORE, ...writers])]};
+}
+
+/** An error comes before the input's report, so only its message can say where the log began. */
+function discardedTooMuch(claim: string, input: Input): Origin | undefined {
+  if (input.kind !== 'call' || input.method !== 'takeSnapshot') return undefined;
+  const index = Number(fieldsOf(input.arguments)?.['index']);
+  const end = Number(/above lastIncludedIndex (\d+)/.exec(claim)?.[1]);
+  return end > index ? {
+    text: `takeSnapshot got index ${index}, and left the log with lastIncludedIndex ${end}.`,
+    hint: 'Which index does takeSnapshot pass to discardThrough?', functions: [TAKE],
+  } : undefined;
+}
+
+/** Undefined unless entries were late after a snapshot's results had moved nextIndex too far. */
+export function overshotNextIndex(
+  {rule}: FailureParts, steps: readonly Step[],
+): Origin | undefined {
+  if (rule !== 'quick-commands') return undefined;
+  return turnsOf(steps).flatMap(turn => {
+    const {box, atMs, input, sequences} = turn;
+    if (input.kind !== 'receive' || nameOf(input) !== 'InstallSnapshotResults') return [];
+    const end = Number(fieldsOf(input.message)?.['lastIncludedIndex']);
+    const next = (reported(turn, 'fields')['nextIndex'] as Fields | undefined)?.[input.from];
+    return typeof next !== 'number' || next <= end + 1 ? [] : {
+      text: `At t=${atMs}ms, ${input.from} confirmed a snapshot up to index ${end}, and ${box} ` +
+        `moved its nextIndex to ${next}.`,
+      hint: 'The next entry to send is the one after results.lastIncludedIndex. Where does ' +
+        'receiveInstallSnapshotResults take nextIndex from?',
+      functions: ['compaction.receiveInstallSnapshotResults'], steps: sequences.slice(0, 1),
+    };
+  })[0];
 }
 
 /** Undefined if each snapshot that was saved ends where the log of its server began. */

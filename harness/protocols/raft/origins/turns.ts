@@ -38,3 +38,8 @@ export function reported({effects}: Turn, part: 'fields' | 'log'): Fields {
   return Object.assign({}, ...effects
     .map(one => (one.kind === 'changed' ? fieldsOf(one[part] ?? '{}') : {}))) as Fields;
 }
+
+/** The new lastIncludedIndex of the log, or 0 if the turn did not change it. */
+export function snapshotEnd(turn: Turn): number {
+  return Number(reported(turn, 'fields')['lastIncludedIndex'] ?? 0);
+}
