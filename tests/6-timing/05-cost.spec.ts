@@ -253,8 +253,32 @@ lab(6, 'timing', () => {
       await untilApplied(cluster, leader, {index: last, withinMs: 2 * rpcTimeoutMs});
     });
 
+    scenario('new entries go to the other followers at once while one is busy', {
+      points: 0.1, servers: 3, name: 'one-is-busy', ...FAR_APART,
+    }, async ({cluster}) => {
+      await cluster.one('first', {servers: 3});
+      const leader = await cluster.checkOneLeader();
+      for (const busy of cluster.others(leader)) {
+        await cluster.runFor(2 * cluster.settings.rpcTimeoutMs);
+        cluster.cutOneWay(busy, leader);
+        const fromMs = cluster.nowMs;
+
+        for (let n = 0; n < 5; n++) {
+          const {index} = await cluster.submit(leader, `${n} without ${busy}`);
+          await untilApplied(cluster, leader, {index, withinMs: 2_000});
+        }
+
+        expectQuick(cluster, leader, {
+          tookMs: cluster.nowMs - fromMs, mostMs: 5 * 2 * 60 + 40,
+          what: `5 commands while ${busy} is busy, where five round trips of 60ms would do`,
+          why: SLOW_ONE, functions: ['timing.entriesAppended'],
+        });
+        cluster.heal();
+      }
+    });
+
     scenario('a follower that answers everything 7 s late costs little and delays no other', {
-      points: 0.4, servers: 5, name: 'late-follower',
+      points: 0.3, servers: 5, name: 'late-follower',
     }, async scene => {
       const {cluster} = scene;
       const {rpcTimeoutMs, heartbeatIntervalMs} = cluster.settings;

@@ -56,6 +56,14 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     hint: /heartbeat timer .*sendHeartbeat/,
     golden: true,
   },
+  'stops-at-a-busy-follower': {
+    mistake: 'Returns from entriesAppended at the first busy follower, so the others wait.',
+    harms: 'nothing',
+    edits: [['if (!this.isWaitingFor(follower))', 'if (this.isWaitingFor(follower)) return;']],
+    caughtBy: ['one-is-busy'],
+    says: /5 commands while S\d is busy/,
+    hint: /go on after a busy follower/,
+  },
   'heartbeat-keeps-it-busy': {
     mistake: 'Restarts the wait for a busy follower with each heartbeat, so the wait never ends.',
     harms: 'progress',
