@@ -367,10 +367,6 @@ export const SPECIAL_FORMS: readonly SpecialForm[] = [
     when: 'a set has an outcome, a message is sent twice, or a refusal is needless',
   },
   {
-    rules: ['keeps-the-contract'], form: /^KvServer called respond a second/, protects: 'nothing',
-    when: 'a request is answered a second time',
-  },
-  {
     rules: ['one-vote'], form: /^leader$/, protects: 'nothing',
     when: 'the server only notes a vote for the leader that it follows already',
   },

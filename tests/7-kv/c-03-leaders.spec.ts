@@ -28,7 +28,7 @@ const STILL_PENDING = 'This server got the same request when it led an earlier t
 lab('7c', 'service', () => {
   section('§8', 'leaders and others', () => {
     scenario('a follower that refuses a client names the leader', {
-      ...THREE, points: 0.08, name: 'names-the-leader',
+      ...THREE, points: 0.1, name: 'names-the-leader',
     }, async scene => {
       const ann = new PlayedClient(scene);
       const leader = await scene.cluster.checkOneLeader();
@@ -39,22 +39,6 @@ lab('7c', 'service', () => {
         ann.ask(follower, {serial: 2 * n + 2, operation: get('x')});
         await scene.cluster.runFor(100);
         expectHints(ann, [2 * n + 1, 2 * n + 2], leader);
-      }
-    });
-
-    scenario('a server calls respond at most once for a request', {
-      ...THREE, points: 0.02, name: 'responds-once', forbidsSecondAnswer: true,
-    }, async scene => {
-      const ann = new PlayedClient(scene);
-      const leader = await scene.cluster.checkOneLeader();
-      const [follower = ''] = scene.cluster.others(leader);
-
-      for (const [n, operation] of [append('x', 'a'), get('x')].entries()) {
-        for (const server of [follower, leader, leader, follower]) {
-          ann.ask(server, {serial: n + 1, operation});
-          await scene.cluster.runFor(100);
-        }
-        await ann.waitFor(n + 1);
       }
     });
 

@@ -21,7 +21,7 @@ export const raft: Protocol<Asked, RaftVerbs> & {readonly stories: OwnStories<Ra
     if (servers === undefined && module !== undefined) return {};
     return {
       ...settingsWith(options), service: serviceOf(options), snapshotEvery, snapshotBytes,
-      requestTimeoutMs, forbidsSecondAnswer: options.forbidsSecondAnswer,
+      requestTimeoutMs,
     };
   },
   // A run that passes needs neither table.

@@ -34,8 +34,6 @@ export interface RaftOptions {
   readonly clients?: number;
   /** Lab 7c: how long a client waits for results before it asks another server. */
   readonly requestTimeoutMs?: number;
-  /** Lab 7c: a second call of `respond` breaks the contract. Absent: it is ignored. */
-  readonly forbidsSecondAnswer?: boolean;
 }
 
 /** The kit's settings, in ms; tests also run with another T. */

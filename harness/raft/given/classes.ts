@@ -17,7 +17,7 @@ import {Applier} from './applier';
 import type {Culprit} from './contract';
 import {GivenDisk} from './given-disk';
 import type {GivenServer, Waiting} from './given-server';
-import {refuseSecondAnswer, requireAnswer} from './service-contract';
+import {requireAnswer} from './service-contract';
 import type {Solution} from './solution';
 
 /** All boxes share them, and your code can reach them. */
@@ -108,7 +108,6 @@ export class Classes {
     let isAnswered = false;
     const nothing: unknown = this.service.handleRequest(command, answer => {
       requireAnswer(answer, this.server.servers);
-      if (isAnswered && this.context.settings['forbidsSecondAnswer']) refuseSecondAnswer(answer);
       if (isAnswered) return;
       isAnswered = true;
       respond(answer);

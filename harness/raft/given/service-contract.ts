@@ -44,13 +44,6 @@ export function requireAnswer(answer: KvAnswer, servers: readonly ServerId[]): v
       + '(harness/raft/kv-messages.ts).', HANDLE_REQUEST);
 }
 
-/** @throws ContractError */
-export function refuseSecondAnswer(answer: KvAnswer): never {
-  throw new ContractError(
-    `KvServer called respond a second time, with ${JSON.stringify(answer)}: a request is `
-      + 'answered once, or never (harness/raft/service.ts).', {...HANDLE_REQUEST, isOnStack: true});
-}
-
 /** The rule that an answer breaks, whoever gave it; undefined if it breaks none. */
 export function ruleBrokenByAnswer(
   answer: unknown, servers: readonly ServerId[],

@@ -30,7 +30,6 @@ export function wrongValue(parts: FailureParts, steps: readonly Step[]): Origin 
       unreadableSnapshot(parts, last) ?? restoredField(parts, turns);
   }
   if (claim.includes('not plain JSON')) return snapshotWithoutJson(parts, last);
-  if (claim.includes('respond a second time')) return secondAnswer(last, steps);
   if (claim.includes(' resolved to ')) return changedOutcome(last, turns);
   if (claim.includes(' answered {"ok":true}:')) return undefinedOutcome(last, steps);
   return claim.includes(', which is no server') ? unchosenServer(last, turns, parts) : undefined;
@@ -98,21 +97,6 @@ function snapshotWithoutJson({claim}: FailureParts, {box, effects}: Turn): Origi
     hint: 'Does KvStore.snapshot return only plain JSON, without a Map, a Set or undefined? Does ' +
       'raft.takeSnapshot get that result?',
     functions: ['kv-store.snapshot', 'kv-server.@takeSnapshot'],
-  };
-}
-
-function secondAnswer({box, effects}: Turn, steps: readonly Step[]): Origin | undefined {
-  const request = new Exchanges(steps).arrived.filter(({to}) => to === box)
-    .map(({message}) => message).findLast(one => one.type === 'KvRequest');
-  return request && {
-    text: `The last request that ${box} got was ${kvModel.describeInput(request.operation)}. The ` +
-      'stack shows the second call, not the first.',
-    hint: 'respond does not end your function. Does your code return after it has answered or ' +
-      'refused, and after it has begun a read?',
-    functions: [
-      ...request.operation.op === 'get' ? ['kv-server.@read'] : [], 'kv-server.handleRequest',
-      ...effects.some(({kind}) => kind === 'apply') ? ['kv-server.apply'] : [],
-    ],
   };
 }
 

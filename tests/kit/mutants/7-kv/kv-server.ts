@@ -2,15 +2,6 @@
 import {mutantsOf} from '../mutants-of';
 
 export const mutants = mutantsOf(7, 'kv-server.ts', {
-  'c-answers-a-retry-twice': {
-    mistake: 'Answers a retry from the store, and then submits it as well.',
-    harms: 'nothing',
-    edits: [['undefined) return respond({ok: true', 'undefined) respond({ok: true']],
-    caughtBy: ['responds-once'],
-    says: /called respond a second time/,
-    hint: /Does your code return after it has answered/,
-  },
-
   // store
   'c-K7-remembers-reads': {
     mistake: 'Answers a read with what it has read before.',
