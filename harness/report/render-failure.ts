@@ -21,6 +21,8 @@ import {alignColumns, cut, cutAtWord, wrap} from '../world/text-layout';
 
 export const FAILURE_WIDTH = 95;
 const LINES_AT_MOST = 38;
+/** A hint often asks about three functions, and "Code" must not hide one of them. */
+const PLACES_MIN = 3;
 /** A longer subject of a fact would leave no room for the second column. */
 const WHO_WIDTH_MAX = 60;
 
@@ -125,7 +127,7 @@ class FailureWriter {
     const blocks = [
       this.claim(room.claim), indent(factLines(this.facts, this.options, room.facts)),
       this.why(room.why), this.cluster(room.rows), this.code(room.code), this.steps(room.steps),
-      [...this.labelled(room.frames), ...this.frames(room.frames)],
+      [...this.labelled(Math.max(room.frames, PLACES_MIN)), ...this.frames(room.frames)],
     ];
     return blocks.filter(block => block.length > 0)
       .flatMap((block, position) => position === 0 ? block : ['', ...block]);

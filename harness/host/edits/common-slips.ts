@@ -5,7 +5,7 @@
  * Read next: function-edits.ts, whose edits apply to any expression.
  */
 import type {AnyNode} from 'acorn';
-import {isFunction, isOwnMember, mainName, nodesIn} from '../function-facts';
+import {childNodes, isFunction, isOwnMember, mainName, nodesIn} from '../function-facts';
 import {MARKS} from '../reach';
 import {CLOCK_READING, LIKELY_WEIGHT} from './function-edits';
 import type {Edit} from './function-edits';
@@ -13,15 +13,18 @@ import type {ParsedFile} from './parsed-file';
 import type {Probes} from './probes';
 
 /** Returns the text that replaces a node, if the node may be this slip. */
-type Correction = (node: AnyNode, file: ParsedFile) => string | undefined;
+type Correction = (node: AnyNode, file: ParsedFile, probes: Probes) => string | undefined;
 
 const CORRECTIONS: readonly Correction[] = [
   loopOverQueue, drainedQueue, oppositeFilter, bracketedSum, wrappedPosition, absoluteTime,
   earliestTime, summedLength, numericSort, secondBound, calledMethod, singleRange,
+  otherAbsence, endOfCase, earlyReturn, valueWithoutDefault, workAfterLoop, zeroByDefault,
+  sameClock,
 ];
 
 export function slipCorrections(top: AnyNode, file: ParsedFile, probes: Probes): readonly Edit[] {
-  return nodesIn(top).flatMap(node => CORRECTIONS.flatMap(correct => correct(node, file) ?? [])
+  return nodesIn(top).flatMap(node => CORRECTIONS
+    .flatMap(correct => correct(node, file, probes) ?? [])
     .filter(() => probes.mayHaveRun(node))
     .map((text): Edit => ({
       at: node.start, until: node.end, text: ` ${text}`, order: 0, line: file.lineOf(node),
@@ -134,6 +137,69 @@ function singleRange(node: AnyNode, file: ParsedFile): string | undefined {
   const product = file.pathTo(node)
     .findLast(one => one.type === 'BinaryExpression' && one.operator === '*');
   return product !== undefined && file.source(product).includes('Math.random()') ? '1' : undefined;
+}
+
+/** A caller may tell `null` from `undefined`. */
+function otherAbsence(node: AnyNode, file: ParsedFile): string | undefined {
+  const [, word] = /^return (null|undefined);$/.exec(file.source(node)) ?? [];
+  return word && `return ${word === 'null' ? 'undefined' : 'null'};`;
+}
+
+/** A `return` in a `switch` also ends the loop around it. */
+function endOfCase(node: AnyNode, file: ParsedFile): string | undefined {
+  const isInCase = file.parentOf(node).type === 'SwitchCase';
+  if (!isInCase || file.source(node) !== 'return;') return undefined;
+  const outer = file.pathTo(node).find(one => isFunction(one) || /^(?:For|While)/.test(one.type));
+  return outer === undefined || isFunction(outer) ? undefined : 'break;';
+}
+
+/** A branch that has done the work may fall through to the code for the other case. */
+function earlyReturn(node: AnyNode, file: ParsedFile): string | undefined {
+  const branch = file.parentOf(node);
+  if (branch.type !== 'IfStatement' || branch.consequent !== node || branch.alternate != null) {
+    return undefined;
+  }
+  const body = file.parentOf(branch);
+  const isFollowed = isFunction(file.parentOf(body)) && childNodes(body).at(-1) !== branch;
+  const last = nodesIn(node, inner => !isFunction(inner))
+    .findLast(({type}) => type.endsWith('Statement'));
+  const endsWithCall = last?.type === 'ExpressionStatement' &&
+    /^(?:Call|Unary|Await)/.test(last.expression.type);
+  return isFollowed && endsWithCall ? `{ ${file.countedSource(node)} return; }` : undefined;
+}
+
+/** An empty string may stand where `null` was meant to be passed on. */
+function valueWithoutDefault(node: AnyNode, file: ParsedFile): string | undefined {
+  const hasDefault = node.type === 'LogicalExpression' && node.operator === '??' &&
+    node.right.type === 'Literal' && node.right.value === '';
+  return hasDefault ? `((${file.countedSource(node.left)}) ?? null)` : undefined;
+}
+
+/** The last call of a loop may be needed only once, after all turns. */
+function workAfterLoop(node: AnyNode, file: ParsedFile): string | undefined {
+  if (node.type !== 'ForOfStatement' || node.body.type !== 'BlockStatement') return undefined;
+  const texts = node.body.body.map(one => file.countedSource(one));
+  const last = texts.pop() ?? '';
+  const head = file.source({start: node.start, end: node.body.start});
+  return texts.length > 0 && /^(?:await )?this\.\w+\(\);$/.test(last)
+    ? `{ ${head}{ ${MARKS}.turn(); ${texts.join(' ')} } ${last} }` : undefined;
+}
+
+/** A number that is not there yet makes a sum or a maximum NaN. */
+function zeroByDefault(node: AnyNode, file: ParsedFile, probes: Probes): string | undefined {
+  if (!probes.wasMissing(node)) return undefined;
+  const user = file.parentOf(node);
+  const isOperand = user.type === 'BinaryExpression' ? /^[-+]$/.test(user.operator)
+    : user.type === 'CallExpression' && file.source(user.callee) === 'Math.max';
+  return isOperand ? `((${file.countedSource(node)}) ?? 0)` : undefined;
+}
+
+/** The two clocks begin at different times, so their readings cannot be compared. */
+function sameClock(node: AnyNode, file: ParsedFile): string | undefined {
+  const clocks = ['Date.now()', 'performance.now()'];
+  if (!clocks.includes(file.source(node))) return undefined;
+  return clocks.find(other =>
+    other !== file.source(node) && file.nodes.some(one => file.source(one) === other));
 }
 
 /** Returns 'this.n' for a statement such as `this.n++`, `this.n += 1` or `this.n = this.n + 1`. */

@@ -221,7 +221,8 @@ export class FunctionEdits {
 
   private editOperation(node: BinaryExpression | LogicalExpression): void {
     const [left, right] = [node.left, node.right].map(side => `(${this.file.source(side)})`);
-    const isTruthValue = this.probes.kindsOf(node.left).has('boolean');
+    const isTruthValue = this.probes.kindsOf(node.left).has('boolean') ||
+      node.left.type === 'UnaryExpression';
     for (const operator of OTHER_OPERATORS[node.operator] ?? []) {
       if (operator === '??' && isTruthValue) continue;
       const isOffByOne = /^[<>]/.test(operator) && operator[0] === node.operator[0];
@@ -295,6 +296,8 @@ export class FunctionEdits {
     if (!PLAIN_KINDS.includes(own)) return;
     const member = this.file.parentOf(field);
     const user = this.file.parentOf(member);
+    // A test such as `op === 'get'` that has been true would only be switched off.
+    if (/ === ['"]\w+['"]$/.test(this.file.source(user)) && this.probes.wasPositive(user)) return;
     const isTarget = object.type === 'ThisExpression' &&
       (user.type === 'UpdateExpression' || user.type === 'AssignmentExpression' &&
         user.left === member);

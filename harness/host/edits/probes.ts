@@ -20,6 +20,7 @@ interface Probe {
   readonly fields: Map<string, string | undefined> | undefined;
   visits: number;
   wasMissing: boolean;
+  /** `true` counts as positive. */
   wasPositive: boolean;
 }
 
@@ -121,7 +122,7 @@ export class Probes {
     this.probesByNode.set(node, probe);
     this.ran.add(node);
     probe.wasMissing ||= value === undefined || value === null;
-    probe.wasPositive ||= typeof value === 'number' && value > 0;
+    probe.wasPositive ||= value === true || typeof value === 'number' && value > 0;
     // Visits 1, 2, 4, 8 and so on are enough.
     if (!Number.isInteger(Math.log2(++probe.visits))) return;
     const kind = kindOf(value);

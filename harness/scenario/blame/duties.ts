@@ -31,8 +31,9 @@ export interface Duty {
 const CALLED = /\w+(?=\()|^[a-z]+[A-Z]\w+/g;
 /** Names in a text: `leaderHint`, `close()`, the `read` of `raft.read`, and a field that grew. */
 const CODE_NAMES = /\b[a-z]+[A-Z]\w+|\w+(?=\()|(?<=\w\.)[a-z]\w+|(?<=The field )\w+/g;
-/** A name with this sign needs the source text, where code-that-ran.ts has looked it up. */
+/** These names need the source text, where code-that-ran.ts has looked them up. */
 const TIMER_CALLBACK = '.>';
+const COMPARER_OR_DELEGATE = /\.[<~](?:\w+\.)?(\w+)$/;
 const SETTING = /(?:Timeout|Interval|reconnect)Ms$|^snapshotBytes$|BytesMax$|^random$/;
 
 export function dutyInFailure({parts, tasks, ran}: FailedRun, evidence: Evidence): Duty {
@@ -45,8 +46,13 @@ export function dutyInFailure({parts, tasks, ran}: FailedRun, evidence: Evidence
   ];
   // A name such as '@sync' matches several functions. The one under "Code" goes first.
   const shown = holderOf(places[0] ?? '', functions);
-  const named = names.flatMap(name => functions
-    .filter(one => (name.includes(TIMER_CALLBACK) ? one === shown : matchesName(one, name)))
+  const isMeant = (one: SourceFunction, name: string): boolean => {
+    if (name.includes(TIMER_CALLBACK)) return one === shown;
+    const [, word] = COMPARER_OR_DELEGATE.exec(name) ?? [];
+    return word === undefined ? matchesName(one, name)
+      : one.words.has(word) && places.some(place => holderOf(place, functions) === one);
+  };
+  const named = names.flatMap(name => functions.filter(one => isMeant(one, name))
     .filter(one => isOfLab(one.file) && ranIn(one, ran))
     .sort((a, b) => Number(b === shown) - Number(a === shown)));
   const onStack = hasOrigin ? []

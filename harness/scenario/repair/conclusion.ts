@@ -13,6 +13,7 @@ import type {SourceFunction} from '../blame/functions';
 import {SUSPECTS_MAX, suspicionFromRanking} from '../blame/ranking';
 import type {Suspicion} from '../blame/ranking';
 import {protectedBy} from '../protection';
+import {isCounterpart} from './repair-search';
 import type {Candidate, RepairSearch} from './repair-search';
 import {decisiveRepair, repairStrength} from './repair-strength';
 import type {RepairStrength, TrialResults} from './repair-strength';
@@ -45,9 +46,9 @@ export function conclusion(
   const bestRepair = repairs.find(({suspect}) => suspect === best);
   const {isWeak, worksElsewhere, isConfirmed, mayCompensate}: Partial<RepairStrength> =
     bestRepair === undefined ? {} : repairStrength(bestRepair, evidence, {ranked, repairs});
-  const {named, named: [blamed]} = dutyInFailure(evidence.failing[0]!, evidence);
-  // Without a repair, nothing has ruled out the other functions that the failure names.
-  const open = repairs.length === 0 || isWeak ? named : [];
+  const {hasOrigin, named, named: [blamed]} = dutyInFailure(evidence.failing[0]!, evidence);
+  // One function of a cause can make up for another, so a repair rules none of them out.
+  const open = hasOrigin || repairs.length === 0 || isWeak ? named : [];
   const listed = (...leading: readonly SourceFunction[]): readonly SourceFunction[] =>
     [...leading, ...repairs.map(({suspect}) => suspect), ...revised.suspects, ...open]
       .filter((one, n, all) => all.findIndex(other => isSame(other, one)) === n)
@@ -72,10 +73,22 @@ export function conclusion(
     ? repairText(bestRepair, repairs) : revised.remark ?? settingText(evidence);
   const isSymptom = bestRepair === undefined && revised.remark !== undefined;
   const told = withLooseEnd({...revised, isUnsure, remark}, parsed(best.file), {isSymptom});
+  const suspects = listed(best);
+  const isByCluesAlone = repairs.length === 0 && found.isUnsure === false;
   return {
-    ...told, suspects: listed(best), isUnsure: !isConfirmed && told.isUnsure === true,
-    remark: told.remark ?? (best.name === 'constructor' ? INITIALIZERS_TEXT : undefined),
+    suspects, isUnsure: !isConfirmed && told.isUnsure === true,
+    remark: told.remark ?? caveat(suspects, isByCluesAlone ? named : []),
   };
+}
+
+/** Clues favour the reader of a wrong value, and only a repair can clear its writer. */
+function caveat(
+  suspects: readonly SourceFunction[], uncleared: readonly SourceFunction[],
+): string | undefined {
+  if (suspects[0]?.name === 'constructor') return INITIALIZERS_TEXT;
+  const [first, partner] = suspects.filter(one => uncleared.some(other => isSame(other, one)));
+  return first !== suspects[0] || partner === undefined ? undefined
+    : `Read it together with ${partner.name}. The mistake could be in either.`;
 }
 
 /**
@@ -94,9 +107,7 @@ function settingText(evidence: Evidence): string | undefined {
 
 function repairText(repair: Candidate, repairs: readonly Candidate[]): string {
   const {kind, line} = repair.edit;
-  // One function writes a number and another reads it, so either can make up for the other.
-  const counterpart = kind !== 'adjustment' ? undefined
-    : repairs.find(one => one !== repair && one.file === repair.file && one.edit.kind === kind);
+  const counterpart = repairs.find(one => isCounterpart(one, repair));
   const otherLine = repair.otherLine ?? counterpart?.edit.line;
   const edit = isInsertion(kind) ? 'One more statement' : 'A small change';
   return otherLine === undefined

@@ -133,6 +133,19 @@ async function lastRivals(
   return rivals;
 }
 
+/** One function writes a number and another reads it, so either can make up for the other. */
+export function isCounterpart(one: Candidate, repair: Candidate): boolean {
+  const {kind, text} = repair.edit;
+  return one.suspect !== repair.suspect && one.file === repair.file && (
+    kind === 'adjustment' ? one.edit.kind === kind
+      : kind === 'exchange' && / [<>]=? /.test(text) && isOffset(one.edit));
+}
+
+/** Such an edit drops a `+ 1`, or adds one to a count. */
+function isOffset({kind, weight}: Edit): boolean {
+  return kind === 'adjustment' && weight >= LIKELY_WEIGHT;
+}
+
 /** Lists the edits that would matter if they were repairs too. */
 function rivalsOf(
   repair: Candidate, waiting: readonly Candidate[], failureWords: readonly string[],
@@ -156,10 +169,11 @@ function rivalsOf(
   const stronger = repair.edit.kind !== 'move' ? [] : waiting.filter(one =>
     one.suspect === repair.suspect && !ROUGH_KINDS.includes(one.edit.kind) &&
     oddsAfterRepair(one) > oddsAfterRepair(repair));
-  const others = new Set([...stronger, ...strong]);
-  return [
-    ...new Set([...alike, ...better, ...finer, ...uses, ...waiting.filter(one => others.has(one))]),
-  ];
+  const offsets = elsewhere.filter(one => isCounterpart(one, repair) && isOffset(one.edit));
+  const rest = new Set([...stronger, ...strong]);
+  return [...new Set([
+    ...alike, ...better, ...finer, ...uses, ...offsets, ...waiting.filter(one => rest.has(one)),
+  ])];
 }
 
 async function candidatesInFile(

@@ -3,6 +3,7 @@
  *
  * Read next: conclusion.ts, which words the result.
  */
+import {LIKELY_WEIGHT} from '../../host/edits/function-edits';
 import {dutyInFailure} from '../blame/duties';
 import {holderOf} from '../blame/evidence';
 import type {Evidence} from '../blame/evidence';
@@ -78,7 +79,9 @@ function hasSecondClue(
   const {suspect, edit} = repair;
   const {hasOrigin, named, named: [blamed]} = dutyInFailure(evidence.failing[0]!, evidence);
   const isOnlyLead = repairs.length === 1 && named.includes(suspect);
-  if (isOnlyLead && (edit.kind === 'loose end' || repair.file.hasEmptyBody(suspect))) return true;
+  const isExpected = edit.kind === 'loose end' || repair.file.hasEmptyBody(suspect) ||
+    edit.kind === 'exchange' && edit.weight >= LIKELY_WEIGHT;
+  if (isOnlyLead && isExpected) return true;
   if (edit.kind === 'loose end') {
     return assignedField(edit) !== undefined && suspect === blamed ||
       suspect === ranked[0]!.suspect;

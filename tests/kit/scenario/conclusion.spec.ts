@@ -91,6 +91,12 @@ describe('the conclusion from trial edits', () => {
     ['trusts the only statement for a loose end, if the cause lists its function',
       [['other', 'loose end']], {origins: ['help', 'other'], failures: 1}, 'other',
       LINE('One more statement')],
+    ['names both lines if a comparison and a `+ 1` make up for each other',
+      [['answer', 'exchange', {text: 'a >= b'}], ['help', 'adjustment', {line: 2, weight: 8}]], {},
+      'answer',
+      'Look near line 7 or 2. A small change to either fixed the failures in a trial run.'],
+    ['trusts the only correction of a common slip there too', [['other', 'exchange', {weight: 8}]],
+      {origins: ['help', 'other'], failures: 1}, 'other', CHANGE],
     ['follows a single failure that every function can hide',
       ['help', 'other', 'answer'].map(name => [name, 'insertion', reset(1)]),
       {failures: 1, stack: ['help (a.ts:2)']}, 'answer?', undefined],
@@ -105,6 +111,12 @@ describe('the conclusion from trial edits', () => {
     const typeErrors = [{file: 'a.ts', line: 2, text: 'TS2532: wrong'}];
     const {suspects} = suspicionAfter([], {origins: ['help', 'other'], typeErrors}, PROGRAM);
     expect(suspects.map(({name}) => name)).to.deep.equal(['help', 'other']);
+  });
+
+  it('says so if only clues have chosen between two functions of a cause', () => {
+    const lines = PROGRAM.with(1, 'function help(n) { return n.leaderHint; }');
+    expect(concluded([], {origins: ['help', 'other'], hint: 'Is leaderHint right?'}, lines))
+      .to.deep.equal(['help', 'Read it together with other. The mistake could be in either.']);
   });
 
   it('trusts a statement for an empty function that the cause lists', () => {

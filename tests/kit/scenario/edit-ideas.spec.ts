@@ -72,6 +72,13 @@ describe('a mix-up', () => {
     expect(run('this.other = setTimeout(n)', 'setTimeout(n);')).to.deep.equal([]);
   });
 
+  it('does not just switch off a test that works', () => {
+    const run = (op: string) =>
+      linesOf('key', [`run(n) { const o = {op: '${op}', key: 'x'}; return o.op === 'get'; }`]);
+    expect([run('set'), run('get')]).to.deep.equal([[2], []]);
+    expect(linesOf('((!n) ?? (n > 1))', ['run(n) { return !n || n > 1; }'])).to.deep.equal([]);
+  });
+
   it('may end a loop that should skip one element', () => {
     const run = (body: string) => linesOf('continue;', [`run(n) { for (const k of [n]) ${body} }`]);
     expect(run('if (k > 0) break;')).to.deep.equal([2]);
@@ -102,6 +109,19 @@ describe('a common slip', () => {
     ['a range that is twice too wide', '1', 'n + Math.random() * 2 * n;', 'n + 2 * n;'],
     ['a sort without a comparator', '[n].sort((a, b) => a - b)', '[n].sort();',
       '[n].sort(Math.max);'],
+    ['null for undefined', 'return undefined;', 'return null;', 'return n ?? null;'],
+    ['return for break', 'break;', 'for (const k of [n]) switch (k) { case 1: return; }',
+      'switch (n) { case 1: return; }'],
+    ['a branch without its return', '{ String(n); return; }', 'if (n) String(n); n++;',
+      'n++; if (n) String(n);'],
+    ['an empty string for null', '((n) ?? null)', 'return n ?? "";', 'return n ?? 0;'],
+    ['a call inside its loop', `{ for (const k of [n]) { ${MARKS}.turn(); n++; } this.valueOf(); }`,
+      'for (const k of [n]) { n++; this.valueOf(); }',
+      'for (const k of [n]) { this.valueOf(); n++; }'],
+    ['a maximum of undefined', '((this.queue[n]) ?? 0)', 'Math.max(1, this.queue[n]);',
+      'String(this.queue[n]);'],
+    ['two clocks', 'performance.now()', 'Date.now(); return () => performance.now();',
+      'Date.now();'],
     ['a bound that is stored and forgotten', '(1 <= n && n >= this.at)',
       'this.at = n; return 1 <= n;', 'return 1 <= n;'],
   ] as const;

@@ -69,8 +69,7 @@ export function refusedByLog(
         'them from that record, under the same names?',
     };
   }
-  const writers = method.startsWith('append') ? [] : ['persistence.answer'];
-  return {text, functions: [...new Set([name, RESTORE, ...writers])]};
+  return {text, functions: [...new Set([name, RESTORE, 'persistence.answer'])]};
 }
 
 /** An error comes before the input's report, so only its message can say where the log began. */
