@@ -11,6 +11,7 @@ import type {Fact, FailureParts, RuleId} from '../../harness/world/lab-failure';
 import {LabFailure} from '../../harness/scenario';
 import type {Row, ScenarioOptions} from '../../harness/scenario';
 import {patternOf} from '../../harness/world/broken-rule';
+import {isSameJson} from '../../harness/world/same-json';
 import {entriesAfter, inWords, showLog, termsOf} from './notation';
 import type {Drawn, DrawnRequest, Request} from './notation';
 
@@ -140,7 +141,7 @@ export function expectRequest(
     )),
     leaderCommit: 0,
   };
-  if (found !== undefined && isSame(found, wanted)) return;
+  if (found !== undefined && isSameJson(found, wanted)) return;
   const [sent, right] = difference(found, wanted);
   throw new LabFailure({
     kind: 'contract', isOfRow: true,
@@ -276,11 +277,4 @@ function difference(
     return [`${field}=${found[field]}`, `${field}=${wanted[field]}`];
   }
   return [`wrong entries after ${prevOf(found)}`, 'those of its log'];
-}
-
-/** Field by field: the order in which a message has them means nothing. */
-function isSame(found: RaftMessage, wanted: RaftMessage): boolean {
-  const sorted = (message: RaftMessage): string =>
-    JSON.stringify(Object.entries(message).sort(([a], [b]) => (a < b ? -1 : 1)));
-  return sorted(found) === sorted(wanted);
 }

@@ -12,6 +12,7 @@ import type {Command, LogEntry, ServerId} from '../../harness/raft/messages';
 import {LabFailure} from '../../harness/scenario';
 import type {Because} from '../../harness/scenario';
 import {explaining} from '../../harness/scenario/advice';
+import {isSameJson} from '../../harness/world/same-json';
 
 /** A server, and the commitIndex it must have by now: no less, and no more. */
 export type CommitIndexes = Readonly<Record<ServerId, number>>;
@@ -147,8 +148,7 @@ function whereIs(cluster: Cluster, view: ServerView, index: number): string {
   const {servers} = cluster;
   const entry = view.log[index - 1];
   if (entry === undefined) return `its log ends at index ${view.log.length}`;
-  const wanted = JSON.stringify(entry);
-  const holders = servers.filter(id => JSON.stringify(cluster.view(id).log[index - 1]) === wanted);
+  const holders = servers.filter(id => isSameJson(cluster.view(id).log[index - 1], entry));
   const majority = Math.floor(servers.length / 2) + 1;
   const verb = majority === 1 ? 'is' : 'are';
   return `entry ${index}/${entry.term} is on ${holders.length} of ${servers.length} servers ` +

@@ -13,6 +13,7 @@ import type {ServerId} from '../../harness/raft/messages';
 import {LabFailure} from '../../harness/scenario';
 import type {Because, Scene} from '../../harness/scenario';
 import {patternOf} from '../../harness/world/broken-rule';
+import {isSameJson} from '../../harness/world/same-json';
 import {expectOutcome, inWords} from './c-operations';
 
 /** What a server has answered, and when. */
@@ -93,7 +94,7 @@ export class PlayedClient {
   expectOneOutcome(serial: number, because: Because): void {
     const done = this.answers(serial).filter(({answer}) => answer.ok);
     const [first] = done;
-    const other = done.find(({answer}) => JSON.stringify(answer) !== JSON.stringify(first?.answer));
+    const other = done.find(({answer}) => !isSameJson(answer, first?.answer));
     const operation = this.questions.get(serial)?.operation;
     if (first === undefined || other === undefined || operation === undefined) return;
     const facts = [first, other].map(({from, answer, atMs}) =>

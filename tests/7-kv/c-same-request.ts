@@ -8,6 +8,7 @@ import type {KvOperation} from '../../harness/raft/kv-messages';
 import {LabFailure} from '../../harness/scenario';
 import {patternOf} from '../../harness/world/broken-rule';
 import type {Origin} from '../../harness/world/lab-failure';
+import {isSameJson} from '../../harness/world/same-json';
 import {FOLLOWS_HINTS, SAME_NUMBER} from './c-because';
 import {inWords} from './c-operations';
 import type {Heard, PlayedServers} from './c-played-servers';
@@ -65,7 +66,7 @@ export function expectSame({client, to, atMs}: Heard, {what, wanted, found, form
   readonly what: string; readonly wanted: unknown; readonly found: unknown; readonly form?: string;
   readonly origin?: Origin;
 }): void {
-  if (JSON.stringify(wanted) === JSON.stringify(found)) return;
+  if (isSameJson(wanted, found)) return;
   const operation = what === 'operation' ? [wanted, found] as KvOperation[] : [];
   const [must, is] = operation.length > 0 ? operation.map(inWords)
     : [wanted, found].map(value => JSON.stringify(value));

@@ -37,7 +37,9 @@ export async function expectAnswer(
 ): Promise<void> {
   for (const message of heard) await paxos.say('S2', 'S1', message);
   const [answer] = await paxos.say('S2', 'S1', asked);
-  if (answers.some(right => told(right) === told(answer))) return;
+  const sortedFields = (message?: PaxosMessage): string =>
+    told(message).split(/ (?=\w+=)/).sort().join();
+  if (answers.some(right => sortedFields(right) === sortedFields(answer))) return;
   throw new LabFailure({
     kind: 'contract', isOfLastInput: true, isOfRow: true,
     rule: 'acceptor-answers', form: patternOf(`${told(asked)} ${told(answer)}`),

@@ -10,6 +10,7 @@ import type {Configurations, Question} from '../../guests/shards/messages';
 import type {BoxId} from '../../host/box';
 import {EVERY_RULE, LabFailure} from '../../world/lab-failure';
 import type {Fact, FailureParts, RuleId} from '../../world/lab-failure';
+import {isSameJson} from '../../world/same-json';
 import type {Ledger, LedgerShard} from './ledger';
 import {strayFreezeOrigin} from './origins';
 
@@ -122,8 +123,8 @@ export class MoverRules {
 
   private expectNothingLost(mover: BoxId, before: Configurations, after: Configurations): void {
     const {next} = before;
-    if (JSON.stringify(before.current) === JSON.stringify(after.current) &&
-        (next === null || JSON.stringify(next) === JSON.stringify(after.next))) return;
+    if (isSameJson(before.current, after.current) &&
+        (next === null || isSameJson(next, after.next))) return;
     this.refuse({
       rule: 'begun-is-finished',
       claim: `${mover} takes configuration ${(next ?? before.current).number} back, which the ` +
@@ -136,7 +137,7 @@ export class MoverRules {
   private expectFinished(mover: BoxId, before: Configurations, {current}: Configurations): void {
     const {ledger} = this;
     const told = `${mover} makes configuration ${current.number} the current one`;
-    if (JSON.stringify(before.next) !== JSON.stringify(current)) {
+    if (!isSameJson(before.next, current)) {
       this.refuse({
         rule: 'next-before-current',
         claim: `${told}, which was not the next one — the register says first what is to come`,

@@ -8,6 +8,7 @@ import type {LogEntry, ServerId} from '../../../raft/messages';
 import {patternOf} from '../../../world/broken-rule';
 import {LabFailure} from '../../../world/lab-failure';
 import type {Fact} from '../../../world/lab-failure';
+import {isSameJson} from '../../../world/same-json';
 import {drawLogEnd} from './server-view';
 import type {ServerView} from './server-view';
 
@@ -33,7 +34,7 @@ interface Held {
 export function expectHeld(
   {server, what, found, wanted, isEarlier}: Held, atMs: number, because: Because | undefined,
 ): void {
-  if (JSON.stringify(found) === JSON.stringify(wanted)) return;
+  if (isSameJson(found, wanted)) return;
   const {functions, ...why} = because ?? {};
   throw new LabFailure({
     kind: 'contract', rule: 'holds-what-it-must', field: what,
@@ -69,7 +70,7 @@ const WINNER: Because = {
 export function expectSameLog(
   leader: ServerView, follower: ServerView, atMs: number, because: Because = ONE_LOG,
 ): void {
-  if (JSON.stringify(follower.log) === JSON.stringify(leader.log)) return;
+  if (isSameJson(follower.log, leader.log)) return;
   const index = firstDifference(leader.log, follower.log);
   throw new LabFailure({
     kind: 'contract', rule: 'all-logs-become-equal',
@@ -89,7 +90,7 @@ const ONE_LOG: Because = {
 /** The first index at which two logs hold different entries, or only one holds any. */
 function firstDifference(one: readonly LogEntry[], other: readonly LogEntry[]): number {
   let n = 0;
-  while (n < one.length && JSON.stringify(one[n]) === JSON.stringify(other[n])) n++;
+  while (n < one.length && isSameJson(one[n], other[n])) n++;
   return n + 1;
 }
 

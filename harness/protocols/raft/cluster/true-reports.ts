@@ -8,6 +8,7 @@
  */
 import type {LogEntry} from '../../../raft/messages';
 import {LabFailure} from '../../../world/lab-failure';
+import {isSameJson} from '../../../world/same-json';
 import type {World} from '../../../world/world';
 import {callServer} from './server-calls';
 import type {ServerView} from './server-view';
@@ -33,9 +34,9 @@ export function expectTrueReport(view: ServerView, whole: WholeState, atMs: numb
   const {from, entries} = whole.log;
   for (let n = 0; n < Math.max(entries.length, view.log.length - from + 1); n++) {
     const index = from + n;
+    if (isSameJson(view.log[index - 1], entries[n])) continue;
     const reported = JSON.stringify(view.log[index - 1]);
     const held = JSON.stringify(entries[n]);
-    if (reported === held) continue;
     throw new LabFailure({
       kind: 'safety', rule: 'entries-stay-as-they-are', property: 'Log Matching',
       claim: `Log Matching is broken: the entry at index ${index} of ${view.id} changed after it ` +
