@@ -196,8 +196,9 @@ class Inquiry {
 
   private callersOf(helper: SourceFunction): readonly SourceFunction[] {
     const isHelper = (one: SourceFunction): boolean => functionPlace(one) === functionPlace(helper);
-    return this.evidence().functions
-      .filter(one => !isHelper(one) && [...withCallees([one])].some(isHelper));
+    const {functions} = this.evidence();
+    const ownHelpers = withCallees(functions.filter(isHelper));
+    return functions.filter(one => !ownHelpers.has(one) && [...withCallees([one])].some(isHelper));
   }
 
   private async addUnselected(): Promise<void> {

@@ -31,7 +31,8 @@ export const TAKEN_LATER: Origin = {
 export const PASSED_OVER: Rule = {
   ...IN_ORDER,
   hint: 'The machine had not taken the earlier input when the test ended. Is it still in your ' +
-    'queue, or was it dropped?',
+    'queue, or was it dropped? Inputs also arrive during an await, so empty the queue when you ' +
+    'take a batch, and not after it.',
 };
 
 export const TAKEN_ONCE: Rule = {
@@ -75,8 +76,8 @@ export const LOST_INPUT = {
 
 export const NONE_TAKEN: Rule = {
   ...NONE_LOST,
-  hint: 'The machine has taken no input at all. Do receive() and call() start the work if none ' +
-    'is under way, and does that work pass each input to machine.step?',
+  hint: 'Since its start, the machine has taken no input at all. Do receive() and call() ' +
+    'start the work if none is under way, and does that work pass each input to machine.step?',
   functions: ['driver.@step', 'driver.receive', 'driver.call'],
 };
 
@@ -312,6 +313,11 @@ export const MISSED_ALARM = {
   },
   otherClock: {hint: 'Is the delay the difference to parts.now(), and not to Date.now()?'},
   tooLong: {hint: 'That delay ends after the alarm is due. How does your code compute it?'},
+  erased: {
+    hint: 'That delay is right, and the last timer input itself set this alarm. Does your code ' +
+      'forget the old alarm before machine.step? If it does so afterwards, it erases the new one.',
+    functions: ['driver.=timer', 'driver.@setTimeout'],
+  },
   fired: {
     hint: 'That delay is right. When the timeout fires, does your code find the alarm due on ' +
       'parts.now(), and start the work for a timer input?',

@@ -32,10 +32,16 @@ export function adviseOnMissedAlarm(missed: MissedAlarm, steps: readonly Step[])
   const last = events.at(-1);
   // The box's alarm is its earliest timeout, which may also be the disk's or the machine's.
   if (last?.kind !== 'stepped' || !last.effects.some(({kind}) => kind === 'arm')) return {};
+  const isSetByTimer = last.name === 'timer' && clockRate === 1 &&
+    timeouts.some(({atMs, delay}) => atMs === last.atMs && atMs + Number(delay) === dueMs);
+  const facts = (what: string): Fact[] => [{who: 'driver', what, atMs: last.atMs}];
+  if (isSetByTimer) {
+    const set = facts(`set a timeout with a delay of ${dueMs - last.atMs}ms`);
+    return {...MISSED_ALARM.erased, facts: set};
+  }
   const timeout = steps.flatMap(step => step.kind === 'effect' && step.effect.kind === 'arm'
     ? [{setAtMs: step.atMs, firesAtMs: step.effect.atMs}] : [])
     .findLast(({setAtMs}) => setAtMs <= last.atMs);
-  const facts = (what: string): Fact[] => [{who: 'driver', what, atMs: last.atMs}];
   if (timeout?.firesAtMs == null) {
     return {...MISSED_ALARM.notSet, facts: facts('has no timeout running')};
   }

@@ -19,7 +19,7 @@ const CORRECTIONS: readonly Correction[] = [
   loopOverQueue, drainedQueue, oppositeFilter, bracketedSum, wrappedPosition, absoluteTime,
   earliestTime, summedLength, numericSort, secondBound, calledMethod, singleRange,
   otherAbsence, endOfCase, earlyReturn, valueWithoutDefault, workAfterLoop, zeroByDefault,
-  sameClock,
+  sameClock, loopOverValues, loopOverCopy, eitherAbsence, wholeArgument,
 ];
 
 export function slipCorrections(top: AnyNode, file: ParsedFile, probes: Probes): readonly Edit[] {
@@ -200,6 +200,39 @@ function sameClock(node: AnyNode, file: ParsedFile): string | undefined {
   if (!clocks.includes(file.source(node))) return undefined;
   return clocks.find(other =>
     other !== file.source(node) && file.nodes.some(one => file.source(one) === other));
+}
+
+/** `for … in` gives the positions of an array. */
+function loopOverValues(node: AnyNode, file: ParsedFile): string | undefined {
+  const loop = file.parentOf(node);
+  return loop.type === 'ForInStatement' && loop.right === node
+    ? `Object.fromEntries(Object.values(${file.source(node)}).map(key => [key]))` : undefined;
+}
+
+/** A loop skips items if it removes others from its own array. */
+function loopOverCopy(node: AnyNode, file: ParsedFile): string | undefined {
+  const [user, list] = [file.parentOf(node), file.source(node)];
+  const loop = user.type === 'ForOfStatement' && user.right === node ? user
+    : file.source(user) === `${list}.forEach` ? file.parentOf(user) : undefined;
+  const removes = loop !== undefined &&
+    ['shift', 'splice'].some(method => file.source(loop).includes(`${list}.${method}(`));
+  return removes ? `[...${list}]` : undefined;
+}
+
+/** A test for `null` lets `undefined` through, and the other way round. */
+function eitherAbsence(node: AnyNode, file: ParsedFile, probes: Probes): string | undefined {
+  if (node.type !== 'BinaryExpression') return undefined;
+  const [, operator, word] = / ([!=]=)= (null|undefined)$/.exec(file.source(node)) ?? [];
+  return operator !== undefined && probes.hadValue(node.left, word === 'null' ? undefined : null)
+    ? `((${file.countedSource(node.left)}) ${operator} null)` : undefined;
+}
+
+/** A call may get one field of an object, and need all of it. */
+function wholeArgument(node: AnyNode, file: ParsedFile, probes: Probes): string | undefined {
+  if (node.type !== 'MemberExpression' || node.object.type !== 'Identifier') return undefined;
+  const isArgument = file.parentOf(node).type === 'CallExpression';
+  return isArgument && !node.computed && probes.kindsOf(node).has('Object')
+    ? node.object.name : undefined;
 }
 
 /** Returns 'this.n' for a statement such as `this.n++`, `this.n += 1` or `this.n = this.n + 1`. */

@@ -10,7 +10,7 @@ import type {
 import {FILLING_METHODS, isFunction, mainName, nodesIn} from '../function-facts';
 import {nameOfTop} from '../watched-code';
 import type {TextEdit} from '../watched-code';
-import {KnownValues, mayBeAlike} from './known-values';
+import {KnownValues, mayBeAlike, usesVariable} from './known-values';
 import type {ParsedFile} from './parsed-file';
 import type {Probes} from './probes';
 
@@ -50,6 +50,9 @@ const RANGE_WEIGHT = 2;
 const COUNT_WEIGHT = 16;
 const BOUND_WEIGHT = 0.5;
 const MOVE_MAX = 3;
+/** A declaration with such a call has an effect too, so its order matters. */
+const ACTING_CALL = /\bawait\b|\.(?:apply|submit|append)\(/;
+const ABSENT = /^(?:null|undefined)$/;
 const FILTERED_COUNT = /\.filter\(.*\)\.length$/s;
 export const CLOCK_READING = /\bnow(?:Ms)?\b/;
 const TIME_SETTING = /(?:Timeout|Interval)Ms$/;
@@ -118,7 +121,8 @@ export class FunctionEdits {
     const parent = this.file.parentOf(node);
     if (node.type === 'ThisExpression') return;
     // A whole sum is moved by one instead of its operands, and a comparison gets another operator.
-    const isOperand = parent.type === 'BinaryExpression' && /[-+<>]/.test(parent.operator);
+    const isOperand = parent.type === 'BinaryExpression' &&
+      (/[-+<>]/.test(parent.operator) || ABSENT.test(this.file.source(parent.right)));
     if (kinds.has('number') && !isOperand && parent.type !== 'ExpressionStatement') {
       // A server that counts answers often forgets itself.
       const weight = FILTERED_COUNT.test(text) ? COUNT_WEIGHT : 1;
@@ -191,17 +195,30 @@ export class FunctionEdits {
   /** Each statement with an effect is moved past a few of its neighbours, in both directions. */
   private moveStatements(statements: readonly AnyNode[]): void {
     const isMovable = ({type}: AnyNode): boolean => /^(?:Expression|If|For)/.test(type);
+    const mayAct = (node: AnyNode): boolean => isMovable(node) ||
+      node.type === 'VariableDeclaration' && ACTING_CALL.test(this.file.source(node));
     for (const [n, first] of statements.entries()) {
       for (let count = 2; count <= Math.min(MOVE_MAX + 1, statements.length - n); count++) {
         const run = statements.slice(n, n + count);
         const [last, texts] = [run.at(-1)!, run.map(one => this.file.countedSource(one))];
-        const add = (moved: readonly string[]): void =>
-          this.add({...first, end: last.end}, moved.join(' '), 'move', 1 / (count - 1));
-        if (!isMovable(first) || !isMovable(last)) continue;
-        add([...texts.slice(1), texts[0]!]);
-        if (count > 2) add([texts.at(-1)!, ...texts.slice(0, -1)]);
+        const add = (moved: AnyNode, order: readonly string[]): void => this.add(
+          {...moved, start: first.start, end: last.end}, order.join(' '), 'move', 1 / (count - 1));
+        // If two neighbours change places, the shorter one counts as moved.
+        const isLastMoved = count === 2 && isMovable(last) && texts[1]!.length < texts[0]!.length;
+        if (!mayAct(first) || !mayAct(last)) continue;
+        if (isMovable(first)) add(isLastMoved ? last : first, [...texts.slice(1), texts[0]!]);
+        if (isMovable(last) && (count > 2 || !isMovable(first)) && this.mayPrecede(last, first)) {
+          add(last, [texts.at(-1)!, ...texts.slice(0, -1)]);
+        }
       }
     }
+  }
+
+  /** A statement cannot stand before the declaration of one of its variables. */
+  private mayPrecede(moved: AnyNode, earlier: AnyNode): boolean {
+    const [text, known] = [this.file.source(moved), this.file.localsAt(earlier)];
+    return this.file.localsAt(moved)
+      .every(name => known.includes(name) || !usesVariable(text, name));
   }
 
   /** A number that is computed may lack a `Math.min` or a `Math.max`. */

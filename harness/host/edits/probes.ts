@@ -19,7 +19,7 @@ interface Probe {
   /** The kinds of the value's fields, if the code reads one of them. */
   readonly fields: Map<string, string | undefined> | undefined;
   visits: number;
-  wasMissing: boolean;
+  readonly absences: Set<null | undefined>;
   /** `true` counts as positive. */
   wasPositive: boolean;
 }
@@ -90,7 +90,11 @@ export class Probes {
   }
 
   wasMissing(node: AnyNode): boolean {
-    return this.probesByNode.get(node)?.wasMissing ?? false;
+    return this.hadValue(node, null) || this.hadValue(node, undefined);
+  }
+
+  hadValue(node: AnyNode, absence: null | undefined): boolean {
+    return this.probesByNode.get(node)?.absences.has(absence) ?? false;
   }
 
   wasPositive(node: AnyNode): boolean {
@@ -116,12 +120,12 @@ export class Probes {
     const parent = this.file.parentOf(node);
     const hasField = parent.type === 'MemberExpression' && !parent.computed;
     const probe = this.probesByNode.get(node) ?? {
-      kinds: new Set(), fields: hasField ? new Map() : undefined, visits: 0, wasMissing: false,
+      kinds: new Set(), fields: hasField ? new Map() : undefined, visits: 0, absences: new Set(),
       wasPositive: false,
     };
     this.probesByNode.set(node, probe);
     this.ran.add(node);
-    probe.wasMissing ||= value === undefined || value === null;
+    if (value === undefined || value === null) probe.absences.add(value);
     probe.wasPositive ||= value === true || typeof value === 'number' && value > 0;
     // Visits 1, 2, 4, 8 and so on are enough.
     if (!Number.isInteger(Math.log2(++probe.visits))) return;

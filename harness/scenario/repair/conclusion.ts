@@ -29,6 +29,7 @@ const LOOSE_END_TEXTS: Readonly<Record<LooseEnd['kind'], (name: string) => strin
 };
 /** A statement that works in two functions may belong to either, unless one has this chance. */
 const DECISIVE_CHANCE = 0.85;
+const PARTNER_TEXT = 'If it looks right, the function listed next can cause the same failure.';
 const INITIALIZERS_TEXT = 'That includes the initial values of the fields of its class.';
 
 /** @param found the suspicion before any edit was tried. */
@@ -50,9 +51,7 @@ export function conclusion(
   // One function of a cause can make up for another, so a repair rules none of them out.
   const open = hasOrigin || repairs.length === 0 || isWeak ? named : [];
   const listed = (...leading: readonly SourceFunction[]): readonly SourceFunction[] =>
-    [...leading, ...repairs.map(({suspect}) => suspect), ...revised.suspects, ...open]
-      .filter((one, n, all) => all.findIndex(other => isSame(other, one)) === n)
-      .slice(0, SUSPECTS_MAX);
+    shortlist([...leading, ...repairs.map(({suspect}) => suspect), ...revised.suspects, ...open]);
   // A failure that almost any function can hide says more than its repairs do.
   const isHidden = repairs.length >= SUSPECTS_MAX ||
     repairs.length > 1 && repairs.every(one => looseEndFactor(one) < 1);
@@ -73,22 +72,29 @@ export function conclusion(
     ? repairText(bestRepair, repairs) : revised.remark ?? settingText(evidence);
   const isSymptom = bestRepair === undefined && revised.remark !== undefined;
   const told = withLooseEnd({...revised, isUnsure, remark}, parsed(best.file), {isSymptom});
-  const suspects = listed(best);
-  const isByCluesAlone = repairs.length === 0 && found.isUnsure === false;
-  return {
-    suspects, isUnsure: !isConfirmed && told.isUnsure === true,
-    remark: told.remark ?? caveat(suspects, isByCluesAlone ? named : []),
+  const result = {
+    suspects: listed(best), isUnsure: !isConfirmed && told.isUnsure === true,
+    remark: told.remark ?? (best.name === 'constructor' ? INITIALIZERS_TEXT : undefined),
   };
+  return repairs.length === 0 && found.isUnsure === false ? byCluesAlone(result, named) : result;
 }
 
-/** Clues favour the reader of a wrong value, and only a repair can clear its writer. */
-function caveat(
-  suspects: readonly SourceFunction[], uncleared: readonly SourceFunction[],
-): string | undefined {
-  if (suspects[0]?.name === 'constructor') return INITIALIZERS_TEXT;
-  const [first, partner] = suspects.filter(one => uncleared.some(other => isSame(other, one)));
-  return first !== suspects[0] || partner === undefined ? undefined
-    : `Read it together with ${partner.name}. The mistake could be in either.`;
+/**
+ * Clues favour the reader of a wrong value, and only a repair can clear its writer. So they neither
+ * reorder the functions that a failure names, nor rule out the second one.
+ */
+function byCluesAlone(found: Suspicion, named: readonly SourceFunction[]): Suspicion {
+  const distinct = [...new Set(named)];
+  const position = distinct.findIndex(one => isSame(one, found.suspects[0]!));
+  const [blamed, partner] = distinct;
+  if (found.remark !== undefined || position === -1 || partner === undefined) return found;
+  const suspects = shortlist([blamed!, found.suspects[0]!, partner, ...found.suspects]);
+  return position > 0 ? {suspects, isUnsure: true} : {...found, suspects, remark: PARTNER_TEXT};
+}
+
+function shortlist(all: readonly SourceFunction[]): readonly SourceFunction[] {
+  return all.filter((one, n) => all.findIndex(other => isSame(other, one)) === n)
+    .slice(0, SUSPECTS_MAX);
 }
 
 /**
@@ -109,7 +115,8 @@ function repairText(repair: Candidate, repairs: readonly Candidate[]): string {
   const {kind, line} = repair.edit;
   const counterpart = repairs.find(one => isCounterpart(one, repair));
   const otherLine = repair.otherLine ?? counterpart?.edit.line;
-  const edit = isInsertion(kind) ? 'One more statement' : 'A small change';
+  const edit = isInsertion(kind) ? 'One more statement'
+    : kind === 'move' ? 'Another order of statements' : 'A small change';
   return otherLine === undefined
     ? `Look near line ${line}. ${edit} there fixed the failures in a trial run.`
     : `Look near line ${line} or ${otherLine}. A small change to either fixed the failures in ` +

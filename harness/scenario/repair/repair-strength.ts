@@ -37,10 +37,11 @@ export function repairStrength(
   const leavesLooseEnd = results.repairs.length > 1 && looseEndFactor(repair) < 1;
   const isConfirmed = hasSecondClue(repair, evidence, results);
   const isRough = kind === 'reversal' || kind === 'insertion' || leavesLooseEnd;
-  // If code can be removed in several places, each removal only keeps the mistake from running.
-  const isOneOfRemovals = results.repairs.length > 1 &&
-    results.repairs.every(({edit}) => edit.kind === 'removal');
-  const isWeak = isOneOfRemovals || evidence.failing.length === 1 && isRough && !isConfirmed;
+  // If code can also be removed or moved elsewhere, this only keeps the mistake from running.
+  const isOneOfRemovals = kind === 'removal' && results.repairs.length > 1 &&
+    results.repairs.every(({edit}) => edit.kind === 'removal' || edit.kind === 'move');
+  const isWeak = isOneOfRemovals || adaptsToCause(repair, evidence) ||
+    evidence.failing.length === 1 && isRough && !isConfirmed;
   return {
     isWeak, worksElsewhere: hasTwin(repair, results.repairs), isConfirmed,
     mayCompensate: leavesLooseEnd ||
@@ -66,7 +67,16 @@ function soleExchange(repairs: readonly Candidate[], evidence: Evidence): Candid
     repairs.filter(({edit}) => edit.kind !== 'insertion' && edit.kind !== 'clause');
   const {responsible} = dutyInFailure(evidence.failing[0]!, evidence);
   return evidence.failing.length > 1 && rival === undefined && sole?.edit.kind === 'exchange' &&
-    responsible.has(sole.suspect) ? sole : undefined;
+    responsible.has(sole.suspect) && !adaptsToCause(sole, evidence) ? sole : undefined;
+}
+
+/** An edit where the error was thrown may only adapt that code to a wrong value from elsewhere. */
+function adaptsToCause({suspect}: Candidate, evidence: Evidence): boolean {
+  const run = evidence.failing[0]!;
+  const {hasOrigin, named: [blamed]} = dutyInFailure(run, evidence);
+  const stack = run.parts.stack?.map(frame => holderOf(frame, evidence.functions)) ?? [];
+  return hasOrigin && run.parts.rule === 'survives-every-input' && blamed !== undefined &&
+    stack.includes(suspect) && !stack.includes(blamed);
 }
 
 function hasTwin(repair: Candidate, repairs: readonly Candidate[]): boolean {
@@ -80,7 +90,8 @@ function hasSecondClue(
   const {hasOrigin, named, named: [blamed]} = dutyInFailure(evidence.failing[0]!, evidence);
   const isOnlyLead = repairs.length === 1 && named.includes(suspect);
   const isExpected = edit.kind === 'loose end' || repair.file.hasEmptyBody(suspect) ||
-    edit.kind === 'exchange' && edit.weight >= LIKELY_WEIGHT;
+    edit.kind === 'exchange' && edit.weight >= LIKELY_WEIGHT ||
+    edit.kind === 'move' && suspect === blamed;
   if (isOnlyLead && isExpected) return true;
   if (edit.kind === 'loose end') {
     return assignedField(edit) !== undefined && suspect === blamed ||

@@ -48,8 +48,8 @@ describe('a snapshot', () => {
       claim: 'State Machine Safety is broken: S3 gave its state machine a snapshot for index 4 ' +
         'that is not the state after index 4.',
       facts: [
-        `S3: gave its state machine a snapshot: ${JSON.stringify(early)}, t=20ms`,
-        `true: after index 4 the state is ${JSON.stringify(story.stateAfter('S1', 4))}`,
+        `S3: gave its state machine a snapshot whose data is ${JSON.stringify(early)}, t=20ms`,
+        `the state: after index 4 is ${JSON.stringify(story.stateAfter('S1', 4))}`,
       ],
       source: '§7',
     });
@@ -64,8 +64,8 @@ describe('a snapshot', () => {
       claim: 'State Machine Safety is broken: S1 sent S3 a snapshot for index 4 that is not the ' +
         'state after index 4.',
       facts: [
-        `S1: sent S3 a snapshot: ${JSON.stringify(early)}, t=20ms`,
-        `true: after index 4 the state is ${JSON.stringify(story.stateAfter('S1', 4))}`,
+        `S1: sent S3 a snapshot whose data is ${JSON.stringify(early)}, t=20ms`,
+        `the state: after index 4 is ${JSON.stringify(story.stateAfter('S1', 4))}`,
       ],
       source: '§7',
     });

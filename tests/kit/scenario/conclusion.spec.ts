@@ -97,6 +97,11 @@ describe('the conclusion from trial edits', () => {
       'Look near line 7 or 2. A small change to either fixed the failures in a trial run.'],
     ['trusts the only correction of a common slip there too', [['other', 'exchange', {weight: 8}]],
       {origins: ['help', 'other'], failures: 1}, 'other', CHANGE],
+    ['says if statements stand in the wrong order', [['answer', 'move']], {failures: 1}, 'answer',
+      LINE('Another order of statements')],
+    ['doubts an edit that adapts the thrower to a wrong value', [['other', 'exchange']],
+      {origins: ['help', 'other'], rule: 'survives-every-input', stack: ['other (a.ts:3)']},
+      'help?', undefined],
     ['follows a single failure that every function can hide',
       ['help', 'other', 'answer'].map(name => [name, 'insertion', reset(1)]),
       {failures: 1, stack: ['help (a.ts:2)']}, 'answer?', undefined],
@@ -116,7 +121,14 @@ describe('the conclusion from trial edits', () => {
   it('says so if only clues have chosen between two functions of a cause', () => {
     const lines = PROGRAM.with(1, 'function help(n) { return n.leaderHint; }');
     expect(concluded([], {origins: ['help', 'other'], hint: 'Is leaderHint right?'}, lines))
-      .to.deep.equal(['help', 'Read it together with other. The mistake could be in either.']);
+      .to.deep.equal(
+        ['help', 'If it looks right, the function listed next can cause the same failure.']);
+  });
+
+  it('keeps the order of a cause if only clues speak against it', () => {
+    const lines = PROGRAM.with(1, 'function help(n) { n++; n++; n++; return n.leaderHint; }');
+    expect(concluded([], {origins: ['answer', 'help'], hint: 'Is leaderHint right?'}, lines))
+      .to.deep.equal(['answer?', undefined]);
   });
 
   it('trusts a statement for an empty function that the cause lists', () => {

@@ -79,6 +79,22 @@ describe('a mix-up', () => {
     expect(linesOf('((!n) ?? (n > 1))', ['run(n) { return !n || n > 1; }'])).to.deep.equal([]);
   });
 
+  it('is not moved by one where it is compared with null', () => {
+    const run = (other: string) => linesOf('((n) + 1)', [`run(n) { return n === ${other}; }`]);
+    expect([run('2'), run('null')]).to.deep.equal([[2], []]);
+  });
+
+  it('may stand on the wrong side of a declaration that has an effect', () => {
+    const run = (call: string) =>
+      linesOf(`const k = ${call}; n++;`, [`run(n) { n++; const k = ${call}; }`]);
+    expect([run('String.apply(n)'), run('String(n)')]).to.deep.equal([[2], []]);
+  });
+
+  it('has the line of the statement that is moved', () => {
+    expect(linesOf('n++; if (n) String(n);', ['run(n) { if (n) String(n);', 'n++; }']))
+      .to.deep.equal([3]);
+  });
+
   it('may end a loop that should skip one element', () => {
     const run = (body: string) => linesOf('continue;', [`run(n) { for (const k of [n]) ${body} }`]);
     expect(run('if (k > 0) break;')).to.deep.equal([2]);
@@ -122,6 +138,14 @@ describe('a common slip', () => {
       'String(this.queue[n]);'],
     ['two clocks', 'performance.now()', 'Date.now(); return () => performance.now();',
       'Date.now();'],
+    ['in for of', 'Object.fromEntries(Object.values([n]).map(key => [key]))',
+      'for (const k in [n]) n++;', 'for (const k of [n]) n++;'],
+    ['a loop that shortens its list', '[...this.queue]',
+      'for (const k of this.queue) this.queue.shift();', 'for (const k of this.queue) n++;'],
+    ['a test for the wrong absence', '((this.queue[n]) != null)', 'return this.queue[n] !== null;',
+      'return this.queue[n] !== undefined;'],
+    ['a field for its object', 'o', 'const o = {a: {}}; String(o.a);',
+      'const o = {a: 1}; String(o.a);'],
     ['a bound that is stored and forgotten', '(1 <= n && n >= this.at)',
       'this.at = n; return 1 <= n;', 'return 1 <= n;'],
   ] as const;

@@ -108,6 +108,8 @@ const ROWS_BY_FILE: Readonly<Record<string, readonly Row[]>> = {
   ],
   'driver': [
     ['failing-disk-3', 'stop', /after a failed rewrite/, ['this.isOver = true;', '']],
+    ['alarm-2', 'step', /erases the new one/, ['machine.step(input));',
+      "machine.step(input)); if (input.kind === 'timer') this.arm(null);"]],
     ['before-start', 'constructor', /initial values/,
       ['private isIdle = false', 'private isIdle = true']],
     ['driver-order', 'take', /only the order is wrong/, ['inputs.push(', 'inputs.unshift(']],

@@ -30,6 +30,11 @@ const DISCARD = 'state.log.discardThrough(index);';
 const TAIL = 'log.lastIncludedIndex + 1';
 
 const ROWS: readonly Row[] = [
+  ...['this.server.state.log.entriesFrom(1)', 'log.entries.slice(-1)'].map((entries): Row => [
+    `a record holds ${entries}`, 'restored-11', 'persistence',
+    [['log as LogRecord & Json', `{...log, entries: ${entries}}`]],
+    /answer saved a record with "from":\d and a list of length.*\n.*\nCode answer$/m,
+  ]),
   ['the old timer runs on', 'timer-1', 'timing', [['this.electionTimer = setT', 'setT']],
     /^Hint electionTimerReset\(\) was called, but .*\nCode electionTimerReset start$/m],
   ['a vote resets no timer', 'timer-5', 'election',

@@ -123,11 +123,11 @@ function expectState(
   if (expected === undefined || JSON.stringify(expected) === data) return;
   broken('State Machine Safety',
     `${id} ${did} for index ${index} that is not the state after index ${index}`, [
-      fact(id, `${did}: ${data}`, atMs),
-      {who: 'true', what: `after index ${index} the state is ${JSON.stringify(expected)}`},
+      fact(id, `${did} whose data is ${data}`, atMs),
+      {who: 'the state', what: `after index ${index} is ${JSON.stringify(expected)}`},
     ], {
       rule: 'snapshot-is-the-state', form, source: '§7',
-      text: 'lastIncludedIndex says which entries a snapshot covers. If it is wrong, entries are ' +
-        'applied twice or never.',
+      text: 'The data of a snapshot is the state after exactly the entries up to ' +
+        'lastIncludedIndex. Otherwise entries are applied twice or never.',
     });
 }

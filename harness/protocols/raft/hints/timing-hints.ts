@@ -64,8 +64,8 @@ function stalledAdvice(run: FailedRaftRun): Advice {
   if (parts.form?.startsWith('candidacy') === true) {
     return {
       why: {source: '§5.2', text: 'A server that hears from no leader starts an election.'},
-      hint: 'Do start and electionTimerReset each set a timer of at most 2T, counted from now? ' +
-        'Does that timer call server.startElection()?',
+      hint: 'Do both start and electionTimerReset leave the election timer running, for at most ' +
+        '2T from now? Does that timer call server.startElection()?',
     };
   }
   // The wait for a leader explains itself: see TimedCluster.

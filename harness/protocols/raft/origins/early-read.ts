@@ -127,8 +127,8 @@ function unansweredRound(begun: Passage, steps: readonly Step[]): Origin {
   } : {
     text: `${text} Its last answer was to round ${old}.`,
     hint: `${waits}, and does currentRound return that same number? Does your code count ` +
-      'answers to earlier rounds?',
-    functions: ['reads.read', COUNTING, 'reads.currentRound', ALLOWING],
+      'answers to earlier rounds? If it notes only who has answered, a new round must empty that.',
+    functions: ['reads.read', COUNTING, 'reads.@sendHeartbeat', 'reads.currentRound', ALLOWING],
   };
 }
 

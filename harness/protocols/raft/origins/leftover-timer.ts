@@ -80,8 +80,9 @@ function multipliedByRefusal(turns: readonly Turn[]): Origin | undefined {
     text: `${refusal.box} asked once every ${gapMs}ms, until a refusal arrived at ` +
       `t=${refusal.atMs}ms. The timer of its request kept running, and rang at t=${dueMs}ms.`,
     hint: 'When receive gets a refusal, does it stop the timer of the request before it sets ' +
-      'another?',
-    functions: ['kv-client.receive'],
+      'another? If it only wakes a loop, the code that set the timer must stop it. Was the ' +
+      'result of that setTimeout stored?',
+    functions: ['kv-client.receive', 'kv-client.@setTimeout'],
   };
 }
 

@@ -202,7 +202,8 @@ const MAJORITY_ONLY = 'Not every follower has answered. If reads fail only then:
 
 const STORED = 'Is the read still stored, with the right round and index?';
 const PASSED_OVER: Pick<Origin, 'hint' | 'functions'> = {
-  hint: `When your code answers one read, does it keep those that must go on waiting? ${STORED}`,
+  hint: `When your code answers one read, does it keep those that must go on waiting? ${STORED}` +
+    ' A loop that removes reads from the list that it walks skips every second one.',
   functions: [ALLOWING, 'reads.roundAnswered', 'reads.read'],
 };
 

@@ -149,7 +149,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
     edits: [['    await this.carryOut(await this.parts.machine.step(input));\n', '']],
     caughtBy: ['driver-order'],
     says: /^No call of machine\.step /,
-    hint: /^The machine has taken no input at all/,
+    hint: /^Since its start, the machine has taken no input at all/,
   },
 
   // carryOut
