@@ -145,14 +145,16 @@ lab('7b', 'snapshots', () => {
       const {cluster} = scene;
       for (const command of 'abcdef') await cluster.one(command, {servers: 3});
       await cluster.runFor(100);
-      const index = cluster.view('S1').state.lastApplied;
-      for (const server of cluster.servers) await cluster.takeSnapshot(server, index);
+      const {lastApplied} = cluster.view('S1').state;
+      // No entry follows the snapshot of S1 when it is saved, one that of S2, and two that of S3.
+      const ends = cluster.servers.map((server, n) => [server, lastApplied - n] as const);
+      for (const [server, index] of ends) await cluster.takeSnapshot(server, index);
       await cluster.one('one more', {servers: 3});
       const {length} = cluster.view('S1').log;
 
       cluster.crash(...cluster.servers);
       await cluster.restart(...cluster.servers);
-      for (const server of cluster.servers) expectBehind(scene, server, {index, length});
+      for (const [server, index] of ends) expectBehind(scene, server, {index, length});
       await cluster.one('the last', {servers: 3});
     });
 

@@ -64,7 +64,8 @@ export const LOST_INPUT = {
   },
   duringWork: {
     hint: 'Does an input go into the queue while the driver is busy? After each batch and its ' +
-      'sync, does your code look at the queue again, until it is empty?',
+      'sync, does your code look at the queue again, until it is empty? If it empties the ' +
+      'queue after an await, it drops the inputs that arrived meanwhile.',
     functions: ['driver.@step'],
   },
   inQueue: {

@@ -47,6 +47,15 @@ export function explainOvertaken(
   events: readonly DriverEvent[], n: number, due: DueEffect & {readonly neededByLater: number},
 ): Origin | undefined {
   const saved = countSavedWrites(events.slice(0, n));
+  if (saved >= due.neededByLater && findOccasion(events, n)?.kind === 'rewritten') {
+    return {
+      text: `The earlier effect, ${effectWords(due.effect)}, was still held when a rewrite ` +
+        'resolved. The later one left right after that rewrite.',
+      hint: 'If a rewrite ends the wait for a sync, do the held messages leave first, and in ' +
+        'order? A message may leave at once only if none is held.',
+      functions: ['driver.@rewrite', 'driver.@send'],
+    };
+  }
   if (saved >= due.neededByLater) return explainLeftBehind(events, due);
   return saved >= due.needed ? {
     ...WRONG_LEAVING.wronglyHeld,

@@ -145,7 +145,7 @@ export const NOT_REACHED = {
     text: 'It failed, and no other attempt followed.',
     hint: 'When sockets.connect rejects, do you clear everything that says a connection is being ' +
       'opened, so that a message after the pause tries again? Does the pause count from the ' +
-      'last attempt, and not from the last message?',
+      'last attempt, and not from the last message? Do both times come from the same clock?',
     functions: ['transport.@connect', 'transport.@reconnectMs', 'transport.send'],
   },
   failedAgain: {
@@ -331,7 +331,7 @@ export const UNDELIVERED = {
       'pause of reconnectMs comes before the first attempt. Which time of the last attempt ' +
       'does a new server start with? Neither the present time nor 0 can mean "never tried", ' +
       'because performance.now() starts near 0.',
-    functions: ['transport.@reconnectMs', 'transport.send'],
+    functions: ['transport.@reconnectMs', 'transport.send', 'transport.constructor'],
   },
   whileOpening: {
     hint: 'Do you keep each message while its connection is being opened, even the one that ' +

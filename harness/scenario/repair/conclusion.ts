@@ -76,18 +76,21 @@ export function conclusion(
     suspects: listed(best), isUnsure: !isConfirmed && told.isUnsure === true,
     remark: told.remark ?? (best.name === 'constructor' ? INITIALIZERS_TEXT : undefined),
   };
-  return repairs.length === 0 && found.isUnsure === false ? byCluesAlone(result, named) : result;
+  return repairs.length === 0 && found.isUnsure === false ? byCluesAlone(result, evidence) : result;
 }
 
 /**
  * Clues favour the reader of a wrong value, and only a repair can clear its writer. So they neither
  * reorder the functions that a failure names, nor rule out the second one.
  */
-function byCluesAlone(found: Suspicion, named: readonly SourceFunction[]): Suspicion {
+function byCluesAlone(found: Suspicion, evidence: Evidence): Suspicion {
+  const {hasOrigin, named} = dutyInFailure(evidence.failing[0]!, evidence);
   const distinct = [...new Set(named)];
   const position = distinct.findIndex(one => isSame(one, found.suspects[0]!));
   const [blamed, partner] = distinct;
   if (found.remark !== undefined || position === -1 || partner === undefined) return found;
+  // Many failures say more than the first one does without a cause.
+  if (position > 0 && !hasOrigin && evidence.failing.length > 1) return found;
   const suspects = shortlist([blamed!, found.suspects[0]!, partner, ...found.suspects]);
   return position > 0 ? {suspects, isUnsure: true} : {...found, suspects, remark: PARTNER_TEXT};
 }

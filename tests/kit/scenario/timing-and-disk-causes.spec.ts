@@ -35,6 +35,15 @@ const ROWS: readonly Row[] = [
     [['log as LogRecord & Json', `{...log, entries: ${entries}}`]],
     /answer saved a record with "from":\d and a list of length.*\n.*\nCode answer$/m,
   ]),
+  ['a round outlives its term', 'read-no-writes', 'reads', [
+    ['this.confirming = [];\n    this.confirmed = [];', 'this.confirmed = [];'], NO_NEXT_ROUND,
+  ], /left over from term \d.*\n.*\nCode leadershipEnded/],
+  ['a rewrite leaves a gap before a later record', 'a-server-begins-behind-its-snapshot',
+    'persistence', [
+      ['if (log.lastIndex >= from) records', 'if (from < 0) records'],
+      ['entries.length = record.from - firstIndex;',
+        'if (record.from - firstIndex > entries.length) continue;'],
+    ], /^Code answer/m],
   ['the old timer runs on', 'timer-1', 'timing', [['this.electionTimer = setT', 'setT']],
     /^Hint electionTimerReset\(\) was called, but .*\nCode electionTimerReset start$/m],
   ['a vote resets no timer', 'timer-5', 'election',

@@ -71,7 +71,8 @@ export class Doings implements RaftCheck {
     const {stood, stoodAtMs, heardFrom, heardAtMs} = this.of.get(id) ?? NOTHING_YET;
     const elections = stood === 0 ? 'never stood'
       : `stood ${stood === 1 ? 'once' : `${stood} times, last`} at t=${stoodAtMs}ms`;
-    const heard = heardFrom === null ? 'heard no leader' : `heard ${heardFrom} at t=${heardAtMs}ms`;
+    const nobody = state.role === 'leader' ? 'heard no other leader' : 'heard no leader';
+    const heard = heardFrom === null ? nobody : `heard ${heardFrom} at t=${heardAtMs}ms`;
     return `${roleAndTerm(view)}${votes}; ${elections}; ${heard}`;
   }
 }

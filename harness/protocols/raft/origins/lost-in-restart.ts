@@ -242,8 +242,9 @@ function lostEntry(turns: readonly Turn[], {log}: ServerView, boot: Turn): Lost 
   if (newest === undefined || first === undefined) return undefined;
   const lacks = (one: Stored): boolean => !diskAt(boot).some(describeEntry(one).mayBeIn);
   // After a gap on the disk, restore may move later entries up, so that only the last seems lost.
-  const isReadable = !hasSnapshot(turns) && diskAt(boot).some(describeEntry(newest).isIn);
-  const gap = isReadable ? stored.find(lacks) : undefined;
+  const isReadable = diskAt(boot).some(describeEntry(newest).isIn);
+  const covered = Math.max(...[...turns, boot].map(snapshotEnd));
+  const gap = isReadable ? stored.find(one => one.index > covered && lacks(one)) : undefined;
   if (gap !== undefined) return describeEntry(gap);
   const isUnsaved = lacks(first);
   if (!hasSnapshot(turns) && (isUnsaved || !isLost(newest))) return describeEntry(first);

@@ -173,6 +173,9 @@ function roundNotBegun(
   const answers = exchanges.arrived.filter(one => isAnswerTo(leader, one) &&
     roundOf(one) === before && 'term' in one.message && one.message.term === state.currentTerm);
   const earlier = answers.filter(one => one.sequence < read.sequence);
+  const leftOver = read.isAlone && before > 0
+    ? roundOfFormerTerm(before, requests, {exchanges, size}) : undefined;
+  if (leftOver !== undefined) return {...leftOver, text: `${text} ${leftOver.text}`};
   if (read.isAlone && before > 0 && 2 * withLeader(earlier) <= size) {
     const underWay = `Does your code treat round ${before} as still under way?`;
     return {
@@ -194,6 +197,23 @@ function roundNotBegun(
         'current one is confirmed? Only roundAnswered and its helpers see that moment.',
     functions: read.isAlone ? ['reads.read', BEGINNING, 'reads.currentRound', COUNTING]
       : [SETTLING, 'reads.roundAnswered'],
+  };
+}
+
+/** Undefined unless this round began in an earlier term, and got no majority there. */
+function roundOfFormerTerm(
+  round: number, requests: readonly Passage[],
+  {exchanges, size}: Pick<StuckCluster, 'exchanges' | 'size'>,
+): Origin | undefined {
+  const [began, later] = new Set(requests.filter(one => roundOf(one) === round)
+    .flatMap(({message}) => ('term' in message ? message.term : [])));
+  const answers = exchanges.arrived.filter(one => isAnswerTo(requests[0]!.from, one) &&
+    roundOf(one) === round && 'term' in one.message && one.message.term === began);
+  return later === undefined || 2 * withLeader(answers) > size ? undefined : {
+    text: `That round is left over from term ${began}, which it led too.`,
+    hint: 'Does your code treat that round as still under way? Then either leadershipEnded must ' +
+      'end it, or roundAnswered must begin the next one when a majority has answered it.',
+    functions: ['reads.leadershipEnded', SETTLING, 'reads.roundAnswered', 'reads.read'],
   };
 }
 
