@@ -13,6 +13,7 @@ import type {SourceFunction} from './functions';
 
 /** These errors say that a value may not fit. Others are about syntax or annotations. */
 const MISFIT = /^TS(?:2|18)\d{3}:/;
+const FALLTHROUGH = 'TS7029:';
 
 export class Coverage {
   private readonly everRan: ReadonlySet<number>;
@@ -67,6 +68,17 @@ export class Coverage {
       const start = Math.max(...statements.map(([, at]) => at).filter(at => at <= line));
       return MISFIT.test(text) && holderOf(`${file}:${line}`, functions) === one &&
         statements.some(([n, at]) => at === start && this.isInAllFailures(n));
+    })?.line;
+  }
+
+  /** Finds a `case` without a `break` that all failures ran. */
+  fallthroughLine(one: SourceFunction): number | undefined {
+    const {functions, typeErrors = []} = this.evidence;
+    return typeErrors.find(({file, line, text}) => {
+      const [first] = one.statements.filter(n => one.linesByMark.get(n)! >= line)
+        .sort((a, b) => one.linesByMark.get(a)! - one.linesByMark.get(b)!);
+      return text.startsWith(FALLTHROUGH) && holderOf(`${file}:${line}`, functions) === one &&
+        first !== undefined && this.isInAllFailures(first);
     })?.line;
   }
 

@@ -65,6 +65,12 @@ export function suspicionFromFailures(evidence: Evidence): Suspicion | undefined
   const stub = hasOrigin ? named.find(returnsLiteral) : undefined;
   if (stub !== undefined) return {suspects: [stub], remark: STUB_TEXT, isExplained: true};
   const finder = new ClueFinder(evidence);
+  for (const suspect of ranInAllFailures(evidence)) {
+    const line = finder.coverage.fallthroughLine(suspect);
+    if (line === undefined) continue;
+    const remark = `The case in line ${line} runs on into the next one. Is a break missing?`;
+    return {suspects: [suspect], remark, isExplained: true};
+  }
   const suspects = ranInAllFailures(evidence).filter(one => finder.hasSlip(one));
   return suspects.length === 1
     ? {suspects, remark: slipText(suspects[0]!), isExplained: true}

@@ -216,3 +216,16 @@ describe('a type error in a helper', () => {
     expect(remarkOn(5, 'TS7006')).to.equal(undefined);
   });
 });
+
+describe('a case without a break', () => {
+  it('is named only if the failures ran it', () => {
+    const typeErrors = [{file: 'a.ts', line: 3, text: 'TS7029: Fallthrough case in switch.'}];
+    const blamed = (value: number) => blame([
+      ANSWER, 'function help(a, b) { switch (a) {', `case ${value}: b++;`, 'default: return b; } }',
+    ], undefined, ['answer'], typeErrors);
+
+    expect(blamed(1)).to.deep.equal(
+      ['help', 'The case in line 3 runs on into the next one. Is a break missing?']);
+    expect(blamed(0)[1]).to.equal(undefined);
+  });
+});
