@@ -16,7 +16,7 @@ import {expectAllowed, expectRefused, readAt, soonMs} from './reads';
 lab(6, 'timing', () => {
   section('§8', 'stale reads', () => {
     scenario('a leader that was cut off answers no read, and refuses it when it returns', {
-      points: 0.3, servers: 5, name: 'read-cut-off',
+      points: 0.2, servers: 5, name: 'read-cut-off',
     }, async ({cluster}) => {
       await cluster.one('x', {servers: 5});
       const leader = await cluster.checkOneLeader();
@@ -167,6 +167,26 @@ lab(6, 'timing', () => {
       await cluster.checkOneLeader();
       cluster.heal();
       await expectRefused(cluster, [late]);
+    });
+
+    scenario('answers from two terms of one leader do not add up to a majority', {
+      points: 0.1, servers: 5, name: 'read-two-minorities',
+    }, async ({cluster}) => {
+      favour(cluster, 'S1');
+      for (const turn of [0, 1]) {
+        await cluster.one(`x${turn}`, {servers: 5});
+        const leader = await cluster.checkOneLeader();
+        const companion = cluster.others(leader)[turn]!;
+        const majority = cluster.others(leader).filter(server => server !== companion);
+        cluster.partition([leader, companion], majority);
+        const call = cluster.beginRead(leader);
+        await cluster.runFor(2 * cluster.settings.heartbeatIntervalMs);
+
+        const {currentTerm} = cluster.view(leader).state;
+        cluster.heal();
+        await cluster.receive(leader, majority.at(-1)!, refusal(currentTerm + 1));
+        await expectRefused(cluster, [call]);
+      }
     });
   });
 

@@ -331,7 +331,7 @@ export const UNDELIVERED = {
       'pause of reconnectMs comes before the first attempt. Which time of the last attempt ' +
       'does a new server start with? Neither the present time nor 0 can mean "never tried", ' +
       'because performance.now() starts near 0.',
-    functions: ['transport.@reconnectMs', 'transport.send', 'transport.constructor'],
+    functions: ['transport.@reconnectMs', 'transport.send'],
   },
   whileOpening: {
     hint: 'Do you keep each message while its connection is being opened, even the one that ' +

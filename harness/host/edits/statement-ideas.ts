@@ -146,11 +146,12 @@ export class StatementIdeas {
     ].map(test => `if (${test}) return;`);
   }
 
-  /** Only a function that uses a field is expected to reset it. */
+  /** Only a function that uses a field is expected to reset it, unless it is a set. */
   private reset(field: string): string | undefined {
     const text = RESETS_BY_KIND[this.known.kindsByField.get(field) ?? ''];
     const isUsed = this.nodes.some(node => isOwnMember(node) && mainName(node) === field);
-    return isUsed && text !== undefined ? `this.${field}${text};` : undefined;
+    const isSet = this.known.kindsByField.get(field) === 'Set';
+    return (isUsed || isSet) && text !== undefined ? `this.${field}${text};` : undefined;
   }
 
   /** A parameter may have been meant for the field of the same name. */

@@ -175,6 +175,12 @@ describe('a forgotten statement', () => {
     expect(run('this.n = n')).to.include(2);
   });
 
+  it('may empty a set that only other methods use', () => {
+    expect(linesOf('this.acks.clear();', [
+      'private acks = new Set();', 'run(n) { this.note(n); }', 'note(n) { this.acks.add(n); }',
+    ])).to.include(3);
+  });
+
   it('may note the time in a record', () => {
     expect(linesOf('peer.triedAt = Date.now();', [
       PEER, 'run(n) { const {peer} = this; if (n > peer.triedAt) peer.bytes += n; }',

@@ -115,6 +115,29 @@ export function allowedAtOnce(
   };
 }
 
+/** Undefined unless answers to an unfinished round of an earlier term would make the majority. */
+export function answersOfFormerTerm(
+  {rule}: FailureParts, {steps, size}: Pick<StuckCluster, 'steps' | 'size'>,
+): Origin | undefined {
+  const read = rule === 'reads-are-confirmed-by-a-majority' ? lastAnsweredCall(steps) : undefined;
+  if (read === undefined) return undefined;
+  const termOf = ({message}: Passage): number => ('term' in message ? message.term : 0);
+  const isMajority = (some: readonly Passage[]): boolean =>
+    2 * (new Set(some.map(({from}) => from)).size + 1) > size;
+  const answers = new Exchanges(steps).arrived
+    .filter(one => isAnswerTo(read.box, one) && roundOf(one) > 0);
+  const fresh = answers.filter(({sequence}) => sequence > read.sequence);
+  const last = fresh[0] && answers.findLast(one => termOf(one) < termOf(fresh[0]!));
+  if (last === undefined) return undefined;
+  const old = answers.filter(one => termOf(one) === termOf(last) && roundOf(one) === roundOf(last));
+  return isMajority(old) || isMajority(fresh) || !isMajority([...old, ...fresh]) ? undefined : {
+    text: `In term ${termOf(last)}, ${last.from} answered round ${roundOf(last)} of ${read.box}, ` +
+      'which got no majority. The old and the new answers together would be one.',
+    hint: 'Do answers from an earlier term still count? Forget them when a round begins.',
+    functions: ['reads.@sendHeartbeat', 'reads.leadershipEnded', COUNTING], steps: [last.sequence],
+  };
+}
+
 function unansweredRound(begun: Passage, steps: readonly Step[]): Origin {
   const old = roundOf(new Exchanges(steps).arrived.findLast(one => isAnswerTo(begun.from, one)));
   const text = `${begun.from} began round ${roundOf(begun)}, and allowed the read at once.`;

@@ -9,7 +9,9 @@
  */
 import type {FailureParts, Origin, RuleId} from '../../../world/lab-failure';
 import {earlyOutcome} from './early-outcome';
-import {allowedAtOnce, earlierRound, missingOwnEntry, uncommittedOwnEntry} from './early-read';
+import {
+  allowedAtOnce, answersOfFormerTerm, earlierRound, missingOwnEntry, uncommittedOwnEntry,
+} from './early-read';
 import {Exchanges} from './exchanges';
 import {earlyRetry, leftoverTimer} from './leftover-timer';
 import {lostInRestart} from './lost-in-restart';
@@ -57,7 +59,7 @@ export function originOf(
   if (!isMissing) {
     return missingOwnEntry(parts, views, steps) ?? earlierRound(parts, steps) ??
       roundsAsText(parts, steps) ?? allowedAtOnce(parts, cluster) ??
-      uncommittedOwnEntry(parts, views, steps) ??
+      uncommittedOwnEntry(parts, views, steps) ?? answersOfFormerTerm(parts, cluster) ??
       (lab === ELECTION_LAB ? missingVote(parts, steps, cluster.size) : undefined);
   }
   const stuck = {...cluster, exchanges: new Exchanges(steps)};

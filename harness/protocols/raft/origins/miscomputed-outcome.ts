@@ -21,8 +21,8 @@ const OUTCOME_HINTS = {
   delete: 'Does a delete return whether the key was there before?',
   append: 'Does an append return the `length` of the whole new value? That is the old value, or ' +
     '"" for an absent key, followed by the text.',
-  compareAndSet: 'Does compareAndSet return whether that value equals `expected`? Only an absent ' +
-    'key equals null.',
+  compareAndSet: 'Does compareAndSet return whether the old value equals `expected`? An absent ' +
+    'key equals null, and no other does. Map.get gives undefined for it, which is not null.',
 };
 
 const READING = ['kv-server.@read', 'kv-server.handleRequest'];

@@ -4,6 +4,19 @@ import {mutantsOf} from '../mutants-of';
 const FORGETS = '    this.confirmed = this.confirmed.filter(({index}) => index > lastApplied);\n';
 
 export const mutants = mutantsOf(6, 'reads.ts', {
+  'keeps-half-a-majority': {
+    mistake: 'Forgets who has answered only when a round is confirmed.',
+    harms: 'data',
+    edits: [
+      ['    this.answered.clear();', ''],
+      ['this.answered.set(from, Math.max(round, this.answered.get(from) ?? 0));',
+       'if (round === this.round && this.confirming.length) this.answered.set(from, Infinity);'],
+      ['    this.entriesApplied();', '    this.answered.clear();\n    this.entriesApplied();'],
+    ],
+    caughtBy: ['read-two-minorities'],
+    says: /only S\d had answered/,
+    hint: /earlier term/,
+  },
   'keeps-answered-reads': {
     mistake: 'Keeps every read that it has answered.',
     harms: 'progress',

@@ -47,7 +47,7 @@ const ROWS = bySize<readonly Row[]>({
 const STEP_ROWS = bySize<readonly Row[]>({
   usual: [],
   full: [
-    ['held-out', '6', 0, 30, 19], ['held-out', '7c', 0, 30, 23], ['held-out', '7d', 0, 30, 25],
+    ['held-out', '6', 0, 30, 19], ['held-out', '7c', 0, 30, 25], ['held-out', '7d', 0, 30, 27],
   ],
 });
 /** The mutants are small, so a loop that takes this long is endless. */
