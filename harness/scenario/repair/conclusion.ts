@@ -89,7 +89,7 @@ function byCluesAlone(found: Suspicion, evidence: Evidence): Suspicion {
   const position = distinct.findIndex(one => isSame(one, found.suspects[0]!));
   const [blamed, partner] = distinct;
   if (found.remark !== undefined || position === -1 || partner === undefined) return found;
-  // Many failures say more than the first one does without a cause.
+  // Without a cause, the coverage of several failures outweighs the names in the first one.
   if (position > 0 && !hasOrigin && evidence.failing.length > 1) return found;
   const suspects = shortlist([blamed!, found.suspects[0]!, partner, ...found.suspects]);
   return position > 0 ? {suspects, isUnsure: true} : {...found, suspects, remark: PARTNER_TEXT};
