@@ -71,16 +71,19 @@ export function findComparer(file: string, word: string): FunctionPlace | undefi
 }
 
 /**
- * Finds the helper to which a method without an `if` leaves its decisions. For
- * 'roundAnswered.round' that is a method which roundAnswered calls, and which uses `this.round`.
+ * Finds the helper to which a method leaves its decisions. For 'roundAnswered.round' that is a
+ * method which roundAnswered calls, and which uses `this.round`. A method with an `if` of its own
+ * leaves them only to a helper that it ends with, and that counts the servers.
  */
 export function findDelegate(file: string, methodAndField: string): FunctionPlace | undefined {
   const [method = '', field = ''] = methodAndField.split('.');
   const lines = codeLines(file);
   const body = lines.filter(({place}) => place.name === method).map(({code}) => code).join('\n');
   const use = new RegExp(`this\\.${field}\\b`);
-  return /\bif\b/.test(body) ? undefined
-    : lines.find(({place, code}) => body.includes(`this.${place.name}(`) && use.test(code))?.place;
+  const counter = findFieldReader(file, 'servers.length')?.name;
+  const decides = (name: string): boolean => (/\bif\b/.test(body)
+    ? name === counter && body.endsWith(`\nthis.${name}();\n}`) : body.includes(`this.${name}(`));
+  return lines.find(({place, code}) => decides(place.name) && use.test(code))?.place;
 }
 
 function findFirstUser(file: string, use: RegExp): FunctionPlace | undefined {

@@ -60,12 +60,17 @@ export class HeartbeatGaps {
     leader: ServerId, follower: ServerId, {fromMs, toMs}: {fromMs: number; toMs: number},
   ): never {
     const {heartbeatIntervalMs} = this.cluster.settings;
+    const rival = this.told.find(({from, atMs}) => from !== leader && atMs <= toMs);
+    const seen = rival === undefined ? `sent ${follower} nothing for ${toMs - fromMs}ms`
+      : `lost its leadership to ${rival.from}`;
     throw new LabFailure({
       kind: 'contract', rule: 'heartbeats-in-time',
-      claim: `${leader} sent ${follower} nothing for ${toMs - fromMs}ms — a leader sends each ` +
-        `follower something at least every ${heartbeatIntervalMs}ms.`,
-      facts: [
-        {who: leader, what: `sent ${follower} its last AppendEntries`, atMs: fromMs},
+      claim: `${leader} ${seen} — a leader sends each follower something at least every ` +
+        `${heartbeatIntervalMs}ms.`,
+      facts: rival ? [{who: rival.from, what: 'sent AppendEntries as leader', atMs: rival.atMs}] : [
+        this.times(leader, follower).includes(fromMs)
+          ? {who: leader, what: `sent ${follower} its last AppendEntries`, atMs: fromMs}
+          : {who: 'the test', what: 'began to listen', atMs: fromMs},
         {who: leader, what: `sent ${follower} nothing until`, atMs: toMs},
       ],
       why: NEVER_SILENT, functions: ['timing.leadershipBegan'],

@@ -9,8 +9,8 @@ import {expectAtExtremes} from '../../harness/scenario/extremes';
 import {crashLater, letLead, untilCaughtUp} from './c-workload';
 import type {ServerId} from '../../harness/raft/messages';
 import {
-  ANY_OUTCOME, CHANGED_NOTHING, EACH_ITS_OWN, FALSY_OUTCOME, IN_THE_SNAPSHOT, NEVER_FORGOTTEN,
-  NO_SESSION, OLDER_SERIAL, ONCE, ONE_LOG, READ_ANEW,
+  ANY_OUTCOME, CHANGED_NOTHING, EACH_ITS_OWN, EVERY_STORE, FALSY_OUTCOME, IN_THE_SNAPSHOT,
+  NEVER_FORGOTTEN, NO_SESSION, OLDER_SERIAL, ONCE, ONE_LOG, READ_ANEW,
 } from './c-because';
 import {expectOutcome} from './c-operations';
 import {append, compareAndSet, get, remove, set} from './c-operations';
@@ -165,9 +165,10 @@ lab('7c', 'service', () => {
       ...THREE, points: 0.15, name: 'left-by-the-last-leader',
     }, async scene => {
       const {cluster} = scene;
-      const ann = new PlayedClient(scene);
+      const [ann, bob] = [new PlayedClient(scene), new PlayedClient(scene, 'bob')];
       const first = await cluster.checkOneLeader();
       await cluster.runFor(100);
+      await bob.perform(first, {serial: 1, operation: set('y', 'b')});
 
       cluster.hold({to: first, type: 'AppendEntriesResults'});
       ann.ask(first, {serial: 1, operation: append('x', 'a')});
@@ -179,6 +180,8 @@ lab('7c', 'service', () => {
       await ann.waitFor(1);
 
       await ann.expect(second, {serial: 2, operation: get('x')}, {outcome: 'a', because: ONE_LOG});
+      await bob.expect(second, {serial: 2, operation: get('y')},
+        {outcome: 'b', because: EVERY_STORE});
     });
 
     scenario('the same serial number from another client is another operation', {

@@ -25,6 +25,12 @@ export const ONE_LOG: Because = {
     'may be in the log and not applied yet. It knows when it applies the second one.',
 };
 
+export const EVERY_STORE: Because = {
+  source: '§2', functions: ['kv-server.apply'],
+  text: 'Every server applies every write to its store, even if no request waits for it there. ' +
+    'A follower may be the next leader.',
+};
+
 export const FALSY_OUTCOME: Because = {
   source: '§8', functions: ['kv-store.apply', 'kv-store.outcomeOf'],
   text: 'null, false and 0 are outcomes like any other. If the store takes one for "no outcome ' +

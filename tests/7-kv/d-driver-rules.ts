@@ -193,8 +193,8 @@ export const BOOT_NOT_SYNCED: Omit<Origin, 'text'> = {
 
 export const SYNC_TOO_OLD: Omit<Origin, 'text'> = {
   hint: 'A sync saves only the records that were appended before it began. Does your loop await ' +
-    'the sync before it takes the next input? If it goes on by design, does it keep the later ' +
-    'messages and answers for the next sync?',
+    'the sync before it takes the next input, and each async helper on the way? If it goes on by ' +
+    'design, does it keep the later messages and answers for the next sync?',
   functions: ['driver.@step', 'driver.@sync'],
 };
 
@@ -307,9 +307,9 @@ export const MISSED_ALARM = {
   },
   notRenewed: {functions: ['driver.@setTimeout']},
   replaced: {
-    hint: 'If simpler tests of the timer fail too, fix those first. Here a timer input for the ' +
-      'former alarm may have been waiting. When your code skips it, does the loop go on, and can ' +
-      'the next input wake the driver again? Do the new alarm and its timeout stay in place?',
+    hint: 'A timer input for the former alarm may have been waiting. When your code skips it, ' +
+      'does the loop go on, and can the next input wake the driver again? Do the new alarm and ' +
+      'its timeout stay in place? If simpler tests of the timer fail too, fix those first.',
     functions: ['driver.@step', 'driver.@setTimeout'],
   },
   otherClock: {hint: 'Is the delay the difference to parts.now(), and not to Date.now()?'},

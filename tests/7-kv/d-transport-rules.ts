@@ -329,8 +329,8 @@ export const UNDELIVERED = {
   notOpened: {
     hint: 'Which condition keeps the first message for a server from opening a connection? No ' +
       'pause of reconnectMs comes before the first attempt. Which time of the last attempt ' +
-      'does a new server start with? Neither the present time nor 0 can mean "never tried", ' +
-      'because performance.now() starts near 0.',
+      'does a new server start with? The present time cannot mean "never tried". Nor can 0, if ' +
+      'your clock is performance.now(), which starts near 0.',
     functions: ['transport.@reconnectMs', 'transport.send'],
   },
   whileOpening: {
@@ -367,10 +367,9 @@ export const UNDELIVERED = {
     functions: ['transport.@deliver', 'transport.@onBytes'],
   },
   refused: {
-    hint: 'When does your code close a connection that it has accepted? Does it wait for the ' +
-      'first whole frame, and find the name in its message? Does your check of that name accept ' +
-      'every other server? Does each connection have its own sender and its own FrameDecoder, ' +
-      'which last from one piece of bytes to the next?',
+    hint: 'Why did the introduction look wrong? Does each connection have its own FrameDecoder ' +
+      'and its own sender, which last from one piece of bytes to the next? Does your code wait ' +
+      'for the first whole frame, find the name in its message, and accept every other server?',
     functions: ['transport.@onBytes', 'transport.@deliver'],
   },
   refusedAgain: {

@@ -123,7 +123,7 @@ function installSnapshot(message: Fields, from: string): string {
 function installSnapshotResults(message: Fields): string {
   const {type, term, lastIncludedIndex, ...rest} = message;
   const said = lastIncludedIndex === 0
-    ? 'refused' : `lastIncludedIndex=${shortValue(lastIncludedIndex)}`;
+    ? 'refused (lastIncludedIndex=0)' : `lastIncludedIndex=${shortValue(lastIncludedIndex)}`;
   return `InstallSnapshot results: ${
     [said, `term=${shortValue(term)}`, ...others(rest)].join(', ')}`;
 }

@@ -93,7 +93,7 @@ describe('the description of a step', () => {
     {message: {type: 'InstallSnapshotResults', term: 4, lastIncludedIndex: 10},
       text: 'InstallSnapshot results: lastIncludedIndex=10, term=4'},
     {message: {type: 'InstallSnapshotResults', term: 5, lastIncludedIndex: 0},
-      text: 'InstallSnapshot results: refused, term=5'},
+      text: 'InstallSnapshot results: refused (lastIncludedIndex=0), term=5'},
     {message: {type: 'Ping', n: 1}, text: '{"type":"Ping","n":1}'},
     {message: {type: '__proto__'}, text: '{"type":"__proto__"}'},
     {message: ['no', 'object'], text: '["no","object"]'},

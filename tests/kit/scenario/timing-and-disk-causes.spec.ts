@@ -191,6 +191,14 @@ const ROWS: readonly Row[] = [
   ['a lone server skips entries', 'crowd', 'kv-server',
     [['const outcome = command === null', 'const outcome = !this.waiters.has(index)']],
     /also after a restart/],
+  ['a follower skips entries', 'left-by-the-last-leader', 'kv-server',
+    [['const outcome = command === null', 'const outcome = !this.waiters.has(index)']],
+    /missed the write at index 2.*\n.*\nCode apply/],
+  ['an unsaved entry has the command null', 'restored-14', 'persistence',
+    [['if (log !== undefined) this.disk.append', 'else if (log !== undefined) this.disk.append']],
+    /No record that answer wrote then has it.*\n.*\nCode answer$/m],
+  ['a silent leader is replaced', 'never-gives-up', 'timing', [['= setInterval(', '= setTimeout(']],
+    /^S\d lost its leadership to S\d/],
 ];
 
 function textOf({claim, facts = [], origin, hint, places = []}: FailureParts): string {

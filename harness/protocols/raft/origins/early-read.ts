@@ -11,8 +11,9 @@ import {Exchanges} from './exchanges';
 import type {Passage} from './exchanges';
 import type {StuckCluster} from './missing-link';
 import {
-  ALLOWING, COUNTING, OF_ALLOWED_READS, isAnswerTo, isRequestOf, noOwnEntry, roundOf,
+  ALLOWING, BEGINNING, COUNTING, OF_ALLOWED_READS, isAnswerTo, isRequestOf, noOwnEntry, roundOf,
 } from './missing-round';
+import {turnsOf} from './turns';
 
 /** Undefined unless the latest leader has allowed a stale read, and has no entry of its term. */
 export function missingOwnEntry(
@@ -75,12 +76,14 @@ export function earlierRound({rule}: FailureParts, steps: readonly Step[]): Orig
       functions: ['reads.roundAnswered', 'reads.read'], steps: [begun.sequence],
     };
   }
-  return {
+  const origin = {
     text,
     hint: 'Only a round that begins after a read can confirm it. Which round does read make it ' +
       'wait for? Does your code compare each answer with that round?',
     functions: ['reads.read', COUNTING, 'reads.roundAnswered'], steps: [begun.sequence],
   };
+  const hasBegunNext = sent.some(one => isRequestOf(read.box, one) && roundOf(one) > round);
+  return hasBegunNext ? blamingOldAnswers(origin) : origin;
 }
 
 /** Undefined unless a leader has allowed a read in the input in which it arrived. */
@@ -134,7 +137,7 @@ export function answersOfFormerTerm(
     text: `In term ${termOf(last)}, ${last.from} answered round ${roundOf(last)} of ${read.box}, ` +
       'which got no majority. The old and the new answers together would be one.',
     hint: 'Do answers from an earlier term still count? Forget them when a round begins.',
-    functions: ['reads.@sendHeartbeat', 'reads.leadershipEnded', COUNTING], steps: [last.sequence],
+    functions: [BEGINNING, 'reads.leadershipEnded', COUNTING], steps: [last.sequence],
   };
 }
 
@@ -142,7 +145,7 @@ function unansweredRound(begun: Passage, steps: readonly Step[]): Origin {
   const old = roundOf(new Exchanges(steps).arrived.findLast(one => isAnswerTo(begun.from, one)));
   const text = `${begun.from} began round ${roundOf(begun)}, and allowed the read at once.`;
   const waits = 'Does the read wait for the round that began after it arrived';
-  return old === 0 ? {
+  const origin = old === 0 ? {
     text: `${text} No follower had answered any round.`,
     hint: `${waits}? Must all conditions of step 5 hold, or is one enough for your code? Which ` +
       'servers does it count?',
@@ -151,7 +154,26 @@ function unansweredRound(begun: Passage, steps: readonly Step[]): Origin {
     text: `${text} Its last answer was to round ${old}.`,
     hint: `${waits}, and does currentRound return that same number? Does your code count ` +
       'answers to earlier rounds? If it notes only who has answered, a new round must empty that.',
-    functions: ['reads.read', COUNTING, 'reads.@sendHeartbeat', 'reads.currentRound', ALLOWING],
+    functions: ['reads.read', COUNTING, BEGINNING, 'reads.currentRound', ALLOWING],
+  };
+  return hasWaitedForRound(begun.from, steps) ? blamingOldAnswers(origin) : origin;
+}
+
+/** Whether an answer to a round has ever released a read, and no applied entry did that. */
+function hasWaitedForRound(leader: string, steps: readonly Step[]): boolean {
+  return turnsOf(steps).some(({box, input, effects}) => box === leader &&
+    input.kind === 'receive' && input.message.includes('"round":') &&
+    effects.some(({kind}) => kind === 'result') && effects.every(({kind}) => kind !== 'apply'));
+}
+
+/** Only code that collects answers in a set can forget to empty it. Other code keeps the advice. */
+function blamingOldAnswers(origin: Origin & {readonly hint: string}): Origin {
+  const {hint, functions} = origin;
+  return {
+    ...origin, functions: [BEGINNING, COUNTING, ...functions],
+    hint: 'Do the answers to one round still count for the next? If your code notes only who ' +
+      'has answered, a new round must empty that. Which round does read make the read wait for?',
+    unlessCalled: {module: 'reads', method: 'add', hint, functions},
   };
 }
 

@@ -24,6 +24,7 @@ const LIMITS_ON_REQUESTS: ReadonlySet<RuleId | undefined> = new Set<RuleId>([
 
 interface RequestTimer {
   readonly setAtMs: number;
+  readonly delayMs: number;
   /** The time on the client's own clock. */
   readonly dueAtMs: number;
   answeredAtMs?: number;
@@ -43,6 +44,7 @@ export function leftoverTimer(
   const hasThrownInTimer = rule === 'survives-every-input' && last?.input.kind === 'timer';
   if (!isOfClient && !hasThrownInTimer) return undefined;
   const timersByClient = new Map<string, readonly RequestTimer[]>();
+  const timeoutsByClient = new Map<string, number>();
   for (const turn of turnsOf(steps).filter(({box}) => isOfClient || box === last?.box)) {
     const {box, input, effects, atMs} = turn;
     const timers = timersByClient.get(box) ?? [];
@@ -55,11 +57,16 @@ export function leftoverTimer(
         text: `${box} set a timer with its request at t=${rung.setAtMs}ms. The results arrived ` +
           `at t=${rung.answeredAtMs}ms with ${results}, but the timer kept running, and rang at ` +
           `t=${atMs}ms.`,
-        hint: `When receive gets ${results}, does it stop the timer of the request on every path?`,
-        functions: ['kv-client.receive'],
+        hint: `When receive gets ${results}, does it stop the timer of the request on every ` +
+          'path? If it only wakes a loop, the code that set the timer must stop it.',
+        functions: ['kv-client.receive', CLIENT_TIMEOUT],
       };
     }
-    timersByClient.set(box, timersAfter(turn, timers));
+    const after = timersAfter(turn, timers);
+    const [first] = after;
+    if (first !== undefined && !timeoutsByClient.has(box)) timeoutsByClient.set(box, first.delayMs);
+    // An alarm that is due sooner than the first timeout may belong to an older, hidden timer.
+    timersByClient.set(box, after.filter(({delayMs}) => delayMs >= timeoutsByClient.get(box)!));
   }
   return undefined;
 }
@@ -129,8 +136,9 @@ function timersAfter(
     }
     timer.isObsolete ||= hasMovedOn && timer.answeredAtMs !== undefined;
   }
-  const isSet = hasAsked && Number.isFinite(alarmAtMs) && alarmAtMs >= input.nowMs + TIMEOUT_MS_MIN;
-  return isSet ? [...timers, {setAtMs: atMs, dueAtMs: alarmAtMs, isObsolete: false}] : timers;
+  const delayMs = alarmAtMs - input.nowMs;
+  return hasAsked && Number.isFinite(delayMs) && delayMs >= TIMEOUT_MS_MIN
+    ? [...timers, {setAtMs: atMs, delayMs, dueAtMs: alarmAtMs, isObsolete: false}] : timers;
 }
 
 function isRequest(effect: Effect): boolean {

@@ -27,6 +27,8 @@ export const ENCODED = /[\w+/=]{24}/;
 
 const READ_HINT = 'Does restore read the fields of that record that answer wrote? Does it go ' +
   'from the oldest record to the newest? Does a later record overwrite what it has read?';
+const ENTRY_HINT = `${READ_HINT} If you use log.appendEntries, does it return true? It needs the ` +
+  'index and the term of the entry before the new ones.';
 const NO_VOTE_HINT = 'A record without a vote replaces the vote of an earlier term. Does restore ' +
   'set votedFor from every record that has a term, even if the vote is null?';
 const REPLACING_HINT = 'That record replaces older entries. Does restore drop them, from the ' +
@@ -69,9 +71,11 @@ export function lostInRestart(
   const last = turns.slice(0, turns.indexOf(boot)).findLast(({box}) => box === view.id);
   if (lost !== undefined) {
     const named = claimedEntry(parts, {lost, owed, boot}) ?? lost;
+    // The claim's entry may have a command such as null, which any record seems to hold.
+    const unsaved = (one: Lost): Origin | undefined =>
+      notSaved(one, {owed, isCutShort: one.turn === last && endsOnDisk(last)});
     return voteWithoutTerm(last, boot, view) ?? movedEntry(lost, owed, boot) ??
-      notRead(named, boot) ??
-      notSaved(named, {owed, isCutShort: named.turn === last && endsOnDisk(last)});
+      notRead(named, boot) ?? unsaved(named) ?? unsaved(lost);
   }
   return boots.slice(0, -1).filter(({box}) => box === view.id)
     .map(earlier => lostEarlier(earlier, turns)).find(origin => origin !== undefined);
@@ -257,7 +261,7 @@ function describeEntry(stored: Stored): Lost {
   const unescaped = (text: string): string => text.replaceAll('\\', '');
   return {
     name: `entry ${index}/${entry.term}`, turn, change: 'log', stored,
-    readHint: isReplacing ? REPLACING_HINT : READ_HINT,
+    readHint: isReplacing ? REPLACING_HINT : ENTRY_HINT,
     isIn: record => record.includes(JSON.stringify(entry)),
     mayBeIn: record => unescaped(record).includes(unescaped(JSON.stringify(entry.command))),
   };

@@ -24,7 +24,7 @@ export const ALLOWING = 'reads.@lastApplied';
 /** The function that looks for a majority needs the size of the cluster. */
 export const COUNTING = 'reads.@servers.length';
 /** The function that begins a round usually sends its heartbeats. */
-const BEGINNING = 'reads.@sendHeartbeat';
+export const BEGINNING = 'reads.@sendHeartbeat';
 /** A helper of roundAnswered may be the function that ends a round. */
 const SETTLING = 'reads.~roundAnswered.round';
 
@@ -194,7 +194,8 @@ function roundNotBegun(
         `round? Is the read stored by then? Does your code treat round ${before} as still under ` +
         'way? Does currentRound return the new one?'
       : 'This read arrived while another one was waiting. Who begins the next round when the ' +
-        'current one is confirmed? Only roundAnswered and its helpers see that moment.',
+        'current one is confirmed? Only roundAnswered and its helpers see that moment. If they ' +
+        'do it for waiting reads, is this read still stored by then?',
     functions: read.isAlone ? ['reads.read', BEGINNING, 'reads.currentRound', COUNTING]
       : [SETTLING, 'reads.roundAnswered'],
   };
@@ -283,7 +284,7 @@ function overlookedAnswers(
     };
   }
   return withLeader(answers) < size ? {
-    hint: `${MAJORITY_ONLY} If they also fail when all answer, fix that first. ${STORED}`,
+    hint: `${MAJORITY_ONLY} ${STORED}`,
     functions: [COUNTING, ALLOWING, ...functions],
   } : {
     hint: 'Nothing else was missing then. Is the read still stored, with the right round and ' +
