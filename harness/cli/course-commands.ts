@@ -31,6 +31,7 @@ export function addCourseCommands(program: Command): void {
     .argument('<token>', 'a token such as 5-random-five-s7-v0.2.0, or a .story file')
     .option('--subject <subject>', SUBJECT)
     .option('--program <command>', PROGRAM)
+    .option('--values <function>', 'print each call of this function with its values instead')
     .option('--plain', 'no colours, ASCII only')
     .action(lazily(() => require('./replay') as typeof import('./replay'), 'replayCommand'));
   program.command('explore')

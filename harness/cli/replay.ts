@@ -27,14 +27,19 @@ import {digestOf, writtenDigest} from '../runner/subject-digest';
 import {isStoryFile, storyIn} from '../runner/story-file';
 import {hostFor} from '../runner/lab-run';
 import {withProgramFor} from './options';
+import {allCallLines, functionNamed} from './replay-values';
 import {tokenIn} from '../runner/token-file';
 import {scenarioNamed, sparedBy} from '../runner/token-run';
 import {WrongUse} from '../system/wrong-use';
 
-export async function replayCommand(
-  text: string,
-  options: {readonly subject?: string; readonly program?: string; readonly plain?: boolean},
-): Promise<void> {
+interface ReplayOptions {
+  readonly subject?: string;
+  readonly program?: string;
+  readonly values?: string;
+  readonly plain?: boolean;
+}
+
+export async function replayCommand(text: string, options: ReplayOptions): Promise<void> {
   const story = isStoryFile(text) ? storyIn(text) : undefined;
   const token = story === undefined ? tokenIn(text) : tokenOf(story);
   if (token === undefined) {
@@ -48,18 +53,21 @@ export async function replayCommand(
     : storyDefinition(story, token.name);
   const look = chooseLook(
     {plain: options.plain === true, terminal: process.stdout.isTTY}, process.env);
-  const print = (...lines: readonly string[]): void => {
-    process.stdout.write(lines.map(line => `${line}\n`).join(''));
-  };
+  const watched = options.values === undefined ? undefined
+    : functionNamed(options.values, definition, subject);
   print(`Subject: ${options.program ?? subject.name}`,
     ...newsAbout(token, text, digestOf(subject, lab.number)));
 
-  const host = await hostFor(subject, Watchdog.start());
+  const watchdog = Watchdog.start();
+  const host = await hostFor(subject, watchdog);
   const {outcome, trace} = await runSeed(definition, {
     subject, host, seed: token.seed, wholeTrace: true, ...sparedBy(token, definition),
   });
   // Tests of the student's own tests happen in no world: there are no steps to show.
-  print('', ...trace.steps.length === 0 ? [] : [...renderTrace(trace, look), '']);
+  const steps = watched === undefined ? trace.steps.length === 0 ? [] : renderTrace(trace, look)
+    : await allCallLines(watched, definition,
+      {subject, seed: token.seed, watchdog, look, ...sparedBy(token, definition)});
+  print('', ...steps.length === 0 ? [] : [steps.join('\n'), '']);
   const passedOver = story === undefined ? [] : passedOverLines(story.acts, trace);
   if (passedOver.length > 0) print(...passedOver.map(line => tidy(line, look)), '');
   if (outcome.verdict === 'passed') {
@@ -78,6 +86,10 @@ export async function replayCommand(
   }
   await host.close();
   await leave(outcome.verdict === 'passed' ? 0 : 1);
+}
+
+function print(...lines: readonly string[]): void {
+  process.stdout.write(lines.map(line => `${line}\n`).join(''));
 }
 
 /** @throws WrongUse if it names a scenario that is not there. */

@@ -44,6 +44,7 @@ export class InProcessHost implements WatchedHost {
     readonly reach?: Reach;
     readonly loops?: LoopGuards | undefined;
     readonly skipsStacks?: boolean;
+    readonly beforeInput?: (item: BoxInput) => void;
   } = {}) {
     this.loader = new ModuleLoader(options.reach, options.loops);
     rejections.open();
@@ -86,6 +87,7 @@ export class InProcessHost implements WatchedHost {
   }
 
   private runNow(item: BoxInput): readonly Effect[] {
+    this.options.beforeInput?.(item);
     const runner = this.runnerOf(item);
     do this.drainNow(runner, item);
     while (runner.ringsAgain(item.input));
@@ -124,6 +126,7 @@ export class InProcessHost implements WatchedHost {
   private async stepByHops(batch: readonly BoxInput[]): Promise<BatchEffects> {
     const effects: (readonly Effect[])[] = [];
     for (const item of batch) {
+      this.options.beforeInput?.(item);
       const runner = this.runnerOf(item);
       do await this.drainByHops(runner, item);
       while (runner.ringsAgain(item.input));

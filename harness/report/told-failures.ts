@@ -5,9 +5,10 @@
  * mistake is mended, and many failures go with it. Tests that are no scenarios are told in full.
  * Read next: failures-alike.ts, render-failure.ts.
  */
-import type {FixFirst} from '../scenario/fix-first';
+import type {FixFirst, FunctionToFix} from '../scenario/fix-first';
 import {headingOf} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
+import {replayCommandFor} from '../scenario/token';
 import {counted, cut} from '../world/text-layout';
 import {
   alikeLines, groupFailures, lineOfFailure, LINE_WIDTH, numberOf, numbersOf,
@@ -19,11 +20,13 @@ import {paintFor, tidy} from './look';
 import {renderError} from './plain-test';
 import {renderFailure} from './render-failure';
 import type {FailureOptions} from './render-failure';
+import {callLines} from './value-lines';
 
 const IN_FULL = 3;
 /** Lines of one failure, if the whole run is to fit a page or two. Fewer if a story follows. */
 const BRIEF_LINES = 30;
 const BESIDE_STORY_LINES = 24;
+const CALL_ROWS_MAX = 10;
 
 type Group = readonly [NumberedFailure, ...NumberedFailure[]];
 
@@ -82,6 +85,22 @@ export function toldFailures(
       }).map(line => line && `     ${line}`),
     ]),
     linesOfOthers(inLines, options),
+    ...fixFirst?.kind === 'function' ? [valuesBlock(fixFirst, failures, options)] : [],
+  ];
+}
+
+function valuesBlock(
+  {values}: FunctionToFix, failures: readonly NumberedFailure[], look: Look,
+): readonly string[] {
+  const told = failures.find(({result}) =>
+    result?.lab === values?.test.lab && result?.name === values?.test.name);
+  const failure = told?.result?.shown.failure;
+  if (values === undefined || told === undefined || failure === undefined) return [];
+  const replay = replayCommandFor(failure.token, failure.subject);
+  return [
+    paintFor(look).bold(`Values in failure ${told.number}):`),
+    ...callLines(values, look, {rowsMax: CALL_ROWS_MAX, line: values.line}),
+    tidy(`  All calls: ${replay} --values ${values.fullName}`, look),
   ];
 }
 
@@ -94,11 +113,12 @@ function linesOfOthers(groups: readonly Group[], look: Look): readonly string[] 
   const [first] = groups;
   if (first === undefined) return [];
   const {result} = first[0];
-  const form = groups.length > 1 ? ', in a line each' : '';
+  const count = groups.flat().length;
+  const form = count > 1 && count === groups.length ? ', in a line each' : '';
   return [
-    `  ${counted(groups.length, 'other failure')}${form}:`,
+    `  ${counted(count, 'other failure')}${form}:`,
     ...groups.map(([told, ...alike]) => {
-      const more = alike.length === 0 ? '' : ` (and ${numbersOf(alike.map(numberOf))})`;
+      const more = alike.length === 0 ? '' : `  Also: ${numbersOf(alike.map(numberOf))}`;
       const line = tidy(lineOfFailure(told), look);
       return `    ${cut(line, LINE_WIDTH - more.length, look.plain ? '...' : '…')}${more}`;
     }),

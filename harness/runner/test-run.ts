@@ -159,7 +159,8 @@ async function fixFirstOf(
     results.map(({definition, result}) => judgedAs(definition, result.shown)),
     results.map(({result}) => result.shown));
   try {
-    return await findFixFirst(judged, subject, {...search, host, plainHost, budget, notesFolder});
+    return await findFixFirst(
+      judged, subject, {...search, host, plainHost, budget, notesFolder, recordsValues: true});
   } finally {
     await host.close();
   }

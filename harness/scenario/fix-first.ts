@@ -33,6 +33,8 @@ import {afterTrialEdits} from './repair/after-trial-edits';
 import {RerunBudget} from './rerun-budget';
 import {modulesOf} from './subject';
 import type {Subject} from './subject';
+import {suspectValues} from './values/suspect-values';
+import type {SuspectValues} from './values/suspect-values';
 
 /** A scenario that has been run, with the seed that was shown. */
 export interface Judged {
@@ -68,6 +70,7 @@ export interface FunctionToFix {
    * lab the budget may end before all failures are repeated.
    */
   readonly isRunByMost?: boolean;
+  readonly values?: SuspectValues;
 }
 
 export type FixFirst = FunctionToFix | ({readonly kind: 'earlier lab'} & NamedLab);
@@ -83,6 +86,8 @@ export interface FixFirstSearch {
   readonly isSelection?: boolean;
   /** The place for notes on earlier labs that have passed. Grading keeps none. */
   readonly notesFolder?: string;
+  /** Asks for the suspects' values. Their code then runs in this process. */
+  readonly recordsValues?: boolean;
   readonly typeErrors?: readonly TypeErrorPlace[];
 }
 
@@ -175,8 +180,8 @@ class Inquiry {
 
   async functionToFix(): Promise<FunctionToFix | undefined> {
     if (this.search.isSelection === true) await this.addUnselected();
-    const {suspects, isUnsure, remark} = await this.withRepair(await this.suspicion());
-    const [suspect, ...others] = suspects;
+    const found = await this.withRepair(await this.suspicion());
+    const {suspects: [suspect, ...others], isUnsure, remark} = found;
     if (suspect === undefined) return undefined;
     const {failures, runByFailure, functionsBehind} = this;
     const wentThrough = (one: Judged): boolean => {
@@ -191,7 +196,16 @@ class Inquiry {
       ...others.length === 0 ? {} : {otherPlaces: others.map(functionPlace)},
       ...remark === undefined ? {} : {remark}, ...isUnsure === true ? {isUnsure} : {},
       ...functionsBehind === undefined || this.hasSkippedFailure ? {isRunByMost: true} : {},
+      ...await this.valuesIn(found),
     };
+  }
+
+  /** Labs 3 to 5 keep all their state in Figure 2's fields, which each failure shows already. */
+  private async valuesIn(found: Suspicion): Promise<Pick<FunctionToFix, 'values'>> {
+    const {subject, failures, search: {recordsValues, watchdog}} = this;
+    if (recordsValues !== true || this.functionsBehind !== undefined) return {};
+    const values = await suspectValues(found, failures[0]!, {subject, watchdog});
+    return values === undefined ? {} : {values};
   }
 
   private callersOf(helper: SourceFunction): readonly SourceFunction[] {

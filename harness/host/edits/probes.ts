@@ -161,7 +161,7 @@ function fieldNames(value: unknown): readonly string[] {
 }
 
 /** Whether a call can be put around a node without changing what the code does. */
-function isValue(node: AnyNode, file: ParsedFile): boolean {
+export function isValue(node: AnyNode, file: ParsedFile): boolean {
   if (!PROBED.test(node.type) || mainName(node) === 'undefined' || isInChain(node)) return false;
   if (isConstructed(node, file)) return false;
   const parent = file.parentOf(node);

@@ -7,6 +7,7 @@
  * how often the name is right.
  * Read next: clues.ts.
  */
+import type {Edit} from '../../host/edits/function-edits';
 import type {Slip} from '../../host/reach';
 import {ClueFinder, WEIGHTS} from './clues';
 import type {Clues} from './clues';
@@ -23,6 +24,8 @@ export interface Suspicion {
   readonly isUnsure?: boolean;
   /** A sentence about the first one, if its code shows something odd. */
   readonly remark?: string | undefined;
+  /** The trial edit whose line the remark names. It is never shown. */
+  readonly edit?: Edit;
   /** True if the remark is stronger evidence than a trial edit would be. */
   readonly isExplained?: boolean;
 }

@@ -68,13 +68,14 @@ export function conclusion(
   // In doubt, only an exchange that fixes several failures is reliable enough for a line.
   const hasLine = !isUnsure && !worksElsewhere ||
     bestRepair?.edit.kind === 'exchange' && evidence.failing.length > 1;
-  const remark = bestRepair !== undefined && hasLine && !mayCompensate
-    ? repairText(bestRepair, repairs) : revised.remark ?? settingText(evidence);
+  const located = hasLine && !mayCompensate ? bestRepair : undefined;
+  const remark = located ? repairText(located, repairs) : revised.remark ?? settingText(evidence);
   const isSymptom = bestRepair === undefined && revised.remark !== undefined;
   const told = withLooseEnd({...revised, isUnsure, remark}, parsed(best.file), {isSymptom});
   const result = {
     suspects: listed(best), isUnsure: !isConfirmed && told.isUnsure === true,
     remark: told.remark ?? (best.name === 'constructor' ? INITIALIZERS_TEXT : undefined),
+    ...located && {edit: located.edit},
   };
   return repairs.length === 0 && found.isUnsure === false ? byCluesAlone(result, evidence) : result;
 }

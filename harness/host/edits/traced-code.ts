@@ -1,0 +1,224 @@
+/**
+ * Rewrites a student's file so that each statement reports the values that it uses.
+ *
+ * Promises: no expression is evaluated twice or in another order.
+ * Read next: value-recorder.ts, which the rewritten code calls.
+ */
+import type {AnyNode, Function as FunctionNode} from 'acorn';
+import {
+  childNodes, isFunction, isOwnMember, mainName, nodesIn, variablesIn,
+} from '../function-facts';
+import {MARKS} from '../reach';
+import {nameOfTop} from '../watched-code';
+import type {TextEdit} from '../watched-code';
+import type {EditedFile, ParsedFile} from './parsed-file';
+import {isValue} from './probes';
+
+export interface TracedStatement {
+  /** The method or top-level function around it, with that one's line. */
+  readonly inside: {readonly name: string; readonly line: number};
+  readonly line: number;
+  readonly lastLine: number;
+  /** An 'entry' is the head of its function. */
+  readonly role: 'entry' | 'condition' | 'other';
+  /** The result of a plain call matters only if there is one, and `a = 0` needs none. */
+  readonly showsResult: 'always' | 'if any' | 'never';
+  /** A field is known by its name alone: 'this.round', or 'sentAt' for that of any record. */
+  readonly readFields: readonly string[];
+  readonly changedFields: readonly string[];
+}
+
+export interface TracedValue {
+  readonly statement: number;
+  readonly label: string;
+  /** A method is called on a 'receiver' or a 'target', and changes the latter. */
+  readonly role: 'used' | 'receiver' | 'target';
+}
+
+const CHANGING_METHOD = /^(?:set|add|push|unshift|delete|clear|shift|pop|splice|sort|reverse)$/;
+/** Their callbacks run once for each element, and their result says enough. */
+const LIST_METHOD = /^(?:filter|some|every|find\w*|map|flatMap|reduce|sort|toSorted)$/;
+const UNSHOWN_LABEL = /^(?:…|this|Math|JSON|performance|crypto)$/;
+
+export class TracedCode {
+  readonly statements: TracedStatement[] = [];
+  readonly values: TracedValue[] = [];
+  private readonly inserts: TextEdit[] = [];
+
+  constructor(private readonly file: ParsedFile) {
+    this.visit(file.nodes[0]!);
+  }
+
+  get tracedFile(): EditedFile {
+    return this.file.edited(this.inserts);
+  }
+
+  private visit(node: AnyNode): void {
+    const parent = this.file.parentOf(node);
+    if (isFunction(node) && LIST_METHOD.test(calledMethod(parent))) return;
+    // Code that the compiler has added has no line.
+    if (this.file.lineOf(node) !== undefined && this.file.pathTo(node).some(isFunction)) {
+      this.trace(node);
+    }
+    for (const child of childNodes(node)) this.visit(child);
+  }
+
+  private trace(node: AnyNode): void {
+    const {file} = this;
+    const head = headOf(node);
+    if (head != null && !isFunction(head)) {
+      const statement = this.addStatement(node, head);
+      this.wrap(head, ` ${MARKS}.end(${MARKS}.begin(${statement}),(`, '))');
+      const pause = ownNodes(head).filter(({type}) => /^(?:Await|Yield)/.test(type));
+      this.traceValues(head, {statement, head, until: Math.min(...pause.map(({end}) => end))});
+    } else if (/^(?:Return|Break|Continue)Statement$/.test(node.type)) {
+      this.wrap(node, `{${MARKS}.end(${MARKS}.begin(${this.addStatement(node)}));`, '}');
+    } else if (isFunction(node) && [node, file.parentOf(node)].includes(file.topOf(node))) {
+      this.traceEntry(node);
+    }
+  }
+
+  private traceEntry(node: AnyNode & FunctionNode): void {
+    if (node.body.type !== 'BlockStatement') return;
+    const statement = this.addStatement(node);
+    const seen = node.params.flatMap(variablesIn).map(mainName).map(label =>
+      `${MARKS}.see(${this.values.push({statement, label, role: 'used'}) - 1},${label}),`);
+    const text = `${MARKS}.end(${MARKS}.begin(${statement}),(${seen.join('')}void 0));`;
+    this.inserts.push({at: node.body.start + 1, text, order: this.inserts.length});
+  }
+
+  /** @param until the end of the first `await`. Other calls may run before what follows it. */
+  private traceValues(
+    node: AnyNode,
+    where: {readonly statement: number; readonly head: AnyNode; readonly until: number},
+  ): void {
+    if (isFunction(node) || node.type === 'ClassBody') return;
+    const role = node === where.head || node.end > where.until ? undefined : this.roleOf(node);
+    if (role !== undefined) {
+      const number = this.values.push({statement: where.statement, role, label: labelOf(node)}) - 1;
+      this.wrap(node, `${this.file.keyBefore(node)} ${MARKS}.see(${number},(`, '))');
+    }
+    const isShort = node.type === 'Property' && node.shorthand;
+    for (const child of isShort ? [node.value] : childNodes(node)) this.traceValues(child, where);
+  }
+
+  /** Only the whole of `a.b.c` is worth showing, but `a.get(b)` shows the map too. */
+  private roleOf(node: AnyNode): TracedValue['role'] | undefined {
+    if (!isValue(node, this.file) || UNSHOWN_LABEL.test(labelOf(node))) return undefined;
+    const parent = this.file.parentOf(node);
+    if (parent.type === 'UnaryExpression' && parent.operator === 'void') return undefined;
+    if (parent.type === 'AwaitExpression') return undefined;
+    if (parent.type !== 'MemberExpression' || parent.object !== node) return 'used';
+    const outer = this.file.parentOf(parent);
+    if (outer.type !== 'CallExpression' || outer.callee !== parent) return undefined;
+    return CHANGING_METHOD.test(calledMethod(outer)) ? 'target' : 'receiver';
+  }
+
+  private addStatement(node: AnyNode, head?: AnyNode): number {
+    const {file} = this;
+    const top = file.topOf(node);
+    const line = file.lineOf(head ?? node) ?? file.lineOf(node)!;
+    const hasBlock = head === undefined || nodesIn(head).some(one => one.type === 'BlockStatement');
+    const isEntry = isFunction(node) && [node, file.parentOf(node)].includes(top);
+    return this.statements.push({
+      inside: {name: nameOfTop(top), line: file.lineOf(top) ?? line},
+      line: node.type === 'DoWhileStatement' ? line : file.lineOf(node)!,
+      lastLine: hasBlock ? line : Math.max(line, file.lastLineOf(head) ?? line),
+      role: isEntry ? 'entry' : 'test' in node ? 'condition' : 'other',
+      showsResult: head === undefined ? 'never' : resultPolicy(node, head),
+      readFields: head === undefined ? [] : readFields(head),
+      changedFields: head === undefined ? [] : changedFields(head),
+    }) - 1;
+  }
+
+  private wrap({start, end}: AnyNode, before: string, after: string): void {
+    const order = this.inserts.length + 1;
+    this.inserts.push({at: start, text: before, order}, {at: end, text: after, order: -order});
+  }
+}
+
+/** Returns the expression that a statement evaluates before any statement inside it. */
+function headOf(node: AnyNode): AnyNode | null | undefined {
+  switch (node.type) {
+    case 'ExpressionStatement': return node.directive === undefined ? node.expression : undefined;
+    case 'VariableDeclarator': return node.init;
+    case 'ReturnStatement': case 'ThrowStatement': return node.argument;
+    case 'IfStatement': case 'WhileStatement': case 'DoWhileStatement': case 'ForStatement':
+      return node.test;
+    case 'ForOfStatement': case 'ForInStatement': return node.right;
+    case 'SwitchStatement': return node.discriminant;
+    case 'ArrowFunctionExpression': return node.expression ? node.body : undefined;
+    default: return undefined;
+  }
+}
+
+function resultPolicy(node: AnyNode, head: AnyNode): TracedStatement['showsResult'] {
+  const isAssignment = head.type === 'AssignmentExpression';
+  const value = isAssignment && head.operator === '=' ? head.right : head;
+  if (childNodes(value).length === 0 && value.type !== 'Identifier') return 'never';
+  if (node.type === 'VariableDeclarator' && node.id.type === 'ObjectPattern') return 'never';
+  // Beside `a++`, the old value would be read as the new one.
+  if (node.type === 'ExpressionStatement' && head.type === 'UpdateExpression') return 'never';
+  if (node.type === 'ReturnStatement' && head.type === 'CallExpression') return 'if any';
+  return isAssignment || !/^(?:Expression|Arrow)/.test(node.type) ? 'always' : 'if any';
+}
+
+function ownNodes(head: AnyNode): readonly AnyNode[] {
+  return nodesIn(head, inner => !isFunction(inner));
+}
+
+function readFields(head: AnyNode): readonly string[] {
+  const isPlainWrite = head.type === 'AssignmentExpression' && head.operator === '=';
+  return nodesIn(isPlainWrite ? head.right : head, ({type}) => type !== 'BlockStatement')
+    .flatMap(fieldName);
+}
+
+/** Storing a new record sets all its fields. */
+function changedFields(head: AnyNode): readonly string[] {
+  const parts = ownNodes(head);
+  const places = parts.flatMap(changedPlace);
+  const keys = places.length === 0 ? []
+    : parts.flatMap(one => (one.type === 'Property' ? [mainName(one.key)] : []));
+  return [...places.flatMap(fieldName), ...keys];
+}
+
+function fieldName(node: AnyNode): readonly string[] {
+  if (node.type !== 'MemberExpression') return [];
+  if (node.computed) return fieldName(node.object);
+  return [isOwnMember(node) ? `this.${mainName(node)}` : mainName(node)];
+}
+
+function calledMethod(node: AnyNode): string {
+  return node.type === 'CallExpression' && node.callee.type === 'MemberExpression'
+    ? mainName(node.callee) : '';
+}
+
+function changedPlace(node: AnyNode): readonly AnyNode[] {
+  if (node.type === 'AssignmentExpression') return [node.left];
+  if (node.type === 'UpdateExpression') return [node.argument];
+  if (node.type === 'UnaryExpression') return node.operator === 'delete' ? [node.argument] : [];
+  return node.type === 'CallExpression' && node.callee.type === 'MemberExpression' &&
+    CHANGING_METHOD.test(calledMethod(node)) ? [node.callee.object] : [];
+}
+
+/** The source stands beside a label, so its last two names are enough. */
+function labelOf(node: AnyNode): string {
+  switch (node.type) {
+    case 'Identifier': return node.name;
+    case 'ThisExpression': return 'this';
+    case 'ChainExpression': return labelOf(node.expression);
+    // The compiler writes a call of an imported function as `(0, module_1.f)()`.
+    case 'SequenceExpression': return labelOf(node.expressions.at(-1)!);
+    case 'CallExpression':
+      return `${labelOf(node.callee).split('.').at(-1)}(${node.arguments.length > 0 ? '…' : ''})`;
+    case 'MemberExpression': {
+      const owner = labelOf(node.object).replace(/^[\w.]*\./, '');
+      if (node.computed) {
+        const key = node.property.type === 'Literal' ? node.property.raw : labelOf(node.property);
+        return `${owner}[${key}]`;
+      }
+      return /^(?:exports|\w+_\d+)$/.test(owner) ? mainName(node) : `${owner}.${mainName(node)}`;
+    }
+    default: return '…';
+  }
+}
