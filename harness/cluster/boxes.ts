@@ -19,7 +19,7 @@ import type {MessagePattern, Typed} from './message-pattern';
 /** No test waits longer than this for messages to arrive. */
 const DELIVERY_LIMIT_MS = 60_000;
 
-export type Explanation = Pick<FailureParts, 'why' | 'hint' | 'functions'>;
+export type Explanation = Pick<FailureParts, 'why' | 'hint' | 'functions' | 'origin'>;
 
 interface Deadline {
   readonly withinMs: number;

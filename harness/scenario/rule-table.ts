@@ -289,8 +289,8 @@ export const RULE_TABLE = [
     ],
     progress: [
       'arrives-before-current', 'done-when-current', 'each-shard-has-a-group',
-      'late-movers-get-nothing', 'next-before-moves', 'numbers-go-up-by-one',
-      'right-group-is-asked', 'same-for-everybody', 'shard-is-served',
+      'late-movers-get-nothing', 'mover-makes-progress', 'next-before-moves',
+      'numbers-go-up-by-one', 'right-group-is-asked', 'same-for-everybody', 'shard-is-served',
     ],
     nothing: [
       'asks-now-and-then', 'few-moves', 'forgets-what-left', 'nobody-keeps-what-left',

@@ -103,7 +103,7 @@ lab('7c', 'service', () => {
       if (taken.count <= most) return;
       throw new LabFailure({
         kind: 'cost', rule: 'no-snapshot-each-time',
-        claim: `Too many snapshots: ${taken.count} of a disk that had hardly grown, at most ` +
+        claim: `Too many snapshots: ${taken.count} while the disk had hardly grown, at most ` +
           `${most} allowed for ${entries} entries.`,
         facts: [{who: 'S1', what: `took ${taken.count} such snapshots`, atMs: cluster.nowMs}],
         why: NOT_EACH_TIME,

@@ -14,6 +14,7 @@ import type {Call} from '../../world/calls';
 import type {Fact} from '../../world/lab-failure';
 import type {World} from '../../world/world';
 import type {AskedByHand} from './by-hand';
+import {CirclingMovers} from './circling-movers';
 import type {GroupServers} from './group-servers';
 import type {Ledger, LedgerShard} from './ledger';
 import {inWords} from './notation';
@@ -43,6 +44,7 @@ export class Shards extends Boxes<ShardsMessage> {
   private mayOwe = '';
   private readonly asked: AskedCount;
   private readonly waiting: WaitingClients;
+  private readonly circling: CirclingMovers;
   /** Commands of the test itself. */
   private commands = 0;
   private readonly wantedNumbers = new Map<Call, number>();
@@ -61,6 +63,8 @@ export class Shards extends Boxes<ShardsMessage> {
     this.clients = boxes.clients;
     this.asked = new AskedCount(world, 'Do');
     this.waiting = new WaitingClients(world);
+    this.circling = new CirclingMovers(world, boxes.movers, DONE_WITHIN_MS);
+    world.observe(this.circling);
   }
 
   /** The configuration that clients go by. */
@@ -103,6 +107,10 @@ export class Shards extends Boxes<ShardsMessage> {
       withinMs,
       what: isMover ? `configuration ${this.wantedNumbers.get(call)} from ${box}`
         : `answer to ${box}`,
+      explain: () => {
+        const origin = this.circling.originAt(box);
+        return origin === undefined ? {} : {origin};
+      },
     });
   }
 

@@ -106,6 +106,13 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
     caughtBy: ['any-crash'],
     says: /No configuration 3 from M2 within/,
   },
+  'M-never-finishes': {
+    mistake: 'moves all shards, and never makes the next configuration the current one',
+    harms: 'progress',
+    edits: [['await configurations.write({current: next, next: null}, version);', '']],
+    caughtBy: ['varied'],
+    says: /No new step of M\d within/,
+  },
   'M-believes-its-write': {
     mistake: 'is done when it has written, and does not look whether the register has taken it',
     harms: 'progress',

@@ -359,7 +359,7 @@ if (storedBytes === this.storedAtSnapshot) return false;
        'return storedBytes + this.snapshotSize > 0;'],
     ],
     caughtBy: ['large-state'],
-    says: /Too many snapshots: 41 of a disk that had hardly grown/,
+    says: /Too many snapshots: 41 while the disk had hardly grown/,
   },
   'c-K20-snapshot-too-late': {
     mistake: 'Takes a snapshot at ten times the limit.',
@@ -376,7 +376,7 @@ if (storedBytes === this.storedAtSnapshot) return false;
        'Math.max(snapshotBytes, 0 * this.snapshotSize)'],
     ],
     caughtBy: ['large-state'],
-    says: /Too many snapshots: 41 of a disk that had hardly grown/,
+    says: /Too many snapshots: 41 while the disk had hardly grown/,
   },
 
   // saveSnapshot
