@@ -43,6 +43,7 @@ export interface WatchedStatement {
 const ROLES = ['condition', 'operand', 'result'] as const;
 const SLIP_KINDS = [
   'unused', 'unread', 'unchanged', 'unfilled', 'empty', 'mixed', 'same', 'unawaited',
+  'uncalled', 'discarded', 'letters', 'assigned', 'unordered',
 ] as const;
 
 /** A value has two marks in a row. The first is set if it is truthy, the second if it is not. */

@@ -9,6 +9,7 @@
 import type {AnyNode, Function as FunctionNode} from 'acorn';
 import {isFunction, isOwnMember, mainName, nodesIn} from './function-facts';
 import {idleVariable} from './idle-variables';
+import {pitfallAt} from './pitfalls';
 import type {Slip} from './reach';
 
 export type FoundSlip = Omit<Slip, 'line'> & {readonly node: AnyNode};
@@ -32,6 +33,8 @@ const GIVEN_PARAMETERS: ReadonlyMap<string, readonly string[]> = new Map(Object.
 export function findSlip(top: AnyNode, functionsByName: Functions): FoundSlip | undefined {
   const nodes = nodesIn(top);
   const empty = nodes.find(isEmpty);
+  const pitfall = nodes.find(pitfallAt);
+  if (pitfall !== undefined) return {...pitfallAt(pitfall)!, node: pitfall};
   return mixedUnits(nodes, functionsByName) ?? selfComparison(nodes) ??
     idleVariable(top, [...functionsByName.values()]) ?? missingAwait(nodes, functionsByName) ??
     (empty && {kind: 'empty', names: [], node: empty});

@@ -26,7 +26,7 @@ const IN_FULL = 3;
 /** Lines of one failure, if the whole run is to fit a page or two. Fewer if a story follows. */
 const BRIEF_LINES = 30;
 const BESIDE_STORY_LINES = 24;
-const CALL_ROWS_MAX = 10;
+const CALL_ROWS_MAX = 16;
 
 type Group = readonly [NumberedFailure, ...NumberedFailure[]];
 
@@ -167,7 +167,10 @@ export function fixFirstLines(fixFirst: FixFirst | undefined, look: Look): reado
   }
   const {place, through, failures, remark, otherPlaces = [], isRunByMost = false} = fixFirst;
   const indented = (text: string, label = ''): string => tidy(label.padEnd(11) + text, look);
-  const remarks = remark === undefined ? [] : [indented(remark)];
+  const {field, statement: write} = fixFirst.values?.writer ?? {};
+  const doubt = write && `If that line is right, check ${field}. Line ${write.line} wrote it, ` +
+    `in ${write.inside.name}.`;
+  const remarks = [remark, doubt].flatMap(text => (text === undefined ? [] : indented(text)));
   if (fixFirst.isUnsure === true) {
     return [
       `${bold('Suspects:')}  ${tidy(place, look)}`, ...remarks,

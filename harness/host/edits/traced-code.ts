@@ -19,8 +19,12 @@ export interface TracedStatement {
   readonly inside: {readonly name: string; readonly line: number};
   readonly line: number;
   readonly lastLine: number;
-  /** An 'entry' is the head of its function. */
-  readonly role: 'entry' | 'condition' | 'other';
+  /** True if the lines in between are the body of a callback. */
+  readonly hasCallback: boolean;
+  /** `a++` returns the old number, and this gives the new one. */
+  readonly increment: number;
+  /** An 'entry' is the head of its function. A 'callback' is an arrow without a block. */
+  readonly role: 'entry' | 'callback' | 'condition' | 'other';
   /** The result of a plain call matters only if there is one, and `a = 0` needs none. */
   readonly showsResult: 'always' | 'if any' | 'never';
   /** A field is known by its name alone: 'this.round', or 'sentAt' for that of any record. */
@@ -38,7 +42,8 @@ export interface TracedValue {
 const CHANGING_METHOD = /^(?:set|add|push|unshift|delete|clear|shift|pop|splice|sort|reverse)$/;
 /** Their callbacks run once for each element, and their result says enough. */
 const LIST_METHOD = /^(?:filter|some|every|find\w*|map|flatMap|reduce|sort|toSorted)$/;
-const UNSHOWN_LABEL = /^(?:…|this|Math|JSON|performance|crypto)$/;
+const GIVEN_OWNER = /^(?:this|server|state)\./;
+const UNSHOWN_LABEL = /^(?:…|this|Infinity|NaN|Math|JSON|performance|crypto)$/;
 
 export class TracedCode {
   readonly statements: TracedStatement[] = [];
@@ -56,6 +61,10 @@ export class TracedCode {
   private visit(node: AnyNode): void {
     const parent = this.file.parentOf(node);
     if (isFunction(node) && LIST_METHOD.test(calledMethod(parent))) return;
+    if (isFunction(node) && this.beginsCall(node.body)) {
+      const text = `const ${MARKS}${node.body.start}=${MARKS}.newCall();`;
+      this.inserts.push({at: node.body.start + 1, text, order: this.inserts.length});
+    }
     // Code that the compiler has added has no line.
     if (this.file.lineOf(node) !== undefined && this.file.pathTo(node).some(isFunction)) {
       this.trace(node);
@@ -63,16 +72,29 @@ export class TracedCode {
     for (const child of childNodes(node)) this.visit(child);
   }
 
+  /** The function in `new Promise` runs at once, so it counts as part of the call around it. */
+  private beginsCall(body: AnyNode): boolean {
+    const [, owner, user] = this.file.pathTo(body);
+    return body.type === 'BlockStatement' && isFunction(owner!) &&
+      !(user?.type === 'NewExpression' && mainName(user.callee) === 'Promise');
+  }
+
+  private beginning(statement: number, node: AnyNode): string {
+    const calls = this.file.pathTo(node).filter(one => this.beginsCall(one))
+      .map(({start}) => `${MARKS}${start}`);
+    return `${MARKS}.begin(${[statement, ...calls.slice(-1), ...calls.slice(0, 1)].join()})`;
+  }
+
   private trace(node: AnyNode): void {
     const {file} = this;
     const head = headOf(node);
     if (head != null && !isFunction(head)) {
       const statement = this.addStatement(node, head);
-      this.wrap(head, ` ${MARKS}.end(${MARKS}.begin(${statement}),(`, '))');
+      this.wrap(head, ` ${MARKS}.end(${this.beginning(statement, node)},(`, '))');
       const pause = ownNodes(head).filter(({type}) => /^(?:Await|Yield)/.test(type));
       this.traceValues(head, {statement, head, until: Math.min(...pause.map(({end}) => end))});
     } else if (/^(?:Return|Break|Continue)Statement$/.test(node.type)) {
-      this.wrap(node, `{${MARKS}.end(${MARKS}.begin(${this.addStatement(node)}));`, '}');
+      this.wrap(node, `{${MARKS}.end(${this.beginning(this.addStatement(node), node)});`, '}');
     } else if (isFunction(node) && [node, file.parentOf(node)].includes(file.topOf(node))) {
       this.traceEntry(node);
     }
@@ -83,7 +105,7 @@ export class TracedCode {
     const statement = this.addStatement(node);
     const seen = node.params.flatMap(variablesIn).map(mainName).map(label =>
       `${MARKS}.see(${this.values.push({statement, label, role: 'used'}) - 1},${label}),`);
-    const text = `${MARKS}.end(${MARKS}.begin(${statement}),(${seen.join('')}void 0));`;
+    const text = `${MARKS}.end(${this.beginning(statement, node.body)},(${seen.join('')}void 0));`;
     this.inserts.push({at: node.body.start + 1, text, order: this.inserts.length});
   }
 
@@ -118,13 +140,16 @@ export class TracedCode {
     const {file} = this;
     const top = file.topOf(node);
     const line = file.lineOf(head ?? node) ?? file.lineOf(node)!;
-    const hasBlock = head === undefined || nodesIn(head).some(one => one.type === 'BlockStatement');
+    const isCount = node.type === 'ExpressionStatement' && head?.type === 'UpdateExpression';
     const isEntry = isFunction(node) && [node, file.parentOf(node)].includes(top);
     return this.statements.push({
       inside: {name: nameOfTop(top), line: file.lineOf(top) ?? line},
       line: node.type === 'DoWhileStatement' ? line : file.lineOf(node)!,
-      lastLine: hasBlock ? line : Math.max(line, file.lastLineOf(head) ?? line),
-      role: isEntry ? 'entry' : 'test' in node ? 'condition' : 'other',
+      lastLine: Math.max(line, (head && file.lastLineOf(head)) ?? line),
+      hasCallback: head !== undefined && nodesIn(head).some(one => one.type === 'BlockStatement'),
+      increment: !isCount || head.prefix ? 0 : head.operator === '++' ? 1 : -1,
+      role: isEntry ? 'entry' : isFunction(node) ? 'callback'
+        : 'test' in node ? 'condition' : 'other',
       showsResult: head === undefined ? 'never' : resultPolicy(node, head),
       readFields: head === undefined ? [] : readFields(head),
       changedFields: head === undefined ? [] : changedFields(head),
@@ -157,8 +182,6 @@ function resultPolicy(node: AnyNode, head: AnyNode): TracedStatement['showsResul
   const value = isAssignment && head.operator === '=' ? head.right : head;
   if (childNodes(value).length === 0 && value.type !== 'Identifier') return 'never';
   if (node.type === 'VariableDeclarator' && node.id.type === 'ObjectPattern') return 'never';
-  // Beside `a++`, the old value would be read as the new one.
-  if (node.type === 'ExpressionStatement' && head.type === 'UpdateExpression') return 'never';
   if (node.type === 'ReturnStatement' && head.type === 'CallExpression') return 'if any';
   return isAssignment || !/^(?:Expression|Arrow)/.test(node.type) ? 'always' : 'if any';
 }
@@ -201,18 +224,22 @@ function changedPlace(node: AnyNode): readonly AnyNode[] {
     CHANGING_METHOD.test(calledMethod(node)) ? [node.callee.object] : [];
 }
 
-/** The source stands beside a label, so its last two names are enough. */
+/** The source stands beside a label, so a label may be shorter. */
 function labelOf(node: AnyNode): string {
   switch (node.type) {
     case 'Identifier': return node.name;
     case 'ThisExpression': return 'this';
+    case 'UpdateExpression': return node.prefix ? node.operator + labelOf(node.argument) : '…';
     case 'ChainExpression': return labelOf(node.expression);
     // The compiler writes a call of an imported function as `(0, module_1.f)()`.
     case 'SequenceExpression': return labelOf(node.expressions.at(-1)!);
-    case 'CallExpression':
-      return `${labelOf(node.callee).split('.').at(-1)}(${node.arguments.length > 0 ? '…' : ''})`;
+    case 'CallExpression': {
+      // It matters which clock was read.
+      const name = labelOf(node.callee).replace(/^.*\.(?!now$)/, '');
+      return `${name}(${node.arguments.length > 0 ? '…' : ''})`;
+    }
     case 'MemberExpression': {
-      const owner = labelOf(node.object).replace(/^[\w.]*\./, '');
+      const owner = labelOf(node.object).replace(GIVEN_OWNER, '');
       if (node.computed) {
         const key = node.property.type === 'Literal' ? node.property.raw : labelOf(node.property);
         return `${owner}[${key}]`;

@@ -16,6 +16,10 @@ export interface RanStatement {
   readonly statement: TracedStatement;
   /** Later statements have higher numbers. */
   readonly order: number;
+  /** Numbers the call of the outermost function. Its callbacks share that number. */
+  readonly call: number;
+  /** Numbers the call of the innermost function. */
+  readonly innerCall: number;
   readonly values: NamedValue[];
   /** The value of the whole expression. */
   result?: string;
@@ -38,6 +42,7 @@ export class ValueRecorder {
   private input: RanStatement[] = [];
   private readonly openByNumber = new Map<number, OpenStatement | undefined>();
   private count = 0;
+  private calls = 0;
 
   /** @param statementsMax the traced code gets an error after this many statements and turns. */
   constructor(private readonly code: TracedCode, private readonly statementsMax: number) {}
@@ -58,9 +63,15 @@ export class ValueRecorder {
     return size;
   }
 
-  begin(number: number): OpenStatement {
+  newCall(): number {
+    return ++this.calls;
+  }
+
+  /** A function without a block has no number of its own, so each statement of it is a call. */
+  begin(number: number, call = this.newCall(), innerCall = call): OpenStatement {
     this.turn();
-    const ran = {statement: this.code.statements[number]!, order: this.count, values: []};
+    const statement = this.code.statements[number]!;
+    const ran = {statement, order: this.count, call, innerCall, values: []};
     const open = {number, ran, input: this.input, outer: this.openByNumber.get(number)};
     this.input.push(ran);
     this.openByNumber.set(number, open);
@@ -80,10 +91,11 @@ export class ValueRecorder {
   end({number, ran, input, outer, target}: OpenStatement, value?: unknown): unknown {
     const {statement} = ran;
     const ended: RanStatement = input === this.input ? ran
-      : {statement, order: ++this.count, values: [], isResumed: true};
+      : {...ran, order: ++this.count, values: [], isResumed: true};
     if (ended === ran) this.openByNumber.set(number, outer);
     else this.input.push(ended);
-    const shown = statement.role === 'condition' ? Boolean(value) : value;
+    const shown = statement.role === 'condition' ? Boolean(value)
+      : typeof value === 'number' ? value + statement.increment : value;
     const isShown = isData(shown) && (statement.showsResult === 'always' ||
       statement.showsResult === 'if any' && shown !== undefined && target === undefined);
     if (isShown) ended.result = valueText(shown);

@@ -10,6 +10,8 @@ import {types} from 'node:util';
 /** No further member of a list or a record begins after this many characters. */
 const ROOM = 56;
 const STRING_LENGTH_MAX = 24;
+/** Half a record is of little use, so those near the top have room of their own, by depth. */
+const RECORD_ROOMS = [90, ROOM];
 const DEPTH_MAX = 3;
 
 /** Functions and objects with methods, such as a server, say nothing in one line. */
@@ -52,9 +54,8 @@ function objectText(value: object, room: number, depth: number): string {
       ([key, one], left) => `${inner(key, left)} → ${inner(one, left - 8)}`)}}`;
   }
   if (!isRecord(value)) return '{…}';
-  // Half a record is of little use, so one that has begun near the top gets room of its own.
   const keys = Object.keys(value);
-  return `{${members(keys, undefined, depth <= 1 ? Math.max(space, ROOM) : space, (key, left) => {
+  return `{${members(keys, undefined, RECORD_ROOMS[depth] ?? space, (key, left) => {
     const field = Object.getOwnPropertyDescriptor(value, key)!;
     return field.get !== undefined || typeof field.value === 'function' ? key
       : `${key}: ${inner(field.value, left - key.length)}`;

@@ -58,6 +58,11 @@ const SLIP_TEXTS: Readonly<Record<Slip['kind'], (names: readonly string[]) => st
   mixed: ([one, other]) => `mixes ${one} with ${other}`,
   same: ([name]) => `has ${name} on both sides of an operator`,
   unawaited: ([name]) => `does not await ${name}`,
+  uncalled: ([name]) => `only names ${name}, and does not call it`,
+  discarded: ([name = 'an operator']) => `drops the result of ${name}, so it changes nothing`,
+  letters: ([name]) => `makes a set of the letters of ${name}`,
+  assigned: ([name]) => `assigns to ${name} in a condition`,
+  unordered: () => 'gives forEach an async function, and forEach does not wait for it',
 };
 
 const STUB_TEXT = 'It only returns a constant. Is it still a placeholder?';

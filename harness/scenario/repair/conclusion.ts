@@ -7,7 +7,7 @@
 import type {LooseEnd} from '../../host/edits/class-members';
 import {isInsertion} from '../../host/edits/function-edits';
 import type {ParsedFile} from '../../host/edits/parsed-file';
-import {dutyInFailure} from '../blame/duties';
+import {dutyInFailure, withCallees} from '../blame/duties';
 import type {Evidence} from '../blame/evidence';
 import type {SourceFunction} from '../blame/functions';
 import {SUSPECTS_MAX, suspicionFromRanking} from '../blame/ranking';
@@ -55,7 +55,10 @@ export function conclusion(
   // A failure that almost any function can hide says more than its repairs do.
   const isHidden = repairs.length >= SUSPECTS_MAX ||
     repairs.length > 1 && repairs.every(one => looseEndFactor(one) < 1);
-  if (isWeak && isHidden && blamed !== undefined) {
+  // Many edits get one test past its check, so such an edit does not outweigh that test's cause.
+  const isAgainstCause = hasOrigin && bestRepair !== undefined && !isConfirmed &&
+    evidence.failing.length === 1 && !withCallees(named.slice(0, 1)).has(best);
+  if ((isWeak && isHidden || isAgainstCause) && blamed !== undefined) {
     const doubt = {suspects: listed(blamed, first ?? best), isUnsure: true};
     return withLooseEnd(doubt, parsed(blamed.file), {isSymptom: false});
   }

@@ -15,6 +15,7 @@ import type {Guard} from '../../host/watchdog';
 import type {SourceFunction} from '../blame/functions';
 import type {Ranked} from '../blame/ranking';
 import type {Judged} from '../fix-first';
+import {needsOf} from '../labs';
 import type {RerunBudget} from '../rerun-budget';
 import type {Subject} from '../subject';
 import {CHANCE_ADDED, isSameStatement, looseEndFactor, oddsAfterRepair} from './revised-ranking';
@@ -48,6 +49,8 @@ export interface RepairSearch {
 /** Compiling an edit and running it cold costs about as much as this many events. */
 const EVENTS_PER_EDIT = 100;
 const EVENTS_MAX = 100_000;
+/** Events cost more in a lab with timers, where a first repair rarely turns up later than this. */
+const FRUITLESS_EVENTS_MAX = 70_000;
 /** An edit counts this many times if it adds a word of the failure that the function lacks. */
 const MENTION_FACTOR = 6;
 /** The edits of one kind in a function share this weight. The weights are set by hand. */
@@ -75,6 +78,7 @@ export async function findRepairs(
   const runs = new TrialRuns(search.subject, search.watchdog, budget);
   const tests = new TrialTests(search.judged, runs);
   const mayGoOn = (): boolean => budget.allows() && !runs.hasWaited && tests.hasFailures;
+  const hasTimers = search.judged.some(({definition}) => needsOf(definition.lab).time === 'timers');
   const candidates: Candidate[] = [];
   let repairs: Candidate[] = [];
   const blockers: Candidate[] = [];
@@ -89,6 +93,7 @@ export async function findRepairs(
       Math.sqrt(chance + CHANCE_ADDED) * share;
     let waiting = candidates.toSorted((a, b) => promiseOf(b) - promiseOf(a));
     while (waiting.length > 0 && mayGoOn()) {
+      if (hasTimers && repairs.length === 0 && budget.spent > FRUITLESS_EVENTS_MAX) break;
       const one = waiting.shift()!;
       budget.charge(EVENTS_PER_EDIT);
       const edited = one.file.edited([one.edit]);
@@ -133,12 +138,20 @@ async function lastRivals(
   return rivals;
 }
 
-/** One function writes a number and another reads it, so either can make up for the other. */
+/** One function writes a value and another reads it, so either can make up for the other. */
 export function isCounterpart(one: Candidate, repair: Candidate): boolean {
   const {kind, text} = repair.edit;
   return one.suspect !== repair.suspect && one.file === repair.file && (
     kind === 'adjustment' ? one.edit.kind === kind
-      : kind === 'exchange' && / [<>]=? /.test(text) && isOffset(one.edit));
+      : kind === 'exchange' && / [<>]=? /.test(text) && isOffset(one.edit) ||
+        isMirror(one, repair));
+}
+
+/** One edit puts `index` for `term`, and the other `term` for `index`. */
+function isMirror(one: Candidate, other: Candidate): boolean {
+  const restores = ({edit}: Candidate, {file, edit: {at, until = at}}: Candidate): boolean =>
+    edit.kind === 'exchange' && edit.text.trim() === file.source({start: at, end: until});
+  return restores(one, other) && restores(other, one);
 }
 
 /** Such an edit drops a `+ 1`, or adds one to a count. */
@@ -169,10 +182,12 @@ function rivalsOf(
   const stronger = repair.edit.kind !== 'move' ? [] : waiting.filter(one =>
     one.suspect === repair.suspect && !ROUGH_KINDS.includes(one.edit.kind) &&
     oddsAfterRepair(one) > oddsAfterRepair(repair));
-  const offsets = elsewhere.filter(one => isCounterpart(one, repair) && isOffset(one.edit));
+  const counterparts = elsewhere.filter(one =>
+    isCounterpart(one, repair) && (isOffset(one.edit) || isMirror(one, repair)));
   const rest = new Set([...stronger, ...strong]);
   return [...new Set([
-    ...alike, ...better, ...finer, ...uses, ...offsets, ...waiting.filter(one => rest.has(one)),
+    ...alike, ...better, ...finer, ...uses, ...counterparts,
+    ...waiting.filter(one => rest.has(one)),
   ])];
 }
 

@@ -7,6 +7,7 @@
  */
 import type {TracedStatement} from '../../host/edits/traced-code';
 import type {FailureParts} from '../../world/lab-failure';
+import type {Step} from '../../world/trace';
 import type {FailureReport} from '../outcome';
 import type {RecordedCall} from './recorded-run';
 
@@ -19,9 +20,15 @@ export interface Lead {
   readonly line?: number | undefined;
 }
 
-const WRITERS_MAX = 3;
+export interface FieldWriter {
+  readonly field: string;
+  readonly statement: TracedStatement;
+}
 
-/** The calls keep their order. A writer's call has only the statements that wrote. */
+const WRITERS_MAX = 3;
+const NEIGHBOURS_STATEMENTS_MAX = 16;
+
+/** The calls keep their order. A writer's call has only its writes and their conditions. */
 export function decidingCalls(all: readonly RecordedCall[], lead: Lead): readonly RecordedCall[] {
   const {failure, repairedCalls = []} = lead;
   const endMs = failure.parts.brokeAtMs ?? failure.atMs;
@@ -32,16 +39,31 @@ export function decidingCalls(all: readonly RecordedCall[], lead: Lead): readonl
     return firstAffected(own, repairedCalls.filter(isOwn)) ??
       mostTelling(onBlamedBox(own, failure.parts), lead) ?? [];
   });
-  const [first] = chosen;
-  const shown = chosen.filter(({box}) => box === first?.box);
+  const [first, ...others] = chosen;
+  if (first === undefined) return [];
+  const shown = [...withNeighbours(first, all), ...others.filter(({box}) => box === first.box)];
   const seen = new Set(shown.flatMap(({statements}) => statements.map(ran => ran.statement)));
   const writes = new Set(shown.flatMap(call => lastWrites(call, all))
     .filter(({statement}) => !seen.has(statement) && !keepsParameter(statement)));
   const kept = new Set([...writes].slice(0, WRITERS_MAX));
   return all.flatMap(call => {
-    const statements = call.statements.filter(ran => shown.includes(call) || kept.has(ran));
+    const statements = call.statements.filter((ran, n, {[n + 1]: next}) =>
+      shown.includes(call) || kept.has(ran) ||
+      ran.statement.role === 'condition' && next !== undefined && kept.has(next));
     return statements.length === 0 ? [] : [{...call, statements}];
   });
+}
+
+/** Finds a statement of another function that wrote a field which a line then read. */
+export function writerFor(line: number, calls: readonly RecordedCall[]): FieldWriter | undefined {
+  const ran = calls.flatMap(({statements}) => statements).sort((a, b) => a.order - b.order)
+    .map(({statement}) => statement);
+  const reader = ran.findLast(one => one.line === line && one.readFields.length > 0);
+  if (reader === undefined) return undefined;
+  return ran.slice(0, ran.lastIndexOf(reader))
+    .filter(({inside}) => inside.line !== reader.inside.line)
+    .flatMap(statement => statement.changedFields.filter(field => reader.readFields.includes(field))
+      .map(field => ({field, statement}))).at(-1);
 }
 
 /** The failure's texts name the box that did wrong before any other that ran the function. */
@@ -74,22 +96,28 @@ function mostTelling(
 ): RecordedCall | undefined {
   const onLine = preferring(calls, ({statements}) => line !== undefined &&
     statements.some(({statement}) => statement.line <= line && line <= statement.lastLine));
-  const times = timesOfCause(failure);
-  const moments = failure.parts.kind === 'progress' ? [] : [times, [failure.atMs]];
+  const inputs = inputsOfCause(failure);
+  const times = [...timesInTexts(failure.parts), ...inputs.map(({atMs}) => atMs)];
   const timely = [
-    ...moments.map(some => onLine.filter(({atMs}) => some.includes(atMs))),
+    ...failure.parts.kind === 'progress' ? [] : [
+      ...inputs.map(({sequence}) => onLine.filter(({step}) => step === sequence)),
+      ...[times, [failure.atMs]].map(some => onLine.filter(({atMs}) => some.includes(atMs))),
+    ],
     onLine.filter(({atMs}) => atMs >= Math.min(...times)).toReversed(),
   ].find(some => some.length > 0);
   return timely?.toSorted((a, b) => a.statements.length - b.statements.length).at(-1) ??
     [...new Map(onLine.map(call => [pathOf(call), call])).values()].at(-1);
 }
 
-function timesOfCause({parts: {origin, hintSteps}, trace}: Lead['failure']): readonly number[] {
-  const steps = origin?.steps ?? hintSteps ?? [];
-  return [
-    ...[...origin?.text.matchAll(/t=(\d+)ms/g) ?? []].map(([, ms]) => Number(ms)),
-    ...trace.steps.filter(({sequence}) => steps.includes(sequence)).map(({atMs}) => atMs),
-  ];
+/** Lists the inputs that hold the steps which the cause or the hint speaks of, the latest first. */
+function inputsOfCause({parts: {origin, hintSteps}, trace}: Lead['failure']): readonly Step[] {
+  const inputs = trace.steps.filter(({kind}) => kind === 'input');
+  return (origin?.steps ?? hintSteps ?? []).toSorted((a, b) => b - a)
+    .flatMap(named => inputs.findLast(({sequence}) => sequence <= named) ?? []);
+}
+
+function timesInTexts({origin, hint}: FailureParts): readonly number[] {
+  return [...`${origin?.text} ${hint}`.matchAll(/t=(\d+)ms/g)].map(([, ms]) => Number(ms));
 }
 
 function preferring(
@@ -104,12 +132,24 @@ function pathOf({statements}: RecordedCall): string {
 
 /** The fields that the call read last come first, because they decided how it ended. */
 function lastWrites(call: RecordedCall, all: readonly RecordedCall[]): RecordedCall['statements'] {
-  const before = all.slice(0, all.indexOf(call)).filter(({life}) => life === call.life)
-    .flatMap(({statements}) => statements).toSorted((a, b) => a.order - b.order)
-    .filter(({order}) => order < call.statements[0]!.order);
-  const fields = new Set(call.statements.toReversed().flatMap(ran => ran.statement.readFields));
-  return [...fields].flatMap(field =>
-    before.findLast(({statement}) => statement.changedFields.includes(field)) ?? []);
+  const writes = all.filter(({life}) => life === call.life).flatMap(({statements}) => statements)
+    .filter(({statement}) => statement.changedFields.length > 0).sort((a, b) => a.order - b.order);
+  const reads = new Map(call.statements.flatMap(({statement, order}) =>
+    statement.readFields.map(field => [field, order] as const)));
+  return [...reads].sort(([, a], [, b]) => b - a).flatMap(([field, readAt]) => writes.findLast(
+    ({statement, order}) => order < readAt && statement.changedFields.includes(field)) ?? []);
+}
+
+/** Adds the parts of the same call just before and after, if they are short. */
+function withNeighbours(call: RecordedCall, all: readonly RecordedCall[]): readonly RecordedCall[] {
+  const parts = all.filter(({statements}) => statements[0]!.call === call.statements[0]!.call);
+  const position = parts.indexOf(call);
+  const shown = [call];
+  for (const part of [parts[position - 1], parts[position + 1]].flatMap(one => one ?? [])) {
+    const {length} = [...shown, part].flatMap(({statements}) => statements);
+    if (length <= NEIGHBOURS_STATEMENTS_MAX) shown.push(part);
+  }
+  return shown;
 }
 
 /** The kit hands a constructor its server or its parts, so these are never wrong. */

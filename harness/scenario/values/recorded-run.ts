@@ -21,13 +21,15 @@ import type {Outcome} from '../outcome';
 import {runSeed} from '../run';
 import type {RunOptions} from '../run';
 
-/** A function's statements in one input. A callback or an `await` goes on in another one. */
+/** A call's statements in one input. After an `await`, it may go on in another input. */
 export interface RecordedCall {
   readonly inside: TracedStatement['inside'];
   readonly box: string;
   /** Changes when the box restarts. */
   readonly life: number;
   readonly atMs: number;
+  /** The sequence number of its input in the trace. */
+  readonly step: number;
   readonly statements: readonly RanStatement[];
 }
 
@@ -75,7 +77,7 @@ export async function recordRun(
       input: (box, input) => {
         if (world.nowMs > untilMs) throw new Error('this run has been recorded far enough');
         const {life = 0, statements = []} = ranByInput.get(input) ?? {};
-        const moment = {box, life, atMs: world.nowMs};
+        const moment = {box, life, atMs: world.nowMs, step: world.trace.length - 1};
         for (const one of splitIntoCalls(statements)) {
           own.push({...moment, inside: one[0]!.statement.inside, statements: one});
         }
@@ -93,16 +95,11 @@ export async function recordRun(
   }
 }
 
-function splitIntoCalls(statements: readonly RanStatement[]): readonly RanStatement[][] {
-  const calls: RanStatement[][] = [];
-  const openByLine = new Map<number, RanStatement[]>();
+function splitIntoCalls(statements: readonly RanStatement[]): Iterable<readonly RanStatement[]> {
+  const ranByCall = new Map<number, RanStatement[]>();
   for (const ran of statements) {
-    const {inside: {line}, role} = ran.statement;
-    if (role === 'entry' || !openByLine.has(line)) {
-      calls.push([]);
-      openByLine.set(line, calls.at(-1)!);
-    }
-    openByLine.get(line)!.push(ran);
+    if (!ranByCall.has(ran.innerCall)) ranByCall.set(ran.innerCall, []);
+    ranByCall.get(ran.innerCall)!.push(ran);
   }
-  return calls;
+  return ranByCall.values();
 }

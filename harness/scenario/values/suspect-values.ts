@@ -13,7 +13,8 @@ import type {ScenarioDefinition} from '../definition';
 import type {Judged} from '../fix-first';
 import {modulesOf} from '../subject';
 import type {Subject} from '../subject';
-import {decidingCalls} from './deciding-calls';
+import {decidingCalls, writerFor} from './deciding-calls';
+import type {FieldWriter} from './deciding-calls';
 import {recordRun} from './recorded-run';
 import type {CallListing} from './recorded-run';
 
@@ -23,6 +24,8 @@ export interface SuspectValues extends CallListing {
   readonly fullName: string;
   /** The line that must not be left out of a long call. */
   readonly line: number | undefined;
+  /** A trial edit may only make up for the value that this statement wrote. */
+  readonly writer: FieldWriter | undefined;
 }
 
 const EVENTS_MAX = 10_000;
@@ -50,11 +53,13 @@ export async function suspectValues(
   const rivals = others.filter(({file}) => file === first.file && edit === undefined);
   const named = (failure.parts.places ?? [])
     .flatMap(place => rivals.filter(({name}) => place.startsWith(`${name} `)));
+  const line = edit?.line ?? first.slip?.line;
   const calls = decidingCalls(all, {
     suspects: [first, ...named, ...isUnsure === true ? rivals : []].slice(0, SUSPECTS_SHOWN),
-    failure, line: edit?.line, repairedCalls: repaired?.calls,
+    failure, line, repairedCalls: repaired?.calls,
   });
   const fullName = `${path.basename(source.file, '.ts')}.${first.name}`;
+  const writer = edit?.line === undefined ? undefined : writerFor(edit.line, calls);
   return calls.length === 0 ? undefined
-    : {test: definition, fullName, calls, sourceLines, line: edit?.line};
+    : {test: definition, fullName, calls, sourceLines, line, writer};
 }

@@ -243,7 +243,7 @@ describe('a trial edit', () => {
       const code = compile(name);
       expect(new ParsedFile(name, code).looseEnds, name).to.deep.equal([]);
       expect(new WatchedCode(code, 1).statements().map(({facts}) => facts?.slip?.kind ?? '')
-        .filter(kind => /^(?:unread|unchanged|unfilled|mixed)$/.test(kind)), name).to.eql([]);
+        .filter(kind => !/^(?:|unused|empty|same|unawaited)$/.test(kind)), name).to.eql([]);
     }
     expect(files.length).to.be.above(40);
   });

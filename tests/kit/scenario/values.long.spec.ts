@@ -18,7 +18,7 @@ import {readsWith} from './other-designs';
 function valuesOf(id: string, right: string, wrong: string): string {
   const {folder} = readsWith(id, right, wrong);
   const {out} = flotilla(['test', '6', '--grep', 'reads', '--subject', folder]);
-  return out.slice(out.indexOf('Values in failure 1):')).replace(/\s+/g, ' ');
+  return out.slice(out.indexOf('Values in failure 1):')).replace(/\s+(?:\/\/ )?/g, ' ');
 }
 
 function replay(test: string, ...options: readonly string[]) {
@@ -29,8 +29,9 @@ describe('the values in a report', () => {
   it('come from the first call that a trial edit changes, and from the unedited code', () => {
     const text = valuesOf('needs-one-more', 'head.index > this', 'head.index >= this');
 
-    expect(text).to.match(/head\.index = (\d+), state\.lastApplied = \1 → true/);
+    expect(text).to.match(/head\.index = (\d+), state\.lastApplied = \1, condition true/);
     expect(text).to.match(/All calls: npx flotilla replay .* --values reads\.entriesApplied Fix/);
+    expect(text).to.match(/If that line is right, check this\.confirmed\. Line \d+ .* in tally/);
   });
 
   it('begin with the line that wrote a field', () => {

@@ -21,7 +21,7 @@ async function traced(body: readonly string[], rowsMax = Infinity) {
   const statements = recorder.nextInput();
   const result: unknown =
     await vm.runInNewContext(`${code.tracedFile.code}\nf(2)`, {[MARKS]: recorder});
-  const calls = [{inside: {name: 'f', line: 1}, box: 'S1', life: 0, atMs: 0, statements}];
+  const calls = [{inside: {name: 'f', line: 1}, box: 'S1', life: 0, atMs: 0, step: 0, statements}];
   const lines = callLines({calls, sourceLines}, PLAIN, {rowsMax});
   return {result, lines, text: lines.join(' ').replace(/\s+/g, ' ')};
 }
@@ -43,10 +43,12 @@ const SYNTAX = [
 ];
 
 const NOTES = [
-  [['const a = {b: {c: 3}};', 'if (n > a.b.c) return;'], 'return; // n = 2, b.c = 3 -> false'],
+  [['const a = {b: {c: 3}};', 'if (n > a.b.c) return;'], '// n = 2, a.b.c = 3, condition false'],
   [['const a = [1, 2];', 'a.pop();', 'a.pop();'], 'a.pop(); // -> a is now [1] 4 a.pop();'],
   [['const a = new Map([[1, 5]]);', 'const b = a.get(n);'], 'n = 2 -> undefined'],
-  [['const a = Promise.resolve(false);', 'if (a && n) return;'], 'a = a promise, n = 2 -> true'],
+  [['const a = Promise.resolve(false);', 'if (!!a) return;'], 'a = a promise, condition true'],
+  [['n++;'], 'n++; // -> 3'],
+  [['[].forEach(() => {', 'n++;', '}, n);'], '[].forEach(() => { ... }, n); // n = 2'],
   [['const a = n +', '3;'], '2 const a = n + 3; // n = 2 -> 5'],
   [['const a = "\\u009b" + n;'], '-> "\\u009b2"'],
 ] as const;
