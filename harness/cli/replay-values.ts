@@ -35,32 +35,33 @@ export function functionNamed(
   if (subject.program !== undefined) {
     throw new WrongUse('--values needs TypeScript files, so it cannot be used with a program');
   }
-  const all = ownFunctions(subject, definition.lab);
+  const sources = [...new Set(Object.values(modulesOf(subject, definition.lab)))]
+    .filter(({file}) => file.endsWith('.ts') && file.startsWith(subject.folder + path.sep));
+  const functionsByFile = sources.map(functionsIn);
+  const all = functionsByFile.flatMap(functions => functions ?? []);
   const found = all.filter(({name, fullName}) => [name, fullName].includes(asked));
   if (found.length === 1) return found[0]!;
   if (found.length > 1) {
     const choices = found.map(({fullName}) => fullName).join(' or ');
     throw new WrongUse(`several files have a function "${asked}"; write ${choices}`);
   }
+  const broken = sources[functionsByFile.indexOf(undefined)];
+  if (broken !== undefined) {
+    throw new WrongUse(`cannot look for "${asked}" in ${broken.shownAs}, which does not compile`);
+  }
   const nearest = nearestName(asked, all.flatMap(({name, fullName}) => [name, fullName]));
   throw new WrongUse(`your code for this run has no function "${asked}"` +
     (nearest === undefined ? '' : `; did you mean ${nearest}?`));
 }
 
-function ownFunctions(subject: Subject, lab: number): readonly OwnFunction[] {
-  const sources = [...new Set(Object.values(modulesOf(subject, lab)))]
-    .filter(({file}) => file.endsWith('.ts') && file.startsWith(subject.folder + path.sep));
-  return sources.flatMap(source => functionNamesIn(source).map(name =>
-    ({name, source, fullName: `${path.basename(source.file, '.ts')}.${name}`})));
-}
-
-function functionNamesIn(source: ModuleSource): readonly string[] {
+/** Undefined if the file does not compile. */
+function functionsIn(source: ModuleSource): readonly OwnFunction[] | undefined {
   try {
-    const {statements} = tracedCodeOf(source);
-    return [...new Set(statements.map(({inside}) => inside.name))].filter(name => name !== '');
+    const names = new Set(tracedCodeOf(source).statements.map(({inside}) => inside.name));
+    return [...names].filter(name => name !== '')
+      .map(name => ({name, source, fullName: `${path.basename(source.file, '.ts')}.${name}`}));
   } catch {
-    // A file with a syntax error has no functions. The run reports that error if it needs the file.
-    return [];
+    return undefined;
   }
 }
 

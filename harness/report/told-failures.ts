@@ -168,8 +168,8 @@ export function fixFirstLines(fixFirst: FixFirst | undefined, look: Look): reado
   const {place, through, failures, remark, otherPlaces = [], isRunByMost = false} = fixFirst;
   const indented = (text: string, label = ''): string => tidy(label.padEnd(11) + text, look);
   const {field, statement: write} = fixFirst.values?.writer ?? {};
-  const doubt = write && `If that line is right, check ${field}. Line ${write.line} wrote it, ` +
-    `in ${write.inside.name}.`;
+  const doubt = write && `If that line is right, check \`${field}\`. Line ${write.line} wrote ` +
+    `it, in ${write.inside.name}.`;
   const remarks = [remark, doubt].flatMap(text => (text === undefined ? [] : indented(text)));
   if (fixFirst.isUnsure === true) {
     return [

@@ -29,7 +29,7 @@ function generic(
     await scene.cluster.runFor(500);
     const {clients} = scene;
     // What there is to remember of each client grows with their number, and is not to be cut.
-    expectStoredAtMost(scene, {snapshotBytes: LIMIT.snapshotBytes + 100 * clients.names.length});
+    expectStoredAtMost(scene, {...LIMIT, stateBytes: 100 * clients.names.length});
   });
 }
 

@@ -23,7 +23,7 @@ lab('7c', 'service', () => {
         await scene.clients.set('C1', 'x', `${n}`.padEnd(size, '.'));
         // A service may hand over its state a little later.
         await scene.cluster.runFor(50);
-        expectStoredAtMost(scene, {snapshotBytes: 1_000 + size});
+        expectStoredAtMost(scene, {snapshotBytes: 1_000, stateBytes: size});
       }
     });
 
@@ -34,7 +34,7 @@ lab('7c', 'service', () => {
       await scene.clients.set('C1', 'large', 'a'.repeat(large));
       await scene.clients.each({times: 120, withinMs: 60_000}, (_client, n) =>
         set('small', `${n}`.padEnd(500, '.')));
-      expectStoredAtMost(scene, {snapshotBytes: 1_000 + large});
+      expectStoredAtMost(scene, {snapshotBytes: 1_000, stateBytes: large});
     });
 
     scenario('far below the limit no snapshot is taken', {

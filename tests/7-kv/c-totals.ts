@@ -81,16 +81,19 @@ const BOUND = 8;
 
 /** No disk holds more than eight times what a snapshot is to be taken at. */
 export function expectStoredAtMost(
-  {cluster, world}: Scene, {snapshotBytes}: {readonly snapshotBytes: number},
+  {cluster, world}: Scene,
+  {snapshotBytes, stateBytes = 0}: {readonly snapshotBytes: number; readonly stateBytes?: number},
 ): void {
+  const bytesMax = BOUND * (snapshotBytes + stateBytes);
+  const state = stateBytes === 0 ? '' : `, and a state of about ${stateBytes}`;
   for (const server of cluster.servers) {
     const bytes = world.storedBytes(server);
-    if (bytes <= BOUND * snapshotBytes) continue;
+    if (bytes <= bytesMax) continue;
     const {lastIncludedIndex} = cluster.view(server).state;
     throw new LabFailure({
       kind: 'cost', rule: 'little-on-the-disk',
       claim: `Too many bytes on the disk of ${server}: ${bytes}, at most ` +
-        `${BOUND * snapshotBytes} allowed with a snapshot due at ${snapshotBytes} bytes.`,
+        `${bytesMax} allowed with a snapshot due at ${snapshotBytes} bytes${state}.`,
       facts: [{
         who: server, atMs: cluster.nowMs,
         what: lastIncludedIndex === 0 ? 'has taken no snapshot'

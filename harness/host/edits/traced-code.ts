@@ -244,7 +244,8 @@ function labelOf(node: AnyNode): string {
         const key = node.property.type === 'Literal' ? node.property.raw : labelOf(node.property);
         return `${owner}[${key}]`;
       }
-      return /^(?:exports|\w+_\d+)$/.test(owner) ? mainName(node) : `${owner}.${mainName(node)}`;
+      return /^(?:exports|\w+_\d+)$/.test(owner) ? mainName(node)
+        : `${owner}${node.optional ? '?.' : '.'}${mainName(node)}`;
     }
     default: return '…';
   }

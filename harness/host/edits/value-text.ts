@@ -13,6 +13,8 @@ const STRING_LENGTH_MAX = 24;
 /** Half a record is of little use, so those near the top have room of their own, by depth. */
 const RECORD_ROOMS = [90, ROOM];
 const DEPTH_MAX = 3;
+/** The kit notes the author of each outgoing message here. A student would read it as blame. */
+const KIT_FIELD = 'culprit';
 
 /** Functions and objects with methods, such as a server, say nothing in one line. */
 export function isData(value: unknown): boolean {
@@ -54,7 +56,7 @@ function objectText(value: object, room: number, depth: number): string {
       ([key, one], left) => `${inner(key, left)} → ${inner(one, left - 8)}`)}}`;
   }
   if (!isRecord(value)) return '{…}';
-  const keys = Object.keys(value);
+  const keys = Object.keys(value).filter(key => key !== KIT_FIELD);
   return `{${members(keys, undefined, RECORD_ROOMS[depth] ?? space, (key, left) => {
     const field = Object.getOwnPropertyDescriptor(value, key)!;
     return field.get !== undefined || typeof field.value === 'function' ? key

@@ -31,7 +31,7 @@ describe('the values in a report', () => {
 
     expect(text).to.match(/head\.index = (\d+), state\.lastApplied = \1, condition true/);
     expect(text).to.match(/All calls: npx flotilla replay .* --values reads\.entriesApplied Fix/);
-    expect(text).to.match(/If that line is right, check this\.confirmed\. Line \d+ .* in tally/);
+    expect(text).to.match(/If that line is right, check `this\.confirmed`\. Line \d+ .* in tally/);
   });
 
   it('begin with the line that wrote a field', () => {
@@ -52,6 +52,14 @@ describe('replay --values', () => {
 
   it('says so if the function never ran', () => {
     expect(replay('7-retried', '--values', 'kv-store.restore').out).to.include('Nothing called');
+  });
+
+  it('names a file with a syntax error', () => {
+    const {folder} = readsWith('unclosed', 'this.round++;', '(((');
+    const {code, err} = replay('6-read', '--values', 'tally', '--subject', folder);
+
+    expect(code).to.equal(2);
+    expect(err).to.include('reads.ts, which does not compile');
   });
 
   for (const [name, says] of [

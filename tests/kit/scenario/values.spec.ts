@@ -47,6 +47,8 @@ const NOTES = [
   [['const a = [1, 2];', 'a.pop();', 'a.pop();'], 'a.pop(); // -> a is now [1] 4 a.pop();'],
   [['const a = new Map([[1, 5]]);', 'const b = a.get(n);'], 'n = 2 -> undefined'],
   [['const a = Promise.resolve(false);', 'if (!!a) return;'], 'a = a promise, condition true'],
+  [['const a = null;', 'return [a?.b];'], 'a?.b = undefined'],
+  [['return {n, culprit: 1};'], '-> {n: 2}'],
   [['n++;'], 'n++; // -> 3'],
   [['[].forEach(() => {', 'n++;', '}, n);'], '[].forEach(() => { ... }, n); // n = 2'],
   [['const a = n +', '3;'], '2 const a = n + 3; // n = 2 -> 5'],

@@ -65,7 +65,7 @@ export const SNAPSHOT_HINTS: HintTable = {
   'refuses-snapshots-of-a-replaced-leader': REFUSE,
   'has-the-last-included-entry': `${KEEP} Does it skip only snapshots up to commitIndex?`,
   'keeps-what-follows-the-snapshot': KEEP,
-  'snapshot-keeps-what-follows': `${OLD} And does it keep the entries after a matching one?`,
+  'snapshot-keeps-what-follows': `${KEEP} ${OLD}`,
   'snapshot-never-goes-back': OLD,
   'service-never-goes-back': OLD,
   'applies-the-snapshot': 'Does handleInstallSnapshot move both commitIndex and lastApplied to ' +
