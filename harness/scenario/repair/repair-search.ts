@@ -51,6 +51,8 @@ const EVENTS_PER_EDIT = 100;
 const EVENTS_MAX = 100_000;
 /** Events cost more in a lab with timers, where a first repair rarely turns up later than this. */
 const FRUITLESS_EVENTS_MAX = 70_000;
+/** Below this chance the clues leave the name open, so the search gets its whole budget. */
+const CLEAR_CHANCE = 0.7;
 /** An edit counts this many times if it adds a word of the failure that the function lacks. */
 const MENTION_FACTOR = 6;
 /** The edits of one kind in a function share this weight. The weights are set by hand. */
@@ -78,7 +80,8 @@ export async function findRepairs(
   const runs = new TrialRuns(search.subject, search.watchdog, budget);
   const tests = new TrialTests(search.judged, runs);
   const mayGoOn = (): boolean => budget.allows() && !runs.hasWaited && tests.hasFailures;
-  const hasTimers = search.judged.some(({definition}) => needsOf(definition.lab).time === 'timers');
+  const mayEndEarly = (ranked[0]?.chance ?? 0) >= CLEAR_CHANCE &&
+    search.judged.some(({definition}) => needsOf(definition.lab).time === 'timers');
   const candidates: Candidate[] = [];
   let repairs: Candidate[] = [];
   const blockers: Candidate[] = [];
@@ -93,7 +96,7 @@ export async function findRepairs(
       Math.sqrt(chance + CHANCE_ADDED) * share;
     let waiting = candidates.toSorted((a, b) => promiseOf(b) - promiseOf(a));
     while (waiting.length > 0 && mayGoOn()) {
-      if (hasTimers && repairs.length === 0 && budget.spent > FRUITLESS_EVENTS_MAX) break;
+      if (mayEndEarly && repairs.length === 0 && budget.spent > FRUITLESS_EVENTS_MAX) break;
       const one = waiting.shift()!;
       budget.charge(EVENTS_PER_EDIT);
       const edited = one.file.edited([one.edit]);
