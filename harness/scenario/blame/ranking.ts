@@ -36,7 +36,7 @@ export interface Ranked {
 }
 
 export const SUSPECTS_MAX = 3;
-const SURE_CHANCE_MIN = 0.7;
+export const SURE_CHANCE_MIN = 0.7;
 /** A lower chance is enough for the function that the first failure names too. */
 const BLAMED_CHANCE_MIN = 0.55;
 /** An even lower chance is enough if all other functions are far behind. */

@@ -13,6 +13,7 @@ import type {ParsedFile} from '../../host/edits/parsed-file';
 import {Probes} from '../../host/edits/probes';
 import type {Guard} from '../../host/watchdog';
 import type {SourceFunction} from '../blame/functions';
+import {SURE_CHANCE_MIN} from '../blame/ranking';
 import type {Ranked} from '../blame/ranking';
 import type {Judged} from '../fix-first';
 import {needsOf} from '../labs';
@@ -51,8 +52,6 @@ const EVENTS_PER_EDIT = 100;
 const EVENTS_MAX = 100_000;
 /** Events cost more in a lab with timers, where a first repair rarely turns up later than this. */
 const FRUITLESS_EVENTS_MAX = 70_000;
-/** Below this chance the clues leave the name open, so the search gets its whole budget. */
-const CLEAR_CHANCE = 0.7;
 /** An edit counts this many times if it adds a word of the failure that the function lacks. */
 const MENTION_FACTOR = 6;
 /** The edits of one kind in a function share this weight. The weights are set by hand. */
@@ -80,7 +79,8 @@ export async function findRepairs(
   const runs = new TrialRuns(search.subject, search.watchdog, budget);
   const tests = new TrialTests(search.judged, runs);
   const mayGoOn = (): boolean => budget.allows() && !runs.hasWaited && tests.hasFailures;
-  const mayEndEarly = (ranked[0]?.chance ?? 0) >= CLEAR_CHANCE &&
+  // The search gets its whole budget if the clues leave the name open.
+  const mayEndEarly = (ranked[0]?.chance ?? 0) >= SURE_CHANCE_MIN &&
     search.judged.some(({definition}) => needsOf(definition.lab).time === 'timers');
   const candidates: Candidate[] = [];
   let repairs: Candidate[] = [];

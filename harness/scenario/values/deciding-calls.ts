@@ -7,13 +7,13 @@
  */
 import type {TracedStatement} from '../../host/edits/traced-code';
 import type {FailureParts} from '../../world/lab-failure';
-import type {Step} from '../../world/trace';
+import type {Step, Trace} from '../../world/trace';
 import type {FailureReport} from '../outcome';
 import type {RecordedCall} from './recorded-run';
 
 export interface Lead {
   readonly suspects: readonly RecordedCall['inside'][];
-  readonly failure: Pick<FailureReport, 'parts' | 'atMs' | 'trace'>;
+  readonly failure: Pick<FailureReport, 'parts' | 'atMs'> & {readonly trace: Pick<Trace, 'steps'>};
   /** The calls of the same run with a trial edit of the first suspect. */
   readonly repairedCalls?: readonly RecordedCall[] | undefined;
   /** A line of the first suspect that should be among the statements. */

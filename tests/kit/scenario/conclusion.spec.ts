@@ -65,8 +65,10 @@ describe('the conclusion from trial edits', () => {
       undefined],
     ['puts an exchange before a cause', [['other', 'exchange']], {origins: ['help']}, 'other?',
       CHANGE],
-    ['keeps a cause before an exchange that hides its only failure', [['answer', 'exchange']],
-      {origins: ['help', 'answer'], failures: 1}, 'help?', undefined],
+    ['keeps a cause before an exchange that hides its only failure', [['other', 'exchange']], {
+      origins: ['help', 'other'], failures: 1,
+      typeErrors: [{file: 'a.ts', line: 3, text: 'TS2532: wrong'}],
+    }, 'help?', undefined],
     ['prefers an exchange in a helper to a statement that imitates it',
       [['help', 'exchange'], ['answer', 'insertion']], {origins: ['answer']}, 'help', CHANGE],
     ['prefers it to an added clause too', [['help', 'exchange'], ['answer', 'clause']],

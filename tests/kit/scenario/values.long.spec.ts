@@ -26,7 +26,7 @@ function replay(test: string, ...options: readonly string[]) {
 }
 
 describe('the values in a report', () => {
-  it('come from the first call that a trial edit changes, and from the unedited code', () => {
+  it('come from the unedited code, even if a trial edit has worked', () => {
     const text = valuesOf('needs-one-more', 'head.index > this', 'head.index >= this');
 
     expect(text).to.match(/head\.index = (\d+), state\.lastApplied = \1, condition true/);

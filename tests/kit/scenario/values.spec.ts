@@ -11,6 +11,7 @@ import {isData, valueText} from '../../../harness/host/edits/value-text';
 import {MARKS} from '../../../harness/host/reach';
 import {PLAIN} from '../../../harness/report/look';
 import {callLines} from '../../../harness/report/value-lines';
+import {decidingCalls} from '../../../harness/scenario/values/deciding-calls';
 import {withParsedFile} from './small-programs';
 
 /** Returns what `f(2)` returns, and the report's lines for that call. */
@@ -23,7 +24,7 @@ async function traced(body: readonly string[], rowsMax = Infinity) {
     await vm.runInNewContext(`${code.tracedFile.code}\nf(2)`, {[MARKS]: recorder});
   const calls = [{inside: {name: 'f', line: 1}, box: 'S1', life: 0, atMs: 0, step: 0, statements}];
   const lines = callLines({calls, sourceLines}, PLAIN, {rowsMax});
-  return {result, lines, text: lines.join(' ').replace(/\s+/g, ' ')};
+  return {result, calls, lines, text: lines.join(' ').replace(/\s+/g, ' ')};
 }
 
 const SYNTAX = [
@@ -79,6 +80,23 @@ describe('traced code', () => {
 
   it('is stopped in an endless loop', async () => {
     expect(await traced(['for (;;) {}']).catch(String)).to.include('too long to be recorded');
+  });
+});
+
+describe('the call that a report shows', () => {
+  const callsReturning = (...sums: readonly number[]) => Promise.all(sums.map(async (sum, atMs) => {
+    const [call] = (await traced([`return n + ${sum};`])).calls;
+    return {...call!, atMs, statements: call!.statements.map(ran => ({...ran, call: atMs}))};
+  }));
+
+  it('is the first that a trial edit changes, and otherwise the one at the failure', async () => {
+    const calls = await callsReturning(1, 1, 1);
+    const failure = {atMs: 2, parts: {kind: 'contract', claim: ''}, trace: {steps: []}} as const;
+    const lead = {suspects: [calls[0]!.inside], failure};
+    const repairedCalls = await callsReturning(1, 5, 5);
+
+    expect(decidingCalls(calls, {...lead, repairedCalls}).map(({atMs}) => atMs)).to.eql([1]);
+    expect(decidingCalls(calls, lead).map(({atMs}) => atMs)).to.eql([2]);
   });
 });
 
