@@ -62,6 +62,8 @@ function addGradingCommands(course: Command): void {
     .option('--jobs <count>', 'submissions to grade at once (default: one per core)')
     .option('--shard <i/n>', 'grade part i of n; combine the parts with course merge')
     .option('--verdicts <folder>', 'cache verdicts here instead of in results/')
+    .option('--anyway', 'grade even if the run seems to be a mistake')
+    .option('--yes', 'do not ask before code runs without a secure sandbox')
     .option('--require-sandbox', 'grade only if a secure sandbox is available')
     .option('--sandbox-at-most <tier>', 'use no better sandbox than this tier, 1 (best) to 4')
     .option('--plain', 'no colours or progress bar, ASCII only')

@@ -25,6 +25,7 @@ import {WrongUse} from '../system/wrong-use';
 import {counted} from '../world/text-layout';
 import {notesOnClass} from './course-notes';
 import {canvasGradebook, CourseChange, reportingOptionsFor} from './course-reports';
+import {doubtsAboutDownload} from './download-doubts';
 import {gradedNames, runGrading} from './grade';
 import {tellDryRun} from './grade-dry-run';
 import {labsAsked} from './grade-options';
@@ -32,8 +33,11 @@ import {report, reportMoved} from './grade-report';
 import {setUp} from './grade-setup';
 import type {GradeOptions, Setup} from './grade-setup';
 import {gradedScope, mergedScope} from './moved-elsewhere';
+import {checkRun, warn} from './run-checks';
+import type {CheckOptions} from './run-checks';
 
-export type CourseGradeOptions = CourseOption & Omit<GradeOptions, 'out' | 'lab' | 'policy'>;
+export type CourseGradeOptions =
+  CourseOption & CheckOptions & Omit<GradeOptions, 'out' | 'lab' | 'policy'>;
 
 export interface GradeRequest extends CourseGradeOptions {
   /** '1', '1-2' or 'log,network'. */
@@ -59,7 +63,12 @@ export async function gradeCourse(
     const change = new CourseChange(course, {reporting: setup});
     change.say(`${counted(setup.submissions.length, 'submission')} in ${request.download}`);
     for (const note of setup.notes) change.say(note);
-    if (request.dryRun === true) return await tellDryRun(setup).then(() => 0);
+    const doubts = await doubtsAboutDownload(setup, course.classList().members);
+    if (request.dryRun === true) {
+      warn(doubts);
+      return await tellDryRun(setup).then(() => 0);
+    }
+    await checkRun(setup.run, request, doubts);
     if (setup.run.shard !== undefined) {
       const {grades} = await grade(setup);
       change.say('This shard is done. When all are: npx flotilla course merge');

@@ -45,7 +45,7 @@ export async function tellDryRun({submissions, run, look}: Setup): Promise<void>
   for (const line of lines) process.stdout.write(`${tidy(line, look)}\n`);
 }
 
-async function takenOrRefused(submission: Submission): Promise<Taken | Refused> {
+export async function takenOrRefused(submission: Submission): Promise<Taken | Refused> {
   try {
     return await take(submission);
   } catch (error) {

@@ -25,6 +25,7 @@ import {report, reportMoved, sayWhatIsNext} from './grade-report';
 import {setUp} from './grade-setup';
 import type {GradeOptions, Setup} from './grade-setup';
 import {gradedScope, movesSince} from './moved-elsewhere';
+import {doubtsAboutOwnTests, warn} from './run-checks';
 import {tidy} from '../report/look';
 import {leave} from '../cli/leave';
 import {nameList} from '../grade/run/name-list';
@@ -51,6 +52,7 @@ export async function gradeCommand(
     await tellDryRun(setup);
     await leave(0);
   }
+  warn(await doubtsAboutOwnTests(setup.run));
   const before = setup.run.shard !== undefined ? []
     : pointsByStudent(classGradesInFolder(setup.outFolder, {withSamples: setup.isSample}));
   const classGrades = await runGrading(setup);

@@ -40,7 +40,7 @@ export function isUntouchedFrom(lab: Lab, texts: ReadonlyMap<string, Buffer>): b
     earlier.has(name) || isElsewhere(name) || isAsGiven(name, text));
 }
 
-function isAsGiven(name: string, text: Buffer): boolean {
+export function isAsGiven(name: string, text: Buffer): boolean {
   const given = GIVEN.get(name);
   if (given === undefined) return false;
   return isGivenText(name, text) || given.code === codeDigest(text.toString('utf8'));

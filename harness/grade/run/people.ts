@@ -42,7 +42,7 @@ interface Seen {
 }
 
 /** Names that Canvas and Moodle give to submissions while they hide the students. */
-const ANONYMOUS = /^(?:anon_[A-Za-z0-9]+$|Participant_\d+_)/;
+export const ANONYMOUS = /^(?:anon_[A-Za-z0-9]+$|Participant_\d+_)/;
 
 export class People {
   readonly rows: readonly Row[];
