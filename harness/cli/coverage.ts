@@ -8,7 +8,7 @@ import {spawn} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {buildFolder, packageFolder, userFolder} from '../host/folders.js';
+import {packageFolder, userFolder} from '../host/folders.js';
 import {root} from '../host/register.js';
 import {findNamed, usualLabs} from '../scenario/labs';
 import type {NamedLab} from '../scenario/labs';
@@ -32,7 +32,7 @@ export async function coverageCommand(
     '--cwd', subject.folder, '--exclude-node-modules', 'false',
     '--report-dir', path.join(userFolder, 'coverage'),
     '--temp-dir', path.join(userFolder, '.nyc_output'),
-    '--cache-dir', path.join(buildFolder, 'nyc'),
+    '--no-cache',
     process.execPath, path.join(root, 'harness/cli/flotilla.js'), 'test', ...labsNamed,
     ...options.subject === undefined ? [] : ['--subject', options.subject],
   ];

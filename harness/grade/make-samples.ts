@@ -8,7 +8,7 @@ import path from 'node:path';
 import {buildFolder} from '../host/folders.js';
 import {root} from '../host/register.js';
 import {allLabs, needsOf} from '../scenario/labs';
-import {rename} from '../system/held-files.js';
+import {isFolder, rename} from '../system/held-files.js';
 import {removeFolder, removeNow} from '../system/remove-folder.js';
 
 /** What its student did to a file: `find` stands in it once, and becomes `replace`. */
@@ -130,12 +130,12 @@ export function isSamplesFolder(folder: string): boolean {
 }
 
 function holds(folder: string, samples: ReadonlyMap<string, Buffer>): boolean {
-  if (!fs.existsSync(folder)) return false;
+  if (!isFolder(folder)) return false;
   const files = fs.readdirSync(folder, {recursive: true, withFileTypes: true})
     .filter(entry => entry.isFile());
   return files.length === samples.size && [...samples].every(([name, content]) => {
     const file = path.join(folder, name);
-    return fs.existsSync(file) && fs.readFileSync(file).equals(content);
+    return fs.existsSync(file) && !isFolder(file) && fs.readFileSync(file).equals(content);
   });
 }
 

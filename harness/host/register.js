@@ -21,9 +21,8 @@ const {compileText, compilerOptions, root} = require('./compiler.js');
 const {cacheFolder} = require('./folders.js');
 const {findFormerPaths} = require('./former-paths.js');
 const {refuseMissingPackages} = require('./installed-packages.js');
+const {readCacheFile, writeCacheFile} = require('../system/cache-file.js');
 const {CodeCache} = require('../system/code-cache.js');
-const {rename} = require('../system/held-files.js');
-const {removeFolder} = require('../system/remove-folder.js');
 
 refuseMissingPackages(['typescript', 'ts-node', '@cspotcode/source-map-support']);
 
@@ -45,9 +44,9 @@ function compileSource(file, source) {
   const known = outputs.get(file);
   if (known && known.source === source && known.code !== undefined) return known.code;
   const cached = cachedAs(source);
-  let nameless = readCached(cached) || compileAround(file, source);
+  let nameless = readCacheFile(cached)?.toString() || compileAround(file, source);
   if (nameless === undefined) {
-    writeCached(cached, nameless = withoutName(compileText(source, file)));
+    writeCacheFile(cached, nameless = withoutName(compileText(source, file)));
   }
   const code = withName(nameless, file);
   outputs.set(file, {source, code});
@@ -93,7 +92,7 @@ function compileAround(file, source) {
   const asked = fs.readdirSync(folder).map(name => path.join(folder, name));
   for (const one of asked) {
     const text = one === file ? source : textOf(one);
-    if (text === undefined || one !== file && fs.existsSync(cachedAs(text))) continue;
+    if (text === undefined || one !== file && readCacheFile(cachedAs(text))) continue;
     sources.set(one, text);
     for (const [, to] of text.matchAll(/ from '(\.[^']+)'/g)) {
       const imported = path.join(path.dirname(one), `${to}.ts`);
@@ -123,7 +122,7 @@ function compileTogether(sources) {
   const made = new Map();
   for (const [file, code] of compileNatively(sources)) {
     made.set(file, withoutName(code));
-    writeCached(cachedAs(sources.get(file)), made.get(file));
+    writeCacheFile(cachedAs(sources.get(file)), made.get(file));
   }
   return made;
 }
@@ -140,41 +139,20 @@ function textOf(file) {
 
 /** The file for a text. `inputs` must include everything that the text depends on. */
 function cacheFileFor(inputs) {
-  const hash = crypto.createHash('sha1');
+  const hash = crypto.createHash('sha1').update('with checksum');
   for (const input of inputs) hash.update(`${input.length}\0`).update(input);
   return `${cacheFolder}${path.sep}${hash.digest('hex')}`;
-}
-
-/** Returns undefined if the text is not in the cache. */
-function readCached(file) {
-  try {
-    return fs.readFileSync(file, 'utf8');
-  } catch {
-    return undefined;
-  }
-}
-
-/** Writes beside and renames, so that a reader never sees half a file. A full disk is no error. */
-function writeCached(file, text) {
-  const beside = `${file}.${process.pid}`;
-  try {
-    fs.mkdirSync(cacheFolder, {recursive: true});
-    fs.writeFileSync(beside, text);
-    rename(beside, file);
-  } catch {
-    removeFolder(beside);
-  }
 }
 
 /** Returns the text for these inputs, and calls `make` only if no process has made it before. */
 function cachedOnDisk(inputs, make) {
   const file = cacheFileFor(inputs);
-  let text = readCached(file);
-  if (text === undefined) writeCached(file, text = make());
+  let text = readCacheFile(file)?.toString();
+  if (text === undefined) writeCacheFile(file, text = make());
   return text;
 }
 
-const codeCache = new CodeCache({fileFor: cacheFileFor, write: writeCached});
+const codeCache = new CodeCache(cacheFileFor);
 const KIT_FOLDERS = ['harness', 'labs', 'tests'].map(name => path.join(root, name, path.sep));
 /** These packages are large or often loaded. None calls `import()`, which fails in cached code. */
 const CACHED_PACKAGES = /node_modules\/(acorn|commander|fast-check|typescript)\//;

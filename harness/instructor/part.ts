@@ -29,12 +29,11 @@ export const part: Part = {
     'harness/grade/questions/marking-thread.ts': 'It limits the time for marking an answer.',
     'harness/grade/run': 'It dates the journal, and limits the time of workers.',
     'harness/grade/sandbox/captured.ts': 'It limits the time of a process.',
-    'harness/grade/sandbox/guest-package.ts': 'It marks cached files as recently used.',
     'harness/grade/sandbox/memory-watch-thread.ts': 'It polls the memory of processes.',
     'harness/grade/sandbox/place.ts': 'It removes old folders.',
     'harness/grade/sandbox/probe-inside.js':
       'It keeps a process alive to try the sandbox\'s limits.',
-    'harness/grade/sandbox/sandbox.ts': 'It marks cached files as recently used.',
+    'harness/grade/sandbox/shared-folder.ts': 'It marks cached files as recently used.',
     'harness/grade/verdicts/known-verdicts.ts':
       'It waits for a verdict that another worker is finding.',
     'harness/instructor': 'Commands show progress, limit time and draw secrets.',

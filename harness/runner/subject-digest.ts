@@ -10,6 +10,7 @@ import path from 'node:path';
 import {buildFolder} from '../host/folders.js';
 import {modulesOf} from '../scenario/subject';
 import type {Subject} from '../scenario/subject';
+import {readCacheFile, writeCacheFile} from '../system/cache-file.js';
 import {isProgramSource} from '../system/source-names';
 
 const folder = path.join(buildFolder, 'tokens');
@@ -30,19 +31,10 @@ export function digestOf(subject: Subject, lab: number): string {
 }
 
 export function noteDigest(token: string, digest: string): void {
-  try {
-    fs.mkdirSync(folder, {recursive: true});
-    fs.writeFileSync(path.join(folder, token), digest);
-  } catch {
-    // A folder that cannot be written to costs one sentence of a replay.
-  }
+  writeCacheFile(path.join(folder, token), digest);
 }
 
 /** The digest noted for a token, or undefined. */
 export function writtenDigest(token: string): string | undefined {
-  try {
-    return fs.readFileSync(path.join(folder, path.basename(token)), 'utf8');
-  } catch {
-    return undefined;
-  }
+  return readCacheFile(path.join(folder, path.basename(token)))?.toString();
 }

@@ -7,23 +7,23 @@
  * This file is JavaScript because host/register.js needs it before anything can run TypeScript.
  */
 'use strict';
-const fs = require('node:fs');
 const Module = require('node:module');
 const path = require('node:path');
 const {cachedDataVersionTag} = require('node:v8');
 const vm = require('node:vm');
+const {readCacheFile, writeCacheFile} = require('./cache-file.js');
 
 const HEAD = '(function(exports,require,module,__filename,__dirname){';
 /** An entry begins with the number of bytes of its JavaScript. */
 const LENGTH_BYTES = 4;
 
 class CodeCache {
-  #store;
+  #fileFor;
   #unsaved = new Map();
 
-  /** @param store names the file for some inputs (`fileFor`), and writes it (`write`). */
-  constructor(store) {
-    this.#store = store;
+  /** @param fileFor names the file for some inputs. */
+  constructor(fileFor) {
+    this.#fileFor = fileFor;
   }
 
   /**
@@ -35,7 +35,7 @@ class CodeCache {
   run(module, inputs, makeCode) {
     const {filename: file} = module;
     const engine = `bytecode ${process.version} ${cachedDataVersionTag()}`;
-    const entry = this.#store.fileFor([engine, file, ...inputs]);
+    const entry = this.#fileFor([engine, file, ...inputs]);
     const script = readScript(entry, file) ?? this.#compile(entry, file, makeCode());
     if (script === undefined) return false;
     script.runInThisContext()
@@ -50,7 +50,7 @@ class CodeCache {
         const text = Buffer.from(code);
         const length = Buffer.alloc(LENGTH_BYTES);
         length.writeUInt32LE(text.length);
-        this.#store.write(entry, Buffer.concat([length, text, script.createCachedData()]));
+        writeCacheFile(entry, Buffer.concat([length, text, script.createCachedData()]));
       }
       this.#unsaved.clear();
     } catch {
@@ -72,17 +72,13 @@ class CodeCache {
   }
 }
 
-/** Returns undefined if the entry is missing, cut short or rejected. */
+/** Returns undefined if the entry is missing, damaged or rejected. V8 dies of damaged bytecode. */
 function readScript(entry, file) {
-  if (!fs.existsSync(entry)) return undefined;
-  try {
-    const bytes = fs.readFileSync(entry);
-    const end = LENGTH_BYTES + bytes.readUInt32LE();
-    const script = newScript(bytes.toString('utf8', LENGTH_BYTES, end), file, bytes.subarray(end));
-    return script.cachedDataRejected === false ? script : undefined;
-  } catch {
-    return undefined;
-  }
+  const bytes = readCacheFile(entry);
+  if (bytes === undefined) return undefined;
+  const end = LENGTH_BYTES + bytes.readUInt32LE();
+  const script = newScript(bytes.toString('utf8', LENGTH_BYTES, end), file, bytes.subarray(end));
+  return script.cachedDataRejected === false ? script : undefined;
 }
 
 function requireFor(module) {

@@ -6,3 +6,4 @@
 export function rename(
   from: string, to: string, options?: {readonly isWindows?: boolean},
 ): void;
+export function isFolder(place: string): boolean;

@@ -20,6 +20,7 @@ const PAUSE_MS_MOST = 200;
  * @param options.isWindows the system, as tests pretend it to be.
  */
 function rename(from, to, {isWindows = process.platform === 'win32'} = {}) {
+  // No folder is ever replaced.
   const isHeld = error => isWindows && HELD.has(error.code) && !isFolder(to);
   repeatWhile(isHeld, () => fs.renameSync(from, to), PATIENCE_MS);
 }
@@ -37,9 +38,8 @@ function repeatWhile(mayPass, work, patienceMs) {
   }
 }
 
-/** No folder is ever replaced. */
 function isFolder(place) {
   return fs.statSync(place, {throwIfNoEntry: false})?.isDirectory() === true;
 }
 
-module.exports = {rename, repeatWhile};
+module.exports = {isFolder, rename, repeatWhile};

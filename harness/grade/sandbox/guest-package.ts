@@ -16,9 +16,7 @@ import {withLoadedFiles} from '../../parts/imports';
 import {sandboxFiles, sandboxFolders} from '../../parts/sandbox-files';
 import {computedOnce} from '../../system/computed-once';
 import {copyFolder} from '../../system/copy-folder';
-import {rename} from '../../system/held-files.js';
-import {removeFolder} from '../../system/remove-folder.js';
-import {makeReadable} from './place';
+import {sharedFolder} from './shared-folder';
 
 /** What the boxes import, and what students' own tests may. */
 const PACKAGES = [
@@ -54,28 +52,13 @@ const MAKERS: Readonly<Record<keyof Packages, (target: string) => void>> = {
 
 /** The packages of this version of the kit, in a folder that only the grader writes. */
 export function packagesIn(parent: string): Packages {
-  const folder = path.join(parent, sourcesDigest());
-  const packages = {
+  const folder = sharedFolder(path.join(parent, sourcesDigest()), empty => {
+    for (const [name, make] of Object.entries(MAKERS)) make(path.join(empty, name));
+  });
+  return {
     kit: path.join(folder, 'kit'), compiler: path.join(folder, 'compiler'),
     checker: path.join(folder, 'checker'),
   };
-  if (fs.existsSync(folder)) {
-    const now = new Date();
-    fs.utimesSync(folder, now, now);
-    return packages;
-  }
-  // Made beside and renamed, so that nobody finds half of one.
-  const made = fs.mkdtempSync(path.join(parent, 'new-'));
-  for (const [name, make] of Object.entries(MAKERS)) make(path.join(made, name));
-  makeReadable(made);
-  try {
-    rename(made, folder);
-  } catch (error) {
-    removeFolder(made);
-    // Another grader may have made the same meanwhile.
-    if (!fs.existsSync(folder)) throw error;
-  }
-  return packages;
 }
 
 /** The digest of the sources, once it is known. This process keeps its own half of them, too. */

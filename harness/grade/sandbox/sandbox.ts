@@ -15,8 +15,6 @@ import path from 'node:path';
 import {packageFolder} from '../../host/folders.js';
 import {copyFolder} from '../../system/copy-folder';
 import {nativeCompiler} from '../../system/native-compiler.js';
-import {rename} from '../../system/held-files.js';
-import {removeFolder} from '../../system/remove-folder.js';
 import type {SandboxReport} from '../grade';
 import type {CompiledBefore} from './compile';
 import {CONFINEMENTS} from './confinement';
@@ -25,6 +23,7 @@ import {packagesIn} from './guest-package';
 import {claimPlace, isOpenTo, isRoot, sweepPlaces} from './place';
 import type {Place} from './place';
 import {isAvailable} from './probe';
+import {sharedFolder} from './shared-folder';
 import {Stage} from './stage';
 import type {Equipment} from './stage';
 
@@ -191,27 +190,16 @@ export function checkerFolder(native = nativeCompiler()): string {
 }
 
 /** The file or folder itself, or a copy if the users of a place cannot get there. */
-export function openTo(place: Pick<Place, 'folder' | 'shared'>, file: string): string {
+export function openTo(place: Pick<Place, 'shared'>, file: string): string {
   const real = fs.existsSync(file) ? fs.realpathSync(file) : file;
   if (!isRoot() || !fs.existsSync(real) || isOpenTo(path.dirname(real))) return real;
-  const copy = path.join(place.shared, `${fs.statSync(real).mtimeMs}-${path.basename(real)}`);
-  if (fs.existsSync(copy)) {
-    // What nobody has asked for in a while is swept.
-    const now = new Date();
-    fs.utimesSync(copy, now, now);
-    return copy;
-  }
-  const made = path.join(place.folder, path.basename(real));
-  if (fs.statSync(real).isDirectory()) copyFolder(real, made);
-  else fs.copyFileSync(real, made);
-  try {
-    rename(made, copy);
-  } catch (error) {
-    // Another grader may have made the same copy meanwhile.
-    if (!fs.existsSync(copy)) throw error;
-    removeFolder(made);
-  }
-  return copy;
+  const stats = fs.statSync(real);
+  const name = path.basename(real);
+  const folder = sharedFolder(path.join(place.shared, `${name}-${stats.mtimeMs}`), empty => {
+    if (stats.isDirectory()) copyFolder(real, path.join(empty, name));
+    else fs.copyFileSync(real, path.join(empty, name));
+  });
+  return path.join(folder, name);
 }
 
 const ignore = (): void => undefined;

@@ -11,6 +11,7 @@ import crypto from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import {FolderInUse, lockFolder} from '../../system/folder-lock';
+import {isFolder} from '../../system/held-files.js';
 import {removeFolder} from '../../system/remove-folder.js';
 import type {Finding} from '../engine/finding';
 
@@ -67,6 +68,7 @@ export class VerdictStore {
     });
     try {
       fs.mkdirSync(this.folder, {recursive: true});
+      if (isFolder(this.fileOf(place))) removeFolder(this.fileOf(place));
       // The line before may have been torn.
       fs.appendFileSync(this.fileOf(place), `\n${lines.join('')}`);
     } catch {

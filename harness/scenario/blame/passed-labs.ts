@@ -11,6 +11,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {buildFolder} from '../../host/folders.js';
 import {buildDigest} from '../../parts/build';
+import {readCacheFile, writeCacheFile} from '../../system/cache-file.js';
 
 export const PASSED_LABS_FOLDER = path.join(buildFolder, 'passed-labs');
 
@@ -26,20 +27,11 @@ export class PassedLab {
 
   /** The events that its tests were charged. Undefined if it is not known to pass. */
   get events(): number | undefined {
-    try {
-      const [, events] = /^(\d+) events\n$/.exec(fs.readFileSync(this.note, 'utf8')) ?? [];
-      return events === undefined ? undefined : Number(events);
-    } catch {
-      return undefined;
-    }
+    const content = readCacheFile(this.note);
+    return content === undefined ? undefined : Number(content.toString());
   }
 
   remember(events: number): void {
-    try {
-      fs.mkdirSync(path.dirname(this.note), {recursive: true});
-      fs.writeFileSync(this.note, `${Math.round(events)} events\n`);
-    } catch {
-      // The next run tries the tests again.
-    }
+    writeCacheFile(this.note, String(Math.round(events)));
   }
 }

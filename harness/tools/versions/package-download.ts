@@ -11,6 +11,7 @@ import path from 'node:path';
 import {pipeline} from 'node:stream/promises';
 import zlib from 'node:zlib';
 import {extract} from 'tar-stream';
+import {sealFolder} from '../../system/cache-folder';
 import {rename} from '../../system/held-files.js';
 import {removeFolder} from '../../system/remove-folder.js';
 import {run} from '../../system/run-command';
@@ -48,6 +49,7 @@ export async function downloadPackage(spec: string, to: string, onlyFile?: strin
     if (tarball === undefined) throw new NotToBeHad(`npm did not fetch it: ${firstLines(ran)}`);
     await unpack(tarball, made, onlyFile);
     if (!fs.existsSync(made)) throw new NotToBeHad(`${spec} has no ${onlyFile ?? 'files'}`);
+    sealFolder(made);
     rename(made, to);
   } catch (error) {
     // Another run may have fetched the same meanwhile.

@@ -10,6 +10,7 @@ import {Binaries, PACKAGE} from '../../../harness/tools/versions/versions-binari
 import {allContained, judge, sameGrade} from '../../../harness/tools/versions/versions-checks';
 import type {Sampled} from '../../../harness/tools/versions/versions-checks';
 import {ATTACKS_BY_NODE, QUICK} from '../../../harness/tools/versions/versions-sizes';
+import {sealFolder} from '../../../harness/system/cache-folder';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import type {Ran} from '../../../harness/system/run-command';
 import {USUAL_ATTACKS} from '../attacks/trial';
@@ -99,10 +100,14 @@ describe('versions of Node.js', () => {
     expect((await binaries.get('20.19', tell)).version).to.equal('20.19.6');
     expect(told).to.deep.equal(['fetching Node.js 24.10.1', 'fetching Node.js 20.19.6']);
     expect(fs.readdirSync(folder).sort()).to.deep.equal(['20.19.6', '24.10.1']);
-    expect(fs.readdirSync(path.join(folder, '24.10.1'))).to.deep.equal(['node']);
+    expect(fs.readdirSync(path.join(folder, '24.10.1'))).to.have.members(['.checksum', 'node']);
 
     expect((await new Binaries(['24'], folder).get('24', tell)).version).to.equal('24.10.1');
     expect(told).to.have.length(2);
+
+    fs.appendFileSync(path.join(folder, '24.10.1/node'), '# damage');
+    await binaries.get('24', tell);
+    expect(told.slice(2)).to.deep.equal(['fetching Node.js 24.10.1']);
   });
 
   it('that are nowhere are named, with the reason', async () => {
@@ -120,6 +125,7 @@ describe('versions of Node.js', () => {
       fs.writeFileSync(path.join(here, version, 'node'), `#!/bin/sh\necho v${version}\n`, {
         mode: 0o755,
       });
+      sealFolder(path.join(here, version));
     }
     const binaries = new Binaries(['24', '26'], here);
     if (!isWindows) expect((await binaries.get('24', tell)).version).to.equal('24.10.0');

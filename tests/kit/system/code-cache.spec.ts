@@ -5,8 +5,10 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
+import {readCacheFile} from '../../../harness/system/cache-file.js';
 import {copyFolder} from '../../../harness/system/copy-folder';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {DAMAGES, filesBelow} from './damages';
 
 const PROGRAM = `require('./harness/host/register.js');
   Promise.resolve(require('./harness/probe.ts').probe()).then(text => process.stdout.write(text));`;
@@ -21,7 +23,7 @@ describe('the cache of bytecode', () => {
     `interface Unused {\n}\n\nexport const probe = () => ${result};\n`);
   const entries = (): readonly string[] => fs.readdirSync(cache())
     .map(name => path.join(cache(), name))
-    .filter(file => fs.readFileSync(file, 'latin1').startsWith('(function', 4));
+    .filter(file => fs.readFileSync(file, 'latin1').startsWith('(function', 8));
 
   before(function () {
     kit = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-bytecode-')));
@@ -43,13 +45,15 @@ describe('the cache of bytecode', () => {
     expect(entries().map(file => fs.statSync(file).ino)).to.deep.equal([ino]);
   });
 
-  it('makes an entry again that was cut short', () => {
-    const [entry = 'none'] = entries();
-    const cut = fs.statSync(entry).size - 100;
-    fs.truncateSync(entry, cut);
-    expect(start()).to.include(`${probe()}:4:28`);
-    expect(fs.statSync(entry).size).to.be.above(cut);
-  });
+  for (const [title, damage] of Object.entries(DAMAGES)) {
+    it(`makes an entry again that ${title}, and so does the cache of JavaScript`, () => {
+      const files = filesBelow(cache());
+      expect(files).to.have.length(2);
+      files.forEach(damage);
+      expect(start()).to.include(`${probe()}:4:28`);
+      expect(files.filter(file => readCacheFile(file) === undefined)).to.deep.equal([]);
+    });
+  }
 
   it('runs a changed file anew, and leaves import() to Node.js', () => {
     writeProbe('import(\'node:path\').then(({posix}) => posix.sep)');

@@ -15,30 +15,29 @@ describe('what users of a place cannot get to', () => {
     if (!isRoot()) this.skip();
     // Made by mkdtemp, it is shut to all others.
     top = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-shared-'));
-    for (const name of ['folder', 'shared', 'program']) fs.mkdirSync(at(name));
+    for (const name of ['shared', 'program']) fs.mkdirSync(at(name));
     fs.writeFileSync(at('program/tool'), 'text');
   });
   afterEach(() => { if (top !== undefined) removeFolder(top); });
 
-  const open = (): string =>
-    openTo({folder: at('folder'), shared: at('shared')}, at('program'));
+  const open = (): string => openTo({shared: at('shared')}, at('program'));
 
   it('is copied once, and is as new as its last use', () => {
     const copy = open();
     expect(fs.readdirSync(copy)).to.deep.equal(['tool']);
-    fs.utimesSync(copy, 1, 1);
+    fs.utimesSync(path.dirname(copy), 1, 1);
 
     expect(open()).to.equal(copy);
-    expect(Date.now() - fs.statSync(copy).mtimeMs).to.be.below(60_000);
-    expect(fs.readdirSync(at('folder'))).to.deep.equal([]);
+    expect(fs.statSync(path.dirname(copy)).mtimeMs).to.be.above(1_000);
+    expect(fs.readdirSync(at('shared'))).to.have.length(1);
   });
 
   it('is taken from the other grader that was first to copy it', () => {
     const copy = open();
-    removeFolder(copy);
+    removeFolder(path.dirname(copy));
     const {renameSync} = fs;
     fs.renameSync = (from, to) => {
-      fs.cpSync(at('program'), String(to), {recursive: true});
+      if (to === path.dirname(copy)) fs.cpSync(String(from), to, {recursive: true});
       renameSync(from, to);
     };
     try {
@@ -46,6 +45,6 @@ describe('what users of a place cannot get to', () => {
     } finally {
       fs.renameSync = renameSync;
     }
-    expect(fs.readdirSync(at('folder'))).to.deep.equal([]);
+    expect(fs.readdirSync(at('shared'))).to.have.length(1);
   });
 });

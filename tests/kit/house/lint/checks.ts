@@ -4,12 +4,15 @@
  * Read next: check.js, the command; ../lint.long.spec.ts, the same as tests.
  */
 import {execFile} from 'node:child_process';
+import fs from 'node:fs';
 import path from 'node:path';
 import {packageFolder} from '../../../../harness/host/folders.js';
 import {INLINE_LITTLE, OPTIMIZE_LATE} from '../../../../harness/host/inline-little';
 import {root} from '../../../../harness/host/register.js';
 import type {KitPath} from '../../../../harness/parts/declaration';
+import {readCacheFile, writeCacheFile} from '../../../../harness/system/cache-file.js';
 import {compilerEnvironment, typeCheckers} from '../../../../harness/system/native-compiler.js';
+import {removeFolder} from '../../../../harness/system/remove-folder.js';
 
 /**
  * The first has all of the kit, with the skeleton. The second has the reference, the code that
@@ -32,23 +35,37 @@ export async function runChecks(eslintWords: readonly string[]): Promise<readonl
 export async function checkProjects(): Promise<string> {
   const {program, words} = typeCheckers()[0]!;
   for (const project of CHECKED_PROJECTS) {
-    const output = await failureOutput(program, [
-      ...words, '-p', project, '--pretty', 'false',
-      '--incremental', '--tsBuildInfoFile', `${CACHES}/${project}.tsbuildinfo`,
-    ]);
+    const output = await withToolCache(`${CACHES}/${project}.tsbuildinfo`, cache =>
+      failureOutput(program, [
+        ...words, '-p', project, '--pretty', 'false', '--incremental', '--tsBuildInfoFile', cache,
+      ]));
     if (output !== '') return output;
   }
   return '';
 }
 
 export function lintKit(words: readonly string[] = []): Promise<string> {
-  return failureOutput(process.execPath, [
+  return withToolCache(`${CACHES}/eslint.json`, cache => failureOutput(process.execPath, [
     // Parsing makes much short-lived garbage, and a larger young generation collects it less often.
     '--max-semi-space-size=64', INLINE_LITTLE, ...OPTIMIZE_LATE,
     path.join(packageFolder('eslint'), 'bin/eslint.js'), '.',
-    '--cache', '--cache-strategy', 'content', '--cache-location', `${CACHES}/eslint.json`,
+    '--cache', '--cache-strategy', 'content', '--cache-location', cache,
     '--max-warnings', '0', ...words,
-  ]);
+  ]));
+}
+
+/** The tools believe their caches, so each run starts from a copy that has a checksum. */
+export async function withToolCache(
+  name: string, runTool: (cache: string) => Promise<string>,
+): Promise<string> {
+  const checkedCopy = path.resolve(root, name);
+  const cache = `${checkedCopy}.${process.pid}`;
+  const content = readCacheFile(checkedCopy);
+  if (content !== undefined) fs.writeFileSync(cache, content);
+  const output = await runTool(cache);
+  if (fs.existsSync(cache)) writeCacheFile(checkedCopy, fs.readFileSync(cache));
+  removeFolder(cache);
+  return output;
 }
 
 function failureOutput(program: string, words: readonly string[]): Promise<string> {

@@ -1,0 +1,54 @@
+/**
+ * Reads and writes files that the kit can make again. Each begins with a checksum.
+ *
+ * Promises: a damaged file counts as missing, and the next write replaces it.
+ * This file is JavaScript because host/register.js needs it before anything can run TypeScript.
+ */
+'use strict';
+const fs = require('node:fs');
+const path = require('node:path');
+const {crc32} = require('node:zlib');
+const {isFolder, rename} = require('./held-files.js');
+const {removeFolder} = require('./remove-folder.js');
+
+const CHECKSUM_BYTES = 4;
+
+function readCacheFile(file) {
+  try {
+    const bytes = fs.readFileSync(file);
+    const content = bytes.subarray(CHECKSUM_BYTES);
+    return bytes.readUInt32LE() === checksum(file, content) ? content : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function writeCacheFile(file, content) {
+  try {
+    const bytes = Buffer.concat([Buffer.alloc(CHECKSUM_BYTES), Buffer.from(content)]);
+    bytes.writeUInt32LE(checksum(file, bytes.subarray(CHECKSUM_BYTES)));
+    replaceFile(file, bytes);
+  } catch {
+    // A full disk costs only time.
+  }
+}
+
+function replaceFile(file, content) {
+  const beside = `${file}.${process.pid}`;
+  fs.mkdirSync(path.dirname(file), {recursive: true});
+  try {
+    fs.writeFileSync(beside, content);
+    if (isFolder(file)) removeFolder(file);
+    rename(beside, file);
+  } catch (error) {
+    removeFolder(beside);
+    throw error;
+  }
+}
+
+/** The name counts too, because otherwise four zeros would be a valid file. */
+function checksum(file, content) {
+  return crc32(content, crc32(path.basename(file)));
+}
+
+module.exports = {readCacheFile, replaceFile, writeCacheFile};
