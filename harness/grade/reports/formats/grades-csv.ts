@@ -8,8 +8,7 @@
  */
 import {stringify} from 'csv-stringify/sync';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../extras';
-import type {ExtraGrade} from '../../extras';
-import {pointsByHand, roundPoints} from '../../grade';
+import {pointsByHand, roundPoints, settledPoints} from '../../grade';
 import type {Grade, LabGrade, Student} from '../../grade';
 import {fileNamesOf} from '../html/file-names';
 import {adjustmentsInWords, labsInWords, unsafeLabs} from '../remarks';
@@ -17,51 +16,91 @@ import {membersOf} from './match-students';
 import {plainCell} from './plain-text';
 import type {ReportMaker} from './report-maker';
 
-type Cell = string | number;
+interface Line {
+  readonly student: Student | undefined;
+  readonly page: string;
+}
 
-/** Columns that a grade keeps while it is held back: who it is, and how it was graded. */
-const KEPT_WHEN_HELD: ReadonlySet<string> = new Set([
-  'submission', 'student id', 'student name', 'student email', 'tutor group', 'handed in',
-  'sandbox tier', 'digest', 'policy', 'kit',
-]);
+type Column = readonly [
+  title: string, cell: (grade: Grade, line: Line) => string | number | undefined, 'even if held'?,
+];
 
 export const gradesCsv: ReportMaker = {
   name: 'csv',
   write: grades => new Map([['grades.csv', csvOf(grades)]]),
 };
 
-function csvOf(grades: readonly Grade[]): string {
+/** Scripts read columns by their position, so a new one goes to the very end of this table. */
+function columnsFor(grades: readonly Grade[]): readonly Column[] {
   const labs = labsOf(grades);
-  const extras = extrasOfClass(grades);
-  const columns = columnsOfClass(grades);
   const isAdjusted = grades.some(({adjustments}) => adjustments !== undefined);
-  const header = [
-    'submission', 'student id', 'student name', 'student email',
-    ...labs.map(({lab, name, pointsMost}) => `lab ${lab} ${name} (of ${pointsMost})`),
-    'points', 'points most', 'type penalty', 'late penalty', 'override', 'total',
-    'scenarios passed', 'scenarios failed', 'not written', 'refused', 'note', 'grader slips',
-    'sandbox tier', 'digest', 'policy', 'kit',
-    // Scripts may read columns by their position, so newer ones stand last.
-    'safety broken', 'never graded', 'excused', 'handed in', 'newest refused',
-    'tutor group', 'feedback page', 'held back',
-    ...extras.flatMap(({kind, countTitles}) =>
-      [kind, ...['most', ...countTitles].map(title => `${kind} ${title}`)]),
-    ...columns.map(({name, pointsMost}) => `${name} (of ${pointsMost})`),
-    ...isAdjusted ? ['by hand', 'reasons'] : [],
+  return [
+    ...WHO,
+    ...labs.map(({lab, name, pointsMost}): Column => [`lab ${lab} ${name} (of ${pointsMost})`,
+      grade => grade.labs.find(graded => graded.lab === lab)?.points]),
+    ...RESULT,
+    ...extrasOfClass(grades).flatMap(({kind, countTitles}): readonly Column[] => [
+      [kind, grade => grade[kind]?.points],
+      [`${kind} most`, grade => grade[kind]?.pointsMost],
+      [`${kind} ${countTitles[0]}`, grade => grade[kind]?.answers?.right],
+      [`${kind} ${countTitles[1]}`, grade => grade[kind]?.answers?.questions],
+    ]),
+    ...columnsOfClass(grades).map(({name, pointsMost}): Column =>
+      [`${name} (of ${pointsMost})`, grade => columnPoints(grade, name)]),
+    ...isAdjusted ? BY_HAND : [],
+    ...labs.map(({lab}): Column => [`final lab ${lab}`, grade => settledPoints(grade, lab)]),
   ];
+}
+
+const WHO: readonly Column[] = [
+  ['submission', grade => grade.submission, 'even if held'],
+  ['student id', (_, {student}) => student?.id, 'even if held'],
+  ['student name', (_, {student}) => student?.name, 'even if held'],
+  ['student email', (_, {student}) => student?.email, 'even if held'],
+];
+
+const RESULT: readonly Column[] = [
+  ['points', grade => grade.points],
+  ['points most', grade => grade.pointsMost],
+  ['type penalty', grade => grade.typePenalty],
+  ['late penalty', grade => roundPoints(grade.late.reduce((sum, {points}) => sum + points, 0))],
+  ['override', grade => grade.override?.points],
+  ['total', grade => grade.total],
+  ['scenarios passed', grade => countVerdicts(grade, 'passed')],
+  ['scenarios failed', grade => countVerdicts(grade, 'failed')],
+  ['not written', grade => countVerdicts(grade, 'not written')],
+  ['refused', grade => grade.refused],
+  ['note', grade => grade.override?.why],
+  ['grader slips', grade => grade.slips.length],
+  ['sandbox tier', grade => grade.sandbox.tier, 'even if held'],
+  ['digest', grade => hash(grade.digest), 'even if held'],
+  ['policy', grade => hash(grade.policy), 'even if held'],
+  ['kit', grade => grade.kit, 'even if held'],
+  ['safety broken', grade => labsInWords(unsafeLabs(grade))],
+  ['never graded', grade => labsInWords(grade.notGraded)],
+  ['excused', grade => labsInWords(grade.excused)],
+  ['handed in', grade => (grade.handedInNothing === true ? 'nothing' : 'yes'), 'even if held'],
+  ['newest refused', grade => grade.newestRefused],
+  ['tutor group', (_, {student}) => student?.section, 'even if held'],
+  ['feedback page', (_, {page}) => page],
+  ['held back', grade => (grade.held === undefined ? '' : 'yes'), 'even if held'],
+];
+
+const BY_HAND: readonly Column[] = [
+  ['by hand', pointsByHand],
+  ['reasons', grade => adjustmentsInWords(grade).join(' ')],
+];
+
+function csvOf(grades: readonly Grade[]): string {
+  const columns = columnsFor(grades);
   const pages = fileNamesOf(grades.map(({submission}) => submission));
-  return stringify([header.map(cell => plainCell(cell)), ...grades.flatMap((grade, n) =>
-    membersOf(grade).map(student => {
-      const cells = row(grade, student, labs);
-      const last = [
-        ...extras.flatMap(({kind}) => extraCells(grade[kind])),
-        ...columns.map(({name}) => columnPoints(grade, name) ?? ''),
-        ...isAdjusted ? [pointsByHand(grade), plainCell(adjustmentsInWords(grade).join(' '))] : [],
-      ];
-      return grade.held === undefined ? [...cells, `${pages[n]}.html`, '', ...last]
-        : [...cells.map((cell, column) => (
-          KEPT_WHEN_HELD.has(header[column] ?? '') ? cell : '')), '', 'yes', ...last.map(() => '')];
-    }))]);
+  const rows = grades.flatMap((grade, n) => membersOf(grade).map(student =>
+    columns.map(([, cell, evenIfHeld]) => {
+      if (grade.held !== undefined && evenIfHeld === undefined) return '';
+      return cell(grade, {student, page: `${pages[n]}.html`}) ?? '';
+    })));
+  return stringify([columns.map(([title]) => title), ...rows]
+    .map(row => row.map(cell => (typeof cell === 'string' ? plainCell(cell) : cell))));
 }
 
 /** Every lab that somebody was graded on. */
@@ -71,32 +110,8 @@ export function labsOf(grades: readonly Grade[]): readonly LabGrade[] {
   return [...labs.values()].sort((a, b) => a.lab - b.lab);
 }
 
-function row(
-  grade: Grade, student: Student | undefined, labs: readonly LabGrade[],
-): readonly Cell[] {
-  const {override, refused} = grade;
-  const scenarios = grade.labs.flatMap(lab => lab.scenarios);
-  const count = (verdict: string): number =>
-    scenarios.filter(scenario => scenario.verdict === verdict).length;
-  return [
-    plainCell(grade.submission), plainCell(student?.id ?? ''), plainCell(student?.name ?? ''),
-    plainCell(student?.email ?? ''),
-    ...labs.map(({lab}) => grade.labs.find(one => one.lab === lab)?.points ?? ''),
-    grade.points, grade.pointsMost, grade.typePenalty,
-    roundPoints(grade.late.reduce((sum, {points}) => sum + points, 0)),
-    override?.points ?? '', grade.total,
-    count('passed'), count('failed'), count('not written'),
-    plainCell(refused ?? ''), plainCell(override?.why ?? ''), grade.slips.length,
-    grade.sandbox.tier, hash(grade.digest), hash(grade.policy), plainCell(grade.kit),
-    labsInWords(unsafeLabs(grade)), labsInWords(grade.notGraded), labsInWords(grade.excused),
-    grade.handedInNothing === true ? 'nothing' : 'yes', plainCell(grade.newestRefused ?? ''),
-    plainCell(student?.section ?? ''),
-  ];
-}
-
-function extraCells(extra: ExtraGrade | undefined): readonly Cell[] {
-  const {points = '', pointsMost = '', answers} = extra ?? {};
-  return [points, pointsMost, answers?.right ?? '', answers?.questions ?? ''];
+function countVerdicts({labs}: Grade, verdict: string): number {
+  return labs.flatMap(lab => lab.scenarios).filter(scenario => scenario.verdict === verdict).length;
 }
 
 /** With its name in front, since a spreadsheet takes 12345e678901 for a number. */

@@ -10,6 +10,16 @@ import {context, grade, HOSTILE, hostile, lab, PLAIN, REFUSED, scenario, WHOLE}
 
 type Row = Readonly<Record<string, string>>;
 
+/** Each release had a beginning of this order. Add to its end only. */
+const RELEASED_ORDER = [
+  'submission', 'student id', 'student name', 'student email', 'lab 5 election (of 3)', 'points',
+  'points most', 'type penalty', 'late penalty', 'override', 'total', 'scenarios passed',
+  'scenarios failed', 'not written', 'refused', 'note', 'grader slips', 'sandbox tier', 'digest',
+  'policy', 'kit', 'safety broken', 'never graded', 'excused', 'handed in', 'newest refused',
+  'tutor group', 'feedback page', 'held back', 'quiz', 'quiz most', 'quiz right', 'quiz questions',
+  'hunt', 'hunt most', 'hunt caught', 'hunt mistakes', 'design (of 10)', 'by hand', 'reasons',
+];
+
 function rowsOf(grades: readonly Grade[]): readonly Row[] {
   const [text] = gradesCsv.write(grades, context()).values();
   return parse(String(text), {columns: true});
@@ -23,15 +33,25 @@ describe('grades.csv', () => {
         'points,points most,type penalty,late penalty,override,total,scenarios passed,' +
         'scenarios failed,not written,refused,note,grader slips,sandbox tier,digest,policy,kit,' +
         'safety broken,never graded,excused,handed in,newest refused,tutor group,feedback page,' +
-        'held back',
+        'held back,final lab 1,final lab 5',
       'ada,,,,,2,2,3,0,0,,2,2,1,0,,,0,1,sha256:aaaaaaaaaaaa,sha256:0123456789ab,0.1.0,,,,yes,,,' +
-        'ada.html,',
+        'ada.html,,,2',
       'ben,,,,1,,1,1,0,0,,1,1,0,0,,,0,1,sha256:aaaaaaaaaaaa,sha256:0123456789ab,0.1.0,,,,yes,,,' +
-        'ben.html,',
+        'ben.html,,1,',
       'mallory,,,,,,0,20,0,0,,0,0,0,0,skeleton/log.ts is a link,,0,1,,sha256:0123456789ab,0.1.0,' +
-        ',,,yes,,,mallory.html,',
+        ',,,yes,,,mallory.html,,,',
       '',
     ].join('\n'));
+  });
+
+  it('keeps each released column in its place, and shows a lab\'s final points last', () => {
+    const [row] = rowsOf([{
+      ...PLAIN, quiz: {points: 1, pointsMost: 2}, hunt: {points: 1, pointsMost: 2},
+      columns: [{name: 'design', title: 'Design', pointsMost: 10}],
+      adjustments: [{lab: 5, points: 0.5, reason: 'oral check'}],
+    }]);
+    expect(Object.keys(row!).slice(0, RELEASED_ORDER.length)).to.deep.equal(RELEASED_ORDER);
+    expect(row).to.include({'lab 5 election (of 3)': '2', 'final lab 5': '2.5'});
   });
 
   it('says where safety broke, what does not count, and who handed in nothing', () => {
