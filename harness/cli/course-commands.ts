@@ -63,6 +63,10 @@ function addHandIn(program: Command): void {
     .option('--plain', 'ASCII only')
     .addHelpText('after', '\nThe zip always holds all graded files, whichever labs you name.')
     .action(lazily(() => require('./hand-in') as typeof import('./hand-in'), 'handInCommand'));
+  program.command('update')
+    .description('merge the course\'s newest release, even if git pull finds no common history')
+    .argument('<address>', 'the address of the course\'s git repository')
+    .action(lazily(() => require('./update') as typeof import('./update'), 'updateCommand'));
 }
 
 function addRun(program: Command): void {

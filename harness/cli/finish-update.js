@@ -62,4 +62,4 @@ function gitId(text) {
   return crypto.createHash('sha1').update(`blob ${text.length}\0${text}`, 'latin1').digest('hex');
 }
 
-module.exports = {DROPPED_FILE, finishUpdate, PENDING_FOLDER};
+module.exports = {DROPPED_FILE, finishUpdate, gitId, PENDING_FOLDER};

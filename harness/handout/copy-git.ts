@@ -5,7 +5,7 @@
  * Read next: write-copy.ts; releases.ts.
  */
 import {spawnSync} from 'node:child_process';
-import os from 'node:os';
+import path from 'node:path';
 import type {KitPath} from '../parts/declaration';
 
 /** There can be no copy at this place. One line, for exit code 2. */
@@ -43,7 +43,7 @@ export function committedFiles(folder: string, commit: string): ReadonlyMap<KitP
   }));
 }
 
-function gitBytes(folder: string, words: readonly string[], input = ''): Buffer {
+export function gitBytes(folder: string, words: readonly string[], input = ''): Buffer {
   const {name, email} = RELEASE_AUTHOR;
   // The one executable file gets its mode by name, because Windows has no such bit.
   const settings = ['core.autocrlf=false', 'core.fileMode=false', 'core.quotePath=false'];
@@ -52,7 +52,7 @@ function gitBytes(folder: string, words: readonly string[], input = ''): Buffer 
       cwd: folder, input, maxBuffer: OUTPUT_MAX,
       env: {
         PATH: process.env['PATH'], SystemRoot: process.env['SystemRoot'],
-        GIT_CONFIG_NOSYSTEM: '1', GIT_CONFIG_GLOBAL: os.devNull,
+        GIT_CONFIG_NOSYSTEM: '1', GIT_CONFIG_GLOBAL: path.join(__dirname, 'copy.gitconfig'),
         // Not `init --object-format`, which gits of 2020 refuse; they know no other hash anyway.
         GIT_DEFAULT_HASH: 'sha1',
         GIT_AUTHOR_NAME: name, GIT_AUTHOR_EMAIL: email, GIT_AUTHOR_DATE: DATE,

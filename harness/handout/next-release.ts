@@ -9,14 +9,17 @@ import {isDeepStrictEqual} from 'node:util';
 import {kitBuild} from '../parts/build';
 import type {KitPath} from '../parts/declaration';
 import {percent} from '../scenario/course';
+import type {Course} from '../scenario/course';
 import {CARRIED_TESTS} from '../scenario/course-tests';
 import {folderOf} from '../scenario/labs';
+import type {Lab} from '../scenario/labs';
 import {releaseNotesFile} from '../scenario/release-notes';
 import {wrap} from '../world/text-layout';
 import {isUnlocked} from './choice';
 import type {Choice} from './choice';
 import {copyFiles} from './copy-files';
 import type {CopyFiles} from './copy-files';
+import {isSameText} from './release-record';
 import {readCopyRecord} from './releases';
 import type {LastRelease} from './releases';
 
@@ -61,17 +64,9 @@ function byName([a]: readonly [string, Buffer], [b]: readonly [string, Buffer]):
   return a < b ? -1 : 1;
 }
 
-/** Git stores text with Unix line ends, whatever the kit's checkout has. */
-function isSameText(one: Buffer, other: Buffer): boolean {
-  const unix = (bytes: Buffer): string => bytes.toString('latin1').replaceAll('\r\n', '\n');
-  return one.equals(other) || unix(one) === unix(other);
-}
-
-function changedFiles(before: CopyFiles, now: CopyFiles): readonly KitPath[] {
-  return [...new Set([...before.keys(), ...now.keys()])].filter(file => {
-    const [one, other] = [before.get(file), now.get(file)];
-    return one === undefined || other === undefined || !isSameText(one, other);
-  });
+export function changedFiles(before: CopyFiles, now: CopyFiles): readonly KitPath[] {
+  return [...new Set([...before.keys(), ...now.keys()])]
+    .filter(file => !isSameText(before.get(file), now.get(file)));
 }
 
 interface Difference {
@@ -85,19 +80,8 @@ function changesSince(last: LastRelease, {choice, files, changed}: Difference): 
     changed.filter(file => file.startsWith(`${folder}/`));
   const packageOf = (copy: CopyFiles): string => copy.get('package.json')?.toString() ?? '{}';
   const {course} = readCopyRecord(packageOf(last.files));
-  const ofLabs = choice.labs.filter(({number}) => last.labs.includes(number)).flatMap(lab => {
-    const [before, now] = [course?.[lab.number], choice.course?.[lab.number]];
-    const tests = ['tests', CARRIED_TESTS].flatMap(folder => below(`${folder}/${folderOf(lab)}`));
-    return [
-      ...tests.length === 0 ? [] : ['has changed tests'],
-      ...before?.due === now?.due ? [] : [now?.due ? `is now due ${now.due}` : 'has no due date'],
-      ...now === undefined || now.points === (before ?? lab).points
-        ? [] : [`is now worth ${now.points} points`],
-      ...isDeepStrictEqual(before?.late, now?.late) ? [] : ['has a new rule for late work'],
-      ...before?.cap === now?.cap ? [] : [now?.cap === undefined ? 'has no cap any more'
-        : `now earns at most ${percent(now.cap)} of its points if it can lose data`],
-    ].map(change => `Lab ${lab.number} ${change}.`);
-  });
+  const ofLabs = choice.labs.filter(({number}) => last.labs.includes(number))
+    .flatMap(lab => changesOfLab(lab, {before: course, now: choice.course, changed}));
   const beside = (folder: string, sentence: (own: string) => string): readonly string[] =>
     below(folder).filter(file => files.has(file))
       .map(file => `${file} ${sentence(SKELETON + file.slice(folder.length + 1))}`);
@@ -108,6 +92,27 @@ function changesSince(last: LastRelease, {choice, files, changed}: Difference): 
     ...last.kit === kitBuild() ? [] : [`The kit is now ${kitBuild()}.`],
     ...changed.includes('package-lock.json') ? ['The packages have changed: run npm ci.'] : [],
   ];
+}
+
+interface CourseDifference {
+  readonly before: Course | undefined;
+  readonly now: Course | undefined;
+  readonly changed: readonly KitPath[];
+}
+
+export function changesOfLab(lab: Lab, difference: CourseDifference): readonly string[] {
+  const [before, now] = [difference.before?.[lab.number], difference.now?.[lab.number]];
+  const hasOtherTests = ['tests', CARRIED_TESTS].some(folder =>
+    difference.changed.some(file => file.startsWith(`${folder}/${folderOf(lab)}/`)));
+  return [
+    ...hasOtherTests ? ['has changed tests'] : [],
+    ...before?.due === now?.due ? [] : [now?.due ? `is now due ${now.due}` : 'has no due date'],
+    ...now === undefined || now.points === (before ?? lab).points
+      ? [] : [`is now worth ${now.points} points`],
+    ...isDeepStrictEqual(before?.late, now?.late) ? [] : ['has a new rule for late work'],
+    ...before?.cap === now?.cap ? [] : [now?.cap === undefined ? 'has no cap any more'
+      : `now earns at most ${percent(now.cap)} of its points if it can lose data`],
+  ].map(change => `Lab ${lab.number} ${change}.`);
 }
 
 function releaseNotes(number: number, changes: readonly string[]): string {

@@ -41,9 +41,10 @@ git pull --no-rebase --no-edit
 npm ci
 \`\`\`
 
-If your clone pulls from a repository of your own, add the course's address and \`main\` to the
-first command. If git objects to a file outside \`skeleton/\`, you or npm have changed that file.
-Undo the change (\`git restore package-lock.json\`), and pull again.
+If your repository is your own, or was made from a template, replace the first command with
+\`npx flotilla update ADDRESS\`, and give the address of the course's repository. If git objects to
+a file outside \`skeleton/\`, you or npm have changed that file. Undo the change
+(\`git restore package-lock.json\`), and try again.
 
 **With the zip.** Unpack the newest zip over your copy, so that its files replace those of the same
 name. Then run \`npm ci\` and \`npm test\`. The first run adds the new labs' files to \`skeleton/\`

@@ -1,20 +1,25 @@
 /**
- * The releases that a students' copy has had, read from its git history.
+ * The releases that a students' copy has had, read from its files.
  *
- * Releases form a chain of commits that hold only the kit's files. An instructor's own commits are
- * merged with that chain and are never part of it.
- * Promises: changes nothing. The single commit of a copy from an earlier kit is release 1.
- * Read next: next-release.ts; write-copy.ts.
+ * Promises: changes nothing. The copy's history does not matter, because instructors rebase, amend
+ * and squash it. A copy without release notes is release 1.
+ * Read next: release-record.ts; next-release.ts.
  */
+import {unzipSync} from 'fflate';
 import fs from 'node:fs';
 import path from 'node:path';
+import {liesIn} from '../parts/kit-files';
 import type {Course} from '../scenario/course';
-import {committedFiles, GitFailed, PlaceRefused, RELEASE_AUTHOR, runGit} from './copy-git';
+import {CARRIED_TESTS} from '../scenario/course-tests';
+import {newestRelease, releaseNotesFile, RELEASES_FOLDER} from '../scenario/release-notes';
+import {runUserGit} from '../system/user-git';
+import {committedFiles, PlaceRefused, runGit} from './copy-git';
 import type {CopyFiles} from './copy-files';
+import {readOwnedFiles} from './release-record';
+import type {OwnedFiles} from './release-record';
 
 export interface Release {
   readonly number: number;
-  readonly commit: string;
   /** The kit that made it: '0.2.0+3f9a1c2'. */
   readonly kit: string;
   /** All labs that students have with it. */
@@ -22,14 +27,14 @@ export interface Release {
   readonly newLabs: readonly number[];
 }
 
-export interface LastRelease extends Release {
-  readonly files: CopyFiles;
-  /** The copy's newest commit, which may be the instructor's. */
-  readonly head: string;
+export interface LastRelease extends Release, OwnedFiles {
+  /** The files of the copy's newest commit, with the instructor's changes. */
+  readonly headFiles: CopyFiles;
 }
 
 /** The part of a copy's package.json that the kit reads. Earlier kits wrote less of it. */
 export interface CopyRecord {
+  readonly role?: string;
   readonly kit?: string;
   readonly build?: string;
   readonly course?: Course;
@@ -38,50 +43,86 @@ export interface CopyRecord {
   };
 }
 
-/** Lists the releases, oldest first. A folder without a copy has none. @throws PlaceRefused */
-export function listReleases(folder: string): readonly Release[] {
+const OUTLINE = ['package.json', 'labs', `skeleton/${RELEASES_FOLDER}`, CARRIED_TESTS];
+/** Release notes of all kits have these two sentences, so their wording must stay. */
+const NEW_LAB = /^- New: lab (\d+),/gm;
+const NEW_KIT = /^- The kit is now (\S+)\./m;
+
+/** Lists the releases, oldest first. A folder without a copy has none. It works without git. */
+export function listReleases(folder: string, files = readOutline(folder)): readonly Release[] {
+  const packageText = String(files.get('package.json'));
+  if (readCopyRecord(packageText).role !== 'student') return [];
+  const count = newestRelease(files.keys()) ?? 1;
+  const notes = Array.from({length: count}, (_, n) => String(files.get(releaseNotesFile(n + 1))));
+  const allLabs = numbersIn([...files.keys()].join('\n'), /^labs\/(\d+)-[^/]+\/lab\.ts$/gm);
   const releases: Release[] = [];
-  for (const commit of releaseCommits(folder)) {
-    const labs = [...runGit(folder, ['ls-tree', '--name-only', commit, 'labs/'])
-      .matchAll(/^labs\/(\d+)-/gm)].map(([, number]) => Number(number)).sort((a, b) => a - b);
-    const {kit = '', build} = readCopyRecord(runGit(folder, ['show', `${commit}:package.json`]));
-    releases.push({
-      number: releases.length + 1, commit, kit: build === undefined ? kit : `${kit}+${build}`, labs,
-      newLabs: labs.filter(lab => releases.at(-1)?.labs.includes(lab) !== true),
-    });
+  let kit = NEW_KIT.test(notes.join('\n')) ? firstKit(folder) : kitNamedIn(packageText);
+  for (const [n, text] of notes.entries()) {
+    const later = numbersIn(notes.slice(n + 1).join('\n'), NEW_LAB);
+    const labs = allLabs.filter(lab => !later.includes(lab));
+    const newLabs = labs.filter(lab => releases.at(-1)?.labs.includes(lab) !== true);
+    kit = NEW_KIT.exec(text)?.[1] ?? kit;
+    releases.push({number: n + 1, kit, labs, newLabs});
   }
   return releases;
 }
 
-/** Returns undefined if the folder is no students' copy. @throws PlaceRefused */
+/** Returns undefined if the folder is no repository of a students' copy. @throws PlaceRefused */
 export function readLastRelease(folder: string): LastRelease | undefined {
+  // Without a .git of its own, git would answer for a repository around the folder.
+  if (!fs.existsSync(path.join(folder, '.git'))) return undefined;
   const last = listReleases(folder).at(-1);
   if (last === undefined) return undefined;
+  const {output, said} = runUserGit(folder, ['rev-parse', 'HEAD']);
+  if (output === undefined) throw new PlaceRefused(`git cannot read "${folder}": ${said}`);
   const [changed] = runGit(folder, ['diff', '--name-only', 'HEAD', '--']).split('\n');
   if (changed) {
     throw new PlaceRefused(`"${folder}" has changes that are not committed, such as ${changed}: ` +
       'commit them there, or take them back');
   }
-  return {
-    ...last, files: committedFiles(folder, last.commit),
-    head: runGit(folder, ['rev-parse', 'HEAD']),
-  };
+  const headFiles = committedFiles(folder, 'HEAD');
+  return {...last, ...readOwnedFiles(folder, headFiles, last.number), headFiles};
 }
 
 export function readCopyRecord(packageText: string): CopyRecord {
-  return (JSON.parse(packageText) as {readonly flotilla?: CopyRecord}).flotilla ?? {};
+  try {
+    return (JSON.parse(packageText) as {readonly flotilla?: CopyRecord}).flotilla ?? {};
+  } catch {
+    return {};
+  }
 }
 
-function releaseCommits(folder: string): readonly string[] {
-  // Without a .git of its own, git would answer for a repository around the folder.
-  if (!fs.existsSync(path.join(folder, '.git'))) return [];
-  try {
-    return runGit(folder, [
-      'rev-list', '--topo-order', '--reverse', '--no-merges', `--author=${RELEASE_AUTHOR.email}`,
-      '--ignore-missing', 'HEAD',
-    ]).split('\n').filter(commit => commit !== '');
-  } catch (error) {
-    if (!(error instanceof GitFailed)) throw error;
-    throw new PlaceRefused(`git cannot read "${folder}": ${error.said}`);
+/** Reads the files that describe a copy. An assistant's clone of a course has only its zip. */
+export function readOutline(folder: string): CopyFiles {
+  if (fs.existsSync(folder) || !fs.existsSync(`${folder}.zip`)) {
+    return new Map(OUTLINE.flatMap(place => filesAt(folder, place))
+      .map(file => [file, fs.readFileSync(path.join(folder, file))]));
   }
+  const inCopy = (name: string): string => name.replace(/^[^/]+\/(?:pending-update\/)?/, '');
+  const entries = unzipSync(fs.readFileSync(`${folder}.zip`),
+    {filter: ({name}) => OUTLINE.some(place => liesIn(inCopy(name), place))});
+  return new Map(Object.entries(entries).map(([name, text]) => [inCopy(name), Buffer.from(text)]));
+}
+
+function filesAt(folder: string, place: string): readonly string[] {
+  const whole = path.join(folder, place);
+  if (!fs.existsSync(whole)) return [];
+  if (fs.statSync(whole).isFile()) return [place];
+  return fs.readdirSync(whole).filter(name => !name.startsWith('.'))
+    .flatMap(name => filesAt(folder, `${place}/${name}`));
+}
+
+function numbersIn(text: string, pattern: RegExp): readonly number[] {
+  return [...text.matchAll(pattern)].map(([, digits]) => Number(digits)).sort((a, b) => a - b);
+}
+
+function kitNamedIn(packageText: string): string {
+  const {kit = 'unknown', build} = readCopyRecord(packageText);
+  return build === undefined ? kit : `${kit}+${build}`;
+}
+
+/** The notes name each kit except the first. */
+function firstKit(folder: string): string {
+  const first = runUserGit(folder, ['rev-list', '--max-parents=0', '-1', 'HEAD']).output?.trim();
+  return kitNamedIn(runUserGit(folder, ['show', `${first}:package.json`]).output ?? '');
 }

@@ -5,15 +5,14 @@
  * Promises: 0 where nobody can tell: the kit is no clone, or git is not there.
  * Read next: copy-files.ts.
  */
-import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../host/register.js';
 import type {KitPath} from '../parts/declaration';
+import {runUserGit} from '../system/user-git';
 
 /** The copy has others of these names. */
 const NOT_TAKEN = new Set<KitPath>(['.gitignore', 'README.md']);
-const OUTPUT_MOST = 64 * 1024 * 1024;
 
 /**
  * @param files of the copy.
@@ -34,11 +33,8 @@ export function countUncommitted(
 function changedIn(kit: string): readonly KitPath[] {
   // A package of the kit may lie in a repository that is not its own.
   if (!fs.existsSync(path.join(kit, '.git'))) return [];
-  const {status, stdout} = spawnSync(
-    'git', ['status', '--porcelain', '-z', '--no-renames', '--untracked-files=all'], {
-      cwd: kit, encoding: 'utf8', maxBuffer: OUTPUT_MOST,
-      env: {...process.env, GIT_OPTIONAL_LOCKS: '0'},
-    });
+  const {output = ''} =
+    runUserGit(kit, ['status', '--porcelain', '-z', '--no-renames', '--untracked-files=all']);
   // Each is 'XY name', with two letters for what became of it.
-  return status === 0 ? stdout.split('\0').filter(Boolean).map(line => line.slice(3)) : [];
+  return output.split('\0').filter(Boolean).map(line => line.slice(3));
 }

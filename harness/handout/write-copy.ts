@@ -12,8 +12,9 @@ import {root} from '../host/register.js';
 import {rename} from '../system/held-files.js';
 import {removeFolder} from '../system/remove-folder.js';
 import type {CopyFiles} from './copy-files';
-import {GitFailed, PlaceRefused, runGit} from './copy-git';
+import {gitBytes, GitFailed, PlaceRefused, runGit} from './copy-git';
 import {EXECUTABLE, fileMode, zipOfCopy} from './copy-zip';
+import {mergeRelease} from './merge-release';
 import type {NextRelease} from './next-release';
 import {readLastRelease} from './releases';
 import type {LastRelease} from './releases';
@@ -108,23 +109,27 @@ function refuseTaken(out: string): void {
   }
 }
 
-/** Writes the repository and the zip. Returns the newest commit. @throws PlaceRefused */
-export function writeCopy(release: NextRelease, {out, last, folder}: Building): string {
+export interface WrittenCopy {
+  readonly commit: string;
+  /** Lines for the instructor about their own files. */
+  readonly notes: readonly string[];
+}
+
+/** Writes the repository and the zip. @throws PlaceRefused */
+export function writeCopy(release: NextRelease, building: Building): WrittenCopy {
+  const {out, last, folder} = building;
   if (last === undefined) {
     fs.mkdirSync(folder);
     runGit(folder, ['init', '--quiet', '--template=']);
     runGit(folder, ['symbolic-ref', 'HEAD', 'refs/heads/main']);
   } else {
     runGit(out, ['clone', '--quiet', '--no-checkout', '--template=', '.', folder]);
-    runGit(folder, ['update-ref', '--no-deref', 'HEAD', release.isNew ? last.commit : last.head]);
+    runGit(folder, ['read-tree', 'HEAD']);
   }
-  if (release.isNew) commitRelease(release, folder);
-  if (release.isNew && last !== undefined && last.head !== last.commit) {
-    mergeOwnCommits(folder, last.head, out);
-  }
+  const notes = release.isNew ? commitRelease(release, building) : [];
   const name = path.basename(path.resolve(out));
   fs.writeFileSync(`${folder}.zip`, zipOfCopy(folder, name, release.number));
-  return runGit(folder, ['rev-parse', 'HEAD']);
+  return {commit: runGit(folder, ['rev-parse', 'HEAD']), notes};
 }
 
 export function writeFiles(files: CopyFiles, folder: string): void {
@@ -135,22 +140,15 @@ export function writeFiles(files: CopyFiles, folder: string): void {
   }
 }
 
-function commitRelease({number, files, changes}: NextRelease, folder: string): void {
-  writeFiles(files, folder);
-  runGit(folder, ['add', '--all', '--force']);
-  runGit(folder, ['update-index', '--chmod=+x', EXECUTABLE]);
+/** The folder gets only the files that change, so all others keep their modes too. */
+function commitRelease(release: NextRelease, {last, folder}: Building): readonly string[] {
+  const {number, files, changes} = release;
+  const {written, removed, notes} = mergeRelease(files, last, path.dirname(folder));
+  gitBytes(folder, ['update-index', '--force-remove', '-z', '--stdin'], removed.join('\0'));
+  writeFiles(written, folder);
+  runGit(folder, ['add', '--ignore-removal', '--force', '.']);
+  if (written.has(EXECUTABLE)) runGit(folder, ['update-index', '--chmod=+x', EXECUTABLE]);
   const message = number === 1 ? 'The lab kit' : `Release ${number}\n\n${changes.join('\n')}`;
   runGit(folder, ['commit', '--quiet', '--no-verify', '--message', message]);
-}
-
-/** The instructor may have added a workflow to the copy, or edited a page. @throws PlaceRefused */
-function mergeOwnCommits(folder: string, head: string, out: string): void {
-  try {
-    runGit(folder, ['merge', '--quiet', '--message', 'Merge the course\'s own changes', head]);
-  } catch (error) {
-    if (!(error instanceof GitFailed)) throw error;
-    const files = runGit(folder, ['diff', '--name-only', '--diff-filter=U']).replaceAll('\n', ', ');
-    throw new PlaceRefused(`your own commits in "${out}" conflict with this release (${
-      files || error.said}): revert those changes there, release, and make them again`);
-  }
+  return notes;
 }

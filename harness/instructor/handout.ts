@@ -101,13 +101,14 @@ async function build(
   const {out, last, trial} = building;
   const release = nextRelease(choice, last);
   const {files, number} = release;
-  const commit = writeCopy(release, building);
+  const {commit, notes} = writeCopy(release, building);
   if (!release.isNew) {
     building.finish();
     print(`Nothing has changed since release ${number}. It is in ${out} and in ${out}.zip.`);
     return;
   }
   print(`  made: ${counted(files.size, 'file')}, commit ${commit.slice(0, 12)}`);
+  for (const note of notes) print(`  your own: ${note}`);
   const uncommitted = countUncommitted(files, file => isUnlocked(choice, file));
   if (uncommitted > 0) {
     print(`  not committed: ${counted(uncommitted, 'file')} of the copy ${
@@ -123,6 +124,7 @@ async function build(
   building.finish();
   if (last === undefined) {
     print(`It is in ${out}, a git repository, and ${out}.zip has the same files.`);
+    print(`To push it to an empty repository: git -C ${out} push -u ADDRESS main`);
     return;
   }
   for (const change of release.changes) print(`  for students: ${change}`);

@@ -20,7 +20,7 @@ describe('a roster of clones', () => {
     fs.mkdirSync(path.join(clone, 'skeleton'), {recursive: true});
     fs.writeFileSync(path.join(clone, 'skeleton', file), at);
     const env = {
-      ...process.env, GIT_AUTHOR_DATE: at, GIT_COMMITTER_DATE: at, GIT_CONFIG_GLOBAL: os.devNull,
+      ...process.env, GIT_AUTHOR_DATE: at, GIT_COMMITTER_DATE: at, GIT_CONFIG_GLOBAL: '/dev/null',
     };
     const who = ['-c', 'user.name=Ada', '-c', 'user.email=ada@example.org'];
     for (const words of [['init', '-q'], ['add', '.'], [...who, 'commit', '-q', '-m', file]]) {
