@@ -47,7 +47,7 @@ describe('grades.csv', () => {
   it('keeps each released column in its place, and shows a lab\'s final points last', () => {
     const [row] = rowsOf([{
       ...PLAIN, quiz: {points: 1, pointsMost: 2}, hunt: {points: 1, pointsMost: 2},
-      columns: [{name: 'design', title: 'Design', pointsMost: 10}],
+      columns: [{name: 'design', title: 'Design', points: 8, pointsMost: 10, reason: ''}],
       adjustments: [{lab: 5, points: 0.5, reason: 'oral check'}],
     }]);
     expect(Object.keys(row!).slice(0, RELEASED_ORDER.length)).to.deep.equal(RELEASED_ORDER);
