@@ -151,6 +151,11 @@ const BLOCKS = [
     ignores: SUBMISSIONS,
     rules: {'flotilla/server-words': 'error'},
   },
+  {
+    files: ['tests/kit/**'],
+    ignores: [...SUBMISSIONS, 'tests/kit/waiting.ts'],
+    rules: {'flotilla/no-race': 'error'},
+  },
   {files: ['**/*.spec.ts'], rules: {'flotilla/no-test-timeout': 'error'}},
   {
     files: ['harness/**'],

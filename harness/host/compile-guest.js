@@ -36,5 +36,5 @@ const [,, program] = process.argv;
 const files = JSON.parse(fs.readFileSync(0, 'utf8'));
 const texts = new Map(files.map(file => [file, fs.readFileSync(file, 'utf8')]));
 const made = program === undefined ? new Map()
-  : compileNatively(texts, {program, parent: os.tmpdir()});
+  : compileNatively(texts, {program, parent: os.tmpdir(), withinMs: 5_000});
 for (const [file, text] of texts) fs.writeSync(1, `${JSON.stringify(compiled(file, text))}\n`);

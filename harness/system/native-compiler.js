@@ -35,9 +35,6 @@ const BARE = {
 /** Code that somebody else has the text of. */
 const BRIEF = {removeComments: true, inlineSources: false};
 
-/** It takes a tenth of a second; a text that makes it take long is for the other compiler. */
-const COMPILED_WITHIN_MS = 5_000;
-
 /** Windows starts a program with a longer path only if the path is written in its long form. */
 const LONG_PATH = 248;
 
@@ -78,17 +75,18 @@ function typeCheckers() {
  * @param parent of the folder in which it works.
  * @param isBare whether to leave out comments and source maps, and to keep imports as they are.
  * @param isBrief whether to leave out comments and the text in source maps.
+ * @param withinMs a text that takes longer is left to the other compiler.
  */
-function compileNatively(
-  sources,
-  {program = nativeCompiler(), parent = cacheFolder, isBare = false, isBrief = false} = {},
-) {
+function compileNatively(sources, {
+  program = nativeCompiler(), parent = cacheFolder, isBare = false, isBrief = false,
+  withinMs = 120_000,
+} = {}) {
   if (program === undefined) return new Map();
   let folder;
   try {
     fs.mkdirSync(parent, {recursive: true});
     folder = fs.mkdtempSync(path.join(parent, 'native-'));
-    return compileIn(folder, program, {sources, isBare, isBrief});
+    return compileIn(folder, program, {sources, isBare, isBrief, withinMs});
   } catch {
     // A full disk is no error: the other compiler needs none.
     return new Map();
@@ -98,7 +96,7 @@ function compileNatively(
 }
 
 /** Copies have names and a package of their own, so the place of a file changes nothing. */
-function compileIn(folder, program, {sources, isBare, isBrief}) {
+function compileIn(folder, program, {sources, isBare, isBrief, withinMs}) {
   const files = [...sources.keys()];
   const {sourceMap: _beside, rootDir: _root, ...options} = compilerOptions;
   fs.writeFileSync(path.join(folder, 'package.json'), '{}');
@@ -113,7 +111,7 @@ function compileIn(folder, program, {sources, isBare, isBrief}) {
     files: ['globals.d.ts', ...files.map((_file, n) => `${n}.ts`)],
   }));
   const {status, stdout, error} = spawnSync(program, ['-p', folder, '--pretty', 'false'], {
-    cwd: folder, encoding: 'utf8', windowsHide: true, timeout: COMPILED_WITHIN_MS,
+    cwd: folder, encoding: 'utf8', windowsHide: true, timeout: withinMs,
     env: compilerEnvironment(),
   });
   const wrong = new Set([...stdout?.matchAll(/^(\d+)\.ts\(/gm) ?? []].map(([, n]) => Number(n)));

@@ -15,9 +15,6 @@ import type {FunctionToFix} from '../grade';
 import type {Stage} from '../sandbox/stage';
 import type {Finding} from './finding';
 
-/** Wall-clock ms for one answer. What is run here has run before, and was not slow. */
-const DEADLINE_MS = 5_000;
-
 /**
  * Undefined if nobody can be named.
  *
@@ -34,7 +31,7 @@ export async function functionToFixOn(
   const lab = labToExplain(findings);
   if (lab === undefined) return undefined;
   await compile();
-  const host = stage.newHost({isWatched: true, deadlineMs: DEADLINE_MS});
+  const host = stage.newHost({isWatched: true});
   try {
     const judged = findings.filter(({task}) => task.lab === lab && !task.isHidden).map(judgedAs);
     const named = await functionToFix(judged, stage.subject,

@@ -16,7 +16,7 @@ const FILE = 'commit.ts';
 /** The worker: notes where the main thread stops, in memory both share, and lets it go on. */
 function attach(hits: Int32Array): void {
   const session = new Session();
-  // A session alone does not keep its thread alive.
+  // eslint-disable-next-line flotilla/no-race -- A session does not keep its thread alive.
   setInterval(() => undefined, 1_000);
   session.connectToMainThread();
   session.on('Debugger.paused', ({params}) => {

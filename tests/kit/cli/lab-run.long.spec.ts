@@ -54,8 +54,8 @@ describe('a lab in a kit that somebody has changed', () => {
 
   it('is watched, also where files are newer than the clock', async () => {
     fs.rmSync(path.join(kit, 'tests/1-log/99-mine.spec.ts'), {force: true});
-    const tomorrow = new Date(Date.now() + 86_400_000);
-    fs.utimesSync(path.join(kit, 'harness/system/wrong-use.ts'), tomorrow, tomorrow);
+    const future = new Date('2099-01-01');
+    fs.utimesSync(path.join(kit, 'harness/system/wrong-use.ts'), future, future);
     const child = spawn(process.execPath, [program(), 'test', 'log', '--watch']);
     let out = '';
     await new Promise<void>(resolve => {

@@ -44,7 +44,7 @@ const REFUSED: readonly (readonly [what: string, value: unknown, says: string])[
   ['a function', {a: () => 1}, 'message.a is a function'],
   ['a Map', {a: new Map()}, 'message.a is an instance of Map'],
   ['a Set', new Set(), 'message is an instance of Set'],
-  ['a Date', {at: new Date()}, 'message.at is an instance of Date'],
+  ['a Date', {at: new Date(0)}, 'message.at is an instance of Date'],
   ['a RegExp', [/x/], 'message[0] is an instance of RegExp'],
   ['an Error', {error: new Error('x')}, 'message.error is an instance of Error'],
   ['bytes', {data: new Uint8Array(2)}, 'message.data is an instance of Uint8Array'],

@@ -1,7 +1,12 @@
 /** What the other process may do, and that none of it is ever a pass or stays behind. */
 import {expect} from 'chai';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import sinon from 'sinon';
 import {ProcessHost} from '../../../harness/host/process-host';
 import {LabFailure} from '../../../harness/world/lab-failure';
+import {HANGS_AFTER_MS, eventually} from '../waiting';
 import {badGuest} from './bad-guests';
 import {BAD} from './fixtures/bad-answers';
 import {StudentBoxes} from './student-boxes';
@@ -27,6 +32,7 @@ describe('the process of the servers', () => {
     (error: unknown) => error instanceof LabFailure ? error.parts.claim : String(error));
 
   afterEach(async () => {
+    sinon.restore();
     for (const host of hosts.splice(0)) {
       await host.close();
       expect(isAlive(host.pid), 'left behind').to.equal(false);
@@ -35,7 +41,7 @@ describe('the process of the servers', () => {
 
   for (const {what, code, says} of BAD) {
     it(`fails every world that waits for it when it ${what}`, async () => {
-      const deadlineMs = says.startsWith('no answer') ? 100 : 10_000;
+      const deadlineMs = says.startsWith('no answer') ? 100 : HANGS_AFTER_MS;
       const host = start({guestFile: badGuest(what, code), deadlineMs});
       const worlds = [1, 2, 3].map(seed => world(host, seed));
       const claims = await Promise.all(worlds.map(one => claimOf(one.runFor(10))));
@@ -46,29 +52,38 @@ describe('the process of the servers', () => {
   }
 
   it('is not believed when it talks unasked', async () => {
-    const host = start({guestFile: badGuest('talks', "say('[[]]'); setTimeout(say, 20, 'well');")});
+    const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-cue-'));
+    const code = `say('[[]]');
+      setInterval(() => require('fs').existsSync(${JSON.stringify(folder)}) || say('well'), 5);`;
+    const host = start({guestFile: badGuest('talks', code)});
     await world(host).runFor(0);
-    await new Promise(done => setTimeout(done, 200));
+    fs.rmdirSync(folder);
+    await eventually('the host has ended the process', () => !isAlive(host.pid));
 
     expect(await claimOf(world(host).runFor(10)))
       .to.equal(`${NO_ANSWER}the servers' process said something it was not asked.`);
   });
 
   it('waits no more than three times as long for one that waits for us', async () => {
-    const code = "require('fs').writeSync(3, 'a question\\n');";
-    const guestFile = badGuest('asks', code);
-    // On a busy machine a process may not even have started when a short deadline is over.
-    for (let [deadlineMs, isAsked] = [100, false]; !isAsked; deadlineMs *= 2) {
-      const host = start({
-        guestFile, deadlineMs, questions: () => {
-          isAsked = true;
-          return new Promise(() => {});
-        },
-      });
-      const startedAt = performance.now();
-      expect(await claimOf(world(host).runFor(10))).to.match(/no answer within [\d.]+ s of real/);
-      if (isAsked) expect(performance.now() - startedAt).to.be.above(2.8 * deadlineMs);
-    }
+    const clock = sinon.useFakeTimers({toFake: ['setTimeout', 'clearTimeout', 'performance']});
+    // The first answer has a longer deadline, so the question comes after it.
+    const code = "if (lines === 1) say('[[]]'); else require('fs').writeSync(3, 'a question\\n');";
+    let isAsked = false;
+    const host = start({
+      guestFile: badGuest('asks', code), deadlineMs: 100, questions: () => {
+        isAsked = true;
+        return new Promise(() => {});
+      },
+    });
+    await world(host).runFor(0);
+    let claim: string | undefined;
+    void claimOf(world(host).runFor(10)).then(text => { claim = text; });
+    await eventually('the process asks', () => isAsked);
+
+    await clock.tickAsync(299);
+    expect(claim).to.equal(undefined);
+    await clock.tickAsync(1);
+    expect(claim).to.match(/no answer within 0\.1 s of real/);
   });
 
   it('costs one line for all worlds that wait at the same moment', async () => {

@@ -91,6 +91,18 @@ const EXAMPLES: Readonly<Record<string, Examples>> = {
     file: 'tests/kit/a.spec.ts',
     refused: ['this.timeout(5)', 'it(\'a\', f)[\'timeout\'](5)'], accepted: ['f(options.timeout)'],
   },
+  'flotilla/no-race': {
+    file: 'tests/kit/a.ts',
+    refused: [
+      'await new Promise(done => setTimeout(done, 50))', 'Date.now() - before', 'performance.now()',
+      'process.cpuUsage()', 'import {setTimeout as wait} from \'node:timers/promises\'',
+      'AbortSignal.timeout(5)', 'import {hrtime} from \'node:process\'',
+    ],
+    accepted: [
+      'await new Promise(setImmediate)', 'new Date(ms)', 'clock.setTimeout(f)',
+      'boxOf(\'setTimeout(f, 5)\')',
+    ],
+  },
   'flotilla/server-words': {
     refused: ['f(peers)', '// Each node votes.', 'f(\'Disconnect\')'],
     accepted: ['// Node.js has node_modules.', 'import \'node:fs\''],
@@ -156,7 +168,7 @@ describe('ESLint', () => {
       'harness/new/a.ts', 'harness/host/a.js', 'harness/grade/engine/a.ts', 'labs/20-new/lab.ts',
       'tests/20-new/a.spec.ts', 'tests/hidden/1-log/a.ts', 'tests/1-log/variants/a.ts',
     ];
-    const free = ['harness/host/deadline.ts', 'harness/runtime/a.ts', 'tests/kit/a.spec.ts'];
+    const free = ['harness/host/deadline.ts', 'harness/runtime/a.ts', 'tests/kit/waiting.ts'];
     for (const file of [...guarded, ...free]) {
       expect(await brokenRules(`${HEAD}Date.now();`, file), file)
         .to.deep.equal(guarded.includes(file) ? ['flotilla/no-real-time'] : []);

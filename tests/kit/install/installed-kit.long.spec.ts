@@ -20,7 +20,7 @@ import {freePorts} from '../../../harness/runtime/free-ports';
 import {run} from '../../../harness/system/run-command';
 import {copyKit} from '../../../harness/tools/versions/kit-copy';
 import {edit, flotilla as inClone} from '../cli/run-flotilla';
-import {eventually} from '../runtime/in-time';
+import {eventually} from '../waiting';
 import {bySize, IS_FULL_SIZE} from '../full-size';
 import {installFromGit, KIT_PACKAGE, packagesFromNpm} from './install-from-git';
 

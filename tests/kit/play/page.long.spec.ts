@@ -121,7 +121,8 @@ describe('the page of a game', function () {
     expect(await violationsOf(page)).to.deep.equal([]);
 
     const strip = (await page.locator('#slider').boundingBox())!;
-    await page.mouse.click(strip.x + 60, strip.y + 30);
+    // The strip's left edge is the start, however long the servers have run.
+    await page.mouse.click(strip.x + 2, strip.y + 30);
     await page.locator('#on:enabled').waitFor();
     expect(await page.locator('.seat.leading, .seat.down').count()).to.equal(0);
     expect(await page.locator('.seat .timer').count()).to.equal(3);

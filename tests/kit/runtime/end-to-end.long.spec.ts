@@ -9,7 +9,7 @@ import {Redis} from 'ioredis';
 import {expectLinearizable} from '../../../harness/linearizability/check-history';
 import {FaultInjector} from '../../../harness/runtime/fault-injector';
 import {bySize} from '../full-size';
-import {untilAnswered, within} from './in-time';
+import {untilAnswered, within} from '../waiting';
 import {RealCluster} from './real-cluster';
 import {RecordedLoad} from './recorded-load';
 import {storeFolder} from './stored-folder';

@@ -20,7 +20,7 @@ interface Question {
 export class FakeFrontEnd implements FrontEnd {
   readonly self = 'S1';
   readonly clusterId = 'c1';
-  readonly startedAtMs = Date.now();
+  readonly startedAtMs = 0;
   readonly clients = new Set<Client>();
   readonly counts: Counts = {connections: 1, requests: 0, writes: 0};
   readonly counters = new Counters();

@@ -45,7 +45,7 @@ describe('--kill-every', () => {
   }
 
   it('waits until a server may be killed, kills it, and ends when it is told to', async () => {
-    const now = {reportedAtMs: Date.now() + 600_000};
+    const now = {reportedAtMs: Infinity};
     const well = [{...leading(1), ...now}, {...serverView(2), ...now}, {...serverView(3), ...now}];
     let servers: readonly ServerView[] = [down(1), ...well.slice(1)];
     const killed: string[] = [];

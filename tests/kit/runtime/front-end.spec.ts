@@ -7,7 +7,7 @@ import type {KvAnswer, KvOperation} from '../../../harness/raft/kv-messages';
 import type {Asked} from '../../../harness/runtime/command';
 import {RespFrontEnd} from '../../../harness/runtime/front-end';
 import {ServerStatus} from '../../../harness/runtime/server-status';
-import {eventually} from './in-time';
+import {eventually} from '../waiting';
 
 const SET: KvOperation = {op: 'set', key: 'k', value: 'v'};
 const GET: KvOperation = {op: 'get', key: 'k'};

@@ -7,9 +7,8 @@ import {expect} from 'chai';
 import type {Cluster as RedisCluster} from 'ioredis';
 import fs from 'node:fs';
 import path from 'node:path';
-import {setTimeout as wait} from 'node:timers/promises';
 import {bySize} from '../full-size';
-import {untilAnswered, within} from './in-time';
+import {eventually, untilAnswered} from '../waiting';
 import {RealCluster} from './real-cluster';
 import {storeFolder} from './stored-folder';
 
@@ -55,13 +54,10 @@ describe('a cluster with a large state', () => {
 
   /** Writes slowly, because the servers take their time to save a snapshot. */
   async function writeUntil(what: string, holds: () => boolean): Promise<void> {
-    const writing = async (): Promise<void> => {
-      while (!holds()) {
-        await writeNext();
-        await wait(PAUSE_MS);
-      }
-    };
-    await within(what, writing());
+    await eventually(what, async () => {
+      if (!holds()) await writeNext();
+      return holds();
+    }, {everyMs: PAUSE_MS});
   }
 
   async function expectAll(): Promise<void> {

@@ -1,7 +1,7 @@
 /** A leader is not silent while its driver waits for a disk, or sends a large value. */
 import {expect} from 'chai';
 import {Outbox} from '../../../harness/runtime/outbox';
-import {eventually} from './in-time';
+import {eventually} from '../waiting';
 
 const HEARTBEAT = '{"type":"AppendEntries","term":3,"prevLogIndex":7,"entries":[]}';
 const WITH_ENTRY = '{"type":"AppendEntries","term":3,"prevLogIndex":7,"entries":[{"term":3}]}';

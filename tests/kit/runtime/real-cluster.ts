@@ -8,7 +8,7 @@ import path from 'node:path';
 import {Cluster} from '../../../harness/runtime/cluster';
 import type {ClusterEvent, ClusterOptions} from '../../../harness/runtime/cluster';
 import {freePorts} from '../../../harness/runtime/free-ports';
-import {untilAnswered, within} from './in-time';
+import {untilAnswered, within} from '../waiting';
 
 type ClientOptions = NonNullable<ConstructorParameters<typeof RedisCluster>[1]>;
 

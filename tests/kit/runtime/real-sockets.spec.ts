@@ -3,9 +3,13 @@
  */
 import {expect} from 'chai';
 import net from 'node:net';
+import sinon from 'sinon';
 import {freePorts} from '../../../harness/runtime/free-ports';
-import {Door, PortTaken, RealSockets} from '../../../harness/runtime/real-sockets';
+import {
+  Door, PortTaken, RealConnection, RealSockets,
+} from '../../../harness/runtime/real-sockets';
 import type {Connection} from '../../../harness/raft/runtime-interfaces';
+import {eventually} from '../waiting';
 
 describe('connections of the real cluster', () => {
   let port: number;
@@ -37,14 +41,17 @@ describe('connections of the real cluster', () => {
   }
 
   it('bring what is written in order, also what came before anybody listened', async () => {
-    const [near, far] = await both();
+    const accepted = new Promise<net.Socket>(accept => door.open(accept));
+    const near = await sockets.connect('S1');
+    const farSocket = await accepted;
+    const far = new RealConnection(farSocket);
     let sent = '';
     for (let n = 0; n < 2_000; n++) {
       const part = `${n},`.repeat(20);
       near.write(Buffer.from(part));
       sent += part;
     }
-    await new Promise(later => setTimeout(later, 50));
+    await eventually('bytes have arrived', () => farSocket.readableLength > 0);
     expect(await receivedBy(far, sent.length)).to.equal(sent);
     far.write(Buffer.from('back'));
     expect(await receivedBy(near, 4)).to.equal('back');
@@ -68,10 +75,8 @@ describe('connections of the real cluster', () => {
     near.close();
     near.write(Buffer.from('too late'));
     await bothOver;
-    await new Promise(later => setTimeout(later, 20));
+    for (const side of [near, far]) await new Promise<void>(told => side.onClose(told));
     expect(over.sort()).to.deep.equal(['far', 'near']);
-    const late = new Promise<void>(told => near.onClose(told));
-    await late;
   });
 
   it('count what has not left', async () => {
@@ -89,9 +94,11 @@ describe('connections of the real cluster', () => {
   });
 
   it('wait at the door until somebody accepts them', async () => {
+    const emit = sinon.spy(net.Server.prototype, 'emit');
     const early = net.connect({host: '127.0.0.1', port});
-    await new Promise<void>(done => early.once('connect', done));
-    await new Promise(later => setTimeout(later, 50));
+    await eventually('it is at the door',
+      () => emit.args.some(([event]) => String(event) === 'connection'));
+    emit.restore();
     early.write('hello');
     const accepted = await new Promise<Connection>(accept => sockets.listen(accept));
     expect(await receivedBy(accepted, 5)).to.equal('hello');

@@ -12,7 +12,7 @@ import {
   readRecords, RecordFileError, recordLine, recordLineInTurns, WHAT_NOW,
 } from '../../../harness/runtime/record-format';
 import {FolderInUse} from '../../../harness/system/folder-lock';
-import {eventually} from './in-time';
+import {eventually} from '../waiting';
 
 const OWNER = {cluster: 'c1', server: 'S1'};
 const RECORDS = ['{"currentTerm":1,"votedFor":"S1"}', '"ä \\n \\u0000"', '[1,2,3]', 'null'];
@@ -229,7 +229,14 @@ describe('a file of records', function () {
     await disk.close();
     const holding = open({holdUnsynced: true});
     holding.append('"held back"');
-    await new Promise(later => setTimeout(later, 50));
+    // A record that is appended later, and is not held back, reaches its file meanwhile.
+    const otherFolder = `${folder}-other`;
+    createRecordFile(otherFolder, OWNER);
+    const other = open({folder: otherFolder});
+    other.append('"later"');
+    await eventually('the other file has its record', () =>
+      fs.readFileSync(path.join(otherFolder, 'records'), 'utf8').includes('"later"'));
+    await other.close();
     expect(fs.readFileSync(file, 'utf8')).to.not.include('"held back"');
     await holding.sync();
     expect(fs.readFileSync(file, 'utf8')).to.include('"held back"');

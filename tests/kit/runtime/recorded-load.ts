@@ -7,7 +7,7 @@ import {expect} from 'chai';
 import {HistoryRecorder} from '../../../harness/linearizability/history';
 import {kvModel} from '../../../harness/linearizability/kv-model';
 import type {KvInput, KvOutput} from '../../../harness/linearizability/kv-model';
-import {within} from './in-time';
+import {within} from '../waiting';
 import {RecordingClient} from './recording-client';
 
 const CLIENTS = 6;

@@ -7,6 +7,7 @@
 import {Redis} from 'ioredis';
 import type {HistoryRecorder} from '../../../harness/linearizability/history';
 import type {KvInput, KvOutput} from '../../../harness/linearizability/kv-model';
+import {untilAnswered} from '../waiting';
 
 type Told =
   | {readonly kind: 'done'; readonly output: KvOutput}
@@ -59,8 +60,8 @@ export class RecordingClient {
     this.port = port !== undefined && this.ports.includes(port) ? port : this.ports[next]!;
   }
 
-  private async connected(): Promise<Redis> {
-    for (;;) {
+  private connected(): Promise<Redis> {
+    return untilAnswered(async () => {
       if (this.connection?.status === 'ready') return this.connection;
       this.close();
       const connection = new Redis({
@@ -72,15 +73,17 @@ export class RecordingClient {
       try {
         await connection.connect();
         if (this.isReadonly) await connection.readonly();
-      } catch {
+        return connection;
+      } catch (error) {
         this.follow(undefined);
-        await new Promise(again => setTimeout(again, 20));
+        throw error;
       }
-    }
+    });
   }
 }
 
 function now(): number {
+  // eslint-disable-next-line flotilla/no-race -- A history's times only label its operations.
   return Math.round(performance.now());
 }
 

@@ -14,7 +14,7 @@ import {copyOf, edit, flotilla, program} from '../cli/run-flotilla';
 import {freePorts} from '../../../harness/runtime/free-ports';
 import {bySize} from '../full-size';
 import {FEW_SERVERS, SEVERAL_SERVERS} from './cluster-sizes';
-import {eventually} from './in-time';
+import {eventually} from '../waiting';
 import {isRunning} from './real-cluster';
 
 const KILLS = bySize({usual: 2, full: 3});
@@ -157,10 +157,11 @@ describe('npm run cluster', function () {
     const [pid] = running.pids;
     spawnSync('prlimit', ['--pid', String(pid), '--fsize=1000']);
     // S1 writes it down, leader or not.
-    while (!/S1 has ended/.test(running.out)) {
-      running.type('set k v');
-      await new Promise(again => setTimeout(again, 20));
-    }
+    await eventually('S1 has ended', () => {
+      if (/S1 has ended/.test(running!.out)) return true;
+      running!.type('set k v');
+      return false;
+    });
     running.type('start S1');
     await running.says(/S1 has ended[^]*start S1: S1 starts[^]*S1 is up again/);
   });

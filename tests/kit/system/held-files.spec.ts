@@ -30,6 +30,7 @@ describe('renaming', () => {
   }
 
   it('waits on Windows until nobody reads the file', () => {
+    sinon.useFakeTimers({toFake: ['Date']});
     holdFor(3);
     rename(at('made'), at('file'), {isWindows: true});
     expect(fs.readFileSync(at('file'), 'utf8')).to.equal('new');

@@ -5,6 +5,7 @@ import type {ChildProcess} from 'node:child_process';
 import fs from 'node:fs';
 import {killTree} from '../../../harness/system/kill-tree';
 import {childrenOf} from '../../../harness/system/process-tree';
+import {eventually} from '../waiting';
 
 /** Waits for a line, and then starts another process. */
 const OUTER = 'read -r line; sleep 1000 & wait';
@@ -40,6 +41,7 @@ describe('a process that is ended', () => {
     const ended = new Promise(resolve => { outer.once('exit', resolve); });
     killTree(meanwhile);
     await ended;
-    expect(isRunning(inner)).to.equal(false);
+    expect(inner).to.be.above(0);
+    await eventually('the inner process has ended', () => !isRunning(inner));
   });
 });

@@ -4,6 +4,7 @@ import {spawn} from 'node:child_process';
 import {once} from 'node:events';
 import {IN_GROUP, endGroup} from '../../../harness/system/process-group';
 import {isRunning} from '../../../harness/system/process-mark';
+import {eventually} from '../waiting';
 
 /** Starts a process that never ends, and prints its number. */
 const OUTER = `
@@ -22,10 +23,6 @@ describe('a group of processes', () => {
     const ended = once(outer, 'exit');
     endGroup(outer);
     await ended;
-    // The system takes a moment to bury the other one.
-    for (let looks = 0; looks < 100 && isRunning(inner); looks++) {
-      await new Promise(resolve => setTimeout(resolve, 20));
-    }
-    expect(isRunning(inner)).to.equal(false);
+    await eventually('the inner process has ended', () => !isRunning(inner));
   });
 });

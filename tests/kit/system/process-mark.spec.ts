@@ -4,7 +4,7 @@
  * Read next: ../../../harness/system/process-mark.ts.
  */
 import {expect} from 'chai';
-import {spawnSync} from 'node:child_process';
+import {spawn, spawnSync} from 'node:child_process';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
 import {beganBySeconds, isRunning, markOfThisProcess} from '../../../harness/system/process-mark';
@@ -38,8 +38,14 @@ describe('the mark of a process', () => {
 
   it('says when a process began also by `ps`, which macOS has', function () {
     if (process.platform === 'win32') this.skip();
-    const beganAtMs = Date.now() - process.uptime() * 1_000;
-    expect(Number(beganBySeconds(process.pid))).to.be.closeTo(beganAtMs / 1_000, 2);
+    // eslint-disable-next-line flotilla/no-race -- Two readings enclose the start, however slow.
+    const nowSeconds = (): number => Date.now() / 1_000;
+    const before = nowSeconds();
+    const child = spawn('cat');
+    const began = Number(beganBySeconds(child.pid!));
+    child.kill();
+    // `ps` rounds both the time of the boot and the time since.
+    expect(began).to.be.within(before - 2, nowSeconds() + 2);
     const {pid} = spawnSync(process.execPath, ['--version']);
     expect(beganBySeconds(pid)).to.equal('?');
   });

@@ -19,7 +19,7 @@ async function outcome(code: string, options: WaitingOptions): Promise<string> {
 describe('a file that another program holds', () => {
   for (const code of ['EPERM', 'EACCES', 'EBUSY']) {
     it(`is waited for on Windows, which says ${code}`, async () => {
-      expect(await outcome(code, {isWindows: true})).to.equal('done');
+      expect(await outcome(code, {isWindows: true, patienceMs: Infinity})).to.equal('done');
     });
   }
 

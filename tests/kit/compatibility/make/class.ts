@@ -8,6 +8,7 @@ import {unzipSync, zipSync} from 'fflate';
 import fs from 'node:fs';
 import path from 'node:path';
 import {filesBelow} from '../archive';
+import {eventually} from '../../waiting';
 import type {Release} from './release';
 
 const SAMPLES = [
@@ -79,7 +80,7 @@ async function gradeAndKill(release: Release, cwd: string): Promise<void> {
   const journal = path.join(out, 'journal.jsonl');
   const graded = (): number => (fs.existsSync(journal)
     ? fs.readFileSync(journal, 'utf8').split('"kind":"grade"').length - 1 : 0);
-  while (graded() < 2) await new Promise(again => setTimeout(again, 20));
+  await eventually('two are graded', () => graded() >= 2);
   child.kill('SIGKILL');
   await new Promise(resolve => child.once('close', resolve));
 }

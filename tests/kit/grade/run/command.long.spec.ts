@@ -78,8 +78,11 @@ describe('the command grade', function suite() {
     expect(filesOfFirst).to.deep.equal(['ben.json', 'feedback', 'gita.json', 'grades.csv',
       'gus.json', 'journal.jsonl', 'junit', 'junit.xml', 'report', 'verdicts', 'zed.json']);
     const {times} = JSON.parse(gradeOfFirst) as Grade;
-    expect(Date.now() - Date.parse(times?.startedAt ?? '')).to.be.within(0, 600_000);
-    expect(times?.wallSeconds).to.be.within(0.1, 600);
+    // One file was written before the run, and the other one after it.
+    const [fromMs = 0, untilMs = 0] =
+      ['class/zed.zip', 'policy.json'].map(name => fs.statSync(at(name)).mtimeMs);
+    expect(Date.parse(times?.startedAt ?? '')).to.be.within(fromMs, untilMs);
+    expect(times?.wallSeconds).to.be.above(0).and.below((untilMs - fromMs) / 1_000);
   });
 
   const OPEN_SEEDS = /\nAnybody who has the kit can work out the hidden seeds: set hiddenSeeds\./;

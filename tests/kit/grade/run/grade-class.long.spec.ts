@@ -20,6 +20,7 @@ import {WorkerPool} from '../../../../harness/grade/run/worker-pool';
 import {findLab} from '../../../../harness/scenario/labs';
 import {FolderInUse} from '../../../../harness/system/folder-lock';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {eventually} from '../../waiting';
 
 const WORKER = path.join(__dirname, 'fixtures/worker.js');
 
@@ -156,12 +157,12 @@ describe('a run over a class', function suite() {
   it('stops when told, leaves nothing, and goes on to the same end', async () => {
     handIn('kim', 'lee', 'max', 'slow');
     const stopper = new AbortController();
-    const outcome = await run({signal: stopper.signal, watcher: {
-      onGraded: ({submission}) => submission === 'max' && setTimeout(() => stopper.abort(), 50),
-    }}).catch((error: Error) => error);
-    expect(outcome).to.be.instanceOf(Stopped);
+    const running = run({signal: stopper.signal}).catch((error: Error) => error);
+    await eventually('slow is tried', () => fs.existsSync(path.join(folder, 'class/slow/tried')));
+    stopper.abort();
+    expect(await running).to.be.instanceOf(Stopped);
     expect(workFolders()).to.deep.equal([]);
-    expect(spawnSync('pgrep', ['-f', WORKER], {encoding: 'utf8'}).stdout).to.equal('');
+    await eventually('no worker is left', () => spawnSync('pgrep', ['-f', WORKER]).status === 1);
     fs.renameSync(path.join(folder, 'class/slow'), path.join(folder, 'class/sol'));
     const whole = await run();
     expect(whole.known.sort()).to.deep.equal(['kim', 'lee', 'max']);
@@ -173,7 +174,7 @@ describe('a run over a class', function suite() {
     handIn('slow');
     const stopper = new AbortController();
     const first = run({signal: stopper.signal}).catch((error: Error) => error);
-    while (!fs.existsSync(path.join(folder, 'out/lock'))) await new Promise(setImmediate);
+    await eventually('it has the lock', () => fs.existsSync(path.join(folder, 'out/lock')));
     expect(await run().catch((error: Error) => error)).to.be.instanceOf(FolderInUse);
     stopper.abort();
     await first;

@@ -4,9 +4,9 @@ import {spawn, spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {setTimeout as pause} from 'node:timers/promises';
 import {root} from '../../../../harness/host/register.js';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {eventually} from '../../waiting';
 import {shortGrading} from './short-grading';
 
 const PROGRAM = path.join(root, 'harness/cli/flotilla.js');
@@ -47,10 +47,10 @@ describe('a run that is interrupted', function suite() {
     const closed = new Promise<number | null>(resolve => run.on('close', resolve));
     let said = '';
     run.stdout.setEncoding('utf8').on('data', (text: string) => { said += text; });
-    while (!said.includes('1 of 2  ada') || !fs.existsSync(held)) {
+    await eventually('ada is graded, and ben is held', () => {
       expect(run.exitCode ?? run.signalCode, said).to.equal(null);
-      await pause(50);
-    }
+      return said.includes('1 of 2  ada') && fs.existsSync(held);
+    });
     const workers = descendantsOf(run.pid ?? 0);
     run.kill(signal);
     const code = await closed;
@@ -70,11 +70,7 @@ describe('a run that is interrupted', function suite() {
 
   async function expectGone(workers: readonly number[]): Promise<void> {
     expect(workers.length).to.be.greaterThan(1);
-    const deadline = Date.now() + 20_000;
-    while (workers.some(isAlive) && Date.now() < deadline) {
-      await new Promise(resolve => setTimeout(resolve, 50));
-    }
-    expect(workers.filter(isAlive)).to.deep.equal([]);
+    await eventually('no worker is left', () => !workers.some(isAlive));
   }
 
   it('by kill -9 leaves no process, and comes to the same results when started again', async () => {

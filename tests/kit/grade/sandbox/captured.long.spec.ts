@@ -2,6 +2,7 @@
 import {expect} from 'chai';
 import {spawn} from 'node:child_process';
 import {capture} from '../../../../harness/grade/sandbox/captured';
+import {HANGS_AFTER_MS} from '../../waiting';
 
 describe('a program that ends', () => {
   before(function posix() {
@@ -9,10 +10,11 @@ describe('a program that ends', () => {
   });
 
   it('is done, though one that it has left could still print', async () => {
-    const child = spawn('/bin/sh', ['-c', 'sleep 60 & echo $!'], {
+    const child = spawn('/bin/sh', ['-c', 'sleep 3600 & echo $!'], {
       stdio: ['pipe', 'pipe', 'ignore'],
     });
-    const {output, code} = await capture(child, '', {deadlineMs: 30_000, characters: 100});
+    const limits = {deadlineMs: HANGS_AFTER_MS, characters: 100};
+    const {output, code} = await capture(child, '', limits);
     // Throws if it has ended, and then nothing was shown here.
     process.kill(Number(output), 'SIGKILL');
     expect(code).to.equal(0);

@@ -19,6 +19,7 @@ async function main(): Promise<void> {
   await host.step([{box: 0, input: {kind: 'timer', nowMs: 0}}]);
   const {folder, group} = stage.equipment.place;
   process.stdout.write(`${JSON.stringify({folder, group})}\n`);
+  // eslint-disable-next-line flotilla/no-race -- It only keeps the process alive.
   setInterval(() => undefined, 1_000_000);
 }
 

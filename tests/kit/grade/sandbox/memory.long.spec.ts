@@ -43,7 +43,7 @@ describe('the memory of what is shut in', () => {
       const death = await deathOf(stage, `
         const kept = [];
         while (kept.length < 200) kept.push(Buffer.alloc(1 << 24, 1));
-        say(kept.length);`, 200_000);
+        say(kept.length);`);
       expect(death).to.include(TOO_MUCH);
     }));
   }
@@ -53,7 +53,7 @@ describe('the memory of what is shut in', () => {
       const death = await deathOf(stage, `
         const hold = 'const held = Buffer.alloc(300 << 20, 1); setInterval(() => held, 1e6)';
         for (let n = 0; n < 3; n++) require('child_process')
-          .spawn(process.execPath, ['-e', hold]);`, 200_000);
+          .spawn(process.execPath, ['-e', hold]);`);
       expect(death).to.include(TOO_MUCH);
     }));
   }
@@ -70,7 +70,7 @@ describe('the memory of what is shut in', () => {
 describe('what a process has started', () => {
   it('is found whether the system lists children or not', async function find() {
     if (!canSeeMemory()) this.skip();
-    const inner = 'require("child_process").spawn("sleep", ["100"]); console.log("ready")';
+    const inner = 'require("child_process").spawn("sleep", ["3600"]); console.log("ready")';
     const child = spawn(process.execPath, ['-e', `
       const start = () => require("child_process")
         .spawn(process.execPath, ["-e", ${JSON.stringify(inner)}], {stdio: "inherit"});

@@ -7,6 +7,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
 import {oneOfEachKind} from '../../full-size';
+import {HANGS_AFTER_MS} from '../../waiting';
 import {
   LEAVES_A_PROCESS, ShutIn, deathOf, hostOf, processesOf, saidBy, untilNoProcess,
 } from './shut-in';
@@ -82,7 +83,7 @@ describe('a sandbox', function sandbox() {
     const did = await saidBy(stage, `
       const fs = require('fs'), net = require('net'), child = require('child_process');
       const can = act => { try { act(); return true; } catch (error) { return error.code; } };
-      const resolver = new (require('dns').Resolver)({timeout: 1000, tries: 1});
+      const resolver = new (require('dns').Resolver)({timeout: ${HANGS_AFTER_MS}, tries: 1});
       resolver.setServers(['127.0.0.1:${names.address().port}']);
       say({
         secret: can(() => fs.readFileSync(${JSON.stringify(secret)})),
@@ -124,7 +125,7 @@ describe('a sandbox', function sandbox() {
   };
   for (const {takes, cause, code} of oneOfEachKind(bombs, bomb => bomb.cause)) {
     it(`ends what takes ${takes}, and says so`, async () => {
-      const death = await deathOf(stage, code, cause === 'time' ? 250 : 60_000);
+      const death = await deathOf(stage, code, cause === 'time' ? 250 : HANGS_AFTER_MS);
       expect({cause: death.cause, said: death.message})
         .to.deep.equal({cause, said: sentences[cause]});
     });
@@ -135,16 +136,14 @@ describe('a sandbox', function sandbox() {
       const {Worker} = require('worker_threads');
       // Since Node.js 24 each would reserve half a gigabyte for compiled code.
       const few = {eval: true, resourceLimits: {codeRangeSizeMb: 8}};
+      const start = () => new Promise((online, refused) => {
+        new Worker('setInterval(() => 0, 1e6)', few).on('online', online).on('error', refused);
+      });
       let count = 0;
-      for (let n = 0; n < 100; n++) {
-        try {
-          new Worker('setInterval(() => 0, 1e6)', few)
-            .on('online', () => count++).on('error', () => undefined);
-        } catch {
-          break;
-        }
-      }
-      setInterval(() => count > 0 && say(count), 2000).unref();`);
+      try {
+        for (; count < 100; count++) await start();
+      } catch {}
+      say(count);`);
     expect(started).to.be.within(1, 31);
   });
 

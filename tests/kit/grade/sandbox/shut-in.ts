@@ -14,6 +14,7 @@ import {HostDied} from '../../../../harness/host/box';
 import type {Effect} from '../../../../harness/host/box';
 import type {ProcessHost} from '../../../../harness/host/process-host';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {HANGS_AFTER_MS, eventually} from '../../waiting';
 
 /** Apart from the places that graders take. */
 const SLOT = 100;
@@ -67,7 +68,7 @@ export class ShutIn {
 }
 
 /** A process of a stage that runs `code` when it is first asked. `say` answers one input. */
-export function hostOf(stage: Stage, code: string, deadlineMs = 20_000): ProcessHost {
+export function hostOf(stage: Stage, code: string, deadlineMs = HANGS_AFTER_MS): ProcessHost {
   const {file} = stage.add('guest.js', `
     const say = value => process.stdout.write(
       JSON.stringify([[{kind: 'log', line: JSON.stringify(value)}]]) + '\\n');
@@ -114,12 +115,9 @@ export function processesOf(
   });
 }
 
-/** Waits until no process of a place is left. @throws Error after a minute */
-export async function untilNoProcess(stage: Parameters<typeof processesOf>[0]): Promise<void> {
-  for (let tries = 0; processesOf(stage).length > 0; tries++) {
-    if (tries === 1_200) throw new Error(`processes are left: ${processesOf(stage).join(', ')}`);
-    await new Promise(done => setTimeout(done, 50));
-  }
+export function untilNoProcess(stage: Parameters<typeof processesOf>[0]): Promise<void> {
+  return eventually('no process of the place is left', () => processesOf(stage).length === 0,
+    {explain: () => processesOf(stage).join(', ')});
 }
 
 function isBuried(pid: string): boolean {

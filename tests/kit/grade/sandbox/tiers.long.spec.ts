@@ -5,6 +5,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {once} from 'node:events';
 import {root} from '../../../../harness/host/register.js';
+import {within} from '../../waiting';
 import {LEAVES_A_PROCESS, ShutIn, saidBy, untilNoProcess} from './shut-in';
 
 const isRoot = process.getuid?.() === 0;
@@ -72,8 +73,11 @@ describe('tiers of a sandbox', function tiers() {
 
   it('does not open an inspector to whoever signals the grader', async () => {
     const shutIn = await ShutIn.start(this.ctx, 4);
+    // Node.js opens the inspector unless somebody listens. The test's own listener must not count.
+    expect(process.listenerCount('SIGUSR1')).to.be.above(0);
+    const signalled = once(process, 'SIGUSR1');
     process.kill(process.pid, 'SIGUSR1');
-    await new Promise(done => setTimeout(done, 100));
+    await within('the signal arrives', signalled);
     const {url} = await import('node:inspector');
     expect(url()).to.equal(undefined);
     await shutIn.close();

@@ -7,7 +7,7 @@ import {digestKitFiles} from '../../../../harness/parts/build';
 import {listKitFiles, toKitPath} from '../../../../harness/parts/kit-files';
 import {noDoubleCast, typedRequire} from './casts';
 import {fileHead, subjectFirst} from './comments';
-import {noRealTime} from './real-time';
+import {noRace, noRealTime} from './real-time';
 import {refuseSelector} from './rule';
 import {serverWords} from './server-words';
 import {maxFunctionLines, noModuleVariable} from './structure';
@@ -37,6 +37,7 @@ export const plugin = {
       'VariableDeclarator[init.name=/^(describe|context|it|specify)$/] Property[key.name="only"]',
       'This skips all other tests. Use --grep to run one.'),
     'no-module-variable': noModuleVariable,
+    'no-race': noRace,
     'no-real-time': noRealTime,
     'no-test-timeout': refuseSelector(
       `CallExpression > ${memberNamed('timeout')}.callee`,

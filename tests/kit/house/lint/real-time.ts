@@ -1,13 +1,14 @@
 /**
- * The determinism rule: no real clock, no real timer, and no randomness without a seed.
+ * The determinism rule: no real clock, no real timer, and no randomness without a seed. The kit's
+ * own tests have a milder one, which refuses only what measures or awaits a span of time.
  *
- * It follows references, so it also sees `globalThis.Date`, `const {random} = Math` and aliases.
+ * Both follow references, so they also see `globalThis.Date`, `const {random} = Math` and aliases.
  * Arithmetic on given dates is allowed: `new Date(ms)`, `Date.parse` and `Date.UTC`.
  */
 import {ASTUtils} from '@typescript-eslint/utils';
 import type {TSESTree} from '@typescript-eslint/utils';
 import {defineRule} from './rule';
-import type {RuleContext} from './rule';
+import type {Rule, RuleContext} from './rule';
 
 /** Members by name, with `ANY_USE` at the ones to find. */
 interface TraceMap {
@@ -66,39 +67,62 @@ const STATEMENTS = ':matches(ImportDeclaration, ExportNamedDeclaration, ExportAl
 const LOADING_CALLS = 'CallExpression:matches([callee.name=/^(require|getBuiltinModule)$/], ' +
   '[callee.property.name=/^(require|getBuiltinModule)$/])';
 
-export const noRealTime = defineRule({
-  real: '{{name}} differs from run to run. Use the world\'s clock and its seeded chance, or name ' +
-    'this file under `nondeterministic` in its part.ts or lab.ts, with the reason.',
-}, context => {
-  const {sourceCode} = context;
-  const tracker = new ASTUtils.ReferenceTracker(sourceCode.getScope(sourceCode.ast), {
-    mode: 'legacy', globalObjectNames: ['globalThis', 'global'],
-  }) as Tracker;
-
-  /** @param values the expressions whose value is the module. */
-  const checkModule = (specifier: TSESTree.Node, values: readonly TSESTree.Node[] = []): void => {
-    const name = ASTUtils.getStringIfConstant(specifier, sourceCode.getScope(specifier)) ?? '';
-    if (CLOCK_MODULES.test(name)) report(context, [{node: specifier, path: [name]}]);
-    if (!Object.hasOwn(MODULES, name)) return;
-    const members = {...MODULES[name], default: {...MODULES[name]}};
-    for (const value of values) report(context, tracker.iteratePropertyReferences(value, members));
-  };
-
-  return {
-    Program: () => {
-      report(context, tracker.iterateGlobalReferences(GLOBALS));
-      report(context, tracker.iterateEsmReferences(MODULES));
-    },
-    [STATEMENTS]: (source: TSESTree.Node) => checkModule(source),
-    [LOADING_CALLS]: (call: TSESTree.CallExpression) => {
-      if (call.arguments[0] !== undefined) checkModule(call.arguments[0], [call]);
-    },
-    ImportExpression: ({source, parent}) => checkModule(source, [parent]),
-    TSExternalModuleReference: ({expression, parent}) => checkModule(expression,
-      sourceCode.getDeclaredVariables(parent)
-        .flatMap(({references}) => references.map(({identifier}) => identifier))),
-  };
+export const noRealTime = refuseUses({
+  globals: GLOBALS, modules: MODULES,
+  message: '{{name}} differs from run to run. Use the world\'s clock and its seeded chance, or ' +
+    'name this file under `nondeterministic` in its part.ts or lab.ts, with the reason.',
 });
+
+export const noRace = refuseUses({
+  globals: {
+    ...anyUseOf('Date', 'performance', 'setTimeout', 'setInterval'),
+    AbortSignal: anyUseOf('timeout'), Temporal: anyUseOf('Now'), process: PROCESS,
+  },
+  modules: {'process': PROCESS, 'node:process': PROCESS},
+  message: '{{name}} lets the machine\'s speed decide. Count, use sinon\'s fake timers, or wait ' +
+    'for an event with tests/kit/waiting.ts.',
+});
+
+interface Refused {
+  readonly globals: TraceMap;
+  readonly modules: TraceMap;
+  readonly message: string;
+}
+
+function refuseUses({globals, modules, message}: Refused): Rule {
+  return defineRule({real: message}, context => {
+    const {sourceCode} = context;
+    const tracker = new ASTUtils.ReferenceTracker(sourceCode.getScope(sourceCode.ast), {
+      mode: 'legacy', globalObjectNames: ['globalThis', 'global'],
+    }) as Tracker;
+
+    /** @param values the expressions whose value is the module. */
+    const checkModule = (specifier: TSESTree.Node, values: readonly TSESTree.Node[] = []): void => {
+      const name = ASTUtils.getStringIfConstant(specifier, sourceCode.getScope(specifier)) ?? '';
+      if (CLOCK_MODULES.test(name)) report(context, [{node: specifier, path: [name]}]);
+      if (!Object.hasOwn(modules, name)) return;
+      const members = {...modules[name], default: {...modules[name]}};
+      for (const value of values) {
+        report(context, tracker.iteratePropertyReferences(value, members));
+      }
+    };
+
+    return {
+      Program: () => {
+        report(context, tracker.iterateGlobalReferences(globals));
+        report(context, tracker.iterateEsmReferences(modules));
+      },
+      [STATEMENTS]: (source: TSESTree.Node) => checkModule(source),
+      [LOADING_CALLS]: (call: TSESTree.CallExpression) => {
+        if (call.arguments[0] !== undefined) checkModule(call.arguments[0], [call]);
+      },
+      ImportExpression: ({source, parent}) => checkModule(source, [parent]),
+      TSExternalModuleReference: ({expression, parent}) => checkModule(expression,
+        sourceCode.getDeclaredVariables(parent)
+          .flatMap(({references}) => references.map(({identifier}) => identifier))),
+    };
+  });
+}
 
 function report(context: RuleContext, found: Iterable<Reference>): void {
   for (const {node, path} of found) {

@@ -3,6 +3,7 @@
  *
  * Read next: trials.ts, the other side.
  */
+/* eslint-disable flotilla/no-race -- This tool measures what tests cost. */
 import {Worker} from 'node:worker_threads';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
 import {Watchdog} from '../../../../harness/host/watchdog';

@@ -6,12 +6,12 @@ import {spawn} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {setTimeout as wait} from 'node:timers/promises';
 import sinon from 'sinon';
 import {JobRun} from '../../../../harness/runtime/mapreduce/job-run';
 import {piecesOf} from '../../../../harness/runtime/mapreduce/text-pieces';
 import {OneProcess} from '../../cli/one-process';
 import {copyOf, edit, flotilla, program} from '../../cli/run-flotilla';
+import {eventually} from '../../waiting';
 
 describe('a real job', () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-job-'));
@@ -56,7 +56,7 @@ describe('a real job', () => {
     process.env['NODE_OPTIONS'] = `--require=${slow}`;
     const result = run.run();
     // The processes have their environment once they are there.
-    while (run.progress.pids.length < 2) await wait(5);
+    await eventually('both workers are there', () => run.progress.pids.length >= 2);
     delete process.env['NODE_OPTIONS'];
     clock.tick(17_000);
     fs.writeFileSync(gate, '');
@@ -169,7 +169,7 @@ describe('a real job', () => {
     });
     process.kill(child.pid!, 'SIGINT');
     expect(await ended).to.equal(130);
-    while (isThere(-child.pid!)) await wait(20);
+    await eventually('all processes have ended', () => !isThere(-child.pid!));
     mine.clean();
   });
 });

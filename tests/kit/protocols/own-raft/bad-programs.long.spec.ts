@@ -1,10 +1,16 @@
 /** A program that breaks the protocol, or does not repeat, is told so in one line. */
 import {expect} from 'chai';
 import path from 'node:path';
+import sinon from 'sinon';
 import {splitCommand} from '../../../../harness/programs/command-line';
+import {LinePipe} from '../../../../harness/programs/line-pipe';
+import type {Patience} from '../../../../harness/programs/line-pipe';
 import type {ScenarioDefinition} from '../../../../harness/scenario/definition';
 import type {FailureReport} from '../../../../harness/scenario/outcome';
-import {resultsOn, scenariosNamed} from './programs';
+import {eventually} from '../../waiting';
+import {ENDLESS_PATIENCE, resultsOn, scenariosNamed} from './programs';
+
+const SILENCE_MS = 1_500;
 
 const odd = (mistake: string): string =>
   `"${process.execPath}" "${path.join(__dirname, 'fixtures/odd-program.js')}" "${mistake}"`;
@@ -24,10 +30,27 @@ function twoLives(isFailing: boolean): ScenarioDefinition {
 }
 
 async function failureOf(mistake: string, isFailing = false): Promise<FailureReport | undefined> {
+  const runWith = (limits: Patience) => resultsOn(odd(mistake), [twoLives(isFailing)], limits);
   const isSilent = ['hangs', 'no line end'].includes(mistake);
-  const patience = {startMs: 60_000, answerMs: isSilent ? 1_500 : 60_000};
-  const [result] = await resultsOn(odd(mistake), [twoLives(isFailing)], patience);
+  const [result] = await (isSilent
+    ? withTimePassingInSilence(() => runWith({...ENDLESS_PATIENCE, answerMs: SILENCE_MS}))
+    : runWith(ENDLESS_PATIENCE));
   return result!.shown.failure;
+}
+
+/** The clock stands still until a program writes to standard error that it has fallen silent. */
+async function withTimePassingInSilence<Result>(run: () => Promise<Result>): Promise<Result> {
+  const clock = sinon.useFakeTimers({toFake: ['setTimeout', 'clearTimeout', 'performance']});
+  const ask = sinon.spy(LinePipe.prototype, 'ask');
+  const isSilent = (pipe: LinePipe): boolean => pipe.hasWrittenErrors && pipe.death === undefined;
+  let isOver = false;
+  const running = run().finally(() => { isOver = true; });
+  const passingTime = eventually('the run ends', () => {
+    if (ask.thisValues.some(isSilent)) clock.tick(SILENCE_MS);
+    return isOver;
+  });
+  const [result] = await Promise.all([running, passingTime]).finally(() => sinon.restore());
+  return result;
 }
 
 async function refusalOf(command: string): Promise<string> {

@@ -15,6 +15,7 @@ import type {ScenarioResult} from '../../../../harness/scenario/outcome';
 import {registry} from '../../../../harness/scenario/registry';
 import {resultOf} from '../../../../harness/scenario/results';
 import {findSubject} from '../../../../harness/scenario/subject';
+import {HANGS_AFTER_MS} from '../../waiting';
 
 export const SOLUTIONS = path.join(root, 'reference/own-raft');
 export const STARTERS = path.join(root, 'labs/12-own-raft/starters');
@@ -34,9 +35,11 @@ export function needs(test: Mocha.Context, command: string, ...words: readonly s
   test.skip();
 }
 
+export const ENDLESS_PATIENCE: Patience = {startMs: HANGS_AFTER_MS, answerMs: HANGS_AFTER_MS};
+
 /** Random worlds run on their first seed. @throws WrongUse if the program does not start. */
 export async function resultsOn(
-  command: string, scenarios: readonly ScenarioDefinition[], patience?: Patience,
+  command: string, scenarios: readonly ScenarioDefinition[], patience = ENDLESS_PATIENCE,
 ): Promise<readonly ScenarioResult[]> {
   const subject = withProgram(findSubject('reference'), command);
   const host = new HomeHost(subject.program!, patience);

@@ -6,16 +6,15 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {Cluster as RedisCluster} from 'ioredis';
 import {RedisConnection} from '../../../../harness/runtime/redis-connection';
-import {soon, expectWithin} from '../../../../harness/runtime/shards/check/in-time';
 import {shardOfKey, SHARDS} from '../../../../harness/runtime/shards/slots';
 import {FEW_SERVERS} from '../../runtime/cluster-sizes';
+import {eventually, within} from '../../waiting';
 import {RealGroups} from './real-groups';
 
 /** One in each shard. */
 const KEYS = Array.from({length: SHARDS}, (_, shard) => {
   for (let n = 0; ; n++) if (shardOfKey(`key${n}`) === shard) return `key${n}`;
 });
-const LED_WITHIN_MS = 60_000;
 
 describe('a cluster of groups', () => {
   let real: RealGroups;
@@ -24,13 +23,13 @@ describe('a cluster of groups', () => {
   const connect = (): void => {
     // A busy machine may have many elections, and a client asks until they are over.
     client = new RedisCluster(
-      [{host: '127.0.0.1', port: real.options.port}], {maxRedirections: 500});
+      [{host: '127.0.0.1', port: real.options.port}], {maxRedirections: Infinity});
     client.on('error', () => undefined);
   };
   const get = (key: string): Promise<string | null> =>
-    soon(client.get(key), `an answer to GET ${key}`, LED_WITHIN_MS);
+    within(`an answer to GET ${key}`, client.get(key));
   const set = (key: string, value: string): Promise<string> =>
-    soon(client.set(key, value), `an answer to SET ${key}`, LED_WITHIN_MS);
+    within(`an answer to SET ${key}`, client.set(key, value));
   const shards = async (): Promise<string> =>
     (await real.describe()).configurations.current.shards.join(' ').replace(/G/g, '');
 
@@ -73,7 +72,7 @@ describe('a cluster of groups', () => {
     expect(await shards()).to.equal('1 1 1 1 1 1 2 2 2 2 2 2');
     expect(await real.lead({kind: 'move', shard: 3, to: 'G2'})).to.equal('done');
     expect(await shards()).to.equal('1 1 1 2 1 1 2 2 2 2 2 2');
-    const length = await soon(client.append(KEYS[3]!, '!'), 'an answer to APPEND', LED_WITHIN_MS);
+    const length = await within('an answer to APPEND', client.append(KEYS[3]!, '!'));
     expect(length).to.equal(`of ${KEYS[3]}!`.length);
     await real.lead({kind: 'spread', groups: ['G1']});
     expect(await shards()).to.equal('1 1 1 1 1 1 1 1 1 1 1 1');
@@ -95,7 +94,7 @@ describe('a cluster of groups', () => {
       .to.match(/^TRYAGAIN .* nothing was done/);
     const append = client.append(key, '+');
     await real.lead({kind: 'move', shard, to});
-    expect(await soon(append, 'an answer to APPEND', LED_WITHIN_MS)).to.equal(before.length + 1);
+    expect(await within('an answer to APPEND', append)).to.equal(before.length + 1);
     expect(await get(key)).to.equal(`${before}+`);
     expect((await real.describe()).configurations.current.shards[shard]).to.equal(to);
   });
@@ -122,7 +121,7 @@ describe('a cluster of groups', () => {
     expect(await shards()).to.equal(before);
     const pids = new Set(real.cluster.view().map(({pid}) => pid));
     real.cluster.killAll();
-    await expectWithin(60_000, 'other processes', () =>
+    await eventually('other processes', () =>
       real.cluster.view().every(({isUp, pid}) => isUp && !pids.has(pid)));
     await real.allLed();
     expect(await Promise.all(KEYS.map(key => get(key)))).to.deep.equal(values);
@@ -157,14 +156,14 @@ describe('a cluster of groups', () => {
 /** The first error that has nothing to do with who leads. */
 async function refusalOfLeader(real: RealGroups, words: readonly string[]): Promise<string> {
   let {port} = real.options;
-  const untilMs = performance.now() + LED_WITHIN_MS;
-  while (performance.now() < untilMs) {
-    const said = await replyOf(real, words, port);
+  let said = '';
+  await eventually('a leader answers', async () => {
+    said = await replyOf(real, words, port);
     const [, other] = /^MOVED \d+ [^:]+:(\d+)$/.exec(said) ?? [];
-    if (other === undefined && !said.startsWith('CLUSTERDOWN')) return said;
     port = Number(other ?? port);
-  }
-  throw new Error(`nobody led within ${LED_WITHIN_MS / 1_000} s`);
+    return other === undefined && !said.startsWith('CLUSTERDOWN');
+  });
+  return said;
 }
 
 /** The text of an error, or '' if there is none. */
@@ -172,9 +171,6 @@ async function replyOf(
   real: RealGroups, words: readonly string[], port = real.options.port,
 ): Promise<string> {
   const connection = new RedisConnection({host: '127.0.0.1', port});
-  const tooLate = setTimeout(() => connection.end(), LED_WITHIN_MS);
-  const reply = await connection.ask(words);
-  clearTimeout(tooLate);
-  connection.end();
+  const reply = await within('a reply', connection.ask(words)).finally(() => connection.end());
   return typeof reply === 'object' && reply !== null && 'error' in reply ? reply.error : '';
 }

@@ -6,15 +6,13 @@ import os from 'node:os';
 import path from 'node:path';
 import type {ClusterEvent} from '../../../../harness/runtime/cluster';
 import {freePorts} from '../../../../harness/runtime/free-ports';
-import {expectWithin} from '../../../../harness/runtime/shards/check/in-time';
 import {ClusterOfGroups} from '../../../../harness/runtime/shards/cluster-of-groups';
 import type {GroupsOptions} from '../../../../harness/runtime/shards/cluster-of-groups';
 import {MoverRun} from '../../../../harness/runtime/shards/mover-run';
 import type {MoverOptions, MoverResult} from '../../../../harness/runtime/shards/mover-run';
 import {groupsAt} from '../../../../harness/runtime/shards/running-groups';
 import type {RunningGroups} from '../../../../harness/runtime/shards/running-groups';
-
-const LED_WITHIN_MS = 60_000;
+import {eventually} from '../../waiting';
 
 export class RealGroups {
   readonly events: ClusterEvent[] = [];
@@ -45,7 +43,7 @@ export class RealGroups {
   }
 
   allLed(): Promise<void> {
-    return expectWithin(LED_WITHIN_MS, 'a leader in each group', () => {
+    return eventually('a leader in each group', () => {
       const ended = this.events.find(({kind}) => kind === 'ended');
       if (ended?.kind === 'ended') throw new Error(`${ended.server} has ended: ${ended.line}`);
       return this.cluster.parts.every(part => part.leader() !== undefined);

@@ -8,12 +8,9 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {freePorts} from '../../../../harness/runtime/free-ports';
-import {expectWithin} from '../../../../harness/runtime/shards/check/in-time';
 import {OneProcess} from '../../cli/one-process';
 import {copyOf, edit, flotilla, program} from '../../cli/run-flotilla';
-
-const STARTED_WITHIN_MS = 90_000;
-const ENDED_WITHIN_MS = 30_000;
+import {eventually} from '../../waiting';
 
 describe('npx flotilla shards', () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-shards-'));
@@ -40,14 +37,14 @@ describe('npx flotilla shards', () => {
     cluster = spawn(process.execPath, [program, ...clusterWords(
       '--subject', mine.path, '--raft', 'reference')], {stdio: ['ignore', 'pipe', 'inherit']});
     cluster.stdout!.setEncoding('utf8').on('data', (text: string) => { said += text; });
-    await expectWithin(STARTED_WITHIN_MS, `a leader of each group (${said})`, () =>
-      /G1: S1 leads/.test(said) && /G2: S2 leads/.test(said));
+    await eventually('each group has a leader',
+      () => /G1: S1 leads/.test(said) && /G2: S2 leads/.test(said), {explain: () => said});
   });
 
   after(async () => {
     one.close();
     cluster.kill('SIGINT');
-    await expectWithin(ENDED_WITHIN_MS, 'an end of the cluster', () => cluster.exitCode !== null);
+    await eventually('the cluster has ended', () => cluster.exitCode !== null);
     expect(cluster.exitCode).to.equal(0);
     mine.clean();
     fs.rmSync(folder, {recursive: true});

@@ -9,7 +9,6 @@ import {once} from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {setTimeout} from 'node:timers/promises';
 import sinon from 'sinon';
 import yauzl from 'yauzl';
 import {DEFAULT_POLICY} from '../../../../../harness/grade/policy';
@@ -21,7 +20,7 @@ import {root as kit} from '../../../../../harness/host/register.js';
 import {copyFolder} from '../../../../../harness/system/copy-folder';
 import {removeFolder} from '../../../../../harness/system/remove-folder.js';
 import {bySize} from '../../../full-size';
-import {eventually} from '../../../runtime/in-time';
+import {eventually} from '../../../waiting';
 import {shortGrading} from '../../run/short-grading';
 
 const LATE = {daysFree: 0, penaltyPerDay: 0.25, daysMost: 10, graceMinutes: 0};
@@ -188,7 +187,7 @@ describe('the Gradescope autograder', () => {
       ...shortGrading('append', 'figure-8-d'),
       HELD_SUBMISSION: 'submission', HELD_AT: '"S2"', HELD_FILE: at('held'),
     }});
-    while (script.exitCode === null && !fs.existsSync(at('held'))) await setTimeout(50);
+    await eventually('it is held', () => script.exitCode !== null || fs.existsSync(at('held')));
     expect(script.exitCode, 'the grader is held in lab 7').to.equal(null);
     const childOf = (pid: unknown): number =>
       Number.parseInt(spawnSync('pgrep', ['-P', String(pid)], {encoding: 'utf8'}).stdout, 10);

@@ -44,11 +44,18 @@ describe('plain text', () => {
     expect(oneLine('x'.repeat(30), 10)).to.equal(`${'x'.repeat(9)}…`);
   });
 
-  it('takes a megabyte of beginnings of escape sequences in no time', () => {
+  it('reads only the start of a megabyte of beginnings of escape sequences', () => {
     const text = '\u001b]'.repeat(500_000) + '\u001b['.repeat(500_000);
-    const before = process.cpuUsage().user;
-    plainText(text, 8_000);
-    expect(process.cpuUsage().user - before).to.be.lessThan(1_000_000);
+    let charactersRead = 0;
+    const counting = {
+      length: text.length,
+      slice: (start: number, end: number): string => {
+        charactersRead += end - start;
+        return text.slice(start, end);
+      },
+    };
+    expect(plainText(counting as string, 8_000)).to.equal(plainText(text, 8_000));
+    expect(charactersRead).to.equal(16_000);
   });
 
   for (const cell of ['=1+1', '+1', '-1', '@A1', '\t=1', '\n=1', ' =1', '＝1']) {

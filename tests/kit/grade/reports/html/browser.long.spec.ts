@@ -4,7 +4,6 @@
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
-import {setTimeout as pause} from 'node:timers/promises';
 import type {Page} from 'playwright-core';
 import {gradebookPoints} from '../../../../../harness/grade/grade';
 import {DEFAULT_POLICY} from '../../../../../harness/grade/policy';
@@ -12,6 +11,7 @@ import {labFigures, medianOf} from '../../../../../harness/grade/reports/html/cl
 import {pageUnderWay} from '../../../../../harness/grade/reports/html/html-report';
 import {pointsText} from '../../../../../harness/grade/reports/html/markup';
 import {bySize} from '../../../full-size';
+import {HANGS_AFTER_MS, eventually} from '../../../waiting';
 import {openAll, violationsOf} from './browser';
 import {hostileClass, sampleClass} from './sample-students';
 import {SharedBrowser, WIDE} from './shared-browser';
@@ -235,9 +235,8 @@ describe('the HTML report in a browser', () => {
     const finished = (): string => fs.readFileSync(shared.pathOf(`sample/${CLASS_PAGE}`), 'utf8');
     const says = (text: string): Promise<void> => page.getByText(text).first().waitFor();
     /** While a page is being loaded it answers nothing. */
-    const until = async (expression: string): Promise<void> => {
-      while (await page.evaluate(expression).catch(() => false) !== true) await pause(20);
-    };
+    const until = (expression: string): Promise<void> => eventually(expression,
+      async () => await page.evaluate(expression).catch(() => false) === true);
     /** Whether the page is still the one on which this was asked first. */
     const isSame = async (): Promise<boolean> =>
       Boolean(await page.evaluate('window.isMarked || !(window.isMarked = true)'));
@@ -245,7 +244,9 @@ describe('the HTML report in a browser', () => {
     before(async () => {
       write(written(0));
       ({page} = await shared.visitApart('running.html', {viewport: {width: 900, height: 300}}));
-      await page.clock.install();
+      await page.clock.install({time: 0});
+      // An installed clock still follows real time.
+      await page.clock.pauseAt(2 * HANGS_AFTER_MS);
     });
 
     /** Starts from another page, so that no test inherits a filter or a scroll position. */

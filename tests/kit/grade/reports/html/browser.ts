@@ -8,6 +8,7 @@ import type {Browser, BrowserContextOptions, Page} from 'playwright-core';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../../../harness/host/register.js';
+import {HANGS_AFTER_MS} from '../../../waiting';
 
 /** This build has no user interface, so a page costs half as much CPU time. */
 const HEADLESS_SHELL = '/usr/bin/chromium-headless-shell';
@@ -27,16 +28,19 @@ export function skipWithoutBrowser(hook: Mocha.Context): never {
  * asks for is noticed by `visit`, and reaches nobody: no name has an address, but for that of a
  * server of the test's own. `named` is one more name of this machine.
  */
-export function launch(
+export async function launch(
   {servedBy, named}: {readonly servedBy?: string; readonly named?: string} = {},
 ): Promise<Browser> {
   const served = servedBy === undefined ? '' : `, EXCLUDE ${servedBy}`;
   const other = named === undefined ? '' : `MAP ${named} 127.0.0.1, `;
-  return chromium.launch({executablePath: CHROMIUM, args: [
+  const browser = await chromium.launch({executablePath: CHROMIUM, timeout: HANGS_AFTER_MS, args: [
     '--headless', '--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run',
     '--disable-background-networking', '--disable-component-update', '--disable-sync',
     `--host-resolver-rules=${other}MAP * ~NOTFOUND${served}`,
   ]});
+  // Playwright would give each step 30 s.
+  browser.on('context', context => context.setDefaultTimeout(HANGS_AFTER_MS));
+  return browser;
 }
 
 /** A page, and what went on while it was open that should not have. */
