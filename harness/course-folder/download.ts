@@ -4,6 +4,7 @@
  * Read next: class-zip.ts; grade/intake/class-folder.ts, which finds the submissions.
  */
 import fs from 'node:fs';
+import os from 'node:os';
 import path from 'node:path';
 import {downloadsIn} from '../grade/intake/downloads';
 import {isArchive, stemOf} from '../grade/intake/open-file-tree';
@@ -11,6 +12,7 @@ import type {Submission} from '../grade/intake/submission';
 import type {CourseClock} from '../grade/lists/course-clock';
 import {nameList} from '../grade/run/name-list';
 import {allLabs} from '../scenario/labs';
+import {removeFolder} from '../system/remove-folder.js';
 import {WrongUse} from '../system/wrong-use';
 import {unzipClass, visitZip} from './class-zip';
 
@@ -29,6 +31,21 @@ export interface DownloadOptions {
 
 /** Each student's zip or folder has such a name, until a platform or a person renames it. */
 const NOBODYS_NAME = /^(?:hand-in|skeleton)(?:[ -]?\(?\d+\)?)?$/i;
+
+/** The folder is removed afterwards, even if the process ends first. */
+export async function withScratchFolder<Result>(
+  use: (scratch: string) => Promise<Result>,
+): Promise<Result> {
+  const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-download-'));
+  const clean = (): boolean => removeFolder(scratch);
+  process.once('exit', clean);
+  try {
+    return await use(scratch);
+  } finally {
+    process.removeListener('exit', clean);
+    clean();
+  }
+}
 
 /** @param scratch an empty folder, which the caller removes. @throws WrongUse */
 export async function openDownload(

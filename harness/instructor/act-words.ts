@@ -18,6 +18,7 @@ const MINUTE_MS = 60_000;
 export function actInWords(act: ActLine, history: readonly HistoryEntry[] = []): string {
   switch (act.type) {
     case 'grade': return `Graded lab ${act.labs.join(', ')} from ${act.source}`;
+    case 'regrade': return `Graded lab ${act.labs.join(', ')} again`;
     case 'merge': return 'Merged results';
     case 'adjust': return adjustmentInWords(act.entries);
     case 'extend':

@@ -49,25 +49,26 @@ function addReleaseCommand(course: Command): void {
 function addGradingCommands(course: Command): void {
   const load = (): typeof import('./course-grade') =>
     require('./course-grade') as typeof import('./course-grade');
-  addCourseCommand(course, 'grade')
+  addRunOptions(addCourseCommand(course, 'grade'))
     .description('grade a download, and write the reports and the gradebook')
     .argument('<labs>', 'the lab or labs to grade, such as 3 or 1-2')
     .argument('<download>', 'a zip or a folder: the platform\'s download, or one submission')
     .option('--roster <file>', 'groups and times of this download, as CSV: file, id, submitted_at')
+    .option('--at <time>', 'when this was handed in, such as "2026-11-30 18:05"')
     .option('--moodle <file>', 'fill in this grading worksheet, and take the times from it')
     .option('--file-names <pattern>', FILE_NAMES)
     .option('--only <name>', 'grade only this submission; can be repeated', collect)
     .option('--dry-run', 'only list who would be graded, and on which files')
     .option('--force', 'also grade unchanged submissions, and ignore cached verdicts')
-    .option('--jobs <count>', 'submissions to grade at once (default: one per core)')
     .option('--shard <i/n>', 'grade part i of n; combine the parts with course merge')
     .option('--verdicts <folder>', 'cache verdicts here instead of in results/')
-    .option('--anyway', 'grade even if the run seems to be a mistake')
-    .option('--yes', 'do not ask before code runs without a secure sandbox')
-    .option('--require-sandbox', 'grade only if a secure sandbox is available')
-    .option('--sandbox-at-most <tier>', 'use no better sandbox than this tier, 1 (best) to 4')
-    .option('--plain', 'no colours or progress bar, ASCII only')
     .action(lazily(load, 'courseGradeCommand'));
+  addRunOptions(addCourseCommand(course, 'regrade'))
+    .description('grade the kept hand-ins again, after a change of the tests or the kit')
+    .argument('[labs]', 'such as 3 or 1-2 (default: all)')
+    .option('--dry-run', 'only show whose points would move')
+    .action(lazily(() =>
+      require('./course-regrade') as typeof import('./course-regrade'), 'courseRegradeCommand'));
   addCourseCommand(course, 'merge')
     .description('import grades from shards, or from an assistant\'s copy of the course')
     .argument('[folders...]', 'copies of the course, or their results', addNamed, [])
@@ -75,6 +76,16 @@ function addGradingCommands(course: Command): void {
   addCourseCommand(course, 'report')
     .description('rewrite the reports, such as after editing course.json or students.csv')
     .action(lazily(load, 'courseReportCommand'));
+}
+
+function addRunOptions(command: Command): Command {
+  return command
+    .option('--jobs <count>', 'submissions to grade at once (default: one per core)')
+    .option('--anyway', 'grade even if the run seems to be a mistake')
+    .option('--yes', 'do not ask before code runs without a secure sandbox')
+    .option('--require-sandbox', 'grade only if a secure sandbox is available')
+    .option('--sandbox-at-most <tier>', 'use no better sandbox than this tier, 1 (best) to 4')
+    .option('--plain', 'no colours or progress bar, ASCII only');
 }
 
 function addExamCommand(course: Command): void {

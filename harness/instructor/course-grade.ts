@@ -5,25 +5,27 @@
  * Read next: grade.ts, which does the grading; course-reports.ts.
  */
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import {leave} from '../cli/leave';
 import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';
-import {openDownload} from '../course-folder/download';
+import {openDownload, withScratchFolder} from '../course-folder/download';
 import {CourseClock} from '../grade/lists/course-clock';
 import {worthOf} from '../grade/policy';
 import {newAct} from '../grade/run/acts';
 import type {ClassGrades} from '../grade/run/class-grades';
 import {journalFile, lockResults} from '../grade/run/journal';
+import {keptFolderBeside} from '../grade/run/kept-files';
 import {journalFilesOf, merge} from '../grade/run/merge';
 import {absorbShards, gatherInto, shardJournalsBeside} from '../grade/run/one-journal';
+import {findOutdated, notesOnOutdated} from '../grade/run/outdated';
 import {labsWorthPoints} from '../grade/run/run-line';
 import {labNamesIn} from '../handout/choice';
-import {removeFolder} from '../system/remove-folder.js';
 import {WrongUse} from '../system/wrong-use';
 import {counted} from '../world/text-layout';
+import {dueDateFrom} from './course-adjust';
 import {notesOnClass} from './course-notes';
+import {gradeOutdated} from './course-regrade';
 import {canvasGradebook, CourseChange, reportingOptionsFor} from './course-reports';
 import {doubtsAboutDownload} from './download-doubts';
 import {gradedNames, runGrading} from './grade';
@@ -36,8 +38,10 @@ import {gradedScope, mergedScope} from './moved-elsewhere';
 import {checkRun, warn} from './run-checks';
 import type {CheckOptions} from './run-checks';
 
-export type CourseGradeOptions =
-  CourseOption & CheckOptions & Omit<GradeOptions, 'out' | 'lab' | 'policy'>;
+export interface CourseGradeOptions
+  extends CourseOption, CheckOptions, Omit<GradeOptions, 'out' | 'lab' | 'policy'> {
+  readonly at?: string;
+}
 
 export interface GradeRequest extends CourseGradeOptions {
   /** '1', '1-2' or 'log,network'. */
@@ -52,13 +56,10 @@ export async function courseGradeCommand(
 }
 
 /** Returns the exit code. @param grade is replaced in tests. */
-export async function gradeCourse(
+export function gradeCourse(
   course: CourseFolder, request: GradeRequest, grade = runGrading,
 ): Promise<number> {
-  const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-download-'));
-  const clean = (): boolean => removeFolder(scratch);
-  process.once('exit', clean);
-  try {
+  return withScratchFolder(async scratch => {
     const setup = await setUpCourse(course, request, scratch);
     const change = new CourseChange(course, {reporting: setup});
     change.say(`${counted(setup.submissions.length, 'submission')} in ${request.download}`);
@@ -66,7 +67,7 @@ export async function gradeCourse(
     const doubts = await doubtsAboutDownload(setup, course.classList().members);
     if (request.dryRun === true) {
       warn(doubts);
-      return await tellDryRun(setup).then(() => 0);
+      return tellDryRun(setup).then(() => 0);
     }
     await checkRun(setup.run, request, doubts);
     if (setup.run.shard !== undefined) {
@@ -76,24 +77,29 @@ export async function gradeCourse(
     }
     takeInShards(course);
     change.journal.record();
-    const {moved} = await grade(setup);
+    const graded = await grade(setup);
+    const {only} = setup.run;
+    const run = {...setup.run, keptFolder: setup.run.keptFolder!, kitDigest: graded.kitDigest};
+    const outdated = findOutdated(graded, run);
+    const {moved} =
+      await gradeOutdated(only === undefined ? outdated : [], {change, run, grade}) ?? graded;
     const grades = change.record();
     const code = report(grades, setup, {only: gradedNames(setup)});
     reportMoved(moved, setup);
     const labs = labsWorthPoints(setup.run);
-    const notes = [...notesOnClass(grades, gradedNames(setup)), ...notesOnCanvas(course, setup)];
+    const notes = [
+      ...notesOnClass(grades, gradedNames(setup)), ...notesOnCanvas(course, setup),
+      ...notesOnOutdated(findOutdated(grades, run), grades),
+    ];
     for (const note of notes) change.say(note);
     change.tellMoves(grades, countsInWords(grades, labs),
       {scope: gradedScope(labs, gradedNames(setup))});
     return code;
-  } finally {
-    process.removeListener('exit', clean);
-    clean();
-  }
+  });
 }
 
 async function setUpCourse(
-  course: CourseFolder, {labs, download, ...options}: GradeRequest, scratch: string,
+  course: CourseFolder, {labs, download, at, ...options}: GradeRequest, scratch: string,
 ): Promise<Setup> {
   const asked = labsAsked(labNamesIn(labs));
   const free = asked.find(lab => worthOf(course.policy, lab) === 0);
@@ -102,6 +108,7 @@ async function setUpCourse(
       'course.json');
   }
   const lab = asked.map(({number}) => String(number));
+  const submittedAt = at === undefined ? undefined : dueDateFrom(at, '--at', course.policy);
   const {members, notes} = course.classList();
   const {fileNames = course.policy.fileNames} = options;
   const {folder, alone, notes: ofZip} =
@@ -110,8 +117,9 @@ async function setUpCourse(
     ...reportingOptionsFor(course), ...options, lab,
     policy: path.relative(process.cwd(), course.file),
     ...options.moodle !== undefined && lab.length === 1 ? {moodleLab: lab[0]!} : {},
-  }, {classList: members, shown: download, ...alone === undefined ? {} : {alone}});
-  return {...setup, notes: [...notes, ...ofZip, ...setup.notes]};
+  }, {classList: members, shown: download, submittedAt, ...alone === undefined ? {} : {alone}});
+  const run = {...setup.run, keptFolder: keptFolderBeside(course.resultsFolder)};
+  return {...setup, run, notes: [...notes, ...ofZip, ...setup.notes]};
 }
 
 function notesOnCanvas(course: CourseFolder, {files, run}: Setup): readonly string[] {

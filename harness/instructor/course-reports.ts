@@ -73,7 +73,7 @@ interface ChangeOptions {
 export class CourseChange {
   readonly reporting: Reporting;
   readonly journal: CourseJournal;
-  private readonly before: readonly StudentPoints[];
+  readonly before: readonly StudentPoints[];
   private readonly answersBefore: readonly string[];
 
   /** @throws WrongUse */

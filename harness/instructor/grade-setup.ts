@@ -76,6 +76,8 @@ export interface CourseSource {
   readonly shown: string;
   /** The one submission to grade, whatever else its folder holds. */
   readonly alone?: Submission;
+  /** ISO 8601: the time that --at gives to all submissions. */
+  readonly submittedAt?: string | undefined;
 }
 
 export function setUp(
@@ -96,7 +98,8 @@ export function setUp(
   const labs = labsAsked(options.lab ?? (isSample ? SAMPLE_LABS : undefined));
   const workers = workersAsked(options);
   const reporting = setUpReporting(options);
-  const {submissions, notes: ofTimes} = withWorksheet(known, reporting.files.moodle, policy);
+  const {submissions: timed, notes: ofTimes} = withWorksheet(known, reporting.files.moodle, policy);
+  const submissions = timed.map(submission => withTime(submission, course?.submittedAt));
   const listed = studentsListedIn(reporting.files, known);
   refuseContradictions(known, listed, 'the gradebook');
   refuseContradictions(known, course?.classList ?? [], 'students.csv');
@@ -129,6 +132,12 @@ export function setUp(
   };
 }
 
+function withTime(submission: Submission, submittedAt: string | undefined): Submission {
+  if (submittedAt === undefined) return submission;
+  const {submittedAtByLab: _byLab, ...rest} = submission;
+  return {...rest, submittedAt, isTimeByRoster: true};
+}
+
 function listFolder(
   named: string | undefined, folder: string,
   {course, pattern}: {course: CourseSource | undefined; pattern: string | undefined},
@@ -138,7 +147,9 @@ function listFolder(
   return {submissions, notes: notesOnFolder(folder, submissions, pattern)};
 }
 
-function workersAsked(options: GradeOptions): Pick<ClassOptions, 'jobs' | 'sandbox' | 'force'> {
+export function workersAsked(
+  options: Partial<GradeOptions>,
+): Pick<ClassOptions, 'jobs' | 'sandbox' | 'force'> {
   return {
     jobs: options.jobs === undefined
       ? os.availableParallelism() : wholeNumber(options.jobs, '--jobs', 1, JOBS_MOST),

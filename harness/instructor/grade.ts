@@ -22,6 +22,7 @@ import {notesOnSuggestions} from './course-notes';
 import {tellDryRun} from './grade-dry-run';
 import {GradeProgress} from './grade-progress';
 import {report, reportMoved, sayWhatIsNext} from './grade-report';
+import type {Reporting} from './grade-reporting';
 import {setUp} from './grade-setup';
 import type {GradeOptions, Setup} from './grade-setup';
 import {gradedScope, movesSince} from './moved-elsewhere';
@@ -99,8 +100,10 @@ function comparing(): typeof import('./similarity') {
   return require('./similarity') as typeof import('./similarity');
 }
 
+export type Grading = Pick<Setup, 'submissions' | 'run' | keyof Reporting>;
+
 /** Ends the process when the run was stopped or could not write. */
-export async function runGrading(setup: Setup): Promise<GradedClass> {
+export async function runGrading(setup: Grading): Promise<GradedClass> {
   const stopper = new AbortController();
   const caught = {signal: undefined as NodeJS.Signals | undefined};
   for (const signal of SIGNALS) {

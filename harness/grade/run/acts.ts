@@ -14,6 +14,8 @@ export interface ActStamps {
   readonly act?: string;
   /** The act that brought the line here from another journal. */
   readonly merge?: string;
+  /** In a regrade: the acts that brought the hand-in. Undoing one cancels the regrade, too. */
+  readonly origin?: readonly string[];
 }
 
 /** A student as an act names them. The submission counts only without an id or an e-mail. */
@@ -44,6 +46,7 @@ export interface ExtendEntry {
 
 export type ActDetails =
   | {readonly type: 'grade'; readonly labs: readonly number[]; readonly source: string}
+  | {readonly type: 'regrade'; readonly labs: readonly number[]}
   | {readonly type: 'merge'}
   | {readonly type: 'adjust'; readonly entries: readonly AdjustEntry[]}
   | ({readonly type: 'extend'} & ExtendEntry)
@@ -53,7 +56,7 @@ export type ActDetails =
 
 export type ActLine = ActDetails & Pick<ActStamps, 'merge'> & {
   readonly kind: 'act';
-  readonly schema: 4;
+  readonly schema: 4 | 5;
   readonly id: string;
   /** ISO 8601. */
   readonly at: string;
@@ -72,7 +75,7 @@ export const ACT_START = Buffer.from('{"kind":"act"');
 
 export function newAct(details: ActDetails): ActLine {
   const id = crypto.randomBytes(ID_BYTES).toString('hex');
-  return {kind: 'act', schema: 4, id, at: new Date().toISOString(), ...details};
+  return {kind: 'act', schema: 5, id, at: new Date().toISOString(), ...details};
 }
 
 /** @param acts in the journal's order. An undo that was undone itself cancels nothing. */
@@ -94,7 +97,7 @@ export function withNumbers(acts: readonly ActLine[]): readonly NumberedAct[] {
 }
 
 export function isCancelled(
-  {id, act, merge}: ActStamps & {readonly id?: string}, undone: ReadonlySet<string>,
+  {id, act, merge, origin = []}: ActStamps & {readonly id?: string}, undone: ReadonlySet<string>,
 ): boolean {
-  return [id, act, merge].some(one => one !== undefined && undone.has(one));
+  return [id, act, merge, ...origin].some(one => one !== undefined && undone.has(one));
 }

@@ -41,6 +41,8 @@ export interface ClassGrades {
   /** Names in the lists of an exam or a hunt that fit nobody, or several students. */
   readonly extraStrangers: ExtraResults['strangers'];
   readonly people: People;
+  /** The acts that were not undone. */
+  readonly acts: HandIns['acts'];
   /** The row that one of the grades was made from. */
   rowOf(grade: Grade): Row | undefined;
   /** One of the grades with all there is to know, read from its journal. */
@@ -96,7 +98,7 @@ export function classGradesOf(runs: readonly RunLine[], handIns: HandIns): Class
   const nobody = run.shard === undefined ? unknown.filter(isNobody) : [];
   const mine = new Set(shareOf(handedIn(run.members), run.shard));
   return {
-    run, labs, people, rowOf: ({submission}) => rowOf.get(submission),
+    run, labs, people, acts: handIns.acts, rowOf: ({submission}) => rowOf.get(submission),
     grades: [
       ...[...known.values()].map(row => gradeOf(row, of, common)),
       ...nobody.map(row => gradeOfNobody(row, of)),

@@ -95,7 +95,7 @@ function finalAct({merge: _merge, ...act}: ActLine): ActLine {
 }
 
 function withoutStamps<Line extends JournalLine>(line: Line): Line {
-  return {...line, act: undefined, merge: undefined};
+  return {...line, act: undefined, merge: undefined, origin: undefined};
 }
 
 /** Words of other runs and lists about people, which the register needs. */
@@ -141,7 +141,8 @@ function lineOf(handIn: HandIn, isNewest: boolean): JournalLine {
     };
   }
   return {
-    kind: 'seen', ...handIn.isOldFormat ? {} : {schema: 4}, ...at === undefined ? {} : {at},
+    kind: 'seen', ...handIn.isOldFormat ? {} : {schema: handIn.isDated ? 5 : 4},
+    ...at === undefined ? {} : {at},
     submission, stated, labs: asked, digest, labFiles, ...refused === undefined ? {} : {refused},
   };
 }

@@ -13,6 +13,7 @@ import type {SandboxOptions} from '../engine/grade-submission';
 import type {SubmissionFound} from '../found';
 import {studentsOf} from '../grade';
 import type {Grade, SandboxReport} from '../grade';
+import {Refused, take} from '../intake/submission';
 import type {Submission} from '../intake/submission';
 import type {Absent} from '../lists/roster';
 import {DEFAULT_POLICY, digestOf} from '../policy';
@@ -23,8 +24,10 @@ import {classGradesIn} from './class-grades';
 import type {ClassGrades} from './class-grades';
 import {gradeAlone} from './grade-alone';
 import {HandIns} from './hand-ins';
+import type {HandIn} from './hand-ins';
 import {CannotWrite, Journal, journalFile, lockResults} from './journal';
 import type {Member, RunLine, SeenLine, Stated} from './journal';
+import {keepFiles} from './kept-files';
 import {verdictRoomsDigest} from './kit-digest';
 import {isNews, keysDone} from './known';
 import type {PolicyFrom} from './last-policy';
@@ -63,6 +66,10 @@ export interface ClassOptions extends PolicyFrom {
   readonly force?: boolean;
   /** Where verdicts are known from, and kept; beside the results if absent. */
   readonly verdictsFolder?: string;
+  /** A course keeps the files of each submission there. */
+  readonly keptFolder?: string;
+  /** Set if the submissions are kept files, which are graded again. */
+  readonly regrades?: ReadonlyMap<Submission, Regrade>;
   /** The act that this run is, so that it can be undone. */
   readonly act?: ActLine;
   /** True if the submissions are the kit's own samples. */
@@ -77,6 +84,11 @@ export interface ClassOptions extends PolicyFrom {
   readonly patienceMs?: number;
   /** Replaces the workers and the search for a sandbox. */
   readonly grader?: {readonly pool: Pool; readonly sandbox: SandboxReport};
+}
+
+export interface Regrade {
+  readonly handIn: HandIn;
+  readonly labs: readonly number[];
 }
 
 type Pool = Pick<WorkerPool, 'prepare' | 'run' | 'stop'>;
@@ -105,6 +117,7 @@ export interface RunStart {
 export interface GradedClass extends ClassGrades {
   /** By nothing that anybody handed in. */
   readonly moved: readonly MovedPoints[];
+  readonly kitDigest: string;
 }
 
 /** The run was told to stop; what is done stays done. */
@@ -143,7 +156,8 @@ async function gradeWith(
     const {wholeBytes, damaged} = known.read(file);
     if (options.isSample !== true) known.dropSamples();
     const former = inTime(known.runs);
-    const run = runLineOf(submissions, options, former);
+    const run = runLineOf(options.regrades === undefined ? submissions : [], options, former);
+    await keepSubmissions(chosenOf(submissions, options), options);
     const journal = new Journal(file, wholeBytes, options.act);
     try {
       if (!isRepeated(run, former)) journal.append(run);
@@ -156,9 +170,23 @@ async function gradeWith(
       journal.close();
     }
     const classGrades = classGradesIn(file);
-    return {...classGrades, moved: movedPointsIn(file, known.runs, classGrades)};
+    const moved = movedPointsIn(file, known.runs, classGrades);
+    return {...classGrades, moved, kitDigest: run.kitDigest};
   } finally {
     unlock();
+  }
+}
+
+async function keepSubmissions(
+  submissions: readonly Submission[], {keptFolder, regrades}: ClassOptions,
+): Promise<void> {
+  if (keptFolder === undefined || regrades !== undefined) return;
+  for (const submission of submissions) {
+    try {
+      keepFiles(keptFolder, (await take(submission)).texts);
+    } catch (error) {
+      if (!(error instanceof Refused)) throw error;
+    }
   }
 }
 
@@ -210,10 +238,12 @@ class ClassRun {
     const ordered = await longestFirst(submissions,
       this.options.labs.filter(({number}) => labs.includes(number)));
     const tasks = ordered.map(({submission, sharedLabs}) => {
-      const own = labsOfSubmission(submission.name, this.options);
+      const regrade = this.options.regrades?.get(submission);
+      const own = regrade?.labs ?? labsOfSubmission(submission.name, this.options);
       return {
         kind: 'grade' as const, submission, labs: own, sharedLabs, tier: report.tier,
-        keysDone: force === true ? [] : keysDone(known.of(submission.name), {labs: own, standIns}),
+        keysDone: force === true || regrade !== undefined
+          ? [] : keysDone(known.of(submission.name), {labs: own, standIns}),
       };
     });
     const orders = {
@@ -248,6 +278,8 @@ class ClassRun {
     const labs = labsOfSubmission(submission.name, this.options);
     const about = {at: new Date().toISOString(), submission: submission.name,
       stated: statedOf(submission)};
+    const regraded = this.options.regrades?.get(submission)?.handIn;
+    if (regraded !== undefined) return this.noteRegrade(regraded, answer);
     if (answer.kind === 'known') {
       this.noteSeen(answer, about);
       watcher?.onKnown?.(submission.name);
@@ -256,8 +288,28 @@ class ClassRun {
     const {found, key} = answer.kind === 'graded' ? answer
       : {found: this.notGraded(answer.why), key: 'slipped'};
     journal.append(
-      {kind: 'found', schema: 4, ...about, labs, key, runDigest, kitDigest: digest, found});
+      {kind: 'found', schema: 5, ...about, labs, key, runDigest, kitDigest: digest, found});
     watcher?.onGraded?.(gradeAlone(found, submission, this.options));
+  }
+
+  /** The line says of the hand-in what the journal says already. Only the verdicts are new. */
+  private noteRegrade(handIn: HandIn, answer: LastAnswer): void {
+    const {run: {runDigest, kitDigest}, journal, known} = this.means;
+    const {submission, at, stated, digest, labFiles, assignment, actIds} = handIn;
+    const isGraded = answer.kind === 'graded' && answer.found.digest === digest;
+    let found = this.notGraded(answer.kind === 'failed' ? answer.why : 'its files have changed');
+    if (isGraded) {
+      const first = known.of(submission).find(other => other.grading?.digest === digest)?.grading;
+      const {passedOver = [], renamedFiles, unclearFiles, fileOrigins, release} = first ?? {};
+      const intake = {labFiles, passedOver, renamedFiles, unclearFiles, fileOrigins, release};
+      found = {...answer.found, ...intake} as SubmissionFound;
+      journal.append({
+        kind: 'found', schema: 5, at: at!, regradedAt: new Date().toISOString(), origin: actIds,
+        submission, stated, labs: assignment, key: answer.key, runDigest, kitDigest, found,
+      });
+    }
+    const alone = {...stated, name: submission, path: ''};
+    this.options.watcher?.onGraded?.(gradeAlone(found, alone, this.options));
   }
 
   /** A student may hand in again what was graded before, and a roster may be corrected. */
@@ -268,7 +320,7 @@ class ClassRun {
     const {journal, known} = this.means;
     const labs = labsOfSubmission(about.submission, this.options);
     if (!isNews(known.of(about.submission), labs, {...bytes, ...about})) return;
-    journal.append({kind: 'seen', schema: 4, ...about, labs, ...bytes});
+    journal.append({kind: 'seen', schema: 5, ...about, labs, ...bytes});
   }
 
   /** Not graded, and not for anything its student did. */

@@ -6,7 +6,24 @@
  * one, and if nobody knows when, the better one.
  * Read next: people.ts; late-days.ts, which says what counts.
  */
+import type {HandInTime} from './hand-in-times';
 import type {HandIn} from './hand-ins';
+import type {HandedIn} from './late-days';
+
+/**
+ * Sorts the hand-ins of one lab. At the same time, the better one is the later. Files that come
+ * twice in a row count at their first time.
+ */
+export function inOrderOfTime(handIns: readonly HandedIn[]): readonly HandedIn[] {
+  if (handIns[0]?.dated === undefined) return handIns;
+  const sorted = handIns.toSorted((a, b) => handedInMs(a) - handedInMs(b) ||
+    a.grade.points - b.grade.points || a.dated!.files.localeCompare(b.dated!.files));
+  return sorted.filter(({dated}, n) => dated!.files !== sorted[n - 1]?.dated!.files);
+}
+
+export function handedInMs({submittedAt, dated}: HandInTime): number {
+  return Date.parse(submittedAt ?? dated?.writtenAt ?? '') || 0;
+}
 
 /** @param handIns by time. @param begun ISO 8601: when each run began, in order. */
 export function inOrder(
@@ -28,6 +45,11 @@ export function inOrder(
 function compareNewest(one: readonly HandIn[], other: readonly HandIn[]): number {
   const [a, b] = [one.at(-1)!, other.at(-1)!];
   return msOf(a) - msOf(b) || sharesOf(a) - sharesOf(b) || (a.submission < b.submission ? -1 : 1);
+}
+
+/** Orders by the time of the hand-in. Two lines about the same files are equal. */
+export function compareDifferentFiles(a: HandIn, b: HandIn): number {
+  return a.digest === b.digest ? 0 : msOf(a) - msOf(b) || a.digest.localeCompare(b.digest);
 }
 
 function msOf({stated, labFiles, asked}: HandIn): number {

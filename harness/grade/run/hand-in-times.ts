@@ -20,6 +20,13 @@ export interface HandInTime {
   readonly isWallTime?: true;
   /** True if a platform says that it was late, and nobody says when it came. */
   readonly isTimeUnknown?: true;
+  /** Absent if the order of the runs is the order of the hand-ins, as it was before schema 5. */
+  readonly dated?: {
+    /** Stands for the lab's files. */
+    readonly files: string;
+    /** ISO 8601: the time of the newest of them. */
+    readonly writtenAt: string | undefined;
+  };
 }
 
 const MINUTE_MS = 60_000;

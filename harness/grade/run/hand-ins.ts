@@ -28,6 +28,8 @@ export interface Grading extends Omit<SubmissionFound, 'labs' | 'labFiles'> {
   readonly kitDigest: string;
   readonly runDigest: string;
   readonly place: Place;
+  /** ISO 8601: when it was graded, or '' if the journal does not say. */
+  readonly at: string;
 }
 
 export interface HandIn {
@@ -47,6 +49,10 @@ export interface HandIn {
   readonly assignment: readonly number[];
   /** True before schema 4, when its names and times counted for all labs. */
   readonly isOldFormat: boolean;
+  /** True since schema 5: its time, and not the order of the runs, says whether it counts. */
+  readonly isDated: boolean;
+  /** The acts that brought it: its grading, and then a merge. */
+  readonly actIds: readonly string[];
   readonly isSample: boolean;
   /** Absent if it was only seen, having been graded before. */
   readonly grading?: Grading;
@@ -140,7 +146,7 @@ export class HandIns {
       const line = isHome ? read : mergedFrom(folder, read);
       const key = lineKey(line);
       if (line.kind === 'run') runs++;
-      if (this.known.has(key) || before !== undefined && (line.at ?? '') >= before) return;
+      if (this.known.has(key) || before !== undefined && writtenAt(line) >= before) return;
       if (line.kind === 'act' && own.has(key)) return;
       own.add(key);
       onNew?.(line);
@@ -182,9 +188,11 @@ export class HandIns {
     const submittedAt = former?.times.get(submission);
     const stated = submittedAt === undefined ? line.stated : {submittedAt, ...line.stated};
     const graded = line.kind === 'found' ? line.found.labs.map(({lab}) => lab) : [];
+    const isDated = line.schema === 5;
     const about = {
+      isDated, actIds: line.origin ?? [line.act, line.merge].filter(id => id !== undefined),
       submission, position: this.count++, ...line.at === undefined ? {} : {at: line.at}, stated,
-      assignment: graded.length > 0 ? graded : line.labs ?? run?.labs ?? [],
+      assignment: graded.length > 0 && !isDated ? graded : line.labs ?? run?.labs ?? [],
       isOldFormat: line.schema === undefined, isSample: run !== undefined && isSampleRun(run),
     };
     const {refused} = line.kind === 'found' ? line.found : line;
@@ -195,17 +203,20 @@ export class HandIns {
   }
 
   private graded(
-    {found, key, kitDigest, runDigest}: FoundLine, place: Place,
+    line: FoundLine, place: Place,
     {former, ...about}: Omit<HandIn, 'asked' | 'digest' | 'labFiles' | 'labs'> & {
       readonly former: FormerRun | undefined;
     },
   ): HandIn {
+    const {found, key, kitDigest, runDigest} = line;
     const {labs, labFiles, ...rest} = found;
     return {
-      ...about, asked: labs.map(({lab}) => lab), digest: found.digest, labFiles,
+      ...about, digest: found.digest, labFiles,
+      asked: about.isDated && found.digest !== '' ? about.assignment : labs.map(({lab}) => lab),
       grading: {
         ...rest, slips: [...found.slips, ...labs.flatMap(({slips = []}) => slips)],
         files: this.common.share(found.files), key, kitDigest, runDigest, place,
+        at: writtenAt(line),
       },
       labs: labs.map(lab => this.slim(former?.policy.labs[lab.lab]?.points === undefined
         ? lab : {...lab, points: LAB_POINTS.get(lab.lab) ?? lab.points})),
@@ -241,6 +252,10 @@ function mergedFrom(folder: string, line: JournalLine): JournalLine {
   return {mergedFrom: crypto.hash('sha256', folder).slice(0, 8), ...run};
 }
 
+function writtenAt(line: JournalLine): string {
+  return (line.kind === 'found' ? line.regradedAt : undefined) ?? line.at ?? '';
+}
+
 /** One key for two lines about the same event, also if one of them was compacted since. */
 function lineKey(line: JournalLine): string {
   const {kind, at} = line;
@@ -253,7 +268,7 @@ function lineKey(line: JournalLine): string {
   if (kind === 'people') return JSON.stringify([kind, at, line.isCorrection, line.members]);
   const {digest, labs} = line.kind === 'found' ? line.found : line;
   return JSON.stringify([line.submission, digest,
-    at ?? labs.map(lab => (typeof lab === 'number' ? lab : lab.lab))]);
+    writtenAt(line) || labs.map(lab => (typeof lab === 'number' ? lab : lab.lab))]);
 }
 
 /** Leaves each lab with one grading of the same files, if the same students handed them in. */
@@ -262,10 +277,11 @@ function withNewer(known: readonly HandIn[], newer: HandIn): readonly HandIn[] {
   const students = JSON.stringify(newer.stated.students);
   for (const other of known) {
     if (JSON.stringify(other.stated.students) !== students) continue;
+    if ((other.isDated || newer.isDated) && other.digest !== newer.digest) continue;
     for (const lab of newer.labs) {
       const former = other.labs.find(one => one.lab === lab.lab);
       if (former === undefined || filesOf(other, lab.lab) !== filesOf(newer, lab.lab)) continue;
-      const isNewer = (newer.at ?? '') >= (other.at ?? '') || newer.at === undefined;
+      const isNewer = newer.grading!.at >= other.grading!.at || newer.at === undefined;
       const isReplaced = isNewer ? replaces(lab, former) : !replaces(former, lab);
       outdated.add(isReplaced ? former : lab);
     }
@@ -276,7 +292,7 @@ function withNewer(known: readonly HandIn[], newer: HandIn): readonly HandIn[] {
 }
 
 /** Whether a newer grading of the same files counts. */
-export function replaces(newer: LabFound, former: LabFound): boolean {
+function replaces(newer: LabFound, former: LabFound): boolean {
   return newer.slips === undefined || former.slips !== undefined;
 }
 

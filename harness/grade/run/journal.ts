@@ -88,12 +88,17 @@ export interface Stated {
 /** Written when a submission is finished. */
 export interface FoundLine extends ActStamps {
   readonly kind: 'found';
-  /** Absent in earlier schemas, where names and times counted for all labs. */
-  readonly schema?: 4;
+  /**
+   * Absent in earlier schemas, where names and times counted for all labs. Before 5, the hand-in
+   * that was graded last counted as the newest.
+   */
+  readonly schema?: 4 | 5;
   /** The labs of its run. Absent in earlier schemas. */
   readonly labs?: readonly number[];
   /** ISO 8601: when its grading was over. */
   readonly at?: string;
+  /** ISO 8601. A regrade repeats the hand-in's line, with its `at`, and has its own time here. */
+  readonly regradedAt?: string;
   readonly submission: string;
   readonly stated: Stated;
   /** The same key: the same bytes, graded in the same way. */
@@ -106,7 +111,7 @@ export interface FoundLine extends ActStamps {
 /** Written when somebody handed in, or is said to have handed in, what was graded before. */
 export interface SeenLine extends ActStamps {
   readonly kind: 'seen';
-  readonly schema?: 4;
+  readonly schema?: 4 | 5;
   readonly at?: string;
   readonly submission: string;
   readonly stated: Stated;
@@ -129,7 +134,7 @@ export interface PeopleLine extends ActStamps {
 }
 
 /** The newest schema that this kit reads. */
-export const SCHEMA_MOST = 4;
+export const SCHEMA_MOST = 5;
 
 export type JournalLine = RunLine | FoundLine | SeenLine | PeopleLine | ActLine;
 

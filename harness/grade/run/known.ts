@@ -4,6 +4,7 @@
  * Read next: grade-class.ts, which asks; worker.ts, which knows the bytes.
  */
 import crypto from 'node:crypto';
+import type {LabFound} from '../found';
 import type {Grade} from '../grade';
 import type {HandIn} from './hand-ins';
 import type {Stated} from './journal';
@@ -41,8 +42,7 @@ export function keysDone(
   for (const {grading, labs: graded} of handIns) {
     if (grading === undefined || grading.slips.length > 0) continue;
     if (grading.refused !== undefined) refused.add(grading.key);
-    const good = graded.filter(lab =>
-      lab.slips === undefined && (!standIns || lab.standIns !== 'left out'));
+    const good = graded.filter(lab => isComplete(lab, standIns));
     const known = done.get(grading.key) ?? new Set<number>();
     for (const {lab} of good) known.add(lab);
     done.set(grading.key, known);
@@ -52,13 +52,19 @@ export function keysDone(
   return [...refused, ...[...done].filter(isDone).map(([key]) => key)];
 }
 
+export function isComplete(lab: LabFound, wantsStandIns: boolean): boolean {
+  return lab.slips === undefined && (!wantsStandIns || lab.standIns !== 'left out');
+}
+
 /** Whether the journal does not say yet that this was handed in last, by whom and when. */
 export function isNews(
   handIns: readonly HandIn[], labs: readonly number[],
-  {digest, refused, stated}: Pick<HandIn, 'digest' | 'refused' | 'stated'>,
+  {digest, refused, stated, labFiles}: Pick<HandIn, 'digest' | 'refused' | 'stated' | 'labFiles'>,
 ): boolean {
   const isThis = (one: HandIn | undefined): boolean => one !== undefined &&
-    one.digest === digest && one.refused === refused && isSame(one.stated, stated);
+    one.digest === digest && one.refused === refused && isSame(one.stated, stated) &&
+    // Copying makes the times of files later, so only an earlier one is news.
+    labs.every(lab => (labFiles[lab]?.writtenAt ?? '') >= (one.labFiles[lab]?.writtenAt ?? ''));
   return !isThis(handIns.at(-1)) || refused === undefined &&
     labs.some(lab => !isThis(handIns.findLast(({asked}) => asked.includes(lab))));
 }

@@ -66,13 +66,22 @@ export function countLateDays(
 /** The newest that was in time, and whatever came too late. Without a due date: the newest. */
 function worthChoosing(lab: readonly HandedIn[], policy: Policy): readonly HandedIn[] {
   const newestFirst = lab.toReversed();
-  const inTime = newestFirst.find(one => daysLateOf(one, policy) === 0);
+  const inTime = lastOf(newestFirst.filter(one => daysLateOf(one, policy) === 0));
   // Where there is nothing to lose, the newest attempt tells its student most.
   if (inTime === undefined || inTime.grade.points === 0) {
     return newestFirst.filter(one => one === inTime || daysLateOf(one, policy) > 0);
   }
   return [inTime, ...newestFirst.filter(one =>
     one.grade.points > inTime.grade.points && daysLateOf(one, policy) > 0)];
+}
+
+/** Nobody knows if a hand-in without a time came before one with a time, so the better counts. */
+function lastOf(newestFirst: readonly HandedIn[]): HandedIn | undefined {
+  const [last] = newestFirst;
+  if (last?.dated === undefined) return last;
+  const hasTime = ({submittedAt}: HandedIn): boolean => submittedAt !== undefined;
+  const rival = newestFirst.find(other => hasTime(other) !== hasTime(last)) ?? last;
+  return rival.grade.points > last.grade.points ? rival : last;
 }
 
 function daysLateOf({grade, submittedAt}: HandedIn, policy: Policy): number {

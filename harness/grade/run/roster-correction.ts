@@ -118,10 +118,11 @@ function datedAnew({submission, all, labs}: RosterLine, at: string): readonly Se
       ...handIn.stated, ...times, ...students.length === 0 ? {} : {students},
       ...isNamed && submittedAt !== undefined ? {submittedAt} : {},
     };
-    const about = {stated, digest, ...refused === undefined ? {} : {refused}};
+    const about = {stated, digest, labFiles, ...refused === undefined ? {} : {refused}};
     if (!isNews([handIn], own, about)) return [];
     return [{
-      kind: 'seen', schema: 4, at, submission: submission.name, labs: own, labFiles, ...about,
+      kind: 'seen', schema: handIn.isDated ? 5 : 4, at, submission: submission.name, labs: own,
+      ...about,
     }];
   });
 }

@@ -10,6 +10,7 @@ import {roundPoints} from '../grade';
 import type {Grade} from '../grade';
 import type {StudentPolicy} from '../policy';
 import type {CommonValues} from './common-values';
+import {handedInMs} from './hand-in-order';
 import type {Grading, HandIn} from './hand-ins';
 import type {RunLine} from './journal';
 import {lineAt} from './journal-lines';
@@ -86,10 +87,12 @@ function gradeWith(
   row: Row, labs: readonly (readonly Version[])[], of: Class,
 ): Grade {
   const newest = row.handIns.at(-1);
+  const withoutTypeErrors = settledFor(row, {labs}, of);
   const {kit, sandbox, digest, files, passedOver, typeErrors, times, ...about} =
-    describedBy(row.handIns);
+    lastThatCounts(labs, withoutTypeErrors) ?? describedBy(row.handIns);
   const {renamedFiles, unclearFiles, fileOrigins, release} = about;
-  const settled = settledFor(row, {labs, typeErrors}, of);
+  const settled =
+    typeErrors.length === 0 ? withoutTypeErrors : settledFor(row, {labs, typeErrors}, of);
   const why = newest?.refused;
   return {
     ...aboutRow(row, of), kit, sandbox, digest,
@@ -115,6 +118,18 @@ function aboutRow(
     ...student === undefined ? {} : {student}, ...others.length === 0 ? {} : {students},
     ...maybeAlso.length === 0 ? {} : {maybeAlso},
   };
+}
+
+/** The grading of the last hand-in that counts in a lab; undefined before schema 5. */
+function lastThatCounts(
+  labs: readonly (readonly Version[])[], settled: Settled,
+): Grading | undefined {
+  const versions = labs.flat();
+  if (versions.every(({dated}) => dated === undefined)) return undefined;
+  return versions
+    .filter(({found}) =>
+      settled.labs.some(({lab, checksum}) => lab === found.lab && checksum === found.checksum))
+    .sort((a, b) => handedInMs(a) - handedInMs(b)).at(-1)?.grading;
 }
 
 /** The newest grading of the last hand-in that was neither refused nor ended by the grader. */

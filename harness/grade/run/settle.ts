@@ -15,6 +15,7 @@ import type {Policy, StudentPolicy} from '../policy';
 import type {Adjustment} from './acts';
 import {ownDueDates, withDueDates} from './due-dates';
 import type {AnswersByKind} from './extra-results';
+import {inOrderOfTime} from './hand-in-order';
 import {withMoment} from './hand-in-times';
 import {countLateDays} from './late-days';
 import type {HandedIn} from './late-days';
@@ -51,8 +52,8 @@ export function settle(unsettled: Unsettled, policy: Policy): Settled {
   const excused = [...new Set([...byRoster, ...byPolicy])].sort((a, b) => a - b);
   const own = ownDueDates({entries, sectionsFor}, policy,
     labs.flatMap(([first]) => first?.found.lab ?? []).filter(lab => !excused.includes(lab)));
-  const graded = labs.map(handIns => handIns.map(({found, ...when}) =>
-    ({...withMoment(when, found.lab, {policy, own}), grade: labGrade(found, policy)})));
+  const graded = labs.map(handIns => inOrderOfTime(handIns.map(({found, ...when}) =>
+    ({...withMoment(when, found.lab, {policy, own}), grade: labGrade(found, policy)}))));
   const {counted, late, ...timeLeft} = countLateDays(
     graded.filter(([first]) => first !== undefined && !excused.includes(first.grade.lab)),
     withDueDates(policy, own), excusedDays);

@@ -84,7 +84,8 @@ function refuseIfBuiltOn(
 ): void {
   const undone = undoneIds([...history.map(({act}) => act), undo]);
   const lostLabs = new Set<number>();
-  for (const run of runs) {
+  // A regrade has no members, and brings no hand-in.
+  for (const run of runs.filter(({members}) => members.length > 0)) {
     const lab = run.labs.find(one => lostLabs.has(one));
     if (isCancelled(run, undone)) for (const one of run.labs) lostLabs.add(one);
     else if (lab !== undefined) {

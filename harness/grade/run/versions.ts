@@ -10,7 +10,8 @@
  */
 import type {LabFound} from '../found';
 import type {Grading, HandIn} from './hand-ins';
-import {filesOf, replaces} from './hand-ins';
+import {filesOf} from './hand-ins';
+import {compareDifferentFiles} from './hand-in-order';
 import {timeWithoutList} from './hand-in-times';
 import type {HandInTime} from './hand-in-times';
 import {wholeDigest} from './schema-1';
@@ -21,27 +22,65 @@ export interface Version extends HandInTime {
   readonly isByFileTimes: boolean;
 }
 
-/** By lab, in order; its versions, the one that was graded or seen last at the end. */
+/**
+ * By lab, in order; its versions, the one that was graded or seen last at the end. A version is
+ * there once for each time that it was handed in.
+ */
 export function versionsOf(handIns: readonly HandIn[]): readonly (readonly Version[])[] {
   const keyOf = keysIn(handIns);
   const labs = new Set(handIns.flatMap(handIn => handIn.labs.map(({lab}) => lab)));
   return [...labs].sort((a, b) => a - b).map(lab => {
-    // A key that is set again keeps its place, unless it is taken out first.
-    const versions = new Map<string, Omit<Version, 'isByFileTimes'> | undefined>();
-    for (const handIn of handIns) {
-      if (!handIn.asked.includes(lab)) continue;
-      const key = keyOf(handIn, lab);
-      const former = versions.get(key);
-      const found = handIn.labs.find(one => one.lab === lab);
-      versions.delete(key);
-      const isNews = found !== undefined && (former === undefined || replaces(found, former.found));
-      versions.set(key, isNews && handIn.grading !== undefined
-        ? {found, grading: handIn.grading} : former);
-    }
-    return [...versions].flatMap(([key, version]) => (version === undefined ? [] : [{
-      ...version, ...cameIn(lab, handIns.filter(handIn => keyOf(handIn, lab) === key)),
-    }]));
+    const ofLab = handIns.filter(({asked}) => asked.includes(lab));
+    const isDated = ofLab.some(handIn => handIn.isDated);
+    const keys = [...new Set(ofLab.map(handIn => keyOf(handIn, lab)).reverse())].reverse();
+    return keys.flatMap(files => {
+      const same = handIns.filter(handIn => keyOf(handIn, lab) === files);
+      const graded = gradingThatStands(lab, same, isDated);
+      if (graded === undefined) return [];
+      const first = cameIn(lab, same);
+      if (!isDated) return [{...graded, ...first}];
+      const writtenAt = earliest(same.flatMap(({labFiles}) => labFiles[lab]?.writtenAt ?? []));
+      const dated = {files, writtenAt};
+      return [first, ...cameAgain(lab, same, first)].map(time => ({...graded, ...time, dated}));
+    });
   });
+}
+
+/**
+ * The same files of a lab may have been graded several times, with different files around them.
+ * The newest tests count, and among their gradings the one of the last hand-in.
+ */
+function gradingThatStands(
+  lab: number, handIns: readonly HandIn[], isDated: boolean,
+): Pick<Version, 'found' | 'grading'> | undefined {
+  const all = handIns.flatMap(handIn => handIn.labs.filter(found => found.lab === lab)
+    .map(found => ({handIn, found, grading: handIn.grading!})));
+  const sound = all.filter(({found}) => found.slips === undefined);
+  let usable = sound.length > 0 ? sound : all;
+  if (isDated) {
+    usable.sort((a, b) => a.grading.at.localeCompare(b.grading.at));
+    const {kitDigest, runDigest} = usable.at(-1)?.grading ?? {};
+    usable = usable
+      .filter(({grading}) => grading.kitDigest === kitDigest && grading.runDigest === runDigest)
+      .sort((a, b) => compareDifferentFiles(a.handIn, b.handIn));
+  }
+  const last = usable.at(-1);
+  return last && {found: last.found, grading: last.grading};
+}
+
+/** A student may go back to earlier files. Only a list can tell that from a repeated download. */
+function cameAgain(
+  lab: number, handIns: readonly HandIn[], {submittedAt: first = ''}: HandInTime,
+): readonly ReturnType<typeof cameIn>[] {
+  if (handIns.some(({stated}) => stated.submittedAtByLab?.[lab] !== undefined)) return [];
+  const timed = handIns.filter(({asked, stated}) => asked.includes(lab) && stated.submittedAt);
+  return uncorrected(timed)
+    .map(({stated}) => ({submittedAt: stated.submittedAt!, isByFileTimes: false}))
+    .filter(({submittedAt}) => Date.parse(submittedAt) > (Date.parse(first) || 0));
+}
+
+function uncorrected(handIns: readonly HandIn[]): readonly HandIn[] {
+  return handIns.filter((one, n) => !handIns.slice(n + 1).some(next => corrects(next, one)));
 }
 
 /** Schema 1 knew only the whole of a submission; the same bytes, seen later, tell its labs. */
@@ -64,7 +103,7 @@ function cameIn(
     return submittedAtByLab?.[lab] !== undefined || at !== undefined &&
       (isOldFormat || asked.includes(lab)) && !isOfLater(handIn, at, handIns[0]);
   });
-  const standing = timed.filter((one, n) => !timed.slice(n + 1).some(next => corrects(next, one)));
+  const standing = uncorrected(timed);
   const ofLab = standing.findLast(({stated}) => stated.submittedAtByLab?.[lab] !== undefined);
   const own = ofLab?.stated.submittedAtByLab?.[lab];
   if (own !== undefined) return {submittedAt: own, isByFileTimes: false};
@@ -80,9 +119,12 @@ function corrects(newer: HandIn, older: HandIn): boolean {
   const isByRoster = ({stated}: HandIn): boolean =>
     stated.isTimeByRoster === true || stated.submittedAtByLab !== undefined;
   const isSameAttempt = older.isOldFormat || newer.stated.attemptAt === older.stated.attemptAt;
+  // A platform's time is corrected only by reading its clock in another zone.
+  const [newClock, oldClock] = [newer, older].map(({stated}) => stated.submittedAt?.slice(0, 19));
+  const isSameClock = !newer.isDated || newClock === oldClock;
   return !newer.isOldFormat && newer.submission === older.submission && isSameAttempt &&
     newer.digest === older.digest && newer.asked.every(lab => older.asked.includes(lab)) &&
-    (isByRoster(newer) || !isByRoster(older) && !older.isOldFormat);
+    (isByRoster(newer) || !isByRoster(older) && !older.isOldFormat && isSameClock);
 }
 
 /**

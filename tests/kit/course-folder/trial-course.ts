@@ -18,7 +18,10 @@ import type {ClassOptions, GradedClass} from '../../../harness/grade/run/grade-c
 import {keyOf} from '../../../harness/grade/run/known';
 import {gradeCourse} from '../../../harness/instructor/course-grade';
 import type {GradeRequest} from '../../../harness/instructor/course-grade';
-import type {Setup} from '../../../harness/instructor/grade-setup';
+import {regradeCourse} from '../../../harness/instructor/course-regrade';
+import type {RegradeRequest} from '../../../harness/instructor/course-regrade';
+import type {Grading} from '../../../harness/instructor/grade';
+import {checksumOf} from '../../../harness/submission/checksum';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {foundLab, foundLine} from '../grade/run/made-grades';
 import {makeScratchFolder} from '../submission/scratch-folder';
@@ -49,8 +52,10 @@ function fakePool(corrections: Corrections): NonNullable<ClassOptions['grader']>
         const key = keyOf(taken.digest, {kitDigest, runDigest: runDigestOf(policy), tier: 1});
         const [, points = 0] = /^\/\/ (\d+)/.exec(String([...taken.texts.values()][0])) ?? [];
         const {release} = taken;
-        const {found} = foundLine('',
-          labs.map(lab => foundLab(lab, Math.max(0, Number(points) - (corrections[lab] ?? 0)))),
+        const checksum = checksumOf(taken.digest);
+        const earned = (lab: number): number =>
+          Math.max(0, Number(points) - (corrections[lab] ?? 0));
+        const {found} = foundLine('', labs.map(lab => foundLab(lab, earned(lab), {checksum})),
           {found: {...bytes, ...release === undefined ? {} : {release}}});
         onAnswer(task,
           task.keysDone.includes(key) ? {kind: 'known', ...bytes} : {kind: 'graded', found, key});
@@ -59,12 +64,15 @@ function fakePool(corrections: Corrections): NonNullable<ClassOptions['grader']>
   };
 }
 
+function fakeKitDigest(corrections: Corrections): string {
+  return `code ${1 + Object.values(corrections).reduce((sum, count) => sum + count, 0)}`;
+}
+
 export function gradeWithFake(
-  {submissions, run}: Setup, corrections: Corrections = {},
+  {submissions, run}: Grading, corrections: Corrections = {},
 ): Promise<GradedClass> {
-  const count = Object.values(corrections).reduce((sum, one) => sum + one, 0);
   return gradeClass(submissions, {
-    ...run, kitDigest: `code ${1 + count}`,
+    ...run, kitDigest: fakeKitDigest(corrections),
     grader: {sandbox: {tier: 1, name: 'fake', isSecure: true}, pool: fakePool(corrections)},
   });
 }
@@ -138,6 +146,12 @@ export class TrialCourse {
     const request = {labs: String(lab), download: this.at(download), anyway: true, ...more};
     return printedBy(() =>
       gradeCourse(this.open(), request, setup => gradeWithFake(setup, this.corrections)));
+  }
+
+  regrade(more: RegradeRequest = {}): Promise<string> {
+    const request = {kitDigest: fakeKitDigest(this.corrections), ...more};
+    return printedBy(() =>
+      regradeCourse(this.open(), request, setup => gradeWithFake(setup, this.corrections)));
   }
 
   /** The cells of labs 1 to 3 and the total, by the student's id: '8,,,8'. */

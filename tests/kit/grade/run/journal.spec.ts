@@ -111,9 +111,9 @@ describe('a journal', () => {
   });
 
   it('of a newer kit is refused, with what to do', () => {
-    fs.writeFileSync(file, '{"kind": "people", "schema": 5, "members": []}\n');
-    expect(() => read()).to.throw(/was written by a newer version of the kit \(schema 5, and/);
-    fs.writeFileSync(file, '{"kind": "rooms", "schema": 6}\n');
-    expect(() => read()).to.throw(/newer version of the kit \(schema 6/);
+    fs.writeFileSync(file, '{"kind": "people", "schema": 6, "members": []}\n');
+    expect(() => read()).to.throw(/was written by a newer version of the kit \(schema 6, and/);
+    fs.writeFileSync(file, '{"kind": "rooms", "schema": 7}\n');
+    expect(() => read()).to.throw(/newer version of the kit \(schema 7/);
   });
 });

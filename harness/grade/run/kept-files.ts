@@ -1,0 +1,55 @@
+/**
+ * The folder hand-ins/ of a course: the files of each hand-in, in a folder named by their checksum.
+ *
+ * Promises: a folder depends on the files alone, so two clones of a course write the same bytes.
+ * It has the receipt that `hand-in` writes, so the grader takes its files exactly as they are.
+ * Read next: outdated.ts. The journal says whose the files are, and when they came.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {checksumOf, RECEIPT_FILE, sortedByName, submissionDigest} from '../../submission/checksum';
+import type {GradedTexts} from '../../submission/checksum';
+import {whyPassedOver} from '../../submission/file-rule';
+import {removeNow} from '../../system/remove-folder.js';
+import {CannotWrite} from './journal';
+
+export function keptFolderBeside(resultsFolder: string): string {
+  return path.join(resultsFolder, '..', 'hand-ins');
+}
+
+/** Also repairs a folder that was damaged, or only half written. @throws CannotWrite */
+export function keepFiles(keptFolder: string, texts: GradedTexts): void {
+  const checksum = checksumOf(submissionDigest(texts));
+  if (readKeptFiles(keptFolder, checksum) !== undefined) return;
+  const folder = path.join(keptFolder, checksum);
+  const receipt = Buffer.from(`${JSON.stringify({checksum})}\n`);
+  try {
+    removeNow(folder);
+    for (const [name, text] of [...texts, [RECEIPT_FILE, receipt] as const]) {
+      const file = path.join(folder, name);
+      fs.mkdirSync(path.dirname(file), {recursive: true});
+      fs.writeFileSync(file, text);
+    }
+  } catch (error) {
+    throw new CannotWrite(`cannot write ${folder}`, error);
+  }
+}
+
+/** Returns undefined if the files are not there, or if they were changed. */
+export function readKeptFiles(keptFolder: string, checksum = ''): GradedTexts | undefined {
+  const folder = path.join(keptFolder, checksum);
+  if (!/^\w+$/.test(checksum) || !fs.existsSync(path.join(folder, RECEIPT_FILE))) return undefined;
+  const texts = new Map<string, Buffer>();
+  for (const entry of fs.readdirSync(folder, {recursive: true, withFileTypes: true})) {
+    const file = path.join(entry.parentPath, entry.name);
+    const name = path.relative(folder, file).replaceAll(path.sep, '/');
+    const isCode = entry.isFile() && whyPassedOver(name) === undefined;
+    if (isCode) texts.set(name, fs.readFileSync(file));
+  }
+  return checksumOf(submissionDigest(texts)) === checksum ? sortedByName(texts) : undefined;
+}
+
+export function keptChecksums(keptFolder: string): readonly string[] {
+  const names = fs.existsSync(keptFolder) ? fs.readdirSync(keptFolder) : [];
+  return names.filter(name => /^[\da-f]{12}$/.test(name));
+}
