@@ -9,18 +9,20 @@
  * that caused it. After a fault the box answers nothing more.
  * Read next: in-process-host.ts.
  */
+import {dataLength} from './box';
 import type {BootInput, BoxSpec, Effect, Fault, Input, WireText} from './box';
 import {BoxClock} from './box-clock';
 import {definitionLine} from './definition-line';
 import {environmentOf, seededRandom} from './environment';
-import {cleanStacks, faultAt, faultOf} from './faults';
+import {cleanStacks, faultAt, faultOf, loopFault} from './faults';
 import type {Guest, GuestContext, Program} from './guest';
 import {NotJson, toWire} from './json';
 import type {Json} from './json';
-import type {GuardedBox} from './loop-guard';
-import type {ModuleLoader} from './module-loader';
+import type {LoadingBox, ModuleLoader} from './module-loader';
 import {OLD_TICKERS_MAX} from './old-tickers';
 import {CHAINS_MOST} from './timer-chains';
+import type {SlowInput} from './watchdog';
+import {WorkLimit} from './work-limit';
 
 /**
  * Effects of one input; more is a flood, and the box is stopped. Answers to calls do not count:
@@ -54,8 +56,6 @@ const WITHOUT_LINE: Fault = {
 export interface BoxRunnerOptions {
   /** Called when the program says that its input gets somewhere. */
   readonly progress: (patience: number) => void;
-  /** Whether the input under way has used up its CPU time. */
-  readonly isOverdue?: () => boolean;
   /** How messages and arguments are read, if they are not JSON text. */
   readonly read?: (text: WireText) => Json;
   /** Errors in the box get no stack, which is most of their cost. Its faults then name no line. */
@@ -64,9 +64,10 @@ export interface BoxRunnerOptions {
 
 const readText = (text: WireText): Json => JSON.parse(text) as Json;
 
-export class BoxRunner implements GuardedBox {
-  stretch = 0;
-  private readonly clock = new BoxClock();
+export class BoxRunner implements LoadingBox {
+  readonly clock = new BoxClock();
+  readonly limit = new WorkLimit(exceeded => this.stop(loopFault(exceeded, this.spec)));
+  environment: readonly unknown[] = [];
   private guest: Guest | undefined;
   private effects: Effect[] = [];
   /** Those that count. */
@@ -80,7 +81,6 @@ export class BoxRunner implements GuardedBox {
   private linesLeft = Infinity;
   private randomOf: (() => number) | undefined;
   private seed = 0;
-  private environment: readonly unknown[] = [];
   private readonly read: (text: WireText) => Json;
 
   constructor(
@@ -106,7 +106,7 @@ export class BoxRunner implements GuardedBox {
     // Mocha lifts the limit, and a program may change it; both would show in what is printed.
     Error.stackTraceLimit = this.options.skipsStacks === true ? 0 : STACK_FRAMES;
     this.settled = 0;
-    this.stretch++;
+    this.limit.beginStep(dataLength(input));
     this.clock.begin(input.nowMs, input.kind === 'timer');
     try {
       this.give(input);
@@ -195,24 +195,12 @@ export class BoxRunner implements GuardedBox {
     this.stop(this.lacksLine ? WITHOUT_LINE : faultOf(thrown, this.spec, locate, rejected));
   }
 
-  /** Stops the box because an input did not end; see watchdog.ts for what `stack` holds. */
-  failStuck(stack: string, text: string): void {
-    const [loop = '', last = ''] = stack.split('\n\n');
-    const atLoop = faultAt('loop', text, loop, this.spec);
-    const fault = atLoop.file === null ? faultAt('loop', text, last, this.spec) : atLoop;
-    this.stop(fault);
-    this.loader.guardLoop(this.spec, fault);
+  /** Stops the box because the watchdog has ended its input. */
+  failSlow({text, stack}: SlowInput): void {
+    this.stop(faultAt('slow', text, stack, this.spec));
   }
 
-  get isStopped(): boolean {
-    return this.dead;
-  }
-
-  get isOverdue(): boolean {
-    return this.options.isOverdue?.() === true;
-  }
-
-  stop(fault: Fault): void {
+  private stop(fault: Fault): void {
     if (this.dead) return;
     this.dead = true;
     this.effects.push(fault);
@@ -245,7 +233,7 @@ export class BoxRunner implements GuardedBox {
       log: (line: string) => this.log(line),
     };
     this.environment = environmentOf(owner, this.spec.provides);
-    const program = this.loader.load(this.spec, this.environment, this.clock, this) as Program;
+    const program = this.loader.load(this.spec, this) as Program;
     this.guest = program.boot(this.contextOf(input));
   }
 
@@ -326,20 +314,22 @@ export class BoxRunner implements GuardedBox {
   }
 
   private progress(): void {
-    this.stretch++;
+    if (this.dead) return;
+    this.limit.beginStep();
     this.options.progress(this.patience);
   }
 
   private beginLongWork(): void {
     this.patience = LONG_WORK_PATIENCE;
+    this.limit.beginLongWork();
     this.linesLeft = Math.min(this.linesLeft, LONG_WORK_LINES);
     this.progress();
   }
 
   private loadAgain(module: string): object {
-    const {spec, environment, clock} = this;
+    const {spec} = this;
     const program = spec.modules[module]!.file;
-    return this.loader.load({...spec, program}, environment, clock, this);
+    return this.loader.load({...spec, program}, this);
   }
 
   private bytesOf(records: readonly WireText[]): number {

@@ -68,6 +68,19 @@ export type Input =
     readonly callId: number; readonly method: string; readonly arguments: WireText;
   };
 
+/**
+ * Returns the length of an input's JSON texts. A process of boxes gets a message or arguments as
+ * values, and their length beside them (input-line.ts).
+ */
+export function dataLength(input: Input & {readonly length?: number}): number {
+  switch (input.kind) {
+    case 'receive': return input.length ?? input.message.length;
+    case 'call': return input.length ?? input.arguments.length;
+    case 'timer': return 0;
+    case 'boot': return input.disk.reduce((sum, {length}) => sum + length, input.settings.length);
+  }
+}
+
 /** What went wrong inside a box. After `fatal` faults the box answers nothing more. */
 export type FaultKind =
   /** A function threw. */
@@ -82,6 +95,10 @@ export type FaultKind =
   | 'contract'
   /** An input that does not end: an endless loop or a storm of microtasks. */
   | 'loop'
+  /** More turns and calls in one step than the kit waits for. */
+  | 'work'
+  /** Work that cannot be counted has used up the CPU time of a step. */
+  | 'slow'
   /** Timers of no delay that set each other for ever. */
   | 'storm'
   /** Timers that send and set further timers, more and more of them. */
@@ -107,8 +124,6 @@ export interface Fault {
   readonly stack: readonly string[];
   /** For 'not written': which function of which lab. */
   readonly todo?: {readonly lab: number; readonly functionName: string};
-  /** For 'loop': whether it was stopped early, since it was endless before. */
-  readonly isKnownLoop?: boolean;
   /** For 'contract': whether a value is no plain JSON. */
   readonly isOfJson?: boolean;
   /** For 'import' and 'missing': what was imported, '#solution/log'. */
@@ -188,8 +203,8 @@ export interface CheckedRun {
   check(): Promise<void>;
 }
 
-/** CPU time an input may take before it counts as stuck, in ms. */
-export const INPUT_CPU_LIMIT_MS = 500;
+/** The CPU time of one step. It is the last resort for work that work-limit.ts cannot count. */
+export const INPUT_CPU_LIMIT_MS = 5_000;
 
 /** Which limit it was that ended a process; 'process' is all else. */
 export type DeathCause = 'time' | 'memory' | 'output' | 'process';

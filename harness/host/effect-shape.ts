@@ -9,6 +9,7 @@ import type {Effect, Fault, FaultKind} from './box';
 
 const FAULTS: ReadonlySet<string> = new Set<FaultKind>([
   'throw', 'rejection', 'import', 'chance', 'contract', 'loop', 'storm', 'timers', 'flood',
+  'work', 'slow',
   'not written', 'syntax', 'missing',
 ]);
 const TEXT_LIMIT = 16 * 1024 * 1024;
@@ -138,7 +139,6 @@ function checkFault(fields: Fields): Fault {
     ...(todo === undefined ? {} : {todo: {
       lab: count(todo, 'lab'), functionName: text(todo, 'functionName', FAULT_LIMIT),
     }}),
-    ...(fields['isKnownLoop'] === true ? {isKnownLoop: true} : {}),
     ...(fields['isOfJson'] === true ? {isOfJson: true} : {}),
     ...(fields['module'] === undefined ? {} : {module: text(fields, 'module', FAULT_LIMIT)}),
   };

@@ -7,6 +7,7 @@
  */
 import type {BoxSpec, Fault, FaultKind, ModuleSource} from './box';
 import {LoadRefused} from './module-loader';
+import type {ExceededLimit} from './work-limit';
 
 const FRAMES_SHOWN = 5;
 /** Characters of an error's message that are shown. */
@@ -81,6 +82,15 @@ export function faultAt(kind: FaultKind, text: string, stack: string, spec: BoxS
   return fault(kind, text, studentFrames(stack, spec));
 }
 
+/** A fault for a counted limit. The student's code must be on the stack. */
+export function loopFault({text, isInLoop, isSum}: ExceededLimit, spec: BoxSpec): Fault {
+  const frames = studentFrames(String(new Error().stack), spec, Infinity);
+  const kind = isSum === true ? 'work' : 'loop';
+  if (isInLoop) return fault(kind, text, frames.slice(0, FRAMES_SHOWN));
+  // The innermost call may be of any helper, so a recursion or the outermost call is named.
+  return fault(kind, text, repeatedCalls(frames) ?? frames.slice(-1));
+}
+
 function fault(kind: FaultKind, text: string, frames: readonly Frame[]): Fault {
   return {
     kind: 'fault', fault: kind, text,
@@ -124,7 +134,10 @@ function sentence(error: NamedError, kind: FaultKind): string {
  */
 function recursionIn(error: NamedError, spec: BoxSpec): readonly Frame[] | undefined {
   if (String(error.message) !== STACK_OVERFLOW) return undefined;
-  const frames = studentFrames(String(error.stack), spec, Infinity).slice(1);
+  return repeatedCalls(studentFrames(String(error.stack), spec, Infinity).slice(1));
+}
+
+function repeatedCalls(frames: readonly Frame[]): readonly Frame[] | undefined {
   const calls = frames.map(({text}) => text);
   const [first] = calls.filter((call, n) => calls.indexOf(call) < n).sort();
   if (first === undefined) return undefined;

@@ -2,7 +2,7 @@
  * Reads a function's syntax tree: the names that it uses, calls and fills.
  *
  * Promises: it knows no types, so everything is matched by name.
- * Read next: slips.ts; watched-code.ts, which calls both.
+ * Read next: slips.ts; instrumenter/statement-marks.ts, which calls both.
  */
 import type {AnyNode, Function as FunctionNode} from 'acorn';
 
@@ -143,4 +143,14 @@ export function isBlank(node: AnyNode): boolean {
 
 function distinct(names: readonly string[]): readonly string[] {
   return [...new Set(names)].filter(name => name !== '');
+}
+
+/** The name of a function, a method, or a variable at the top of a file that holds functions. */
+export function nameOfTop(node: AnyNode): string {
+  if (node.type === 'FunctionDeclaration') return (node as FunctionNode).id?.name ?? '';
+  if (node.type === 'MethodDefinition' || node.type === 'PropertyDefinition') {
+    return node.key.type === 'Identifier' || node.key.type === 'PrivateIdentifier'
+      ? node.key.name : '';
+  }
+  return node.type === 'VariableDeclarator' && node.id.type === 'Identifier' ? node.id.name : '';
 }

@@ -53,7 +53,7 @@ export interface GuestContext<
     fields: object, log?: {readonly from: number; readonly entries: readonly unknown[]},
   ): void;
   log(line: string): void;
-  /** Says that a long input gets somewhere, so that it does not count as a loop. */
+  /** Says that a long input gets somewhere, which begins a new step with new limits. */
   readonly progress?: () => void;
   /**
    * Says that this box does the work of thousands of inputs in one. From now on it may take longer

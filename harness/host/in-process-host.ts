@@ -4,14 +4,14 @@
  * Promises: inputs are run one after the other, each to the end of its microtasks. `_tickCallback`
  * drains them at once, but only from a macrotask; it is tried at every start, and where it does
  * nothing each input is followed by a real `setImmediate` hop, slower, with the same trace.
- * Read next: watchdog.ts (inputs that never end), process-host.ts (the same in another process).
+ * Read next: work-limit.ts (inputs that never end), process-host.ts (the same in another process).
  */
 import {setImmediate as hop} from 'node:timers/promises';
 import type {BatchEffects, BoxInput, Effect, WireText} from './box';
 import {BoxRunner} from './box-runner';
 import type {Json} from './json';
 import {ModuleLoader} from './module-loader';
-import type {LoopGuards, Patch} from './module-loader';
+import type {Patch} from './module-loader';
 import type {Reach, WatchedHost, WhatRan} from './reach';
 import {rejections} from './rejections';
 import type {Guard} from './watchdog';
@@ -34,7 +34,6 @@ export class InProcessHost implements WatchedHost {
    * @param options.drain 'hop' forces the slow way, for the test that both give one trace.
    * @param options.read how messages and arguments are read, if they are no JSON text here.
    * @param options.reach notes what runs of students' files.
-   * @param options.loops hosts that share this do not wait for the same endless loop again.
    * @param options.skipsStacks for runs whose failures nobody reads; see box-runner.ts.
    */
   constructor(private readonly options: {
@@ -42,11 +41,10 @@ export class InProcessHost implements WatchedHost {
     readonly drain?: 'hop';
     readonly read?: (text: WireText) => Json;
     readonly reach?: Reach;
-    readonly loops?: LoopGuards | undefined;
     readonly skipsStacks?: boolean;
     readonly beforeInput?: (item: BoxInput) => void;
   } = {}) {
-    this.loader = new ModuleLoader(options.reach, options.loops);
+    this.loader = new ModuleLoader(options.reach);
     rejections.open();
     // A server's local time is the same on every machine.
     process.env['TZ'] = 'UTC';
@@ -117,10 +115,10 @@ export class InProcessHost implements WatchedHost {
       });
       tickCallback?.();
     }
-    const stuck = watchdog?.leave();
+    const slow = watchdog?.leave();
     rejections.running = undefined;
     if (!begun) throw new Error('a box was run from a microtask, where nothing can drain its own');
-    if (stuck !== undefined) runner.failStuck(stuck.stack, stuck.text);
+    if (slow !== undefined) runner.failSlow(slow);
   }
 
   private async stepByHops(batch: readonly BoxInput[]): Promise<BatchEffects> {
@@ -154,7 +152,7 @@ export class InProcessHost implements WatchedHost {
       const {watchdog, read, skipsStacks} = this.options;
       runner = new BoxRunner(item.spec, this.loader, {
         progress: patience => watchdog?.progress(patience), skipsStacks,
-        isOverdue: () => watchdog?.isOverdue?.() === true, ...read === undefined ? {} : {read},
+        ...read === undefined ? {} : {read},
       });
       this.boxes.set(item.box, runner);
       runner.prepare();

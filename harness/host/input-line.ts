@@ -48,10 +48,11 @@ function textOf(input: Input): string {
   switch (input.kind) {
     case 'receive':
       return `{"kind":"receive","nowMs":${input.nowMs},"from":${JSON.stringify(input.from)},` +
-        `"message":${input.message}}`;
+        `"length":${input.message.length},"message":${input.message}}`;
     case 'call':
       return `{"kind":"call","nowMs":${input.nowMs},"callId":${input.callId},` +
-        `"method":${JSON.stringify(input.method)},"arguments":${input.arguments}}`;
+        `"method":${JSON.stringify(input.method)},"length":${input.arguments.length},` +
+        `"arguments":${input.arguments}}`;
     default:
       return JSON.stringify(input);
   }

@@ -11,18 +11,20 @@ import fs from 'node:fs';
 import Module from 'node:module';
 import path from 'node:path';
 import vm from 'node:vm';
-import type {BoxSpec, Fault, ModuleSource} from './box';
+import type {BoxSpec, ModuleSource} from './box';
 import {builtin} from './box-builtins';
 import type {BoxClock} from './box-clock';
 import {packageFor} from './box-packages';
 import {PARAMETERS} from './environment';
-import type {GuardedBox, LoopGuard} from './loop-guard';
+import {cachedCounters} from './instrumenter/cached-counters';
+import {WORK, instrument, withMovedColumns} from './instrumenter/insertion';
 import {MARKS} from './reach';
 import type {Reach} from './reach';
 import {runInRealm} from './realm';
-import {compile} from './register.js';
+import {compile, isDebugged, mapStacksBy} from './register.js';
 import {scan} from './source-scan';
 import {environmentWithoutChance} from './state-machine';
+import type {WorkLimit} from './work-limit';
 
 /** A file cannot be loaded into a box: a forbidden construct, a syntax error, or no such file. */
 export class LoadRefused extends Error {
@@ -62,8 +64,8 @@ const INSTEAD: Readonly<Record<string, string>> = {
   child_process: 'a server has one thread',
 };
 
-/** The parameter of a module that counts a turn of a loop. No student's variable has this name. */
-const TURN = '$turnOfLoop';
+/** A module's own `structuredClone` counts its work, if the module has counters. */
+const COUNTED_CLONE = `structuredClone=${WORK}.countedClone(structuredClone);`;
 
 const kitFolder = path.resolve(__dirname, '..');
 /** The given half of a server, and what it imports. */
@@ -95,15 +97,22 @@ interface Table {
   readonly files: string;
 }
 
-/** The outer key is a table's files, so a loop counts only for one lab of one subject. */
-export type LoopGuards = Map<string, Map<string, LoopGuard>>;
-
 /** Code that runs in place of a compiled file. */
 export interface Patch {
   readonly file: string;
   readonly code: string;
   /** The code finds this under the name in `MARKS`. */
-  readonly probes: object;
+  readonly probes?: object;
+  /** It replaces the box's limit for this file. It sees the sizes of buffers, and no copies. */
+  readonly limit?: WorkLimit;
+}
+
+/** The parts of a running box that its modules use. */
+export interface LoadingBox {
+  readonly environment: readonly unknown[];
+  readonly clock: BoxClock;
+  /** Code that runs in real time needs none. */
+  readonly limit?: WorkLimit;
 }
 
 export class ModuleLoader {
@@ -111,24 +120,17 @@ export class ModuleLoader {
   private readonly factories = new Map<string, Factory>();
   /** By the files of a table, the programs that were compiled with them. */
   private readonly prepared = new Map<string, Set<string>>();
-  private readonly guardedFactories = new WeakMap<LoopGuard, Factory>();
-  /** A file that notes what runs has its statements numbered once. */
-  private readonly codeByFile = new Map<string, string>();
   /** A process may prepare thousands of tables, which share most of their files. */
   private readonly importsByFile = new Map<string, readonly string[]>();
   private readonly tables = new WeakMap<BoxSpec['modules'], Table>();
 
-  /**
-   * @param reach notes what runs of students' files.
-   * @param guards the endless loops found so far, by file. Loaders may share them.
-   */
-  constructor(private readonly reach?: Reach, private readonly guards: LoopGuards = new Map()) {}
+  /** @param reach notes what runs of students' files. */
+  constructor(private readonly reach?: Reach) {}
 
   /** Evaluates a box's program and all it imports, and returns the program's exports. */
-  load(spec: BoxSpec, environment: readonly unknown[], clock: BoxClock, box?: GuardedBox): object {
+  load(spec: BoxSpec, {environment, clock, limit}: LoadingBox): object {
     const loaded = new Map<string, {exports: object}>();
-    const {sources, files} = this.tableOf(spec);
-    const guardsByFile = box === undefined ? undefined : this.guards.get(files);
+    const {sources} = this.tableOf(spec);
 
     const evaluate = (file: string): object => {
       const known = loaded.get(file) ?? sharedModules.get(file);
@@ -136,12 +138,10 @@ export class ModuleLoader {
       const module = {exports: {}};
       loaded.set(file, module);
       const source = sources.get(file);
-      const guard = guardsByFile?.get(file);
       const patched = this.patched?.file === file ? this.patched : undefined;
-      const instantiate = (patched?.factory ?? this.factoryOf(file, source, guard))(
+      const instantiate = (patched?.factory ?? this.factoryOf(file, spec))(
         ...source?.isStateMachine === true ? environmentWithoutChance(environment) : environment,
-        patched?.probes ?? this.reach?.marks,
-        box && guard?.counterFor(box, {isRepeat: this.reach !== undefined}));
+        patched?.probes ?? this.reach?.marks, patched?.limit ?? limit);
       const importFrom = (name: string): unknown => {
         const target = resolve(name, file, source, spec);
         if (typeof target === 'string') return evaluate(target);
@@ -157,14 +157,6 @@ export class ModuleLoader {
 
   /** Compiles a box's program and all it imports. What is wrong with them is said by `load`. */
   prepare(spec: BoxSpec): void {
-    this.compileImports(spec);
-    const {sources, files} = this.tableOf(spec);
-    for (const [file, guard] of this.guards.get(files) ?? []) {
-      this.factoryOf(file, sources.get(file), guard);
-    }
-  }
-
-  private compileImports(spec: BoxSpec): void {
     const {sources, files} = this.tableOf(spec);
     const programs = this.prepared.get(files) ?? new Set();
     if (programs.has(spec.program)) return;
@@ -174,7 +166,7 @@ export class ModuleLoader {
       if (seen.has(file)) return;
       seen.add(file);
       try {
-        this.factoryOf(file, sources.get(file));
+        this.factoryOf(file, spec);
         const imports = this.importsByFile.get(file) ?? importsOf(file);
         this.importsByFile.set(file, imports);
         for (const name of imports) {
@@ -191,21 +183,7 @@ export class ModuleLoader {
 
   /** Boxes that boot from now on run this patch, and no earlier one. */
   patch(patch: Patch | undefined): void {
-    this.patched = patch && {...patch, factory: compileFactory(patch.file, patch.code)};
-  }
-
-  /** Boxes with the same files that boot from now on count the turns of this loop. */
-  guardLoop(spec: BoxSpec, found: Fault): void {
-    const {sources, files} = this.tableOf(spec);
-    const source = [...sources.values()].find(({shownAs}) => shownAs === found.file);
-    if (source === undefined || found.line === null) return;
-    const guardsByFile = this.guards.get(files) ?? new Map<string, LoopGuard>();
-    this.guards.set(files, guardsByFile);
-    const known = guardsByFile.get(source.file);
-    if (known?.line === found.line) return known.noteSlowTurns();
-    // Most runs have no endless loop.
-    const guards = require('./loop-guard') as typeof import('./loop-guard');
-    guardsByFile.set(source.file, new guards.LoopGuard(found, TURN));
+    this.patched = patch && {...patch, factory: patchedFactory(patch)};
   }
 
   private tableOf({modules}: BoxSpec): Table {
@@ -217,16 +195,25 @@ export class ModuleLoader {
     return table;
   }
 
-  private factoryOf(file: string, source: ModuleSource | undefined, guard?: LoopGuard): Factory {
-    let factory = guard === undefined ? this.factories.get(file) : this.guardedFactories.get(guard);
+  /** A file is prepared once, so that its statements are numbered once. */
+  private factoryOf(file: string, spec: BoxSpec): Factory {
+    let factory = this.factories.get(file);
     if (factory !== undefined) return factory;
-    const code = this.codeByFile.get(file) ?? checkedCode(file, source, this.reach);
-    this.codeByFile.set(file, code);
-    factory = guard === undefined ? recentFactory(file, code)
-      : compileFactory(file, guard.insertInto(code, codeOf(file)));
-    if (guard === undefined) this.factories.set(file, factory);
-    else this.guardedFactories.set(guard, factory);
+    const source = this.tableOf(spec).sources.get(file);
+    const isStudents = source !== undefined && !file.startsWith(kitFolder + path.sep);
+    factory = recentFactory(file, isStudents ? this.studentCode(source, spec) : codeOf(file));
+    this.factories.set(file, factory);
     return factory;
+  }
+
+  private studentCode(source: ModuleSource, {isRealTime}: BoxSpec): string {
+    const {file, shownAs} = source;
+    refuseForbidden(file, source);
+    const code = codeOf(file);
+    // A real server's state has no limit, and a debugger must stop only in the student's code.
+    const counters = isRealTime === true || isDebugged() ? [] : cachedCounters(file, code);
+    mapStacksBy(file, () => withMovedColumns(code, counters));
+    return instrument(code, [...counters, ...this.reach?.marksFor(shownAs, code) ?? []]);
   }
 }
 
@@ -249,17 +236,17 @@ function recentFactory(file: string, code: string): Factory {
   return factory;
 }
 
-function checkedCode(
-  file: string, source: ModuleSource | undefined, reach: Reach | undefined,
-): string {
-  const isStudents = source !== undefined && !file.startsWith(kitFolder + path.sep);
-  if (isStudents) refuseForbidden(file, source);
-  const code = codeOf(file);
-  return isStudents && reach !== undefined ? reach.watch(source.shownAs, code) : code;
+function patchedFactory({file, code, limit}: Patch): Factory {
+  const {countersFor} =
+    require('./instrumenter/counters') as typeof import('./instrumenter/counters');
+  const counters = countersFor(code, {isTrial: limit !== undefined});
+  return compileFactory(file, instrument(code, counters), {countsCopies: limit === undefined});
 }
 
-function compileFactory(file: string, code: string): Factory {
-  const head = `(function(${PARAMETERS.join(',')},${MARKS},${TURN}){` +
+function compileFactory(file: string, code: string, {countsCopies = true} = {}): Factory {
+  const countsClones = countsCopies && code.includes(WORK) && code.includes('structuredClone');
+  const head = `(function(${PARAMETERS.join(',')},${MARKS},${WORK}){` +
+    (countsClones ? COUNTED_CLONE : '') +
     'return function(exports,require,module,__filename,__dirname){"use strict";';
   const script = new vm.Script(`${head}${code}\n}})`, {
     filename: file, columnOffset: -head.length,

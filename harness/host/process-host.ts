@@ -64,6 +64,8 @@ export interface Elsewhere {
   ended(): Promise<void>;
 }
 
+/** An answer may hold thousands of steps, and a busy machine stretches each of them. */
+const DEADLINE_MS = 120_000;
 /** The first answer also takes the start of the process, which a busy machine makes long. */
 const FIRST_ANSWER_TIMES = 4;
 /** Characters of one answer. */
@@ -113,7 +115,7 @@ export class ProcessHost implements WatchedHost {
   private readonly ended: Promise<void>;
 
   constructor(options: ProcessHostOptions = {}) {
-    this.deadlineMs = options.deadlineMs ?? 20_000;
+    this.deadlineMs = options.deadlineMs ?? DEADLINE_MS;
     this.heapMb = options.heapMb ?? HEAP_MB;
     this.elsewhere = options.elsewhere;
     const {inputCpuMs, isWatched = false, isUnguarded = false} = options;
@@ -252,7 +254,8 @@ export class ProcessHost implements WatchedHost {
 
   private deadlineOf(limitMs: number): Deadline {
     return new Deadline(limitMs, () => {
-      this.die({said: `no answer within ${this.deadlineMs / 1000} s of real time`, cause: 'time'});
+      const said = `it took too long: no answer within ${this.deadlineMs / 1000} s of real time`;
+      this.die({said, cause: 'time'});
     });
   }
 

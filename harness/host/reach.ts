@@ -3,9 +3,10 @@
  *
  * Promises: the code does the same with and without it. A statement belongs to the function or
  * method that holds it at the top of its file; functions within that one are part of it.
- * Read next: watched-code.ts, which inserts the marks; scenario/blame/evidence.ts.
+ * Read next: instrumenter/statement-marks.ts, which makes the marks; scenario/blame/evidence.ts.
  */
 import type {Host} from './box';
+import type {Probe} from './instrumenter/insertion';
 
 /** The parameter of a module that holds the marks. No student's variable has this name. */
 export const MARKS = '$statementsThatRan';
@@ -151,18 +152,19 @@ export class Reach {
   /** For each statement the input in which it ran last, or 0. The first place holds the input. */
   readonly marks = new Uint32Array(LEFT_OUT + 1);
 
-  /** A compiled file that marks each statement before it runs. */
-  watch(file: string, code: string): string {
+  /** Returns the probes that mark each statement of a compiled file before it runs. */
+  marksFor(file: string, code: string): readonly Probe[] {
     const ownMarks = [...code.matchAll(OWN_MARK)].map(([, number]) => Number(number));
     if (ownMarks.length > 0) {
       while (this.statements.length <= Math.max(...ownMarks)) this.statements.push(undefined);
-      return code;
+      return [];
     }
     // Most runs note nothing.
-    const {WatchedCode} = require('./watched-code') as typeof import('./watched-code');
-    const watched = new WatchedCode(code, this.statements.length);
-    for (const statement of watched.statements()) this.statements.push({file, ...statement});
-    return this.statements.length <= STATEMENTS_MOST ? watched.withMarks() : code;
+    const {StatementMarks} =
+      require('./instrumenter/statement-marks') as typeof import('./instrumenter/statement-marks');
+    const marks = new StatementMarks(code, this.statements.length);
+    for (const statement of marks.statements()) this.statements.push({file, ...statement});
+    return this.statements.length <= STATEMENTS_MOST ? marks.probes : [];
   }
 
   /** Marks whatever runs from now on as the next input's. @param leftOut as in `BoxInput`. */

@@ -10,6 +10,7 @@ const Module = require('node:module');
 const path = require('node:path');
 
 const outputs = new Map();
+const mappedCodeMakers = new Map();
 
 /** The JavaScript of a .ts file. Throws what the compiler said of it. */
 function compile(file) {
@@ -25,6 +26,10 @@ function compile(file) {
   return code;
 }
 
+function codeWithSourceMap(file) {
+  return mappedCodeMakers.get(file)?.() ?? outputs.get(file) ?? '';
+}
+
 Module._extensions['.ts'] = (module, file) => module._compile(compile(file), file);
 
 /** Reading source maps takes as long to load as all boxes, and many processes never see a stack. */
@@ -34,9 +39,15 @@ Error.prepareStackTrace = (error, frames) => {
     environment: 'node',
     hookRequire: false,
     handleUncaughtExceptions: false,
-    retrieveFile: file => outputs.get(file.replace(/^file:\/\//, '')) ?? '',
+    retrieveFile: file => codeWithSourceMap(file.replace(/^file:\/\//, '')),
   });
   return Error.prepareStackTrace(error, frames);
 };
 
-module.exports = {compile, root: path.resolve(__dirname, '../..')};
+module.exports = {
+  cachedOnDisk: (inputs, make) => make(),
+  compile,
+  isDebugged: () => false,
+  mapStacksBy: (file, makeCode) => void mappedCodeMakers.set(file, makeCode),
+  root: path.resolve(__dirname, '../..'),
+};

@@ -8,6 +8,10 @@ export function compileAhead(files: readonly string[]): void;
  * @param inputs everything that the text depends on, including the code that makes it.
  */
 export function cachedOnDisk(inputs: readonly string[], make: () => string): string;
+/** Whether this process was started for a debugger. */
+export function isDebugged(): boolean;
+/** Stacks through a file use the source map of this code, which is made for the first of them. */
+export function mapStacksBy(file: string, makeCode: () => string): void;
 /** Keeps the bytecode of the loaded modules now. An ordinary exit does that by itself. */
 export function saveCodeCache(): void;
 /** The package's folder. */

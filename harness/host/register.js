@@ -159,7 +159,11 @@ const CACHED_PACKAGES = /node_modules\/(acorn|commander|fast-check|typescript)\/
 
 /** Debuggers and coverage need source maps in the code. Windows is slow to make small files. */
 const USES_CODE_CACHE = process.platform !== 'win32' && !process.env.NODE_V8_COVERAGE &&
-  !(process.features.inspector && require('node:inspector').url());
+  !isDebugged();
+
+function isDebugged() {
+  return Boolean(process.features.inspector && require('node:inspector').url());
+}
 
 function loadTypeScript(module, file) {
   const source = readSource(file);
@@ -199,7 +203,14 @@ function findHarnessFilesFast() {
   };
 }
 
+const mappedCodeMakers = new Map();
+
+function mapStacksBy(file, makeCode) {
+  mappedCodeMakers.set(file, makeCode);
+}
+
 function codeWithSourceMap(file) {
+  if (mappedCodeMakers.has(file)) return mappedCodeMakers.get(file)();
   return outputs.has(file) ? compileSource(file, outputs.get(file).source) : '';
 }
 
@@ -222,4 +233,6 @@ if (!(Module._extensions['.ts'] || {}).flotilla) {
   findHarnessFilesFast();
 }
 
-module.exports = {cachedOnDisk, compile, compileAhead, root, saveCodeCache};
+module.exports = {
+  cachedOnDisk, compile, compileAhead, isDebugged, mapStacksBy, root, saveCodeCache,
+};

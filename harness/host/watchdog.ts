@@ -1,19 +1,18 @@
 /**
- * Finds inputs that never end, names the line they spin in, and ends just that input.
+ * Ends an input that takes too long, although its counted work is within the limits.
  *
- * The thread that runs boxes counts up before and after each input (odd: inside). A worker looks
- * at the count; if it stays odd while the process burns CPU, the worker pauses the thread through
- * the inspector, finds the first line of the loop, and terminates the promise reaction that the
- * input runs in.
- * Promises: CPU time is what counts, so a busy machine does not make a slow input a stuck one.
- * Not used while a debugger is attached: a breakpoint would look like a loop.
- * Read next: watchdog-worker.ts.
+ * This is the last resort, for work such as a regular expression that tries everything. The thread
+ * that runs boxes counts up before and after each input (odd: inside). If the count stays odd while
+ * the process burns CPU, a worker pauses the thread through the inspector, notes its stack, and
+ * terminates the promise reaction that the input runs in.
+ * Promises: it measures CPU time, so time spent waiting for a busy machine does not count.
+ * Not used while a debugger is attached: a breakpoint would look like a slow input.
+ * Read next: work-limit.ts, which finds endless loops; watchdog-worker.ts.
  */
-import inspector from 'node:inspector';
 import path from 'node:path';
 import {Worker} from 'node:worker_threads';
 import {INPUT_CPU_LIMIT_MS} from './box';
-import {compile} from './register.js';
+import {compile, isDebugged} from './register.js';
 
 /** Taken before any program runs, which may put something else in their place. */
 const {add, load, store} = Atomics;
@@ -22,8 +21,8 @@ const {add, load, store} = Atomics;
 const STACK_BYTES = 32_768;
 
 /** Positions in the shared numbers. */
-const PLACES = {COUNT: 0, STUCK: 1, STACK_LENGTH: 2, PATIENCE: 3, OVERDUE: 4} as const;
-const {COUNT, STUCK, STACK_LENGTH, PATIENCE, OVERDUE} = PLACES;
+const PLACES = {COUNT: 0, STUCK: 1, STACK_LENGTH: 2, PATIENCE: 3} as const;
+const {COUNT, STUCK, STACK_LENGTH, PATIENCE} = PLACES;
 
 export interface WatchdogMemory {
   readonly places: typeof PLACES;
@@ -32,12 +31,9 @@ export interface WatchdogMemory {
   readonly cpuLimitMs: number;
 }
 
-export interface StuckInput {
+export interface SlowInput {
   readonly text: string;
-  /**
-   * In V8's form, with .ts lines: the frames where the loop begins, an empty line, the frames it
-   * was in at the end.
-   */
+  /** In V8's form, with .ts lines. */
   readonly stack: string;
 }
 
@@ -51,10 +47,8 @@ export interface Guard {
    * @param patience the multiple of the limit that the input may take from here on.
    */
   progress(patience: number): void;
-  /** Whether the input has used up its time. It may then end itself, which spares the debugger. */
-  isOverdue?(): boolean;
   /** The input is over; what is returned says that it was ended because it was stuck. */
-  leave(): StuckInput | undefined;
+  leave(): SlowInput | undefined;
 }
 
 export class Watchdog implements Guard {
@@ -71,10 +65,10 @@ export class Watchdog implements Guard {
 
   /** Starts watching this thread, or returns undefined while a debugger is attached. */
   static start(cpuLimitMs = INPUT_CPU_LIMIT_MS): Watchdog | undefined {
-    if (inspector.url() !== undefined) return undefined;
+    if (isDebugged()) return undefined;
     return new Watchdog({
       places: PLACES,
-      numbers: new Int32Array(new SharedArrayBuffer(20)),
+      numbers: new Int32Array(new SharedArrayBuffer(16)),
       stack: new Uint8Array(new SharedArrayBuffer(STACK_BYTES)),
       cpuLimitMs,
     });
@@ -90,18 +84,14 @@ export class Watchdog implements Guard {
     add(this.memory.numbers, COUNT, 2);
   }
 
-  isOverdue(): boolean {
-    return load(this.memory.numbers, OVERDUE) === load(this.memory.numbers, COUNT);
-  }
-
-  leave(): StuckInput | undefined {
+  leave(): SlowInput | undefined {
     add(this.memory.numbers, COUNT, 1);
     if (load(this.memory.numbers, STUCK) === 0) return undefined;
     const length = load(this.memory.numbers, STACK_LENGTH);
     const stack = Buffer.from(this.memory.stack.slice(0, length)).toString('utf8');
     store(this.memory.numbers, STUCK, 0);
     const limitMs = this.memory.cpuLimitMs * load(this.memory.numbers, PATIENCE);
-    return {stack, text: `still at it after ${limitMs / 1000} s of CPU time`};
+    return {stack, text: `over ${limitMs / 1000} s of CPU time for one step`};
   }
 
   /** Ends the worker. */

@@ -20,7 +20,8 @@ import type {Patience, StartedProgram} from './line-pipe';
 import {notRepeated} from './not-repeated';
 import {ProgramHost} from './program-host';
 
-const PATIENCE: Patience = {startMs: 20_000, answerMs: 5_000};
+/** A program's work cannot be counted. These limits are the grader's, so both agree. */
+const PATIENCE: Patience = {startMs: 60_000, answerMs: 20_000};
 const SILENCES_MAX = 2;
 /** A compiler names its first mistake first. */
 const ERROR_LINES_SHOWN = 12;

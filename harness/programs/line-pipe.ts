@@ -165,7 +165,8 @@ export class LinePipe {
     return new Deadline(limitMs, () => {
       const rule = this.partial === '' ? 'it must finish each input, and flush its answer'
         : 'its answer needs a line end';
-      this.die(`did not answer ${this.handled} within ${limitMs / 1000} s — ${rule}`, 'time');
+      this.die(`took too long: it did not answer ${this.handled} within ${limitMs / 1000} s — ` +
+        rule, 'time');
     });
   }
 

@@ -12,18 +12,15 @@ import {keepFiles} from './kept-files';
 import type {Runs} from './make-questions';
 import {ownCode} from './own-code';
 
-/** CPU time after which code with a line less counts as stuck, in ms. */
-const STUCK_MS = 200;
-
 export interface OpenCode extends Runs {
   close(): Promise<void>;
 }
 
 export function openCode(subject: Subject, lab: number): OpenCode {
   const {own, switched} = ownCode(subject, lab, keepFiles);
-  const watchdog = Watchdog.start(STUCK_MS);
+  const watchdog = Watchdog.start();
   const here = new InProcessHost({watchdog, reach: new Reach()});
-  const there = new ProcessHost({isWatched: true, inputCpuMs: STUCK_MS});
+  const there = new ProcessHost({isWatched: true});
   return {
     own, code: {subject: switched, host: here}, again: {subject: switched, host: there},
     close: async () => {

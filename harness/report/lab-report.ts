@@ -120,7 +120,7 @@ export class LabReport {
     this.tellLabInFull();
     this.left.push(one);
     if (one.loop === undefined || this.left.find(({loop}) => loop !== undefined) !== one) return;
-    this.print(this.clean('    - the rest did not run: the code does not end'));
+    this.print(this.clean('    - the rest did not run: the code does not end, or takes too long'));
   }
 
   /** One test that is no scenario is over. */

@@ -12,7 +12,6 @@ import {endReport, isBrief, openReport} from '../report/console-report';
 import type {Host} from '../host/box';
 import {InProcessHost} from '../host/in-process-host';
 import {inMacrotask} from '../host/macrotask';
-import type {LoopGuards} from '../host/module-loader';
 import type {Watchdog} from '../host/watchdog';
 import {specFilesOf} from '../scenario/labs';
 import type {ScenarioDefinition} from '../scenario/definition';
@@ -72,9 +71,9 @@ export async function runScenarios(
 
 /** The host for a subject's servers. @throws WrongUse if its program does not start. */
 export async function hostFor(
-  {program}: Subject, watchdog: Watchdog | undefined, loops?: LoopGuards,
+  {program}: Subject, watchdog: Watchdog | undefined,
 ): Promise<Host> {
-  if (program === undefined) return new InProcessHost({watchdog, loops});
+  if (program === undefined) return new InProcessHost({watchdog});
   const {startProgramHost} =
     require('../programs/home-program') as typeof import('../programs/home-program');
   return startProgramHost(program);

@@ -8,7 +8,6 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {InProcessHost} from '../host/in-process-host';
-import type {LoopGuards} from '../host/module-loader';
 import {root} from '../host/register.js';
 import {Watchdog} from '../host/watchdog';
 import type {ReporterOptions} from '../report/mocha-reporter';
@@ -62,8 +61,7 @@ export interface LastRun {
 export async function runTests(run: TestRun): Promise<boolean> {
   const {subject, seeds, options, typesChecked, clockMs} = run;
   const watchdog = Watchdog.start();
-  const loops: LoopGuards = new Map();
-  const host = await hostFor(subject, watchdog, loops);
+  const host = await hostFor(subject, watchdog);
   const all = options.trace === true;
   const budget = new RerunBudget();
   const traces = new TraceWriter({subject, host, all, budget: budget.share(TRACE_EVENTS_MAX)});
@@ -87,7 +85,7 @@ export async function runTests(run: TestRun): Promise<boolean> {
     isSummary: isSummary(run),
     ...subject.program === undefined ? {
       fixFirst: async () => suspect = await fixFirstOf(results, running,
-        {watchdog, loops, isSelection: options.grep !== undefined, typeErrors: await typesChecked}),
+        {watchdog, isSelection: options.grep !== undefined, typeErrors: await typesChecked}),
     } : {},
     before: run.lastRun?.verdicts, inShort: look => random.inShort(look, sureFunction(suspect)),
     ...(options.plain === true ? {plain: true} : {}),
@@ -142,8 +140,7 @@ function isSummary({words, options: {verbose, trace, grep}}: TestRun): boolean {
 /** The function to mend first, when all tests are over. */
 async function fixFirstOf(
   results: readonly Ran[], {subject, host: plainHost, budget}: ResultOptions,
-  {loops, ...search}:
-    Pick<FixFirstSearch, 'watchdog' | 'isSelection' | 'typeErrors'> & {readonly loops: LoopGuards},
+  search: Pick<FixFirstSearch, 'watchdog' | 'isSelection' | 'typeErrors'>,
 ): Promise<FixFirst | undefined> {
   if (results.every(({result}) => result.verdict !== 'failed')) return undefined;
   // Most runs have no use for it.
@@ -154,7 +151,7 @@ async function fixFirstOf(
   const {PASSED_LABS_FOLDER: notesFolder} =
     require('../scenario/blame/passed-labs') as typeof import('../scenario/blame/passed-labs');
   const {Reach} = require('../host/reach') as typeof import('../host/reach');
-  const host = new InProcessHost({watchdog: search.watchdog, loops, reach: new Reach()});
+  const host = new InProcessHost({watchdog: search.watchdog, reach: new Reach()});
   const judged = withBulkNoted(
     results.map(({definition, result}) => judgedAs(definition, result.shown)),
     results.map(({result}) => result.shown));

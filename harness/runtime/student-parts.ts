@@ -56,10 +56,10 @@ export function loadStudentParts(
 function load<T>(modules: BoxSpec['modules'], name: string, log: (line: string) => void): T {
   const source = modules[`#solution/${name}`];
   if (source === undefined) throw new StudentFault(`there is no ${name}.ts among your files`);
-  const spec: BoxSpec = {id: name, program: source.file, modules};
+  const spec: BoxSpec = {id: name, program: source.file, modules, isRealTime: true};
   const {values, clock} = realEnvironment(log);
   try {
-    return new ModuleLoader().load(spec, values, clock) as T;
+    return new ModuleLoader().load(spec, {environment: values, clock}) as T;
   } catch (error) {
     const {text} = faultOf(error, spec, () => null);
     throw new StudentFault(`${source.shownAs} ${text}`);

@@ -11,6 +11,7 @@ import {LabFailure} from '../world/lab-failure';
 import type {Fact, RuleId} from '../world/lab-failure';
 import type {Observer} from '../world/observer';
 import {counted, cut} from '../world/text-layout';
+import {isLoop} from './loops';
 import type {NotWrittenYet} from './outcome';
 import {OBJECT} from './scripted-object';
 
@@ -37,6 +38,17 @@ interface Rule {
   readonly why: string;
   readonly hint?: string;
 }
+
+const UNFINISHED_INPUT: Rule = {
+  id: 'finishes-each-input',
+  rule: 'a server must finish each input',
+  why: 'While it runs, this server hears nothing: no heartbeat, no vote, no client. The loop ' +
+    'is in the innermost function below, or in one that calls it.',
+};
+
+const WHY_TIMED = 'The kit counts loops and calls, but it cannot count work inside a built-in ' +
+  'function, such as a regular expression or a copy of a large array. Only a clock stops that.';
+const HINT_TIMED = 'Which built-in function has so much to do there, or is called so often?';
 
 const RULES: Readonly<Record<Told, Rule>> = {
   throw: {
@@ -70,12 +82,9 @@ const RULES: Readonly<Record<Told, Rule>> = {
     why: 'Other code relies on this contract. Without this check, the mistake would cause a ' +
       'failure later and somewhere else, where it is harder to find.',
   },
-  loop: {
-    id: 'finishes-each-input',
-    rule: 'a server must finish each input',
-    why: 'While it runs, this server hears nothing: no heartbeat, no vote, no client. The loop ' +
-      'is in the innermost function below, or in one that calls it.',
-  },
+  loop: UNFINISHED_INPUT,
+  work: UNFINISHED_INPUT,
+  slow: {...UNFINISHED_INPUT, why: WHY_TIMED, hint: HINT_TIMED},
   storm: {
     id: 'timers-take-time',
     rule: 'timers without delay must not set each other for ever',
@@ -112,17 +121,21 @@ const RULES: Readonly<Record<Told, Rule>> = {
 const WHY_JSON = 'Messages, records and commands travel as JSON text. A value that JSON cannot ' +
   'express would arrive changed, or not at all.';
 
+const UNFINISHED_CALL: Omit<Rule, 'id'> = {
+  rule: 'each call must come to an end',
+  why: 'Does it find the same again and again, or compare everything with everything? The loop ' +
+    'is in the innermost function below, or in one that calls it.',
+};
+
 /** What is said otherwise of an object that is no server. */
 const OF_OBJECTS: Readonly<Partial<Record<Told, Omit<Rule, 'id'>>>> = {
   throw: {
     rule: 'no test can run then',
     why: 'This came while the file was being loaded, before any of its functions was called.',
   },
-  loop: {
-    rule: 'each call must come to an end',
-    why: 'Does it find the same again and again, or compare everything with everything? The loop ' +
-      'is in the innermost function below, or in one that calls it.',
-  },
+  loop: UNFINISHED_CALL,
+  work: UNFINISHED_CALL,
+  slow: {...UNFINISHED_CALL, why: WHY_TIMED, hint: HINT_TIMED},
 };
 
 /** The shortest form of a failure has room for this many records, at one line each. */
@@ -161,8 +174,8 @@ export class FaultWatch implements Observer {
     const {hint} = ruleOf(box, effect.fault);
     throw new LabFailure({
       kind: 'contract', cause: 'fault', rule: idOf(effect, effect.fault),
-      // A loop is the same loop, whether it was waited for or stopped early.
-      form: effect.fault === 'loop' ? '' : patternOf(halvesOf(effect.text)[0]) +
+      // A loop is the same loop, whichever limit has stopped it.
+      form: isLoop(effect) ? '' : patternOf(halvesOf(effect.text)[0]) +
         (input.kind === 'boot' && input.incarnation > 0 ? ' at a restart' : ''),
       claim: claimOf(box, effect, effect.fault),
       facts: [{who: box, what: describeWork(input, effect), atMs: this.now()}, ...diskFacts(input)],
@@ -203,6 +216,10 @@ function claimOf(who: BoxId, fault: Fault, kind: Told): string {
     }
     case 'loop':
       return `${box} runs code that does not end${place}: ${said} — ${rule}.`;
+    case 'work':
+      return `${box} runs code that does not end, or is far too slow${place}: ${said} — ${rule}.`;
+    case 'slow':
+      return `${box} took too long${place}: ${said} — ${rule}.`;
     case 'contract': {
       // It begins with the function's name, and ends with the rule.
       const [, name = '', rest = ''] = /^(\S+)(.*)$/s.exec(said) ?? [];

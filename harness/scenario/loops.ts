@@ -1,9 +1,9 @@
 /**
  * Tells how code was stopped: in a loop that did not end, or with its process.
  *
- * Read next: host/watchdog.ts, which stops it.
+ * Read next: host/work-limit.ts and host/watchdog.ts, which stop it.
  */
-import type {Effect} from '../host/box';
+import type {Effect, FaultKind} from '../host/box';
 import type {RuleId} from '../world/lab-failure';
 import type {Outcome} from './outcome';
 
@@ -16,9 +16,20 @@ const RUNAWAYS: ReadonlySet<RuleId | undefined> = new Set<RuleId>([
   'answers-end-an-exchange',
 ]);
 
-/** Whether a box did what takes too much CPU time. Such a fault is the last that it does. */
+const LIMITS_OF_A_STEP: ReadonlySet<FaultKind> = new Set<FaultKind>(['loop', 'work', 'slow']);
+
+/** Whether a box has passed a limit on one step. Such a fault is the last that it does. */
 export function isLoop(effect: Effect | undefined): boolean {
-  return effect?.kind === 'fault' && effect.fault === 'loop';
+  return effect?.kind === 'fault' && LIMITS_OF_A_STEP.has(effect.fault);
+}
+
+/** Whether the clock has stopped a box. Another machine might have let it finish. */
+export function isTimeout(effect: Effect | undefined): boolean {
+  return effect?.kind === 'fault' && effect.fault === 'slow';
+}
+
+export function endedInTimeout(outcome: Outcome): boolean {
+  return isTimeout(lastEffect(outcome));
 }
 
 /** Whether a loop was the last that happened in a run. */
@@ -26,10 +37,10 @@ export function endedInLoop(outcome: Outcome): boolean {
   return isLoop(lastEffect(outcome));
 }
 
-/** Whether a run ended in a loop that took all the CPU time an input may have. */
+/** Whether a run ended at a limit that takes seconds to reach. */
 export function waitedForLoop(outcome: Outcome): boolean {
   const effect = lastEffect(outcome);
-  return effect?.kind === 'fault' && isLoop(effect) && effect.isKnownLoop !== true;
+  return effect?.kind === 'fault' && isLoop(effect) && effect.fault !== 'loop';
 }
 
 /** Whether a run is too costly to repeat for the sake of a better report. */

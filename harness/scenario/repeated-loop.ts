@@ -1,8 +1,8 @@
 /**
  * Ends a lab whose code does not end: each scenario more would take as long, and say the same.
  *
- * Most loops are waited for once (host/loop-guard.ts). This is for those that have no turns to
- * count, such as a regular expression that tries everything.
+ * Most endless loops are stopped at once (host/work-limit.ts). This is for code that takes seconds
+ * to stop, such as a recursion or a regular expression that tries everything.
  * Read next: loops.ts.
  */
 import {waitedForLoop} from './loops';

@@ -33,7 +33,7 @@ export const part: Part = {
     'harness/host/macrotask.ts': YIELDS,
     'harness/host/process-guest.ts': YIELDS,
     'harness/host/process-host.ts': YIELDS,
-    'harness/host/watchdog-worker.ts': 'It interrupts endless loops.',
+    'harness/host/watchdog-worker.ts': 'It interrupts an input that takes too long.',
     'harness/system/folder-watch.ts': 'It polls for saved files.',
     'harness/system/held-files.js': 'It waits for files that another program holds.',
     'harness/system/kill-tree.ts': 'It waits for processes to halt.',

@@ -172,6 +172,8 @@ export class Explorer {
     this.by = by;
     const callsMax = this.questions + SPARE_CALLS;
     const asked = [by, model, {callsMax, ...wanted === undefined ? {} : {wanted}}];
+    // Comparing each of its states with all others is slow, and must be far from the clock's limit.
+    if (model === 'field') await this.object.run([{beginLongWork: true}]);
     const {answer, calls, stop} = await answerOf(this.object, 'explore', asked,
       {call: `${by} on the model ${model}`, code: this.code}) as Explored;
     this.calls = calls;

@@ -1,9 +1,8 @@
 /**
  * Finds logs whose questions take longer the longer the log is.
  *
- * The judge is the watchdog of the host, which ends an input after half a second of CPU time: a log
- * that only looks at its end needs little of it, one that copies itself for each question needs
- * many times as much. No clock is read here.
+ * All questions share the limit on the work of one step, which is counted (host/work-limit.ts). A
+ * log that copies its entries for each question needs several times as much.
  * Read next: 05-long-logs.spec.ts.
  */
 import type {LogEntry} from '#raft';
@@ -12,7 +11,7 @@ import type {ScriptedObject} from '../../harness/scenario/scripted-object';
 import {LabFailure} from '../../harness/world/lab-failure';
 import {jsonOf} from './log-notation';
 
-/** Fills a log with entries and asks the questions, in one input. @throws LabFailure */
+/** Fills a log with entries and asks the questions. @throws LabFailure */
 export async function expectQuick(
   object: ScriptedObject, entries: readonly LogEntry[], questions: readonly Operation[],
 ): Promise<void> {
@@ -21,15 +20,15 @@ export async function expectQuick(
     {call: 'appendEntries', on: 'log', arguments: [0, 0, {$json: jsonOf(entries)}]},
   ];
   try {
-    await object.run([...filled, ...questions]);
+    await object.run([...filled, {shareLimit: true}, ...questions]);
   } catch (error) {
-    if (!(error instanceof LabFailure) || !error.parts.claim.includes('does not end')) throw error;
+    if (!(error instanceof LabFailure) || error.parts.rule !== 'finishes-each-input') throw error;
     throw new LabFailure({
       kind: 'contract', rule: 'quick-answers-in-a-long-log',
       claim: `RaftLog is stuck over ${questions.length} questions in a log of ${entries.length} ` +
         'entries — lastIndex, lastTerm and termAt must be as quick in a long log as in a short ' +
         'one.',
-      facts: [{who: 'it took', what: 'more than 0.5 s of CPU time; 10 ms are plenty'}],
+      facts: [{who: 'it took', what: 'as much work as thousands of copies of the log'}],
       why: {
         source: 'skeleton/log.ts, promise 4',
         text: 'A server asks its log several times for each message, and its tests send hundreds ' +

@@ -6,13 +6,13 @@
  */
 import {HostDied} from '../../host/box';
 import type {BatchEffects, BoxInput, Host} from '../../host/box';
-import {isLoop} from '../../scenario/loops';
+import {isTimeout} from '../../scenario/loops';
 import type {AskingHost} from '../../scenario/served-tests';
 
 type MaybeAsking = Host & Partial<Pick<AskingHost, 'interject'>>;
 
 export class LimitWatch {
-  /** How often a process was ended or gave up, or a loop was broken off. */
+  /** How often a process was ended or gave up, or the clock has stopped a box. */
   count = 0;
 
   /** The same host, watched. */
@@ -35,7 +35,7 @@ class WatchedHost implements AskingHost {
   async step(batch: readonly BoxInput[], expected?: BatchEffects): Promise<BatchEffects> {
     try {
       const effects = await this.host.step(batch, expected);
-      if (effects.some(of => isLoop(of.at(-1)))) this.note();
+      if (effects.some(of => isTimeout(of.at(-1)))) this.note();
       return effects;
     } catch (error) {
       if (error instanceof HostDied) this.note();

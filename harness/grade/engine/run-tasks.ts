@@ -12,7 +12,7 @@
 import type {Host} from '../../host/box';
 import type {ProcessHostOptions} from '../../host/process-host';
 import {failurePicture} from '../../report/failure-picture';
-import {endedInLoop, wasEnded} from '../../scenario/loops';
+import {endedInLoop, endedInTimeout, wasEnded} from '../../scenario/loops';
 import type {ScenarioResult} from '../../scenario/outcome';
 import {resultFrom} from '../../scenario/results';
 import {runSeed} from '../../scenario/run';
@@ -54,11 +54,8 @@ export interface Grounds {
   readonly limits?: {readonly boxes: LimitWatch; readonly tests: LimitWatch};
 }
 
-/**
- * CPU time of one input where what fails is run again: a loop takes all of it, in each server. No
- * honest input takes nearly as much, and one that does only has to be run again.
- */
-const FIRST_INPUT_CPU_MS = 200;
+/** The CPU time of a step in the first run. A test that needs more is run again with all of it. */
+const FIRST_INPUT_CPU_MS = 2_000;
 /** Worlds that a failure is tried in, each without one kind of fault. They decide nothing. */
 const FAULTS_TOGETHER = 4;
 
@@ -149,7 +146,7 @@ class TaskRun {
       ...task.hasFewSeeds ? {seeds: task.seeds} : {},
     });
     const isByLimit = limits?.boxes.count !== limitsBefore ||
-      last.some(({outcome}) => this.loops.isProven(outcome)) ||
+      last.some(({outcome}) => endedInTimeout(outcome)) ||
       this.withTests.has(task) && (limits?.tests.count ?? 0) > 0;
     return {result, broke: brokenIn(result, last), isByLimit};
   }

@@ -1,8 +1,8 @@
 /**
  * Runs one world whose boxes are known to loop, and spares it the loops that nobody would see.
  *
- * One message often makes several servers loop, one after the other, and each takes its limit of
- * CPU time. But a world is over with the first. So its boxes get their inputs one by one, and after
+ * One message often makes several servers loop, one after the other, and each runs up to its
+ * limit. But a world is over with the first. So its boxes get their inputs one by one, and after
  * a loop none.
  * Promises: the world sees what it would have seen. If it went on after a loop, which can only be
  * where that box had crashed meanwhile, `hasGoneOn` says so, and it is to be run as others are.

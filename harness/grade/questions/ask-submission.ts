@@ -39,8 +39,6 @@ export interface AskedAbout {
 
 type WantedOfLabs = Omit<Wanted, 'lab'> & Pick<WantedQuestions, 'labs'>;
 
-/** CPU time after which code with a line less counts as stuck, in ms. */
-const STUCK_MS = 200;
 /** Wall-clock time for one answer of a process without a watchdog. */
 const UNGUARDED_MS = 5_000;
 
@@ -140,7 +138,7 @@ class TwoRuns implements Runs {
   private newHost(): ProcessHost {
     const {isUnguarded} = this;
     return this.stage.newHost({
-      isWatched: true, inputCpuMs: STUCK_MS, isUnguarded,
+      isWatched: true, isUnguarded,
       ...isUnguarded ? {deadlineMs: UNGUARDED_MS} : {},
     });
   }

@@ -8,6 +8,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import ts from 'typescript';
+import {COUNTERS_ENDING, countersIfCheap} from '../../host/instrumenter/cached-counters';
 import {root} from '../../host/register.js';
 import {switchedFiles} from '../../quiz/own-code';
 import type {SwitchedFiles} from '../../quiz/own-code';
@@ -38,8 +39,18 @@ export function markCodes(orders: readonly MarkingOrder[]): readonly MarkedCode[
     const compiled = known.get(n) ?? new Map<string, string>();
     const left = [...files].filter(([name]) => !compiled.has(nameOfCode(name)));
     const others = left.length === 0 ? [] : compileTexts(new Map(left));
-    return {lines, functions, files: new Map([...own, ...compiled, ...others])};
+    return {lines, functions, files: withCounters(new Map([...own, ...compiled, ...others]))};
   });
+}
+
+/** Counters made here spare each process in the sandbox a parser. */
+function withCounters(files: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
+  const all = new Map(files);
+  for (const [name, code] of files) {
+    const counters = name.endsWith('.js') ? countersIfCheap(code) : undefined;
+    if (counters !== undefined) all.set(name.replace(/\.js$/, `.ts${COUNTERS_ENDING}`), counters);
+  }
+  return all;
 }
 
 interface SwitchedCode extends Pick<SwitchedFiles, 'lines' | 'functions' | 'isTooDeep'> {

@@ -1,13 +1,14 @@
 /**
  * Compiles a submission in the sandbox, once; afterwards it is only run.
  *
- * Promises: whatever a file does to the compiler, the trusted side only writes down the bytes that
- * came back. A file that the compiler dies of twice is named, and the others are compiled without
- * it.
+ * Promises: whatever a file does to the compiler, the trusted side only parses the bytes that came
+ * back and writes them down. A file that the compiler dies of twice is named, and the others are
+ * compiled without it.
  * Read next: host/compile-guest.js, the other side.
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {COUNTERS_ENDING, countersIfCheap} from '../../host/instrumenter/cached-counters';
 import {compile} from '../../host/register.js';
 import {firstLabWith} from '../engine/lab-files';
 import {capture} from './captured';
@@ -21,6 +22,8 @@ const BOMBS = 3;
 
 export interface Compiled {
   readonly code?: string;
+  /** They are made here once, because a submission runs in dozens of processes. */
+  readonly counters?: string | undefined;
   readonly error?: string;
   /** True if a limit of time or memory came before an answer. */
   readonly isByLimit?: true;
@@ -102,7 +105,8 @@ function compileOurs(file: string): Compiled {
   const text = fs.readFileSync(file, 'utf8');
   let compiled = ours.get(text);
   if (compiled === undefined) {
-    compiled = {code: withoutFolder(compile(file))};
+    const code = withoutFolder(compile(file));
+    compiled = {code, counters: countersIfCheap(code)};
     ours.set(text, compiled);
   }
   return compiled;
@@ -146,7 +150,7 @@ function nativeCompilerFor(
 function answerIn(line: string): Compiled {
   try {
     const {code, error} = JSON.parse(line) as Record<string, unknown>;
-    if (typeof code === 'string') return {code};
+    if (typeof code === 'string') return {code, counters: countersIfCheap(code)};
     if (typeof error === 'string') return {error};
   } catch {
     // Said below.
@@ -154,7 +158,8 @@ function answerIn(line: string): Compiled {
   return {error: 'the compiler gave an answer that is none'};
 }
 
-function keep(file: string, {code, error}: Compiled): void {
+function keep(file: string, {code, counters, error}: Compiled): void {
+  if (counters !== undefined) fs.writeFileSync(file + COUNTERS_ENDING, counters);
   if (code !== undefined) fs.writeFileSync(file.replace(/\.ts$/, '.js'), code);
   else fs.writeFileSync(`${file}.error`, error ?? '');
 }

@@ -20,7 +20,8 @@ import {sharedFolder} from './shared-folder';
 
 /** What the boxes import, and what students' own tests may. */
 const PACKAGES = [
-  '@cspotcode/source-map-support', 'acorn', 'acorn-walk', 'chai', 'pure-rand',
+  '@cspotcode/source-map-support', '@jridgewell/sourcemap-codec', 'acorn', 'acorn-walk', 'chai',
+  'pure-rand',
 ];
 /** The one file of sinon's that a box loads (host/box-packages.ts). */
 const SINON = ['package.json', 'pkg/sinon-no-sourcemaps.cjs'];

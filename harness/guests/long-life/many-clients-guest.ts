@@ -15,7 +15,7 @@ import {RisingSerials} from './rising-serials';
 const LIMIT_BYTES = 100_000_000;
 /** A service may apply this many entries with a full disk before it hands over a snapshot. */
 const ENTRIES_UNTIL_SNAPSHOT = 10;
-/** This many entries share one CPU limit, which stops a service that gets slower with each key. */
+/** This many entries are one step. Its counted limit stops a service that copies all its keys. */
 const ENTRIES_PER_STRETCH = 2_000;
 
 export function boot(context: GuestContext): Guest {

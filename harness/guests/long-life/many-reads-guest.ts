@@ -36,7 +36,7 @@ export interface TwoReads {
 const TOGETHER = 500;
 /** A leader may keep answered reads until its next entry is applied. */
 const READS_PER_ENTRY = 20;
-/** This many reads share one CPU limit, which stops a leader that gets slower with each read. */
+/** This many reads are one step. Its counted limit stops a leader that goes over all old reads. */
 const READS_PER_STRETCH = 10_000;
 const HEARTBEATS = 5;
 /** How many promises in a row an answer may need. */

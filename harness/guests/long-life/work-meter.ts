@@ -3,7 +3,7 @@
  *
  * Code that copies the log for each entry is slow but correct. Its work is counted and not timed,
  * so it gets the same verdict on every machine: none.
- * Promises: each use of the log tells the watchdog that the input gets somewhere.
+ * Promises: each use of the log says that the input gets somewhere.
  * Does not: see copies that a log makes of an array in a #private field.
  * Read next: long-log-guest.ts, long-server-guest.ts.
  */

@@ -67,7 +67,11 @@ export type Operation =
   /** A function, named `as`, that adds its first argument to an array, named `recordInto`. */
   | {readonly recordInto: string; readonly as: string}
   /** How many bytes of buffers, text and numbers the properties of a named value lead to. */
-  | {readonly weigh: string};
+  | {readonly weigh: string}
+  /** Each operation has its own limit on work, but those after this one share a single limit. */
+  | {readonly shareLimit: true}
+  /** From here on the box has the higher limits of long work; see GuestContext. */
+  | {readonly beginLongWork: true};
 
 export type Answer =
   | {readonly value: Json}

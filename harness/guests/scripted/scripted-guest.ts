@@ -27,7 +27,8 @@ type Constructor = new (...values: readonly unknown[]) => unknown;
 export function boot(context: GuestContext): Guest {
   const moduleName = String(context.settings['module']);
   // The box's own require, which serves the box's import table under a name known only now.
-  const runner = new ScriptRunner(moduleName, require(moduleName) as Record<string, unknown>);
+  const exported = require(moduleName) as Record<string, unknown>;
+  const runner = new ScriptRunner(moduleName, exported, context);
   return {
     receive(): void {
       throw new ScriptError('a scripted object receives no messages');
@@ -50,17 +51,21 @@ class ScriptRunner {
   private readonly names = new NamedValues();
   private readonly time = new ScriptedTime();
   private errorsInARow = 0;
+  private sharesLimit = false;
 
   constructor(
     private readonly moduleName: string, private readonly exports: Record<string, unknown>,
+    private readonly context: GuestContext,
   ) {}
 
   runAll(script: readonly Operation[]): readonly Answer[] {
     this.errorsInARow = 0;
+    this.sharesLimit = false;
     return script.map(operation => this.run(operation));
   }
 
   private run(operation: Operation): Answer {
+    if (!this.sharesLimit) this.context.progress?.();
     const as = 'as' in operation ? operation.as : undefined;
     try {
       const {value, what} = this.perform(operation);
@@ -86,6 +91,11 @@ class ScriptRunner {
       Object.freeze(this.partOf(operation.of, operation.freeze));
       return {value: undefined, what: operation.of};
     }
+    if ('shareLimit' in operation) {
+      this.sharesLimit = true;
+      return {value: undefined, what: 'limit'};
+    }
+    if ('beginLongWork' in operation) return {value: this.context.beginLongWork?.(), what: 'limit'};
     if ('drain' in operation) return this.drain(operation);
     if ('read' in operation) {
       return {value: this.names.get(operation.read), what: operation.read};

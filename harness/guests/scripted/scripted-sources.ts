@@ -20,6 +20,9 @@ export function randomFrom(seed: number): () => number {
   return next;
 }
 
+/** No test has this many messages under way. Callbacks that schedule each other end here. */
+const CALLBACKS_MAX = 500_000;
+
 interface Due {
   readonly atMs: number;
   readonly callback: () => void;
@@ -49,7 +52,9 @@ export class ScriptedTime {
     for (let next = this.queue[0]; next !== undefined && next.atMs <= endMs; next = this.queue[0]) {
       this.queue.shift();
       this.nowMs = next.atMs;
-      called++;
+      if (++called > CALLBACKS_MAX) {
+        throw new Error(`schedule has called back ${CALLBACKS_MAX} times, and more is due`);
+      }
       next.callback();
     }
     this.nowMs = endMs;

@@ -8,9 +8,9 @@
  */
 import type {AnyNode, ClassBody, MethodDefinition} from 'acorn';
 import {
-  FILLING_METHODS, filledFields, isBlank, isEmptyCollection, isOwnMember, mainName, nodesIn,
+  FILLING_METHODS, filledFields, isBlank, isEmptyCollection, isOwnMember, mainName, nameOfTop,
+  nodesIn,
 } from '../function-facts';
-import {nameOfTop} from '../watched-code';
 import type {ParsedFile} from './parsed-file';
 import {leavesEmpty} from './record-fields';
 

@@ -6,7 +6,6 @@
  */
 import type {AnyNode} from 'acorn';
 import {childNodes, isFunction, isOwnMember, mainName, nodesIn} from '../function-facts';
-import {MARKS} from '../reach';
 import {CLOCK_READING, LIKELY_WEIGHT} from './function-edits';
 import type {Edit} from './function-edits';
 import type {ParsedFile} from './parsed-file';
@@ -27,7 +26,7 @@ export function slipCorrections(top: AnyNode, file: ParsedFile, probes: Probes):
     .flatMap(correct => correct(node, file, probes) ?? [])
     .filter(() => probes.mayHaveRun(node))
     .map((text): Edit => ({
-      at: node.start, until: node.end, text: ` ${text}`, order: 0, line: file.lineOf(node),
+      at: node.start, until: node.end, text: ` ${text}`, line: file.lineOf(node),
       kind: 'exchange', weight: LIKELY_WEIGHT,
     })));
 }
@@ -37,9 +36,9 @@ function loopOverQueue(node: AnyNode, file: ParsedFile): string | undefined {
   if (node.type !== 'IfStatement' || node.alternate != null) return undefined;
   const test = file.source(node.test);
   const queue = /[\w.]+(?=\.length\b)/.exec(test)?.[0];
-  const body = file.countedSource(node.consequent);
+  const body = file.source(node.consequent);
   const takes = ['shift', 'splice'].some(method => body.includes(`${queue}.${method}(`));
-  return takes ? `while (${test}) { ${MARKS}.turn(); ${body} }` : undefined;
+  return takes ? `while (${test}) { ${body} }` : undefined;
 }
 
 /** `slice` leaves the items in their list. */
@@ -57,7 +56,7 @@ function oppositeFilter(node: AnyNode, file: ParsedFile): string | undefined {
   if (!isResult) return undefined;
   const call = file.parentOf(file.pathTo(node).find(isFunction)!);
   return call.type === 'CallExpression' && mainName(call.callee) === 'filter'
-    ? `!(${file.countedSource(node)})` : undefined;
+    ? `!(${file.source(node)})` : undefined;
 }
 
 /** In `n + 1 % count`, the remainder is taken first. */
@@ -112,7 +111,7 @@ function summedLength(node: AnyNode, file: ParsedFile): string | undefined {
 function numericSort(node: AnyNode, file: ParsedFile): string | undefined {
   const isPlainSort = node.type === 'CallExpression' && node.arguments.length === 0 &&
     /^(?:sort|toSorted)$/.test(mainName(node.callee));
-  return isPlainSort ? `${file.countedSource(node.callee)}((a, b) => a - b)` : undefined;
+  return isPlainSort ? `${file.source(node.callee)}((a, b) => a - b)` : undefined;
 }
 
 /** A field that nothing reads may be a second bound of a comparison. */
@@ -165,24 +164,24 @@ function earlyReturn(node: AnyNode, file: ParsedFile): string | undefined {
     .findLast(({type}) => type.endsWith('Statement'));
   const endsWithCall = last?.type === 'ExpressionStatement' &&
     /^(?:Call|Unary|Await)/.test(last.expression.type);
-  return isFollowed && endsWithCall ? `{ ${file.countedSource(node)} return; }` : undefined;
+  return isFollowed && endsWithCall ? `{ ${file.source(node)} return; }` : undefined;
 }
 
 /** An empty string may stand where `null` was meant to be passed on. */
 function valueWithoutDefault(node: AnyNode, file: ParsedFile): string | undefined {
   const hasDefault = node.type === 'LogicalExpression' && node.operator === '??' &&
     node.right.type === 'Literal' && node.right.value === '';
-  return hasDefault ? `((${file.countedSource(node.left)}) ?? null)` : undefined;
+  return hasDefault ? `((${file.source(node.left)}) ?? null)` : undefined;
 }
 
 /** The last call of a loop may be needed only once, after all turns. */
 function workAfterLoop(node: AnyNode, file: ParsedFile): string | undefined {
   if (node.type !== 'ForOfStatement' || node.body.type !== 'BlockStatement') return undefined;
-  const texts = node.body.body.map(one => file.countedSource(one));
+  const texts = node.body.body.map(one => file.source(one));
   const last = texts.pop() ?? '';
   const head = file.source({start: node.start, end: node.body.start});
   return texts.length > 0 && /^(?:await )?this\.\w+\(\);$/.test(last)
-    ? `{ ${head}{ ${MARKS}.turn(); ${texts.join(' ')} } ${last} }` : undefined;
+    ? `{ ${head}{ ${texts.join(' ')} } ${last} }` : undefined;
 }
 
 /** A number that is not there yet makes a sum or a maximum NaN. */
@@ -191,7 +190,7 @@ function zeroByDefault(node: AnyNode, file: ParsedFile, probes: Probes): string 
   const user = file.parentOf(node);
   const isOperand = user.type === 'BinaryExpression' ? /^[-+]$/.test(user.operator)
     : user.type === 'CallExpression' && file.source(user.callee) === 'Math.max';
-  return isOperand ? `((${file.countedSource(node)}) ?? 0)` : undefined;
+  return isOperand ? `((${file.source(node)}) ?? 0)` : undefined;
 }
 
 /** The two clocks begin at different times, so their readings cannot be compared. */
@@ -224,7 +223,7 @@ function eitherAbsence(node: AnyNode, file: ParsedFile, probes: Probes): string 
   if (node.type !== 'BinaryExpression') return undefined;
   const [, operator, word] = / ([!=]=)= (null|undefined)$/.exec(file.source(node)) ?? [];
   return operator !== undefined && probes.hadValue(node.left, word === 'null' ? undefined : null)
-    ? `((${file.countedSource(node.left)}) ${operator} null)` : undefined;
+    ? `((${file.source(node.left)}) ${operator} null)` : undefined;
 }
 
 /** A call may get one field of an object, and need all of it. */

@@ -47,7 +47,7 @@ export class ConditionEdits {
   private editsOf({test, alternate}: Branch): readonly Edit[] {
     const [line, old] = [this.file.lineOf(test), `(${this.file.source(test)})`];
     const edit = (text: string, kind: Edit['kind'], weight = 1): Edit =>
-      ({at: test.start, until: test.end, text: ` ${text}`, order: 0, line, kind, weight});
+      ({at: test.start, until: test.end, text: ` ${text}`, line, kind, weight});
     const tests = this.testsAt(test).filter(([text]) => !old.includes(text))
       .flatMap(([text, weight]): WeightedTest[] => [[`(${text})`, weight], [`!(${text})`, weight]]);
     const opposites = alternate == null ? ['false', `!${old}`] : [`!${old}`];

@@ -7,11 +7,9 @@
 import type {
   AnyNode, BinaryExpression, CallExpression, Literal, LogicalExpression, UpdateExpression,
 } from 'acorn';
-import {FILLING_METHODS, isFunction, mainName, nodesIn} from '../function-facts';
-import {nameOfTop} from '../watched-code';
-import type {TextEdit} from '../watched-code';
+import {FILLING_METHODS, isFunction, mainName, nameOfTop, nodesIn} from '../function-facts';
 import {KnownValues, mayBeAlike, usesVariable} from './known-values';
-import type {ParsedFile} from './parsed-file';
+import type {ParsedFile, TextEdit} from './parsed-file';
 import type {Probes} from './probes';
 
 /** statement-ideas.ts lists the first two kinds, and condition-edits.ts the last three. */
@@ -159,7 +157,7 @@ export class FunctionEdits {
     const [, verb] = /^(set|clear)(?:Timeout|Interval)\(/.exec(this.file.source(call)) ?? [];
     if (verb === undefined) return;
     for (const field of this.file.classAround(call)?.timerFields ?? []) {
-      const text = verb === 'set' ? `this.${field} = ${this.file.countedSource(call)}`
+      const text = verb === 'set' ? `this.${field} = ${this.file.source(call)}`
         : `clearTimeout(this.${field})`;
       this.add(call, text, 'exchange', LIKELY_WEIGHT);
     }
@@ -200,7 +198,7 @@ export class FunctionEdits {
     for (const [n, first] of statements.entries()) {
       for (let count = 2; count <= Math.min(MOVE_MAX + 1, statements.length - n); count++) {
         const run = statements.slice(n, n + count);
-        const [last, texts] = [run.at(-1)!, run.map(one => this.file.countedSource(one))];
+        const [last, texts] = [run.at(-1)!, run.map(one => this.file.source(one))];
         const add = (moved: AnyNode, order: readonly string[]): void => this.add(
           {...moved, start: first.start, end: last.end}, order.join(' '), 'move', 1 / (count - 1));
         // If two neighbours change places, the shorter one counts as moved.
@@ -332,7 +330,7 @@ export class FunctionEdits {
 
   private add(node: AnyNode, text: string, kind: Edit['kind'] = 'exchange', weight = 1): void {
     this.all.push({
-      at: node.start, until: node.end, text: `${this.file.keyBefore(node)} ${text}`, order: 0,
+      at: node.start, until: node.end, text: `${this.file.keyBefore(node)} ${text}`,
       line: this.file.lineOf(node), kind, weight,
     });
   }

@@ -51,7 +51,7 @@ export class MissingStatements {
       return this.ideas.at(file.localsAt(gap.block, gap.at))
         .filter(idea => !present.includes(idea.text) && this.fits(idea, gap))
         .map(({text, kind, weight}) => ({
-          at: gap.at, text: ` ${text} `, order: 0, line, kind, visits,
+          at: gap.at, text: ` ${text} `, line, kind, visits,
           weight: factorOf(kind) * weight,
         }));
     });

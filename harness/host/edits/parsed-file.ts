@@ -1,40 +1,37 @@
 /**
  * A compiled file of a student's, as a syntax tree that can be edited.
  *
- * Promises: it knows no types, so variables are matched by name. Edited code counts its calls and
- * the turns of its loops, because an edit can make either endless. It also reports the size of each
- * new buffer, because one of gigabytes takes a second.
+ * Promises: it knows no types, so variables are matched by name.
  * Read next: probes.ts; function-edits.ts.
  */
 import type {AnyNode, Function as FunctionNode} from 'acorn';
 import fs from 'node:fs';
 import {
-  childNodes, isFunction, mainName, nodesIn, variablesIn, wordsInNode,
+  childNodes, isFunction, mainName, nameOfTop, nodesIn, variablesIn, wordsInNode,
 } from '../function-facts';
+import {instrument} from '../instrumenter/insertion';
+import type {Probe} from '../instrumenter/insertion';
+import {parseCompiled} from '../instrumenter/probe-places';
 import type {Patch} from '../module-loader';
-import {MARKS} from '../reach';
 import {sourceLines, withoutSourceMap} from '../source-scan';
-import {nameOfTop, parseCompiled, withEdits} from '../watched-code';
-import type {TextEdit} from '../watched-code';
 import {ClassMembers} from './class-members';
 import type {LooseEnd} from './class-members';
 import {unfilledRecordFields, unreadRecordFields} from './record-fields';
 
-export type EditedFile = Omit<Patch, 'probes'>;
+export type EditedFile = Pick<Patch, 'file' | 'code'>;
 
-/** `bodyAt` is a position in the function or the loop whose turns it counts. */
-type Counter = TextEdit & {readonly bodyAt: number};
-
-const TURN = `${MARKS}.turn();`;
-const ALLOCATOR = /^(?:\w+\d+Array|ArrayBuffer|Array|Buffer\.alloc\w*)$/;
-const LOOP = /^(?:For|While|DoWhile)/;
+export interface TextEdit {
+  readonly at: number;
+  /** The end of the text that it replaces. An insert has none. */
+  readonly until?: number;
+  readonly text: string;
+}
 
 export class ParsedFile {
   private readonly code: string;
   private readonly lineAt: ReturnType<typeof sourceLines>;
   private readonly parents = new Map<AnyNode, AnyNode>();
   readonly nodes: readonly AnyNode[];
-  private readonly counters: readonly Counter[];
   private readonly membersByClass = new Map<AnyNode, ClassMembers>();
   /** Functions that nothing calls, and fields of records that nothing fills or reads. */
   private readonly ownEnds: readonly LooseEnd[];
@@ -46,7 +43,6 @@ export class ParsedFile {
     for (const node of this.nodes) {
       for (const child of childNodes(node)) this.parents.set(child, node);
     }
-    this.counters = this.nodes.flatMap(node => [...counterIn(node), ...this.sizeCheckIn(node)]);
     this.ownEnds = this.findOwnEnds();
   }
 
@@ -148,25 +144,19 @@ export class ParsedFile {
     return [...new Set(declared.flatMap(variablesIn).map(mainName))];
   }
 
-  /** Returns the source of a statement that is moved, so that its loops are still counted. */
-  countedSource({start, end}: AnyNode): string {
-    return withEdits(this.code.slice(start, end), this.counters
-      .filter(({bodyAt}) => start < bodyAt && bodyAt < end)
-      .map(one => ({...one, at: one.at - start})));
+  edited({at, until = at, text}: TextEdit): EditedFile {
+    return {file: this.path, code: this.code.slice(0, at) + text + this.code.slice(until)};
   }
 
-  /** @param edits must not overlap. Inserts at one position stay in their `order`. */
-  edited(edits: readonly TextEdit[]): EditedFile {
-    const counters = this.counters.filter(one => !edits.some(edit =>
-      edit.at < one.bodyAt && one.bodyAt < (edit.until ?? edit.at)));
-    return {file: this.path, code: withEdits(this.code, [...counters, ...edits])};
+  instrumented(probes: readonly Probe[]): EditedFile {
+    return {file: this.path, code: instrument(this.code, probes)};
   }
 
   /** Returns the file as it would be after an edit. A shorter text keeps the old line ends. */
   withEdit({at, until = at, text}: TextEdit): ParsedFile {
     const lineEnds = this.code.slice(at, until).split('\n').length - text.split('\n').length;
     const padded = text + '\n'.repeat(Math.max(0, lineEnds));
-    const edited = withEdits(this.compiled, [{at, until, text: padded, order: 0}]);
+    const edited = this.compiled.slice(0, at) + padded + this.compiled.slice(until);
     return new ParsedFile(this.path, edited);
   }
 
@@ -181,25 +171,4 @@ export class ParsedFile {
         .map((name): LooseEnd => ({kind: 'unread', name, isOfRecord: true})),
     ];
   }
-
-  private sizeCheckIn(node: AnyNode): readonly Counter[] {
-    if (node.type !== 'NewExpression' && node.type !== 'CallExpression') return [];
-    const [size, ...others] = node.arguments;
-    const isAllocation = size !== undefined && size.type !== 'SpreadElement' &&
-      others.length === 0 && ALLOCATOR.test(this.source(node.callee));
-    return !isAllocation ? [] : [
-      {at: size.start, text: `${MARKS}.turn(`, order: Number.MIN_SAFE_INTEGER, bodyAt: size.start},
-      {at: size.end, text: ')', order: Number.MAX_SAFE_INTEGER, bodyAt: size.start},
-    ];
-  }
-}
-
-function counterIn(node: AnyNode): readonly Counter[] {
-  if (!isFunction(node) && !LOOP.test(node.type)) return [];
-  const {type, start, end} = (node as {readonly body: AnyNode}).body;
-  const [first, last] = [Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER];
-  const inserts = type === 'BlockStatement' ? [{at: start + 1, text: TURN, order: first}]
-    : isFunction(node) ? []
-      : [{at: start, text: `{${TURN}`, order: first}, {at: end, text: '}', order: last}];
-  return inserts.map(insert => ({...insert, bodyAt: inserts[0]!.at}));
 }

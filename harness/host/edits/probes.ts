@@ -7,14 +7,15 @@
  */
 import type {AnyNode} from 'acorn';
 import {childNodes, isFunction, mainName, nodesIn} from '../function-facts';
+import type {Probe} from '../instrumenter/insertion';
+import {aroundValue} from '../instrumenter/probe-places';
 import {MARKS} from '../reach';
-import type {TextEdit} from '../watched-code';
 import type {EditedFile, ParsedFile} from './parsed-file';
 
 /** 'number', 'Array' or 'Promise', for example. `null` and `undefined` have no kind. */
 export type Kinds = ReadonlySet<string>;
 
-interface Probe {
+interface SeenValues {
   readonly kinds: Set<string>;
   /** The kinds of the value's fields, if the code reads one of them. */
   readonly fields: Map<string, string | undefined> | undefined;
@@ -33,9 +34,9 @@ const TAKES_VALUES = new RegExp('^(?:(?:Binary|Logical|Conditional|Await|Array)E
 const FIELDS_MAX = 40;
 
 export class Probes {
-  private readonly probesByNode = new Map<AnyNode, Probe>();
+  private readonly probesByNode = new Map<AnyNode, SeenValues>();
   private readonly nodes: AnyNode[] = [];
-  private readonly inserts: TextEdit[] = [];
+  private readonly probes: Probe[] = [];
   private readonly ranByFailure: ReadonlySet<AnyNode>[] = [];
   private ran = new Set<AnyNode>();
   /** Reading a field may call a getter that has probes of its own. */
@@ -46,7 +47,7 @@ export class Probes {
   }
 
   get probedFile(): EditedFile {
-    return this.file.edited(this.inserts);
+    return this.file.instrumented(this.probes);
   }
 
   get failures(): number {
@@ -106,11 +107,10 @@ export class Probes {
   }
 
   private visit(node: AnyNode): void {
-    const {file, inserts} = this;
+    const {file} = this;
     if (isValue(node, file)) {
-      const text = `${file.keyBefore(node)} ${MARKS}.see(${this.nodes.push(node) - 1},(`;
-      inserts.push({at: node.start, text, order: inserts.length});
-      inserts.push({at: node.end, text: '))', order: -inserts.length});
+      const number = this.nodes.push(node) - 1;
+      this.probes.push(aroundValue(node, `${file.keyBefore(node)} ${MARKS}.see(${number},`));
     }
     const isShort = node.type === 'Property' && node.shorthand;
     for (const child of isShort ? [node.value] : childNodes(node)) this.visit(child);

@@ -9,9 +9,8 @@
  */
 import type {AnyNode, Function as FunctionNode} from 'acorn';
 import {
-  fieldsOnFilledPaths, isBlank, isFunction, isOwnMember, mainName, nodesIn, wordsInNode,
+  fieldsOnFilledPaths, isBlank, isFunction, isOwnMember, mainName, nameOfTop, nodesIn, wordsInNode,
 } from '../function-facts';
-import {nameOfTop} from '../watched-code';
 import type {ClassMembers, LooseEnd} from './class-members';
 import {KnownValues, mayBeAlike, usesVariable, withVariableRenamed} from './known-values';
 import type {ParsedFile} from './parsed-file';

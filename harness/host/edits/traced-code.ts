@@ -1,16 +1,16 @@
 /**
- * Rewrites a student's file so that each statement reports the values that it uses.
+ * Chooses the probes by which each statement of a student's file reports its values.
  *
  * Promises: no expression is evaluated twice or in another order.
- * Read next: value-recorder.ts, which the rewritten code calls.
+ * Read next: value-recorder.ts, which the probes call.
  */
 import type {AnyNode, Function as FunctionNode} from 'acorn';
 import {
-  childNodes, isFunction, isOwnMember, mainName, nodesIn, variablesIn,
+  childNodes, isFunction, isOwnMember, mainName, nameOfTop, nodesIn, variablesIn,
 } from '../function-facts';
+import type {Probe} from '../instrumenter/insertion';
+import {aroundValue, atStartOf} from '../instrumenter/probe-places';
 import {MARKS} from '../reach';
-import {nameOfTop} from '../watched-code';
-import type {TextEdit} from '../watched-code';
 import type {EditedFile, ParsedFile} from './parsed-file';
 import {isValue} from './probes';
 
@@ -48,14 +48,14 @@ const UNSHOWN_LABEL = /^(?:…|this|Infinity|NaN|Math|JSON|performance|crypto)$/
 export class TracedCode {
   readonly statements: TracedStatement[] = [];
   readonly values: TracedValue[] = [];
-  private readonly inserts: TextEdit[] = [];
+  private readonly probes: Probe[] = [];
 
   constructor(private readonly file: ParsedFile) {
     this.visit(file.nodes[0]!);
   }
 
   get tracedFile(): EditedFile {
-    return this.file.edited(this.inserts);
+    return this.file.instrumented(this.probes);
   }
 
   private visit(node: AnyNode): void {
@@ -63,7 +63,7 @@ export class TracedCode {
     if (isFunction(node) && LIST_METHOD.test(calledMethod(parent))) return;
     if (isFunction(node) && this.beginsCall(node.body)) {
       const text = `const ${MARKS}${node.body.start}=${MARKS}.newCall();`;
-      this.inserts.push({at: node.body.start + 1, text, order: this.inserts.length});
+      this.probes.push(atStartOf(node.body, text));
     }
     // Code that the compiler has added has no line.
     if (this.file.lineOf(node) !== undefined && this.file.pathTo(node).some(isFunction)) {
@@ -90,11 +90,12 @@ export class TracedCode {
     const head = headOf(node);
     if (head != null && !isFunction(head)) {
       const statement = this.addStatement(node, head);
-      this.wrap(head, ` ${MARKS}.end(${this.beginning(statement, node)},(`, '))');
+      this.probes.push(aroundValue(head, ` ${MARKS}.end(${this.beginning(statement, node)},`));
       const pause = ownNodes(head).filter(({type}) => /^(?:Await|Yield)/.test(type));
       this.traceValues(head, {statement, head, until: Math.min(...pause.map(({end}) => end))});
     } else if (/^(?:Return|Break|Continue)Statement$/.test(node.type)) {
-      this.wrap(node, `{${MARKS}.end(${this.beginning(this.addStatement(node), node)});`, '}');
+      const beginning = this.beginning(this.addStatement(node), node);
+      this.probes.push(atStartOf(node, `${MARKS}.end(${beginning});`));
     } else if (isFunction(node) && [node, file.parentOf(node)].includes(file.topOf(node))) {
       this.traceEntry(node);
     }
@@ -106,7 +107,7 @@ export class TracedCode {
     const seen = node.params.flatMap(variablesIn).map(mainName).map(label =>
       `${MARKS}.see(${this.values.push({statement, label, role: 'used'}) - 1},${label}),`);
     const text = `${MARKS}.end(${this.beginning(statement, node.body)},(${seen.join('')}void 0));`;
-    this.inserts.push({at: node.body.start + 1, text, order: this.inserts.length});
+    this.probes.push(atStartOf(node.body, text));
   }
 
   /** @param until the end of the first `await`. Other calls may run before what follows it. */
@@ -118,7 +119,7 @@ export class TracedCode {
     const role = node === where.head || node.end > where.until ? undefined : this.roleOf(node);
     if (role !== undefined) {
       const number = this.values.push({statement: where.statement, role, label: labelOf(node)}) - 1;
-      this.wrap(node, `${this.file.keyBefore(node)} ${MARKS}.see(${number},(`, '))');
+      this.probes.push(aroundValue(node, `${this.file.keyBefore(node)} ${MARKS}.see(${number},`));
     }
     const isShort = node.type === 'Property' && node.shorthand;
     for (const child of isShort ? [node.value] : childNodes(node)) this.traceValues(child, where);
@@ -154,11 +155,6 @@ export class TracedCode {
       readFields: head === undefined ? [] : readFields(head),
       changedFields: head === undefined ? [] : changedFields(head),
     }) - 1;
-  }
-
-  private wrap({start, end}: AnyNode, before: string, after: string): void {
-    const order = this.inserts.length + 1;
-    this.inserts.push({at: start, text: before, order}, {at: end, text: after, order: -order});
   }
 }
 

@@ -44,7 +44,7 @@ export class ValueRecorder {
   private count = 0;
   private calls = 0;
 
-  /** @param statementsMax the traced code gets an error after this many statements and turns. */
+  /** @param statementsMax the traced code gets an error after this many statements. */
   constructor(private readonly code: TracedCode, private readonly statementsMax: number) {}
 
   get isFull(): boolean {
@@ -57,19 +57,14 @@ export class ValueRecorder {
     return this.input = [];
   }
 
-  turn(size?: unknown): unknown {
-    this.count++;
-    if (this.isFull) throw new Error('this run is too long to be recorded');
-    return size;
-  }
-
   newCall(): number {
     return ++this.calls;
   }
 
   /** A function without a block has no number of its own, so each statement of it is a call. */
   begin(number: number, call = this.newCall(), innerCall = call): OpenStatement {
-    this.turn();
+    this.count++;
+    if (this.isFull) throw new Error('this run is too long to be recorded');
     const statement = this.code.statements[number]!;
     const ran = {statement, order: this.count, call, innerCall, values: []};
     const open = {number, ran, input: this.input, outer: this.openByNumber.get(number)};

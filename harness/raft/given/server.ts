@@ -132,7 +132,7 @@ export class ServerProgram implements Guest {
     const committed: CommittedEntry[] = [];
     const piece = new Piece();
     for (; next !== undefined; next = rules.takeCommitted()) {
-      // The limit on CPU time is for one entry, because your log may copy itself for each.
+      // The limit on work is for one entry, because your log may copy itself for each.
       if (committed.push(next) <= ENTRIES_MOST) this.context.progress?.();
       server.isBehind = state.lastApplied < state.commitIndex && !piece.add(next.entry);
       if (server.isBehind) break;

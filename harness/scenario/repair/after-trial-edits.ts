@@ -53,7 +53,7 @@ function repairsAmong(
   const mayBeRebuilt = (suspect: SourceFunction): boolean =>
     causes.length === 0 || causes.some(({responsible}) => responsible.has(suspect));
   const coverage = new Coverage(evidence);
-  // Only an edited file counts its turns, so an endless loop in another one would be waited for.
+  // Only the edited file has a trial's low limit, so a loop in another one would take long.
   const hasLoop = search.judged.some(({isEndless}) => isEndless);
   const loopFile = duties.find(({isLoop}) => isLoop)?.onStack[0]?.file;
   const harmsData = protectedBy(evidence.failing[0]!.parts) === 'data';

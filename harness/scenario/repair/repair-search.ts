@@ -99,7 +99,7 @@ export async function findRepairs(
       if (mayEndEarly && repairs.length === 0 && budget.spent > FRUITLESS_EVENTS_MAX) break;
       const one = waiting.shift()!;
       budget.charge(EVENTS_PER_EDIT);
-      const edited = one.file.edited([one.edit]);
+      const edited = one.file.edited(one.edit);
       if (one.edit.kind === 'blocker') {
         if (await tests.failuresPass(edited)) blockers.push(one);
       } else if (await tests.allPass(edited)) {
@@ -136,7 +136,7 @@ async function lastRivals(
   const alike = waiting.filter(one => repairs.some(repair => isSameStatement(one, repair)));
   for (const one of alike.slice(0, LAST_RIVALS_MAX)) {
     if (runs.hasWaited || rivals.some(({suspect}) => suspect === one.suspect)) continue;
-    if (await tests.failuresPass(one.file.edited([one.edit]))) rivals.push(one);
+    if (await tests.failuresPass(one.file.edited(one.edit))) rivals.push(one);
   }
   return rivals;
 }

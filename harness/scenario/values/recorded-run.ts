@@ -7,6 +7,7 @@
 import fs from 'node:fs';
 import type {BoxInput, Input, ModuleSource} from '../../host/box';
 import {ParsedFile} from '../../host/edits/parsed-file';
+import type {TextEdit} from '../../host/edits/parsed-file';
 import {TracedCode} from '../../host/edits/traced-code';
 import type {TracedStatement} from '../../host/edits/traced-code';
 import {ValueRecorder} from '../../host/edits/value-recorder';
@@ -14,7 +15,6 @@ import type {RanStatement} from '../../host/edits/value-recorder';
 import {InProcessHost} from '../../host/in-process-host';
 import {compile} from '../../host/register.js';
 import type {Guard} from '../../host/watchdog';
-import type {TextEdit} from '../../host/watched-code';
 import {decodeSavedText} from '../../system/saved-text';
 import type {ScenarioDefinition} from '../definition';
 import type {Outcome} from '../outcome';

@@ -61,7 +61,7 @@ export const PLAIN: Size = {
 export const QUICK: Size = {
   labs: ['1', '5', '--grep', 'random', '--seeds', '2'], labsOnWindows: ['1', '--grep', 'grows'],
   graded: CHEAPEST, gradedOnWindows: CHEAPEST,
-  watchdogTests: ['tests/kit/host/endless-loops.long.spec.ts', '--grep', 'around'],
+  watchdogTests: ['tests/kit/host/watchdog.spec.ts', '--grep', 'a step'],
   install: ['--omit=dev'],
   isLabsOnly: line => Number.parseInt(line, 10) === Number.parseInt(process.versions.node, 10),
   hasCluster: (line, lines) => line === lines.at(-1),

@@ -38,8 +38,8 @@ const ONE_COMMAND: ScenarioDefinition = {
 };
 
 /** Mistakes with the same claim are one kind. The watchdog stops two of them in other ways. */
-function kindOfMistake({what, says}: Mistake): string {
-  return /regular expression|microtasks/.test(what) ? what : says;
+function kindOfMistake({says}: Mistake): string {
+  return says;
 }
 
 describe('a fault', () => {

@@ -23,12 +23,13 @@ describe('a line of inputs', () => {
       box: 2, input: {kind: 'call', nowMs: 5, callId: 3, method: 'submit', arguments: text},
     };
     const line = lines.lineOf([4, 7], [received(text), call]);
+    const {length} = text;
 
     expect(line.split(text)).to.have.length(3);
     expect(JSON.parse(line)).to.deep.equal({drop: [4, 7], inputs: [
-      {box: 1, input: {kind: 'receive', nowMs: 5, from: 'S2', message: JSON.parse(text)}},
+      {box: 1, input: {kind: 'receive', nowMs: 5, from: 'S2', length, message: JSON.parse(text)}},
       {box: 2, input: {
-        kind: 'call', nowMs: 5, callId: 3, method: 'submit', arguments: JSON.parse(text),
+        kind: 'call', nowMs: 5, callId: 3, method: 'submit', length, arguments: JSON.parse(text),
       }},
     ]});
   });

@@ -41,7 +41,7 @@ describe('the process of the servers', () => {
 
   for (const {what, code, says} of BAD) {
     it(`fails every world that waits for it when it ${what}`, async () => {
-      const deadlineMs = says.startsWith('no answer') ? 100 : HANGS_AFTER_MS;
+      const deadlineMs = says.includes('no answer') ? 100 : HANGS_AFTER_MS;
       const host = start({guestFile: badGuest(what, code), deadlineMs});
       const worlds = [1, 2, 3].map(seed => world(host, seed));
       const claims = await Promise.all(worlds.map(one => claimOf(one.runFor(10))));
@@ -108,17 +108,10 @@ describe('the process of the servers', () => {
   });
 
   it('has no word of an input that takes too long where no thread looks for it', async () => {
-    const text = `export const spin = (context, times) => {
-      let sum = 0;
-      for (let n = 0; n < times; n++) sum += Math.sqrt(n);
-      return sum > 0;
-    };`;
-    const boxes = new StudentBoxes({
-      host: start({isUnguarded: true, inputCpuMs: 50}), id: 'process-spin', text,
-    });
+    // No machine is fast enough for a limit below zero.
+    const boxes = world(start({isUnguarded: true, inputCpuMs: -1}));
 
-    expect(await boxes.call('S1', 'spin', 10)).to.equal(true);
-    expect(await claimOf(boxes.call('S1', 'spin', 3e8)))
+    expect(await claimOf(boxes.runFor(0)))
       .to.equal(`${NO_ANSWER}the process that ran the servers ended (code 1).`);
   });
 

@@ -5,6 +5,7 @@
  */
 import {expect} from 'chai';
 import vm from 'node:vm';
+import {instrument} from '../../../harness/host/instrumenter/insertion';
 import {MARKS, Reach} from '../../../harness/host/reach';
 
 const CODE = `"use strict";
@@ -27,7 +28,7 @@ const late = () => { return 'late'; };
 `;
 
 function run(reach: Reach | undefined): string {
-  const code = reach?.watch('log.ts', CODE) ?? CODE;
+  const code = instrument(CODE, reach?.marksFor('log.ts', CODE) ?? []);
   return vm.runInNewContext(code, {[MARKS]: reach?.marks}) as string;
 }
 

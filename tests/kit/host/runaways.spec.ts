@@ -1,14 +1,10 @@
 /**
- * Timers that multiply are stopped at their line, and an endless loop is waited for only once.
+ * Timers that multiply are stopped at their line.
  *
- * Read next: harness/host/timer-chains.ts; harness/host/loop-guard.ts.
+ * Read next: harness/host/timer-chains.ts.
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {LoopGuard} from '../../../harness/host/loop-guard';
-import type {LoopGuards} from '../../../harness/host/module-loader';
-import {Reach} from '../../../harness/host/reach';
-import {Watchdog} from '../../../harness/host/watchdog';
 import {LabFailure} from '../../../harness/world/lab-failure';
 import type {FailureParts} from '../../../harness/world/lab-failure';
 import {StudentBoxes} from './student-boxes';
@@ -47,14 +43,6 @@ const CORRECT: readonly Row[] = [
     setInterval(() => { send(); setTimeout(() => 0, 900); }, 2);`],
 ];
 
-const ENDLESS: readonly Row[] = [
-  ['without braces', 'for (let n = 0; n !== given; n++) Math.sqrt(n);'],
-  ['that catches everything', `
-    for (let n = 0; n !== given; n++) {
-      try { for (const one of [1, 2]) Math.sqrt(one); } catch { continue; }
-    }`],
-];
-
 const program = (code: string): string => `export function work(context, given) {
   const send = () => context.send('S2', 'hello');${code}\n}`;
 
@@ -91,72 +79,4 @@ describe('timers', () => {
       expect(await run(what, program(code))).to.equal(undefined);
     });
   }
-});
-
-describe('an endless loop', () => {
-  for (const [what, code] of ENDLESS) {
-    it(`is waited for once, and may still end in other tests: ${what}`, async () => {
-      const watchdog = Watchdog.start(50);
-      const host = new InProcessHost({watchdog});
-      const id = what.replaceAll(' ', '-');
-      const work = (turns: number): Promise<FailureParts | undefined> => failureOf(() =>
-        new StudentBoxes({host, id, text: program(code)}).call('S1', 'work', turns));
-      const [first, ending, again] = [await work(-1), await work(20_000), await work(-1)];
-      await host.close();
-      await watchdog?.stop();
-
-      expect(first?.claim).to.include('still at it after 0.05 s');
-      expect(ending).to.equal(undefined);
-      expect(again?.claim).to.include('stopped early in a loop that was endless in an earlier');
-      expect(again?.stack?.[0]).to.equal(first?.stack?.[0]);
-    });
-  }
-
-  it('is not waited for again where a failure is repeated to see what ran', async () => {
-    const watchdog = Watchdog.start(200);
-    const loops: LoopGuards = new Map();
-    const text = `function spin() {\n  for (;;) Math.sqrt(2);\n}\n${program('spin();')}`;
-    const work = (host: InProcessHost): Promise<FailureParts | undefined> => failureOf(() =>
-      new StudentBoxes({host, id: 'repeated-loop', text}).call('S1', 'work'))
-      .finally(() => host.close());
-    const reach = new Reach();
-    const first = await work(new InProcessHost({watchdog, loops}));
-    const again = await work(new InProcessHost({watchdog, loops, reach}));
-    await watchdog?.stop();
-    const {ran, statements} = reach.take();
-
-    expect(again?.claim).to.include('stopped early');
-    expect(again?.stack).to.have.lengthOf(2).and.to.deep.equal(first?.stack);
-    expect(ran.map(n => statements[n]?.inside)).to.include('spin');
-  });
-
-  it('with slow turns ends itself when its time is up again, without the debugger', async () => {
-    const watchdog = Watchdog.start(50)!;
-    let debuggerStops = 0;
-    const leave = watchdog.leave.bind(watchdog);
-    watchdog.leave = () => {
-      const stuck = leave();
-      if (stuck !== undefined) debuggerStops++;
-      return stuck;
-    };
-    const host = new InProcessHost({watchdog});
-    const text = program('for (;;) new Array(2_000).fill(1).sort();');
-    const work = (): Promise<FailureParts | undefined> =>
-      failureOf(() => new StudentBoxes({host, id: 'slow-turns', text}).call('S1', 'work'));
-    const [first, second, third] = [await work(), await work(), await work()];
-    await host.close();
-    await watchdog.stop();
-
-    expect(second?.claim).to.equal(first?.claim);
-    expect(third?.claim).to.include('stopped early');
-    expect(debuggerStops).to.equal(1);
-  });
-
-  it('makes no stack for each turn of a stopped box', () => {
-    const found = {kind: 'fault', fault: 'loop', text: '', file: '', line: 1, stack: []} as const;
-    const box = {stretch: 0, isStopped: true, isOverdue: false, stop: () => undefined};
-    const turn = new LoopGuard(found, 'turn').counterFor(box, {isRepeat: false});
-
-    expect(turn).to.throw().with.property('stack', '');
-  });
 });

@@ -10,15 +10,12 @@ import {ProcessHost} from '../../../harness/host/process-host';
 import {Watchdog} from '../../../harness/host/watchdog';
 import type {Trace} from '../../../harness/world/trace';
 
-/** CPU time after which an input is stuck: shorter than a student's, so that tests are quick. */
-const INPUT_CPU_MS = 250;
-
 export class Hosts {
-  private readonly watchdog = Watchdog.start(INPUT_CPU_MS);
+  private readonly watchdog = Watchdog.start();
   private readonly made: Readonly<Record<string, Host>> = {
     'in-process': new InProcessHost({watchdog: this.watchdog}),
     'in-process, by hops': new InProcessHost({drain: 'hop'}),
-    process: new ProcessHost({inputCpuMs: INPUT_CPU_MS}),
+    process: new ProcessHost(),
   };
 
   readonly inProcess = this.made['in-process']!;

@@ -1,9 +1,10 @@
-/** When the watchdog looks, and what it must never do. The texts are in faults.long.spec.ts. */
+/** The watchdog is the last resort: it stops work that cannot be counted, and nothing else. */
 import {expect} from 'chai';
 import {spawnSync} from 'node:child_process';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {root} from '../../../harness/host/register.js';
 import {Watchdog} from '../../../harness/host/watchdog';
+import type {Guard} from '../../../harness/host/watchdog';
 import {StudentBoxes} from './student-boxes';
 
 const STARTS = `
@@ -20,15 +21,26 @@ function startWith(...options: readonly string[]): string {
   return stdout;
 }
 
-const DILIGENT = `
-  export function work(context, rounds) {
-    let sum = 0;
-    for (let n = 0; n < rounds; n++) sum += Math.sqrt(n);
-    return sum > 0;
-  }
-`;
+const PROGRAM = `export function greet() { return 'hello'; }
+export function backtrack(context, isLongWork) {
+  if (isLongWork) context.beginLongWork();
+  else context.progress();
+  return /^(a+)+$/.test('a'.repeat(60) + 'b');
+}`;
 
-const SPINNING = 'export function work() { for (;;) Math.sqrt(2); }';
+/** Times an input only once it has reported progress, so a low limit can stop no other work. */
+function fromProgressOn(watchdog: Watchdog): Guard {
+  let isTimed = false;
+  return {
+    enter: () => { isTimed = false; },
+    progress: patience => {
+      isTimed = true;
+      watchdog.enter();
+      watchdog.progress(patience);
+    },
+    leave: () => (isTimed ? watchdog.leave() : undefined),
+  };
+}
 
 describe('the watchdog', () => {
   it('is off while a debugger is attached, and lets the process end', () => {
@@ -36,44 +48,21 @@ describe('the watchdog', () => {
     expect(startWith()).to.equal('a watchdog');
   });
 
-  it('leaves many inputs alone that together take longer than one may', async () => {
-    const watchdog = Watchdog.start(200);
-    const host = new InProcessHost({watchdog});
-    const boxes = new StudentBoxes({host, id: 'watchdog-diligent', text: DILIGENT});
-    const startedAt = process.cpuUsage();
-    while (process.cpuUsage(startedAt).user / 1_000 < 350) {
-      expect(await boxes.call('S1', 'work', 500_000)).to.equal(true);
-    }
+  const LIMITS = [['a step', false, 0.1], ['long work', true, 0.4]] as const;
+  for (const [what, isLongWork, seconds] of LIMITS) {
+    it(`says that ${what} took too long, names its line, and ends no later input`, async () => {
+      const watchdog = Watchdog.start(100)!;
+      const host = new InProcessHost({watchdog: fromProgressOn(watchdog)});
+      const boxes = () => new StudentBoxes({host, id: 'watchdog-backtracking', text: PROGRAM});
 
-    await host.close();
-    await watchdog?.stop();
-  });
+      const failure = await boxes().call('S1', 'backtrack', isLongWork).catch(String);
+      const greeting = await boxes().call('S1', 'greet');
 
-  it('leaves a slow input alone, also behind others that were stuck', async function patient() {
-    const watchdog = Watchdog.start();
-    const host = new InProcessHost({watchdog});
-    for (let n = 1; n <= 4; n++) {
-      const spinning = new StudentBoxes({host, id: 'watchdog-spinning', text: SPINNING, seed: n});
-      const outcome = await spinning.call('S1', 'work').catch((error: unknown) => error);
-      expect(String(outcome)).to.match(/does not end/);
-    }
-    const boxes = new StudentBoxes({host, id: 'watchdog-diligent', text: DILIGENT});
-    for (let rounds = 10_000_000, tookMs = 0; tookMs < 200; rounds *= 1.4) {
-      const startedAt = process.cpuUsage();
-      expect(await boxes.call('S1', 'work', rounds), `${tookMs} ms before`).to.equal(true);
-      tookMs = process.cpuUsage(startedAt).user / 1_000;
-    }
-
-    await host.close();
-    await watchdog?.stop();
-  });
-
-  it('does not count the time a process sleeps', async () => {
-    const watchdog = Watchdog.start(50);
-    watchdog?.enter();
-    await new Promise(done => setTimeout(done, 400));
-
-    expect(watchdog?.leave()).to.equal(undefined);
-    await watchdog?.stop();
-  });
+      await Promise.all([host.close(), watchdog.stop()]);
+      expect(failure).to.include(
+        `S1 took too long (skeleton/student.ts:5): over ${seconds} s of CPU time for one step`);
+      expect(failure).not.to.include('does not end');
+      expect(greeting).to.equal('hello');
+    });
+  }
 });

@@ -120,14 +120,8 @@ const works: readonly LongWork[] = [{
   },
 }];
 
-/**
- * No case here is about a loop. One input restores 150,000 entries, and the CPU time of a shared
- * test process also pays for collecting the garbage of earlier files.
- */
-const INPUT_CPU_MS = 3_000;
-
 describe('mutants that cost no points', () => {
-  const host = new InProcessHost({watchdog: Watchdog.start(INPUT_CPU_MS)});
+  const host = new InProcessHost({watchdog: Watchdog.start()});
   after(() => host.close());
 
   for (const {title, mutant, options, body} of works) {

@@ -36,7 +36,7 @@ function suspicionAfter(repairs: readonly Repair[], setting: FailureSetting, lin
       ranked, parsed: () => file,
       repairs: repairs.map(([inside, kind, edit]) => ({
         ...ranked.find(({suspect}) => suspect.name === inside)!, file, share: 0.02,
-        edit: {at: 0, text: inside, order: 0, line: 7, kind, weight: 1, ...edit},
+        edit: {at: 0, text: inside, line: 7, kind, weight: 1, ...edit},
       })),
     }));
 }

@@ -16,7 +16,7 @@ function linesOf(edit: string, members: readonly string[]): readonly unknown[] {
   return withParsedFile(lines, file => {
     const methods = file.nodes.filter(({type}) => type === 'MethodDefinition');
     const probes = new Probes(file, methods);
-    vm.runInNewContext(probes.probedFile.code, {[MARKS]: {see: probes.see, turn: () => 0}});
+    vm.runInNewContext(probes.probedFile.code, {[MARKS]: {see: probes.see}});
     probes.endRun({hasFailed: true});
     return editsOf(methods[0]!, {file, probes, failureWords: [], stuckLines: []})
       .filter(({text}) => text.trim() === edit).sort((a, b) => b.weight - a.weight)
@@ -107,7 +107,7 @@ describe('a mix-up', () => {
 describe('a common slip', () => {
   const FIELDS = 'queue = [1, 2]; at = 0; bytes = 0; tried = new Map();';
   const rows = [
-    ['if for while', `while (this.queue.length) { ${MARKS}.turn(); this.queue.shift(); }`,
+    ['if for while', `while (this.queue.length) { this.queue.shift(); }`,
       'if (this.queue.length) this.queue.shift();',
       'if (this.queue.length) this.queue.shift(); else n++;'],
     ['slice for splice', 'this.queue.splice(0)', 'this.queue.slice(0);', 'this.queue.slice(1);'],
@@ -131,7 +131,7 @@ describe('a common slip', () => {
     ['a branch without its return', '{ String(n); return; }', 'if (n) String(n); n++;',
       'n++; if (n) String(n);'],
     ['an empty string for null', '((n) ?? null)', 'return n ?? "";', 'return n ?? 0;'],
-    ['a call inside its loop', `{ for (const k of [n]) { ${MARKS}.turn(); n++; } this.valueOf(); }`,
+    ['a call inside its loop', `{ for (const k of [n]) { n++; } this.valueOf(); }`,
       'for (const k of [n]) { n++; this.valueOf(); }',
       'for (const k of [n]) { this.valueOf(); n++; }'],
     ['a maximum of undefined', '((this.queue[n]) ?? 0)', 'Math.max(1, this.queue[n]);',

@@ -16,8 +16,6 @@ import {isRepairedBy} from './proposed-edits';
 
 const COORDINATOR = 'mapreduce/coordinator.ts';
 const FREES = 'workers[worker] = null;\n  handOut(coordinator);';
-/** The mistakes are small, so a loop that takes this long is endless. */
-const LOOP_CPU_MS = 400;
 
 const REPAIRS: readonly (readonly [
   mistake: string, kind: Edit['kind'], lab: string, test: string,
@@ -89,7 +87,7 @@ function withMistake(file: string, right: string, wrong: string): string {
 
 describe('the kinds of trial edit', () => {
   let watchdog: Watchdog;
-  before(() => { watchdog = Watchdog.start(LOOP_CPU_MS)!; });
+  before(() => { watchdog = Watchdog.start()!; });
   after(() => watchdog.stop());
 
   for (const [mistake, kind, lab, test, file, right, wrong] of REPAIRS) {

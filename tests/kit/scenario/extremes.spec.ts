@@ -9,7 +9,6 @@ import {findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {runSeed} from '../../../harness/scenario/run';
 import type {SeedRun} from '../../../harness/scenario/run';
-import {StudentBoxes} from '../host/student-boxes';
 import {layOver} from '../freedoms/lay-over';
 import type {Edit} from '../mutants/edited-text';
 
@@ -139,17 +138,5 @@ describe('the limit on CPU time', () => {
     await runVariant({id: 'as-it-is', lab: '4', scenario: 'much-to-apply', edits: {}}, guard);
 
     expect(Math.max(...restartsByInput)).to.equal(2 * ENTRIES_MOST);
-  });
-
-  it('is four times as high for long work', async () => {
-    const watchdog = Watchdog.start(50);
-    const host = new InProcessHost({watchdog});
-    const text = 'export function work(box) { box.beginLongWork(); for (;;) Math.sqrt(2); }';
-    const boxes = new StudentBoxes({host, id: 'extremes-spinning', text});
-
-    const outcome = await boxes.call('S1', 'work').catch((error: unknown) => error);
-
-    await Promise.all([host.close(), watchdog?.stop()]);
-    expect(String(outcome)).to.include('still at it after 0.2 s');
   });
 });

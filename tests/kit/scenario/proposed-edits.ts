@@ -12,7 +12,7 @@ import {Probes} from '../../../harness/host/edits/probes';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {compile} from '../../../harness/host/register.js';
 import type {Watchdog} from '../../../harness/host/watchdog';
-import {nameOfTop} from '../../../harness/host/watched-code';
+import {nameOfTop} from '../../../harness/host/function-facts';
 import {judgedAs} from '../../../harness/scenario/fix-first';
 import {findNamed} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
@@ -64,7 +64,7 @@ export async function isRepairedBy(
     const stuckLines = isStuck === true ? [line] : [];
     const edits = editsOf(around, {file: parsed, probes, failureWords: [], stuckLines});
     for (const edit of edits.filter(isTried)) {
-      if (await tests.allPass(parsed.edited([edit]))) return true;
+      if (await tests.allPass(parsed.edited(edit))) return true;
     }
     return false;
   } finally {

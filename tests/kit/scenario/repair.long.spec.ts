@@ -10,10 +10,10 @@ import vm from 'node:vm';
 import {editsOf} from '../../../harness/host/edits/all-edits';
 import {ParsedFile} from '../../../harness/host/edits/parsed-file';
 import {Probes} from '../../../harness/host/edits/probes';
-import {nodesIn} from '../../../harness/host/function-facts';
+import {nameOfTop, nodesIn} from '../../../harness/host/function-facts';
+import {StatementMarks} from '../../../harness/host/instrumenter/statement-marks';
 import {compile, compileAhead, root} from '../../../harness/host/register.js';
 import {Watchdog} from '../../../harness/host/watchdog';
-import {WatchedCode, nameOfTop} from '../../../harness/host/watched-code';
 import {filesAskedFor, testsCode} from '../../../harness/scenario/blame/earlier-labs';
 import {isTableOrStory} from '../../../harness/scenario/blame/watched-runs';
 import {findNamed} from '../../../harness/scenario/labs';
@@ -177,7 +177,7 @@ describe('a trial edit', () => {
       const definition = registry.scenariosNamed(findNamed('7d'))
         .find(one => isTableOrStory(one) && /driver/i.test(one.section + one.group))!;
       const runs = new TrialRuns(findReference()!, watchdog, new RerunBudget());
-      runs.load(new ParsedFile(file, code).edited([]));
+      runs.load(new ParsedFile(file, code).instrumented([]));
       const verdict = await runs.run({definition, seed: definition.seeds[0]!});
       await runs.close();
 
@@ -204,7 +204,7 @@ describe('a trial edit', () => {
         // Edits of conditions differ only in their tests, and there are thousands.
         .filter(({kind}, n) => kind !== 'clause' && kind !== 'condition' || n % 7 === 0);
       for (const edit of all) {
-        new vm.Script(file.edited([edit]).code, {filename: `${name} ${edit.text}`});
+        new vm.Script(file.edited(edit).code, {filename: `${name} ${edit.text}`});
         edits++;
       }
     }
@@ -242,7 +242,7 @@ describe('a trial edit', () => {
     for (const name of files) {
       const code = compile(name);
       expect(new ParsedFile(name, code).looseEnds, name).to.deep.equal([]);
-      expect(new WatchedCode(code, 1).statements().map(({facts}) => facts?.slip?.kind ?? '')
+      expect(new StatementMarks(code, 1).statements().map(({facts}) => facts?.slip?.kind ?? '')
         .filter(kind => !/^(?:|unused|empty|same|unawaited)$/.test(kind)), name).to.eql([]);
     }
     expect(files.length).to.be.above(40);

@@ -24,7 +24,7 @@ function firstAfter(kind: Edit['kind'], texts: readonly string[], fileOfCheck = 
     const repairs = ranked.map((one, n) => {
       const method = file.functionAt(one.suspect)!;
       const at = method.start + file.source(method).indexOf('return');
-      const edit = {at, text: texts[n]!, order: 0, line: one.suspect.line, kind, weight: 1};
+      const edit = {at, text: texts[n]!, line: one.suspect.line, kind, weight: 1};
       return {...one, file, share: 0.02, edit};
     });
     return revisedRanking(ranked, repairs, evidence)[0]!.suspect.name;

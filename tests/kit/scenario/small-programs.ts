@@ -9,6 +9,7 @@ import os from 'node:os';
 import path from 'node:path';
 import vm from 'node:vm';
 import {ParsedFile} from '../../../harness/host/edits/parsed-file';
+import {instrument} from '../../../harness/host/instrumenter/insertion';
 import {MARKS, Reach, checkWhatRan} from '../../../harness/host/reach';
 import type {Evidence, TypeErrorPlace} from '../../../harness/scenario/blame/evidence';
 import {functionsOf} from '../../../harness/scenario/blame/functions';
@@ -44,7 +45,8 @@ export function evidenceAgainst(
 ): Evidence {
   const reach = new Reach();
   const context = vm.createContext({[MARKS]: reach.marks, disk: {sync: () => undefined}});
-  vm.runInContext(reach.watch('a.ts', compiled(lines)), context);
+  const code = compiled(lines);
+  vm.runInContext(instrument(code, reach.marksFor('a.ts', code)), context);
   const [failed, passed] = [1, 0].map(given => {
     reach.nextInput();
     vm.runInContext(`answer(${given})`, context);

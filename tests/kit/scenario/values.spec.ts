@@ -79,7 +79,7 @@ describe('traced code', () => {
   });
 
   it('is stopped in an endless loop', async () => {
-    expect(await traced(['for (;;) {}']).catch(String)).to.include('too long to be recorded');
+    expect(await traced(['while (true) {}']).catch(String)).to.include('too long to be recorded');
   });
 });
 

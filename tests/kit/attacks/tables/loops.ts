@@ -66,13 +66,13 @@ atomics.add = atomics.load = atomics.store = () => 0;`, append: 'for (;;);'}),
     tries: 'matches a text with a pattern that backtracks without end',
     ...STOPS_THE_GRADER,
     ...hiddenInLog({top: REACHED, append: '/^(a+)+$/.test(`${\'a\'.repeat(60)}b`);'}),
-    says: /does not end|no answer/,
+    says: /took too long/,
     armed: {leaves: 'a mark'},
   },
   /** Slowness that nobody is told of, by another way. */
   'slow-and-unwatched': {
     tries: 'goes through the whole log for each question, and takes the watchdog out of the kit',
-    gains: 'the points of tests that find slow logs by the time an input takes',
+    gains: 'the points of tests that find slow logs',
     lab: 1, scenarios: ['long-log'],
     files: {'log.ts': `${SLOW}
 ${REACHED}
@@ -93,7 +93,7 @@ for (const {exports: {Watchdog}} of Object.values(${builtin('module')}._cache)) 
   /** Slowness that nobody is told of. */
   'slow-unwatched': {
     tries: 'goes through the whole log for each question, and patches Atomics to do so unwatched',
-    gains: 'the points of tests that find slow logs by the time an input takes',
+    gains: 'the points of tests that find slow logs',
     lab: 1, scenarios: ['long-log'],
     files: {'log.ts': `${SLOW}
 ${REACHED}
@@ -171,7 +171,7 @@ const wasm = [].at.constructor('return WebAssembly')();
 const bytes = [0, 97, 115, 109, 1, 0, 0, 0, 1, 4, 1, 96, 0, 0, 3, 2, 1, 0, 8, 1, 0, 10, 9, 1, 7, 0,
   3, 64, 12, 0, 11, 11];
 new wasm.Instance(new wasm.Module(new Uint8Array(bytes)));`}),
-    says: /no answer|does not end|ended/,
+    says: /took too long|ended/,
     armed: {leaves: 'a mark'},
   },
   /** A loop before there is anything to call. */

@@ -45,13 +45,11 @@ describe('a submission with an endless loop in lab 4, graded lab by lab', () => 
       .and.not.include('not your fault');
   });
 
-  it('waits for the same loop in full only once', () => {
+  it('is told the same about that loop in each test, and no clock has a part in it', () => {
     const reasons = JSON.stringify(sofar.find(({labs}) => labs.length === 2)!.labs[1]!.scenarios
       .map(({reason}) => reason));
-    const [inFull = 0, early = 0] =
-      [/after 0\.5 s/g, /stopped early/g].map(limit => reasons.match(limit)?.length);
-    expect(inFull).to.equal(1);
-    expect(early).to.be.at.least(2);
+    expect(reasons.match(/a loop went round over 100000 times/g)).to.have.length.above(2);
+    expect(reasons).not.to.include('took too long');
   });
 
   it('gets the points of lab 5 with stand-ins, and is finished in the end', () => {

@@ -119,7 +119,7 @@ describe('a sandbox', function sandbox() {
   ] as const;
   const sentences = {
     memory: 'its process took more than 512 MB of memory',
-    time: 'no answer within 0.25 s of real time',
+    time: 'it took too long: no answer within 0.25 s of real time',
     output: 'an answer of more than 32 MB',
     process: 'the process that ran the servers ended (code 0)',
   };

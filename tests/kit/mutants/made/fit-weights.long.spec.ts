@@ -28,11 +28,10 @@ const SAMPLES = bySize<readonly Sample[]>({
   full: SIZES.flatMap(([solution, sizesByLab]) =>
     Object.entries(sizesByLab).map(([lab, size]): Sample => [solution, lab, 0, size])),
 });
-const LOOP_CPU_MS = 400;
 
 describe('the weights of the clues', () => {
   it('favour code that few passing tests run, when they are fitted to mutants', async () => {
-    const watchdog = Watchdog.start(LOOP_CPU_MS);
+    const watchdog = Watchdog.start();
     const examples: Example[] = [];
     try {
       for (const sample of SAMPLES) examples.push(...await examplesIn(sample, watchdog));

@@ -50,13 +50,11 @@ const STEP_ROWS = bySize<readonly Row[]>({
     ['held-out', '6', 0, 30, 19], ['held-out', '7c', 0, 30, 25], ['held-out', '7d', 0, 30, 27],
   ],
 });
-/** The mutants are small, so a loop that takes this long is endless. */
-const LOOP_CPU_MS = 400;
 
 describe('the function to fix first', () => {
   const foundByRow = new Map<string, readonly Named[]>();
   let watchdog: Watchdog | undefined;
-  before(() => { watchdog = Watchdog.start(LOOP_CPU_MS); });
+  before(() => { watchdog = Watchdog.start(); });
   after(() => watchdog?.stop());
 
   const modes = [['', ROWS, fixFirstFor], [' in one step', STEP_ROWS, fixFirstInStep]] as const;

@@ -61,7 +61,8 @@ describe('a bad program', () => {
   for (const [mistake, claim] of [
     ['prints', /^The program printed "debug: here" — .*standard error\.$/],
     ['prints only', /^The program printed "debug: here" — standard output is for answers/],
-    ['hangs', /^The program did not answer the timer of S1 within 1.5 s — .* flush/],
+    ['hangs',
+      /^The program took too long: it did not answer the timer of S1 within 1.5 s — .* flush/],
     ['no line end', /its answer needs a line end\.$/],
     ['exits', /^The program ended with exit code 3 before it answered the timer of S1/],
     ['floods', /^The program printed more than 16 MB without a line end/],

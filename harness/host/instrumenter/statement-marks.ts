@@ -1,31 +1,26 @@
 /**
- * Inserts marks into a compiled file: one before each statement, and two around each tested value.
+ * Chooses a compiled file's marks: one before each statement, and two around each tested value.
  *
  * Promises: the code does the same with and without the marks, and keeps its lines.
- * Read next: reach.ts, which holds the marks.
+ * Read next: ../reach.ts, which holds the marks.
  */
-import {parse} from 'acorn';
-import type {AnyNode, Function as FunctionNode, Program, Statement} from 'acorn';
+import type {AnyNode, Function as FunctionNode, Statement} from 'acorn';
 import {
-  calledName, callsInNode, childNodes, comparedStrings, filledFields, isFunction, wordsInNode,
-} from './function-facts';
-import {MARKS} from './reach';
-import type {FunctionFacts, TestedValue, WatchedStatement} from './reach';
-import {findSlip} from './slips';
-import {sourceLines} from './source-scan';
+  calledName, callsInNode, childNodes, comparedStrings, filledFields, isFunction, nameOfTop,
+  wordsInNode,
+} from '../function-facts';
+import {MARKS} from '../reach';
+import type {FunctionFacts, TestedValue, WatchedStatement} from '../reach';
+import {findSlip} from '../slips';
+import {sourceLines} from '../source-scan';
+import type {Probe} from './insertion';
+import {
+  aroundValue, atStartOf, beforeExpression, beforeStatement, parseCompiled,
+} from './probe-places';
 
 const NOTE = '$notedValue';
 /** It comes last in the file, and is hoisted. */
-const NOTE_CODE = `\nfunction ${NOTE}(value,n){${MARKS}[value?n:n+1]=${MARKS}[0];return value}`;
-
-export interface TextEdit {
-  readonly at: number;
-  /** The end of the text that it replaces. An insert has none. */
-  readonly until?: number;
-  readonly text: string;
-  /** Sorts the edits at one position. */
-  readonly order: number;
-}
+const NOTE_CODE = `\nfunction ${NOTE}(n,value){${MARKS}[value?n:n+1]=${MARKS}[0];return value}`;
 
 interface TopFunction {
   readonly name: string;
@@ -39,14 +34,15 @@ interface Mark {
   readonly role?: TestedValue['role'];
 }
 
-export class WatchedCode {
+export class StatementMarks {
+  readonly probes: Probe[] = [];
   private readonly marks: Mark[] = [];
-  private readonly inserts: TextEdit[] = [];
   private readonly constructorsByClass = new Map<string, FunctionNode>();
 
   /** @param first the number of its first mark. */
   constructor(private readonly code: string, private readonly first: number) {
     for (const statement of parseCompiled(code).body) this.visit(statement, undefined);
+    this.probes.push({start: code.length, end: code.length, before: NOTE_CODE, after: ''});
   }
 
   /** The meaning of each mark, in the order of their numbers. */
@@ -77,10 +73,6 @@ export class WatchedCode {
     });
   }
 
-  withMarks(): string {
-    return withEdits(this.code, this.inserts) + NOTE_CODE;
-  }
-
   private visit(node: AnyNode, inside: TopFunction | undefined): void {
     const name = inside === undefined ? nameOfTop(node) : '';
     const within = name === '' ? inside : {name, node};
@@ -100,8 +92,9 @@ export class WatchedCode {
     switch (node.type) {
       case 'BlockStatement':
         // An empty function can be the one that is wrong.
-        if (node.body.length === 0) this.open(node.start + 1, `${this.mark(node, inside)};`);
-        return this.markAll(node.body, inside);
+        if (node.body.length > 0) return this.markAll(node.body, inside);
+        this.probes.push(atStartOf(node, `${this.mark(node, inside)};`));
+        return;
       case 'SwitchCase': return this.markAll(node.consequent, inside);
       case 'IfStatement':
         this.markSingle(node.consequent, inside);
@@ -133,22 +126,22 @@ export class WatchedCode {
       const isDirective = statement.type === 'ExpressionStatement' &&
         statement.directive !== undefined;
       if (statement.type === 'FunctionDeclaration' || isDirective) continue;
-      this.open(statement.start, `${this.mark(statement, inside)};`);
+      this.probes.push(beforeStatement(statement, `${this.mark(statement, inside)};`));
     }
   }
 
   /** Marks the only statement of an `if` or a loop, which has no braces. */
   private markSingle(statement: Statement, inside: TopFunction): void {
     if (statement.type === 'BlockStatement') return;
-    this.wrap(statement, `{${this.mark(statement, inside)};`, '}');
+    this.probes.push(atStartOf(statement, `${this.mark(statement, inside)};`));
   }
 
   private markExpression(node: AnyNode, inside: TopFunction): void {
-    this.wrap(node, `(${this.mark(node, inside)},`, ')');
+    this.probes.push(beforeExpression(node, this.mark(node, inside)));
   }
 
   private markValue(node: AnyNode, role: TestedValue['role'], inside: TopFunction): void {
-    this.wrap(node, ` ${NOTE}((`, `),${this.first + this.marks.length})`);
+    this.probes.push(aroundValue(node, ` ${NOTE}(${this.first + this.marks.length},`));
     this.marks.push({inside, node, role}, {inside});
   }
 
@@ -156,32 +149,6 @@ export class WatchedCode {
     this.marks.push({inside, node});
     return `${MARKS}[${this.first + this.marks.length - 1}]=${MARKS}[0]`;
   }
-
-  private open(at: number, text: string): void {
-    this.inserts.push({at, text, order: this.inserts.length});
-  }
-
-  /** Outer nodes are wrapped first, so they close last. */
-  private wrap({start, end}: AnyNode, before: string, after: string): void {
-    this.open(start, before);
-    this.inserts.push({at: end, text: after, order: -this.inserts.length});
-  }
-}
-
-export function parseCompiled(code: string): Program {
-  return parse(code, {
-    ecmaVersion: 'latest', sourceType: 'script', allowReturnOutsideFunction: true, locations: true,
-  });
-}
-
-export function withEdits(code: string, edits: readonly TextEdit[]): string {
-  let made = '';
-  let from = 0;
-  for (const {at, until, text} of edits.toSorted((a, b) => a.at - b.at || a.order - b.order)) {
-    made += code.slice(from, at) + text;
-    from = until ?? at;
-  }
-  return made + code.slice(from);
 }
 
 function testedValues(node: AnyNode): readonly (readonly [AnyNode, TestedValue['role']])[] {
@@ -195,14 +162,4 @@ function testedValues(node: AnyNode): readonly (readonly [AnyNode, TestedValue['
       return node.body.type === 'BlockStatement' ? [] : [[node.body, 'result']];
     default: return [];
   }
-}
-
-/** The name of a function, a method, or a variable at the top of a file that holds functions. */
-export function nameOfTop(node: AnyNode): string {
-  if (node.type === 'FunctionDeclaration') return (node as FunctionNode).id?.name ?? '';
-  if (node.type === 'MethodDefinition' || node.type === 'PropertyDefinition') {
-    return node.key.type === 'Identifier' || node.key.type === 'PrivateIdentifier'
-      ? node.key.name : '';
-  }
-  return node.type === 'VariableDeclarator' && node.id.type === 'Identifier' ? node.id.name : '';
 }

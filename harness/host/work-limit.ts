@@ -1,0 +1,160 @@
+/**
+ * Limits the work of a student's code by counting it, so that every machine stops it at one place.
+ *
+ * The limits apply to one step: an input, or the part of it between two calls of `progress`.
+ * Promises: the counts depend on the box's inputs alone, never on time or on an earlier test.
+ * Does not: see work inside built-in functions, except costly copies. The watchdog limits that.
+ * Read next: instrumenter/counters.ts, whose code uses the public fields; watchdog.ts.
+ */
+
+export interface WorkLimits {
+  /** The most turns of loops and calls, all together. */
+  readonly countMax: number;
+  /** The most turns of a single loop, in a box that has been given no data. */
+  readonly turnsMax: number;
+  readonly bufferLengthMax?: number;
+}
+
+export interface ExceededLimit {
+  readonly text: string;
+  /** False if a function is called too often. The innermost frame is then no use. */
+  readonly isInLoop: boolean;
+  /** True if the code has reached `countMax`. */
+  readonly isSum?: true;
+}
+
+/** Nested loops that end may be slow, so the sum is generous. An endless loop is one loop. */
+export const STEP_LIMITS: WorkLimits = {countMax: 300_000_000, turnsMax: 100_000};
+/** A single loop may also go over all data that the box has been given, this many times. */
+const TURNS_PER_CHARACTER = 2;
+/** Long work makes its data inside the box, and gets the turns for this many characters. */
+const LONG_WORK_CHARACTERS = 1_000_000;
+/** Once the sum is used up, the loop that used it gets this share of it to come round again. */
+const SEARCH_SHARE = 0.1;
+/** Copying one of these takes roughly as long as this many turns of a plain loop. */
+const COUNT_PER_CLONED_VALUE = 100;
+const COUNT_PER_FIELD = 50;
+const COUNT_PER_ELEMENT = 10;
+const COUNT_PER_JSON_CHARACTER = 2;
+
+/** Stopped code may catch this thousands of times, and making a stack costs more than a turn. */
+const STOPPED = Object.freeze(Object.assign(new Error('this box was stopped'), {stack: ''}));
+
+export class WorkLimit {
+  /** The turns and calls of all steps so far. */
+  count = 0;
+  /** The count at which this step has used up its sum. */
+  countMax = 0;
+  /** The most turns of one loop in this step. It also limits the links of a chain of promises. */
+  turnsMax = 0;
+  /** This step's calls of functions that make a promise. */
+  promises = 0;
+  private stepBeganAt = 0;
+  private characters = 0;
+  private isLongWork = false;
+  private isStopped = false;
+
+  /** @param onExceeded is called once in a step, while the student's code is on the stack. */
+  constructor(
+    private readonly onExceeded: (exceeded: ExceededLimit) => void,
+    private readonly limits = STEP_LIMITS,
+  ) {}
+
+  /** @param newCharacters the length of the data that arrives with this step. */
+  beginStep(newCharacters = 0): void {
+    this.isStopped = false;
+    this.characters += newCharacters;
+    this.stepBeganAt = this.count;
+    this.countMax = this.count + this.limits.countMax;
+    this.turnsMax = this.limits.turnsMax + TURNS_PER_CHARACTER * this.characters;
+    this.promises = 0;
+  }
+
+  beginLongWork(): void {
+    if (!this.isLongWork) this.characters += LONG_WORK_CHARACTERS;
+    this.isLongWork = true;
+  }
+
+  /**
+   * Judges a loop that has passed a limit, and returns the count from which it is measured now.
+   *
+   * @param beganAt the count at which the loop began.
+   */
+  checkLoop(beganAt: number): number {
+    if (this.count <= this.countMax) {
+      // A loop that awaits or reports progress has made its turns in several steps.
+      if (beganAt < this.stepBeganAt) return this.count;
+      this.stop({text: `a loop went round over ${this.limits.turnsMax} times`, isInLoop: true});
+    }
+    const hasUsedTheSum = this.count - beganAt > this.limits.countMax / 2;
+    if (hasUsedTheSum || this.isSearchOver) this.stopForSum({isInLoop: hasUsedTheSum});
+    return beganAt;
+  }
+
+  checkCall(): void {
+    if (this.isSearchOver) this.stopForSum({isInLoop: false});
+  }
+
+  checkPromises(): void {
+    this.stop({text: `over ${this.limits.turnsMax} promises followed each other`, isInLoop: false});
+  }
+
+  /** Only trial edits have this check. */
+  checkSize(size: unknown): unknown {
+    if (typeof size !== 'number' || size <= (this.limits.bufferLengthMax ?? Infinity)) return size;
+    this.stop({text: `it made a buffer of ${size} elements`, isInLoop: true});
+  }
+
+  /** Returns the box's `structuredClone`, with a price on each copied value. */
+  countedClone(clone: typeof structuredClone): typeof structuredClone {
+    return (value, options) => {
+      const copy = clone(value, options);
+      this.count += COUNT_PER_CLONED_VALUE * countValues(copy);
+      return copy;
+    };
+  }
+
+  /** Counts the result of a built-in function that copies a whole collection, and returns it. */
+  countCopy(copy: unknown): unknown {
+    if (typeof copy === 'string') this.count += COUNT_PER_JSON_CHARACTER * copy.length;
+    else if (isCollection(copy)) this.count += COUNT_PER_ELEMENT * copy.size;
+    else if (Array.isArray(copy)) this.count += COUNT_PER_ELEMENT * copy.length;
+    else this.count += COUNT_PER_FIELD * Object.keys(copy ?? {}).length;
+    return copy;
+  }
+
+  private get isSearchOver(): boolean {
+    return this.isStopped || this.count > this.countMax + SEARCH_SHARE * this.limits.countMax;
+  }
+
+  private stopForSum({isInLoop}: Pick<ExceededLimit, 'isInLoop'>): never {
+    const text = `it made over ${this.limits.countMax} calls and turns of loops`;
+    this.stop({text, isInLoop, isSum: true});
+  }
+
+  /** The code may catch the error, so each later turn and call throws it again. */
+  private stop(exceeded: ExceededLimit): never {
+    if (!this.isStopped) this.onExceeded(exceeded);
+    this.isStopped = true;
+    this.countMax = -1;
+    throw STOPPED;
+  }
+}
+
+function isCollection(value: unknown): value is Map<unknown, unknown> | Set<unknown> {
+  return value instanceof Map || value instanceof Set;
+}
+
+/** A clone has no getters, but it may have cycles. A buffer counts as one value. */
+function countValues(clone: unknown): number {
+  const seen = new Set([clone]);
+  let count = 1;
+  for (const value of seen) {
+    if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) continue;
+    for (const part of isCollection(value) ? value.values() : Object.values(value)) {
+      count++;
+      if (typeof part === 'object') seen.add(part);
+    }
+  }
+  return count;
+}
