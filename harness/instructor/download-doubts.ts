@@ -4,7 +4,7 @@
  * Promises: nothing is run or written. Files that these labs have seen before raise no doubt.
  * Read next: run-checks.ts, which stops the run.
  */
-import {isInElective} from '../grade/engine/lab-files';
+import {belongsToLab} from '../grade/engine/lab-files';
 import {isAsGiven} from '../grade/engine/untouched';
 import {Refused} from '../grade/intake/submission';
 import type {Submission, Taken} from '../grade/intake/submission';
@@ -143,8 +143,7 @@ function whoHandedIn({number}: Lab, {owners}: People): ReadonlySet<Person> {
 }
 
 function filesFor(lab: Lab, {taken}: Arrival): readonly (readonly [string, Buffer])[] {
-  return [...taken.texts].filter(([name]) =>
-    isInElective(lab, name) || lab.files.some(({file}) => file === name));
+  return [...taken.texts].filter(([name]) => belongsToLab(lab, name));
 }
 
 function hasBegun(lab: Lab, arrival: Arrival): boolean {

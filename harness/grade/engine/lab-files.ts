@@ -45,6 +45,10 @@ function timeWritten(newest: string | undefined): Omit<LabFiles, 'digest'> {
   return newest.endsWith('Z') ? {writtenAt: newest} : {writtenAt: `${newest}Z`, isWallTime: true};
 }
 
+export function belongsToLab(lab: Lab, name: string): boolean {
+  return isInElective(lab, name) || lab.files.some(({file}) => file === name);
+}
+
 /** Whether a file stands in the folder of an elective, which sees no other. */
 export function isInElective({elective}: Pick<Lab, 'elective'>, file: string): boolean {
   return elective !== undefined && file.startsWith(`${elective}/`);

@@ -44,7 +44,10 @@ export interface CostlyFunction {
 export function costlyFunctionOf(
   {labs}: Pick<Grade, 'labs'>, seen: (test: ScenarioGrade) => boolean = () => true,
 ): CostlyFunction | undefined {
-  const found = labs.find(({fixFirst}) => fixFirst !== undefined);
+  // A mistake in an older hand-in may have been repaired since.
+  const newest = labs.findLast(({scenarios}) =>
+    scenarios.some(test => test.verdict === 'failed' && seen(test)));
+  const found = labs.find(lab => lab.fixFirst !== undefined && lab.checksum === newest?.checksum);
   if (found === undefined) return undefined;
   const {place, scenarios, otherPlaces = [], isUnsure} = found.fixFirst!;
   const tests = found.scenarios.filter(one =>
@@ -53,8 +56,29 @@ export function costlyFunctionOf(
   return {
     lab: found.lab, place, otherPlaces, tests: tests.length,
     label: isUnsure === true ? 'The most likely suspect' : 'Fix first',
-    points: tests.reduce((sum, {points, pointsMost}) => sum + pointsMost - points, 0),
+    points: costOfTests(found.scenarios.every(seen) ? found : {}, tests),
   };
+}
+
+/** The points that these failed tests cost, with the safety cap. */
+export function costOfTests(
+  lab: Pick<LabGrade, 'capped'>, tests: readonly ScenarioGrade[],
+): number {
+  return tests.reduce((sum, {pointsMost}) => sum + pointsMost, shareOfCap(lab, tests));
+}
+
+/** The mistakes that broke safety in a lab, or in one of its parts, share its cap equally. */
+export function shareOfCap(
+  {capped}: Pick<LabGrade, 'capped'>, tests: readonly ScenarioGrade[], all = [tests],
+): number {
+  if (capped === undefined) return 0;
+  let share = 0;
+  for (const cap of capped.parts ?? [{...capped, part: undefined}]) {
+    const unsafe = all.filter(own => own.some(({broke, part = ''}) =>
+      broke !== undefined && part === (cap.part ?? part)));
+    if (unsafe.includes(tests)) share += (cap.points - cap.atMost) / unsafe.length;
+  }
+  return share;
 }
 
 export function remarksOn(grade: Grade): readonly string[] {

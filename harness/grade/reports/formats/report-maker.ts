@@ -5,10 +5,12 @@
  * of shards write the same bytes. It opens no file and knows no clock.
  * Read next: formats.ts, the list of them; docs/formats.md.
  */
+import type {GradedTexts} from '../../../submission/checksum';
 import type {ExtraKind} from '../../extras';
 import type {Grade} from '../../grade';
 import type {Policy} from '../../policy';
 import type {AskedAbout} from '../../questions/ask-submission';
+import type {ClassGrades} from '../../run/class-grades';
 
 export interface ReportContext {
   readonly policy: Policy;
@@ -22,10 +24,22 @@ export interface ReportContext {
   readonly uploads?: ReadonlyMap<string, readonly string[]>;
   /** Questions to ask in person, by submission, if the instructor wants them. */
   readonly questions?: ReadonlyMap<string, AskedAbout>;
+  readonly course?: ReportedCourse | undefined;
+  /** Sentences on what needs a look in the course as a whole. */
+  readonly matters?: readonly string[] | undefined;
+  /** The labs of the newest grading. */
+  readonly latestLabs?: readonly number[];
   /** A grade with its long texts and pictures, if the grades given are without them. */
   whole?(grade: Grade): Grade;
   /** Told what an instructor should know of the report, a line each: students without a row. */
   tell(line: string): void;
+}
+
+export interface ReportedCourse {
+  readonly name: string;
+  findMatters(grades: ClassGrades): readonly string[];
+  /** The kept files of a hand-in. */
+  readFiles(checksum: string): GradedTexts | undefined;
 }
 
 export interface ReportMaker {

@@ -6,6 +6,7 @@
  * Read next: class-table.ts, talking-points.ts.
  */
 import {settledPoints} from '../../grade';
+import type {Grade} from '../../grade';
 import {momentInWords} from '../../lateness';
 import {averageOf, barsOf, labFigures, medianOf, shareOf, totalsOf} from './class-figures';
 import type {LabFigures} from './class-figures';
@@ -17,10 +18,10 @@ import type {FlagKind} from './flags';
 import {FLAG_WORDS} from './flags';
 import {histogram} from './histogram';
 import type {Content} from './markup';
-import {NOTHING, brief, countOf, html, joined, pointsText} from './markup';
+import {NOTHING, brief, html, joined, pointsText} from './markup';
 import {page} from './page';
 import {progressPart} from './progress-part';
-import {alikeSection, claimsSection, talkFirst} from './talking-points';
+import {talkingPoints} from './talking-points';
 import {termSection} from './term-part';
 import {whoIsWhere} from './who-is-where';
 
@@ -37,23 +38,22 @@ export function classPage(view: ClassView, footer: Content): string {
 ${progressPart(progress)}`,
     });
   }
+  const talk = talkingPoints(view);
+  const title = headline(view);
   return page({
-    title: `How the class did: ${countOf(handedIn(entries).length, 'submission')}`,
-    footer, filters: filters(view), isRenewed,
-    navigation: html`<a href="#labs">Labs</a> <a href="#term">Over the term</a>
-<a href="#claims">What to talk about</a>
-<a href="#alike">Failing the same way</a> <a href="#submissions">All submissions</a>
+    title, footer, filters: filters(view), isRenewed,
+    navigation: html`<a href="#claims">What to talk about</a> <a href="#labs">Labs</a>
+<a href="#term">Over the term</a> <a href="#submissions">All submissions</a>
 <a href="#how">How it was graded</a>`,
-    main: html`<h1>How the class did</h1>
+    main: html`<h1>${title}</h1>
 ${progressPart(progress)}
-${tiles(entries)}
-${talkFirst(entries)}
+${tiles(view)}
+${talk.lead}
 ${needsALook(view)}
+${talk.section}
 ${whoIsWhere(entries)}
 ${labsSection(entries)}
 ${termSection(view)}
-${claimsSection(entries)}
-${alikeSection(entries)}
 <section class="rows" aria-labelledby="submissions"><h2 id="submissions">All submissions</h2>
 <p class="quiet">What needs a look first, then from the lowest total up. A heading sorts by its
 column.</p>
@@ -62,10 +62,29 @@ ${howItWasGraded(entries)}`,
   });
 }
 
-function tiles(entries: readonly Entry[]): Content {
-  const {values, most, full} = totalsOf(entries.map(({grade}) => grade));
-  const flagged = entries.filter(({flags}) => flags.length > 0).length;
-  const handedInCount = handedIn(entries).length;
+function headline({courseName, labs, latestLabs}: ClassView): string {
+  const [first, ...others] = labs.filter(({lab}) => latestLabs.includes(lab));
+  let subject = 'How the class did';
+  if (first !== undefined && others.length === 0) subject = `Lab ${first.lab} · ${first.title}`;
+  else if (latestLabs.length < labs.length) subject = `Labs ${latestLabs.join(', ')}`;
+  return courseName === undefined ? subject : `${brief(courseName, 120)}: ${subject}`;
+}
+
+/** The grade as if the term had only these labs; none if they were not graded. */
+function narrowedTo(numbers: readonly number[], grade: Grade): readonly Grade[] {
+  const labs = grade.labs.filter(({lab}) => numbers.includes(lab));
+  const total = labs.reduce((sum, {lab}) => sum + (settledPoints(grade, lab) ?? 0), 0);
+  const pointsMost = labs.reduce((sum, lab) => sum + lab.pointsMost, 0);
+  return labs.length === 0 ? [] : [{...grade, labs, total, pointsMost}];
+}
+
+function tiles({entries, labs, latestLabs, matters}: ClassView): Content {
+  const all = entries.map(({grade}) => grade);
+  const grades =
+    latestLabs.length < labs.length ? all.flatMap(grade => narrowedTo(latestLabs, grade)) : all;
+  const {values, most, full} = totalsOf(grades);
+  const flagged = entries.filter(({flags}) => flags.length > 0).length + matters.length;
+  const handedInCount = grades.filter(({handedInNothing}) => handedInNothing !== true).length;
   const tile = (name: string, value: Content): Content => (
     html`<div><dt>${name}</dt><dd>${value}</dd></div>`
   );
@@ -81,17 +100,13 @@ ${tile(flagged === 1 ? 'needs a look' : 'need a look', flagged)}
 </dl>`;
 }
 
-function handedIn(entries: readonly Entry[]): readonly Entry[] {
-  return entries.filter(({grade}) => grade.handedInNothing !== true);
-}
-
 /** Points as they are, per cents without a fraction. */
 function rounded(value: number, most: number | undefined): string {
   if (!Number.isFinite(value)) return '–';
   return most === undefined ? String(Math.round(value)) : pointsText(value);
 }
 
-function needsALook({entries, common}: ClassView): Content {
+function needsALook({entries, common, matters}: ClassView): Content {
   const kinds = Object.keys(FLAG_WORDS) as FlagKind[];
   const items = kinds.flatMap(kind => {
     const flagged = entries.filter(({flags}) => flags.some(flag => flag.kind === kind));
@@ -105,12 +120,12 @@ function needsALook({entries, common}: ClassView): Content {
   });
   const forAll = common.map(({kind, text}) => html`<li>${badge(kind)} all submissions: ${text};
 a hostile one could have meddled with its score</li>`);
-  if (items.length + forAll.length === 0) {
+  if (items.length + forAll.length + matters.length === 0) {
     return html`<p><span class="good" aria-hidden="true">✔</span> Nothing needs a look: none was
 refused, the grader made no error, every verdict was confirmed in a full sandbox.</p>`;
   }
   return html`<section class="flags" aria-labelledby="look"><h2 id="look">Needs a look</h2>
-<ul>${forAll}${items}</ul></section>`;
+<ul>${matters.map(matter => html`<li>${brief(matter, 1000)}</li>`)}${forAll}${items}</ul></section>`;
 }
 
 function badge(kind: FlagKind): Content {

@@ -4,13 +4,13 @@
  * Read next: class-page.ts.
  */
 import type {Grade, LabGrade, ScenarioGrade} from '../../grade';
-import type {Policy} from '../../policy';
+import type {ReportContext} from '../formats/report-maker';
 import {fileNamesOf} from './file-names';
 import type {Flag} from './flags';
 import {flagsOf} from './flags';
-import {failuresOf} from './group-alike';
 import type {Content} from './markup';
 import {brief, html, joined} from './markup';
+import {failuresIn} from './mistakes';
 import type {Progress} from './progress-part';
 
 export interface Entry {
@@ -28,6 +28,10 @@ export interface ViewedLab extends Pick<LabGrade, 'lab' | 'name' | 'title' | 'po
 }
 
 export interface ClassView {
+  readonly courseName: string | undefined;
+  readonly matters: readonly string[];
+  /** The page opens on these labs. */
+  readonly latestLabs: readonly number[];
   /** Only while a run is under way. */
   readonly progress?: Progress;
   /** In the order of the run. */
@@ -39,21 +43,25 @@ export interface ClassView {
 }
 
 export function viewOf(
-  grades: readonly Grade[], {labs: rules}: Pick<Policy, 'labs'> = {labs: {}},
+  grades: readonly Grade[],
+  {policy, course, matters = [], latestLabs = []}: Partial<ReportContext> = {},
 ): ClassView {
   const files = fileNamesOf(grades.map(({submission}) => submission));
   const flags = grades.map(flagsOf);
-  const isWeak = grades.length > 1 && grades.every(({sandbox}) => !sandbox.isSecure);
+  const run = grades.filter(({handedInNothing}) => handedInNothing !== true);
+  const isWeak = run.length > 1 && run.every(({sandbox}) => !sandbox.isSecure);
   const labs = new Map(grades.flatMap(grade => grade.labs)
     .map(lab => [lab.lab, lab] as const));
-  const common = isWeak ? (flags[0] ?? []).filter(({kind}) => kind === 'sandbox') : [];
+  const common = isWeak ? flagsOf(run[0]!).filter(({kind}) => kind === 'sandbox') : [];
+  const latest = latestLabs.filter(lab => labs.has(lab));
   return {
+    courseName: course?.name, matters, latestLabs: latest.length > 0 ? latest : [...labs.keys()],
     entries: grades.map((grade, position) => ({
       grade, file: files[position] ?? '', ...firstFailure(grade),
       flags: (flags[position] ?? []).filter(({kind}) => !isWeak || kind !== 'sandbox'),
     })),
     labs: [...labs.values()].sort((a, b) => a.lab - b.lab).map(lab => {
-      const due = rules[lab.lab]?.due;
+      const due = policy?.labs[lab.lab]?.due;
       return due === undefined ? lab : {...lab, due};
     }),
     common,
@@ -61,8 +69,8 @@ export function viewOf(
 }
 
 function firstFailure(grade: Grade): Pick<Entry, 'first'> {
-  const first = failuresOf(grade)[0];
-  return first === undefined ? {} : {first: {lab: first.lab.lab, scenario: first.scenario}};
+  const lab = grade.labs.find(graded => failuresIn(graded).length > 0);
+  return lab === undefined ? {} : {first: {lab: lab.lab, scenario: failuresIn(lab)[0]!}};
 }
 
 /** The names of all its students, and the submission's where it says more. */

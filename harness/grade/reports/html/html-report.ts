@@ -23,7 +23,7 @@ export function pageUnderWay(
   grades: readonly Grade[],
   {kit, policy, progress}: Pick<ReportContext, 'kit' | 'policy'> & {readonly progress: Progress},
 ): string {
-  const view = viewOf(grades, policy);
+  const view = viewOf(grades, {policy});
   const entries = view.entries.map(entry => (
     progress.hasPage(entry.file) ? entry : {...entry, file: ''}));
   return classPage({...view, entries, progress}, footerOf(kit));
@@ -39,19 +39,19 @@ function footerOf(kit: string): Content {
 }
 
 function* pages(
-  grades: readonly Grade[], context: Pick<ReportContext, 'kit' | 'policy' | 'questions' | 'whole'>,
+  grades: readonly Grade[], context: ReportContext,
 ): Generator<readonly [string, string]> {
-  const {kit, policy} = context;
+  const {kit, course} = context;
   if (grades.length === 0) return;
   const footer = footerOf(kit);
-  const view = viewOf(grades, policy);
+  const view = viewOf(grades, context);
   yield ['report/index.html', classPage(view, footer)];
   for (const [name, text] of sortedPages(view, footer)) yield [`report/${name}`, text];
   const ordered = attentionFirst(view.entries);
   for (const [position, entry] of ordered.entries()) {
     const grade = wholeOf(entry.grade, context);
     const around = {
-      previous: ordered[position - 1], next: ordered[position + 1], footer,
+      previous: ordered[position - 1], next: ordered[position + 1], footer, course,
       asked: context.questions?.get(grade.submission),
     };
     yield [`report/submissions/${entry.file}.html`, submissionPage({...entry, grade}, around)];

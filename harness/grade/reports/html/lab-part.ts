@@ -7,9 +7,9 @@
  */
 import type {Verdict} from '../../../scenario/outcome';
 import type {LabGrade, ScenarioGrade} from '../../grade';
-import {messageOf} from './group-alike';
 import type {Content} from './markup';
 import {NOTHING, brief, countOf, html, pointsText} from './markup';
+import {messageOf} from './mistakes';
 import {notLoaded} from './not-loaded';
 import {failedScenario} from './scenario-part';
 import type {Reader} from './submission-page';

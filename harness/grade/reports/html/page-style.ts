@@ -113,7 +113,7 @@ const CLASS = `
   stroke-dasharray: 4 2; }
 .histogram .axis { stroke: var(--strong-line); fill: none; }
 .lead { font-size: 1.05rem; }
-.lead, .group p, p.meta { max-width: none; }
+.lead, p.meta { max-width: none; }
 .flags { border-left: 5px solid var(--warn); background: var(--warn-ground);
   border-radius: 0 8px 8px 0; padding: .7rem 1.1rem; margin: 1.2rem 0; }
 .flags h2 { margin: 0 0 .3rem; font-size: 1.1rem; }
@@ -126,9 +126,6 @@ const CLASS = `
 .ranking tbody th div, .ranking details { font-weight: 400; }
 .ranking details { margin: .15rem 0 0; }
 .ranking .where { min-width: 9rem; width: 11rem; }
-.group { border: 1px solid var(--line); border-radius: 10px; padding: .8rem 1rem; margin: .8rem 0; }
-.group h3 { margin: 0 0 .2rem; }
-.group > :last-child { margin-bottom: 0; }
 .facts { display: grid; grid-template-columns: max-content 1fr; gap: .2rem 1.2rem; }
 .facts dt { color: var(--quiet); } .facts dd { margin: 0; overflow-wrap: anywhere; }
 .facts details { margin: 0; } .facts summary { padding: 0; }
@@ -159,6 +156,10 @@ summary h3, summary h4 { display: inline; margin: 0; font-size: 1rem; overflow-w
 .meta { color: var(--quiet); font-size: .875rem; overflow-wrap: anywhere; }
 .text { background: var(--raised); border: 1px solid var(--line); border-radius: 8px;
   padding: .8rem 1rem; margin: .7rem 0; max-height: 40rem; overflow: auto; }
+.code { display: grid; grid-template-columns: auto 1fr; gap: 1rem; }
+.code .quiet { text-align: right; user-select: none; }
+.code span { display: block; background: var(--warn-ground); scroll-margin: 12rem; }
+.code :target { outline: 2px solid var(--warn); }
 figure { margin: .9rem 0; }
 figcaption { color: var(--quiet); font-size: .875rem; }
 figure .scroll { border: 1px solid var(--line); border-radius: 8px; }
@@ -185,7 +186,7 @@ const PLACES = `
     --bad-ground: #ffffff; --warn: #000000; --warn-ground: #ffffff; --track: #dddddd; }
   body { max-width: none; padding: 0; font-size: 10.5pt; }
   nav, .skip, .filters { display: none; }
-  .card, .group, tr, li { break-inside: avoid; }
+  .card, tr, li { break-inside: avoid; }
   h2, h3, summary { break-after: avoid; }
   .scroll, .text { overflow: visible; max-height: none; }
   pre { font-size: 7.5pt; white-space: pre-wrap; }

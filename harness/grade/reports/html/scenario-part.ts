@@ -42,12 +42,20 @@ export function failedScenario(
 <span class="reason">${brief(reason ?? 'What failed is not shown.', 600)}</span>
 </summary>
 <p class="meta">Lab ${lab.lab} · ${joined(about(scenario, reader), ' · ')}</p>
-${text === undefined ? NOTHING : failureText(name, text)}
+${text === undefined ? NOTHING
+    : failureText(name, reader.link(lab, briefLines(text, TEXT_AT_MOST)))}
+${suspectIn(lab, scenario, reader)}
 ${picture === undefined ? NOTHING : figure(name, picture)}
 ${token === undefined ? NOTHING : html`<p>See it at home:
 <code>${replayCommandFor(brief(token, 200))}</code></p>`}
 </details>
 `;
+}
+
+/** Many failures name no line, but the grader knows the function that they ran through. */
+function suspectIn(lab: LabGrade, {name}: ScenarioGrade, {isStaff, link}: Reader): Content {
+  if (!isStaff || lab.fixFirst?.scenarios.includes(name) !== true) return NOTHING;
+  return html`<p>Likely in <code>${link(lab, brief(lab.fixFirst.place, 200))}</code></p>`;
 }
 
 function about(scenario: ScenarioGrade, reader: Reader): readonly Content[] {
@@ -59,7 +67,7 @@ function about(scenario: ScenarioGrade, reader: Reader): readonly Content[] {
     facts.push(`${seedsPassed} of ${countOf(seedsRun, 'seed')} pass${first}`);
   } else if (seedFailed !== undefined) facts.push(`seed ${seedFailed}`);
   if (isHidden) facts.push('hidden test');
-  if (reader === 'instructor') facts.push(whatStudentsSee(scenario));
+  if (reader.isStaff) facts.push(whatStudentsSee(scenario));
   return facts;
 }
 
@@ -74,9 +82,9 @@ function whatStudentsSee({reveal, visibility}: ScenarioGrade): string {
   return visibility === 'hidden' ? 'students do not see it' : `students see ${what}${when}`;
 }
 
-function failureText(name: string, text: string): Content {
+function failureText(name: string, text: Content): Content {
   return html`<div class="text" role="group" tabindex="0" aria-label="Failure text: ${name}"><pre>${
-    briefLines(text, TEXT_AT_MOST)}</pre></div>`;
+    text}</pre></div>`;
 }
 
 function figure(name: string, picture: string): Content {

@@ -11,11 +11,15 @@ import {pointsByHand} from '../../grade';
 import type {Grade, LabGrade, Lateness} from '../../grade';
 import {datesInWords, daysInWords, momentInWords} from '../../lateness';
 import type {AskedAbout} from '../../questions/ask-submission';
+import {ANONYMOUS} from '../../run/people';
 import {feedbackOf} from '../feedback';
-import {checksumLines, costlyFunctionOf, remarksOn, signed} from '../remarks';
+import type {ReportContext} from '../formats/report-maker';
+import {checksumLines, costlyFunctionOf, costOfTests, remarksOn, signed} from '../remarks';
 import {handInsInWords} from './class-notes';
 import type {Entry} from './class-view';
 import {nameOf} from './class-view';
+import {CodeListing} from './code-part';
+import type {Linker} from './code-part';
 import type {Flag} from './flags';
 import {FLAG_WORDS} from './flags';
 import {interviewPart} from './interview-part';
@@ -26,7 +30,10 @@ import {notLoadedSection} from './not-loaded';
 import {gauge, page, scrolling} from './page';
 import {failedScenario} from './scenario-part';
 
-export type Reader = 'instructor' | 'student';
+export interface Reader {
+  readonly isStaff: boolean;
+  readonly link: Linker;
+}
 
 const TYPE_ERRORS_SHOWN = 100;
 const FILES_SHOWN = 500;
@@ -34,7 +41,7 @@ const FIRST_LAB = 1;
 
 /** The page in the instructor's report, between those before and behind it. */
 export function submissionPage(
-  entry: Entry, {previous, next, footer, asked}: {
+  entry: Entry, {previous, next, footer, asked, course}: Pick<ReportContext, 'course'> & {
     readonly previous: Entry | undefined; readonly next: Entry | undefined;
     readonly footer: Content; readonly asked?: AskedAbout | undefined;
   },
@@ -42,12 +49,19 @@ export function submissionPage(
   const step = (to: Entry | undefined, look: string, write: (name: Content) => Content): Content =>
     (to === undefined ? NOTHING : html`<a class="${look}" href="${to.file}.html">${
       write(html`<bdi>${nameOf(to.grade)}</bdi>`)}</a>`);
+  const {grade, flags} = entry;
+  // Code often names its author.
+  const isHidden = course !== undefined && ANONYMOUS.test(grade.submission);
+  const code = new CodeListing(isHidden ? [] : grade.labs, checksum => course?.readFiles(checksum));
+  const about = isHidden ? html`<p>The code is not shown while names are hidden.</p>` : NOTHING;
+  const verdicts = whole(grade, {flags, reader: {isStaff: true, link: code.link}, about});
   return page({
-    title: nameOf(entry.grade), footer,
-    navigation: html`<a href="../index.html">↑ The class</a>
+    title: nameOf(grade), footer,
+    navigation: html`<a href="../index.html">↑ The class</a>${
+      code.isEmpty ? NOTHING : html`<a href="#code">Code</a>`}
 ${step(previous, 'previous', name => html`← Previous: ${name}`)}
 ${step(next, 'last', name => html`Next: ${name} →`)}`,
-    main: html`${whole(entry.grade, {flags: entry.flags, reader: 'instructor', about: NOTHING})}
+    main: html`${verdicts}${code.section()}
 ${asked === undefined ? NOTHING : interviewPart(asked)}`,
   });
 }
@@ -60,7 +74,7 @@ export function feedbackPage(grade: Grade, footer: Content): string {
 ${pointsText(unseen)} further points; the total above is without them.</p>`;
   return page({
     title: `Feedback: ${nameOf(seen)}`, footer,
-    main: whole(seen, {flags: [], reader: 'student', about}),
+    main: whole(seen, {flags: [], reader: {isStaff: false, link: (_, text) => text}, about}),
   });
 }
 
@@ -72,7 +86,7 @@ function whole(
   return html`<header><h1><bdi>${nameOf(grade)}</bdi></h1>
 <dl class="tiles"><div><dt>total</dt><dd>${pointsText(grade.total)} <small>of ${
   pointsText(grade.pointsMost)}</small></dd></div></dl>
-${whereToBegin(grade)}${about}${notes(grade, flags)}</header>
+${whereToBegin(grade, reader)}${about}${notes(grade, flags)}</header>
 ${grade.labs.length === 0 ? NOTHING : sumsSection(grade)}
 ${notLoadedSection(grade, (lab, scenario) => (
   failedScenario(lab, scenario, {level: 3, reader, isOpen: true})))}
@@ -83,12 +97,14 @@ ${howItWasGraded(grade, reader)}`;
 }
 
 /** The lab whose failures cost most, and the function to mend, if it is known. */
-function whereToBegin(grade: Grade): Content {
+function whereToBegin(grade: Grade, {link}: Reader): Content {
   const named = costlyFunctionOf(grade);
   if (named !== undefined) {
     const {lab, label, place, otherPlaces, tests, points} = named;
-    const others = otherPlaces.map(other => html` Or else: <code>${brief(other, 200)}</code>.`);
-    return html`<p class="lead">${label}: <code>${brief(place, 200)}</code> in
+    const graded = grade.labs.find(own => own.lab === lab)!;
+    const linked = (text: string): Content => html`<code>${link(graded, brief(text, 200))}</code>`;
+    const others = otherPlaces.map(other => html` Or else: ${linked(other)}.`);
+    return html`<p class="lead">${label}: ${linked(place)} in
 <a href="#lab-${lab}">lab ${lab}</a>. ${countOf(tests, 'failed test')} ran through it, worth
 ${pointsText(points)} points.${others}</p>`;
   }
@@ -103,9 +119,8 @@ function dearestFirst(labs: readonly LabGrade[]): readonly LabGrade[] {
   return [...labs].sort((a, b) => lostByFailures(b) - lostByFailures(a));
 }
 
-function lostByFailures({scenarios}: LabGrade): number {
-  return scenarios.filter(({verdict}) => verdict === 'failed')
-    .reduce((sum, {points, pointsMost}) => sum + pointsMost - points, 0);
+function lostByFailures(lab: LabGrade): number {
+  return costOfTests(lab, lab.scenarios.filter(({verdict}) => verdict === 'failed'));
 }
 
 function notes(grade: Grade, flags: readonly Flag[]): Content {
@@ -254,7 +269,7 @@ function howItWasGraded(grade: Grade, reader: Reader): Content {
     ['Kit', grade.kit], ['Policy', html`<code>${grade.policy}</code>`],
     ['Sandbox', `tier ${tier}, ${name}${isSecure ? '' : ' (not fully secure)'}`],
   ];
-  if (reader === 'instructor' && grade.times !== undefined) {
+  if (reader.isStaff && grade.times !== undefined) {
     const {startedAt, wallSeconds} = grade.times;
     const began = momentInWords(brief(startedAt, 40));
     facts.push(['Graded', `${began}, in ${Math.round(wallSeconds)} s`]);

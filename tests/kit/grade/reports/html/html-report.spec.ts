@@ -74,14 +74,13 @@ describe('the page of the class', () => {
 
   it('says how the class did, and what to talk about first', () => {
     expect(text).to.include('submissions 30').and.include('need a look 3');
-    expect(text).to.match(/first about only its own term counts \(lab 4, §5\.4\.2\): 8 of \d+/);
-    expect(text).to.include('8 submissions fail the same way.');
+    expect(text).to.match(/fails “only its own term counts” \(lab 4, §5\.4\.2\)\. It is in 8 /);
   });
 
   it('names what needs a look before anything else', () => {
     const order = ['⊘ refused Oscar Outside', '⚙ error of the grader Trent Trusted',
-      '≠ not confirmed Mallory Malicious', 'How each lab went', 'What to talk about',
-      'Failing the same way', 'All submissions', 'How it was graded'];
+      '≠ not confirmed Mallory Malicious', 'What to talk about', 'How each lab went',
+      'All submissions', 'How it was graded'];
     const places = order.map(words => text.replace(/^.*?Skip to/, '').indexOf(words, 150));
     expect(places.every(place => place > 0)).to.equal(true);
     expect(places).to.deep.equal([...places].sort((a, b) => a - b));

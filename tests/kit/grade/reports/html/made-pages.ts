@@ -5,12 +5,13 @@
  */
 import type {Grade} from '../../../../../harness/grade/grade';
 import {DEFAULT_POLICY} from '../../../../../harness/grade/policy';
+import type {ReportContext} from '../../../../../harness/grade/reports/formats/report-maker';
 import {htmlReport} from '../../../../../harness/grade/reports/html/html-report';
 
 type Pages = ReadonlyMap<string, string>;
 
-export function pagesOf(grades: readonly Grade[]): Pages {
-  const context = {policy: DEFAULT_POLICY, kit: '0.1.0', tell: () => undefined};
+export function pagesOf(grades: readonly Grade[], more: Partial<ReportContext> = {}): Pages {
+  const context = {policy: DEFAULT_POLICY, kit: '0.1.0', tell: () => undefined, ...more};
   const files = [...htmlReport.write(grades, context)];
   return new Map(files.map(([name, text]) => [name, String(text)]));
 }

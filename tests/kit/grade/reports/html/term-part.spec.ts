@@ -1,7 +1,6 @@
 /** A class over a term, and a file that cannot be loaded: one mistake, told once. */
 import {expect} from 'chai';
 import type {Grade} from '../../../../../harness/grade/grade';
-import {failedClaims} from '../../../../../harness/grade/reports/html/class-figures';
 import {madeGrade, madeLab, madeScenario} from '../../run/made-grades';
 import {allOf, pagesOf, textOf} from './made-pages';
 
@@ -63,9 +62,8 @@ describe('a file that cannot be loaded', () => {
   });
 
   it('breaks no claim on the page of the class', () => {
-    expect(failedClaims([finn])).to.deep.equal([]);
     const text = textOf(pages.get('report/index.html') ?? '');
-    expect(text).to.include('No claim failed.');
+    expect(text).to.include('No mistake was found.');
     expect(text).to.include('lab 3: S1 cannot load skeleton/terms.ts:37');
   });
 });
