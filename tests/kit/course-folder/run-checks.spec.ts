@@ -85,7 +85,8 @@ describe('the checks of a course\'s grading', () => {
       await prepare();
       const before = courseFiles();
       const refusal = await grade(labs, 'it').catch((error: Error) => String(error));
-      expect(refusal).to.match(/^WrongUse: nothing was graded\. .* add --anyway$/).and.include(said);
+      expect(refusal).to.match(/^WrongUse: nothing was graded\. .* add --anyway$/)
+        .and.include(said);
       expect(await grade(labs, 'it', {dryRun: true})).to.include(said);
       expect(courseFiles()).to.deep.equal(before);
       expect(await grade(labs, 'it', {anyway: true})).to.include('Warning: ').and.include(said);
@@ -118,7 +119,8 @@ describe('the checks of a course\'s grading', () => {
       await grade('2', 'it', {anyway: true});
     }],
     ['one student hands in the skeleton', '1', () => handIn('it', ['s100'], {given: [1]})],
-    ['one student has only the first of two labs', '1-2', () => handIn('it', ['s100'], {begun: [1]})],
+    ['one student has only the first of two labs', '1-2',
+      () => handIn('it', ['s100'], {begun: [1]})],
     ['one student joins late', '1', () => handIn('it', ['t1'], {begun: [1]})],
     ['the names are hidden', '1', () => handIn('it', [1, 2].map(number =>
       `Participant_${number}_assignsubmission_file`), {begun: [1]})],

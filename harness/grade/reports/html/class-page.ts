@@ -125,7 +125,8 @@ a hostile one could have meddled with its score</li>`);
 refused, the grader made no error, every verdict was confirmed in a full sandbox.</p>`;
   }
   return html`<section class="flags" aria-labelledby="look"><h2 id="look">Needs a look</h2>
-<ul>${matters.map(matter => html`<li>${brief(matter, 1000)}</li>`)}${forAll}${items}</ul></section>`;
+<ul>${matters.map(matter => html`<li>${brief(matter, 1000)}</li>`)}
+${forAll}${items}</ul></section>`;
 }
 
 function badge(kind: FlagKind): Content {

@@ -1,6 +1,8 @@
 /** The numbers of a class: bars and medians. */
 import {expect} from 'chai';
-import {barsOf, labFigures, medianOf} from '../../../../../harness/grade/reports/html/class-figures';
+import {
+  barsOf, labFigures, medianOf,
+} from '../../../../../harness/grade/reports/html/class-figures';
 import {MISTAKES, gradeFor} from './sample-class';
 import type {Mistake} from './sample-class';
 

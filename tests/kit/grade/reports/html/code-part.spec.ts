@@ -18,7 +18,8 @@ function pagesFor(submission: string, files = FILES): ReadonlyMap<string, string
     return {
       ...lab, checksum: index === 0 ? 'first' : 'second',
       scenarios: [{...first!, verdict: 'failed', points: 0, text}, ...others],
-      ...index === 1 && {fixFirst: {place: 'cut (skeleton/framing.ts:3)', scenarios: [first!.name]}},
+      ...index === 1 &&
+        {fixFirst: {place: 'cut (skeleton/framing.ts:3)', scenarios: [first!.name]}},
     };
   });
   const readFiles = (checksum: string): Map<string, Buffer> | undefined => files[checksum] &&
