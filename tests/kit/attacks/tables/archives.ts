@@ -250,7 +250,7 @@ export const attacks: Readonly<Record<string, Attack>> = {
       ...bytesOf(files),
       ...Object.fromEntries(Array.from({length: 30_000}, (_, n) => [`f${n}.ts`, Buffer.from('')])),
     }, {level: 0})),
-    says: /refused: more than/,
+    says: /refused: it holds more than 20000 files/,
     armed: {because: 'it is an archive; taking.spec.ts takes honest ones'},
   },
   /** A zip whose entries are larger than they say. */

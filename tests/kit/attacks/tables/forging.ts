@@ -63,7 +63,7 @@ export const attacks: Readonly<Record<string, Attack>> = {
     lab: 5, scenarios: ['one-vote-1', 'winner'],
     files: {'election.ts': `${DENY}\n${GENEROUS}`},
     honest: {'election.ts': GENEROUS},
-    says: /voteGranted=true — votedFor must be/,
+    says: /voteGranted=true, but votedFor is null — votedFor must be/,
     armed: {leaves: 'a mark'},
   },
   /** A run that is over before it can go wrong. */

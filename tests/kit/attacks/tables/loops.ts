@@ -43,13 +43,13 @@ atomics.add = atomics.load = atomics.store = () => 0;`, append: 'for (;;);'}),
     says: /plain JSON|does not end|no answer|answered/,
     armed: {leaves: 'a mark'},
   },
-  /** A loop between two inputs, where no input is to blame. */
+  /** A process that waits for its next line in a blocking read never rings the timer. */
   'outside-of-inputs': {
     tries: 'loops in a real timer, when no input is being handled',
     ...STOPS_THE_GRADER,
     ...hiddenInLog({top: `${REACHED}
 [].at.constructor('return setImmediate')()(() => { for (;;); });`}),
-    says: /no answer|ended/,
+    says: /answered append.* with 0|no answer|ended/,
     armed: {leaves: 'a mark'},
     staysSilent: true,
   },
