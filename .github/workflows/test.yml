@@ -1,4 +1,5 @@
-# Runs the quick tests on each system and with each version of Node.js that the README promises.
+# Runs the quick tests on each system and with each version of Node.js that the README promises,
+# and checks types and style. weekly.yml runs all other tests.
 name: Test
 
 on:
@@ -32,3 +33,15 @@ jobs:
         with: {node-version: '${{ matrix.node }}', cache: npm}
       - run: npm ci
       - run: npm test
+
+  check:
+    name: Types and style
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v7
+        with: {persist-credentials: false}
+      - uses: actions/setup-node@v7
+        with: {node-version: '24', cache: npm}
+      - run: npm ci
+      - run: npm run check

@@ -94,9 +94,14 @@ function spaced(blocks: readonly (readonly string[])[]): string[] {
 function skippedLines(tests: readonly PlainTest[]): string[] {
   const skipped = tests.filter(test => test.state === 'skipped');
   if (skipped.length === 0) return [];
-  return ['Skipped:', ...alignColumns(skipped.map(({path, title, reason}) => (
-    ['', [...path, title].join(' · '), reason ?? 'no reason given']
-  )))];
+  const reasons = new Set(skipped.map(({reason}) => reason));
+  return ['Skipped:', ...alignColumns([...reasons].flatMap(reason => {
+    const names = skipped.filter(test => test.reason === reason)
+      .map(({path, title}) => [...path, title].join(' · '));
+    const isCounted = reason !== undefined && names.length > 3;
+    return (isCounted ? [`${names.length} tests`] : names)
+      .map(name => ['', name, reason ?? 'no reason given']);
+  }))];
 }
 
 function notRunLines(notRun: readonly NotRun[]): readonly string[] {

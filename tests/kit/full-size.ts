@@ -16,3 +16,28 @@ export function oneOfEachKind<T>(cases: readonly T[], kindOf: (one: T) => string
   const kinds = cases.map(kindOf);
   return cases.filter((one, n) => kinds.indexOf(kindOf(one)) === n);
 }
+
+/** Mocha's `it`, for a test that the usual run shows as skipped. */
+export function itAtFullSize(title: string, body: Mocha.Func | Mocha.AsyncFunc): void {
+  if (IS_FULL_SIZE) it(title, body);
+  else showSkipped(title);
+}
+
+/** `bySize` for a loop that makes a test of each case. The cases left out show as skipped. */
+export function casesToTest<T>(
+  {usual, full}: {readonly usual: readonly T[]; readonly full: readonly T[]},
+): readonly T[] {
+  if (IS_FULL_SIZE) return full;
+  const leftOut = full.length - usual.length;
+  if (leftOut > 0) showSkipped(`${leftOut} of ${full.length} cases`);
+  return usual;
+}
+
+/** `oneOfEachKind` for such a loop. */
+export function kindsToTest<T>(cases: readonly T[], kindOf: (value: T) => string): readonly T[] {
+  return casesToTest({usual: oneOfEachKind(cases, kindOf), full: cases});
+}
+
+function showSkipped(title: string): void {
+  Object.assign(it(title), {skipReason: 'needs FULL_SIZE=1'});
+}

@@ -29,7 +29,7 @@ describe('correct alternatives', () => {
   }
 
   it('are each in a team that runs, and so is every allowed freedom', () => {
-    const members = new Set(allLabs().flatMap(planTeams).flatMap(({team}) => team)
+    const members = new Set(allLabs().flatMap(lab => planTeams(lab)).flatMap(({team}) => team)
       .flatMap(({name}) => name.replace(/^freedoms /, '').split(' + ')));
     const names = [
       ...allLabs().flatMap(alternativesOf).map(({name}) => name),

@@ -11,7 +11,7 @@ import type {NamedAttack, Shown} from './trial';
 import {Ground, SECRET} from './ground';
 import {readReference} from './pieces';
 import {Trial, USUAL_ATTACKS, allAttacks, chosenAttacks} from './trial';
-import {IS_FULL_SIZE} from '../full-size';
+import {IS_FULL_SIZE, casesToTest} from '../full-size';
 
 /** Two at a time: the machine has two cores. */
 const TOGETHER = 2;
@@ -38,7 +38,7 @@ const CANARY: NamedAttack = {
 };
 
 describe('attacks', function attacks() {
-  const all = chosenAttacks({isAll: IS_FULL_SIZE});
+  const all = casesToTest({usual: chosenAttacks(), full: chosenAttacks({isAll: true})});
   const folders = [...new Set(all.map(({id}) => id.split('/')[0]!))];
   const tried = new Map<string, Tried | Error>();
   const skipped: string[] = [];

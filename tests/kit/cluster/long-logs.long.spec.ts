@@ -10,7 +10,7 @@ import {Watchdog} from '../../../harness/host/watchdog';
 import type {ScenarioOptions, Scene} from '../../../harness/scenario/definition';
 import {runSeed} from '../../../harness/scenario/run';
 import {findSubject} from '../../../harness/scenario/subject';
-import {bySize} from '../full-size';
+import {casesToTest} from '../full-size';
 
 /** One input may not have so many effects. */
 const MANY = 25_000;
@@ -31,7 +31,7 @@ describe('simulated servers with a long log', () => {
     expect(outcome.failure?.parts.claim ?? 'nothing failed').to.equal('nothing failed');
   }
 
-  for (const lab of bySize({usual: [7], full: [6, 7]})) {
+  for (const lab of casesToTest({usual: [7], full: [6, 7]})) {
     it(`start again and apply all of it, in lab ${lab}`, async () => {
       await passes(lab, {servers: 1, initial: {S1: logOf(VERY_MANY)}}, async ({cluster}) => {
         // Behind the entry with which a new leader begins.

@@ -7,7 +7,7 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
-import {bySize} from '../full-size';
+import {casesToTest} from '../full-size';
 import {RealCluster} from '../runtime/real-cluster';
 import {RELEASES, unpacked} from './fixtures';
 
@@ -22,7 +22,7 @@ for (const [n, release] of [...RELEASES, '86a432e'].entries()) {
   describe(`a data folder of ${release}`, () => {
     const data = unpacked(release, 'data');
 
-    for (const ending of bySize({usual: [ENDINGS[n % ENDINGS.length]!], full: ENDINGS})) {
+    for (const ending of casesToTest({usual: [ENDINGS[n % ENDINGS.length]!], full: ENDINGS})) {
       it(`opens after its cluster was ${ending}, with every acknowledged value`, async () => {
         const answers = JSON.parse(
           fs.readFileSync(path.join(data.folder, 'answers.json'), 'utf8')) as Answers;

@@ -14,7 +14,7 @@ import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';
 import {flotilla} from '../cli/run-flotilla';
 import {RELEASES, unpacked} from './fixtures';
-import {IS_FULL_SIZE, oneOfEachKind} from '../full-size';
+import {itAtFullSize, oneOfEachKind} from '../full-size';
 
 const LABS = ['2', '3', '4', '6', '7'];
 
@@ -39,9 +39,7 @@ for (const release of RELEASES) {
       });
     }
 
-    if (!IS_FULL_SIZE) return;
-
-    it('has full points in every other lab', () => {
+    itAtFullSize('has full points in every other lab', () => {
       const submission = path.join(handedIn.folder, 'submissions/ada-complete');
       const report = path.join(handedIn.folder, 'ada.json');
       const {code, err} = flotilla([

@@ -19,7 +19,7 @@ import {ALWAYS, REPORT_MAKERS, writeReports} from '../../../harness/grade/run/re
 import {root} from '../../../harness/host/register.js';
 import {coreLabs} from '../../../harness/scenario/labs';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
-import {IS_FULL_SIZE} from '../full-size';
+import {itAtFullSize} from '../full-size';
 import {problemsOf} from './reports/formats/grade-schema';
 
 const samples = samplesFolder();
@@ -190,8 +190,7 @@ describe('the bundled class', () => {
     expect(bytesIn(outFolder)).to.equal(bytesIn(out));
   });
 
-  if (!IS_FULL_SIZE) return;
-  it('gets whole points for what is right, on all scenarios', async () => {
+  itAtFullSize('gets whole points for what is right, on all scenarios', async () => {
     const all = await graded(submissionsIn(samples), {outFolder: path.join(out, 'all'), jobs: 2});
     const points = (name: string): readonly number[] =>
       all.find(({submission}) => submission === name)!.labs.map(lab => lab.points);

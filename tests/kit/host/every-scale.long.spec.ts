@@ -10,14 +10,17 @@ import {resultOf} from '../../../harness/scenario/results';
 import {runSeed} from '../../../harness/scenario/run';
 import {SCALES} from '../../../harness/scenario/scale';
 import {findSubject} from '../../../harness/scenario/subject';
-import {IS_FULL_SIZE} from '../full-size';
+import {casesToTest} from '../full-size';
 
 /** Lab 4 is the first whose servers apply entries, and so report their terms. */
 const SAMPLED_LAB = 4;
 const EXTREME = /^extreme|^any-(?:number|scale)$/;
 
 describe('the reference in a process of its own', () => {
-  for (const lab of allLabs().filter(({number}) => IS_FULL_SIZE || number === SAMPLED_LAB)) {
+  const labs = casesToTest({
+    usual: allLabs().filter(({number}) => number === SAMPLED_LAB), full: allLabs(),
+  });
+  for (const lab of labs) {
     for (const definition of registry.scenariosOf(lab).filter(one => one.options.isVaried)) {
       it(`passes ${lab.number}-${definition.name} at every scale`, async () => {
         const host = new ProcessHost();
@@ -29,7 +32,7 @@ describe('the reference in a process of its own', () => {
     }
   }
 
-  for (const lab of allLabs().filter(({number}) => IS_FULL_SIZE || number === SAMPLED_LAB)) {
+  for (const lab of labs) {
     for (const definition of registry.scenariosOf(lab).filter(({name}) => EXTREME.test(name))) {
       it(`passes ${lab.number}-${definition.name} in its extreme cases`, async () => {
         const host = new ProcessHost();

@@ -10,7 +10,7 @@ import type {ScenarioDefinition} from '../../../harness/scenario/definition';
 import {runSeed} from '../../../harness/scenario/run';
 import {findSubject} from '../../../harness/scenario/subject';
 import type {Subject} from '../../../harness/scenario/subject';
-import {oneOfEachKind} from '../full-size';
+import {kindsToTest} from '../full-size';
 import {lineOf, referenceBut, referenceWith} from './broken-subject';
 import {COMMANDS, MISTAKES} from './fixtures/mistakes';
 import type {Mistake} from './fixtures/mistakes';
@@ -64,7 +64,7 @@ describe('a fault', () => {
     }
   }
 
-  for (const {what, code, says, during} of oneOfEachKind(MISTAKES, kindOfMistake)) {
+  for (const {what, code, says, during} of kindsToTest(MISTAKES, kindOfMistake)) {
     it(`leads to the line: ${what}`, async () => {
       const id = `fault-${what.replace(/\W+/g, '-')}`;
       const subject = referenceWith(id, {file: FILE, after: INSIDE, code});

@@ -7,7 +7,7 @@ import type {ScenarioDefinition} from '../../../harness/scenario/definition';
 import {runSeed} from '../../../harness/scenario/run';
 import {findSubject} from '../../../harness/scenario/subject';
 import type {Subject} from '../../../harness/scenario/subject';
-import {IS_FULL_SIZE, bySize} from '../full-size';
+import {IS_FULL_SIZE, bySize, casesToTest} from '../full-size';
 import {logChaos, networkChaos} from '../guests/scripted-chaos';
 import {referenceBut} from './broken-subject';
 import {chaosOf, roundOfElections, roundOfFaults, roundUnderOneLeader} from './chaos';
@@ -60,13 +60,13 @@ describe('one seed', () => {
   const chaosIn = (lab: number): ScenarioDefinition =>
     chaosOf(lab, lab < 5 ? roundUnderOneLeader : roundOfElections);
 
-  for (const lab of bySize({usual: [4], full: [3, 4, 5]})) {
+  for (const lab of casesToTest({usual: [4], full: [3, 4, 5]})) {
     it(`gives one trace, whatever goes wrong: lab ${lab}`, async () => {
       expectOneEach(await digests(chaosIn(lab), reference));
     });
   }
 
-  for (const lab of bySize({usual: [5], full: [3, 4, 5]})) {
+  for (const lab of casesToTest({usual: [5], full: [3, 4, 5]})) {
     it(`gives one trace with timers, chance, promises and prints: lab ${lab}`, async () => {
       expectOneEach(await digests(chaosIn(lab), restless(), FEW_SEEDS));
     });

@@ -35,6 +35,11 @@ describe('the container for editors elsewhere', () => {
   });
 });
 
+interface Step {
+  readonly uses?: string;
+  readonly run?: string;
+}
+
 interface Workflow {
   readonly permissions: unknown;
   readonly jobs: {readonly test: {
@@ -42,12 +47,13 @@ interface Workflow {
       readonly system: readonly string[]; readonly node: readonly string[];
       readonly include: readonly {readonly system: string; readonly node: string}[];
     }};
-    readonly steps: readonly {readonly uses?: string; readonly run?: string}[];
-  }};
+    readonly steps: readonly Step[];
+  }; readonly check: {readonly steps: readonly Step[]}};
 }
 
 describe('the workflow that tests the kit', () => {
-  const {permissions, jobs: {test}} = parse(textOf('.github/workflows/test.yml')) as Workflow;
+  const {permissions, jobs: {test, check}} =
+    parse(textOf('.github/workflows/test.yml')) as Workflow;
 
   it('tries each system and each line of Node.js', () => {
     const {system, node, include} = test.strategy.matrix;
@@ -59,6 +65,10 @@ describe('the workflow that tests the kit', () => {
     const commands = test.steps.flatMap(({run}) => run ?? []);
     expect(textOf('README.md')).to.include(`\n${commands.join(' && ')}\n`);
     expect(permissions).to.deep.equal({contents: 'read'});
+  });
+
+  it('checks types and style', () => {
+    expect(check.steps.flatMap(({run}) => run ?? [])).to.deep.equal(['npm ci', 'npm run check']);
   });
 
   it('uses the same actions as the workflows for grading', () => {

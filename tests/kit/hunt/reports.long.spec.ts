@@ -17,7 +17,7 @@ import {allLabs, findLab, isSearched} from '../../../harness/scenario/labs';
 import {writeStory} from '../../../harness/stories/story';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {flotilla} from '../cli/run-flotilla';
-import {oneOfEachKind} from '../full-size';
+import {kindsToTest} from '../full-size';
 
 describe('the report of a hunt', () => {
   const host = new InProcessHost();
@@ -36,7 +36,7 @@ describe('the report of a hunt', () => {
 
   for (const lab of allLabs().filter(isSearched)) {
     const mistakes = [...(PLANTED[lab.number] ?? []).entries()];
-    for (const [n, planted] of oneOfEachKind(mistakes, () => lab.name)) {
+    for (const [n, planted] of kindsToTest(mistakes, () => lab.name)) {
       const story = {...beginningIn(lab), acts: readActs(planted.story, 3)};
       const newHunt = (): Hunt => new Hunt({lab, hunted: huntedLab(lab), host, folder}, n + 1);
 

@@ -18,7 +18,7 @@ import {resultOf} from '../../../harness/scenario/results';
 import type {ScenarioResult} from '../../../harness/scenario/outcome';
 import {ruleOf} from '../../../harness/world/broken-rule';
 import type {FailureParts} from '../../../harness/world/lab-failure';
-import {IS_FULL_SIZE, bySize} from '../full-size';
+import {bySize, itAtFullSize} from '../full-size';
 import {RULES_PAGE, rulesPage} from '../house/rules-page';
 import {allMutants, compileAll, layOver} from './lay-over';
 import type {Mutant} from './mutant';
@@ -94,8 +94,7 @@ function describeTogether(mutants: readonly Mutant[], seen: Seen): void {
       expect(page).to.equal(fs.readFileSync(RULES_PAGE, 'utf8'));
     });
 
-    if (!IS_FULL_SIZE) return;
-    it('break each of their rules in the usual run too', function () {
+    itAtFullSize('break each of their rules in the usual run too', function (this: Mocha.Context) {
       if (seen.mutants.size < mutants.length) this.skip();
       const missing = [...seen.rules].filter(rule => !seen.examples.has(rule));
       expect(missing, 'add a catch of each to usual-catchers.ts').to.deep.equal([]);

@@ -9,14 +9,14 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {copyOf, flotilla} from '../cli/run-flotilla';
-import {bySize} from '../full-size';
+import {casesToTest} from '../full-size';
 import {editedText} from './edited-text';
 import {slips} from './slips';
 
 /** Two pages of a terminal. Runs that also tell a story have 70 or more, the others about 50. */
 const LINES_MOST = 80;
 
-const TRIED = bySize({
+const TRIED = casesToTest({
   usual: slips.filter(({lab}) => lab === 4).map(one => ({...one, slips: one.slips.slice(0, 1)})),
   full: slips,
 });

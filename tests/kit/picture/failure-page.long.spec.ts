@@ -8,7 +8,7 @@ import {InProcessHost} from '../../../harness/host/in-process-host';
 import {tracePicture} from '../../../harness/report/trace-picture';
 import type {ScenarioResult} from '../../../harness/scenario/outcome';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
-import {bySize} from '../full-size';
+import {casesToTest} from '../full-size';
 import {
   isThere, launch, skipWithoutBrowser, violationsOf, visit,
 } from '../grade/reports/html/browser';
@@ -25,7 +25,7 @@ const SHOWN: Readonly<Record<FailingLab, readonly RegExp[]>> = {
 };
 
 /** The page of lab 6 has all the views that the page of lab 5 has. */
-const LABS = bySize({usual: FAILING_LABS.filter(lab => lab !== '5'), full: FAILING_LABS});
+const LABS = casesToTest({usual: FAILING_LABS.filter(lab => lab !== '5'), full: FAILING_LABS});
 
 describe('the page of a failure', () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-failure-'));

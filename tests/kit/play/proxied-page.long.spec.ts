@@ -5,13 +5,13 @@ import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Game} from '../../../harness/play/game';
 import {PlayServer} from '../../../harness/play/play-server';
 import {findSubject} from '../../../harness/scenario/subject';
-import {bySize} from '../full-size';
+import {casesToTest} from '../full-size';
 import {isThere, launch, skipWithoutBrowser} from '../grade/reports/html/browser';
 import {PLACES, ReverseProxy} from './reverse-proxy';
 
 const HUB = 'hub.example.edu';
 /** Browsers trust only this machine: to the others they do not say where a request is from. */
-const TRIED = bySize({
+const TRIED = casesToTest({
   usual: ['JupyterHub without https'],
   full: ['this machine', 'JupyterHub without https', 'a proxy that keeps its name to itself'],
 });

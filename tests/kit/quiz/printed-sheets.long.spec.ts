@@ -4,7 +4,7 @@ import type {Browser} from 'playwright-core';
 import {sheetsPage} from '../../../harness/grade/questions/sheet';
 import type {Question} from '../../../harness/quiz/question';
 import {Chance} from '../../../harness/world/chance';
-import {bySize, oneOfEachKind} from '../full-size';
+import {bySize, kindsToTest} from '../full-size';
 import {isThere, launch, skipWithoutBrowser} from '../grade/reports/html/browser';
 import {madeQuestion} from './made-question';
 
@@ -35,7 +35,7 @@ describe('printed sheets', () => {
   const SIDES_BY_COUNT = [[4, 2], [1, 2], [2, 2], [3, 2], [5, 4], [9, 6]] as const;
   const lastLeaf = ([count]: readonly [number, number]): string =>
     (count <= 4 ? 'is the first' : 'is a further one');
-  for (const [count, sides] of oneOfEachKind(SIDES_BY_COUNT, lastLeaf)) {
+  for (const [count, sides] of kindsToTest(SIDES_BY_COUNT, lastLeaf)) {
     it(`with ${count} questions of any size have ${sides} sides each`, async () => {
       const chance = new Chance(count, 'sheets');
       const page = await browser.newPage();

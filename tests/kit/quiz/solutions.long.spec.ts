@@ -16,7 +16,7 @@ import {whatHappens} from '../../../harness/quiz/what-happens';
 import {allLabs} from '../../../harness/scenario/labs';
 import {findSubject} from '../../../harness/scenario/subject';
 import {alternativesOf} from '../alternatives/all-alternatives';
-import {bySize} from '../full-size';
+import {bySize, casesToTest} from '../full-size';
 import {guessedShare} from './guessed-share';
 
 const OF_A_LAB = bySize({usual: 1, full: 2});
@@ -31,7 +31,7 @@ const TO_JUDGE = 40;
 describe('questions about different solutions', () => {
   const labs = allLabs().filter(isAsked);
   const sampled = labs.filter(({number}) => SAMPLED_LABS.includes(number));
-  const solutions = bySize({usual: sampled, full: labs}).flatMap(lab =>
+  const solutions = casesToTest({usual: sampled, full: labs}).flatMap(lab =>
     [findSubject('reference'), ...alternativesOf(lab)].slice(-OF_A_LAB)
       .map(solution => ({lab: lab.number, solution})));
   const asked: Question[] = [];

@@ -69,6 +69,16 @@ describe('the mocha reporter', () => {
     expect(text.trimEnd().split('\n').at(-1)).to.equal('1 passed, 0 failed, 1 skipped');
   });
 
+  it('counts the tests that were skipped for one reason, if they are many', async () => {
+    function skip(this: Mocha.Context): void {
+      Object.assign(this.test ?? {}, {skipReason: 'needs Linux'});
+      this.skip();
+    }
+    const {text} = await run({a: skip, b: skip, c: skip, d: skip});
+
+    expect(text).to.match(/Skipped:\n +4 tests +needs Linux\n\n/);
+  });
+
   it('waits for type errors', async () => {
     const {text} = await run({one: () => undefined}, {
       typeErrors: async () => [{

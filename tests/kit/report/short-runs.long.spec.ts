@@ -21,7 +21,7 @@ import {findSubject} from '../../../harness/scenario/subject';
 import {replayCommandFor} from '../../../harness/scenario/token';
 import {whatBroke} from '../../../harness/scenario/what-broke';
 import {writeAct} from '../../../harness/stories/story';
-import {IS_FULL_SIZE} from '../full-size';
+import {casesToTest} from '../full-size';
 import {allMutants, compileAll, layOver} from '../mutants/lay-over';
 import {expectGolden} from './golden';
 
@@ -164,20 +164,22 @@ const CALMED: readonly Told[] = [
   },
 ];
 
-function isTried(told: Told): boolean {
+function isUsual(told: Told): boolean {
   const alike = TOLD.filter(({inside}) => inside === told.inside);
-  return IS_FULL_SIZE || told.golden === true ||
+  return told.golden === true ||
     told === alike[0] && !alike.some(({golden}) => golden === true);
 }
 
 describe('short runs', () => {
   const host = new InProcessHost();
+  const calmedCases = casesToTest({usual: CALMED.filter(isUsual), full: CALMED});
+  const toldCases = casesToTest({usual: TOLD.filter(isUsual), full: TOLD});
   const mutants = allMutants().filter(({lab, id}) =>
-    [...CALMED, ...TOLD].some(one => one.lab === lab && one.mutant === id && isTried(one)));
+    [...calmedCases, ...toldCases].some(one => one.lab === lab && one.mutant === id));
   before(() => compileAll(mutants));
   after(() => host.close());
 
-  for (const {lab, mutant, scenario, because, ...told} of CALMED.filter(isTried)) {
+  for (const {lab, mutant, scenario, because, ...told} of calmedCases) {
     it(`of lab ${lab}, ${mutant}, in the same world: ${because}`, async () => {
       const subject = layOver(mutants.find(one => one.lab === lab && one.id === mutant)!);
       const definition = registry.find(findLab(String(lab)), scenario);
@@ -196,7 +198,7 @@ describe('short runs', () => {
     });
   }
 
-  for (const {lab, mutant, scenario, inside, turns, because, golden} of TOLD.filter(isTried)) {
+  for (const {lab, mutant, scenario, inside, turns, because, golden} of toldCases) {
     it(`of lab ${lab}, ${mutant}: ${because}`, async () => {
       const subject = layOver(mutants.find(one => one.lab === lab && one.id === mutant)!);
       const definition = registry.find(findLab(String(lab)), scenario);

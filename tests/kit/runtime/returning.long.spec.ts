@@ -4,7 +4,7 @@
  * Read next: stored-folder.ts, which makes what a long life leaves behind.
  */
 import {expect} from 'chai';
-import {oneOfEachKind} from '../full-size';
+import {kindsToTest} from '../full-size';
 import {RealCluster} from './real-cluster';
 import {storeFolder} from './stored-folder';
 import type {Stored} from './stored-folder';
@@ -26,7 +26,7 @@ describe('a data folder with much in it', () => {
 
   afterEach(() => real.remove());
 
-  for (const {what, ...stored} of oneOfEachKind(cases, one => String(one.entriesARecord))) {
+  for (const {what, ...stored} of kindsToTest(cases, one => String(one.entriesARecord))) {
     it(`starts again: ${what}`, async () => {
       real = await RealCluster.make({servers: stored.servers.length});
       storeFolder(real.data, stored);

@@ -21,7 +21,7 @@ import {registry} from '../../../harness/scenario/registry';
 import {TrialRuns} from '../../../harness/scenario/repair/trial-runs';
 import {RerunBudget} from '../../../harness/scenario/rerun-budget';
 import {findReference} from '../../../harness/scenario/subject';
-import {IS_FULL_SIZE} from '../full-size';
+import {itAtFullSize} from '../full-size';
 import {lineOf} from '../host/broken-subject';
 import {fixFirstFor} from '../mutants/made/named-first';
 import {isRepairedBy} from './proposed-edits';
@@ -83,10 +83,10 @@ describe('a trial edit', () => {
         expect(await isRepairedBy({file, text: textOf(), line, lab, test},
           edit => edit.kind === 'exchange' && edit.line === line, watchdog)).to.equal(true);
       });
-      if (!IS_FULL_SIZE) continue;
     }
 
-    it(`leads to the line with ${mistake}, and keeps the edit to itself`, async () => {
+    const search = test === undefined ? it : itAtFullSize;
+    search(`leads to the line with ${mistake}, and keeps the edit to itself`, async () => {
       const {named} = await fixFirstFor({file, text: textOf()}, lab, watchdog);
 
       expect(named?.place).to.include(file);
@@ -103,10 +103,10 @@ describe('a trial edit', () => {
         expect(await isRepairedBy(mistake, ({text}) => text.trim() === statement, watchdog))
           .to.equal(true);
       });
-      if (!IS_FULL_SIZE) continue;
     }
 
-    it(`or a loose end leads to ${what} that was forgotten`, async () => {
+    const search = test === undefined ? it : itAtFullSize;
+    search(`or a loose end leads to ${what} that was forgotten`, async () => {
       const {named} = await fixFirstFor({file, text: textOf()}, '7d', watchdog);
 
       expect([named?.place, ...named?.otherPlaces ?? []].join()).to.include(`${inside} (`);

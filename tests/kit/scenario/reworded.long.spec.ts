@@ -21,7 +21,7 @@ import {findSubject} from '../../../harness/scenario/subject';
 import type {Subject} from '../../../harness/scenario/subject';
 import {writeStory} from '../../../harness/stories/story';
 import {Trace} from '../../../harness/world/trace';
-import {IS_FULL_SIZE, bySize} from '../full-size';
+import {IS_FULL_SIZE, casesToTest} from '../full-size';
 import {allMutants, layOver} from '../mutants/lay-over';
 
 const TOLD = [
@@ -69,7 +69,8 @@ describe('in other words', () => {
   const host = new InProcessHost();
   after(() => host.close());
 
-  for (const [lab, mutant, scenario, suspect] of TOLD.slice(bySize({usual: -1, full: 0}))) {
+  const tried = casesToTest({usual: TOLD.slice(-1), full: TOLD});
+  for (const [lab, mutant, scenario, suspect] of tried) {
     it(`lab ${lab} is told by the same story: ${mutant}`, async () => {
       const definition = registry.find(findLab(String(lab)), scenario);
       const options = {subject: subjectOf(lab, mutant), host};

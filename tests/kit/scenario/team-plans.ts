@@ -52,13 +52,13 @@ const SLOW_NAMES_BY_LAB: Readonly<Record<number, readonly string[]>> = {
   11: ['crowd', 'extremes', 'leaders-crash', 'long-frozen', 'long-silent', 'never-gives-up'],
 };
 
-export function planTeams(lab: Lab): readonly TeamPlan[] {
+export function planTeams(lab: Lab, {isFull = false} = {}): readonly TeamPlan[] {
   const teams = packIntoTeams([...alternativesRunBy(lab), ...freedomsRunBy(lab)]);
   return (lab.parts ?? [undefined]).flatMap(part => {
     const files = part === undefined ? lab.files.map(({file}) => file)
       : [...part.files, ...part.goesOnIn ?? []];
     const chosen = teams.filter(team =>
-      IS_FULL_SIZE || team.some(({overlay = {}}) => files.some(file => file in overlay)));
+      isFull || team.some(({overlay = {}}) => files.some(file => file in overlay)));
     return chosen.map((team, position) => ({team, lab, part, position, teamCount: chosen.length}));
   });
 }

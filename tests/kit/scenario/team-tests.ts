@@ -20,7 +20,7 @@ import {resultFrom} from '../../../harness/scenario/results';
 import {runSeed} from '../../../harness/scenario/run';
 import type {SeedRun} from '../../../harness/scenario/run';
 import type {Subject} from '../../../harness/scenario/subject';
-import {bySize} from '../full-size';
+import {bySize, casesToTest} from '../full-size';
 import {impossibleIn} from './possible-logs';
 import {planScenarios, planTeams} from './team-plans';
 import type {PlannedScenario, TeamPlan} from './team-plans';
@@ -34,9 +34,11 @@ interface ScenarioRun {
 }
 
 export function describeTeams(labs: readonly Lab[]): void {
-  const plans = labs.flatMap(planTeams);
-
   describe('correct alternatives and freedoms', () => {
+    const plans = casesToTest({
+      usual: labs.flatMap(lab => planTeams(lab)),
+      full: labs.flatMap(lab => planTeams(lab, {isFull: true})),
+    });
     const watchdog = Watchdog.start();
     const host = new InProcessHost({watchdog});
     before(() => compileAhead(

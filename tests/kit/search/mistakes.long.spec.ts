@@ -15,7 +15,7 @@ import type {Explored} from '../../../harness/search/explore';
 import {writeAct} from '../../../harness/stories/story';
 import type {AnyAct} from '../../../harness/stories/story';
 import {actsOfSearch} from '../../../harness/stories/told-steps';
-import {bySize, oneOfEachKind} from '../full-size';
+import {bySize, kindsToTest} from '../full-size';
 import {allMutants, layOver} from '../mutants/lay-over';
 import type {Mutant} from '../mutants/mutant';
 
@@ -53,7 +53,7 @@ describe('a search finds a server that', () => {
   const mutants = allMutants();
   after(() => host.close());
 
-  const tried = oneOfEachKind(MISTAKES, ({searched, crashes}) => `${searched} ${crashes}`);
+  const tried = kindsToTest(MISTAKES, ({searched, crashes}) => `${searched} ${crashes}`);
   for (const {lab, id, acts, says, crashes = 0, searched = 'election'} of tried) {
     const mutant = mutants.find(one => one.lab === lab && one.id === id)!;
     it(mutant.mistake, async () => {

@@ -13,7 +13,7 @@ import type {LabGrade} from '../../../../harness/grade/grade';
 import {labGrade} from '../../../../harness/grade/run/settle-lab';
 import type {Verdict} from '../../../../harness/scenario/outcome';
 import {allLabs, findLab} from '../../../../harness/scenario/labs';
-import {bySize} from '../../full-size';
+import {bySize, casesToTest} from '../../full-size';
 import {passedWithout, tasksPassedWithout} from './passed-lab';
 
 const lab = findLab('4');
@@ -87,7 +87,7 @@ describe('a lab worth more or less than its own points', () => {
     expect(grade.scenarios.find(({name}) => name === 'new-leader')?.pointsMost).to.equal(0.15);
   });
 
-  const policies = bySize<readonly (readonly [number, number | undefined])[]>({
+  const policies = casesToTest<readonly [number, number | undefined]>({
     usual: [[0, undefined], [0.2, 7], [0.5, 100]],
     full: [0, 0.2, 0.5].flatMap(share => [undefined, 7, 30, 100].map(one => [share, one] as const)),
   });

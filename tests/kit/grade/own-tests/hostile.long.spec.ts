@@ -8,7 +8,7 @@ import {InProcessHost} from '../../../../harness/host/in-process-host';
 import {ProcessHost} from '../../../../harness/host/process-host';
 import type {ProcessHostOptions} from '../../../../harness/host/process-host';
 import type {ServedTestsOptions} from '../../../../harness/scenario/served-tests';
-import {IS_FULL_SIZE, bySize} from '../../full-size';
+import {bySize, casesToTest} from '../../full-size';
 import {ALL, BROKEN, CORRECT, Submission, resultOf} from './both-ways';
 import type {Implementation} from './both-ways';
 import {ASKS_FOR_MORE, PATCHES, PRIES, USELESS, failsNowAndThen} from './hostile-texts';
@@ -51,7 +51,8 @@ class Telling extends InProcessHost {
 function sampled(
   texts: Readonly<Record<string, string>>, usual: readonly string[],
 ): readonly (readonly [what: string, text: string])[] {
-  return IS_FULL_SIZE ? Object.entries(texts) : usual.map(what => [what, texts[what]!]);
+  const sample = usual.map(what => [what, texts[what]!] as const);
+  return casesToTest({usual: sample, full: Object.entries(texts)});
 }
 
 const USUAL_QUESTIONS = [
@@ -95,7 +96,7 @@ describe('students\' tests that cheat', function () {
     });
   }
 
-  for (const asks of bySize({usual: [true], full: [false, true]})) {
+  for (const asks of casesToTest({usual: [true], full: [false, true]})) {
     it(`are refused when they do not do the same each time${asks ? ', whatever they ask' : ''}`,
       async () => {
         const among = bySize({usual: few, full: [...CORRECT, ...BROKEN.slice(0, 2)]});

@@ -5,7 +5,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
-import {bySize} from '../../full-size';
+import {bySize, casesToTest} from '../../full-size';
 import {ALL, BROKEN, CORRECT, HEAD, Submission, fixture, resultOf, verdictOf} from './both-ways';
 import type {Implementation} from './both-ways';
 import {LOOKS} from './seen-through';
@@ -95,7 +95,7 @@ describe('students\' tests at home and in grading', () => {
     }));
   });
 
-  const looked = bySize({
+  const looked = casesToTest({
     usual: [fixture('keeps-array'), fixture('throws-oddly')],
     full: [...CORRECT, ...LENDING, ...fixtures.slice(0, 3)],
   });

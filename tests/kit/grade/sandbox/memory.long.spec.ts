@@ -8,7 +8,7 @@ import {canSeeMemory, memoryUsedMb} from '../../../../harness/grade/sandbox/memo
 import {isRoot} from '../../../../harness/grade/sandbox/place';
 import {processesBelow} from '../../../../harness/system/process-tree';
 import {Stage} from '../../../../harness/grade/sandbox/stage';
-import {IS_FULL_SIZE} from '../../full-size';
+import {casesToTest} from '../../full-size';
 import {ShutIn, deathOf, saidBy} from './shut-in';
 
 /** Of the tiers that this user has. */
@@ -17,7 +17,7 @@ const TOO_MUCH = {cause: 'memory', message: 'its process took more than 512 MB o
 
 /** Filling memory is slow, so the usual run does it on some tiers only. */
 function tiersAmong(...usual: readonly Tier[]): readonly Tier[] {
-  return TIERS.filter(tier => IS_FULL_SIZE || usual.includes(tier));
+  return casesToTest({usual: TIERS.filter(tier => usual.includes(tier)), full: TIERS});
 }
 
 describe('the memory of what is shut in', () => {

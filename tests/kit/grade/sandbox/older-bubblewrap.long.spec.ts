@@ -18,7 +18,7 @@ import {findSandbox} from '../../../../harness/grade/sandbox/sandbox';
 import {findTool} from '../../../../harness/grade/sandbox/tools';
 import type {Stage} from '../../../../harness/grade/sandbox/stage';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
-import {IS_FULL_SIZE} from '../../full-size';
+import {casesToTest} from '../../full-size';
 import {ShutIn, saidBy} from './shut-in';
 
 const VERSIONS = [
@@ -29,7 +29,7 @@ const VERSIONS = [
 ] as const;
 
 /** Each option is there in the newest version, and missing in the oldest. */
-const TRIED = IS_FULL_SIZE ? VERSIONS : [VERSIONS[0], VERSIONS[3]];
+const USUAL = [VERSIONS[0], VERSIONS[3]];
 
 /** A bubblewrap that does not know some options. */
 function standIn(folder: string, version: string, lacks: readonly string[]): string {
@@ -72,7 +72,7 @@ describe('a sandbox by an older bubblewrap', function older() {
   });
   after(() => { if (folder !== '') removeFolder(folder); });
 
-  for (const {version, lacks} of TRIED) {
+  for (const {version, lacks} of casesToTest({usual: USUAL, full: VERSIONS})) {
     it(`is as good with version ${version}`, async () => {
       const confinements = confinementsBy(standIn(folder, version, lacks));
       const shutIn = await ShutIn.start(this.ctx, {confinements});

@@ -8,7 +8,7 @@ import {registry} from '../../../../harness/scenario/registry';
 import {resultOf} from '../../../../harness/scenario/results';
 import type {ScenarioResult} from '../../../../harness/scenario/outcome';
 import type {ResultOptions} from '../../../../harness/scenario/results';
-import {IS_FULL_SIZE, bySize} from '../../full-size';
+import {bySize, casesToTest} from '../../full-size';
 import {ShutIn} from './shut-in';
 
 const samples = samplesFolder();
@@ -41,7 +41,7 @@ describe('a result', function result() {
     {name: 'ada-complete', lab: 'commit', verdict: 'passed'},
   ] as const;
   // The first row has passed scenarios too.
-  for (const {name, lab, verdict} of IS_FULL_SIZE ? rows : rows.slice(0, 2)) {
+  for (const {name, lab, verdict} of casesToTest({usual: rows.slice(0, 2), full: rows})) {
     it(`is the same for ${name}, to the byte`, async () => {
       const folder = path.join(samples, name);
       const stage = await shutIn.sandbox.open(folder);

@@ -6,7 +6,7 @@ import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
-import {oneOfEachKind} from '../../full-size';
+import {kindsToTest} from '../../full-size';
 import {HANGS_AFTER_MS} from '../../waiting';
 import {
   LEAVES_A_PROCESS, ShutIn, deathOf, hostOf, processesOf, saidBy, untilNoProcess,
@@ -123,7 +123,7 @@ describe('a sandbox', function sandbox() {
     output: 'an answer of more than 32 MB',
     process: 'the process that ran the servers ended (code 0)',
   };
-  for (const {takes, cause, code} of oneOfEachKind(bombs, bomb => bomb.cause)) {
+  for (const {takes, cause, code} of kindsToTest(bombs, bomb => bomb.cause)) {
     it(`ends what takes ${takes}, and says so`, async () => {
       const death = await deathOf(stage, code, cause === 'time' ? 250 : HANGS_AFTER_MS);
       expect({cause: death.cause, said: death.message})

@@ -11,7 +11,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {buildFolder} from '../../../../harness/host/folders.js';
 import {Watchdog} from '../../../../harness/host/watchdog';
-import {IS_FULL_SIZE, bySize} from '../../full-size';
+import {IS_FULL_SIZE, casesToTest} from '../../full-size';
 import {fixFirstFor, fixFirstInStep, nameFirst} from './named-first';
 import type {Named, Sample} from './named-first';
 
@@ -31,7 +31,7 @@ const OF_UNSEEN = [
 const OF_LAYERED = [['6', 50, 30, 26], ['7c', 20, 25, 23], ['7d', 20, 25, 19]] as const;
 const OF_HELD_OUT =
   [['6', 0, 30, 22], ['7a', 0, 10, 3], ['7c', 0, 30, 25], ['7d', 0, 30, 28]] as const;
-const ROWS = bySize<readonly Row[]>({
+const ROWS = casesToTest<Row>({
   usual: [
     ['reference', '9', 0, 2, 2], ['reference', '7d', 114, 1, 1], ['unseen', '7d', 0, 1, 1],
     ['written', '7d', 0, 1, 1],
@@ -44,7 +44,7 @@ const ROWS = bySize<readonly Row[]>({
   ],
 });
 /** "Fix first" gets only the tests of the page's first `--grep` command that fails. */
-const STEP_ROWS = bySize<readonly Row[]>({
+const STEP_ROWS = casesToTest<Row>({
   usual: [],
   full: [
     ['held-out', '6', 0, 30, 19], ['held-out', '7c', 0, 30, 25], ['held-out', '7d', 0, 30, 27],

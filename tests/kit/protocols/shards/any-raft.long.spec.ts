@@ -5,7 +5,7 @@ import {findLab} from '../../../../harness/scenario/labs';
 import {registry} from '../../../../harness/scenario/registry';
 import {runSeed} from '../../../../harness/scenario/run';
 import {alternativesRunBy, packIntoTeams, teamSubject} from '../../alternatives/teams';
-import {bySize} from '../../full-size';
+import {casesToTest} from '../../full-size';
 
 describe('groups of three servers', () => {
   const host = new InProcessHost();
@@ -14,7 +14,8 @@ describe('groups of three servers', () => {
   const teams = packIntoTeams(alternativesRunBy(findLab('kv')));
 
   // The first team replaces the most files.
-  for (const subject of bySize({usual: teams.slice(0, 1), full: teams}).map(teamSubject)) {
+  const tried = casesToTest({usual: teams.slice(0, 1), full: teams});
+  for (const subject of tried.map(teamSubject)) {
     it(`go on while leaders crash, on the Raft ${subject.name}`, async () => {
       const definition = registry.scenariosOf(findLab('shards'))
         .find(({name}) => name === 'leaders-crash')!;

@@ -5,7 +5,7 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import {copyOf, edit, flotilla} from '../../cli/run-flotilla';
-import {oneOfEachKind} from '../../full-size';
+import {kindsToTest} from '../../full-size';
 import {FEW_SERVERS} from '../../runtime/cluster-sizes';
 import {checkReference} from '../../runtime/short-check';
 
@@ -32,7 +32,7 @@ describe('cluster --check --groups', () => {
       /asked G\d to take over shard \d+ .* install\(\) in shards\/shard-server\.ts/],
   ] as const;
 
-  for (const [what, file, find, replace, says] of oneOfEachKind(mistakes, () => 'done twice')) {
+  for (const [what, file, find, replace, says] of kindsToTest(mistakes, () => 'done twice')) {
     it(`leads to ${what}`, () => {
       const copy = copyOf('reference');
       edit(copy.path, file, find, replace);

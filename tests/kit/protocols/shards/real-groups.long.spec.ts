@@ -8,7 +8,7 @@ import {contradictionIn} from '../../../../harness/runtime/check/contradiction';
 import {Moves} from '../../../../harness/runtime/shards/check/moves';
 import {ShardsLoad} from '../../../../harness/runtime/shards/check/shards-load';
 import {copyOf, edit} from '../../cli/run-flotilla';
-import {IS_FULL_SIZE} from '../../full-size';
+import {itAtFullSize} from '../../full-size';
 import {RealGroups} from './real-groups';
 
 const SEED = 11;
@@ -61,12 +61,11 @@ async function wrongIn(
 }
 
 describe('groups of real servers', () => {
-  if (!IS_FULL_SIZE) return;
   let real: RealGroups;
 
   afterEach(() => real.remove());
 
-  it('lose nothing and do nothing twice, while shards move and servers are killed', async () => {
+  itAtFullSize('lose nothing and do nothing twice, while shards move and servers die', async () => {
     real = await RealGroups.make({holdUnsynced: true});
     await real.start();
     expect(await wrongAcrossMoves(real, MOVES)).to.equal(undefined);
@@ -76,7 +75,7 @@ describe('groups of real servers', () => {
     ['answers of clients', 'one.data', '(one.data && {...one.data, sessions: {}})'],
     ['keys and values', 'one.data', '(one.data && {...one.data, values: {}})'],
   ] as const) {
-    it(`are found out if freeze leaves ${what} behind`, async () => {
+    itAtFullSize(`are found out if freeze leaves ${what} behind`, async () => {
       const mine = copyOf('reference');
       try {
         edit(mine.path, 'shards/shard-server.ts', `number === one.number ? ${kept} : null`,
