@@ -23,7 +23,7 @@ export interface ClassList {
   readonly notes: readonly string[];
   /** True if the file is a gradebook of Canvas, which can be filled in. */
   readonly isFromCanvas: boolean;
-  readonly titles: readonly string[];
+  readonly table: Table;
 }
 
 /** One line of a list of students. */
@@ -66,7 +66,7 @@ export function readStudentsFile(file: string): ClassList {
   return {
     members: [...members.values()].map(({line: _line, ...member}) => member),
     notes: [...table.notes, ...notesOnSharedAddresses(students)], isFromCanvas: isCanvas,
-    titles: table.header,
+    table,
   };
 }
 
@@ -82,10 +82,10 @@ function isStudentTitle(title: string): boolean {
 }
 
 function isFromCanvas(table: Table): boolean {
-  return table.columnOf('Student', 'LastName') === 0 &&
+  return table.columnOf('Student', 'LastName') >= 0 &&
     ['ID', 'Section'].every(title => table.columnOf(title) >= 0) &&
     (table.columnOf('SIS Login ID', 'SIS User ID') >= 0 ||
-      table.header.some(title => /\(\d+\)$/.test(title)));
+      table.header.some(title => /\(\d+\)$/.test(title.normalize('NFKC'))));
 }
 
 /** Canvas adds rows for the points possible and for its test student. */

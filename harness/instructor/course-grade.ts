@@ -26,7 +26,7 @@ import {counted} from '../world/text-layout';
 import {dueDateFrom} from './course-adjust';
 import {notesOnClass} from './course-notes';
 import {gradeOutdated} from './course-regrade';
-import {canvasGradebook, CourseChange, reportingOptionsFor} from './course-reports';
+import {CourseChange, reportingOptionsFor} from './course-reports';
 import {doubtsAboutDownload} from './download-doubts';
 import {gradedNames, runGrading} from './grade';
 import {tellDryRun} from './grade-dry-run';
@@ -88,7 +88,7 @@ export function gradeCourse(
     reportMoved(moved, setup);
     const labs = labsWorthPoints(setup.run);
     const notes = [
-      ...notesOnClass(grades, gradedNames(setup)), ...notesOnCanvas(course, setup),
+      ...notesOnClass(grades, gradedNames(setup)),
       ...notesOnOutdated(findOutdated(grades, run), grades),
     ];
     for (const note of notes) change.say(note);
@@ -120,17 +120,6 @@ async function setUpCourse(
   }, {classList: members, shown: download, submittedAt, ...alone === undefined ? {} : {alone}});
   const run = {...setup.run, keptFolder: keptFolderBeside(course.resultsFolder)};
   return {...setup, run, notes: [...notes, ...ofZip, ...setup.notes]};
-}
-
-function notesOnCanvas(course: CourseFolder, {files, run}: Setup): readonly string[] {
-  if (canvasGradebook(course) === undefined) {
-    return course.settings.platform !== 'canvas' ? []
-      : ['To get canvas.csv, export the gradebook from Canvas and save it as students.csv'];
-  }
-  const columns = files.canvas?.columns ?? [];
-  return labsWorthPoints(run).filter(lab => !columns.some(column => column.lab === lab))
-    .map(lab => `No column of the Canvas gradebook is called "Lab ${lab}": name it in ` +
-      `course.json, as in "gradebook": {"columns": {"${lab}": "Its title (901)"}}`);
 }
 
 function countsInWords(grades: ClassGrades, labs: readonly number[]): string {

@@ -6,9 +6,12 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {chooseColumn} from '../course-folder/canvas-columns';
+import type {LabColumn} from '../course-folder/canvas-columns';
 import {readStudentTable} from '../course-folder/class-list';
 import type {CourseFolder} from '../course-folder/course';
 import {CourseJournal} from '../course-folder/course-journal';
+import {worthOf} from '../grade/policy';
 import type {ActLine} from '../grade/run/acts';
 import type {ClassGrades} from '../grade/run/class-grades';
 import {changesIn, pairStudents, pointsByStudent} from '../grade/run/point-changes';
@@ -16,6 +19,7 @@ import type {StudentPoints} from '../grade/run/point-changes';
 import {writeReports} from '../grade/run/reports';
 import {tidy} from '../report/look';
 import {allLabs} from '../scenario/labs';
+import type {Lab} from '../scenario/labs';
 import {setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {movesSince} from './moved-elsewhere';
@@ -23,14 +27,19 @@ import type {MoveOptions, Scope} from './moved-elsewhere';
 
 /** The first of these files that a command has written is the one to upload. */
 const GRADEBOOKS = ['moodle-worksheet.csv', 'canvas.csv', 'moodle.csv'];
-/** Only a grading can write these, because they answer its download. */
-const MADE_BY_GRADING = ['moodle-worksheet.csv', 'feedback.zip'];
+/** Only a grading can write this, because it answers the download. */
+const MADE_BY_GRADING = ['moodle-worksheet.csv'];
 
 /** @throws WrongUse */
 export function reportingOptionsFor(course: CourseFolder): ReportingOptions {
-  const {platform, formats = []} = course.settings;
   const canvas = canvasGradebook(course);
-  const columns = canvas === undefined ? [] : canvasColumns(course, canvas);
+  const {platform = canvas && 'canvas', gradebook} = course.settings;
+  const {formats = platform === 'canvas' || platform === 'moodle' ? ['feedback'] : []} =
+    course.settings;
+  const chosen = [...chooseColumns(course)].flatMap(([lab, {title}]) =>
+    (title === undefined ? [] : [[String(lab), title] as const]));
+  const columns = [...chosen, ...Object.entries(gradebook?.columns ?? {})]
+    .map(([part, title]) => (part === 'total' ? title : `${part}=${title}`));
   return {
     out: course.resultsFolder,
     format: [...formats, ...platform === 'moodle' || platform === 'gradescope' ? [platform] : []],
@@ -39,7 +48,7 @@ export function reportingOptionsFor(course: CourseFolder): ReportingOptions {
   };
 }
 
-export function canvasGradebook(course: CourseFolder): string | undefined {
+function canvasGradebook(course: CourseFolder): string | undefined {
   const {folder, settings, studentsFile} = course;
   const {isFromCanvas} = course.classList();
   const file = settings.gradebook?.file;
@@ -47,20 +56,30 @@ export function canvasGradebook(course: CourseFolder): string | undefined {
   return isFromCanvas ? studentsFile : undefined;
 }
 
-/** A lab without a setting takes the one assignment whose title has its number: 'Lab 3 (901)'. */
-function canvasColumns(course: CourseFolder, gradebook: string): readonly string[] {
+/** Covers the labs for which course.json names no column. */
+function chooseColumns(course: CourseFolder): ReadonlyMap<number, LabColumn> {
+  const file = canvasGradebook(course);
+  if (file === undefined) return new Map();
   const named = course.settings.gradebook?.columns ?? {};
-  const header = gradebook === course.studentsFile
-    ? course.classList().titles : readStudentTable(gradebook).header;
-  const titles = header.filter(title => /\(\d+\)$/.test(title));
-  const found = allLabs().flatMap(({number}) => {
-    const pattern = new RegExp(`\\blab\\s*0?${number}(?![\\w.]\\w|\\w)`, 'i');
-    const [title, ...others] = titles.filter(one => pattern.test(one));
-    const isFree = title !== undefined && !Object.values(named).some(one => title.includes(one));
-    return isFree && others.length === 0 ? [[String(number), title] as const] : [];
+  const table = file === course.studentsFile ? course.classList().table : readStudentTable(file);
+  const isNamed = ({number, name}: Lab): boolean => number in named || name in named;
+  return new Map(allLabs().filter(lab => !isNamed(lab)).map(lab => [lab.number,
+    chooseColumn(table, {...lab, points: worthOf(course.policy, lab)}, Object.values(named))]));
+}
+
+function notesOnColumns(course: CourseFolder, {labs}: ClassGrades): readonly string[] {
+  if (labs.length > 0 && course.settings.platform === 'canvas' && !canvasGradebook(course)) {
+    return ['To get canvas.csv, export the gradebook from Canvas and save it as students.csv'];
+  }
+  const columns = chooseColumns(course);
+  return labs.flatMap(({lab}) => {
+    const {title, candidates} = columns.get(lab) ?? {};
+    if (candidates === undefined || title !== undefined) return [];
+    const why = candidates.length === 0 ? `No column of the Canvas gradebook is called "Lab ${lab}"`
+      : `Lab ${lab} is not in canvas.csv, because its column may be "${candidates.join('" or "')}"`;
+    return `${why}: name it in course.json, as in "gradebook": {"columns": {"${lab}": ` +
+      '"Its title (901)"}}';
   });
-  return Object.entries({...Object.fromEntries(found), ...named})
-    .map(([part, title]) => (part === 'total' ? title : `${part}=${title}`));
 }
 
 interface ChangeOptions {
@@ -77,7 +96,7 @@ export class CourseChange {
   private readonly answersBefore: readonly string[];
 
   /** @throws WrongUse */
-  constructor(course: CourseFolder, {reporting, before}: ChangeOptions = {}) {
+  constructor(private readonly course: CourseFolder, {reporting, before}: ChangeOptions = {}) {
     this.reporting = reporting ?? setUpReporting(reportingOptionsFor(course));
     this.journal = new CourseJournal(course);
     this.answersBefore = MADE_BY_GRADING.filter(name => this.hasReport(name));
@@ -106,7 +125,8 @@ export class CourseChange {
   /** Writes all reports, and prints each grade that moved and then one last line. */
   finish(grades: ClassGrades, summary: string, scope?: Scope): void {
     const {outFolder, makers, files} = this.reporting;
-    writeReports(grades, {outFolder, makers, context: {...files, tell: () => undefined}});
+    const context = {...files, tell: () => undefined, warn: (line: string) => this.say(line)};
+    writeReports(grades, {outFolder, makers, context});
     this.tellMoves(grades, summary, {scope, listsFirstGrades: true});
   }
 
@@ -118,6 +138,7 @@ export class CourseChange {
       this.say(`${name} may be outdated, and was removed. To get a new one, repeat its course ` +
         'grade: no test runs twice');
     }
+    for (const note of notesOnColumns(this.course, grades)) this.say(note);
     const next =
       upload === undefined ? `See ${outShown}/grades.csv` : `Upload ${outShown}/${upload}`;
     for (const line of [...lines, `${summary} ${verdict} ${next}`]) this.say(line);

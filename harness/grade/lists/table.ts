@@ -51,18 +51,20 @@ const GUESSES_TOLD = 3;
 const NO_WORDS = /\p{L}[¡-³µ¶¸-¿×÷]\p{L}|[À-ÖØ-öø-ÿŒœŠšŸŽž]{5}/u;
 
 export class Table {
+  readonly header: readonly string[];
   private readonly changes = new Map<RawRow, Map<number, string> | undefined>();
   private readonly headerKeys: readonly string[];
 
   private constructor(
     private readonly text: ListText, private readonly delimiter: string,
-    readonly header: readonly string[],
+    private readonly titleRow: RawRow | undefined,
     /** Those below the header, but for empty ones. They may be shorter than it. */
     readonly rows: readonly Row[],
     /** What an instructor should know of how it was read, a line each. */
     readonly notes: readonly string[],
   ) {
-    this.headerKeys = header.map(titleKey);
+    this.header = titleRow?.cells ?? [];
+    this.headerKeys = this.header.map(titleKey);
   }
 
   /** @throws ListMistake */
@@ -71,7 +73,7 @@ export class Table {
     refuseHugeTable(text, form);
     const {delimiter, rows, header} = layoutOf(text, form);
     const [titles, ...others] = rows.slice(Math.max(0, header)).filter(isFilled);
-    return new Table(text, delimiter, titles?.cells ?? [], others, notesOn(text, rows, form.what));
+    return new Table(text, delimiter, titles, others, notesOn(text, rows, form.what));
   }
 
   /** The position of the column with one of these titles; -1 if there is none. */
@@ -95,14 +97,19 @@ export class Table {
     this.changes.set(this.rows[row] as RawRow, undefined);
   }
 
-  write(): Buffer {
+  /** @param columns leaves out all others. */
+  write(columns?: ReadonlySet<number>): Buffer {
     const {units} = this.text;
+    const cut = columns === undefined ? [] : [this.titleRow!, ...this.rows as RawRow[]];
+    for (const row of cut) {
+      if (!this.changes.has(row)) this.changes.set(row, new Map());
+    }
     let written = '';
     let end = 0;
     for (const [row, changes] of [...this.changes].sort(([a], [b]) => a.start - b.start)) {
       written += units.slice(end, row.start);
       end = row.start + row.raw.length;
-      if (changes !== undefined) written += changed(row.raw, changes, this.delimiter);
+      if (changes !== undefined) written += changed(row.raw, changes, this.delimiter, columns);
       else if (row.raw.endsWith('\r') && units[end] === '\n') end++;
     }
     return this.text.write(written + units.slice(end));
@@ -195,7 +202,10 @@ function notesOn(text: ListText, rows: readonly RawRow[], what: string): readonl
 }
 
 /** A row with other values in some of its cells, and longer if one lies behind its end. */
-function changed(raw: string, changes: ReadonlyMap<number, string>, delimiter: string): string {
+function changed(
+  raw: string, changes: ReadonlyMap<number, string>, delimiter: string,
+  columns: ReadonlySet<number> | undefined,
+): string {
   const end = /[\r\n]*$/.exec(raw)![0];
   const cell = new RegExp(` *"(?:[^"]|"")*"[^${delimiter}]*|[^${delimiter}]*`, 'y');
   const cells: string[] = [];
@@ -207,5 +217,5 @@ function changed(raw: string, changes: ReadonlyMap<number, string>, delimiter: s
     while (cells.length <= column) cells.push('');
     cells[column] = value.includes(delimiter) ? `"${value}"` : value;
   }
-  return cells.join(delimiter) + end;
+  return cells.filter((_, column) => columns?.has(column) !== false).join(delimiter) + end;
 }

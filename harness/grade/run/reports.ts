@@ -16,6 +16,7 @@ import type {ReportContext, ReportMaker} from '../reports/formats/report-maker';
 import {htmlReport} from '../reports/html/html-report';
 import type {ClassGrades} from './class-grades';
 import {CannotWrite} from './journal';
+import {MEMORY_FILE, ReportMemory} from './report-memory';
 import {SAMPLE_NAMES} from './sample-runs';
 import {SpentMemory} from './spent-memory';
 
@@ -31,7 +32,7 @@ export const REPORT_PAGE = 'report/index.html';
 /** What only reports are written to: whatever else is there is of an earlier run. */
 const REPORTS = [
   'grades.csv', 'canvas.csv', 'moodle.csv', 'moodle-worksheet.csv', 'junit.xml', 'similarity.csv',
-  'feedback.zip', 'junit', 'gradescope', 'report', 'feedback',
+  'feedback.zip', 'junit', 'gradescope', 'report', 'feedback', MEMORY_FILE,
 ];
 
 /** The folder for grades of an earlier run that this one has none instead of. */
@@ -54,7 +55,11 @@ export interface Written {
 export function writeReports(
   {run, grades, whole, namesOf}: ClassGrades, {outFolder, makers, context}: ReportOptions,
 ): Written {
-  const around = {...context, policy: run.policy, kit: run.kit, whole};
+  const memory = new ReportMemory(outFolder, context.uploads);
+  const around = {
+    ...context, memory, uploads: memory.uploads, whole,
+    policy: run.policy, kit: run.kit,
+  };
   const names = new Set<string>();
   const counts = new Map<string, number>();
   const spent = new SpentMemory();
@@ -68,7 +73,9 @@ export function writeReports(
     counts.set(maker.name, names.size - before);
   }
   const formerNames = new Set(grades.flatMap(grade => namesOf(grade)));
-  return {counts, setAside: tidied(outFolder, names, formerNames)};
+  const setAside = tidied(outFolder, names, formerNames);
+  memory.save(names.has('feedback.zip') ? formerNames : new Set());
+  return {counts, setAside};
 }
 
 /** Removes all reports. The grades' own files go to the folder of former ones. */

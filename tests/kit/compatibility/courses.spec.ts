@@ -31,10 +31,14 @@ describe('a course folder with a journal of schema 4', () => {
   it('writes the gradebook that it had, and can still undo an act', async () => {
     const course = openCourse({course: stored.folder});
     const gradebook = path.join(course.resultsFolder, 'canvas.csv');
-    const before = fs.readFileSync(gradebook, 'utf8');
+    // Earlier kits also wrote rows and columns without points.
+    const marks = (): readonly string[] => parse<Record<string, string>>(
+      fs.readFileSync(gradebook), {columns: true}).slice(1).flatMap(row => Object.entries(row)
+      .slice(5).filter(([, mark]) => mark !== '').map(cell => `${row['ID']} ${cell.join(' ')}`));
+    const before = marks();
     fs.rmSync(gradebook);
     await printedBy(() => reportCourse(course));
-    expect(fs.readFileSync(gradebook, 'utf8')).to.equal(before);
+    expect(marks()).to.deep.equal(before).and.have.length(8);
     expect(totalsById(currentGrades(course))).to.include({s100: 10, s101: 5, s102: 7, s103: 7});
     expect(historyIn(journalFile(course.resultsFolder))
       .map(({act, isUndone}) => (isUndone ? `undone ${act.type}` : act.type)))

@@ -156,8 +156,13 @@ export class TrialCourse {
 
   /** The cells of labs 1 to 3 and the total, by the student's id: '8,,,8'. */
   gradebook(): Readonly<Record<string, string>> {
-    const rows: readonly string[][] = parse(this.read('results/canvas.csv'));
-    return Object.fromEntries(rows.slice(2).map(row => [row[2], row.slice(5).join()]));
+    const read = (file: string): readonly Record<string, string>[] =>
+      parse(this.read(file), {columns: true, relax_column_count: true}) as Record<string, string>[];
+    const upload = read('results/canvas.csv');
+    return Object.fromEntries(read('students.csv').slice(1).map(({'SIS User ID': id}) => {
+      const row = upload.find(cells => cells['SIS User ID'] === id);
+      return [id, ['Lab 1 (91)', 'Lab 2 (92)', 'Lab 3 (93)', 'Raft'].map(at => row?.[at]).join()];
+    }));
   }
 
   remove(): void {

@@ -3,10 +3,10 @@
  *
  * Canvas makes a new assignment of a title it does not know and a new student of a row it cannot
  * place, so nothing is written but cells of columns and rows that Canvas itself has written.
- * Promises: every other cell keeps its value; an excused student (EX) stays excused; a student
+ * Promises: an excused student (EX) stays excused; a student
  * whose submission was refused, or who has none, keeps what they have; whoever could not be placed
  * is told.
- * Read next: moodle.ts.
+ * Read next: upload.ts; moodle.ts.
  */
 import type {Grade} from '../../grade';
 import type {Table} from '../../lists/table';
@@ -20,9 +20,14 @@ import type {Matched, RowsOfDownload, StudentRow} from './match-students';
 import {isNameWithin} from './name-keys';
 import {UnusableFile} from './report-maker';
 import type {CanvasColumn, CanvasGradebook, ReportContext, ReportMaker} from './report-maker';
+import {numberInCell, partInWords, Upload} from './upload';
 
 const WHAT = 'the Canvas gradebook';
 const FORM = {what: WHAT, titles: ['ID', 'Section']};
+const ID_TITLES = ['SIS Login ID', 'SIS User ID', 'ID', 'Integration ID'];
+const IDENTITY_TITLES =
+  ['Student', 'LastName', 'FirstName', ...ID_TITLES, 'Root Account', 'Section'];
+const ASSIGNMENT = /^(.*)\((\d+)\)$/s;
 
 export const canvas: ReportMaker = {
   name: 'canvas',
@@ -34,13 +39,19 @@ export const canvas: ReportMaker = {
 export function checkCanvas({text, columns}: CanvasGradebook): void {
   const table = readGradebook(text, FORM);
   studentsIn(table);
-  for (const column of columns) columnNamed(table, column);
+  const positions = columns.map(column => columnNamed(table, column));
+  const twice = columns.find((_, n) => positions.indexOf(positions[n]!) < n);
+  if (twice === undefined) return;
+  throw new UnusableFile(`the column "${twice.title}" is named twice, the second time for ` +
+    partInWords(twice));
 }
 
 function filledIn(
-  grades: readonly Grade[], {text, columns, isForTerm}: CanvasGradebook, {tell}: ReportContext,
+  grades: readonly Grade[], {text, columns, isForTerm}: CanvasGradebook, context: ReportContext,
 ): Buffer {
+  const {tell} = context;
   const table = readGradebook(text, FORM);
+  const upload = new Upload(table, 'canvas.csv', context);
   for (const note of table.notes) tell(note);
   const students = studentsIn(table);
   const matched = matchStudents(grades, students, rowsOfDownload(students));
@@ -52,12 +63,18 @@ function filledIn(
       continue;
     }
     const excused: string[] = [];
-    for (const [row, grade] of matched.grades) {
-      const points = surePoints(grade, column);
+    const unassigned: string[] = [];
+    for (const student of students) {
+      const grade = matched.grades.get(student.row);
+      const points = grade && surePoints(grade, column);
       if (points === undefined) continue;
-      if (table.cell(row, position).trim().toUpperCase() === 'EX') excused.push(grade.submission);
-      else table.set(row, position, String(points));
+      const mark = table.cell(student.row, position).toUpperCase();
+      if (mark === 'EX') excused.push(grade!.submission);
+      else if (mark === 'N/A') unassigned.push(student.shown);
+      else upload.fill(student, {column: position, part: column}, String(points));
     }
+    upload.warnOf(`Canvas would skip the points, because "${column.title}" is not assigned to`,
+      unassigned);
     if (isTotal(column)) {
       tellExcused(matched, 'canvas.csv', tell);
       tellDoubts([...matched.grades.values()], 'canvas.csv', tell);
@@ -67,15 +84,15 @@ function filledIn(
     const possible = table.cell(possibleRow(table), position);
     // Canvas takes what it is given; that 8 of 10 became 8 of 100 is seen too late.
     if (most === 0 && isForTerm) continue;
-    if (possible !== '' && Number(possible.replace(',', '.')) !== most) {
-      tell(`canvas.csv: "${column.title}" is out of ${possible} in Canvas, and the points are ` +
-        `out of ${most}`);
+    if (possible !== '' && numberInCell(possible) !== most) {
+      upload.warn(`"${column.title}" is out of ${possible} in Canvas, and the points are out of ` +
+        String(most));
     }
   }
   tellLoneMembers(matched, students, tell);
   tellKept(matched, 'canvas.csv', tell);
   tellUnmatched(matched, 'canvas.csv', tell);
-  return table.write();
+  return upload.write(students, IDENTITY_TITLES);
 }
 
 /** Canvas names a group's download by the group, with the number of one member. */
@@ -116,8 +133,7 @@ function studentsIn(table: Table): readonly StudentRow[] {
   const name = table.columnOf('Student');
   const [last, first] = [table.columnOf('LastName'), table.columnOf('FirstName')];
   const number = table.columnOf('ID');
-  const ids = ['SIS Login ID', 'SIS User ID', 'ID', 'Integration ID']
-    .map(title => table.columnOf(title));
+  const ids = ID_TITLES.map(title => table.columnOf(title));
   if ((name < 0 && last < 0) || number < 0 || table.columnOf('Section') < 0) {
     throw new UnusableFile(`${WHAT} must have the columns Student, ID and Section, as Canvas ` +
       'exports it');
@@ -138,16 +154,39 @@ function isCanvasOwn(table: Table, row: number): boolean {
     table.rows[row]!.cells.every(cell => /^\s*(?:Muted|Manual Posting.*)?\s*$/i.test(cell));
 }
 
-/** @throws UnusableFile */
-function columnNamed(table: Table, {title}: CanvasColumn): number {
+export interface Assignment {
+  readonly column: number;
+  /** 'Lab 1 (901)'. */
+  readonly title: string;
+  readonly name: string;
+  readonly number: string;
+  readonly pointsPossible: number;
+}
+
+export function assignmentsIn(table: Table): readonly Assignment[] {
+  return table.header.flatMap((title, column) => {
+    const [, name = '', number] = ASSIGNMENT.exec(title.normalize('NFKC')) ?? [];
+    const pointsPossible = numberInCell(table.cell(possibleRow(table), column));
+    return number === undefined ? [] : [{column, title, name, number, pointsPossible}];
+  });
+}
+
+/** @param title may also be an assignment's number. */
+export function columnsCalled(table: Table, title: string): readonly number[] {
   const wanted = title.normalize('NFC').trim();
+  const numbered = assignmentsIn(table).filter(({number}) => number === wanted);
   const columns = (isIt: (cell: string) => boolean): readonly number[] =>
     table.header.flatMap((cell, column) => (isIt(cell) ? [column] : []));
-  const same = columns(cell => cell === wanted || /\((\d+)\)$/.exec(cell)?.[1] === wanted);
-  const found = same.length > 0 ? same : columns(cell => titleKey(cell) === titleKey(wanted));
+  const same = [...columns(cell => cell === wanted), ...numbered.map(({column}) => column)];
+  return same.length > 0 ? same : columns(cell => titleKey(cell) === titleKey(wanted));
+}
+
+/** @throws UnusableFile */
+function columnNamed(table: Table, {title}: CanvasColumn): number {
+  const found = columnsCalled(table, title);
   const [column] = found;
   if (column === undefined || found.length > 1) {
-    const assignments = table.header.filter(cell => /\(\d+\)$/.test(cell));
+    const assignments = assignmentsIn(table).map(assignment => assignment.title);
     throw new UnusableFile(`${WHAT} has ${found.length > 1 ? 'more than one' : 'no'} column ` +
       `"${title}"; it has ${listed(assignments)}`);
   }

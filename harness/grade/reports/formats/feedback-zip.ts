@@ -45,6 +45,10 @@ const KINDS: readonly (readonly [RegExp, Answering])[] = [
   [/\.(?:rar|7z)$/i, zippedPage],
 ];
 
+export function isPlatformUpload(name: string): boolean {
+  return MOODLE.test(name) || CANVAS.test(name);
+}
+
 /** Most runs write no zip, so they do not load the package. */
 function fflate(): typeof import('fflate') {
   return require('fflate') as typeof import('fflate');
@@ -89,7 +93,7 @@ export const feedbackZip: ReportMaker = {
 };
 
 /**
- * Only names of the download that is graded now count. Those of another assignment may have the
+ * Only names of the last download count. Those of another assignment may have the
  * number that somebody else has in this one.
  */
 function answerTo(grade: Grade, context: ReportContext): Answer | undefined {

@@ -2,7 +2,7 @@
  * Moodle: a CSV for its grade import, and its offline grading worksheet filled in.
  *
  * Promises: the import file has a row for each student who is known and has a grade, and for nobody
- * else; in a worksheet only the column Grade changes, and only where Moodle says it can be changed;
+ * else; a worksheet gets a grade only where Moodle says it can be changed;
  * a refusal changes nothing; whoever could not be placed is told.
  * Read next: docs/formats.md, for what to choose in Moodle.
  */
@@ -12,6 +12,7 @@ import {columnPoints, columnsOfClass, extrasOfClass} from '../../extras';
 import {gradebookPoints} from '../../grade';
 import type {Grade, Student} from '../../grade';
 import type {Table} from '../../lists/table';
+import {titleKey} from '../../lists/titles';
 import {readGradebook} from './gradebook-table';
 import {labsOf} from './grades-csv';
 import {
@@ -23,6 +24,13 @@ import {haveNoNameInCommon} from './name-keys';
 import {plainCell} from './plain-text';
 import {UnusableFile} from './report-maker';
 import type {MoodleWorksheet, ReportContext, ReportMaker} from './report-maker';
+import {numberInCell, Upload} from './upload';
+
+/** Moodle refuses a worksheet without the time of the last grade. */
+const IDENTITY_TITLES = [
+  'Identifier', 'Full name', 'Email address', 'ID number', 'Username', 'Maximum Grade',
+  'Last modified (grade)',
+];
 
 export const moodle: ReportMaker = {
   name: 'moodle',
@@ -41,7 +49,7 @@ export function checkMoodle({text}: MoodleWorksheet): void {
   columnsOf(table);
 }
 
-function importFile(grades: readonly Grade[], {tell}: ReportContext): string {
+function importFile(grades: readonly Grade[], {tell, warn = tell}: ReportContext): string {
   const isKnown = (student: Student | undefined): student is Student =>
     student?.email !== undefined || student?.id !== undefined;
   const graded = grades.filter(grade => gradebookPoints(grade) !== undefined);
@@ -67,8 +75,14 @@ function importFile(grades: readonly Grade[], {tell}: ReportContext): string {
   const lacking = labs.filter(({lab}) =>
     sure!.some(({grade}) => gradebookPoints(grade, lab) === undefined));
   if (lacking.length > 0) {
-    tell('moodle.csv: "-" marks a lab that was not graded. Importing it deletes the grade that ' +
+    warn('moodle.csv: "-" marks a lab that was not graded. Importing it deletes the grade that ' +
       `Moodle has: see ${listed(lacking.map(({lab}) => `lab ${lab}`))}`);
+  }
+  const tooHigh = sure!.flatMap(({grade}) => labs
+    .filter(({lab, pointsMost}) => (gradebookPoints(grade, lab) ?? 0) > pointsMost)
+    .map(({lab}) => `lab ${lab} of ${grade.submission}`));
+  if (tooHigh.length > 0) {
+    warn('moodle.csv: Moodle may refuse points above an item\'s maximum: ' + listed(tooHigh));
   }
   const extras = extrasOfClass(graded);
   const columns = columnsOfClass(graded);
@@ -97,15 +111,18 @@ function mayBeOf({name = ''}: Student, {submission, student}: Grade): boolean {
 }
 
 function filledIn(
-  grades: readonly Grade[], {text, ...part}: MoodleWorksheet, {tell}: ReportContext,
+  grades: readonly Grade[], {text, ...part}: MoodleWorksheet, context: ReportContext,
 ): Buffer {
+  const {tell} = context;
   const table = readGradebook(text, WORKSHEET);
+  const upload = new Upload(table, 'moodle-worksheet.csv', context);
   for (const note of table.notes) tell(note);
   const {grade: column, most, changeable} = columnsOf(table);
   const students = moodleRows(table);
   const matched = matchStudents(grades, students,
     ({submission}) => rowsOfDownload(students, submission));
   const locked: string[] = [];
+  const skipped: string[] = [];
   const otherScale = new Set<string>();
   const pointsMost = mostOf(grades, part);
   const why = whyUncounted(grades, part);
@@ -119,15 +136,16 @@ function filledIn(
     }
     const shown = most < 0 ? '' : table.cell(row, most);
     // Moodle writes numbers as its language does, and reads them so.
-    table.set(row, column, /\d,\d/.test(shown) ? String(points).replace('.', ',') : String(points));
-    if (shown !== '' && Number(shown.replace(',', '.')) !== pointsMost) otherScale.add(shown);
+    const mark = /\d,\d/.test(shown) ? String(points).replace('.', ',') : String(points);
+    upload.fill(students[row]!, {column, part}, mark);
+    if (points > numberInCell(shown)) skipped.push(`${mark} of ${students[row]!.shown}`);
+    if (shown !== '' && numberInCell(shown) !== pointsMost) otherScale.add(shown);
   }
-  if (locked.length > 0) {
-    tell(`moodle-worksheet.csv: Moodle lets nobody change the grade of ${listed(locked)}`);
-  }
+  upload.warnOf('Moodle lets nobody change the grade of', locked);
+  upload.warnOf('Moodle skips points above its maximum, so these get no grade', skipped);
+  if (table.columnOf('Scale') >= 0) upload.warn('Moodle skips all points, because it uses a scale');
   for (const shown of otherScale) {
-    tell(`moodle-worksheet.csv: the maximum grade in Moodle is ${shown}, but the points are out ` +
-      `of ${pointsMost}`);
+    upload.warn(`the maximum grade in Moodle is ${shown}, but the points are out of ${pointsMost}`);
   }
   if (isTotal(part)) {
     tellExcused(matched, 'moodle-worksheet.csv', tell);
@@ -135,7 +153,7 @@ function filledIn(
   }
   tellKept(matched, 'moodle-worksheet.csv', tell);
   tellUnmatched(matched, 'moodle-worksheet.csv', tell);
-  return table.write();
+  return upload.write(students, IDENTITY_TITLES);
 }
 
 interface Columns {
@@ -150,6 +168,9 @@ function columnsOf(table: Table): Columns {
   if (grade < 0 || table.columnOf('Identifier') < 0) {
     throw new UnusableFile(`${WORKSHEET.what} must have the columns Identifier and Grade, as ` +
       `Moodle exports it in English; it has ${listed(table.header)}`);
+  }
+  if (table.header.filter(title => titleKey(title) === 'grade').length > 1) {
+    throw new UnusableFile(`${WORKSHEET.what} has more than one column Grade`);
   }
   return {
     grade, most: table.columnOf('Maximum Grade'),

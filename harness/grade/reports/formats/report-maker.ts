@@ -33,6 +33,15 @@ export interface ReportContext {
   whole?(grade: Grade): Grade;
   /** Told what an instructor should know of the report, a line each: students without a row. */
   tell(line: string): void;
+  /** Gets the lines that must be read before an upload. The default is `tell`. */
+  warn?(line: string): void;
+  readonly memory?: GivenMarks;
+}
+
+/** The marks that earlier gradebooks of these results had. */
+export interface GivenMarks {
+  hasGiven(mark: string): boolean;
+  noteGiven(mark: string): void;
 }
 
 export interface ReportedCourse {

@@ -75,8 +75,8 @@ describe('a grade that is held back', () => {
 
   it('leaves what gradebooks have, and gives its student no file', () => {
     const files = filesFor(kim({labs: ADA.labs, total: 0.5}));
-    expect(files.get('canvas.csv')).to.include('"Lee, Kim",11,kim@uni.example,Monday,3,2\n');
-    expect(files.get('moodle-worksheet.csv')).to.include('Kim Lee,kim@uni.example,3\n');
+    expect(files.get('canvas.csv')).to.include('Student').and.not.include('kim');
+    expect(files.get('moodle-worksheet.csv')).to.include('Identifier').and.not.include('kim');
     expect(files.get('moodle.csv')).to.include('ada@uni.example').and.not.include('kim');
     expect([...files.keys()].filter(name => name.includes('kim'))).to.deep.equal([]);
     expect([...files.keys()]).to.include('feedback/ada.html');

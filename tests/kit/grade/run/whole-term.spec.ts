@@ -136,7 +136,7 @@ describe('a whole term', () => {
       [student.email, [resultsOf(student)]])));
     const eve = CLASS.find(({email}) => email === HELD)!;
     expect(totals(), 'while a grade is held back').to.deep.equal(
-      {...expected(), [HELD]: [String(totalOf(eve)), '', 'old']});
+      {...expected(), [HELD]: [String(totalOf(eve)), '', undefined]});
 
     await grade('lab 5', '12-20', {roster: 'teams.csv'});
     // This roster does not know Canvas' names, so everybody on it looks absent.

@@ -1,5 +1,5 @@
 /**
- * Canvas' gradebook: one column filled in, every other cell as it was.
+ * Canvas' gradebook: the rows and columns that have points, and nothing else.
  */
 import {expect} from 'chai';
 import {parse} from 'csv-parse/sync';
@@ -22,11 +22,18 @@ const EXPORT = [
   '',
 ].join('\n');
 
+const ADA = '"Lovelace, Ada",11,u-ada,ada@example.org,"Raft, Monday",2\n';
+const KIT = '"O\'Neil ""Kit"", Catherine",13,u-kit,kit@example.org,Tuesday,2\n';
+const HEAD =
+  'Student,ID,SIS User ID,SIS Login ID,Section,Raft (901)\n    Points Possible,,,,,3.00\n';
+const NOTHING = 'Student,ID,SIS User ID,SIS Login ID,Section\n    Points Possible,,,,\n';
+
 const TOTAL: readonly CanvasColumn[] = [{title: 'Raft (901)'}];
 
 interface Filled {
   readonly text: string;
   readonly told: readonly string[];
+  readonly warned: readonly string[];
 }
 
 function fill(
@@ -35,7 +42,7 @@ function fill(
   const asked: Told = context({canvas: {text, columns}});
   const files = canvas.write(grades, asked);
   expect([...files.keys()]).to.deep.equal(['canvas.csv']);
-  return {text: String(files.get('canvas.csv')), told: asked.told};
+  return {text: String(files.get('canvas.csv')), told: asked.told, warned: asked.warned};
 }
 
 function of(submission: string, student: Grade['student'] = {}): Grade {
@@ -50,12 +57,11 @@ describe('Canvas gradebooks', () => {
       .to.match(/^canvas\.csv: otters_11 \(Lovelace, Ada\): these look like groups.*$/);
   });
 
-  it('take the points of each student, and change nothing else', () => {
+  it('take the points of each student, and leave out all other marks', () => {
     const {text, told} = fill([
       of('one', {id: 'ada@example.org'}), of('two', {id: 'u-george'}), of('13'),
     ]);
-    expect(text).to.equal(EXPORT
-      .replace('"Raft, Monday",,7.5', '"Raft, Monday",2,7.5').replace('1.00,9', '2,9'));
+    expect(text).to.equal(HEAD + ADA + KIT);
     expect(told).to.deep.equal([
       'canvas.csv: left excused (EX): two',
       'canvas.csv: no submission for 1 student: Student, Test',
@@ -69,25 +75,25 @@ describe('Canvas gradebooks', () => {
     ['late download', 'lovelaceada_LATE_11_345_raft', {}],
   ] as const) {
     it(`find a student by ${how}`, () => {
-      expect(fill([of(submission, student)]).text).to.include('"Raft, Monday",2,7.5');
+      expect(fill([of(submission, student)]).text).to.equal(HEAD + ADA);
     });
   }
 
   it('guess nobody: what two students or two submissions share decides nothing', () => {
     const twins = EXPORT.replace('"Boole, George"', '"Lovelace, Ada"');
     const {text, told} = fill([of('x', {name: 'Ada Lovelace'})], twins);
-    expect(text).to.equal(twins);
+    expect(text).to.equal(NOTHING);
     expect(told[0]).to.equal('canvas.csv: no row, or more than one, for 1 submission: x');
 
     const both = fill([of('a', {id: '11'}), of('b', {id: 'u-ada'}), REFUSED]);
-    expect(both.text).to.equal(EXPORT);
+    expect(both.text).to.equal(NOTHING);
     expect(both.told.join('\n')).to.match(/for 3 submissions: mallory; a; b$/m);
   });
 
   it('never take a number for another one: downloads are named by the column ID alone', () => {
     const withoutAda = EXPORT.replace(/^"Lovelace.*\n/m, '').replace('u-george', '11');
     const {text, told} = fill([of('lovelaceada_11_345_raft')], withoutAda.replace('EX', ''));
-    expect(text).to.equal(withoutAda.replace('EX', ''));
+    expect(text).to.equal(NOTHING);
     expect(told[0]).to.match(/for 1 submission: lovelaceada_11_345_raft$/);
   });
 
@@ -97,24 +103,22 @@ describe('Canvas gradebooks', () => {
     const {text} = fill([
       of('a', {id: '12'}), of('b', {id: '22'}), of('gone', {id: '11'}), of('c', {id: '21'}),
     ], numbered);
-    expect(text).to.equal(numbered.replace('"Raft, Monday",,7.5', '"Raft, Monday",2,7.5')
-      .replace('1.00,9', '2,9'));
+    expect(text).to.equal(HEAD + ADA.replace('u-ada', '12') + KIT.replace('u-kit', '22'));
     const stranger = fill([of('gone', {id: '13', name: 'Grace Hopper'})]);
-    expect(stranger.text).to.equal(EXPORT);
+    expect(stranger.text).to.equal(NOTHING);
     expect(stranger.told[0]).to.match(/for 1 submission: gone$/);
   });
 
   it('take the points of a group for each of its members, and name who has no row', () => {
     const [ada, grace] = [{id: 'u-ada', name: 'Ada'}, {name: 'Grace Hopper'}];
     const {text, told} = fill([{...of('submission_7', ada), students: [ada, {id: '13'}, grace]}]);
-    expect(text).to.equal(EXPORT
-      .replace('"Raft, Monday",,7.5', '"Raft, Monday",2,7.5').replace('1.00,9', '2,9'));
+    expect(text).to.equal(HEAD + ADA + KIT);
     expect(told[0]).to.match(/for 1 submission: submission_7 \(Grace Hopper\)$/);
   });
 
   it('keep the grade of a submission that the grader failed on', () => {
     const {text} = fill([{...grade([]), submission: '13', slips: ['not graded: it died']}]);
-    expect(text).to.equal(EXPORT);
+    expect(text).to.equal(NOTHING);
   });
 
   it('keep separator, line ends, byte order mark and short rows', () => {
@@ -124,7 +128,7 @@ describe('Canvas gradebooks', () => {
       odd.replace('"0,5"', '2').replace('12;Tue', '12;Tue;2'));
   });
 
-  it('keep the value of any other cell', () => {
+  it('keep the value of any cell that names a student', () => {
     const cell = fc.oneof(fc.string(), fc.string({unit: 'grapheme'}),
       fc.constantFrom(...Object.values(HOSTILE).map(text => text.slice(0, 40))))
       .map(text => toUSVString(text).replace(/\r(?!\n)|\ufeff/g, ''));
@@ -139,9 +143,8 @@ describe('Canvas gradebooks', () => {
           delimiter, record_delimiter: lineEnd, quoted_match: /[\r\n]/,
         });
         const got = parse(fill([of('1')], text).text, {delimiter}) as string[][];
-        // Canvas' own rows are no student's, whatever number they have.
-        if (!table[1]![0]!.includes('Points Possible')) table[1]![3] = '2';
-        expect(got).to.deep.equal(table);
+        fc.pre(!text.includes('Points Possible'));
+        expect(got).to.deep.equal([table[0]!.slice(0, 4), [...table[1]!.slice(0, 3), '2']]);
       }), {seed: 1, numRuns: 300});
   });
 
@@ -151,18 +154,31 @@ describe('Canvas gradebooks', () => {
       lab: 5, submittedAt: '2026-01-01T00:00Z', dueAt: '2026-01-02T00:00Z', daysLate: 1,
       daysFree: 0, points: 0.25,
     };
-    const {text, told} = fill([
+    const {text, told, warned} = fill([
       {...of('11'), late: [late]}, {...REFUSED, submission: '13'},
     ], EXPORT, columns);
-    expect(text).to.equal(EXPORT.replace('"Raft, Monday",,7.5', '"Raft, Monday",1.75,7.5'));
+    expect(text).to.equal(HEAD + ADA.replace(',2', ',1.75'));
     expect(told).to.include('canvas.csv: left unchanged, because nothing was graded: 13 (refused)');
-    expect(told).to.include('canvas.csv: "902" is out of 10.00 in Canvas, and the points are out ' +
-      'of 0');
+    expect(warned).to.deep.equal([
+      'canvas.csv: "902" is out of 10.00 in Canvas, and the points are out of 0',
+      'canvas.csv: fills in: "Raft (901)" (lab 5)',
+    ]);
+  });
+
+  it('leave out a student to whom the assignment is not given, and say so', () => {
+    const {text, warned} = fill([of('11'), of('13')], EXPORT.replace('1.00', 'N/A'));
+    expect(text).to.equal(HEAD + ADA);
+    expect(warned[0]).to.match(/Canvas would skip the points, .* not assigned to: O'Neil/);
+  });
+
+  it('refuse one column for two labs', () => {
+    const columns = [{title: 'Raft (901)', lab: 5}, {title: '901', lab: 6}];
+    expect(() => checkCanvas({text: EXPORT, columns})).to.throw(/"901" is named twice/);
   });
 
   it('say when Canvas counts out of another number', () => {
-    const {told} = fill([{...grade([lab([scenario()])]), submission: '11'}]);
-    expect(told[0]).to.equal(
+    const {warned} = fill([{...grade([lab([scenario()])]), submission: '11'}]);
+    expect(warned[0]).to.equal(
       'canvas.csv: "Raft (901)" is out of 3.00 in Canvas, and the points are out of 1');
   });
 
@@ -187,7 +203,7 @@ describe('Canvas gradebooks', () => {
   for (const [name, text] of Object.entries(HOSTILE)) {
     it(`stay a table of the same shape with ${name}`, () => {
       const {text: filled, told} = fill([hostile(text), of('11')]);
-      expect(filled).to.equal(EXPORT.replace('"Raft, Monday",,7.5', '"Raft, Monday",2,7.5'));
+      expect(filled).to.equal(HEAD + ADA);
       expect(told.every(line => !/[\x00-\x1f\x7f-\x9f]/.test(line))).to.equal(true);
     });
   }

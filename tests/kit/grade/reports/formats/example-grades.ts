@@ -127,9 +127,14 @@ export function hostile(text: string): Grade {
 
 export interface Told extends ReportContext {
   readonly told: string[];
+  readonly warned: string[];
 }
 
 export function context(changes: Partial<ReportContext> = {}): Told {
   const told: string[] = [];
-  return {policy: DEFAULT_POLICY, kit: '0.1.0', told, tell: line => told.push(line), ...changes};
+  const warned: string[] = [];
+  return {
+    policy: DEFAULT_POLICY, kit: '0.1.0', told, warned, tell: line => told.push(line),
+    warn: line => warned.push(line), ...changes,
+  };
 }

@@ -37,8 +37,8 @@ describe('a column for an exam or a hunt', () => {
       const grades = NAMES.map((name, n) =>
         madeGrade(name, {student: {email: `${name}@example.org`}, ...changes[n]}));
       const rows = String(maker.write(grades, asked).get(written)).trim().split('\n');
-      const cells = rows.slice(-NAMES.length).map(row => row.split(',').at(-1));
-      return [cells.join(), asked.told.join()];
+      const cells = rows.filter(row => row.includes('@')).map(row => row.split(',').at(-1));
+      return [cells.join(), [...asked.told, ...asked.warned].join()];
     };
 
     it(`takes the points of the ${kind} in ${written}, unless they are held or unsure`, () => {
@@ -46,13 +46,13 @@ describe('a column for an exam or a hunt', () => {
       const silent = {[kind]: {points: 0, pointsMost: 10}};
       const [cells, told] =
         fill([answered, silent, {...answered, held: 'why'}, {...silent, maybeAlso: ['x']}]);
-      expect(cells).to.equal('7.5,0,1,1');
+      expect(cells).to.equal('7.5,0');
       expect(told).to.not.include('out of');
     });
 
-    it(`stays as it is in ${written} if no ${kind} counts, and that is reported`, () => {
+    it(`is left out of ${written} if no ${kind} counts, and that is reported`, () => {
       const [cells, told] = fill([]);
-      expect(cells).to.equal('1,1,1,1');
+      expect(cells).to.equal('');
       expect(told).to.include(`no points for the ${kind} are filled in`);
     });
   }

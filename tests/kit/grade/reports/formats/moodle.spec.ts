@@ -10,7 +10,7 @@ import {context, HOSTILE, hostile, PLAIN, REFUSED, WHOLE} from './example-grades
 
 const SHEET = [
   'Identifier,"Full name","Email address",Status,Grade,"Maximum Grade","Grade can be changed",' +
-    '"Last modified (submission)","Feedback comments"',
+    '"Last modified (grade)","Feedback comments"',
   'Participant 501,"Ada Lovelace",ada@example.org,"Submitted for grading",,"3,00",Yes,-,' +
     '"Well, ""so"""',
   'Participant 502,"George Boole",george@example.org,"Submitted for grading","1,00","3,00",No,-,',
@@ -24,22 +24,22 @@ function of(submission: string, student: Grade['student'] = {}, total = 2.5): Gr
 
 function files(
   grades: readonly Grade[], text?: string,
-): {read: Map<string, string>; told: string[]} {
+): {read: Map<string, string>; told: string[]; warned: string[]} {
   const asked = context(text === undefined ? {} : {moodle: {text}});
   const made = moodle.write(grades, asked);
-  return {read: new Map([...made].map(([name, bytes]) => [name, String(bytes)])), told: asked.told};
+  return {...asked, read: new Map([...made].map(([name, bytes]) => [name, String(bytes)]))};
 }
 
 describe('Moodle', () => {
   it('imports grades by email or ID number', () => {
     const {refused: _, ...whole} = WHOLE;
-    const {read, told} = files([whole, of('ben', {id: '7'}), of('nobody'),
+    const {read, told, warned} = files([whole, of('ben', {id: '7'}), of('nobody'),
       {...REFUSED, student: {id: '8'}}]);
     expect(read.get('moodle.csv')).to.equal([
       'Email address,ID number,Full name,Lab 5 Election,Lab 7 Key/value,Total',
       'ada@example.org,s1234,Ada Lovelace,-,0.9,15', ',7,,2,-,2.5', '',
     ].join('\n'));
-    expect(told).to.deep.equal([
+    expect([...told, ...warned]).to.deep.equal([
       'moodle.csv: 1 submission left out, because no email and no ID number is known: nobody',
       'moodle.csv: "-" marks a lab that was not graded. Importing it deletes the grade that ' +
         'Moodle has: see lab 5; lab 7',
@@ -57,13 +57,13 @@ describe('Moodle', () => {
     const graded = SHEET.replace('"No submission",,', '"No submission","7,00",');
     const {read, told} = files([{...REFUSED, submission: 'Kit ONeil_503_assignsubmission_file'}],
       graded);
-    expect(parse(read.get('moodle-worksheet.csv') ?? '')).to.deep.equal(parse(graded));
+    expect(read.get('moodle-worksheet.csv')).to.not.include('Participant');
     expect(told[0]).to.match(/: left unchanged, because .*: Kit ONeil_503.* \(refused\)$/);
   });
 
   it('takes a group\'s number for no participant\'s', () => {
     const {read, told} = files([of('Team 3_501_assignsubmission_file')], SHEET);
-    expect(parse(read.get('moodle-worksheet.csv') ?? '')).to.deep.equal(parse(SHEET));
+    expect(read.get('moodle-worksheet.csv')).to.not.include('Participant');
     expect(told[1]).to.match(/no row, or more than one, for 1 submission: Team 3_501_assign/);
   });
 
@@ -72,35 +72,46 @@ describe('Moodle', () => {
       .replace('Submitted for grading', 'Team 9').replace('"Submitted for grading"', 'Team_3')
       .replace('No submission', 'Team_3').replace('No,-', 'Yes,-')) as string[][];
     const {read} = files([of('Team 3_501_assignsubmission_file')], stringify(teams));
-    const grades = (parse(read.get('moodle-worksheet.csv') ?? '') as string[][]).map(row => row[4]);
-    expect(grades).to.deep.equal(['Grade', '', '2,5', '2,5']);
+    expect(parse(read.get('moodle-worksheet.csv') ?? '').map(row => `${row[0]} ${row[3]}`))
+      .to.deep.equal(['Identifier Grade', 'Participant 502 2,5', 'Participant 503 2,5']);
   });
 
   it('fills in its worksheet, in its own way of writing numbers', () => {
-    const {read, told} = files([
+    const {read, told, warned} = files([
       of('Ada Lovelace_501_assignsubmission_file'), of('b', {email: 'george@example.org'}),
       of('c', {name: 'nobody there'}),
     ], SHEET);
-    const filled = read.get('moodle-worksheet.csv') ?? '';
-    const [before, after] = [parse(SHEET), parse(filled)] as [string[][], string[][]];
-    before[1]![4] = '2,5';
-    expect(after).to.deep.equal(before);
+    expect(parse(read.get('moodle-worksheet.csv') ?? '')).to.deep.equal([
+      ['Identifier', 'Full name', 'Email address', 'Grade', 'Maximum Grade',
+        'Last modified (grade)'],
+      ['Participant 501', 'Ada Lovelace', 'ada@example.org', '2,5', '3,00', '-'],
+    ]);
+    expect(warned[0]).to.equal('moodle-worksheet.csv: Moodle lets nobody change the grade of: b');
     expect(told.slice(1)).to.deep.equal([
-      'moodle-worksheet.csv: Moodle lets nobody change the grade of b',
       'moodle-worksheet.csv: no row, or more than one, for 1 submission: c',
       'moodle-worksheet.csv: no submission for 1 student: Kit O\'Neil',
     ]);
   });
 
   it('says when the worksheet counts out of another number', () => {
-    const {told} = files([of('501')], SHEET.replaceAll('"3,00"', '100.00'));
-    expect(told).to.include('moodle-worksheet.csv: the maximum grade in Moodle is 100.00, but ' +
+    const {warned} = files([of('501')], SHEET.replaceAll('"3,00"', '100.00'));
+    expect(warned).to.include('moodle-worksheet.csv: the maximum grade in Moodle is 100.00, but ' +
       'the points are out of 3');
+  });
+
+  it('reports points that Moodle would skip', () => {
+    const bonus = {...of('501', {id: '7'}, 4), adjustments: [{lab: 5, points: 2, reason: 'oral'}]};
+    const {warned} = files([bonus], SHEET);
+    expect(warned[0]).to.match(/^moodle\.csv: .* above an item's maximum: lab 5 of 501$/);
+    expect(warned[1]).to.match(/skips points above its maximum, .*: 4 of Ada Lovelace$/);
+    expect(files([of('501')], SHEET.replace('Maximum Grade', 'Scale')).warned[0])
+      .to.include('uses a scale');
   });
 
   it('refuses another table before anybody is graded', () => {
     expect(() => checkMoodle({text: 'Name;Note\nAda;1\n'}))
       .to.throw(/must have the columns Identifier and Grade.* it has Name; Note$/);
+    expect(() => checkMoodle({text: SHEET.replace('Status', 'Grade')})).to.throw(/more than one/);
     expect(() => checkMoodle({text: SHEET})).to.not.throw();
   });
 

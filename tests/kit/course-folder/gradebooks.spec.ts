@@ -1,0 +1,91 @@
+/** A course's gradebook for Canvas holds only the kit's marks, in columns that are certain. */
+import {expect} from 'chai';
+import {unzipSync} from 'fflate';
+import fs from 'node:fs';
+import path from 'node:path';
+import {chooseColumn} from '../../../harness/course-folder/canvas-columns';
+import {Table} from '../../../harness/grade/lists/table';
+import {adjustPoints} from '../../../harness/instructor/course-adjust';
+import {reportCourse} from '../../../harness/instructor/course-grade';
+import {findLab} from '../../../harness/scenario/labs';
+import {printedBy, TrialCourse} from './trial-course';
+
+function exportWith(titles: string, maxima: string, [ada = '', kim = ''] = ['', '']): string {
+  return [
+    `Student,ID,SIS User ID,SIS Login ID,Section,${titles}`, `Points Possible,,,,,${maxima}`,
+    `Ada Lovelace,4101,s1,ada,A,${ada}`, `Kim Lee,4102,s2,kim,A,${kim}`, '',
+  ].join('\n');
+}
+
+describe('the column of lab 1 in Canvas', () => {
+  for (const [titles, maxima, chosen] of [
+    ['Lab 1 (1),Lab 10 (2),Reading log (3)', '8,8,8', 'Lab 1 (1)'],
+    ['Raft lab 01: the log (1),Essay (2)', '8,8', 'Raft lab 01: the log (1)'],
+    ['Lab 1 submission (1),Lab 2 (2),Midterm (3)', '8,8,40', 'Lab 1 submission (1)'],
+    ['Lab 1 （1）', '8', 'Lab 1 （1）'],
+    ['Lab 1 (1),Lab 1 reading quiz (2)', '8,2', undefined],
+    ['Raft log (1),Lab 1 reading quiz (2)', '100,8', undefined],
+    ['First program (1),Lab 1 reading quiz (2)', '8,2', undefined],
+    ['Lab 1 and lab 2 (1)', '15', undefined],
+    ['Lab 1-2 (1)', '15', undefined],
+  ] as const) {
+    it(`is ${chosen ?? 'in doubt'} among ${titles}`, () => {
+      const table = Table.read(Buffer.from(exportWith(titles, maxima)),
+        {what: 'export', isHeader: cells => cells.includes('ID')});
+      expect(chooseColumn(table, findLab('1'), []).title).to.equal(chosen);
+    });
+  }
+});
+
+describe('canvas.csv of a course', () => {
+  let trial: TrialCourse;
+  const adjustAda = (): Promise<string> => printedBy(() =>
+    adjustPoints(trial.open(), {student: 's1', part: '1', points: '+1', reason: 'oral check'}));
+
+  beforeEach(() => {
+    trial = new TrialCourse({gradebook: {}, labs: {1: {points: 10}, 2: {points: 10}}});
+    trial.write('course/students.csv', exportWith('Lab 1 (1),Lab 2 (2),Midterm (3)', '10,10,40'));
+    trial.write('lab1/lovelaceada_4101_71_log.ts', '// 7');
+    trial.write('lab1/leekim_4102_72_log.ts', '// 4');
+  });
+
+  afterEach(() => trial.remove());
+
+  it('has no column of another assignment or of a later lab, and names its own', async () => {
+    expect(await trial.grade(1, 'lab1')).to.include('canvas.csv: fills in: "Lab 1 (1)" (lab 1)\n');
+    expect(trial.read('results/canvas.csv')).to.equal(exportWith('Lab 1 (1)', '10', ['7', '4']));
+  });
+
+  it('reports a mark that was set by hand, and none that the kit gave earlier', async () => {
+    await trial.grade(1, 'lab1');
+    await adjustAda();
+    trial.write('course/students.csv', exportWith('Lab 1 (1)', '10', ['7.00', '6.00']));
+    expect(await adjustAda()).to.match(/replaces marks .*upload: 6\.00 -> 4 in lab 1 of Kim Lee\n/);
+  });
+
+  it('reports an empty cell that it has to repeat', async () => {
+    await trial.grade(1, 'lab1');
+    trial.handIn('lab2/s1', 5);
+    expect(await trial.grade(2, 'lab2')).to.match(/repeats the export .*: lab 2 of Kim Lee\n/);
+  });
+
+  it('is not filled while a column is in doubt, which each command says', async () => {
+    trial.write('course/students.csv', exportWith('Lab 1 (1),Lab 1 quiz (2)', '10,10'));
+    await trial.grade(1, 'lab1');
+    expect(await adjustAda()).to.include('its column may be "Lab 1 (1)" or "Lab 1 quiz (2)"');
+    expect(fs.existsSync(path.join(trial.folder, 'results/canvas.csv'))).to.equal(false);
+
+    trial.edit({gradebook: {columns: {1: '2'}}});
+    await printedBy(() => reportCourse(trial.open()));
+    expect(trial.read('results/canvas.csv'))
+      .to.equal(exportWith('Lab 1 quiz (2)', '10', ['8', '4']));
+  });
+
+  it('comes with a feedback.zip that follows each adjustment', async () => {
+    await trial.grade(1, 'lab1');
+    await adjustAda();
+    const zip = unzipSync(fs.readFileSync(path.join(trial.folder, 'results/feedback.zip')));
+    expect(Object.keys(zip)).to.have.length(2);
+    expect(String(Buffer.from(zip['lovelaceada_4101_71_log.ts']!))).to.include('oral check');
+  });
+});
