@@ -9,7 +9,7 @@
 import {studentsOf} from '../grade/grade';
 import type {Student} from '../grade/grade';
 import type {Submission} from '../grade/intake/submission';
-import {ClassLookup} from '../grade/run/class-lookup';
+import {findInClassLists, indexClassList} from '../grade/run/class-lookup';
 import type {Member} from '../grade/run/journal';
 import type {Named} from '../grade/run/student-rules';
 
@@ -22,13 +22,15 @@ export interface ExamStudents {
 export function withListedStudents(
   all: readonly Submission[], members: readonly Member[], rows: readonly Named[],
 ): ExamStudents {
-  const lookup = new ClassLookup([members]);
+  const lists = [indexClassList(members)];
+  const lookUp = (word: string): readonly Student[] | undefined =>
+    findInClassLists(lists, word)?.students;
   const listed = members.flatMap(({student}) => student ?? []);
   const inList = ({id, email, canvasId, name}: Student): Student | undefined => {
     // A name is asked only where there is no id, because different ids are different people.
     const words = id === undefined ? [email, name] : [id];
     return listed.find(one => canvasId !== undefined && one.canvasId === canvasId) ??
-      words.flatMap(word => (word === undefined ? [] : lookup.find(word)?.students ?? []))[0];
+      words.flatMap(word => (word === undefined ? [] : lookUp(word) ?? []))[0];
   };
   const strangers: string[] = [];
   const submissions = all.map(submission => {
@@ -38,7 +40,7 @@ export function withListedStudents(
     // Platforms name a group by its title or by one member's number, and give no id with either.
     const isSure = stated.some(({id, email}) => (id ?? email) !== undefined);
     const found = isSure ? stated
-      : lookup.find(submission.name)?.students ?? (graded.length > 0 ? graded : stated);
+      : lookUp(submission.name) ?? (graded.length > 0 ? graded : stated);
     if (found.length === 0 || !found.every(inList)) strangers.push(submission.name);
     const students = found.map(one => inList(one) ?? one);
     return students.length === 0 ? submission : {...submission, student: students[0]!, students};

@@ -145,6 +145,8 @@ export interface Student {
   readonly section?: string;
   /** Canvas's own number of the student, which names of downloads have: no other platform's. */
   readonly canvasId?: string;
+  /** Other names of the student in a course's class list. */
+  readonly logins?: readonly string[];
 }
 
 export interface Lateness {

@@ -6,72 +6,38 @@
  * Read next: sightings.ts, which asks.
  */
 import type {Student} from '../grade';
-import {plainKey} from '../reports/formats/name-keys';
-import {fullNameKey, isAddress, isFullName} from './identity-keys';
 import type {Member} from './journal';
+import {CERTAIN, StudentIndex} from './student-index';
 
 export interface ClassMatch {
   readonly students: readonly Student[];
   readonly isSuggested: boolean;
 }
 
-/** The value is undefined if the word fits several students. */
-type StudentsByWord = Map<string, Student | undefined>;
-
 /** A group may hand in as 's17+s18'. Ids may contain the later separators themselves. */
 const SEPARATORS = [/\s*[+&,]\s*/, /[\s_]+/, /-/];
 
-export class ClassLookup {
-  private readonly lists: readonly ListIndex[];
-
-  /** @param lists all versions of the class list, the newest last. */
-  constructor(lists: readonly (readonly Member[])[]) {
-    this.lists = lists.toReversed().map(members => new ListIndex(members));
-  }
-
-  find(submission: string): ClassMatch | undefined {
-    for (const list of this.lists) {
-      const match = list.find(submission);
-      if (match !== undefined) return match.students.length === 0 ? undefined : match;
-    }
-    return undefined;
-  }
+export function withLogins({student = {}, accounts}: Member): Student {
+  return accounts === undefined ? student : {...student, logins: accounts};
 }
 
-class ListIndex {
-  private readonly byId: StudentsByWord = new Map();
-  private readonly byAccount: StudentsByWord = new Map();
-  private readonly byName: StudentsByWord = new Map();
+export function indexClassList(members: readonly Member[]): StudentIndex<Student> {
+  return new StudentIndex(members.map(member => [member.student ?? {}, withLogins(member)]));
+}
 
-  constructor(members: readonly Member[]) {
-    for (const {student = {}, accounts = []} of members) {
-      const {id = '', email = '', name = ''} = student;
-      const address = isAddress(email) ? email : '';
-      add(this.byId, plainKey(id), student);
-      for (const word of [address, ...accounts]) add(this.byAccount, plainKey(word), student);
-      for (const word of [isFullName(name) ? name : '', address.split('@')[0] ?? '']) {
-        add(this.byName, fullNameKey(word), student);
-      }
-    }
-  }
-
-  /** A match without students says that the name fits several. */
-  find(submission: string): ClassMatch | undefined {
+/** @param lists all versions of the class list, the newest first. */
+export function findInClassLists(
+  lists: readonly StudentIndex<Student>[], submission: string,
+): ClassMatch | undefined {
+  for (const list of lists) {
     for (const words of [[submission], ...SEPARATORS.map(one => submission.split(one))]) {
-      const students = words.map(plainKey)
-        .map(word => this.byId.get(word) ?? this.byAccount.get(word));
-      if (students.every(one => one !== undefined)) {
+      const students = words.map(word => list.findOne(word, CERTAIN));
+      if (students.every(student => student !== undefined)) {
         return {students: [...new Set(students)], isSuggested: false};
       }
     }
-    const key = fullNameKey(submission);
-    if (!this.byName.has(key)) return undefined;
-    const student = this.byName.get(key);
-    return {students: student === undefined ? [] : [student], isSuggested: true};
+    const students = list.find(submission, [['joined name', 'joined mailbox']]);
+    if (students.length > 0) return students.length > 1 ? undefined : {students, isSuggested: true};
   }
-}
-
-function add(students: StudentsByWord, word: string, student: Student): void {
-  if (word === '') return;
-  students.set(word, students.has(word) && students.get(word) !== student ? undefined : student);
+  return undefined;
 }

@@ -10,11 +10,9 @@
 import {EXTRAS} from '../extras';
 import type {ExtraAnswers, ExtraKind} from '../extras';
 import type {Student} from '../grade';
-import {stemOf} from '../intake/open-file-tree';
 import type {Policy, ExtraLine} from '../policy';
-import {plainKey} from '../reports/formats/name-keys';
-import {oneLine} from '../reports/formats/plain-text';
-import {fullNameKey, isFullName, platformNameIn} from './identity-keys';
+import {isFullName, platformNameIn} from './identity-keys';
+import {CERTAIN, StudentIndex} from './student-index';
 import type {Named} from './student-rules';
 
 export type AnswersByKind = {readonly [kind in ExtraKind]?: ExtraAnswers};
@@ -29,8 +27,10 @@ export class ExtraResults {
     for (const {kind} of EXTRAS) {
       const lines = policy[kind]?.lines ?? [];
       if (lines.length === 0) continue;
-      const rows = new RowsByName(all);
-      this.strangers[kind] = lines.filter(line => !this.give(kind, line, rows.called(line.names)))
+      const index = new StudentIndex(all.flatMap(row =>
+        [{}, ...row.students].map(student => [row, student, row.names] as const)));
+      this.strangers[kind] = lines
+        .filter(line => !this.give(kind, line, findOwners(index, line.names)))
         .map(({names}) => names[0] ?? '');
     }
   }
@@ -58,55 +58,28 @@ export class ExtraResults {
   }
 }
 
-/** The surest kind of name decides. */
-class RowsByName {
-  private readonly bySubmission = new Map<string, Set<Named>>();
-  private readonly byNumber = new Map<string, Set<Named>>();
-  private readonly byFullName = new Map<string, Set<Named>>();
-
-  constructor(all: readonly Named[]) {
-    for (const row of all) {
-      for (const name of row.names) add(this.bySubmission, submissionKey(name), row);
-      for (const {id, email, canvasId, name = ''} of row.students) {
-        for (const key of [id, email, canvasId]) {
-          if (key !== undefined) add(this.byNumber, plainKey(key), row);
-        }
-        if (isFullName(name)) add(this.byFullName, fullNameKey(name), row);
-      }
-    }
-  }
-
-  called(names: readonly string[]): readonly (Named | Student)[] {
-    const member = names.flatMap(name => this.memberCalled(name))[0];
-    if (member !== undefined) return [member];
-    return names.map(name => this.rowsCalled(name)).find(rows => rows.length > 0) ?? [];
-  }
-
-  private memberCalled(name: string): readonly Student[] {
-    const [, word] = / \/ (.+)$/.exec(name) ?? [];
-    if (word === undefined) return [];
-    const members = this.rowsCalled(word).flatMap(({students}) => students).filter(student =>
-      [student.id, student.email, student.name]
-        .some(one => plainKey(one ?? '') === plainKey(word)));
-    return members.length === 1 ? members : [];
-  }
-
-  private rowsCalled(name: string): readonly Named[] {
-    // Members of a group that has changed since have a row each.
-    const handedIn = this.bySubmission.get(submissionKey(name));
-    if (handedIn !== undefined) return [...handedIn];
-    const person = platformNameIn(name)?.name ?? name;
-    const found = this.byNumber.get(plainKey(person)) ??
-      (isFullName(person) ? this.byFullName.get(fullNameKey(person)) : undefined);
-    return found?.size === 1 ? [...found] : [];
-  }
+function findOwners(
+  index: StudentIndex<Named>, names: readonly string[],
+): readonly (Named | Student)[] {
+  const member = names.flatMap(name => findMember(index, name) ?? [])[0];
+  if (member !== undefined) return [member];
+  return names.map(name => findRows(index, name)).find(rows => rows.length > 0) ?? [];
 }
 
-/** As a list has it: without the ending of an archive, and with what cells cannot hold replaced. */
-function submissionKey(name: string): string {
-  return plainKey(oneLine(stemOf(name)));
+function findMember(index: StudentIndex<Named>, name: string): Student | undefined {
+  const [, word] = / \/ (.+)$/.exec(name) ?? [];
+  if (word === undefined) return undefined;
+  const members = findRows(index, word).flatMap(({students}) => students);
+  return new StudentIndex(members.map(member => [member, member]))
+    .findOne(word, [...CERTAIN, ['name']]);
 }
 
-function add(rows: Map<string, Set<Named>>, key: string, row: Named): void {
-  rows.set(key, (rows.get(key) ?? new Set()).add(row));
+function findRows(index: StudentIndex<Named>, name: string): readonly Named[] {
+  // Members of a group that has changed since have a row each.
+  const handedIn = index.find(name, [['submission']]);
+  if (handedIn.length > 0) return handedIn;
+  const word = platformNameIn(name)?.name ?? name;
+  const row =
+    index.findOne(word, [['id', 'account', 'number'], isFullName(word) ? ['joined name'] : []]);
+  return row === undefined ? [] : [row];
 }

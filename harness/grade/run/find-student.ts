@@ -3,15 +3,16 @@
  *
  * Promises: the surest kind of name decides. A word that fits several students is refused, and the
  * message names them.
- * Read next: people.ts.
+ * Read next: student-index.ts.
  */
 import {WrongUse} from '../../system/wrong-use';
-import {nameKey, plainKey} from '../reports/formats/name-keys';
 import type {StudentReference} from './acts';
 import {nameList} from './name-list';
 import type {People} from './people';
 import {referenceTo, studentLabel} from './point-changes';
 import type {Person} from './register';
+import {CERTAIN, StudentIndex} from './student-index';
+import type {Ranks} from './student-index';
 
 export interface FoundStudent {
   readonly person: Person;
@@ -19,30 +20,21 @@ export interface FoundStudent {
   readonly label: string;
 }
 
-type WordsOfStudent = (person: Person, submissions: readonly string[]) => readonly string[];
-
-const KINDS_OF_NAME: readonly WordsOfStudent[] = [
-  ({student}) => [student?.id ?? ''],
-  ({student}) => [student?.email ?? ''],
-  (_person, submissions) => submissions,
-  ({student}) => [student?.name ?? '', student?.email?.split('@')[0] ?? ''],
-  ({student}) => nameKey(student?.name ?? '').split(' '),
-];
+const TYPED_WORDS: Ranks =
+  [...CERTAIN, ['submission'], ['number'], ['name', 'mailbox'], ['part of name']];
 
 /** @throws WrongUse */
 export function findStudent(people: People | undefined, word: string): FoundStudent {
   const everybody = [...people?.everybody ?? []];
-  for (const [n, wordsOf] of KINDS_OF_NAME.entries()) {
-    const keyOf = n < 3 ? plainKey : nameKey;
-    const found = everybody.filter(([person, names]) =>
-      wordsOf(person, names).some(one => one !== '' && keyOf(one) === keyOf(word)))
-      .map(([person, names]) =>
-        ({person, who: referenceTo(person, names), label: studentLabel(person, names)}));
-    if (found.length === 1) return found[0]!;
-    if (found.length === 0) continue;
+  const index = new StudentIndex(everybody.map(([person, names]) =>
+    [{person, names}, person.student ?? {}, names]));
+  const found = index.find(word, TYPED_WORDS).map(({person, names}) =>
+    ({person, who: referenceTo(person, names), label: studentLabel(person, names)}));
+  if (found.length === 1) return found[0]!;
+  if (found.length > 1) {
     throw new WrongUse(`"${word}" fits several students: ${nameList(found.map(one => one.label))}` +
       '. Name one by id or e-mail');
   }
-  throw new WrongUse(`no student is called "${word}": give an id, an e-mail, a name, or the name ` +
-    'of a submission');
+  throw new WrongUse(`no student is called "${word}": give an id, an e-mail, a login, a name, or ` +
+    'the name of a submission');
 }

@@ -35,8 +35,8 @@ export class ForgottenStudent {
       others.some(([{student}]) => nameKey(student?.name ?? '') === nameKey(name));
     this.fullName = name === '' || hasNamesake ? undefined : name;
     const keys = [...person.keys].filter(key => /^(?:id|email|canvas) /.test(key));
-    this.words = new Set([...keys.map(key => key.replace(/^\S+ /, '')), ...this.submissions]
-      .map(plainKey));
+    this.words = new Set([...keys.map(key => key.replace(/^\S+ /, '')), ...this.submissions,
+      ...person.student?.logins ?? []].map(plainKey));
     // The folder 'ada' is this student's, but the word in a text may be another Ada's first name.
     const othersWords =
       new Set(others.flatMap(([{student}]) => nameKey(student?.name ?? '').split(' ')));

@@ -85,7 +85,7 @@ export class Register {
 
   private ownerOf(keys: Keys, list: SightingList): Person {
     const {certain, byName} = keys;
-    const [first, ...others] = this.candidates(keys);
+    const [first = this.renamed(keys, list), ...others] = this.candidates(keys);
     if (first === undefined) {
       const named = this.byKey.get(byName[0] ?? '');
       const fits = named !== undefined && !differ(named.keys, certain) &&
@@ -96,6 +96,14 @@ export class Register {
       if (!areTwo(first, other) && !differ(first.keys, other.keys, ['id'])) this.join(first, other);
     }
     return first;
+  }
+
+  /** Between two versions of the class list, a student may change both name and address. */
+  private renamed({certain}: Keys, list: SightingList): Person | undefined {
+    if (list.isClassList !== true) return undefined;
+    return certain.flatMap(key => this.byKey.get(key) ?? []).find(person =>
+      !person.namedIn.has(list) && !differ(person.keys, certain, ['id', 'canvas']) &&
+      certain.some(key => !key.startsWith('email ') && person.keys.has(key)));
   }
 
   private give(key: string, person: Person): void {

@@ -11,11 +11,12 @@ import {studentsOf} from '../grade';
 import type {Student} from '../grade';
 import {groupedBy} from '../intake/platforms/platform';
 import type {PlatformName} from '../intake/submission';
-import {ClassLookup} from './class-lookup';
+import {findInClassLists, indexClassList, withLogins} from './class-lookup';
 import type {HandIn, HandIns} from './hand-ins';
 import {accountKey, isForOneAssignment, platformNameIn, studentBy} from './identity-keys';
 import type {Member, PeopleLine, RunLine} from './journal';
 import {OldClaims, oldMention} from './old-claims';
+import type {StudentIndex} from './student-index';
 import {classListsIn, inTime} from './telling-runs';
 
 /** One submission, or a line of a list, and the students it is said to be of. */
@@ -38,6 +39,7 @@ export interface Sighting {
 
 export interface SightingList {
   readonly sightings: readonly Sighting[];
+  readonly isClassList?: boolean;
 }
 
 /** A hand-in, cut down to the labs for which it has the same owners. */
@@ -71,12 +73,12 @@ export class Sightings {
   readonly parts: readonly OwnedPart[];
   private readonly claimsByName: ReadonlyMap<string, readonly Mention[]>;
   private readonly oldClaims: OldClaims;
-  private readonly classLookup: ClassLookup;
+  private readonly classLists: readonly StudentIndex<Student>[];
   private readonly courseBeganAt: string | undefined;
 
   constructor({runs, lists, all}: Pick<HandIns, 'runs' | 'lists' | 'all'>) {
     const classLists = classListsIn(runs);
-    this.classLookup = new ClassLookup(classLists.map(({members}) => members));
+    this.classLists = classLists.map(({members}) => indexClassList(members)).reverse();
     this.courseBeganAt = classLists[0]?.at;
     const told = inTime([...runs.filter(run => run.isClassList !== true), ...lists]);
     const claims = [
@@ -89,15 +91,18 @@ export class Sightings {
     this.parts = all.flatMap(handIn => this.partsOf(handIn));
     this.lists = [
       // The class list is the instructor's own word, so it counts before all others.
-      ...[...told, ...classLists].toReversed().map(line =>
-        ({sightings: line.members.map(member => this.ofMember(member, line))})),
+      ...[...told, ...classLists].toReversed().map(line => ({
+        sightings: line.members.map(member => this.ofMember(member, line)),
+        isClassList: line.kind === 'run' && line.isClassList === true,
+      })),
       ...this.parts.toReversed().map(({sighting}) => ({sightings: [sighting]})),
     ];
   }
 
   ofMember(member: Member, line: RunLine | PeopleLine): Sighting {
     if (line.kind === 'run' && line.isClassList === true) {
-      return {submission: member.name, students: studentsOf(member), isAbsent: true};
+      const students = member.accounts === undefined ? studentsOf(member) : [withLogins(member)];
+      return {submission: member.name, students, isAbsent: true};
     }
     const mention = memberMention(member, line);
     return sightingFrom(mention, this.ownersOf(mention, mention.labs?.at(-1)));
@@ -130,7 +135,7 @@ export class Sightings {
     const own = mention.isOld ? this.oldClaims.ownersOf(mention)
       : mention.students.length > 0 ? mention : undefined;
     return overruling ?? own ?? claims.findLast(covers) ??
-      this.classLookup.find(mention.submission) ?? this.carriedOver(mention, claims);
+      findInClassLists(this.classLists, mention.submission) ?? this.carriedOver(mention, claims);
   }
 
   /** Plain `grade` has always taken the last roster for a run without one. */

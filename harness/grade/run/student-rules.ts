@@ -1,8 +1,8 @@
 /**
  * The rules that a policy has for one row of a class: extensions, excused days, a held grade.
  *
- * An entry of `students` names a submission, or else one student by id or email. A group has one
- * grade, so an entry for one member is for the whole group.
+ * An entry of `students` names a submission, or else one student by id, email or login. A group has
+ * one grade, so an entry for one member is for the whole group.
  * Promises: pure. Of several dates for one lab the latest counts. A name that may be two students
  * is nobody's, and `unclearNames` tells it.
  * Read next: due-dates.ts; settle.ts, which asks; docs/policy.md, "One student, one tutor group".
@@ -76,13 +76,13 @@ export class StudentRules {
   private isOneStudent(name: string): boolean {
     const [first, ...others] = this.peopleByKey.get(keyOf(name)) ?? [];
     return first !== undefined && !this.keysOfSubmissions.has(name) &&
-      others.every(other => (first.id !== undefined && other.id !== undefined
+      others.every(other => other === first || (first.id !== undefined && other.id !== undefined
         ? isSame(first.id, other.id) : isSame(first.email, other.email)));
   }
 }
 
-function keysOf({id, email}: Student): readonly string[] {
-  return [id, email].flatMap(one => (one === undefined ? [] : [keyOf(one)]));
+function keysOf({id, email, logins = []}: Student): readonly string[] {
+  return [id, email, ...logins].flatMap(one => (one === undefined ? [] : [keyOf(one)]));
 }
 
 /** Addresses are the same in upper and lower case. */

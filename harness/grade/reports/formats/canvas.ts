@@ -24,7 +24,7 @@ import {numberInCell, partInWords, Upload} from './upload';
 
 const WHAT = 'the Canvas gradebook';
 const FORM = {what: WHAT, titles: ['ID', 'Section']};
-const ID_TITLES = ['SIS Login ID', 'SIS User ID', 'ID', 'Integration ID'];
+const ID_TITLES = ['SIS User ID', 'SIS Login ID', 'Integration ID', 'ID'];
 const IDENTITY_TITLES =
   ['Student', 'LastName', 'FirstName', ...ID_TITLES, 'Root Account', 'Section'];
 const ASSIGNMENT = /^(.*)\((\d+)\)$/s;
@@ -141,10 +141,10 @@ function studentsIn(table: Table): readonly StudentRow[] {
   return table.rows.map((_, row) => row).filter(row => !isCanvasOwn(table, row)).map(row => {
     const shown = name >= 0
       ? table.cell(row, name) : `${table.cell(row, last)}, ${table.cell(row, first)}`;
-    return {
-      row, shown, names: [shown], number: table.cell(row, number).trim(),
-      ids: ids.map(column => table.cell(row, column)),
-    };
+    const [id = '', login = '', integration = '', canvasId = ''] =
+      ids.map(column => table.cell(row, column).trim());
+    const student = {name: shown, id, logins: [login, integration], canvasId};
+    return {row, shown, student, number: canvasId};
   });
 }
 

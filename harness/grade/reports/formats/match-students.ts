@@ -4,14 +4,15 @@
  * Promises: never guesses. The surest key that both sides have decides. A key that two rows share,
  * or a row that two submissions claim, decides nothing. Who has no row, and whose row got nothing,
  * is told.
- * Read next: id-columns.ts, for numbers that may stand in several columns; canvas.ts, moodle.ts.
+ * Read next: ../../run/student-index.ts; canvas.ts, moodle.ts.
  */
 import {counted} from '../../../world/text-layout';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../extras';
 import {gradebookPoints} from '../../grade';
 import type {Grade, Student} from '../../grade';
-import {IdColumns} from './id-columns';
-import {haveNoNameInCommon, nameKey, plainKey} from './name-keys';
+import {StudentIndex} from '../../run/student-index';
+import type {WordKind} from '../../run/student-index';
+import {haveNoNameInCommon, plainKey} from './name-keys';
 import {oneLine} from './plain-text';
 import type {GradePart} from './report-maker';
 
@@ -24,11 +25,9 @@ export interface StudentRow {
   readonly row: number;
   /** As people write it, for messages. */
   readonly shown: string;
-  /** Logins, addresses and numbers, one a column, the surest first; '' where there is none. */
-  readonly ids: readonly string[];
-  readonly names: readonly string[];
-  /** The platform's own number of this student, if no other column has it. */
-  readonly number?: string;
+  readonly student: Student;
+  /** The platform's own number of this student. */
+  readonly number: string;
 }
 
 /** The rows that a platform means by what it calls a download; none if it is no download of its. */
@@ -45,7 +44,7 @@ export interface Matched<One extends HandedIn = Grade> {
 export function matchStudents<One extends HandedIn>(
   grades: readonly One[], rows: readonly StudentRow[], rowsOfDownload: RowsOfDownload,
 ): Matched<One> {
-  const finder = new RowFinder(grades, rows);
+  const findRow = rowSearch(grades, rows);
   const wanted = new Map<number, One[]>();
   const unmatched: string[] = [];
   for (const grade of grades) {
@@ -54,7 +53,8 @@ export function matchStudents<One extends HandedIn>(
     const found = new Set(rowsOfDownload(grade));
     // The platform's own word on a single student needs no second.
     const isSure = found.size > 0 && grade.students === undefined;
-    for (const [student, row] of isSure ? [] : finder.rowsOf(grade)) {
+    for (const student of isSure ? [] : membersOf(grade)) {
+      const row = findRow(grade, student);
       if (row !== undefined) found.add(row);
       else unmatched.push(shownMember(grade, student));
     }
@@ -104,53 +104,40 @@ function shownMember({submission, students}: HandedIn, student: Student | undefi
   return students === undefined || name === undefined ? submission : `${submission} (${name})`;
 }
 
-/** Finds a student's row by what a roster or a platform says of them, or by the submission. */
-class RowFinder {
-  private readonly idColumns: IdColumns;
-  private readonly submissionColumns: IdColumns;
-  private readonly byName = new Map<string, StudentRow | undefined>();
+/** A number alone decides nothing if the names contradict it. */
+type RowById = (word: string, name: string) => StudentRow | undefined;
 
-  constructor(grades: readonly HandedIn[], rows: readonly StudentRow[]) {
-    this.idColumns = new IdColumns(rows, ({ids}) => ids,
-      grades.flatMap(membersOf).map(student => student?.id ?? ''));
-    this.submissionColumns = new IdColumns(rows, ({ids, number = ''}) => [...ids, number],
-      grades.map(({submission}) => submission));
-    for (const row of rows) {
-      for (const name of new Set(row.names.map(nameKey).filter(key => key !== ''))) {
-        this.byName.set(name, this.byName.has(name) ? undefined : row);
-      }
-    }
-  }
+const ID_KINDS: readonly WordKind[] = ['id', 'account', 'number'];
 
-  rowsOf(grade: HandedIn): readonly (readonly [Student | undefined, StudentRow | undefined])[] {
-    const members = membersOf(grade);
-    const isAlone = members.length === 1;
-    return members.map(student => [student, this.rowOfStudent(student) ??
-      (isAlone ? this.rowOfSubmission(grade, student) : undefined)]);
-  }
+/**
+ * Returns a search for the row of a member of a grade. One student's number at the university may
+ * be another's on the platform, so all numbers are looked up in the column that knows most of them.
+ */
+function rowSearch(
+  grades: readonly HandedIn[], rows: readonly StudentRow[],
+): (grade: HandedIn, student: Student | undefined) => StudentRow | undefined {
+  const index = new StudentIndex(rows.map(row => [row, row.student, [row.number]]));
+  const byId = (words: readonly string[], kinds: readonly WordKind[]): RowById => {
+    const numbers = words.filter(isNumber);
+    const counts = kinds.map(kind => numbers.filter(word => index.findOne(word, [[kind]])).length);
+    const numberKinds = kinds.filter((_, n) => counts[n] === Math.max(1, ...counts));
+    return (word, name) => {
+      if (!isNumber(word)) return index.findOne(word, [kinds]);
+      const row = index.findOne(word, [numberKinds]);
+      return haveNoNameInCommon(row?.student.name ?? '', name) ? undefined : row;
+    };
+  };
+  const ofStudent = byId(grades.flatMap(membersOf).map(student => student?.id ?? ''), ID_KINDS);
+  const ofSubmission = byId(grades.map(({submission}) => submission), [...ID_KINDS, 'submission']);
+  return (grade, {id = '', email = '', name = ''} = {}) => {
+    const row = ofStudent(email, name) ?? ofStudent(id, name) ?? index.findOne(name, [['name']]);
+    if (row !== undefined || membersOf(grade).length > 1) return row;
+    return ofSubmission(grade.submission, name) ?? index.findOne(grade.submission, [['name']]);
+  };
+}
 
-  private rowOfStudent(student: Student | undefined): StudentRow | undefined {
-    const {id = '', email = '', name = ''} = student ?? {};
-    return this.idColumns.rowWith(email) ?? this.agreeing(this.idColumns.rowWith(id), id, name) ??
-      this.byName.get(nameKey(name));
-  }
-
-  private rowOfSubmission(
-    {submission}: HandedIn, student: Student | undefined,
-  ): StudentRow | undefined {
-    const found = this.submissionColumns.rowWith(submission);
-    return this.agreeing(found, submission, student?.name ?? '') ??
-      this.byName.get(nameKey(submission));
-  }
-
-  /** A number alone may be another student's of another kind: the names must not contradict it. */
-  private agreeing(
-    row: StudentRow | undefined, id: string, name: string,
-  ): StudentRow | undefined {
-    const isNumber = /^\d+$/.test(plainKey(id));
-    return row !== undefined && isNumber && row.names.some(one => haveNoNameInCommon(one, name))
-      ? undefined : row;
-  }
+function isNumber(word: string): boolean {
+  return /^\d+$/.test(plainKey(word));
 }
 
 /** Everybody who gets this grade; of a submission that names nobody, one unknown student. */

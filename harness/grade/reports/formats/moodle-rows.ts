@@ -24,9 +24,9 @@ export function moodleRows(table: Table): readonly MoodleRow[] {
   return table.rows.map((_, row) => {
     const participant = table.cell(row, identifier);
     const shown = name < 0 ? participant : table.cell(row, name);
+    const [email = '', id = '', login = ''] = ids.map(column => table.cell(row, column));
     return {
-      row, shown, names: name < 0 ? [] : [shown],
-      ids: [...ids.map(column => table.cell(row, column)), participant],
+      row, shown, student: {name: table.cell(row, name), email, id, logins: [login, participant]},
       number: /\d+$/.exec(participant)?.[0] ?? '', group: table.cell(row, group),
     };
   });
@@ -49,7 +49,7 @@ export function rowsOfDownload(
   }
   // With another name this number is a group's, and nobody has told its members.
   const found = rows.filter(row => row.number === number && (name === 'Participant' ||
-    row.names.every(one => isSameName(one, name))));
+    row.student.name === '' || isSameName(row.shown, name)));
   return found.length === 1 ? found : [];
 }
 
