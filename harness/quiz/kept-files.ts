@@ -10,7 +10,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {buildFolder} from '../host/folders.js';
 import {removeFolder} from '../system/remove-folder.js';
-import {writeSharedFile} from '../system/write-shared-file';
+import {writeSharedFile} from '../system/cache-file.js';
 import type {Keep} from './own-code';
 
 const DAY_MS = 24 * 60 * 60 * 1000;

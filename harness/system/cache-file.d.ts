@@ -3,5 +3,5 @@
 export function readCacheFile(file: string): Buffer | undefined;
 /** Never throws. */
 export function writeCacheFile(file: string, content: string | Buffer): void;
-/** Writes without a checksum. A reader never sees half of the file. */
-export function replaceFile(file: string, content: string): void;
+/** Writes a plain file, unless it has this text already. A reader never sees half of it. */
+export function writeSharedFile(file: string, text: string): void;

@@ -1,5 +1,5 @@
 /**
- * Reads and writes files that the kit can make again. Each begins with a checksum.
+ * Reads and writes files that the kit can make again. A cache file begins with a checksum.
  *
  * Promises: a damaged file counts as missing, and the next write replaces it.
  * This file is JavaScript because host/register.js needs it before anything can run TypeScript.
@@ -33,6 +33,11 @@ function writeCacheFile(file, content) {
   }
 }
 
+function writeSharedFile(file, text) {
+  const isFile = fs.statSync(file, {throwIfNoEntry: false})?.isFile();
+  if (!isFile || fs.readFileSync(file, 'utf8') !== text) replaceFile(file, text);
+}
+
 function replaceFile(file, content) {
   const beside = `${file}.${process.pid}`;
   fs.mkdirSync(path.dirname(file), {recursive: true});
@@ -51,4 +56,4 @@ function checksum(file, content) {
   return crc32(content, crc32(path.basename(file)));
 }
 
-module.exports = {readCacheFile, replaceFile, writeCacheFile};
+module.exports = {readCacheFile, writeCacheFile, writeSharedFile};

@@ -69,12 +69,9 @@ function typeCheckers() {
 }
 
 /**
- * The JavaScript of files, by their names, with source maps.
- * @param sources the text of each file, by its name.
+ * native-compiler.d.ts describes the result. Only the sandbox gives these options:
  * @param program the compiler.
  * @param parent of the folder in which it works.
- * @param isBare whether to leave out comments and source maps, and to keep imports as they are.
- * @param isBrief whether to leave out comments and the text in source maps.
  * @param withinMs a text that takes longer is left to the other compiler.
  */
 function compileNatively(sources, {

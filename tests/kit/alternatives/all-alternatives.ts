@@ -11,7 +11,7 @@ import {folderOf} from '../../../harness/scenario/labs';
 import type {Lab} from '../../../harness/scenario/labs';
 import type {Subject} from '../../../harness/scenario/subject';
 import {editedText} from '../mutants/edited-text';
-import {writeSharedFile} from '../../../harness/system/write-shared-file';
+import {writeSharedFile} from '../../../harness/system/cache-file.js';
 import {EDITED} from './edited';
 
 const reference = path.join(root, 'reference');

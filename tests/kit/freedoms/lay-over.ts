@@ -13,7 +13,7 @@ import type {Lab} from '../../../harness/scenario/labs';
 import type {Subject} from '../../../harness/scenario/subject';
 import {filesOfAlternative} from '../alternatives/all-alternatives';
 import {editedText} from '../mutants/edited-text';
-import {writeSharedFile} from '../../../harness/system/write-shared-file';
+import {writeSharedFile} from '../../../harness/system/cache-file.js';
 import type {Freedom} from './freedom';
 import {freedoms as globalSnapshots} from './global-snapshots';
 import {freedoms as mapReduce} from './mapreduce';

@@ -10,7 +10,7 @@ import {compileAhead, root} from '../../../harness/host/register.js';
 import type {Subject} from '../../../harness/scenario/subject';
 import {editedText} from './edited-text';
 import type {Mutant} from './mutant';
-import {writeSharedFile} from '../../../harness/system/write-shared-file';
+import {writeSharedFile} from '../../../harness/system/cache-file.js';
 
 /** A table, or a file for one alone. */
 type MutantFile = {readonly mutants: readonly Mutant[]} | {readonly mutant: Mutant};

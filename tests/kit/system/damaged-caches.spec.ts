@@ -7,9 +7,10 @@ import {sharedFolder} from '../../../harness/grade/sandbox/shared-folder';
 import {VerdictStore} from '../../../harness/grade/verdicts/store';
 import type {Verdict} from '../../../harness/grade/verdicts/store';
 import {PassedLab} from '../../../harness/scenario/blame/passed-labs';
-import {readCacheFile, writeCacheFile} from '../../../harness/system/cache-file.js';
+import {
+  readCacheFile, writeCacheFile, writeSharedFile,
+} from '../../../harness/system/cache-file.js';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
-import {writeSharedFile} from '../../../harness/system/write-shared-file';
 import {withToolCache} from '../house/lint/checks';
 import {DAMAGES, filesBelow} from './damages';
 

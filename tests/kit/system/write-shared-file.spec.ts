@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
-import {writeSharedFile} from '../../../harness/system/write-shared-file';
+import {writeSharedFile} from '../../../harness/system/cache-file.js';
 
 describe('a shared file', () => {
   it('is never written in place', () => {

@@ -12,7 +12,7 @@ import path from 'node:path';
 import {buildFolder} from '../../../../harness/host/folders.js';
 import {compileAhead, root} from '../../../../harness/host/register.js';
 import {allLabs, needsOf} from '../../../../harness/scenario/labs';
-import {writeSharedFile} from '../../../../harness/system/write-shared-file';
+import {writeSharedFile} from '../../../../harness/system/cache-file.js';
 import {digestOf} from './made-mutants';
 import type {MadeMutant} from './made-mutants';
 import {withProbes} from './probes';
