@@ -23,7 +23,7 @@ export function addInstructorsCommands(program: Command): void {
   addPlatformCommands(program);
   program.command('similarity')
     .description('list pairs of submissions that share code, for you to review')
-    .argument('<folder>', 'a folder with one folder, zip or tarball per submission')
+    .argument('<folder>', 'a download: a folder or a zip with all submissions')
     .option('--past <folders...>', 'also compare with these folders from earlier classes')
     .option('--file-names <pattern>', FILE_NAMES)
     .option('--top <count>', 'number of pairs to list', '20')

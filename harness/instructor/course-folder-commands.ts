@@ -9,7 +9,7 @@ import {collect} from '../cli/options';
 import {addNamed} from '../cli/star-names';
 
 export const FILE_NAMES = 'another platform\'s file names: "{email}_{version}_{file}"';
-const STUDENT = 'an id, an e-mail, a name, or a submission';
+const STUDENT = 'an id, an e-mail, a login, a name, or a submission';
 
 export function addCourseFolderCommands(program: Command): void {
   const course = program.command('course')
@@ -24,7 +24,7 @@ export function addCourseFolderCommands(program: Command): void {
     .option('--due <lab=date>',
       'a due date, such as "1=2026-10-16 23:59"; can be repeated', collect)
     .option('--policy <file>', 'start with the settings of this policy')
-    .option('--from <results>', 'import a results folder, with its policy and students')
+    .option('--from <folder>', 'start from last year\'s course, or import the results of grade')
     .action(lazily(() =>
       require('./course-new') as typeof import('./course-new'), 'courseNewCommand'));
   addReleaseCommand(course);
@@ -62,6 +62,8 @@ function addGradingCommands(course: Command): void {
     .option('--force', 'also grade unchanged submissions, and ignore cached verdicts')
     .option('--shard <i/n>', 'grade part i of n; combine the parts with course merge')
     .option('--verdicts <folder>', 'cache verdicts here instead of in results/')
+    .option('--similarity', 'also list pairs that share code, for you to review')
+    .option('--past <downloads...>', 'with --similarity: submissions of earlier classes')
     .action(lazily(load, 'courseGradeCommand'));
   addRunOptions(addCourseCommand(course, 'regrade'))
     .description('grade the kept hand-ins again, after a change of the tests or the kit')

@@ -28,7 +28,7 @@ import {notesOnClass} from './course-notes';
 import {gradeOutdated} from './course-regrade';
 import {CourseChange, reportingOptionsFor} from './course-reports';
 import {doubtsAboutDownload} from './download-doubts';
-import {gradedNames, runGrading} from './grade';
+import {checkComparison, compareCode, gradedNames, runGrading} from './grade';
 import {tellDryRun} from './grade-dry-run';
 import {labsAsked} from './grade-options';
 import {report, reportMoved} from './grade-report';
@@ -61,6 +61,7 @@ export function gradeCourse(
 ): Promise<number> {
   return withScratchFolder(async scratch => {
     const setup = await setUpCourse(course, request, scratch);
+    checkComparison(request, setup);
     const change = new CourseChange(course, {reporting: setup});
     change.say(`${counted(setup.submissions.length, 'submission')} in ${request.download}`);
     for (const note of setup.notes) change.say(note);
@@ -92,6 +93,7 @@ export function gradeCourse(
       ...notesOnOutdated(findOutdated(grades, run), grades),
     ];
     for (const note of notes) change.say(note);
+    await compareCode(request, setup);
     change.tellMoves(grades, countsInWords(grades, labs),
       {scope: gradedScope(labs, gradedNames(setup))});
     return code;
@@ -113,6 +115,9 @@ async function setUpCourse(
   const {fileNames = course.policy.fileNames} = options;
   const {folder, alone, notes: ofZip} =
     await openDownload(download, scratch, {fileNames, clock: CourseClock.of(course.policy)});
+  if (alone !== undefined && options.similarity === true) {
+    throw new WrongUse('--similarity needs the download of the whole class');
+  }
   const setup = setUp(folder, {
     ...reportingOptionsFor(course), ...options, lab,
     policy: path.relative(process.cwd(), course.file),

@@ -12,16 +12,18 @@ import {leave} from '../cli/leave';
 import {readStudentsFile} from '../course-folder/class-list';
 import {openCourse, PLATFORMS} from '../course-folder/course';
 import {refuseUsedFolder, writeNewCourse} from '../course-folder/new-course';
+import {readLastYear} from '../course-folder/next-year';
 import {
   policySettings, readOldResults, takeOverResults, writePointLists,
 } from '../course-folder/take-over';
 import {isTimeZone} from '../grade/lists/calendar';
 import {readGivenFile} from '../grade/lists/given-file';
-import {dueDatesIn, NEW_COURSE_CAP} from '../grade/policy';
+import {DEFAULT_POLICY, dueDatesIn, NEW_COURSE_CAP} from '../grade/policy';
 import type {Policy} from '../grade/policy';
 import {WALL_TIME} from '../grade/policy-file';
 import {pointsByStudent} from '../grade/run/point-changes';
 import {percent} from '../scenario/course';
+import {copyFolder} from '../system/copy-folder';
 import {WrongUse} from '../system/wrong-use';
 import {counted} from '../world/text-layout';
 import {dueDateFrom} from './course-adjust';
@@ -115,19 +117,23 @@ export function makeCourse(folder: string, options: NewCourseOptions): void {
   for (const key of ['name', 'zone', 'platform', 'students'] as const) {
     if (options[key] !== undefined) CHECKS[key](options[key]);
   }
-  const {name, platform, students} = options;
-  const old = options.from === undefined ? undefined : readOldResults(options.from);
-  const policy = policyFor(options, old?.policy);
+  const {name, platform, students, from} = options;
+  const lastYear = from === undefined ? undefined : readLastYear(from);
+  const old = from === undefined || lastYear !== undefined ? undefined : readOldResults(from);
+  const policy = policyFor(options, (lastYear ?? old)?.policy);
   const paths = writeNewCourse(folder, {
+    ...lastYear?.settings,
     ...name === undefined ? {} : {name}, ...platform === undefined ? {} : {platform},
     ...policySettings(policy),
   });
-  writePointLists(paths, policy);
+  if (lastYear === undefined) writePointLists(paths, policy);
+  else if (fs.existsSync(lastYear.testsFolder)) copyFolder(lastYear.testsFolder, paths.testsFolder);
   if (old !== undefined) takeOverResults(paths, old);
   if (students !== undefined) fs.writeFileSync(paths.studentsFile, readGivenFile(students, 'list'));
   const count = readStudentsFile(paths.studentsFile).members.length;
   print(`The course is in ${folder}: course.json, tests/, and students.csv with ` +
     `${counted(count, 'student')}. Keep it private: course.json has the secret of hidden seeds.`);
+  for (const note of notesOnOrigin(options, lastYear !== undefined)) print(note);
   if (old === undefined) {
     if (dueDatesIn(policy).length === 0) print(`Due dates go into course.json: ${DUE_EXAMPLE}`);
     const cap = policy.safety?.labAtMost ?? 1;
@@ -144,6 +150,21 @@ export function makeCourse(folder: string, options: NewCourseOptions): void {
   const before = pointsByStudent(old.grades);
   const change = new CourseChange(openCourse({course: folder}), {before});
   change.finish(change.record(), `Took over ${options.from}.`);
+}
+
+function notesOnOrigin({from, policy: file}: NewCourseOptions, isNextYear: boolean): string[] {
+  if (file === undefined) {
+    return !isNextYear ? [] : [`It has the rules and tests of ${from}, and a new secret. Dates, ` +
+      'students, gradebook columns, unlocked labs and hunts were not copied.'];
+  }
+  const policy = policyAsked(file);
+  const reused = [
+    ...policy.hiddenSeeds.secret === DEFAULT_POLICY.hiddenSeeds.secret ? [] : ['secret'],
+    ...dueDatesIn(policy).length === 0 ? [] : ['due dates'],
+    ...Object.keys(policy.students).length === 0 ? [] : ['rules for single students'],
+  ];
+  return reused.length === 0 ? [] : [`It keeps the ${reused.join(' and the ')} of ${file}. For ` +
+    'a new class, use --from with last year\'s course folder instead.'];
 }
 
 function policyFor(

@@ -35,15 +35,13 @@ import {WrongUse} from '../system/wrong-use';
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 const PAIRS_TOLD = 20;
 
+type Comparison = Pick<GradeOptions, 'similarity' | 'past'>;
+
 export async function gradeCommand(
   named: string | undefined, options: GradeOptions,
 ): Promise<void> {
-  const {similarity = false, past = []} = options;
-  if (past.length > 0 && !similarity) {
-    throw new WrongUse('--past names former classes to compare code with: give --similarity, too');
-  }
   const setup = setUp(named, options);
-  for (const folder of past) comparing().requireSubmissions(folder, setup.fileNames);
+  checkComparison(options, setup);
   print(`Subject: ${counted(setup.submissions.length, 'submission')} in ${setup.folderShown}`);
   for (const note of setup.notes) print(note);
   if (setup.run.hasOneSeed === true) {
@@ -71,7 +69,7 @@ export async function gradeCommand(
       print(tidy(line, setup.look));
     }
   }
-  if (similarity) await compareCode(setup, past);
+  await compareCode(options, setup);
   sayWhatIsNext(classGrades, setup, {isInEarnest: !setup.isSample});
   await leave(code);
 }
@@ -86,9 +84,18 @@ async function withQuestions(setup: Setup, {grades}: GradedClass): Promise<Setup
   return {...setup, files: {...setup.files, questions: await askForInterviews(setup, grades)}};
 }
 
-async function compareCode(
-  {folder, fileNames, outFolder, outShown}: Setup, past: readonly string[],
+/** @throws WrongUse */
+export function checkComparison({similarity, past = []}: Comparison, {fileNames}: Setup): void {
+  if (past.length > 0 && similarity !== true) {
+    throw new WrongUse('--past names former classes to compare code with: give --similarity, too');
+  }
+  for (const folder of past) comparing().requireSubmissions(folder, fileNames);
+}
+
+export async function compareCode(
+  {similarity, past = []}: Comparison, {folder, fileNames, outFolder, outShown}: Setup,
 ): Promise<void> {
+  if (similarity !== true) return;
   print('');
   const csv = path.join(outFolder, 'similarity.csv');
   await comparing().tellSimilarity({folder, past, fileNames, top: PAIRS_TOLD, csv});

@@ -6,6 +6,8 @@
  * Read next: similarity/report.ts.
  */
 import fs from 'node:fs';
+import path from 'node:path';
+import {openDownload, withScratchFolder} from '../course-folder/download';
 import {submissionsIn} from '../grade/intake/class-folder';
 import {similarityReport} from '../similarity/report';
 import {similarityCsv, similarityLines} from '../similarity/similarity-text';
@@ -29,7 +31,7 @@ export async function similarityCommand(
   const count = wholeNumber(top, '--top', 1, 10_000);
   const fileNames = fileNamesAsked(given, folder);
   for (const each of [folder, ...past]) requireSubmissions(each, fileNames);
-  if (given !== undefined) submissionsNamed(folder, folder, undefined, given);
+  if (given !== undefined && !isZip(folder)) submissionsNamed(folder, folder, undefined, given);
   await tellSimilarity({folder, past, fileNames, top: count, ...csv === undefined ? {} : {csv}});
   await leave(0);
 }
@@ -44,13 +46,36 @@ export interface Asked {
 
 /** Prints the list, and writes it if it has somewhere to go. @throws WrongUse */
 export async function tellSimilarity({folder, past, fileNames, top, csv}: Asked): Promise<void> {
-  const report = await similarityReport({submissions: folder, past, fileNames}, {top});
+  const report = await withScratchFolder(async scratch => {
+    const folders: string[] = [];
+    for (const [n, named] of [folder, ...past].entries()) {
+      folders.push(await unzipped(named, path.join(scratch, String(n)), fileNames));
+    }
+    return similarityReport({submissions: folders[0]!, past: folders.slice(1), fileNames}, {top});
+  });
   if (csv !== undefined) write(csv, similarityCsv(report));
   process.stdout.write(similarityLines(report).map(line => `${line}\n`).join(''));
 }
 
+function isZip(named: string): boolean {
+  return /\.zip$/i.test(named) && fs.statSync(named, {throwIfNoEntry: false})?.isFile() === true;
+}
+
+/** The folder is named after the zip, because the list shows that name. @throws WrongUse */
+async function unzipped(
+  named: string, scratch: string, fileNames: string | undefined,
+): Promise<string> {
+  if (!isZip(named)) return named;
+  const into = path.join(scratch, path.parse(named).name);
+  fs.mkdirSync(into, {recursive: true});
+  const {folder, alone} = await openDownload(named, into, {fileNames, clock: undefined});
+  if (alone === undefined && submissionsIn(folder, fileNames).length > 0) return folder;
+  throw new WrongUse(`"${named}" holds no submissions of a class`);
+}
+
 /** @throws WrongUse */
 export function requireSubmissions(folder: string, fileNames: string | undefined): void {
+  if (isZip(folder)) return;
   if (!fs.existsSync(folder) || !fs.statSync(folder).isDirectory()) {
     throw new WrongUse(`there is no folder "${folder}"`);
   }

@@ -100,7 +100,9 @@ export function resolveCourseImport(specifier: string, importer: string): string
   try {
     return Module.createRequire(path.join(KIT_TESTS, importer)).resolve(specifier);
   } catch {
-    return undefined;
+    // A hidden test may use the helpers of its lab's public tests.
+    return importer.startsWith('hidden/')
+      ? resolveCourseImport(specifier, importer.slice('hidden/'.length)) : undefined;
   }
 }
 

@@ -37,8 +37,10 @@ function placeOf(named: number | string, word: 'lab' | 'hiddenLab'): Place {
   const folder = `${word === 'hiddenLab' ? 'hidden/' : ''}${number}-${labName}/`;
   // The folder decides whether students get the file, so it has to agree with the file's words.
   if (courseFile?.startsWith(folder) === false) {
+    const advice = word === 'lab' && courseFile.startsWith('hidden/')
+      ? 'would be public: write hiddenLab to keep it hidden' : `belongs in tests/${folder}`;
     throw new WrongUse(`the course's tests/${courseFile} says ${word}(${named}, …), so it ` +
-      `belongs in tests/${folder}`);
+      advice);
   }
   return {
     lab: Number(number), labName, ...part ? {part} : {}, section: '', group: '',

@@ -27,7 +27,8 @@ ${word}(1, 'log', () => section('§5.3', 'ours', () =>
 const TESTS = {
   '1-log/01-appending.spec.ts':
     spec('empty', {imports: 'import \'./log-script\';\nimport "../shared/rows";'}),
-  'hidden/1-log/secret.spec.ts': spec('secret', {word: 'hiddenLab', imports: 'import \'chai\';'}),
+  'hidden/1-log/secret.spec.ts':
+    spec('secret', {word: 'hiddenLab', imports: 'import \'chai\';\nimport \'./log-script\';'}),
   'shared/rows.ts': 'export const rows = require(\'./rows.json\');', 'shared/rows.json': '[1]',
   '1-log/notes.md': 'for the staff',
 };
@@ -94,6 +95,7 @@ describe('a course\'s own tests', () => {
     const rows: readonly (readonly [Record<string, string>, RegExp])[] = [
       [{'1/a.spec.ts': ''}, /tests\/1\/a\.spec\.ts belongs to no lab/],
       [{'1-log/a.spec.ts': spec('a', {word: 'hiddenLab'})}, /belongs in tests\/hidden\/1-log\/$/],
+      [{'hidden/1-log/a.spec.ts': spec('a')}, /write hiddenLab to keep it hidden$/],
       [{'1-log/a.spec.ts': spec('a', {points: 'undefined'})}, /"a" needs points/],
       [{'1-log/a.spec.ts': 'import \'./none\';'}, /a\.spec\.ts cannot be loaded: .*'\.\/none'/],
       [{'1-log/a.spec.ts': spec('a'), '1-log/b.spec.ts': spec('a')}, /a\.spec\.ts and .*b\.spec/],
