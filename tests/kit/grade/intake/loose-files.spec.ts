@@ -94,7 +94,7 @@ describe('loose files', () => {
 
   it('belong to a Moodle group with characters that no folder may have', () => {
     const rows = ['Bits & Bytes', 'Tue 10:00', 'A/B', 'AB']
-      .map((group, row) => ({row, group, shown: '', ids: [], names: []}));
+      .map((group, row) => ({row, group, shown: '', student: {}, number: ''}));
     const groupsOf = (name: string): readonly string[] =>
       rowsOfDownload(rows, `${name}_31_assignsubmission_file`).map(({group}) => group);
     expect(['Bits amp; Bytes', 'Tue 1000', 'AB'].map(groupsOf))
