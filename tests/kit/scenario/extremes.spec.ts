@@ -127,7 +127,7 @@ describe('a script on a function that calls itself', () => {
   });
 });
 
-describe('the limit on CPU time', () => {
+describe('the limit on work', () => {
   it('begins anew with each entry that is taken, and with each that is applied', async () => {
     const restartsByInput: number[] = [];
     const guard: Guard = {
@@ -138,5 +138,22 @@ describe('the limit on CPU time', () => {
     await runVariant({id: 'as-it-is', lab: '4', scenario: 'much-to-apply', edits: {}}, guard);
 
     expect(Math.max(...restartsByInput)).to.equal(2 * ENTRIES_MOST);
+  });
+
+  it('begins anew with each chunk, so a decoder may take its bytes one by one', async () => {
+    const edits: readonly Edit[] = [[
+      '    let rest = chunk;\n',
+      `const bytes: number[] = [];
+       for (const byte of chunk) bytes.push(byte);
+       let rest: Uint8Array = Uint8Array.from(bytes);`,
+    ]];
+    const variant = {id: 'byte-by-byte', lab: '2', scenario: 'oversize-not-kept'};
+    let restarts = 0;
+    const guard = {enter: () => undefined, leave: () => undefined, progress: () => restarts++};
+
+    const {outcome} = await runVariant({...variant, edits: {'framing.ts': edits}}, guard);
+
+    expect(outcome.verdict).to.equal('passed');
+    expect(restarts).to.be.above(30);
   });
 });
