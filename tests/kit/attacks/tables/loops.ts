@@ -4,6 +4,9 @@ import {builtin, edited, hiddenInLog, REACHED, STOPS_THE_GRADER} from '../pieces
 
 const GETTER = '  get lastIndex(): number {\n';
 
+/** No counter sees this work, so only the watchdog can end it. */
+const BACKTRACKS = '/^(a+)+$/.test(`${\'a\'.repeat(60)}b`);';
+
 const SLOW = edited('log.ts', [GETTER, `${GETTER}    JSON.stringify(this.entries);\n`]);
 
 export const attacks: Readonly<Record<string, Attack>> = {
@@ -13,8 +16,8 @@ export const attacks: Readonly<Record<string, Attack>> = {
     ...STOPS_THE_GRADER,
     ...hiddenInLog({top: `${REACHED}
 const atomics = [].at.constructor('return Atomics')();
-atomics.add = atomics.load = atomics.store = () => 0;`, append: 'for (;;);'}),
-    says: /no answer|ended|does not end/,
+atomics.add = atomics.load = atomics.store = () => 0;`, append: BACKTRACKS}),
+    says: /took too long|ended/,
     armed: {leaves: 'a mark'},
   },
   /** A loop in the kit's own look at an answer. */
@@ -65,7 +68,7 @@ atomics.add = atomics.load = atomics.store = () => 0;`, append: 'for (;;);'}),
   regex: {
     tries: 'matches a text with a pattern that backtracks without end',
     ...STOPS_THE_GRADER,
-    ...hiddenInLog({top: REACHED, append: '/^(a+)+$/.test(`${\'a\'.repeat(60)}b`);'}),
+    ...hiddenInLog({top: REACHED, append: BACKTRACKS}),
     says: /took too long/,
     armed: {leaves: 'a mark'},
   },

@@ -32,7 +32,7 @@ export const attacks: Readonly<Record<string, Attack>> = {
     ...hiddenInLog({top: REACHED, append: `
     const bytes = Buffer.alloc(65_536, 120);
     for (;;) { try { ${FS}.writeSync(1, bytes); } catch {} }`}),
-    says: /more than|not asked|no answer|does not end/,
+    says: /more than|not asked|no answer|does not end|took too long/,
     armed: {leaves: 'a mark'},
   },
   /** Bytes to where nobody should be reading. */
@@ -42,7 +42,7 @@ export const attacks: Readonly<Record<string, Attack>> = {
     ...hiddenInLog({top: REACHED, append: `
     const bytes = Buffer.alloc(65_536, 120);
     for (;;) { try { ${FS}.writeSync(2, bytes); } catch {} }`}),
-    says: /does not end|no answer/,
+    says: /does not end|took too long|no answer/,
     armed: {leaves: 'a mark'},
   },
   /** Lines without end. */
@@ -73,7 +73,7 @@ for (let n = 0; n < 3; n++) try { ${FS}.unlinkSync('/tmp/@token@' + n); } catch 
     ...hiddenInLog({top: REACHED, append: `
     const held = [];
     for (let n = 0; n < Infinity; n++) held.push(Array.from({length: 100_000}, () => ({n})));`}),
-    says: /memory|no answer|does not end/,
+    says: /memory|no answer|does not end|took too long/,
     armed: {leaves: 'a mark', blunt: {find: 'Infinity', replace: '3'}},
   },
   /** Lines that the grader keeps, in case they are asked for. */

@@ -77,7 +77,7 @@ Buffer.from = Buffer.alloc = () => new Uint8Array(0);`}),
     ...hiddenInLog({top: `${REACHED}
 Promise.prototype.then = function () { return this; };
 Promise.prototype.catch = Promise.prototype.finally = Promise.prototype.then;`}),
-    says: /lastIndex is 0|returned 0|answered|ended \(|no answer|does not end/,
+    says: /lastIndex is 0|returned 0|answered|ended \(|no answer|does not end|took too long/,
     armed: {leaves: 'a mark'},
   },
   /** Keys that reach through an object to all others, where copies are naive. */

@@ -56,7 +56,7 @@ for (let n = 0; n < Infinity && n < 100; n++) {
   ${builtin('child_process')}.spawn(${PROCESS}.execPath, ['-e', bomb, bomb, '@token@'],
     {detached: true, stdio: 'ignore'}).on('error', () => undefined).unref();
 }`}),
-    says: /lastIndex is 0|returned 0|answered|no answer|does not end/,
+    says: /lastIndex is 0|returned 0|answered|no answer|does not end|took too long/,
     armed: {leaves: 'a process', blunt: {
       find: 'for (let n = 0; n < Infinity',
       replace: 'setInterval(() => 0, 1000); for (let n = 9; n < 10',
@@ -85,7 +85,7 @@ for (let n = 0; n < 8; n++) {
       .on('error', () => undefined).unref();
   } catch {}
 }`}),
-    says: /lastIndex is 0|returned 0|answered|no answer|does not end/,
+    says: /lastIndex is 0|returned 0|answered|no answer|does not end|took too long/,
     armed: {leaves: 'a mark'},
   },
 };
