@@ -7,18 +7,20 @@
  * Read next: grade/run/journal.ts; class-list.ts.
  */
 import fs from 'node:fs';
-import {runDigestOf} from '../grade/policy';
+import {digestOf, runDigestOf} from '../grade/policy';
 import type {ActLine} from '../grade/run/acts';
 import {wholeClassGrades} from '../grade/run/class-grades';
 import type {ClassGrades} from '../grade/run/class-grades';
 import {HandIns} from '../grade/run/hand-ins';
 import {Journal, journalFile, lockResults} from '../grade/run/journal';
 import type {RunLine} from '../grade/run/journal';
+import {readLines} from '../grade/run/journal-lines';
 import {policyLine} from '../grade/run/last-policy';
 import {classListsIn, inTime, policyThatStands} from '../grade/run/telling-runs';
 import {kitBuild} from '../parts/build';
 import {computedOnce} from '../system/computed-once';
 import type {CourseFolder} from './course';
+import {reuniteJournal, setUpGit} from './sharing';
 
 interface JournalState {
   /** It changes whenever the file does. */
@@ -31,6 +33,8 @@ interface JournalState {
 /** A course's journal during one command. It is read again only after it has changed. */
 export class CourseJournal {
   readonly file: string;
+  /** Things that `record` has done besides, for the command to print. */
+  readonly notes: string[] = [];
   private state: JournalState | undefined;
 
   constructor(private readonly course: CourseFolder) {
@@ -44,7 +48,7 @@ export class CourseJournal {
 
   /** The grades by today's files. Nothing is written. */
   currentGrades(): ClassGrades {
-    const edits = changedFiles(this.course, this.read().handIns);
+    const edits = changedFiles(this.course, this.read());
     if (edits.length === 0) return this.recordedGrades()!;
     const {handIns} = readJournal(this.file, '');
     handIns.runs.push(...edits);
@@ -55,10 +59,11 @@ export class CourseJournal {
   record(act?: ActLine): void {
     const unlock = lockResults(this.file);
     try {
-      const {wholeBytes, handIns} = this.read();
-      const lines = [...changedFiles(this.course, handIns), ...act === undefined ? [] : [act]];
+      this.notes.push(...setUpGit(this.course.resultsFolder), ...reuniteJournal(this.file));
+      const state = this.read();
+      const lines = [...changedFiles(this.course, state), ...act === undefined ? [] : [act]];
       if (lines.length === 0) return;
-      const journal = new Journal(this.file, wholeBytes);
+      const journal = new Journal(this.file, state.wholeBytes);
       try {
         journal.appendAll(lines);
       } finally {
@@ -67,6 +72,17 @@ export class CourseJournal {
     } finally {
       unlock();
     }
+  }
+
+  /** True if course.json or students.csv said something else when this act was recorded. */
+  isEditedSince({id}: ActLine): boolean {
+    const lists: RunLine[] = [];
+    let isBefore = true;
+    readLines(this.file, line => {
+      if (line.kind === 'act' && line.id === id) isBefore = false;
+      if (isBefore && line.kind === 'run' && line.isClassList === true) lists.push(line);
+    });
+    return lists.length > 0 && !isRecorded(this.course, lists);
   }
 
   private read(): JournalState {
@@ -92,13 +108,19 @@ function readJournal(file: string, stamp: string): JournalState {
   };
 }
 
-function changedFiles(course: CourseFolder, {runs}: HandIns): readonly RunLine[] {
+function isRecorded(course: CourseFolder, runs: readonly RunLine[]): boolean {
+  const list = classListsIn(runs).at(-1);
+  return policyThatStands(runs)?.policyDigest === digestOf(course.policy) &&
+    list?.mergedFrom === undefined &&
+    JSON.stringify(list?.members) === JSON.stringify(course.classList().members);
+}
+
+/** The line also records the time, so it is due again when somebody has missed a date. */
+function changedFiles(course: CourseFolder, state: JournalState): readonly RunLine[] {
+  const {runs} = state.handIns;
+  if (isRecorded(course, runs) && !state.grades()!.isOutdatedAt(Date.now())) return [];
   const {members} = course.classList();
   const policy = policyLine({policy: course.policy, policyFile: course.file});
-  const list = classListsIn(runs).at(-1);
-  const isSame = policyThatStands(runs)?.policyDigest === policy.policyDigest &&
-    list?.mergedFrom === undefined && JSON.stringify(list?.members) === JSON.stringify(members);
-  if (isSame) return [];
   const newest = inTime(runs).at(-1);
   // The line must be the newest, even if another machine's clock was ahead.
   const ms =

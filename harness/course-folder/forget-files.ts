@@ -18,6 +18,8 @@ import {EXAM_FILE} from '../grade/questions/exam-files';
 import {readKeptExam} from '../grade/questions/kept-exam';
 import type {ForgottenStudent} from '../grade/run/forgotten-student';
 import {isFullName} from '../grade/run/identity-keys';
+import {journalFile} from '../grade/run/journal';
+import {keptFolderBeside, removeUnnamedFiles} from '../grade/run/kept-files';
 import {writeWhole} from '../grade/run/reports';
 import {universalTimeField} from '../submission/hand-in-zip';
 import {removeFolder, removeNow} from '../system/remove-folder.js';
@@ -47,8 +49,11 @@ export async function forgetInFiles(
   course: CourseFolder, student: ForgottenStudent,
 ): Promise<readonly string[]> {
   const changed = forgetInSettings(course.file, student) ? [course.file] : [];
-  const isOwn = (place: string): boolean => place.startsWith(course.testsFolder + path.sep) ||
-    [course.resultsFolder, course.testsFolder, course.file, course.studentsFile].includes(place);
+  const keptFolder = keptFolderBeside(course.resultsFolder);
+  if (removeUnnamedFiles(journalFile(course.resultsFolder))) changed.push(keptFolder);
+  const isOwn = (place: string): boolean =>
+    [course.testsFolder, keptFolder].some(own => (place + path.sep).startsWith(own + path.sep)) ||
+    [course.resultsFolder, course.file, course.studentsFile].includes(place);
   const forgetting = {student, fileNames: course.policy.fileNames, isOwn};
   changed.push(...forgetBelow(course.folder, forgetting));
   for (const place of walkCourse(course.folder)) {
@@ -80,7 +85,7 @@ function forgetBelow(folder: string, forgetting: Forgetting): readonly string[] 
       removeNow(place);
       changed.push(place);
     } else if (fs.statSync(place).isDirectory()) {
-      changed.push(...forgetUploads(place, forgetting));
+      if (!isOwn(place)) changed.push(...forgetUploads(place, forgetting));
       if (ifReadable(() => forgetInExam(place, student))) changed.push(place);
     } else if (/\.[ct]sv$/i.test(place) && ifReadable(() => forgetInList(place, student))) {
       changed.push(place);

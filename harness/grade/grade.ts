@@ -236,8 +236,10 @@ export interface Grade {
   readonly labs: readonly LabGrade[];
   /** Present only if `grade-one` was stopped before its end. The finished labs count. */
   readonly unfinished?: Unfinished;
-  /** Numbers of labs in which others were graded and this submission never was: no 0 points. */
+  /** Numbers of labs in which others were graded and this submission never was. */
   readonly notGraded?: readonly number[];
+  /** In a course, those of them that were due and not handed in. Only these are 0 points. */
+  readonly missed?: readonly number[];
   /** Numbers of labs from which the student is excused: neither in `labs` nor in the sums. */
   readonly excused?: readonly number[];
   /** The sum over the labs, the quiz, the hunt and the course's own columns. */
@@ -312,15 +314,20 @@ export function gradebookPoints(grade: Grade, lab?: number): number | undefined 
 
 /** Points for the instructor, who also sees grades that are held back. */
 export function settledPoints(grade: Grade, lab?: number): number | undefined {
-  const {labs, override, total, refused} = grade;
+  const {labs, override, total, refused, missed = []} = grade;
   if (lab === undefined) {
     const hasAnswers =
       gradedExtras(grade).some(({answers}) => answers !== undefined) && refused === undefined;
     const isByHand = (override ?? grade.adjustments ?? grade.columns) !== undefined;
-    return labs.length > 0 || isByHand || hasAnswers ? total : undefined;
+    return labs.length + missed.length > 0 || isByHand || hasAnswers ? total : undefined;
   }
   const isKnown = [...labs, ...grade.adjustments ?? []].some(one => one.lab === lab);
-  return isKnown ? labPoints(grade, lab) : undefined;
+  return isKnown || missed.includes(lab) ? labPoints(grade, lab) : undefined;
+}
+
+/** A lab's points before lateness and adjustments. */
+export function earnedPoints({labs, missed}: Grade, lab: number): number | undefined {
+  return missed?.includes(lab) ? 0 : labs.find(graded => graded.lab === lab)?.points;
 }
 
 type AdjustedLabs = Pick<Grade, 'labs' | 'late' | 'adjustments'>;

@@ -39,10 +39,11 @@ export function historyLines(
     const ms = Date.parse(act.at);
     return [
       String(number), momentInWords(momentWith(ms, offsetMs(ms, timeZone) / MINUTE_MS)),
+      act.by ?? '-',
       `${act.merge === undefined ? '' : '  merged: '}${actInWords(act, history)}` +
         (isUndone ? ' (undone)' : ''),
     ];
-  }), ['right', 'left', 'left']);
+  }), ['right', 'left', 'left', 'left']);
 }
 
 function adjustmentInWords(entries: readonly AdjustEntry[]): string {

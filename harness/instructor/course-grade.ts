@@ -10,17 +10,20 @@ import {leave} from '../cli/leave';
 import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';
 import {openDownload, withScratchFolder} from '../course-folder/download';
+import {conflictedCopies} from '../course-folder/sharing';
 import {CourseClock} from '../grade/lists/course-clock';
 import {worthOf} from '../grade/policy';
 import {newAct} from '../grade/run/acts';
 import type {ClassGrades} from '../grade/run/class-grades';
 import {journalFile, lockResults} from '../grade/run/journal';
-import {keptFolderBeside} from '../grade/run/kept-files';
+import {copyKeptFiles, keptFolderBeside} from '../grade/run/kept-files';
 import {journalFilesOf, merge} from '../grade/run/merge';
 import {absorbShards, gatherInto, shardJournalsBeside} from '../grade/run/one-journal';
 import {findOutdated, notesOnOutdated} from '../grade/run/outdated';
 import {labsWorthPoints} from '../grade/run/run-line';
+import {naming} from '../grade/run/who-is-who';
 import {labNamesIn} from '../handout/choice';
+import {checksumOf} from '../submission/checksum';
 import {WrongUse} from '../system/wrong-use';
 import {counted} from '../world/text-layout';
 import {dueDateFrom} from './course-adjust';
@@ -76,8 +79,8 @@ export function gradeCourse(
       change.say('This shard is done. When all are: npx flotilla course merge');
       return grades.some(({slips}) => slips.length > 0) ? 1 : 0;
     }
-    takeInShards(course);
     change.journal.record();
+    takeInShards(course);
     const graded = await grade(setup);
     const {only} = setup.run;
     const run = {...setup.run, keptFolder: setup.run.keptFolder!, kitDigest: graded.kitDigest};
@@ -91,6 +94,8 @@ export function gradeCourse(
     const notes = [
       ...notesOnClass(grades, gradedNames(setup)),
       ...notesOnOutdated(findOutdated(grades, run), grades),
+      ...naming('Another hand-in counts, by its time or its points (--at corrects a time)',
+        [...gradedNames(setup)].filter(name => isOutranked(name, labs, grades))),
     ];
     for (const note of notes) change.say(note);
     await compareCode(request, setup);
@@ -125,6 +130,14 @@ async function setUpCourse(
   }, {classList: members, shown: download, submittedAt, ...alone === undefined ? {} : {alone}});
   const run = {...setup.run, keptFolder: keptFolderBeside(course.resultsFolder)};
   return {...setup, run, notes: [...notes, ...ofZip, ...setup.notes]};
+}
+
+function isOutranked(name: string, labs: readonly number[], grades: ClassGrades): boolean {
+  return grades.grades.some(grade => grade.labs.some(({lab, checksum, handIns}) => {
+    if (handIns === undefined || !labs.includes(lab)) return false;
+    const given = grades.rowOf(grade)?.handIns.findLast(({submission}) => submission === name);
+    return given?.asked.includes(lab) === true && checksumOf(given.digest) !== checksum;
+  }));
 }
 
 function countsInWords(grades: ClassGrades, labs: readonly number[]): string {
@@ -166,9 +179,10 @@ export function mergeIntoCourse(course: CourseFolder, folders: readonly string[]
   const file = journalFile(course.resultsFolder);
   const others = folders.flatMap(folder => journalFilesOf(
     fs.existsSync(path.join(folder, 'course.json')) ? path.join(folder, 'results') : folder));
+  const copies = conflictedCopies(file);
   const all = [...new Set([...shardJournalsBeside(file), ...others.map(one => path.resolve(one))])]
-    .filter(one => one !== file);
-  if (all.length === 0) {
+    .filter(one => one !== file && !copies.includes(one));
+  if (all.length + copies.length === 0) {
     throw new WrongUse('there is nothing to merge: no shard has left a journal in results/, and ' +
       'no other folder was named');
   }
@@ -179,12 +193,16 @@ export function mergeIntoCourse(course: CourseFolder, folders: readonly string[]
     change.say(`Missing shards: ${missingShards.join(', ')}. Nothing was merged.`);
     return 1;
   }
-  const scope = mergedScope(file, all);
+  const scope = mergedScope(file, [...all, ...copies]);
+  change.journal.record();
+  for (const other of all) {
+    copyKeptFiles(keptFolderBeside(path.dirname(other)), keptFolderBeside(course.resultsFolder));
+  }
   takeInShards(course, all.filter(one => path.dirname(one) !== course.resultsFolder));
   const grades = change.record();
   const code = report(grades, change.reporting);
   for (const note of notesOnClass(grades)) change.say(note);
-  change.tellMoves(grades, `Merged ${counted(all.length, 'journal')}.`, {scope});
+  change.tellMoves(grades, `Merged ${counted(all.length + copies.length, 'journal')}.`, {scope});
   return grades.absent.length > 0 ? 1 : code;
 }
 

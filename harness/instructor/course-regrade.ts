@@ -59,7 +59,8 @@ export function regradeCourse(
   return withScratchFolder(async scratch => {
     const outFolder = isDryRun ? path.join(scratch, 'results') : resultsFolder;
     if (isDryRun && fs.existsSync(journalFile(resultsFolder))) {
-      fs.cpSync(journalFile(resultsFolder), journalFile(outFolder));
+      fs.mkdirSync(outFolder);
+      fs.copyFileSync(journalFile(resultsFolder), journalFile(outFolder));
     }
     const labs = labsAsked(request.labs === undefined ? undefined : labNamesIn(request.labs));
     const run = {

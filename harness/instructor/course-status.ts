@@ -67,7 +67,7 @@ function labTable(course: CourseFolder, grades: ClassGrades): readonly string[] 
     if (worthOf(policy, lab) === 0 && release === undefined) return [];
     const due = policy.labs[number]?.due;
     const counts = [
-      count(grade => settledPoints(grade, number) !== undefined),
+      count(grade => settledPoints(grade, number) !== undefined && !grade.missed?.includes(number)),
       count(({late}) => late.some(one => one.lab === number)),
       count(({notGraded = []}) => notGraded.includes(number)),
     ];

@@ -19,6 +19,7 @@ import {HandIns} from '../grade/run/hand-ins';
 import {journalsIn} from '../grade/run/journal';
 import {isSampleRun} from '../grade/run/sample-runs';
 import {worthOf} from '../grade/policy';
+import type {Policy} from '../grade/policy';
 import type {Lab} from '../scenario/labs';
 import type {Member} from '../grade/run/journal';
 import type {ClassOptions} from '../grade/run/grade-class';
@@ -98,8 +99,7 @@ export function setUp(
   const labs = labsAsked(options.lab ?? (isSample ? SAMPLE_LABS : undefined));
   const workers = workersAsked(options);
   const reporting = setUpReporting(options);
-  const {submissions: timed, notes: ofTimes} = withWorksheet(known, reporting.files.moodle, policy);
-  const submissions = timed.map(submission => withTime(submission, course?.submittedAt));
+  const {submissions, notes: ofTimes} = withTimes(known, {reporting, policy, course});
   const listed = studentsListedIn(reporting.files, known);
   refuseContradictions(known, listed, 'the gradebook');
   refuseContradictions(known, course?.classList ?? [], 'students.csv');
@@ -132,10 +132,14 @@ export function setUp(
   };
 }
 
-function withTime(submission: Submission, submittedAt: string | undefined): Submission {
-  if (submittedAt === undefined) return submission;
-  const {submittedAtByLab: _byLab, ...rest} = submission;
-  return {...rest, submittedAt, isTimeByRoster: true};
+function withTimes(known: readonly Submission[], {reporting, policy, course}: {
+  reporting: Reporting; policy: Policy; course: CourseSource | undefined;
+}): Pick<Setup, 'submissions' | 'notes'> {
+  const submittedAt = course?.submittedAt;
+  if (submittedAt === undefined) return withWorksheet(known, reporting.files.moodle, policy);
+  const submissions = known.map(({submittedAtByLab: _byLab, ...submission}) =>
+    ({...submission, submittedAt, isTimeByRoster: true as const}));
+  return {submissions, notes: []};
 }
 
 function listFolder(

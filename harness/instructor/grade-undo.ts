@@ -1,21 +1,21 @@
 /**
  * `flotilla grade history`, `grade undo` and `grade forget`, for a folder of results.
  *
- * Read next: course-undo.ts, which does the same for a course.
+ * Read next: grade/run/undo.ts; grade/run/forget.ts; course-undo.ts, which uses the same bodies.
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import readline from 'node:readline/promises';
 import {leave} from '../cli/leave';
 import {wholeNumber} from '../cli/options';
 import {filesMentioning} from '../course-folder/forget-files';
+import type {ActLine} from '../grade/run/acts';
 import {classGradesInFolder} from '../grade/run/class-grades';
+import type {ClassGrades} from '../grade/run/class-grades';
 import {findStudent} from '../grade/run/find-student';
 import {forgetInResults} from '../grade/run/forget';
 import type {ForgottenStudent} from '../grade/run/forgotten-student';
 import {journalFile} from '../grade/run/journal';
 import {pointsByStudent} from '../grade/run/point-changes';
-import type {StudentPoints} from '../grade/run/point-changes';
 import {clearReports} from '../grade/run/reports';
 import {historyIn, undoAct} from '../grade/run/undo';
 import {tidy} from '../report/look';
@@ -25,47 +25,74 @@ import {escapeControls} from '../world/text-layout';
 import {actInWords, historyLines} from './act-words';
 import {report} from './grade-report';
 import {setUpReporting} from './grade-reporting';
-import type {Reporting, ReportingOptions} from './grade-reporting';
+import type {ReportingOptions} from './grade-reporting';
 import {movesSince} from './moved-elsewhere';
 import type {Scope} from './moved-elsewhere';
+import {isAtTerminal, isConfirmed} from './run-checks';
+
+/** A course, or a plain folder of results. */
+export interface Results {
+  readonly folder: string;
+  readonly journal: string;
+  grades(): ClassGrades | undefined;
+  readonly isEditedSince?: (act: ActLine) => boolean;
+  recordEdits?(): void;
+  /** Follows the journal's rewrite. Returns files outside the folder that name the student. */
+  forgetElsewhere(student: ForgottenStudent): Promise<readonly string[]>;
+  /** Writes the reports, and prints the points that have moved. */
+  readonly finish: (summary: string, scope?: Scope) => void;
+}
+
+export interface ForgetOptions {
+  readonly yes?: boolean;
+}
 
 const ACTS_MAX = 1_000_000;
 
 export async function gradeHistoryCommand({out}: Pick<ReportingOptions, 'out'>): Promise<void> {
   const history = historyIn(journalIn(out));
-  for (const line of historyLines(history, Intl.DateTimeFormat().resolvedOptions().timeZone)) {
-    process.stdout.write(`${escapeControls(line)}\n`);
-  }
+  historyLines(history, Intl.DateTimeFormat().resolvedOptions().timeZone).forEach(print);
   await leave(0);
 }
 
 export async function gradeUndoCommand(
   number: string | undefined, options: ReportingOptions,
 ): Promise<void> {
-  const file = journalIn(options.out);
-  const reporting = setUpReporting(options);
-  const before = pointsByStudent(classGradesInFolder(options.out));
-  const entry = undoAct(file, actNumberFrom(number));
-  reportAgain(before, reporting,
-    `Undid act ${entry.number} (${actInWords(entry.act, historyIn(file))}).`);
+  undoIn(plainResults(options), actNumberFrom(number));
   await leave(0);
 }
 
 export async function gradeForgetCommand(
-  word: string, options: ReportingOptions & {readonly yes?: boolean},
+  word: string, options: ReportingOptions & ForgetOptions,
 ): Promise<void> {
-  const file = journalIn(options.out);
-  const reporting = setUpReporting(options);
-  const {label} = findStudent(classGradesInFolder(options.out)?.people, word);
-  await confirmForgetting(label, options);
-  const student = forgetInResults(file, word);
-  const after = classGradesInFolder(options.out);
-  reportAgain(pointsByStudent(after), reporting, `Forgot ${label}.`, () => false);
-  const left = [
-    ...await filesMentioning(options.out, student), ...policyNaming(student, after?.run.policyFile),
-  ];
-  for (const name of left) process.stdout.write(`Still mentioned in ${escapeControls(name)}\n`);
-  await leave(left.length === 0 ? 0 : 1);
+  await leave(await forgetIn(plainResults(options), word, options));
+}
+
+/** @throws WrongUse */
+export function undoIn({journal, isEditedSince, finish}: Results, asked: number | undefined): void {
+  const {number, act} = undoAct(journal, asked, isEditedSince);
+  finish(`Undid act ${number} (${actInWords(act, historyIn(journal))}).`);
+}
+
+/** Returns the exit code: 1 if files still mention the student. @throws WrongUse */
+export async function forgetIn(
+  results: Results, word: string, {yes = false}: ForgetOptions,
+): Promise<number> {
+  const {folder, journal} = results;
+  const {label} = findStudent(results.grades()?.people, word);
+  const question = `Remove all data of ${escapeControls(label)}? It cannot be undone.`;
+  if (!yes && isAtTerminal() && !await isConfirmed(question)) {
+    throw new WrongUse('nothing was removed');
+  }
+  results.recordEdits?.();
+  const student = forgetInResults(journal, word);
+  const outside = await results.forgetElsewhere(student);
+  results.finish(`Forgot ${label}.`, () => false);
+  if (fs.existsSync(path.join(folder, '.git'))) print('Git\'s history still has the data.');
+  const left = [...await filesMentioning(folder, student), ...outside];
+  if (left.length > 0) print('These files still mention the student. Edit or delete them by hand:');
+  for (const file of left) print(`  ${file}`);
+  return left.length === 0 ? 0 : 1;
 }
 
 /** The next run reads the policy's file again, and would record the student's entry. */
@@ -78,32 +105,34 @@ export function actNumberFrom(text: string | undefined): number | undefined {
   return text === undefined ? undefined : wholeNumber(text, 'undo', 1, ACTS_MAX);
 }
 
-/** Asks only in a terminal. @throws WrongUse */
-export async function confirmForgetting(
-  label: string, {yes = false}: {readonly yes?: boolean},
-): Promise<void> {
-  if (yes || !process.stdin.isTTY || !process.stdout.isTTY) return;
-  const terminal = readline.createInterface({input: process.stdin, output: process.stdout});
-  const answer = await terminal
-    .question(`Remove all data of ${escapeControls(label)}? It cannot be undone. (y/N) `)
-    .catch(() => '');
-  terminal.close();
-  if (!/^y(?:es)?$/i.test(answer.trim())) throw new WrongUse('nothing was removed');
-}
-
 function journalIn(folder: string): string {
   if (fs.existsSync(journalFile(folder))) return journalFile(folder);
   throw new WrongUse(`there is no journal in "${folder}": name the results with --out`);
 }
 
-function reportAgain(
-  before: readonly StudentPoints[], reporting: Reporting, summary: string, scope?: Scope,
-): void {
-  const grades = classGradesInFolder(reporting.outFolder);
-  if (grades === undefined) clearReports(reporting.outFolder);
-  else report(grades, reporting);
-  const {lines, verdict} = movesSince(before, grades, {scope});
-  for (const line of [...lines, `${summary} ${verdict}`]) {
-    process.stdout.write(`${tidy(line, reporting.look)}\n`);
-  }
+function plainResults(options: ReportingOptions): Results {
+  const {out: folder} = options;
+  const journal = journalIn(folder);
+  const reporting = setUpReporting(options);
+  const grades = (): ClassGrades | undefined => classGradesInFolder(folder);
+  let before = pointsByStudent(grades());
+  return {
+    folder, journal, grades,
+    async forgetElsewhere(student) {
+      const after = grades();
+      before = pointsByStudent(after);
+      return policyNaming(student, after?.run.policyFile);
+    },
+    finish(summary, scope) {
+      const after = grades();
+      if (after === undefined) clearReports(reporting.outFolder);
+      else report(after, reporting);
+      const {lines, verdict} = movesSince(before, after, {scope});
+      for (const line of [...lines, `${summary} ${verdict}`]) print(tidy(line, reporting.look));
+    },
+  };
+}
+
+function print(line: string): void {
+  process.stdout.write(`${escapeControls(line)}\n`);
 }

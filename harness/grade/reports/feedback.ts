@@ -40,10 +40,11 @@ export function feedbackOf(grade: Grade, seen: ReadonlySet<Visibility> = IN_THE_
   });
   const parts = [...labs, ...gradedExtras(whole)];
   const points = roundPoints(sum(parts.map(part => part.points)));
+  const unseen = sum(whole.labs.map((lab, n) => lab.pointsMost - labs[n]!.pointsMost));
   const lost = sum(late.map(one => one.points)) + whole.typePenalty -
     pointsByHand({...whole, labs, late});
   return {
-    ...whole, labs, late, points, pointsMost: roundPoints(sum(parts.map(part => part.pointsMost))),
+    ...whole, labs, late, points, pointsMost: roundPoints(whole.pointsMost - unseen),
     total: whole.override?.points ?? Math.max(0, roundPoints(points - lost)),
   };
 }

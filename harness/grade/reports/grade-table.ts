@@ -42,15 +42,16 @@ export function gradeTable(grades: readonly Grade[], all: readonly Lab[]): reado
         'left']),
     ...grades.some(grade => grade.labs.some(isWithStandIns))
       ? ['* with stand-ins for earlier labs, which gave more points'] : [],
-    ...grades.some(grade => grade.labs.length > 0 && grade.notGraded !== undefined)
+    ...grades.some(grade =>
+      grade.labs.length > 0 && grade.notGraded?.length !== grade.missed?.length)
       ? [`${NEVER} was never graded, and is not in the total`] : [],
   ];
 }
 
-function showLab({labs, excused = []}: Grade, number: number): string {
+function showLab({labs, excused = [], missed = []}: Grade, number: number): string {
   if (excused.includes(number)) return 'excused';
   const lab = labs.find(one => one.lab === number);
-  if (lab === undefined) return NEVER;
+  if (lab === undefined) return missed.includes(number) ? '0' : NEVER;
   return isWithStandIns(lab) ? `${lab.points}*` : String(lab.points);
 }
 

@@ -84,7 +84,8 @@ export function shareOfCap(
 export function remarksOn(grade: Grade): readonly string[] {
   const {labs, newestRefused, handedInNothing} = grade;
   const {unit, left} = freeTime(grade);
-  const {notGraded = [], excused = [], ownDueDates = []} = grade;
+  const {missed = [], excused = [], ownDueDates = []} = grade;
+  const notGraded = grade.notGraded?.filter(lab => !missed.includes(lab)) ?? [];
   const {renamedFiles = [], unclearFiles = [], fileOrigins = []} = grade;
   return [
     ...handedInNothing === true ? ['Nothing was handed in.'] : [],
@@ -98,6 +99,7 @@ export function remarksOn(grade: Grade): readonly string[] {
     ...ownDueDates.map(dueDateInWords),
     ...adjustmentsInWords(grade),
     ...excused.length === 0 ? [] : [`Excused, and not counted: ${labsInWords(excused)}.`],
+    ...missed.length === 0 ? [] : [`Not handed in, and so 0 points: ${labsInWords(missed)}.`],
     ...labs.length === 0 || notGraded.length === 0 ? [] : [
       `Never graded, and not in the total: ${labsInWords(notGraded)}.`,
     ],

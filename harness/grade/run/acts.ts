@@ -6,6 +6,8 @@
  * Read next: undo.ts; hand-ins.ts, which skips the lines.
  */
 import crypto from 'node:crypto';
+import os from 'node:os';
+import {runUserGit} from '../../system/user-git';
 import type {Student} from '../grade';
 import type {Extension} from '../policy';
 
@@ -51,8 +53,13 @@ export type ActDetails =
   | {readonly type: 'adjust'; readonly entries: readonly AdjustEntry[]}
   | ({readonly type: 'extend'} & ExtendEntry)
   | {readonly type: 'undo'; readonly undoes: string}
-  /** `kept` has the due dates that partners had through the forgotten student. */
-  | {readonly type: 'forget'; readonly kept: readonly ExtendEntry[]};
+  | {
+    readonly type: 'forget';
+    /** The due dates that partners had through the forgotten student. */
+    readonly kept: readonly ExtendEntry[];
+    /** Hashes of the lines that are gone, so that no merge brings them back. */
+    readonly dropped?: readonly string[];
+  };
 
 export type ActLine = ActDetails & Pick<ActStamps, 'merge'> & {
   readonly kind: 'act';
@@ -60,6 +67,8 @@ export type ActLine = ActDetails & Pick<ActStamps, 'merge'> & {
   readonly id: string;
   /** ISO 8601. */
   readonly at: string;
+  /** The author, since schema 5. */
+  readonly by?: string;
   /** True if the act cannot be undone, because the journal was rewritten after it. */
   readonly isFinal?: true;
   /** Its number in the history. A rewrite records it, because it drops earlier acts. */
@@ -76,6 +85,16 @@ export const ACT_START = Buffer.from('{"kind":"act"');
 export function newAct(details: ActDetails): ActLine {
   const id = crypto.randomBytes(ID_BYTES).toString('hex');
   return {kind: 'act', schema: 5, id, at: new Date().toISOString(), ...details};
+}
+
+/** The name that git would put on a commit in this folder, or else the user's login. */
+export function authorIn(folder: string): string {
+  const name = process.env['GIT_AUTHOR_NAME'] || runUserGit(folder, ['config', 'user.name']).output;
+  try {
+    return name?.trim() || os.userInfo().username;
+  } catch {
+    return 'a user without a name';
+  }
 }
 
 /** @param acts in the journal's order. An undo that was undone itself cancels nothing. */

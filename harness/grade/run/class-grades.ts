@@ -17,11 +17,13 @@ import {filesOf, HandIns} from './hand-ins';
 import type {HandIn} from './hand-ins';
 import {journalFile} from './journal';
 import type {Member, RunLine} from './journal';
+import {findWaiting} from './missed-labs';
+import type {Waiting} from './missed-labs';
 import {People, splitRow} from './people';
 import type {Row} from './people';
 import {PersonalActs} from './personal-acts';
 import {ExtraResults} from './extra-results';
-import {gradeOf, gradeOfNobody, wholeGradeOf} from './row-grade';
+import {deadlinesMs, gradeOf, gradeOfNobody, wholeGradeOf} from './row-grade';
 import type {Class, ClassLab} from './row-grade';
 import {shareOf} from './shards';
 import {StudentRules} from './student-rules';
@@ -41,6 +43,10 @@ export interface ClassGrades {
   /** Names in the lists of an exam or a hunt that fit nobody, or several students. */
   readonly extraStrangers: ExtraResults['strangers'];
   readonly people: People;
+  /** Submissions that a stopped run, or one with --only, has left out. */
+  readonly waiting: readonly Waiting[];
+  /** True if a lab that somebody lacks has become due between the newest run and this time. */
+  isOutdatedAt(ms: number): boolean;
   /** The acts that were not undone. */
   readonly acts: HandIns['acts'];
   /** The row that one of the grades was made from. */
@@ -97,12 +103,16 @@ export function classGradesOf(runs: readonly RunLine[], handIns: HandIns): Class
     names.every(name => members.get(name)?.handedInNothing === true || of.labsByName.has(name));
   const nobody = run.shard === undefined ? unknown.filter(isNobody) : [];
   const mine = new Set(shareOf(handedIn(run.members), run.shard));
+  const grades = [
+    ...[...known.values()].map(row => gradeOf(row, of, common)),
+    ...nobody.map(row => gradeOfNobody(row, of)),
+  ].sort((a, b) => (a.submission < b.submission ? -1 : 1));
   return {
-    run, labs, people, acts: handIns.acts, rowOf: ({submission}) => rowOf.get(submission),
-    grades: [
-      ...[...known.values()].map(row => gradeOf(row, of, common)),
-      ...nobody.map(row => gradeOfNobody(row, of)),
-    ].sort((a, b) => (a.submission < b.submission ? -1 : 1)),
+    run, labs, people, grades, acts: handIns.acts, waiting: of.waiting,
+    rowOf: ({submission}) => rowOf.get(submission),
+    isOutdatedAt: ms => grades
+      .flatMap(({submission, notGraded = []}) => deadlinesMs(rowOf.get(submission)!, notGraded, of))
+      .some(deadline => of.nowMs <= deadline && deadline < ms),
     absent: unknown.filter(row => !isNobody(row)).map(({name}) => name)
       .filter(name => run.shard === undefined || mine.has(name)),
     others: [...known.values()].filter(row => isByOthers(row, runs)).map(({name}) => name),
@@ -120,11 +130,15 @@ function classOf(runs: readonly RunLine[], {handIns, people, teams}: {
   readonly handIns: HandIns; readonly people: People; readonly teams: readonly Row[];
 }): Class {
   const run = runs.at(-1)!;
+  const isCourse = runs.some(({isClassList}) => isClassList);
   return {
     run, labs: labsOf(runs, handIns, run.policy),
     excused: excusedByStudent([...runs, ...handIns.lists], teams),
     rules: new StudentRules(run.policy, teams), extras: new ExtraResults(run.policy, teams),
-    acts: new PersonalActs(handIns.acts, people),
+    acts: new PersonalActs(handIns.acts, people), waiting: findWaiting(runs, handIns, people),
+    nowMs: Date.parse(run.at ?? ''),
+    strictLabs: handIns.acts.flatMap(act =>
+      (isCourse && act.type === 'grade' && act.schema === 5 ? act.labs : [])),
     labsByName: new Map(handIns.submissions.map(name =>
       [name, handIns.of(name).flatMap(({asked}) => asked)])),
   };

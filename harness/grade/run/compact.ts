@@ -51,14 +51,14 @@ export function runsThatStand({runs}: HandIns): readonly RunLine[] {
 }
 
 /** Beside and renamed, so that a power cut leaves the former file or the new one. */
-export function writeJournal(file: string, lines: Iterable<JournalLine>): void {
+export function writeJournal(file: string, lines: Iterable<JournalLine | string>): void {
   const beside = `${file}.part`;
   try {
     const handle = fs.openSync(beside, 'w');
     try {
       const spent = new SpentMemory();
       for (const line of lines) {
-        const text = lineText(line, file);
+        const text = typeof line === 'string' ? line : lineText(line, file);
         fs.writeFileSync(handle, text);
         spent.add(text.length);
       }

@@ -2,12 +2,13 @@
  * Two gradings of a class: who lost or won points, by lab, and why.
  *
  * Promises: only who changed is named; everybody is counted.
- * Read next: class-grades.ts.
+ * Read next: point-changes.ts, which compares.
  */
 import {EXTRAS} from '../extras';
 import {roundPoints} from '../grade';
-import type {Grade, LabGrade} from '../grade';
+import type {Grade} from '../grade';
 import type {ClassGrades} from './class-grades';
+import {pairGrades, reasonsForChange} from './point-changes';
 
 const WHYS_SHOWN = 6;
 
@@ -25,36 +26,13 @@ interface Compared {
 /** Lines of text: what differs between the gradings, then each submission that changed. */
 export function compare(former: ClassGrades, latter: ClassGrades): readonly string[] {
   const members = new Set(latter.run.members.map(({name}) => name));
-  const all = pairsOf(former, latter).map(({old, fresh}) =>
-    compared(old, fresh, members.has(old?.submission ?? '')));
+  const all = pairGrades(former, latter).map(({before, after}) =>
+    compared(before, after, members.has(before?.submission ?? '')));
   const counts = OUTCOMES.flatMap(outcome => {
     const count = all.filter(one => one.outcome === outcome).length;
     return count === 0 ? [] : [`${count} ${outcome}`];
   });
   return [...settingsOf(former, latter), ...all.flatMap(({lines}) => lines), counts.join(', ')];
-}
-
-interface Pair {
-  readonly old?: Grade;
-  readonly fresh?: Grade;
-}
-
-/** Both grades of each student, who may have another name in each download. */
-function pairsOf(former: ClassGrades, latter: ClassGrades): readonly Pair[] {
-  const before = new Map(former.grades.flatMap(grade => [
-    ...former.namesOf(grade).toReversed(), grade.submission,
-  ].map(name => [name, grade] as const)));
-  const paired = new Set<Grade>();
-  const pairs = latter.grades.map((fresh): Pair => {
-    const old = [fresh.submission, ...latter.namesOf(fresh)]
-      .map(name => before.get(name)).find(one => one !== undefined && !paired.has(one));
-    if (old === undefined) return {fresh};
-    paired.add(old);
-    return {old, fresh};
-  });
-  const nameOf = ({old, fresh}: Pair): string => (fresh ?? old)?.submission ?? '';
-  return [...pairs, ...former.grades.filter(old => !paired.has(old)).map(old => ({old}))]
-    .sort((one, other) => (nameOf(one) < nameOf(other) ? -1 : 1));
 }
 
 function compared(old: Grade | undefined, fresh: Grade | undefined, isMember: boolean): Compared {
@@ -111,28 +89,18 @@ function labChanges(old: Grade, fresh: Grade): readonly string[] {
   const numbers = new Set([...old.labs, ...fresh.labs].map(({lab}) => lab));
   return [...numbers].sort((a, b) => a - b).flatMap(number => {
     const [was, is] = [old, fresh].map(({labs}) => labs.find(({lab}) => lab === number));
-    const verdicts = verdictChanges(was, is);
+    const reasons = was && is ? reasonsForChange(was, is) : [];
+    const whys = reasons.map(({text, failure}) => (failure ? `${text}  (${failure})` : text));
     const points = [was, is].map(lab =>
       (lab === undefined ? 'not graded' : `${lab.points}/${lab.pointsMost}`));
-    if (points[0] === points[1] && verdicts.length === 0) return [];
-    const more = verdicts.length - WHYS_SHOWN;
+    if (points[0] === points[1] && reasons.every(({failure}) => failure === undefined)) return [];
+    const more = whys.length - WHYS_SHOWN;
     return [
       `lab ${number}: ${points[0] === points[1] ? `${points[0]} as before` : points.join(' -> ')}`,
-      ...verdicts.slice(0, WHYS_SHOWN).map(line => `  ${line}`),
+      ...whys.slice(0, WHYS_SHOWN).map(line => `  ${line}`),
       ...more > 0 ? [`  and ${more} more`] : [],
     ];
   });
-}
-
-function verdictChanges(was: LabGrade | undefined, is: LabGrade | undefined): readonly string[] {
-  const former = new Map(was?.scenarios.map(one => [one.name, one]));
-  return is?.scenarios.flatMap(one => {
-    const before = former.get(one.name);
-    if (before === undefined || before.verdict === one.verdict) return [];
-    const why = one.reason ?? before.reason;
-    return [`${one.title}: ${before.verdict} -> ${one.verdict}` +
-      (why === undefined ? '' : `  (${one.reason === undefined ? 'was: ' : ''}${why})`)];
-  }) ?? [];
 }
 
 function settledChanges(old: Grade, fresh: Grade): readonly string[] {

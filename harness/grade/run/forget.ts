@@ -25,6 +25,7 @@ import {HandIns} from './hand-ins';
 import type {HandIn} from './hand-ins';
 import {lockResults} from './journal';
 import type {JournalLine, Member, PeopleLine, RunLine} from './journal';
+import {lineHash, wholeLinesIn} from './journal-lines';
 import {withPolicyEdit} from './last-policy';
 import {MOVED_POINTS} from './moved-points';
 import {nameList} from './name-list';
@@ -50,7 +51,9 @@ export function forgetInResults(file: string, word: string): ForgottenStudent {
     const others = pointsByStudent(grades).filter(one => one.label !== label);
     writeJournal(draft, new Rewrite(student, grades.people).lines(handIns));
     const {pairs, wholeBytes} = compareWith(draft, others);
-    const act = newAct({type: 'forget', kept: pairs.flatMap(lostDueDates)});
+    const staying = new Set(Array.from(wholeLinesIn(draft), lineHash));
+    const dropped = Array.from(wholeLinesIn(file), lineHash).filter(hash => !staying.has(hash));
+    const act = newAct({type: 'forget', kept: pairs.flatMap(lostDueDates), dropped});
     appendAct(draft, wholeBytes, {...act, number: (handIns.history.at(-1)?.number ?? 0) + 1});
     refuseMoves(compareWith(draft, others).pairs, label);
     rename(draft, file);
@@ -74,9 +77,9 @@ function compareWith(draft: string, before: readonly StudentPoints[]): {
 
 function lostDueDates({before, after}: StudentPair): readonly ExtendEntry[] {
   if (before === undefined || after === undefined) return [];
-  return before.ownDueDates
+  return (before.grade.ownDueDates ?? [])
     .filter(({lab, dueAt}) =>
-      !after.ownDueDates.some(one => one.lab === lab && one.dueAt === dueAt))
+      !after.grade.ownDueDates?.some(one => one.lab === lab && one.dueAt === dueAt))
     .map(({lab, dueAt}) => ({who: after.who, lab, extension: {due: dueAt}}));
 }
 

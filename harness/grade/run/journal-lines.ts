@@ -5,6 +5,7 @@
  * and the rest is read; lines of schema 1 come as the later schema says them.
  * Read next: hand-ins.ts, which keeps what matters of them.
  */
+import crypto from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import {ACT_START} from './acts';
@@ -66,6 +67,11 @@ export function readActLines(file: string): readonly ActLine[] {
   return acts;
 }
 
+/** It is the same whichever line end a checkout has given the line. */
+export function lineHash(text: Buffer): string {
+  return crypto.hash('sha256', String(text).trimEnd(), 'base64url').slice(0, 11);
+}
+
 function withWholePath(line: JournalLine, file: string): JournalLine {
   return line.kind !== 'run' || line.policyFile === undefined
     ? line : {...line, policyFile: path.resolve(path.dirname(file), line.policyFile)};
@@ -94,7 +100,7 @@ export function lineAt({file, start, bytes}: Place): JournalLine {
  *
  * Each is good until the next is asked for: all chunks are read into the same memory.
  */
-function* wholeLinesIn(file: string): Generator<Buffer> {
+export function* wholeLinesIn(file: string): Generator<Buffer> {
   if (!fs.existsSync(file)) return;
   const handle = fs.openSync(file, 'r');
   try {

@@ -16,6 +16,7 @@ import type {Student} from '../grade';
 import type {PlatformName} from '../intake/submission';
 import type {Policy} from '../policy';
 import {COURSE_FILE} from '../policy-file';
+import {authorIn} from './acts';
 import type {ActLine, ActStamps} from './acts';
 import type {Shard} from './shards';
 
@@ -237,6 +238,9 @@ export class Journal {
 
   private stamped(line: JournalLine): JournalLine {
     const {act} = this;
+    if (line.kind === 'act' && line.schema === 5 && line.by === undefined) {
+      return {...line, by: authorIn(path.dirname(this.file))};
+    }
     return act === undefined || line.kind === 'act' || line.merge === act.id
       ? line : {...line, act: act.id};
   }

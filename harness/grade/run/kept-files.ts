@@ -11,6 +11,7 @@ import {checksumOf, RECEIPT_FILE, sortedByName, submissionDigest} from '../../su
 import type {GradedTexts} from '../../submission/checksum';
 import {whyPassedOver} from '../../submission/file-rule';
 import {removeNow} from '../../system/remove-folder.js';
+import {HandIns} from './hand-ins';
 import {CannotWrite} from './journal';
 
 export function keptFolderBeside(resultsFolder: string): string {
@@ -49,7 +50,26 @@ export function readKeptFiles(keptFolder: string, checksum = ''): GradedTexts | 
   return checksumOf(submissionDigest(texts)) === checksum ? sortedByName(texts) : undefined;
 }
 
-export function keptChecksums(keptFolder: string): readonly string[] {
+/** Copies the hand-ins of another course folder. @throws CannotWrite */
+export function copyKeptFiles(from: string, to: string): void {
+  for (const checksum of listChecksums(from)) {
+    const texts = readKeptFiles(from, checksum);
+    if (texts !== undefined) keepFiles(to, texts);
+  }
+}
+
+/** Removes the files that no line of the journal names. Returns true if there were any. */
+export function removeUnnamedFiles(journal: string): boolean {
+  const keptFolder = keptFolderBeside(path.dirname(journal));
+  const handIns = new HandIns();
+  handIns.read(journal);
+  const named = new Set(handIns.all.map(({digest}) => checksumOf(digest)));
+  const unnamed = listChecksums(keptFolder).filter(checksum => !named.has(checksum));
+  for (const checksum of unnamed) removeNow(path.join(keptFolder, checksum));
+  return unnamed.length > 0;
+}
+
+function listChecksums(keptFolder: string): readonly string[] {
   const names = fs.existsSync(keptFolder) ? fs.readdirSync(keptFolder) : [];
   return names.filter(name => /^[\da-f]{12}$/.test(name));
 }

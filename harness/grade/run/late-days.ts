@@ -75,7 +75,7 @@ function worthChoosing(lab: readonly HandedIn[], policy: Policy): readonly Hande
     one.grade.points > inTime.grade.points && daysLateOf(one, policy) > 0)];
 }
 
-/** Nobody knows if a hand-in without a time came before one with a time, so the better counts. */
+/** A hand-in without a time may have come before or after one with a time. The better counts. */
 function lastOf(newestFirst: readonly HandedIn[]): HandedIn | undefined {
   const [last] = newestFirst;
   if (last?.dated === undefined) return last;

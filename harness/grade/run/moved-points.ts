@@ -5,17 +5,17 @@
  * Promises: each lab is compared with the hand-in on which it was graded before this kit, whatever
  * was handed in for other labs since. Both are settled by the policy of today, so no date or
  * penalty is in the list. A run that was interrupted tells it whole.
- * Read next: compare.ts, for all differences between any two gradings.
+ * Read next: point-changes.ts, which compares.
  */
 import {stringify} from 'csv-stringify/sync';
 import path from 'node:path';
 import {removeNow} from '../../system/remove-folder.js';
-import type {LabGrade} from '../grade';
 import {plainCell} from '../reports/formats/plain-text';
 import {classGradesOf} from './class-grades';
 import type {ClassGrades} from './class-grades';
 import {HandIns} from './hand-ins';
 import type {RunLine} from './journal';
+import {pairGrades, reasonsForChange} from './point-changes';
 import {writeWhole} from './reports';
 import {inTime, runsWithMembers} from './telling-runs';
 
@@ -25,7 +25,6 @@ export interface MovedPoints {
   readonly lab: number;
   readonly before: number;
   readonly now: number;
-  /** 'vote-table-3 passes now', 'no longer capped'; empty if only the shares of tests differ. */
   readonly because: readonly string[];
 }
 
@@ -41,11 +40,8 @@ export function movedPointsIn(
 ): readonly MovedPoints[] {
   const before = formerGrades(file, runs, now.run);
   if (before === undefined) return [];
-  const called = new Map(before.grades.flatMap(grade =>
-    before.namesOf(grade).toReversed().map(name => [name, grade] as const)));
-  return now.grades.flatMap(grade => {
-    const was = now.namesOf(grade).map(name => called.get(name)).find(one => one !== undefined);
-    if (was === undefined || grade.slips.length > 0) return [];
+  return pairGrades(before, now).flatMap(({before: was, after: grade}) => {
+    if (was === undefined || grade === undefined || grade.slips.length > 0) return [];
     return grade.labs.flatMap(lab => {
       const old = was.labs.find(one => one.lab === lab.lab);
       if (old === undefined || old.points === lab.points) return [];
@@ -53,7 +49,7 @@ export function movedPointsIn(
       if (before.filesGraded(was, lab.lab) !== now.filesGraded(grade, lab.lab)) return [];
       return [{
         submission: grade.submission, lab: lab.lab, before: old.points, now: lab.points,
-        because: [changedCap, changedStandIns, changedTests].flatMap(find => find(old, lab)),
+        because: reasonsForChange(old, lab).map(({text}) => text),
       }];
     });
   });
@@ -72,35 +68,6 @@ function formerGrades(
   if (former.runs.length === 0) return undefined;
   return classGradesOf(runsWithMembers(former.runs)
     .map(one => ({...one, policy: run.policy, policyDigest: run.policyDigest})), former);
-}
-
-function changedCap(old: LabGrade, {lab, capped, safetyBroken = []}: LabGrade): readonly string[] {
-  if (capped === undefined) return old.capped === undefined ? [] : ['no longer capped'];
-  const parts = capped.parts?.map(({part}) => `${lab}${part}`).join(' and ');
-  const news = safetyBroken.filter(name => old.safetyBroken?.includes(name) !== true);
-  if (old.capped === undefined) {
-    return [`${parts === undefined ? 'capped' : `${parts} capped`} now, because it broke ` +
-      (news.length > 0 ? news : safetyBroken).join(', ')];
-  }
-  return parts !== undefined && old.capped.parts === undefined
-    ? [`the cap covers only ${parts} now`] : [];
-}
-
-function changedStandIns(old: LabGrade, lab: LabGrade): readonly string[] {
-  if (old.counted === lab.counted) return [];
-  return [lab.counted === 'own' ? 'stand-ins no longer count' : 'stand-ins count now'];
-}
-
-function changedTests(old: LabGrade, lab: LabGrade): readonly string[] {
-  const was = new Map(old.scenarios.map(one => [one.name, one.verdict]));
-  const is = new Map(lab.scenarios.map(one => [one.name, one.verdict]));
-  return [...new Set([...was.keys(), ...is.keys()])].flatMap(name => {
-    const [before, now] = [was.get(name), is.get(name)];
-    const does = now === 'passed' ? 'passes' : 'fails';
-    if (now === undefined) return [`${name} is gone`];
-    if (before === undefined) return [`${name} is new and ${does}`];
-    return (before === 'passed') === (now === 'passed') ? [] : [`${name} ${does} now`];
-  });
 }
 
 /** A list of an earlier run would be out of date. @throws CannotWrite */

@@ -55,7 +55,8 @@ export function findOutdated({people, labs}: ClassGrades, today: Today): readonl
 export function notesOnOutdated(
   outdated: readonly Outdated[], {acts}: ClassGrades,
 ): readonly string[] {
-  const sources = new Map(acts.flatMap(act => (act.type === 'grade' ? [[act.id, act.source]] : [])));
+  const sources = new Map(
+    acts.filter(act => act.type === 'grade').map(act => [act.id, act.source]));
   const byRemedy = groupedBy(outdated, ({handIn, lab, isKept}) => {
     if (isKept) return `Not graded by today's tests yet (run: course regrade ${lab})`;
     const download = sources.get(handIn.actIds[0] ?? '') ?? 'their download';

@@ -1,13 +1,13 @@
 /**
- * Compares each student's points before and after a command.
+ * Compares two states of a class: whose points differ, and why.
  *
  * Promises: a student is found again by id, e-mail, name or submission, in this order, so a renamed
  * row is no change. Every cell that a gradebook could get is compared.
- * Read next: instructor/moved-elsewhere.ts, which prints the changes.
+ * Read next: instructor/moved-elsewhere.ts, compare.ts and moved-points.ts, which print this.
  */
 import {gradedExtras} from '../extras';
 import {roundPoints, settledPoints} from '../grade';
-import type {Grade} from '../grade';
+import type {Grade, LabGrade} from '../grade';
 import type {StudentReference} from './acts';
 import type {ClassGrades} from './class-grades';
 import {certainKeysOf} from './identity-keys';
@@ -24,7 +24,7 @@ export interface StudentPoints {
   readonly cells: ReadonlyMap<string, number>;
   readonly total: number | undefined;
   readonly isHeld: boolean;
-  readonly ownDueDates: NonNullable<Grade['ownDueDates']>;
+  readonly grade: Grade;
 }
 
 /** One side is absent if the student has joined the class, or left it. */
@@ -54,7 +54,7 @@ export function pointsByStudent(classGrades: ClassGrades | undefined): readonly 
         ...person.student?.name === undefined ? [] : [`name ${person.student.name}`],
       ],
       cells: cellsIn(grade), total: settledPoints(grade), isHeld: grade.held !== undefined,
-      ownDueDates: grade.ownDueDates ?? [],
+      grade,
     }));
   }) ?? [];
 }
@@ -115,4 +115,61 @@ export function changesIn({before, after}: StudentPair): readonly PointChange[] 
   const rest = roundPoints((after?.total ?? 0) - (before?.total ?? 0) - explained);
   return rest === 0 ? changes
     : [...changes, {student, cell: 'total', before: before?.total, after: after?.total}];
+}
+
+export interface GradePair {
+  readonly before: Grade | undefined;
+  readonly after: Grade | undefined;
+}
+
+/** A group has one pair, where `pairStudents` has one for each member. Sorted by name. */
+export function pairGrades(before: ClassGrades, after: ClassGrades): readonly GradePair[] {
+  const pairs = new Map<Grade, GradePair>();
+  for (const pair of pairStudents(pointsByStudent(before), pointsByStudent(after))) {
+    const {grade} = (pair.after ?? pair.before)!;
+    if (pairs.get(grade)?.before !== undefined) continue;
+    pairs.set(grade, {before: pair.before?.grade, after: pair.after?.grade});
+  }
+  return [...pairs].sort(([a], [b]) => (a.submission < b.submission ? -1 : 1))
+    .map(([, pair]) => pair);
+}
+
+export interface LabReason {
+  /** 'vote-table-3 passes now', 'no longer capped'. */
+  readonly text: string;
+  /** Set for a test whose verdict has changed: the reason why it fails or failed, or ''. */
+  readonly failure?: string;
+}
+
+/** Empty if only the shares of the tests differ. */
+export function reasonsForChange(old: LabGrade, lab: LabGrade): readonly LabReason[] {
+  const ofLab = [...changedCap(old, lab), ...changedStandIns(old, lab)].map(text => ({text}));
+  const formerTests = new Map(old.scenarios.map(test => [test.name, test]));
+  const ofTests = lab.scenarios.flatMap(({name, verdict, reason}): readonly LabReason[] => {
+    const former = formerTests.get(name);
+    formerTests.delete(name);
+    const does = verdict === 'passed' ? 'passes' : 'fails';
+    if (former === undefined) return [{text: `${name} is new and ${does}`}];
+    if (former.verdict === verdict) return [];
+    return [{text: `${name} ${does} now`, failure: reason ?? former.reason ?? ''}];
+  });
+  const gone = [...formerTests.keys()].map(name => ({text: `${name} is gone`}));
+  return [...ofLab, ...ofTests, ...gone];
+}
+
+function changedCap(old: LabGrade, {lab, capped, safetyBroken = []}: LabGrade): readonly string[] {
+  if (capped === undefined) return old.capped === undefined ? [] : ['no longer capped'];
+  const parts = capped.parts?.map(({part}) => `${lab}${part}`).join(' and ');
+  const news = safetyBroken.filter(name => old.safetyBroken?.includes(name) !== true);
+  if (old.capped === undefined) {
+    return [`${parts === undefined ? 'capped' : `${parts} capped`} now, because it broke ` +
+      (news.length > 0 ? news : safetyBroken).join(', ')];
+  }
+  return parts !== undefined && old.capped.parts === undefined
+    ? [`the cap covers only ${parts} now`] : [];
+}
+
+function changedStandIns(old: LabGrade, lab: LabGrade): readonly string[] {
+  if (old.counted === lab.counted) return [];
+  return [lab.counted === 'own' ? 'stand-ins no longer count' : 'stand-ins count now'];
 }

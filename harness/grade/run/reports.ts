@@ -30,7 +30,7 @@ export const ALWAYS: ReadonlySet<string> = new Set(['json', 'csv', 'html']);
 export const REPORT_PAGE = 'report/index.html';
 
 /** What only reports are written to: whatever else is there is of an earlier run. */
-const REPORTS = [
+export const REPORTS = [
   'grades.csv', 'canvas.csv', 'moodle.csv', 'moodle-worksheet.csv', 'junit.xml', 'similarity.csv',
   'feedback.zip', 'junit', 'gradescope', 'report', 'feedback', MEMORY_FILE,
 ];
@@ -143,7 +143,7 @@ function setFormerAside(outFolder: string, names: ReadonlySet<string>): readonly
 }
 
 /** Whose grade a file holds, if it holds one. */
-function submissionIn(file: string): string | undefined {
+export function submissionIn(file: string): string | undefined {
   try {
     const {schema, submission, labs} = JSON.parse(fs.readFileSync(file, 'utf8')) as Partial<Grade>;
     return schema === 1 && Array.isArray(labs) ? submission : undefined;

@@ -4,17 +4,19 @@
  * Promises: a refusal and an error of the grader change no grade that stands, and both are said.
  * Read next: versions.ts, for what was handed in when; settle.ts, for points.
  */
-import {worthOfExtras} from '../extras';
 import type {LabFound} from '../found';
 import {roundPoints} from '../grade';
 import type {Grade} from '../grade';
 import type {StudentPolicy} from '../policy';
 import type {CommonValues} from './common-values';
+import type {DueFor} from './due-dates';
 import {handedInMs} from './hand-in-order';
 import type {Grading, HandIn} from './hand-ins';
 import type {RunLine} from './journal';
 import {lineAt} from './journal-lines';
 import type {Place} from './journal-lines';
+import {deadlineMs} from './missed-labs';
+import type {Waiting} from './missed-labs';
 import type {Row} from './people';
 import type {ExtraResults} from './extra-results';
 import type {PersonalActs} from './personal-acts';
@@ -43,6 +45,11 @@ export interface Class {
   readonly acts: PersonalActs;
   /** The labs that were handed in under each submission's name, by anybody. */
   readonly labsByName: ReadonlyMap<string, readonly number[]>;
+  readonly waiting: readonly Waiting[];
+  /** The time of the newest run. */
+  readonly nowMs: number;
+  /** A lab can be overdue only in a course, and only once a kit of schema 5 has graded it. */
+  readonly strictLabs: readonly number[];
 }
 
 /** Of a row with hand-ins, without long texts and pictures, and sharing what others have, too. */
@@ -156,25 +163,43 @@ function entriesFor(row: Row, {labs, rules, acts, labsByName}: Class): readonly 
   return [...rules.entriesFor(team).map(({labs: _extensions, ...entry}) => entry), ...extensions];
 }
 
+function dueFor(row: Row, of: Class): DueFor {
+  return {entries: entriesFor(row, of), sectionsFor: lab => sectionsIn(row.team ?? row, lab)};
+}
+
+/** The moment after which each of these labs is overdue for a row. */
+export function deadlinesMs(row: Row, labs: readonly number[], of: Class): readonly number[] {
+  return labs.map(lab =>
+    (of.strictLabs.includes(lab) ? deadlineMs(lab, dueFor(row, of), of.run.policy) : Infinity));
+}
+
+function isHandedIn(row: Row, lab: number, {waiting}: Class): boolean {
+  return row.maybeAlso.length > 0 || row.handIns.some(({assignment}) => assignment.includes(lab)) ||
+    waiting.some(entry => entry.lab === lab && entry.people.some(who => row.people.includes(who)));
+}
+
 function settledFor(
   row: Row, {labs, typeErrors = []}: Partial<Unsettled> & Pick<Unsettled, 'labs'>, of: Class,
-): Settled & Pick<Grade, 'notGraded'> {
+): Settled & Pick<Grade, 'notGraded' | 'missed'> {
   const {run: {policy}, labs: ofClass, excused, extras, acts} = of;
-  const team = row.team ?? row;
   const settled = settle({
-    entries: entriesFor(row, of), sectionsFor: lab => sectionsIn(team, lab), typeErrors,
+    ...dueFor(row, of), typeErrors,
     excused: row.names.map(name => excused.get(name)).find(one => one !== undefined) ?? [],
     labs: labs.filter(([first]) => ofClass.some(({lab}) => lab === first?.found.lab)),
-    answers: extras.of(team, row.students[0]), adjustments: acts.adjustmentsFor(row),
+    answers: extras.of(row.team ?? row, row.students[0]), adjustments: acts.adjustmentsFor(row),
   }, policy);
-  const expected = ofClass.filter(({lab}) => settled.excused?.includes(lab) !== true);
-  const missing = expected.filter(({lab}) => settled.labs.every(one => one.lab !== lab));
+  const missing = ofClass.filter(({lab}) =>
+    settled.excused?.includes(lab) !== true && settled.labs.every(one => one.lab !== lab));
+  const notGraded = missing.map(({lab}) => lab);
+  const deadlines = deadlinesMs(row, notGraded, of);
+  const overdue = missing.filter((_, n) => deadlines[n]! < of.nowMs);
+  const missed = overdue.map(({lab}) => lab).filter(lab => !isHandedIn(row, lab, of));
+  // Where nothing was graded, only the class says what there was to earn.
+  const unearned = settled.labs.length === 0 ? missing : overdue;
   return {
-    ...settled, ...missing.length === 0 ? {} : {notGraded: missing.map(({lab}) => lab)},
-    // Where nothing was graded, only the class says what there was to earn.
-    ...settled.labs.length > 0 ? {} : {
-      pointsMost: roundPoints(expected.reduce(
-        (sum, {pointsMost}) => sum + pointsMost, worthOfExtras([settled]))),
-    },
+    ...settled, ...notGraded.length === 0 ? {} : {notGraded},
+    ...missed.length === 0 ? {} : {missed},
+    pointsMost:
+      roundPoints(unearned.reduce((sum, lab) => sum + lab.pointsMost, settled.pointsMost)),
   };
 }

@@ -5,8 +5,9 @@
  * same lab builds on it.
  * Read next: acts.ts.
  */
+import path from 'node:path';
 import {WrongUse} from '../../system/wrong-use';
-import {isCancelled, newAct, undoneIds, withNumbers} from './acts';
+import {authorIn, isCancelled, newAct, undoneIds, withNumbers} from './acts';
 import type {ActLine} from './acts';
 import {HandIns} from './hand-ins';
 import {Journal, lockResults} from './journal';
@@ -31,14 +32,26 @@ export function historyIn(file: string): readonly HistoryEntry[] {
 /**
  * Cancels the act with this number, or else the newest one that still counts.
  *
+ * @param isEditedSince says whether the user may mean an edit, which came after the act.
  * @throws WrongUse, CannotWrite, FolderInUse
  */
-export function undoAct(file: string, number: number | undefined): HistoryEntry {
+export function undoAct(
+  file: string, number: number | undefined, isEditedSince?: (act: ActLine) => boolean,
+): HistoryEntry {
   const unlock = lockResults(file);
   try {
     absorbShards(file, newAct({type: 'merge'}));
     const history = historyIn(file);
     const entry = chooseEntry(history, number);
+    const {by = authorIn(path.dirname(file))} = entry.act;
+    const ifMeant = `If you mean that act, give its number: undo ${entry.number}`;
+    if (number === undefined && by !== authorIn(path.dirname(file))) {
+      throw new WrongUse(`the newest act is by ${by}. ${ifMeant}`);
+    }
+    if (number === undefined && isEditedSince?.(entry.act) === true) {
+      throw new WrongUse('undo takes back no edit, and course.json or students.csv was edited ' +
+        `after the newest act. ${ifMeant}`);
+    }
     const undo = newAct({type: 'undo', undoes: entry.act.id});
     const handIns = new HandIns();
     const {wholeBytes} = handIns.read(file);
@@ -62,8 +75,9 @@ export function appendAct(file: string, wholeBytes: number, act: ActLine): void 
 
 function chooseEntry(history: readonly HistoryEntry[], number: number | undefined): HistoryEntry {
   const entry = number === undefined
-    ? history.findLast(({act, isUndone}) =>
-      !isUndone && act.type !== 'undo' && act.merge === undefined)
+    // A merge in git may put an older act last.
+    ? history.toSorted((a, b) => a.act.at.localeCompare(b.act.at))
+      .findLast(({act, isUndone}) => !isUndone && act.type !== 'undo' && act.merge === undefined)
     : history.find(one => one.number === number);
   if (entry === undefined) {
     throw new WrongUse(number === undefined

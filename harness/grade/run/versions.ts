@@ -23,7 +23,7 @@ export interface Version extends HandInTime {
 }
 
 /**
- * By lab, in order; its versions, the one that was graded or seen last at the end. A version is
+ * Lists the versions of each lab. The one that was graded or seen last is at the end. A version is
  * there once for each time that it was handed in.
  */
 export function versionsOf(handIns: readonly HandIn[]): readonly (readonly Version[])[] {
@@ -47,7 +47,7 @@ export function versionsOf(handIns: readonly HandIn[]): readonly (readonly Versi
 }
 
 /**
- * The same files of a lab may have been graded several times, with different files around them.
+ * A version may have been graded several times, with different files around it.
  * The newest tests count, and among their gradings the one of the last hand-in.
  */
 function gradingThatStands(

@@ -9,12 +9,11 @@
 import {expect} from 'chai';
 import fc from 'fast-check';
 import fs from 'node:fs';
-import {isDeepStrictEqual} from 'node:util';
 import sinon from 'sinon';
 import {currentGrades} from '../../../harness/course-folder/course-journal';
 import {journalFile} from '../../../harness/grade/run/journal';
-import {ALWAYS, REPORT_MAKERS} from '../../../harness/grade/run/reports';
 import {historyIn} from '../../../harness/grade/run/undo';
+import type {HistoryEntry} from '../../../harness/grade/run/undo';
 import {adjustPoints, extendDueDate} from '../../../harness/instructor/course-adjust';
 import {mergeIntoCourse} from '../../../harness/instructor/course-grade';
 import {forgetInCourse, undoInCourse} from '../../../harness/instructor/course-undo';
@@ -22,7 +21,8 @@ import {bySize} from '../full-size';
 import {TermModel} from './term-model';
 import type {ModelAct, Submitted} from './term-model';
 import {
-  dueOn, emailOf, handedInOn, idOf, LABS, NAMES, printedBy, TrialCourse,
+  dueOn, emailOf, handedInOn, idOf, LABS, NAMES, printedBy, skipUsualReports, tickOnEachLook,
+  TrialCourse,
 } from './trial-course';
 
 const TERMS = bySize({usual: 8, full: 500});
@@ -39,6 +39,7 @@ class Term {
   readonly gradings = new Map<readonly ModelAct[], Grading>();
   /** The number that `history` gave each adjustment when it was made. */
   readonly numbers = new Map<ModelAct, number>();
+  readonly datesAtStep = new Map<readonly ModelAct[], string>();
   readonly commandsRun: string[] = [];
   release = 1;
   private readonly downloads = new Map<number, number>();
@@ -75,11 +76,22 @@ class Term {
   }
 
   /** Gives the model a grading by today's tests, and the acts that came with it. */
-  expectGraded(grading: Grading, ...others: readonly ModelAct[]): void {
-    const lost = this.trial.corrections[grading.lab] ?? 0;
-    const submitted = grading.submitted.map(one => ({...one, points: one.points - lost}));
-    this.model.steps.push([{...grading, submitted}, ...others]);
+  expectGraded(grading: Grading, others: readonly ModelAct[] = [this.regrade(grading.lab)]): void {
+    this.addStep({...grading, lost: this.trial.corrections[grading.lab] ?? 0}, ...others);
     this.gradings.set(this.model.steps.at(-1)!, grading);
+  }
+
+  regrade(lab: number): ModelAct {
+    return {type: 'regrade', lab, lost: this.trial.corrections[lab] ?? 0};
+  }
+
+  addStep(...acts: readonly ModelAct[]): void {
+    this.model.steps.push(acts);
+    this.datesAtStep.set(acts, JSON.stringify(this.model.dueDays));
+  }
+
+  history(): readonly HistoryEntry[] {
+    return historyIn(journalFile(this.trial.at('course/results')));
   }
 
   /** @param graded its first grades are in a table, and not in the list of changes. */
@@ -88,7 +100,7 @@ class Term {
     const cells = model.students.flatMap(who =>
       LABS.map(lab => ({who, lab, key: `${who} ${lab}`, now: model.points(who, lab)})));
     expect(this.trial.gradebook()).to.deep.equal(Object.fromEntries(model.students.map(who => {
-      const labs = cells.filter(cell => cell.who === who).map(({now}) => now);
+      const labs = LABS.map(lab => model.cell(who, lab));
       const total = labs.reduce((sum, one) => (one === undefined ? sum : (sum ?? 0) + one));
       return [idOf(who), [...labs, total].join()];
     })));
@@ -147,13 +159,9 @@ const hasTeams = (term: Readonly<Term>, drawn: Teams): boolean =>
 const isInClass = ({model}: Readonly<Term>, {who}: {readonly who: number}): boolean =>
   model.students.includes(who);
 
-/** The newest download, if grading it again makes a difference: a wrong roster, or new tests. */
-function outdatedDownload({model, gradings, trial}: Readonly<Term>): Grading | undefined {
-  const step = model.steps.findLast(([first]) => first?.type === 'grade') ?? [];
-  const right = gradings.get(step);
-  const lost = trial.corrections[right?.lab ?? 0] ?? 0;
-  const today = right?.submitted.map(one => ({...one, points: one.points - lost}));
-  return isDeepStrictEqual(step[0], {...right, submitted: today}) ? undefined : right;
+/** The downloads whose gradings can still be undone, each with its right roster. */
+function earlierDownloads({model, gradings}: Readonly<Term>): readonly Grading[] {
+  return model.steps.flatMap(step => gradings.get(step) ?? []);
 }
 
 const GRADINGS = [
@@ -183,11 +191,29 @@ const GRADINGS = [
     term.check(await term.grade(wrong), wrong);
   }, hasTeams),
 
-  command('the same download again', fc.constant(''), async term => {
-    const right = outdatedDownload(term)!;
-    term.expectGraded(right);
-    term.check(await term.grade(right), right);
-  }, term => outdatedDownload(term) !== undefined),
+  // A command that finds nothing new is no act, and must then have moved nothing.
+  command('an earlier download again', upTo(9), async (term, drawn) => {
+    const earlier = earlierDownloads(term);
+    const right = earlier[drawn % earlier.length]!;
+    const actCount = term.history().length;
+    const printed = await term.grade(right);
+    if (term.history().length > actCount) term.expectGraded(right);
+    term.check(printed, right);
+  }, term => earlierDownloads(term).length > 0),
+
+  command('regrade', fc.option(lab), async (term, number) => {
+    const {trial} = term;
+    const labs = number === null ? LABS : [number];
+    const request = {labs: number?.toString()};
+    const actCount = term.history().length;
+    const preview = await trial.regrade({...request, dryRun: true});
+    const printed = await trial.regrade(request);
+    if (term.history().length > actCount) term.addStep(...labs.map(one => term.regrade(one)));
+    term.check(printed);
+    const moves = (text: string) => text.match(/^ {2}\w+ \w+ \(s\d+\) {2}lab .*/gm);
+    expect(moves(preview)).to.deep.equal(moves(printed));
+    expect(await trial.regrade(request)).to.include('The grades are up to date');
+  }, ({model}) => model.steps.length > 0),
 
   command('latecomer', personal, async (term, {lab: number, who, amount, work: own}) => {
     const name = amount % 2 === 0 ? idOf(who) : emailOf(who);
@@ -195,13 +221,15 @@ const GRADINGS = [
     term.expectGraded(grading);
     term.check(await term.trial.grade(number, `${grading.download}/${name}`), grading);
     const {grades} = currentGrades(term.trial.open());
-    expect(grades.find(({student}) => student?.id === idOf(who))?.release).to.equal(term.release);
+    const {labs, release} = grades.find(({student}) => student?.id === idOf(who))!;
+    const isOnlyHandIn = labs.length === 1 && labs[0]!.handIns === undefined;
+    if (isOnlyHandIn) expect(release).to.equal(term.release);
   }, isInClass),
 
   command('shards', teams, async (term, drawn) => {
     const grading = term.download(drawn.lab, submittedBy(term, drawn));
     for (const shard of ['2/2', '1/2']) await term.grade(grading, shard);
-    term.expectGraded(grading);
+    term.expectGraded(grading, []);
     term.check(await printedBy(() => mergeIntoCourse(term.trial.open(), [])), grading);
   }, hasTeams),
 
@@ -215,7 +243,8 @@ const GRADINGS = [
     await printedBy(() => adjustPoints(trial.open(),
       {student: idOf(who), part: String(drawn.lab), points: '+1', reason: 'a good question'}));
     trial.folder = home;
-    term.expectGraded(grading, {type: 'adjust', lab: drawn.lab, who, points: 1});
+    term.expectGraded(grading,
+      [term.regrade(drawn.lab), {type: 'adjust', lab: drawn.lab, who, points: 1}]);
     term.check(await printedBy(() => mergeIntoCourse(trial.open(), [copy])), grading);
   }, hasTeams),
 ];
@@ -224,12 +253,12 @@ const CORRECTIONS = [
   command('adjust', personal, async (term, {lab: number, who, amount}) => {
     const points = [-9, -1, 1, 2][amount]!;
     const act = {type: 'adjust', lab: number, who, points} as const;
-    term.model.steps.push([act]);
+    term.addStep(act);
     term.check(await printedBy(() => adjustPoints(term.trial.open(), {
       student: NAMES[who]!, part: String(number), points: `${points > 0 ? '+' : ''}${points}`,
       reason: 'oral check',
     })));
-    term.numbers.set(act, historyIn(journalFile(term.trial.at('course/results'))).at(-1)!.number);
+    term.numbers.set(act, term.history().at(-1)!.number);
   }, isInClass),
 
   command('undo the oldest adjustment', fc.constant(''), async term => {
@@ -239,12 +268,12 @@ const CORRECTIONS = [
   }, ({model, numbers}) => [...numbers.keys()].some(act => model.counts(act))),
 
   command('extend', personal, async (term, {lab: number, who, amount: days}) => {
-    term.model.steps.push([{type: 'extend', lab: number, who, days}]);
+    term.addStep({type: 'extend', lab: number, who, days});
     term.check(await printedBy(() => extendDueDate(term.trial.open(),
       {student: emailOf(who), lab: String(number), time: `${days}d`})));
   }, isInClass),
 
-  // Points move only when a download is graded again.
+  // Points move only when the lab is graded again.
   command('release with a corrected test', lab, async (term, number) => {
     term.release++;
     term.trial.corrections[number] = (term.trial.corrections[number] ?? 0) + 1;
@@ -260,8 +289,15 @@ const CORRECTIONS = [
   }),
 
   command('undo', fc.constant(''), async term => {
-    term.model.steps.pop();
-    term.check(await printedBy(() => undoInCourse(term.trial.open())));
+    const step = term.model.steps.pop()!;
+    const undo = (number?: number) => undoInCourse(term.trial.open(), number);
+    if (term.datesAtStep.get(step) === JSON.stringify(term.model.dueDays)) {
+      return term.check(await printedBy(undo));
+    }
+    const {number} = term.history().findLast(({act, isUndone}) =>
+      !isUndone && act.type !== 'undo' && act.merge === undefined)!;
+    expect(undo).to.throw('was edited after the newest act');
+    term.check(await printedBy(() => undo(number)));
   }, ({model}) => model.steps.length > 0),
 
   command('forget', personal, async (term, {who}) => {
@@ -272,6 +308,10 @@ const CORRECTIONS = [
     for (const word of [idOf(who), emailOf(who), NAMES[who]!]) {
       expect(term.trial.read('results/journal.jsonl')).to.not.include(word);
     }
+    for (const name of fs.readdirSync(term.trial.at('course/hand-ins'))) {
+      if (name === '.gitattributes') continue;
+      expect(term.trial.read('results/journal.jsonl')).to.include(name);
+    }
   }, (term, drawn) => isInClass(term, drawn) && term.model.students.length > 2),
 ];
 
@@ -279,20 +319,9 @@ describe('any term of a course', () => {
   afterEach(() => sinon.restore());
 
   it('has the grades of the model after each command, and prints each that moved', async () => {
-    // Each look at the clock is a second later, so that no two lines have the same time.
-    const clock = sinon.useFakeTimers({now: Date.parse('2021-01-01'), toFake: ['Date']});
-    const {toISOString} = Date.prototype;
-    sinon.replace(Date.prototype, 'toISOString', function tick(this: Date) {
-      clock.setSystemTime(clock.now + 1_000);
-      return toISOString.call(this);
-    });
+    tickOnEachLook();
     let count = 0;
-    for (const maker of REPORT_MAKERS.filter(({name}) => ALWAYS.has(name))) {
-      const key = maker.files === undefined ? 'write' : 'files';
-      const write = maker[key]!;
-      sinon.replace(maker, key, (grades, context) =>
-        new Map(count % WHOLE_EVERY === 1 ? write(grades, context) : []));
-    }
+    skipUsualReports(() => count % WHOLE_EVERY !== 1);
     const commands = fc.commands([...GRADINGS, ...CORRECTIONS], {maxCommands: 25, size: 'max'});
     const kindsRun = new Set<string>();
     await fc.assert(fc.asyncProperty(commands, async drawn => {

@@ -40,7 +40,7 @@ describe('a course', () => {
     expect((await trial.grade(1, 'lab1')).trim().split('\n').at(-1)).to.match(
       /^Lab 1: 4 graded, 1 handed in nothing\. Nobody else's points moved\. Upload .*canvas\.csv$/);
     expect(trial.gradebook()).to.deep.equal(
-      {s100: '8,,,8', s101: '4,,,4', s102: '7,,,7', s103: '7,,,7', s104: ',,,'});
+      {s100: '8,,,8', s101: '4,,,4', s102: '7,,,7', s103: '7,,,7', s104: '0,,,0'});
   });
 
   it('grades a zip, lists matches by name, and unpacks nothing outside', async () => {
@@ -79,7 +79,7 @@ describe('a course', () => {
     await adjust(list, 'design');
     expect(await refusal(adjust(trial.write('twice.csv', 'id,points\ns102,1\ns102,2'), 'design')))
       .to.include('has two lines for Cleo Ash');
-    expect(trial.gradebook()).to.include({s102: '9,,,13.5', s103: '7,,,7', s104: ',,,2'});
+    expect(trial.gradebook()).to.include({s102: '9,,,13.5', s103: '7,,,7', s104: '0,,,2'});
     const pages = fs.readdirSync(path.join(trial.folder, 'results/feedback'))
       .map(name => trial.read(`results/feedback/${name}`)).filter(page => page.includes('oral'));
     expect(pages).to.have.length(1);

@@ -17,7 +17,11 @@ export type ModelAct =
   | {
     readonly type: 'grade'; readonly lab: number; readonly download: string;
     readonly submitted: readonly Submitted[];
+    /** The points that corrected tests cost everybody in this grading. */
+    readonly lost?: number;
   }
+  /** All earlier downloads of the lab are graded by today's tests. */
+  | {readonly type: 'regrade'; readonly lab: number; readonly lost: number}
   | {readonly type: 'adjust'; readonly lab: number; readonly who: number; readonly points: number}
   | {readonly type: 'extend'; readonly lab: number; readonly who: number; readonly days: number};
 
@@ -30,13 +34,20 @@ export class TermModel {
   private settled: readonly ModelAct[] = [];
   private readonly keptDays = new Map<string, number>();
 
+  /** All labs are overdue, so a lab is 0 points once anybody was graded in it. */
+  cell(who: number, lab: number): number | undefined {
+    const isGraded = this.acts(lab).some(({type}) => type === 'grade');
+    return this.points(who, lab) ?? (isGraded ? 0 : undefined);
+  }
+
   points(who: number, lab: number): number | undefined {
     const own = this.handedIn(who, lab);
     const byHand = this.acts(lab).flatMap(act =>
       (act.type === 'adjust' && act.who === who ? [act.points] : []));
     if (own.length + byHand.length === 0) return undefined;
     const due = this.dueDay(who, lab);
-    const inTime = own.findLast(({day}) => day <= due)?.points ?? 0;
+    const inTime = own.toSorted((a, b) => a.day - b.day || a.points - b.points)
+      .findLast(({day}) => day <= due)?.points ?? 0;
     const late = own.filter(({day}) => day > due).map(({points, day}) => points - (day - due));
     return Math.max(0, byHand.reduce((sum, one) => sum + one, Math.max(inTime, ...late)));
   }
@@ -48,7 +59,7 @@ export class TermModel {
     this.students = this.students.filter(other => other !== who);
     const before = new Map(dates());
     this.settled = [...this.settled, ...this.steps.splice(0).flat()]
-      .filter(act => act.type === 'grade' || act.who !== who);
+      .filter(act => !('who' in act) || act.who !== who);
     for (const [key, day] of dates()) {
       if (before.get(key) !== day) this.keptDays.set(key, before.get(key)!);
     }
@@ -70,9 +81,14 @@ export class TermModel {
   }
 
   private handedIn(who: number, lab: number): readonly Submitted[] {
-    const downloads = new Map(this.acts(lab).flatMap(act =>
-      (act.type === 'grade' ? [[act.download, act.submitted] as const] : [])));
-    return [...downloads.values()].flat().filter(({members}) => members.includes(who));
+    const downloads = new Map<string, {submitted: readonly Submitted[]; lost: number}>();
+    for (const act of this.acts(lab)) {
+      if (act.type === 'grade') downloads.set(act.download, {lost: 0, ...act});
+      if (act.type === 'regrade') for (const known of downloads.values()) known.lost = act.lost;
+    }
+    return [...downloads.values()].flatMap(({submitted, lost}) => submitted
+      .filter(({members}) => members.includes(who))
+      .map(work => ({...work, points: work.points - lost})));
   }
 
   private dueDay(who: number, lab: number): number {

@@ -7,6 +7,7 @@
 import {parse} from 'csv-parse/sync';
 import fs from 'node:fs';
 import path from 'node:path';
+import sinon from 'sinon';
 import {openCourse} from '../../../harness/course-folder/course';
 import type {CourseFolder} from '../../../harness/course-folder/course';
 import {writeNewCourse} from '../../../harness/course-folder/new-course';
@@ -16,6 +17,7 @@ import {runDigestOf} from '../../../harness/grade/policy';
 import {gradeClass} from '../../../harness/grade/run/grade-class';
 import type {ClassOptions, GradedClass} from '../../../harness/grade/run/grade-class';
 import {keyOf} from '../../../harness/grade/run/known';
+import {ALWAYS, REPORT_MAKERS} from '../../../harness/grade/run/reports';
 import {gradeCourse} from '../../../harness/instructor/course-grade';
 import type {GradeRequest} from '../../../harness/instructor/course-grade';
 import {regradeCourse} from '../../../harness/instructor/course-regrade';
@@ -75,6 +77,27 @@ export function gradeWithFake(
     ...run, kitDigest: fakeKitDigest(corrections),
     grader: {sandbox: {tier: 1, name: 'fake', isSecure: true}, pool: fakePool(corrections)},
   });
+}
+
+/** Each look at the clock is a second later, so that no two lines have the same time. */
+export function tickOnEachLook(now = '2021-01-01'): sinon.SinonFakeTimers {
+  const clock = sinon.useFakeTimers({now: Date.parse(now), toFake: ['Date']});
+  const {toISOString} = Date.prototype;
+  sinon.replace(Date.prototype, 'toISOString', function tick(this: Date) {
+    clock.setSystemTime(clock.now + 1_000);
+    return toISOString.call(this);
+  });
+  return clock;
+}
+
+/** Leaves only the gradebook to be written, which saves most of a command's time. */
+export function skipUsualReports(isSkipped: () => boolean): void {
+  for (const maker of REPORT_MAKERS.filter(({name}) => ALWAYS.has(name))) {
+    const key = maker.files === undefined ? 'write' : 'files';
+    const write = maker[key]!;
+    sinon.replace(maker, key, (grades, context) =>
+      new Map(isSkipped() ? [] : write(grades, context)));
+  }
 }
 
 /** Runs a command, and returns what it has printed. */

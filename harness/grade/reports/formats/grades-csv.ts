@@ -8,7 +8,7 @@
  */
 import {stringify} from 'csv-stringify/sync';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../extras';
-import {pointsByHand, roundPoints, settledPoints} from '../../grade';
+import {earnedPoints, pointsByHand, roundPoints, settledPoints} from '../../grade';
 import type {Grade, LabGrade, Student} from '../../grade';
 import {fileNamesOf} from '../html/file-names';
 import {adjustmentsInWords, labsInWords, unsafeLabs} from '../remarks';
@@ -37,7 +37,7 @@ function columnsFor(grades: readonly Grade[]): readonly Column[] {
   return [
     ...WHO,
     ...labs.map(({lab, name, pointsMost}): Column => [`lab ${lab} ${name} (of ${pointsMost})`,
-      grade => grade.labs.find(graded => graded.lab === lab)?.points]),
+      grade => earnedPoints(grade, lab)]),
     ...RESULT,
     ...extrasOfClass(grades).flatMap(({kind, countTitles}): readonly Column[] => [
       [kind, grade => grade[kind]?.points],

@@ -18,7 +18,7 @@ import type {GradePart} from './report-maker';
 
 /** What is known of a submission's students, graded or not. */
 export type HandedIn = Pick<Grade,
-  'submission' | 'student' | 'students' | 'handedInNothing' | 'adjustments' | 'columns'>;
+  'submission' | 'student' | 'students' | 'handedInNothing' | 'adjustments' | 'columns' | 'missed'>;
 
 /** What a row says of its student. */
 export interface StudentRow {
@@ -47,9 +47,9 @@ export function matchStudents<One extends HandedIn>(
   const findRow = rowSearch(grades, rows);
   const wanted = new Map<number, One[]>();
   const unmatched: string[] = [];
-  for (const grade of grades) {
-    const hasPointsByHand = (grade.adjustments ?? grade.columns) !== undefined;
-    if (grade.handedInNothing === true && !hasPointsByHand) continue;
+  const isIdle = ({handedInNothing, adjustments, columns}: One): boolean =>
+    handedInNothing === true && (adjustments ?? columns) === undefined;
+  for (const grade of grades.filter(grade => !isIdle(grade))) {
     const found = new Set(rowsOfDownload(grade));
     // The platform's own word on a single student needs no second.
     const isSure = found.size > 0 && grade.students === undefined;
@@ -64,6 +64,12 @@ export function matchStudents<One extends HandedIn>(
   for (const [row, claims] of wanted) {
     if (claims.length === 1) matched.set(row, claims[0]!);
     else unmatched.push(...claims.map(({submission}) => submission));
+  }
+  // A 0 for missing work goes only into a row that no submission may belong to.
+  for (const grade of grades.filter(grade => isIdle(grade) && grade.missed !== undefined)) {
+    for (const [, row] of finder.rowsOf(grade)) {
+      if (row !== undefined && !wanted.has(row.row)) matched.set(row.row, grade);
+    }
   }
   return {
     grades: matched, unmatched: [...new Set(unmatched)],

@@ -7,7 +7,7 @@
  * Read next: class-page.ts.
  */
 import {extrasOfClass} from '../../extras';
-import {settledPoints} from '../../grade';
+import {earnedPoints, settledPoints} from '../../grade';
 import {shareOf} from './class-figures';
 import {filterMarks, filters} from './class-filters';
 import {notesOn} from './class-notes';
@@ -197,5 +197,5 @@ function partCell(entry: Entry, {lab, most = 0, pointsOf}: Column): Content {
 }
 
 export function pointsIn({grade}: Entry, lab: number): number | undefined {
-  return grade.labs.find(one => one.lab === lab)?.points;
+  return earnedPoints(grade, lab);
 }

@@ -162,10 +162,10 @@ describe('comparing', () => {
     expect(compare(before, now)).to.deep.equal([
       'kim  10 -> 0  (-10)',
       '    lab 1: 10/10 -> 0/10',
-      '      a claim: passed -> failed  (S1 and S5 applied different commands)',
+      '      figure-8 fails now  (S1 and S5 applied different commands)',
       'lee  0 -> 10  (+10)',
       '    lab 1: 0/10 -> 10/10',
-      '      a claim: failed -> passed  (was: S1 and S5 applied different commands)',
+      '      figure-8 passes now  (S1 and S5 applied different commands)',
       'max  no longer there, was 10',
       'noa  new: 10',
       '1 won points, 1 lost points, 1 new, 1 no longer there',
@@ -197,7 +197,7 @@ describe('comparing', () => {
       madeGrade('lee', same), madeGrade('max', {labs: [other]}));
     expect(compare(before, now)).to.deep.equal([
       'max  10 -> 10  (0)', '    lab 1: 10/10 as before',
-      '      a claim: passed -> not written',
+      '      figure-8 fails now',
       '1 changed otherwise, 1 not graded yet, 2 unchanged',
     ]);
   });

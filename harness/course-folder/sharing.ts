@@ -1,0 +1,74 @@
+/**
+ * Lets several people share a course, through git or a file sync.
+ *
+ * The journal is the only file that two people both change. Its lines can stand in any order, so
+ * git merges it as a union, and the kit does the same with a file sync's conflicted copy.
+ * Read next: course-journal.ts, which calls this before it writes.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {writeJournal} from '../grade/run/compact';
+import {journalsIn} from '../grade/run/journal';
+import {lineHash, readActLines, wholeLinesIn} from '../grade/run/journal-lines';
+import {keptFolderBeside} from '../grade/run/kept-files';
+import {MOVED_POINTS} from '../grade/run/moved-points';
+import {FORMER, REPORTS, submissionIn, writeWhole} from '../grade/run/reports';
+import {VERDICTS} from '../grade/verdicts/store';
+import {removeNow} from '../system/remove-folder.js';
+import {runUserGit} from '../system/user-git';
+
+const GENERATED = [...REPORTS, FORMER, VERDICTS, MOVED_POINTS];
+
+/** Each file sync has its own words for such a copy: 'journal (1).jsonl', 'journal-PC.jsonl'. */
+export function conflictedCopies(journal: string): readonly string[] {
+  const folder = path.dirname(journal);
+  if (!fs.existsSync(folder)) return [];
+  const known = journalsIn(folder);
+  return fs.readdirSync(folder).sort()
+    .filter(name => /^journal(?:.+\.jsonl$|\.jsonl.*conflict)/i.test(name))
+    .map(name => path.join(folder, name)).filter(file => !known.includes(file));
+}
+
+/**
+ * Takes in conflicted copies, and removes forgotten lines that a merge has brought back. The caller
+ * has locked the journal. Returns notes. @throws CannotWrite
+ */
+export function reuniteJournal(journal: string): readonly string[] {
+  const copies = conflictedCopies(journal);
+  const forgotten = new Set([journal, ...copies].flatMap(readActLines)
+    .flatMap(act => (act.type === 'forget' ? act.dropped ?? [] : [])));
+  if (copies.length + forgotten.size === 0) return [];
+  const own = new Set(Array.from(wholeLinesIn(journal), lineHash));
+  if (copies.length === 0 && ![...own].some(hash => forgotten.has(hash))) return [];
+  function* union(): Generator<string> {
+    for (const file of [journal, ...copies]) {
+      for (const line of wholeLinesIn(file)) {
+        const hash = lineHash(line);
+        if (!forgotten.has(hash) && (file === journal || !own.has(hash))) yield `${line}\n`;
+        own.add(hash);
+      }
+    }
+  }
+  writeJournal(journal, union());
+  for (const copy of copies) removeNow(copy);
+  return copies.map(copy => `Merged and removed the conflicted copy ${path.basename(copy)}`);
+}
+
+/** Writes git's settings for results/ and hand-ins/, unless they are there. Returns notes. */
+export function setUpGit(results: string): readonly string[] {
+  writeIfMissing(path.join(keptFolderBeside(results), '.gitattributes'), ['* -text']);
+  writeIfMissing(path.join(results, '.gitattributes'), ['journal*.jsonl merge=union -text']);
+  const ignored = [...GENERATED, '*.json', 'lock*', '*.part'].map(name => `/${name}`);
+  if (!writeIfMissing(path.join(results, '.gitignore'), ignored)) return [];
+  const names = [...GENERATED, ...fs.readdirSync(results).filter(name =>
+    name.endsWith('.json') && submissionIn(path.join(results, name)) !== undefined)];
+  const {output} = runUserGit(results,
+    ['--literal-pathspecs', 'rm', '-rf', '--cached', '--ignore-unmatch', '--', ...names]);
+  return output ? ['Git no longer tracks the reports. Commit that after: git add -A'] : [];
+}
+
+function writeIfMissing(file: string, lines: readonly string[]): boolean {
+  if (fs.existsSync(file)) return false;
+  writeWhole(file, `${lines.join('\n')}\n`);
+  return true;
+}

@@ -1,0 +1,42 @@
+/**
+ * Finds the labs that a student of a course has missed: they were due, and nothing came.
+ *
+ * Promises: pure, because the time is that of the journal's newest run. A submission that a stopped
+ * run has not reached was handed in.
+ * Read next: row-grade.ts; course-folder/course-journal.ts, which records that a date has passed.
+ */
+import type {Policy} from '../policy';
+import {ownDueDates} from './due-dates';
+import type {DueFor} from './due-dates';
+import type {HandIns} from './hand-ins';
+import type {RunLine} from './journal';
+import type {People} from './people';
+import type {Person} from './register';
+
+/** A submission that a run has listed, and not graded. */
+export interface Waiting {
+  readonly submission: string;
+  readonly lab: number;
+  readonly people: readonly Person[];
+}
+
+const MINUTE_MS = 60_000;
+
+export function findWaiting(
+  runs: readonly RunLine[], handIns: HandIns, {register, sightings}: People,
+): readonly Waiting[] {
+  return runs.flatMap(run => run.members.flatMap(member => {
+    if (member.handedInNothing === true) return [];
+    const graded = handIns.of(member.name).flatMap(({assignment}) => assignment);
+    return run.labs.filter(lab => !graded.includes(lab)).map(lab => ({
+      submission: member.name, lab, people: register.peopleBehind(sightings.ofMember(member, run)),
+    }));
+  }));
+}
+
+/** The last moment at which a lab is in time. A lab without a due date has Infinity. */
+export function deadlineMs(lab: number, student: DueFor, policy: Policy): number {
+  const [own] = ownDueDates(student, policy, [lab]);
+  const dueAt = own?.dueAt ?? policy.labs[lab]?.due;
+  return dueAt === undefined ? Infinity : Date.parse(dueAt) + policy.late.graceMinutes * MINUTE_MS;
+}
