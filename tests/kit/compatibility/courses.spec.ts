@@ -1,7 +1,7 @@
 /**
  * A stored course folder, and results that a course takes over, open with the totals that they had.
  *
- * Read next: make/course.ts and make/class-with-roster.ts, which say who handed in what.
+ * Read next: the makers in make/, which say who handed in what.
  */
 import {expect} from 'chai';
 import {parse} from 'csv-parse/sync';
@@ -17,8 +17,10 @@ import {historyIn} from '../../../harness/grade/run/undo';
 import {reportCourse} from '../../../harness/instructor/course-grade';
 import {makeCourse} from '../../../harness/instructor/course-new';
 import {undoInCourse} from '../../../harness/instructor/course-undo';
-import {printedBy} from '../course-folder/trial-course';
-import {unpacked} from './fixtures';
+import {expectClonesToMerge} from '../course-folder/course-clones';
+import {printedBy, TrialCourse} from '../course-folder/trial-course';
+import {unpack} from './archive';
+import {fixture, unpacked} from './fixtures';
 
 function totalsById({grades}: ClassGrades): Readonly<Record<string, number>> {
   return Object.fromEntries(grades.flatMap(grade =>
@@ -46,6 +48,72 @@ describe('a course folder with a journal of schema 4', () => {
 
     await printedBy(() => undoInCourse(course));
     expect(totalsById(currentGrades(course))).to.include({s100: 10, s101: 4});
+  });
+});
+
+describe('a course folder with a journal of schema 5', () => {
+  const stored = unpacked('schema-5', 'course');
+
+  it('has its totals and authors, and regrades from its own files', async () => {
+    const trial = new TrialCourse();
+    trial.folder = stored.folder;
+    const totals = () => totalsById(currentGrades(trial.open()));
+    try {
+      expect(totals()).to.deep.equal({s100: 10, s101: 4, s102: 6, s103: 6});
+      const acts = historyIn(journalFile(trial.open().resultsFolder)).map(({act}) => act);
+      expect(acts.map(({type}) => type)).to.include.members(['forget', 'regrade', 'undo']);
+      expect([...new Set(acts.map(({by}) => by))]).to.deep.equal(['Grace Hopper']);
+      trial.corrections[1] = 2;
+      await trial.regrade();
+      expect(totals()).to.deep.equal({s100: 9, s101: 3, s102: 5, s103: 5});
+    } finally {
+      trial.remove();
+    }
+  });
+});
+
+describe('a course of 94adf01a', () => {
+  let trial: TrialCourse;
+  const totals = () => totalsById(currentGrades(trial.open()));
+
+  beforeEach(async () => {
+    trial = new TrialCourse();
+    fs.rmSync(trial.folder, {recursive: true});
+    await unpack(fixture('94adf01a', 'course.tar.br'), trial.root);
+  });
+  afterEach(() => trial.remove());
+
+  it('opens with the points and the maximums that it had', async () => {
+    const cells = () => parse<Record<string, string>>(trial.read('results/grades.csv'),
+      {columns: true, bom: true})
+      .map(row => [row['student id'], row['lab 1 log (of 8)'], row['total'], row['points most']]);
+    const before = cells();
+    expect(await printedBy(() => reportCourse(trial.open()))).to.include('Nobody\'s points moved');
+    expect(cells()).to.deep.equal(before);
+    expect(totals()).to.deep.equal({s1: 9, s2: 0, s3: 0});
+  });
+
+  it('names the downloads that it needs, and regrades once it has them', async () => {
+    const refused = await trial.regrade();
+    expect(refused).to.include('needs lab1 once more').and.include('needs s2 once more');
+    expect(totals()).to.deep.equal({s1: 9, s2: 0, s3: 0});
+
+    expect(await trial.grade(1, 'mail/s2')).to.include('needs lab1').and.not.include('needs s2');
+    expect(await trial.grade(1, 'lab1')).to.not.include('needs');
+    expect(totals()).to.deep.equal({s1: 9, s2: 8, s3: 0});
+
+    trial.corrections[1] = 1;
+    await trial.regrade();
+    expect(totals()).to.deep.equal({s1: 8, s2: 7, s3: 0});
+  });
+
+  it('merges in git without a conflict, although it tracked its reports', async () => {
+    await expectClonesToMerge(trial, async () => {
+      await trial.grade(1, 'lab1');
+    }, async () => {
+      await trial.grade(1, 'mail/s2');
+    });
+    expect(totals()).to.deep.equal({s1: 9, s2: 8, s3: 0});
   });
 });
 

@@ -67,9 +67,8 @@ export function matchStudents<One extends HandedIn>(
   }
   // A 0 for missing work goes only into a row that no submission may belong to.
   for (const grade of grades.filter(grade => isIdle(grade) && grade.missed !== undefined)) {
-    for (const [, row] of finder.rowsOf(grade)) {
-      if (row !== undefined && !wanted.has(row.row)) matched.set(row.row, grade);
-    }
+    const found = findRow(grade, grade.student);
+    if (found !== undefined && !wanted.has(found.row)) matched.set(found.row, grade);
   }
   return {
     grades: matched, unmatched: [...new Set(unmatched)],

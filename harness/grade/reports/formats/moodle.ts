@@ -49,6 +49,10 @@ export function checkMoodle({text}: MoodleWorksheet): void {
   columnsOf(table);
 }
 
+function hasWork(grade: Grade, lab: number): boolean {
+  return gradebookPoints(grade, lab) !== undefined && !grade.missed?.includes(lab);
+}
+
 function importFile(grades: readonly Grade[], {tell, warn = tell}: ReportContext): string {
   const isKnown = (student: Student | undefined): student is Student =>
     student?.email !== undefined || student?.id !== undefined;
@@ -62,13 +66,11 @@ function importFile(grades: readonly Grade[], {tell, warn = tell}: ReportContext
   }
   const labs = labsOf(graded);
   const isLost = ({student}: Row, lab: number): boolean => unknown.some(grade =>
-    !grade.missed?.includes(lab) && gradebookPoints(grade, lab) !== undefined &&
-    mayBeOf(student, grade));
+    hasWork(grade, lab) && mayBeOf(student, grade));
   const rows = graded.filter(({maybeAlso}) => maybeAlso === undefined)
     .flatMap(grade => membersOf(grade).filter(isKnown).map(student => ({grade, student})));
   const [lost, sure] = [true, false].map(wanted => rows.filter(row => wanted === labs
-    .some(({lab}) => (gradebookPoints(row.grade, lab) === undefined ||
-      row.grade.missed?.includes(lab)) && isLost(row, lab))));
+    .some(({lab}) => !hasWork(row.grade, lab) && isLost(row, lab))));
   tellDoubts(graded, 'moodle.csv', tell);
   if (lost!.length > 0) {
     tell('moodle.csv: left out, because submissions of which no email and no ID number is known ' +

@@ -1,13 +1,14 @@
 /**
  * Makes the fixture of a course folder with today's kit and a fake worker.
  *
- * Its journal has a grading, points by hand, an extension, and more points that were undone.
+ * Its journal has a grading, points by hand, an extension, and more points that were undone. Since
+ * schema 5 it also has a resubmission, a regrade and a forgotten student, and hand-ins/ is there.
  * Read next: ../README.md, which says how to call it; ../courses.spec.ts, which reads it.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import {adjustPoints, extendDueDate} from '../../../../harness/instructor/course-adjust';
-import {undoInCourse} from '../../../../harness/instructor/course-undo';
+import {forgetInCourse, undoInCourse} from '../../../../harness/instructor/course-undo';
 import {TrialCourse} from '../../course-folder/trial-course';
 import {filesBelow, pack} from '../archive';
 import {fixture} from '../fixtures';
@@ -20,12 +21,18 @@ async function makeCourseFixture(archive: string): Promise<void> {
   trial.handIn('lab1/s101', 6, {day: 2});
   trial.handIn('lab1/s102+s103', 7);
   await trial.grade(1, 'lab1');
+  await forgetInCourse(trial.open(), 'eve');
+  trial.handIn('mail/s100', 9);
+  await trial.grade(1, 'mail/s100', {at: '2020-11-10 11:30'});
+  trial.corrections[1] = 1;
+  await trial.regrade();
   await adjustPoints(trial.open(), {student: 'ada', part: '1', points: '+2', reason: 'oral check'});
   await extendDueDate(trial.open(), {student: 'ben', lab: '1', time: '1d'});
   await adjustPoints(trial.open(), {student: 'dan', part: '1', points: '-3', reason: 'a mistake'});
   undoInCourse(trial.open());
   for (const name of filesBelow(trial.folder)) {
-    if (!KEPT.includes(name)) fs.rmSync(path.join(trial.folder, name));
+    const isKept = KEPT.includes(name) || name.startsWith('hand-ins/');
+    if (!isKept) fs.rmSync(path.join(trial.folder, name));
   }
   fs.mkdirSync(path.dirname(archive), {recursive: true});
   await pack(trial.folder, archive);

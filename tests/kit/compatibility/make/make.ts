@@ -10,6 +10,7 @@ import {pack} from '../archive';
 import {makeResults} from './class';
 import {makeClassWithRoster} from './class-with-roster';
 import {writeCommands} from './commands';
+import {makeCourseWithDownloads} from './course-with-downloads';
 import {makeDataFolders} from './data-folder';
 import {declareRaft} from './raft-types';
 import {Release} from './release';
@@ -39,6 +40,10 @@ const MAKERS = {
   roster: async (release: Release, {work}: Places) => {
     await makeClassWithRoster(release, work);
     return ['roster'];
+  },
+  course: async (release: Release, {work}: Places) => {
+    await makeCourseWithDownloads(release, path.join(work, 'course'));
+    return ['course'];
   },
   raft: async (release: Release, {work}: Places) => {
     declareRaft(release, {work: path.join(work, 'declared'), target: path.join(work, 'raft')});
