@@ -157,11 +157,11 @@ describe('npm run cluster', function () {
     const [pid] = running.pids;
     spawnSync('prlimit', ['--pid', String(pid), '--fsize=1000']);
     // S1 writes it down, leader or not.
-    await eventually('S1 has ended', () => {
-      if (/S1 has ended/.test(running!.out)) return true;
-      running!.type('set k v');
-      return false;
-    });
+    for (let n = 0; !/S1 has ended/.test(running.out); n++) {
+      running.type(`set k ${n}`);
+      // Orders wait for each other, so those typed ahead would hold up the start.
+      await running.says(new RegExp(`set k ${n}: `));
+    }
     running.type('start S1');
     await running.says(/S1 has ended[^]*start S1: S1 starts[^]*S1 is up again/);
   });
