@@ -99,9 +99,14 @@ export function readOutline(folder: string): CopyFiles {
       .map(file => [file, fs.readFileSync(path.join(folder, file))]));
   }
   const inCopy = (name: string): string => name.replace(/^[^/]+\/(?:pending-update\/)?/, '');
-  const entries = unzipSync(fs.readFileSync(`${folder}.zip`),
-    {filter: ({name}) => OUTLINE.some(place => liesIn(inCopy(name), place))});
-  return new Map(Object.entries(entries).map(([name, text]) => [inCopy(name), Buffer.from(text)]));
+  try {
+    const entries = Object.entries(unzipSync(fs.readFileSync(`${folder}.zip`),
+      {filter: ({name}) => OUTLINE.some(place => liesIn(inCopy(name), place))}));
+    return new Map(entries.map(([name, text]) => [inCopy(name), Buffer.from(text)]));
+  } catch {
+    // A damaged zip must not keep anybody from seeing grades.
+    return new Map();
+  }
 }
 
 function filesAt(folder: string, place: string): readonly string[] {

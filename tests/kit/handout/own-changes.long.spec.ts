@@ -171,6 +171,8 @@ describe('the instructor\'s changes to a students\' copy', () => {
     expect(listReleases(copy)).to.eql(expected);
     removeFolder(copy);
     expect(listReleases(copy)).to.eql(expected);
+    fs.writeFileSync(`${copy}.zip`, 'damaged');
+    expect(listReleases(copy)).to.eql([]);
   });
 
   it('may belong to another user, if git is told to trust the copy', function () {

@@ -8,7 +8,7 @@
  */
 import {stringify} from 'csv-stringify/sync';
 import {counted} from '../../../world/text-layout';
-import {columnPoints, columnsOfClass, extrasOfClass} from '../../extras';
+import {columnsOfClass, extrasOfClass} from '../../extras';
 import {gradebookPoints} from '../../grade';
 import type {Grade, Student} from '../../grade';
 import type {Table} from '../../lists/table';
@@ -23,8 +23,8 @@ import {moodleRows, rowsOfDownload, WORKSHEET} from './moodle-rows';
 import {haveNoNameInCommon} from './name-keys';
 import {plainCell} from './plain-text';
 import {UnusableFile} from './report-maker';
-import type {MoodleWorksheet, ReportContext, ReportMaker} from './report-maker';
-import {numberInCell, Upload} from './upload';
+import type {GradePart, MoodleWorksheet, ReportContext, ReportMaker} from './report-maker';
+import {numberInCell, partInWords, Upload} from './upload';
 
 /** Moodle refuses a worksheet without the time of the last grade. */
 const IDENTITY_TITLES = [
@@ -76,29 +76,38 @@ function importFile(grades: readonly Grade[], {tell, warn = tell}: ReportContext
     tell('moodle.csv: left out, because submissions of which no email and no ID number is known ' +
       `may be theirs: ${listed(lost!.map(({grade}) => grade.submission))}`);
   }
-  const lacking = labs.filter(({lab}) =>
-    sure!.some(({grade}) => gradebookPoints(grade, lab) === undefined));
+  return importTable(sure!, graded, line => warn(`moodle.csv: ${line}`));
+}
+
+function importTable(
+  rows: readonly Row[], graded: readonly Grade[], warn: (line: string) => void,
+): string {
+  const parts: readonly (GradePart & {readonly title: string})[] = [
+    ...labsOf(graded).map(({lab, title}) => ({lab, title: `Lab ${lab} ${title}`})),
+    {title: 'Total'},
+    ...extrasOfClass(graded).map(({kind, heading}) => ({extra: kind, title: heading})),
+    ...columnsOfClass(graded).map(({name, title}) => ({column: name, title})),
+  ];
+  warn(`fills in: ${listed(parts.map(({title}) => `"${title}"`))}`);
+  const lacking =
+    parts.filter(part => rows.some(({grade}) => surePoints(grade, part) === undefined));
   if (lacking.length > 0) {
-    warn('moodle.csv: "-" marks a lab that was not graded. Importing it deletes the grade that ' +
-      `Moodle has: see ${listed(lacking.map(({lab}) => `lab ${lab}`))}`);
+    warn('"-" marks points that are not there. Importing it deletes the grade that Moodle has: ' +
+      `see ${listed(lacking.map(partInWords))}`);
   }
-  const tooHigh = sure!.flatMap(({grade}) => labs
-    .filter(({lab, pointsMost}) => (gradebookPoints(grade, lab) ?? 0) > pointsMost)
-    .map(({lab}) => `lab ${lab} of ${grade.submission}`));
+  const tooHigh = parts.flatMap(part => {
+    const pointsMost = mostOf(graded, part);
+    return rows.filter(({grade}) => (surePoints(grade, part) ?? 0) > pointsMost)
+      .map(({grade}) => `${partInWords(part)} of ${grade.submission}`);
+  });
   if (tooHigh.length > 0) {
-    warn('moodle.csv: Moodle may refuse points above an item\'s maximum: ' + listed(tooHigh));
+    warn(`Moodle may refuse points above an item's maximum: ${listed(tooHigh)}`);
   }
-  const extras = extrasOfClass(graded);
-  const columns = columnsOfClass(graded);
   return stringify([
-    ['Email address', 'ID number', 'Full name',
-      ...labs.map(({lab, title}) => plainCell(`Lab ${lab} ${title}`)), 'Total',
-      ...extras.map(({heading}) => heading), ...columns.map(({title}) => plainCell(title))],
-    ...sure!.map(({grade, student}) => [
+    ['Email address', 'ID number', 'Full name', ...parts.map(({title}) => plainCell(title))],
+    ...rows.map(({grade, student}) => [
       plainCell(student.email ?? ''), plainCell(student.id ?? ''), plainCell(student.name ?? ''),
-      ...labs.map(({lab}) => gradebookPoints(grade, lab) ?? '-'), gradebookPoints(grade),
-      ...extras.map(({kind}) => grade[kind]?.points ?? '-'),
-      ...columns.map(({name}) => columnPoints(grade, name) ?? '-'),
+      ...parts.map(part => surePoints(grade, part) ?? '-'),
     ]),
   ]);
 }

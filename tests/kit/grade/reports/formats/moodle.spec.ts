@@ -41,8 +41,10 @@ describe('Moodle', () => {
     ].join('\n'));
     expect([...told, ...warned]).to.deep.equal([
       'moodle.csv: 1 submission left out, because no email and no ID number is known: nobody',
-      'moodle.csv: "-" marks a lab that was not graded. Importing it deletes the grade that ' +
+      'moodle.csv: fills in: "Lab 5 Election"; "Lab 7 Key/value"; "Total"',
+      'moodle.csv: "-" marks points that are not there. Importing it deletes the grade that ' +
         'Moodle has: see lab 5; lab 7',
+      'moodle.csv: Moodle may refuse points above an item\'s maximum: total of ada',
     ]);
   });
 
@@ -86,7 +88,7 @@ describe('Moodle', () => {
         'Last modified (grade)'],
       ['Participant 501', 'Ada Lovelace', 'ada@example.org', '2,5', '3,00', '-'],
     ]);
-    expect(warned[0]).to.equal('moodle-worksheet.csv: Moodle lets nobody change the grade of: b');
+    expect(warned[1]).to.equal('moodle-worksheet.csv: Moodle lets nobody change the grade of: b');
     expect(told.slice(1)).to.deep.equal([
       'moodle-worksheet.csv: no row, or more than one, for 1 submission: c',
       'moodle-worksheet.csv: no submission for 1 student: Kit O\'Neil',
@@ -102,9 +104,9 @@ describe('Moodle', () => {
   it('reports points that Moodle would skip', () => {
     const bonus = {...of('501', {id: '7'}, 4), adjustments: [{lab: 5, points: 2, reason: 'oral'}]};
     const {warned} = files([bonus], SHEET);
-    expect(warned[0]).to.match(/^moodle\.csv: .* above an item's maximum: lab 5 of 501$/);
-    expect(warned[1]).to.match(/skips points above its maximum, .*: 4 of Ada Lovelace$/);
-    expect(files([of('501')], SHEET.replace('Maximum Grade', 'Scale')).warned[0])
+    expect(warned[1]).to.match(/above an item's maximum: lab 5 of 501; total of 501$/);
+    expect(warned[2]).to.match(/skips points above its maximum, .*: 4 of Ada Lovelace$/);
+    expect(files([of('501')], SHEET.replace('Maximum Grade', 'Scale')).warned[1])
       .to.include('uses a scale');
   });
 
