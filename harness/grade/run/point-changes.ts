@@ -12,12 +12,13 @@ import type {StudentReference} from './acts';
 import type {ClassGrades} from './class-grades';
 import {certainKeysOf} from './identity-keys';
 import type {Person} from './register';
+import {StudentIndex} from './student-index';
+import type {WordKind} from './student-index';
 
 export interface StudentPoints {
   readonly who: StudentReference;
   /** 'Ada Lovelace (s17)'. */
   readonly label: string;
-  readonly keys: readonly string[];
   /** Names of the student's submissions. */
   readonly submissions: readonly string[];
   /** Points by 'lab 1', 'quiz' or the name of a column. */
@@ -41,7 +42,8 @@ export interface PointChange {
   readonly after: number | undefined;
 }
 
-const KEY_KINDS = ['id ', 'email ', 'canvas ', 'name ', 'submission '];
+const PAIRING_WORDS =
+  [['id', 'id'], ['account', 'email'], ['number', 'canvasId'], ['name', 'name']] as const;
 
 export function pointsByStudent(classGrades: ClassGrades | undefined): readonly StudentPoints[] {
   return classGrades?.grades.flatMap(grade => {
@@ -49,10 +51,6 @@ export function pointsByStudent(classGrades: ClassGrades | undefined): readonly 
     const submissions = [...new Set([...names, ...handIns.map(({submission}) => submission)])];
     return people.map(person => ({
       who: referenceTo(person, names), label: studentLabel(person, names), submissions,
-      keys: [
-        ...certainKeysOf(person.student ?? {}), ...submissions.map(name => `submission ${name}`),
-        ...person.student?.name === undefined ? [] : [`name ${person.student.name}`],
-      ],
       cells: cellsIn(grade), total: settledPoints(grade), isHeld: grade.held !== undefined,
       grade,
     }));
@@ -85,18 +83,23 @@ export function pairStudents(
 ): readonly StudentPair[] {
   const unpaired = new Set(before);
   const partners = new Map<StudentPoints, StudentPoints>();
-  const byKey = new Map<string, StudentPoints[]>();
-  for (const one of before) {
-    for (const key of one.keys) byKey.set(key, [...byKey.get(key) ?? [], one]);
-  }
-  const hasId = ({keys}: StudentPoints): boolean => keys.some(key => key.startsWith('id '));
-  for (const kind of KEY_KINDS) {
-    for (const one of after.filter(student => !partners.has(student))) {
-      const found = one.keys.filter(key => key.startsWith(kind))
-        .flatMap(key => byKey.get(key) ?? []).find(other => unpaired.has(other) &&
-          (kind === 'id ' || kind === 'email ' || !hasId(one) || !hasId(other)));
-      if (found !== undefined && unpaired.delete(found)) partners.set(one, found);
+  const index = new StudentIndex(before.map(old => [old, old.who.student ?? {}, old.submissions]));
+  const hasId = ({who}: StudentPoints): boolean => who.student?.id !== undefined;
+  const pairBy = (kind: WordKind, listWords: (now: StudentPoints) => readonly string[]): void => {
+    for (const now of after.filter(student => !partners.has(student))) {
+      const isCertain = kind === 'id' || kind === 'account' || !hasId(now);
+      const found = listWords(now).flatMap(word => index.find(word, [[kind]]))
+        .find(old => unpaired.has(old) && (isCertain || !hasId(old)));
+      if (found !== undefined && unpaired.delete(found)) partners.set(now, found);
     }
+  };
+  for (const [kind, field] of PAIRING_WORDS) pairBy(kind, ({who}) => [who.student?.[field] ?? '']);
+  pairBy('submission', ({submissions}) => submissions);
+  // A row that had only a name has not left the class if its submissions have found their student.
+  const current = new Set(after.flatMap(({submissions}) => submissions));
+  for (const old of unpaired) {
+    const isListed = (old.who.student?.id ?? old.who.student?.email) !== undefined;
+    if (!isListed && old.submissions.every(name => current.has(name))) unpaired.delete(old);
   }
   return [
     ...after.map(one => (partners.has(one) ? {before: partners.get(one)!, after: one}

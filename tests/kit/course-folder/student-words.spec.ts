@@ -54,6 +54,18 @@ describe('a student of a course', () => {
     expect(totals()).to.deep.equal({s2: 7});
   });
 
+  it('has not left the class when a worksheet tells two namesakes apart', async () => {
+    trial.write('course/students.csv', CLASS.replace('Ada Lovelace', 'Kim Lee'));
+    trial.handIn('lab1/Kim Lee_501_assignsubmission_file', 8);
+    trial.handIn('lab1/Kim Lee_502_assignsubmission_file', 5);
+    await trial.grade(1, 'lab1');
+    const moodle = trial.write('sheet.csv', 'Identifier,Full name,Email address,Grade\n' +
+      'Participant 501,Kim Lee,ada@uni.example,\nParticipant 502,Kim Lee,kim@uni.example,\n');
+
+    expect(await trial.grade(1, 'lab1', {moodle})).to.not.match(/No longer in|-> none/);
+    expect(totals()).to.deep.equal({s1: 8, s2: 5});
+  });
+
   it('keeps their points when their mistyped id goes to its true owner', async () => {
     trial.handIn('lab1/kim@uni.example', 5);
     await trial.grade(1, 'lab1');
