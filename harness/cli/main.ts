@@ -35,7 +35,8 @@ const KIT_BUG = 'This is a bug in the lab kit, not in your code. Please send us 
 
 /** Runs a command and sets the process's exit code. */
 export async function main(words: readonly string[]): Promise<void> {
-  setV8Flags(OPTIMIZE_LATE);
+  // A lab's tests gain a fifth from early optimization, which runs on another core.
+  if (words[0] !== 'test') setV8Flags(OPTIMIZE_LATE);
   const program = new Command('flotilla');
   program
     .description('Learn distributed systems by building Raft, lab by lab.')

@@ -5,9 +5,9 @@
  * a file of the kit changed, or memory fills up, another process takes over.
  * Read next: watch.ts, the other side.
  */
-import {install} from '@cspotcode/source-map-support';
 import fs from 'node:fs';
 import {isOfPackage} from '../host/of-package';
+import {keepNoSourceMaps} from '../host/register.js';
 import {explain} from './main';
 import {runOnce} from './test';
 import type {RunEnded, WatchedRun} from './watch';
@@ -16,8 +16,7 @@ const MEMORY_MOST = 1_500_000_000;
 const beganMs = Date.now();
 const lastRun = {};
 
-// The lines of a file move when it is edited, so no source map is kept.
-install({emptyCacheBetweenOperations: true, hookRequire: false, handleUncaughtExceptions: false});
+keepNoSourceMaps();
 
 async function run({words, options}: WatchedRun): Promise<void> {
   if (isOutdated()) return end('outdated');

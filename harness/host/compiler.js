@@ -16,6 +16,8 @@ let service;
 
 /** The JavaScript, with its source map. Throws ts-node's TSError on a syntax error. */
 function compileText(source, file) {
+  // Reading a stack installs the kit's source maps. Otherwise ts-node would install its own.
+  void new Error().stack;
   service ??= require('ts-node').create({
     cwd: root, skipProject: true, transpileOnly: true, compilerOptions, ignore: [],
     logError: false,

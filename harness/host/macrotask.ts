@@ -4,7 +4,29 @@
  * Read next: in-process-host.ts.
  */
 
-/** Runs `work` as soon as the event loop turns; no time passes in any world. */
+const tickCallback =
+  (process as {_tickCallback?: () => void})._tickCallback?.bind(process);
+
+/** A turn of the event loop costs more than most work, so this many share one. */
+const WORKS_PER_TURN = 100;
+
+/** A turn is due or under way as long as this is not empty. */
+const works: (() => void)[] = [];
+
+/** Runs `work` once the microtasks are drained; no time passes in any world. */
 export function inMacrotask(work: () => void): void {
-  setImmediate(work);
+  if (works.push(work) === 1) setImmediate(takeTurn);
+}
+
+function takeTurn(): void {
+  let count = 0;
+  try {
+    while (count < Math.min(works.length, WORKS_PER_TURN)) {
+      works[count++]!();
+      tickCallback?.();
+    }
+  } finally {
+    works.splice(0, count);
+    if (works.length > 0) setImmediate(takeTurn);
+  }
 }

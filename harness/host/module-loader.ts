@@ -73,11 +73,13 @@ const GIVEN = 'raft/given';
 const FOR_GIVEN = ['host/guest.ts', 'host/json.ts'];
 /**
  * Files of the kit that keep nothing outside of what they are given, ask no clock, and import only
- * each other. All boxes share them: made once, they run fast. No student's file can import them.
+ * each other. All boxes share them: made once, they run fast.
  */
 export const STATELESS: readonly string[] = [
   ...FOR_GIVEN,
-  ...fs.readdirSync(path.join(kitFolder, GIVEN)).filter(name => /\.[jt]s$/.test(name))
+  ...fs.readdirSync(path.join(kitFolder, GIVEN), {recursive: true, encoding: 'utf8'})
+    // The placeholder for elections imports a student's file.
+    .filter(name => /\.[jt]s$/.test(name) && !name.endsWith('election.ts'))
     .map(name => `${GIVEN}/${name}`),
 ];
 const stateless: ReadonlySet<string> = new Set(STATELESS.map(file => path.join(kitFolder, file)));

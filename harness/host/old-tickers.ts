@@ -75,7 +75,7 @@ export class OldTickers {
     if (this.calls > this.callsBeforeRing) {
       for (const timer of this.slowTimersOfRing) timer.lease = undefined;
     }
-    this.slowTimersOfRing.length = 0;
+    if (this.slowTimersOfRing.length > 0) this.slowTimersOfRing.length = 0;
     if (ringing?.lease === undefined || this.overdueCalls.size <= OLD_TICKERS_MAX) return undefined;
     return this.overdueCalls.has(ringing.lease.call) ? ringing.origin?.stack : undefined;
   }

@@ -214,6 +214,31 @@ function codeWithSourceMap(file) {
   return outputs.has(file) ? compileSource(file, outputs.get(file).source) : '';
 }
 
+const sourceMaps = {format: undefined, former: Error.prepareStackTrace, areKept: true};
+
+/** Gives a stack the lines of .ts files. A run that reads no stack never loads the library. */
+function mapStack(error, sites) {
+  if (sourceMaps.format === undefined) {
+    const current = Error.prepareStackTrace;
+    // The library sets its hook only once, and a project's own ts-node may have been first.
+    Error.prepareStackTrace = sourceMaps.former;
+    require('@cspotcode/source-map-support').install({
+      environment: 'node',
+      hookRequire: false,
+      handleUncaughtExceptions: false,
+      emptyCacheBetweenOperations: !sourceMaps.areKept,
+      retrieveFile: file => codeWithSourceMap(file.replace(/^file:\/\//, '')),
+    });
+    sourceMaps.format = Error.prepareStackTrace;
+    Error.prepareStackTrace = current;
+  }
+  return sourceMaps.format(error, sites);
+}
+
+function keepNoSourceMaps() {
+  sourceMaps.areKept = false;
+}
+
 function saveCodeCache() {
   codeCache.save();
 }
@@ -224,15 +249,11 @@ if (!(Module._extensions['.ts'] || {}).flotilla) {
   if (USES_CODE_CACHE) cachePackages();
   process.once('exit', saveCodeCache);
   findFormerPaths(root);
-  require('@cspotcode/source-map-support').install({
-    environment: 'node',
-    hookRequire: false,
-    handleUncaughtExceptions: false,
-    retrieveFile: file => codeWithSourceMap(file.replace(/^file:\/\//, '')),
-  });
+  Error.prepareStackTrace = mapStack;
   findHarnessFilesFast();
 }
 
 module.exports = {
-  cachedOnDisk, compile, compileAhead, isDebugged, mapStacksBy, root, saveCodeCache,
+  cachedOnDisk, compile, compileAhead, isDebugged, keepNoSourceMaps, mapStacksBy, root,
+  saveCodeCache,
 };

@@ -160,6 +160,8 @@ function ruleOf(box: BoxId, fault: Told): Omit<Rule, 'id'> {
 }
 
 export class FaultWatch implements Observer {
+  readonly effectKinds = ['fault'] as const;
+
   /**
    * @param now virtual time in ms.
    * @param section of the paper that says what a server is; null if the student's file does.

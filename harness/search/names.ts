@@ -40,15 +40,21 @@ export class Names {
 
 /** Keys in order, so that equal values have equal texts. */
 export function writtenWith(names: Renaming, value: Json): string {
-  if (typeof value === 'string') return JSON.stringify(names.get(value) ?? value);
-  if (typeof value !== 'object' || value === null) return JSON.stringify(value);
+  if (typeof value === 'string') return quoted(names.get(value) ?? value);
+  if (typeof value !== 'object' || value === null) return String(value);
   if (Array.isArray(value)) {
     return `[${(value as readonly Json[]).map(one => writtenWith(names, one)).join(',')}]`;
   }
-  const fields = Object.entries(value as {readonly [key: string]: Json})
-    .filter(([, field]) => field !== undefined)
-    .map(([key, field]) => `${JSON.stringify(names.get(key) ?? key)}:${writtenWith(names, field)}`);
+  const fields: string[] = [];
+  for (const key in value) {
+    const field = (value as Readonly<Record<string, Json>>)[key];
+    if (field !== undefined) fields.push(`${writtenWith(names, key)}:${writtenWith(names, field)}`);
+  }
   return `{${fields.sort().join(',')}}`;
+}
+
+function quoted(text: string): string {
+  return /^\w*$/.test(text) ? `"${text}"` : JSON.stringify(text);
 }
 
 export const AS_THEY_ARE: Renaming = new Map();

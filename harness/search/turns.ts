@@ -44,7 +44,13 @@ export class Turns {
     const {world} = this.options;
     const first = this.first();
     if (first === undefined) {
-      await world.run(world.nowMs + mostMs, () => this.first() !== undefined);
+      // Ranks do not change meanwhile, so only new mail can get the turn.
+      let seen = world.mail.heldMessages.length;
+      await world.run(world.nowMs + mostMs, () => {
+        const from = seen;
+        seen = world.mail.heldMessages.length;
+        return this.first(from) !== undefined;
+      });
       return;
     }
     world.mail.takeHeld(held => held === first);
@@ -76,11 +82,11 @@ export class Turns {
     }
   }
 
-  private first(): HeldMessage | undefined {
+  private first(from = 0): HeldMessage | undefined {
     let first: HeldMessage | undefined;
     const {world, isLate} = this.options;
     let least = isLate ? RANK_OF_TIME : 2;
-    for (const held of world.mail.heldMessages) {
+    for (const held of world.mail.heldMessages.slice(from)) {
       const rank = this.ranks.get(held.from)?.get(held.to) ?? 1;
       if (rank >= least) continue;
       least = rank;

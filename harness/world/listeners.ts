@@ -17,36 +17,28 @@ export type ByEvent<Listener> = {
 };
 
 export class Listeners<Listener extends object> {
-  private all: readonly Listener[] = [];
-  private told: ByEvent<Listener>;
+  readonly by = {} as {-readonly [Event in keyof Listener]-?: ByEvent<Listener>[Event]};
+  private readonly events: readonly (keyof Listener)[];
 
   /** @param events the names of all optional methods of a listener. */
-  constructor(private readonly events: Readonly<Record<keyof Listener, true>>) {
-    this.told = this.sorted();
+  constructor(events: Readonly<Record<keyof Listener, true>>) {
+    this.events = Object.keys(events) as (keyof Listener)[];
+    for (const event of this.events) this.by[event] = [];
   }
 
-  get by(): ByEvent<Listener> {
-    return this.told;
-  }
-
-  /** Until the returned function is called. Many are added faster together than one by one. */
+  /** They listen until the returned function is called. */
   add(...listeners: readonly Listener[]): () => void {
-    this.change([...this.all, ...listeners]);
-    return () => this.change(this.all.filter(one => !listeners.includes(one)));
-  }
-
-  private change(all: readonly Listener[]): void {
-    this.all = all;
-    this.told = this.sorted();
-  }
-
-  private sorted(): ByEvent<Listener> {
-    const sorted = {} as {-readonly [Event in keyof Listener]-?: ByEvent<Listener>[Event]};
-    const sort = <Event extends keyof Listener>(event: Event): void => {
-      sorted[event] = this.all.filter((listener): listener is Listening<Listener, Event> =>
-        listener[event] !== undefined);
+    for (const event of this.events) this.addFor(event, listeners);
+    return () => {
+      for (const event of this.events) {
+        this.by[event] = this.by[event].filter(listener => !listeners.includes(listener));
+      }
     };
-    for (const event of Object.keys(this.events) as (keyof Listener)[]) sort(event);
-    return sorted;
+  }
+
+  private addFor<Event extends keyof Listener>(event: Event, listeners: readonly Listener[]): void {
+    const added = listeners.filter((listener): listener is Listening<Listener, Event> =>
+      listener[event] !== undefined);
+    if (added.length > 0) this.by[event] = [...this.by[event], ...added];
   }
 }

@@ -6,6 +6,8 @@
 import type {BoxId, Effect, Input} from '../host/box';
 
 export interface Observer {
+  /** For speed, a world calls `effect` only for these kinds. The default is all kinds. */
+  readonly effectKinds?: readonly Effect['kind'][];
   /** Before the box answers. */
   input?(box: BoxId, input: Input): void;
   /** After `send` the message may still be lost; see the trace for its fate. */
@@ -16,7 +18,9 @@ export interface Observer {
   crashed?(box: BoxId, survivingRecords: number): void;
 }
 
+export type ObserverMethods = Omit<Observer, 'effectKinds'>;
+
 /** All events there are. */
-export const OBSERVED: Readonly<Record<keyof Observer, true>> = {
+export const OBSERVED: Readonly<Record<keyof ObserverMethods, true>> = {
   input: true, effect: true, inputDone: true, crashed: true,
 };

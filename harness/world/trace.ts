@@ -60,7 +60,8 @@ export class Trace {
   constructor(private readonly capacity: number) {}
 
   add(step: NewStep): void {
-    this.take({...step, sequence: this.count} as Step);
+    // V8 is slow to add a field to a copy that begins with a spread.
+    this.take(Object.assign({}, step, {sequence: this.count}));
   }
 
   /**

@@ -28,7 +28,7 @@ import {Mail} from './mail';
 import type {HeldMessage} from './mail';
 import {Network} from './network';
 import type {Conditions, NetworkOptions} from './network';
-import {OBSERVED, type Observer} from './observer';
+import {OBSERVED, type Observer, type ObserverMethods} from './observer';
 import {Trace} from './trace';
 import type {Act} from './trace';
 import {hostFailure, tooManyInputs} from './world-failures';
@@ -62,7 +62,8 @@ export class World {
   private readonly work = {inputs: 0, effects: 0};
   private readonly agenda = new Agenda();
   private readonly inhabitants: Inhabitants;
-  private readonly observers = new Listeners<Observer>(OBSERVED);
+  private readonly observers = new Listeners<ObserverMethods>(OBSERVED);
+  private readonly observersByKind = new Map<Effect['kind'], readonly Observer[]>();
   private readonly calls = new Calls();
   private readonly inputLimit: number;
   /** Batches since time last passed, or since the world was last told to run. */
@@ -97,6 +98,7 @@ export class World {
 
   observe(observer: Observer): void {
     this.observers.add(observer);
+    if (this.observersByKind.size > 0) this.observersByKind.clear();
   }
 
   /** Adds a box that is not yet running. @param disk records that are there from the start. */
@@ -213,14 +215,15 @@ export class World {
 
   /** Writes an act of the test into the trace: a line for people, and the same as data. */
   act(text: string, act?: Act): void {
-    this.trace.add({atMs: this.nowMs, kind: 'act', text, ...act === undefined ? {} : {act}});
+    const {trace, nowMs: atMs} = this;
+    trace.add(act === undefined ? {atMs, kind: 'act', text} : {atMs, kind: 'act', text, act});
     this.turnIfDue();
   }
 
   /** Keeps a change that is no step of the trace, for pictures. */
   notice(circumstance: Circumstance): void {
     const {trace, nowMs: atMs} = this;
-    trace.circumstances.push({...circumstance, steps: trace.length, atMs});
+    trace.circumstances.push({steps: trace.length, atMs, ...circumstance});
   }
 
   /**
@@ -356,7 +359,7 @@ export class World {
       this.work.effects++;
       trace.take({atMs, kind: 'effect', box: id, effect, position, sequence: trace.length});
       this.carryOut(inhabitant, effect);
-      for (const observer of this.observers.by.effect) observer.effect(id, effect, input);
+      for (const observer of this.observersOf(effect.kind)) observer.effect!(id, effect, input);
       this.turnIfDue();
       if (inhabitant.crashWhen?.(effect) === true) {
         this.crash(id);
@@ -365,6 +368,16 @@ export class World {
     }
     for (const observer of this.observers.by.inputDone) observer.inputDone(id, input);
     this.turnIfDue();
+  }
+
+  private observersOf(kind: Effect['kind']): readonly Observer[] {
+    let observers = this.observersByKind.get(kind);
+    if (observers === undefined) {
+      observers = this.observers.by.effect
+        .filter(({effectKinds}: Observer) => effectKinds?.includes(kind) ?? true);
+      this.observersByKind.set(kind, observers);
+    }
+    return observers;
   }
 
   private turnIfDue(): void {

@@ -52,6 +52,7 @@ function drawEntry(entry: unknown): string {
 
 /** The same entry, command included? Keys may come in any order. */
 export function isSame(one: unknown, other: unknown): boolean {
+  if (one === other || JSON.stringify(one) === JSON.stringify(other)) return true;
   return canonical(one) === canonical(other);
 }
 
@@ -99,7 +100,8 @@ function quoted(text: string): string {
 
 /** Whether an entry, or one in a list of entries, has more than its term and its command. */
 export function hasAddedField(value: unknown): boolean {
-  return [value].flat().some(one => isEntry(one) && Object.keys(one).length > 2);
+  const values: readonly unknown[] = Array.isArray(value) ? value : [value];
+  return values.some(one => isEntry(one) && Object.keys(one).length > 2);
 }
 
 /** An entry or a list of entries, with only the term and the command of each. */

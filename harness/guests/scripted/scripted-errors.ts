@@ -19,6 +19,9 @@ const FOR_THE_HOST = new Set([
 /** '    at RaftLog.append (/a/folder/skeleton/log.ts:61:12)': name, file, line. */
 const FRAME = /^\s+at (?:(.*?) \()?(?:file:\/\/)?(\/.*?|[A-Za-z]:\\.*?):(\d+):\d+\)?$/;
 
+const GUEST = `${__dirname}${__dirname.includes('/') ? '/' : '\\'}scripted-guest.`;
+const KIT_FOLDER = __dirname.replace(/[^\\/]+[\\/][^\\/]+$/, '');
+
 const FRAMES_SHOWN = 5;
 /** Stacks are this long after an overflow, until the host resets the limit at the next input. */
 const FRAMES_AFTER_OVERFLOW = 8;
@@ -43,21 +46,37 @@ export function thrownAs(thrown: unknown, {hasFrames} = {hasFrames: true}): Thro
   const {name, message} = thrown;
   // A script goes on after an error, and mapping a full stack for each overflow is slow.
   if (message === STACK_OVERFLOW) Error.stackTraceLimit = FRAMES_AFTER_OVERFLOW;
-  const frames = hasFrames ? framesOf(String(thrown.stack)) : [];
+  const frames = hasFrames ? framesOf(stackOutsideKit(thrown)) : [];
   return {name: String(name), message: String(message), frames};
+}
+
+function isGiven(file: string): boolean {
+  return file.startsWith(KIT_FOLDER) || isOfPackage(file);
+}
+
+/** Passing tests provoke many errors, and mapping the kit's own frames is most of their cost. */
+function stackOutsideKit(thrown: Error): string {
+  const {prepareStackTrace: format} = Error as {prepareStackTrace?: typeof shorten};
+  function shorten(error: Error, sites: NodeJS.CallSite[]): unknown {
+    const end = sites.findIndex(site => site.getFileName()?.startsWith(GUEST));
+    Error.prepareStackTrace = format!;
+    return format!(error, sites.slice(0, end === -1 ? undefined : end)
+      .filter(site => !isGiven(site.getFileName() ?? '')));
+  }
+  if (format !== undefined) Error.prepareStackTrace = shorten;
+  const stack = String(thrown.stack);
+  if (Error.prepareStackTrace === shorten) Error.prepareStackTrace = format!;
+  return stack;
 }
 
 /** The frames inside the operation that are neither the kit's, nor Node's, nor a package's. */
 function framesOf(stack: string): readonly ThrownFrame[] {
-  const guest = `${__dirname}${__dirname.includes('/') ? '/' : '\\'}scripted-guest.`;
-  const kitFolder = __dirname.replace(/[^\\/]+[\\/][^\\/]+$/, '');
   const frames: ThrownFrame[] = [];
   for (const text of stack.split('\n')) {
     const found = FRAME.exec(text);
     const file = found?.[2];
-    if (file?.startsWith(guest)) break;
-    if (file === undefined || file.startsWith(kitFolder)) continue;
-    if (isOfPackage(file)) continue;
+    if (file?.startsWith(GUEST)) break;
+    if (file === undefined || isGiven(file)) continue;
     const name = (found?.[1] ?? '').replace(/^Object\./, '').replace(/ \[as .*\]$/, '');
     frames.push({
       name: name.includes('<anonymous>') ? '' : name,

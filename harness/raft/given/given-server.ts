@@ -9,7 +9,7 @@
  */
 import type {GuestContext} from '../../host/guest';
 import type {Outgoing} from '../disk-interface';
-import type {Command, RaftMessage, ServerId} from '../messages';
+import type {AppendEntriesArguments, Command, RaftMessage, ServerId} from '../messages';
 import type {Settings} from '../raft-server';
 import type {RaftState} from '../state';
 import type {ReadRules, TimedServer, TimingRules} from '../timed-server';
@@ -114,7 +114,7 @@ export class GivenServer implements TimedServer {
       return;
     }
     const request = this.rules.appendEntriesFor(follower);
-    this.send(follower, this.inRound({...request, entries: firstPiece(request.entries)}));
+    this.send(follower, this.inRound(request, firstPiece(request.entries)));
   }
 
   /** A follower that needs a snapshot is asked about the last entry that has been discarded. */
@@ -128,7 +128,7 @@ export class GivenServer implements TimedServer {
       prevLogIndex: lastIncludedIndex, prevLogTerm: lastIncludedTerm,
       leaderCommit: state.commitIndex,
     };
-    this.send(follower, this.inRound({...request, entries: []}));
+    this.send(follower, this.inRound(request, []));
   }
 
   append(command: Command): number {
@@ -147,29 +147,28 @@ export class GivenServer implements TimedServer {
     const {state, sendingStates} = this;
     const last = sendingStates.at(-1);
     if (last !== undefined && isSameStanding(last, state)) sendingStates.pop();
+    const {currentTerm, votedFor, log, snapshot, commitIndex, lastApplied, role, leaderId} = state;
     sendingStates.push({
-      ...state, nextIndex: {...state.nextIndex}, matchIndex: {...state.matchIndex},
-      votesGranted: new Set(state.votesGranted),
+      currentTerm, votedFor, log, snapshot, commitIndex, lastApplied,
+      nextIndex: {...state.nextIndex}, matchIndex: {...state.matchIndex},
+      role, leaderId, votesGranted: new Set(state.votesGranted),
     });
   }
 
-  private inRound(request: Parameters<typeof asAppendEntries>[0]): RaftMessage {
+  private inRound(
+    request: Omit<AppendEntriesArguments, 'entries'>, entries: AppendEntriesArguments['entries'],
+  ): RaftMessage {
     const {lastCalled} = this.rules;
     const round = this.rules.currentRound(this.reads);
     this.rules.lastCalled = lastCalled;
-    return asAppendEntries(round === 0 ? request : {...request, round});
+    if (round === 0) return {type: 'AppendEntries', ...request, entries};
+    return {type: 'AppendEntries', ...request, entries, round};
   }
 }
 
 /** Whether others see the same server: one in this role, in this term. */
 export function isSameStanding(one: RaftState, other: RaftState): boolean {
   return one.role === other.role && one.currentTerm === other.currentTerm;
-}
-
-type AppendEntries = Extract<RaftMessage, {type: 'AppendEntries'}>;
-
-function asAppendEntries(request: Omit<AppendEntries, 'type'>): RaftMessage {
-  return {type: 'AppendEntries', ...request};
 }
 
 function numberIn(settings: GuestContext['settings'], name: keyof Settings): number {

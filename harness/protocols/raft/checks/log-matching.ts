@@ -28,7 +28,6 @@ interface Known {
   readonly atMs: number;
   readonly previousTerm: number;
   readonly command: Command;
-  readonly text: string;
 }
 
 export function logMatching(durable: DurableLogs): RaftCheck {
@@ -41,12 +40,11 @@ export function logMatching(durable: DurableLogs): RaftCheck {
         const index = from + n;
         const previousTerm = log[index - 2]?.term ?? 0;
         const {term, command} = entry;
-        const text = JSON.stringify(command);
         const there = entries[index] ??= [];
         const known = there.find(one => one.term === term);
         if (known === undefined) {
-          there.push({term, id, incarnation, atMs, previousTerm, command, text});
-        } else if (known.text !== text) {
+          there.push({term, id, incarnation, atMs, previousTerm, command});
+        } else if (!isSameCommand(known.command, command)) {
           differentCommands(known, {id, atMs, command}, index, term);
         } else if (known.previousTerm !== previousTerm) {
           differentBefore(known, {id, incarnation, atMs, previousTerm}, index, term);
@@ -64,6 +62,10 @@ export function logMatching(durable: DurableLogs): RaftCheck {
       }
     },
   };
+}
+
+function isSameCommand(one: Command, other: Command): boolean {
+  return one === other || JSON.stringify(one) === JSON.stringify(other);
 }
 
 function differentCommands(
@@ -108,7 +110,7 @@ function expectPair(one: ServerView, other: ServerView, atMs: number): void {
   for (; index > 0; index--) {
     const a = one.log[index - 1]!;
     const b = other.log[index - 1]!;
-    if (a.term === b.term && JSON.stringify(a.command) === JSON.stringify(b.command)) continue;
+    if (a.term === b.term && isSameCommand(a.command, b.command)) continue;
     broken('Log Matching',
       `${one.id} and ${other.id} agree on a later entry, but not on index ${index}`, [
       {who: one.id, what: `holds ${show(a.command)} at ${at(index, a.term)}`, atMs},

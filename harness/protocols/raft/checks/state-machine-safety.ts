@@ -22,7 +22,7 @@ export function stateMachineSafety(): RaftCheck {
       expectCommitted(server, applied);
       const known = first.get(applied.index);
       if (known === undefined) {
-        first.set(applied.index, {...applied, id: server.id});
+        first.set(applied.index, {id: server.id, ...applied});
       } else if (known.command !== applied.command) {
         different(known, {...applied, id: server.id});
       }

@@ -22,6 +22,7 @@ type Event =
   };
 
 export class AppliedRecord {
+  readonly effectKinds = ['apply', 'restore'] as const;
   private readonly events: ReadonlyMap<ServerId, Event[]>;
 
   constructor(servers: readonly ServerId[], private readonly now: () => number) {

@@ -14,6 +14,7 @@ import {refuseBox} from './read-effects';
 type Unread = Readonly<Record<string, unknown>>;
 
 export class CallAnswers implements Observer {
+  readonly effectKinds = ['result', 'reject'] as const;
   private readonly open = new Map<number, {readonly box: BoxId; readonly method: string}>();
 
   private servers: readonly BoxId[] = [];

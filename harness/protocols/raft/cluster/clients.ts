@@ -78,6 +78,7 @@ export class Clients {
     if (!parts.isAsked) return;
     this.world.observe(applied);
     this.world.observe({
+      effectKinds: ['send', 'result', 'reject'],
       effect: (box, effect) => this.observe(box, effect),
       crashed: box => this.lose(box),
     });

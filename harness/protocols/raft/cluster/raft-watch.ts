@@ -13,7 +13,7 @@ import type {Observer} from '../../../world/observer';
 import {readLog, readState} from './read-effects';
 import type {LogChange, Speaker} from './read-effects';
 import {ReadMessages} from './read-messages';
-import {INITIAL_STATE} from './server-view';
+import {copyState, INITIAL_STATE} from './server-view';
 import type {Applied, ReportedState, ServerView} from './server-view';
 
 /** A check sees what every server does. What it throws (a LabFailure) ends the run. */
@@ -64,7 +64,7 @@ const NOTHING: readonly LogEntry[] = [];
 class KnownServer implements ServerView {
   isUp = false;
   incarnation = -1;
-  state: ReportedState = {...INITIAL_STATE};
+  state = copyState(INITIAL_STATE);
   log: LogEntry[] = [];
   applied: Applied[] = [];
   restoredIndex = 0;
@@ -106,7 +106,7 @@ export class RaftWatch implements Observer {
     if (input.kind === 'boot') {
       server.isUp = true;
       server.incarnation = input.incarnation;
-      server.state = {...INITIAL_STATE};
+      server.state = copyState(INITIAL_STATE);
       server.log = [];
       server.applied = [];
       server.restoredIndex = 0;

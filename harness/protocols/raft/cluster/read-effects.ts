@@ -12,6 +12,7 @@ import type {Speaker} from '../../../cluster/refuse-box';
 import type {BoxId, WireText} from '../../../host/box';
 import {isEntry, ruleBrokenByMessage} from '../../../raft/given/contract';
 import type {LogEntry} from '../../../raft/messages';
+import {copyState} from './server-view';
 import type {ReportedState} from './server-view';
 
 export {refuseBox} from '../../../cluster/refuse-box';
@@ -69,7 +70,7 @@ export function readState(
   text: WireText, before: Readonly<ReportedState>, speaker: Speaker,
 ): ReportedState {
   const changed = JSON.parse(text) as Unread;
-  const state: ReportedState & Record<string, unknown> = {...before};
+  const state = copyState(before) as ReportedState & Record<string, unknown>;
   for (const name in changed) {
     const field = FIELDS.get(name);
     if (field?.accepts(changed[name]) === true) {

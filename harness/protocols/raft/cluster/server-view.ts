@@ -58,6 +58,16 @@ export const INITIAL_STATE: Readonly<ReportedState> = {
   lastIncludedIndex: 0, lastIncludedTerm: 0,
 };
 
+/** V8 gives all these copies one shape, unlike those of a spread. Checks read them faster. */
+export function copyState(state: Readonly<ReportedState>): ReportedState {
+  const {role, currentTerm, votedFor, leaderId, commitIndex, lastApplied, votesGranted} = state;
+  const {nextIndex, matchIndex, electionTimerResets, lastIncludedIndex, lastIncludedTerm} = state;
+  return {
+    role, currentTerm, votedFor, leaderId, commitIndex, lastApplied, votesGranted,
+    nextIndex, matchIndex, electionTimerResets, lastIncludedIndex, lastIncludedTerm,
+  };
+}
+
 /** What a server applied at an index since its last boot or snapshot: indexes follow each other. */
 export function appliedAt({applied}: ServerView, index: number): Applied | undefined {
   const one = applied[index - (applied[0]?.index ?? 0)];
