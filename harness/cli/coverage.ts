@@ -37,8 +37,12 @@ export async function coverageCommand(
     ...options.subject === undefined ? [] : ['--subject', options.subject],
   ];
   const code = await new Promise<number>(resolve => {
-    spawn(process.execPath, words, {stdio: 'inherit'})
-      .on('close', (exit, signal) => resolve(exit ?? 128 + os.constants.signals[signal!]));
+    // The output passes through here, so that progress is also shown while nyc works.
+    const env = process.stdout.isTTY ? {FORCE_COLOR: '1', ...process.env} : process.env;
+    const nyc = spawn(process.execPath, words, {env});
+    nyc.stdout.pipe(process.stdout);
+    nyc.stderr.pipe(process.stderr);
+    nyc.on('close', (exit, signal) => resolve(exit ?? 128 + os.constants.signals[signal!]));
   });
   const page = path.join(userFolder, 'coverage/index.html');
   if (fs.existsSync(page)) {

@@ -19,7 +19,7 @@ import {partNamed} from '../scenario/labs';
 import type {Subject} from '../scenario/subject';
 import {progressOfRuns, runsInWords} from '../report/explore-runs-words';
 import type {AskedRuns} from '../report/explore-runs-words';
-import {clearProgress, watched} from './search-progress';
+import {watched} from './search-progress';
 import {TraceWriter} from '../runner/trace-writer';
 
 export interface RunsSearch {
@@ -34,14 +34,13 @@ export interface RunsSearch {
 export async function searchRuns(search: RunsSearch): Promise<0 | 1> {
   const {definitions, subject, asked, look, print} = search;
   const host = new InProcessHost({watchdog: Watchdog.start()});
-  const onProgress = watched(look, progressOfRuns);
+  const onProgress = watched(progressOfRuns);
   let code: 0 | 1 = 0;
   for (const definition of definitions) {
     const {lab, labName, part} = definition;
     const heading = headingOf({lab, labName, ...partNamed(lab, part)});
     print(tidy(`${heading}: ${definition.title}`, look));
     const explored = await exploreRuns({definition, subject, host, ...asked, onProgress});
-    clearProgress();
     print(...runsInWords(explored, asked).map(line => tidy(line, look)));
     print(...await failureOf(explored, definition, {...search, host}));
     if (!isPassed(explored)) code = 1;

@@ -29,7 +29,7 @@ import type {AskedRuns} from '../report/explore-runs-words';
 import {boundsInWords, endInWords, progressInWords, storyInWords} from '../report/explore-words';
 import {leave} from './leave';
 import {wholeNumber} from './options';
-import {clearProgress, watched} from './search-progress';
+import {watched} from './search-progress';
 import {keepStory} from '../runner/story-file';
 import {TraceWriter} from '../runner/trace-writer';
 import {WrongUse} from '../system/wrong-use';
@@ -87,11 +87,10 @@ async function exploreStates(
   const {lab, scenario} = asked;
   const host = new InProcessHost({watchdog: Watchdog.start()});
   const search =
-    new LabSearch({...asked, subject, host, onProgress: watched(look, progressInWords)});
+    new LabSearch({...asked, subject, host, onProgress: watched(progressInWords)});
   print(`Subject: ${subject.name}`,
     tidy(`Lab ${lab.number} · ${lab.name}: ${scenario?.title ?? boundsInWords(search)}`, look));
   const explored = await search.run();
-  clearProgress();
   const {found} = explored;
   const missing = found?.result.shown.notWritten;
   if (missing !== undefined) {

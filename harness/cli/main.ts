@@ -8,6 +8,7 @@
 import {Command, CommanderError} from 'commander';
 import {OPTIMIZE_LATE, setV8Flags} from '../host/inline-little';
 import {kitBuild} from '../parts/build';
+import {progress} from '../system/progress';
 import {removeLeftovers} from '../system/remove-folder.js';
 import {addCommands} from './commands';
 import {EXIT} from './exit-codes';
@@ -58,7 +59,10 @@ export async function main(words: readonly string[]): Promise<void> {
     useCourseTestsAround(process.cwd());
     addCommands(program, words[0]);
     refuseNpmOptions(program, words);
+    progress.start();
+    progress.show(`Running ${words[0]}`);
     await program.parseAsync([...words], {from: 'user'});
+    progress.hide();
   } catch (error) {
     // What was loaded so far may hold the loop open.
     await leave(explain(error, helpFor(program, words)));

@@ -35,7 +35,7 @@ export const part: Part = {
   nondeterministic: {
     'harness/cli/interrupts.ts': 'It tells a second Ctrl+C from an echo of the first.',
     'harness/cli/main.ts': 'It yields to the event loop before it exits.',
-    'harness/cli/search-progress.ts': 'It shows progress at intervals.',
+    'harness/cli/search-progress.ts': 'It shows the speed of a search.',
     'harness/cli/test.ts': 'It reports how long the tests took.',
     'harness/cli/watch-process.ts': 'It compares the times of saved files with the clock.',
     'harness/guests/runtime': 'These programs run in a box, where time is virtual.',

@@ -13,6 +13,7 @@ import {root} from '../host/register.js';
 import {findSubject} from '../scenario/subject';
 import {EXIT} from './exit-codes';
 import {leave} from './leave';
+import {progress} from '../system/progress';
 import {WrongUse} from '../system/wrong-use';
 
 const SKELETON = path.join(root, 'skeleton');
@@ -28,6 +29,7 @@ export async function runCommand(
     '-r', path.join(root, 'harness/host/register.js'), path.join(__dirname, 'run-process.ts'),
     file, solution,
   ];
+  progress.hide();
   const code = await new Promise<number>(resolve => {
     spawn(process.execPath, words, {stdio: 'inherit'}).on('close', (exit, signal) => {
       if (signal !== null) resolve(128 + os.constants.signals[signal]);

@@ -7,6 +7,7 @@
  */
 import {root} from '../host/register.js';
 import {releaseNamedBy} from '../scenario/release-notes';
+import {progress} from '../system/progress';
 import {runUserGit} from '../system/user-git';
 import {WrongUse} from '../system/wrong-use';
 import {HAS_REFERENCE} from './command-words';
@@ -14,6 +15,8 @@ import {leave} from './leave';
 
 export async function updateCommand(address: string): Promise<void> {
   if (HAS_REFERENCE) throw new WrongUse('update is for a student\'s copy: here, use git pull');
+  // Git may ask for a password.
+  progress.hide();
   process.stdout.write(`${mergeCourse(root, address)}\n`);
   await leave(0);
 }

@@ -7,26 +7,43 @@
  */
 import fs from 'node:fs';
 import {isOfPackage} from '../host/of-package';
-import {keepNoSourceMaps} from '../host/register.js';
+import {stackMapper} from '../host/register.js';
+import type {LastRun} from '../runner/test-run';
+import {progress} from '../system/progress';
 import {explain} from './main';
 import {runOnce} from './test';
 import type {RunEnded, WatchedRun} from './watch';
 
 const MEMORY_MOST = 1_500_000_000;
 const beganMs = Date.now();
-const lastRun = {};
 
-keepNoSourceMaps();
+stackMapper.keepNoMaps();
+progress.start();
 
-async function run({words, options}: WatchedRun): Promise<void> {
-  if (isOutdated()) return end('outdated');
-  try {
-    await runOnce(words, options, performance.now(), lastRun);
-  } catch (error) {
-    explain(error, 'flotilla test --help');
+class WatchedRuns {
+  private readonly lastRun: LastRun = {};
+  private stopper = new AbortController();
+
+  async run({words, options}: WatchedRun): Promise<void> {
+    if (isOutdated()) return end('outdated');
+    this.stopper = new AbortController();
+    const {signal} = this.stopper;
+    this.lastRun.signal = signal;
+    try {
+      await runOnce(words, options, performance.now(), this.lastRun);
+    } catch (error) {
+      if (error === signal.reason) process.stdout.write('\nSaved again: starting over.\n\n');
+      else explain(error, 'flotilla test --help');
+    }
+    progress.hide();
+    // All that was printed comes before what the other process prints next.
+    process.stdout.write('', () => end('over'));
   }
-  // All that was printed comes before what the other process prints next.
-  process.stdout.write('', () => end('over'));
+
+  readonly take = (message: WatchedRun | 'overtaken'): void => {
+    if (message === 'overtaken') this.stopper.abort();
+    else void this.run(message);
+  };
 }
 
 /** Whether it holds what another process would read anew. */
@@ -50,4 +67,4 @@ function end(how: RunEnded): void {
 // Whoever read, or told it to run, has gone.
 process.stdout.on('error', () => process.exit(0));
 process.on('disconnect', () => process.exit(0));
-process.on('message', (message: WatchedRun) => void run(message));
+process.on('message', new WatchedRuns().take);

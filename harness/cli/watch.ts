@@ -2,7 +2,7 @@
  * `--watch`: runs the same labs again whenever the files of the subject change.
  *
  * Promises: the process that runs them stays, so a run begins at once and is fast; it reads the
- * subject's files anew for each. A save during a run starts one more when it is over.
+ * subject's files anew for each. A save during a run ends it, and starts the next.
  * Read next: watch-process.ts, the other side; system/folder-watch.ts.
  */
 import {fork} from 'node:child_process';
@@ -30,12 +30,12 @@ class Runs {
 
   async start(): Promise<void> {
     this.again = this.running;
-    if (this.running) return;
+    if (this.running) return void this.process?.send('overtaken', () => undefined);
     this.running = true;
     while (await this.once() === 'outdated') this.process = undefined;
     this.running = false;
-    this.ended();
     if (this.again) void this.start();
+    else this.ended();
   }
 
   /** A process that ended by itself has said why, and the next run has a new one. */

@@ -14,7 +14,7 @@ export function isDebugged(): boolean;
 export function mapStacksBy(file: string, makeCode: () => string): void;
 /** Keeps the bytecode of the loaded modules now. An ordinary exit does that by itself. */
 export function saveCodeCache(): void;
-/** For a process that outlives edits, which move lines. Call it before any stack is read. */
-export function keepNoSourceMaps(): void;
+/** A process that outlives edits calls this before any stack is read, because lines move. */
+export const stackMapper: {keepNoMaps(): void};
 /** The package's folder. */
 export const root: string;

@@ -44,7 +44,7 @@ function compileSource(file, source) {
   const known = outputs.get(file);
   if (known && known.source === source && known.code !== undefined) return known.code;
   const cached = cachedAs(source);
-  let nameless = readCacheFile(cached)?.toString() || compileAround(file, source);
+  let nameless = String(readCacheFile(cached) || '') || compileAround(file, source);
   if (nameless === undefined) {
     writeCacheFile(cached, nameless = withoutName(compileText(source, file)));
   }
@@ -147,8 +147,10 @@ function cacheFileFor(inputs) {
 /** Returns the text for these inputs, and calls `make` only if no process has made it before. */
 function cachedOnDisk(inputs, make) {
   const file = cacheFileFor(inputs);
-  let text = readCacheFile(file)?.toString();
-  if (text === undefined) writeCacheFile(file, text = make());
+  const cached = readCacheFile(file);
+  if (cached !== undefined) return cached.toString();
+  const text = make();
+  writeCacheFile(file, text);
   return text;
 }
 
@@ -214,30 +216,39 @@ function codeWithSourceMap(file) {
   return outputs.has(file) ? compileSource(file, outputs.get(file).source) : '';
 }
 
-const sourceMaps = {format: undefined, former: Error.prepareStackTrace, areKept: true};
+/** Gives stacks the lines of .ts files. A run that reads no stack never loads the library. */
+class StackMapper {
+  constructor() {
+    this.formerFormat = Error.prepareStackTrace;
+    this.keepsMaps = true;
+  }
 
-/** Gives a stack the lines of .ts files. A run that reads no stack never loads the library. */
-function mapStack(error, sites) {
-  if (sourceMaps.format === undefined) {
+  keepNoMaps() {
+    this.keepsMaps = false;
+  }
+
+  map(error, sites) {
+    if (this.format === undefined) this.install();
+    return this.format(error, sites);
+  }
+
+  install() {
     const current = Error.prepareStackTrace;
     // The library sets its hook only once, and a project's own ts-node may have been first.
-    Error.prepareStackTrace = sourceMaps.former;
+    Error.prepareStackTrace = this.formerFormat;
     require('@cspotcode/source-map-support').install({
       environment: 'node',
       hookRequire: false,
       handleUncaughtExceptions: false,
-      emptyCacheBetweenOperations: !sourceMaps.areKept,
+      emptyCacheBetweenOperations: !this.keepsMaps,
       retrieveFile: file => codeWithSourceMap(file.replace(/^file:\/\//, '')),
     });
-    sourceMaps.format = Error.prepareStackTrace;
+    this.format = Error.prepareStackTrace;
     Error.prepareStackTrace = current;
   }
-  return sourceMaps.format(error, sites);
 }
 
-function keepNoSourceMaps() {
-  sourceMaps.areKept = false;
-}
+const stackMapper = new StackMapper();
 
 function saveCodeCache() {
   codeCache.save();
@@ -249,11 +260,10 @@ if (!(Module._extensions['.ts'] || {}).flotilla) {
   if (USES_CODE_CACHE) cachePackages();
   process.once('exit', saveCodeCache);
   findFormerPaths(root);
-  Error.prepareStackTrace = mapStack;
+  Error.prepareStackTrace = (error, sites) => stackMapper.map(error, sites);
   findHarnessFilesFast();
 }
 
 module.exports = {
-  cachedOnDisk, compile, compileAhead, isDebugged, keepNoSourceMaps, mapStacksBy, root,
-  saveCodeCache,
+  cachedOnDisk, compile, compileAhead, isDebugged, mapStacksBy, root, saveCodeCache, stackMapper,
 };

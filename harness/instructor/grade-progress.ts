@@ -6,11 +6,11 @@
 import type {Grade} from '../grade/grade';
 import type {RunStart, RunWatcher} from '../grade/run/grade-class';
 import {sandboxLines} from '../grade/run/sandbox-tier';
-import {paintFor, tidy} from '../report/look';
+import {tidy} from '../report/look';
 import type {Look} from '../report/look';
+import {progress} from '../system/progress';
 
 const BAR_WIDTH = 24;
-const BACK_TO_START = '\r\u001b[2K';
 
 export class GradeProgress implements RunWatcher {
   private count = 0;
@@ -52,16 +52,10 @@ export class GradeProgress implements RunWatcher {
     const trouble = troubleOf(grade);
     if (trouble !== undefined) this.failed++;
     if (!this.isWatched || trouble !== undefined) {
-      this.clear();
       print(`  ${this.position()}  ${tidy(grade.submission, this.look)}  ` + tidy(
         trouble ?? `${grade.total} of ${grade.pointsMost} points${knownIn(grade)}`, this.look));
     }
     this.draw();
-  }
-
-  /** Takes the bar away, before something else is printed. */
-  clear(): void {
-    if (this.isWatched) process.stdout.write(BACK_TO_START);
   }
 
   private position(): string {
@@ -69,12 +63,11 @@ export class GradeProgress implements RunWatcher {
   }
 
   private draw(): void {
-    if (!this.isWatched || this.done === this.count) return this.clear();
+    if (this.done === this.count) return progress.show('Writing the reports');
     const full = Math.floor(BAR_WIDTH * this.done / Math.max(1, this.count));
-    const [block, rest] = this.look.plain ? ['#', '-'] : ['█', '░'];
-    const bar = paintFor(this.look).green(block.repeat(full)) + rest.repeat(BAR_WIDTH - full);
+    const bar = '#'.repeat(full).padEnd(BAR_WIDTH, '-');
     const said = [`${this.position()} done`, `${this.failed} failed`, ...this.timeLeft()];
-    process.stdout.write(`${BACK_TO_START}  ${bar}  ${said.join(', ')}`);
+    progress.show(`${bar}  ${said.join(', ')}`);
   }
 
   /** By how long those that were graded now took. */

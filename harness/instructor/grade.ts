@@ -136,7 +136,6 @@ export async function runGrading(setup: Grading): Promise<GradedClass> {
         ? watchedBy(progress, new RunningPage(setup.outFolder)) : progress,
     });
   } catch (error) {
-    progress.clear();
     if (error instanceof Stopped) {
       print(`Stopped. What is done (${progress.done}) is kept in ${setup.outShown}/: the same ` +
         'command goes on from there.');

@@ -8,6 +8,7 @@ import {proxiedAddress} from './proxied-address';
 import {EXIT} from '../cli/exit-codes';
 import {Interrupts} from '../cli/interrupts';
 import {wholeNumber} from '../cli/options';
+import {progress} from '../system/progress';
 import {WrongUse} from '../system/wrong-use';
 
 /** @param says lines before the address. @param port as the person gave it. */
@@ -18,6 +19,7 @@ export async function servedUntilStopped(
   const proxied = proxiedAddress(address, process.env);
   process.stdout.write(`${says}Open ${address}\n${
     proxied === undefined ? '' : `or, in a browser elsewhere, ${proxied}\n`}Ctrl-C ends it.\n`);
+  progress.hide();
   await new Interrupts(() => process.exit(EXIT.interrupted)).listen().first;
   server.close();
 }

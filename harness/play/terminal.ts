@@ -16,6 +16,7 @@ import type {Game} from './game';
 import type {About} from './offers';
 import {WRITTEN, offersFor} from './offers';
 import {mailLines, readMailLine} from './terminal-mail';
+import {progress} from '../system/progress';
 
 /** A task for the person who plays. */
 export interface Task {
@@ -54,6 +55,7 @@ export async function playInTerminal(terminal: TerminalGame): Promise<void> {
   const {input, print} = terminal;
   print(`${helpFor(terminal)}\n${shown(terminal)}> `);
   for await (const line of readline.createInterface({input})) {
+    progress.noteLineTyped();
     const said = line.trim();
     if (['quit', 'exit', 'q'].includes(said)) return;
     print(`${await answer(said, terminal)}> `);

@@ -15,11 +15,6 @@ const TITLES = 4;
 export class LabInBrief {
   private readonly untitled: number[] = [];
   private titles = 0;
-  private passes = 0;
-
-  pass(): void {
-    this.passes++;
-  }
 
   /** Whether the title of this failure has room. */
   fail(number: number): boolean {
@@ -29,8 +24,8 @@ export class LabInBrief {
   }
 
   /** Lines that end the lab. The marks are the caller's. */
-  ending(): {readonly failed: readonly string[]; readonly passed: readonly string[]} {
-    const {untitled, passes} = this;
+  ending(passes: number): {readonly failed: readonly string[]; readonly passed: readonly string[]} {
+    const {untitled} = this;
     return {
       failed: untitled.length === 0 ? []
         : wrap(`${untitled.length} more: ${numbersOf(untitled)}`, LINE_WIDTH),

@@ -11,10 +11,9 @@ import type {FixFirst} from '../scenario/fix-first';
 import {headingOf} from '../scenario/outcome';
 import type {LabName, ScenarioResult} from '../scenario/outcome';
 import type {NumberedFailure} from './failures-alike';
-import {LabInBrief} from './lab-in-brief';
+import type {LabInBrief} from './lab-in-brief';
 import type {Look, Paint} from './look';
 import {paintFor, tidy} from './look';
-import {notWrittenLines} from './not-written';
 import type {PlainTest} from './plain-test';
 import type {NotRun, ReportEnd} from './report-ending';
 import {endingLines, failuresInFull, failureTexts, inShortLines} from './report-ending';
@@ -28,6 +27,8 @@ export interface LabReportOptions extends Look {
   readonly brief?: boolean;
   /** Whether a lab that passes, and each part of the kit, get one line in all. */
   readonly isSummary?: boolean;
+  /** Whether the first failure is also named at once, in a few lines. */
+  readonly hasNews?: boolean;
   readonly write: (text: string) => void;
   /** What is tested and who said so: 'reference (from package.json)'. */
   readonly subject?: string;
@@ -57,9 +58,11 @@ export class LabReport {
   private headings: readonly string[] = [];
   private begun = false;
   private areFailuresTold = false;
+  private isProblemTold = false;
   /** Lines of a lab of which nothing has failed yet; null if they need not wait. */
   private held: string[] | null = null;
   private inBrief: LabInBrief | null = null;
+  private labPasses = 0;
   /** In a summary, the current lab's full text waits here for as long as all of it passes. */
   private passing: {readonly lines: string[]; readonly results: ScenarioResult[]} | null = null;
   private isInSummaryLines = false;
@@ -80,11 +83,11 @@ export class LabReport {
     this.print('', this.paint.bold(this.clean(headingOf(lab))));
     if (this.options.brief !== true) return;
     this.held = [];
-    this.inBrief = new LabInBrief();
   }
 
   /** One scenario is over. Begins its lab if nobody did. */
   result(result: ScenarioResult): void {
+    if (result.verdict === 'failed') this.news(result);
     this.begin(result);
     this.results.push(result);
     if (result.verdict === 'passed') this.passing?.results.push(result);
@@ -94,11 +97,15 @@ export class LabReport {
       return;
     }
     const isFailed = result.verdict === 'failed';
+    if (isFailed && this.held !== null) {
+      this.release([]);
+      const {LabInBrief} = require('./lab-in-brief') as typeof import('./lab-in-brief');
+      this.inBrief = new LabInBrief();
+    }
     const hasTitle = isFailed && this.inBrief?.fail(this.failures.length + 1) === true;
-    if (!isFailed) this.inBrief?.pass();
-    if (isFailed && this.held !== null) this.release([]);
+    if (!isFailed) this.labPasses++;
     // From here on, what passes is only counted.
-    if (this.inBrief !== null && this.held === null && !hasTitle) {
+    if (this.inBrief !== null && !hasTitle) {
       if (isFailed) this.failures.push({result, number: this.failures.length + 1});
       return;
     }
@@ -112,6 +119,15 @@ export class LabReport {
     if (remark !== undefined) this.print(this.clean(`      ${remark}`));
     const trace = this.options.tracePathOf?.(result) ?? null;
     if (trace !== null) this.print(this.clean(`      ${trace}`));
+  }
+
+  /** Prints a result ahead of all that waits, unless a problem has been printed so. */
+  news(result: ScenarioResult): void {
+    if (this.options.hasNews !== true || this.isProblemTold) return;
+    this.isProblemTold = result.verdict === 'failed';
+    this.start();
+    const {newsLines} = require('./news-lines') as typeof import('./news-lines');
+    this.write(['', ...newsLines(result, this.options)]);
   }
 
   /** One scenario was left out. */
@@ -204,10 +220,9 @@ export class LabReport {
   }
 
   private finishBrief(): void {
-    const isWhole = this.held !== null;
-    if (isWhole) this.release();
-    const {failed, passed} = isWhole || this.inBrief === null ? {failed: [], passed: []}
-      : this.inBrief.ending();
+    if (this.held !== null) this.release();
+    const {failed = [], passed = []} = this.inBrief?.ending(this.labPasses) ?? {};
+    this.labPasses = 0;
     this.inBrief = null;
     const told = [
       [this.paint.red(this.clean('✘')), failed], [this.paint.green(this.clean('✔')), passed],
@@ -222,7 +237,9 @@ export class LabReport {
     const passed = this.passing?.results ?? [];
     this.passing = null;
     if (passed.length > 0) this.summaryLine(passedLabLine(passed));
-    const lines = notWrittenLines(this.waiting, this.labNames);
+    const lines = this.waiting.length === 0 ? [] :
+      (require('./not-written') as typeof import('./not-written'))
+        .notWrittenLines(this.waiting, this.labNames);
     if (lines.length > 0) this.print('', ...lines.map(line => this.clean(`  ${line}`)));
     this.waiting = [];
     this.lab = null;
@@ -234,7 +251,7 @@ export class LabReport {
     const same = path.findIndex((name, depth) => name !== this.headings[depth]);
     if (same === -1 && path.length === this.headings.length) return;
     const from = same === -1 ? path.length : same;
-    const isTight = this.inBrief !== null && this.held === null && this.headings.length > 0;
+    const isTight = this.inBrief !== null && this.headings.length > 0;
     if (from === 0 && !isTight) this.print('');
     path.slice(from).forEach((name, offset) => {
       this.print(this.clean(`${'  '.repeat(level + from + offset)}${name}`));

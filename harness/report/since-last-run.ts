@@ -15,7 +15,7 @@ const WIDTH = 90;
 export type Verdicts = ReadonlyMap<string, Verdict>;
 
 export function verdictsOf(results: readonly ScenarioResult[]): Verdicts {
-  return new Map(results.map(result => [keyOf(result), result.verdict]));
+  return new Map(results.map(result => [verdictKey(result), result.verdict]));
 }
 
 /** @param before the run before; undefined if this is the first. */
@@ -24,7 +24,7 @@ export function sinceLastRun(
 ): readonly string[] {
   if (before === undefined) return [];
   const changed = results.filter(result => {
-    const verdict = before.get(keyOf(result));
+    const verdict = before.get(verdictKey(result));
     return verdict !== undefined && (verdict === 'passed') !== (result.verdict === 'passed');
   });
   const lines = [
@@ -45,6 +45,6 @@ function group(what: string, results: readonly ScenarioResult[], look: Look): re
   ];
 }
 
-function keyOf({lab, name}: ScenarioResult): string {
+export function verdictKey({lab, name}: Pick<ScenarioResult, 'lab' | 'name'>): string {
   return `${lab} ${name}`;
 }

@@ -3,23 +3,25 @@
  *
  * Mocha is not needed for that, and takes longer to load than a lab to run. A spec file that also
  * has tests in mocha's own words needs it.
- * Promises: prints what mocha would with the kit's reporter, except for the long tests that
- * slow-failures.ts leaves out.
- * Read next: scenario/results.ts; report/console-report.ts.
+ * Promises: prints what mocha would with the kit's reporter, except for the first problem, and the
+ * long tests that slow-failures.ts leaves out.
+ * Read next: first-news.ts; scenario/results.ts; report/console-report.ts.
  */
 import type {ConsoleReportOptions} from '../report/console-report';
 import {endReport, isBrief, openReport} from '../report/console-report';
 import type {Host} from '../host/box';
 import {InProcessHost} from '../host/in-process-host';
-import {inMacrotask} from '../host/macrotask';
 import type {Watchdog} from '../host/watchdog';
 import {specFilesOf} from '../scenario/labs';
 import type {ScenarioDefinition} from '../scenario/definition';
+import type {ScenarioResult} from '../scenario/outcome';
 import {RepeatedLoop} from '../scenario/repeated-loop';
 import {describeScenario, resultOf} from '../scenario/results';
 import type {ResultOptions} from '../scenario/results';
 import type {Subject} from '../scenario/subject';
+import {progress} from '../system/progress';
 import {WrongUse} from '../system/wrong-use';
+import {tellFirstNews} from './first-news';
 import {scenariosOf} from './own-scenarios';
 import {SlowFailures} from './slow-failures';
 import type {TestRun} from './test-run';
@@ -45,6 +47,8 @@ export async function runScenarios(
   const report = openReport(shown);
   const loops = new RepeatedLoop();
   const slow = isBrief(shown) ? new SlowFailures() : undefined;
+  const run = runningOnce(definitions.length, options, shown.signal);
+  await tellFirstNews(definitions, run, {report, before: shown.before});
   let failed = false;
   for (const definition of definitions) {
     const loop = loops.placeIn(definition.lab);
@@ -52,13 +56,11 @@ export async function runScenarios(
       report.notRun({...describeScenario(definition), loop});
       continue;
     }
-    // Boxes run from outside of any promise, and a Ctrl-C is heard between two scenarios.
-    await new Promise<void>(inMacrotask);
     if (await slow?.leavesOut(definition, options) === true) {
       report.notRun(describeScenario(definition));
       continue;
     }
-    const result = await resultOf(definition, options);
+    const result = await run(definition);
     await options.onResult?.(definition, result);
     report.result(result);
     loops.note(result);
@@ -67,6 +69,20 @@ export async function runScenarios(
   }
   await endReport(report, shown);
   return failed;
+}
+
+/** Makes a function that runs a scenario, unless it has run already. */
+function runningOnce(
+  count: number, options: ResultOptions, signal: AbortSignal | undefined,
+): (definition: ScenarioDefinition) => Promise<ScenarioResult> {
+  const results = new Map<ScenarioDefinition, ScenarioResult>();
+  return async definition => {
+    signal?.throwIfAborted();
+    progress.show(`${results.size} of ${count} tests are done`);
+    const result = results.get(definition) ?? await resultOf(definition, options);
+    results.set(definition, result);
+    return result;
+  };
 }
 
 /** The host for a subject's servers. @throws WrongUse if its program does not start. */

@@ -14,6 +14,7 @@ import type {PlainTest} from '../report/plain-test';
 import {idleCoresMeter} from './idle-cores';
 import {isLong, testedPart} from './spec-choice';
 import type {SentTest} from './spec-process';
+import {progress} from '../system/progress';
 
 /** Files that take longest, by the list at the end of a whole run. */
 export const LONGEST: readonly string[] = [
@@ -122,19 +123,14 @@ export class SpecProcesses {
   /** The tests of one file after the other, as soon as they are over. */
   async* all(): AsyncGenerator<readonly PlainTest[]> {
     const showing = setInterval(() => this.show(), PROGRESS_EVERY_MS).unref();
-    for (const result of this.results) {
-      const tests = await result;
-      if (process.stderr.isTTY) process.stderr.write('\r\u001b[K');
-      yield tests;
-    }
+    for (const result of this.results) yield await result;
     clearInterval(showing);
     process.stderr.write(longestFiles(this.secondsByFile).map(line => `${line}\n`).join(''));
   }
 
   private show(): void {
-    const line = this.progress();
-    process.stderr.write(process.stderr.isTTY
-      ? `\r\u001b[K${line.slice(0, process.stderr.columns - 1)}` : `${line}\n`);
+    if (process.stderr.isTTY) progress.show(this.progress());
+    else process.stderr.write(`${this.progress()}\n`);
   }
 
   progress(): string {

@@ -30,6 +30,7 @@ import {hostFor, runScenarios, scenariosWithoutMocha} from './lab-run';
 import type {TestOptions} from './test-options';
 import {noSuchTitle} from './test-list';
 import {TRACE_EVENTS_MAX, TraceWriter} from './trace-writer';
+import {progress} from '../system/progress';
 import {WrongUse} from '../system/wrong-use';
 
 export interface TestRun {
@@ -55,6 +56,7 @@ interface Ran {
 /** Verdicts that are kept from one run to the next, while somebody watches. */
 export interface LastRun {
   verdicts?: Verdicts;
+  signal?: AbortSignal;
 }
 
 /** Whether all passed, whatever the types say. @throws WrongUse if nothing can run. */
@@ -71,6 +73,7 @@ export async function runTests(run: TestRun): Promise<boolean> {
     subject, host, seeds, explain: false, budget,
     onResult: async (definition, result) => {
       results.push({definition, result});
+      progress.show(`${results.length} tests are done`);
       random.note(definition, result);
       if (all) await traces.write(definition, result);
     },
@@ -82,7 +85,7 @@ export async function runTests(run: TestRun): Promise<boolean> {
     tracePathOf: result => traces.pathOf(result),
     complete: result => completed(results.find(one => one.result === result)!, running, traces),
     typeErrors: () => typesChecked, clockMs, isWhole: isWholeLab(options),
-    isSummary: isSummary(run),
+    isSummary: isSummary(run), hasNews: true, signal: run.lastRun?.signal,
     ...subject.program === undefined ? {
       fixFirst: async () => suspect = await fixFirstOf(results, running,
         {watchdog, isSelection: options.grep !== undefined, typeErrors: await typesChecked}),
@@ -100,7 +103,9 @@ export async function runTests(run: TestRun): Promise<boolean> {
       await runWithMocha(run, running, shown));
   } finally {
     if (run.lastRun !== undefined) {
-      run.lastRun.verdicts = verdictsOf(results.map(({result}) => result));
+      // A run that a save has ended knows only some of the verdicts.
+      const verdicts = verdictsOf(results.map(({result}) => result));
+      run.lastRun.verdicts = new Map([...run.lastRun.verdicts ?? [], ...verdicts]);
     }
     await host.close();
     void watchdog?.stop();

@@ -22,6 +22,7 @@ import {Interrupts} from '../cli/interrupts';
 import {leave} from '../cli/leave';
 import {swallowed, wholeNumber} from '../cli/options';
 import {hearTypedLines} from '../cli/typed-input';
+import {progress} from '../system/progress';
 import {WrongUse} from '../system/wrong-use';
 
 const SERVERS_MOST = 9;
@@ -99,6 +100,7 @@ export async function runCluster(given: ClusterFlags, loadGroups: LoadGroups): P
   }
   if (!isInterrupted) {
     process.stdout.write(`${introduction(chosen)}\n\n`);
+    progress.hide();
     lines.begin();
     const order = ordersInTurn({cluster, stop: interrupts.take}, text => lines.print(text));
     hearTypedLines(line => {

@@ -116,6 +116,8 @@ export interface ScenarioOptions extends UsualOptions {
   readonly isRepeated?: boolean;
   /** Of an elective: `npx flotilla explore` runs it, and its `everySchedule` goes further. */
   readonly isSearched?: boolean;
+  /** `table` sets this. Rows are short, so they run first. */
+  readonly isRow?: boolean;
   /**
    * The rules that protect nothing and that this scenario is about. Checks which run in many
    * scenarios let a run go on when it breaks any other such rule (see rule-table.ts).

@@ -18,7 +18,6 @@ import {actsOfSearch} from '../stories/told-steps';
 import type {RuleFilter} from '../world/lab-failure';
 import {protocolOf} from './definition';
 import type {ScenarioDefinition, ScenarioOptions, Scene} from './definition';
-import {failingStory} from './failing-story';
 import {specsOf} from './mixed-cluster';
 import type {Outcome} from './outcome';
 import type {Searched, SearchedPart} from './protocol';
@@ -68,6 +67,7 @@ export async function searchSchedules(
     protocol, host: run.host, statesMost: states, questionsMost: QUESTIONS_MOST,
     isThorough: false, areAlike: options.reference === undefined,
     confirm: async steps => {
+      const {failingStory} = require('./failing-story') as typeof import('./failing-story');
       const found = await failingStory(actsOfSearch(steps, searched.actOfCall), some =>
         tryOut(scene => playStory(some, scene)));
       acts = found?.acts;

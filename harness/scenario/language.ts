@@ -141,6 +141,7 @@ function scenarioForEachRow<R extends Row>(
     const pasts = pastsBefore?.(row);
     scenario(`${title}: ${row.because}`, {
       ...options, points: options.points / rows.length, name: `${options.name}-${n + 1}`,
+      isRow: true,
       ...row.servers === undefined ? {} : {servers: row.servers}, ...ownOptions(row),
       ...pasts === undefined ? {} : {pasts},
     }, scene => body(scene, pastOfSeed(pasts, scene.seed)?.row ?? row));

@@ -29,6 +29,7 @@ export function addMakersCommands(program: Command): void {
       'events, labs, go-labs, cluster, explore, linearizability, grade, gradescope, exam or ' +
       'suite (default: all)')
     .option('--class <count>', 'number of submissions for grade and exam', '100')
+    .option('--beside <checkout>', 'labs: time another checkout of the kit in turns with this one')
     .action(lazily(() =>
       require('./bench/bench') as typeof import('./bench/bench'), 'benchCommand'));
   program.command('versions')

@@ -38,6 +38,7 @@ export const part: Part = {
     'harness/system/held-files.js': 'It waits for files that another program holds.',
     'harness/system/kill-tree.ts': 'It waits for processes to halt.',
     'harness/system/process-mark.ts': 'Each process needs a unique mark.',
+    'harness/system/progress-thread.js': 'It shows how long a command has been running.',
     'harness/system/run-command.ts': 'It times and limits other programs.',
     'harness/system/source-files.ts': 'It rereads files that were saved a moment ago.',
     'harness/system/when-free.ts': 'It waits for files that another program holds.',

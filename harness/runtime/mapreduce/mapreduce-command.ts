@@ -17,6 +17,7 @@ import {Interrupts} from '../../cli/interrupts';
 import {leave} from '../../cli/leave';
 import {wholeNumber} from '../../cli/options';
 import {hearTypedLines} from '../../cli/typed-input';
+import {progress} from '../../system/progress';
 import {WrongUse} from '../../system/wrong-use';
 
 interface Given {
@@ -32,7 +33,6 @@ const PIECE_BYTES_MOST = 4 * 1024 * 1024;
 /** So that the slowest task is a small part of the whole. */
 const PIECES_A_WORKER = 4;
 const REDRAWN_EVERY_MS = 100;
-const BACK_TO_START = '\r\u001b[2K';
 
 export async function mapReduceCommand(files: readonly string[], given: Given): Promise<void> {
   const workers = wholeNumber(given.workers ?? '4', '--workers', 1, WORKERS_MOST);
@@ -45,33 +45,30 @@ export async function mapReduceCommand(files: readonly string[], given: Given): 
   if (out !== undefined) expectWritable(out, files);
   // What is given to a worker at once should not grow with the files.
   const reduces = Math.max(workers, Math.ceil(bytesOf(pieces) / PIECE_BYTES_MOST));
-  const screen = new Screen(pieces.length, reduces);
   const run = new JobRun({
     job, workers, pieces, reduces, subject: subject.named ?? subject.name,
-    tell: line => screen.tell(line),
+    tell,
   });
   const beganMs = performance.now();
-  const drawing = setInterval(() => screen.draw(run), REDRAWN_EVERY_MS);
+  const drawing = setInterval(() => progress.show(`map ${run.progress.maps} of ${pieces.length}, ` +
+    `reduce ${run.progress.reduces} of ${reduces}`), REDRAWN_EVERY_MS);
   void new Interrupts(() => undefined).listen().first.then(() => {
     run.end();
-    screen.clear();
     process.exit(EXIT.interrupted);
   });
   hearTypedLines(line => {
-    if (line !== '') screen.tell(`${line}: ${run.carryOut(line)}`);
+    if (line !== '') tell(`${line}: ${run.carryOut(line)}`);
   });
   try {
     const lines = await run.run();
-    screen.clear();
     write(lines, out);
     const seconds = ((performance.now() - beganMs) / 1_000).toFixed(1);
-    screen.tell(`${counted(lines.length, 'word')} in ${counted(files.length, 'file')}, by ` +
+    tell(`${counted(lines.length, 'word')} in ${counted(files.length, 'file')}, by ` +
       `${counted(workers, 'worker')} in ${seconds} s${out === undefined ? '' : `: ${out}`}`);
     clearInterval(drawing);
     return await leave(0);
   } catch (error) {
     if (!(error instanceof JobFailed)) throw error;
-    screen.clear();
     process.stderr.write(`flotilla: ${error.message}\n`);
     return leave(1);
   }
@@ -119,24 +116,6 @@ function write(lines: readonly string[], out: string | undefined): void {
   }
 }
 
-/** A line that is drawn again and again on a terminal. The result may go elsewhere. */
-class Screen {
-  private readonly isLive = Boolean(process.stderr.isTTY);
-
-  constructor(private readonly maps: number, private readonly reduces: number) {}
-
-  draw({progress: {maps, reduces}}: JobRun): void {
-    if (!this.isLive) return;
-    const line = `map ${maps} of ${this.maps}, reduce ${reduces} of ${this.reduces}`;
-    process.stderr.write(`${BACK_TO_START}${line.slice(0, process.stderr.columns - 1)}`);
-  }
-
-  tell(line: string): void {
-    this.clear();
-    process.stderr.write(`${line}\n`);
-  }
-
-  clear(): void {
-    if (this.isLive) process.stderr.write(BACK_TO_START);
-  }
+function tell(line: string): void {
+  process.stderr.write(`${line}\n`);
 }

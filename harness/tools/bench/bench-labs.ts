@@ -2,7 +2,8 @@
  * `flotilla bench labs`: how long a student waits after saving a file.
  *
  * Promises: measured from outside, from the save to the verdict, with the types checked: with a new
- * process for each save, and with `--watch`, whose process stays.
+ * process for each save, and with `--watch`, whose process stays. With `--beside` it times two
+ * checkouts in turns instead, because a machine's speed changes from minute to minute.
  * Read next: bench.ts.
  */
 import {spawn, spawnSync} from 'node:child_process';
@@ -14,8 +15,10 @@ import {root} from '../../host/register.js';
 import {coreLabs, folderOf} from '../../scenario/labs';
 import {copyFolder} from '../../system/copy-folder';
 import {removeFolder} from '../../system/remove-folder.js';
+import {WrongUse} from '../../system/wrong-use';
 
-const PROGRAM = path.join(root, 'harness/cli/flotilla.js');
+const PROGRAM = 'harness/cli/flotilla.js';
+const RUN_END = 'Waiting for a save';
 
 export interface LabBench {
   readonly runs: number;
@@ -25,18 +28,37 @@ export interface LabBench {
 
 export async function benchLabs({runs, print, median}: LabBench): Promise<void> {
   print('', 'An edited file of the reference to the verdict of its lab, types checked',
-    `  ${''.padEnd(22)}${'a new process'.padStart(14)}${'--watch'.padStart(12)}`);
+    row('', ['a new process', '--watch', 'its first news']));
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-bench-'));
   copyFolder(path.join(root, 'reference'), folder);
   for (const lab of coreLabs()) {
     const file = path.join(folder, lab.files[0]!.file);
     const words = ['test', lab.name, '--subject', folder];
-    const cold = Array.from({length: runs}, () => secondsOf(words, () => edit(file)));
-    const warm = await secondsWatched(words, () => edit(file), runs);
-    const shown = [median(cold), median(warm)].map(seconds => `${seconds.toFixed(2)} s`);
-    print(`  ${folderOf(lab).padEnd(22)}${shown[0]!.padStart(14)}${shown[1]!.padStart(12)}`);
+    const cold = Array.from({length: runs}, () => {
+      edit(file);
+      return secondsOf(words);
+    });
+    const {verdicts, news} = await secondsWatched(words, file, runs);
+    print(row(folderOf(lab), [cold, verdicts, news].map(times => `${median(times).toFixed(2)} s`)));
   }
   removeFolder(folder);
+}
+
+export function benchLabsBeside(other: string, {runs, print, median}: LabBench): void {
+  if (!fs.existsSync(path.join(other, PROGRAM))) throw new WrongUse(`${other} is no kit`);
+  print('', 'npm test -- <lab> on the reference, in turns', row('', ['here', 'beside', 'ratio']));
+  for (const lab of coreLabs()) {
+    const turn = (): number[] => [root, other].map(kit => secondsOf(['test', lab.name], kit));
+    // The first turn fills the caches.
+    const turns = Array.from({length: runs + 1}, turn).slice(1);
+    const [here = 0, beside = 0] = [0, 1].map(kit => median(turns.map(times => times[kit]!)));
+    print(row(folderOf(lab),
+      [`${here.toFixed(2)} s`, `${beside.toFixed(2)} s`, (here / beside).toFixed(2)]));
+  }
+}
+
+function row(name: string, cells: readonly string[]): string {
+  return `  ${name.padEnd(20)}${cells.map(cell => cell.padStart(16)).join('')}`;
 }
 
 /** A comment nobody has compiled before. */
@@ -44,45 +66,51 @@ function edit(file: string): void {
   fs.appendFileSync(file, `// Saved at ${performance.now()} by process ${process.pid}.\n`);
 }
 
-/** How long a command takes that must pass. */
-export function secondsOf(words: readonly string[], before = (): void => undefined): number {
+/** How long a command takes that must pass. Node.js gets the flags that `npm test` gives it. */
+export function secondsOf(words: readonly string[], kit = root): number {
+  const {scripts} = require(path.resolve(kit, 'package.json')) as {scripts: {test: string}};
+  const flags = scripts.test.split(' ').filter(word => word.startsWith('--'));
   const began = performance.now();
-  before();
-  const {status, stdout} = spawnSync(process.execPath, [PROGRAM, ...words], {
-    cwd: root, encoding: 'utf8',
-  });
-  if (status !== 0) throw new Error(`flotilla ${words.join(' ')} failed:\n${stdout}`);
+  const {status, output} =
+    spawnSync(process.execPath, [...flags, PROGRAM, ...words], {cwd: kit, encoding: 'utf8'});
+  if (status !== 0) throw new Error(`flotilla ${words.join(' ')} failed:\n${output.join('')}`);
   return (performance.now() - began) / 1000;
 }
 
+/** Each timed save fixes a mistake, so the first news is that a test passes again. */
 async function secondsWatched(
-  words: readonly string[], save: () => void, runs: number,
-): Promise<readonly number[]> {
+  words: readonly string[], file: string, runs: number,
+): Promise<Record<'verdicts' | 'news', number[]>> {
   const child = spawn(process.execPath, [PROGRAM, ...words, '--watch'], {
     cwd: root, stdio: ['ignore', 'pipe', 'inherit'],
   });
-  const seconds: number[] = [];
-  await verdictOf(child);
+  const [verdicts, news]: [number[], number[]] = [[], []];
+  const right = fs.readFileSync(file, 'utf8');
+  await outputUpTo(RUN_END, child);
   for (let run = 0; run < runs; run++) {
+    fs.appendFileSync(file, 'throw new Error();\n');
+    await outputUpTo(RUN_END, child);
     const began = performance.now();
-    save();
-    await verdictOf(child);
-    seconds.push((performance.now() - began) / 1000);
+    const secondsSince = (): number => (performance.now() - began) / 1000;
+    fs.writeFileSync(file, right);
+    edit(file);
+    void outputUpTo('Passes now', child).then(() => news.push(secondsSince()));
+    const out = await outputUpTo(RUN_END, child);
+    if (!/\n\d+ passed, 0 failed\n/.test(out)) throw new Error(`a watched run failed:\n${out}`);
+    verdicts.push(secondsSince());
   }
   child.kill();
-  return seconds;
+  return {verdicts, news};
 }
 
-/** Resolves when the next run is over. @throws Error if it did not pass. */
-function verdictOf({stdout}: ChildProcess): Promise<void> {
+function outputUpTo(end: string, {stdout}: ChildProcess): Promise<string> {
   let out = '';
-  return new Promise((resolve, reject) => {
+  return new Promise(resolve => {
     const read = (text: string): void => {
       out += text;
-      if (!out.includes('Waiting for a save')) return;
+      if (!out.includes(end)) return;
       stdout?.off('data', read);
-      if (/\n\d+ passed, 0 failed\n/.test(out)) resolve();
-      else reject(new Error(`a watched run failed:\n${out}`));
+      resolve(out);
     };
     stdout?.setEncoding('utf8').on('data', read);
   });

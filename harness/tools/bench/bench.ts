@@ -19,7 +19,7 @@ import {benchExam} from './bench-exam';
 import {benchExplore} from './bench-explore';
 import {benchGrade} from './bench-grade';
 import {benchGradescope} from './bench-gradescope';
-import {benchLabs, secondsOf} from './bench-labs';
+import {benchLabs, benchLabsBeside, secondsOf} from './bench-labs';
 import {benchLinearizability} from './bench-linearizability';
 import {leave} from '../../cli/leave';
 import {wholeNumber} from '../../cli/options';
@@ -27,7 +27,7 @@ import {WrongUse} from '../../system/wrong-use';
 
 const RUNS = 5;
 const BENCHES = {
-  events, labs: () => benchLabs({runs: RUNS, print, median}), 'go-labs': () => goLabs(print),
+  events, labs, 'go-labs': () => goLabs(print),
   cluster: () => benchCluster(print),
   explore: () => benchExplore(print),
   linearizability: () => benchLinearizability(print),
@@ -39,6 +39,7 @@ const BENCHES = {
 export interface BenchOptions {
   /** How many submissions the class of `bench grade` or `bench exam` has. */
   readonly class: string;
+  readonly beside?: string;
 }
 
 export async function benchCommand(
@@ -53,7 +54,7 @@ export async function benchCommand(
     }
   }
   print(`Node ${process.version}, ${os.availableParallelism()} cores, medians of ${RUNS} runs`);
-  for (const name of chosen) await BENCHES[name as keyof typeof BENCHES](size);
+  for (const name of chosen) await BENCHES[name as keyof typeof BENCHES](size, options.beside);
   await leave(0);
 }
 
@@ -130,6 +131,12 @@ async function rateOf(host: Host, worlds: number): Promise<Rate> {
   }
   const seconds = (performance.now() - began) / 1000;
   return {inputs: counts.inputs / seconds, events: counts.events / seconds};
+}
+
+async function labs(_size: number, beside: string | undefined): Promise<void> {
+  const bench = {runs: RUNS, print, median};
+  if (beside === undefined) await benchLabs(bench);
+  else benchLabsBeside(beside, bench);
 }
 
 function suite(): void {

@@ -5,12 +5,27 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
+import {casesToTest} from '../full-size';
 import {copyOf, flotilla} from './run-flotilla';
 
 /** Some files more than today, so that a new check may be a file of its own. */
 const LOADED_MOST = 260;
-/** Rooms that no test of a student needs. */
-const NOT_ENTERED = /harness\/(grade|handout|runtime|similarity)\//;
+/** Other commands and protocols, and all that explains, shrinks or draws a failure. */
+const NOT_NEEDED = new RegExp([
+  'harness/(course-folder|grade|handout|hunt|instructor|picture|play|programs|quiz|runtime|' +
+    'similarity|tools)/',
+  'harness/cli/(coverage|explore|hand-in|replay|run|update|watch)',
+  'harness/protocols/(?!raft/|index|given-files)',
+  // A test of lab 7d reads the exchanges of a passing run.
+  'harness/protocols/raft/(hints/|origins/(?!exchanges)|questions/)',
+  'harness/host/(edits/|instrumenter/(counters|statement-marks))', 'node_modules/acorn',
+  'harness/scenario/(blame/|repair/|values/|code-|failing-story|fix-first|harm|rule-table|short)',
+  'harness/report/(?!console-report|lab-report|look|report-ending|run-summary|scenario-list|' +
+    'since-last-run)',
+  'harness/runner/(told-in-short|mocha-run|spec-)',
+].join('|'));
+/** These labs' tests provoke errors in the student's code, and note their lines. */
+const LABS_WITH_STACKS = ['1', '2', '7'];
 /** A package that labs can do without takes longer to load than the whole harness. */
 const NOT_LOADED = ['mocha', 'typescript', 'ts-node', 'sinon', 'chai'];
 
@@ -20,14 +35,18 @@ interface Counts {
   readonly rejected: readonly string[];
 }
 
-/** Runs a part of lab 1, and says what that process did. */
-function countsOf(subject: string): Counts {
+/** Runs passing tests, by default a part of lab 1, and says what that process did. */
+function countsOf(subject: string, words = ['log', '--grep', 'a log that grows']): Counts {
   const counts = path.join(subject, 'counts.json');
-  const {out} = flotilla(['test', 'log', '--grep', 'a log that grows', '--subject', subject], {
+  const {out} = flotilla(['test', ...words, '--subject', subject], {
     COUNTS: counts, NODE_OPTIONS: `-r ${JSON.stringify(path.join(__dirname, 'counting.js'))}`,
   });
-  expect(out).to.match(/\n3 passed, 0 failed\n$/);
+  expect(out).to.match(/\n\d+ passed, 0 failed\n$/);
   return JSON.parse(fs.readFileSync(counts, 'utf8')) as Counts;
+}
+
+function needlessIn({loaded}: Counts): readonly string[] {
+  return loaded.map(file => file.split(path.sep).join('/')).filter(file => NOT_NEEDED.test(file));
 }
 
 describe('the way from a saved file to the verdict', () => {
@@ -61,7 +80,19 @@ describe('the way from a saved file to the verdict', () => {
     const packages = new Set(loaded.map(file =>
       /.*[\\/]node_modules[\\/]((?:@[^\\/]+[\\/])?[^\\/]+)/.exec(file)?.[1]));
     expect(NOT_LOADED.filter(name => packages.has(name))).to.deep.equal([]);
-    expect(loaded.filter(file => NOT_ENTERED.test(file))).to.deep.equal([]);
+    expect(needlessIn(unchanged)).to.deep.equal([]);
     expect(loaded.length).to.be.at.most(LOADED_MOST);
   });
+
+  for (const lab of casesToTest({usual: ['5'], full: ['1', '2', '3', '4', '5', '6', '7']})) {
+    it(`loads nothing for failures or other commands when lab ${lab} passes`, () => {
+      // The first run parses the lab's files, to count their loops.
+      countsOf(mine.path, [lab, '--seed', '1']);
+      const counts = countsOf(mine.path, [lab, '--seed', '1']);
+
+      expect(needlessIn(counts)).to.deep.equal([]);
+      if (LABS_WITH_STACKS.includes(lab)) return;
+      expect(counts.loaded.filter(file => file.includes('source-map'))).to.deep.equal([]);
+    });
+  }
 });

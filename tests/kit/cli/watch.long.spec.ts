@@ -87,6 +87,13 @@ describe('--watch', () => {
     }
   });
 
+  it('begins with a test that failed last time', async () => {
+    writeLonger(broken());
+    const [, title] = /\nFirst problem: (.*)/.exec(await watching.nextRun()) ?? [];
+    writeLonger(right.padEnd(broken().length));
+    expect(await watching.nextRun()).to.contain(`\n\nPasses now: ${title}\n`);
+  });
+
   it('sees a file that is removed, and one that is new', async () => {
     fs.renameSync(file, `${mine.path}-log`);
     expect(await watching.nextRun()).to.match(/\n0 passed, 3 failed\n/);

@@ -70,7 +70,7 @@ export class TimedCluster extends Cluster {
     watch.add(new EchoWatch(parts.settings.heartbeatIntervalMs,
       leader => hasClients || this.reads.isWaitingAt(leader)));
     watch.add(this.reads);
-    world.observe({effectKinds: ['result'], effect: (box, effect) => this.reads.effect(box, effect)});
+    world.observe({effectKinds: ['result'], effect: this.reads.effect.bind(this.reads)});
   }
 
   /**

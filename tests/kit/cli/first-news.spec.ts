@@ -1,0 +1,69 @@
+/** A run names its first problem before the long tests, and --watch begins with the failures. */
+import {expect} from 'chai';
+import {LabReport} from '../../../harness/report/lab-report';
+import {PLAIN} from '../../../harness/report/look';
+import {tellFirstNews} from '../../../harness/runner/first-news';
+import type {ScenarioDefinition} from '../../../harness/scenario/definition';
+import type {ScenarioResult, Verdict} from '../../../harness/scenario/outcome';
+import {copyOf, edit, flotilla} from './run-flotilla';
+
+const TESTS = [
+  {name: 'random', seeds: [1, 2], options: {}},
+  {name: 'search', seeds: [1], options: {isSearched: true}},
+  {name: 'story', seeds: [1], options: {}},
+  {name: 'row', seeds: [1], options: {isRow: true}},
+].map(({options, ...test}): ScenarioDefinition => ({
+  ...test, lab: 5, labName: 'election', section: '§5', group: '', title: test.name, points: 0,
+  options: {...options, points: 0}, body: () => Promise.resolve(),
+}));
+
+type VerdictsByName = Readonly<Record<string, Verdict>>;
+
+async function newsOf(now: VerdictsByName, last?: VerdictsByName) {
+  const ran: string[] = [];
+  let text = '';
+  const report = new LabReport({...PLAIN, hasNews: true, write: lines => { text += lines; }});
+  const before = last &&
+    new Map(Object.entries(last).map(([name, verdict]) => [`5 ${name}`, verdict]));
+  await tellFirstNews(TESTS, ({name}) => {
+    ran.push(name);
+    return Promise.resolve(
+      {title: name, verdict: now[name] ?? 'passed', shown: {}} as ScenarioResult);
+  }, {report, before});
+  return {ran, lines: text.split('\n').filter(line => line !== '')};
+}
+
+describe('the first news of a run', () => {
+  it('runs rows before stories, and no long test', async () => {
+    expect(await newsOf({random: 'failed'})).to.deep.equal({ran: ['row', 'story'], lines: []});
+  });
+
+  it('ends at the first failure, and not at a function that is not written', async () => {
+    expect(await newsOf({row: 'failed', story: 'failed'}))
+      .to.deep.equal({ran: ['row'], lines: ['First problem: row']});
+    expect((await newsOf({row: 'not written', story: 'failed'})).lines)
+      .to.deep.equal(['First problem: story']);
+  });
+
+  it('begins with the last failures, even long ones', async () => {
+    expect(await newsOf({random: 'failed'}, {random: 'failed', row: 'not written'}))
+      .to.deep.equal({ran: ['random'], lines: ['First problem: random']});
+  });
+
+  it('says that the shortest of them passes now, and goes on to the next problem', async () => {
+    expect((await newsOf({search: 'failed'}, {search: 'failed', story: 'failed'})).lines)
+      .to.deep.equal(['Passes now: story', 'First problem: search']);
+  });
+
+  it('reaches a pipe once, before the results of earlier tests', () => {
+    const mine = copyOf('reference');
+    edit(mine.path, 'log.ts', 'this.entries.length = position;', 'throw new Error(\'a slip\');');
+    const {out} = flotilla(['test', 'log', '--grep', 'Figure', '--subject', mine.path]);
+    mine.clean();
+
+    const [subject, news] = out.split('\n\n');
+    expect(subject).to.equal('Subject: mine');
+    expect(news).to.match(/^First problem: .*a slip.*See .*log\.ts:\d+\)$/s);
+    expect(out.split('First problem')).to.have.length(2);
+  });
+});
