@@ -6,6 +6,7 @@
 import {settledPoints, studentsOf} from '../grade/grade';
 import {worthOf} from '../grade/policy';
 import type {ClassGrades} from '../grade/run/class-grades';
+import {nameList} from '../grade/run/name-list';
 import {studentLabel} from '../grade/run/point-changes';
 import {naming, notesOnStudents} from '../grade/run/who-is-who';
 import {findLab} from '../scenario/labs';
@@ -24,7 +25,7 @@ export function notesOnClass(grades: ClassGrades, names?: ReadonlySet<string>): 
   return [
     ...listed.size === 0 ? ['students.csv lists nobody, so the class is whoever has handed in']
       : naming('Handed in, but not in students.csv', strangers)
-        .flatMap(line => [line, '  Add them there, or name their students with --roster']),
+        .map(line => `${line}. Add them there, or name their students with --roster`),
     ...naming('Taken off students.csv, and so in no report', labels(person => removed.has(person))),
     ...names === undefined ? [] : notesOnSuggestions(grades, names),
     ...notesOnStudents(grades.run.policy,
@@ -34,12 +35,13 @@ export function notesOnClass(grades: ClassGrades, names?: ReadonlySet<string>): 
 
 /** More than a lab's points may be a bonus, or an adjustment that was entered twice. */
 export function notesOnExcess({grades, run: {policy}}: ClassGrades): readonly string[] {
-  return grades.flatMap(grade => [...new Set(grade.adjustments?.map(({lab}) => lab))]
+  const excess = grades.flatMap(grade => [...new Set(grade.adjustments?.map(({lab}) => lab))]
     .flatMap(lab => {
       const [points = 0, worth] = [settledPoints(grade, lab), worthOf(policy, findLab(`${lab}`))];
       return points <= worth ? []
-        : `With adjustments, ${grade.submission} has ${points} of ${worth} points in lab ${lab}`;
+        : `${grade.submission} has ${points} of ${worth} points in lab ${lab}`;
     }));
+  return excess.length === 0 ? [] : [`With adjustments, ${nameList(excess)}`];
 }
 
 /** A name alone is only a suggestion, so the instructor gets to see each match. */

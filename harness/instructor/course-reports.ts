@@ -12,14 +12,18 @@ import {readStudentTable} from '../course-folder/class-list';
 import type {CourseFolder} from '../course-folder/course';
 import {CourseJournal} from '../course-folder/course-journal';
 import {worthOf} from '../grade/policy';
+import type {ReportedCourse} from '../grade/reports/formats/report-maker';
 import type {ActLine} from '../grade/run/acts';
 import type {ClassGrades} from '../grade/run/class-grades';
+import {keptFolderBeside, readKeptFiles} from '../grade/run/kept-files';
 import {changesIn, pairStudents, pointsByStudent} from '../grade/run/point-changes';
 import type {StudentPoints} from '../grade/run/point-changes';
 import {writeReports} from '../grade/run/reports';
+import {naming} from '../grade/run/who-is-who';
 import {tidy} from '../report/look';
 import {allLabs} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
+import {courseMatters, notesOnUnfinished} from './course-matters';
 import {setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {movesSince} from './moved-elsewhere';
@@ -44,7 +48,15 @@ export function reportingOptionsFor(course: CourseFolder): ReportingOptions {
     out: course.resultsFolder,
     format: [...formats, ...platform === 'moodle' || platform === 'gradescope' ? [platform] : []],
     ...canvas === undefined || columns.length === 0 ? {} : {canvas, canvasColumn: columns},
-    ownColumns: Object.keys(course.policy.columns ?? {}),
+    ownColumns: Object.keys(course.policy.columns ?? {}), reportedCourse: reportedCourse(course),
+  };
+}
+
+export function reportedCourse(course: CourseFolder): ReportedCourse {
+  return {
+    name: course.name,
+    findMatters: grades => [...courseMatters(course, grades), ...notesOnColumns(course, grades)],
+    readFiles: checksum => readKeptFiles(keptFolderBeside(course.resultsFolder), checksum),
   };
 }
 
@@ -140,8 +152,14 @@ export class CourseChange {
         'grade: no test runs twice');
     }
     for (const note of notesOnColumns(this.course, grades)) this.say(note);
-    const next =
-      upload === undefined ? `See ${outShown}/grades.csv` : `Upload ${outShown}/${upload}`;
+    const unfinished = [
+      ...notesOnUnfinished(grades),
+      ...naming('Graded by other tests than the rest (run: course regrade)', grades.others),
+    ];
+    for (const note of unfinished) this.say(note);
+    let next = `${unfinished.length === 0 ? 'Upload' : 'Finish the grading before you upload'} ` +
+      `${outShown}/${upload}`;
+    if (upload === undefined) next = `See ${outShown}/grades.csv`;
     for (const line of [...lines, `${summary} ${verdict} ${next}`]) this.say(line);
   }
 

@@ -2,7 +2,7 @@
  * `flotilla course status` and `course history`: how the course stands, and how it got there.
  *
  * Promises: neither writes to the results.
- * Read next: course-notes.ts; act-words.ts.
+ * Read next: course-matters.ts; act-words.ts.
  */
 import {leave} from '../cli/leave';
 import {openCourse} from '../course-folder/course';
@@ -10,23 +10,21 @@ import type {CourseFolder, CourseOption} from '../course-folder/course';
 import {CourseJournal} from '../course-folder/course-journal';
 import {settledPoints} from '../grade/grade';
 import type {Grade} from '../grade/grade';
+import {groupedBy} from '../grade/intake/platforms/platform';
 import {momentInWords} from '../grade/lateness';
 import {worthOf} from '../grade/policy';
-import {flagsOf} from '../grade/reports/html/flags';
+import {FLAG_WORDS, flagsOf} from '../grade/reports/html/flags';
 import type {ClassGrades} from '../grade/run/class-grades';
 import {journalFile} from '../grade/run/journal';
-import {shardJournalsBeside} from '../grade/run/one-journal';
+import {nameList} from '../grade/run/name-list';
 import {pointsByStudent} from '../grade/run/point-changes';
 import type {StudentPoints} from '../grade/run/point-changes';
 import {historyIn} from '../grade/run/undo';
-import {naming} from '../grade/run/who-is-who';
 import {listReleases} from '../handout/releases';
 import {allLabs} from '../scenario/labs';
 import {alignColumns, counted, cut, escapeControls} from '../world/text-layout';
 import {historyLines} from './act-words';
-import {notesOnClass, notesOnExcess} from './course-notes';
-import {notesOnOffsets} from './grade-options';
-import {remarksOnClass} from './grade-report';
+import {reportedCourse} from './course-reports';
 import {movesSince} from './moved-elsewhere';
 
 const FLAG_WIDTH = 100;
@@ -36,12 +34,20 @@ export async function courseStatusCommand(options: CourseOption): Promise<void> 
 }
 
 export async function courseHistoryCommand(options: CourseOption): Promise<void> {
-  const {resultsFolder, studentKitFolder, policy} = openCourse(options);
-  await printAndLeave([
+  await printAndLeave(courseHistory(openCourse(options)));
+}
+
+export function courseHistory(course: CourseFolder): readonly string[] {
+  const {resultsFolder, studentKitFolder, policy} = course;
+  const history = historyIn(journalFile(resultsFolder));
+  const {waiting = []} = new CourseJournal(course).recordedGrades() ?? {};
+  const unfinished = new Set(waiting.map(({act}) => act));
+  return [
     ...listReleases(studentKitFolder).map(({number, newLabs, kit}) => `Release ${number}: ` +
       `${newLabs.length === 0 ? 'no new lab' : `lab ${newLabs.join(', ')}`}, from kit ${kit}`),
-    ...historyLines(historyIn(journalFile(resultsFolder)), policy.timeZone),
-  ]);
+    ...historyLines(history, policy.timeZone).map((line, index) =>
+      (unfinished.has(history[index]?.act.id ?? '') ? `${line} (unfinished)` : line)),
+  ];
 }
 
 export function statusLines(course: CourseFolder): readonly string[] {
@@ -66,10 +72,13 @@ function labTable(course: CourseFolder, grades: ClassGrades): readonly string[] 
     const release = releases.find(({labs}) => labs.includes(number));
     if (worthOf(policy, lab) === 0 && release === undefined) return [];
     const due = policy.labs[number]?.due;
+    const waiting = new Set(grades.waiting.flatMap(own => (own.lab === number ? own.people : [])));
+    const isWaiting = (grade: Grade): boolean =>
+      grades.rowOf(grade)?.people.some(person => waiting.has(person)) === true;
     const counts = [
       count(grade => settledPoints(grade, number) !== undefined && !grade.missed?.includes(number)),
       count(({late}) => late.some(one => one.lab === number)),
-      count(({notGraded = []}) => notGraded.includes(number)),
+      count(grade => grade.notGraded?.includes(number) === true && !isWaiting(grade)),
     ];
     return [[
       `${number} ${lab.name}`, String(worthOf(policy, lab)),
@@ -86,20 +95,21 @@ function needsALook(
   course: CourseFolder, grades: ClassGrades, recorded: readonly StudentPoints[],
 ): readonly string[] {
   const edits = recorded.length === 0 ? [] : movesSince(recorded, grades).lines;
-  const shards = shardJournalsBeside(journalFile(course.resultsFolder));
   return [
     ...edits.length === 0 ? [] : [
       'The reports are older than your edits. Write them again with: course report',
       ...edits.map(line => `  ${line}`),
     ],
-    ...shards.length === 0 ? [] : [`${counted(shards.length, 'shard')} to merge: course merge`],
-    ...notesOnOffsets(course.policy), ...course.classList().notes, ...notesOnClass(grades),
-    ...notesOnExcess(grades), ...remarksOnClass(grades),
-    ...naming('Held back', grades.grades.filter(({held}) => held !== undefined)
-      .map(({submission}) => submission)),
-    ...grades.grades.flatMap(grade => flagsOf(grade).slice(0, 1)
-      .map(({kind, text}) => cut(`${grade.submission}: ${kind}: ${text}`, FLAG_WIDTH))),
+    ...reportedCourse(course).findMatters(grades), ...notesOnFlags(grades.grades),
   ];
+}
+
+/** One line for each kind of flag. The class page has each submission's reason. */
+function notesOnFlags(grades: readonly Grade[]): readonly string[] {
+  const flagged = grades.flatMap(grade => flagsOf(grade).map(flag => ({...flag, grade})));
+  return [...groupedBy(flagged, ({kind}) => FLAG_WORDS[kind].word)].map(([word, own]) =>
+    `${counted(own.length, 'submission')}, ${word}: ${
+      nameList(own.map(({grade}) => grade.submission))} (${cut(own[0]!.text, FLAG_WIDTH)})`);
 }
 
 async function printAndLeave(lines: readonly string[]): Promise<void> {

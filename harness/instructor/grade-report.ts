@@ -49,7 +49,9 @@ export function report(
   }
   print('');
   const notGraded = grades.filter(({slips}) => slips.length > 0);
-  for (const line of remarksOnClass(classGrades)) say(line);
+  // A course has its own words for these, at the end.
+  const left = reporting.files.course === undefined ? {} : {others: [], absent: []};
+  for (const line of remarksOnClass({...classGrades, ...left})) say(line);
   if (classGrades.run.shard === undefined) writeAll(classGrades, reporting, say);
   else say(howToMerge(reporting, classGrades.run.shard));
   if (former !== undefined) {
@@ -128,13 +130,18 @@ export function remarksOnClass(classGrades: ClassGrades): readonly string[] {
         '--only to update them.',
     ],
     ...absent.length === 0 ? [] : [`Not graded yet: ${nameList(absent)}`],
-    ...notesOnLost(grades), ...notesOnDoubts(grades), ...notesOnExtras(classGrades),
+    ...notesOnPoints(classGrades),
     ...notGraded.length === 0 ? [] : [
       `The grader itself failed on ${counted(notGraded.length, 'submission')}. Nobody should ` +
         'lose points for that. Run `grade` again to try again:',
       ...notGraded.map(grade => `  ${grade.submission}  ${troubleOf(grade) ?? ''}`),
     ],
   ];
+}
+
+export function notesOnPoints(classGrades: ClassGrades): readonly string[] {
+  const {grades} = classGrades;
+  return [...notesOnLost(grades), ...notesOnDoubts(grades), ...notesOnExtras(classGrades)];
 }
 
 /** Names alone never make two students one, so a person has to say it. */

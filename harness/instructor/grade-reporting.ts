@@ -28,6 +28,7 @@ export interface ReportingOptions {
   readonly canvasColumn?: readonly string[];
   /** Names of the course's own columns, which `canvasColumn` may name like labs. */
   readonly ownColumns?: readonly string[];
+  readonly reportedCourse?: ReportContext['course'];
   readonly moodle?: string;
   readonly moodleLab?: string;
   readonly compare?: string;
@@ -44,7 +45,7 @@ export interface Reporting {
   readonly outFolder: string;
   readonly outShown: string;
   readonly makers: readonly ReportMaker[];
-  readonly files: Pick<ReportContext, 'canvas' | 'moodle' | 'questions' | 'uploads'>;
+  readonly files: Pick<ReportContext, 'canvas' | 'moodle' | 'questions' | 'uploads' | 'course'>;
   /** An earlier grading, to be compared with. */
   readonly former?: ClassGrades;
 }
@@ -53,7 +54,7 @@ export function setUpReporting(options: ReportingOptions): Reporting {
   const {out, plain = false, compare} = options;
   const isTerminal = Boolean(process.stdout.isTTY);
   const makers = makersAsked(options);
-  const files = filesFrom(options);
+  const files = {...filesFrom(options), course: options.reportedCourse};
   const former = compare === undefined ? undefined : formerFrom(compare);
   const outFolder = options.dryRun === true ? path.resolve(out) : makeOutFolder(out);
   return {

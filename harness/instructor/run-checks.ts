@@ -84,7 +84,9 @@ export function isAtTerminal(): boolean {
 
 export async function isConfirmed(question: string): Promise<boolean> {
   const terminal = readline.createInterface({input: process.stdin, output: process.stdout});
-  const answer = await terminal.question(`${question} (y/N) `).catch(() => '');
+  const closed = new Promise<string>(resolve => terminal.once('close', () => resolve('')));
+  const answer = await Promise.race([terminal.question(`${question} (y/N) `), closed])
+    .catch(() => '');
   terminal.close();
   return /^y(?:es)?$/i.test(answer.trim());
 }

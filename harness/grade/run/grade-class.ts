@@ -9,6 +9,7 @@
 import crypto from 'node:crypto';
 import path from 'node:path';
 import type {Lab} from '../../scenario/labs';
+import {checksumOf} from '../../submission/checksum';
 import type {SandboxOptions} from '../engine/grade-submission';
 import type {SubmissionFound} from '../found';
 import {studentsOf} from '../grade';
@@ -156,8 +157,10 @@ async function gradeWith(
     const {wholeBytes, damaged} = known.read(file);
     if (options.isSample !== true) known.dropSamples();
     const former = inTime(known.runs);
-    const run = runLineOf(options.regrades === undefined ? submissions : [], options, former);
-    await keepSubmissions(chosenOf(submissions, options), options);
+    const checksums = await keepSubmissions(chosenOf(submissions, options), options);
+    const line = runLineOf(options.regrades === undefined ? submissions : [], options, former);
+    const members = line.members.map(member => ({...member, ...checksums.get(member.name)}));
+    const run = {...line, members};
     const journal = new Journal(file, wholeBytes, options.act);
     try {
       if (!isRepeated(run, former)) journal.append(run);
@@ -179,15 +182,19 @@ async function gradeWith(
 
 async function keepSubmissions(
   submissions: readonly Submission[], {keptFolder, regrades}: ClassOptions,
-): Promise<void> {
-  if (keptFolder === undefined || regrades !== undefined) return;
+): Promise<ReadonlyMap<string, Pick<Member, 'checksum'>>> {
+  const checksums = new Map<string, Pick<Member, 'checksum'>>();
+  if (keptFolder === undefined || regrades !== undefined) return checksums;
   for (const submission of submissions) {
     try {
-      keepFiles(keptFolder, (await take(submission)).texts);
+      const {texts, digest} = await take(submission);
+      keepFiles(keptFolder, texts);
+      checksums.set(submission.name, {checksum: checksumOf(digest)});
     } catch (error) {
       if (!(error instanceof Refused)) throw error;
     }
   }
+  return checksums;
 }
 
 /** A run that repeats the last one and finds nothing new leaves nothing to undo. */

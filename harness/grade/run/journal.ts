@@ -61,6 +61,8 @@ export interface Member {
   readonly students?: readonly Student[];
   /** True for somebody on the roster of whom nothing was in the folder. */
   readonly handedInNothing?: boolean;
+  /** In a course's run: the checksum of the files that it was to grade. */
+  readonly checksum?: string;
   /** Numbers of labs from which the roster excuses them; absent if it says nothing of that. */
   readonly excused?: readonly number[];
   /** In a class list: the student's other names on platforms, such as a login. */

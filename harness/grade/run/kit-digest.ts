@@ -16,8 +16,10 @@ import {owningElective, verdictFiles} from '../verdicts/verdict-files';
 /** The name of a verdict covers these itself: its own tests, and the files that were handed in. */
 const IN_VERDICT_NAME = /^(tests|skeleton|harness\/grade\/intake)\//;
 
+const digestWithoutCourse = computedOnce((): string => digestKitFiles(verdictFiles()));
+
 export function kitDigest(): string {
-  const kit = digestKitFiles(verdictFiles());
+  const kit = digestWithoutCourse();
   const specs = listCourseTests().filter(name => name.endsWith('.spec.ts'))
     .map(name => path.join(courseTestsFolder()!, name));
   return (specs.length === 0 ? kit : crypto.hash('sha256', kit + digestFrom(specs))).slice(0, 12);

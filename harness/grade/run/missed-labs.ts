@@ -18,6 +18,7 @@ export interface Waiting {
   readonly submission: string;
   readonly lab: number;
   readonly people: readonly Person[];
+  readonly act: string | undefined;
 }
 
 const MINUTE_MS = 60_000;
@@ -27,9 +28,12 @@ export function findWaiting(
 ): readonly Waiting[] {
   return runs.flatMap(run => run.members.flatMap(member => {
     if (member.handedInNothing === true) return [];
-    const graded = handIns.of(member.name).flatMap(({assignment}) => assignment);
+    const graded = handIns.of(member.name)
+      .filter(({digest, at = ''}) => digest.startsWith(member.checksum ?? '') || at > run.at!)
+      .flatMap(({assignment}) => assignment);
     return run.labs.filter(lab => !graded.includes(lab)).map(lab => ({
-      submission: member.name, lab, people: register.peopleBehind(sightings.ofMember(member, run)),
+      submission: member.name, lab, act: run.act,
+      people: register.peopleBehind(sightings.ofMember(member, run)),
     }));
   }));
 }

@@ -53,12 +53,14 @@ export interface Written {
 
 /** @throws CannotWrite */
 export function writeReports(
-  {run, grades, whole, namesOf}: ClassGrades, {outFolder, makers, context}: ReportOptions,
+  classGrades: ClassGrades, {outFolder, makers, context}: ReportOptions,
 ): Written {
+  const {run, grades, whole, namesOf, acts} = classGrades;
   const memory = new ReportMemory(outFolder, context.uploads);
   const around = {
     ...context, memory, uploads: memory.uploads, whole,
-    policy: run.policy, kit: run.kit,
+    policy: run.policy, kit: run.kit, matters: context.course?.findMatters(classGrades),
+    latestLabs: acts.findLast(act => act.type === 'grade')?.labs ?? run.labs,
   };
   const names = new Set<string>();
   const counts = new Map<string, number>();

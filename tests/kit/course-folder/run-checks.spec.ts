@@ -2,6 +2,7 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
+import {PassThrough} from 'node:stream';
 import {root} from '../../../harness/host/register.js';
 import {TrialCourse} from './trial-course';
 
@@ -143,4 +144,30 @@ describe('the checks of a course\'s grading', () => {
       expect(await grade(labs, 'it')).to.not.include('Warning');
     });
   }
+
+  /** Grades without a sandbox at a terminal, where a person has typed this. */
+  async function gradeAtTerminal(typed: string, more = {}): Promise<string> {
+    const stdin = Object.getOwnPropertyDescriptor(process, 'stdin')!;
+    const {isTTY} = process.stdout;
+    const keyboard = Object.assign(new PassThrough(), {isTTY: true}).end(typed);
+    Object.defineProperty(process, 'stdin', {value: keyboard, configurable: true});
+    process.stdout.isTTY = true;
+    try {
+      return await grade('1', 'it', {sandboxAtMost: '4', plain: true, ...more}).catch(String);
+    } finally {
+      Object.defineProperty(process, 'stdin', stdin);
+      process.stdout.isTTY = isTTY;
+    }
+  }
+
+  it('ask at a terminal before code runs without a sandbox', async () => {
+    handIn('it', ['s100'], {begun: [1]});
+    const before = courseFiles();
+    for (const typed of ['\n', 'no\n', '']) {
+      expect(await gradeAtTerminal(typed)).to.match(/^WrongUse: nothing was graded/);
+    }
+    expect(courseFiles()).to.deep.equal(before);
+    expect(await gradeAtTerminal('y\n')).to.match(/has no sandbox[^]*\(y\/N\)[^]*Lab 1: 1 graded/);
+    expect(await gradeAtTerminal('', {yes: true})).to.include('1 graded').and.not.include('y/N');
+  });
 });

@@ -41,7 +41,7 @@ export const dueOn = (day: number): string => `2020-11-${10 + day}T12:00:00+01:0
 export const handedInOn = (day: number): string => `2020-11-${10 + day}T11:00:00+01:00`;
 
 /** @param corrections counts the corrected tests by lab. Each costs every submission a point. */
-function fakePool(corrections: Corrections): NonNullable<ClassOptions['grader']>['pool'] {
+export function fakePool(corrections: Corrections): NonNullable<ClassOptions['grader']>['pool'] {
   return {
     prepare: () => undefined, stop: () => undefined,
     async run(tasks, {labs: labsOfRun, policy, kitDigest}, onAnswer) {

@@ -5,7 +5,7 @@
  * nothing for them.
  * Read next: class-page.ts.
  */
-import {settledPoints} from '../../grade';
+import {earnedPoints, settledPoints} from '../../grade';
 import type {Grade, LabGrade} from '../../grade';
 
 export interface Bar {
@@ -79,6 +79,11 @@ export interface LabFigures {
   readonly stoodIn: number;
 }
 
+/** A lab that was due and not handed in is there as 0. */
+export function pointsInLab(grades: readonly Grade[], lab: number): readonly number[] {
+  return grades.flatMap(grade => earnedPoints(grade, lab) ?? []);
+}
+
 /** In the order of the labs. */
 export function labFigures(grades: readonly Grade[]): readonly LabFigures[] {
   const byLab = new Map<number, LabGrade[]>();
@@ -87,13 +92,14 @@ export function labFigures(grades: readonly Grade[]): readonly LabFigures[] {
     if (of === undefined) byLab.set(lab.lab, [lab]);
     else of.push(lab);
   }
-  return [...byLab.values()].map(figuresOf).sort((a, b) => a.lab.lab - b.lab.lab);
+  return [...byLab.values()].map(labs => figuresOf(labs, grades))
+    .sort((a, b) => a.lab.lab - b.lab.lab);
 }
 
-function figuresOf(labs: readonly LabGrade[]): LabFigures {
+function figuresOf(labs: readonly LabGrade[], grades: readonly Grade[]): LabFigures {
   const [lab] = labs;
   if (lab === undefined) throw new Error('figures of no lab');
-  const points = labs.map(one => one.points);
+  const points = pointsInLab(grades, lab.lab);
   return {
     lab, points, median: medianOf(points), average: averageOf(points),
     full: labs.filter(one => one.points >= one.pointsMost).length,

@@ -70,18 +70,21 @@ function headline({courseName, labs, latestLabs}: ClassView): string {
   return courseName === undefined ? subject : `${brief(courseName, 120)}: ${subject}`;
 }
 
-/** The grade as if the term had only these labs; none if they were not graded. */
-function narrowedTo(numbers: readonly number[], grade: Grade): readonly Grade[] {
-  const labs = grade.labs.filter(({lab}) => numbers.includes(lab));
-  const total = labs.reduce((sum, {lab}) => sum + (settledPoints(grade, lab) ?? 0), 0);
-  const pointsMost = labs.reduce((sum, lab) => sum + lab.pointsMost, 0);
-  return labs.length === 0 ? [] : [{...grade, labs, total, pointsMost}];
+/** The grade as if the term had only these labs; none if it has no points in them. */
+function narrowedTo(labs: ClassView['labs'], grade: Grade): readonly Grade[] {
+  const own = labs.filter(({lab}) => settledPoints(grade, lab) !== undefined);
+  return own.length === 0 ? [] : [{
+    ...grade, handedInNothing: own.every(({lab}) => grade.missed?.includes(lab)),
+    total: own.reduce((sum, {lab}) => sum + settledPoints(grade, lab)!, 0),
+    pointsMost: own.reduce((sum, {pointsMost}) => sum + pointsMost, 0),
+  }];
 }
 
 function tiles({entries, labs, latestLabs, matters}: ClassView): Content {
   const all = entries.map(({grade}) => grade);
+  const latest = labs.filter(({lab}) => latestLabs.includes(lab));
   const grades =
-    latestLabs.length < labs.length ? all.flatMap(grade => narrowedTo(latestLabs, grade)) : all;
+    latest.length < labs.length ? all.flatMap(grade => narrowedTo(latest, grade)) : all;
   const {values, most, full} = totalsOf(grades);
   const flagged = entries.filter(({flags}) => flags.length > 0).length + matters.length;
   const handedInCount = grades.filter(({handedInNothing}) => handedInNothing !== true).length;
@@ -142,8 +145,8 @@ function labsSection(entries: readonly Entry[]): Content {
     .filter(({pointsMost: of}) => of > 0).map(shareOf);
   const unit = most === undefined ? '% of what each was graded in' : ` of ${pointsText(most)}`;
   return html`<section aria-labelledby="labs"><h2 id="labs">How each lab went</h2>
-<p class="quiet small">How many submissions have which share of the points, in per cent. Submissions
-that were not graded in a lab are not counted there.</p>
+<p class="quiet small">How many submissions have which share of the points, in per cent. In a course,
+a lab that was due and not handed in counts as 0. Other labs without a grade are left out.</p>
 <ul class="cards"><li class="card"><h3>In total</h3>
 <p>median <strong>${rounded(medianOf(values), most)}</strong>${unit}, average ${
   rounded(averageOf(values), most)}, of ${values.length} graded</p>

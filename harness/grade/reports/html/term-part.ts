@@ -1,12 +1,12 @@
 /**
  * A class over a term: lab by lab, tutor group by tutor group, who handed in again, late days.
  *
- * Promises: every average says of how many it is; whoever was not graded in a lab is in none of it.
+ * Promises: every average says of how many it is. A missed lab counts as 0.
  * Read next: class-page.ts.
  */
 import type {LabGrade} from '../../grade';
 import {freeTime, momentInWords} from '../../lateness';
-import {averageOf} from './class-figures';
+import {averageOf, pointsInLab} from './class-figures';
 import {sectionsOf} from './class-filters';
 import {handInsInWords} from './class-notes';
 import type {ClassView, Entry, ViewedLab} from './class-view';
@@ -34,7 +34,7 @@ function labRow({lab, title, pointsMost, due}: ViewedLab, entries: readonly Entr
   return html`<tr><th scope="row">Lab ${lab} · ${brief(title, 60)}</th>
 <td class="when">${due === undefined ? '–' : momentInWords(due)}</td>
 <td class="number">${graded.length} of ${entries.length}</td>
-<td class="number">${pointsText(averageOf(graded.map(({points}) => points)))} of ${
+<td class="number">${pointsText(averageOf(pointsInLab(entries.map(({grade}) => grade), lab)))} of ${
   pointsText(pointsMost)}</td>
 <td class="number">${late}</td>
 <td class="number">${again.length}${gained === 0 ? '' : `, ${gained} with more points`}</td></tr>`;
@@ -53,7 +53,7 @@ function groupTable({entries, labs}: ClassView): Content {
   const groups = [...new Set(entries.flatMap(({grade}) => sectionsOf(grade)))].sort();
   if (groups.length === 0) return NOTHING;
   const cell = ({lab}: ViewedLab, members: readonly Entry[]): Content => {
-    const points = gradesIn(lab, members).map(one => one.points);
+    const points = pointsInLab(members.map(({grade}) => grade), lab);
     return html`<td class="number">${points.length === 0 ? '–' : pointsText(averageOf(points))}
 <div class="quiet small">of ${points.length}</div></td>`;
   };

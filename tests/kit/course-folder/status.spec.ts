@@ -1,0 +1,145 @@
+/** `course status` and the class page: what is meant, released and graded, each matter once. */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import path from 'node:path';
+import {gradeClass} from '../../../harness/grade/run/grade-class';
+import type {ClassOptions} from '../../../harness/grade/run/grade-class';
+import {adjustPoints} from '../../../harness/instructor/course-adjust';
+import {gradeCourse, reportCourse} from '../../../harness/instructor/course-grade';
+import {regradeCourse} from '../../../harness/instructor/course-regrade';
+import {courseHistory, statusLines} from '../../../harness/instructor/course-status';
+import type {Grading} from '../../../harness/instructor/grade';
+import {textOf} from '../grade/reports/html/made-pages';
+import {dueOn, fakePool, printedBy, TrialCourse} from './trial-course';
+
+const CLASS = ['s100', 's101', 's102', 's103'];
+const SECURE = {tier: 1, name: 'fake', isSecure: true} as const;
+
+describe('the status of a course', () => {
+  let trial: TrialCourse;
+  beforeEach(() => {
+    trial = new TrialCourse({name: 'Raft 26', labs: {1: {points: 10, due: dueOn(0)}, 2: {points: 10}}});
+    for (const student of CLASS) trial.handIn(`lab1/${student}`, 8, {version: student});
+  });
+  afterEach(() => trial.remove());
+
+  /** A fake grader with the kit's true digest. It is stopped after `count` submissions. */
+  function grader({count = Infinity, sandbox = SECURE}: {
+    count?: number; sandbox?: NonNullable<ClassOptions['grader']>['sandbox'];
+  } = {}): (grading: Grading) => ReturnType<typeof gradeClass> {
+    const stopper = new AbortController();
+    const pool = fakePool({});
+    const run: typeof pool.run = async (tasks, orders, onAnswer) => {
+      await pool.run(tasks.slice(0, count), orders, (task, answer) => onAnswer(task,
+        answer.kind === 'graded' ? {...answer, found: {...answer.found, sandbox}} : answer));
+      if (count < tasks.length) stopper.abort();
+    };
+    return ({submissions, run: options}) => gradeClass(submissions,
+      {...options, signal: stopper.signal, grader: {sandbox, pool: {...pool, run}}});
+  }
+
+  function grade(labs: string, download: string, how = grader()): Promise<string> {
+    const request = {labs, download: trial.at(download), anyway: true};
+    return printedBy(() => gradeCourse(trial.open(), request, how)).catch(String);
+  }
+
+  const status = (): string => statusLines(trial.open()).join('\n');
+  const classPage = (): string => textOf(trial.read('results/report/index.html'));
+  const adjust = (): Promise<string> => printedBy(() =>
+    adjustPoints(trial.open(), {student: 'ada', part: '1', points: '+1', reason: 'why'}));
+
+  it('is calm after a whole grading, as is the page, which opens on that lab', async () => {
+    await grade('1', 'lab1');
+    await grade('2', 'lab1');
+    expect(status()).to.include('Nothing needs a look');
+    expect(classPage()).to.include('Nothing needs a look').and.include('Raft 26: Lab 2');
+    await grade('1', path.relative(trial.root, trial.handIn('s104', 5)));
+    await adjust();
+    expect(classPage()).to.include('Raft 26: Lab 1').and.match(/median 8 of 10/);
+  });
+
+  it('counts a missed lab as 0 in the figures of the class', async () => {
+    await grade('1', 'lab1');
+    expect(classPage()).to.include('average 6.4, of 5 graded');
+  });
+
+  for (const kind of ['first hand-ins', 'resubmissions']) {
+    it(`shows a stopped run of ${kind}, until it is finished`, async () => {
+      await grade(kind === 'resubmissions' ? '1' : '2', 'lab1');
+      for (const student of CLASS) trial.handIn(`more/${student}`, 9, {version: student});
+      expect(await grade('1', 'more', grader({count: 1}))).to.include('Stopped');
+      const note = 'lab 1 is unfinished (give more to course grade 1 again). Not graded yet: ' +
+        's101, s102, s103';
+      expect(status()).to.include(note).and.match(/^1 log .* 1$/m);
+      expect(courseHistory(trial.open()).at(-1)).to.match(/from more.* \(unfinished\)$/);
+      expect(await adjust()).to.include(note).and.not.include('Upload');
+      expect(trial.gradebook()['s101']).to.not.match(/^0/);
+      expect(await grade('1', 'more')).to.include('Upload');
+      expect(status()).to.include('Nothing needs a look');
+      expect(courseHistory(trial.open()).join()).to.not.include('unfinished');
+    });
+  }
+
+  it('forgets a stopped run once a newer download is graded', async () => {
+    await grade('1', 'lab1', grader({count: 1}));
+    for (const student of CLASS) trial.handIn(`lab1/${student}`, 9);
+    await grade('1', 'lab1');
+    expect(status()).to.include('Nothing needs a look');
+  });
+
+  it('offers no upload after a stopped regrade', async () => {
+    await grade('1', 'lab1');
+    trial.edit({seeds: 2});
+    const regrade = (how = grader()): Promise<string> =>
+      printedBy(() => regradeCourse(trial.open(), {}, how)).catch(String);
+    expect(await regrade(grader({count: 1}))).to.include('Stopped');
+    expect(await adjust()).to.include('Finish the grading before you upload');
+    expect(await regrade()).to.include('Upload');
+    expect(status()).to.include('Nothing needs a look');
+  });
+
+  const MATTERS: readonly [string, string, () => unknown][] = [
+    ['a changed kit', 'course regrade 1): s100, s101', () => trial.grade(1, 'lab1')],
+    ['changed seeds', 'course regrade 1): s100, s101', async () => {
+      await grade('1', 'lab1');
+      trial.edit({seeds: 2});
+    }],
+    ['an assumed late day', 'the least lateness was assumed', async () => {
+      trial.write('canvas/lovelaceada_LATE_4100_1_log.ts', '// 8');
+      trial.write('canvas/moogben_LATE_4101_2_log.ts', '// 7');
+      await grade('1', 'canvas');
+    }],
+    ['a due lab without grades', 'Due, and not graded yet: lab 1', () => grade('2', 'lab1')],
+    ['a stopped run', 'is unfinished', () => grade('1', 'lab1', grader({count: 2}))],
+    ['strangers', 'not in students.csv: t1, t2', async () => {
+      for (const stranger of ['t1', 't2']) trial.handIn(`lab1/${stranger}`, 3);
+      await grade('1', 'lab1');
+    }],
+    ['grading without a sandbox', 'weak sandbox',
+      () => grade('1', 'lab1', grader({sandbox: {tier: 4, name: 'none', isSecure: false}}))],
+  ];
+
+  for (const [title, words, prepare] of MATTERS) {
+    it(`tells of ${title} once, as does the class page`, async () => {
+      await prepare();
+      await printedBy(() => reportCourse(trial.open()));
+      for (const text of [status(), classPage()]) {
+        expect(text).to.not.include('Nothing needs a look');
+        expect(text.split(words), text).to.have.length(2);
+      }
+    });
+  }
+
+  it('names a conflicted copy of the journal', async () => {
+    await grade('1', 'lab1');
+    fs.copyFileSync(trial.at('course/results/journal.jsonl'),
+      trial.at('course/results/journal (conflicted copy).jsonl'));
+    expect(status()).to.include('merges them): journal (conflicted copy).jsonl');
+  });
+
+  it('links the kept code on the instructor\'s page only', async () => {
+    await grade('1', 'lab1');
+    expect(trial.read('results/report/submissions/s100.html')).to.include('// 8 s100');
+    expect(trial.read('results/feedback/s100.html')).to.not.include('// 8 s100');
+  });
+});
