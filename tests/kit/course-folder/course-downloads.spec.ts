@@ -55,7 +55,7 @@ describe('a download in a course', () => {
     for (const folder of ['lab1/team', 'lab2/team', 'lab1/07', 'lab2/07']) trial.handIn(folder, 8);
     const roster = trial.write('roster.csv', 'file,id\nteam,s100\nteam,s101\n07,s102\n');
     await trial.grade(1, 'lab1', {roster});
-    expect(await trial.grade(2, 'lab2')).to.include('not in students.csv: team\n')
+    expect(await trial.grade(2, 'lab2')).to.include('not in students.csv: team. Add')
       .and.match(/as under these names in another lab .*: 07\n/);
     expect(trial.gradebook()).to.include({s100: '8,0,,8', s101: '8,0,,8', s102: '8,8,,16'});
     await trial.grade(2, 'lab2', {roster});
