@@ -4,7 +4,7 @@
 export function filesOfRelease(number: number): Map<string, Buffer> {
   const labs = Array.from({length: number}, (_, n) => n + 1);
   return new Map([
-    ['package.json', '{"flotilla": {"role": "student", "kit": "0.2.0"}}\n'],
+    ['package.json', JSON.stringify({flotilla: {kit: '0.2.0', role: 'student'}})],
     ['HANDOUT.md', `Labs ${labs.join()}\n\nOne.\nTwo.\nThree.\n`],
     ['harness/cli/flotilla.js', ''], [`harness/only-in-${number}.ts`, `// ${number}\n`],
     ...labs.flatMap(lab => [
