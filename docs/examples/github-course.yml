@@ -2,8 +2,8 @@
 # that holds the kit, the course folder (here raft26/) and the download. course.json has the secret of
 # the hidden seeds, so students must never see that repository.
 #
-# Each part leaves its journal as an artifact. Bring them into your own course folder, which has the
-# rest of the term:
+# Each part leaves its journal and the hand-ins as an artifact. Bring them into your own course folder,
+# which has the rest of the term:
 #
 #   gh workflow run github-course.yml -f labs=1 -f download=raft26/downloads/lab1.zip
 #   gh run watch
@@ -48,4 +48,6 @@ jobs:
         uses: actions/upload-artifact@v7
         with:
           name: part-${{ matrix.shard }}
-          path: ${{ env.COURSE }}/results/journal-${{ matrix.shard }}-of-${{ matrix.count }}.jsonl
+          path: |
+            ${{ env.COURSE }}/results/journal-${{ matrix.shard }}-of-${{ matrix.count }}.jsonl
+            ${{ env.COURSE }}/hand-ins/

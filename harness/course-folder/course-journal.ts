@@ -20,7 +20,7 @@ import {classListsIn, inTime, policyThatStands} from '../grade/run/telling-runs'
 import {kitBuild} from '../parts/build';
 import {computedOnce} from '../system/computed-once';
 import type {CourseFolder} from './course';
-import {reuniteJournal, setUpGit} from './sharing';
+import {notesOnConflictedFiles, reuniteJournal, setUpGit} from './sharing';
 
 interface JournalState {
   /** It changes whenever the file does. */
@@ -33,8 +33,7 @@ interface JournalState {
 /** A course's journal during one command. It is read again only after it has changed. */
 export class CourseJournal {
   readonly file: string;
-  /** Things that `record` has done besides, for the command to print. */
-  readonly notes: string[] = [];
+  private readonly notes: string[] = [];
   private state: JournalState | undefined;
 
   constructor(private readonly course: CourseFolder) {
@@ -72,6 +71,11 @@ export class CourseJournal {
     } finally {
       unlock();
     }
+  }
+
+  /** Notes on the shared folder, for the command to print. */
+  takeNotes(): readonly string[] {
+    return [...this.notes.splice(0), ...notesOnConflictedFiles(this.course.folder)];
   }
 
   /** True if course.json or students.csv said something else when this act was recorded. */

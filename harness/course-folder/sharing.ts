@@ -54,6 +54,12 @@ export function reuniteJournal(journal: string): readonly string[] {
   return copies.map(copy => `Merged and removed the conflicted copy ${path.basename(copy)}`);
 }
 
+/** Only a person can merge two versions of course.json or of students.csv. */
+export function notesOnConflictedFiles(courseFolder: string): readonly string[] {
+  return fs.readdirSync(courseFolder).filter(name => /^(?:course|students)\b.*conflict/i.test(name))
+    .map(name => `${name} is a conflicted copy, and is not read: merge it by hand, and delete it`);
+}
+
 /** Writes git's settings for results/ and hand-ins/, unless they are there. Returns notes. */
 export function setUpGit(results: string): readonly string[] {
   writeIfMissing(path.join(keptFolderBeside(results), '.gitattributes'), ['* -text']);

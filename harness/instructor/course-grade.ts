@@ -178,9 +178,10 @@ export function mergeIntoCourse(course: CourseFolder, folders: readonly string[]
   const change = new CourseChange(course);
   const file = journalFile(course.resultsFolder);
   const others = folders.flatMap(folder => journalFilesOf(
-    fs.existsSync(path.join(folder, 'course.json')) ? path.join(folder, 'results') : folder));
+    fs.existsSync(path.join(folder, 'results')) ? path.join(folder, 'results') : folder));
   const copies = conflictedCopies(file);
-  const all = [...new Set([...shardJournalsBeside(file), ...others.map(one => path.resolve(one))])]
+  const beside = shardJournalsBeside(file);
+  const all = [...new Set([...beside, ...others.map(one => path.resolve(one))])]
     .filter(one => one !== file && !copies.includes(one));
   if (all.length + copies.length === 0) {
     throw new WrongUse('there is nothing to merge: no shard has left a journal in results/, and ' +
@@ -198,7 +199,7 @@ export function mergeIntoCourse(course: CourseFolder, folders: readonly string[]
   for (const other of all) {
     copyKeptFiles(keptFolderBeside(path.dirname(other)), keptFolderBeside(course.resultsFolder));
   }
-  takeInShards(course, all.filter(one => path.dirname(one) !== course.resultsFolder));
+  takeInShards(course, all.filter(one => !beside.includes(one)));
   const grades = change.record();
   const code = report(grades, change.reporting);
   for (const note of notesOnClass(grades)) change.say(note);

@@ -72,11 +72,9 @@ export function regradeCourse(
     const reporting = setUpReporting({...request, ...reportingOptionsFor(trial)});
     const change = new CourseChange(trial, {reporting});
     const before = change.journal.currentGrades();
-    const outdated = findOutdated(before, run);
-    const toRun = labsToRun(outdated, labs);
+    const toRun = labsToRun(findOutdated(before, run), labs);
     if (toRun.length > 0) await checkRun({...run, labs: toRun}, request);
-    change.journal.record();
-    const graded = await gradeOutdated(outdated, {change, run, grade});
+    const graded = await gradeOutdated(findOutdated(change.record(), run), {change, run, grade});
     const grades = change.record();
     const left = findOutdated(grades, run);
     for (const note of notesOnOutdated(left, grades)) change.say(note);

@@ -145,7 +145,7 @@ export class CourseChange {
   tellMoves(grades: ClassGrades, summary: string, options?: MoveOptions): void {
     const {outShown} = this.reporting;
     const {lines, verdict} = movesSince(this.before, grades, options);
-    for (const note of this.journal.notes.splice(0)) this.say(note);
+    for (const note of this.journal.takeNotes()) this.say(note);
     const upload = GRADEBOOKS.find(name => this.hasReport(name));
     for (const name of this.answersBefore.filter(one => !this.hasReport(one))) {
       this.say(`${name} may be outdated, and was removed. To get a new one, repeat its course ` +

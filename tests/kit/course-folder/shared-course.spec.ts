@@ -123,6 +123,17 @@ describe('a shared course', () => {
     expect(trial.gradebook()).to.include({s100: '9,,,9', s101: '8,,,8'});
   });
 
+  it('merges a journal of any name that lies in results/', async () => {
+    const theirs = await leaveConflictedCopy('from Kim.jsonl');
+    await printedBy(() => mergeIntoCourse(trial.open(), [theirs]));
+    expect(trial.gradebook()).to.include({s100: '9,,,9', s101: '8,,,8'});
+  });
+
+  it('names a conflicted copy of the class list, which it cannot merge', async () => {
+    trial.write('course/students (conflicted copy).csv', 'id\n');
+    expect(await report()).to.include('students (conflicted copy).csv is a conflicted copy');
+  });
+
   it('gets the hand-ins of a copy with its merge', async () => {
     const home = trial.folder;
     copyFolder(home, trial.folder = trial.at('copy'));

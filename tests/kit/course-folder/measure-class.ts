@@ -1,0 +1,81 @@
+/**
+ * Measures a course of 300 students in lab 1, for docs/figures.md:
+ *
+ *     node -r ./harness/host/register.js tests/kit/course-folder/measure-class.ts
+ *
+ * The times come from a class with three distinct submissions, which is quick to grade. The sizes
+ * come from 300 distinct ones, which are kept and not graded.
+ */
+import {execFileSync} from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import {writeNewCourse} from '../../../harness/course-folder/new-course';
+import {take} from '../../../harness/grade/intake/submission';
+import {keepFiles} from '../../../harness/grade/run/kept-files';
+import {root} from '../../../harness/host/register.js';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {program} from '../cli/run-flotilla';
+import {filesBelow} from '../compatibility/archive';
+import {makeScratchFolder} from '../submission/scratch-folder';
+
+const IDS = Array.from({length: 300}, (_, n) => `s${1000 + n}`);
+const LAB_1 = ['log.ts', 'tests/log.test.ts'];
+/** The folders from which a student takes the two files. */
+const KINDS = [['reference', 'reference'], ['reference', 'skeleton'], ['skeleton', 'skeleton']];
+/** Makes a command print its own CPU time when it ends. */
+const TELL_CPU = `process.on('exit', () => {
+  const {user, system} = process.cpuUsage();
+  require('fs').writeSync(1, ((user + system) / 1e6).toFixed(1) + ' CPU s');
+});`;
+
+function printSize(title: string, folder: string): void {
+  const stats = filesBelow(folder).map(name => fs.statSync(path.join(folder, name)));
+  const megabytes = (sizes: readonly number[]) =>
+    (sizes.reduce((sum, size) => sum + size, 0) / 1e6).toFixed(1);
+  process.stdout.write(`${title}: ${megabytes(stats.map(({size}) => size))} MB in ` +
+    `${stats.length} files, ${megabytes(stats.map(({blocks}) => blocks * 512))} MB on disk\n`);
+}
+
+async function measureSizes(scratch: string): Promise<void> {
+  const {texts} = await take({name: 'reference', path: path.join(root, 'reference')});
+  const ofLab1 = [...texts].filter(([name]) => LAB_1.includes(name));
+  const ofCore = [...texts].filter(([name]) => !name.includes('/') || name.startsWith('tests/'));
+  for (const [title, files] of [['lab 1', ofLab1], ['labs 1 to 7', ofCore]] as const) {
+    const kept = path.join(scratch, title);
+    for (const id of IDS) {
+      keepFiles(kept, new Map(files.map(([name, text]) => [name, Buffer.from(`${text}// ${id}`)])));
+    }
+    printSize(`hand-ins/ with the files of ${title}`, kept);
+  }
+}
+
+function measureTimes(scratch: string): void {
+  const {folder, studentsFile} = writeNewCourse(path.join(scratch, 'course'), {});
+  fs.writeFileSync(studentsFile, ['id', ...IDS].join('\n'));
+  for (const [n, id] of IDS.entries()) {
+    fs.mkdirSync(path.join(scratch, 'download', id, 'tests'), {recursive: true});
+    for (const [index, name] of LAB_1.entries()) {
+      const source = path.join(root, KINDS[n % KINDS.length]![index]!, name);
+      fs.copyFileSync(source, path.join(scratch, 'download', id, name));
+    }
+  }
+  const preload = path.join(scratch, 'tell-cpu.js');
+  fs.writeFileSync(preload, TELL_CPU);
+  for (const command of ['grade 1 ../download', 'status', 'regrade']) {
+    const printed = execFileSync(process.execPath,
+      ['-r', preload, program, 'course', ...command.split(' ')], {cwd: folder, encoding: 'utf8'});
+    process.stdout.write(`course ${command}: ${printed.split('\n').slice(-2).join(' ')}\n`);
+  }
+}
+
+async function measure(): Promise<void> {
+  const scratch = makeScratchFolder('flotilla-class-');
+  try {
+    await measureSizes(scratch);
+    measureTimes(scratch);
+  } finally {
+    removeFolder(scratch);
+  }
+}
+
+void measure();
