@@ -2,7 +2,7 @@
  * Lists the acts of a journal, and takes one back.
  *
  * Promises: an undo only appends a line. A grading cannot be undone while a later grading of the
- * same lab builds on it.
+ * same files builds on it.
  * Read next: acts.ts.
  */
 import path from 'node:path';
@@ -11,6 +11,7 @@ import {authorIn, isCancelled, newAct, undoneIds, withNumbers} from './acts';
 import type {ActLine} from './acts';
 import {HandIns} from './hand-ins';
 import {Journal, lockResults} from './journal';
+import type {RunLine} from './journal';
 import {readActLines} from './journal-lines';
 import {absorbShards} from './one-journal';
 
@@ -97,15 +98,27 @@ function refuseIfBuiltOn(
   {runs}: HandIns, history: readonly HistoryEntry[], undo: ActLine,
 ): void {
   const undone = undoneIds([...history.map(({act}) => act), undo]);
-  const lostLabs = new Set<number>();
-  // A regrade has no members, and brings no hand-in.
-  for (const run of runs.filter(({members}) => members.length > 0)) {
-    const lab = run.labs.find(one => lostLabs.has(one));
-    if (isCancelled(run, undone)) for (const one of run.labs) lostLabs.add(one);
-    else if (lab !== undefined) {
-      const later = history.find(({act}) => act.id === (run.merge ?? run.act));
-      throw new WrongUse(`lab ${lab} was graded again since: undo ` +
-        `${later === undefined ? 'that' : `act ${later.number}`} first`);
+  const cancelled: RunLine[] = [];
+  for (const run of runs) {
+    if (isCancelled(run, undone)) {
+      cancelled.push(run);
+      continue;
     }
+    const lab = cancelled.filter(earlier => haveSameHandIn(earlier, run))
+      .flatMap(({labs}) => labs).find(number => run.labs.includes(number));
+    if (lab === undefined) continue;
+    const later = history.find(({act}) => act.id === (run.merge ?? run.act));
+    throw new WrongUse(`lab ${lab} was graded again since: undo ` +
+      `${later === undefined ? 'that' : `act ${later.number}`} first`);
   }
+}
+
+/** Only a course records checksums. Without them, the same name may mean the same files. */
+function haveSameHandIn(earlier: RunLine, later: RunLine): boolean {
+  const given = new Map(earlier.members.map(member => [member.name, member]));
+  return later.members.some(({name, checksum, handedInNothing}) => {
+    const former = given.get(name);
+    if (former === undefined || (handedInNothing ?? former.handedInNothing)) return false;
+    return checksum === undefined || (former.checksum ?? checksum) === checksum;
+  });
 }

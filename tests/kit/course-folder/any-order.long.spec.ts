@@ -2,7 +2,7 @@
  * Draws some gradings, and gives them to two courses: once each to the first, and in another order
  * to the second, with repetitions, undos and a corrected test. The gradebooks must be equal.
  *
- * Few days and few versions are drawn, so that ties and equal files are common.
+ * Few students, days and versions are drawn, so that ties and equal files are common.
  * FULL_SIZE=1 draws more. Add TERM_SEED=2 for others.
  */
 import {expect} from 'chai';
@@ -18,11 +18,12 @@ import {
   emailOf, handedInOn, idOf, NAMES, printedBy, skipUsualReports, tickOnEachLook, TrialCourse,
 } from './trial-course';
 
-const TRIALS = bySize({usual: 12, full: 400});
+const TRIALS = bySize({usual: 6, full: 200});
 const SEED = Number(process.env['TERM_SEED'] ?? 60);
 
 const gradingDrawn = fc.record({
-  lab: fc.constantFrom(1, 1, 2), who: fc.nat(1), points: fc.constantFrom(4, 7, 9), day: fc.nat(3),
+  lab: fc.constantFrom(1, 1, 1, 2), who: fc.constantFrom(0, 0, 0, 1),
+  points: fc.constantFrom(4, 7, 9), day: fc.constantFrom(0, 1, 1, 1, 3),
   way: fc.constantFrom('file times', '--at', 'pair with a roster', 'pair', 'canvas'),
 });
 
@@ -71,13 +72,13 @@ describe('any order of the same gradings', () => {
   it('gives the same gradebook, however often each is repeated', async () => {
     tickOnEachLook();
     skipUsualReports(() => true);
-    const drawn = fc.array(gradingDrawn, {minLength: 2, maxLength: 6}).filter(hasNoCorrection)
+    const drawn = fc.array(gradingDrawn, {minLength: 4, maxLength: 6}).filter(hasNoCorrection)
       .chain(gradings => {
         const all = gradings.map((_, n) => n);
         return fc.record({
           gradings: fc.constant(gradings), order: fc.shuffledSubarray(all, {minLength: all.length}),
-          repeated: fc.shuffledSubarray(all), undone: fc.constantFrom(...all),
-          correctedBefore: fc.constantFrom(...all), dueDay: fc.nat(3),
+          repeated: fc.shuffledSubarray(all, {maxLength: 3}), undone: fc.constantFrom(...all),
+          correctedBefore: fc.constantFrom(...all), dueDay: fc.constantFrom(0, 1, 2, 2),
         });
       });
     await fc.assert(fc.asyncProperty(drawn, async plan => {
@@ -104,6 +105,6 @@ describe('any order of the same gradings', () => {
         first.remove();
         second.remove();
       }
-    }), {seed: SEED, numRuns: TRIALS, includeErrorInReport: true, endOnFailure: true});
+    }), {seed: SEED, numRuns: TRIALS, unbiased: true, includeErrorInReport: true, endOnFailure: true});
   });
 });

@@ -126,7 +126,8 @@ describe('a course', () => {
     await trial.grade(1, 'lab1');
     await trial.grade(1, 'lab1');
     await adjust('ada', '1', '+1', 'why');
-    await trial.grade(1, path.relative(trial.root, trial.handIn('s104', 9)));
+    trial.handIn('lab1/s104', 9);
+    await trial.grade(1, 'lab1');
     expect(historyIn(journalFile(trial.open().resultsFolder)).map(({act}) => act.type))
       .to.deep.equal(['grade', 'adjust', 'grade']);
     expect(await refusal(undo(1))).to.include('undo act 3 first');

@@ -74,6 +74,29 @@ describe('the hand-ins of a course', () => {
     expect(trial.gradebook()['s100']).to.equal('8,,,8');
   });
 
+  it('count the better one if only Canvas says that one of two was on time', async () => {
+    const downloaded = new Date(handedInOn(6));
+    for (const [upload, points] of [['lovelaceada_4100', 3], ['moogben_4101', 9]] as const) {
+      const file = trial.write(`canvas/${upload}_900${points}_log.ts`, `// ${points}`);
+      fs.utimesSync(file, downloaded, downloaded);
+    }
+    trial.handIn('mail/s100', 7, {day: 4});
+    trial.handIn('mail/s101', 6, {day: 4});
+    await trial.grade(1, 'canvas');
+    await trial.grade(1, 'mail');
+    expect(trial.gradebook()).to.include({s100: '7,,,7', s101: '9,,,9'});
+  });
+
+  it('can each be undone, unless a later grading was given the same files', async () => {
+    trial.handIn('lab1/s100', 2, {day: 1});
+    trial.handIn('lab1/s101', 5, {day: 1});
+    trial.handIn('mail/s100', 8, {day: 4});
+    for (const download of ['lab1', 'mail/s100', 'lab1']) await trial.grade(1, download);
+    expect(() => undoInCourse(trial.open(), 1)).to.throw('undo act 3 first');
+    await printedBy(() => undoInCourse(trial.open(), 2));
+    expect(trial.gradebook()).to.include({s100: '2,,,2', s101: '5,,,5'});
+  });
+
   it('take the time of --at, which a later --at corrects and nothing else does', async () => {
     trial.handIn('mail/s100', 8);
     const steps = [['2020-11-17', 5], [undefined, 5], ['2020-11-16 09:00', 7]] as const;
