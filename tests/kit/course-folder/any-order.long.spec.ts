@@ -105,6 +105,8 @@ describe('any order of the same gradings', () => {
         first.remove();
         second.remove();
       }
-    }), {seed: SEED, numRuns: TRIALS, unbiased: true, includeErrorInReport: true, endOnFailure: true});
+    }), {
+      seed: SEED, numRuns: TRIALS, unbiased: true, includeErrorInReport: true, endOnFailure: true,
+    });
   });
 });

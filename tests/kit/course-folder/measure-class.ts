@@ -3,20 +3,29 @@
  *
  *     node -r ./harness/host/register.js tests/kit/course-folder/measure-class.ts
  *
- * The times come from a class with three distinct submissions, which is quick to grade. The sizes
+ * The times come from a class with three distinct submissions, each of which is run once. The sizes
  * come from 300 distinct ones, which are kept and not graded.
  */
 import {execFileSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
+import {openCourse} from '../../../harness/course-folder/course';
+import type {CourseFolder} from '../../../harness/course-folder/course';
 import {writeNewCourse} from '../../../harness/course-folder/new-course';
 import {take} from '../../../harness/grade/intake/submission';
+import {gradeClass} from '../../../harness/grade/run/grade-class';
+import type {ClassOptions} from '../../../harness/grade/run/grade-class';
+import {journalFile} from '../../../harness/grade/run/journal';
+import {readLines} from '../../../harness/grade/run/journal-lines';
 import {keepFiles} from '../../../harness/grade/run/kept-files';
+import type {LastAnswer} from '../../../harness/grade/run/worker-messages';
 import {root} from '../../../harness/host/register.js';
+import {gradeCourse} from '../../../harness/instructor/course-grade';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {program} from '../cli/run-flotilla';
 import {filesBelow} from '../compatibility/archive';
 import {makeScratchFolder} from '../submission/scratch-folder';
+import {printedBy} from './trial-course';
 
 const IDS = Array.from({length: 300}, (_, n) => `s${1000 + n}`);
 const LAB_1 = ['log.ts', 'tests/log.test.ts'];
@@ -49,22 +58,49 @@ async function measureSizes(scratch: string): Promise<void> {
   }
 }
 
-function measureTimes(scratch: string): void {
+/** Grades a download without running it: each submission gets the verdicts of its equal. */
+function gradeLikeEquals(course: CourseFolder, download: string): Promise<number> {
+  const answers = new Map<string, LastAnswer>();
+  readLines(journalFile(course.resultsFolder), line => {
+    if (line.kind !== 'found') return;
+    answers.set(line.found.digest, {kind: 'graded', found: line.found, key: line.key});
+  });
+  const grader: ClassOptions['grader'] = {
+    sandbox: {tier: 1, name: 'none', isSecure: true},
+    pool: {
+      prepare: () => undefined, stop: () => undefined,
+      async run(tasks, _orders, onAnswer) {
+        for (const task of tasks) {
+          const {digest} = await take(task.submission);
+          onAnswer(task, answers.get(digest)!);
+        }
+      },
+    },
+  };
+  return gradeCourse(course, {labs: '1', download, anyway: true},
+    ({submissions, run}) => gradeClass(submissions, {...run, grader}));
+}
+
+async function measureTimes(scratch: string): Promise<void> {
   const {folder, studentsFile} = writeNewCourse(path.join(scratch, 'course'), {});
   fs.writeFileSync(studentsFile, ['id', ...IDS].join('\n'));
   for (const [n, id] of IDS.entries()) {
-    fs.mkdirSync(path.join(scratch, 'download', id, 'tests'), {recursive: true});
+    const own = path.join(scratch, n < KINDS.length ? 'first' : 'others', id);
+    fs.mkdirSync(path.join(own, 'tests'), {recursive: true});
     for (const [index, name] of LAB_1.entries()) {
-      const source = path.join(root, KINDS[n % KINDS.length]![index]!, name);
-      fs.copyFileSync(source, path.join(scratch, 'download', id, name));
+      const source = KINDS[n % KINDS.length]![index]!;
+      fs.copyFileSync(path.join(root, source, name), path.join(own, name));
     }
   }
   const preload = path.join(scratch, 'tell-cpu.js');
   fs.writeFileSync(preload, TELL_CPU);
-  for (const command of ['grade 1 ../download', 'status', 'regrade']) {
-    const printed = execFileSync(process.execPath,
-      ['-r', preload, program, 'course', ...command.split(' ')], {cwd: folder, encoding: 'utf8'});
-    process.stdout.write(`course ${command}: ${printed.split('\n').slice(-2).join(' ')}\n`);
+  const run = (...words: readonly string[]) => execFileSync(process.execPath,
+    ['-r', preload, program, 'course', ...words], {cwd: folder, encoding: 'utf8'});
+  run('grade', '1', '../first');
+  const course = openCourse({course: folder});
+  await printedBy(() => gradeLikeEquals(course, path.join(scratch, 'others')));
+  for (const command of ['status', 'regrade']) {
+    process.stdout.write(`course ${command}:\n${run(command)}\n`);
   }
 }
 
@@ -72,7 +108,7 @@ async function measure(): Promise<void> {
   const scratch = makeScratchFolder('flotilla-class-');
   try {
     await measureSizes(scratch);
-    measureTimes(scratch);
+    await measureTimes(scratch);
   } finally {
     removeFolder(scratch);
   }
