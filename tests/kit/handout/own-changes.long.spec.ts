@@ -175,6 +175,12 @@ describe('the instructor\'s changes to a students\' copy', () => {
     expect(listReleases(copy)).to.eql([]);
   });
 
+  it('are read with a real file as git\'s settings, since Windows refuses a null device', () => {
+    const [origin = ''] =
+      runGit(top, ['config', '--global', '-z', '--show-origin', '--list']).split('\0');
+    expect(fs.statSync(origin.replace('file:', '')).isFile()).to.equal(true);
+  });
+
   it('may belong to another user, if git is told to trust the copy', function () {
     if (process.getuid?.() !== 0) this.skip();
     release(1);
