@@ -152,10 +152,10 @@ export function makeCourse(folder: string, options: NewCourseOptions): void {
   change.finish(change.record(), `Took over ${options.from}.`);
 }
 
-function notesOnOrigin({from, policy: file}: NewCourseOptions, isNextYear: boolean): string[] {
+function notesOnOrigin({policy: file}: NewCourseOptions, isNextYear: boolean): string[] {
   if (file === undefined) {
-    return !isNextYear ? [] : [`It has the rules and tests of ${from}, and a new secret. Dates, ` +
-      'students, gradebook columns, unlocked labs and hunts were not copied.'];
+    return !isNextYear ? [] : ['It has the old course\'s rules and tests, and a new secret. ' +
+      'Dates, students, gradebook columns, unlocked labs and hunts were not copied.'];
   }
   const policy = policyAsked(file);
   const reused = [

@@ -11,6 +11,7 @@ import type {LabColumn} from '../course-folder/canvas-columns';
 import {readStudentTable} from '../course-folder/class-list';
 import type {CourseFolder} from '../course-folder/course';
 import {CourseJournal} from '../course-folder/course-journal';
+import {gradebookPoints} from '../grade/grade';
 import {worthOf} from '../grade/policy';
 import type {ReportedCourse} from '../grade/reports/formats/report-maker';
 import type {ActLine} from '../grade/run/acts';
@@ -31,8 +32,8 @@ import type {MoveOptions, Scope} from './moved-elsewhere';
 
 /** The first of these files that a command has written is the one to upload. */
 const GRADEBOOKS = ['moodle-worksheet.csv', 'canvas.csv', 'moodle.csv'];
-/** Only a grading can write this, because it answers the download. */
-const MADE_BY_GRADING = ['moodle-worksheet.csv'];
+/** These answer a download, so only a grading can write them once they are gone. */
+const MADE_BY_GRADING = ['moodle-worksheet.csv', 'feedback.zip'];
 
 /** @throws WrongUse */
 export function reportingOptionsFor(course: CourseFolder): ReportingOptions {
@@ -79,12 +80,14 @@ function chooseColumns(course: CourseFolder): ReadonlyMap<number, LabColumn> {
     chooseColumn(table, {...lab, points: worthOf(course.policy, lab)}, Object.values(named))]));
 }
 
-function notesOnColumns(course: CourseFolder, {labs}: ClassGrades): readonly string[] {
+function notesOnColumns(course: CourseFolder, {grades}: ClassGrades): readonly string[] {
+  const labs = allLabs()
+    .filter(({number}) => grades.some(grade => gradebookPoints(grade, number) !== undefined));
   if (labs.length > 0 && course.settings.platform === 'canvas' && !canvasGradebook(course)) {
     return ['To get canvas.csv, export the gradebook from Canvas and save it as students.csv'];
   }
   const columns = chooseColumns(course);
-  return labs.flatMap(({lab}) => {
+  return labs.flatMap(({number: lab}) => {
     const {title, candidates} = columns.get(lab) ?? {};
     if (candidates === undefined || title !== undefined) return [];
     const why = candidates.length === 0 ? `No column of the Canvas gradebook is called "Lab ${lab}"`

@@ -71,8 +71,9 @@ describe('canvas.csv of a course', () => {
 
   it('is not filled while a column is in doubt, which each command says', async () => {
     trial.write('course/students.csv', exportWith('Lab 1 (1),Lab 1 quiz (2)', '10,10'));
-    await trial.grade(1, 'lab1');
-    expect(await adjustAda()).to.include('its column may be "Lab 1 (1)" or "Lab 1 quiz (2)"');
+    for (const printed of [await adjustAda(), await trial.grade(1, 'lab1')]) {
+      expect(printed).to.include('its column may be "Lab 1 (1)" or "Lab 1 quiz (2)"');
+    }
     expect(fs.existsSync(path.join(trial.folder, 'results/canvas.csv'))).to.equal(false);
 
     trial.edit({gradebook: {columns: {1: '2'}}});
