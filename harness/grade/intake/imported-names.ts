@@ -44,13 +44,18 @@ export function withImportedNames(files: NamedFiles, imported: ReadonlySet<strin
   for (const [name, item] of taken) {
     const {file} = splitPath(name);
     if (importedFiles.has(file) && !isNamedByLab(file)) continue;
-    for (const key of keysOf(item)) namesByKey.set(key, [...namesByKey.get(key) ?? [], name]);
+    for (const key of new Set(formerNames(item).map(looseKey))) {
+      namesByKey.set(key, [...namesByKey.get(key) ?? [], name]);
+    }
   }
   const wanted = [...imported].filter(name => !LAB_FILES.has(name));
   for (const name of wanted.flatMap(one => [one, one.replace(/\.ts$/, '.d.ts')])) {
     const {folder, file} = splitPath(name);
-    const fitting = (namesByKey.get(looseKey(file)) ?? [])
+    const near = (namesByKey.get(looseKey(file)) ?? [])
       .filter(other => texts.has(other) && ['', folder].includes(splitPath(other).folder));
+    // 'a+b-3.ts' is no candidate for 'a&b.ts' if 'a+b.ts' is imported too.
+    const fitting = near.length === 1 ? near : near.filter(other =>
+      !formerNames(taken.get(other)!).some(former => former !== file && importedFiles.has(former)));
     const [only, ...others] = fitting;
     if (only === undefined || hasName(texts, name) || hasName(texts, file) ||
       whyPassedOver(name) !== undefined) continue;
@@ -79,12 +84,12 @@ export function isNamedByLab(file: string): boolean {
   return [...LAB_FILES].some(name => splitPath(name).file === file);
 }
 
-/** Makes a key for each name that the file may have had: with all marks, or without one. */
-function keysOf({name, uploadedAs}: HandedIn): ReadonlySet<string> {
+/** The file may have had its name with all marks, or without one. */
+function formerNames({name, uploadedAs}: HandedIn): readonly string[] {
   const file = withoutPercents(uploadedAs ?? splitPath(name).file);
   const unmarked = [...file.matchAll(UPLOAD_MARK)].map(({0: mark, index}) =>
     file.slice(0, index) + file.slice(index + mark.length));
-  return new Set([file, ...unmarked].map(looseKey));
+  return [file, ...unmarked];
 }
 
 function looseKey(file: string): string {

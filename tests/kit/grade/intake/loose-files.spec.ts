@@ -52,6 +52,12 @@ describe('loose files', () => {
       .to.deep.equal(['there is no tools.ts, but tools (2).ts and tools-1.ts: none was taken']);
   });
 
+  it('lose their marks where two imported names differ only in punctuation', async () => {
+    const log = 'import "#solution/a&b"; import "#solution/a_b";';
+    const [kim] = download({'kim/log.ts': log, 'kim/a&b-3.ts': 'and', 'kim/a_b-3.ts': 'line'});
+    expect(await textsOf(kim)).to.deep.equal({'log.ts': log, 'a&b.ts': 'and', 'a_b.ts': 'line'});
+  });
+
   it('of tests never stand for a lab\'s code', async () => {
     const [kim] = download({'kim/ada_log.ts': 'l', 'kim/log_by_ada.test.ts': 't'});
     expect(await textsOf(kim)).to.include({'log.ts': 'l'});
