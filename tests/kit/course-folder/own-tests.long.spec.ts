@@ -1,0 +1,75 @@
+/** A course's own tests meet the real reference before they cost points, and need a release. */
+import {expect} from 'chai';
+import {spawnSync} from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import {root} from '../../../harness/host/register.js';
+import {statusLines} from '../../../harness/instructor/course-status';
+import {dueOn, TrialCourse} from './trial-course';
+
+function specHolding(terms: string): string {
+  return `import {hiddenLab, scenario, section} from 'flotilla/scenario';
+import {LogScript} from '../../1-log/log-script';
+hiddenLab(1, 'log', () => section('§5.3', 'ours', () =>
+  scenario('two entries stay', {name: 'two', points: 1, module: 'log'}, async scene => {
+    await new LogScript(scene.object).start('1 1').holds('${terms}').run();
+  })));`;
+}
+
+describe('a course with tests of its own', () => {
+  const HIDDEN = 'course/tests/hidden/1-log/ours.spec.ts';
+  const FAILED = 'The reference solution fails course-two in your tests/hidden/1-log/ours.spec.ts';
+  let trial: TrialCourse;
+  beforeEach(() => {
+    trial = new TrialCourse();
+    trial.handIn('lab1/s100', 8);
+  });
+  afterEach(() => trial.remove());
+
+  const grade = (): Promise<string> => trial.grade(1, 'lab1', {anyway: false}).catch(String);
+
+  it('is graded if the reference passes them', async () => {
+    trial.write(HIDDEN, specHolding('1 1'));
+    expect(await grade()).to.include('1 graded').and.not.include('reference');
+  });
+
+  for (const [mistake, spec, said] of [
+    ['throws', specHolding('1 1').replace('.start', '.strat'), 'strat is not a function'],
+    ['does not load', 'import "./gone";', 'ours.spec.ts cannot be loaded'],
+  ] as const) {
+    it(`grades nobody if a test ${mistake}`, async () => {
+      trial.write(HIDDEN, spec);
+      expect(await grade()).to.match(/^WrongUse/).and.include(said).and.not.include('lab kit');
+      expect(fs.existsSync(trial.at('course/results/journal.jsonl'))).to.equal(false);
+      expect(fs.existsSync(trial.at('course/hand-ins'))).to.equal(false);
+    });
+  }
+
+  it('regrades nobody if the reference fails one, unless that is meant', async () => {
+    await grade();
+    const journal = trial.read('results/journal.jsonl');
+    trial.write(HIDDEN, specHolding('1 1 1'));
+    trial.corrections[1] = 1;
+    expect(await trial.regrade().catch(String)).to.match(/^WrongUse/).and.include(FAILED);
+    expect(trial.read('results/journal.jsonl')).to.equal(journal);
+    expect(await trial.regrade({anyway: true})).to.include(`Warning: ${FAILED}`);
+    expect(trial.gradebook()['s100']).to.match(/^7/);
+  });
+
+  it('asks for a release after a date has moved or a public test has come', () => {
+    const {status, stderr} = spawnSync(process.execPath, [
+      path.join(root, 'harness/cli/flotilla.js'), 'course', 'release', '1', '--no-proof',
+    ], {cwd: trial.folder, encoding: 'utf8'});
+    expect(status, stderr).to.equal(0);
+    const told = (): string => statusLines(trial.open()).join('\n');
+    trial.write(HIDDEN, specHolding('1 1'));
+    expect(told()).to.not.include('course release');
+    trial.edit({labs: {1: {points: 10, due: dueOn(3)}}});
+    expect(told()).to.match(/course release\): Lab 1 is now due 13 November 2020[^.]*\.$/m);
+    fs.rmSync(trial.at(HIDDEN));
+    trial.write('course/tests/1-log/broken.spec.ts', 'import "./gone";');
+    expect(told()).to.match(/No release can be made: .*broken\.spec\.ts cannot be loaded/);
+    trial.write('course/tests/1-log/broken.spec.ts', 'export {};');
+    expect(told()).to.include('Lab 1 has changed tests.');
+  });
+});
