@@ -43,7 +43,7 @@ export async function checkRun(
   if (sandbox.isSecure) return;
   process.stdout.write(`${sandboxLines(sandbox).join('\n')}\n`);
   if (await isConfirmed('Run the students\' code?')) return;
-  throw new WrongUse('nothing was graded. docs/first-term.md says how to get a sandbox');
+  throw new WrongUse('nothing was graded. docs/grading.md says how to get a sandbox');
 }
 
 export function warn(doubts: readonly string[]): void {

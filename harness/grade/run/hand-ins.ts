@@ -229,7 +229,7 @@ export class HandIns {
         const {stoodIn, ...own} = scenario;
         const slim = stoodIn === undefined
           ? withoutText(own) : {...withoutText(own), stoodIn: withoutText(stoodIn)};
-        return own.verdict === 'failed' ? this.withSharedTexts(slim) : this.common.share(slim);
+        return own.verdict === 'failed' ? this.withSharedTexts(slim) : this.common.shareNamed(slim);
       }),
     };
   }

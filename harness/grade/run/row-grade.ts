@@ -58,7 +58,7 @@ export function gradeOf(row: Row, of: Class, common: CommonValues): Grade {
   return {
     ...grade, labs: grade.labs.map(lab => ({
       ...lab, scenarios: lab.scenarios.map(one =>
-        (one.verdict === 'failed' ? one : common.share(one))),
+        (one.verdict === 'failed' ? one : common.shareNamed(one))),
     })),
   };
 }

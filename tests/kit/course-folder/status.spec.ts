@@ -18,7 +18,8 @@ const SECURE = {tier: 1, name: 'fake', isSecure: true} as const;
 describe('the status of a course', () => {
   let trial: TrialCourse;
   beforeEach(() => {
-    trial = new TrialCourse({name: 'Raft 26', labs: {1: {points: 10, due: dueOn(0)}, 2: {points: 10}}});
+    const labs = {1: {points: 10, due: dueOn(0)}, 2: {points: 10}};
+    trial = new TrialCourse({name: 'Raft 26', labs});
     for (const student of CLASS) trial.handIn(`lab1/${student}`, 8, {version: student});
   });
   afterEach(() => trial.remove());

@@ -91,7 +91,7 @@ function tiles({entries, labs, latestLabs, matters}: ClassView): Content {
   const tile = (name: string, value: Content): Content => (
     html`<div><dt>${name}</dt><dd>${value}</dd></div>`
   );
-  const of = most === undefined ? '% of what each was graded in' : ` of ${pointsText(most)}`;
+  const of = most === undefined ? '% of the possible points' : ` of ${pointsText(most)}`;
   return html`<dl class="tiles">
 ${tile('submissions', handedInCount)}
 ${values.length === handedInCount ? '' : tile('graded', values.length)}
@@ -143,10 +143,11 @@ function labsSection(entries: readonly Entry[]): Content {
   const {values, most} = totalsOf(grades);
   const shares = grades.filter(grade => settledPoints(grade) !== undefined)
     .filter(({pointsMost: of}) => of > 0).map(shareOf);
-  const unit = most === undefined ? '% of what each was graded in' : ` of ${pointsText(most)}`;
+  const unit = most === undefined ? '% of the possible points' : ` of ${pointsText(most)}`;
   return html`<section aria-labelledby="labs"><h2 id="labs">How each lab went</h2>
-<p class="quiet small">How many submissions have which share of the points, in per cent. In a course,
-a lab that was due and not handed in counts as 0. Other labs without a grade are left out.</p>
+<p class="quiet small">How many submissions have which share of the points, in per cent. In a
+course, a lab that was due and not handed in counts as 0. Other labs without a grade are left
+out.</p>
 <ul class="cards"><li class="card"><h3>In total</h3>
 <p>median <strong>${rounded(medianOf(values), most)}</strong>${unit}, average ${
   rounded(averageOf(values), most)}, of ${values.length} graded</p>
