@@ -99,17 +99,24 @@ export async function runTests(run: TestRun): Promise<boolean> {
       const {refuseMissingFile} = require('./missing-files') as typeof import('./missing-files');
       await refuseMissingFile(gone, run, host);
     }
-    return !(await (run.words.length === 0 ? undefined : runLabs(run, running, shown)) ??
+    return !(await (hasOnlyLabs(run) ? runLabs(run, running, shown) : undefined) ??
       await runWithMocha(run, running, shown));
   } finally {
-    if (run.lastRun !== undefined) {
-      // A run that a save has ended knows only some of the verdicts.
-      const verdicts = verdictsOf(results.map(({result}) => result));
-      run.lastRun.verdicts = new Map([...run.lastRun.verdicts ?? [], ...verdicts]);
-    }
+    if (run.lastRun !== undefined) keepVerdicts(run.lastRun, results);
     await host.close();
     void watchdog?.stop();
   }
+}
+
+/** A run that a save has ended knows only some of the verdicts, so the others stay. */
+function keepVerdicts(lastRun: LastRun, results: readonly Ran[]): void {
+  const verdicts = verdictsOf(results.map(({result}) => result));
+  lastRun.verdicts = new Map([...lastRun.verdicts ?? [], ...verdicts]);
+}
+
+/** A save in the subject changes no test of the kit, so `--watch` leaves those out. */
+function hasOnlyLabs({words, options: {watch, all, rest}}: TestRun): boolean {
+  return words.length > 0 || watch === true && all !== true && rest !== true;
 }
 
 function sureFunction(suspect: FixFirst | undefined): string | undefined {
@@ -223,6 +230,8 @@ async function runMocha(
   files: readonly string[], options: TestOptions, reporterOptions: ReporterOptions,
 ): Promise<boolean> {
   const {loadedMocha} = require('./mocha-run') as typeof import('./mocha-run');
+  // With `--watch`, an earlier run has loaded them for another mocha.
+  for (const file of files) delete require.cache[file];
   const mocha = await loadedMocha(files, {
     reporter: path.join(root, 'harness/report/mocha-cli-reporter.ts'), reporterOptions,
     ...(options.grep === undefined ? {} : {fgrep: options.grep}),

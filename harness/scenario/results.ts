@@ -108,8 +108,9 @@ async function runSeeds(
   for (let first = 0; first < seeds.length; first += together) {
     const group = seeds.slice(first, first + together);
     const {subject, host} = options;
-    runs.push(...await Promise.all(
-      group.map(seed => runSeed(definition, {subject, host, seed}))));
+    const ran = await Promise.all(group.map(seed => runSeed(definition, {subject, host, seed})));
+    // Only the first trace is read later, and kept ones make garbage collection slow.
+    runs.push(...first === 0 ? ran : ran.map(run => ({...run, trace: run.trace.last(1)})));
     if (runs.some(run => run.outcome.verdict !== 'passed')) break;
   }
   return runs;

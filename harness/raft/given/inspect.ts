@@ -91,7 +91,7 @@ export class StateWatch {
   ): StateFields | undefined {
     const changed: StateFields = {};
     let count = 0;
-    for (const name of PLAIN_FIELDS) {
+    for (const name of isSamePlain(state, this.seen) ? [] : PLAIN_FIELDS) {
       const value = state[name];
       if (value === this.seen[name]) continue;
       this.seen[name] = changed[name] = value;
@@ -144,6 +144,13 @@ export function inspect(server: RaftServer, electionTimerResets: number): Json {
     snapshotTerm: state.snapshot?.lastIncludedTerm ?? 0,
     log: {from, entries: state.log.entriesFrom(from).map(({term, command}) => ({term, command}))},
   };
+}
+
+/** Most inputs change none of PLAIN_FIELDS, and reading them by name is much faster. */
+function isSamePlain(state: RaftState, seen: Partial<Record<string, Json>>): boolean {
+  return state.currentTerm === seen['currentTerm'] && state.votedFor === seen['votedFor'] &&
+    state.commitIndex === seen['commitIndex'] && state.lastApplied === seen['lastApplied'] &&
+    state.role === seen['role'] && state.leaderId === seen['leaderId'];
 }
 
 /** Whether an index per server is new; if so, it is remembered. */

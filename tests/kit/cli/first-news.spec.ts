@@ -1,10 +1,13 @@
 /** A run names its first problem before the long tests, and --watch begins with the failures. */
 import {expect} from 'chai';
+import {InProcessHost} from '../../../harness/host/in-process-host';
 import {LabReport} from '../../../harness/report/lab-report';
 import {PLAIN} from '../../../harness/report/look';
 import {tellFirstNews} from '../../../harness/runner/first-news';
+import {runScenarios} from '../../../harness/runner/lab-run';
 import type {ScenarioDefinition} from '../../../harness/scenario/definition';
 import type {ScenarioResult, Verdict} from '../../../harness/scenario/outcome';
+import {findSubject} from '../../../harness/scenario/subject';
 import {copyOf, edit, flotilla} from './run-flotilla';
 
 const TESTS = [
@@ -53,6 +56,15 @@ describe('the first news of a run', () => {
   it('says that the shortest of them passes now, and goes on to the next problem', async () => {
     expect((await newsOf({search: 'failed'}, {search: 'failed', story: 'failed'})).lines)
       .to.deep.equal(['Passes now: story', 'First problem: search']);
+  });
+
+  it('is not looked for once a save has overtaken the run', async () => {
+    const signal = AbortSignal.abort('saved again');
+    const options = {subject: findSubject('reference'), host: new InProcessHost()};
+    const ended = await runScenarios(TESTS, options, {signal}).catch((reason: unknown) => reason);
+    await options.host.close();
+
+    expect(ended).to.equal('saved again');
   });
 
   it('reaches a pipe once, before the results of earlier tests', () => {

@@ -14,9 +14,9 @@ class Watching {
   private readonly child: ChildProcess;
   private heard = (): void => undefined;
 
-  constructor(folder: string) {
+  constructor(folder: string, labs = ['log']) {
     this.child = spawn(process.execPath, [
-      program, 'test', 'log', '--grep', 'a log that grows', '--watch', '--subject', folder,
+      program, 'test', ...labs, '--grep', 'a log that grows', '--watch', '--subject', folder,
     ]);
     this.child.stdout!.setEncoding('utf8').on('data', (text: string) => {
       this.out += text;
@@ -92,6 +92,18 @@ describe('--watch', () => {
     const [, title] = /\nFirst problem: (.*)/.exec(await watching.nextRun()) ?? [];
     writeLonger(right.padEnd(broken().length));
     expect(await watching.nextRun()).to.contain(`\n\nPasses now: ${title}\n`);
+  });
+
+  it('runs again if no lab is named', async () => {
+    const other = copyOf('reference');
+    const watchingAll = new Watching(other.path, []);
+    await watchingAll.nextRun();
+    fs.appendFileSync(path.join(other.path, 'log.ts'), 'throw new Error();\n');
+    const second = await watchingAll.nextRun();
+    await watchingAll.end();
+    other.clean();
+
+    expect(second).to.match(/\nFirst problem: .*\n0 passed, 3 failed\n/s);
   });
 
   it('sees a file that is removed, and one that is new', async () => {

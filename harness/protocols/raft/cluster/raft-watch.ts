@@ -73,6 +73,9 @@ class KnownServer implements ServerView {
 }
 
 export class RaftWatch implements Observer {
+  readonly effectKinds =
+    ['changed', 'send', 'apply', 'restore', 'rewrite', 'append', 'sync'] as const;
+
   private readonly servers = new Map<ServerId, KnownServer>();
   private readonly checks = new Listeners<RaftCheck>(EVENTS);
   /** What was applied first at each index, by whomever: what a snapshot must stand for. */
