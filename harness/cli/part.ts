@@ -41,6 +41,7 @@ export const part: Part = {
     'harness/guests/runtime': 'These programs run in a box, where time is virtual.',
     'harness/programs/line-pipe.ts': 'It waits for the last output of a program that has ended.',
     'harness/programs/program-host.ts': 'It yields to the event loop for error output.',
+    'harness/runner/second-core.ts': 'It looks for an idle core now and then.',
     'harness/runner/spec-process.ts': 'It yields to the event loop between spec files.',
     'harness/runner/spec-processes.ts': 'It times spec files, and shows progress.',
   },

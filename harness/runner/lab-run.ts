@@ -5,7 +5,7 @@
  * has tests in mocha's own words needs it.
  * Promises: prints what mocha would with the kit's reporter, except for the first problem, and the
  * long tests that slow-failures.ts leaves out.
- * Read next: first-news.ts; scenario/results.ts; report/console-report.ts.
+ * Read next: first-news.ts; second-core.ts; scenario/results.ts; report/console-report.ts.
  */
 import type {ConsoleReportOptions} from '../report/console-report';
 import {endReport, isBrief, openReport} from '../report/console-report';
@@ -23,8 +23,11 @@ import {progress} from '../system/progress';
 import {WrongUse} from '../system/wrong-use';
 import {tellFirstNews} from './first-news';
 import {scenariosOf} from './own-scenarios';
+import {SecondCore} from './second-core';
 import {SlowFailures} from './slow-failures';
 import type {TestRun} from './test-run';
+
+type Run = (definition: ScenarioDefinition) => Promise<ScenarioResult>;
 
 /** The scenarios of what was named; undefined if their files can be loaded by mocha only. */
 export function scenariosWithoutMocha(
@@ -44,10 +47,24 @@ export function scenariosWithoutMocha(
 export async function runScenarios(
   definitions: readonly ScenarioDefinition[], options: ResultOptions, shown: ConsoleReportOptions,
 ): Promise<boolean> {
+  const secondCore = new SecondCore(definitions, options);
+  const run = runningOnce(definitions.length, shown.signal,
+    async definition => secondCore.take(definition) ?? resultOf(definition, options));
+  secondCore.startWhenIdle();
+  try {
+    return await reportScenarios(definitions, run, {options, shown});
+  } finally {
+    secondCore.stop();
+  }
+}
+
+async function reportScenarios(
+  definitions: readonly ScenarioDefinition[], run: Run,
+  {options, shown}: {readonly options: ResultOptions; readonly shown: ConsoleReportOptions},
+): Promise<boolean> {
   const report = openReport(shown);
   const loops = new RepeatedLoop();
   const slow = isBrief(shown) ? new SlowFailures() : undefined;
-  const run = runningOnce(definitions.length, options, shown.signal);
   await tellFirstNews(definitions, run, {report, before: shown.before});
   let failed = false;
   for (const definition of definitions) {
@@ -72,14 +89,12 @@ export async function runScenarios(
 }
 
 /** Makes a function that runs a scenario, unless it has run already. */
-function runningOnce(
-  count: number, options: ResultOptions, signal: AbortSignal | undefined,
-): (definition: ScenarioDefinition) => Promise<ScenarioResult> {
+function runningOnce(count: number, signal: AbortSignal | undefined, run: Run): Run {
   const results = new Map<ScenarioDefinition, ScenarioResult>();
   return async definition => {
     signal?.throwIfAborted();
     progress.show(`${results.size} of ${count} tests are done`);
-    const result = results.get(definition) ?? await resultOf(definition, options);
+    const result = results.get(definition) ?? await run(definition);
     results.set(definition, result);
     return result;
   };

@@ -88,6 +88,10 @@ export class Registry {
     return found;
   }
 
+  isOwn(definition: ScenarioDefinition): boolean {
+    return this.own.has(definition);
+  }
+
   private require(files: readonly string[]): void {
     this.muted = true;
     try {
