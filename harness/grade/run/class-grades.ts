@@ -17,7 +17,7 @@ import {filesOf, HandIns} from './hand-ins';
 import type {HandIn} from './hand-ins';
 import {journalFile} from './journal';
 import type {Member, RunLine} from './journal';
-import {findWaiting} from './missed-labs';
+import {findStrictLabs, findWaiting} from './missed-labs';
 import type {Waiting} from './missed-labs';
 import {People, splitRow} from './people';
 import type {Row} from './people';
@@ -130,15 +130,12 @@ function classOf(runs: readonly RunLine[], {handIns, people, teams}: {
   readonly handIns: HandIns; readonly people: People; readonly teams: readonly Row[];
 }): Class {
   const run = runs.at(-1)!;
-  const isCourse = runs.some(({isClassList}) => isClassList);
   return {
     run, labs: labsOf(runs, handIns, run.policy),
     excused: excusedByStudent([...runs, ...handIns.lists], teams),
     rules: new StudentRules(run.policy, teams), extras: new ExtraResults(run.policy, teams),
     acts: new PersonalActs(handIns.acts, people), waiting: findWaiting(runs, handIns, people),
-    nowMs: Date.parse(run.at ?? ''),
-    strictLabs: handIns.acts.flatMap(act =>
-      (isCourse && act.type === 'grade' && act.schema === 5 ? act.labs : [])),
+    nowMs: Date.parse(run.at ?? ''), strictLabs: findStrictLabs(handIns, people),
     labsByName: new Map(handIns.submissions.map(name =>
       [name, handIns.of(name).flatMap(({asked}) => asked)])),
   };

@@ -1,9 +1,8 @@
 /**
  * The order of what one student handed in, which says what is the newest.
  *
- * Promises: does not depend on which submission of a run was graded first. A student may have two
- * in one folder, such as a group's and their own: the one that was handed in later is the newer
- * one, and if nobody knows when, the better one.
+ * Promises: a lab's hand-ins are ordered by their times, whichever was graded first. Lines before
+ * schema 5 keep the order of their runs, and only within one run does the time decide.
  * Read next: people.ts; late-days.ts, which says what counts.
  */
 import type {HandInTime} from './hand-in-times';

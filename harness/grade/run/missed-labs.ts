@@ -10,6 +10,7 @@ import {ownDueDates} from './due-dates';
 import type {DueFor} from './due-dates';
 import type {HandIns} from './hand-ins';
 import type {RunLine} from './journal';
+import {ANONYMOUS} from './people';
 import type {People} from './people';
 import type {Person} from './register';
 
@@ -22,6 +23,19 @@ export interface Waiting {
 }
 
 const MINUTE_MS = 60_000;
+
+/**
+ * The labs of which a course knows who has handed in nothing. Labs that only older kits have graded
+ * keep their old rules. A hand-in with a hidden name may be anybody's.
+ */
+export function findStrictLabs({runs, acts}: HandIns, {owners, listed}: People): readonly number[] {
+  if (!runs.some(({isClassList}) => isClassList)) return [];
+  const hidden = [...owners]
+    .filter(([{submission}, people]) => ANONYMOUS.test(submission) && !listed.has(people[0]!))
+    .flatMap(([{assignment}]) => assignment);
+  return acts.flatMap(act => (act.type === 'grade' && act.schema === 5 ? act.labs : []))
+    .filter(lab => !hidden.includes(lab));
+}
 
 export function findWaiting(
   runs: readonly RunLine[], handIns: HandIns, {register, sightings}: People,

@@ -48,7 +48,7 @@ export interface Class {
   readonly waiting: readonly Waiting[];
   /** The time of the newest run. */
   readonly nowMs: number;
-  /** A lab can be overdue only in a course, and only once a kit of schema 5 has graded it. */
+  /** Only these labs can be overdue. */
   readonly strictLabs: readonly number[];
 }
 

@@ -224,6 +224,16 @@ describe('the hand-ins of a course', () => {
       expect(remarksOn(gradeOf('s101'))).to.include('Not handed in, and so 0 points: lab 2.');
     });
 
+    it('are no 0 while the names of the hand-ins are hidden', async () => {
+      clock.setSystemTime(Date.parse(dueOn(12)));
+      trial.write('hidden/anon_x9Yab_9001_framing.ts', '// 8');
+      trial.write('named/lovelaceada_4100_9001_framing.ts', '// 8');
+      await trial.grade(2, 'hidden');
+      expect(trial.gradebook()).to.include({s100: '8,,,8', s101: '8,,,8'});
+      await trial.grade(2, 'named');
+      expect(trial.gradebook()).to.include({s100: '8,8,,16', s101: '8,0,,8'});
+    });
+
     it('are no 0 for an excused student, or for one whom the run has left out', async () => {
       clock.setSystemTime(Date.parse(dueOn(12)));
       trial.edit({students: {s101: {excused: [2]}}});
