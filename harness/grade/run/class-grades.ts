@@ -135,6 +135,7 @@ function classOf(runs: readonly RunLine[], {handIns, people, teams}: {
     excused: excusedByStudent([...runs, ...handIns.lists], teams),
     rules: new StudentRules(run.policy, teams), extras: new ExtraResults(run.policy, teams),
     acts: new PersonalActs(handIns.acts, people), waiting: findWaiting(runs, handIns, people),
+    isCourse: runs.some(({isClassList}) => isClassList),
     nowMs: Date.parse(run.at ?? ''), strictLabs: findStrictLabs(handIns, people),
     labsByName: new Map(handIns.submissions.map(name =>
       [name, handIns.of(name).flatMap(({asked}) => asked)])),

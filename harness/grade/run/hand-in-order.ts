@@ -10,13 +10,19 @@ import type {HandIn} from './hand-ins';
 import type {HandedIn} from './late-days';
 
 /**
- * Sorts the hand-ins of one lab. At the same time, the better one is the later. Files that come
- * twice in a row count at their first time.
+ * Sorts the hand-ins of one lab. Files that come twice in a row count at their first time.
+ *
+ * In a course the better one wins a tie. Plain `grade` takes the one that it saw last, because
+ * there an instructor replaces a student's files and keeps the roster.
  */
-export function inOrderOfTime(handIns: readonly HandedIn[]): readonly HandedIn[] {
+export function inOrderOfTime(
+  handIns: readonly HandedIn[], {isCourse = false}: {readonly isCourse?: boolean},
+): readonly HandedIn[] {
   if (handIns[0]?.dated === undefined) return handIns;
-  const sorted = handIns.toSorted((a, b) => handedInMs(a) - handedInMs(b) ||
-    a.grade.points - b.grade.points || a.dated!.files.localeCompare(b.dated!.files));
+  const byPoints = (a: HandedIn, b: HandedIn): number =>
+    a.grade.points - b.grade.points || a.dated!.files.localeCompare(b.dated!.files);
+  const tiesSettled = isCourse ? handIns.toSorted(byPoints) : handIns;
+  const sorted = tiesSettled.toSorted((a, b) => handedInMs(a) - handedInMs(b));
   return sorted.filter(({dated}, n) => dated!.files !== sorted[n - 1]?.dated!.files);
 }
 

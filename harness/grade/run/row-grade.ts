@@ -48,6 +48,7 @@ export interface Class {
   readonly waiting: readonly Waiting[];
   /** The time of the newest run. */
   readonly nowMs: number;
+  readonly isCourse: boolean;
   /** Only these labs can be overdue. */
   readonly strictLabs: readonly number[];
 }
@@ -183,7 +184,7 @@ function settledFor(
 ): Settled & Pick<Grade, 'notGraded' | 'missed'> {
   const {run: {policy}, labs: ofClass, excused, extras, acts} = of;
   const settled = settle({
-    ...dueFor(row, of), typeErrors,
+    ...dueFor(row, of), typeErrors, isCourse: of.isCourse,
     excused: row.names.map(name => excused.get(name)).find(one => one !== undefined) ?? [],
     labs: labs.filter(([first]) => ofClass.some(({lab}) => lab === first?.found.lab)),
     answers: extras.of(row.team ?? row, row.students[0]), adjustments: acts.adjustmentsFor(row),

@@ -34,6 +34,7 @@ export interface Unsettled {
   /** By lab, in order; its hand-ins, the newest last. */
   readonly labs: readonly (readonly LabHandIn[])[];
   readonly typeErrors: readonly string[];
+  readonly isCourse?: boolean;
   /** Numbers of labs from which the roster excuses the student; the policy may name others. */
   readonly excused?: readonly number[];
   /** The student's lines in the lists of an exam and a hunt. */
@@ -53,7 +54,8 @@ export function settle(unsettled: Unsettled, policy: Policy): Settled {
   const own = ownDueDates({entries, sectionsFor}, policy,
     labs.flatMap(([first]) => first?.found.lab ?? []).filter(lab => !excused.includes(lab)));
   const graded = labs.map(handIns => inOrderOfTime(handIns.map(({found, ...when}) =>
-    ({...withMoment(when, found.lab, {policy, own}), grade: labGrade(found, policy)}))));
+    ({...withMoment(when, found.lab, {policy, own}), grade: labGrade(found, policy)})),
+  unsettled));
   const {counted, late, ...timeLeft} = countLateDays(
     graded.filter(([first]) => first !== undefined && !excused.includes(first.grade.lab)),
     withDueDates(policy, own), excusedDays);
