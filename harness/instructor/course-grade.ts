@@ -85,11 +85,10 @@ export function gradeCourse(
     const {only} = setup.run;
     const run = {...setup.run, keptFolder: setup.run.keptFolder!, kitDigest: graded.kitDigest};
     const outdated = findOutdated(graded, run);
-    const {moved} =
-      await gradeOutdated(only === undefined ? outdated : [], {change, run, grade}) ?? graded;
+    const regraded = await gradeOutdated(only === undefined ? outdated : [], {change, run, grade});
     const grades = change.record();
     const code = report(grades, setup, {only: gradedNames(setup)});
-    reportMoved(moved, setup);
+    reportMoved(regraded?.moved ?? graded.moved, setup);
     const labs = labsWorthPoints(setup.run);
     const notes = [
       ...notesOnClass(grades, gradedNames(setup)),

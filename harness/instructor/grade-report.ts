@@ -63,12 +63,13 @@ export function report(
 
 /** Whose points a corrected test has moved, in a few lines; all of them are in a file. */
 export function reportMoved(
-  moved: readonly MovedPoints[], {look, outFolder, outShown}: Reporting,
+  moved: readonly MovedPoints[] | undefined, {look, outFolder, outShown}: Reporting,
 ): void {
+  if (moved === undefined) return;
   writeMovedPoints(outFolder, moved);
   if (moved.length === 0) return;
   const gained = moved.filter(({before, now}) => now > before).length;
-  print('\nThe kit has changed, and the same files have other points: ' +
+  print('\nThe kit or the tests have changed, and the same files have other points: ' +
     `${gained} gained, ${moved.length - gained} lost.`);
   for (const {submission, lab, before, now, because} of moved.slice(0, MOVED_TOLD)) {
     const tests = because.length > TESTS_TOLD

@@ -45,7 +45,7 @@ export interface Reporting {
   readonly outFolder: string;
   readonly outShown: string;
   readonly makers: readonly ReportMaker[];
-  readonly files: Pick<ReportContext, 'canvas' | 'moodle' | 'questions' | 'uploads' | 'course'>;
+  readonly files: Pick<ReportContext, 'canvas' | 'moodle' | 'questions' | 'course'>;
   /** An earlier grading, to be compared with. */
   readonly former?: ClassGrades;
 }

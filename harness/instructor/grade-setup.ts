@@ -113,7 +113,7 @@ export function setUp(
     ...ofTimes, ...notesOnTimes(submissions, labs, policy),
   ];
   return {
-    ...reporting, files: {...reporting.files, uploads: uploadNames(known)}, submissions, folder,
+    ...reporting, submissions, folder,
     folderShown: path.relative(process.cwd(), folder) || '.', fileNames, isSample,
     run: {
       ...from, labs, policy, outFolder: reporting.outFolder, ...workers, listed, isSample,
@@ -174,14 +174,6 @@ function besideRealClass(options: GradeOptions): GradeOptions {
   const handIns = new HandIns();
   for (const file of isFolder ? journalsIn(out) : []) handIns.read(file);
   return handIns.runs.every(isSampleRun) ? options : {...options, out: path.join(out, 'samples')};
-}
-
-/** File names by submission, as they lie in the folder: platforms take answers under them. */
-function uploadNames(
-  submissions: readonly Submission[],
-): ReadonlyMap<string, readonly string[]> {
-  return new Map(submissions.map(({name, path: place, uploads = [{path: place}]}) =>
-    [name, uploads.map(upload => path.basename(upload.path))]));
 }
 
 function onlyThose(

@@ -32,6 +32,8 @@ import {excusedByStudent, policyThatStands, runsWithMembers, wholeRuns} from './
 export interface ClassGrades {
   /** What was asked last. */
   readonly run: RunLine;
+  /** The newest run over a download of Canvas or Moodle. */
+  readonly lastDownload: RunLine | undefined;
   /** Labs that anybody was to be graded in, and that are worth something, in order. */
   readonly labs: readonly ClassLab[];
   /** By name, in the order of names. Long texts and pictures are left out: `whole` has them. */
@@ -109,6 +111,7 @@ export function classGradesOf(runs: readonly RunLine[], handIns: HandIns): Class
   ].sort((a, b) => (a.submission < b.submission ? -1 : 1));
   return {
     run, labs, people, grades, acts: handIns.acts, waiting: of.waiting,
+    lastDownload: runs.findLast(one => one.members.some(({uploads}) => uploads)),
     rowOf: ({submission}) => rowOf.get(submission),
     isOutdatedAt: ms => grades
       .flatMap(({submission, notGraded = []}) => deadlinesMs(rowOf.get(submission)!, notGraded, of))

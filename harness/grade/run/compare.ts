@@ -56,7 +56,7 @@ function settingsOf(before: ClassGrades, now: ClassGrades): readonly string[] {
   const lines: string[] = [];
   if (former.kit !== latter.kit) lines.push(`The kit was ${former.kit} and is ${latter.kit}.`);
   else if (former.kitDigest !== latter.kitDigest) {
-    lines.push(`The kit is ${latter.kit} as before, but its code has changed.`);
+    lines.push(`The kit is ${latter.kit} as before, but its code or the tests have changed.`);
   }
   if (former.policyDigest !== latter.policyDigest) {
     lines.push(`The policy was ${former.policyDigest} and is ${latter.policyDigest}.`);

@@ -133,16 +133,18 @@ class Rewrite {
   }
 
   private member(member: Member, line: RunLine | PeopleLine): readonly Member[] {
-    const {student: _first, students: _all, platformName, ...rest} = member;
+    const {student: _first, students: _all, platformName, uploads, ...rest} = member;
     const {register, sightings} = this.people;
     const students = this.remaining(
       studentsOf(member), register.peopleBehind(sightings.ofMember(member, line)));
     if (students === undefined || this.student.submissions.has(member.name)) return [];
     const name = this.renamed.get(member.name) ?? member.name;
+    const keepsUploads = uploads !== undefined && name === member.name &&
+      !uploads.some(file => this.student.isMentionedIn(file));
     return [{
       ...rest, name, ...platformName !== undefined && name === member.name ? {platformName} : {},
       ...students.length === 0 ? {} : {student: students[0]!},
-      ...students.length < 2 ? {} : {students},
+      ...students.length < 2 ? {} : {students}, ...keepsUploads ? {uploads} : {},
     }];
   }
 

@@ -117,7 +117,7 @@ export interface RunStart {
 
 export interface GradedClass extends ClassGrades {
   /** By nothing that anybody handed in. */
-  readonly moved: readonly MovedPoints[];
+  readonly moved: readonly MovedPoints[] | undefined;
   readonly kitDigest: string;
 }
 
@@ -173,7 +173,7 @@ async function gradeWith(
       journal.close();
     }
     const classGrades = classGradesIn(file);
-    const moved = movedPointsIn(file, known.runs, classGrades);
+    const moved = movedPointsIn(file, known.runs, classGrades, run.at);
     return {...classGrades, moved, kitDigest: run.kitDigest};
   } finally {
     unlock();

@@ -63,6 +63,8 @@ export interface Member {
   readonly handedInNothing?: boolean;
   /** In a course's run: the checksum of the files that it was to grade. */
   readonly checksum?: string;
+  /** The names of its files in a download of Canvas or Moodle, which take feedback under them. */
+  readonly uploads?: readonly string[];
   /** Numbers of labs from which the roster excuses them; absent if it says nothing of that. */
   readonly excused?: readonly number[];
   /** In a class list: the student's other names on platforms, such as a login. */

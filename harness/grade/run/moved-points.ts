@@ -32,27 +32,33 @@ export interface MovedPoints {
 export const MOVED_POINTS = 'moved-points.csv';
 
 /**
+ * Returns undefined if this run has graded nobody's old files again: the moves were told before.
+ *
  * @param file the journal, with what this run has added.
  * @param runs those in it before this one.
+ * @param since ISO 8601: when this run began.
  */
 export function movedPointsIn(
-  file: string, runs: readonly RunLine[], now: ClassGrades,
-): readonly MovedPoints[] {
+  file: string, runs: readonly RunLine[], now: ClassGrades, since = '',
+): readonly MovedPoints[] | undefined {
   const before = formerGrades(file, runs, now.run);
   if (before === undefined) return [];
-  return pairGrades(before, now).flatMap(({before: was, after: grade}) => {
+  const comparable = pairGrades(before, now).flatMap(({before: was, after: grade}) => {
     if (was === undefined || grade === undefined || grade.slips.length > 0) return [];
     return grade.labs.flatMap(lab => {
       const old = was.labs.find(one => one.lab === lab.lab);
-      if (old === undefined || old.points === lab.points) return [];
       // A student who handed in something else for this lab has other points for that reason.
-      if (before.filesGraded(was, lab.lab) !== now.filesGraded(grade, lab.lab)) return [];
-      return [{
-        submission: grade.submission, lab: lab.lab, before: old.points, now: lab.points,
-        because: reasonsForChange(old, lab).map(({text}) => text),
-      }];
+      const isSame = before.filesGraded(was, lab.lab) === now.filesGraded(grade, lab.lab);
+      return old !== undefined && isSame ? [{grade, old, lab}] : [];
     });
   });
+  const isNews = comparable.some(({grade, lab}) => now.rowOf(grade)!.handIns.some(
+    ({grading, labs}) => labs.some(one => one.lab === lab.lab) && grading!.at >= since));
+  if (!isNews) return undefined;
+  return comparable.filter(({old, lab}) => old.points !== lab.points).map(({grade, old, lab}) => ({
+    submission: grade.submission, lab: lab.lab, before: old.points, now: lab.points,
+    because: reasonsForChange(old, lab).map(({text}) => text),
+  }));
 }
 
 /** What stood before the present kit graded here; undefined if no other ever did. */

@@ -16,6 +16,7 @@ import type {ReportContext, ReportMaker} from '../reports/formats/report-maker';
 import {htmlReport} from '../reports/html/html-report';
 import type {ClassGrades} from './class-grades';
 import {CannotWrite} from './journal';
+import {uploadsByGrade} from './last-download';
 import {MEMORY_FILE, ReportMemory} from './report-memory';
 import {SAMPLE_NAMES} from './sample-runs';
 import {SpentMemory} from './spent-memory';
@@ -41,7 +42,7 @@ export const FORMER = 'former';
 export interface ReportOptions {
   readonly outFolder: string;
   readonly makers: readonly ReportMaker[];
-  readonly context: Omit<ReportContext, 'policy' | 'kit' | 'whole'>;
+  readonly context: Omit<ReportContext, 'policy' | 'kit' | 'whole' | 'uploads'>;
 }
 
 export interface Written {
@@ -56,9 +57,9 @@ export function writeReports(
   classGrades: ClassGrades, {outFolder, makers, context}: ReportOptions,
 ): Written {
   const {run, grades, whole, namesOf, acts} = classGrades;
-  const memory = new ReportMemory(outFolder, context.uploads);
+  const memory = new ReportMemory(outFolder);
   const around = {
-    ...context, memory, uploads: memory.uploads, whole,
+    ...context, memory, uploads: uploadsByGrade(classGrades), whole,
     policy: run.policy, kit: run.kit, matters: context.course?.findMatters(classGrades),
     latestLabs: acts.findLast(act => act.type === 'grade')?.labs ?? run.labs,
   };
@@ -76,7 +77,7 @@ export function writeReports(
   }
   const formerNames = new Set(grades.flatMap(grade => namesOf(grade)));
   const setAside = tidied(outFolder, names, formerNames);
-  memory.save(names.has('feedback.zip') ? formerNames : new Set());
+  memory.save();
   return {counts, setAside};
 }
 

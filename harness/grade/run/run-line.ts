@@ -3,10 +3,12 @@
  *
  * Read next: grade-class.ts; journal.ts.
  */
+import path from 'node:path';
 import {kitBuild} from '../../parts/build';
 import type {Submission} from '../intake/submission';
 import {runDigestOf, worthOf} from '../policy';
 import type {Policy} from '../policy';
+import {isPlatformUpload} from '../reports/formats/feedback-zip';
 import type {ClassOptions} from './grade-class';
 import type {HandIns} from './hand-ins';
 import type {Member, PeopleLine, RunLine} from './journal';
@@ -51,14 +53,16 @@ export function runLineOf(
 }
 
 function memberFrom(
-  {name, platformName, student, students, excused}: Submission,
+  {name, path: place, uploads: files, platformName, student, students, excused}: Submission,
   excusedBefore: readonly number[] | undefined,
 ): Member {
   const labs = excused ?? excusedBefore;
+  const uploads = (files ?? [{path: place}]).map(file => path.basename(file.path))
+    .filter(isPlatformUpload);
   return {
     name, ...platformName === undefined ? {} : {platformName},
     ...student === undefined ? {} : {student}, ...students === undefined ? {} : {students},
-    ...labs === undefined ? {} : {excused: labs},
+    ...labs === undefined ? {} : {excused: labs}, ...uploads.length === 0 ? {} : {uploads},
   };
 }
 

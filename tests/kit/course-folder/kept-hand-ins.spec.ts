@@ -65,6 +65,31 @@ describe('the hand-ins of a course', () => {
     });
   }
 
+  it('are said to have other points by the regrade, and by no later grading', async () => {
+    trial.handIn('lab1/s100', 8);
+    trial.handIn('mail/s101', 5);
+    await trial.grade(1, 'lab1/s100');
+    trial.corrections[1] = 1;
+    expect(await trial.regrade()).to.include('The kit or the tests have changed, and the same');
+    for (const download of ['mail/s101', 'lab1/s100']) {
+      expect(await trial.grade(1, download)).to.not.include('other points');
+    }
+    expect(trial.read('results/moved-points.csv')).to.include('s100,1,8,7');
+  });
+
+  it('have the same figures in the class page\'s head and in the lab\'s card', async () => {
+    trial.handIn('lab1/s100', 10, {day: 6});
+    trial.handIn('lab1/s101', 10);
+    trial.handIn('lab1/s102', 10);
+    const rows = [6, 0, 0].map((day, n) => `s10${n},s10${n},${handedInOn(day)}`);
+    const roster = trial.write('roster.csv', ['file,id,submitted_at', ...rows].join('\n'));
+    writesAllReports = true;
+    await trial.grade(1, 'lab1', {roster});
+    const page = trial.read('results/report/index.html').replace(/(?:<[^>]*>|\s)+/g, ' ');
+    expect(page).to.match(/median 9 of 10 lowest and highest 0 to 10 with all points 2 /);
+    expect(page).to.match(/Lab 1 · [^·]* median 9 of 10, average 5.8, of 5 [^·]* 2 with all/);
+  });
+
   it('keep a resubmission when the class is graded again, and the run says so', async () => {
     trial.handIn('lab1/s100', 2, {day: 1});
     trial.handIn('mail/s100', 8, {day: 4});

@@ -28,6 +28,7 @@ const ID_TITLES = ['SIS User ID', 'SIS Login ID', 'Integration ID', 'ID'];
 const IDENTITY_TITLES =
   ['Student', 'LastName', 'FirstName', ...ID_TITLES, 'Root Account', 'Section'];
 const ASSIGNMENT = /^(.*)\((\d+)\)$/s;
+const TEST_STUDENT = /^(?:Student, Test|Test Student)$/;
 
 export const canvas: ReportMaker = {
   name: 'canvas',
@@ -91,7 +92,8 @@ function filledIn(
   }
   tellLoneMembers(matched, students, tell);
   tellKept(matched, 'canvas.csv', tell);
-  tellUnmatched(matched, 'canvas.csv', tell);
+  const withoutGrade = matched.withoutGrade.filter(({shown}) => !TEST_STUDENT.test(shown));
+  tellUnmatched({...matched, withoutGrade}, 'canvas.csv', tell);
   return upload.write(students, IDENTITY_TITLES);
 }
 

@@ -81,8 +81,8 @@ export const feedbackZip: ReportMaker = {
       grades.filter(grade => namesOf(grade).some(name => UNNUMBERED.test(name))));
     if (without.length === grades.length) {
       if (grades.length > odd.length) {
-        context.tell('feedback.zip: not written, because nothing that was graded now is named as ' +
-          'in a download of Canvas or Moodle. grades.csv has the name of each student\'s page');
+        context.tell('feedback.zip: not written, because nothing that was graded is named as in ' +
+          'a download of Canvas or Moodle. grades.csv has the name of each student\'s page');
       }
       return new Map();
     }

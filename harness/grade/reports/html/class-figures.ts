@@ -5,7 +5,7 @@
  * nothing for them.
  * Read next: class-page.ts.
  */
-import {earnedPoints, settledPoints} from '../../grade';
+import {settledPoints} from '../../grade';
 import type {Grade, LabGrade} from '../../grade';
 
 export interface Bar {
@@ -79,9 +79,9 @@ export interface LabFigures {
   readonly stoodIn: number;
 }
 
-/** A lab that was due and not handed in is there as 0. */
+/** After lateness and adjustments. A lab that was due and not handed in is there as 0. */
 export function pointsInLab(grades: readonly Grade[], lab: number): readonly number[] {
-  return grades.flatMap(grade => earnedPoints(grade, lab) ?? []);
+  return grades.flatMap(grade => settledPoints(grade, lab) ?? []);
 }
 
 /** In the order of the labs. */
@@ -102,7 +102,7 @@ function figuresOf(labs: readonly LabGrade[], grades: readonly Grade[]): LabFigu
   const points = pointsInLab(grades, lab.lab);
   return {
     lab, points, median: medianOf(points), average: averageOf(points),
-    full: labs.filter(one => one.points >= one.pointsMost).length,
+    full: points.filter(one => one >= lab.pointsMost).length,
     notBegun: labs.filter(({scenarios}) => (
       scenarios.length > 0 && scenarios.every(({verdict}) => verdict === 'not written')
     )).length,

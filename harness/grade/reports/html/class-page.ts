@@ -145,9 +145,9 @@ function labsSection(entries: readonly Entry[]): Content {
     .filter(({pointsMost: of}) => of > 0).map(shareOf);
   const unit = most === undefined ? '% of the possible points' : ` of ${pointsText(most)}`;
   return html`<section aria-labelledby="labs"><h2 id="labs">How each lab went</h2>
-<p class="quiet small">How many submissions have which share of the points, in per cent. In a
-course, a lab that was due and not handed in counts as 0. Other labs without a grade are left
-out.</p>
+<p class="quiet small">How many submissions have which share of the points, in per cent, after
+lateness and adjustments. In a course, a lab that was due and not handed in counts as 0. Other labs
+without a grade are left out.</p>
 <ul class="cards"><li class="card"><h3>In total</h3>
 <p>median <strong>${rounded(medianOf(values), most)}</strong>${unit}, average ${
   rounded(averageOf(values), most)}, of ${values.length} graded</p>

@@ -180,7 +180,8 @@ describe('comparing', () => {
       madeGrade('max', {labs: [], refused: 'it is empty', pointsMost: 10}),
       madeGrade('noa', {labs: [], slips: ['not graded: SIGKILL'], pointsMost: 10}));
     const lines = compare(before, now).join('\n');
-    expect(lines).to.match(/^The kit is 0\.1\.0 as before, but its code has changed\.$/m);
+    expect(lines)
+      .to.match(/^The kit is 0\.1\.0 as before, but its code or the tests have changed\.$/m);
     expect(lines).to.match(/^The policy was \w+ and is \w+\.$/m);
     expect(lines).to.match(/^kim {2}10 -> 8 {2}\(-2\)\n {4}the submission itself has changed$/m);
     expect(lines).to.match(/^lee {2}10 -> 3 {2}\(-7\)\n {4}set to 3 by hand: oral$/m);

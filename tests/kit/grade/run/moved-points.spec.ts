@@ -37,7 +37,7 @@ function movedBy(lines: readonly JournalLine[], runsBefore: number): readonly Mo
   const file = writtenJournal(lines);
   const all = new HandIns();
   all.read(file);
-  return movedPointsIn(file, all.runs.slice(0, runsBefore), classGradesIn(file));
+  return movedPointsIn(file, all.runs.slice(0, runsBefore), classGradesIn(file))!;
 }
 
 describe('points that a corrected test moved', () => {

@@ -62,10 +62,7 @@ describe('Canvas gradebooks', () => {
       of('one', {id: 'ada@example.org'}), of('two', {id: 'u-george'}), of('13'),
     ]);
     expect(text).to.equal(HEAD + ADA + KIT);
-    expect(told).to.deep.equal([
-      'canvas.csv: left excused (EX): two',
-      'canvas.csv: no submission for 1 student: Student, Test',
-    ]);
+    expect(told).to.deep.equal(['canvas.csv: left excused (EX): two']);
   });
 
   for (const [how, submission, student] of [

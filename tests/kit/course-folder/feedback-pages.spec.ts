@@ -1,0 +1,61 @@
+/** A course's feedback.zip answers its last download, whatever has happened since. */
+import {expect} from 'chai';
+import {unzipSync} from 'fflate';
+import fs from 'node:fs';
+import sinon from 'sinon';
+import {reportCourse} from '../../../harness/instructor/course-grade';
+import {forgetInCourse, undoInCourse} from '../../../harness/instructor/course-undo';
+import {commitAll, git} from './course-clones';
+import {printedBy, skipUsualReports, tickOnEachLook, TrialCourse} from './trial-course';
+
+const [ADA, BEN] = ['lovelaceada_4100_71_log.ts', 'moogben_4101_72_log.ts'];
+
+describe('feedback.zip of a course', () => {
+  let trial: TrialCourse;
+  const pages = () => unzipSync(fs.readFileSync(`${trial.folder}/results/feedback.zip`));
+  const pageOf = (name: string) => String(Buffer.from(pages()[name]!));
+
+  beforeEach(async () => {
+    tickOnEachLook();
+    skipUsualReports(() => true);
+    trial = new TrialCourse({labs: {1: {points: 10}, 2: {points: 10}}});
+    trial.write(`lab1/${ADA}`, '// 7');
+    trial.write(`lab1/${BEN}`, '// 4');
+    await trial.grade(1, 'lab1');
+  });
+  afterEach(() => {
+    sinon.restore();
+    trial.remove();
+  });
+
+  it('keeps the others when a student is forgotten', async () => {
+    await printedBy(() => forgetInCourse(trial.open(), 's101'));
+    expect(pages()).to.have.all.keys(ADA);
+    expect(trial.read('results/journal.jsonl')).to.not.include('moogben');
+  });
+
+  it('is written by a fresh clone', async () => {
+    const before = pages();
+    git(trial.folder, 'init', '-q');
+    commitAll(trial.folder);
+    git(trial.folder, 'clone', '-q', '.', trial.at('clone'));
+    trial.folder = trial.at('clone');
+    await printedBy(() => reportCourse(trial.open()));
+    expect(pages()).to.deep.equal(before);
+  });
+
+  it('has the page of a mailed resubmission under the name of the download', async () => {
+    trial.handIn('mail/s101', 9);
+    await trial.grade(1, 'mail/s101', {at: '2021-01-02 10:00'});
+    expect(pages()).to.have.all.keys(ADA, BEN);
+    expect(pageOf(BEN)).to.match(/\b9 of 10\b/);
+  });
+
+  it('answers only the newest download, until that is undone', async () => {
+    trial.write('lab2/lovelaceada_4100_81_framing.ts', '// 5');
+    await trial.grade(2, 'lab2');
+    expect(pages()).to.have.all.keys('lovelaceada_4100_81_framing.ts');
+    await printedBy(() => undoInCourse(trial.open()));
+    expect(pages()).to.have.all.keys(ADA, BEN);
+  });
+});
