@@ -46,10 +46,11 @@ describe('points of an exam', () => {
     expect(ben).to.match(/^ben +10 +0 +10$/);
   });
 
-  it('stand last in grades.csv, and are not there while a grade is held back', () => {
+  it('keep their place in grades.csv, and are not there while a grade is held back', () => {
     const files = gradesCsv.write([ADA, BEN, {...ADA, held: 'why'}], context());
     const csv = String(files.get('grades.csv'));
-    expect(csv.split('\n')[0]).to.match(/,held back,quiz,quiz most,quiz right,quiz questions$/);
+    expect(csv.split('\n')[0])
+      .to.match(/,held back,quiz,quiz most,quiz right,quiz questions,final lab 1$/);
     expect(columnsOf(csv).map(row => ['quiz', 'quiz most', 'quiz right', 'quiz questions', 'total']
       .map(title => row[title])))
       .to.deep.equal([['7.5', '10', '3', '4', '17.5'], ['0', '10', '', '', '10'],
