@@ -7,8 +7,8 @@
 import type {ThrownFrame} from '../scripted/script';
 import {thrownAs} from '../scripted/scripted-errors';
 
-/** Of both the guest and the student. */
-const FRAMES_KEPT = 16;
+/** The frames of the host and the guest count too, and the student's `await`s come after them. */
+const FRAMES_KEPT = 20;
 
 export class Notes<Event extends object> {
   private readonly noted: {readonly event: Event; readonly place: Error}[] = [];

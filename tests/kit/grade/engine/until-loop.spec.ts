@@ -3,10 +3,10 @@ import {expect} from 'chai';
 import {LimitWatch} from '../../../../harness/grade/engine/limit-watch';
 import {UntilLoop} from '../../../../harness/grade/engine/until-loop';
 import {HostDied} from '../../../../harness/host/box';
-import type {BatchEffects, BoxInput, Effect} from '../../../../harness/host/box';
+import type {BatchEffects, BoxInput, Fault} from '../../../../harness/host/box';
 import type {AskingHost} from '../../../../harness/scenario/served-tests';
 
-const LOOP: Effect = {
+const LOOP: Fault = {
   kind: 'fault', fault: 'loop', text: 'still at it', file: null, line: null, stack: [],
 };
 const timers: readonly BoxInput[] =
@@ -17,13 +17,15 @@ class Looping implements AskingHost {
   readonly name = 'process';
   readonly ran: number[] = [];
 
+  constructor(private readonly fault = LOOP) {}
+
   newBox(): number {
     return 0;
   }
 
   step(batch: readonly BoxInput[]): Promise<BatchEffects> {
     this.ran.push(...batch.map(({box}) => box));
-    return Promise.resolve(batch.map(({box}) => (box === 1 ? [{kind: 'sync'}] : [LOOP])));
+    return Promise.resolve(batch.map(({box}) => (box === 1 ? [{kind: 'sync'}] : [this.fault])));
   }
 
   drop(): void {
@@ -52,9 +54,10 @@ describe('a world whose boxes loop', () => {
     expect(host.ran).to.deep.equal([1, 2]);
   });
 
-  it('is noted, since a limit of time ended it', async () => {
+  it('is noted if the clock ended it, and not if a count did', async () => {
     const watch = new LimitWatch();
-    const host = watch.over(new Looping());
+    await watch.over(new Looping()).step(timers);
+    const host = watch.over(new Looping({...LOOP, fault: 'slow'}));
     await host.step(timers.slice(0, 1));
     expect(watch.count).to.equal(0);
     await host.step(timers);

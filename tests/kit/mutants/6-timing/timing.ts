@@ -175,7 +175,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     this.entriesAppended();`],
     ],
     caughtBy: ['returns', 'read-majority'],
-    says: /No (agreement|permission)/,
+    says: /No (agreement|answer to the read)/,
   },
   'R22-waits-for-the-heartbeat': {
     mistake: 'Sends new entries with the next heartbeat only.',
