@@ -13,6 +13,8 @@ import {runInNewContext} from 'node:vm';
 
 const ROUNDS = 3;
 
+type Collect = (options?: {readonly type: 'minor'}) => void;
+
 /** Bytes that the work has added and not let go of. @param progress see GuestContext. */
 export async function bytesKeptBy(
   work: () => void | Promise<void>, progress: () => void,
@@ -47,6 +49,8 @@ function heapWeigher(progress: () => void): () => number {
   return () => {
     progress();
     collect();
+    // Another thread frees dead buffers. A second collection, however small, waits for it.
+    collect({type: 'minor'});
     progress();
     const {used_heap_size: heap, external_memory: outside} = getHeapStatistics();
     return heap + outside;
@@ -54,9 +58,9 @@ function heapWeigher(progress: () => void): () => number {
 }
 
 /** V8 gives `gc` to contexts that are made while it is told so, and to no other. */
-function collector(): () => void {
+function collector(): Collect {
   setFlagsFromString('--expose-gc');
-  const collect = runInNewContext('gc') as () => void;
+  const collect = runInNewContext('gc') as Collect;
   setFlagsFromString('--no-expose-gc');
   return collect;
 }
