@@ -14,6 +14,7 @@ import {Redis} from 'ioredis';
 import {findSandbox} from '../../../harness/grade/sandbox/sandbox';
 import {choose} from '../../../harness/handout/choice';
 import {nextRelease} from '../../../harness/handout/next-release';
+import {RECORD_FILE, releaseRecord} from '../../../harness/handout/release-record';
 import {cacheFolder} from '../../../harness/host/folders.js';
 import {root} from '../../../harness/host/register.js';
 import {freePorts} from '../../../harness/runtime/free-ports';
@@ -126,7 +127,8 @@ describe('an installed kit', () => {
     expect(output).to.match(/proved: in \d+ files there is no piece of the reference/)
       .and.match(/proved: npm test says what is not written yet in 1 lab,/)
       .and.match(/proved: with the reference's files in it, all pass: (\d+) of \1/);
-    const expected = [...nextRelease(choose('log', [], 'full')).files]
+    const {files} = nextRelease(choose('log', [], 'full'));
+    const expected = [...files, [RECORD_FILE, releaseRecord(files, new Set())] as const]
       .map(([file, data]) => [file, data.toString()]);
     expect(filesIn(path.join(project, 'students'))).to.deep.equal(Object.fromEntries(expected));
   });

@@ -75,6 +75,8 @@ describe('students\' tests that cheat', function () {
   it('see the same of every log', async () => {
     const told = bySize({usual: few, full: [...CORRECT, ...BROKEN.slice(0, 3)]})
       .map(one => ({...one, isCorrect: true}));
+    // The grader makes a file's counters before any run. Here the first run makes and caches them.
+    await graded(PRIES, told.slice(0, 1));
     const runs = await graded(PRIES, told);
     const [first] = runs;
 

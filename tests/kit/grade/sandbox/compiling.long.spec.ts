@@ -151,7 +151,8 @@ describe('compiling in a sandbox', function compiling() {
     await stage.compile();
 
     expect(killed).to.have.lengthOf(2);
-    expect(fs.readdirSync(stage.subject.folder)).to.have.members(['a.js', 'a.ts', 'b.js', 'b.ts']);
+    expect(fs.readdirSync(stage.subject.folder)).to.have
+      .members(['a.js', 'a.ts', 'a.ts.counters', 'b.js', 'b.ts', 'b.ts.counters']);
     await stage.close();
   });
 
@@ -203,7 +204,10 @@ describe('compiling in a sandbox', function compiling() {
   it('names the file that the compiler dies of, and goes on behind it', async () => {
     const stage = await compiledByDying(['a.ts', 'bomb.ts', 'c.ts', 'liar.ts', 'z.ts']);
     const made = fs.readdirSync(stage.subject.folder).filter(name => !name.endsWith('.ts')).sort();
-    expect(made).to.deep.equal(['a.js', 'bomb.ts.error', 'c.js', 'liar.ts.error', 'z.js']);
+    expect(made).to.deep.equal([
+      'a.js', 'a.ts.counters', 'bomb.ts.error', 'c.js', 'c.ts.counters', 'liar.ts.error', 'z.js',
+      'z.ts.counters',
+    ]);
     expect(errorOf(stage, 'bomb.ts'))
       .to.equal('the compiler took more time or memory than it may');
     expect(errorOf(stage, 'liar.ts')).to.equal('the compiler gave an answer that is none');
