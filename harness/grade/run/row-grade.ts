@@ -134,10 +134,13 @@ function lastThatCounts(
 ): Grading | undefined {
   const versions = labs.flat();
   if (versions.every(({dated}) => dated === undefined)) return undefined;
-  return versions
+  const last = versions
     .filter(({found}) =>
       settled.labs.some(({lab, checksum}) => lab === found.lab && checksum === found.checksum))
     .sort((a, b) => handedInMs(a) - handedInMs(b)).at(-1)?.grading;
+  // Some labs of the same files may have been graded again, by a newer kit.
+  return versions.map(({grading}) => grading).filter(({digest}) => digest === last?.digest)
+    .sort((a, b) => a.at.localeCompare(b.at)).at(-1);
 }
 
 /** The newest grading of the last hand-in that was neither refused nor ended by the grader. */
