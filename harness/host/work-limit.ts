@@ -3,7 +3,7 @@
  *
  * The limits apply to one step: an input, or the part of it between two calls of `progress`.
  * Promises: the counts depend on the box's inputs alone, never on time or on an earlier test.
- * Does not: see work inside built-in functions, except costly copies. The watchdog limits that.
+ * Does not: see work inside built-in functions, except costly copies and errors. The watchdog limits that.
  * Read next: instrumenter/counters.ts, whose code uses the public fields; watchdog.ts.
  */
 
@@ -36,6 +36,8 @@ const COUNT_PER_CLONED_VALUE = 100;
 const COUNT_PER_FIELD = 50;
 const COUNT_PER_ELEMENT = 10;
 const COUNT_PER_JSON_CHARACTER = 2;
+/** An error gets a stack, which takes roughly this many turns. */
+const COUNT_PER_CAUGHT_ERROR = 10_000;
 
 /** Stopped code may catch this thousands of times, and making a stack costs more than a turn. */
 const STOPPED = Object.freeze(Object.assign(new Error('this box was stopped'), {stack: ''}));
@@ -121,6 +123,10 @@ export class WorkLimit {
     else if (Array.isArray(copy)) this.count += COUNT_PER_ELEMENT * copy.length;
     else this.count += COUNT_PER_FIELD * Object.keys(copy ?? {}).length;
     return copy;
+  }
+
+  countError(): void {
+    this.count += COUNT_PER_CAUGHT_ERROR;
   }
 
   private get isSearchOver(): boolean {

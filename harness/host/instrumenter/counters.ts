@@ -1,5 +1,5 @@
 /**
- * Chooses the probes that count work: in each loop, in each function, and around each costly copy.
+ * Chooses the probes that count work: in loops and functions, and at costly copies and errors.
  *
  * Promises: counters add no call to the stack while they are below their limits.
  * Read next: ../work-limit.ts, which has the limits.
@@ -26,7 +26,7 @@ const COPIER = /^(?:JSON\.stringify|Map|Set|Object\.(?:keys|values|entries|fromE
 const ALLOCATOR = /^(?:\w+\d+Array|ArrayBuffer|Array|Buffer\.alloc\w*)$/;
 
 /**
- * @param isTrial whether new buffers are checked, and copies are free.
+ * @param isTrial whether new buffers are checked, and copies and errors are free.
  * @throws SyntaxError
  */
 export function countersFor(code: string, {isTrial = false} = {}): readonly Probe[] {
@@ -37,7 +37,7 @@ export function countersFor(code: string, {isTrial = false} = {}): readonly Prob
     if (LOOP.test(node.type)) probes.push(...loopCounters(node as Loop, ancestors));
     else if (isFunction(node)) probes.push(callCounter(node, promising.has(node)));
     else if (queuesMicrotask(node)) promising.add(ancestors.findLast(isFunction) ?? node);
-    probes.push(...isTrial ? sizeCheck(node, code) : copyCounter(node, code));
+    probes.push(...isTrial ? sizeCheck(node, code) : costCounter(node, code));
     if (nameOf(node).startsWith(WORK)) probes.push(renaming(node));
   });
   return probes.reverse();
@@ -86,7 +86,8 @@ function queuesMicrotask(node: AnyNode): boolean {
   return QUEUES_MICROTASK.test(nameOf(called));
 }
 
-function copyCounter(node: AnyNode, code: string): readonly Probe[] {
+function costCounter(node: AnyNode, code: string): readonly Probe[] {
+  if (node.type === 'CatchClause') return [atStartOf(node.body, `${WORK}.countError();`)];
   return isCostlyCopy(node, code) ? [aroundValue(node, ` ${WORK}.countCopy(`)] : [];
 }
 

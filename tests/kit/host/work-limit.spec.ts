@@ -92,6 +92,14 @@ describe('counted limits', () => {
     expect([...failures][0]).to.include('does not end (skeleton/student.ts:2)');
   });
 
+  it('stop code that catches errors by the ten thousand, although it would end', async () => {
+    const text = program('for (let n = 0; n < 40_000; n++) try { throw n; } catch { sum++; }');
+    const boxes = new StudentBoxes({host, id: 'many-errors', text});
+
+    expect(await boxes.call('S1', 'work').catch(String))
+      .to.include('does not end, or is far too slow (skeleton/student.ts:2)');
+  });
+
   const COPIES = [
     'structuredClone(list)', 'JSON.stringify(list)', '({...list})', 'Object.keys(list)',
     'new Set(list)',
