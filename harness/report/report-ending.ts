@@ -108,8 +108,8 @@ function notRunLines(notRun: readonly NotRun[]): readonly string[] {
   return [...new Set(notRun.map(({loop}) => loop))].flatMap(loop => {
     const alike = notRun.filter(one => one.loop === loop);
     if (loop !== undefined) {
-      return `${counted(alike.length, 'scenario')} did not run: three others ended in the same ` +
-        `loop, in ${loop}.`;
+      return `${counted(alike.length, 'scenario')} did not run: three others were stopped at the ` +
+        `same line, in ${loop}.`;
     }
     const worth = points(alike.reduce((sum, one) => sum + one.points, 0));
     return [

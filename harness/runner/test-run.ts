@@ -16,6 +16,7 @@ import {verdictsOf} from '../report/since-last-run';
 import type {Verdicts} from '../report/since-last-run';
 import {allLabs, withNeeded} from '../scenario/labs';
 import type {NamedLab} from '../scenario/labs';
+import {endedInTimeout} from '../scenario/loops';
 import {registry} from '../scenario/registry';
 import type {ScenarioDefinition} from '../scenario/definition';
 import type {FixFirst, FixFirstSearch} from '../scenario/fix-first';
@@ -155,6 +156,8 @@ async function fixFirstOf(
   search: Pick<FixFirstSearch, 'watchdog' | 'isSelection' | 'typeErrors'>,
 ): Promise<FixFirst | undefined> {
   if (results.every(({result}) => result.verdict !== 'failed')) return undefined;
+  // The search would wait for the clock again and again, and the failure names its line.
+  if (results.some(({result}) => endedInTimeout(result.shown))) return undefined;
   // Most runs have no use for it.
   const {findFixFirst, judgedAs} =
     require('../scenario/fix-first') as typeof import('../scenario/fix-first');
