@@ -12,7 +12,7 @@ import {findSubject} from '../../../harness/scenario/subject';
 import type {Subject} from '../../../harness/scenario/subject';
 import {kindsToTest} from '../full-size';
 import {lineOf, referenceBut, referenceWith} from './broken-subject';
-import {COMMANDS, MISTAKES} from './fixtures/mistakes';
+import {AFTER_A_WAIT, COMMANDS, MISTAKES} from './fixtures/mistakes';
 import type {Mistake} from './fixtures/mistakes';
 import {Hosts} from './three-hosts';
 
@@ -57,8 +57,9 @@ describe('a fault', () => {
       const {verdict, failure} = await outcomeOf(subject, host);
       expect(failure?.parts.claim, host.name).to.equal(claim);
       expect([verdict, failure?.parts.kind]).to.deep.equal(['failed', 'contract']);
+      const work = doing === AFTER_A_WAIT ? doing : `was handling ${doing}`;
       expect(failure?.parts.facts?.[0]?.what)
-        .to.equal(doing === 'its boot' ? 'was starting' : `was handling ${doing}`);
+        .to.equal(doing === 'its boot' ? 'was starting' : work);
       const next = await outcomeOf(findSubject('reference'), host);
       expect(next.verdict, `${host.name}, the next world`).to.equal('passed');
     }
