@@ -17,7 +17,10 @@ import {idleCoresMeter} from './idle-cores';
 
 /** A run that is over before the first look would gain nothing. */
 const LOOK_EVERY_MS = 150;
-const IDLE_CORES_MIN = 0.3;
+/** V8 optimizes on another core for some seconds, and a short run needs that core more. */
+const IDLE_CORES_MIN = {shortRun: 1.5, longRun: 0.3};
+/** Only lab 7, or several labs together, have more tests than this. */
+const SHORT_RUN_TESTS_MAX = 150;
 
 export interface SecondCoreOrder extends Pick<ResultOptions, 'subject' | 'seeds'> {
   /** The tests, in the order in which to run them. */
@@ -39,8 +42,9 @@ export class SecondCore {
     // Breakpoints and coverage need every test in this process, and a program has its own.
     const isObserved = isDebugged() || 'NYC_CONFIG' in process.env;
     if (isObserved || this.options.subject.program !== undefined) return;
+    const length = this.waiting.size > SHORT_RUN_TESTS_MAX ? 'longRun' : 'shortRun';
     this.looking = setInterval(() => {
-      if (idleCores() >= IDLE_CORES_MIN) void this.start();
+      if (idleCores() >= IDLE_CORES_MIN[length]) void this.start();
     }, LOOK_EVERY_MS).unref();
   }
 
