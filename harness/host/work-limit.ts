@@ -3,7 +3,7 @@
  *
  * The limits apply to one step: an input, or the part of it between two calls of `progress`.
  * Promises: the counts depend on the box's inputs alone, never on time or on an earlier test.
- * Does not: see work inside built-in functions, except costly copies and errors. The watchdog limits that.
+ * Does not: see work inside built-in functions, except copies and errors. The watchdog limits it.
  * Read next: instrumenter/counters.ts, whose code uses the public fields; watchdog.ts.
  */
 

@@ -46,7 +46,8 @@ describe('a sandbox that is kept', function suite() {
         return `fs.readdirSync(${JSON.stringify(inside)}).sort()`;
       };
       expect(await saidBy(stage, `const fs = require('fs'); say([${list('skeleton')},
-        ${list('given')}]);`)).to.deep.equal([['log.js', 'log.ts', 'log.ts.counters'], ['guest.js']]);
+        ${list('given')}]);`))
+        .to.deep.equal([['log.js', 'log.ts', 'log.ts.counters'], ['guest.js']]);
       return stage;
     });
     expect(second.folder).to.equal(first.folder);
