@@ -52,9 +52,11 @@ function compareNewest(one: readonly HandIn[], other: readonly HandIn[]): number
   return msOf(a) - msOf(b) || sharesOf(a) - sharesOf(b) || (a.submission < b.submission ? -1 : 1);
 }
 
-/** Orders by the time of the hand-in. Two lines about the same files are equal. */
-export function compareDifferentFiles(a: HandIn, b: HandIn): number {
-  return a.digest === b.digest ? 0 : msOf(a) - msOf(b) || a.digest.localeCompare(b.digest);
+/** Returns an order by the time at which files first came. Lines about the same files are equal. */
+export function byFirstArrival(handIns: readonly HandIn[]): (a: HandIn, b: HandIn) => number {
+  const firstMs = ({digest}: HandIn): number =>
+    Math.min(...handIns.filter(other => other.digest === digest).map(msOf));
+  return (a, b) => firstMs(a) - firstMs(b) || a.digest.localeCompare(b.digest);
 }
 
 function msOf({stated, labFiles, asked}: HandIn): number {

@@ -11,7 +11,7 @@
 import type {LabFound} from '../found';
 import type {Grading, HandIn} from './hand-ins';
 import {filesOf} from './hand-ins';
-import {compareDifferentFiles} from './hand-in-order';
+import {byFirstArrival} from './hand-in-order';
 import {timeWithoutList} from './hand-in-times';
 import type {HandInTime} from './hand-in-times';
 import {wholeDigest} from './schema-1';
@@ -60,9 +60,10 @@ function gradingThatStands(
   if (isDated) {
     usable.sort((a, b) => a.grading.at.localeCompare(b.grading.at));
     const {kitDigest, runDigest} = usable.at(-1)?.grading ?? {};
+    const compare = byFirstArrival(handIns);
     usable = usable
       .filter(({grading}) => grading.kitDigest === kitDigest && grading.runDigest === runDigest)
-      .sort((a, b) => compareDifferentFiles(a.handIn, b.handIn));
+      .sort((a, b) => compare(a.handIn, b.handIn));
   }
   const last = usable.at(-1);
   return last && {found: last.found, grading: last.grading};
@@ -91,7 +92,8 @@ function keysIn(handIns: readonly HandIn[]): (handIn: HandIn, lab: number) => st
     const hasLabs = Object.values(handIn.labFiles).some(({digest}) => digest !== whole);
     if (hasLabs) known.set(handIn.digest, handIn);
   }
-  return (handIn, lab) => filesOf(known.get(handIn.digest) ?? handIn, lab);
+  return (handIn, lab) =>
+    filesOf(handIn.isDated ? handIn : known.get(handIn.digest) ?? handIn, lab);
 }
 
 /** @param handIns those with the same files of this lab, in the order of time. */
