@@ -52,13 +52,15 @@ const MISTAKES: readonly (readonly [
 
 const ONE_MORE = /One more statement/;
 const FORGOTTEN: readonly (readonly [
-  what: string, file: string, statement: string, inside: string, remark: RegExp, test?: string,
+  what: string, file: string, statement: string, inside: string, remark: RegExp | null,
+  test?: string,
 ])[] = [
   ['a time', 'transport.ts', 'this.triedAtMs = nowMs;', 'tryToOpen', ONE_MORE],
   ['a sum', 'transport.ts', 'this.waitingBytes += frame.length;', 'send', /line 120\. One more/],
   ['a flag', 'driver.ts', 'this.isOver = true;', 'stop', ONE_MORE, 'failing-disk-1'],
+  // A single test fails, and it cannot tell two methods called close apart. So no line is given.
   [
-    'a call on a field', 'transport.ts', 'this.connection?.close();', 'close', ONE_MORE,
+    'a call on a field', 'transport.ts', 'this.connection?.close();', 'close', null,
     'transport-closed',
   ],
   ['a guard', 'driver.ts', 'if (!this.isDue()) return;', 'step', ONE_MORE, 'former-alarm'],
@@ -110,7 +112,8 @@ describe('a trial edit', () => {
       const {named} = await fixFirstFor({file, text: textOf()}, '7d', watchdog);
 
       expect([named?.place, ...named?.otherPlaces ?? []].join()).to.include(`${inside} (`);
-      expect(named?.remark).to.match(remark);
+      if (remark !== null) expect(named?.remark).to.match(remark);
+      else expect([named?.isUnsure, named?.remark]).to.deep.equal([true, undefined]);
     });
   }
 
