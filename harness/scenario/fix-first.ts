@@ -71,12 +71,18 @@ export interface FunctionToFix {
    */
   readonly isRunByMost?: boolean;
   readonly values?: SuspectValues;
+  /** The function as `replay --values` takes it: 'election.becomeLeader'. */
+  readonly fullName?: string;
+  /** Failed tests that one trial edit made pass, together with the one that is told. */
+  readonly repaired?: readonly Pick<ScenarioDefinition, 'lab' | 'name'>[];
 }
 
 export type FixFirst = FunctionToFix | ({readonly kind: 'earlier lab'} & NamedLab);
 
 export interface FixFirstSearch {
   readonly host: WatchedHost;
+  /** The failures of the problem that is told, with the told one first. Absent: all failures. */
+  readonly problem?: readonly ScenarioDefinition[];
   /** Runs the tests of earlier labs. */
   readonly plainHost?: Host;
   readonly budget?: RerunBudget | undefined;
@@ -165,7 +171,9 @@ class Inquiry {
   static of(
     judged: readonly Judged[], subject: Subject, search: FixFirstSearch,
   ): Inquiry | undefined {
-    const ofCode = judged.filter(({definition}) => testsCode(definition));
+    const ofCode = judged.filter(({definition}) => testsCode(definition))
+      .filter(({definition, verdict}) =>
+        verdict !== 'failed' || search.problem?.includes(definition) !== false);
     const first = ofCode.find(({verdict}) => verdict === 'failed')?.definition;
     const isOfSameLab = ({definition: {lab, part}}: Judged): boolean =>
       lab === first?.lab && part === first.part;
