@@ -1,0 +1,91 @@
+/**
+ * Groups failures into problems, and puts the worst problem first.
+ *
+ * A problem is the failures of one lab or part that broke the same rule in the same form. Problems
+ * of equal harm keep the order of the tests, which is the order of the page's steps.
+ * Promises: it compares ids, and reads no sentence.
+ * Read next: problem-lines.ts; scenario/protection.ts.
+ */
+import {headingOf} from '../scenario/outcome';
+import type {ScenarioResult} from '../scenario/outcome';
+import {protectedBy} from '../scenario/protection';
+import {formOf, ruleOf} from '../world/broken-rule';
+import type {FailureParts, Protection} from '../world/lab-failure';
+
+/** The worst comes first. */
+const HARMS = ['data', 'crash', 'progress', 'nothing'] as const;
+export type ProblemHarm = (typeof HARMS)[number];
+
+/** A rule with more forms than this has one for each value, so its forms are not told apart. */
+const FORMS_MAX = 2;
+/** Tests of a single object catch its exceptions themselves, and report these rules. */
+const RULES_OF_EXCEPTIONS = /-throws?-nothing$/;
+
+/** The facts about a failure that decide which problem it belongs to. */
+export interface Symptom {
+  /** Any text that differs between labs, and between the parts of a lab. */
+  readonly lab: string;
+  readonly rule: string;
+  readonly form: string;
+  readonly harm: ProblemHarm;
+}
+
+export interface Problem<Failure = ScenarioResult> {
+  readonly harm: ProblemHarm;
+  /** The first of them is the one to tell. */
+  readonly failures: readonly [Failure, ...Failure[]];
+}
+
+/** @param failures in the order of their tests. */
+export function groupIntoProblems<Failure>(
+  failures: readonly Failure[], symptomOf: (failure: Failure) => Symptom,
+): readonly Problem<Failure>[] {
+  const groupsByRule = groupByKey(failures, failure => {
+    const {lab, rule, harm} = symptomOf(failure);
+    return `${lab} ${rule} ${harm}`;
+  });
+  const groups = groupsByRule.flatMap(group => {
+    const groupsByForm = groupByKey(group, failure => symptomOf(failure).form);
+    return groupsByForm.length > FORMS_MAX ? [group] : groupsByForm;
+  });
+  return groups
+    .sort(([a], [b]) => failures.indexOf(a) - failures.indexOf(b))
+    .map(group => ({harm: symptomOf(group[0]).harm, failures: group}))
+    .sort((a, b) => HARMS.indexOf(a.harm) - HARMS.indexOf(b.harm));
+}
+
+/** The problems of a run. Results that did not fail are ignored. */
+export function findProblems(results: readonly ScenarioResult[]): readonly Problem[] {
+  const failures = results.filter(({verdict}) => verdict === 'failed');
+  return groupIntoProblems(failures,
+    result => failureSymptom(headingOf(result), result.shown.failure!.parts));
+}
+
+export function failureSymptom(lab: string, parts: FailureParts): Symptom {
+  const rule = ruleOf(parts);
+  const harm = rankHarm(protectedBy(parts), {rule, hasStopped: parts.cause !== undefined});
+  // An exception is known by its line, whichever call led there.
+  const thrownAt = harm === 'crash' ? parts.stack?.[0] : undefined;
+  return {lab, rule, harm, form: thrownAt ?? formOf(parts)};
+}
+
+/** Code that throws or loops is worse than other ways to make no progress. */
+export function rankHarm(
+  protection: Protection, {rule, hasStopped}: {readonly rule: string; readonly hasStopped: boolean},
+): ProblemHarm {
+  if (protection !== 'progress') return protection;
+  return hasStopped || RULES_OF_EXCEPTIONS.test(rule) ? 'crash' : 'progress';
+}
+
+function groupByKey<Item>(
+  items: readonly Item[], keyOf: (item: Item) => string,
+): [Item, ...Item[]][] {
+  const groupsByKey = new Map<string, [Item, ...Item[]]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groupsByKey.get(key);
+    if (group === undefined) groupsByKey.set(key, [item]);
+    else group.push(item);
+  }
+  return [...groupsByKey.values()];
+}
