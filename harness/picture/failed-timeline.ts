@@ -3,10 +3,10 @@
  *
  * The steps that matter are those that the terminal shows, the operations that contradict each
  * other with their entries, and the crashes, cuts and new leaders on the way.
- * Read next: timeline-recorder.ts; report/last-steps.ts.
+ * Read next: timeline-recorder.ts; report/causal-steps.ts.
  */
 import {withClientNames} from '../report/client-names';
-import {stepsThatMatter} from '../report/last-steps';
+import {stepsThatMatter} from '../report/causal-steps';
 import type {FailureReport} from '../scenario/outcome';
 import type {Trace} from '../world/trace';
 import {WEIGHT, cursorAtTime} from './timeline';
@@ -21,7 +21,7 @@ const SHORT_RUN_NEWS = 12;
 const OPERATIONS_MAX = 5;
 
 /** @param trace the same run as the failure's. It may have kept more steps. */
-export function failedTimeline(failure: FailureReport, trace: Trace, lab: number): Timeline {
+export function failedTimeline(failure: FailureReport, trace: Trace): Timeline {
   const {parts: {facts = [], brokeAtMs}, servers, atMs} = failure;
   const recorder = new TimelineRecorder(withClientNames(trace), servers);
   const timeline = recorder.record(atMs);
@@ -30,7 +30,7 @@ export function failedTimeline(failure: FailureReport, trace: Trace, lab: number
   const failedEvent = (brokeAtMs === undefined ? undefined : operations[0]?.end?.event) ??
     cursorAtTime(timeline, brokeAtMs ?? Infinity).event;
   const past = events.slice(0, failedEvent + 1);
-  const told = stepsThatMatter(failure, lab, TERMINAL_STEPS)
+  const told = stepsThatMatter(failure, TERMINAL_STEPS)
     .map(({step}) => events[recorder.eventOfStep(step.sequence)]);
   const news = past.filter(({weight}) => weight >= WEIGHT.news);
   const landmarks = past.filter(({weight}) => weight === WEIGHT.landmark).slice(-LANDMARKS_MAX);

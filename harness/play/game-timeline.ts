@@ -49,7 +49,7 @@ export class GameTimelines {
 
   timelineOfRun({trace, moment, ended}: Played): Timeline {
     const failure = ended?.shown.failure;
-    if (failure !== undefined) return failedTimeline(failure, trace, ended!.lab);
+    if (failure !== undefined) return failedTimeline(failure, trace);
     const recorder = this.recorders.get(trace) ??
       new TimelineRecorder(trace, moment.servers.map(({row: {id}}) => ({id})));
     this.recorders.set(trace, recorder);

@@ -43,9 +43,9 @@ export function failurePicture(result: ScenarioResult): string | null {
   }
 }
 
-function drawFailure({lab, shown: {failure}}: ScenarioResult): string | null {
+function drawFailure({shown: {failure}}: ScenarioResult): string | null {
   if (failure === undefined || failure.trace.length === 0) return null;
-  const timeline = failedTimeline(failure, failure.trace, lab);
+  const timeline = failedTimeline(failure, failure.trace);
   const cursor = cursorAtEvent(timeline, timeline.failedEvent!);
   const showing = {timeline, cursor, filter: NO_FILTER};
   const hasCluster = timeline.boxes.length > 1 || timeline.entries.length > 0;

@@ -4,7 +4,7 @@
  * A trace does not number messages, so a delivery belongs to the oldest send of the same text on
  * the same link that is still under way; equal messages are interchangeable for a reader.
  * Promises: every send, delivery and fate belongs to at most one flight.
- * Read next: last-steps.ts, trace-columns.ts; picture/flight-recorder.ts.
+ * Read next: causal-steps.ts, trace-columns.ts; picture/flight-recorder.ts.
  */
 import type {Fate, Step} from '../world/trace';
 

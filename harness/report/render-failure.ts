@@ -5,15 +5,15 @@
  * the seed · its cause · a hint · replay, trace, read · the student's own frames.
  * Promises: at most 38 lines of at most 95 characters, so that with its title it fits 40 lines of
  * 100; the same result gives the same text, byte for byte.
- * Read next: last-steps.ts, server-table.ts.
+ * Read next: causal-steps.ts, server-table.ts.
  */
 import {ERROR_OF_KIT} from '../scenario/kit-error';
 import {handoutOf} from '../scenario/outcome';
 import type {FailureReport, ScenarioResult} from '../scenario/outcome';
 import {playCommandFor, replayCommandFor} from '../scenario/token';
 import type {Fact, FailureKind, FailureParts} from '../world/lab-failure';
-import type {ShownStep} from './last-steps';
-import {stepsThatMatter} from './last-steps';
+import type {ShownStep} from './causal-steps';
+import {stepsThatMatter} from './causal-steps';
 import type {Look, Paint} from './look';
 import {paintFor, tidy} from './look';
 import {serverTable} from './server-table';
@@ -174,7 +174,7 @@ class FailureWriter {
 
   private steps(most: number): string[] {
     if (this.report.parts.code !== undefined) return [];
-    const shown = stepsThatMatter(this.report, this.result.lab, most);
+    const shown = stepsThatMatter(this.report, most);
     if (shown.length === 0) return [];
     return [this.heading('The last steps'), ...indent(this.stepLines(shown))];
   }

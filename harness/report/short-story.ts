@@ -15,7 +15,7 @@ import type {Look, Paint} from './look';
 import {paintFor, tidy} from './look';
 import {FAILURE_WIDTH} from './render-failure';
 import {changesTold} from './describe-step';
-import {causesOf, chosenCauses} from './short-trace';
+import {stepsThatMatter} from './causal-steps';
 import {alignColumns, counted, cut, cutAtWord, wrap} from '../world/text-layout';
 
 const HARM_LINES_MOST = 3;
@@ -83,18 +83,12 @@ export function renderCalmed(
   const clean = (text: string): string => tidy(text, look);
   const mark = look.plain ? '...' : '…';
   const claim = wrap(clean(parts.claim), FAILURE_WIDTH).map(line => paint.bold(paint.red(line)));
-  const causes = causesOf(trace, parts);
-  const chosen = chosenCauses(causes, {parts, trace}, STEPS_MOST);
-  const rows = chosen.map((cause, n) => {
-    const isAfterGap = causes[causes.indexOf(cause) - 1] !== chosen[n - 1];
-    return [isAfterGap ? mark : '', `t=${cause.atMs}ms`, clean(cause.text), clean(cause.result)];
-  });
-  const left = causes.length - chosen.length;
-  const gaps = left === 0 ? '' : ` (${counted(left, 'step')} left out at ${mark})`;
-  const lines = alignColumns(rows, ['left', 'right'])
-    .map(line => cutAtWord(left === 0 ? line : `  ${line}`, FAILURE_WIDTH, mark));
+  const rows = stepsThatMatter({parts, trace}, STEPS_MOST)
+    .map(({step, who, brief}) => [`t=${step.atMs}ms`, clean(who), clean(brief)]);
+  const lines = alignColumns(rows, ['right'])
+    .map(line => cutAtWord(`  ${line}`, FAILURE_WIDTH, mark));
   return [
-    `${paint.bold('The same failure with less around it')}${gaps}`, '', ...lines, '', ...claim, '',
+    paint.bold('The same failure with less around it'), '', ...lines, '', ...claim, '',
     ...endOf(replay, picture, paint),
   ];
 }

@@ -41,7 +41,7 @@ export function tracePicture(
   if (trace === undefined) throw new Error(`no trace was kept of "${result.title}"`);
   const {failure, seed} = result.shown;
   const timeline = failure === undefined ? new TimelineRecorder(withClientNames(trace)).record()
-    : failedTimeline(failure, trace, result.lab);
+    : failedTimeline(failure, trace);
   const cursor = cursorAtEvent(timeline, timeline.failedEvent ?? timeline.events.length - 1);
   const hasCluster = timeline.boxes.length > 1 || timeline.entries.length > 0;
   const hasSteps = hasCluster || timeline.events.some(({weight}) => weight > WEIGHT.idle);

@@ -30,14 +30,6 @@ export interface Lane {
   readonly look: 'quiet' | 'rising' | 'leading';
 }
 
-/** Something that a claim may speak of, such as a read. */
-export interface Cue {
-  /** Matches a sentence that speaks of it. */
-  readonly said: RegExp;
-  /** Matches the line of a step that shows it. */
-  readonly shown: RegExp;
-}
-
 export interface Notation {
   /** What the marks of its lanes mean, in a few words each. */
   readonly legend: readonly string[];
@@ -53,10 +45,6 @@ export interface Notation {
   command(command: unknown): string | null;
   /** True for messages that carry no news, such as heartbeats: shown only if nothing else is. */
   isRoutine(message: Fields): boolean;
-  /** True for requests that only say that their sender is there. Many are told in one line. */
-  isHeartbeat?(message: Fields): boolean;
-  /** If a failure speaks of one of these, its last steps show it. */
-  readonly cues?: readonly Cue[];
   /** State of a box that has just started; none for a box that is no server, such as a client. */
   blankState(box: string): Record<string, unknown>;
   /** The changed suffix of a log. */

@@ -8,7 +8,7 @@
 import {kvCommand, kvRequest, kvResults} from './describe-kv';
 import {packet} from './describe-packet';
 import {ServerChanges} from './server-changes';
-import type {BoxView, Cue, Fields, Lane, Notation} from '../../world/notation';
+import type {BoxView, Fields, Lane, Notation} from '../../world/notation';
 import {shortValue} from '../../world/notation';
 import {counted} from '../../world/text-layout';
 
@@ -33,20 +33,6 @@ const MESSAGES: Readonly<Record<string, Describe>> = {
   Packet: packet,
 };
 
-const RESTART = /\bboot|restart|started again|came back/;
-
-const CUES: readonly Cue[] = [
-  {said: /\breads?\b/, shown: /\bread at\b/},
-  {said: /\b(allowed|refused|let) .*\bread\b/, shown: /\bread returned\b|answers a read/},
-  {said: /\breads?\b.* (confirm|answered|waits)/, shown: /\bround\b/},
-  {said: /snapshot/i, shown: /\bsnapshot\b/},
-  {said: /snapshot/i, shown: /InstallSnapshot/},
-  {said: RESTART, shown: /\bcrash|\brestart/},
-  {said: RESTART, shown: /\bsnapshot\b|\brewrites\b/},
-  {said: /\bsync|\bdisk\b/, shown: /^sync$|^rewrites\b|^append \W/},
-  {said: /\bstood for election\b|heard nothing|\bheartbeats?\b/, shown: /\bheartbeats\b/},
-];
-
 export const raftNotation: Notation = {
   legend: ['L leader', 'C candidate', '| anyone else'],
   pictureHints: () =>
@@ -61,8 +47,7 @@ export const raftNotation: Notation = {
     const known = new ServerChanges();
     return step => known.of(step);
   },
-  isRoutine, cues: CUES,
-  isHeartbeat: message => message['type'] === 'AppendEntries' && isRoutine(message),
+  isRoutine,
   change: (field, index) => field === 'lastIncludedIndex' ? `snapshot up to index ${index}` : null,
   blankState: box => !/^S\d+$/.test(box) ? {} : {
     currentTerm: 0, votedFor: null, commitIndex: 0, lastApplied: 0, nextIndex: {}, matchIndex: {},

@@ -67,7 +67,7 @@ export const failureSamples: readonly FailureSample[] = [
   {
     page: 'labs/7-kv/a-persistence.md',
     mutant: 'a-vote-first-with-syncs', scenario: 'crash-over-vote',
-    shown: [['Persistence is broken', 'term.'], ['The last steps', 'test: restart S2']],
+    shown: [['Persistence is broken', 'term.'], ['The last steps', 'restarts,']],
   },
   {
     page: 'labs/7-kv/b-snapshots.md',
@@ -102,7 +102,7 @@ export const failureSamples: readonly FailureSample[] = [
   {
     page: 'labs/10-mapreduce/README.md', mutant: 'C-any-result-frees', scenario: 'twice',
     shown: [['W1 was given map 6', 'W1  was given map 6'], 'The last steps',
-      ['W1 → C  map 0', 'do map 6']],
+      ['C ← W1  map 0', 'do map 6']],
   },
   {
     page: 'labs/11-shards/README.md', mutant: 'G-installs-twice', scenario: 'install-twice',

@@ -1,7 +1,7 @@
 /**
- * The last steps of a failure show what its claim speaks of, in few lines and with short names.
+ * The last steps of a failure show its causes, in few lines and with short names.
  *
- * Read next: harness/report/deciding-steps.ts.
+ * Read next: harness/report/causal-steps.ts.
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
@@ -9,7 +9,7 @@ import path from 'node:path';
 import {userFolder} from '../../../harness/host/folders.js';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {clientNames} from '../../../harness/report/client-names';
-import {stepsThatMatter} from '../../../harness/report/last-steps';
+import {stepsThatMatter} from '../../../harness/report/causal-steps';
 import {shortReplay, tokenIn} from '../../../harness/runner/token-file';
 import {findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
@@ -18,28 +18,55 @@ import {readToken, replayCommandFor} from '../../../harness/scenario/token';
 import {WrongUse} from '../../../harness/system/wrong-use';
 import {Trace} from '../../../harness/world/trace';
 import {allMutants, layOver} from '../mutants/lay-over';
+import {mutantsOf} from '../mutants/mutants-of';
 
-/** The room for steps in a run that has several failures. */
-const STEPS = 5;
+/** The room for steps in a usual report. */
+const STEPS = 10;
 
-const SHOWN: readonly (readonly [lab: number, mutant: string, what: string, line: RegExp])[] = [
+const SHOWN = [
+  [3, 'first-entry-only', 'the request behind a false yes', /S2 ← S1 AppendE[^]*S2 → S1 .*success/],
+  [5, 'counts-old-votes', 'the late vote', /\(sent t=\d+ms\) .*granted, term=1\nS1 role/],
   [6, 'K6-believes-itself', 'the read and its answer', /read at (S\d)\n[^]*\1 read returned/],
-  [6, 'heartbeats-to-one', 'all heartbeats in one line', /^S\d → S\d \d+ heartbeats since/m],
-  [7, 'c-takes-the-disk-for-the-state', 'a snapshot long before', /snapshot up to index \d+/],
+  [6, 'heartbeats-to-one', 'all heartbeats in one line', /\(last of \d+ to S\d\) AppendEntries t/],
+  [7, 'a-E3-vote-not-saved', 'the vote and the crash', /votedFor none → S2[^]*S1 crashes/],
   [7, 'c-K16-refused-means-not-done', 'the request, by C1', /KvRequest #2 .* \(C1\)$/m],
-];
+  [7, 'c-K1-no-duplicate-detection', 'both applies',
+    /applied index \d+ (app.*)\n[^]*\1/, 'unreliable'],
+  [9, 'P-waits-long', 'the lost request and the wait', /cut off\) Prepare[^]*in vain/],
+  [10, 'C-any-late-result-frees', 'both tasks and the copy', /do map 3\n[^]*\(again[^]*do map 28/],
+  [12, 'W-forgets-its-vote', 'both votes and the crash',
+    /S3 ← S1 .*RequestVote[^]*S3 crashes[^]*S3 ← S2 .*RequestVote/, 'forgotten-vote'],
+  [12, 'counts-old-answers', 'the late answer', /S1 ← S2 \(again, sent .*\) Stored term=1/],
+] as const;
+
+const COUNTS_OLD_ANSWERS = mutantsOf(12, 'own-raft/raft.ts', {
+  'counts-old-answers': {
+    mistake: 'An answer counts whatever its term is.', caughtBy: ['late-answers'], says: /applied/,
+    edits: [[') this.dispatch(from', " || message.type === 'Stored') this.dispatch(from"]],
+  },
+});
 
 describe('the last steps', () => {
   const host = new InProcessHost();
   after(() => host.close());
 
-  for (const [lab, id, what, line] of SHOWN) {
-    it(`of ${id} show ${what}`, async () => {
-      const mutant = allMutants().find(one => one.lab === lab && one.id === id)!;
-      const definition = registry.find(findLab(String(lab)), mutant.caughtBy[0]!);
+  for (const [lab, id, what, pattern, scenario] of SHOWN) {
+    it(`of ${id} show ${what}, whatever the failure's words are`, async () => {
+      const mutants = [...COUNTS_OLD_ANSWERS, ...allMutants()];
+      const mutant = mutants.find(known => known.lab === lab && known.id === id)!;
+      const definition = registry.find(findLab(String(lab)), scenario ?? mutant.caughtBy[0]!);
       const {shown} = await resultOf(definition, {subject: layOver(mutant), host, explain: false});
-      const steps = stepsThatMatter(shown.failure!, lab, STEPS);
-      expect(steps.map(({who, brief}) => `${who} ${brief}`).join('\n')).to.match(line);
+      const {trace, parts} = shown.failure!;
+      const facts = (parts.facts ?? []).map(fact => ({...fact, what: ''}));
+      const wordless = {trace, parts: {...parts, facts, claim: '', hint: ''}};
+
+      const steps = stepsThatMatter({trace, parts}, STEPS);
+
+      const text = steps.map(({who, brief}) => `${who} ${brief}`).join('\n');
+      expect(text, text).to.match(pattern);
+      expect(steps).to.have.length.at.most(STEPS);
+      expect(stepsThatMatter(wordless, STEPS)).to.deep.equal(steps);
+      expect(stepsThatMatter(wordless, 3 * STEPS)).to.include.deep.members(steps);
     });
   }
 });

@@ -1,7 +1,7 @@
 /** What is left of a failing random world fails for the same reason, and a token brings it back. */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {causesOf} from '../../../harness/report/short-trace';
+import {stepsThatMatter} from '../../../harness/report/causal-steps';
 import {findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {runSeed} from '../../../harness/scenario/run';
@@ -26,7 +26,8 @@ describe('a random world of lab 7 that fails', () => {
     expect(whatBroke(calmed.outcome)).to.equal(whatBroke(outcome));
     expect(calmed.outcome.events).to.be.below(outcome.events / 2);
     const {parts, token} = calmed.outcome.failure!;
-    expect(causesOf(calmed.trace, parts)).to.have.length.within(1, 14);
+    const steps = stepsThatMatter({trace: calmed.trace, parts}, 14);
+    expect(steps.map(({brief}) => brief).join()).to.include('snapshot up to index');
 
     const spared = readSpared(readToken(token)!.spared!)!;
     const again = await runSeed(definition, {

@@ -5,7 +5,7 @@
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {stepsThatMatter} from '../../../harness/report/last-steps';
+import {stepsThatMatter} from '../../../harness/report/causal-steps';
 import {findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';
@@ -139,7 +139,7 @@ describe('the code that a failure of lab 7c or 7d names', () => {
       const definition = registry.find(findLab('7'), scenario);
       const {failure} = (await resultOf(definition, {subject: layOver(mutant), host})).shown;
       const {claim, origin, hint, places = []} = failure!.parts;
-      const steps = stepsThatMatter(failure!, 7, 8).map(({text}) => text).join();
+      const steps = stepsThatMatter(failure!, 8).map(({text}) => text).join();
       const text = `${claim} ${steps} Cause ${origin?.text} Hint ${hint} Code ${places.join()}`;
 
       expect(text, text).to.match(says);

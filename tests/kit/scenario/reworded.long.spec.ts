@@ -10,7 +10,7 @@ import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Game} from '../../../harness/play/game';
 import {readStory} from '../../../harness/protocols';
 import {groupFailures} from '../../../harness/report/failures-alike';
-import {causesOf} from '../../../harness/report/short-trace';
+import {stepsThatMatter} from '../../../harness/report/causal-steps';
 import {isRandom} from '../../../harness/scenario/definition';
 import {findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
@@ -95,8 +95,8 @@ describe('in other words', () => {
       const {shown} = await resultOf(definition, {...options, explain: false});
       const all = {...options, seed: shown.seed};
       const calmed = (await calmedRunOf(definition, shown, all))!;
-      const steps = causesOf(calmed.trace, calmed.outcome.failure!.parts)
-        .map(({atMs, box}) => ({atMs, box}));
+      const steps = stepsThatMatter({...calmed.outcome.failure!, trace: calmed.trace}, 14)
+        .map(({step}) => step.sequence);
       return {spared: calmed.spared, steps};
     });
     expect(own.steps).to.not.deep.equal([]);

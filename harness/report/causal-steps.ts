@@ -1,0 +1,281 @@
+/**
+ * Chooses the steps that led to a failure.
+ *
+ * A witness is a fact with a box and a time, an operation of a client, or the input that broke the
+ * rule. From each witness we go back to its input, to the turn that sent that message, and to the
+ * crashes and earlier changes of those boxes. Each link adds to a step's distance, and the nearest
+ * steps are shown. If something failed to happen, the traffic during the wait is shown too.
+ * Promises: no wording of the failure is read. More room only adds steps.
+ * Read next: trace-turns.ts; render-failure.ts.
+ */
+import {isDeepStrictEqual} from 'node:util';
+import type {FailureReport} from '../scenario/outcome';
+import type {FailureParts} from '../world/lab-failure';
+import {fieldsOf} from '../world/notation';
+import type {Fields} from '../world/notation';
+import type {Step} from '../world/trace';
+import {withClientNames} from './client-names';
+import type {StepLine} from './describe-step';
+import {neverArrived} from './message-flights';
+import {
+  TraceTurns, countOf, effectsOf, hasChanged, hasNews, isByTest, outcomeOf, replacesState, timeOf,
+  withRemark,
+} from './trace-turns';
+import type {Turn} from './trace-turns';
+
+/** The lengths of links: to a direct cause, to a likely one, and to background. */
+const DIRECT = 1;
+const LIKELY = 2;
+const BACKGROUND = 4;
+/** These acts explain why a message never came. */
+const OBSTACLES: readonly unknown[] = ['isolate', 'partition', 'cut', 'pause', 'late', 'heal'];
+
+export interface ShownStep extends StepLine {
+  /** A check's note on this step. */
+  readonly aside: string;
+}
+
+/** Returns at most `most` steps, one for each line, in the order of the trace. */
+export function stepsThatMatter(
+  {trace, parts}: Pick<FailureReport, 'trace' | 'parts'>, most: number,
+): ShownStep[] {
+  const run = new TraceTurns(withClientNames(trace), parts.brokeAtMs ?? Infinity);
+  const lines = new StepRanking(run, parts).nearest(most);
+  lines.sort((a, b) => a.step.sequence - b.step.sequence);
+  return lines.map(line => {
+    const note = run.notes.find(({step}) => step.sequence === line.step.sequence + 1);
+    return {...line, aside: note?.text ?? ''};
+  });
+}
+
+class StepRanking {
+  private readonly ranked = new Map<Step, {line: StepLine; distance: number}>();
+  /** Turns whose causes are still to be followed, by their distance. */
+  private readonly queues: (Turn[] | undefined)[] = [];
+  /** The kit's own looks at a box, and timers that did nothing, are left out. */
+  private readonly turns: readonly Turn[];
+  private readonly witnesses = new Set<Turn>();
+
+  constructor(private readonly run: TraceTurns, private readonly parts: FailureParts) {
+    const last = isSudden(parts) ? run.turns.at(-1) : undefined;
+    this.turns = run.turns.filter(turn => {
+      if (turn.effects.length > 0) return true;
+      return turn.start.kind !== 'dull' && (turn.kind !== 'timer' || turn === last);
+    });
+  }
+
+  nearest(most: number): StepLine[] {
+    const {kind} = this.parts;
+    this.findWitnesses();
+    this.findOperations();
+    // A timer fires because something else did not happen.
+    const isSilence = [...this.witnesses].every(witness => witness.kind === 'timer');
+    const isAboutTraffic = kind === 'progress' || kind === 'cost' || isSilence;
+    if (isAboutTraffic) this.offerTraffic();
+    for (const witness of this.witnesses) this.offerWitness(witness);
+    this.offerActs(isAboutTraffic);
+    this.offerLatest(this.turns.flatMap(turn => effectsOf(turn, 'log')), DIRECT, DIRECT);
+    this.followCauses(most * BACKGROUND);
+    const ranked = [...this.ranked.values()];
+    ranked.sort((a, b) => a.distance - b.distance || b.line.step.sequence - a.line.step.sequence);
+    return this.withoutRepeats(ranked.map(({line}) => line)).slice(0, most);
+  }
+
+  private findWitnesses(): void {
+    const {facts = [], kind} = this.parts;
+    const last = this.turns.at(-1);
+    for (const {who, atMs} of facts) {
+      const own = this.turns.filter(turn => turn.box === who && timeOf(turn) <= (atMs ?? Infinity));
+      // Two facts about one box and one instant mean two turns, if there are two.
+      const then = own.filter(turn => timeOf(turn) === atMs && !this.witnesses.has(turn));
+      const sentToIt = (turn: Turn): boolean =>
+        timeOf(turn) === atMs && effectsOf(turn, 'send').some(({boxes}) => boxes[1] === who);
+      const witness = then.find(turn => turn === last && isSudden(this.parts))
+        ?? then.findLast(turn => hasChanged(turn) && turn.kind !== 'crash')
+        ?? then.findLast(turn => turn.effects.length > 0)
+        ?? then.at(-1)
+        ?? this.turns.findLast(sentToIt);
+      if (witness !== undefined) this.witnesses.add(witness);
+      else if (atMs === undefined) this.reach(own.findLast(hasNews), BACKGROUND);
+      else this.reach(own.at(-1), DIRECT);
+    }
+    if (last === undefined) return;
+    const isTestsQuestion = kind === 'contract' && this.witnesses.size === 0 && isByTest(last);
+    if (isSudden(this.parts) || isTestsQuestion) this.witnesses.add(last);
+    if (this.witnesses.size === 0) this.reach(this.turns.findLast(hasNews) ?? last, LIKELY);
+  }
+
+  /** The first operation is the one with the wrong answer. The others contradict it. */
+  private findOperations(): void {
+    const applies = this.turns.flatMap(turn => effectsOf(turn, 'apply'));
+    for (const [position, {client, invokedAtMs}] of (this.parts.operations ?? []).entries()) {
+      const call = this.turns.findLast(turn =>
+        turn.box === client && turn.kind === 'call' && timeOf(turn) === invokedAtMs);
+      if (call === undefined) continue;
+      const answer = this.turns.find(turn => turn.call === call);
+      if (position === 0) this.witnesses.add(answer ?? call);
+      const copies = firstApplies(contentOf(effectsOf(call, 'send')[0]), applies);
+      for (const copy of copies) this.offer(copy, copies.length > 1 ? 0 : position);
+      this.offer(call.start, position + DIRECT);
+    }
+  }
+
+  private offerWitness(witness: Turn): void {
+    const outcome = outcomeOf(witness);
+    this.reach(witness, 0);
+    for (const line of outcome) this.offer(line, 0);
+    const sends = effectsOf(witness, 'send').map(line => withRemark(line, this.fateOf(line)));
+    const isSendSuspect = outcome.length === 0 || witness === this.turns.at(-1);
+    this.offerLatest(sends, isSendSuspect ? DIRECT : LIKELY + DIRECT, BACKGROUND);
+    this.offerLatest(effectsOf(witness, 'append', 'sync', 'rewrite'), BACKGROUND + DIRECT, 0);
+
+    const past = this.pastOf(witness);
+    this.reach(past.findLast(turn => turn.hasNewRole), LIKELY);
+    // A decision by majority rests on the last word of each sender, even if that changed nothing.
+    const received = past.filter(turn => turn.kind === 'receive');
+    const latestBySender = new Map(received.map(turn => [turn.start.who, turn]));
+    for (const turn of latestBySender.values()) {
+      this.offer(turn.start, turn.isLate ? DIRECT : BACKGROUND);
+    }
+  }
+
+  /** Offers the last message of each sender, type and fate, with the number that it stands for. */
+  private offerTraffic(): void {
+    const {acts} = this.run;
+    const wait = acts.findLast(line => kindOfAct(line) === 'wait') ?? acts.at(-1);
+    if (wait !== undefined) this.offer(wait, 0);
+    const groups = new Map<string, StepLine[]>();
+    for (const line of this.turns.flatMap(turn => effectsOf(turn, 'send'))) {
+      if (line.step.atMs < (wait?.step.atMs ?? 0)) continue;
+      const key = JSON.stringify([line.boxes[0], contentOf(line)['type'], this.fateOf(line)]);
+      const group = groups.get(key) ?? [];
+      group.push(line);
+      groups.set(key, group);
+    }
+    const seenTypes = new Set<unknown>();
+    for (const group of [...groups.values()].sort((a, b) => b.length - a.length)) {
+      const last = group.at(-1)!;
+      const {type} = contentOf(last);
+      const receivers = [...new Set(group.map(({boxes}) => boxes[1]))].sort();
+      const count = group.length > 1 ? `${countOf(group)} to ${receivers.join(' ')}` : '';
+      const remarks = [count, this.fateOf(last)].filter(remark => remark !== '');
+      this.offer(withRemark(last, remarks.join(', ')), seenTypes.has(type) ? BACKGROUND : DIRECT);
+      seenTypes.add(type);
+    }
+  }
+
+  /** The last act of each kind comes first, so that ten submits do not hide one partition. */
+  private offerActs(isAboutTraffic: boolean): void {
+    const distance = isAboutTraffic ? DIRECT : LIKELY + DIRECT;
+    const untilMs = isAboutTraffic ? Infinity : Math.max(...[...this.witnesses].map(timeOf));
+    const acts = this.run.acts.filter(({step}) => step.atMs <= untilMs);
+    this.offerLatest(acts.filter(line => OBSTACLES.includes(kindOfAct(line))), DIRECT, LIKELY);
+    const latestByKind = new Map(acts.map(line => [kindOfAct(line), line]));
+    const latest = acts.filter(line => latestByKind.get(kindOfAct(line)) === line);
+    this.offerLatest(latest, distance, DIRECT);
+    this.offerLatest(acts, BACKGROUND, DIRECT);
+    if (!isAboutTraffic) return;
+    const crashes = this.turns.filter(turn => turn.start.kind === 'crash');
+    this.offerLatest(crashes.map(turn => turn.start), LIKELY, DIRECT);
+  }
+
+  private followCauses(farthest: number): void {
+    const followed = new Set<Turn>();
+    for (let distance = 0; distance <= Math.min(farthest, this.queues.length); distance++) {
+      for (const turn of this.queues[distance] ?? []) {
+        if (!followed.has(turn)) this.follow(turn, distance);
+        followed.add(turn);
+      }
+    }
+  }
+
+  private follow(turn: Turn, distance: number): void {
+    const isTimer = turn.kind === 'timer';
+    this.offer(turn.start, isTimer ? distance + LIKELY : distance);
+    for (const line of outcomeOf(turn)) this.offer(line, distance + DIRECT);
+    this.reach(turn.call, distance + DIRECT);
+    this.reach(turn.sender?.turn, distance + LIKELY);
+    const past = this.pastOf(turn);
+    if (turn.kind === 'crash') {
+      const writes = past.flatMap(earlier => effectsOf(earlier, 'append', 'sync', 'rewrite'));
+      this.offerLatest(writes.slice(-2), distance + LIKELY, 0);
+    }
+    this.reach(past.findLast(hasChanged) ?? past.at(-1), distance + BACKGROUND);
+    const reset = past.findLast(replacesState);
+    if (reset === undefined) return;
+    // A crash between two causes on one box is likely to be the reason why they disagree.
+    const before = past.slice(0, past.indexOf(reset));
+    const isBetween = [...this.witnesses].some(witness =>
+      before.some(earlier => earlier === witness || earlier === witness.sender?.turn));
+    this.reach(reset, isBetween || turn.kind === 'boot' ? distance : distance + LIKELY);
+  }
+
+  /** A message needs one line: its arrival, or else its departure. */
+  private withoutRepeats(lines: readonly StepLine[]): StepLine[] {
+    const sendsByArrival = new Map(this.turns.map(turn => [turn.start.step, turn.sender?.step]));
+    const shown = new Set<Step | undefined>();
+    const arrived = new Set<Step | undefined>();
+    return lines.filter(({step}) => {
+      const send = sendsByArrival.get(step);
+      if (arrived.has(step) || shown.has(send) && send?.atMs === step.atMs) return false;
+      shown.add(step);
+      arrived.add(send);
+      return true;
+    });
+  }
+
+  private pastOf(turn: Turn): Turn[] {
+    return this.turns.slice(0, this.turns.indexOf(turn)).filter(({box}) => box === turn.box);
+  }
+
+  private fateOf({step}: StepLine): string {
+    const flight = this.run.flights.get(step.sequence);
+    return flight !== undefined && neverArrived(flight) ? flight.fates.at(-1)! : '';
+  }
+
+  private reach(turn: Turn | undefined, distance: number): void {
+    if (turn === undefined) return;
+    this.queues[distance] ??= [];
+    this.queues[distance].push(turn);
+  }
+
+  /** The last line gets the distance, and each earlier one is a link further away. */
+  private offerLatest(lines: readonly StepLine[], distance: number, link: number): void {
+    for (const [age, line] of lines.toReversed().entries()) this.offer(line, distance + age * link);
+  }
+
+  private offer(line: StepLine, distance: number): void {
+    if (line.kind === 'dull') return;
+    const known = this.ranked.get(line.step);
+    if (known === undefined) this.ranked.set(line.step, {line, distance});
+    else known.distance = Math.min(known.distance, distance);
+  }
+}
+
+/** Returns the first apply at each index whose command is made of the request's fields. */
+function firstApplies(request: Fields, applies: readonly StepLine[]): StepLine[] {
+  const firstByIndex = new Map<number, StepLine>();
+  for (const line of applies.toReversed()) {
+    const {step} = line;
+    if (step.kind !== 'effect' || step.effect.kind !== 'apply') continue;
+    const fields = Object.entries(fieldsOf(step.effect.command) ?? {});
+    const isOfRequest = fields.every(([name, value]) => isDeepStrictEqual(request[name], value));
+    if (fields.length > 0 && isOfRequest) firstByIndex.set(step.effect.index, line);
+  }
+  return [...firstByIndex.values()];
+}
+
+function contentOf(send: StepLine | undefined): Fields {
+  if (send?.step.kind !== 'effect' || send.step.effect.kind !== 'send') return {};
+  return fieldsOf(send.step.effect.message) ?? {};
+}
+
+function kindOfAct({step}: StepLine): string | undefined {
+  return step.kind === 'act' ? step.act?.kind : undefined;
+}
+
+/** Whether the last input of the run broke the rule. */
+function isSudden({isOfLastInput, kind, cause, brokeAtMs}: FailureParts): boolean {
+  if (brokeAtMs !== undefined) return false;
+  return isOfLastInput ?? (kind === 'safety' || cause !== undefined);
+}
