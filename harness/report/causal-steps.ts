@@ -123,7 +123,8 @@ class StepRanking {
   private offerWitness(witness: Turn): void {
     const outcome = outcomeOf(witness);
     this.reach(witness, 0);
-    for (const line of outcome) this.offer(line, 0);
+    const isLatest = [...this.witnesses].every(other => timeOf(other) <= timeOf(witness));
+    if (isLatest) this.offerLatest(outcome, 0, 0);
     const sends = effectsOf(witness, 'send').map(line => withRemark(line, this.fateOf(line)));
     const isSendSuspect = outcome.length === 0 || witness === this.turns.at(-1);
     this.offerLatest(sends, isSendSuspect ? DIRECT : LIKELY + DIRECT, BACKGROUND);
@@ -166,14 +167,14 @@ class StepRanking {
 
   /** The last act of each kind comes first, so that ten submits do not hide one partition. */
   private offerActs(isAboutTraffic: boolean): void {
-    const distance = isAboutTraffic ? DIRECT : LIKELY + DIRECT;
+    const distance = isAboutTraffic ? DIRECT : LIKELY;
     const untilMs = isAboutTraffic ? Infinity : Math.max(...[...this.witnesses].map(timeOf));
     const acts = this.run.acts.filter(({step}) => step.atMs <= untilMs);
     this.offerLatest(acts.filter(line => OBSTACLES.includes(kindOfAct(line))), DIRECT, LIKELY);
     const latestByKind = new Map(acts.map(line => [kindOfAct(line), line]));
     const latest = acts.filter(line => latestByKind.get(kindOfAct(line)) === line);
     this.offerLatest(latest, distance, DIRECT);
-    this.offerLatest(acts, BACKGROUND, DIRECT);
+    this.offerLatest(acts, BACKGROUND, LIKELY);
     if (!isAboutTraffic) return;
     const crashes = this.turns.filter(turn => turn.start.kind === 'crash');
     this.offerLatest(crashes.map(turn => turn.start), LIKELY, DIRECT);
@@ -190,15 +191,15 @@ class StepRanking {
   }
 
   private follow(turn: Turn, distance: number): void {
-    const isTimer = turn.kind === 'timer';
-    this.offer(turn.start, isTimer ? distance + LIKELY : distance);
+    if (turn.kind !== 'timer' || this.witnesses.has(turn)) this.offer(turn.start, distance);
     for (const line of outcomeOf(turn)) this.offer(line, distance + DIRECT);
     this.reach(turn.call, distance + DIRECT);
     this.reach(turn.sender?.turn, distance + LIKELY);
     const past = this.pastOf(turn);
     if (turn.kind === 'crash') {
-      const writes = past.flatMap(earlier => effectsOf(earlier, 'append', 'sync', 'rewrite'));
-      this.offerLatest(writes.slice(-2), distance + LIKELY, 0);
+      const writes = past.flatMap(earlier => effectsOf(earlier, 'append', 'sync'));
+      const rewrites = past.flatMap(earlier => effectsOf(earlier, 'rewrite'));
+      this.offerLatest([...rewrites.slice(-1), ...writes.slice(-2)], distance + LIKELY, 0);
     }
     this.reach(past.findLast(hasChanged) ?? past.at(-1), distance + BACKGROUND);
     const reset = past.findLast(replacesState);

@@ -99,8 +99,8 @@ export class TraceTurns {
   private addEffect(step: Step & {kind: 'effect'}, line: StepLine): void {
     const {box, effect} = step;
     let turn = this.latestByBox.get(box);
-    if (turn === undefined) {
-      // The trace no longer has the input.
+    if (turn === undefined || timeOf(turn) !== step.atMs) {
+      // The trace does not have the input.
       turn = {box, kind: 'timer', start: {...line, kind: 'dull'}, effects: []};
       this.latestByBox.set(box, turn);
       this.turns.push(turn);
@@ -122,7 +122,9 @@ export class TraceTurns {
 /** Returns one line for all changes of a turn, and one for each other kind of result. */
 export function outcomeOf(turn: Turn): StepLine[] {
   const lines = effectsOf(turn, 'restore', 'fault');
-  for (const alike of [effectsOf(turn, 'apply'), effectsOf(turn, 'result', 'reject')]) {
+  // A call's own answer would only repeat its changes.
+  const answers = turn.kind === 'call' && hasNews(turn) ? [] : effectsOf(turn, 'result', 'reject');
+  for (const alike of [effectsOf(turn, 'apply'), answers]) {
     if (alike.length > 0) lines.push(withRemark(alike.at(-1)!, countOf(alike)));
   }
   const changes = effectsOf(turn, 'changed');

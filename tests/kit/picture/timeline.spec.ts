@@ -151,7 +151,7 @@ describe('the views of a failure', () => {
   after(() => host.close());
 
   const viewsOf = async (name: FailingLab): Promise<(view: ViewName) => string> => {
-    const {lab, shown: {failure}} = await failureOfLab(name, host);
+    const {shown: {failure}} = await failureOfLab(name, host);
     const timeline = failedTimeline(failure!, failure!.trace);
     return view => drawn(view, timeline, cursorAtEvent(timeline, timeline.failedEvent!));
   };

@@ -138,7 +138,7 @@ const TOLD: readonly Told[] = [
 const CALMED: readonly Told[] = [
   {
     lab: 6, mutant: 'needs-all', scenario: 'random-three', golden: true, isLong: true,
-    turns: /ms +partition /, because: 'from now on a follower does not answer',
+    turns: /test: partition /, because: 'from now on a follower does not answer',
   },
   {
     lab: 6, mutant: 'E8-any-log', scenario: 'random-three',
@@ -154,12 +154,12 @@ const CALMED: readonly Told[] = [
   },
   {
     lab: 7, mutant: 'b-S1-log-stays', scenario: 'random-snapshots-three', golden: true,
-    isLong: true, turns: /(S\d) rewrites its disk[^]*\1 restarts/,
+    isLong: true, turns: /(S\d) +rewrites its disk[^]*\1 +restarts/,
     because: 'it has a snapshot on its disk, and cannot start with it',
   },
   {
     lab: 7, mutant: 'c-K2-detects-on-arrival-only', scenario: 'random-service-three', golden: true,
-    turns: /applies ("[^"]+") as (\d+)\b[^]*applies \1 as (?!\2\b)/,
+    turns: /applied index (\d+) (append .*)\n[^]*applied index (?!\1\b)\d+ \2/,
     because: 'a copy of the request is applied too',
   },
 ];

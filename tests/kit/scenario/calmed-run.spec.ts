@@ -27,7 +27,7 @@ describe('a random world of lab 7 that fails', () => {
     expect(calmed.outcome.events).to.be.below(outcome.events / 2);
     const {parts, token} = calmed.outcome.failure!;
     const steps = stepsThatMatter({trace: calmed.trace, parts}, 14);
-    expect(steps.map(({brief}) => brief).join()).to.include('snapshot up to index');
+    expect(steps.map(({brief}) => brief).join()).to.include('rewrites its disk');
 
     const spared = readSpared(readToken(token)!.spared!)!;
     const again = await runSeed(definition, {

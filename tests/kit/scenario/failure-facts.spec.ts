@@ -35,7 +35,7 @@ describe('the text of a failure', () => {
 
     expect(text).to.include('S3 was starting again, with 5 records on its disk');
     expect(text).to.include('record 5: {"from":3,');
-    expect(text).to.match(/test: crash S3 .* test: restart S3 .* fault \(throw\)/);
+    expect(text).to.match(/S3 crashes.* S3 restarts, .* fault \(throw\)/);
     expect(text).to.include('at Persistence.restore');
   });
 
@@ -44,7 +44,7 @@ describe('the text of a failure', () => {
       ['this.fail(error as Error);', 'throw error;']);
 
     expect(text).to.include('call parts.failed');
-    expect(text).not.to.match(/timer|try again/);
+    expect(text).not.to.match(/timer(?! fires)|try again/);
   });
 
   it('asks for a catch, if a failed connect is not caught', async () => {

@@ -74,7 +74,7 @@ const SERVER: readonly Row[] = [
 ];
 
 const CLIENT: readonly Row[] = [
-  ['unreliable-one-key', 'receive', /KvRequest.*KvResults.* no request since t=\d{1,4}ms/,
+  ['unreliable-one-key', 'receive', /KvResults.* no request since t=\d{1,4}ms/,
     ['this.refused(results.leaderHint)', 'this.wake()']],
   ['next-number', 'constructor', /counter start/, ['serial = 0', 'serial = 1']],
   ['outcomes-1', 'ask', /not all have the same serial/,

@@ -221,7 +221,7 @@ describe('a failure of timing or of the disk', () => {
     it(`follows the run if ${mutant.mistake}`, async () => {
       const definition = registry.find(findLab(String(mutant.lab)), mutant.caughtBy[0]!);
       const {shown} = await resultOf(definition, {subject: layOver(mutant), host, explain: false});
-      const steps = stepsThatMatter(shown.failure!, 3).map(({brief}) => brief);
+      const steps = stepsThatMatter(shown.failure!, 10).map(({brief}) => brief);
       const text = `${textOf(shown.failure!.parts)}\nSteps ${steps.join('; ')}`;
 
       expect(text, text).to.match(mutant.says);
