@@ -9,7 +9,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {userFolder} from '../host/folders.js';
 import {inlineLittle} from '../host/inline-little';
-import {languageLine} from '../programs/home-language';
+import {languageLine, versionWarnings} from '../programs/home-language';
 import {chooseLook, tidy} from '../report/look';
 import {countHomePoints} from '../runner/home-points';
 import type {LabPoints} from '../runner/home-points';
@@ -46,10 +46,13 @@ export async function handInCommand(
   // The kit's own default is the reference, which nobody should pack by accident.
   const subject = findSubject(options.subject ?? 'skeleton');
   const {zip, texts, checksum, warnings} = packHandIn(subject);
-  const languages = allLabs().filter(lab => lab.isFromScratch === true)
-    .flatMap(lab => languageLine(subject, lab) ?? []);
   fs.writeFileSync(`${file}.part`, zip);
   rename(`${file}.part`, file);
+  const languages: string[] = [];
+  for (const lab of allLabs().filter(({isFromScratch}) => isFromScratch === true)) {
+    const line = languageLine(subject, lab);
+    if (line !== undefined) languages.push(line, ...await versionWarnings(subject, lab));
+  }
   const shown = path.relative(process.cwd(), file);
   print(`Wrote ${shown} with ${counted(texts.size, 'file')}:`,
     ...wrap([...texts.keys()].join(', '), WIDTH).map(line => `  ${line}`),

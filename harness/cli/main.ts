@@ -19,7 +19,7 @@ import {WrongUse} from '../system/wrong-use';
 
 /** What they write is worth more than what they say, so they go on when nobody listens. */
 const FINISHED_UNREAD = new Set([
-  'course', 'grade', 'grade-one', 'gradescope', 'handout', 'samples',
+  'course', 'grade', 'grade-one', 'gradescope', 'handout', 'languages', 'samples',
 ]);
 
 /** Errors of other rooms that are a person's mistake, not a bug. */

@@ -5,6 +5,9 @@
  * of them changes what comes out.
  * Read next: ../scenario/course.ts, which reads it in the copy; ../handout/course-pages.ts.
  */
+import {listLanguages} from '../programs/languages';
+import type {Language} from '../programs/languages';
+import type {Versions} from '../programs/versions';
 import type {Course, CourseLab} from '../scenario/course';
 import type {Lab} from '../scenario/labs';
 import {registry} from '../scenario/registry';
@@ -14,18 +17,23 @@ import {worthOf} from './policy';
 import type {Policy} from './policy';
 import {sharesOf} from './shares';
 
-export function courseFrom(policy: Policy, labs: readonly Lab[]): Course {
+/** @param measured the versions of this machine. Those of the policy override them. */
+export function courseFrom(policy: Policy, labs: readonly Lab[], measured: Versions = {}): Course {
   return Object.fromEntries(labs.map(lab =>
-    [lab.number, {...courseLab(policy, lab), ...languagesFor(policy, lab)}]));
+    [lab.number, {...courseLab(policy, lab), ...languagesFor(policy, lab, measured)}]));
 }
 
-/** Students learn the commands, and nothing about the grader's machine. */
-function languagesFor({languages}: Policy, lab: Lab): Pick<CourseLab, 'languages'> {
-  if (languages === undefined || lab.isFromScratch !== true) return {};
-  return {
-    languages: Object.fromEntries(Object.entries(languages).map(([name, {file, build, run}]) =>
-      [name, {file, ...build === undefined ? {} : {build}, run}])),
-  };
+/** Students learn the commands and versions, and nothing else about the grader's machine. */
+function languagesFor(policy: Policy, lab: Lab, measured: Versions): Partial<CourseLab> {
+  if (lab.isFromScratch !== true) return {};
+  const languages: Record<string, Language> = {};
+  const versions: Record<string, string> = {};
+  for (const language of listLanguages(policy.languages)) {
+    const {name, file, build, run, kitFolder, version = measured[name]} = language;
+    languages[name] = {file, ...build && {build}, run, ...kitFolder && {kitFolder}};
+    if (version !== undefined) versions[name] = version;
+  }
+  return {languages, versions};
 }
 
 function courseLab(policy: Policy, lab: Lab): CourseLab {

@@ -11,6 +11,7 @@ import path from 'node:path';
 import {COURSE_PREFIX, useCourseTests} from '../scenario/course-tests';
 import type {Lab} from '../scenario/labs';
 import {registry} from '../scenario/registry';
+import {listLanguages} from '../programs/languages';
 import {computedOnce} from '../system/computed-once';
 import {EXTRAS} from './extras';
 import {roundPoints} from './grade';
@@ -84,6 +85,9 @@ export function readRules(file: string, labs: readonly Lab[]): Policy {
   const mistakes = [
     ...misfits, ...strangersIn(found, labs),
     ...misfits.length > 0 ? [] : lateRuleMistakes(recordAt(found, 'late')),
+    ...misfits.length > 0 ? [] : listLanguages((found as Policy).languages)
+      .filter(language => !language.file || !language.run)
+      .map(({name}) => `languages.${name} needs "file" and "run"`),
   ];
   if (mistakes.length > 0) throw new PolicyMistakes(file, mistakes);
   const others = ['$schema', ...Object.keys(settingsSchema())];

@@ -9,7 +9,7 @@ import {isDeepStrictEqual} from 'node:util';
 import {kitBuild} from '../parts/build';
 import type {KitPath} from '../parts/declaration';
 import {percent} from '../scenario/course';
-import type {Course} from '../scenario/course';
+import type {Course, CourseLab} from '../scenario/course';
 import {CARRIED_TESTS} from '../scenario/course-tests';
 import {folderOf} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
@@ -51,9 +51,11 @@ export function nextRelease(choice: Choice, last?: LastRelease): NextRelease {
     return {number: last.number, isNew: false, files, changes: []};
   }
   const number = (last?.number ?? 0) + 1;
+  const newLabs = choice.labs.filter(lab => last?.labs.includes(lab.number) !== true);
   const changes = [
-    ...choice.labs.filter(lab => last?.labs.includes(lab.number) !== true)
-      .map(lab => `New: lab ${lab.number}, ${lab.title} (labs/${folderOf(lab)}/README.md).`),
+    ...newLabs.map(lab => `New: lab ${lab.number}, ${lab.title} (labs/${folderOf(lab)}/README.md).`),
+    ...newLabs.flatMap(lab => newVersions(choice.course?.[lab.number])
+      .map(change => `Lab ${lab.number} ${change}.`)),
     ...last === undefined ? [] : changesSince(last, {choice, files, changed}),
   ];
   files.set(releaseNotesFile(number), Buffer.from(releaseNotes(number, changes)));
@@ -112,7 +114,14 @@ export function changesOfLab(lab: Lab, difference: CourseDifference): readonly s
     ...isDeepStrictEqual(before?.late, now?.late) ? [] : ['has a new rule for late work'],
     ...before?.cap === now?.cap ? [] : [now?.cap === undefined ? 'has no cap any more'
       : `now earns at most ${percent(now.cap)} of its points if it can lose data`],
+    ...newVersions(now, before),
   ].map(change => `Lab ${lab.number} ${change}.`);
+}
+
+function newVersions(now?: CourseLab, before?: CourseLab): readonly string[] {
+  return Object.entries(now?.versions ?? {})
+    .filter(([name, version]) => before?.versions?.[name] !== version)
+    .map(([name, version]) => `is graded with ${name} ${version}`);
 }
 
 function releaseNotes(number: number, changes: readonly string[]): string {

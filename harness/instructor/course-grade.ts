@@ -39,6 +39,7 @@ import {setUp} from './grade-setup';
 import type {GradeOptions, Setup} from './grade-setup';
 import {gradedScope, mergedScope} from './moved-elsewhere';
 import {checkRun, warn} from './run-checks';
+import {releasedVersions} from './unreleased';
 import type {CheckOptions} from './run-checks';
 
 export interface CourseGradeOptions
@@ -127,7 +128,10 @@ async function setUpCourse(
     policy: path.relative(process.cwd(), course.file),
     ...options.moodle !== undefined && lab.length === 1 ? {moodleLab: lab[0]!} : {},
   }, {classList: members, shown: download, submittedAt, ...alone === undefined ? {} : {alone}});
-  const run = {...setup.run, keptFolder: keptFolderBeside(course.resultsFolder)};
+  const run = {
+    ...setup.run, keptFolder: keptFolderBeside(course.resultsFolder),
+    releasedVersions: releasedVersions(course.studentKitFolder),
+  };
   return {...setup, run, notes: [...notes, ...ofZip, ...setup.notes]};
 }
 

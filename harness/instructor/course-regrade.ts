@@ -36,6 +36,7 @@ import {workersAsked} from './grade-setup';
 import type {GradeOptions} from './grade-setup';
 import {movesSince} from './moved-elsewhere';
 import {checkRun} from './run-checks';
+import {releasedVersions} from './unreleased';
 import type {CheckOptions} from './run-checks';
 
 export interface RegradeRequest extends CourseOption, CheckOptions, Partial<GradeOptions> {
@@ -67,6 +68,7 @@ export function regradeCourse(
       ...workersAsked(request), labs, outFolder, policy, policyFile,
       kitDigest: request.kitDigest ?? kitDigest(), keptFolder: keptFolderBeside(resultsFolder),
       verdictsFolder: path.join(resultsFolder, VERDICTS),
+      releasedVersions: releasedVersions(course.studentKitFolder),
     };
     const trial = {...course, resultsFolder: outFolder};
     const reporting = setUpReporting({...request, ...reportingOptionsFor(trial)});

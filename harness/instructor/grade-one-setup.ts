@@ -111,7 +111,7 @@ function submissionNamed(named: string): Submission {
   return submissionAt(place);
 }
 
-function settingsFrom(file: string | undefined): AutograderSettings | undefined {
+export function settingsFrom(file: string | undefined): AutograderSettings | undefined {
   if (file === undefined) return undefined;
   try {
     return readSettings(file);

@@ -18,8 +18,10 @@ import {CannotWrite} from '../grade/run/journal';
 import {gradeSubmission} from '../grade/run/one-submission';
 import {sandboxLines} from '../grade/run/sandbox-tier';
 import {timed} from '../grade/run/timed';
+import {tryLanguages} from '../grade/sandbox/language-trial';
 import {rename} from '../system/held-files.js';
 import {removeFolder} from '../system/remove-folder.js';
+import {WrongUse} from '../system/wrong-use';
 import {EXIT} from '../cli/exit-codes';
 import {setUpOne} from './grade-one-setup';
 import type {GradeOneOptions, OneSetup} from './grade-one-setup';
@@ -44,7 +46,7 @@ export async function gradeOneCommand(named: string, options: GradeOneOptions): 
     write(grade === undefined ? setup.format.writeFailure(message) : setup.format.write(grade),
       setup.outFile);
     if (grade !== undefined) tell(grade);
-    print(error instanceof OutOfTime ? `Stopped: ${message}`
+    print(error instanceof OutOfTime || error instanceof WrongUse ? `Stopped: ${message}`
       : `The grader failed: ${stack ?? message}`);
   } finally {
     removeFolder(workFolder);
@@ -79,8 +81,9 @@ class Progress {
   }
 }
 
-function gradedIn(workFolder: string, setup: OneSetup, progress: Progress): Promise<Grade> {
+async function gradedIn(workFolder: string, setup: OneSetup, progress: Progress): Promise<Grade> {
   const {submission, labs, policy, sandbox, seconds} = setup;
+  await tryLanguages(setup);
   return timed(() => gradeSubmission(submission, {
     labs, policy, workFolder, slot: 0, sandbox,
     onSandbox: report => sandboxLines(report).forEach(print),

@@ -8,6 +8,7 @@ import path from 'node:path';
 import {hasOpenSeeds, worthOf} from '../grade/policy';
 import {COURSE_FILE} from '../grade/policy-file';
 import {autograderZip} from '../grade/reports/formats/gradescope/autograder-zip';
+import {gradedLanguages, packagesOf} from '../grade/sandbox/language-trial';
 import {counted} from '../world/text-layout';
 import {
   courseFileAround, labsAsked, notesOnFreeTime, notesOnWorth, OPEN_SEEDS, policyAsked,
@@ -60,6 +61,12 @@ export async function gradescopeCommand(options: GradescopeOptions): Promise<voi
   if (policyFile !== undefined && path.basename(policyFile) === COURSE_FILE) {
     print(`It has the settings of ${policyFile} and the course's own tests, but nothing of ` +
       'course adjust and course extend.');
+  }
+  for (const language of gradedLanguages({labs, policy})) {
+    const packages = packagesOf(language).join(', ') || 'nothing (set "packages" in the policy)';
+    print(`For lab 12 in ${language.name}, its setup installs ${packages}.`);
+    if (language.version !== undefined) continue;
+    print('  The setup\'s log shows the version. Set it as "version" in the policy, and release.');
   }
   for (const note of notesOnFreeTime(policy)) print(note);
   for (const note of notesOnWorth(options.lab, policy)) print(note);

@@ -13,6 +13,7 @@ import type {Assistant, Choice, Comments} from '../handout/choice';
 import {nextRelease} from '../handout/next-release';
 import {courseFrom} from '../grade/course-labs';
 import type {Policy} from '../grade/policy';
+import {tryLanguages} from '../grade/sandbox/language-trial';
 import {NotProved, prove} from '../handout/proof';
 import {countUncommitted} from '../handout/uncommitted';
 import {beginAt, writeCopy} from '../handout/write-copy';
@@ -21,6 +22,7 @@ import {counted} from '../world/text-layout';
 import {kitBuild} from '../parts/build';
 import {EXIT} from '../cli/exit-codes';
 import {policyAsked} from './grade-options';
+import {releasedVersions} from './unreleased';
 import {leave} from '../cli/leave';
 import {swallowed} from '../cli/options';
 import {WrongUse} from '../system/wrong-use';
@@ -47,14 +49,22 @@ export async function handOut(options: HandoutOptions, coursePolicy?: Policy): P
   if (out === undefined) {
     throw new WrongUse('no folder for the copy was given: name one, such as --out ../student-kit');
   }
-  const asked = askedChoice(options, coursePolicy);
+  const file = options.policy ?? swallowed('policy');
+  const policy = coursePolicy ?? (file === undefined ? undefined : policyAsked(file));
+  const asked = askedChoice(options, policy);
   const extent = extentOf(options.proof);
   const building = beginAt(out, {mayBeInKit: coursePolicy !== undefined});
   process.once('exit', () => building.clean());
   try {
-    const choice = carriedChoice(asked, building.last);
+    let choice = carriedChoice(asked, building.last);
     for (const signal of ['SIGINT', 'SIGTERM'] as const) {
       process.once(signal, () => void leave(EXIT.interrupted));
+    }
+    if (policy !== undefined) {
+      const {labs} = choice;
+      const versions =
+        extent === 'none' ? releasedVersions(out) : await tryLanguages({labs, policy});
+      choice = {...choice, course: courseFrom(policy, labs, versions)};
     }
     printChoice(choice, asked);
     await build(building, choice, extent);
@@ -67,10 +77,9 @@ export async function handOut(options: HandoutOptions, coursePolicy?: Policy): P
   await leave(0);
 }
 
-function askedChoice(options: HandoutOptions, coursePolicy: Policy | undefined): AskedChoice {
-  const [comments, assistant, file] = (['comments', 'assistant', 'policy'] as const)
+function askedChoice(options: HandoutOptions, policy: Policy | undefined): AskedChoice {
+  const [comments, assistant] = (['comments', 'assistant'] as const)
     .map(name => options[name] ?? swallowed(name));
-  const policy = coursePolicy ?? (file === undefined ? undefined : policyAsked(file));
   return {
     labs: options.labs ?? swallowed('labs'),
     unlock: options.unlock ?? [swallowed('unlock') ?? []].flat(),

@@ -34,4 +34,11 @@ export function addPlatformCommands(program: Command): void {
     .option('--require-sandbox', 'grade only if a secure sandbox is available')
     .action(lazily(() =>
       require('./gradescope') as typeof import('./gradescope'), 'gradescopeCommand'));
+  program.command('languages')
+    .description('try the languages of lab 12 in the sandbox, and print their versions')
+    .option('--policy <file>', 'names the languages (in a course: course.json)')
+    .option('--settings <file>', 'autograder.json of a Gradescope autograder')
+    .option('--packages', 'only list their packages, for apt-get install')
+    .action(lazily(() =>
+      require('./languages') as typeof import('./languages'), 'languagesCommand'));
 }

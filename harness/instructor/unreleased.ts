@@ -10,7 +10,13 @@ import {publicCourseTests} from '../handout/course-test-files';
 import {changedFiles, changesOfLab} from '../handout/next-release';
 import {listReleases, readCopyRecord, readOutline} from '../handout/releases';
 import {kitBuild} from '../parts/build';
+import type {Versions} from '../programs/versions';
 import {allLabs} from '../scenario/labs';
+
+export function releasedVersions(copyFolder: string): Versions {
+  const {course = {}} = readCopyRecord(String(readOutline(copyFolder).get('package.json')));
+  return Object.values(course).find(lab => lab.versions !== undefined)?.versions ?? {};
+}
 
 /** Returns sentences as the next release's notes would have them. @throws WrongUse */
 export function unreleasedChanges(copyFolder: string, policy: Policy): readonly string[] {

@@ -15,19 +15,39 @@ export interface Language {
   /** Further folders of the grader's machine that the commands may read: '/opt/jdk'. */
   readonly folders?: readonly string[];
   readonly variables?: Readonly<Record<string, string>>;
+  /** Students are told this version, and no grader may have an older one: '3.11'. */
+  readonly version?: string;
+  /** Debian's and Ubuntu's packages that have the commands. */
+  readonly packages?: readonly string[];
+  /** A folder of the kit with a program that answers hello. */
+  readonly sample?: string;
+  /** The build finds this folder of the kit as KIT_FOLDER. */
+  readonly kitFolder?: string;
 }
 
-/** Keys are names, such as 'python'. */
-export type Languages = Readonly<Record<string, Language>>;
+/** Keys are names, such as 'python'. A row without `run` adds to the kit's row of that name. */
+export type Languages = Readonly<Record<string, Partial<Language>>>;
 
-/** A course that names no languages takes those that have a starter. Windows needs the '.exe'. */
-export const STARTER_LANGUAGES: Languages = {
+/** Windows needs the '.exe'. */
+export const KIT_LANGUAGES: Readonly<Record<string, Language>> = {
   python: {file: 'raft.py', run: 'python3 raft.py'},
   go: {file: 'raft.go', build: 'go build -o raft.exe .', run: './raft.exe'},
 };
 
+export const KIT_FOLDER = '_kit';
+export const BUILD_MINUTES = 5;
+/** A grader may have no C compiler, and cannot download another Go. */
+export const BUILD_VARIABLES = {CGO_ENABLED: '0', GOTOOLCHAIN: 'local'} as const;
+
 export interface NamedLanguage extends Language {
   readonly name: string;
+}
+
+export function listLanguages(rows: Languages = {python: {}, go: {}}): readonly NamedLanguage[] {
+  return Object.entries(rows).map(([name, row]) => {
+    const defaults = row.run === undefined ? KIT_LANGUAGES[name] : {};
+    return {...defaults, ...row, name} as NamedLanguage;
+  });
 }
 
 /**
@@ -35,11 +55,9 @@ export interface NamedLanguage extends Language {
  * @param files the names in the lab's folder.
  */
 export function findLanguage(
-  files: readonly string[], languages: Languages,
+  files: readonly string[], rows: Languages | undefined,
 ): NamedLanguage | undefined {
-  const [name, language] =
-    Object.entries(languages).find(([, {file}]) => files.includes(file)) ?? [];
-  return name === undefined || language === undefined ? undefined : {...language, name};
+  return listLanguages(rows).find(({file}) => files.includes(file));
 }
 
 /**

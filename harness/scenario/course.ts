@@ -9,6 +9,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../host/register.js';
 import type {Languages} from '../programs/languages';
+import type {Versions} from '../programs/versions';
 
 export interface CourseLab {
   /** The lab's points in the course; 0 if it is not graded. */
@@ -23,6 +24,8 @@ export interface CourseLab {
   readonly late?: readonly string[];
   /** The languages for lab 12, if the course names its own. */
   readonly languages?: Languages;
+  /** The grader's versions of the languages. */
+  readonly versions?: Versions;
   /** The share of its points that the lab keeps at most, if it breaks a rule that protects data. */
   readonly cap?: number;
 }
@@ -77,6 +80,10 @@ export function capInWords(cap: number): string {
 /** '70 %'. */
 export function percent(share: number): string {
   return `${Math.round(share * 1000) / 10} %`;
+}
+
+export function versionsOfCourse(lab: number): Versions {
+  return courseHere()[lab]?.versions ?? {};
 }
 
 export function languagesOfCourse(lab: number): Languages | undefined {

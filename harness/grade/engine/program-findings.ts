@@ -6,7 +6,7 @@
  * Read next: run-tasks.ts; ../sandbox/program-stage.ts.
  */
 import {ProgramDied} from '../../host/box';
-import {STARTER_LANGUAGES, findLanguage} from '../../programs/languages';
+import {findLanguage} from '../../programs/languages';
 import type {NamedLanguage} from '../../programs/languages';
 import {PLAIN, tidy} from '../../report/look';
 import type {Lab} from '../../scenario/labs';
@@ -31,7 +31,7 @@ export function languageOfLab(
   if (isFromScratch !== true) return undefined;
   const folder = `${elective}/`;
   const files = [...names].filter(name => name.startsWith(folder));
-  return findLanguage(files.map(name => name.slice(folder.length)), languages ?? STARTER_LANGUAGES);
+  return findLanguage(files.map(name => name.slice(folder.length)), languages);
 }
 
 export async function findOnProgram(
@@ -39,7 +39,7 @@ export async function findOnProgram(
   {deadlineMs, ...grounds}: Pick<Grounds, 'budget' | 'servedTests'> & {deadlineMs?: number},
 ): Promise<readonly Finding[]> {
   const patience = deadlineMs === undefined ? {} : {deadlineMs};
-  const unready = await program.build() ?? await whyNoGreeting(program, patience);
+  const unready = await program.build() ?? await program.whyNoGreeting(patience);
   if (unready !== undefined) return tasks.map(task => unreadyFinding(task, unready));
   const limits = {boxes: new LimitWatch(), tests: new LimitWatch()};
   return runTasks(tasks, {
@@ -48,30 +48,14 @@ export async function findOnProgram(
   });
 }
 
-async function whyNoGreeting(
-  program: ProgramStage, patience: {readonly deadlineMs?: number},
-): Promise<NotBuilt | undefined> {
-  const host = program.newHost(patience);
-  try {
-    await host.greeted;
-    return undefined;
-  } catch (error) {
-    if (!(error instanceof ProgramDied)) throw error;
-    const reason = `"${program.subject.program?.command}" ${error.message}`;
-    // It may start on a machine that has other versions of its tools.
-    return {reason, output: error.errorLines.join('\n'), isByLimit: true};
-  } finally {
-    await host.close();
-  }
-}
-
-function unreadyFinding(task: Task, {reason, output, isByLimit}: NotBuilt): Finding {
+/** The verdict is not kept, because the program may run once the machine has newer tools. */
+function unreadyFinding(task: Task, {reason, output}: NotBuilt): Finding {
   const {parts} = programFailure(new ProgramDied(`cannot run: ${reason}`, undefined, []));
   const [claim = '', ...lines] = [parts.claim, ...output.split(/\r?\n/)]
     .filter(line => line.trim() !== '').slice(0, LINES_SHOWN)
     .map(line => cut(tidy(line, {...PLAIN, plain: false}), LINE_WIDTH));
   return {
-    task, verdict: 'failed', seedsRun: 1, seedsPassed: 0, ...isByLimit ? {isByLimit} : {},
+    task, verdict: 'failed', seedsRun: 1, seedsPassed: 0, isByLimit: true,
     told: {
       cause: 'fault', rule: ruleOf(parts), reason: claim,
       text: [claim, ...lines.map(line => `  ${line}`)].join('\n'),

@@ -112,9 +112,13 @@ export function remarksOn(grade: Grade): readonly string[] {
 }
 
 /** Says which labs a stopped grading lacks, and why. */
-export function unfinishedLines({unfinished}: Pick<Grade, 'unfinished'>): readonly string[] {
+export function unfinishedLines({unfinished, slips}: Grade): readonly string[] {
   if (unfinished === undefined) return [];
   const {labs, loop, seconds} = unfinished;
+  if (seconds === undefined && slips.length > 0) {
+    return [`The grader failed before it had finished ${labsInWords(labs)}. That is not your ` +
+      'fault: tell your instructor. All finished labs count.'];
+  }
   const stopped = seconds === undefined ? 'was stopped' : `reached its limit of ${seconds} seconds`;
   return [
     `Grading ${stopped} before it had finished ${labsInWords(labs)}. All finished labs count.`,

@@ -19,6 +19,8 @@ import type {Submission} from '../intake/submission';
 import type {Absent} from '../lists/roster';
 import {DEFAULT_POLICY, digestOf} from '../policy';
 import type {Policy} from '../policy';
+import {tryLanguages} from '../sandbox/language-trial';
+import type {Trial} from '../sandbox/language-trial';
 import {VERDICTS} from '../verdicts/store';
 import type {ActLine} from './acts';
 import {classGradesIn} from './class-grades';
@@ -46,7 +48,7 @@ import {inTime, policyThatStands} from './telling-runs';
 import type {LastAnswer, WorkerTask} from './worker-messages';
 import {WorkerPool} from './worker-pool';
 
-export interface ClassOptions extends PolicyFrom {
+export interface ClassOptions extends PolicyFrom, Pick<Trial, 'releasedVersions'> {
   readonly labs: readonly Lab[];
   readonly outFolder: string;
   /** Submissions graded at a time. */
@@ -126,7 +128,7 @@ export class Stopped extends Error {
   override readonly name = 'Stopped';
 }
 
-/** @throws Stopped, CannotWrite, FolderInUse, NotSecure */
+/** @throws Stopped, CannotWrite, FolderInUse, NotSecure, WrongUse */
 export async function gradeClass(
   submissions: readonly Submission[], options: ClassOptions,
 ): Promise<GradedClass> {
@@ -150,6 +152,7 @@ async function gradeWith(
   const file = journalFile(options.outFolder, options.shard);
   const sandbox = options.sandbox ?? {require: false};
   const report = options.grader?.sandbox ?? await sandboxReport(sandbox);
+  if (options.grader === undefined) await tryLanguages(options);
   const unlock = lockResults(file);
   try {
     if (options.shard === undefined) gatherFolder(file, options.act);

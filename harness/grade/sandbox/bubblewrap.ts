@@ -4,7 +4,7 @@
  * A version is asked once what it knows. What an older one lacks is shut in another way, so that
  * the tier promises the same:
  * - without --size (before 0.7) nothing can be written to /tmp, which could fill the memory. Only
- *   the build of a program gets a /tmp all the same;
+ *   lab 12's programs get their folders all the same, which count as their memory;
  * - without --disable-userns (before 0.8) it runs in a user namespace that allows only one more;
  * - without --clearenv (before 0.5) it is started with nothing in its environment.
  * Read next: confinement.ts.
@@ -31,19 +31,22 @@ export function bubblewrap(
   const options = optionsOf(file);
   const has = (option: string): boolean => options?.has(option) ?? true;
   const tmpBytes = surroundings === undefined ? TMP_BYTES : surroundings.scratchMb * 1024 * 1024;
-  const binds = mounts.flatMap(({outside, inside}) => ['--ro-bind', outside, inside]);
+  const binds = mounts.flatMap(({outside, inside, isWritable}) =>
+    [isWritable === true ? '--bind' : '--ro-bind', outside, inside]);
+  const scratch = ['/tmp', surroundings?.folder?.inside ?? []].flat().flatMap(folder => {
+    if (has('--size')) return ['--size', String(tmpBytes), '--tmpfs', folder];
+    return [surroundings === undefined ? '--dir' : '--tmpfs', folder];
+  });
   return [
     ...has('--disable-userns') ? [] : oneMoreNamespace(),
     ...has('--clearenv') ? [] : [findTool('env'), '-i'],
     file, '--unshare-all', '--unshare-user', ...['--disable-userns', '--clearenv'].filter(has),
     '--die-with-parent', '--new-session', '--uid', '1000', '--gid', '1000',
-    '--hostname', 'localhost', ...binds,
+    '--hostname', 'localhost', ...scratch, ...binds,
     '--symlink', surroundings?.self ?? executable.inside, '/proc/self/exe',
     ...surroundings === undefined ? [] : optionsAround(surroundings),
     ...Object.entries({...variables, ...surroundings?.variables})
       .flatMap(([name, value]) => ['--setenv', name, value]),
-    ...has('--size') ? ['--size', String(tmpBytes), '--tmpfs', '/tmp']
-      : [tmpBytes > TMP_BYTES ? '--tmpfs' : '--dir', '/tmp'],
     '--remount-ro', '/', '--chdir', surroundings?.folder?.inside ?? '/tmp', '--',
   ];
 }

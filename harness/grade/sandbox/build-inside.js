@@ -1,7 +1,8 @@
 /**
  * Runs inside the sandbox: builds a program in a scratch folder, and prints all files that result.
  *
- * It reads `{words, files}` as JSON. So a build writes nothing that the grader's machine keeps.
+ * It reads `{words, files, cache, fillsCache}` as JSON. A submission's build gets a copy of the
+ * compiler's cache, so it writes nothing that the grader's machine keeps.
  * Read next: program-stage.ts, which starts it and trusts nothing that it prints.
  */
 'use strict';
@@ -10,18 +11,35 @@ const fs = require('node:fs');
 const os = require('node:os');
 const path = require('node:path');
 
-const {words: [command, ...rest], files} = JSON.parse(fs.readFileSync(0, 'utf8'));
+function filesIn(folder) {
+  return fs.readdirSync(folder, {recursive: true})
+    .map(name => ({name, stats: fs.lstatSync(path.join(folder, name))}))
+    .filter(({stats}) => stats.isFile());
+}
+
+function withParents(folder, name) {
+  const file = path.join(folder, name);
+  fs.mkdirSync(path.dirname(file), {recursive: true});
+  return file;
+}
+
+const {words: [command, ...rest], files, cache, fillsCache} =
+  JSON.parse(fs.readFileSync(0, 'utf8'));
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-build-'));
 const work = path.join(scratch, 'work');
 fs.mkdirSync(work);
-for (const [name, text] of Object.entries(files)) fs.writeFileSync(path.join(work, name), text);
+for (const [name, text] of Object.entries(files)) fs.writeFileSync(withParents(work, name), text);
+const ownCache = fillsCache ? cache : path.join(scratch, 'cache');
+if (cache !== undefined && !fillsCache) {
+  for (const {name} of filesIn(cache)) {
+    fs.copyFileSync(path.join(cache, name), withParents(ownCache, name));
+  }
+}
 const {status, signal, error, stdout, stderr} = spawnSync(command, rest, {
   cwd: work, encoding: 'utf8', stdio: ['pipe', 'pipe', 'pipe'], maxBuffer: 1 << 20,
-  env: {HOME: scratch, GOCACHE: path.join(scratch, 'go-cache'), ...process.env},
+  env: {HOME: scratch, XDG_CACHE_HOME: ownCache, GOCACHE: ownCache, ...process.env},
 });
-const built = status !== 0 ? [] : fs.readdirSync(work, {recursive: true})
-  .map(name => ({name, stats: fs.lstatSync(path.join(work, name))}))
-  .filter(({stats}) => stats.isFile())
+const built = status !== 0 ? [] : filesIn(work)
   .map(({name, stats}) => ({
     name: name.split(path.sep).join('/'), isExecutable: (stats.mode & 0o100) !== 0,
     base64: fs.readFileSync(path.join(work, name), 'base64'),

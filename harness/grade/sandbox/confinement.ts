@@ -21,6 +21,7 @@ export {findTool} from './tools';
 export interface Mount {
   readonly outside: string;
   readonly inside: string;
+  readonly isWritable?: boolean;
 }
 
 export interface Program {
@@ -37,7 +38,7 @@ export interface Program {
 
 /** Other languages need more of a system than Node.js does. */
 export interface Surroundings {
-  /** The program runs in this folder, which is one of its mounts and holds it if it was built. */
+  /** The program runs in this folder, and may write there. No other process has it. */
   readonly folder?: Mount;
   /** The file that /proc/self/exe leads to. Java and Rust find their libraries by it. */
   readonly self: string;

@@ -32,16 +32,20 @@ export const SERVERS: Limits = {
   cpuSeconds: 300, heapMb: HEAP_MB, memoryMb: 768, processes: 32, openFiles: 64, fileMb: 2,
 };
 
+/** The size of a program's folder, and of its /tmp. */
+export const PROGRAM_FOLDER_MB = 512;
+
 /** A program of lab 12. A Java runtime has threads for each core. */
 export const PROGRAM: Limits = {
-  cpuSeconds: 300, memoryMb: 768, processes: 256, openFiles: 128, fileMb: 2,
+  cpuSeconds: 300, memoryMb: 768, processes: 256, openFiles: 128, fileMb: PROGRAM_FOLDER_MB,
 };
 
-/** Each process of its build. A Go compiler may have to build its standard library first. */
+/** Each process of its build. */
 export const BUILDER: Limits = {
   cpuSeconds: 120, heapMb: 512, memoryMb: 2048, processes: 512, openFiles: 1024, fileMb: 128,
 };
-export const PROGRAM_BUILD_DEADLINE_MS = 300_000;
+/** A machine's first build also compiles the standard library. */
+export const FIRST_BUILD_MINUTES = 15;
 /** Characters of all files that a build leaves, in base64. */
 export const BUILT_LIMIT = 64 * 1024 * 1024;
 

@@ -5,7 +5,7 @@
  * Read next: memory-watch.ts, which starts it.
  */
 import {parentPort} from 'node:worker_threads';
-import {memoryUsedMb} from './memory-used';
+import {folderUsedMb, memoryUsedMb} from './memory-used';
 import {IS_GONE, RUNS, TOOK_TOO_MUCH} from './memory-watch';
 import type {Order} from './memory-watch';
 import {killProcess} from '../../system/kill-tree';
@@ -39,7 +39,10 @@ class Lookout {
     const isGone = (): boolean => Atomics.load(state, 0) === IS_GONE;
     const processes = new Set(processesBelow(pid));
     if (user !== undefined) for (const one of processesOfUser(user)) processes.add(one);
-    const usedMb = [...processes].reduce((sum, one) => sum + memoryUsedMb(one), 0);
+    let usedMb = [...processes].reduce((sum, one) => sum + memoryUsedMb(one), 0);
+    for (const folder of program.folders ?? []) {
+      usedMb += Math.max(0, ...[...processes].map(member => folderUsedMb(member, folder)));
+    }
     if (usedMb > memoryMb) {
       Atomics.compareExchange(state, 0, RUNS, TOOK_TOO_MUCH);
       if (!isGone()) end(program, processes);

@@ -24,6 +24,8 @@ export interface Watched {
   readonly isWrapper: boolean;
   /** Whose processes all belong to the program, if it has a user of its own and could lose some. */
   readonly user?: number;
+  /** Files in these folders of its sandbox count as memory. */
+  readonly folders?: readonly string[];
 }
 
 /** What the shared number of a program says. */

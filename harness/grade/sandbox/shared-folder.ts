@@ -14,11 +14,15 @@ import {makeReadable} from './place';
 /** A process reads each folder only once. */
 const intactFolders = new Set<string>();
 
-export function sharedFolder(folder: string, fill: (empty: string) => void): string {
+/** The first name that is free, or has an intact folder. */
+export function undamagedName(folder: string): string {
+  if (!fs.existsSync(folder) || intactFolders.has(folder) || isFolderIntact(folder)) return folder;
+  return undamagedName(`${folder}-`);
+}
+
+export function sharedFolder(wanted: string, fill: (empty: string) => void): string {
+  const folder = undamagedName(wanted);
   if (!fs.existsSync(folder)) makeSealed(folder, fill);
-  else if (!intactFolders.has(folder) && !isFolderIntact(folder)) {
-    return sharedFolder(`${folder}-`, fill);
-  }
   intactFolders.add(folder);
   const now = new Date();
   fs.utimesSync(folder, now, now);

@@ -3,7 +3,7 @@
  *
  * Promises: the trusted side alone writes here; what runs here changes nothing. A process sees the
  * kit at /kit and the submission at /kit/skeleton, whoever's it is, where files can be mounted.
- * Nothing of a submission is in a command line or an environment.
+ * Nothing of a submission is in a command line or an environment, except paths to mount.
  * Read next: compile.ts; sandbox.ts, which opens stages.
  */
 import fs from 'node:fs';

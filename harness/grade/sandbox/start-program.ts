@@ -38,8 +38,10 @@ export function startProgram(
   }) as Child);
   let tookTooMuch = false;
   if (child.pid !== undefined) {
+    const folder = program.surroundings?.folder;
     const watched = memoryWatch.watch({
       pid: child.pid, memoryMb: program.limits.memoryMb, isWrapper: confinement.mounts,
+      folders: confinement.mounts && folder !== undefined ? ['/tmp', folder.inside] : [],
       // Without a namespace of processes, those that it leaves are nobody's children.
       ...confinement.hasUsers && !confinement.mounts ? {user} : {},
     });

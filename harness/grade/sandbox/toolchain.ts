@@ -8,6 +8,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../host/register.js';
+import {BUILD_VARIABLES} from '../../programs/languages';
 import type {Language} from '../../programs/languages';
 import type {Mount} from './confinement';
 
@@ -44,7 +45,7 @@ export function toolchainOf({folders = [], variables = {}}: Language, isOpen: bo
       return within.startsWith('..') ? [] : [path.join(folder, within)];
     }),
     variables: {
-      PATH: searchPath.join(path.delimiter), LANG: 'C.UTF-8', CGO_ENABLED: '0',
+      PATH: searchPath.join(path.delimiter), LANG: 'C.UTF-8', ...BUILD_VARIABLES,
       ...SystemRoot === undefined || TEMP === undefined ? {} : {SystemRoot, TEMP}, ...variables,
     },
   };

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Runs once, as root, when Gradescope builds the image: Node.js, the sandbox, the kit's packages.
+# Runs once, as root, when Gradescope builds the image: Node.js, the sandbox, the kit's packages,
+# and the languages of lab 12.
 #
 # Node.js comes from nodejs.org and is checked against the sums published beside it. Containers
 # usually forbid what bubblewrap needs. The grader then uses a lesser sandbox, and names it in the
@@ -38,6 +39,13 @@ export PATH="$node_home/bin:$PATH"
 
 cd "$root/source"
 npm ci --omit=dev --ignore-scripts --no-audit --no-fund
+
+languages=(node harness/cli/flotilla.js languages --settings autograder.json)
+if [ "${FLOTILLA_APT:-yes}" = yes ] && command -v apt-get > /dev/null; then
+  "${languages[@]}" --packages | xargs -r apt-get install -y --no-install-recommends
+fi
+# A language that does not work fails the setup. The image keeps the compiled standard library.
+FLOTILLA_BUILD_CACHE="$node_home-builds" "${languages[@]}"
 
 # Student code runs as another user. It needs nothing of the solutions, the tests and the rules.
 chmod -R go-rwx "$root/source/reference" "$root/source/tests" "$root/source/autograder.json"
