@@ -12,6 +12,7 @@ import {momentInWords} from '../grade/lateness';
 import {isGradedAlready} from '../grade/run/graded-already';
 import {labsWorthPoints} from '../grade/run/run-line';
 import {shareOf} from '../grade/run/shards';
+import {listLanguages} from '../programs/languages';
 import {tidy} from '../report/look';
 import {alignColumns, counted, cut} from '../world/text-layout';
 import type {Setup} from './grade-setup';
@@ -33,6 +34,10 @@ export async function tellDryRun({submissions, run, look}: Setup): Promise<void>
     all.push({submission, taken: await takenOrRefused(submission)});
   }
   const files = labs.flatMap(lab => lab.files.map(({file}) => file));
+  for (const {elective} of labs.filter(lab => lab.isFromScratch === true)) {
+    const mainFiles = listLanguages(run.policy.languages).map(({file}) => `${elective}/${file}`);
+    files.push(...new Set(mainFiles));
+  }
   const done = isGradedAlready(run);
   const rows = all.map(one => rowOf(one, files, done));
   const lines = [

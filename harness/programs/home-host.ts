@@ -15,7 +15,7 @@ import type {ServerProgram} from '../scenario/subject';
 import {IN_GROUP, endGroup} from '../system/process-group';
 import {WrongUse} from '../system/wrong-use';
 import {escapeControls} from '../world/text-layout';
-import {variablesOfProcess} from './languages';
+import {BUILD_MINUTES, variablesOfProcess} from './languages';
 import type {Patience, StartedProgram} from './line-pipe';
 import {notRepeated} from './not-repeated';
 import {ProgramHost} from './program-host';
@@ -29,14 +29,16 @@ const ERROR_LINES_SHOWN = 12;
 export class HomeHost implements Host {
   readonly name = 'process';
   private first: ProgramHost;
-  private second: ProgramHost;
+  /** It starts when it is needed, so that two builds never run side by side. */
+  private second: ProgramHost | undefined;
   private silences = 0;
   /** Boxes have the same number in every process that takes the place of the first. */
   private boxCount = 0;
 
-  constructor(private readonly program: ServerProgram, private readonly patience = PATIENCE) {
+  constructor(
+    private readonly program: ServerProgram, private readonly patience = patienceFor(program),
+  ) {
     this.first = this.start(1);
-    this.second = this.start(2);
   }
 
   /** @throws WrongUse if the program does not get as far as answering hello. */
@@ -78,13 +80,13 @@ export class HomeHost implements Host {
   }
 
   async close(): Promise<void> {
-    await Promise.all([this.first.close(), this.second.close()]);
+    await Promise.all([this.first.close(), this.second?.close()]);
   }
 
   /** The latest life comes first, so nothing that an earlier one left behind can help it. */
   private async expectSameAgain({records}: RecordingHost): Promise<void> {
     if (this.first.isDead) return;
-    if (this.second.isDead) this.second = this.start(2);
+    if (this.second === undefined || this.second.isDead) this.second = this.start(2);
     const lives = records.toReversed();
     const difference = await firstDifference(lives, this.second);
     if (difference !== undefined) throw notRepeated(difference);
@@ -93,6 +95,12 @@ export class HomeHost implements Host {
   private start(number: number): ProgramHost {
     return new ProgramHost(startAtHome(this.program, variablesOfProcess(number)), this.patience);
   }
+}
+
+/** `go run` and `cargo run` compile first, and the first time also the standard library. */
+export function patienceFor({words}: Pick<ServerProgram, 'words'>): Patience {
+  if (words[1] !== 'run') return PATIENCE;
+  return {...PATIENCE, startMs: BUILD_MINUTES * 60_000, isBuilding: true};
 }
 
 function startAtHome(

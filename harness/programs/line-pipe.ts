@@ -26,6 +26,8 @@ export interface Patience {
   /** Real time for the first answer, which includes the program's start. */
   readonly startMs: number;
   readonly answerMs: number;
+  /** True if the command compiles the program before it starts it. */
+  readonly isBuilding?: boolean;
 }
 
 const MB = 1024 * 1024;
@@ -163,8 +165,11 @@ export class LinePipe {
 
   private deadlineOf(limitMs: number): Deadline {
     return new Deadline(limitMs, () => {
-      const rule = this.partial === '' ? 'it must finish each input, and flush its answer'
+      let rule = this.partial === '' ? 'it must finish each input, and flush its answer'
         : 'its answer needs a line end';
+      if (this.patience.isBuilding === true && !this.hasAnswered && this.partial === '') {
+        rule = 'its build may not have finished, so build it once by hand, and try again';
+      }
       this.die(`took too long: it did not answer ${this.handled} within ${limitMs / 1000} s — ` +
         rule, 'time');
     });
@@ -175,7 +180,7 @@ export class LinePipe {
     const when = this.asking === undefined ? 'between two inputs'
       : `before it answered ${this.handled}`;
     const rule = this.hasAnswered ? 'it must run until its input ends'
-      : 'it must be built first, and then wait for its input';
+      : 'it must start without an error, and then wait for its input';
     if (limit !== undefined) this.die(`${limit.said} ${when} — that is its limit`, limit.cause);
     else this.die(`ended with ${how} ${when} — ${rule}`);
   }

@@ -73,7 +73,10 @@ export function readObject(line: string): Fields {
       throw new BadAnswer(`printed too much — ${(error as Error).message}`);
     }
   }
-  if (isObject(value)) return value;
+  if (isObject(value)) {
+    refuseRounding(line, value['effects']);
+    return value;
+  }
   throw new BadAnswer(`printed ${JSON.stringify(cut(line, LINE_SHOWN))} — standard output is for ` +
     'answers, one JSON object on each line, and all else goes to standard error');
 }
@@ -106,6 +109,24 @@ export function readAnswer(line: string, input: Input, changes: StateChanges): E
     effects.push({kind: 'result', callId: input.callId, value});
   }
   return effects;
+}
+
+/** A number in an effect must come back as it was written. The state is only shown. */
+function refuseRounding(line: string, effects: unknown): void {
+  if (!/\d{16}|\d[eE]\+?\d{3}/.test(line)) return;
+  const writtenByValue = new Map<unknown, string>();
+  const withoutStrings = line.replace(/\\./g, '').replace(/"[^"]*"/g, '');
+  for (const [written] of withoutStrings.matchAll(/-?\d[\d.eE+-]*/g)) {
+    const value = Number(written);
+    const isRounded = /^-?\d{16,}$/.test(written) && String(value) !== written;
+    if (isRounded || !Number.isFinite(value)) writtenByValue.set(value, written);
+  }
+  JSON.stringify(effects, (_field, value: unknown) => {
+    const written = writtenByValue.get(value);
+    if (written === undefined) return value;
+    throw new BadAnswer(`answered with the number ${cut(written, LINE_SHOWN)} — the kit carries ` +
+      'whole numbers up to 2^53, so write a larger one as a string');
+  });
 }
 
 interface EffectForm {

@@ -66,16 +66,18 @@ export function choose(
   const isFixed = ({name}: HandedIn): boolean =>
     exactRoot !== undefined || ownFiles.has(splitPath(name).file);
   const {items, gaps} = withLabNames(handedIn, labFiles, isFixed);
+  const addsToProgram = isAddition && [...ownFiles].some(isMainOfProgram);
   const root = exactRoot ?? rootOf(items, name => rootBy(name, labFiles)) ??
     rootOf(items, name => rootByFlatFile(name, labFiles)) ??
-    (isAddition ? rootOf(items, rootByAnyCode) : undefined) ?? rootByFartherNames(items, labFiles);
+    (isAddition ? rootOf(items, name => rootByAnyCode(name, addsToProgram)) : undefined) ??
+    rootByFartherNames(items, labFiles);
   const names = new Set(items.map(({name}) => name));
   // Single uploads of a program have lost their folder.
   const [programFolder] = PROGRAM_FOLDERS;
   const inRoot = [...names].filter(name => name.startsWith(root))
     .map(name => name.slice(root.length));
   const isFlatProgram = programFolder !== undefined && exactRoot === undefined &&
-    inRoot.some(isMainOfProgram) && !inRoot.some(isProgramFile);
+    (addsToProgram || inRoot.some(isMainOfProgram)) && !inRoot.some(isProgramFile);
   const chosen: (readonly [string, HandedIn])[] = [];
   const left: HandedIn[] = [];
   for (const {item, name: named} of items) {
@@ -84,7 +86,8 @@ export function choose(
     const isTest = labFiles.has(asTest) && !names.has(root + asTest) && exactRoot === undefined;
     const name = isTest ? asTest : isFlatProgram && isLooseSource(inside)
       ? programFolder + inside : inside;
-    const isTaken = whyPassedOver(name) === undefined && isOrdinary(item, name, labFiles);
+    const isTaken = whyPassedOver(name) === undefined && !isOlderCopy(named, gaps) &&
+      isOrdinary(item, name, labFiles);
     if (isTaken) chosen.push([name, item]);
     else if (name !== RECEIPT_FILE) left.push(item);
   }
@@ -96,6 +99,13 @@ export function choose(
     farther: fartherNames(items.filter(({item}) => !isFixed(item)), labFiles, root),
     ...remarksOnGaps(own.filter(({chosen}) => chosen === undefined || !left.includes(chosen))),
   };
+}
+
+/** A compiler would take 'raft-1.go' together with the 'raft-2.go' that replaces it. */
+function isOlderCopy(name: string, gaps: readonly Gap[]): boolean {
+  const {folder, file} = splitPath(name);
+  return isProgramSource(file) &&
+    gaps.some(gap => splitPath(gap.name).folder === folder && gap.candidates.includes(file));
 }
 
 function remarksOnGaps(gaps: readonly Gap[]): Pick<Choice, 'renamed' | 'unclear'> {
@@ -175,10 +185,11 @@ function isMainOfProgram(name: string): boolean {
 }
 
 /** Finds the skeleton around any file of code: 'mine/' for 'mine/tests/own.ts'. */
-function rootByAnyCode(name: string): string | undefined {
+function rootByAnyCode(name: string, addsToProgram: boolean): string | undefined {
   const {folder, file} = splitPath(name);
   const outer = splitPath(folder.slice(0, -1)).folder;
   if (whyPassedOver(name.slice(outer.length)) === undefined) return outer;
+  if (addsToProgram && isProgramSource(file)) return folder;
   return whyPassedOver(file) === undefined ? folder : undefined;
 }
 

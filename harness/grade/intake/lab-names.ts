@@ -7,9 +7,10 @@
  * Read next: near-names.ts; choose.ts, which takes files by their names.
  */
 import {splitPath} from '../../submission/file-rule';
+import {isProgramSource} from '../../system/source-names';
 import {isSkipped} from './file-tree';
 import type {HandedIn} from './file-tree';
-import {holdsWordsOf, nearFolder, nearName} from './near-names';
+import {UPLOAD_MARK, holdsWordsOf, nearFolder, nearName, withoutPercents} from './near-names';
 import type {NearName} from './near-names';
 
 export interface Named {
@@ -29,7 +30,7 @@ export interface Gap {
   readonly chosen?: HandedIn;
 }
 
-interface Candidate extends NearName {
+interface Candidate extends Pick<NearName, 'copyNumber'> {
   readonly item: HandedIn;
 }
 
@@ -40,6 +41,8 @@ interface LabFile {
 
 /** Unpacking may write the files of one student with times that differ by seconds. */
 const SAME_TIME_MS = 60_000;
+
+const STARTER_FILE = /(?:^|\/)(?:raft|flotilla|go)\.\w+$/i;
 
 /** Tests and declarations never stand for a lab's code. */
 const NO_MODULE = /\.(?:test|spec|d)\b/i;
@@ -71,8 +74,26 @@ export function withLabNames(
     found.set(wanted, [...found.get(wanted) ?? [], {...near, item}]);
   }
   const gaps = [...found].map(([name, candidates]) => gapOf(name, candidates));
+  gaps.push(...programGaps(named.filter(({item}) => !isFixed(item)), exact));
   const names = new Map(gaps.map(({name, chosen}) => [chosen, name]));
   return {gaps, items: named.map(({item, name}) => ({item, name: names.get(item) ?? name}))};
+}
+
+/** Finds 'raft-1.py' for 'raft.py'. 'part-1.go' and 'part-2.go' are two files, and no copies. */
+function programGaps(items: readonly Named[], exact: ReadonlySet<string>): readonly Gap[] {
+  const found = new Map<string, Candidate[]>();
+  for (const {item, name} of items) {
+    const {folder, file} = splitPath(name);
+    if (!isProgramSource(file) || item.not !== undefined || isSkipped(name)) continue;
+    // A browser and then a platform may each have added a mark.
+    const unmarked = withoutPercents(file).replace(UPLOAD_MARK, '').replace(/ ?\(\d+\)\./, '.');
+    const wanted = folder + unmarked;
+    if (exact.has(wanted) || unmarked.includes('/')) continue;
+    const copyNumber = Number(file.match(/\d+/g)?.at(-1) ?? 0);
+    found.set(wanted, [...found.get(wanted) ?? [], {item, copyNumber}]);
+  }
+  return [...found].filter(([name, {length}]) => length === 1 || STARTER_FILE.test(name))
+    .map(([name, candidates]) => gapOf(name, candidates));
 }
 
 /** A near name beside an elective's folder counts only if the folder lacks the file. */

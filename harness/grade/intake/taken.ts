@@ -9,7 +9,7 @@ import {newestRelease, releaseNamedBy} from '../../scenario/release-notes';
 import {checksumOf, RECEIPT_FILE, sortedByName, submissionDigest} from '../../submission/checksum';
 import type {GradedTexts} from '../../submission/checksum';
 import {
-  FILE_BYTES_MOST, FILES_MOST, gradedText, isFileOfLab, LAB_FILES, splitPath,
+  FILE_BYTES_MOST, FILES_MOST, gradedText, isFileOfLab, isProgramFile, LAB_FILES, splitPath,
 } from '../../submission/file-rule';
 import {choose} from './choose';
 import type {Choice, Hints} from './choose';
@@ -94,8 +94,21 @@ async function readLoosely(
   });
   const read = await readChoice(tree, items, hintsWith([]));
   // Among several near names, one that is imported is no copy of the lab's file.
-  return read.unclear.length === 0 ? read
-    : readChoice(tree, items, hintsWith([...importedPaths(read.texts)]));
+  const included = includedFiles(read);
+  return read.unclear.length + included.length === 0 ? read
+    : readChoice(tree, items, hintsWith([...importedPaths(read.texts), ...included]));
+}
+
+/** A program may include 'sha-256.h', whose number is then no mark of a platform. */
+function includedFiles({taken, texts}: ReadChoice): readonly string[] {
+  return [...taken].flatMap(([name, item]) => {
+    const {file} = splitPath(item.name);
+    if (!isProgramFile(name) || splitPath(name).file === file) return [];
+    const stem = file.slice(0, file.lastIndexOf('.'));
+    const mentions = [`${file}"`, `./${stem}`];
+    const isIncluded = [...texts.values()].some(text => mentions.some(end => text.includes(end)));
+    return isIncluded ? [file] : [];
+  });
 }
 
 async function readChoice(
