@@ -58,9 +58,8 @@ async function feed(
     return {...differenceAt(0), death: error};
   }
   if (again === expected) return undefined;
-  // A program's error output may say anything, such as the real time.
   const compared = (effects: readonly Effect[] = []): readonly Effect[] =>
-    (spec.isProgram === true ? effects.filter(({kind}) => kind !== 'log') : effects);
+    (spec.isProgram === true ? effects.flatMap(judgedPart) : effects);
   const n = chunk.findIndex((_, at) =>
     JSON.stringify(compared(again[at])) !== JSON.stringify(compared(expected[at])));
   if (n === -1) return undefined;
@@ -68,6 +67,15 @@ async function feed(
   const position = (before.length > after.length ? before : after)
     .findIndex((_, at) => JSON.stringify(before[at]) !== JSON.stringify(after[at]));
   return {...differenceAt(n), effects: [before[position], after[position]]};
+}
+
+/** A program's error output and its own fields of the state are only shown, and may differ. */
+function judgedPart(effect: Effect): readonly Effect[] {
+  if (effect.kind === 'log') return [];
+  if (effect.kind !== 'changed') return [effect];
+  const {term, isLeader, chosenTiming} = JSON.parse(effect.fields) as Record<string, unknown>;
+  const fields = JSON.stringify({term, isLeader, chosenTiming});
+  return fields === '{}' ? [] : [{...effect, fields}];
 }
 
 /** Both effects in a few words each, from a little before the place where they differ. */

@@ -11,6 +11,7 @@ import {StateChanges} from '../guests/state-changes';
 import type {BatchEffects, BoxId, BoxInput, Effect, Host} from '../host/box';
 import {fieldsOf} from '../world/notation';
 import {cut} from '../world/text-layout';
+import type {Timing} from './chosen-timing';
 import {LinePipe} from './line-pipe';
 import type {Patience, StartedProgram} from './line-pipe';
 import {BadAnswer, HELLO, checkGreeting, endLine, inputLine, readAnswer, readObject} from './wire';
@@ -30,6 +31,7 @@ export class ProgramHost implements Host {
   private readonly pipe: LinePipe;
   private readonly lives = new Map<number, Life>();
   private ended: number[] = [];
+  private chosenTiming: Timing | undefined;
   private boxCount = 0;
   private inputCount = 0;
   /** Worlds that run at the same time take turns. */
@@ -70,7 +72,7 @@ export class ProgramHost implements Host {
 
   private async greet(): Promise<void> {
     const [line = ''] = await this.pipe.ask([HELLO], () => 'hello');
-    this.reading(() => checkGreeting(line));
+    this.chosenTiming = this.reading(() => checkGreeting(line));
     await nextTurn();
     // A banner belongs to no server.
     this.pipe.takeErrorLines();
@@ -86,14 +88,16 @@ export class ProgramHost implements Host {
   private async give(
     batch: readonly BoxInput[], {waitsForErrors = false} = {},
   ): Promise<BatchEffects> {
-    const {pipe, lives, ended} = this;
+    const {pipe, lives, ended, chosenTiming} = this;
     this.ended = [];
     for (const {box, spec} of batch) {
-      if (spec !== undefined) lives.set(box, {self: spec.id, changes: new StateChanges()});
+      if (spec === undefined) continue;
+      lives.set(box, {self: spec.id, changes: new StateChanges({chosenTiming})});
     }
     // The ends come last: a box may have been dropped while its input waited for its turn.
     const lines = [
-      ...batch.map(({box, input}) => inputLine(box, lives.get(box)?.self ?? '', input)),
+      ...batch.map(({box, input}) =>
+        inputLine(box, lives.get(box)?.self ?? '', input, chosenTiming)),
       ...ended.map(endLine),
     ];
     const answers = await pipe.ask(lines, position => this.nameOf(batch[position]));

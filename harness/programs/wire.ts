@@ -10,6 +10,8 @@ import type {BoxId, Effect, Input} from '../host/box';
 import {refuseCrowd, refuseDepth} from '../host/effect-shape';
 import type {Fields} from '../world/notation';
 import {cut} from '../world/text-layout';
+import {TIMING_FIELDS, TIMING_RULE, readTiming} from './chosen-timing';
+import type {Timing} from './chosen-timing';
 
 export const PROTOCOL_VERSION = 1;
 export const HELLO = JSON.stringify({type: 'hello', protocol: PROTOCOL_VERSION});
@@ -27,12 +29,13 @@ export class BadAnswer extends Error {
 }
 
 /** @param id the number of this life of the server. */
-export function inputLine(id: number, self: BoxId, input: Input): string {
+export function inputLine(id: number, self: BoxId, input: Input, timing?: Timing): string {
   const head = `"id":${id},"now":${input.nowMs}`;
   switch (input.kind) {
     case 'boot': return toAscii(`{"type":"boot",${head},"self":${JSON.stringify(self)},` +
       `"servers":${JSON.stringify(input.servers)},"seed":${input.seed >>> 1},` +
-      `${input.settings.slice(1, -1)},"records":[${input.disk.join()}]}`);
+      `${(JSON.stringify(timing) ?? input.settings).slice(1, -1)},` +
+      `"records":[${input.disk.join()}]}`);
     case 'receive': return toAscii(
       `{"type":"receive",${head},"from":${JSON.stringify(input.from)},"message":${input.message}}`);
     case 'timer': return `{"type":"timer",${head}}`;
@@ -53,12 +56,17 @@ function toAscii(line: string): string {
     letter => `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
-/** @throws BadAnswer */
-export function checkGreeting(line: string): void {
-  const {protocol, type} = readObject(line);
-  if (protocol === PROTOCOL_VERSION && type === undefined) return;
-  throw new BadAnswer(`answered hello with ${cut(line, LINE_SHOWN)} — this kit speaks version ` +
-    `${PROTOCOL_VERSION}, and the answer is {"protocol":${PROTOCOL_VERSION}}`);
+/** Returns the timing that the program chooses, if any. @throws BadAnswer */
+export function checkGreeting(line: string): Timing | undefined {
+  const answer = readObject(line);
+  if (answer['protocol'] !== PROTOCOL_VERSION || answer['type'] !== undefined) {
+    throw new BadAnswer(`answered hello with ${cut(line, LINE_SHOWN)} — this kit speaks version ` +
+      `${PROTOCOL_VERSION}, and the answer is {"protocol":${PROTOCOL_VERSION}}`);
+  }
+  if (!TIMING_FIELDS.some(field => field in answer)) return undefined;
+  const timing = readTiming(answer);
+  if (timing !== undefined) return timing;
+  throw new BadAnswer(`answered hello with ${cut(line, ERROR_SHOWN)} — ${TIMING_RULE}`);
 }
 
 /** @throws BadAnswer */

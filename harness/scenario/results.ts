@@ -51,8 +51,9 @@ export async function resultFrom(
   const runs = await untilGoalsAreReached(definition, ran, options);
   const failing = runs.find(run => run.outcome.verdict !== 'passed');
   const passed = runs.filter(run => run.outcome.verdict === 'passed').length;
+  const remarked = runs.find(run => run.outcome.remark !== undefined) ?? runs[0]!;
   const shown = failing === undefined
-    ? missedGoals(definition, options, runs) ?? runs[0]!.outcome
+    ? missedGoals(definition, options, runs) ?? remarked.outcome
     : await explained(definition, failing.outcome, options);
   return {
     ...describeScenario(definition),

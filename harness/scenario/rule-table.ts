@@ -303,17 +303,17 @@ export const RULE_TABLE = [
       'all-apply-the-same', 'applied-indexes-rise', 'applies-what-a-majority-synced',
       'applies-where-it-was-promised', 'leader-gives-out-new-indexes',
       'leader-has-what-was-applied', 'only-a-leader-starts', 'reported-term-only-grows',
-      'restores-nothing-older', 'restores-what-was-handed-over', 'takes-up-a-later-term',
+      'restores-nothing-older', 'restores-what-was-handed-over',
       'term-survives-a-crash', 'leader-has-a-majority-in-its-term',
     ],
     progress: [
-      'deserved-votes-elect', 'heard-leader-stays', 'keeps-the-contract-of-lab-12',
-      'leader-sends-to-everybody', 'old-leaders-unseat-nobody', 'snapshot-frees-the-disk',
-      'program-repeats', 'program-speaks-the-protocol', 'random-timeouts-in-range',
-      'old-elections-end', 'waits-a-whole-timeout', 'beaten-candidate-follows',
+      'heard-leader-stays', 'keeps-the-contract-of-lab-12', 'snapshot-frees-the-disk',
+      'program-repeats', 'program-speaks-the-protocol', 'old-elections-end',
     ],
     nothing: [
-      'meets-the-target',
+      'beaten-candidate-follows', 'deserved-votes-elect', 'leader-sends-to-everybody',
+      'meets-the-target', 'old-leaders-unseat-nobody', 'random-timeouts-in-range',
+      'takes-up-a-later-term', 'waits-a-whole-timeout',
     ],
   },
 ] as const;

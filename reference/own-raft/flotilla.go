@@ -28,6 +28,9 @@ type Server interface {
 	GetState() map[string]any
 }
 
+// AnswerToHello takes your own timing, such as "electionTimeoutMs", before you call Serve.
+var AnswerToHello = map[string]int{"protocol": 1}
+
 // Environment is how a server acts. A crash may come between any two calls.
 type Environment struct {
 	Self                string
@@ -125,7 +128,7 @@ func handle(line []byte, lives map[int]life, create func(*Environment) Server) (
 	}
 	switch given.Type {
 	case "hello":
-		return encode(fields{"protocol": 1})
+		return encode(AnswerToHello)
 	case "end":
 		delete(lives, given.ID)
 		return encode(fields{})

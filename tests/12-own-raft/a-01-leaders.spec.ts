@@ -43,6 +43,7 @@ lab('12a', 'own-election', () => {
   section('§5.6', 'timers', () => {
     scenario('a server that hears nobody stands after random timeouts', {
       points: 0.25, servers: 3, name: 'timeouts',
+      about: ['random-timeouts-in-range', 'old-elections-end'],
       settings: {heartbeatIntervalMs: 40, electionTimeoutMs: 300},
     }, async scene => {
       scene.cluster.isolate(...scene.cluster.servers);
@@ -53,13 +54,14 @@ lab('12a', 'own-election', () => {
     });
 
     scenario('a leader also sends heartbeats to a server that never answers', {
-      points: 0.25, servers: 3, name: 'heartbeats',
+      points: 0.25, servers: 3, name: 'heartbeats', about: ['leader-sends-to-everybody'],
       settings: {heartbeatIntervalMs: 20, electionTimeoutMs: 300},
     }, async scene => {
       const {cluster} = scene;
       const leader = await cluster.checkOneLeader();
       cluster.isolate(cluster.others(leader)[0]!);
-      await expectHeartbeats(scene, leader, () => cluster.runFor(600));
+      const durationMs = 2 * cluster.settings.electionTimeoutMs;
+      await expectHeartbeats(scene, leader, () => cluster.runFor(durationMs));
     });
 
     scenario('heartbeats of a replaced leader delay no election', {

@@ -8,7 +8,7 @@ import {scenario} from '../../harness/protocols/own-raft';
 import {lab, section, seedsUpTo} from '../../harness/scenario';
 import {directedElections} from './directed-world';
 import {expectToFollow, expectToWin} from './staying';
-import {expectVoterWaits} from './timers';
+import {expectVoterWaits, giveTimeToEnter} from './timers';
 
 lab('12a', 'own-election', () => {
   section('§5.2', 'one leader in a term', () => {
@@ -71,7 +71,7 @@ lab('12a', 'own-election', () => {
 
   section('§5.1', 'terms', () => {
     scenario('a server that voted in one term votes again in the next', {
-      points: 0.2, servers: 3, name: 'next-term',
+      points: 0.2, servers: 3, name: 'next-term', about: ['deserved-votes-elect'],
     }, async scene => {
       const {cluster, director} = scene;
       director.takeOver();
@@ -80,11 +80,12 @@ lab('12a', 'own-election', () => {
       await director.deliver('S1', 'S3');
       await director.stand('S2', ['S3']);
       director.lose('S3');
-      if (cluster.termOf('S2') > cluster.termOf('S1')) await expectToWin(scene, 'S2', ['S3']);
+      director.needs(cluster.termOf('S2') > cluster.termOf('S1'), 'bring S2 into a later term');
+      await expectToWin(scene, 'S2', ['S3']);
     });
 
     scenario('a winner stays the leader when its rival refuses it, and asks for its vote', {
-      points: 0.2, servers: 3, name: 'rival',
+      points: 0.2, servers: 3, name: 'rival', about: ['deserved-votes-elect'],
     }, async scene => {
       const {director} = scene;
       director.takeOver();
@@ -95,7 +96,7 @@ lab('12a', 'own-election', () => {
     });
 
     scenario('a candidate hears the winner of its term, and follows', {
-      points: 0.2, servers: 3, name: 'loser-follows',
+      points: 0.2, servers: 3, name: 'loser-follows', about: ['beaten-candidate-follows'],
     }, async scene => {
       const {cluster, director} = scene;
       director.takeOver();
@@ -108,17 +109,20 @@ lab('12a', 'own-election', () => {
     });
 
     scenario('a server that gives its vote starts its timeout anew', {
-      points: 0.2, servers: 3, name: 'vote-resets', cases: 5,
+      points: 0.2, servers: 3, name: 'vote-resets', cases: 5, about: ['waits-a-whole-timeout'],
     }, expectVoterWaits);
 
     scenario('leaders of twelve terms follow each other, and their old mail arrives', {
       points: 0.2, servers: 3, name: 'twelve-terms',
-    }, async ({cluster, director}) => {
+      about: ['takes-up-a-later-term', 'old-leaders-unseat-nobody'],
+    }, async scene => {
+      const {cluster, director} = scene;
       director.takeOver();
       for (let term = 0; term < 12; term++) {
         const [next, voter, old] = [0, 1, 2].map(n => cluster.servers[(term + n) % 3]!);
         await director.elect(next!, [voter!]);
         await director.heartbeat(old!, [next!]);
+        await giveTimeToEnter(scene, old!);
         await director.replicate(next!, [voter!, old!]);
       }
     });

@@ -12,6 +12,7 @@ import {sendAgain} from './snapshot-verbs';
 import {expectToWin} from './staying';
 import {
   beginWithLeader, commit, endInAgreement, endWithoutCommands, give, numbered, takeTheLead,
+  tryToCommit, tryToLead,
 } from './story-verbs';
 import {BAD_NETWORK, timedWorld} from './timed-world';
 import {expectHeartbeats} from './timers';
@@ -29,7 +30,7 @@ lab('12b', 'own-replication', () => {
       await commit(scene, 'S1', ['S2', 'S3'], numbered('a', scene.seed === 1 ? 1 : 7));
       await commit(scene, 'S1', ['S2'], numbered('b', 3));
       scene.director.lose('S1');
-      await takeTheLead(scene, 'S3', ['S2']);
+      await tryToLead(scene, 'S3', ['S2']);
       await endInAgreement(scene);
     });
 
@@ -46,12 +47,12 @@ lab('12b', 'own-replication', () => {
       director.lose('S1');
       await takeTheLead(scene, 'S2', ['S3']);
       director.lose('S2');
-      await takeTheLead(scene, 'S1', ['S3']);
+      await tryToLead(scene, 'S1', ['S3']);
       await endInAgreement(scene);
     });
 
     scenario('a server refuses a short log, and then votes for a full one in the same term', {
-      points: 0.2, servers: 5, name: 'second-candidate',
+      points: 0.2, servers: 5, name: 'second-candidate', about: ['deserved-votes-elect'],
     }, async scene => {
       const {cluster, director} = scene;
       await beginWithLeader(scene);
@@ -63,7 +64,8 @@ lab('12b', 'own-replication', () => {
       await director.stand('S2', []);
       // A server that has just heard its leader may ignore candidates.
       const isOneTerm = ['S2', 'S3', 'S4'].every(server => cluster.termOf(server) === term + 1);
-      if (isOneTerm) await expectToWin(scene, 'S2', ['S3', 'S4']);
+      director.needs(isOneTerm, 'bring the voters into the candidates\' term');
+      await expectToWin(scene, 'S2', ['S3', 'S4']);
     });
 
     scenario('a candidate that has fallen behind asks the server that voted for it before', {
@@ -78,7 +80,7 @@ lab('12b', 'own-replication', () => {
       await director.exchange('S2', ['S4', 'S5']);
       await commit(scene, 'S2', ['S3', 'S4'], ['not on S1 and S5']);
       director.lose('S2');
-      await takeTheLead(scene, 'S1', ['S3', 'S5']);
+      await tryToLead(scene, 'S1', ['S3', 'S5']);
       await endInAgreement(scene);
     });
 
@@ -88,7 +90,7 @@ lab('12b', 'own-replication', () => {
       await beginWithLeader(scene);
       await commit(scene, 'S1', ['S3', 'S4'], ['not on S2']);
       scene.director.lose('S1');
-      await commit(scene, 'S1', ['S2'], ['on two']);
+      await tryToCommit(scene, 'S1', ['S2'], ['on two']);
       await scene.director.repeat('S2', 'S1');
       expectNotApplied(scene.cluster, 'on two');
       await endInAgreement(scene);
@@ -111,7 +113,7 @@ lab('12b', 'own-replication', () => {
     });
 
     scenario('a request for a vote arrives a term late, and takes nobody\'s vote away', {
-      points: 0.15, servers: 5, name: 'late-candidacy',
+      points: 0.15, servers: 5, name: 'late-candidacy', about: ['deserved-votes-elect'],
     }, async scene => {
       const {cluster, director} = scene;
       await beginWithLeader(scene);
@@ -125,7 +127,8 @@ lab('12b', 'own-replication', () => {
       await director.deliver('S2', 'S3');
       await director.deliver('S5', 'S2');
       const isOneTerm = ['S2', 'S3', 'S4'].every(server => cluster.termOf(server) === term + 2);
-      if (isOneTerm) await expectToWin(scene, 'S4', ['S2', 'S3']);
+      director.needs(isOneTerm, 'bring the voters into the candidates\' term');
+      await expectToWin(scene, 'S4', ['S2', 'S3']);
     });
 
     scenario('all answers for a command are lost, and no further command comes', {
@@ -156,7 +159,7 @@ lab('12b', 'own-replication', () => {
 
       await director.elect('S1', ['S4', 'S5']);
       await director.repeat('S2', 'S1');
-      await commit(scene, 'S1', ['S4'], ['on two']);
+      await tryToCommit(scene, 'S1', ['S4'], ['on two']);
       await director.repeat('S2', 'S1');
       await director.replicate('S1', ['S4']);
       expectNotApplied(scene.cluster, 'on two');
@@ -184,6 +187,7 @@ lab('12b', 'own-replication', () => {
   section('§5.3', 'commands and followers of all kinds', () => {
     scenario('a follower whose answers are lost stays a follower', {
       points: 0.2, servers: 5, name: 'lost-answers',
+      about: ['leader-sends-to-everybody', 'waits-a-whole-timeout'],
     }, async scene => {
       const {cluster, director} = scene;
       await beginWithLeader(scene);
@@ -194,7 +198,8 @@ lab('12b', 'own-replication', () => {
       cluster.cutOneWay('S5', 'S2');
       await director.handBack();
       await give(scene, 'S2', ['b']);
-      await expectHeartbeats(scene, 'S2', () => cluster.runFor(1_200));
+      const durationMs = Math.ceil(1.2 * cluster.timing.electionTimeoutMaxMs);
+      await expectHeartbeats(scene, 'S2', () => cluster.runFor(durationMs));
       cluster.heal();
       await cluster.one('last', {servers: 5});
     });

@@ -9,7 +9,7 @@ import {lab, section, seedsUpTo} from '../../harness/scenario';
 import {directedWorld} from './directed-world';
 import {overwrittenTail} from './overwritten-tail';
 import {
-  beginWithLeader, commit, endInAgreement, give, numbered, takeTheLead,
+  beginWithLeader, commit, endInAgreement, give, numbered, takeTheLead, tryToCommit, tryToLead,
 } from './story-verbs';
 import {BAD_NETWORK, timedWorld} from './timed-world';
 
@@ -89,7 +89,7 @@ lab('12c', 'own-persistence', () => {
       for (const follower of ['S2', 'S3']) await director.deliver('S1', follower);
       await director.reboot('S1');
       for (const voter of ['S2', 'S3']) await director.repeat(voter, 'S1');
-      await commit(scene, 'S1', ['S2', 'S3'], ['b']);
+      await tryToCommit(scene, 'S1', ['S2', 'S3'], ['b']);
       await endInAgreement(scene);
     });
 
@@ -101,7 +101,7 @@ lab('12c', 'own-persistence', () => {
       await director.elect('S2', ['S3']);
       if (seed === 2) await commit(scene, 'S2', ['S3'], ['of the new leader']);
       await director.reboot('S3');
-      await commit(scene, 'S1', ['S3'], ['of the old leader']);
+      await tryToCommit(scene, 'S1', ['S3'], ['of the old leader']);
       await commit(scene, 'S2', ['S3'], ['later']);
       await endInAgreement(scene);
     });
@@ -132,7 +132,7 @@ lab('12c', 'own-persistence', () => {
       await director.exchange('S1', ['S2']);
       director.lose('S1');
       await director.reboot('S1');
-      await takeTheLead(scene, seed % 2 === 1 ? 'S3' : 'S1', [seed % 2 === 1 ? 'S1' : 'S3']);
+      await tryToLead(scene, seed % 2 === 1 ? 'S3' : 'S1', [seed % 2 === 1 ? 'S1' : 'S3']);
       await endInAgreement(scene);
     });
 
@@ -148,10 +148,10 @@ lab('12c', 'own-persistence', () => {
       await director.elect('S2', ['S3']);
       director.lose('S2');
       if (seed < 6) director.crashAtStep('S1', seed);
-      await commit(scene, 'S2', ['S1'], ['kept']);
+      await tryToCommit(scene, 'S2', ['S1'], ['kept']);
       director.lose('S2');
       await director.reboot('S1');
-      await takeTheLead(scene, 'S1', ['S3']);
+      await tryToLead(scene, 'S1', ['S3']);
       await endInAgreement(scene);
     });
 
@@ -167,7 +167,7 @@ lab('12c', 'own-persistence', () => {
       await director.reboot('S1');
       for (let count = 0; count < 2; count++) await director.stand('S1', ['S3']);
       await director.reboot('S1');
-      await takeTheLead(scene, 'S1', ['S3']);
+      await tryToLead(scene, 'S1', ['S3']);
       await endInAgreement(scene);
     });
 
@@ -187,7 +187,7 @@ lab('12c', 'own-persistence', () => {
       await director.exchange('S2', ['S3'], {messages: 5});
       director.lose('S2');
       await director.reboot('S3');
-      await takeTheLead(scene, 'S3', ['S1']);
+      await tryToLead(scene, 'S3', ['S1']);
       await endInAgreement(scene);
     });
 

@@ -11,21 +11,25 @@ import {overwrittenTail} from './overwritten-tail';
 import {expectLogGone, leaveBehindSnapshot, sendAgain, snapshotNow} from './snapshot-verbs';
 import {expectToFollow} from './staying';
 import {
-  beginWithLeader, commit, endInAgreement, give, numbered, takeTheLead,
+  beginWithLeader, commit, endInAgreement, give, numbered, takeTheLead, tryToLead,
 } from './story-verbs';
 import {BAD_NETWORK, timedWorld} from './timed-world';
+import {giveTimeToEnter} from './timers';
 
 const THREE = {needsDisk: true, servers: 3, points: 0.2} as const;
 
 lab('12d', 'own-snapshots', () => {
   section('§7', 'taking snapshots', () => {
     scenario('the entries of a snapshot leave the disk', {
-      ...THREE, name: 'log-goes',
+      ...THREE, name: 'log-goes', about: ['snapshot-frees-the-disk'],
     }, async scene => {
       const {cluster} = scene;
       await leaveBehindSnapshot(scene, numbered('a', 60).map(name => name.padEnd(200, '.')));
       await snapshotNow(scene, 'S2');
       await endInAgreement(scene);
+      // A leader that keeps some entries in memory may have sent those, and not its snapshot.
+      if (cluster.view('S3').restoredIndex === 0) await snapshotNow(scene, 'S3');
+      await cluster.runFor(cluster.timing.heartbeatIntervalMs);
       for (const server of cluster.servers) expectLogGone(scene, server, 60 * 200);
     });
 
@@ -52,11 +56,8 @@ lab('12d', 'own-snapshots', () => {
       const index = await commit(scene, 'S1', ['S2'], numbered('a', 3));
       director.lose('S1');
       await takeTheLead(scene, 'S2', ['S1']);
-      for (const server of ['S1', 'S2']) {
-        if (index > 0 && cluster.lastApplied(server) >= index) {
-          await cluster.takeSnapshot(server, index);
-        }
-      }
+      if (director.missedStep !== undefined) return endInAgreement(scene);
+      for (const server of ['S1', 'S2']) await cluster.takeSnapshot(server, index);
       await sendAgain(scene, 'S2', 'S3');
       await endInAgreement(scene);
     });
@@ -78,7 +79,7 @@ lab('12d', 'own-snapshots', () => {
       ...THREE, name: 'only-a-snapshot',
     }, async scene => {
       await leaveBehindSnapshot(scene);
-      await takeTheLead(scene, 'S3', ['S1']);
+      await tryToLead(scene, 'S3', ['S1']);
       await endInAgreement(scene);
     });
 
@@ -138,7 +139,7 @@ lab('12d', 'own-snapshots', () => {
       await director.deliverOne('S3', 'S1', 'oldest');
       if (scene.seed === 2) await director.reboot('S3');
       director.lose('S1');
-      await takeTheLead(scene, 'S2', ['S3']);
+      await tryToLead(scene, 'S2', ['S3']);
       await endInAgreement(scene);
     });
 
@@ -156,7 +157,7 @@ lab('12d', 'own-snapshots', () => {
     });
 
     scenario('a snapshot reaches a candidate of its sender\'s term', {
-      ...THREE, name: 'snapshot-to-candidate',
+      ...THREE, name: 'snapshot-to-candidate', about: ['beaten-candidate-follows'],
     }, async scene => {
       const {director} = scene;
       await beginWithLeader(scene);
@@ -189,7 +190,7 @@ lab('12d', 'own-snapshots', () => {
     }, async scene => {
       const {director} = scene;
       await leaveBehindSnapshot(scene);
-      await director.runClocks(['S1'], 300);
+      await director.runClocks(['S1'], 6 * scene.cluster.timing.heartbeatIntervalMs);
       await director.stand('S3', ['S2']);
       await director.deliver('S3', 'S2');
       await director.elect('S1', ['S2', 'S3']);
@@ -200,7 +201,7 @@ lab('12d', 'own-snapshots', () => {
     });
 
     scenario('a follower hears nothing but snapshots from its leader', {
-      ...THREE, name: 'snapshot-first', cases: 2,
+      ...THREE, name: 'snapshot-first', cases: 2, about: ['waits-a-whole-timeout'],
     }, async scene => {
       const {director, seed} = scene;
       await leaveBehindSnapshot(scene);
@@ -211,7 +212,7 @@ lab('12d', 'own-snapshots', () => {
       await director.deliver('S3', 'S2');
       if (seed === 2) await director.reboot('S3');
       for (let count = 0; count < 4; count++) {
-        await director.runClocks(['S3'], 300);
+        await director.runClocks(['S3'], 0.6 * scene.cluster.timing.electionTimeoutMs);
         await sendAgain(scene, 'S2', 'S3');
         director.lose('S3');
         await director.replicate('S2', ['S1']);
@@ -221,6 +222,7 @@ lab('12d', 'own-snapshots', () => {
 
     scenario('a snapshot is the first message between two terms', {
       ...THREE, name: 'snapshot-and-terms', cases: 3,
+      about: ['takes-up-a-later-term', 'old-leaders-unseat-nobody'],
     }, async scene => {
       const {cluster, director, seed} = scene;
       await beginWithLeader(scene);
@@ -244,6 +246,7 @@ lab('12d', 'own-snapshots', () => {
         if (cluster.termOf('S3') < cluster.termOf('S2')) await director.stand('S3', []);
       }
       await sendAgain(scene, 'S2', 'S3');
+      await giveTimeToEnter(scene, 'S3');
       await endInAgreement(scene);
     });
 
@@ -254,8 +257,8 @@ lab('12d', 'own-snapshots', () => {
       await leaveBehindSnapshot(scene);
       if (seed < 5) director.crashAtStep('S3', seed);
       await sendAgain(scene, 'S1', 'S3');
-      await director.reboot('S3');
       await director.deliver('S3', 'S1');
+      await director.reboot('S3');
       director.lose('S1');
       await endInAgreement(scene);
     });

@@ -17,7 +17,7 @@ export interface Trouble {
 /** Elections alone, for part a. */
 export async function directedElections(scene: Scene): Promise<void> {
   const {cluster, director, chance} = scene;
-  director.takeOver();
+  director.takeOver({isDrawn: true});
   for (let step = 0; step < 60; step++) {
     const [server, other] = chance.shuffle(cluster.servers) as [ServerId, ServerId];
     const [draw, age] = [chance.fraction(), chance.fraction()];
@@ -30,7 +30,7 @@ export async function directedElections(scene: Scene): Promise<void> {
 }
 
 export async function directedWorld(scene: Scene, trouble: Trouble): Promise<void> {
-  scene.director.takeOver();
+  scene.director.takeOver({isDrawn: true});
   const world = new DirectedWorld(scene, trouble.hasCrashes === true);
   for (let reign = 0; reign < trouble.reigns; reign++) await world.reign();
   await endInAgreement(scene);

@@ -6,7 +6,7 @@
  * heartbeat and not that entry.
  * Read next: b-02-stories.spec.ts.
  */
-import {beginWithLeader, endInAgreement, give, numbered, takeTheLead} from './story-verbs';
+import {beginWithLeader, endInAgreement, give, numbered, tryToLead} from './story-verbs';
 import type {Scene} from './story-verbs';
 
 export interface Figure8 {
@@ -41,6 +41,7 @@ export async function figure8(scene: Scene, {count, hasNewEntry}: Figure8): Prom
   director.lose('S1');
 
   // (d) S5 can still win, and overwrites them.
-  await takeTheLead(scene, 'S5', ['S2', 'S4']);
+  await tryToLead(scene, 'S5', ['S2', 'S4']);
+  director.needs(cluster.leads('S5') || hasNewEntry === true, 'make S5 the leader again');
   await endInAgreement(scene);
 }

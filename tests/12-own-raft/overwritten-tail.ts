@@ -5,7 +5,7 @@
  * Read next: c-02-stories.spec.ts; d-02-stories.spec.ts.
  */
 import {snapshotNow} from './snapshot-verbs';
-import {beginWithLeader, endInAgreement, give, numbered, takeTheLead} from './story-verbs';
+import {beginWithLeader, endInAgreement, give, numbered, tryToLead} from './story-verbs';
 import type {Scene} from './story-verbs';
 
 export async function overwrittenTail(scene: Scene, {hasSnapshot = false} = {}): Promise<void> {
@@ -28,6 +28,6 @@ export async function overwrittenTail(scene: Scene, {hasSnapshot = false} = {}):
 
   // If b2 is back on S5, then its log and that of S4 end alike and differ before.
   await director.reboot('S5');
-  await takeTheLead(scene, 'S5', ['S3', 'S4']);
+  await tryToLead(scene, 'S5', ['S3', 'S4']);
   await endInAgreement(scene);
 }

@@ -13,9 +13,12 @@ import type {Scene} from './story-verbs';
 const HEARTBEATS_TO_RESEND = 6;
 
 /** The service hands over its present state. */
-export async function snapshotNow({cluster}: Scene, server: ServerId): Promise<void> {
+export async function snapshotNow({cluster, director}: Scene, server: ServerId): Promise<void> {
+  await director.settle([server]);
   const index = cluster.lastApplied(server);
+  director.needs(index > 0, `give ${server} a snapshot, as it has applied nothing`);
   if (index > 0) await cluster.takeSnapshot(server, index);
+  await director.settle([server]);
 }
 
 /** S1 leads. It commits commands with S2 alone, and replaces them by a snapshot that S3 needs. */
@@ -38,7 +41,10 @@ export async function sendAgain(
 }
 
 /** @param coveredBytes the bytes of the commands that the server's snapshot covers. */
-export function expectLogGone({world}: Scene, server: ServerId, coveredBytes: number): void {
+export function expectLogGone(
+  {director, world}: Scene, server: ServerId, coveredBytes: number,
+): void {
+  if (director.missedStep !== undefined) return;
   const [bytes, most] = [world.storedBytes(server), coveredBytes / 2];
   if (bytes <= most) return;
   throw new LabFailure({

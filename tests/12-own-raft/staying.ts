@@ -36,12 +36,16 @@ export async function expectLeaderStays({cluster, world}: Scene, timeouts: numbe
 export async function expectToWin(
   {cluster, director}: Scene, candidate: string, voters: readonly string[],
 ): Promise<void> {
+  const term = cluster.termOf(candidate);
+  await director.exchange(candidate, voters);
   // A server may gather its messages for a moment before it sends them.
-  for (let round = 0; round < 3; round++) {
+  for (let round = 0; round < 3 && !cluster.leads(candidate); round++) {
+    await director.runClocks([candidate, ...voters], cluster.timing.heartbeatIntervalMs / 2);
     await director.exchange(candidate, voters);
-    await director.runClocks([candidate, ...voters], cluster.settings.heartbeatIntervalMs / 2);
   }
-  if (cluster.leads(candidate) || cluster.termOf(candidate) === 0) return;
+  if (cluster.leads(candidate)) return;
+  const isSameTerm = [candidate, ...voters].every(server => cluster.termOf(server) <= term);
+  if (!director.needs(isSameTerm, `finish the election of term ${term}`)) return;
   throw new LabFailure({
     kind: 'contract', rule: 'deserved-votes-elect',
     claim: `${candidate} does not lead term ${cluster.termOf(candidate)} — it has asked ` +
@@ -63,16 +67,18 @@ export async function expectToWin(
 export async function expectToFollow(
   {cluster, director, world}: Scene, candidate: string, leader: string, hear: () => Promise<void>,
 ): Promise<void> {
-  const {heartbeatIntervalMs, electionTimeoutMs} = cluster.settings;
+  const {heartbeatIntervalMs, electionTimeoutMs} = cluster.timing;
   const term = cluster.termOf(leader);
   const mailFrom = (server: string): readonly HeldMessage[] =>
     world.mail.heldMessages.filter(({from}) => from === server);
-  if (!cluster.leads(leader) || cluster.termOf(candidate) !== term) return;
+  const isBeaten = cluster.leads(leader) && cluster.termOf(candidate) === term;
+  if (!director.needs(isBeaten, `let ${leader} beat ${candidate} in one term`)) return;
   director.lose(candidate);
   await hear();
   // A server may gather its messages for a moment before it sends them.
-  await director.runClocks([candidate], heartbeatIntervalMs);
-  if (!mailFrom(candidate).some(({to}) => to === leader)) return;
+  await director.runClocks([candidate], Math.min(heartbeatIntervalMs, electionTimeoutMs / 5));
+  const hasAnswered = mailFrom(candidate).some(({to}) => to === leader);
+  if (!director.needs(hasAnswered, `make ${candidate} answer ${leader}`)) return;
   const earlier = new Set(mailFrom(candidate));
   await director.runClocks([candidate], electionTimeoutMs / 2);
   const asked = mailFrom(candidate).find(one => !earlier.has(one) && one.to !== leader)?.to;

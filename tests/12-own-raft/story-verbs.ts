@@ -19,17 +19,18 @@ export async function beginWithLeader(scene: Scene): Promise<void> {
 
 /** Gives a server commands, and returns the index of the last: 0 if it does not lead. */
 export async function give(
-  {cluster}: Scene, server: ServerId, commands: readonly string[],
+  {cluster, director}: Scene, server: ServerId, commands: readonly string[],
 ): Promise<number> {
   let index = 0;
   for (const command of commands) {
     if (cluster.leads(server)) index = (await cluster.offer(server, command))?.index ?? index;
   }
+  await director.settle([server]);
   return index;
 }
 
 /** Gives a leader commands, and lets it talk to some followers until all of them have applied. */
-export async function commit(
+export async function tryToCommit(
   scene: Scene, leader: ServerId, followers: readonly ServerId[], commands: readonly string[],
 ): Promise<number> {
   const {cluster, director} = scene;
@@ -40,12 +41,36 @@ export async function commit(
   return index;
 }
 
-/** A server tries to lead with these voters, and to commit a command with them. */
+/** Like tryToCommit, in a story that needs the commands applied. */
+export async function commit(
+  scene: Scene, leader: ServerId, followers: readonly ServerId[], commands: readonly string[],
+): Promise<number> {
+  const index = await tryToCommit(scene, leader, followers, commands);
+  for (const server of [leader, ...followers]) {
+    const hasApplied = index > 0 && scene.cluster.lastApplied(server) >= index;
+    scene.director.needs(hasApplied, `make ${server} apply a command of ${leader}`);
+  }
+  return index;
+}
+
+/** A server tries to lead with these voters, and to commit a command. Raft may forbid both. */
+export async function tryToLead(
+  scene: Scene, server: ServerId, voters: readonly ServerId[],
+): Promise<void> {
+  await scene.director.campaign(server, voters);
+  await tryToCommit(scene, server, voters, [commandOfReign(scene, server)]);
+}
+
+/** Like tryToLead, in a story that needs the new leader. */
 export async function takeTheLead(
   scene: Scene, server: ServerId, voters: readonly ServerId[],
 ): Promise<void> {
   await scene.director.elect(server, voters);
-  await commit(scene, server, voters, [`from ${server} in term ${scene.cluster.termOf(server)}`]);
+  await commit(scene, server, voters, [commandOfReign(scene, server)]);
+}
+
+function commandOfReign({cluster}: Scene, server: ServerId): string {
+  return `from ${server} in term ${cluster.termOf(server)}`;
 }
 
 /** All servers run freely again, and must agree. This brings a hidden difference to light. */
@@ -60,7 +85,7 @@ export async function endWithoutCommands(
 ): Promise<void> {
   const term = cluster.termOf(leader);
   await director.handBack();
-  if (index > 0 && cluster.leads(leader)) {
+  if (director.needs(index > 0 && cluster.leads(leader), `leave ${leader} with a command`)) {
     await cluster.wait(index, {servers: cluster.servers.length, term});
   }
   await cluster.one('last', {servers: cluster.servers.length});

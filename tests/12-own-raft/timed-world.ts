@@ -34,7 +34,8 @@ export async function timedWorld(
     else if (draw < 0.75 && hasCrashes) director.crashAtStep(server, step);
     const count = chance.between(1, 3);
     for (const id of cluster.servers) await give(scene, id, numbered(`${id} ${round}.`, count));
-    await cluster.runFor(chance.pick([10, 60, 150, 400]));
+    const timeouts = chance.pick([0.05, 0.3, 0.75, 2]);
+    await cluster.runFor(Math.round(timeouts * cluster.timing.electionTimeoutMs));
     await director.restartCrashed();
   }
   cluster.calm();

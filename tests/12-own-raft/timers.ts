@@ -5,7 +5,7 @@
  * Read next: a-01-leaders.spec.ts.
  */
 import {stoodEarly} from '../../harness/protocols/own-raft/broken-term-rules';
-import {TIMEOUT_TOLERANCE} from '../../harness/protocols/own-raft/term-rules';
+import {HEARTBEATS_TO_ENTER, TIMEOUT_TOLERANCE} from '../../harness/protocols/own-raft/term-rules';
 import {LabFailure} from '../../harness/scenario';
 import {STAYS} from '../6-timing/because';
 import type {Scene} from './story-verbs';
@@ -14,25 +14,25 @@ const CANDIDACIES = 12;
 
 /** A server that hears nobody stands again and again. With PreVote it never does, which is fine. */
 export async function expectRandomTimeouts(
-  {cluster, world}: Scene, server: string,
+  {cluster, director, world}: Scene, server: string,
 ): Promise<void> {
-  const {electionTimeoutMs} = cluster.settings;
+  const {electionTimeoutMs, electionTimeoutMaxMs} = cluster.timing;
   const waitsMs: number[] = [];
   for (let count = 0; count < CANDIDACIES; count++) {
     const [term, fromMs] = [cluster.termOf(server), cluster.nowMs];
     const hasStood = await world.run(
-      fromMs + 4 * electionTimeoutMs, () => cluster.termOf(server) > term);
-    if (!hasStood && count === 0) return;
+      fromMs + 2 * electionTimeoutMaxMs, () => cluster.termOf(server) > term);
+    if (count === 0 && !director.needs(hasStood, `make ${server} stand on its own`)) return;
     waitsMs.push(cluster.nowMs - fromMs);
   }
   const [least, most] = [Math.min(...waitsMs), Math.max(...waitsMs)];
   const isInRange = least >= TIMEOUT_TOLERANCE * electionTimeoutMs &&
-    most <= 2 * electionTimeoutMs / TIMEOUT_TOLERANCE;
-  if (isInRange && most - least >= electionTimeoutMs / 5) return;
+    most <= electionTimeoutMaxMs / TIMEOUT_TOLERANCE;
+  if (isInRange && most - least >= (electionTimeoutMaxMs - electionTimeoutMs) / 5) return;
   throw new LabFailure({
     kind: 'contract', rule: 'random-timeouts-in-range', form: isInRange ? 'alike' : 'range',
     claim: `${server} waited between ${least}ms and ${most}ms before ${CANDIDACIES} elections — ` +
-      `each timeout is drawn anew, from ${electionTimeoutMs}ms to ${2 * electionTimeoutMs}ms.`,
+      `each timeout is drawn anew, from ${electionTimeoutMs}ms to ${electionTimeoutMaxMs}ms.`,
     facts: [{who: server, what: `waited ${waitsMs.join(', ')} ms`}],
     why: {
       source: '§5.2',
@@ -62,16 +62,24 @@ export async function expectFewRequests({cluster, world}: Scene): Promise<void> 
 
 /** S3 is late in its timeout when S1 wins by its vote. It must then wait for a whole new one. */
 export async function expectVoterWaits({cluster, director}: Scene): Promise<void> {
-  const {electionTimeoutMs} = cluster.settings;
+  const {electionTimeoutMs} = cluster.timing;
   const shortMs = Math.floor(TIMEOUT_TOLERANCE * electionTimeoutMs) - 1;
   director.takeOver();
   await director.runClocks(['S3'], shortMs);
   await director.elect('S1', ['S3']);
-  if (!cluster.leads('S1')) return;
+  if (director.missedStep !== undefined) return;
   await director.runClocks(['S3'], shortMs);
   if (cluster.termOf('S3') === cluster.termOf('S1')) return;
   stoodEarly({server: 'S3', atMs: cluster.nowMs},
     {afterMs: shortMs, by: 'it voted for S1, or sooner', electionTimeoutMs});
+}
+
+/** Runs the clock of a server for longer than it may take to enter a term that it has heard of. */
+export function giveTimeToEnter({cluster, director}: Scene, server: string): Promise<void> {
+  const durationMs = (HEARTBEATS_TO_ENTER + 1) * cluster.timing.heartbeatIntervalMs;
+  const term = cluster.termOf(server);
+  const isBehind = cluster.servers.some(other => cluster.termOf(other) > term);
+  return director.runClocks([server], isBehind ? durationMs : 0);
 }
 
 /** Watches the leader while the work is done. It must send to every server, heard or not. */

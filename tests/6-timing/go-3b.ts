@@ -169,7 +169,7 @@ export const goLabs3B = sharedScenarios(scenario => {
       const {cluster} = scene;
       const traffic = new Traffic(scene);
       await cluster.checkOneLeader();
-      await shortPause(cluster);
+      await cluster.runFor(500);
       traffic.expectAtMost('requests', {most: 30, what: 'the first election among 3 servers'});
 
       await agreeTogether(cluster, {count: 11, traffic});
@@ -178,7 +178,7 @@ export const goLabs3B = sharedScenarios(scenario => {
       });
 
       traffic.restart();
-      await electionPause(cluster);
+      await cluster.runFor(1_000);
       traffic.expectAtMost('requests', {most: 3 * 20, what: 'a second in which nothing happens'});
     });
   });

@@ -50,6 +50,14 @@ export interface Environment<Message extends AnyMessage = AnyMessage, DiskRecord
   restore(index: number, data: string): void;
 }
 
+/** Export one as `chosenTiming` from raft.ts, and all tests use it in place of their own. */
+export interface ChosenTiming {
+  readonly heartbeatIntervalMs: number;
+  readonly electionTimeoutMs: number;
+  /** The longest election timeout. The default is twice `electionTimeoutMs`. */
+  readonly electionTimeoutMaxMs?: number;
+}
+
 /** A server says this about itself. Further fields are shown in traces and failures. */
 export interface ServerState {
   readonly term: number;

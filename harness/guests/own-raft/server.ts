@@ -9,7 +9,7 @@ import * as raft from '#solution/own-raft/raft';
 import {ContractError} from '../../host/guest';
 import type {Guest, GuestContext} from '../../host/guest';
 import {StateChanges} from '../state-changes';
-import type {AnyMessage, Environment, Server} from './contract';
+import type {AnyMessage, ChosenTiming, Environment, Server} from './contract';
 
 type Settings = Pick<Environment, 'heartbeatIntervalMs' | 'electionTimeoutMs'>;
 type Context = GuestContext<AnyMessage, Settings>;
@@ -18,10 +18,11 @@ type Context = GuestContext<AnyMessage, Settings>;
 type CallArguments = {readonly command: string; readonly index: number; readonly data: string};
 
 const METHODS = ['receive', 'start', 'snapshot', 'getState'] as const;
+const {chosenTiming} = raft as {readonly chosenTiming?: ChosenTiming};
 
 export function boot(context: Context): Guest<AnyMessage> {
   const server = createServer(context);
-  const changes = new StateChanges();
+  const changes = new StateChanges({chosenTiming});
   const answers: {readonly callId: number; readonly value: unknown}[] = [];
   return {
     receive: (from, message) => server.receive(from, message),
@@ -58,7 +59,8 @@ function createServer(context: Context): Server {
 }
 
 function environmentOf(context: Context): Environment {
-  const {self, servers, disk: records, settings} = context;
+  const {self, servers, disk: records} = context;
+  const settings = chosenTiming ?? context.settings;
   return {
     self, servers, records,
     heartbeatIntervalMs: settings.heartbeatIntervalMs,

@@ -2,7 +2,7 @@
  * Steers servers whose messages it cannot read: it holds all mail, and runs one clock at a time.
  *
  * Promises: messages are chosen by sender, receiver, age and size, and crashes by effects. No verb
- * fails. A server that does not play along only leaves the story untold, so any design may pass.
+ * fails. A server that does not play along passes, and the report names the missed step.
  * Read next: tests/12-own-raft/a-02-stories.spec.ts.
  */
 import type {Effect} from '../../host/box';
@@ -10,13 +10,13 @@ import type {ServerId} from '../../raft/messages';
 import type {HeldMessage} from '../../world/mail';
 import type {World} from '../../world/world';
 import type {OutsideCluster} from './outside-cluster';
+import {StoryClocks} from './story-clocks';
 
-/** A clock at this rate gains less than a millisecond in any story. */
-const STILL = 1e-9;
 /** The limits of one verb. */
 const DELIVERIES_MAX = 400;
 const CANDIDACIES_MAX = 5;
 const HEARTBEATS_MAX = 12;
+const GRACES_MAX = 12;
 /** After so many attempts, voters get the time to forget their leader (end of §6). */
 const CANDIDACIES_BEFORE_WAITING = 4;
 /** Effects that others can see, or that reach the disk. */
@@ -33,23 +33,38 @@ export interface Limits {
 export class Director {
   /** True from `takeOver` until `handBack`. */
   isInCharge = false;
+  missedStep: string | undefined;
+  /** A drawn schedule needs none of its steps. */
+  private isDrawn = false;
   /** Each of these may arrive once more. */
   private readonly delivered: HeldMessage[] = [];
-  private readonly sendCounts = new Map<ServerId, number>();
-  private asksFirst = false;
+  private readonly clocks: StoryClocks;
 
-  constructor(private readonly world: World, private readonly cluster: OutsideCluster) {}
+  constructor(private readonly world: World, private readonly cluster: OutsideCluster) {
+    this.clocks = new StoryClocks(world, cluster);
+  }
+
+  /**
+   * Notes a step that the story needs. The report names the first one that did not happen.
+   * @returns whether all steps so far have happened.
+   */
+  needs(hasHappened: boolean, step: string): boolean {
+    if (!hasHappened && this.missedStep === undefined && !this.isDrawn) {
+      this.missedStep = `Not tested in full: the story could not ${step}.`;
+      this.tell('missed', `the story could not ${step}`);
+    }
+    return hasHappened && this.missedStep === undefined;
+  }
 
   /** From now on clocks stand still, and a message arrives only when a verb delivers it. */
-  takeOver(): void {
-    const {world, cluster, sendCounts} = this;
+  takeOver({isDrawn = false} = {}): void {
+    const {world, cluster, clocks} = this;
     this.isInCharge = true;
+    this.isDrawn = isDrawn;
     world.act('clocks stand still, and the test delivers each message', {kind: 'hold'});
-    world.mail.hold(({from}) => {
-      sendCounts.set(from, (sendCounts.get(from) ?? 0) + 1);
-      return true;
-    });
-    for (const server of cluster.servers) world.setClock(server, {rate: STILL});
+    world.mail.hold(() => true);
+    world.observe(clocks);
+    clocks.stop(cluster.servers);
   }
 
   /** Ends the story: all servers run, and the mail that is still held arrives. */
@@ -60,7 +75,7 @@ export class Director {
     await this.restartCrashed();
     world.act('all clocks run, and all mail arrives', {kind: 'release'});
     world.mail.hold(undefined);
-    for (const server of cluster.servers) world.setClock(server, {rate: 1});
+    this.clocks.start(cluster.servers);
     for (const {from, to, message} of world.mail.takeHeld(() => true)) {
       world.deliver(from, to, message);
     }
@@ -73,11 +88,18 @@ export class Director {
    */
   async stand(server: ServerId, asked: readonly ServerId[]): Promise<void> {
     this.tell('stand', `the clock of ${server} runs until it stands for election`, server);
+    const term = this.cluster.termOf(server);
     if (!this.cluster.leads(server)) await this.candidacy(server, asked);
+    this.needs(this.cluster.termOf(server) > term, `make ${server} stand for election`);
+  }
+
+  async elect(server: ServerId, voters: readonly ServerId[]): Promise<void> {
+    await this.campaign(server, voters);
+    this.needs(this.cluster.leads(server), `make ${server} the leader`);
   }
 
   /** Lets a server stand until it leads, or has lost a few times. Its last messages stay held. */
-  async elect(server: ServerId, voters: readonly ServerId[]): Promise<void> {
+  async campaign(server: ServerId, voters: readonly ServerId[]): Promise<void> {
     const {cluster} = this;
     const until = (): boolean => cluster.leads(server) &&
       voters.every(voter => cluster.termOf(voter) <= cluster.termOf(server));
@@ -97,12 +119,17 @@ export class Director {
   /** Runs some clocks. All mail stays held. */
   async runClocks(servers: readonly ServerId[], durationMs: number): Promise<void> {
     this.tell('clock', `${durationMs}ms pass for ${servers.join(' ')}`, ...servers);
-    await this.runClocksUntil(servers, Math.ceil(durationMs), () => false);
+    await this.clocks.run(servers, durationMs);
+  }
+
+  /** Waits for work that these servers do a little later. All mail stays held. */
+  async settle(servers: readonly ServerId[]): Promise<void> {
+    if (this.isInCharge) await this.clocks.settle(servers);
   }
 
   /** Delivers one held message. Of several that are equally long, it takes the newest. */
   async deliverOne(from: ServerId, to: ServerId, which: 'oldest' | 'longest'): Promise<void> {
-    const mail = this.held().filter(held => isOn(held, from, to));
+    const mail = await this.neededMail(from, to);
     const chosen = which === 'oldest' ? mail[0]
       : byLength(mail).at(-1);
     this.tell('release', `deliver the ${which} message ${from} → ${to}`, from, to);
@@ -112,7 +139,7 @@ export class Director {
   /** Delivers the held mail from one server to another, oldest first. Answers stay held. */
   async deliver(from: ServerId, to: ServerId): Promise<void> {
     this.tell('release', `deliver the mail ${from} → ${to}`, from, to);
-    for (const one of this.held().filter(held => isOn(held, from, to))) await this.pass(one);
+    for (const one of await this.neededMail(from, to)) await this.pass(one);
   }
 
   /** Delivers held mail between a server and some others, and the answers, until none is left. */
@@ -133,6 +160,10 @@ export class Director {
     for (let beats = 0; beats < (until === undefined ? 1 : HEARTBEATS_MAX); beats++) {
       if (until?.() === true || !this.cluster.leads(leader)) return;
       await this.wakeAndTalk(leader, followers, limits);
+      // A follower may apply from a slow timer of its own.
+      if (2 * beats >= HEARTBEATS_MAX) {
+        await this.clocks.run(followers, this.cluster.timing.heartbeatIntervalMs / 2, until);
+      }
     }
   }
 
@@ -215,44 +246,41 @@ export class Director {
     return this.world.mail.heldMessages;
   }
 
+  private async neededMail(from: ServerId, to: ServerId): Promise<readonly HeldMessage[]> {
+    await this.clocks.settle([from]);
+    const mail = this.held().filter(held => isOn(held, from, to));
+    this.needs(mail.length > 0 || !this.world.isUp(from), `find a message from ${from} to ${to}`);
+    return mail;
+  }
+
   /** Each delivery takes a millisecond, so that traces show its order. */
   private async pass(one: HeldMessage): Promise<void> {
     const {world} = this;
     if (world.mail.takeHeld(held => held === one).length > 0) this.delivered.push(one);
     world.deliver(one.from, one.to, one.message);
     await world.run(world.nowMs + 1);
+    // Most messages to a leader are answers, and waiting after each would only cause heartbeats.
+    if (!this.cluster.leads(one.to)) await this.clocks.awaitMail(one.to);
   }
 
-  private async runClocksUntil(
-    servers: readonly ServerId[], withinMs: number, until: () => boolean,
-  ): Promise<boolean> {
-    const {world} = this;
-    for (const server of servers) world.setClock(server, {rate: 1});
-    const hasHeld = await world.run(world.nowMs + withinMs, until);
-    for (const server of servers) world.setClock(server, {rate: STILL});
-    return hasHeld;
-  }
-
-  /** Runs one clock until its server sends or crashes. */
-  private async wake(server: ServerId, withinMs = this.longestTimeoutMs): Promise<void> {
-    const sent = this.sendCounts.get(server);
-    await this.runClocksUntil([server], withinMs,
-      () => this.sendCounts.get(server) !== sent || !this.world.isUp(server));
+  private wake(server: ServerId, withinMs = this.longestTimeoutMs): Promise<void> {
+    return this.clocks.wake(server, withinMs);
   }
 
   private get longestTimeoutMs(): number {
     return 3 * this.cluster.settings.electionTimeoutMs;
   }
 
-  /** A server that enters no term by itself is taken to ask first, and so are all from then on. */
+  /** A server that enters no term by itself is taken to ask first. */
   private async candidacy(server: ServerId, asked: readonly ServerId[]): Promise<void> {
     const {cluster, world} = this;
     const term = cluster.termOf(server);
     const until = (): boolean => cluster.termOf(server) > term || !world.isUp(server);
-    this.asksFirst ||= !await this.runClocksUntil([server], this.longestTimeoutMs, until);
+    await this.clocks.run([server], this.longestTimeoutMs, until);
     for (let wakes = 0; wakes < 2 && !until(); wakes++) {
       await this.wakeAndTalk(server, asked, {until});
     }
+    await this.clocks.awaitMail(server);
   }
 
   /** Voters may ignore an old leader. Then they stand, and so tell it of their term. */
@@ -265,7 +293,7 @@ export class Director {
   }
 
   private async age(servers: readonly ServerId[]): Promise<void> {
-    for (const server of servers) await this.wake(server, this.cluster.settings.electionTimeoutMs);
+    for (const server of servers) await this.wake(server, this.cluster.timing.electionTimeoutMs);
   }
 
   /** Older mail stays held. */
@@ -284,11 +312,18 @@ export class Director {
     const isMeant = (held: HeldMessage): boolean => !skipped.has(held) &&
       (held.from === server ? others.includes(held.to) || held.to === server
         : held.to === server && others.includes(held.from));
+    let graces = 0;
     for (let count = 0; count < messages && until?.() !== true; count++) {
+      if (!this.held().some(isMeant) && graces < GRACES_MAX) {
+        graces++;
+        await this.clocks.settle([server, ...others]);
+      }
       const next = this.held().find(isMeant);
-      if (next === undefined) return;
+      if (next === undefined || until?.() === true) break;
       await this.pass(next);
     }
+    // A new leader's first messages must be there, so that the story can lose them.
+    if (until?.() === true) await this.clocks.awaitMail(server);
   }
 }
 

@@ -39,7 +39,7 @@ const soon = (): Promise<null> => Promise.resolve(null);
 /** A shorter run may leave these verbs out. */
 const SPARED = Object.fromEntries([
   'offer', 'stand', 'elect', 'exchange', 'replicate', 'heartbeat', 'deliverLate', 'reboot',
-  'crashAtStep', 'runClocks', 'deliverOne',
+  'crashAtStep', 'runClocks', 'deliverOne', 'campaign',
 ].map(verb => [verb, soon]));
 
 /** A run that has not failed so many election timeouts after another did is fine. */
@@ -71,16 +71,16 @@ function setStage(ground: Ground, options: OwnRaftOptions): Stage<OwnRaftVerbs> 
     if (needsDisk) world.observe(new SyncedMajority(servers, world));
   }
   world.observe(watch);
-  if (!isUnjudged) world.observe(new TermRules({...settings, servers, needsDisk, now}));
   world.observe(service);
   const cluster = new OutsideCluster({
     world, watch, servers, service, settings, initial: {},
     specOf: id => specOf(id, 'own-raft/server.ts'),
   });
+  if (!isUnjudged) world.observe(new TermRules({world, cluster, needsDisk}));
   const director = new Director(world, cluster);
   return {
     verbs: {cluster, director}, spared: SPARED,
-    get remark() { return cluster.remark; },
+    get remark() { return cluster.remark ?? director.missedStep; },
     boot: () => cluster.boot(),
     // A server that does nothing breaks no rule, and must not pass a story for that.
     checkEnd: async () => {

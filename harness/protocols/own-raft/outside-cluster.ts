@@ -6,6 +6,8 @@
  * Read next: docs/test-cluster.md; director.ts.
  */
 import type {Explanation} from '../../cluster/boxes';
+import {readTiming} from '../../programs/chosen-timing';
+import type {Timing} from '../../programs/chosen-timing';
 import type {Command, ServerId} from '../../raft/messages';
 import type {Fact} from '../../world/lab-failure';
 import {LONG_REORDERING} from '../../world/network';
@@ -13,6 +15,7 @@ import type {Submitted} from '../raft/cluster/cluster';
 import type {ClusterParts} from '../raft/cluster/cluster-parts';
 import {callServer} from '../raft/cluster/server-calls';
 import {TimedCluster} from '../raft/cluster/timed-cluster';
+import {SETTINGS} from '../raft/options';
 import type {OutsideWatch} from './outside-watch';
 import {Requests} from './requests';
 import type {Service} from './service';
@@ -24,7 +27,9 @@ export interface OutsideParts extends ClusterParts {
 
 export class OutsideCluster extends TimedCluster {
   override readonly readsMessages = false;
-  readonly requests = new Requests(() => this.nowMs);
+  readonly requests = new Requests(this);
+  /** Rules about timers go by this. `settings` has the unit in which tests wait. */
+  timing: Timing;
   /** A line that the report prints below a passing test. */
   remark: string | undefined;
   private readonly lastSent = new Map<ServerId, number>();
@@ -32,6 +37,7 @@ export class OutsideCluster extends TimedCluster {
 
   constructor(private readonly parts: OutsideParts) {
     super(parts);
+    this.timing = {...parts.settings, electionTimeoutMaxMs: 2 * parts.settings.electionTimeoutMs};
     parts.world.observe(this.requests);
     parts.world.observe({
       input: (box, input) => {
@@ -39,6 +45,18 @@ export class OutsideCluster extends TimedCluster {
       },
       effect: (box, {kind}) => { if (kind === 'send') this.lastSent.set(box, this.nowMs); },
     });
+  }
+
+  /** A server that chooses short timeouts gets no less time than any other. */
+  override async boot(): Promise<void> {
+    await super.boot();
+    const chosen = readTiming(this.parts.watch.chosenTiming);
+    if (chosen === undefined) return;
+    this.timing = chosen;
+    const {heartbeatIntervalMs, electionTimeoutMaxMs} = chosen;
+    const electionTimeoutMs = Math.max(
+      SETTINGS.electionTimeoutMs, chosen.electionTimeoutMs, Math.ceil(electionTimeoutMaxMs / 2));
+    Object.assign(this.settings, {heartbeatIntervalMs, electionTimeoutMs});
   }
 
   override async offer(server: ServerId, command: Command): Promise<Submitted | null> {
@@ -113,9 +131,18 @@ export class OutsideCluster extends TimedCluster {
     const idle = servers.find(id => this.isUp(id) && this.world.timerOf(id) === null);
     const isInStep = servers.length > 1 && servers.every(id => this.termOf(id) > 2) &&
       new Set(servers.map(id => this.lastSent.get(id))).size === 1;
-    const hint = idle !== undefined ? `${idle} has no timer. When will it stand for election?`
-      : isInStep ? 'Do all servers stand at the same moment? How does each choose its timeout?'
-        : undefined;
-    return {why, ...hint === undefined ? {} : {hint}};
+    if (idle !== undefined) {
+      return {why, hint: `${idle} has no timer. When will it stand for election?`};
+    }
+    if (isInStep) {
+      const hint = 'Do all servers stand at the same moment? How does each choose its timeout?';
+      return {why, hint};
+    }
+    const oldLeader = this.leader(this.others(...servers));
+    if (oldLeader === null) return {why};
+    if (servers.every(server => this.world.network.isCut(oldLeader, server))) return {why};
+    const hint = `Does a server that still hears ${oldLeader} ignore candidates? Then a leader ` +
+      'must step down when it hears no majority.';
+    return {why, hint};
   }
 }

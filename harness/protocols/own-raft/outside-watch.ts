@@ -22,6 +22,10 @@ export class OutsideWatch extends RaftWatch {
   /** Servers get strings. Tests get back the value that they offered. */
   private readonly offeredByWireText = new Map<WireText, WireText>();
 
+  get chosenTiming(): unknown {
+    return this.statesByServer.get('S1')?.['chosenTiming'];
+  }
+
   /** The string that servers are given for a test's command. */
   asString(command: Command): string {
     if (typeof command === 'string') return command;
@@ -56,7 +60,7 @@ export class OutsideWatch extends RaftWatch {
   rowOf(id: ServerId): ServerRow {
     const {isUp, state: {role, currentTerm}} = this.view(id);
     if (!isUp) return {id, role: 'crashed', currentTerm};
-    const {term, isLeader, role: ownRole, ...own} = this.statesByServer.get(id) ?? {};
+    const {term, isLeader, chosenTiming, role: ownRole, ...own} = this.statesByServer.get(id) ?? {};
     // Some names are those of the table's own columns.
     const {votedFor, commitIndex, lastApplied, currentTerm: _, id: _id, log, ...rest} = own;
     const shown = (value: unknown): string => cut(shortValue(value), FIELD_WIDTH);

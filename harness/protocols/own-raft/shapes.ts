@@ -4,6 +4,7 @@
  * Read next: guests/own-raft/contract.ts.
  */
 import type {BoxId, Effect, Input} from '../../host/box';
+import {TIMING_RULE, readTiming} from '../../programs/chosen-timing';
 import {LabFailure} from '../../world/lab-failure';
 import {fieldsOf} from '../../world/notation';
 import type {Fields} from '../../world/notation';
@@ -52,10 +53,7 @@ function mistakeIn(effect: Effect, input: Input, isFirstReport: boolean): Mistak
     case 'restore':
       return isIndex(effect.index) ? undefined : [`restored index ${effect.index}`, INDEX_RULE];
     case 'changed':
-      return isState(fieldsOf(effect.fields) ?? {}, isFirstReport) ? undefined : [
-        `reported the state ${effect.fields}`,
-        'its term is a whole number from 0 on, and isLeader is true or false',
-      ];
+      return mistakeInState(effect.fields, isFirstReport);
     case 'result': {
       const isStart = input.kind === 'call' && input.method === 'start';
       return !isStart || effect.value === 'null' || isIndex(JSON.parse(effect.value)) ? undefined
@@ -64,6 +62,19 @@ function mistakeIn(effect: Effect, input: Input, isFirstReport: boolean): Mistak
     default:
       return undefined;
   }
+}
+
+function mistakeInState(text: string, isFirstReport: boolean): Mistake | undefined {
+  const fields = fieldsOf(text) ?? {};
+  const {chosenTiming} = fields;
+  if (chosenTiming !== undefined && readTiming(chosenTiming) === undefined) {
+    return [`chose the timing ${JSON.stringify(chosenTiming)}`, TIMING_RULE];
+  }
+  if (isState(fields, isFirstReport)) return undefined;
+  return [
+    `reported the state ${text}`,
+    'its term is a whole number from 0 on, and isLeader is true or false',
+  ];
 }
 
 /** Most messages begin with their type, and need not be parsed. */

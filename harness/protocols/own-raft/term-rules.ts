@@ -3,15 +3,20 @@
  *
  * Paper: §5.1, §5.2; Figure 2, "Rules for Servers".
  * Promises: a message is known only by who sent it, and in which term. A server may ignore a
- * request for a vote, and may ask before it stands.
+ * request for a vote or a late answer, and may ask before it stands. Rules of manners hold only in
+ * the tests that are about them.
  * Read next: broken-term-rules.ts, which has the words; outside-rules.ts.
  */
 import type {BoxId, Effect, Input} from '../../host/box';
 import type {Observer} from '../../world/observer';
+import type {World} from '../../world/world';
 import * as broken from './broken-term-rules';
+import type {OutsideCluster} from './outside-cluster';
 
 /** A server that counts ticks may time out a little early. */
 export const TIMEOUT_TOLERANCE = 0.8;
+/** A server has so many heartbeat intervals to enter a term that it hears of. */
+export const HEARTBEATS_TO_ENTER = 2;
 
 interface Standing {
   readonly term: number;
@@ -22,6 +27,8 @@ interface Standing {
 interface Known {
   readonly kind: 'request' | 'candidacy' | 'answer' | 'vote';
   readonly term: number;
+  /** An answer has the term of its request here. */
+  readonly askedInTerm: number | undefined;
 }
 
 /** One server, over all its lives. */
@@ -36,8 +43,11 @@ class Watched {
   mayHaveLed = false;
   /** The term in which it last stood, in this life. */
   candidacyTerm = -1;
-  /** The last reset of the election timer, on the server's own clock. */
-  timerReset: {readonly atMs: number; readonly by: string} = {atMs: 0, by: ''};
+  /** A timer that takes the server beyond this term is its election timer. */
+  highestTermHeard = 0;
+  /** Both times are on the server's own clock. */
+  heardLeader: {readonly atMs: number; readonly from: BoxId} | undefined;
+  heardLaterTerm: Known & {readonly atMs: number; readonly from: BoxId} | undefined;
 }
 
 /** The input that a server is handling. */
@@ -48,10 +58,9 @@ interface Handling {
 }
 
 export interface TermRulesOptions {
-  readonly servers: readonly BoxId[];
-  readonly electionTimeoutMs: number;
+  readonly world: World;
+  readonly cluster: OutsideCluster;
   readonly needsDisk: boolean;
-  readonly now: () => number;
 }
 
 export class TermRules implements Observer {
@@ -60,12 +69,13 @@ export class TermRules implements Observer {
   private handling: Handling | undefined;
 
   constructor(private readonly options: TermRulesOptions) {
-    this.watchedByServer = new Map(options.servers.map(server => [server, new Watched()]));
+    this.watchedByServer = new Map(options.cluster.servers.map(server => [server, new Watched()]));
   }
 
-  input(box: BoxId, {kind}: Input): void {
+  input(box: BoxId, {kind, nowMs}: Input): void {
     const server = this.watched(box);
     if (kind === 'boot') server.standing = {term: 0, isLeader: false};
+    else this.expectTermEntered(box, nowMs);
     this.handling = {box, before: server.standing, sends: []};
   }
 
@@ -90,12 +100,17 @@ export class TermRules implements Observer {
   inputDone(box: BoxId, input: Input): void {
     const {before, sends} = this.handling!;
     this.handling = undefined;
-    const {standing} = this.watched(box);
+    const server = this.watched(box);
+    const {standing} = server;
     const from = input.kind === 'receive' ? input.from : undefined;
     const known = input.kind === 'receive'
       ? this.knownByText.get(`${from} ${input.message}`) : undefined;
-    if (input.kind === 'boot') this.booted(box, input);
-    const hasStood = input.kind === 'timer' && standing.term > before.term;
+    if (input.kind === 'boot') this.booted(box);
+    if (from !== undefined) {
+      server.highestTermHeard = Math.max(server.highestTermHeard, this.watched(from).standing.term);
+    }
+    const hasStood = input.kind === 'timer' &&
+      standing.term > Math.max(before.term, server.highestTermHeard);
     if (hasStood) this.stood(box, input);
     const isAnswer = known?.kind === 'answer' || known?.kind === 'vote';
     const answer = isAnswer ? undefined : sends.find(({to}) => to === from);
@@ -114,7 +129,7 @@ export class TermRules implements Observer {
       }
     }
     if (answer === undefined || known === undefined) return;
-    this.note(box, answer.message, known.kind === 'request' ? 'answer' : 'vote');
+    this.note(box, answer.message, known.kind === 'request' ? 'answer' : 'vote', known.term);
     if (known.kind === 'request') this.watched(box).answeredInTerm = standing.term;
   }
 
@@ -123,29 +138,42 @@ export class TermRules implements Observer {
   }
 
   /** An equal text may be sent again in a later term. The first term is the safe one. */
-  private note(box: BoxId, message: string, kind: Known['kind']): void {
+  private note(box: BoxId, message: string, kind: Known['kind'], askedInTerm?: number): void {
     const key = `${box} ${message}`;
     if (this.knownByText.has(key)) return;
-    this.knownByText.set(key, {kind, term: this.watched(box).standing.term});
+    this.knownByText.set(key, {kind, term: this.watched(box).standing.term, askedInTerm});
   }
 
-  private booted(box: BoxId, {nowMs}: Input): void {
+  private booted(box: BoxId): void {
     const server = this.watched(box);
     const {standing: {term}, answeredInTerm} = server;
-    server.timerReset = {atMs: nowMs, by: 'it started'};
+    server.heardLeader = undefined;
+    server.heardLaterTerm = undefined;
     server.hasKnownLeader = false;
     server.candidacyTerm = -1;
     if (!this.options.needsDisk || term >= answeredInTerm) return;
-    broken.termForgotten({server: box, atMs: this.options.now()}, term, answeredInTerm);
+    broken.termForgotten({server: box, atMs: this.options.world.nowMs}, term, answeredInTerm);
   }
 
   private stood(box: BoxId, {nowMs}: Input): void {
-    const {servers, electionTimeoutMs, now} = this.options;
-    const {atMs, by} = this.watched(box).timerReset;
-    this.watched(box).candidacyTerm = this.watched(box).standing.term;
-    const afterMs = nowMs - atMs;
-    if (servers.length === 1 || afterMs >= TIMEOUT_TOLERANCE * electionTimeoutMs) return;
-    broken.stoodEarly({server: box, atMs: now()}, {afterMs, by, electionTimeoutMs});
+    const {world, cluster: {timing: {electionTimeoutMs}}} = this.options;
+    const server = this.watched(box);
+    server.candidacyTerm = server.standing.term;
+    if (server.heardLeader === undefined) return;
+    const afterMs = nowMs - server.heardLeader.atMs;
+    if (afterMs >= TIMEOUT_TOLERANCE * electionTimeoutMs) return;
+    if (!world.isChecked('waits-a-whole-timeout')) return;
+    const by = `it heard from its leader ${server.heardLeader.from}`;
+    broken.stoodEarly({server: box, atMs: world.nowMs}, {afterMs, by, electionTimeoutMs});
+  }
+
+  private expectTermEntered(box: BoxId, nowMs: number): void {
+    const {world, cluster} = this.options;
+    const {heardLaterTerm: heard, standing: {term}} = this.watched(box);
+    if (heard === undefined || term >= heard.term) return;
+    if (nowMs - heard.atMs <= HEARTBEATS_TO_ENTER * cluster.timing.heartbeatIntervalMs) return;
+    if (!world.isChecked('takes-up-a-later-term')) return;
+    broken.termNotEntered({server: box, atMs: world.nowMs}, term, heard);
   }
 
   private received(
@@ -154,29 +182,36 @@ export class TermRules implements Observer {
   ): void {
     const server = this.watched(box);
     const {term, isLeader} = server.standing;
-    const witness = {server: box, atMs: this.options.now()};
+    const {world} = this.options;
     if (known.kind === 'request' && known.term === term) {
-      server.timerReset = {atMs: nowMs, by: `it heard from its leader ${from}`};
+      server.heardLeader = {atMs: nowMs, from};
       server.hasKnownLeader = true;
     }
+    const isTimely = known.askedInTerm === before.term;
     const mustEnter = {
-      request: true, answer: before.isLeader, vote: server.candidacyTerm === before.term,
+      request: true,
+      answer: isTimely && before.isLeader,
+      vote: isTimely && !before.isLeader && server.candidacyTerm === before.term,
       candidacy: hasAnswered && !server.hasKnownLeader,
     }[known.kind];
-    if (mustEnter && term < known.term) broken.termNotEntered(witness, term, {from, ...known});
-    if (known.kind === 'request' && before.isLeader && !isLeader && known.term < before.term) {
-      broken.unseatedByOldLeader(witness, before.term, {from, ...known});
+    if (mustEnter && known.term > Math.max(term, server.heardLaterTerm?.term ?? 0)) {
+      server.heardLaterTerm = {...known, atMs: nowMs, from};
+    }
+    const isOldRequest = known.kind === 'request' && known.term < before.term;
+    const isUnseated = before.isLeader && !isLeader && term === before.term;
+    if (isOldRequest && isUnseated && world.isChecked('old-leaders-unseat-nobody')) {
+      broken.unseatedByOldLeader({server: box, atMs: world.nowMs}, term, {from, ...known});
     }
   }
 
   private won(box: BoxId): void {
-    const {servers, now} = this.options;
+    const {servers, nowMs} = this.options.cluster;
     const {term} = this.watched(box).standing;
     this.watched(box).hasKnownLeader = true;
     this.watched(box).mayHaveLed = true;
     const behind = servers.map(who => ({who, term: this.watched(who).highestTerm}))
       .filter(one => one.term < term);
     if (2 * behind.length < servers.length) return;
-    broken.leadsWithoutMajority({server: box, atMs: now()}, term, behind);
+    broken.leadsWithoutMajority({server: box, atMs: nowMs}, term, behind);
   }
 }

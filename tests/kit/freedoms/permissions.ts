@@ -46,6 +46,10 @@ export const permissions: readonly Permission[] = [
   {page: 'labs/11-shards/README.md', says: 'may be switched off', shownBy: 'no permission'},
   {page: 'labs/11-shards/README.md', says: 'A number for each shard may stay.',
     shownBy: '11-shards/two-lists'},
-  {page: 'labs/12-own-raft/README.md', says: 'Only a request for a vote may be ignored',
+  {page: 'labs/12-own-raft/README.md', says: 'may ignore candidates',
     shownBy: 'the sticky leaders of lab 6, wrapped as whole servers'},
+  {page: 'labs/12-own-raft/README.md', says: 'You may ignore a late answer',
+    shownBy: 'the designs and habits in the tests of fairness'},
+  {page: 'labs/12-own-raft/README.md', says: 'You may answer, sync or apply from a timer',
+    shownBy: 'the designs and habits in the tests of fairness'},
 ];

@@ -59,10 +59,10 @@ class Environment:
         self._effects.append(_encode(effect))
 
 
-def _handle(given, servers, create_server):
+def _handle(given, servers, create_server, timing):
     kind = given["type"]
     if kind == "hello":
-        return '{"protocol":1}'
+        return _encode({"protocol": 1, **timing})
     if kind == "end":
         servers.pop(given["id"], None)
         return "{}"
@@ -94,13 +94,16 @@ def _describe(error):
     return f"{type(error).__name__}: {error} ({place})"
 
 
-def serve(create_server):
-    """Answers the kit until its input ends. From here on, print() writes into the trace."""
+def serve(create_server, **timing):
+    """Answers the kit until its input ends. From here on, print() writes into the trace.
+
+    To choose your own timing, add heartbeatIntervalMs=100, electionTimeoutMs=300.
+    """
     answers, sys.stdout = sys.stdout.buffer, sys.stderr
     servers = {}
     for line in sys.stdin:
         try:
-            answer = _handle(json.loads(line), servers, create_server)
+            answer = _handle(json.loads(line), servers, create_server, timing)
         except Exception as error:
             traceback.print_exc()
             answer = _encode({"error": _describe(error)})
