@@ -21,7 +21,7 @@ import type {Token} from '../scenario/token';
 import {passedOverLines} from '../stories/passed-over-acts';
 import type {AnyAct, Story} from '../stories/story';
 import {refuseAbsentLabs} from './absent-labs';
-import {shortLines} from '../runner/first-random-failure';
+import {shrinkFailure} from '../runner/told-in-short';
 import {leave} from './leave';
 import {digestOf, writtenDigest} from '../runner/subject-digest';
 import {isStoryFile, storyIn} from '../runner/story-file';
@@ -81,8 +81,8 @@ export async function replayCommand(text: string, options: ReplayOptions): Promi
     print(...renderFailure(resultOfRun(definition, shown), look));
     const {seed, off} = token;
     const short = isRandom(definition) && token.spared === undefined
-      ? await shortLines(definition, {subject, host, seed, off, look}) : undefined;
-    if (short !== undefined) print('', ...short);
+      ? await shrinkFailure(definition, {subject, host, seed, off, look}) : undefined;
+    if (short !== undefined) print('', ...short.lines);
   }
   await host.close();
   await leave(outcome.verdict === 'passed' ? 0 : 1);

@@ -29,7 +29,7 @@ import {leave} from '../cli/leave';
 import {wholeNumber} from '../cli/options';
 import {checkPointsFolder} from './points-folder';
 import type {QuizOptions} from '../quiz/quiz-command';
-import {shellOption} from '../cli/shell-option';
+import {shellOption} from '../system/shell-option';
 import {writeCount} from './write-count';
 import {WrongUse} from '../system/wrong-use';
 

@@ -17,7 +17,7 @@ import {leave} from '../cli/leave';
 import {labOfCommand} from '../cli/lab-of-command';
 import {wholeNumber} from '../cli/options';
 import {servedUntilStopped} from '../play/served-page';
-import {shellOption} from '../cli/shell-option';
+import {shellOption} from '../system/shell-option';
 import {WrongUse} from '../system/wrong-use';
 
 export interface QuizOptions {

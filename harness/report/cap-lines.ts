@@ -7,26 +7,18 @@
 import {capInWords, percent} from '../scenario/course';
 import type {ScenarioResult} from '../scenario/outcome';
 import {protectedBy} from '../scenario/protection';
-import {ruleOf} from '../world/broken-rule';
 import {wrap} from '../world/text-layout';
 
 const WIDTH = 100;
-const RULES_SHOWN = 2;
 
 /** @param results of labs that have this cap. */
 export function capLines(results: readonly ScenarioResult[], cap: number): readonly string[] {
-  const rulesByLab = new Map<string, Set<string>>();
+  const labs = new Set<string>();
   for (const {lab, part, shown: {failure}} of results) {
     if (failure === undefined || protectedBy(failure.parts) !== 'data') continue;
-    const name = `${lab}${part?.letter ?? ''}`;
-    rulesByLab.set(name, (rulesByLab.get(name) ?? new Set<string>()).add(ruleOf(failure.parts)));
+    labs.add(`${lab}${part?.letter ?? ''}`);
   }
-  if (rulesByLab.size === 0) return wrap(capInWords(cap), WIDTH);
-  const sentences = [...rulesByLab].map(([lab, all]) => {
-    const rules = [...all].slice(0, RULES_SHOWN).join(', ') +
-      (all.size > RULES_SHOWN ? ` and ${all.size - RULES_SHOWN} more` : '');
-    return `Lab ${lab} can lose data or give wrong answers: it breaks ${rules}. Until that is ` +
-      `fixed, your course gives it at most ${percent(cap)} of its points.`;
-  });
-  return sentences.flatMap(sentence => wrap(sentence, WIDTH));
+  if (labs.size === 0) return wrap(capInWords(cap), WIDTH);
+  return wrap(`While lab ${[...labs].join(' or ')} can lose data, your course gives it at most ` +
+    `${percent(cap)} of its points.`, WIDTH);
 }

@@ -27,16 +27,16 @@ const PLACES_MIN = 3;
 const WHO_WIDTH_MAX = 60;
 
 export interface FailureOptions extends Look {
-  /** Where other text stands around it: about as many lines; 38 if absent. */
+  /** Asks for the brief form, in this many lines if its sentences allow that. */
   readonly linesAtMost?: number;
   /** Where the picture of the trace was written, if it was. */
-  readonly tracePath?: string;
-  /** What to read; without it the handout of the lab. */
-  readonly readPath?: string;
+  readonly tracePath?: string | undefined;
   /** What brings it back; without it the replay of its token. */
   readonly replayCommand?: string;
-  /** The function that "Fix first" names. "Code" shows it beside its first caller. */
-  readonly helper?: {readonly place: string; readonly callers?: readonly string[]} | undefined;
+  /** A short story of this failure, which replaces the last steps. */
+  readonly story?: readonly string[];
+  /** True if the report names a function at its end, so that "Code" is not needed. */
+  readonly hasSuspect?: boolean;
 }
 
 /** How the first line of each kind of failure begins; the kit's tests hold every check to it. */
@@ -60,6 +60,8 @@ interface Room {
   readonly steps: number;
   readonly code: number;
   readonly frames: number;
+  /** True if no empty lines separate the parts. */
+  readonly isDense?: boolean;
 }
 
 const ROOMS: readonly Room[] = [
@@ -71,10 +73,15 @@ const ROOMS: readonly Room[] = [
   {claim: 2, facts: 4, why: 2, rows: 5, steps: 3, code: 8, frames: 1},
 ];
 
-/** Among other text: fewer steps, but no sentence ends in the middle. */
-const ROOMS_AMONG_OTHERS: readonly Room[] = [
-  {facts: 10, steps: 8}, ...[8, 6, 5, 4, 3].map(steps => ({facts: 6, steps})),
-].map(room => ({claim: 4, why: 4, rows: 5, code: 10, frames: 2, ...room}));
+/** The brief form gives up space first, then the table, and then steps. */
+const BRIEF_ROOMS: readonly Room[] = [
+  {rows: 5, steps: 8, code: 14, isDense: false},
+  {rows: 5, steps: 8, code: 14},
+  {rows: 5, steps: 6, code: 14},
+  ...[8, 7, 6, 5].map(steps => ({steps, code: steps + 4})),
+  ...[5, 4, 3].map(steps => ({steps, code: steps + 3, facts: 6})),
+  {steps: 3, code: 5, facts: 4},
+].map(room => ({claim: 4, facts: 10, why: 5, rows: 0, frames: 2, isDense: true, ...room}));
 
 /** The lines of a failure, not indented. */
 export function renderFailure(result: ScenarioResult, options: FailureOptions): string[] {
@@ -83,7 +90,7 @@ export function renderFailure(result: ScenarioResult, options: FailureOptions): 
   const writer = new FailureWriter(result, report, options);
   const most = options.linesAtMost ?? LINES_AT_MOST;
   let lines: string[] = [];
-  for (const room of options.linesAtMost === undefined ? ROOMS : ROOMS_AMONG_OTHERS) {
+  for (const room of options.linesAtMost === undefined ? ROOMS : BRIEF_ROOMS) {
     lines = writer.lines(room);
     if (lines.length <= most) break;
   }
@@ -113,6 +120,7 @@ export function chooseFrames(frames: readonly string[], most: number): readonly 
 class FailureWriter {
   private readonly paint: Paint;
   private readonly facts: readonly Fact[];
+  private readonly isBrief: boolean;
 
   constructor(
     private readonly result: ScenarioResult,
@@ -121,6 +129,7 @@ class FailureWriter {
   ) {
     this.paint = paintFor(options);
     this.facts = report.parts.facts ?? [];
+    this.isBrief = options.linesAtMost !== undefined;
   }
 
   lines(room: Room): string[] {
@@ -129,6 +138,7 @@ class FailureWriter {
       this.why(room.why), this.cluster(room.rows), this.code(room.code), this.steps(room.steps),
       [...this.labelled(Math.max(room.frames, PLACES_MIN)), ...this.frames(room.frames)],
     ];
+    if (room.isDense === true) return blocks.flat();
     return blocks.filter(block => block.length > 0)
       .flatMap((block, position) => position === 0 ? block : ['', ...block]);
   }
@@ -147,13 +157,14 @@ class FailureWriter {
   }
 
   private cluster(most: number): string[] {
-    const {servers, atMs} = this.report;
-    if (servers.length === 0) return [];
-    const named = new Set(this.facts.map(fact => fact.who));
+    const {atMs} = this.report;
+    const named = new Set(this.facts.flatMap(fact => fact.who.split(/\W+/)));
+    const servers = this.report.servers.filter(row => !this.isBrief || named.has(row.id));
+    if (servers.length === 0 || most === 0) return [];
     const chosen = servers.length <= most ? servers : [
       ...servers.filter(row => named.has(row.id)), ...servers.filter(row => !named.has(row.id)),
     ].slice(0, most).sort((a, b) => servers.indexOf(a) - servers.indexOf(b));
-    const left = servers.length - chosen.length;
+    const left = this.report.servers.length - chosen.length;
     const title = left === 0 ? 'The cluster' : `The cluster (${left} more not shown)`;
     const table = serverTable(chosen, FAILURE_WIDTH - 2).map(line => tidy(line, this.options));
     return [this.heading(`${title.padEnd(44)}t=${atMs}ms`), ...indent(table)];
@@ -173,6 +184,7 @@ class FailureWriter {
   }
 
   private steps(most: number): string[] {
+    if (this.options.story !== undefined) return [...this.options.story];
     if (this.report.parts.code !== undefined) return [];
     const shown = stepsThatMatter(this.report, most);
     if (shown.length === 0) return [];
@@ -192,20 +204,20 @@ class FailureWriter {
 
   private labelled(places: number): string[] {
     const {report, result, options} = this;
-    const handout = options.readPath ?? handoutOf(result);
+    const handout = this.isBrief ? '' : handoutOf(result);
     const trace = options.tracePath;
     const steps = report.trace.length;
     const replay = options.replayCommand ??
       replayCommandFor(report.token, report.subject, report.program);
-    const hasServers = report.servers.length > 0;
+    const showsPlay = report.servers.length > 0 && !this.isBrief;
     return [
       ...this.label('Needs', needsText(report.needs)),
-      ...this.label('Seed', seedText(result, report)),
+      ...this.label('Seed', this.isBrief ? '' : seedText(result, report)),
       ...this.label('Cause', report.parts.origin?.text ?? ''),
       ...this.label('Hint', report.parts.hint ?? ''),
       ...this.places(places),
       ...this.command('Replay', replay),
-      ...this.command('Play', hasServers ? playCommandFor(replay) ?? '' : ''),
+      ...this.command('Play', showsPlay ? playCommandFor(replay) ?? '' : ''),
       ...this.label('Trace', trace === undefined || steps === 0 ? '' : `${trace} (${steps} steps)`),
       ...this.label('Read', handout),
     ];
@@ -225,8 +237,9 @@ class FailureWriter {
 
   /** One below the other, in the order in which they run: no stack. */
   private places(most: number): string[] {
+    if (this.options.hasSuspect === true) return [];
     const places = (this.report.parts.places ?? []).slice(0, most);
-    return withHelper(places, this.options.helper).map((place, position) => (
+    return places.map((place, position) => (
       `${position === 0 ? this.paint.bold('Code    ') : '        '}` +
       cut(tidy(place, this.options), FAILURE_WIDTH - 8)
     ));
@@ -294,13 +307,4 @@ function seedText(result: ScenarioResult, report: FailureReport): string {
 
 function indent(lines: readonly string[]): string[] {
   return lines.map(line => `  ${line}`);
-}
-
-function withHelper(
-  places: readonly string[], helper: FailureOptions['helper'],
-): readonly string[] {
-  if (helper === undefined || places.includes(helper.place)) return places;
-  const caller = places.find(place => helper.callers?.includes(place));
-  const shortPlace = helper.place.replace(/\(.*:(?=\d+\)$)/, '(line ');
-  return places.map(place => (place === caller ? `${place}, which uses ${shortPlace}` : place));
 }

@@ -1,22 +1,27 @@
 /**
- * The end of a report: failures in full, tests skipped, type errors, points, and the sum.
+ * The end of a report: its problems, tests skipped, type errors, points, and the sum.
  *
  * Promises: what to do comes last; the wall clock appears in one line only, 'Took 0.8 s'.
- * Read next: told-failures.ts.
+ * Read next: problem-lines.ts.
  */
 import {capInCourse, courseLines} from '../scenario/course';
-import type {FixFirst} from '../scenario/fix-first';
 import {allLabs} from '../scenario/labs';
 import {headingOf} from '../scenario/outcome';
 import type {LabName, ScenarioResult} from '../scenario/outcome';
-import type {NumberedFailure} from './failures-alike';
 import type {LabReportOptions} from './lab-report';
-import type {Look, Paint} from './look';
+import type {Look} from './look';
 import {paintFor, tidy} from './look';
 import type {PlainTest} from './plain-test';
+import type {ExplainedProblems} from './problem-lines';
 import {sinceLastRun} from './since-last-run';
 import type {Verdicts} from './since-last-run';
-import {alignColumns, counted} from '../world/text-layout';
+import {alignColumns, counted, cutAtWord, wrap} from '../world/text-layout';
+
+/** One screen. */
+const REPORT_LINES_MAX = 45;
+const WIDTH = 100;
+/** A brief report lists this many type errors beside a problem. */
+const TYPE_ERRORS_MAX = 2;
 
 export interface TypeErrorLine {
   readonly file: string;
@@ -33,8 +38,8 @@ export interface ReportEnd {
   readonly tookMs?: number;
   /** Verdicts of the run before, if somebody watches. */
   readonly before?: Verdicts | undefined;
-  /** The function or lab to mend before all else, if it is known. */
-  readonly fixFirst?: FixFirst | undefined;
+  /** The default is the problems as the results show them, without further runs. */
+  readonly explained?: ExplainedProblems | undefined;
 }
 
 /** A scenario that was left out, because three others ended in one loop or several took long. */
@@ -51,39 +56,74 @@ interface Ending {
   readonly notRun: readonly NotRun[];
   readonly end: ReportEnd;
   readonly options: LabReportOptions;
-}
-
-/** Loads the text of failures: a run without any need not wait for it. */
-export function failureTexts(): typeof import('./told-failures') {
-  return require('./told-failures') as typeof import('./told-failures');
-}
-
-export function failuresInFull(
-  failures: readonly NumberedFailure[], options: LabReportOptions, fixFirst?: FixFirst,
-): string[] {
-  return failures.length === 0 ? []
-    : spaced(failureTexts().toldFailures(failures, options, fixFirst));
-}
-
-/** A failure again, in few steps. */
-export function inShortLines(
-  {number, result}: NumberedFailure, lines: readonly string[], look: Look,
-): string[] {
-  const title = tidy(result?.title ?? '', look);
-  return spaced([[`  ${number}) ${title}:`, ...lines.map(line => `     ${line}`)]]);
+  /** True if each lab has had one line with its points, in place of the lines of its tests. */
+  readonly hasLabLines: boolean;
+  readonly linesUsed: number;
 }
 
 export function endingLines(ending: Ending): string[] {
-  const paint = paintFor(ending.options);
-  return spaced([
-    skippedLines(ending.plainTests).map(line => tidy(line, ending.options)),
-    typeErrorLines(ending.end.typeErrors ?? [], ending.options, paint),
-    notRunLines(ending.notRun).map(line => tidy(line, ending.options)),
-    sinceLastRun(ending.results, ending.end.before, ending.options),
-    ending.end.fixFirst === undefined ? []
-      : failureTexts().fixFirstLines(ending.end.fixFirst, ending.options),
-    sumLines(ending, paint),
-  ]);
+  const {results, end, options} = ending;
+  const hasProblems = results.some(({verdict}) => verdict === 'failed');
+  const isFitted = hasProblems && options.brief === true;
+  const plainFailures = spaced(plainFailureBlocks(ending));
+  const notes = [
+    ...skippedLines(ending.plainTests).map(line => tidy(line, options)),
+    ...typeErrorLines(end.typeErrors ?? [], options, {isFitted}),
+    ...notRunLines(ending.notRun).map(line => tidy(line, options)),
+    ...remarkLines(ending),
+    ...sinceLastRun(results, end.before, options),
+  ];
+  const sum = sumLines(ending, {isFitted});
+  if (!hasProblems) return [...plainFailures, ...spaced([firstUnwrittenLab(ending), notes, sum])];
+
+  // A run without failures need not wait for these modules.
+  const {findProblems} = require('./problems') as typeof import('./problems');
+  const texts = require('./problem-lines') as typeof import('./problem-lines');
+  const explained = end.explained ?? {problems: findProblems(results)};
+  const last = spaced([notes, [...texts.nextStepLines(explained, options), ...sum]]);
+  const room = REPORT_LINES_MAX - ending.linesUsed - last.length;
+  const problems = isFitted ? texts.briefProblemLines(explained, options, room)
+    : texts.allProblemLines(explained, options);
+  return [...plainFailures, ...problems.map(line => line.trimEnd()), ...last];
+}
+
+/** @param waiting results of one lab or part. */
+export function unwrittenLines(
+  waiting: readonly ScenarioResult[], options: LabReportOptions,
+): readonly string[] {
+  const {notWrittenLines} = require('./not-written') as typeof import('./not-written');
+  return notWrittenLines(waiting, options.labNames ?? new Map())
+    .map(line => tidy(`  ${line}`, options));
+}
+
+function firstUnwrittenLab({results, hasLabLines, options}: Ending): readonly string[] {
+  const waiting = results.filter(({verdict}) => verdict === 'not written');
+  if (!hasLabLines || waiting.length === 0) return [];
+  const heading = headingOf(waiting[0]!);
+  const ofLab = waiting.filter(result => headingOf(result) === heading);
+  return [paintFor(options).bold(tidy(heading, options)), '', ...unwrittenLines(ofLab, options)];
+}
+
+/** A test may pass with a remark, which must not get lost with its line. */
+function remarkLines({results, hasLabLines, options}: Ending): readonly string[] {
+  const [first, ...others] =
+    results.filter(({verdict, shown}) => verdict === 'passed' && shown.remark !== undefined);
+  if (!hasLabLines || first === undefined) return [];
+  const more = others.length === 0 ? '' : ` (and ${others.length} more)`;
+  return wrap(tidy(`Passed with a remark: ${first.name}${more}. ${first.shown.remark}`, options),
+    WIDTH);
+}
+
+/** Tests that are no scenarios have no rule to group them by, so each is told in full. */
+function plainFailureBlocks({plainTests, options}: Ending): readonly (readonly string[])[] {
+  return plainTests.filter(({state}) => state === 'failed').map((test, position) => {
+    const {renderError} = require('./plain-test') as typeof import('./plain-test');
+    return [
+      `  ${position + 1}) ${tidy(test.path.join(', '), options)}`,
+      `       ${paintFor(options).bold(tidy(test.title, options))}:`,
+      ...renderError(test.error, options).map(line => `     ${line}`),
+    ];
+  });
 }
 
 function spaced(blocks: readonly (readonly string[])[]): string[] {
@@ -121,36 +161,38 @@ function notRunLines(notRun: readonly NotRun[]): readonly string[] {
 }
 
 function typeErrorLines(
-  errors: readonly TypeErrorLine[], look: Look, paint: Paint,
+  errors: readonly TypeErrorLine[], look: Look, {isFitted}: {readonly isFitted: boolean},
 ): string[] {
   if (errors.length === 0) return [];
-  return [
-    paint.bold(`${counted(errors.length, 'type error')} (the tests ran anyway):`),
-    ...errors.flatMap(({file, line, column, text, more = []}) => [
-      `  ${file}:${line}:${column}  ${tidy(text, look)}`,
-      ...more.map(cause => `    ${tidy(cause, look)}`),
-    ]),
-  ];
+  const shown = isFitted ? errors.slice(0, TYPE_ERRORS_MAX) : errors;
+  const hidden = shown.length < errors.length ? `, ${errors.length - shown.length} not shown` : '';
+  const heading = `${counted(errors.length, 'type error')} (the tests ran anyway)${hidden}:`;
+  const lines = [paintFor(look).bold(heading)];
+  for (const {file, line, column, text, more = []} of shown) {
+    lines.push(`  ${file}:${line}:${column}  ${tidy(text, look)}`);
+    if (!isFitted) lines.push(...more.map(cause => `    ${tidy(cause, look)}`));
+  }
+  return lines;
 }
 
-function sumLines(ending: Ending, paint: Paint): string[] {
+function sumLines(ending: Ending, {isFitted}: {readonly isFitted: boolean}): string[] {
+  const paint = paintFor(ending.options);
   const {results, plainTests, notRun, end} = ending;
   const passed = results.filter(result => result.verdict === 'passed').length
     + plainTests.filter(test => test.state === 'passed').length;
   const skippedTests = plainTests.filter(test => test.state === 'skipped').length;
   const skipped = skippedTests + notRun.length;
   const failed = results.length + plainTests.length - passed - skippedTests;
-  const unwritten = results.filter(result => result.verdict === 'not written').length;
   const sum = `${passed} passed, ${failed} failed${skipped === 0 ? '' : `, ${skipped} skipped`}`;
   const earned = pointLines(results, notRun);
-  // A summary has given the points of each lab already, unless a lab has failed.
-  const isTold = ending.options.isSummary === true && failed === 0;
+  const labs = results.filter(({verdict}) => !isFitted || verdict === 'failed').map(({lab}) => lab);
+  // Beside a problem there is room for one due date, and none for the rule about late work.
+  const dates = courseLines([...new Set(labs)]).slice(0, isFitted ? 1 : undefined);
   return [
-    ...[...isTold ? earned.slice(-1) : earned, ...courseCapLines(results),
-      ...courseLines([...new Set(results.map(({lab}) => lab))])]
+    ...[...ending.hasLabLines ? earned.slice(-1) : earned, ...courseCapLines(results), ...dates]
       .map(line => tidy(line, ending.options)),
     ...end.tookMs === undefined ? [] : [`Took ${(end.tookMs / 1000).toFixed(1)} s`],
-    ...unwrittenLine(unwritten, failed),
+    ...unwrittenLine(ending, failed),
     paint.bold(failed === 0 ? paint.green(sum) : paint.red(sum)),
   ];
 }
@@ -162,14 +204,18 @@ function courseCapLines(results: readonly ScenarioResult[]): readonly string[] {
   return capLines(capped, capInCourse(capped[0]!.lab)!);
 }
 
-function unwrittenLine(unwritten: number, failed: number): string[] {
+function unwrittenLine({results, options}: Ending, failed: number): string[] {
+  const names = results.flatMap(({shown}) => shown.notWritten?.functionName ?? []);
+  const unwritten = names.length;
   if (unwritten === 0) return [];
   if (unwritten === failed) {
     const who = ['', 'The one failed scenario waits', 'Both failed scenarios wait'][unwritten]
       ?? `All ${failed} failed scenarios wait`;
     return [`${who} for functions not written yet.`];
   }
-  return [`${unwritten} of the ${failed} failed scenarios wait for functions not written yet.`];
+  const text = `${unwritten} of the ${failed} failed scenarios wait for functions not written ` +
+    `yet: ${[...new Set(names)].join(', ')}`;
+  return [cutAtWord(tidy(text, options), WIDTH, tidy('…', options))];
 }
 
 /** Points of each lab, and their sum if there are several. Electives have a sum of their own. */

@@ -1,11 +1,13 @@
 /**
- * The short form of a whole run: one line for each lab that passes, and for each part of the kit.
+ * The short form of a whole run: one line for each lab, and for each part of the kit.
  *
  * Read next: lab-report.ts, which prints these lines in place of one line per test.
  */
 import {headingOf} from '../scenario/outcome';
-import type {ScenarioResult} from '../scenario/outcome';
+import type {ScenarioResult, Verdict} from '../scenario/outcome';
 import type {PlainTest} from './plain-test';
+import type {NotRun} from './report-ending';
+import {pointsOf} from './scenario-list';
 
 const NAME_WIDTH = 34;
 const COUNT_WIDTH = 4;
@@ -17,13 +19,20 @@ export interface SummaryLine {
   readonly text: string;
 }
 
-/** @param results all results of one lab, which have all passed. */
-export function passedLabLine(results: readonly ScenarioResult[]): SummaryLine {
-  const [first] = results;
-  const sum = results.reduce((total, {points}) => total + points, 0);
-  const points = first!.isHidden === true ? 0 : Math.round(sum * 100) / 100;
-  const earned = points === 0 ? '' : `   ${points} of ${points} points`;
-  return {hasPassed: true, text: `${countPassed(headingOf(first!), results.length)}${earned}`};
+/** @param tests all tests of one lab or part, with those that did not run. */
+export function labLine(tests: readonly (ScenarioResult | NotRun)[]): SummaryLine {
+  const withVerdict = (verdict: Verdict): typeof tests =>
+    tests.filter(test => 'verdict' in test && test.verdict === verdict);
+  const passed = withVerdict('passed');
+  let text = countPassed(headingOf(tests[0]!), passed.length);
+  for (const verdict of ['failed', 'not written'] as const) {
+    const count = withVerdict(verdict).length;
+    if (count > 0) text += `, ${count} ${verdict}`;
+  }
+  if (tests[0]!.isHidden !== true && pointsOf(tests) > 0) {
+    text += `   ${pointsOf(passed)} of ${pointsOf(tests)} points`;
+  }
+  return {hasPassed: passed.length === tests.length, text};
 }
 
 /** Parts are listed in the order of their first tests. */

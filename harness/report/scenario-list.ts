@@ -30,7 +30,7 @@ export function fullTitleOf(one: ScenarioDefinition): string {
 }
 
 /** To two decimals: the rows of a table share its points equally. */
-export function pointsOf(scenarios: readonly ScenarioDefinition[]): number {
+export function pointsOf(scenarios: readonly {readonly points: number}[]): number {
   return Number(scenarios.reduce((total, {points}) => total + points, 0).toFixed(2));
 }
 

@@ -26,12 +26,34 @@ export interface ShortOptions extends Look {
   /** What brings it back: 'npx flotilla replay traces/5-random-s7.story'. */
   readonly replay: string;
   /** Where it was drawn, if it was. */
-  readonly picture?: string;
+  readonly picture?: string | undefined;
 }
 
-export function renderShort(
-  {story, outcome, suspectStep, harm}: ShortRun, {replay, picture, ...look}: ShortOptions,
-): string[] {
+export function renderShort(short: ShortRun, {replay, picture, ...look}: ShortOptions): string[] {
+  const paint = paintFor(look);
+  const {story, outcome} = short;
+  const claim = wrap(tidy(outcome.failure!.parts.claim, look), FAILURE_WIDTH);
+  return [
+    paint.bold(`The same failure in ${sizeOf(story)}`), '', ...actLines(short, look), '',
+    ...claim.map(line => paint.bold(paint.red(line))), ...harmLines(short.harm?.told, look), '',
+    `${paint.bold('Replay')}  ${replay}`,
+    ...picture === undefined ? [] : [`${paint.bold('Picture')} ${picture}`],
+  ];
+}
+
+/** The story as a part of its failure, in place of the last steps. */
+export function storyLines(short: ShortRun, look: Look): readonly string[] {
+  return [
+    paintFor(look).bold(`The failure in ${sizeOf(short.story)}`),
+    ...actLines(short, look), ...harmLines(short.harm?.told, look),
+  ];
+}
+
+function sizeOf({acts, servers}: ShortRun['story']): string {
+  return `${counted(acts.length, 'step')}, in a cluster of ${servers}`;
+}
+
+function actLines({story, outcome, suspectStep}: ShortRun, look: Look): string[] {
   const paint = paintFor(look);
   const clean = (text: string): string => tidy(text, look);
   const {parts, trace} = outcome.failure!;
@@ -55,24 +77,16 @@ export function renderShort(
     return together.length <= room ? [{...told, cells: [acts[n]!, together]}]
       : [told, {...told, cells: ['', mark]}];
   });
-  const claim = wrap(clean(parts.claim), FAILURE_WIDTH).map(line => paint.bold(paint.red(line)));
   const lines = alignColumns(rows.map(({cells}) => cells))
     .map((line, n) => rows[n]!.isMarked ? paint.bold(line) : line);
-  return [
-    paint.bold(`The same failure in ${counted(story.acts.length, 'step')}, ` +
-      `in a cluster of ${story.servers}`), '',
-    ...[...begins.map(clean), ...lines].map(line => `  ${line}`), '',
-    ...claim, ...harmLines(harm?.told.map(clean)), '',
-    `${paint.bold('Replay')}  ${replay}`,
-    ...picture === undefined ? [] : [`${paint.bold('Picture')} ${picture}`],
-  ];
+  return [...begins.map(clean), ...lines].map(line => `  ${line}`);
 }
 
 /** The end of what happened, if all of it is too long. */
-function harmLines(harm: readonly string[] = []): readonly string[] {
-  if (harm.length === 0) return [];
-  const lines = wrap(`And so: ${harm.join('. ')}.`, FAILURE_WIDTH);
-  return lines.length > HARM_LINES_MOST ? harmLines(harm.slice(1)) : lines;
+function harmLines(harm: readonly string[] | undefined, look: Look): readonly string[] {
+  if (harm === undefined || harm.length === 0) return [];
+  const lines = wrap(tidy(`And so: ${harm.join('. ')}.`, look), FAILURE_WIDTH);
+  return lines.length > HARM_LINES_MOST ? harmLines(harm.slice(1), look) : lines;
 }
 
 /** The same of a run that is no story: labs 6 and 7, and failures of what a lab ends with. */

@@ -8,8 +8,7 @@ import {cut} from '../world/text-layout';
 import type {Look} from './look';
 import {tidy} from './look';
 
-const TITLES_SHOWN = 5;
-const WIDTH = 90;
+const WIDTH = 100;
 
 /** Verdicts of a run, by lab and name of the scenario. */
 export type Verdicts = ReadonlyMap<string, Verdict>;
@@ -31,18 +30,14 @@ export function sinceLastRun(
     ...group('pass now', changed.filter(({verdict}) => verdict === 'passed'), look),
     ...group('do not pass any more', changed.filter(({verdict}) => verdict !== 'passed'), look),
   ];
-  return ['Since the last save:', ...lines.length === 0 ? ['  the same tests pass'] : lines];
+  return lines.length === 0 ? ['Since the last save, the same tests pass.'] : lines;
 }
 
 function group(what: string, results: readonly ScenarioResult[], look: Look): readonly string[] {
   if (results.length === 0) return [];
-  const more = results.length - TITLES_SHOWN;
-  return [
-    `  ${results.length} ${what}:`,
-    ...results.slice(0, TITLES_SHOWN).map(({title}) =>
-      `    ${cut(tidy(title, look), WIDTH, look.plain ? '...' : '…')}`),
-    ...more > 0 ? [`    and ${more} more`] : [],
-  ];
+  const titles = results.map(({title}) => title).join('; ');
+  const text = `Since the last save, ${results.length} ${what}: ${titles}`;
+  return [cut(tidy(text, look), WIDTH, tidy('…', look))];
 }
 
 export function verdictKey({lab, name}: Pick<ScenarioResult, 'lab' | 'name'>): string {

@@ -3,12 +3,12 @@
  *
  * Mocha is not needed for that, and takes longer to load than a lab to run. A spec file that also
  * has tests in mocha's own words needs it.
- * Promises: prints what mocha would with the kit's reporter, except for the first problem, and the
+ * Promises: prints what mocha would with the kit's reporter, except for the first failure, and the
  * long tests that slow-failures.ts leaves out.
  * Read next: first-news.ts; second-core.ts; scenario/results.ts; report/console-report.ts.
  */
 import type {ConsoleReportOptions} from '../report/console-report';
-import {endReport, isBrief, openReport} from '../report/console-report';
+import {endReport, openReport} from '../report/console-report';
 import type {Host} from '../host/box';
 import {InProcessHost} from '../host/in-process-host';
 import type {Watchdog} from '../host/watchdog';
@@ -64,7 +64,9 @@ async function reportScenarios(
 ): Promise<boolean> {
   const report = openReport(shown);
   const loops = new RepeatedLoop();
-  const slow = isBrief(shown) ? new SlowFailures() : undefined;
+  // Nobody waits for a CI job, so it runs every test.
+  const isInCi = !['', 'false'].includes(process.env['CI'] ?? '');
+  const slow = shown.isWhole === true && !isInCi ? new SlowFailures() : undefined;
   await tellFirstNews(definitions, run, {report, before: shown.before});
   let failed = false;
   for (const definition of definitions) {

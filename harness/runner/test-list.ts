@@ -11,12 +11,25 @@ import {WrongUse} from '../system/wrong-use';
 
 /** @throws WrongUse if no title has the text that is looked for. */
 export function listScenarios(
-  all: readonly ScenarioDefinition[], {grep = '', plain = false}: TestOptions,
+  all: readonly ScenarioDefinition[], options: TestOptions,
 ): void {
-  const found = all.filter(one => fullTitleOf(one).includes(grep));
-  if (found.length === 0) throw noSuchTitle(grep);
+  const {plain = false} = options;
+  const found = selectScenarios(all, options);
   const look = chooseLook({plain, terminal: process.stdout.isTTY}, process.env);
   process.stdout.write(listLines(found, look).map(line => `${line}\n`).join(''));
+}
+
+/** The tests that --grep and --id ask for. @throws WrongUse if there is none. */
+export function selectScenarios(
+  all: readonly ScenarioDefinition[], {grep = '', id}: TestOptions,
+): readonly ScenarioDefinition[] {
+  const withId = all.filter(({name}) => id === undefined || name === id);
+  if (id !== undefined && withId.length === 0) {
+    throw new WrongUse(`no test of these labs has the id "${id}"`);
+  }
+  const found = withId.filter(test => fullTitleOf(test).includes(grep));
+  if (found.length === 0) throw noSuchTitle(grep);
+  return found;
 }
 
 export function noSuchTitle(grep: string): WrongUse {

@@ -7,13 +7,15 @@ export interface TestOptions {
   readonly subject?: string;
   readonly program?: string;
   readonly grep?: string;
+  /** The name of one test, as in its replay token. */
+  readonly id?: string;
   readonly seed?: string;
   readonly seeds?: string;
   /** Runs nothing. */
   readonly list?: boolean;
   readonly watch?: boolean;
   readonly trace?: boolean;
-  /** Lists every test, also in a run of all labs. */
+  /** Lists every test, and tells every problem in full. */
   readonly verbose?: boolean;
   readonly plain?: boolean;
 }

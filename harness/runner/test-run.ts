@@ -7,29 +7,26 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {InProcessHost} from '../host/in-process-host';
 import {root} from '../host/register.js';
 import {Watchdog} from '../host/watchdog';
 import type {ReporterOptions} from '../report/mocha-reporter';
-import {fullTitleOf} from '../report/scenario-list';
 import {verdictsOf} from '../report/since-last-run';
 import type {Verdicts} from '../report/since-last-run';
-import {allLabs, withNeeded} from '../scenario/labs';
+import {allLabs, specFilesOf, withNeeded} from '../scenario/labs';
 import type {NamedLab} from '../scenario/labs';
-import {endedInTimeout} from '../scenario/loops';
 import {registry} from '../scenario/registry';
 import type {ScenarioDefinition} from '../scenario/definition';
-import type {FixFirst, FixFirstSearch} from '../scenario/fix-first';
 import type {ScenarioResult} from '../scenario/outcome';
-import {explained} from '../scenario/results';
 import {RerunBudget} from '../scenario/rerun-budget';
 import type {ResultOptions} from '../scenario/results';
 import type {Subject} from '../scenario/subject';
+import {subjectOptions} from '../scenario/token';
 import type {TypeError} from '../scenario/type-check';
-import {FirstRandomFailure} from './first-random-failure';
+import type {FinishedRun} from './explain-problems';
 import {hostFor, runScenarios, scenariosWithoutMocha} from './lab-run';
+import {MINE, scenariosOf} from './own-scenarios';
 import type {TestOptions} from './test-options';
-import {noSuchTitle} from './test-list';
+import {noSuchTitle, selectScenarios} from './test-list';
 import {TRACE_EVENTS_MAX, TraceWriter} from './trace-writer';
 import {progress} from '../system/progress';
 import {WrongUse} from '../system/wrong-use';
@@ -47,11 +44,8 @@ export interface TestRun {
   readonly lastRun?: LastRun | undefined;
   /** How long somebody has been waiting. */
   readonly clockMs: () => number;
-}
-
-interface Ran {
-  readonly definition: ScenarioDefinition;
-  readonly result: ScenarioResult;
+  /** Lines that the command prints before and after the report. */
+  readonly linesAround?: number;
 }
 
 /** Verdicts that are kept from one run to the next, while somebody watches. */
@@ -62,38 +56,22 @@ export interface LastRun {
 
 /** Whether all passed, whatever the types say. @throws WrongUse if nothing can run. */
 export async function runTests(run: TestRun): Promise<boolean> {
-  const {subject, seeds, options, typesChecked, clockMs} = run;
+  const {subject, seeds, options} = run;
   const watchdog = Watchdog.start();
   const host = await hostFor(subject, watchdog);
   const all = options.trace === true;
   const budget = new RerunBudget();
   const traces = new TraceWriter({subject, host, all, budget: budget.share(TRACE_EVENTS_MAX)});
-  const random = new FirstRandomFailure({subject, host, budget});
-  const results: Ran[] = [];
+  const definitionsByResult = new Map<ScenarioResult, ScenarioDefinition>();
   const running: ResultOptions = {
     subject, host, seeds, explain: false, budget,
     onResult: async (definition, result) => {
-      results.push({definition, result});
-      progress.show(`${results.length} tests are done`);
-      random.note(definition, result);
+      definitionsByResult.set(result, definition);
+      progress.show(`${definitionsByResult.size} tests are done`);
       if (all) await traces.write(definition, result);
     },
   };
-  let suspect: FixFirst | undefined;
-  const shown: ReporterOptions = {
-    subject: subjectLine(run),
-    labNames: new Map(allLabs().map(lab => [lab.number, lab.name])),
-    tracePathOf: result => traces.pathOf(result),
-    complete: result => completed(results.find(one => one.result === result)!, running, traces),
-    typeErrors: () => typesChecked, clockMs, isWhole: isWholeLab(options),
-    isSummary: isSummary(run), hasNews: true, signal: run.lastRun?.signal,
-    ...subject.program === undefined ? {
-      fixFirst: async () => suspect = await fixFirstOf(results, running,
-        {watchdog, isSelection: options.grep !== undefined, typeErrors: await typesChecked}),
-    } : {},
-    before: run.lastRun?.verdicts, inShort: look => random.inShort(look, sureFunction(suspect)),
-    ...(options.plain === true ? {plain: true} : {}),
-  };
+  const shown = reportOptions(run, {definitionsByResult, running, traces, watchdog});
   try {
     const gone = filesGone(run);
     if (gone.length > 0) {
@@ -103,41 +81,69 @@ export async function runTests(run: TestRun): Promise<boolean> {
     return !(await (hasOnlyLabs(run) ? runLabs(run, running, shown) : undefined) ??
       await runWithMocha(run, running, shown));
   } finally {
-    if (run.lastRun !== undefined) keepVerdicts(run.lastRun, results);
+    if (run.lastRun !== undefined) keepVerdicts(run.lastRun, [...definitionsByResult.keys()]);
     await host.close();
     void watchdog?.stop();
   }
 }
 
+function reportOptions(
+  run: TestRun, tests: Pick<FinishedRun, 'definitionsByResult' | 'running' | 'traces' | 'watchdog'>,
+): ReporterOptions {
+  const {options, typesChecked, clockMs, lastRun, linesAround = 0} = run;
+  const isVerbose = options.verbose === true || options.trace === true;
+  const signal = lastRun?.signal;
+  return {
+    subject: subjectLine(run),
+    labNames: new Map(allLabs().map(lab => [lab.number, lab.name])),
+    tracePathOf: result => tests.traces.pathOf(result),
+    commandFor: result => commandForTest(result, run),
+    typeErrors: () => typesChecked, clockMs, isWhole: isWholeLab(options), brief: !isVerbose,
+    isSummary: isSummary(run), hasNews: true, signal, before: lastRun?.verdicts, linesAround,
+    plain: options.plain === true,
+    explain: async look => {
+      const results = [...tests.definitionsByResult.keys()];
+      if (results.every(({verdict}) => verdict !== 'failed')) return undefined;
+      const {explainProblems} =
+        require('./explain-problems') as typeof import('./explain-problems');
+      const search = {
+        watchdog: tests.watchdog,
+        isSelection: isSelection(options), typeErrors: await typesChecked,
+        recordsValues: options.verbose === true,
+      };
+      return explainProblems({...tests, search, look, isVerbose, signal});
+    },
+  };
+}
+
+/** The command that runs one test again. Undefined for a hidden test, which its replay tells. */
+function commandForTest(
+  {lab, name, isHidden, shown}: ScenarioResult, {words, seeds, subject}: TestRun,
+): string | undefined {
+  if (isHidden === true) return undefined;
+  const command = [`npx flotilla test ${words.includes(MINE) ? MINE : lab} --id ${name}`];
+  if (seeds !== undefined) command.push(`--seed ${shown.seed}`);
+  return [...command, ...subjectOptions(subject.named, subject.program?.command)].join(' ');
+}
+
 /** A run that a save has ended knows only some of the verdicts, so the others stay. */
-function keepVerdicts(lastRun: LastRun, results: readonly Ran[]): void {
-  const verdicts = verdictsOf(results.map(({result}) => result));
+function keepVerdicts(lastRun: LastRun, results: readonly ScenarioResult[]): void {
+  const verdicts = verdictsOf(results);
   lastRun.verdicts = new Map([...lastRun.verdicts ?? [], ...verdicts]);
 }
 
 /** A save in the subject changes no test of the kit, so `--watch` leaves those out. */
-function hasOnlyLabs({words, options: {watch, all, rest}}: TestRun): boolean {
-  return words.length > 0 || watch === true && all !== true && rest !== true;
+function hasOnlyLabs({words, options: {watch, all, rest, id}}: TestRun): boolean {
+  return words.length > 0 || id !== undefined || watch === true && all !== true && rest !== true;
 }
 
-function sureFunction(suspect: FixFirst | undefined): string | undefined {
-  return suspect?.kind === 'function' && suspect.isRunByMost !== true && suspect.isUnsure !== true
-    ? suspect.place.split(' ')[0] : undefined;
+function isSelection({grep, id}: TestOptions): boolean {
+  return grep !== undefined || id !== undefined;
 }
 
 function subjectLine({subject: {name, program}, options}: TestRun): string {
   if (program !== undefined) return `${program.command} (in ${program.shownFolder})`;
   return `${name}${options.subject === undefined ? ' (from package.json)' : ''}`;
-}
-
-/** A failure with the faults that it needs, and with its trace written. */
-async function completed(
-  {definition, result}: Ran, running: ResultOptions, traces: TraceWriter,
-): Promise<ScenarioResult> {
-  const shown = await explained(definition, result.shown, {...running, explain: true});
-  const whole = {...result, shown};
-  await traces.write(definition, whole);
-  return whole;
 }
 
 /** Whether nothing was asked for but the tests of a lab. */
@@ -146,36 +152,9 @@ function isWholeLab({all, rest, trace, verbose, grep, seed, seeds}: TestOptions)
 }
 
 /** A run of everything prints a line per lab and part. Traces are named in the lines of tests. */
-function isSummary({words, options: {verbose, trace, grep}}: TestRun): boolean {
-  return words.length === 0 && verbose !== true && trace !== true && grep === undefined;
-}
-
-/** The function to mend first, when all tests are over. */
-async function fixFirstOf(
-  results: readonly Ran[], {subject, host: plainHost, budget}: ResultOptions,
-  search: Pick<FixFirstSearch, 'watchdog' | 'isSelection' | 'typeErrors'>,
-): Promise<FixFirst | undefined> {
-  if (results.every(({result}) => result.verdict !== 'failed')) return undefined;
-  // The search would wait for the clock again and again, and the failure names its line.
-  if (results.some(({result}) => endedInTimeout(result.shown))) return undefined;
-  // Most runs have no use for it.
-  const {findFixFirst, judgedAs} =
-    require('../scenario/fix-first') as typeof import('../scenario/fix-first');
-  const {withBulkNoted} =
-    require('../scenario/blame/watched-runs') as typeof import('../scenario/blame/watched-runs');
-  const {PASSED_LABS_FOLDER: notesFolder} =
-    require('../scenario/blame/passed-labs') as typeof import('../scenario/blame/passed-labs');
-  const {Reach} = require('../host/reach') as typeof import('../host/reach');
-  const host = new InProcessHost({watchdog: search.watchdog, reach: new Reach()});
-  const judged = withBulkNoted(
-    results.map(({definition, result}) => judgedAs(definition, result.shown)),
-    results.map(({result}) => result.shown));
-  try {
-    return await findFixFirst(
-      judged, subject, {...search, host, plainHost, budget, notesFolder, recordsValues: true});
-  } finally {
-    await host.close();
-  }
+function isSummary({words, options}: TestRun): boolean {
+  const {verbose, trace} = options;
+  return words.length === 0 && verbose !== true && trace !== true && !isSelection(options);
 }
 
 /** Files of the labs asked for, and of those that they need, that the subject does not have. */
@@ -190,14 +169,16 @@ async function runLabs(
   run: TestRun, running: ResultOptions, shown: ReporterOptions,
 ): Promise<boolean | undefined> {
   const {words, options} = run;
-  const scenarios = scenariosWithoutMocha(run);
+  let scenarios = scenariosWithoutMocha(run);
+  if (scenarios === undefined && options.id !== undefined) {
+    // Mocha loads the files, but it cannot choose a test by its id.
+    const {loadedMocha} = require('./mocha-run') as typeof import('./mocha-run');
+    await loadedMocha(run.named.flatMap(specFilesOf), {});
+    scenarios = scenariosOf(words, run);
+  }
   if (scenarios === undefined) return undefined;
   if (scenarios.length === 0) throw new WrongUse(`no tests are here for ${words.join(', ')}`);
-  const {grep} = options;
-  if (grep === undefined) return runScenarios(scenarios, running, shown);
-  const found = scenarios.filter(one => fullTitleOf(one).includes(grep));
-  if (found.length === 0) throw noSuchTitle(grep);
-  return runScenarios(found, running, shown);
+  return runScenarios(selectScenarios(scenarios, options), running, shown);
 }
 
 async function runWithMocha(

@@ -5,7 +5,8 @@
  */
 import type {Host} from '../host/box';
 import type {Look} from '../report/look';
-import {renderCalmed, renderShort} from '../report/short-story';
+import type {ShortFailure} from '../report/problem-lines';
+import {renderCalmed, renderShort, storyLines} from '../report/short-story';
 import {tracePicture} from '../report/trace-picture';
 import type {ScenarioDefinition} from '../scenario/definition';
 import type {Outcome} from '../scenario/outcome';
@@ -29,17 +30,26 @@ export interface FailingSeed {
   readonly look: Look;
   /** The function that is most likely wrong, if that is known. */
   readonly suspect?: string | undefined;
+  /** Asks only for a story that ends in real damage. */
+  readonly needsDamage?: boolean;
 }
 
-/** Undefined if it cannot be told so. */
-export async function toldInShort(
-  definition: ScenarioDefinition, {seed, off = [], look, suspect, ...from}: FailingSeed,
-): Promise<string[] | undefined> {
+/** Undefined if it cannot be told so, or not soon. */
+export function shrinkFailure(
+  definition: ScenarioDefinition, failing: FailingSeed,
+): Promise<ShortFailure | undefined> {
+  // An error here must not cost the report, which can tell the failure as it is.
+  return toldInShort(definition, failing).catch(() => undefined);
+}
+
+async function toldInShort(
+  definition: ScenarioDefinition,
+  {seed, off = [], look, suspect, needsDamage = false, ...from}: FailingSeed,
+): Promise<ShortFailure | undefined> {
   const {outcome, trace} = await runSeed(definition, {...from, seed, off, wholeTrace: true});
   const short = await shortRunOf(definition, {outcome, steps: trace.steps}, {...from, suspect});
-  // The function to mend is known: a longer run would say less than the failure that was told.
-  if (short === undefined && suspect !== undefined) return undefined;
-  if (short === undefined) return calmedLines(definition, outcome, {...from, seed, look});
+  if (needsDamage && short?.harm === undefined) return undefined;
+  if (short === undefined) return calmedFailure(definition, outcome, {...from, seed, look});
   const name = `${definition.name}-s${seed}`;
   const {story, suspectStep} = short;
   const remarks = suspectStep === undefined ? {} : {[suspectStep.act]: ranHere(suspectStep)};
@@ -49,17 +59,18 @@ export async function toldInShort(
   const replay = replayCommandFor(token, outcome.failure?.subject);
   const picture = keepTrace(`${story.lab}-${name}.html`,
     tracePicture(told, short.outcome.failure!.trace, {replay}));
-  return renderShort(short, {
-    ...look, replay,
-    ...picture === null ? {} : {picture},
-  });
+  const tracePath = picture ?? undefined;
+  return {
+    result: told, options: {story: storyLines(short, look), replayCommand: replay, tracePath},
+    lines: renderShort(short, {...look, replay, picture: tracePath}),
+  };
 }
 
 /** A run that no story can tell is the same world, with less going wrong. */
-async function calmedLines(
+async function calmedFailure(
   definition: ScenarioDefinition, failing: Outcome,
   {look, ...run}: Omit<FailingSeed, 'off' | 'suspect'>,
-): Promise<string[] | undefined> {
+): Promise<ShortFailure | undefined> {
   const calmed = await calmedRunOf(definition, failing, run);
   const failure = calmed?.outcome.failure;
   if (calmed === undefined || failure === undefined) return undefined;
@@ -68,7 +79,10 @@ async function calmedLines(
   // The seed's own token brings back the same failure, with all that was around it.
   const token = shortReplay(failure.token, name) ?? failing.failure?.token ?? '';
   const replay = replayCommandFor(token, failure.subject, failure.program);
-  const picture = keepTrace(`${name}.html`,
-    tracePicture(resultOfRun(definition, outcome), trace, {replay}));
-  return renderCalmed(failure, {...look, replay, ...picture === null ? {} : {picture}});
+  const result = resultOfRun(definition, outcome);
+  const tracePath = keepTrace(`${name}.html`, tracePicture(result, trace, {replay})) ?? undefined;
+  return {
+    result, options: {replayCommand: replay, tracePath},
+    lines: renderCalmed(failure, {...look, replay, picture: tracePath}),
+  };
 }

@@ -7,6 +7,7 @@
  * Read next: cli/replay.ts.
  */
 import {kitVersion} from '../parts/build';
+import {shellOption} from '../system/shell-option';
 
 export {kitVersion};
 
@@ -39,11 +40,17 @@ const TOKEN =
 
 /** The command that brings a failing world back. */
 export function replayCommandFor(token: string, subject?: string, program?: string): string {
-  return [
-    `npx flotilla replay ${token}`, ...subject === undefined ? [] : [`--subject ${subject}`],
-    // Every shell takes double quotes, and --program takes single ones inside them.
-    ...program === undefined ? [] : [`--program "${program.replaceAll('"', '\'')}"`],
-  ].join(' ');
+  return [`npx flotilla replay ${token}`, ...subjectOptions(subject, program)].join(' ');
+}
+
+/** The options that make another command run the same code. */
+export function subjectOptions(subject?: string, program?: string): readonly string[] {
+  const options: string[] = [];
+  if (subject !== undefined) options.push(shellOption('--subject', subject));
+  if (program === undefined) return options;
+  // Every shell takes double quotes, and --program takes single ones inside them.
+  const command = program.includes('\'') ? program : program.replaceAll('"', '\'');
+  return [...options, shellOption('--program', command)];
 }
 
 /** The command that lets a person go through what another replays; undefined if there is none. */

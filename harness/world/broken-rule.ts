@@ -4,7 +4,7 @@
  *
  * Promises: ids are compared, and no sentence is read. Tests and results of earlier versions name
  * no rule. Their rule has an id that is made of the claim, without names, numbers and values.
- * Read next: scenario/what-broke.ts; report/failures-alike.ts.
+ * Read next: scenario/what-broke.ts; report/problems.ts.
  */
 import {createHash} from 'node:crypto';
 import type {FailureParts, RuleId} from './lab-failure';
@@ -28,11 +28,6 @@ export function brokenRule(broken: Broken): string {
 /** Which of the rule's claims it is; '' if the rule has one. */
 export function formOf({form, found}: Broken): string {
   return [found ?? '', form ?? ''].join(' ').trim();
-}
-
-/** One text for all failures that found the same, whatever the rule says of it. */
-export function findingText(broken: Broken): string {
-  return broken.found ?? brokenRule(broken);
 }
 
 /** A claim's halves: what was found, and behind the dash what must hold; '' if it has no dash. */

@@ -1,4 +1,4 @@
-/** A run names its first problem before the long tests, and --watch begins with the failures. */
+/** A run names its first failure before the long tests, and --watch begins with the failures. */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {LabReport} from '../../../harness/report/lab-report';
@@ -43,19 +43,19 @@ describe('the first news of a run', () => {
 
   it('ends at the first failure, and not at a function that is not written', async () => {
     expect(await newsOf({row: 'failed', story: 'failed'}))
-      .to.deep.equal({ran: ['row'], lines: ['First problem: row']});
+      .to.deep.equal({ran: ['row'], lines: ['A test fails: row']});
     expect((await newsOf({row: 'not written', story: 'failed'})).lines)
-      .to.deep.equal(['First problem: story']);
+      .to.deep.equal(['A test fails: story']);
   });
 
   it('begins with the last failures, even long ones', async () => {
     expect(await newsOf({random: 'failed'}, {random: 'failed', row: 'not written'}))
-      .to.deep.equal({ran: ['random'], lines: ['First problem: random']});
+      .to.deep.equal({ran: ['random'], lines: ['A test fails: random']});
   });
 
   it('says that the shortest of them passes now, and goes on to the next problem', async () => {
     expect((await newsOf({search: 'failed'}, {search: 'failed', story: 'failed'})).lines)
-      .to.deep.equal(['Passes now: story', 'First problem: search']);
+      .to.deep.equal(['Passes now: story', 'A test fails: search']);
   });
 
   it('is not looked for once a save has overtaken the run', async () => {
@@ -73,9 +73,9 @@ describe('the first news of a run', () => {
     const {out} = flotilla(['test', 'log', '--grep', 'Figure', '--subject', mine.path]);
     mine.clean();
 
-    const [subject, news] = out.split('\n\n');
+    const [subject, news] = out.split('\n');
     expect(subject).to.equal('Subject: mine');
-    expect(news).to.match(/^First problem: .*a slip.*See .*log\.ts:\d+\)$/s);
-    expect(out.split('First problem')).to.have.length(2);
+    expect(news).to.match(/^A test fails: RaftLog threw/);
+    expect(out.split('A test fails')).to.have.length(2);
   });
 });

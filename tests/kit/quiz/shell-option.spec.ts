@@ -2,7 +2,7 @@
 import {expect} from 'chai';
 import fc from 'fast-check';
 import {execFileSync} from 'node:child_process';
-import {shellOption} from '../../../harness/cli/shell-option';
+import {shellOption} from '../../../harness/system/shell-option';
 
 describe('a printed option', () => {
   it('has quotes only where it needs them', () => {

@@ -66,7 +66,7 @@ describe('the report of a lab', () => {
     }, {brief: true});
 
     expect(text).to.not.include('half is no majority').and.not.include('nobody has to read');
-    expectGolden(text.slice(0, text.indexOf('\n\n  1) ')), 'report-brief.txt');
+    expectGolden(text, 'report-brief.txt');
   });
 
   it('is the same for a lab that passes, brief or not', () => {

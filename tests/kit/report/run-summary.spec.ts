@@ -5,13 +5,13 @@ import type {PlainTest} from '../../../harness/report/plain-test';
 import {safetyStory} from './stories';
 import {passed, waiting} from './trace-builder';
 
-function printed(run: (report: LabReport) => void, {isSummary = true, brief = true} = {}): string {
+function printed(run: (report: LabReport) => void, {isSummary = true} = {}): string {
   let text = '';
   const report = new LabReport({
     write: more => {
       text += more;
     },
-    plain: false, colour: false, isSummary, brief,
+    plain: false, colour: false, isSummary, brief: true,
   });
   run(report);
   report.end();
@@ -51,16 +51,14 @@ describe('the summary of a whole run', () => {
   });
 
   const unwritten = () => waiting('advanceCommitIndex', 27, {lab: 4, labName: 'commit'});
-  for (const brief of [true, false]) {
-    for (const [kind, result] of [['fails', safetyStory], ['is not written', unwritten]] as const) {
-      it(`tells a lab that ${kind} as a run of that lab does (brief: ${brief})`, () => {
-        const run = (report: LabReport): void => {
-          report.result(passed());
-          report.result(result());
-        };
-        expect(printed(run, {brief})).to.equal(printed(run, {brief, isSummary: false}));
-      });
-    }
+  for (const [kind, result] of [['fails', safetyStory], ['is not written', unwritten]] as const) {
+    it(`tells a lab that ${kind} as a run of that lab does`, () => {
+      const run = (report: LabReport): void => {
+        report.result(passed());
+        report.result(result());
+      };
+      expect(printed(run)).to.equal(printed(run, {isSummary: false}));
+    });
   }
 
   it('tells a failing test of the kit in full, and marks its part', () => {
@@ -69,7 +67,7 @@ describe('the summary of a whole run', () => {
       report.plainTest(kitTest('simulator', 'passed'));
       report.plainTest(kitTest('simulator', 'failed', {error: new Error('the link was whole')}));
     });
-    expect(text).to.include('✘ 1) is failed').and.to.include('the link was whole')
+    expect(text).to.include('1) a world\n       is failed').and.to.include('the link was whole')
       .and.to.match(/✘ Kit · simulator +1 passed, 1 failed\n/).and.to.not.include('is passed');
   });
 });

@@ -5,19 +5,27 @@
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {FirstRandomFailure} from '../../../harness/runner/first-random-failure';
+import {findProblems} from '../../../harness/report/problems';
+import {shrinkProblem} from '../../../harness/runner/explain-problems';
 import {TraceWriter} from '../../../harness/runner/trace-writer';
 import {PLAIN} from '../../../harness/report/look';
-import {isRandom} from '../../../harness/scenario/definition';
 import {findLab} from '../../../harness/scenario/labs';
 import type {ScenarioResult} from '../../../harness/scenario/outcome';
 import {registry} from '../../../harness/scenario/registry';
 import {RerunBudget} from '../../../harness/scenario/rerun-budget';
 import {resultOf} from '../../../harness/scenario/results';
+import type {ResultOptions} from '../../../harness/scenario/results';
 import {runSeed} from '../../../harness/scenario/run';
 import {findSubject} from '../../../harness/scenario/subject';
 import {computedOnce} from '../../../harness/system/computed-once';
 import {allMutants, layOver} from '../mutants/lay-over';
+
+function shrink(results: readonly ScenarioResult[], running: ResultOptions) {
+  const definitionsByResult =
+    new Map(results.map(result => [result, registry.find(findLab('commit'), result.name)]));
+  return shrinkProblem(findProblems(results)[0]!,
+    {definitionsByResult, running, look: PLAIN, isVerbose: false});
+}
 
 describe('the budget of a report', () => {
   it('pays for its shares, and limits them', () => {
@@ -32,17 +40,12 @@ describe('the budget of a report', () => {
     const host = new InProcessHost();
     const subject = layOver(allMutants().find(({id}) => id === 'R16-half-is-a-majority')!);
     const budget = new RerunBudget(10);
-    const random = new FirstRandomFailure({subject, host, budget});
-    for (const definition of registry.scenariosOf(findLab('commit')).filter(isRandom)) {
-      const result = await resultOf(definition, {subject, host, explain: false});
-      if (result.verdict !== 'failed') continue;
-      random.note(definition, result);
-      expect(budget.allows()).to.equal(true);
-      await runSeed(definition, {subject, host, budget, seed: result.shown.seed});
-      break;
-    }
+    const definition = registry.find(findLab('commit'), 'random-of-four');
+    const result = await resultOf(definition, {subject, host, explain: false});
+    expect(budget.allows()).to.equal(true);
+    await runSeed(definition, {subject, host, budget, seed: result.shown.seed});
     expect(budget.allows()).to.equal(false);
-    expect(await random.inShort(PLAIN)).to.equal(undefined);
+    expect(await shrink([result], {subject, host, budget})).to.equal(undefined);
     await host.close();
   });
 
@@ -86,9 +89,8 @@ describe('a report', () => {
 
   it('shrinks no run that it can repeat only a few times, or after long stalls', async () => {
     const isShrunk = async (...results: readonly ScenarioResult[]): Promise<boolean> => {
-      const random = new FirstRandomFailure({subject, host, budget: new RerunBudget()});
-      for (const result of results) random.note(definition, result);
-      return await boxesDuring(() => random.inShort(PLAIN)) > 0;
+      const budget = new RerunBudget();
+      return await boxesDuring(() => shrink(results, {subject, host, budget})) > 0;
     };
 
     expect(await isShrunk(await withEvents(5_000))).to.equal(true);

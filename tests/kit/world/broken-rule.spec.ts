@@ -1,6 +1,6 @@
 /** Whether failures are the same, with the id of a rule and without. */
 import {expect} from 'chai';
-import {brokenRule, findingText, ruleOf} from '../../../harness/world/broken-rule';
+import {brokenRule, ruleOf} from '../../../harness/world/broken-rule';
 
 describe('a failure', () => {
   it('is told by its rule and form, whatever it says', () => {
@@ -10,11 +10,10 @@ describe('a failure', () => {
     expect(brokenRule({...one!, form: 'running'})).to.not.equal(brokenRule(one!));
   });
 
-  it('found the same as one of another rule, if it says so', () => {
+  it('differs from one of another rule that found the same', () => {
     const found = 'S received nothing';
     const [one, other] = (['is-delivered', 'is-in-order'] as const)
       .map(rule => ({rule, found, claim: ''}));
-    expect(findingText(one!)).to.equal(findingText(other!));
     expect(brokenRule(one!)).to.not.equal(brokenRule(other!));
   });
 

@@ -113,7 +113,6 @@ describe('students of a course with a cap', () => {
     const slip = result(3, failure({rule: 'match-index-rises'}));
     expect(capLines([slip], 0.7).join(' ')).to.include(RULE);
     expect(capLines([slip, result(4, failure({rule: 'commits-by-majority'}))], 0.7).join(' '))
-      .to.equal('Lab 4 can lose data or give wrong answers: it breaks commits-by-majority. Until ' +
-        'that is fixed, your course gives it at most 70 % of its points.');
+      .to.equal('While lab 4 can lose data, your course gives it at most 70 % of its points.');
   });
 });

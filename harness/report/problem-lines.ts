@@ -1,0 +1,209 @@
+/**
+ * The problems of a run as text: the first in full, each other in a line, and what to do next.
+ *
+ * Promises: failures are called the same only if their rule is, or if one trial edit fixed them.
+ * Read next: problems.ts; render-failure.ts; runner/explain-problems.ts.
+ */
+import type {FixFirst, FunctionToFix} from '../scenario/fix-first';
+import {handoutOf, headingOf} from '../scenario/outcome';
+import type {ScenarioResult} from '../scenario/outcome';
+import {replayCommandFor} from '../scenario/token';
+import {counted, cutAtWord, wrap} from '../world/text-layout';
+import type {LabReportOptions} from './lab-report';
+import {paintFor, tidy} from './look';
+import type {Look} from './look';
+import type {Problem} from './problems';
+import {renderFailure} from './render-failure';
+import type {FailureOptions} from './render-failure';
+import {callLines} from './value-lines';
+
+const WIDTH = 100;
+/** A long --subject makes a line longer, because a shorter claim would say nothing. */
+const CLAIM_WIDTH_MIN = 52;
+/** Other problems are only counted if their lines would leave the first one fewer than these. */
+const TOLD_LINES_MIN = 22;
+/** That many others are listed even so, if the first problem can give up steps for them. */
+const OTHERS_MIN = 3;
+const CALL_ROWS_MAX = 16;
+const LABEL_WIDTH = 11;
+const LOSES_DATA = 'can lose data or give wrong answers';
+
+/** A failure of a random test, shrunk to a few steps. */
+export interface ShortFailure {
+  readonly result: ScenarioResult;
+  readonly options: Pick<FailureOptions, 'story' | 'replayCommand' | 'tracePath'>;
+  /** The text that follows the whole failure, where there is room for both. */
+  readonly lines: readonly string[];
+}
+
+/** `fixFirst` and `short` are about the first problem. */
+export interface ExplainedProblems {
+  readonly problems: readonly Problem[];
+  readonly fixFirst?: FixFirst | undefined;
+  readonly short?: ShortFailure | undefined;
+}
+
+/** Exceeds `linesMax` only if the sentences of the first problem need more. */
+export function briefProblemLines(
+  explained: ExplainedProblems, options: LabReportOptions, linesMax: number,
+): readonly string[] {
+  const others = withoutRepaired(explained);
+  const heading = problemHeading(explained.problems[0]!, 1, options);
+  const room = linesMax - heading.length;
+  const othersBeside = (toldLength: number, listedMin: number): readonly string[] => {
+    const overflow = toldLength + otherProblemLines(others, Infinity, options).length - room;
+    const listed = Math.max(listedMin, others.problems.length - overflow);
+    return otherProblemLines(others, listed, options);
+  };
+  const reserved = othersBeside(TOLD_LINES_MIN, OTHERS_MIN).length;
+  const told = briefFailureLines(explained, options, room - reserved);
+  return [...heading, ...told, ...othersBeside(told.length, 1)];
+}
+
+export function allProblemLines(
+  {problems, short, fixFirst}: ExplainedProblems, options: LabReportOptions,
+): readonly string[] {
+  return problems.flatMap((problem, position) => {
+    const [told, ...others] = problem.failures;
+    const lines = [
+      ...problemHeading(problem, position + 1, options), ...failureLines(told, options),
+    ];
+    if (others.length > 0) lines.push('', '  The same rule broke in:');
+    for (const other of others) {
+      const details = [other.shown.failure!.parts.claim, commandFor(other, options)];
+      lines.push(`    ${tidy(other.title, options)}`);
+      lines.push(...details.map(text => `      ${tidy(text, options)}`));
+    }
+    if (position > 0) return lines;
+    if (short !== undefined) lines.push('', ...short.lines.map(line => `  ${line}`));
+    if (fixFirst?.kind === 'function') lines.push(...valueLines(fixFirst, problem, options));
+    return lines;
+  });
+}
+
+/** The function or lab to fix, if it is known, and the page to read. */
+export function nextStepLines(
+  {problems, fixFirst}: ExplainedProblems, options: LabReportOptions,
+): readonly string[] {
+  if (fixFirst?.kind === 'earlier lab') {
+    const {lab, part} = fixFirst;
+    const number = `${lab.number}${part?.letter ?? ''}`;
+    const text = `Fix lab ${number} first: it fails too (npm test -- ${(part ?? lab).name}).`;
+    return [paintFor(options).bold(text)];
+  }
+  const page = handoutOf(problems[0]!.failures[0]);
+  const more = options.brief === true ? ' --verbose shows more.' : '';
+  return [
+    ...fixFirst === undefined ? [] : suspectLines(fixFirst, options),
+    ...labelled('Next:', `fix problem 1 (see ${page}), and test again.${more}`, options),
+  ];
+}
+
+function suspectLines(found: FunctionToFix, look: Look): readonly string[] {
+  const {place, remark, otherPlaces = [], isUnsure = false} = found;
+  const lines = isUnsure ? labelled('Suspects:', place, look)
+    : labelled('Fix first:', `${place}.`, look);
+  if (remark !== undefined) lines.push(...labelled('', remark, look));
+  for (const [position, other] of otherPlaces.entries()) {
+    lines.push(...labelled(position === 0 && !isUnsure ? 'Or else:' : '', other, look));
+  }
+  return lines;
+}
+
+function labelled(label: string, text: string, look: Look): string[] {
+  return wrap(tidy(text, look), WIDTH - LABEL_WIDTH).map((line, position) => {
+    const margin = position === 0 ? label : '';
+    return paintFor(look).bold(margin.padEnd(LABEL_WIDTH)) + line;
+  });
+}
+
+function problemHeading({harm, failures}: Problem, number: number, look: Look): readonly string[] {
+  const where = `(${headingOf(failures[0])}, ${counted(failures.length, 'test')})`;
+  const text = harm === 'data' ? `${LOSES_DATA} ${where}` : where;
+  return ['', paintFor(look).bold(tidy(`Problem ${number} ${text}`, look))];
+}
+
+/** A story cannot be cut, so the failure's own steps are shown if the story is too long. */
+function briefFailureLines(
+  {problems, short, fixFirst}: ExplainedProblems, options: LabReportOptions, linesMax: number,
+): readonly string[] {
+  const hasSuspect = fixFirst?.kind === 'function';
+  const brief = {...options, hasSuspect, linesAtMost: linesMax - 1};
+  if (short !== undefined) {
+    const lines = failureLines(short.result, {...brief, ...short.options});
+    if (lines.length <= linesMax) return lines;
+  }
+  return failureLines(problems[0]!.failures[0], brief);
+}
+
+function failureLines(
+  result: ScenarioResult, options: LabReportOptions & FailureOptions,
+): readonly string[] {
+  const tracePath = options.tracePath ?? options.tracePathOf?.(result) ?? undefined;
+  const title = tidy(`${result.section}  ${result.title}:`, options);
+  return [title, ...renderFailure(result, {...options, tracePath})].map(line => `  ${line}`);
+}
+
+/** A problem needs no line if the edit that fixed the first one fixed all its tests too. */
+function withoutRepaired({problems, fixFirst}: ExplainedProblems): OtherProblems {
+  const repaired = fixFirst?.kind === 'function' ? fixFirst.repaired ?? [] : [];
+  const others = problems.slice(1);
+  const left = others.flatMap(({harm, failures}): Problem[] => {
+    const [first, ...rest] = failures.filter(failure =>
+      !repaired.some(({lab, name}) => lab === failure.lab && name === failure.name));
+    return first === undefined ? [] : [{harm, failures: [first, ...rest]}];
+  });
+  return {problems: left, repairedCount: others.length - left.length};
+}
+
+interface OtherProblems {
+  readonly problems: readonly Problem[];
+  readonly repairedCount: number;
+}
+
+function otherProblemLines(
+  {problems, repairedCount}: OtherProblems, listedMax: number, options: LabReportOptions,
+): readonly string[] {
+  const lines: string[] = [];
+  if (repairedCount > 0) {
+    lines.push(`One trial edit fixed this problem and ${counted(repairedCount, 'other')}.`);
+  }
+  const listed = problems.slice(0, listedMax);
+  if (listed.length > 0) lines.push(othersHeading(problems, listed.length));
+  const commands = listed.map(({failures}) => tidy(commandFor(failures[0], options), options));
+  const commandWidth = Math.max(...commands.map(command => command.length));
+  const width = Math.max(CLAIM_WIDTH_MIN, WIDTH - commandWidth - 4);
+  for (const [position, {harm, failures}] of listed.entries()) {
+    const claim = tidy(failures[0].shown.failure!.parts.claim, options);
+    const shortClaim = cutAtWord(claim, width, tidy('…', options)).padEnd(width);
+    lines.push(`${harm === 'data' ? '!' : ' '} ${shortClaim}  ${commands[position]}`);
+  }
+  return lines.length === 0 ? [] : ['', ...lines];
+}
+
+function othersHeading(problems: readonly Problem[], listedCount: number): string {
+  let text = counted(problems.length, 'other problem');
+  if (listedCount < problems.length) text += `, ${problems.length - listedCount} not shown`;
+  if (problems.some(({harm}) => harm === 'data')) text += ` (! ${LOSES_DATA})`;
+  return `${text}:`;
+}
+
+function commandFor(result: ScenarioResult, options: LabReportOptions): string {
+  const {token, subject, program} = result.shown.failure!;
+  return options.commandFor?.(result) ?? replayCommandFor(token, subject, program);
+}
+
+function valueLines(
+  {values, fullName}: FunctionToFix, {failures: [told]}: Problem, look: Look,
+): readonly string[] {
+  const lines: string[] = [];
+  if (values !== undefined) {
+    lines.push('', paintFor(look).bold('Values in problem 1:'));
+    lines.push(...callLines(values, look, {rowsMax: CALL_ROWS_MAX, line: values.line}));
+  }
+  const name = fullName ?? values?.fullName;
+  if (name === undefined) return lines;
+  const {token, subject} = told.shown.failure!;
+  const command = `${replayCommandFor(token, subject)} --values ${name}`;
+  return [...lines, tidy(`  All calls: ${command}`, look)];
+}

@@ -1,0 +1,126 @@
+/**
+ * Makes the further runs that explain the worst problem, when all tests are over.
+ *
+ * Promises: no verdict depends on them. "Fix first" and the short run are about the first problem.
+ * Read next: report/problem-lines.ts; told-in-short.ts.
+ */
+import {InProcessHost} from '../host/in-process-host';
+import {Reach} from '../host/reach';
+import type {Look} from '../report/look';
+import type {ExplainedProblems, ShortFailure} from '../report/problem-lines';
+import {findProblems} from '../report/problems';
+import type {Problem} from '../report/problems';
+import {PASSED_LABS_FOLDER} from '../scenario/blame/passed-labs';
+import {withBulkNoted} from '../scenario/blame/watched-runs';
+import {isRandom} from '../scenario/definition';
+import type {ScenarioDefinition} from '../scenario/definition';
+import {findFixFirst, functionToFix, judgedAs} from '../scenario/fix-first';
+import type {FixFirst, FixFirstSearch} from '../scenario/fix-first';
+import {endedInTimeout, isCostly} from '../scenario/loops';
+import type {ScenarioResult} from '../scenario/outcome';
+import {explained} from '../scenario/results';
+import type {ResultOptions} from '../scenario/results';
+import {progress} from '../system/progress';
+import {shrinkFailure} from './told-in-short';
+import type {TraceWriter} from './trace-writer';
+
+/** Shrinking keeps whole traces, so its events cost more than those of a test. */
+const SHRINKING_EVENTS_MAX = 60_000;
+/** The first two runs only repeat the failure, so fewer than these shorten next to nothing. */
+const RUNS_MIN = 4;
+/** Tests that stall take long already. Shrinking gives up this share of their events. */
+const STALLED_SHARE = 1 / 8;
+/** With --verbose, this many problems get a trace. Each may take megabytes. */
+const TRACES_MAX = 3;
+
+export interface FinishedRun {
+  /** In the order of the tests. */
+  readonly definitionsByResult: ReadonlyMap<ScenarioResult, ScenarioDefinition>;
+  readonly running: ResultOptions;
+  readonly traces: TraceWriter;
+  readonly watchdog: FixFirstSearch['watchdog'];
+  readonly search: Omit<FixFirstSearch, 'host'>;
+  readonly look: Look;
+  readonly isVerbose: boolean;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** At least one test must have failed. */
+export async function explainProblems(run: FinishedRun): Promise<ExplainedProblems> {
+  progress.show('Looking for the function to fix');
+  const found = findProblems([...run.definitionsByResult.keys()]);
+  const {first, fixFirst} = await chooseProblem(found[0]!, found, run);
+  run.signal?.throwIfAborted();
+  progress.show('Shortening the failures');
+  const problems = [first, ...found.filter(problem => problem !== first)];
+  for (const [position, problem] of problems.slice(0, run.isVerbose ? TRACES_MAX : 1).entries()) {
+    problems[position] = await withTrace(problem, run);
+  }
+  const isSure = fixFirst?.kind === 'function' && fixFirst.isUnsure !== true;
+  const short = await shrinkProblem(first, run, isSure ? fixFirst.place.split(' ')[0] : undefined);
+  return {problems, fixFirst, short};
+}
+
+/** A problem waits if it ran on an earlier lab that has a harmful problem in this run. */
+async function chooseProblem(
+  worst: Problem, problems: readonly Problem[], run: FinishedRun,
+): Promise<{readonly first: Problem; readonly fixFirst: FixFirst | undefined}> {
+  const fixFirst = await diagnose(worst, run, findFixFirst);
+  if (fixFirst?.kind !== 'earlier lab') return {first: worst, fixFirst};
+  const earlier = problems.find(({failures: [{lab, part}]}) =>
+    lab === fixFirst.lab.number && part?.letter === fixFirst.part?.letter);
+  if (earlier === undefined) return {first: worst, fixFirst};
+  if (earlier.harm !== 'nothing') return chooseProblem(earlier, problems, run);
+  return {first: worst, fixFirst: await diagnose(worst, run, functionToFix)};
+}
+
+async function diagnose(
+  {failures}: Problem, {definitionsByResult, running, search, watchdog}: FinishedRun,
+  find: typeof findFixFirst,
+): Promise<FixFirst | undefined> {
+  const {subject, host: plainHost, budget} = running;
+  if (subject.program !== undefined) return undefined;
+  const outcomes = [...definitionsByResult.keys()].map(({shown}) => shown);
+  // The search would wait for the clock again and again, and the failure names its line.
+  if (outcomes.some(endedInTimeout)) return undefined;
+  const judged = [...definitionsByResult].map(([{shown}, test]) => judgedAs(test, shown));
+  const problem = failures.map(result => definitionsByResult.get(result)!);
+  const host = new InProcessHost({watchdog, reach: new Reach()});
+  try {
+    return await find(withBulkNoted(judged, outcomes), subject,
+      {...search, problem, host, plainHost, budget, notesFolder: PASSED_LABS_FOLDER});
+  } finally {
+    await host.close();
+  }
+}
+
+/** Finds the faults that the told failure needs, and writes its trace. */
+async function withTrace(
+  {harm, failures: [told, ...others]}: Problem, run: FinishedRun,
+): Promise<Problem> {
+  const definition = run.definitionsByResult.get(told)!;
+  const shown = await explained(definition, told.shown, {...run.running, explain: true});
+  const whole = {...told, shown};
+  await run.traces.write(definition, whole);
+  return {harm, failures: [whole, ...others]};
+}
+
+/** Shrinks the problem's first random test. Undefined if that says less than the told test. */
+export async function shrinkProblem(
+  {failures}: Problem,
+  run: Pick<FinishedRun, 'definitionsByResult' | 'running' | 'look' | 'isVerbose'>,
+  suspect?: string,
+): Promise<ShortFailure | undefined> {
+  const {definitionsByResult, look, running: {subject, host}} = run;
+  const random = failures.find(result =>
+    isRandom(definitionsByResult.get(result)!) && !isCostly(result.shown));
+  if (random === undefined) return undefined;
+  const failed = [...definitionsByResult.keys()].filter(({verdict}) => verdict === 'failed');
+  const failedEvents = failed.reduce((sum, {shown}) => sum + shown.events, 0);
+  const budget = run.running.budget?.share(SHRINKING_EVENTS_MAX - STALLED_SHARE * failedEvents);
+  if (budget?.allows(RUNS_MIN * random.shown.events) === false) return undefined;
+  // A written test is short already. Only a story that ends in damage says more.
+  const needsDamage = random !== failures[0] && !run.isVerbose;
+  return shrinkFailure(definitionsByResult.get(random)!,
+    {subject, host, budget, look, suspect, needsDamage, seed: random.shown.seed});
+}

@@ -1,0 +1,149 @@
+/** A failing run tells its worst problem, gives the others a line, and fits one screen. */
+import {expect} from 'chai';
+import {LabReport} from '../../../harness/report/lab-report';
+import {PLAIN} from '../../../harness/report/look';
+import {findProblems} from '../../../harness/report/problems';
+import type {ReportEnd} from '../../../harness/report/report-ending';
+import {verdictsOf} from '../../../harness/report/since-last-run';
+import type {FunctionToFix} from '../../../harness/scenario/fix-first';
+import {findNamed} from '../../../harness/scenario/labs';
+import type {ScenarioResult} from '../../../harness/scenario/outcome';
+import type {FailureParts} from '../../../harness/world/lab-failure';
+import {safetyStory} from './stories';
+import {failed, outcome, passed, waiting} from './trace-builder';
+
+const PLACE = 'vote (skeleton/election.ts:12)';
+const OTHER_PLACE = 'count (skeleton/election.ts:40)';
+
+function failure(name: string, parts: Partial<FailureParts> = {}): ScenarioResult {
+  const claim = `The claim of ${name}.`;
+  return {...failed({kind: 'contract', rule: 'gets-there-in-time', claim, ...parts}), name};
+}
+
+const HARMLESS = failure('harmless', {rule: 'match-index-rises'});
+const STALLS = failure('stalls');
+const THROWS = failure('throws', {rule: 'survives-every-input', cause: 'fault'});
+const UNSAFE = failure('unsafe', {rule: 'one-leader', places: [OTHER_PLACE]});
+const ALL = [HARMLESS, STALLS, THROWS, UNSAFE];
+
+function grouped(...results: readonly ScenarioResult[]) {
+  return findProblems(results).map(({failures}) => failures.map(({name}) => name).join(' '));
+}
+
+function printed(results: readonly ScenarioResult[], end: ReportEnd = {}, options = {}) {
+  let text = '';
+  const report = new LabReport({
+    ...PLAIN, brief: true, hasNews: true, subject: 'skeleton', ...options,
+    commandFor: ({name}) => `test --id ${name}`,
+    write: more => { text += more; },
+  });
+  for (const result of results) report.result(result);
+  report.end({tookMs: 1, ...end});
+  return text;
+}
+
+function withSuspect(found: Partial<FunctionToFix>, results = ALL) {
+  const fixFirst = {kind: 'function', place: PLACE, ...found} as FunctionToFix;
+  return {explained: {problems: findProblems(results), fixFirst}};
+}
+
+describe('the problems of a run', () => {
+  it('are ordered by harm, and then as their tests are', () => {
+    const later = failure('later', {rule: 'agreement-in-time'});
+    expect(grouped(passed(), ...ALL, later))
+      .to.deep.equal(['unsafe', 'throws', 'stalls', 'later', 'harmless']);
+  });
+
+  it('join failures by rule, whatever they say or have found', () => {
+    const alike = {claim: 'The same words.', found: 'the same'};
+    expect(grouped(failure('a'), failure('b'))).to.deep.equal(['a b']);
+    expect(grouped(failure('a', alike), failure('b', {...alike, rule: 'agreement-in-time'})))
+      .to.deep.equal(['a', 'b']);
+    expect(grouped(failure('a'), {...failure('b'), lab: 6})).to.deep.equal(['a', 'b']);
+  });
+
+  it('keep two forms apart, and more only if their harm differs', () => {
+    const forms = ['a', 'b', 'c', 'leader'].map(form => failure(form, {rule: 'one-vote', form}));
+    expect(grouped(...forms.slice(0, 2))).to.deep.equal(['a', 'b']);
+    expect(grouped(...forms)).to.deep.equal(['a b c', 'leader']);
+  });
+
+  it('know an exception by its line', () => {
+    const thrown = (form: string, place: string) =>
+      failure(form, {rule: 'log-throws-nothing', form, stack: [place]});
+    expect(grouped(thrown('a', PLACE), thrown('b', OTHER_PLACE), thrown('c', PLACE)))
+      .to.deep.equal(['a c', 'b']);
+  });
+});
+
+describe('a brief report', () => {
+  it('tells the worst problem, and gives each other one a line with its command', () => {
+    const text = printed(ALL);
+    expect(text).to.match(/^Problem 1 can lose data.*\n.*\n {2}The claim of unsafe\.$/m);
+    expect(text).to.match(/^3 other problems:\n {2}The claim of throws\. +test --id throws$/m);
+    expect(text).to.not.match(/Problem 2|Play |Read /);
+    expect(text.split('\n').at(-5)).to.match(/^Next: +fix problem 1 \(see labs\//);
+    expect(printed([STALLS])).to.not.include('lose data');
+  });
+
+  it('fits 45 lines with many problems, type errors, unwritten functions and a save', () => {
+    const many = Array.from({length: 40}, (_, n) => failure(`${n}`, {rule: `claim-${n}` as never}));
+    const results = [safetyStory(), ...many, ...many.map((_, n) => waiting(`function${n}`, n))];
+    const text = printed(results, {
+      ...withSuspect({remark: 'Look near line 3.', otherPlaces: [OTHER_PLACE]}, results),
+      typeErrors: many.map((_, line) => ({file: 'a.ts', line, column: 1, text: 'no', more: ['x']})),
+      before: verdictsOf(many.map(result => ({...result, verdict: 'passed'}))),
+    }, {linesAround: 2});
+
+    expect(text.trimEnd().split('\n')).to.have.length.within(40, 43);
+    const listed = text.split('test --id').length - 1;
+    expect(text).to.include(`40 other problems, ${40 - listed} not shown:`);
+    expect(text).to.include('40 type errors').and.include('not written yet: function0, ');
+  });
+
+  it('keeps the remark of a test that passed', () => {
+    const partial = passed({shown: outcome({remark: 'Not tested in full.'})});
+    expect(printed([partial, STALLS])).to.include('Not tested in full.');
+  });
+
+  it('names the function in place of the code that ran, and says if it is unsure', () => {
+    const otherPlaces = [OTHER_PLACE];
+    expect(printed(ALL)).to.include(`Code    ${OTHER_PLACE}`).and.not.include('Fix first');
+    expect(printed(ALL, withSuspect({otherPlaces})))
+      .to.include(`Fix first: ${PLACE}.\nOr else:   ${OTHER_PLACE}\n`).and.not.include('Code ');
+    expect(printed(ALL, withSuspect({otherPlaces, isUnsure: true})))
+      .to.include(`Suspects:  ${PLACE}\n           ${OTHER_PLACE}\n`);
+  });
+
+  it('folds only the failures that a trial edit has fixed too', () => {
+    const results = [...ALL, failure('still')];
+    const text = printed(results, withSuspect({repaired: [THROWS, STALLS]}, results));
+    expect(text).to.include('One trial edit fixed this problem and 1 other.');
+    expect(text.match(/(?<=--id )\w+/g)).to.deep.equal(['still', 'harmless']);
+  });
+
+  it('sends the student to an earlier part that fails too', () => {
+    const fixFirst = {kind: 'earlier lab', ...findNamed('7b')} as const;
+    expect(printed(ALL, {explained: {problems: findProblems(ALL), fixFirst}}))
+      .to.include('Fix lab 7b first: it fails too (npm test -- snapshots).')
+      .and.not.include('Next:');
+  });
+
+  it('shows a story in place of the steps, unless it is too long', () => {
+    const result = safetyStory();
+    const withStory = (length: number) => {
+      const short = {result, lines: [], options: {story: Array.from({length}, () => 'an act')}};
+      return printed([result], {explained: {problems: findProblems([result]), short}});
+    };
+    expect(withStory(8)).to.include('an act').and.not.include('The last steps');
+    expect(withStory(40)).to.include('The last steps').and.not.include('an act');
+  });
+});
+
+describe('a verbose report', () => {
+  it('tells every problem, and names every failure', () => {
+    const text = printed([...ALL, failure('again')], {}, {brief: false});
+    expect(text.match(/^Problem \d/gm)).to.have.length(4);
+    expect(text).to.include('The claim of again.\n      test --id again\n');
+  });
+});
