@@ -16,7 +16,7 @@ describe('a group of my own', () => {
   it('has a test that fails', () => expect(1).to.equal(2));
 });
 lab(1, 'log', () => section('Figure 2', 'mine', () => {
-  scenario('a scenario beside them', {points: 1}, async () => undefined);
+  scenario('a scenario beside them', {points: 1, name: 'beside'}, async () => undefined);
 }));
 `;
 
@@ -41,11 +41,12 @@ describe('a lab in a kit that somebody has changed', () => {
   ]) {
     it(`runs tests in mocha's own words, ${how}, beside its scenarios`, () => {
       fs.writeFileSync(path.join(kit, 'tests/1-log/99-mine.spec.ts'), `${words}${MIXED}`);
-      const {stdout, status} = spawnSync(process.execPath, [program(), 'test', 'log'], {
-        encoding: 'utf8',
-      });
+      const test = (...options: readonly string[]) =>
+        spawnSync(process.execPath, [program(), 'test', 'log', ...options], {encoding: 'utf8'});
+      expect(test('--id', 'beside').stdout).to.match(/\n1 passed, 0 failed\n$/);
+      const {stdout, status} = test('--verbose');
       expect(stdout).to.include('✔ has a test that passes')
-        .and.include('✘ 1) has a test that fails').and.include('✔ a scenario beside them')
+        .and.include('✘ has a test that fails').and.include('✔ a scenario beside them')
         .and.include('✔ an empty log ends at index 0, in term 0');
       expect(stdout).to.match(/\n\d+ passed, 1 failed\n$/);
       expect(status).to.equal(1);

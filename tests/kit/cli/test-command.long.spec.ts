@@ -34,7 +34,7 @@ describe('npm test -- <lab>', () => {
       usual: ['log', '7d'],
       full: ['log', 'network', 'replication', 'commit', 'election', 'timing', '7d'],
     });
-    const {code, out} = flotilla(['test', ...names, '--subject', 'skeleton']);
+    const {code, out} = flotilla(['test', ...names, '--verbose', '--subject', 'skeleton']);
     expect(code).to.equal(1);
     expect(out).to.match(/^Subject: skeleton\n/).and.match(/\n0 passed, \d+ failed\n$/);
     // A table of them all follows.
@@ -170,10 +170,8 @@ describe('a failure', () => {
 
   it('is told once, however many claims it fails', () => {
     const {out} = first;
-    const failed = [...out.matchAll(/✘ \d+\)/g)].length;
-    const told = [...out.matchAll(/npx flotilla replay/g)].length;
-    expect(told).to.be.greaterThan(0).and.lessThan(failed);
-    expect(out).to.match(/more fails? (with the same message|in the same way|where \w+ ran):/);
+    expect(out.match(/npx flotilla replay/g)).to.have.length(1);
+    expect(out).to.match(/^Problem 1 .*, \d+ tests\)$/m);
   });
 
   it('replays with a word of warning when the code has changed since', () => {

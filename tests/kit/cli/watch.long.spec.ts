@@ -89,9 +89,9 @@ describe('--watch', () => {
 
   it('begins with a test that failed last time', async () => {
     writeLonger(broken());
-    const [, title] = /\nFirst problem: (.*)/.exec(await watching.nextRun()) ?? [];
+    const [, title] = /\d+ do not pass any more: (.{20})/.exec(await watching.nextRun()) ?? [];
     writeLonger(right.padEnd(broken().length));
-    expect(await watching.nextRun()).to.contain(`\n\nPasses now: ${title}\n`);
+    expect(await watching.nextRun()).to.contain(`\nPasses now: ${title}`);
   });
 
   it('runs again if no lab is named', async () => {
@@ -103,7 +103,7 @@ describe('--watch', () => {
     await watchingAll.end();
     other.clean();
 
-    expect(second).to.match(/\nFirst problem: .*\n0 passed, 3 failed\n/s);
+    expect(second).to.match(/\nA test fails: .*\n0 passed, 3 failed\n/s);
   });
 
   it('sees a file that is removed, and one that is new', async () => {

@@ -14,7 +14,7 @@ import {editedText} from './edited-text';
 import {slips} from './slips';
 
 /** Two pages of a terminal. Runs that also tell a story have 70 or more, the others about 50. */
-const LINES_MOST = 80;
+const LINES_MOST = 45;
 
 const TRIED = casesToTest({
   usual: slips.filter(({lab}) => lab === 4).map(one => ({...one, slips: one.slips.slice(0, 1)})),
@@ -36,7 +36,7 @@ describe('a run with one slip', () => {
           }
           expect(code).to.equal(1);
           expect(firstNamed(out), out).to.equal(names);
-          expect(out.split('\n').length, out).to.be.at.most(LINES_MOST);
+          expect(out.trimEnd().split('\n').length, out).to.be.at.most(LINES_MOST);
         } finally {
           copy.clean();
         }

@@ -49,7 +49,7 @@ describe('the mocha reporter', () => {
 
     expect(failures).to.equal(2);
     expect(text).to.include('ok a scenario that passes');
-    expect(text).to.include('FAIL 1) a leader never commits').and.to.include('Too many RPCs: 412');
+    expect(text).to.include('FAIL a leader never commits').and.to.include('Too many RPCs: 412');
     expect(text).to.include('  ok three').and.to.include('the cat is out');
     expect(text).to.match(/ at .*\(?tests\/kit\/report\/mocha-reporter\.spec\.ts:\d+/);
     expect(text).to.not.include('node_modules').and.not.include('node:internal');

@@ -9,7 +9,7 @@ import {expect} from 'chai';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Game} from '../../../harness/play/game';
 import {readStory} from '../../../harness/protocols';
-import {groupFailures} from '../../../harness/report/failures-alike';
+import {findProblems} from '../../../harness/report/problems';
 import {stepsThatMatter} from '../../../harness/report/causal-steps';
 import {isRandom} from '../../../harness/scenario/definition';
 import {findLab} from '../../../harness/scenario/labs';
@@ -109,12 +109,11 @@ describe('in other words', () => {
     const definitions = registry.scenariosOf(lab)
       .filter(one => IS_FULL_SIZE || !isRandom(one) && one.group !== 'every schedule');
     const [own, others] = await inBothWords(async () => {
-      const failures = [];
+      const results = [];
       for (const definition of definitions) {
-        const result = await resultOf(definition, {subject, host, explain: false});
-        if (result.verdict === 'failed') failures.push({number: failures.length + 1, result});
+        results.push(await resultOf(definition, {subject, host, explain: false}));
       }
-      return groupFailures(failures).map(group => group.map(({number}) => number));
+      return findProblems(results).map(({failures}) => failures.map(({name}) => name));
     });
     expect(own.some(group => group.length > 1)).to.equal(true);
     expect(others).to.deep.equal(own);

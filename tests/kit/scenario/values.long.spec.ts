@@ -17,8 +17,8 @@ import {readsWith} from './other-designs';
 
 function valuesOf(id: string, right: string, wrong: string): string {
   const {folder} = readsWith(id, right, wrong);
-  const {out} = flotilla(['test', '6', '--grep', 'reads', '--subject', folder]);
-  return out.slice(out.indexOf('Values in failure 1):')).replace(/\s+(?:\/\/ )?/g, ' ');
+  const {out} = flotilla(['test', '6', '--grep', 'reads', '--verbose', '--subject', folder]);
+  return out.slice(out.indexOf('Values in problem 1:')).replace(/\s+(?:\/\/ )?/g, ' ');
 }
 
 function replay(test: string, ...options: readonly string[]) {
@@ -30,8 +30,7 @@ describe('the values in a report', () => {
     const text = valuesOf('needs-one-more', 'head.index > this', 'head.index >= this');
 
     expect(text).to.match(/head\.index = (\d+), state\.lastApplied = \1, condition true/);
-    expect(text).to.match(/All calls: npx flotilla replay .* --values reads\.entriesApplied Fix/);
-    expect(text).to.match(/If that line is right, check `this\.confirmed`\. Line \d+ .* in tally/);
+    expect(text).to.match(/All calls: npx flotilla replay .* --values reads\.entriesApplied /);
   });
 
   it('begin with the line that wrote a field', () => {
