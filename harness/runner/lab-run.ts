@@ -64,7 +64,7 @@ async function reportScenarios(
 ): Promise<boolean> {
   const report = openReport(shown);
   const loops = new RepeatedLoop();
-  // Nobody waits for a CI job, so it runs every test.
+  // A CI job runs every test, because nobody waits for it.
   const isInCi = !['', 'false'].includes(process.env['CI'] ?? '');
   const slow = shown.isWhole === true && !isInCi ? new SlowFailures() : undefined;
   await tellFirstNews(definitions, run, {report, before: shown.before});

@@ -13,7 +13,7 @@ import {casesToTest} from '../full-size';
 import {editedText} from './edited-text';
 import {slips} from './slips';
 
-/** Two pages of a terminal. Runs that also tell a story have 70 or more, the others about 50. */
+/** One screen. */
 const LINES_MOST = 45;
 
 const TRIED = casesToTest({
