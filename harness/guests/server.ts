@@ -15,10 +15,14 @@ import {RaftLog} from '#solution/log';
 import {Persistence} from '#solution/persistence';
 import {Reads} from '#solution/reads';
 import * as replication from '#solution/replication';
+import * as terms from '#solution/terms';
 import {Timing} from '#solution/timing';
 import type {Guest, GuestContext} from '../host/guest';
 import {ServerProgram} from '../raft/given/server';
 import type {Solution} from '../raft/given/solution';
+import {guardFunctions} from '../raft/given/state-guard';
+
+guardFunctions({commit, compaction, election, replication, terms});
 
 export const solution: Solution = {
   commit, compaction, election, replication, KvServer, Persistence, RaftLog, Reads, Timing,

@@ -126,6 +126,9 @@ export interface Fault {
   readonly todo?: {readonly lab: number; readonly functionName: string};
   /** For 'contract': whether a value is no plain JSON. */
   readonly isOfJson?: boolean;
+  /** For 'contract': a spoiled field of the state, and its writer, 'commit.learnCommitIndex'. */
+  readonly field?: string;
+  readonly writer?: string;
   /** For 'import' and 'missing': what was imported, '#solution/log'. */
   readonly module?: string;
 }

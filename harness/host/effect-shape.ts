@@ -139,6 +139,9 @@ function checkFault(fields: Fields): Fault {
     ...(todo === undefined ? {} : {todo: {
       lab: count(todo, 'lab'), functionName: text(todo, 'functionName', FAULT_LIMIT),
     }}),
+    ...(fields['field'] === undefined ? {} : {
+      field: text(fields, 'field', FAULT_LIMIT), writer: text(fields, 'writer', FAULT_LIMIT),
+    }),
     ...(fields['isOfJson'] === true ? {isOfJson: true} : {}),
     ...(fields['module'] === undefined ? {} : {module: text(fields, 'module', FAULT_LIMIT)}),
   };

@@ -21,6 +21,7 @@ interface NamedError extends Error {
   readonly used?: string;
   readonly culprit?: {
     readonly module: string; readonly function: string; readonly isOnStack?: boolean;
+    readonly field?: string;
   };
   readonly isOfJson?: boolean;
 }
@@ -164,8 +165,11 @@ function culpritFault(
   const file = spec.modules[culprit.module]?.shownAs ?? null;
   const line = locate(culprit.module, culprit.function);
   const at = file === null || line === null ? [] : [`${culprit.function} (${file}:${line})`];
+  const {field} = culprit;
+  const writer = `${culprit.module.replace('#solution/', '')}.${culprit.function}`;
   return {
     kind: 'fault', fault: kind, text: String(error.message), file, line, stack: at,
+    ...typeof field === 'string' ? {field, writer} : {},
     ...isOfJson(error) ? {isOfJson: true} : {},
   };
 }

@@ -107,6 +107,8 @@ export class ContractError extends Error {
      */
     readonly culprit: {
       readonly module: string; readonly function: string; readonly isOnStack?: boolean;
+      /** The field of the state that the function has spoiled. */
+      readonly field?: string;
     },
     /** Whether a value is no plain JSON. */
     readonly isOfJson = false,

@@ -8,7 +8,6 @@
  * Promises: no wording of the failure is read. More room only adds steps.
  * Read next: trace-turns.ts; render-failure.ts.
  */
-import {isDeepStrictEqual} from 'node:util';
 import type {FailureReport} from '../scenario/outcome';
 import type {FailureParts} from '../world/lab-failure';
 import {fieldsOf} from '../world/notation';
@@ -28,7 +27,7 @@ const DIRECT = 1;
 const LIKELY = 2;
 const BACKGROUND = 4;
 /** These acts explain why a message never came. */
-const OBSTACLES: readonly unknown[] = ['isolate', 'partition', 'cut', 'pause', 'late', 'heal'];
+const OBSTACLES: readonly unknown[] = ['isolate', 'partition', 'cut', 'pause', 'late'];
 
 export interface ShownStep extends StepLine {
   /** A check's note on this step. */
@@ -255,15 +254,22 @@ class StepRanking {
 
 /** Returns the first apply at each index whose command is made of the request's fields. */
 function firstApplies(request: Fields, applies: readonly StepLine[]): StepLine[] {
+  const asked = new Set(leavesOf(request));
   const firstByIndex = new Map<number, StepLine>();
   for (const line of applies.toReversed()) {
     const {step} = line;
     if (step.kind !== 'effect' || step.effect.kind !== 'apply') continue;
-    const fields = Object.entries(fieldsOf(step.effect.command) ?? {});
-    const isOfRequest = fields.every(([name, value]) => isDeepStrictEqual(request[name], value));
+    const fields = leavesOf(fieldsOf(step.effect.command) ?? {});
+    const isOfRequest = fields.every(field => asked.has(field));
     if (fields.length > 0 && isOfRequest) firstByIndex.set(step.effect.index, line);
   }
   return [...firstByIndex.values()];
+}
+
+/** Lists all plain fields, however deep they lie: 'serial 2'. */
+function leavesOf(value: unknown, name = ''): string[] {
+  if (typeof value !== 'object' || value === null) return [`${name} ${String(value)}`];
+  return Object.entries(value).flatMap(([key, member]) => leavesOf(member, key));
 }
 
 function contentOf(send: StepLine | undefined): Fields {

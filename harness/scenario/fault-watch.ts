@@ -8,7 +8,7 @@
 import type {BoxId, Effect, Fault, FaultKind, Input} from '../host/box';
 import {halvesOf, patternOf} from '../world/broken-rule';
 import {LabFailure} from '../world/lab-failure';
-import type {Fact, RuleId} from '../world/lab-failure';
+import type {Fact, FailureParts, RuleId} from '../world/lab-failure';
 import type {Observer} from '../world/observer';
 import {counted, cut} from '../world/text-layout';
 import {isLoop} from './loops';
@@ -187,6 +187,7 @@ export class FaultWatch implements Observer {
         text: this.whyOf(box, effect, effect.fault),
       },
       ...hint === undefined ? {} : {hint}, stack: effect.stack,
+      ...spoiledState(effect, input),
     });
   }
 
@@ -195,6 +196,19 @@ export class FaultWatch implements Observer {
     const rule = ruleOf(box, kind);
     return rule === RULES.throw && this.section === null ? WHY_NOT_THROW : rule.why;
   }
+}
+
+function spoiledState({field, writer}: Fault, input: Input): Partial<FailureParts> {
+  if (field === undefined || writer === undefined) return {};
+  const isRestart = input.kind === 'boot' && input.incarnation > 0;
+  return {
+    rule: 'state-is-well-formed', form: isRestart ? `${field} at a restart` : field,
+    field, functions: [writer],
+    hint: field === 'votesGranted'
+      ? 'What goes into the Set? new Set takes a list, and splits a string into its characters.'
+      : `Which line writes ${field}, and where do its keys and values come from? In ` +
+        'JavaScript, for…in gives positions, / does not round, and undefined + 1 is NaN.',
+  };
 }
 
 function idOf({module}: Fault, kind: Told): RuleId {

@@ -43,6 +43,7 @@ export const RULE_TABLE = [
       'holds-what-it-must', 'known-shapes', 'leader-takes-commands', 'long-logs-are-replicated',
       'names-itself', 'no-storm-of-messages', 'one-term-among-connected', 'sends-its-current-term',
       'sends-nothing-to-itself', 'sends-what-its-role-sends', 'servers-come-to-rest',
+      'state-is-well-formed',
     ],
     nothing: [
       'history-too-long-to-judge', 'match-index-rises', 'next-index-beyond-match-index',
@@ -418,6 +419,10 @@ export const SPECIAL_FORMS: readonly SpecialForm[] = [
   {
     rules: ['snapshot-up-to-the-right-index'], form: /^gap$/, protects: 'data',
     when: 'some entries are neither in the snapshot nor in the log',
+  },
+  {
+    rules: ['state-is-well-formed'], form: /^votesGranted$| at a restart$/, protects: 'data',
+    when: 'a candidate counts votes that nobody gave, or a server restores nonsense',
   },
   {
     rules: ['survives-every-input'], form: / at a restart$/, protects: 'data',

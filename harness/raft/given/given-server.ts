@@ -17,6 +17,7 @@ import type {Culprit} from './contract';
 import {firstPiece} from './pieces';
 import {Rules} from './rules';
 import type {Solution} from './solution';
+import {StateGuard} from './state-guard';
 
 /** A message, and the function that is to answer for it. */
 export interface Waiting extends Outgoing {
@@ -33,6 +34,7 @@ export class GivenServer implements TimedServer {
   readonly settings: Settings;
   readonly state: RaftState;
   readonly rules: Rules;
+  readonly guard: StateGuard = new StateGuard(this);
   /** How often the election timer was restarted. */
   electionTimerResets = 0;
   /** What the input at hand wants to send; it leaves when all that it depends on is synced. */
@@ -68,7 +70,7 @@ export class GivenServer implements TimedServer {
       leaderId: null,
       votesGranted: new Set(),
     };
-    this.rules = new Rules(this, solution);
+    this.rules = new Rules(this, solution, this.guard);
   }
 
   /** Your classes of lab 6 are made with this server, so they are known only afterwards. */

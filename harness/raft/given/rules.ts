@@ -21,6 +21,7 @@ import {
   requireRequestVoteArguments, requireRequestVoteResults, type Culprit,
 } from './contract';
 import type {Solution} from './solution';
+import type {StateGuard} from './state-guard';
 
 /** All boxes share it, and your code can reach it. */
 const named = (file: string, name: string): Culprit =>
@@ -52,7 +53,10 @@ export class Rules {
   lastCalled = APPEND;
   private droppedSnapshots = 0;
 
-  constructor(private readonly server: RaftServer, private readonly yours: Solution) {}
+  constructor(
+    private readonly server: RaftServer, private readonly yours: Solution,
+    private readonly guard: StateGuard,
+  ) {}
 
   append(entry: LogEntry): number {
     this.lastCalled = APPEND;
@@ -63,8 +67,10 @@ export class Rules {
 
   appendEntriesFor(follower: ServerId): AppendEntriesArguments {
     this.lastCalled = APPEND_ENTRIES_FOR;
-    const request = this.yours.replication.appendEntriesFor(this.server, follower);
-    return requireAppendEntriesArguments(request, APPEND_ENTRIES_FOR);
+    return this.guard.run(APPEND_ENTRIES_FOR, () => {
+      const request = this.yours.replication.appendEntriesFor(this.server, follower);
+      return requireAppendEntriesArguments(request, APPEND_ENTRIES_FOR);
+    });
   }
 
   handleAppendEntries(request: AppendEntriesArguments): AppendEntriesResults | undefined {

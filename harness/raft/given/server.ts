@@ -22,6 +22,7 @@ import {HarnessCalls} from './harness-calls';
 import {LogWatch, StateWatch, type LogSuffix, type StateFields} from './inspect';
 import {ENTRIES_MOST, Piece} from './pieces';
 import type {Solution} from './solution';
+import {RESTORE} from './state-guard';
 
 const NOTHING: readonly CommittedEntry[] = Object.freeze([]);
 
@@ -47,7 +48,7 @@ export class ServerProgram implements Guest {
     const later = (answer: () => void): void => { this.answers.push(answer); };
     const server = this.server = new GivenServer(context, solution);
     this.classes = new Classes(context, server, solution);
-    this.classes.persistence.restore();
+    server.guard.run(RESTORE, () => this.classes.persistence.restore());
     const {state} = server;
     this.savedTerm = state.currentTerm;
     this.savedVote = state.votedFor;

@@ -266,7 +266,7 @@ export async function receiveAppendEntriesResults(
        '  state.nextIndex[from] = matchIndex > 0 ? Math.max(last, matchIndex) + 1 : last + 1;'],
     ],
     caughtBy: ['results-7'],
-    says: /threw RangeError: index must be whole and at least \d+, but is -\d+/,
+    says: /receiveAppendEntriesResults .* left state.nextIndex = .* 1 or more/,
   },
   'hint-only-with-a-term': {
     mistake: 'uses conflictIndex only if there is a conflictTerm',

@@ -14,7 +14,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   for`],
     ],
     caughtBy: ['sender-1'],
-    says: /threw RangeError: index must be whole and at least \d+, but is -\d+/,
+    says: /initializeLeader .* left state.nextIndex = \{"S2": 0/,
   },
   'a-place-for-itself': {
     mistake: 'keeps a place for itself in nextIndex and matchIndex',

@@ -135,7 +135,7 @@ export function becomeCandidate(`],
     harms: 'data',
     edits: [['  state.votesGranted = new Set([self]);', '  state.votesGranted = new Set(self);']],
     caughtBy: ['candidate-1'],
-    says: /S1 has votesGranted \["S","1"\] — it must be \["S1"\]/,
+    says: /becomeCandidate .* left state.votesGranted = Set \{"S", "1"\}/,
   },
   'E14-votes-not-fresh': {
     mistake: 'Keeps the votes of its last election when it stands again.',
