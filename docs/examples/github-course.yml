@@ -35,6 +35,10 @@ jobs:
         with: {node-version: 24, cache: npm}
       - run: npm ci
       - run: sudo apt-get update && sudo apt-get install -y bubblewrap
+      # This step installs the languages of lab 12.
+      - run: >-
+          node harness/cli/flotilla.js languages --packages --policy "$COURSE/course.json" |
+          xargs -r sudo apt-get install -y
       # AppArmor forbids user namespaces, which bwrap needs. Older images lack the setting.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 || true
       # It runs as root, so that each submission gets users of its own.

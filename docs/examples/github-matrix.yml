@@ -22,6 +22,10 @@ jobs:
         with: {node-version: 24, cache: npm}
       - run: npm ci
       - run: sudo apt-get update && sudo apt-get install -y bubblewrap
+      # This step installs the languages of lab 12. Give it the same --policy as the step that grades.
+      - run: >-
+          node harness/cli/flotilla.js languages --packages |
+          xargs -r sudo apt-get install -y
       # AppArmor forbids user namespaces, which bwrap needs. Older images lack the setting.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 || true
       # As root, so that each submission gets users of its own.

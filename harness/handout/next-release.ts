@@ -53,7 +53,8 @@ export function nextRelease(choice: Choice, last?: LastRelease): NextRelease {
   const number = (last?.number ?? 0) + 1;
   const newLabs = choice.labs.filter(lab => last?.labs.includes(lab.number) !== true);
   const changes = [
-    ...newLabs.map(lab => `New: lab ${lab.number}, ${lab.title} (labs/${folderOf(lab)}/README.md).`),
+    ...newLabs
+      .map(lab => `New: lab ${lab.number}, ${lab.title} (labs/${folderOf(lab)}/README.md).`),
     ...newLabs.flatMap(lab => newVersions(choice.course?.[lab.number])
       .map(change => `Lab ${lab.number} ${change}.`)),
     ...last === undefined ? [] : changesSince(last, {choice, files, changed}),

@@ -44,7 +44,8 @@ export function languageLine(subject: Pick<Subject, 'folder'>, lab: Lab): string
   }
   const ignored = filesOf(subject, lab).filter(isProgramSource).sort().map(escapeControls);
   if (ignored.length === 0) return undefined;
-  const taken = listLanguages(languagesOfCourse(lab.number)).map(({name, file}) => `${name} (${file})`);
+  const taken = listLanguages(languagesOfCourse(lab.number))
+    .map(({name, file}) => `${name} (${file})`);
   return `Lab ${lab.number} is graded as TypeScript, so ${ignored.join(', ')} will earn no ` +
     `points. Your course takes these other languages: ${taken.join(', ') || 'none'}.`;
 }

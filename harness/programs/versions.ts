@@ -3,7 +3,7 @@ import {splitCommand} from './command-line';
 import type {Words} from './command-line';
 import type {NamedLanguage} from './languages';
 
-/** By the name of the language: {python: '3.11'}. */
+/** Keys are names of languages: {python: '3.11'}. */
 export type Versions = Readonly<Record<string, string>>;
 
 export function versionCommand({name, build, run}: NamedLanguage): Words {

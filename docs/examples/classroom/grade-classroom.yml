@@ -109,11 +109,16 @@ jobs:
           # AppArmor forbids user namespaces, which bwrap needs. Older images lack the setting.
           sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 || true
           npm ci --ignore-scripts --no-audit --no-fund
+          # This installs the languages of lab 12, if your policy gives it points.
+          if [ -f policy.json ]; then
+            node harness/cli/flotilla.js languages --packages --policy policy.json |
+              xargs -r sudo apt-get install --yes --no-install-recommends
+          fi
 
       - name: Grade
         id: flotilla
         # As root, so that student code can run as a user of its own. No secret is in reach of this
-        # step, and nothing of the submission but its .ts files is used.
+        # step, and nothing of the submission but its source files is used.
         env:
           REPOSITORY: ${{ matrix.repository }}
         run: |

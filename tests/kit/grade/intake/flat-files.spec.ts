@@ -10,6 +10,7 @@ import path from 'node:path';
 import {submissionsIn} from '../../../../harness/grade/intake/class-folder';
 import {take} from '../../../../harness/grade/intake/submission';
 import type {Taken} from '../../../../harness/grade/intake/submission';
+import {takeUploads} from '../../../../harness/grade/intake/uploads';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 
@@ -34,6 +35,36 @@ describe('files of an elective without their folder', () => {
 
   const textsIn = ({texts}: Taken): Files =>
     Object.fromEntries([...texts].map(([name, text]) => [name, text.toString()]));
+
+  for (const mark of ['-1', ' (2)', ' (1)-3', '-0f8fad5b-d9cb-469f-a165-70867728950e']) {
+    it(`lose the mark "${mark}" in any language`, async () => {
+      const names = ['Raft.java', 'flotilla.go', 'go.mod', 'my_log.py', 'raft.py'];
+      const taken = await handIn(
+        Object.fromEntries(names.map(name => [name.replace('.', `${mark}.`), name])));
+      expect([...taken.texts.keys()]).to.have.members(names.map(name => `own-raft/${name}`));
+      expect(taken.renamed).to.include(`raft${mark}.py was taken as raft.py`);
+    });
+  }
+
+  it('count only in their latest copy, if they are a program\'s main file', async () => {
+    expect(textsIn(await handIn({'raft-2.go': 'old', 'raft-10.go': 'new'})))
+      .to.deep.equal({'own-raft/raft.go': 'new'});
+  });
+
+  it('keep the numbers that a program needs', async () => {
+    const {texts} = await handIn(
+      {'raft-1.c': '#include "sha-256.h"', 'sha-256.h': '', 'part-1.c': '', 'part-2.c': ''});
+    expect([...texts.keys()].map(name => path.basename(name)))
+      .to.deep.equal(['part-1.c', 'part-2.c', 'raft.c', 'sha-256.h']);
+  });
+
+  it('correct a helper of the program of an earlier attempt', async () => {
+    write({upload: 'new'});
+    const uploads = [{name: 'store (1).py', path: path.join(folder, 'upload')}];
+    const earlier = new Map([['own-raft/raft.py', Buffer.from('import store')]]);
+    expect(textsIn(await takeUploads(uploads, earlier)))
+      .to.deep.equal({'own-raft/store.py': 'new'});
+  });
 
   for (const {name, files} of allLabs().filter(({elective}) => elective !== undefined)) {
     const wanted = Object.fromEntries(files.map(({file}) => [file, `// ${file}`]));

@@ -3,8 +3,10 @@ import {expect} from 'chai';
 import path from 'node:path';
 import sinon from 'sinon';
 import {splitCommand} from '../../../../harness/programs/command-line';
+import {patienceFor} from '../../../../harness/programs/home-host';
 import {LinePipe} from '../../../../harness/programs/line-pipe';
 import type {Patience} from '../../../../harness/programs/line-pipe';
+import {readObject} from '../../../../harness/programs/wire';
 import type {ScenarioDefinition} from '../../../../harness/scenario/definition';
 import type {FailureReport} from '../../../../harness/scenario/outcome';
 import {eventually} from '../../waiting';
@@ -115,7 +117,32 @@ describe('a program', () => {
   });
 });
 
+describe('a number in an answer', () => {
+  const sending = (number: string) => () => readObject(`{"effects":[{"id":${number}}]}`);
+
+  it('is refused if it would come back changed', () => {
+    for (const number of ['9007199254740993', '-1152921504606846976', '1e400']) {
+      expect(sending(number)).to.throw(`answered with the number ${number} —`);
+    }
+  });
+
+  it('may be exact, a long fraction, text, or only shown', () => {
+    for (const number of ['9007199254740991', '0.30000000000000004', '"\\" 9007199254740993"']) {
+      expect(sending(number)).to.not.throw();
+    }
+    expect(() => readObject('{"state":{"hash":9007199254740993}}')).to.not.throw();
+  });
+});
+
 describe('the command of a program', () => {
+  it('has a build\'s time and message if it compiles first', async () => {
+    const patience = patienceFor({words: ['go', 'run', '.']});
+    expect(patience.startMs).to.be.above(patienceFor({words: ['./raft']}).startMs);
+    const silent = `"${process.execPath}" -e "process.stdin.resume()"`;
+    expect(await resultsOn(silent, [], {...patience, startMs: 1}).catch(String))
+      .to.include('its build may not have finished');
+  });
+
   it('keeps quoted spaces and the backslashes of Windows', () => {
     expect(splitCommand(String.raw`'C:\Program Files\py.exe'  -3 "a b".py`, '--program'))
       .to.deep.equal([String.raw`C:\Program Files\py.exe`, '-3', 'a b.py']);

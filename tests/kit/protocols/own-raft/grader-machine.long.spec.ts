@@ -1,0 +1,181 @@
+/** A program that passes at home passes in grading, and a faulty grader grades nobody. */
+import {expect} from 'chai';
+import {spawnSync} from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import sinon from 'sinon';
+import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
+import {tryLanguages} from '../../../../harness/grade/sandbox/language-trial';
+import {ProgramStage} from '../../../../harness/grade/sandbox/program-stage';
+import {findSandbox} from '../../../../harness/grade/sandbox/sandbox';
+import type {Sandbox} from '../../../../harness/grade/sandbox/sandbox';
+import {root} from '../../../../harness/host/register.js';
+import type {Language, Languages} from '../../../../harness/programs/languages';
+import {findLab} from '../../../../harness/scenario/labs';
+import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {flotilla} from '../../cli/run-flotilla';
+import {needs} from './programs';
+
+const HELLO = 'echo \'{"protocol":1}\'; cat > /dev/null';
+const SHELL = {file: 'raft.py', run: 'sh raft.py'};
+
+describe('the grader\'s machine for lab 12', () => {
+  let folder = '';
+  let sandbox: Sandbox | undefined;
+  const at = (name: string): string => path.join(folder, name);
+
+  beforeEach(function () {
+    if (process.platform !== 'linux') this.skip();
+    folder = fs.mkdtempSync('/tmp/flotilla-machine-');
+    fs.chmodSync(folder, 0o755);
+  });
+  afterEach(async () => {
+    sinon.restore();
+    await sandbox?.close();
+    sandbox = undefined;
+    if (folder !== '') removeFolder(folder);
+  });
+
+  function write(name: string, text: string): string {
+    fs.mkdirSync(path.dirname(at(name)), {recursive: true});
+    fs.writeFileSync(at(name), text, {mode: 0o755});
+    return at(name);
+  }
+
+  function fakePython(name: string, version: string, body = HELLO): Languages {
+    write(`${name}/bin/python3`,
+      `#!/bin/sh\n[ "$1" = --version ] && echo Python ${version} && exit\n${body}\n`);
+    return {python: {folders: [at(name)]}};
+  }
+
+  const settingsWith = (languages: Languages) => ({labs: {12: {points: 40}}, languages});
+  const policyWith = (languages: Languages) => ({...DEFAULT_POLICY, ...settingsWith(languages)});
+
+  function tried(languages: Languages, lab = 'own-raft'): Promise<unknown> {
+    return tryLanguages({labs: [findLab(lab)], policy: policyWith(languages)})
+      .catch((error: Error) => error.message);
+  }
+
+  function stageOf(text: string, language: Language = SHELL): ProgramStage {
+    const stage = sandbox!.openCompiled(new Map([[language.file, text]]));
+    return new ProgramStage(stage, '', {...language, name: 'shell'});
+  }
+
+  async function needsNamespaces(test: Mocha.Context): Promise<void> {
+    sandbox = await findSandbox({slot: 4});
+    if (sandbox.report.isSecure) return;
+    test.test!.title += ' (there is no secure sandbox here)';
+    test.skip();
+  }
+
+  it('builds and starts Python and Go', async function () {
+    needs(this, '/usr/bin/python3', '--version');
+    needs(this, 'go', 'version');
+    expect(await tried({python: {}, go: {}})).to.have.keys('python', 'go');
+  });
+
+  it('needs a language only if lab 12 is graded', async () => {
+    const missing = {zig: {file: 'raft.zig', run: 'no-such-tool raft.zig'}};
+    expect(await tried(missing)).to.include('has no "no-such-tool"');
+    expect(await tried(missing, 'log')).to.deep.equal({});
+  });
+
+  it('takes a tool that it does not know, and that prints no version', async () => {
+    expect(await tried({shell: SHELL})).to.be.an('object');
+  });
+
+  it('names the target of a link that leads out of the sandbox', async function () {
+    await needsNamespaces(this);
+    fakePython('real', '3.9.1');
+    fs.mkdirSync(at('venv/bin'), {recursive: true});
+    fs.symlinkSync(at('real/bin/python3'), at('venv/bin/python3'));
+    expect(await tried({python: {folders: [at('venv')]}})).to.include(at('real/bin/python3'));
+    expect(await tried({python: {folders: [at('venv'), at('real')]}}))
+      .to.deep.equal({python: '3.9'});
+  });
+
+  it('gives no grade and no release if a language does not start', () => {
+    const broken = fakePython('broken', '3.9.1', 'echo no encodings >&2; exit 1');
+    const policy = ['--policy', write('policy.json', JSON.stringify(settingsWith(broken)))];
+    write('class/ann/raft.py', '');
+    for (const words of [['grade', at('class'), '--lab', '12'], ['handout', '--labs', '12']]) {
+      const {code, err} = flotilla([...words, ...policy, '--out', at('out')]);
+      expect([code, err.includes('no encodings')], err).to.deep.equal([2, true]);
+      expect(fs.readdirSync(at('out'))).to.deep.equal([]);
+    }
+    const {code} = flotilla(
+      ['grade-one', at('class/ann'), ...policy, '--format', 'gradescope', '--out', at('one')]);
+    expect(code).to.equal(3);
+    expect(fs.readFileSync(at('one'), 'utf8')).to.match(/the 0 is no.*no encodings/);
+  });
+
+  it('releases its version, which hand-in and a later grader are held to', () => {
+    const writeCourse = (python: object): string =>
+      write('course/course.json', JSON.stringify(settingsWith({python})));
+    const inCourse = (...words: string[]) =>
+      flotilla(['course', ...words, '--course', at('course')]);
+    writeCourse({version: '3.9'});
+    expect(inCourse('release', '12', '--no-proof').err).to.equal('');
+    const copy = at('course/student-kit');
+    fs.symlinkSync(path.join(root, 'node_modules'), path.join(copy, 'node_modules'));
+    write('course/student-kit/skeleton/own-raft/raft.py', '');
+    const handInWith = (version: string): string => {
+      fakePython('home', version, 'exit 1');
+      const env = {...process.env, PATH: `${at('home/bin')}:${process.env['PATH']}`};
+      const words = ['harness/cli/flotilla.js', 'hand-in', '12a', '--out', at('ann.zip')];
+      return spawnSync(process.execPath, words, {cwd: copy, env, encoding: 'utf8'}).stdout;
+    };
+    expect(handInWith('3.12.1')).to.include('you have python 3.12, and the grader has 3.9');
+    expect(handInWith('3.9.30')).to.include('graded as python').and.not.include('Warning');
+
+    writeCourse(fakePython('old', '3.8.2')['python']!);
+    write('class/ann/raft.py', 'pass');
+    write('course/students.csv', 'id,name\nann,Ann Alder\n');
+    const {err} = inCourse('grade', '12', at('class'), '--anyway');
+    expect(err, err).to.include('it has version 3.8, and students are promised 3.9');
+  });
+
+  it('installs the languages in Gradescope\'s setup, and fails it if one does not work', () => {
+    const policy = policyWith({...fakePython('broken', '3.9.1', 'exit 1'), go: {}});
+    write('source/autograder.json', JSON.stringify({labs: [12], policy}));
+    fs.symlinkSync(path.join(root, 'harness'), at('source/harness'));
+    for (const tool of ['apt-get', 'npm']) write(`node/bin/${tool}`, '#!/bin/sh\necho "$@"\n');
+    fs.symlinkSync(process.execPath, at('node/bin/node'));
+    const script = path.join(root, 'harness/grade/reports/formats/gradescope/setup.sh');
+    const env = {
+      PATH: `${at('node/bin')}:/usr/bin:/bin`, TMPDIR: os.tmpdir(),
+      AUTOGRADER_ROOT: folder, FLOTILLA_NODE_HOME: at('node'),
+    };
+    const {status, stdout, stderr} = spawnSync('bash', [script], {env, encoding: 'utf8'});
+    expect(stdout).to.match(/^install .* python3 golang-go$/m);
+    expect([status, stderr.includes('takes python')]).to.deep.equal([2, true]);
+  });
+
+  for (const atMost of [1, 3, 4] as const) {
+    it(`gives each process a fresh folder for its log, from tier ${atMost} on`, async () => {
+      sandbox = await findSandbox({slot: 4, atMost});
+      const program = stageOf(`set -e; mkdir logs; head -c 9M /dev/zero > raft.log; ${HELLO}`);
+      expect(await program.whyNoGreeting()).to.equal(undefined);
+      expect(await program.whyNoGreeting()).to.equal(undefined);
+    });
+
+    it(`gives a build the sample's cache, and no student's, from tier ${atMost} on`, async () => {
+      sinon.stub(process, 'env').value({...process.env, FLOTILLA_BUILD_CACHE: at('builds')});
+      sandbox = await findSandbox({slot: 4, atMost});
+      const language = {...SHELL, build: 'sh raft.py'};
+      const sample = stageOf('echo library > "$GOCACHE/kept"', language);
+      expect(await sample.buildSample()).to.equal(undefined);
+      for (const student of ['ann', 'ben']) {
+        const build = `cat "$GOCACHE/kept"; echo ${student} > "$GOCACHE/kept"; exit 1`;
+        expect((await stageOf(build, language).build())?.output).to.equal('library\n');
+      }
+    });
+  }
+
+  it('counts a program\'s files as its memory', async function () {
+    await needsNamespaces(this);
+    const program = stageOf('fallocate -l 400M log; fallocate -l 400M /tmp/log; cat > /dev/null');
+    expect((await program.whyNoGreeting())?.reason).to.include('768 MB for memory and files');
+  });
+});
