@@ -9,7 +9,7 @@ export const part: Part = {
   name: 'course',
   audience: 'students',
   layers: [
-    ['harness/raft'],
+    ['harness/raft', 'harness/rules'],
     // The check of linearizability knows the key/value store in these files alone.
     ['check-history.ts', 'kv-model.ts', 'kv-vague.ts']
       .map(file => `harness/linearizability/${file}`),

@@ -27,7 +27,7 @@ import {digestOf, writtenDigest} from '../runner/subject-digest';
 import {isStoryFile, storyIn} from '../runner/story-file';
 import {hostFor} from '../runner/lab-run';
 import {withProgramFor} from './options';
-import {allCallLines, functionNamed} from './replay-values';
+import {loadDiagnosis} from '../scenario/diagnosis';
 import {tokenIn} from '../runner/token-file';
 import {scenarioNamed, sparedBy} from '../runner/token-run';
 import {WrongUse} from '../system/wrong-use';
@@ -53,8 +53,8 @@ export async function replayCommand(text: string, options: ReplayOptions): Promi
     : storyDefinition(story, token.name);
   const look = chooseLook(
     {plain: options.plain === true, terminal: process.stdout.isTTY}, process.env);
-  const watched = options.values === undefined ? undefined
-    : functionNamed(options.values, definition, subject);
+  const listCalls = options.values === undefined ? undefined
+    : loadDiagnosis().watchFunction(options.values, definition, subject);
   print(`Subject: ${options.program ?? subject.name}`,
     ...newsAbout(token, text, digestOf(subject, lab.number)));
 
@@ -64,9 +64,8 @@ export async function replayCommand(text: string, options: ReplayOptions): Promi
     subject, host, seed: token.seed, wholeTrace: true, ...sparedBy(token, definition),
   });
   // Tests of the student's own tests happen in no world: there are no steps to show.
-  const steps = watched === undefined ? trace.steps.length === 0 ? [] : renderTrace(trace, look)
-    : await allCallLines(watched, definition,
-      {subject, seed: token.seed, watchdog, look, ...sparedBy(token, definition)});
+  const steps = listCalls === undefined ? trace.steps.length === 0 ? [] : renderTrace(trace, look)
+    : await listCalls({subject, seed: token.seed, watchdog, look, ...sparedBy(token, definition)});
   print('', ...steps.length === 0 ? [] : [steps.join('\n'), '']);
   const passedOver = story === undefined ? [] : passedOverLines(story.acts, trace);
   if (passedOver.length > 0) print(...passedOver.map(line => tidy(line, look)), '');

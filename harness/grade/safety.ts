@@ -2,7 +2,7 @@
  * Names the broken rules that protect data, for "safety broken" and the policy's cap.
  *
  * A property of Figure 3 goes by its name, and any other rule by its id.
- * Read next: run/settle-lab.ts, which caps; scenario/rule-table.ts.
+ * Read next: run/settle-lab.ts, which caps; rules/table.ts.
  */
 import {protectedBy} from '../scenario/protection';
 import {ruleOf} from '../world/broken-rule';

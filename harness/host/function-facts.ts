@@ -1,8 +1,8 @@
 /**
- * Reads a function's syntax tree: the names that it uses, calls and fills.
+ * Reads a function's syntax tree: the names that it uses and calls.
  *
  * Promises: it knows no types, so everything is matched by name.
- * Read next: slips.ts; instrumenter/statement-marks.ts, which calls both.
+ * Read next: instrumenter/statement-marks.ts; diagnosis/code/oddities.ts.
  */
 import type {AnyNode, Function as FunctionNode} from 'acorn';
 
@@ -61,20 +61,6 @@ export function variablesIn(pattern: AnyNode): readonly AnyNode[] {
   }
 }
 
-/** Lists the names and strings in a node. */
-export function wordsInNode(node: AnyNode): readonly string[] {
-  return distinct(nodesIn(node).map(one => (one.type === 'Literal' && typeof one.value === 'string'
-    ? one.value : one.type.endsWith('Identifier') ? mainName(one) : '')));
-}
-
-/** Lists the strings that a node compares with, each as '=sync'. */
-export function comparedStrings(node: AnyNode): readonly string[] {
-  return distinct(nodesIn(node).flatMap((one): readonly AnyNode[] => (
-    one.type === 'SwitchCase' ? one.test ? [one.test] : []
-      : one.type === 'BinaryExpression' && /^[=!]=/.test(one.operator) ? [one.left, one.right] : []
-  )).map(one => (one.type === 'Literal' && typeof one.value === 'string' ? `=${one.value}` : '')));
-}
-
 /** Getters and functions that are passed on count as called. */
 export function callsInNode(node: AnyNode): readonly string[] {
   return distinct(nodesIn(node).flatMap((one): readonly AnyNode[] => {
@@ -83,62 +69,14 @@ export function callsInNode(node: AnyNode): readonly string[] {
   }).map(mainName));
 }
 
-/** Returns `f` for `f()`, `!this.f()`, `a && f()` and the getter `this.f`, and otherwise ''. */
-export function calledName(node: AnyNode): string {
-  switch (node.type) {
-    case 'UnaryExpression': return calledName(node.argument);
-    case 'LogicalExpression': return calledName(node.right) || calledName(node.left);
-    case 'CallExpression': return mainName(node.callee);
-    default: return isOwnMember(node) ? mainName(node) : '';
-  }
-}
-
 export function isOwnMember(node: AnyNode): boolean {
   return node.type === 'MemberExpression' && node.object.type === 'ThisExpression';
-}
-
-/** Lists the fields that a statement puts something into. Emptying a field does not count. */
-export function filledFields(statement: AnyNode): readonly string[] {
-  return distinct(nodesIn(statement, ({type}) => !type.endsWith('Statement'))
-    .flatMap(node => filledTarget(node) ?? [])
-    .map(target => nodesIn(target).find(isOwnMember) ?? target)
-    .filter(({type}) => type === 'MemberExpression').map(mainName));
-}
-
-/** Lists every field on the way to a filled place: `peer` and `n` for `this.peer.n++`. */
-export function fieldsOnFilledPaths(nodes: readonly AnyNode[]): ReadonlySet<string> {
-  return new Set(nodes.flatMap(node => filledTarget(node) ?? []).flatMap(target => nodesIn(target))
-    .filter(({type}) => type === 'MemberExpression').map(mainName));
-}
-
-function filledTarget(node: AnyNode): AnyNode | undefined {
-  switch (node.type) {
-    case 'AssignmentExpression':
-      return isBlank(node.right) || isPartOfItself(node.left, node.right) ? undefined : node.left;
-    case 'UpdateExpression': return node.argument;
-    case 'CallExpression':
-      return node.callee.type === 'MemberExpression' && FILLING_METHODS.test(mainName(node.callee))
-        ? node.callee.object : undefined;
-    default: return undefined;
-  }
-}
-
-/** Whether an assignment has the form `list = list.filter(…)`. */
-function isPartOfItself(target: AnyNode, value: AnyNode): boolean {
-  return value.type === 'CallExpression' && value.callee.type === 'MemberExpression' &&
-    /^(?:filter|slice)$/.test(mainName(value.callee)) && isOwnMember(value.callee.object) &&
-    isOwnMember(target) && mainName(value.callee.object) === mainName(target);
 }
 
 export function isEmptyCollection(node: AnyNode): boolean {
   return node.type === 'ArrayExpression' ? node.elements.length === 0
     : node.type === 'NewExpression' && node.arguments.length === 0 &&
       /^(?:Map|Set)$/.test(mainName(node.callee));
-}
-
-export function isBlank(node: AnyNode): boolean {
-  return node.type === 'Literal' ? !node.value
-    : node.type === 'ArrayExpression' ? node.elements.length === 0 : mainName(node) === 'undefined';
 }
 
 function distinct(names: readonly string[]): readonly string[] {

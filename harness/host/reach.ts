@@ -3,7 +3,7 @@
  *
  * Promises: the code does the same with and without it. A statement belongs to the function or
  * method that holds it at the top of its file; functions within that one are part of it.
- * Read next: instrumenter/statement-marks.ts, which makes the marks; scenario/blame/evidence.ts.
+ * Read next: instrumenter/statement-marks.ts, which makes the marks; diagnosis/ranking/evidence.ts.
  */
 import type {Host} from './box';
 import type {Probe} from './instrumenter/insertion';
@@ -20,7 +20,7 @@ export const WATCHING = 'watching';
 const STATEMENTS_MOST = LEFT_OUT;
 /** Characters of the name of a file or function. */
 const NAME_MOST = 200;
-/** Names in one list of facts. */
+/** Names in one list of calls. */
 const NAMES_MAX = 500;
 
 /** A statement, as the function that it belongs to. */
@@ -33,42 +33,8 @@ export interface WatchedStatement {
   readonly line?: number;
   /** The line at which the statement itself begins. */
   readonly ownLine?: number | undefined;
-  /** The fields that the statement puts something into. */
-  readonly fills?: readonly string[] | undefined;
-  /** Present if this is no statement, but the first of the two marks of a value. */
-  readonly value?: TestedValue | undefined;
-  /** Only the first mark of a function has them. */
-  readonly facts?: FunctionFacts | undefined;
-}
-
-const ROLES = ['condition', 'operand', 'result'] as const;
-const SLIP_KINDS = [
-  'unused', 'unread', 'unchanged', 'unfilled', 'empty', 'mixed', 'same', 'unawaited',
-  'uncalled', 'discarded', 'letters', 'assigned', 'unordered',
-] as const;
-
-/** A value has two marks in a row. The first is set if it is truthy, the second if it is not. */
-export interface TestedValue {
-  /** An operand belongs to `&&` or `||`. A result is returned. */
-  readonly role: (typeof ROLES)[number];
-  /** The names in its expression. */
-  readonly uses: readonly string[];
-  /** The function whose result it is, or ''. */
-  readonly resultOf: string;
-}
-
-export interface FunctionFacts {
-  /** The names and strings in its code. */
-  readonly words: readonly string[];
-  readonly calls: readonly string[];
-  readonly slip?: Slip | undefined;
-}
-
-/** See slips.ts. */
-export interface Slip {
-  readonly kind: (typeof SLIP_KINDS)[number];
-  readonly names: readonly string[];
-  readonly line: number;
+  /** The functions that its function calls. Only the first mark of a function has them. */
+  readonly calls?: readonly string[] | undefined;
 }
 
 /** Statements that ran since this was asked last. */
@@ -111,26 +77,12 @@ export function checkWhatRan(answer: string, known: WhatRan['statements']): What
 }
 
 function statementIn(told: unknown): WatchedStatement | undefined {
-  const {file, inside, line, ownLine, fills, value, facts} = partsOf(told);
+  const {file, inside, line, ownLine, calls} = partsOf(told);
   if (!isName(file) || !isName(inside)) return undefined;
   if (!Number.isSafeInteger(line)) return {file, inside};
-  const {role: toldRole, uses, resultOf} = partsOf(value);
-  const role = ROLES.find(one => one === toldRole);
   return {
-    file, inside, line: Number(line), fills: namesIn(fills),
+    file, inside, line: Number(line), calls: namesIn(calls),
     ownLine: Number.isSafeInteger(ownLine) ? Number(ownLine) : undefined,
-    value: role && {role, uses: namesIn(uses), resultOf: isName(resultOf) ? resultOf : ''},
-    facts: facts === undefined ? undefined : factsIn(facts),
-  };
-}
-
-function factsIn(told: unknown): FunctionFacts {
-  const {words, calls, slip} = partsOf(told);
-  const {kind: toldKind, names, line} = partsOf(slip);
-  const kind = SLIP_KINDS.find(one => one === toldKind);
-  return {
-    words: namesIn(words), calls: namesIn(calls),
-    slip: kind && {kind, names: namesIn(names), line: Number(line)},
   };
 }
 

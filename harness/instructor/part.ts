@@ -17,7 +17,7 @@ export const part: Part = {
     ['harness/course-folder'],
     ['harness/instructor'],
   ],
-  needs: ['tutor'],
+  needs: ['tutor', 'diagnosis'],
   addCommands: program => (require('./commands') as typeof import('./commands'))
     .addInstructorsCommands(program),
   decidesVerdicts: ['harness/grade/engine', 'harness/grade/sandbox', 'harness/grade/verdicts'],

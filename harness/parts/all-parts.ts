@@ -25,10 +25,19 @@ interface LabModule {
 export const allParts = computedOnce((): readonly Part[] =>
   inOrderOfNeeds([...declaredParts(), ...electiveParts()]));
 
+/** Loads the `service` of the part in this folder of `harness/`. */
+export function loadService(folder: string): unknown {
+  return readDeclaration(`harness/${folder}/part.ts`).service?.();
+}
+
+function readDeclaration(file: KitPath): Part {
+  return (require(path.join(root, file)) as {readonly part: Part}).part;
+}
+
 function declaredParts(): readonly Part[] {
   return listSubfolders('harness').flatMap(folder => [folder, ...listSubfolders(folder)])
     .map(folder => `${folder}/part.ts`).filter(isKitFile)
-    .map(file => (require(path.join(root, file)) as {readonly part: Part}).part);
+    .map(readDeclaration);
 }
 
 function electiveParts(): readonly Part[] {

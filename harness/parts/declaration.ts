@@ -30,6 +30,8 @@ export interface Part {
    * them only when it is called, because each worker of the grader reads the declarations.
    */
   readonly addCommands?: (program: Command) => void;
+  /** Loads its implementation of an interface that a part which it needs has declared. */
+  readonly service?: () => unknown;
   /** Packages that it uses without importing them, such as programs that it starts. */
   readonly packages?: readonly string[];
   /** Its pages in `docs/`. A students' copy that has the part has these, too. */

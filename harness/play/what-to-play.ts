@@ -16,7 +16,7 @@ import {scenarioOf} from '../scenario/played-story';
 import {registry} from '../scenario/registry';
 import {runSeed} from '../scenario/run';
 import {calmedRunOf, shortRunOf} from '../scenario/short-run';
-import {ranHere} from '../scenario/suspect-step';
+import {ranHere} from '../scenario/diagnosis';
 import {readToken} from '../scenario/token';
 import type {Token} from '../scenario/token';
 import type {AnyAct, Story} from '../stories/story';

@@ -4,7 +4,7 @@
  * Promises: failures are called the same only if their rule is, or if one trial edit fixed them.
  * Read next: problems.ts; render-failure.ts; runner/explain-problems.ts.
  */
-import type {FixFirst, FunctionToFix} from '../scenario/fix-first';
+import type {FixFirst, FunctionToFix} from '../scenario/diagnosis';
 import {handoutOf, headingOf} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
 import {replayCommandFor} from '../scenario/token';
@@ -15,7 +15,6 @@ import type {Look} from './look';
 import type {Problem} from './problems';
 import {renderFailure} from './render-failure';
 import type {FailureOptions} from './render-failure';
-import {callLines} from './value-lines';
 
 const WIDTH = 100;
 /** A long --subject makes a line longer, because a shorter claim would say nothing. */
@@ -24,7 +23,6 @@ const CLAIM_WIDTH_MIN = 52;
 const TOLD_LINES_MIN = 22;
 /** That many others are listed even so, if the first problem can give up steps for them. */
 const OTHERS_MIN = 3;
-const CALL_ROWS_MAX = 16;
 const LABEL_WIDTH = 11;
 const LOSES_DATA = 'can lose data or give wrong answers';
 
@@ -199,11 +197,10 @@ function valueLines(
   const lines: string[] = [];
   if (values !== undefined) {
     lines.push('', paintFor(look).bold('Values in problem 1:'));
-    lines.push(...callLines(values, look, {rowsMax: CALL_ROWS_MAX, line: values.line}));
+    lines.push(...values(look));
   }
-  const name = fullName ?? values?.fullName;
-  if (name === undefined) return lines;
+  if (fullName === undefined) return lines;
   const {token, subject} = told.shown.failure!;
-  const command = `${replayCommandFor(token, subject)} --values ${name}`;
+  const command = `${replayCommandFor(token, subject)} --values ${fullName}`;
   return [...lines, tidy(`  All calls: ${command}`, look)];
 }

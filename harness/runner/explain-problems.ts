@@ -10,12 +10,11 @@ import type {Look} from '../report/look';
 import type {ExplainedProblems, ShortFailure} from '../report/problem-lines';
 import {findProblems} from '../report/problems';
 import type {Problem} from '../report/problems';
-import {PASSED_LABS_FOLDER} from '../scenario/blame/passed-labs';
-import {withBulkNoted} from '../scenario/blame/watched-runs';
+import {withBulkNoted} from '../scenario/bounded-runs';
 import {isRandom} from '../scenario/definition';
 import type {ScenarioDefinition} from '../scenario/definition';
-import {findFixFirst, functionToFix, judgedAs} from '../scenario/fix-first';
-import type {FixFirst, FixFirstSearch} from '../scenario/fix-first';
+import {PASSED_LABS_FOLDER, judgedAs, loadDiagnosis} from '../scenario/diagnosis';
+import type {FixFirst, FixFirstSearch} from '../scenario/diagnosis';
 import {endedInTimeout, isCostly} from '../scenario/loops';
 import type {ScenarioResult} from '../scenario/outcome';
 import {explained} from '../scenario/results';
@@ -65,18 +64,18 @@ export async function explainProblems(run: FinishedRun): Promise<ExplainedProble
 async function chooseProblem(
   worst: Problem, problems: readonly Problem[], run: FinishedRun,
 ): Promise<{readonly first: Problem; readonly fixFirst: FixFirst | undefined}> {
-  const fixFirst = await diagnose(worst, run, findFixFirst);
+  const fixFirst = await diagnose(worst, run, 'findFixFirst');
   if (fixFirst?.kind !== 'earlier lab') return {first: worst, fixFirst};
   const earlier = problems.find(({failures: [{lab, part}]}) =>
     lab === fixFirst.lab.number && part?.letter === fixFirst.part?.letter);
   if (earlier === undefined) return {first: worst, fixFirst};
   if (earlier.harm !== 'nothing') return chooseProblem(earlier, problems, run);
-  return {first: worst, fixFirst: await diagnose(worst, run, functionToFix)};
+  return {first: worst, fixFirst: await diagnose(worst, run, 'functionToFix')};
 }
 
 async function diagnose(
   {failures}: Problem, {definitionsByResult, running, search, watchdog}: FinishedRun,
-  find: typeof findFixFirst,
+  question: 'findFixFirst' | 'functionToFix',
 ): Promise<FixFirst | undefined> {
   const {subject, host: plainHost, budget} = running;
   if (subject.program !== undefined) return undefined;
@@ -87,7 +86,7 @@ async function diagnose(
   const problem = failures.map(result => definitionsByResult.get(result)!);
   const host = new InProcessHost({watchdog, reach: new Reach()});
   try {
-    return await find(withBulkNoted(judged, outcomes), subject,
+    return await loadDiagnosis()[question](withBulkNoted(judged, outcomes), subject,
       {...search, problem, host, plainHost, budget, notesFolder: PASSED_LABS_FOLDER});
   } finally {
     await host.close();

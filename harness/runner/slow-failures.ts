@@ -35,7 +35,7 @@ export class SlowFailures {
     if (definition.options.isSearched === true) return true;
     // Most runs have no use for it.
     const {runIfShort} =
-      require('../scenario/blame/watched-runs') as typeof import('../scenario/blame/watched-runs');
+      require('../scenario/bounded-runs') as typeof import('../scenario/bounded-runs');
     const {subject, host} = options;
     const run = {subject, host, seed: definition.seeds[0]!, skipsLongLife: true};
     return await runIfShort(definition, run) === undefined;

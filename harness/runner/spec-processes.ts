@@ -18,13 +18,13 @@ import {progress} from '../system/progress';
 
 /** Files that take longest, by the list at the end of a whole run. */
 export const LONGEST: readonly string[] = [
-  'scenario/repair', 'house/lint', 'mutants/mutants', 'install/installed-kit', 'alternatives/kv',
+  'diagnosis/repair', 'house/lint', 'mutants/mutants', 'install/installed-kit', 'alternatives/kv',
   'alternatives/alternatives', 'handout/handout-command', 'runtime/supervision',
   'grade/engine/one-score', 'alternatives/electives', 'attacks/attacks', 'quiz/exam',
   'course-folder/first-term', 'picture/failure-page', 'mutants/slowest', 'play/page',
   'grade/reports/formats/gradescope-autograder', 'mutants/slips', 'grade/reports/html/browser',
   'grade/run/command', 'compatibility/results', 'runtime/cluster-check', 'grade/run/one-submission',
-  'grade/samples', 'cli/subject-elsewhere', 'scenario/edit-kinds', 'grade/run/interrupted',
+  'grade/samples', 'cli/subject-elsewhere', 'grade/run/interrupted',
   'search/mistakes', 'grade/run/large-class', 'protocols/shards/groups-check', 'report/short-runs',
   'install/own-lab', 'cli/test-command', 'mutants/made/made', 'mutants/made/named-first',
   'mutants/without-points', 'runtime/large-state',

@@ -15,7 +15,7 @@ import {resultOfRun} from '../scenario/results';
 import {runSeed} from '../scenario/run';
 import {calmedRunOf, shortRunOf} from '../scenario/short-run';
 import type {Subject} from '../scenario/subject';
-import {ranHere} from '../scenario/suspect-step';
+import {ranHere} from '../scenario/diagnosis';
 import {replayCommandFor} from '../scenario/token';
 import {keepStory} from './story-file';
 import {shortReplay} from './token-file';

@@ -1,13 +1,10 @@
 /**
- * Gives a failure the hint of the rule that broke, from a protocol's table of hints.
+ * Lets a test or a protocol add advice to a failure, where it knows more than the rule's row.
  *
- * A check or a test may state a hint itself. The table fills the gaps, and its entries can look at
- * the run. Evidence from the run replaces the reason that a test gave in advance.
- * Read next: code-hints.ts; protocols/raft/hints/index.ts.
+ * Read next: rules/row.ts.
  */
-import {LabFailure, dropGuess} from '../world/lab-failure';
-import type {Fact, FailureParts, RuleId} from '../world/lab-failure';
-import type {Input} from '../host/box';
+import {LabFailure} from '../world/lab-failure';
+import type {FailureParts, RuleId} from '../world/lab-failure';
 import type {Step} from '../world/trace';
 import type {ServerRow} from './outcome';
 
@@ -18,39 +15,6 @@ export interface FailedRun {
   /** The last steps of the run, oldest first. */
   readonly steps: readonly Step[];
   readonly servers: readonly ServerRow[];
-}
-
-export interface Advice {
-  readonly hint: string;
-  readonly why?: NonNullable<FailureParts['why']>;
-  /** The functions that the hint asks about: 'kv-client.receive'. */
-  readonly functions?: readonly string[];
-  /** The event that the advice is about. With it, the advice replaces the test's own. */
-  readonly evidence?: Fact;
-  /** Sequence numbers of the steps that show the evidence. */
-  readonly hintSteps?: readonly number[];
-}
-
-export type HintEntry<Run> = string | Advice | ((run: Run) => string | Advice);
-
-export type HintTable<Run = FailedRun> = {readonly [rule in RuleId]?: HintEntry<Run>};
-
-/** The failure's parts, with the advice of the first table that has its rule. */
-export function withAdvice<Run extends FailedRun>(
-  run: Run, tables: readonly HintTable<Run>[],
-): FailureParts {
-  const {parts} = run;
-  const {rule} = parts;
-  const entry = tables.map(table => rule && table[rule]).find(one => one !== undefined);
-  if (entry === undefined) return parts;
-  const found = typeof entry === 'function' ? entry(run) : entry;
-  const {evidence, ...texts}: Advice = typeof found === 'string' ? {hint: found} : found;
-  if (evidence === undefined) return {...texts, ...parts};
-  return {...dropGuess(parts), ...texts, facts: [evidence, ...parts.facts ?? []]};
-}
-
-export function lastInput({steps}: FailedRun): Input | undefined {
-  return steps.findLast(step => step.kind === 'input')?.input;
 }
 
 /**

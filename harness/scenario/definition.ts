@@ -13,6 +13,7 @@ import type {RuleId} from '../world/lab-failure';
 import type {Conditions} from '../world/network';
 import type {ScheduleBounds} from './every-schedule';
 import type {ServerRow} from './outcome';
+import {needsOf} from './labs';
 import type {Past} from './past';
 import type {AnyProtocol, ServerDetails} from './protocol';
 import type {ScriptedObject} from './scripted-object';
@@ -120,7 +121,7 @@ export interface ScenarioOptions extends UsualOptions {
   readonly isRow?: boolean;
   /**
    * The rules that protect nothing and that this scenario is about. Checks which run in many
-   * scenarios let a run go on when it breaks any other such rule (see rule-table.ts).
+   * scenarios let a run go on when it breaks any other such rule (see rules/table.ts).
    */
   readonly about?: readonly RuleId[];
   /** `npx flotilla play` starts from this scenario's servers if its elective has no search. */
@@ -180,4 +181,10 @@ export function protocolOf({protocol}: Pick<ScenarioOptions, 'protocol'>): AnyPr
 
 export function hasServers({options}: ScenarioDefinition): boolean {
   return protocolOf(options).hasServers?.(options) ?? true;
+}
+
+/** Tests of a student's own tests say nothing of the student's code. */
+export function testsCode({lab, options}: ScenarioDefinition): boolean {
+  const {servers, module, protocol} = options;
+  return (servers ?? module ?? protocol) !== undefined || needsOf(lab).time === 'timers';
 }

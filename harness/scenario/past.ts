@@ -78,11 +78,11 @@ export function toldWithPast(
 }
 
 /**
- * A hint that the test gave in advance is about another mistake, so it is replaced. A hint that was
- * chosen from the run stays, because a past may only have changed the order of events.
+ * A hint that the test gave in advance is about another mistake, so it is replaced. A hint on
+ * safety or progress stays, because a past may only have changed the order of events.
  */
-function hintAfterPast({kind, hint, hintSteps}: FailureParts): string {
+function hintAfterPast({kind, hint}: FailureParts): string {
   if (hint === undefined) return LEFTOVER_HINT;
   if (kind === 'progress') return hint;
-  return kind === 'safety' || hintSteps !== undefined ? `${hint} ${LEFTOVER_HINT}` : LEFTOVER_HINT;
+  return kind === 'safety' ? `${hint} ${LEFTOVER_HINT}` : LEFTOVER_HINT;
 }

@@ -3,26 +3,20 @@
  *
  * Promises: every failure has an answer. A course's own rule may say it with `protects`. Otherwise
  * it protects data if its kind is 'safety', and progress if not.
- * Read next: rule-table.ts.
+ * Read next: rules/row.ts.
  */
-import {computedOnce} from '../system/computed-once';
-import {PROTECTIONS} from '../world/lab-failure';
+import {RULE_TABLE, casesWithHarm, fitsForm} from '../rules/table';
 import type {FailureParts, Protection, RuleId} from '../world/lab-failure';
 import {isAbout} from './definition';
 import type {ScenarioDefinition} from './definition';
-import {RULE_TABLE, SPECIAL_FORMS} from './rule-table';
-
-const protectionsByRule = computedOnce((): ReadonlyMap<string, Protection> =>
-  new Map(RULE_TABLE.flatMap(group =>
-    PROTECTIONS.flatMap(protection => group[protection].map(id => [id, protection] as const)))));
 
 /** Undefined for a rule that is not the kit's. */
 export function listedProtection(
-  rule: string, {form = '', found = ''}: {readonly form?: string; readonly found?: string} = {},
+  rule: string, parts: Pick<FailureParts, 'form' | 'found'> = {},
 ): Protection | undefined {
-  const special = SPECIAL_FORMS.find(one => one.rules.some(id => id === rule) &&
-    one.form?.test(form) !== false && one.found?.test(found) !== false);
-  return special?.protects ?? protectionsByRule().get(rule);
+  const row = RULE_TABLE.get(rule);
+  const special = casesWithHarm(row).find(ruleCase => fitsForm(ruleCase, parts));
+  return (special ?? row)?.harm;
 }
 
 export function protectedBy(parts: FailureParts): Protection {

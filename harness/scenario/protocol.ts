@@ -17,7 +17,7 @@ import type {Notation} from '../world/notation';
 import type {Observer} from '../world/observer';
 import type {Step} from '../world/trace';
 import type {World} from '../world/world';
-import type {Advice, FailedRun} from './advice';
+import type {FailedRun} from './advice';
 import type {ServerRow} from './outcome';
 
 /** Where a stage is set: a world in which nothing has happened yet. */
@@ -167,31 +167,6 @@ export interface OwnStories<Asked> {
   expectationsOf(server: ServerRow): readonly string[];
 }
 
-/** Functions of students' files that can have broken a rule. */
-export interface Behind {
-  /** None, if it cannot be told whose mistake it is. */
-  readonly functions: readonly string[];
-  /**
-   * Where the functions are in the order in which they call each other: those that come first. Only
-   * one of them is wrong if all failures begin there. Otherwise it is the last that ran.
-   */
-  readonly entries?: readonly string[];
-}
-
-/** The functions that are responsible for each rule. "Fix first" rests on this. */
-export interface Blame {
-  /** The labs in which `functionsBehind` rules out all other functions. */
-  readonly labs: readonly number[];
-  /**
-   * Undefined if it may be any function.
-   *
-   * @param thrownIn the function in which an error was thrown.
-   */
-  functionsBehind(parts: Partial<FailureParts>, thrownIn?: string): Behind | undefined;
-  /** The functions that most likely broke a rule, in any lab: 'kv-server.apply'. */
-  tasksOf?(parts: Partial<FailureParts>): readonly string[];
-}
-
 /** @typeParam Asked what a scenario says of it in its options. */
 export interface Protocol<Asked extends object, Verbs extends object> {
   readonly notation: Notation;
@@ -202,12 +177,14 @@ export interface Protocol<Asked extends object, Verbs extends object> {
   /** The section that says what a server is: '§2'. Absent: the student's file does. */
   readonly section?: string;
   readonly stories?: OwnStories<Asked>;
-  /** Absent: the `functions` of its failures say whose task each rule is. */
-  readonly blame?: Blame;
-  /** A failure's parts with the hint of its rule (advice.ts). Absent: checks give all hints. */
+  /** @deprecated Nothing reads it. The `functions` of a failure say whose task its rule is. */
+  readonly blame?: object;
+  /** Adds advice to a failure. The kit's own rules have theirs in rules/table.ts. */
   advise?(run: FailedRun, asked: Asked): FailureParts;
   /** Advice for runs that broke no rule, but missed these goals of `mustReach`. */
-  adviseOnGoals?(missed: readonly string[], asked: Asked): Advice | undefined;
+  adviseOnGoals?(
+    missed: readonly string[], asked: Asked,
+  ): Pick<FailureParts, 'why' | 'hint' | 'functions'> | undefined;
   /** Absent: nobody can search its schedules. */
   searched?(asked: Asked, part: SearchedPart): Searched;
   /** What every box is told at boot. */

@@ -10,11 +10,11 @@ import type {Host} from '../host/box';
 import {partNamed} from './labs';
 import {hasCases, protocolOf} from './definition';
 import type {ScenarioDefinition} from './definition';
+import {explainSafely} from './diagnosis';
 import {isCostly, wasEnded} from './loops';
 import type {Outcome, ScenarioResult} from './outcome';
 import {runSeed} from './run';
 import type {RunOptions, SeedRun} from './run';
-import {modulesOf} from './subject';
 import type {Subject} from './subject';
 import {kitVersion, writeToken} from './token';
 
@@ -224,12 +224,12 @@ function missedGoals(
   });
   const {subject} = options;
   const {trace} = runs[0]!;
-  const {withCode} = require('./code-that-ran') as typeof import('./code-that-ran');
+  const explanation = explainSafely(
+    {parts, lab, definition, subject, atMs: first.virtualMs, steps: trace.steps, servers: []});
   return {
     ...first, verdict: 'failed',
     failure: {
-      parts: subject.isUnreadable === true ? parts
-        : withCode(parts, {trace, modules: modulesOf(subject, lab), isSubjects: () => true}),
+      parts: {...explanation, ...parts},
       atMs: first.virtualMs, servers: [], trace, needs: [],
       token: writeToken({lab, name, seed: first.seed, off: [], version: kitVersion()}),
       conditions: null,

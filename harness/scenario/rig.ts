@@ -9,7 +9,6 @@ import {readActs} from '../protocols';
 import {CrashPoints, repeatedBy} from '../search/crash-points';
 import {StoryPlayer, playStory} from '../stories/play-story';
 import {Chance} from '../world/chance';
-import {dropGuess} from '../world/lab-failure';
 import type {Fact, FailureParts} from '../world/lab-failure';
 import type {Conditions} from '../world/network';
 import {showsTable} from '../world/notation';
@@ -119,17 +118,11 @@ export class Rig {
     sampleRows(world, () => stage.rows());
   }
 
-  /** A failure with the place where its trouble began, if the protocol or the check can tell. */
+  /** A failure with the place where its trouble began, if the protocol can tell. */
   withOrigin(parts: FailureParts): FailureParts {
     if (parts.kind === 'kit') return parts;
-    const origin = this.stage.originOf?.(parts) ?? parts.origin;
-    if (origin === undefined) return parts;
-    const {hint, why, evidence, restated} = origin;
-    return {
-      ...dropGuess(parts), ...restated, origin,
-      ...hint === undefined ? {} : {hint}, ...why === undefined ? {} : {why},
-      ...evidence === undefined ? {} : {facts: [evidence, ...parts.facts ?? []]},
-    };
+    const origin = this.stage.originOf?.(parts);
+    return origin === undefined ? parts : {...parts, origin};
   }
 
   private async play(lines: string): Promise<void> {

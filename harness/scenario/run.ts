@@ -8,25 +8,23 @@
 import {HostDied} from '../host/box';
 import type {Host} from '../host/box';
 import {describeConditions} from '../world/describe-conditions';
-import {LabFailure} from '../world/lab-failure';
+import {LabFailure, dropGuess} from '../world/lab-failure';
 import type {FailureParts} from '../world/lab-failure';
 import type {Trace} from '../world/trace';
 import type {World} from '../world/world';
 import {hostFailure} from '../world/world-failures';
 import {protocolOf} from './definition';
 import type {ScenarioDefinition, Scene} from './definition';
+import {explainSafely} from './diagnosis';
 import type {ScheduleSearch} from './every-schedule';
 import {NotWrittenFault} from './fault-watch';
 import {partsOfKitError, kitErrorOf} from './kit-error';
-import {needsOf} from './labs';
-import {authorOf} from './mixed-cluster';
 import type {Outcome} from './outcome';
 import {PAST_SKIPPED, SkippedPast, playPast, toldWithPast, withPastOptions} from './past';
 import type {RerunBudget} from './rerun-budget';
 import {Rig} from './rig';
 import type {Sparing} from './sparing';
 import type {ServedStudentTests} from './student-tests';
-import {modulesOf} from './subject';
 import type {Subject} from './subject';
 import {kitVersion, writeToken} from './token';
 
@@ -138,24 +136,15 @@ function failed(
   const {world: {trace, nowMs}, servers, conditions} = rig;
   const {lab, name, options} = definition;
   const {seed, subject, off = []} = run;
-  // Most runs pass.
-  const {withCode, withoutPlaces} = require('./code-that-ran') as typeof import('./code-that-ran');
-  const {blame, advise} = protocolOf(options);
-  const found = partsOf(error, rig);
-  const advised =
-    advise?.({parts: found, lab, atMs: nowMs, steps: trace.steps, servers}, options) ?? found;
-  const told = toldWithPast(rig.scene.variation.toldIn(advised), options, seed);
-  const parts = subject.isUnreadable === true ? told : rig.withOrigin(told);
+  const failedRun = {parts: partsOf(error, rig), lab, atMs: nowMs, steps: trace.steps, servers};
+  const found = rig.withOrigin(protocolOf(options).advise?.(failedRun, options) ?? failedRun.parts);
+  const explanation =
+    explainSafely({...failedRun, parts: found, definition, subject, scene: rig.scene});
+  const told = toldWithPast(rig.scene.variation.toldIn({...explanation, ...found}), options, seed);
   return outcomeOf(run, rig, {
     verdict: 'failed',
     failure: {
-      parts: subject.isUnreadable === true ? withoutPlaces(parts) : withCode(parts, {
-        behind: blame?.labs.includes(lab) === true
-          ? blame.functionsBehind(parts)?.functions : undefined,
-        tasks: needsOf(lab).time === 'timers' ? blame?.tasksOf?.(parts) : undefined,
-        trace, modules: modulesOf(subject, lab),
-        isSubjects: box => authorOf(box, options, subject) === subject,
-      }),
+      parts: subject.isUnreadable === true ? withoutPlaces(told) : withTextsOfCause(told),
       atMs: nowMs, servers, trace, needs: [],
       token: writeToken({
         lab, name, seed, off, version: kitVersion(),
@@ -166,6 +155,18 @@ function failed(
       conditions: describeConditions(conditions, new Set(off)),
     },
   });
+}
+
+/** A cause was seen in the run, so its texts replace those that were written in advance. */
+function withTextsOfCause(parts: FailureParts): FailureParts {
+  if (parts.origin === undefined) return parts;
+  const {hint, why} = parts.origin;
+  return {...dropGuess(parts), ...hint && {hint}, ...why && {why}};
+}
+
+/** Removes the stack, and the file and line that the claim of a thrown error names. */
+function withoutPlaces(parts: FailureParts): FailureParts {
+  return {...parts, stack: [], claim: parts.claim.replace(/ \([^()]+\.ts(?::\d+)?\)/g, '')};
 }
 
 /** A failure of progress without facts tells what each server was doing. */

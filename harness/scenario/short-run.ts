@@ -21,8 +21,8 @@ import type {RunOptions, SeedRun} from './run';
 import {Shortener} from './shortener';
 import {ALL, Sparing, kindsOff} from './sparing';
 import type {Kept, Spared} from './sparing';
-import {ranHere, suspectStepOf} from './suspect-step';
-import type {SuspectStep} from './suspect-step';
+import {loadDiagnosis, ranHere} from './diagnosis';
+import type {SuspectStep} from './diagnosis';
 import {whatBroke} from './what-broke';
 
 /** Runs of a story, before its messages may be known by their places, and in all. */
@@ -84,7 +84,8 @@ async function toldRun(
 ): Promise<ShortRun | undefined> {
   const {outcome} = await runSeed(scenarioOf(story, 'short'), {...options, seed: 1});
   if (whatBroke(outcome) !== rule) return undefined;
-  const suspectStep = await suspectStepOf({story, outcome}, options.subject, suspect);
+  const suspectStep =
+    await loadDiagnosis().findSuspectStep({story, outcome}, options.subject, suspect);
   const harm = await harmOf(story, options);
   return {
     story, ...harm === undefined ? {} : {harm},

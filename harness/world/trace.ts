@@ -120,3 +120,10 @@ export class Trace {
     return last;
   }
 }
+
+/** The time at which a trace begins that has lost its first steps. Undefined for a whole one. */
+export function traceCutAtMs(steps: readonly Step[]): number | undefined {
+  // The line for a wait in vain is added later, and may be older than all steps that were kept.
+  const first = steps.find(step => step.kind !== 'act' || step.act?.kind !== 'wait');
+  return first?.sequence === 0 ? undefined : first?.atMs;
+}

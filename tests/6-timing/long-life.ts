@@ -10,7 +10,8 @@ import type {ReadCalls} from '../../harness/guests/long-life/many-reads-guest';
 import {LabFailure} from '../../harness/scenario';
 import type {Scene} from '../../harness/scenario';
 import {explaining} from '../../harness/scenario/advice';
-import type {Origin} from '../../harness/world/lab-failure';
+import {userOf} from '../../harness/world/lab-failure';
+import type {CodeName, Origin} from '../../harness/world/lab-failure';
 import type {FailureParts} from '../../harness/world/lab-failure';
 
 const BOX = 'a long-running server';
@@ -53,7 +54,7 @@ interface Leak extends Omit<Life, 'program'> {
   /** The work in words: '20000 reads'. */
   readonly work: string;
   /** Returns the functions to look at. The one that should remove the items comes first. */
-  readonly functionsFor: (grown: GrownField) => readonly string[];
+  readonly functionsFor: (grown: GrownField) => readonly CodeName[];
 }
 
 /**
@@ -91,7 +92,7 @@ export async function expectForgottenReads(scene: Pick<Scene, 'world' | 'addBox'
   const isKept = await explaining(['finishes-each-input'], () => ({
     hint: `This test asks for ${reads} reads. If answered reads stay in your list, each new one ` +
       'takes longer. Does your code remove them, and store the shorter list?',
-    functions: ['reads.@lastApplied'],
+    functions: [userOf('reads', 'lastApplied')],
   }), () => liveLong(scene, {program: 'manyReads', name: 'kept', given}));
   if (isKept !== true) return;
   throw new LabFailure({
@@ -112,7 +113,9 @@ export async function expectForgottenReads(scene: Pick<Scene, 'world' | 'addBox'
     functions: ['reads.entriesApplied', 'reads.roundAnswered', 'reads.read'],
     ...await explainLeak(scene, {
       name: 'kept', given: {reads: REPEATED_READS}, work: `${REPEATED_READS} reads`,
-      functionsFor: ({field}) => ['reads.entriesApplied', 'reads.roundAnswered', `reads.@${field}`],
+      functionsFor: ({field}) => [
+        'reads.entriesApplied', 'reads.roundAnswered', userOf('reads', field),
+      ],
     }),
   });
 }
@@ -153,7 +156,7 @@ function waitingReadAdvice(
     return {
       hint: 'No round began after the second read had arrived. Does roundAnswered begin the next ' +
         'round when the current one is confirmed? Is that read still stored then?',
-      functions: ['reads.~roundAnswered.round', 'reads.roundAnswered', 'reads.read'],
+      functions: ['reads.roundAnswered', 'reads.read'],
     };
   }
   if (isDropped === false && answered?.[1] === 0) {
@@ -161,18 +164,20 @@ function waitingReadAdvice(
       hint: 'Neither read was allowed. Does a round begin? Does roundAnswered note a number for ' +
         'each follower, also at its first answer, and are those counted? Does entriesApplied ' +
         'check every waiting read again?',
-      functions: ['reads.roundAnswered', 'reads.@servers.length', 'reads.entriesApplied',
-        'reads.@lastApplied', 'reads.read'],
+      functions: ['reads.roundAnswered', userOf('reads', 'servers.length'), 'reads.entriesApplied',
+        userOf('reads', 'lastApplied'), 'reads.read'],
     };
   }
   return isDropped === true ? {
     hint: 'The test then called leadershipEnded, and a read still got no answer. When your code ' +
       'goes through the waiting reads, does it keep those that are not safe yet, and resolve ' +
       'the others?',
-    functions: ['reads.@lastApplied', 'reads.roundAnswered', 'reads.read'],
+    functions: [userOf('reads', 'lastApplied'), 'reads.roundAnswered', 'reads.read'],
   } : {
     hint: 'Does entriesApplied check every waiting read again? Which index and which round does ' +
       'each wait for, and who begins that round?',
-    functions: ['reads.entriesApplied', 'reads.@lastApplied', 'reads.roundAnswered', 'reads.read'],
+    functions: [
+      'reads.entriesApplied', userOf('reads', 'lastApplied'), 'reads.roundAnswered', 'reads.read',
+    ],
   };
 }

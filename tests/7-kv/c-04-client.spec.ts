@@ -9,6 +9,7 @@ import type {Row, Scene} from '../../harness/scenario';
 import {
   ASKS_ON, FOLLOWS_HINTS, LATE_IS_GOOD, NO_FLOOD, OF_ANOTHER, OWN_ID, SAME_NUMBER, STAYS,
 } from './c-because';
+import {userOf} from '../../harness/world/lab-failure';
 import {expectOnlyLeaderAsked} from './c-known-leader';
 import {append, compareAndSet, expectOutcome, get, remove, set} from './c-operations';
 import {PlayedServers} from './c-played-servers';
@@ -351,7 +352,7 @@ function expectFollowed(
       origin: {
         text: `${client} followed such a hint at once in each earlier operation. It may have ` +
           `kept something from those, instead of resetting it when operation ${n} began.`,
-        functions: ['kv-client.@Promise', 'kv-client.set', 'kv-client.receive'],
+        functions: [userOf('kv-client', 'new Promise'), 'kv-client.set', 'kv-client.receive'],
       },
     },
   });

@@ -4,6 +4,7 @@
  * Paper: §7, §8.
  * Read next: c-02-sessions.spec.ts.
  */
+import {userOf} from '../../harness/world/lab-failure';
 import type {Because} from '../../harness/scenario';
 
 export const ONCE: Because = {
@@ -203,7 +204,9 @@ export const NOT_EACH_TIME: Because = {
 };
 
 export const NO_LIMIT: Because = {
-  source: '§7', functions: ['kv-server.@snapshotBytes', 'kv-server.@takeSnapshot'],
+  source: '§7', functions: [
+    userOf('kv-server', 'snapshotBytes'), userOf('kv-server', 'takeSnapshot'),
+  ],
   text: 'When to take snapshots is a setting of the service. Where snapshotBytes is null, the ' +
     'whole log is to be kept.',
 };

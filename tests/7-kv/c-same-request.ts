@@ -7,6 +7,7 @@
 import type {KvOperation} from '../../harness/raft/kv-messages';
 import {LabFailure} from '../../harness/scenario';
 import {patternOf} from '../../harness/world/broken-rule';
+import {userOf} from '../../harness/world/lab-failure';
 import type {Origin} from '../../harness/world/lab-failure';
 import {isSameJson} from '../../harness/world/same-json';
 import {FOLLOWS_HINTS, SAME_NUMBER} from './c-because';
@@ -34,7 +35,7 @@ function changedSerial(
   return {
     text: `${client} sent this operation with serial ${request.serial} at t=${atMs}ms, and ` +
       `changed the serial when it repeated the request at t=${retry.atMs}ms.`,
-    functions: [...afterRefusal, 'kv-client.@send', 'kv-client.@serial'],
+    functions: [...afterRefusal, userOf('kv-client', 'send'), userOf('kv-client', 'serial')],
   };
 }
 
@@ -42,7 +43,7 @@ export function expectOperation(heard: Heard, wanted: KvOperation): void {
   const found = heard.request.operation;
   const origin = {
     text: `The test called ${wanted.op}, and the request carried ${JSON.stringify(found)}.`,
-    functions: [`kv-client.${wanted.op}`, 'kv-client.@send'],
+    functions: [`kv-client.${wanted.op}`, userOf('kv-client', 'send')],
   };
   expectSame(heard, {what: 'operation', wanted, found, origin});
 }
@@ -53,10 +54,14 @@ export function expectSerial(heard: Heard, n: number): void {
   const origin = n === 1 ? {
     text: `This was the first request of ${client}.`,
     hint: 'With which value does your counter start, and does it go up before or after you use it?',
-    functions: ['kv-client.constructor', 'kv-client.@Promise', 'kv-client.@send'],
+    functions: [
+      'kv-client.constructor', userOf('kv-client', 'new Promise'), userOf('kv-client', 'send'),
+    ],
   } : {
     text: `The previous operation of ${client} had serial ${n - 1}, and was answered at once.`,
-    functions: ['kv-client.@Promise', 'kv-client.receive', 'kv-client.@send'],
+    functions: [
+      userOf('kv-client', 'new Promise'), 'kv-client.receive', userOf('kv-client', 'send'),
+    ],
   };
   const form = serial > n ? {form: 'skips'} : {};
   expectSame(heard, {what: 'serial', wanted: n, found: serial, origin, ...form});

@@ -7,6 +7,7 @@
 import type {Effect} from '../../harness/host/box';
 import {LabFailure} from '../../harness/scenario';
 import type {Because, Scene} from '../../harness/scenario';
+import {userOf} from '../../harness/world/lab-failure';
 import {append} from './c-operations';
 import {SNAPSHOT_BOUND} from './c-because';
 
@@ -99,7 +100,7 @@ export function expectStoredAtMost(
         what: lastIncludedIndex === 0 ? 'has taken no snapshot'
           : `its last snapshot ends at index ${lastIncludedIndex}`,
       }],
-      why: SNAPSHOT_BOUND, functions: ['kv-server.@snapshotBytes', 'kv-server.apply'],
+      why: SNAPSHOT_BOUND, functions: [userOf('kv-server', 'snapshotBytes'), 'kv-server.apply'],
     });
   }
 }

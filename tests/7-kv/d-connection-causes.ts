@@ -6,6 +6,7 @@
  */
 import type {PlayedConnection, TransportEvent} from '../../harness/guests/runtime/transport-guest';
 import type {Json} from '../../harness/raft';
+import {userOf} from '../../harness/world/lab-failure';
 import type {Origin} from '../../harness/world/lab-failure';
 import {CLOSED, LEFT_OPEN, NOT_WRITTEN, OPENED_AGAIN} from './d-transport-rules';
 
@@ -54,7 +55,7 @@ export function whyDeliveredLate(
   return closed && {
     text: `close() was called at t=${closed.atMs}ms, before this delivery.`,
     hint: `Does close() note that the transport has ended? ${CLOSED.hint}`,
-    functions: ['transport.@deliver', 'transport.close'],
+    functions: [userOf('transport', 'deliver'), 'transport.close'],
   };
 }
 

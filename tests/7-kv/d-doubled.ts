@@ -4,7 +4,7 @@
  * Promises: decides no verdict. It blames the receiver only if the trace is complete.
  * Read next: d-transport.ts.
  */
-import {traceCutAtMs} from '../../harness/protocols/raft/origins/exchanges';
+import {traceCutAtMs} from '../../harness/world/trace';
 import type {Json} from '../../harness/raft';
 import type {Origin} from '../../harness/world/lab-failure';
 import {fieldsOf} from '../../harness/world/notation';

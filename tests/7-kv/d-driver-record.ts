@@ -7,6 +7,7 @@
  */
 import type {DriverEvent} from '../../harness/guests/runtime/driver-guest';
 import type {MachineEffect} from '../../harness/raft';
+import {userOf} from '../../harness/world/lab-failure';
 import type {Fact, Origin} from '../../harness/world/lab-failure';
 import {isDeepStrictEqual} from 'node:util';
 import {
@@ -102,7 +103,7 @@ export class DriverRecord {
       },
       hint: 'How does your code decide whether to call disk.sync? If a variable says that a sync ' +
         'is due, is it reset when that sync has resolved?',
-      functions: ['driver.@sync'],
+      functions: [userOf('driver', 'sync')],
     };
   }
 

@@ -3,6 +3,7 @@
  *
  * Source: skeleton/driver.ts, whose numbers they have.
  */
+import {userOf} from '../../harness/world/lab-failure';
 import type {Origin} from '../../harness/world/lab-failure';
 import type {Rule} from './d-rule';
 
@@ -25,7 +26,10 @@ export const IN_ORDER: Rule = {
 
 export const TAKEN_LATER: Origin = {
   text: 'The machine got the earlier input afterwards, so only the order is wrong.',
-  functions: ['driver.@unshift', 'driver.@pop', 'driver.@step', 'driver.receive', 'driver.call'],
+  functions: [
+    userOf('driver', 'unshift'), userOf('driver', 'pop'), userOf('driver', 'step'),
+    'driver.receive', 'driver.call',
+  ],
 };
 
 export const PASSED_OVER: Rule = {
@@ -41,7 +45,7 @@ export const TAKEN_ONCE: Rule = {
   why: 'A call that the machine takes twice is performed twice.',
   hint: 'Does your code remove an input from the queue when it takes it, or when it takes its ' +
     'batch?',
-  functions: ['driver.@step'],
+  functions: [userOf('driver', 'step')],
 };
 
 export const NONE_LOST: Rule = {
@@ -56,7 +60,7 @@ export const NONE_LOST: Rule = {
 export const LOST_INPUT = {
   afterStaleTimer: {
     hint: 'When your code skips a timer input, does it go on with the inputs that wait after it?',
-    functions: ['driver.=timer', 'driver.@step'],
+    functions: [userOf('driver', '"timer"'), userOf('driver', 'step')],
   },
   beforeStart: {
     hint: 'Does an input that arrives before start() go into the queue, and stay there?',
@@ -66,12 +70,12 @@ export const LOST_INPUT = {
     hint: 'Does an input go into the queue while the driver is busy? After each batch and its ' +
       'sync, does your code look at the queue again, until it is empty? If it empties the ' +
       'queue after an await, it drops the inputs that arrived meanwhile.',
-    functions: ['driver.@step'],
+    functions: [userOf('driver', 'step')],
   },
   inQueue: {
     hint: 'Does every input go into the queue, even while the driver is busy? Can one leave the ' +
       'queue without reaching machine.step?',
-    functions: ['driver.@step'],
+    functions: [userOf('driver', 'step')],
   },
 } as const satisfies Record<string, Omit<Origin, 'text'>>;
 
@@ -79,7 +83,7 @@ export const NONE_TAKEN: Rule = {
   ...NONE_LOST,
   hint: 'Since its start, the machine has taken no input at all. Do receive() and call() ' +
     'start the work if none is under way, and does that work pass each input to machine.step?',
-  functions: ['driver.@step', 'driver.receive', 'driver.call'],
+  functions: [userOf('driver', 'step'), 'driver.receive', 'driver.call'],
 };
 
 export const DISK_ORDER: Rule = {
@@ -109,29 +113,29 @@ export const WRONG_LEAVING = {
   bypassed: {
     hint: 'Once something waits for the disk, every later message and answer must wait too. Do ' +
       'both kinds pass the same check, and wait in the same list?',
-    functions: ['driver.=sync', 'driver.=result'],
+    functions: [userOf('driver', '"sync"'), userOf('driver', '"result"')],
   },
   leftBehind: {
     hint: 'When the disk is done, do all messages and answers that waited leave, in the order in ' +
       'which they came? Does your loop await the effects of one input before it takes the next? ' +
       'Does it go on with the effects that follow a `sync` or a `rewrite`?',
-    functions: ['driver.@sync', 'driver.=sync', 'driver.@step'],
+    functions: [userOf('driver', 'sync'), userOf('driver', '"sync"'), userOf('driver', 'step')],
   },
   kept: {
     hint: 'Where do messages and answers wait for a sync, and does your code remove them from ' +
       'there when they leave?',
-    functions: ['driver.@sync'],
+    functions: [userOf('driver', 'sync')],
   },
   wronglyHeld: {
     hint: 'Which condition decides whether an effect waits for the disk or leaves at once? Does ' +
       'each effect do exactly one of the two?',
-    functions: ['driver.=sync', 'driver.@send'],
+    functions: [userOf('driver', '"sync"'), userOf('driver', 'send')],
   },
   afterFailed: {
     hint: 'parts.failed only reports the error. Does the code that calls it also stop the ' +
       'driver, so that neither the waiting effects nor those of later inputs leave? If it calls ' +
       'stop(), does that note that the driver has ended?',
-    functions: ['driver.@failed', 'driver.stop'],
+    functions: [userOf('driver', 'failed'), 'driver.stop'],
   },
 } as const satisfies Record<string, Omit<Origin, 'text'>>;
 
@@ -159,50 +163,50 @@ export const SYNC_NOT_BEGUN: Origin = {
   hint: 'What does your code note when an effect asks for a sync? Do all later messages and ' +
     'answers wait because of that note, even those of later inputs?',
   // One function tells a sync from other effects. It often appends the records, too.
-  functions: ['driver.=sync', 'driver.@append', 'driver.@sync'],
+  functions: [userOf('driver', '"sync"'), userOf('driver', 'append'), userOf('driver', 'sync')],
 };
 
 export const NOT_APPENDED: Omit<Origin, 'text'> = {
   hint: 'Does each `append` effect pass its record to disk.append, before the sync after it?',
-  functions: ['driver.=append', 'driver.@append'],
+  functions: [userOf('driver', '"append"'), userOf('driver', 'append')],
 };
 
 export const NOT_REWRITTEN: Origin = {
   text: 'The machine had asked for a rewrite, but the driver never called disk.rewrite.',
   hint: 'Does a `rewrite` effect pass its records to disk.rewrite, and await it?',
-  functions: ['driver.=rewrite', 'driver.=append'],
+  functions: [userOf('driver', '"rewrite"'), userOf('driver', '"append"')],
 };
 
 export const BOOT_IGNORED: Origin = {
   text: 'The driver carried out none of the writes and messages that start() was given.',
   hint: 'Do the effects of the boot take the same path as those that machine.step returns?',
-  functions: ['driver.start', 'driver.@step'],
+  functions: ['driver.start', userOf('driver', 'step')],
 };
 
 export const NOT_SYNCED: Omit<Origin, 'text'> = {
   hint: 'What does your code note when an effect asks for a sync? Does it call disk.sync after ' +
     'the last input of a batch, even if no further input comes?',
-  functions: ['driver.@sync', 'driver.=sync'],
+  functions: [userOf('driver', 'sync'), userOf('driver', '"sync"')],
 };
 
 export const BOOT_NOT_SYNCED: Omit<Origin, 'text'> = {
   hint: 'The effects that start() gets may ask for a sync. Follow them from start(): does ' +
     'that path reach your code that syncs, even if no input is waiting?',
-  functions: ['driver.@step', 'driver.start'],
+  functions: [userOf('driver', 'step'), 'driver.start'],
 };
 
 export const SYNC_TOO_OLD: Omit<Origin, 'text'> = {
   hint: 'A sync saves only the records that were appended before it began. Does your loop await ' +
     'the sync before it takes the next input, and each async helper on the way? If it goes on by ' +
     'design, does it keep the later messages and answers for the next sync?',
-  functions: ['driver.@step', 'driver.@sync'],
+  functions: [userOf('driver', 'step'), userOf('driver', 'sync')],
 };
 
 export const REWRITTEN_FIRST: Rule = {
   ...SAFE_FIRST,
   rule: 'messages and answers after a rewrite leave when the rewrite has resolved (rule 3)',
   hint: 'disk.rewrite returns a promise, as disk.sync does. Do the effects after it wait for that?',
-  functions: ['driver.@rewrite'],
+  functions: [userOf('driver', 'rewrite')],
 };
 
 export const LEAVES: Rule = {
@@ -232,7 +236,7 @@ export const SYNC_NOT_SHARED: Omit<Origin, 'text'> = {
   why: {source: 'skeleton/driver.ts, rule 4', text: ONE_SYNC_FOR_MANY.why},
   hint: 'Does your loop wait for disk.sync after each input, or once after all inputs of a ' +
     'batch? Does a batch hold all inputs that wait (step 5)?',
-  functions: ['driver.@step', 'driver.@sync'],
+  functions: [userOf('driver', 'step'), userOf('driver', 'sync')],
 };
 
 export const SYNC_IS_DUE: Rule = {
@@ -244,7 +248,7 @@ export const SYNC_IS_DUE: Rule = {
 };
 
 export const ENDLESS_BATCH: Omit<Origin, 'text'> = {
-  functions: ['driver.@machine', 'driver.@step'],
+  functions: [userOf('driver', 'machine'), userOf('driver', 'step')],
 };
 
 export const DEAD_DISK: Rule = {
@@ -262,7 +266,7 @@ export const TOLD_ONCE: Rule = {
   why: 'failed() tells the program around the driver to stop the server. If it is not called, ' +
     'clients are the first to notice.',
   hint: 'What handles a rejected promise of sync(), and of rewrite()?',
-  functions: ['driver.@failed', 'driver.@sync'],
+  functions: [userOf('driver', 'failed'), userOf('driver', 'sync')],
 };
 
 export const RINGS: Rule = {
@@ -273,7 +277,7 @@ export const RINGS: Rule = {
     'not ring leaves a cluster without a leader.',
   hint: 'Does your code compare the alarm with parts.now(), and not with Date.now()? Is it the ' +
     'alarm that the machine set last, and do you clear it when it has rung?',
-  functions: ['driver.@setTimeout', 'driver.@now'],
+  functions: [userOf('driver', 'setTimeout'), userOf('driver', 'now')],
 };
 
 const IS_MISSED = 'The machine does nothing by itself. If its timer is late or never rings, a ' +
@@ -284,7 +288,7 @@ export const RINGS_LATE: Rule = {
   why: IS_MISSED,
   hint: 'Does each `arm` set a new timeout for the time that is left on parts.now()? Does that ' +
     'timeout lead to a timer input?',
-  functions: ['driver.@setTimeout'],
+  functions: [userOf('driver', 'setTimeout')],
 };
 
 /** The ways in which an alarm is missed. */
@@ -292,37 +296,39 @@ export const MISSED_ALARM = {
   busy: {
     hint: 'The machine took other inputs while the alarm was due. Does the timer get its turn ' +
       'even if the queue is never empty?',
-    functions: ['driver.@step', 'driver.@setTimeout'],
+    functions: [userOf('driver', 'step'), userOf('driver', 'setTimeout')],
   },
   notSet: {hint: 'Does each `arm` set a new timeout, whatever alarm was set before?'},
   neverSet: {
     hint: 'Does an `arm` effect reach your code that sets a timeout, even among the effects that ' +
       'start() gets? Does that code see the new atMs, or still the old one?',
-    functions: ['driver.=arm', 'driver.@atMs', 'driver.@setTimeout'],
+    functions: [
+      userOf('driver', '"arm"'), userOf('driver', 'atMs'), userOf('driver', 'setTimeout'),
+    ],
   },
   timeAsDelay: {
     hint: 'atMs is a time on parts.now(), and setTimeout takes a delay. Do you store atMs ' +
       'unchanged, and pass only the time that is left until then?',
-    functions: ['driver.@setTimeout', 'driver.@atMs'],
+    functions: [userOf('driver', 'setTimeout'), userOf('driver', 'atMs')],
   },
-  notRenewed: {functions: ['driver.@setTimeout']},
+  notRenewed: {functions: [userOf('driver', 'setTimeout')]},
   replaced: {
     hint: 'A timer input for the former alarm may have been waiting. When your code skips it, ' +
       'does the loop go on, and can the next input wake the driver again? Do the new alarm and ' +
       'its timeout stay in place? If simpler tests of the timer fail too, fix those first.',
-    functions: ['driver.@step', 'driver.@setTimeout'],
+    functions: [userOf('driver', 'step'), userOf('driver', 'setTimeout')],
   },
   otherClock: {hint: 'Is the delay the difference to parts.now(), and not to Date.now()?'},
   tooLong: {hint: 'That delay ends after the alarm is due. How does your code compute it?'},
   erased: {
     hint: 'That delay is right, and the last timer input itself set this alarm. Does your code ' +
       'forget the old alarm before machine.step? If it does so afterwards, it erases the new one.',
-    functions: ['driver.=timer', 'driver.@setTimeout'],
+    functions: [userOf('driver', '"timer"'), userOf('driver', 'setTimeout')],
   },
   fired: {
     hint: 'That delay is right. When the timeout fires, does your code find the alarm due on ' +
       'parts.now(), and start the work for a timer input?',
-    functions: ['driver.@setTimeout', 'driver.=timer'],
+    functions: [userOf('driver', 'setTimeout'), userOf('driver', '"timer"')],
   },
 } as const;
 
@@ -335,18 +341,20 @@ export const RINGS_ON_SLOW_CLOCK: Rule = {
 export const STALE_TIMER: Omit<Origin, 'text'> = {
   hint: 'Is the timer input of the former alarm still in your queue, or in a batch that you have ' +
     'already taken from it? Does your code check the alarm again when that input has its turn?',
-  functions: ['driver.=timer', 'driver.@step', 'driver.@setTimeout'],
+  functions: [
+    userOf('driver', '"timer"'), userOf('driver', 'step'), userOf('driver', 'setTimeout'),
+  ],
 };
 
 export const SWITCHED_OFF: Omit<Origin, 'text'> = {
   hint: 'If the atMs of an `arm` is null, does your code forget the alarm and stop its timeout?',
-  functions: ['driver.@atMs', 'driver.@setTimeout'],
+  functions: [userOf('driver', 'atMs'), userOf('driver', 'setTimeout')],
 };
 
 export const RANG_TWICE: Omit<Origin, 'text'> = {
   hint: 'When the machine takes a timer input, does your code forget the alarm and stop its ' +
     'timeout? Can two timer inputs for one alarm be in the queue?',
-  functions: ['driver.=timer', 'driver.@setTimeout'],
+  functions: [userOf('driver', '"timer"'), userOf('driver', 'setTimeout')],
 };
 
 export const STARTED: Rule = {

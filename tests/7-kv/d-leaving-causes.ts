@@ -6,6 +6,7 @@
  */
 import type {DriverEvent} from '../../harness/guests/runtime/driver-guest';
 import type {MachineEffect} from '../../harness/raft';
+import {userOf} from '../../harness/world/lab-failure';
 import type {Origin} from '../../harness/world/lab-failure';
 import {WRONG_LEAVING} from './d-driver-rules';
 import {countSavedWrites} from './d-missing-link';
@@ -38,7 +39,7 @@ export function explainChanged(event: Leaving): Origin {
     text: `The driver called parts.${event.kind}(${values.map(written).join(', ')}). No effect ` +
       'of the machine has these values.',
     hint: `Does your code pass the effect's ${fields}, unchanged and in that order?`,
-    functions: [`driver.@${event.kind}`],
+    functions: [userOf('driver', event.kind)],
   };
 }
 
@@ -53,7 +54,7 @@ export function explainOvertaken(
         'resolved. The later one left right after that rewrite.',
       hint: 'If a rewrite ends the wait for a sync, do the held messages leave first, and in ' +
         'order? A message may leave at once only if none is held.',
-      functions: ['driver.@rewrite', 'driver.@send'],
+      functions: [userOf('driver', 'rewrite'), userOf('driver', 'send')],
     };
   }
   if (saved >= due.neededByLater) return explainLeftBehind(events, due);
@@ -74,13 +75,15 @@ export function explainLeftBehind(
   if (countSavedWrites(events) < needed) return undefined;
   const method = effect.kind === 'send' ? 'send' : 'answer';
   if (!events.some(({kind}) => kind === method)) {
-    const handlers = [`driver.=${effect.kind}`, 'driver.@answer', 'driver.@send'];
+    const handlers = [
+      userOf('driver', `"${effect.kind}"`), userOf('driver', 'answer'), userOf('driver', 'send'),
+    ];
     return {
       text: `The driver never called parts.${method} in this run.`,
       hint: `Does each \`${effect.kind}\` effect reach parts.${method}, whether it leaves at ` +
         'once or has waited for a sync? When a sync has resolved, do all that waited leave?',
-      functions: events.some(isLeaving) ? [...handlers, 'driver.@sync']
-        : ['driver.@sync', ...handlers],
+      functions: events.some(isLeaving) ? [...handlers, userOf('driver', 'sync')]
+        : [userOf('driver', 'sync'), ...handlers],
     };
   }
   return needed === 0 ? undefined : {
@@ -126,7 +129,7 @@ export function explainAfterStop(events: readonly DriverEvent[], n: number): Ori
       'driver went on when that call resolved.',
     hint: 'Does stop() note that the driver has ended? Does your code check that note after ' +
       `${part}.${method} resolves, before anything leaves?`,
-    functions: [`driver.@${method}`, 'driver.@send', 'driver.stop'],
+    functions: [userOf('driver', method), userOf('driver', 'send'), 'driver.stop'],
   };
 }
 

@@ -8,7 +8,7 @@ import type {
   DriverBegin, DriverEvent, DriverTimeout,
 } from '../../harness/guests/runtime/driver-guest';
 import {DELAY_MOST_MS} from '../../harness/host/box-clock';
-import type {Fact, Origin} from '../../harness/world/lab-failure';
+import type {CodeName, Fact, Origin} from '../../harness/world/lab-failure';
 import type {Step} from '../../harness/world/trace';
 import {MISSED_ALARM} from './d-driver-rules';
 
@@ -21,7 +21,7 @@ interface MissedAlarm extends DriverBegin {
 
 interface AlarmAdvice {
   readonly hint?: string;
-  readonly functions?: readonly string[];
+  readonly functions?: readonly CodeName[];
   readonly facts?: readonly Fact[];
 }
 

@@ -8,7 +8,7 @@ import {refuseBox} from '../../harness/protocols/raft/cluster/read-effects';
 import type {Scene} from '../../harness/scenario/definition';
 import {patternOf} from '../../harness/world/broken-rule';
 import {LabFailure} from '../../harness/world/lab-failure';
-import type {Fact, Origin, RuleId} from '../../harness/world/lab-failure';
+import type {CodeName, Fact, Origin, RuleId} from '../../harness/world/lab-failure';
 import {areFrames} from './d-shapes';
 import type {Shape} from './d-shapes';
 
@@ -20,7 +20,7 @@ export interface Rule {
   readonly source?: string;
   readonly hint?: string;
   /** The functions of the skeleton that the hint is about: 'transport.send'. */
-  readonly functions?: readonly string[];
+  readonly functions?: readonly CodeName[];
 }
 
 export interface Finding {

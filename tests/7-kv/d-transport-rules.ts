@@ -3,6 +3,7 @@
  *
  * Source: skeleton/transport.ts.
  */
+import {userOf} from '../../harness/world/lab-failure';
 import type {Origin} from '../../harness/world/lab-failure';
 import type {Rule} from './d-rule';
 
@@ -28,7 +29,7 @@ export const COSTS_ITSELF: Rule = {
   why: 'One program with a mistake may send one bad frame a minute. If that ends a ' +
     'connection, or a server, the mistake is contagious.',
   hint: 'What does the loop over the frames do with one that has an `error`?',
-  functions: ['transport.@deliver', 'transport.@onBytes'],
+  functions: [userOf('transport', 'deliver'), userOf('transport', 'onBytes')],
 };
 
 export const INTRODUCED: Rule = {
@@ -49,7 +50,7 @@ export const HEARD_AFTER_REFUSAL: Rule = {
 export const NOT_CLOSED: Rule = {
   ...INTRODUCED,
   hint: 'S1 was right to deliver nothing from that connection. Does that path also close it?',
-  functions: ['transport.@onBytes'],
+  functions: [userOf('transport', 'onBytes')],
 };
 
 export const BY_CONNECTION: Rule = {
@@ -67,13 +68,13 @@ export const ON_THE_WIRE: Rule = {
   source: 'harness/raft/runtime-interfaces.ts',
   hint: 'When sockets.connect has resolved, do you write the introduction first, then each ' +
     'message that waited, and only then new ones?',
-  functions: ['transport.@connect', 'transport.send'],
+  functions: [userOf('transport', 'connect'), 'transport.send'],
 };
 
 export const WRONG_INTRODUCTION: Omit<Origin, 'text'> = {
   hint: 'Which name does your code put into the introduction: that of the server that opens the ' +
     'connection, or that of the other one? Is the name in a field called `from`?',
-  functions: ['transport.@connect', 'transport.send'],
+  functions: [userOf('transport', 'connect'), 'transport.send'],
 };
 
 export const NO_INTRODUCTION: Omit<Origin, 'text'> = {
@@ -102,18 +103,18 @@ export const OPENED_AGAIN = {
   opening: {
     hint: 'sockets.connect may take longer than reconnectMs. Do you note that an attempt is ' +
       'under way before you wait for it, and does send() check that note?',
-    functions: ['transport.@connect', 'transport.send'],
+    functions: [userOf('transport', 'connect'), 'transport.send'],
   },
   open: {
     hint: 'When sockets.connect resolves, do you store the connection for that server? Does ' +
       'send() look for it in the same place, before it opens one? Does it return once it has ' +
       'written the message?',
-    functions: ['transport.@connect', 'transport.send'],
+    functions: [userOf('transport', 'connect'), 'transport.send'],
   },
   closed: {
     hint: 'Where does your code close a connection that it has opened? It should stay open for ' +
       'all later messages.',
-    functions: ['transport.@connect', 'transport.send'],
+    functions: [userOf('transport', 'connect'), 'transport.send'],
   },
 } as const satisfies Record<string, Omit<Origin, 'text'>>;
 
@@ -128,7 +129,7 @@ export const NO_PAUSE: Omit<Origin, 'text'> = {
   hint: 'Do you note the time of each attempt, and keep it when the attempt fails or the ' +
     'connection ends? Before the next one, do you compare the time since then, on the same ' +
     'clock, with reconnectMs?',
-  functions: ['transport.@reconnectMs', 'transport.send', 'transport.@connect'],
+  functions: [userOf('transport', 'reconnectMs'), 'transport.send', userOf('transport', 'connect')],
 };
 
 export const REACHED_AGAIN: Rule = {
@@ -146,26 +147,30 @@ export const NOT_REACHED = {
     hint: 'When sockets.connect rejects, do you clear everything that says a connection is being ' +
       'opened, so that a message after the pause tries again? Does the pause count from the ' +
       'last attempt, and not from the last message? Do both times come from the same clock?',
-    functions: ['transport.@connect', 'transport.@reconnectMs', 'transport.send'],
+    functions: [
+      userOf('transport', 'connect'), userOf('transport', 'reconnectMs'), 'transport.send',
+    ],
   },
   failedAgain: {
     text: 'It failed, and no other attempt followed. After earlier failures it had tried again.',
     hint: 'What grows with each failed attempt: a count, a pause, or the bytes that wait? Can ' +
       'that prevent the next attempt?',
-    functions: ['transport.@connect', 'transport.send'],
+    functions: [userOf('transport', 'connect'), 'transport.send'],
   },
   ended: {
     text: 'That connection opened and then ended, and no other attempt followed.',
     hint: 'Does a connection from sockets.connect get an onClose listener? Does that clear ' +
       'everything that keeps the next message from opening a new one? Does the pause count from ' +
       'the last attempt, and not from the last message?',
-    functions: ['transport.@connect', 'transport.@reconnectMs', 'transport.send'],
+    functions: [
+      userOf('transport', 'connect'), userOf('transport', 'reconnectMs'), 'transport.send',
+    ],
   },
   inVain: {
     text: 'The other server was up at that time.',
     hint: 'Does a new connection start afresh, with an introduction and no bytes counted as ' +
       'waiting? Do later messages use it? Does the receiver accept a sender a second time?',
-    functions: ['transport.send', 'transport.@connect', 'transport.@onBytes'],
+    functions: ['transport.send', userOf('transport', 'connect'), userOf('transport', 'onBytes')],
   },
 } as const satisfies Record<string, Origin>;
 
@@ -182,17 +187,17 @@ export const NOT_WRITTEN = {
   nothing: {
     hint: 'When sockets.connect resolves, do you write the introduction and the messages that ' +
       'waited, also if earlier attempts have failed?',
-    functions: ['transport.@connect', 'transport.send'],
+    functions: [userOf('transport', 'connect'), 'transport.send'],
   },
   introduction: {
     hint: 'If you count the bytes that wait for a connection, does the count begin at 0 again ' +
       'after a failed attempt? Does the message that opens a connection wait for it too?',
-    functions: ['transport.@connect', 'transport.send'],
+    functions: [userOf('transport', 'connect'), 'transport.send'],
   },
   oldMessages: {
     hint: 'When sockets.connect rejects, do you throw away the messages that waited? Otherwise ' +
       'they use up queuedBytesMax, and new messages find no room.',
-    functions: ['transport.@connect', 'transport.send'],
+    functions: [userOf('transport', 'connect'), 'transport.send'],
   },
 } as const satisfies Record<string, Omit<Origin, 'text'>>;
 
@@ -213,7 +218,7 @@ export const BOUNDED_WHILE_OPENING: Rule = {
   hint: 'Do you add the length in bytes of each waiting frame to a total, and compare that total ' +
     'with queuedBytesMax before you keep another? Once the connection is open, do you compare ' +
     'connection.bytesQueued instead?',
-  functions: ['transport.@queuedBytesMax', 'transport.send'],
+  functions: [userOf('transport', 'queuedBytesMax'), 'transport.send'],
 };
 
 export const BOUNDED: Rule = {
@@ -245,7 +250,7 @@ export const SNAPSHOTS_TAKEN: Rule = {
   why: 'queuedBytesMax limits how much waits to be sent. A snapshot may be longer, and a ' +
     'follower that does not accept it never catches up.',
   hint: 'Which limit does your FrameDecoder get?',
-  functions: ['transport.@FrameDecoder', 'transport.@onBytes'],
+  functions: [userOf('transport', 'FrameDecoder'), userOf('transport', 'onBytes')],
 };
 
 export const CLOSED: Rule = {
@@ -255,7 +260,7 @@ export const CLOSED: Rule = {
     'only half of a server.',
   hint: 'Does the loop over the frames of a piece check before each deliver() whether close() ' +
     'has been called?',
-  functions: ['transport.@deliver', 'transport.close'],
+  functions: [userOf('transport', 'deliver'), 'transport.close'],
 };
 
 /** The ways in which a connection outlives close(). */
@@ -263,22 +268,22 @@ export const LEFT_OPEN = {
   accepted: {
     hint: 'Do you keep a list of the connections that you accept, and does close() end each of ' +
       'them?',
-    functions: ['transport.close', 'transport.@onBytes', 'transport.constructor'],
+    functions: ['transport.close', userOf('transport', 'onBytes'), 'transport.constructor'],
   },
   acceptedLater: {
     hint: 'After close(), does the callback of sockets.listen end a new connection at once, ' +
       'instead of calling onBytes?',
-    functions: ['transport.@onBytes', 'transport.constructor', 'transport.close'],
+    functions: [userOf('transport', 'onBytes'), 'transport.constructor', 'transport.close'],
   },
   opened: {
     hint: 'Does close() also end the connections that came from sockets.connect, to every ' +
       'server? When sockets.connect resolves, do you store the connection where close() looks?',
-    functions: ['transport.close', 'transport.@connect'],
+    functions: ['transport.close', userOf('transport', 'connect')],
   },
   opening: {
     hint: 'When sockets.connect resolves, do you check whether the transport has ended, and ' +
       'close the new connection, before you call onClose() and write()?',
-    functions: ['transport.@connect', 'transport.@write', 'transport.close'],
+    functions: [userOf('transport', 'connect'), userOf('transport', 'write'), 'transport.close'],
   },
   openedBySend: {
     hint: 'Does close() note that the transport has ended, and does send() return at once then?',
@@ -287,7 +292,7 @@ export const LEFT_OPEN = {
   reopened: {
     hint: 'Does a timer or an onClose listener of yours open connections? Does it check whether ' +
       'the transport has ended?',
-    functions: ['transport.@connect', 'transport.close'],
+    functions: [userOf('transport', 'connect'), 'transport.close'],
   },
 } as const satisfies Record<string, Omit<Origin, 'text'>>;
 
@@ -315,12 +320,12 @@ export const DOUBLED = {
   bySender: {
     hint: 'Where do messages wait while a connection is being opened, and does your code empty ' +
       'that place once it has written them? Is anything sent again after a connection breaks?',
-    functions: ['transport.@connect', 'transport.send'],
+    functions: [userOf('transport', 'connect'), 'transport.send'],
   },
   byReceiver: {
     hint: 'Does your code call deliver once for each frame that push() returns? Does it keep ' +
       'frames or bytes from an earlier piece?',
-    functions: ['transport.@deliver'],
+    functions: [userOf('transport', 'deliver')],
   },
 } as const satisfies Record<string, Omit<Origin, 'text'>>;
 
@@ -331,17 +336,19 @@ export const UNDELIVERED = {
       'pause of reconnectMs comes before the first attempt. Which time of the last attempt ' +
       'does a new server start with? The present time cannot mean "never tried". Nor can 0, if ' +
       'your clock is performance.now(), which starts near 0.',
-    functions: ['transport.@reconnectMs', 'transport.send'],
+    functions: [userOf('transport', 'reconnectMs'), 'transport.send'],
   },
   whileOpening: {
     hint: 'Do you keep each message while its connection is being opened, even the one that ' +
       'opens it? Is each one that waited written after the introduction?',
-    functions: ['transport.@connect', 'transport.send'],
+    functions: [userOf('transport', 'connect'), 'transport.send'],
   },
   whileOpen: {
     hint: 'Does send() find the open connection, and write to it unless connection.bytesQueued ' +
       'is above queuedBytesMax?',
-    functions: ['transport.@bytesQueued', 'transport.send', 'transport.@connect'],
+    functions: [
+      userOf('transport', 'bytesQueued'), 'transport.send', userOf('transport', 'connect'),
+    ],
   },
   notListening: {
     hint: 'Does your constructor call sockets.listen?',
@@ -350,38 +357,38 @@ export const UNDELIVERED = {
   byReceiver: {
     hint: 'Does each connection keep its own FrameDecoder and its own sender, from one piece of ' +
       'bytes to the next? Does your loop pass every frame after the first to deliver?',
-    functions: ['transport.@deliver', 'transport.@onBytes'],
+    functions: [userOf('transport', 'deliver'), userOf('transport', 'onBytes')],
   },
   withIntroduction: {
     hint: 'One piece of bytes may hold the introduction and further frames. Does your loop over ' +
       'the frames go on after the introduction?',
-    functions: ['transport.@onBytes', 'transport.@deliver'],
+    functions: [userOf('transport', 'onBytes'), userOf('transport', 'deliver')],
   },
   falsy: {
     hint: 'How does your code tell a frame without a message from one with null, 0 or false?',
-    functions: ['transport.@deliver', 'transport.@onBytes'],
+    functions: [userOf('transport', 'deliver'), userOf('transport', 'onBytes')],
   },
   skipped: {
     hint: 'One piece of bytes may hold several frames, or part of one. Does every piece go to ' +
       'the same FrameDecoder, and every message that push() returns to deliver?',
-    functions: ['transport.@deliver', 'transport.@onBytes'],
+    functions: [userOf('transport', 'deliver'), userOf('transport', 'onBytes')],
   },
   refused: {
     hint: 'Why did the introduction look wrong? Does each connection have its own FrameDecoder ' +
       'and its own sender, which last from one piece of bytes to the next? Does your code wait ' +
       'for the first whole frame, find the name in its message, and accept every other server?',
-    functions: ['transport.@onBytes', 'transport.@deliver'],
+    functions: [userOf('transport', 'onBytes'), userOf('transport', 'deliver')],
   },
   refusedAgain: {
     hint: 'A server that was restarted opens a new connection, perhaps before its old one is ' +
       'over. Does your code accept it? Which of your variables belong to one connection?',
-    functions: ['transport.@onBytes', 'transport.@deliver'],
+    functions: [userOf('transport', 'onBytes'), userOf('transport', 'deliver')],
   },
   closedLater: {
     hint: 'Does your code take a later frame for the introduction? The name of the sender and ' +
       'the FrameDecoder must last as long as the connection. Are both declared outside the ' +
       'listener that you pass to onBytes, and once for each connection?',
-    functions: ['transport.@onBytes', 'transport.@deliver'],
+    functions: [userOf('transport', 'onBytes'), userOf('transport', 'deliver')],
   },
 } as const satisfies Record<string, Omit<Origin, 'text'>>;
 

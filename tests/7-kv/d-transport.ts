@@ -12,6 +12,7 @@ import type {
 } from '../../harness/guests/runtime/transport-guest';
 import type {Json} from '../../harness/raft';
 import type {Scene} from '../../harness/scenario/definition';
+import {userOf} from '../../harness/world/lab-failure';
 import type {Fact, Origin} from '../../harness/world/lab-failure';
 import type {Act} from '../../harness/world/trace';
 import type {Part} from '../2-network/frame-stream';
@@ -181,7 +182,7 @@ export class TransportStory {
     }
     const what = due === undefined ? 'when nothing was due' : `when ${words(due.message)} was next`;
     await this.expectNo(server, {
-      rule: {functions: ['transport.@deliver'], ...rule},
+      rule: {functions: [userOf('transport', 'deliver')], ...rule},
       what: `${server} was given ${deliveryWords(got)} ${what}`, facts, origin,
       ...isLost ? {} : {event: events.indexOf(got)},
     });

@@ -5,8 +5,9 @@
  * Read next: d-transport.ts.
  */
 import {isDeepStrictEqual} from 'node:util';
-import {traceCutAtMs} from '../../harness/protocols/raft/origins/exchanges';
+import {traceCutAtMs} from '../../harness/world/trace';
 import type {Json} from '../../harness/raft';
+import {userOf} from '../../harness/world/lab-failure';
 import type {Origin} from '../../harness/world/lab-failure';
 import {fieldsOf} from '../../harness/world/notation';
 import type {Step} from '../../harness/world/trace';
@@ -115,7 +116,7 @@ export function findSplitStream(steps: readonly Step[], link: Link): Origin | un
     text: `${link.from} wrote to ${link.to} on ${length} connections, which keep no common order.`,
     hint: 'Do you remember for each server that a connection is open or being opened, and does ' +
       'the next send() find that note?',
-    functions: ['transport.send', 'transport.@connect'],
+    functions: ['transport.send', userOf('transport', 'connect')],
   };
 }
 
@@ -132,7 +133,7 @@ export function findReordering(steps: readonly Step[], due: SentMessage): Origin
       `${to} read them.`,
     hint: 'Do you write the messages that waited for the connection oldest first, and before any ' +
       'new one?',
-    functions: ['transport.@connect', 'transport.send'],
+    functions: [userOf('transport', 'connect'), 'transport.send'],
   };
 }
 
@@ -143,7 +144,7 @@ export function findSecondIntroduction(steps: readonly Step[], link: Link): Orig
   return !includes(frames, {from}) ? undefined : {
     text: `${from} wrote its introduction after the first frame of a connection.`,
     hint: 'Do you write the introduction only once for each connection, before any message?',
-    functions: ['transport.send', 'transport.@connect'],
+    functions: ['transport.send', userOf('transport', 'connect')],
   };
 }
 
@@ -152,7 +153,7 @@ export function findMisdelivery(
   due: Pick<SentMessage, 'from' | 'message'>, got: {readonly from: unknown; readonly message: Json},
 ): Origin | undefined {
   const because = (way: keyof typeof MISDELIVERED, text: string): Origin =>
-    ({text, hint: MISDELIVERED[way], functions: ['transport.@deliver']});
+    ({text, hint: MISDELIVERED[way], functions: [userOf('transport', 'deliver')]});
   if (isDeepStrictEqual(got.message, due.message)) {
     return because('sender', `The message is right, but its sender was ${due.from}.`);
   }

@@ -5,6 +5,7 @@
  * at (harness/guests/long-life).
  * Read next: b-07-cost.spec.ts, c-06-go-4b.spec.ts.
  */
+import {userOf} from '../../harness/world/lab-failure';
 import type {LifeCalls} from '../../harness/guests/long-life/long-life-guest';
 import type {ConnectionCalls} from '../../harness/guests/long-life/many-connections-guest';
 import {LabFailure} from '../../harness/scenario';
@@ -76,7 +77,7 @@ export async function expectForgottenRequests(
       name: 'requests', given, work: `${requests} requests`,
       functionsFor: ({className, field}) => {
         const file = SERVICE_FILES.get(className);
-        return file === undefined ? [] : [`${file}.apply`, `${file}.@${field}`];
+        return file === undefined ? [] : [`${file}.apply`, userOf(file, field)];
       },
     }),
   });
@@ -144,7 +145,7 @@ export async function expectForgottenConnections(
     ...await explainLeak(scene, {
       name: 'kept', given, work: `${connections} connections have ended`,
       // Each accepted connection gets a decoder. The field would also lead to close().
-      functionsFor: () => ['transport.@FrameDecoder', 'transport.Transport'],
+      functionsFor: () => [userOf('transport', 'FrameDecoder'), 'transport.Transport'],
     }),
   });
 }

@@ -3,17 +3,20 @@
  *
  * Promises: decides no verdict, and fails none: whatever goes wrong here, nobody is named. Only
  * tests that students have are run, so that nothing is told of the others.
- * Read next: scenario/fix-first.ts, which students' own runs use as well.
+ * Read next: diagnosis/fix-first.ts, which students' own runs use as well.
  */
-import {testsCode} from '../../scenario/blame/earlier-labs';
-import type {TypeErrorPlace} from '../../scenario/blame/evidence';
-import {functionToFix} from '../../scenario/fix-first';
-import type {Judged} from '../../scenario/fix-first';
+import fs from 'node:fs';
+import {testsCode} from '../../scenario/definition';
+import {loadDiagnosis} from '../../scenario/diagnosis';
+import type {Judged, TypeErrorPlace} from '../../scenario/diagnosis';
 import {needsOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import type {FunctionToFix} from '../grade';
 import type {Stage} from '../sandbox/stage';
 import type {Finding} from './finding';
+
+/** The grader's own process parses these files, and must not be kept busy by a huge one. */
+const COMPILED_BYTES_MAX = 300_000;
 
 /**
  * Undefined if nobody can be named.
@@ -34,12 +37,12 @@ export async function functionToFixOn(
   const host = stage.newHost({isWatched: true});
   try {
     const judged = findings.filter(({task}) => task.lab === lab && !task.isHidden).map(judgedAs);
-    const named = await functionToFix(judged, stage.subject,
-      {host, typeErrors: typeErrors.flatMap(placeOfTypeError)});
+    const named = await loadDiagnosis().functionToFix(judged, stage.subject,
+      {host, readCompiled, typeErrors: typeErrors.flatMap(placeOfTypeError)});
     if (named === undefined) return undefined;
-    const {place, otherPlaces, isUnsure, through} = named;
+    const {place, otherPlaces, isUnsure} = named;
     const found = {
-      place, scenarios: through.map(({name}) => name),
+      place, scenarios: [],
       ...otherPlaces === undefined ? {} : {otherPlaces}, ...isUnsure === true ? {isUnsure} : {},
     };
     return {lab, found};
@@ -80,4 +83,11 @@ function judgedAs({task: {definition}, verdict, told}: Finding): Judged {
     definition, verdict, seed: told.seedFailed ?? definition.seeds[0]!,
     isEndless: told.rule === 'finishes-each-input' || told.cause === 'time',
   };
+}
+
+/** Reads the JavaScript that the sandbox has made of a file. */
+function readCompiled(file: string): string {
+  const compiled = file.replace(/\.ts$/, '.js');
+  if (fs.statSync(compiled).size > COMPILED_BYTES_MAX) throw new Error(`${file} is too long`);
+  return fs.readFileSync(compiled, 'utf8');
 }

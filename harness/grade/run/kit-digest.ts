@@ -8,6 +8,8 @@
 import crypto from 'node:crypto';
 import path from 'node:path';
 import {digestKitFiles} from '../../parts/build';
+import {liesIn} from '../../parts/kit-files';
+import {describeHarms} from '../../rules/table';
 import {courseTestsFolder, listCourseTests} from '../../scenario/course-tests';
 import {computedOnce} from '../../system/computed-once';
 import {digestFrom} from '../verdicts/spec-digest';
@@ -16,7 +18,7 @@ import {owningElective, verdictFiles} from '../verdicts/verdict-files';
 /** The name of a verdict covers these itself: its own tests, and the files that were handed in. */
 const IN_VERDICT_NAME = /^(tests|skeleton|harness\/grade\/intake)\//;
 
-const digestWithoutCourse = computedOnce((): string => digestKitFiles(verdictFiles()));
+const digestWithoutCourse = computedOnce((): string => digestWithHarms(verdictFiles()));
 
 export function kitDigest(): string {
   const kit = digestWithoutCourse();
@@ -29,5 +31,11 @@ export function kitDigest(): string {
 export const verdictRoomsDigest = computedOnce((): string => {
   const shared = verdictFiles()
     .filter(file => !IN_VERDICT_NAME.test(file) && owningElective(file) === undefined);
-  return digestKitFiles([...shared, 'package.json', 'tsconfig.json']);
+  return digestWithHarms([...shared, 'package.json', 'tsconfig.json']);
 });
+
+/** The rows of the rule table count only by their harms, so a new hint regrades nobody. */
+function digestWithHarms(files: readonly string[]): string {
+  const digest = digestKitFiles(files.filter(file => !liesIn(file, 'harness/rules/rows')));
+  return crypto.hash('sha256', digest + describeHarms()).slice(0, digest.length);
+}

@@ -221,11 +221,14 @@ function verdictOf({task: _task, ...verdict}: Finding): Verdict {
   return verdict;
 }
 
-/** A picture is only drawn of some failures, by what else has failed. */
+/**
+ * A picture is only drawn of some failures, by what else has failed. Texts may come from an earlier
+ * version of the diagnosis.
+ */
 function isSame(one: Finding, other: Finding): boolean {
   const [a, b] = [one, other].map(finding => {
-    const {told: {picture: _picture, ...told}, ...verdict} = verdictOf(finding) as Finding;
-    return JSON.stringify([verdict.verdict, verdict.seedsRun, verdict.seedsPassed, told]);
+    const {picture: _picture, text: _text, reason: _reason, ...told} = finding.told;
+    return JSON.stringify([finding.verdict, finding.seedsRun, finding.seedsPassed, told]);
   });
   return a === b;
 }

@@ -26,8 +26,6 @@ const OTHER = 'S2';
 const SETTINGS = {heartbeatIntervalMs: 50, electionTimeoutMs: 500, rpcTimeoutMs: 100};
 /** Writing this many characters counts as much as looking at an entry. */
 const CHARACTERS_PER_STEP = 50;
-/** A longer rewrite is left out of the answers. */
-const REWRITE_CHARACTERS_MAX = 1_000;
 
 export function boot(context: GuestContext): Guest {
   const meter = new WorkMeter(solution.RaftLog, context.progress);
@@ -144,8 +142,6 @@ class PlayedServer {
   private logWatch = new LogWatch();
   private saved: Pick<RaftState, 'currentTerm' | 'votedFor' | 'snapshot'>;
   private records: string[] = [];
-  /** The trace does not show this disk, so protocols/raft/origins/record-order.ts reads this. */
-  private lastRewrite: readonly string[] | undefined;
 
   constructor(private readonly context: GuestContext, private readonly meter: WorkMeter) {
     this.server = this.newServer();
@@ -199,7 +195,6 @@ class PlayedServer {
       'nextIndex[S2]': nextIndex[OTHER], 'matchIndex[S2]': matchIndex[OTHER],
       'snapshot.lastIncludedIndex': snapshot?.lastIncludedIndex, 'snapshot.data': snapshot?.data,
       'log.lastIncludedIndex': snapshot ? log.lastIncludedIndex : undefined,
-      lastRewrite: this.lastRewrite,
     };
     return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
   }
@@ -220,8 +215,6 @@ class PlayedServer {
       append: record => { this.records.push(write(record)); },
       rewrite: records => {
         this.records = records.map(write);
-        const characters = this.records.reduce((sum, {length}) => sum + length, 0);
-        this.lastRewrite = characters > REWRITE_CHARACTERS_MAX ? undefined : [...this.records];
       },
       sync: () => undefined,
     };

@@ -4,14 +4,10 @@
  * Promises: the code does the same with and without the marks, and keeps its lines.
  * Read next: ../reach.ts, which holds the marks.
  */
-import type {AnyNode, Function as FunctionNode, Statement} from 'acorn';
-import {
-  calledName, callsInNode, childNodes, comparedStrings, filledFields, isFunction, nameOfTop,
-  wordsInNode,
-} from '../function-facts';
+import type {AnyNode, Statement} from 'acorn';
+import {callsInNode, childNodes, nameOfTop} from '../function-facts';
 import {MARKS} from '../reach';
-import type {FunctionFacts, TestedValue, WatchedStatement} from '../reach';
-import {findSlip} from '../slips';
+import type {WatchedStatement} from '../reach';
 import {sourceLines} from '../source-scan';
 import type {Probe} from './insertion';
 import {
@@ -29,15 +25,12 @@ interface TopFunction {
 
 interface Mark {
   readonly inside: TopFunction;
-  /** Absent in the second mark of a value. */
-  readonly node?: AnyNode;
-  readonly role?: TestedValue['role'];
+  readonly node: AnyNode;
 }
 
 export class StatementMarks {
   readonly probes: Probe[] = [];
   private readonly marks: Mark[] = [];
-  private readonly constructorsByClass = new Map<string, FunctionNode>();
 
   /** @param first the number of its first mark. */
   constructor(private readonly code: string, private readonly first: number) {
@@ -49,26 +42,12 @@ export class StatementMarks {
   statements(): readonly Omit<WatchedStatement, 'file'>[] {
     const lineAt = sourceLines(this.code);
     const lineOf = ({loc}: AnyNode): number | null => (loc == null ? null : lineAt(loc.start));
-    const functionsByName = new Map([...new Set(this.marks.map(({inside}) => inside))]
-      .filter(({name}) => name !== 'constructor')
-      .flatMap(({name, node}) => [node, ...childNodes(node)].filter(isFunction).slice(0, 1)
-        .map((found): readonly [string, FunctionNode] => [name, found]))
-      .concat([...this.constructorsByClass]));
-    const factsOf = (node: AnyNode): FunctionFacts => {
-      const slip = findSlip(node, functionsByName);
-      return {
-        words: [...wordsInNode(node), ...comparedStrings(node)], calls: callsInNode(node),
-        slip: slip && {kind: slip.kind, names: slip.names, line: lineOf(slip.node) ?? 0},
-      };
-    };
-    return this.marks.map(({inside, node, role}, n) => {
+    return this.marks.map(({inside, node}, n) => {
       const line = lineOf(inside.node);
       return {
         inside: inside.name, ...line === null ? {} : {line},
-        ownLine: (node && lineOf(node)) ?? undefined,
-        facts: inside === this.marks[n - 1]?.inside ? undefined : factsOf(inside.node),
-        value: role && node && {role, uses: wordsInNode(node), resultOf: calledName(node)},
-        fills: role === undefined && node !== undefined ? filledFields(node) : undefined,
+        ownLine: lineOf(node) ?? undefined,
+        calls: inside === this.marks[n - 1]?.inside ? undefined : callsInNode(inside.node),
       };
     });
   }
@@ -76,14 +55,9 @@ export class StatementMarks {
   private visit(node: AnyNode, inside: TopFunction | undefined): void {
     const name = inside === undefined ? nameOfTop(node) : '';
     const within = name === '' ? inside : {name, node};
-    if (node.type === 'ClassDeclaration' && node.id !== null) {
-      const found = node.body.body.filter(one => one.type === 'MethodDefinition')
-        .find(({kind}) => kind === 'constructor');
-      if (found !== undefined) this.constructorsByClass.set(node.id.name, found.value);
-    }
     if (within !== undefined) {
       this.markIn(node, within);
-      for (const [value, role] of testedValues(node)) this.markValue(value, role, within);
+      for (const value of testedValues(node)) this.markValue(value, within);
     }
     for (const child of childNodes(node)) this.visit(child, within);
   }
@@ -140,9 +114,10 @@ export class StatementMarks {
     this.probes.push(beforeExpression(node, this.mark(node, inside)));
   }
 
-  private markValue(node: AnyNode, role: TestedValue['role'], inside: TopFunction): void {
+  /** The first mark is set if the value is truthy, and the second if it is not. */
+  private markValue(node: AnyNode, inside: TopFunction): void {
     this.probes.push(aroundValue(node, ` ${NOTE}(${this.first + this.marks.length},`));
-    this.marks.push({inside, node, role}, {inside});
+    this.marks.push({inside, node}, {inside, node});
   }
 
   private mark(node: AnyNode, inside: TopFunction): string {
@@ -151,15 +126,15 @@ export class StatementMarks {
   }
 }
 
-function testedValues(node: AnyNode): readonly (readonly [AnyNode, TestedValue['role']])[] {
+function testedValues(node: AnyNode): readonly AnyNode[] {
   switch (node.type) {
     case 'IfStatement': case 'ConditionalExpression': case 'WhileStatement':
-      return [[node.test, 'condition']];
+      return [node.test];
     case 'LogicalExpression':
-      return node.operator === '??' ? [] : [[node.left, 'operand'], [node.right, 'operand']];
-    case 'ReturnStatement': return node.argument ? [[node.argument, 'result']] : [];
+      return node.operator === '??' ? [] : [node.left, node.right];
+    case 'ReturnStatement': return node.argument ? [node.argument] : [];
     case 'ArrowFunctionExpression':
-      return node.body.type === 'BlockStatement' ? [] : [[node.body, 'result']];
+      return node.body.type === 'BlockStatement' ? [] : [node.body];
     default: return [];
   }
 }

@@ -5,12 +5,13 @@
  * Read next: job-ledger.ts.
  */
 import {COORDINATOR} from '../../guests/mapreduce/messages';
-import type {FailureParts, Origin} from '../../world/lab-failure';
+import {userOf} from '../../world/lab-failure';
+import type {CodeName, FailureParts, Origin} from '../../world/lab-failure';
 import {nameOf} from './job-ledger';
 import type {JobLedger, LedgerTask} from './job-ledger';
 
 const TASK_DONE = 'mapreduce/coordinator.taskDone';
-const FINISHING = 'mapreduce/coordinator.@finish';
+const FINISHING = userOf('mapreduce/coordinator', 'finish');
 
 export function originInJob(
   {rule, functions = []}: FailureParts, ledger: JobLedger, isFinished: boolean,
@@ -43,7 +44,7 @@ function notFinished(ledger: JobLedger): Origin | undefined {
   };
 }
 
-function notReducing(ledger: JobLedger, suspects: readonly string[]): Origin | undefined {
+function notReducing(ledger: JobLedger, suspects: readonly CodeName[]): Origin | undefined {
   const atMs = doneAtMs(ledger.of('map'));
   const hasBegun = ledger.of('reduce').some(({assignments}) => assignments.length > 0);
   const isOwed = ledger.freeWorker !== undefined && ledger.waitingTask !== undefined;

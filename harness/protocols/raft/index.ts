@@ -3,7 +3,6 @@
  *
  * Read next: options.ts, what a scenario says of it; stage.ts, who runs.
  */
-import {needsOf} from '../../scenario/labs';
 import type {OwnStories, Protocol} from '../../scenario/protocol';
 import {raftNotation} from './notation';
 import {serviceOf, settingsWith} from './options';
@@ -24,25 +23,6 @@ export const raft: Protocol<Asked, RaftVerbs> & {readonly stories: OwnStories<Ra
       requestTimeoutMs,
     };
   },
-  // A run that passes needs neither table.
-  blame: {
-    labs: [3, 4, 5],
-    functionsBehind: (parts, thrownIn) =>
-      (require('./behind-rules') as typeof import('./behind-rules'))
-        .functionsBehind(parts, thrownIn),
-    tasksOf: parts =>
-      (require('./rule-tasks') as typeof import('./rule-tasks')).taskFunctions(parts),
-  },
-  advise: (run, options) => {
-    if (needsOf(run.lab).time !== 'timers') return run.parts;
-    // Most runs pass.
-    const {withRaftAdvice} = require('./hints') as typeof import('./hints');
-    return withRaftAdvice({...run, settings: settingsWith(options)});
-  },
-  adviseOnGoals: (missed, options) =>
-    serviceOf(options) === 'kv' && missed.some(goal => goal.startsWith('snapshot'))
-      ? (require('./hints/service-hints') as typeof import('./hints/service-hints')).NO_SNAPSHOT
-      : undefined,
   searched: (options, part) => {
     // Most scenarios search nothing.
     const {searchedRaft} =

@@ -8,7 +8,6 @@ import {needsOf} from '../../scenario/labs';
 import type {ServerRow} from '../../scenario/outcome';
 import type {Ground, ServerDetails, Stage} from '../../scenario/protocol';
 import {scaleFor} from '../../scenario/scale';
-import type {FailureParts, Origin} from '../../world/lab-failure';
 import {expectLogMatching} from './checks/log-matching';
 import {CallAnswers} from './cluster/call-answers';
 import {Clients} from './cluster/clients';
@@ -71,24 +70,7 @@ export function setRaftStage(ground: Ground, options: RaftOptions): Stage<RaftVe
     rows: () => watch.views.map(view => rowOf(view, cluster.playedByTest)),
     detailsOf: server => detailsOf(cluster.view(server)),
     whatAllDid: () => cluster.whatAllDid(),
-    originOf: parts => originIn(parts, {world, lab, cluster, isTimed}),
   };
-}
-
-function originIn(
-  parts: FailureParts, {world, lab, cluster, isTimed}: Pick<Ground, 'world' | 'lab'> & {
-    readonly cluster: TimedCluster; readonly isTimed: boolean;
-  },
-): Origin | undefined {
-  // Most runs pass.
-  const {originOf} = require('./origins') as typeof import('./origins');
-  const {servers, playedByTest, settings: {heartbeatIntervalMs, rpcTimeoutMs}} = cluster;
-  return originOf(parts, {
-    views: servers.map(id => cluster.view(id))
-      .filter(({id, isUp}) => isUp && !playedByTest.has(id) && !world.isPaused(id)),
-    size: servers.length, steps: world.trace.steps, nowMs: world.nowMs, heartbeatIntervalMs,
-    resendMs: isTimed ? rpcTimeoutMs + 2 * heartbeatIntervalMs : undefined,
-  }, lab);
 }
 
 function watchServers(

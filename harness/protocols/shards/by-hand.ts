@@ -10,7 +10,6 @@ import type {Json} from '../../host/json';
 import type {KvOperation} from '../../raft/kv-messages';
 import {LabFailure} from '../../world/lab-failure';
 import type {World} from '../../world/world';
-import {unstoredNumberOrigin} from './origins';
 
 /** A shard, a group that is to do something with it, and for which configuration. */
 export interface Order {
@@ -22,7 +21,6 @@ export interface Order {
 export class AskedByHand {
   private questions = 0;
   private readonly answers = new Map<string, Answered>();
-  private readonly lastFreezeByGroup = new Map<BoxId, number>();
 
   constructor(private readonly world: World) {
     world.observe({effect: (_box, effect) => {
@@ -48,7 +46,6 @@ export class AskedByHand {
 
   /** Resolves to the shard as the group hands it on. */
   async freeze({shard, at, number}: Order): Promise<Json> {
-    this.lastFreezeByGroup.set(at, number);
     const answer = await this.ask('M1', at, {type: 'Freeze', shard, number});
     return answer?.type === 'Frozen' ? answer.data : null;
   }
@@ -79,7 +76,6 @@ export class AskedByHand {
       claim: `${group} still remembers "${text}", which stood in a shard that it has dropped — a ` +
         'shard that has left costs no memory.',
       functions: ['shards/shard-server.drop', 'shards/shard-server.freeze'],
-      ...unstoredNumberOrigin(group, call.value, this.lastFreezeByGroup.get(group)),
       ...isClientId ? {
         hint: 'Where does a group keep its sessions, and which of them go when a shard is dropped?',
       } : {},

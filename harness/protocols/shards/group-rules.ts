@@ -14,13 +14,12 @@ import type {KvOutcome} from '../../raft/kv-messages';
 import {EVERY_RULE, LabFailure} from '../../world/lab-failure';
 import type {Fact, FailureParts, RuleId} from '../../world/lab-failure';
 import type {DoneCommand, Ledger, LedgerShard, RepeatedWrite} from './ledger';
-import {lostSessionOrigin, oldOutcomeOrigin, returnOrigin, strayFreezeOrigin} from './origins';
 
 type AnswerTo<Type extends Answered['type']> = Extract<Answered, {readonly type: Type}>;
 type Do = Extract<Question, {readonly type: 'Do'}>;
 type Ordered = Extract<Question, {readonly type: 'Freeze' | 'Install' | 'Drop'}>;
 
-interface Broken extends Pick<FailureParts, 'origin'> {
+interface Broken {
   readonly rule: RuleId;
   readonly kind?: FailureParts['kind'];
   readonly form?: string;
@@ -77,7 +76,6 @@ export class GroupRules {
     const {outcome} = answer;
     if (before !== undefined) return this.judgeRepeat(group, shard, {asked, before, outcome});
     const value = ledger.valueOf(shard, operation.key);
-    const previous = shard.sessions.get(session?.clientId ?? '');
     if (ledger.perform(shard, group, {session, operation, outcome})) return;
     const found = `${group} answers ${told} with ${JSON.stringify(outcome)}, though the value of ` +
       `this key was ${value}`;
@@ -95,7 +93,6 @@ export class GroupRules {
         'the shard now.',
       functions: hasMoved ? this.behind(shard, group, 'handleCommand', 'freeze', 'install')
         : ['handleCommand', 'startGroup'],
-      ...oldOutcomeOrigin(asked, outcome, previous),
     });
   }
 
@@ -149,7 +146,6 @@ export class GroupRules {
         'shard, and moves with it.',
       functions: this.behind(shard, group, 'handleCommand', ...isSameGroup ? []
         : ['freeze', 'install']),
-      ...isSameGroup ? {} : lostSessionOrigin(shard, session!.clientId, before),
     });
   }
 
@@ -184,7 +180,6 @@ export class GroupRules {
       functions: hasCome && !isAfterLate && !shard.isServedSinceArrival
         ? ['install', 'startGroup', 'handleCommand']
         : this.behind(shard, group, 'handleCommand', hasCome ? 'install' : 'startGroup'),
-      ...isAfterLate ? {} : returnOrigin(shard, group),
     });
   }
 
@@ -198,9 +193,8 @@ export class GroupRules {
     if (isFirst) {
       Object.assign(shard, {
         holder: null, number, from: group, frozenAtMs: this.ledger.now(), isKept: true,
-        data: JSON.stringify(data), isServedSinceArrival: false, strayFreeze: undefined,
+        data: JSON.stringify(data), isServedSinceArrival: false,
       });
-      shard.departures.push({from: group, number});
       shard.late.delete(group);
     }
     const isKept = shard.from === group && shard.number === number && shard.isKept;
@@ -245,7 +239,6 @@ export class GroupRules {
       why: 'A request may be on its way for long. By its number a group knows that it is late.',
       functions: isDropped ? ['drop', 'freeze']
         : ['freeze', shard.holder === group ? 'install' : 'drop'],
-      ...strayFreezeOrigin(shard),
     });
   }
 

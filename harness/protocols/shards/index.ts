@@ -8,13 +8,11 @@ import {ShapeWatch} from '../../cluster/shape-watch';
 import {REGISTER} from '../../guests/shards/messages';
 import type {Configuration, ShardsSettings} from '../../guests/shards/messages';
 import type {Json} from '../../host/json';
-import {withAdvice} from '../../scenario/advice';
 import {wordsOf} from '../../scenario/language';
 import type {Ground, Protocol, Stage} from '../../scenario/protocol';
 import {AskedByHand} from './by-hand';
 import {GroupServers, serversInGroups, settingsOfServers} from './group-servers';
 import type {ServersByGroup} from './group-servers';
-import {SHARD_HINTS} from './hints';
 import {Ledger} from './ledger';
 import {Locks} from './locks';
 import {notation} from './notation';
@@ -83,7 +81,6 @@ export const protocol: Protocol<ShardsAsked, Partial<Verbs>> = {
     ...asked.serversEach === undefined ? {} : settingsOfServers(serversIn(asked)),
   }),
   usesEarlierLabs: ({serversEach}) => serversEach !== undefined,
-  advise: run => withAdvice(run, SHARD_HINTS),
   searched: ({shards = '', ...asked}, {isChecked}) =>
     searchedMove(firstOf(shards, {}), boxesOf(asked), isChecked),
   setStage: (ground, asked) => {

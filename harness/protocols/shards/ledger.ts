@@ -50,12 +50,8 @@ export interface LedgerShard {
   readonly late: Map<BoxId, LateOrder>;
   /** Whether the group that it has left still has its data. */
   isKept: boolean;
-  /** Each move that has begun, oldest first. */
-  readonly departures: {readonly from: BoxId; readonly number: number}[];
   /** Whether its group has answered a command since the shard arrived. */
   isServedSinceArrival: boolean;
-  /** A mover's request with an old number that belongs to no move. The next move clears it. */
-  strayFreeze: {readonly mover: BoxId; readonly group: BoxId; readonly number: number} | undefined;
   readonly values: Map<string, KvState>;
   /** The last command that was done for each client. */
   readonly sessions: Map<string, DoneCommand>;
@@ -74,7 +70,7 @@ export class Ledger {
     this.configurations = {current: first, next: null};
     this.shards = first.shards.map((holder, shard) => ({
       shard, holder, number: first.number, from: null, frozenAtMs: 0, data: '', isKept: false,
-      late: new Map(), departures: [], isServedSinceArrival: false, strayFreeze: undefined,
+      late: new Map(), isServedSinceArrival: false,
       values: new Map(), sessions: new Map(), repeats: new Map(),
     }));
   }

@@ -9,14 +9,13 @@
 import type {Configurations, Question} from '../../guests/shards/messages';
 import type {BoxId} from '../../host/box';
 import {EVERY_RULE, LabFailure} from '../../world/lab-failure';
-import type {Fact, FailureParts, RuleId} from '../../world/lab-failure';
+import type {Fact, RuleId} from '../../world/lab-failure';
 import {isSameJson} from '../../world/same-json';
 import type {Ledger, LedgerShard} from './ledger';
-import {strayFreezeOrigin} from './origins';
 
 type Install = Extract<Question, {readonly type: 'Install'}>;
 
-interface Broken extends Pick<FailureParts, 'origin'> {
+interface Broken {
   readonly rule: RuleId;
   readonly form?: string;
   readonly claim: string;
@@ -37,11 +36,7 @@ export class MoverRules {
     const shard = this.ledger.shards[asked.shard]!;
     const name = `shard ${asked.shard}`;
     // A mover that is late does no harm: every group knows by the number that it is.
-    if (number <= current.number) {
-      const isOfMove = shard.departures.some(one => one.from === group && one.number === number);
-      if (asked.type === 'Freeze' && !isOfMove) shard.strayFreeze = {mover, group, number};
-      return;
-    }
+    if (number <= current.number) return;
     if (next?.number !== number) {
       this.refuse({
         rule: 'next-before-moves',
@@ -159,7 +154,7 @@ export class MoverRules {
         why: 'Whoever reads the register believes that all is done. If this mover crashes now, ' +
           'nobody finishes its work, and the next move takes the shard from a group that has not ' +
           'got it.',
-        functions: ['changeTo', 'moveShard'], ...strayFreezeOrigin(missing),
+        functions: ['changeTo', 'moveShard'],
       });
     }
     const kept = moved.find(({isKept}) => isKept);

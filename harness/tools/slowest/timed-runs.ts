@@ -11,7 +11,7 @@ import path from 'node:path';
 import {labsUsedBy} from '../../grade/engine/stand-ins';
 import {userFolder} from '../../host/folders.js';
 import {root} from '../../host/register.js';
-import {PASSED_LABS_FOLDER} from '../../scenario/blame/passed-labs';
+import {PASSED_LABS_FOLDER} from '../../scenario/diagnosis';
 import type {Lab} from '../../scenario/labs';
 import {copyFolder} from '../../system/copy-folder';
 import {removeFolder} from '../../system/remove-folder.js';

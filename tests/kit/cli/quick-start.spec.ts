@@ -12,14 +12,13 @@ import {copyOf, flotilla} from './run-flotilla';
 const LOADED_MOST = 260;
 /** Other commands and protocols, and all that explains, shrinks or draws a failure. */
 const NOT_NEEDED = new RegExp([
-  'harness/(course-folder|grade|handout|hunt|instructor|picture|play|programs|quiz|runtime|' +
-    'similarity|tools)/',
+  'harness/(course-folder|diagnosis|grade|handout|hunt|instructor|picture|play|programs|quiz|' +
+    'rules|runtime|similarity|tools)/',
   'harness/cli/(coverage|explore|hand-in|replay|run|update|watch)',
   'harness/protocols/(?!raft/|index|given-files)',
-  // A test of lab 7d reads the exchanges of a passing run.
-  'harness/protocols/raft/(hints/|origins/(?!exchanges)|questions/)',
-  'harness/host/(edits/|instrumenter/(counters|statement-marks))', 'node_modules/acorn',
-  'harness/scenario/(blame/|repair/|values/|code-|failing-story|fix-first|harm|rule-table|short)',
+  'harness/protocols/raft/questions/',
+  'harness/host/instrumenter/(counters|statement-marks)', 'node_modules/acorn',
+  'harness/scenario/(bounded-runs|failing-story|harm|short)',
   'harness/report/(?!console-report|lab-report|look|report-ending|run-summary|scenario-list|' +
     'since-last-run)',
   'harness/runner/(told-in-short|mocha-run|spec-)',

@@ -5,7 +5,7 @@
  */
 import {expect} from 'chai';
 import {findGrownField} from '../../../harness/guests/long-life/grown-field';
-import {LabFailure} from '../../../harness/world/lab-failure';
+import {LabFailure, userOf} from '../../../harness/world/lab-failure';
 import type {World} from '../../../harness/world/world';
 import {explainLeak} from '../../6-timing/long-life';
 
@@ -71,14 +71,14 @@ describe('the cause of a leak', () => {
   const explain = (answer: unknown, run = (): unknown => undefined): Promise<unknown> => {
     const world: object = {call: () => ({value: JSON.stringify(answer)}), run};
     return explainLeak({world: world as World}, {
-      name: 'kept', given: {}, work: '7 reads', functionsFor: ({field}) => [`reads.@${field}`],
+      name: 'kept', given: {}, work: '7 reads', functionsFor: ({field}) => [userOf('reads', field)],
     });
   };
 
   it('names the field', async () => {
     expect(await explain(grown)).to.deep.equal({origin: {
       text: 'The field confirmed of Reads holds 7 items after 7 reads.',
-      functions: ['reads.@confirmed'],
+      functions: [userOf('reads', 'confirmed')],
     }});
   });
 

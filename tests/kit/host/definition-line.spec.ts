@@ -3,9 +3,9 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import {
-  definitionLine, findFieldReader, findTimerCallback,
-} from '../../../harness/host/definition-line';
+import {findPlaces} from '../../../harness/diagnosis/code/places';
+import {userOf} from '../../../harness/world/lab-failure';
+import {definitionLine} from '../../../harness/host/definition-line';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 
 const TEXT = `export class Reads {
@@ -31,7 +31,7 @@ const CLIENT = `export class KvClient {
     receive(
         from: string,
     ): void {
-        if (from) {
+        if (from === 'timeoutMs') {
         }
         clearTimeout(this.timer);
     }
@@ -54,30 +54,15 @@ describe('the line of a definition', () => {
     it(`of ${name} is ${line}`, () => expect(definitionLine(file, name)).to.equal(line));
   }
 
-  for (const [field, reader] of [
-    ['timeoutMs', {name: 'ask', line: 14}], ['timer', {name: 'receive', line: 7}],
-    ['turn', {name: 'next', line: 5}], ['pauseMs', undefined],
-    ['setTimeout', {name: 'ask', line: 14}],
+  for (const [code, ...places] of [
+    ['timeoutMs', 'ask (client.ts:14)'], ['"timeoutMs"', 'receive (client.ts:7)'],
+    ['timer', 'receive (client.ts:7)'], ['this.turn', 'next (client.ts:5)'], ['pauseMs'], ['ask'],
+    ['this', 'next (client.ts:5)', 'receive (client.ts:7)', 'ask (client.ts:14)'],
   ] as const) {
-    it(`that reads ${field} is ${reader?.line ?? 'not found'}`, () => {
-      const client = path.join(folder, 'client.ts');
-      fs.writeFileSync(client, CLIENT);
-      expect(findFieldReader(client, field)).to.deep.equal(reader);
-    });
-  }
-
-  for (const [callback, line] of [
-    ['() => this.beat()', 3], ['() => { this.beat(); }', 3], ['this.beat.bind(this)', 3],
-    ['() => { this.beat(); this.count++; }', undefined],
-  ] as const) {
-    it(`that the timer callback ${callback} stands for is ${line ?? 'not found'}`, () => {
-      const timing = path.join(folder, 'timing.ts');
-      fs.writeFileSync(timing, [
-        'class Timing {', `  begin() { setInterval(${callback}, settings.intervalMs); }`,
-        '  private beat(): void {', '  }', '}',
-      ].join('\n'));
-      expect(findTimerCallback(timing, 'intervalMs')?.line).to.equal(line);
-      expect(findTimerCallback(timing, 'timeoutMs')).to.equal(undefined);
+    it(`that uses ${code} is ${places.join(', ') || 'not found'}`, () => {
+      const source = {file: path.join(folder, 'client.ts'), shownAs: 'client.ts'};
+      fs.writeFileSync(source.file, CLIENT.replaceAll('\n', '\r\n'));
+      expect(findPlaces(userOf('client', code), {'#solution/client': source})).to.eql(places);
     });
   }
 });

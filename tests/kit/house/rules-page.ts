@@ -11,7 +11,7 @@ import {root} from '../../../harness/host/register.js';
 import {wrap} from '../../../harness/world/text-layout';
 import {allLabs} from '../../../harness/scenario/labs';
 import {listedProtection} from '../../../harness/scenario/protection';
-import {SPECIAL_FORMS} from '../../../harness/scenario/rule-table';
+import {RULE_TABLE, casesWithHarm} from '../../../harness/rules/table';
 import type {FailureParts} from '../../../harness/world/lab-failure';
 import {rulesInCode} from './rules-in-code';
 import type {RuleInCode} from './rules-in-code';
@@ -74,8 +74,8 @@ function entryOf(rule: RuleInCode, example: FailureParts | undefined): string {
       `**\`${rule.id}\`**`, ...protection === undefined ? [] : [`protects ${protection}`],
       ...source === undefined ? [] : [plain(source)],
     ].join(' · '),
-    ...SPECIAL_FORMS.filter(({rules}) => rules.some(id => id === rule.id))
-      .flatMap(({protects, when}) => ['', `It protects ${protects} if ${when}.`]),
+    ...casesWithHarm(RULE_TABLE.get(rule.id))
+      .flatMap(({harm, when}) => ['', `It protects ${harm} if ${when}.`]),
     ...text === undefined ? [] : ['', ...wrap(plain(text), WIDTH)],
     ...claim === undefined ? [] : ['', ...wrap(plain(claim), WIDTH - 2).map(line => `> ${line}`)],
     ...hint === undefined ? []

@@ -6,15 +6,12 @@
 import {expect} from 'chai';
 import fs from 'node:fs';
 import {listedProtection} from '../../../harness/scenario/protection';
-import {RULE_TABLE} from '../../../harness/scenario/rule-table';
-import path from 'node:path';
-import {root} from '../../../harness/host/register.js';
-import {RAFT_HINTS} from '../../../harness/protocols/raft/hints';
-import {SHARD_HINTS} from '../../../harness/protocols/shards/hints';
+import {RULE_TABLE} from '../../../harness/rules/table';
+import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
+import {findPlaces} from '../../../harness/diagnosis/code/places';
+import {findReference, modulesOf} from '../../../harness/scenario/subject';
 import {rulesInCode} from './rules-in-code';
 import {RULES_PAGE} from './rules-page';
-
-const OF_LATE_LABS = /^(?:tests\/(?:hidden\/)?(?:6|7|11)-|harness\/protocols\/(?:raft|shards)\/)/;
 
 describe('rules', () => {
   const rules = rulesInCode();
@@ -26,7 +23,9 @@ describe('rules', () => {
   });
 
   it('are listed once in the table of what they protect, which has no other ids', () => {
-    const listed = RULE_TABLE.flatMap(group => Object.values(group).flat());
+    const listed = listKitFiles('harness/rules/rows')
+      .flatMap(file => readKitFile(file).match(/(?<=^ {2}')[\w-]+(?=': \{)/gm) ?? []);
+    expect([...new Set(listed)]).to.have.members([...RULE_TABLE.keys()]);
     expect(listed.filter((id, n) => listed.indexOf(id) !== n), 'listed twice').to.deep.equal([]);
     expect(listed.filter(id => !ids.includes(id)), 'in no code').to.deep.equal([]);
   });
@@ -38,12 +37,12 @@ describe('rules', () => {
     expect(outdated).to.deep.equal([]);
   });
 
-  it('of labs 6, 7 and 11 have a hint in a table, unless their file gives hints itself', () => {
-    const tabled = new Set([...RAFT_HINTS, ...SHARD_HINTS].flatMap(table => Object.keys(table)));
-    const bare = rules.filter(({id, file}) => OF_LATE_LABS.test(file) && !tabled.has(id) &&
-      !/\bhint\b/.test(fs.readFileSync(path.join(root, file), 'utf8')));
-    expect(bare.map(({id}) => id)).to.deep.equal([]);
-    expect(ids).to.include.members([...tabled]);
+  it('name only functions that the reference has', () => {
+    const modules = {...modulesOf(findReference()!, 2), ...modulesOf(findReference()!, 7)};
+    const rowsAndCases = [...RULE_TABLE.values()].flatMap(row => [row, ...row.cases ?? []]);
+    const names = new Set(rowsAndCases.flatMap(({functions = []}) => functions));
+    expect(names.size).to.be.above(50);
+    expect([...names].filter(name => findPlaces(name, modules).length === 0)).to.deep.equal([]);
   });
 
   it('are all in docs/rules.md', () => {

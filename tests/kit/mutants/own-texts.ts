@@ -14,8 +14,6 @@ import type {FailureParts} from '../../../harness/world/lab-failure';
 /** Texts have holes for names and numbers, and may be put together from several constants. */
 const SHARE_FOUND = 0.5;
 const WORDS_IN_A_ROW = 3;
-/** These list every rule, and have no texts. */
-const LISTS = /rule-table\.ts$|behind-[\w-]*rules\.ts$/;
 /** These hints say how a seed differs from the plain test, whichever rule breaks in it. */
 const FOR_EVERY_RULE = ['harness/scenario/past.ts', 'harness/scenario/variation.ts'];
 const TAKES_A_REASON = /\bBecause\b|\bexplain\?/;
@@ -35,7 +33,7 @@ export class OwnTexts {
       const names = fs.readdirSync(path.join(root, folder), {recursive: true, encoding: 'utf8'});
       for (const name of names.filter(one => one.endsWith('.ts'))) {
         const file = path.posix.join(folder, ...name.split(path.sep));
-        if (file.startsWith('tests/kit/') || LISTS.test(file)) continue;
+        if (file.startsWith('tests/kit/')) continue;
         const text = fs.readFileSync(path.join(root, file), 'utf8');
         this.sources.set(file, text.replace(/\/\*\*[^]*?\*\//g, ''));
       }

@@ -16,7 +16,7 @@ import {testedPart} from '../../../harness/runner/spec-choice';
 import {findLab} from '../../../harness/scenario/labs';
 import {kitVersion, replaysExactly} from '../../../harness/scenario/token';
 
-const ALWAYS = ['simulator', 'course', 'tutor'];
+const ALWAYS = ['simulator', 'course', 'diagnosis', 'tutor'];
 const labsNamed = (...numbers: readonly number[]) => numbers.map(number => findLab(`${number}`));
 
 describe('a students\' copy', () => {
@@ -37,7 +37,7 @@ describe('a students\' copy', () => {
   it('has no declaration, program or package of a part that it lacks', () => {
     const {files, packages} = copiedCode(labsNamed(1, 2));
     expect(files.filter(file => file.endsWith('/part.ts')))
-      .to.have.members(['harness/world/part.ts', 'harness/cli/part.ts', 'harness/hunt/part.ts']);
+      .to.have.members(['world', 'cli', 'diagnosis', 'hunt'].map(name => `harness/${name}/part.ts`));
     expect(files.filter(file => /paxos|\/shards\/|variants/.test(file))).to.deep.equal([]);
     expect(packages).to.include.members(['chai', 'nyc', 'typescript-native', '@types/sinon']);
     expect(packages).to.not.include.oneOf(['redis-parser', 'terser']);

@@ -5,7 +5,7 @@ import {PLAIN} from '../../../harness/report/look';
 import {findProblems} from '../../../harness/report/problems';
 import type {ReportEnd} from '../../../harness/report/report-ending';
 import {verdictsOf} from '../../../harness/report/since-last-run';
-import type {FunctionToFix} from '../../../harness/scenario/fix-first';
+import type {FunctionToFix} from '../../../harness/scenario/diagnosis';
 import {findNamed} from '../../../harness/scenario/labs';
 import type {ScenarioResult} from '../../../harness/scenario/outcome';
 import type {FailureParts} from '../../../harness/world/lab-failure';

@@ -1,7 +1,7 @@
 /**
  * A report leaves out the runs that cost much and tell nothing new.
  *
- * Read next: harness/scenario/blame/watched-runs.ts; harness/scenario/blame/earlier-labs.ts.
+ * Read next: harness/scenario/bounded-runs.ts; harness/diagnosis/ranking/earlier-labs.ts.
  */
 import {expect} from 'chai';
 import fs from 'node:fs';
@@ -9,9 +9,9 @@ import os from 'node:os';
 import path from 'node:path';
 import sinon from 'sinon';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {earlierLabThatFails} from '../../../harness/scenario/blame/earlier-labs';
-import {mayBeShort, runIfShort, withBulkNoted} from '../../../harness/scenario/blame/watched-runs';
-import {judgedAs} from '../../../harness/scenario/fix-first';
+import {earlierLabThatFails} from '../../../harness/diagnosis/ranking/earlier-labs';
+import {mayBeShort, runIfShort, withBulkNoted} from '../../../harness/scenario/bounded-runs';
+import {judgedAs} from '../../../harness/scenario/diagnosis';
 import {findLab, findNamed} from '../../../harness/scenario/labs';
 import type {Outcome} from '../../../harness/scenario/outcome';
 import {registry} from '../../../harness/scenario/registry';

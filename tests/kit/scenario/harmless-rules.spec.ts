@@ -5,7 +5,7 @@ import type {ScenarioDefinition} from '../../../harness/scenario/definition';
 import {allLabs, findLab} from '../../../harness/scenario/labs';
 import {listedProtection, protectedBy} from '../../../harness/scenario/protection';
 import {registry} from '../../../harness/scenario/registry';
-import {SPECIAL_FORMS} from '../../../harness/scenario/rule-table';
+import {RULE_TABLE, casesWithHarm} from '../../../harness/rules/table';
 import {runSeed} from '../../../harness/scenario/run';
 import type {FailureParts} from '../../../harness/world/lab-failure';
 import {allMutants, layOver} from '../mutants/lay-over';
@@ -73,7 +73,7 @@ describe('a rule that protects nothing', () => {
 
   it('is all that `about` names', () => {
     const mayHarmNothing = (rule: string): boolean => listedProtection(rule) === 'nothing' ||
-      SPECIAL_FORMS.some(one => one.protects === 'nothing' && one.rules.some(id => id === rule));
+      casesWithHarm(RULE_TABLE.get(rule)).some(({harm}) => harm === 'nothing');
     const named = allLabs().flatMap(lab => registry.scenariosOf(lab))
       .flatMap(({options}) => options.about ?? []);
     expect(named).to.include(RULE);

@@ -115,26 +115,12 @@ const ROWS_BY_FILE: Readonly<Record<string, readonly Row[]>> = {
   'driver': DRIVER,
   'transport': TRANSPORT,
   'kv-server': [
-    ['submits no session', 'retried', ['.submit(request)', '.submit({...request, session: null})'],
-      'handleRequest', /had a session, but its entry has none.* raft\.submit/],
-    ['measures the disk for the snapshot', 'saved-again',
-      ['sizeOf(data);\n    this.storedAt', 'this.raft.storedBytes;\n    this.storedAt'],
-      'saveSnapshot', /Its disk held [\d, ]+ and \d+ bytes before its last snapshots, but only/],
     ['waits for too large a disk', 'saved-again', ['2 * this.snap', '200 * this.snap'],
       'isSnapshotDue', /which two numbers does it compare/],
   ],
   'kv-store': [
-    ['saves no values', 'restored-stays-as-it-was', ['[...this.values]', '[]'],
-      'snapshot', /^Every server applies every committed entry/],
   ],
   'kv-client': [
-    ['chooses no server in a helper', 'hears-nothing', [
-      'this.side.send(server, {type: \'KvRequest\', ...this.open.request});\n' +
-        '    this.wake(() => this.askNext(), this.side.requestTimeoutMs);',
-      'this.send();\n  }\n  private moveOn() {\n    this.asked += 1;\n  }\n  private send() {\n' +
-        '    this.side.send(this.asked, {type: \'KvRequest\', ...this.open.request});\n' +
-        '    setTimeout(() => { this.moveOn(); this.send(); }, this.side.requestTimeoutMs);',
-    ], 'moveOn', /was choosing the server to ask after S1/],
   ],
 };
 

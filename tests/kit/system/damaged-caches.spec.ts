@@ -6,7 +6,7 @@ import path from 'node:path';
 import {sharedFolder} from '../../../harness/grade/sandbox/shared-folder';
 import {VerdictStore} from '../../../harness/grade/verdicts/store';
 import type {Verdict} from '../../../harness/grade/verdicts/store';
-import {PassedLab} from '../../../harness/scenario/blame/passed-labs';
+import {PassedLab} from '../../../harness/diagnosis/ranking/passed-labs';
 import {
   readCacheFile, writeCacheFile, writeSharedFile,
 } from '../../../harness/system/cache-file.js';

@@ -5,7 +5,7 @@
  */
 import type {Command, LogEntry, ServerId} from '../../../raft/messages';
 import {LabFailure} from '../../../world/lab-failure';
-import type {Fact, RuleId} from '../../../world/lab-failure';
+import type {CodeName, Fact, RuleId} from '../../../world/lab-failure';
 
 /** Where a rule stands, and why it must hold, in the kit's own words. */
 export interface Why {
@@ -17,7 +17,7 @@ export interface Why {
   readonly source: string;
   readonly text: string;
   /** Where to look, 'persistence.answer', if not in what ran last. */
-  readonly functions?: readonly string[];
+  readonly functions?: readonly CodeName[];
   readonly hint?: string;
 }
 

@@ -103,7 +103,7 @@ function refuseEchoes(
     ...isNewRound ? {
       hint: 'When a majority has answered a round, do you start the next one only if a read is ' +
         'waiting for it?',
-      functions: ['reads.~roundAnswered.round', 'reads.roundAnswered'],
+      functions: ['reads.roundAnswered'],
     } : {
       hint: 'Does resultsReceived send only if the follower lacks entries? It lacks some if its ' +
         'nextIndex is at most log.lastIndex.',

@@ -7,7 +7,7 @@
 import type {LogEntry, ServerId} from '../../../raft/messages';
 import {patternOf} from '../../../world/broken-rule';
 import {LabFailure} from '../../../world/lab-failure';
-import type {Fact} from '../../../world/lab-failure';
+import type {CodeName, Fact} from '../../../world/lab-failure';
 import {isSameJson} from '../../../world/same-json';
 import {drawLogEnd} from './server-view';
 import type {ServerView} from './server-view';
@@ -17,7 +17,7 @@ export interface Because {
   readonly source: string;
   readonly text: string;
   /** Functions to look at: 'election.requestVoteFor'. Absent: those that set the field. */
-  readonly functions?: readonly string[];
+  readonly functions?: readonly CodeName[];
 }
 
 interface Held {

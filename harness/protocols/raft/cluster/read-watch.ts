@@ -10,8 +10,8 @@
 import type {BoxId, Effect} from '../../../host/box';
 import type {RaftMessage, ServerId} from '../../../raft/messages';
 import type {Call} from '../../../world/calls';
-import {LabFailure} from '../../../world/lab-failure';
-import type {Fact, FailureParts} from '../../../world/lab-failure';
+import {LabFailure, userOf} from '../../../world/lab-failure';
+import type {CodeName, Fact, FailureParts} from '../../../world/lab-failure';
 import type {RaftCheck} from './raft-watch';
 import type {Applied, ServerView} from './server-view';
 
@@ -171,9 +171,9 @@ export class ReadWatch implements RaftCheck {
     });
   }
 
-  private allowingFunctions(server: ServerId): readonly string[] {
+  private allowingFunctions(server: ServerId): readonly CodeName[] {
     return this.view(server).state.role === 'leader'
-      ? ['reads.read', 'reads.@servers.length', 'reads.roundAnswered']
+      ? ['reads.read', userOf('reads', 'servers.length'), 'reads.roundAnswered']
       : ['reads.read', 'reads.leadershipEnded'];
   }
 
@@ -202,7 +202,9 @@ function staleReadCause(
       'only committed?';
     const text = `When ${id} allowed the read, it had committed index ${commitIndex}, but ` +
       `applied only ${lastApplied}.`;
-    const functions = ['reads.@lastApplied', 'reads.<commitIndex', 'reads.read'];
+    const functions = [
+      userOf('reads', 'lastApplied'), userOf('reads', 'commitIndex'), 'reads.read',
+    ];
     return {why: NEW_LEADER, hint, origin: {text, hint, functions}};
   }
   const hint = `${id} has not committed any entry of term ${currentTerm} yet. Does it append ` +

@@ -4,7 +4,7 @@
  * Paper: Figure 2, "Rules for Servers": requests go to each of the other servers.
  * Read next: timed-cluster.ts.
  */
-import {LabFailure} from '../../../world/lab-failure';
+import {LabFailure, userOf} from '../../../world/lab-failure';
 import type {RaftCheck} from './raft-watch';
 
 export const selfTalk: RaftCheck = {
@@ -22,8 +22,8 @@ export const selfTalk: RaftCheck = {
           'of its own term would become its own follower.',
       },
       hint: 'Does `servers` include this server too?',
-      functions: [hasRound ? 'reads.@sendHeartbeat' : 'timing.@servers', 'timing.leadershipBegan',
-        'timing.entriesAppended', 'reads.read'],
+      functions: [hasRound ? userOf('reads', 'sendHeartbeat') : userOf('timing', 'servers'),
+        'timing.leadershipBegan', 'timing.entriesAppended', 'reads.read'],
     });
   },
 };

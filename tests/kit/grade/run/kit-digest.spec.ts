@@ -5,6 +5,8 @@ import {owningElective, verdictFiles} from '../../../../harness/grade/verdicts/v
 import {root} from '../../../../harness/host/register.js';
 import {findOwner} from '../../../../harness/parts/all-parts';
 import {liesIn, toKitPath} from '../../../../harness/parts/kit-files';
+import type {RuleRow} from '../../../../harness/rules/row';
+import {RULE_TABLE, describeHarms} from '../../../../harness/rules/table';
 
 /** Loads the engine and all scenarios as a worker does, and prints what Node.js has loaded. */
 const LOAD_GRADER = `
@@ -35,9 +37,9 @@ describe('the digest of verdicts', () => {
     ]);
   });
 
-  it('covers nothing of the tutor, the real cluster or the tools', () => {
+  it('covers nothing of the diagnosis, the tutor, the real cluster or the tools', () => {
     const owners = new Set(verdictFiles().map(file => findOwner(file)?.part.name));
-    expect([...owners]).to.not.include.oneOf(['tutor', 'cluster', 'groups', 'tools']);
+    expect([...owners]).to.not.include.oneOf(['diagnosis', 'tutor', 'cluster', 'groups', 'tools']);
   });
 
   it('covers no command, no list of students and no report of a class', () => {
@@ -47,6 +49,15 @@ describe('the digest of verdicts', () => {
     ].map(folder => `harness/${folder}`);
     expect(verdictFiles().filter(file => folders.some(folder => liesIn(file, folder))))
       .to.deep.equal([]);
+  });
+
+  it('counts the harms of the rule table, and none of its advice', () => {
+    const after = (change: Partial<RuleRow>) => describeHarms(
+      new Map(RULE_TABLE).set('one-leader', {...RULE_TABLE.get('one-leader')!, ...change}));
+    expect(after({hint: 'Why?', functions: [], cases: [{form: /a/, hint: 'Why?'}]}))
+      .to.equal(describeHarms());
+    expect(after({harm: 'nothing'})).to.not.equal(describeHarms());
+    expect(after({cases: [{form: /a/, harm: 'nothing'}]})).to.not.equal(describeHarms());
   });
 
   it('keeps an elective\'s files apart from those that all labs share', () => {

@@ -7,7 +7,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
 import {fullTitleOf} from '../../../../harness/report/scenario-list';
-import type {Judged} from '../../../../harness/scenario/fix-first';
+import type {Judged} from '../../../../harness/scenario/diagnosis';
 import {handoutOf} from '../../../../harness/scenario/outcome';
 import {describeScenario} from '../../../../harness/scenario/results';
 

@@ -5,7 +5,7 @@
  */
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
-import type {TypeErrorPlace} from '../../../../harness/scenario/blame/evidence';
+import type {TypeErrorPlace} from '../../../../harness/scenario/diagnosis';
 import {referenceOptions} from './made-mutants';
 import {typedProgram} from './typed-program';
 

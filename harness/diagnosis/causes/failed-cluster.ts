@@ -1,0 +1,74 @@
+/**
+ * A Raft cluster at the moment of its failure, as the causes see it.
+ *
+ * Promises: servers that are down, paused or played by the test are never a cause.
+ * Read next: exchanges.ts and turns.ts, the two views of its trace.
+ */
+import type {ServerView} from '../../protocols/raft/cluster/server-view';
+import type {Settings} from '../../raft/raft-server';
+import type {RunToExplain} from '../../scenario/diagnosis';
+import {needsOf} from '../../scenario/labs';
+import type {FailureParts, Origin} from '../../world/lab-failure';
+import type {Step} from '../../world/trace';
+import {Exchanges} from './exchanges';
+import {turnsOf} from './turns';
+import type {Turn} from './turns';
+
+export class FailedCluster {
+  readonly parts: FailureParts;
+  readonly steps: readonly Step[];
+  readonly turns: readonly Turn[];
+  readonly nowMs: number;
+  /** The servers that are running. */
+  readonly views: readonly ServerView[];
+  readonly size: number;
+  readonly settings: Settings;
+  /** False in labs where only the test makes servers act. */
+  readonly hasTimers: boolean;
+  private parsedMessages: Exchanges | undefined;
+
+  constructor(run: RunToExplain, {cluster, world}: NonNullable<RunToExplain['scene']>) {
+    this.parts = run.parts;
+    this.steps = run.steps;
+    this.turns = turnsOf(run.steps);
+    this.nowMs = run.atMs;
+    this.views = cluster.servers.map(id => cluster.view(id))
+      .filter(({id, isUp}) => isUp && !cluster.playedByTest.has(id) && !world.isPaused(id));
+    this.size = cluster.servers.length;
+    this.settings = cluster.settings;
+    this.hasTimers = needsOf(run.lab).time === 'timers';
+  }
+
+  get exchanges(): Exchanges {
+    this.parsedMessages ??= new Exchanges(this.steps);
+    return this.parsedMessages;
+  }
+
+  /** The leader of the latest term. */
+  get leader(): ServerView | undefined {
+    const leaders = this.views.filter(({state}) => state.role === 'leader');
+    return leaders.sort((a, b) => b.state.currentTerm - a.state.currentTerm)[0];
+  }
+
+  /** Whether a server and this many others are a majority. */
+  isMajorityWith(others: number): boolean {
+    return 2 * (others + 1) > this.size;
+  }
+
+  /** Lists the turns of a box since its last start. */
+  currentLife(box: string): readonly Turn[] {
+    const own = this.turns.filter(turn => turn.box === box);
+    const boot = own.findLastIndex(({input}) => input.kind === 'boot');
+    return own.slice(Math.max(0, boot));
+  }
+}
+
+export function firstFound<Item>(
+  items: readonly Item[], find: (item: Item) => Origin | undefined,
+): Origin | undefined {
+  for (const item of items) {
+    const origin = find(item);
+    if (origin !== undefined) return origin;
+  }
+  return undefined;
+}

@@ -1,0 +1,162 @@
+/**
+ * Gathers the evidence on one problem: it repeats tests, and notes which statements run.
+ *
+ * Promises: this takes less time than the tests did. Only short runs are repeated, besides the
+ * told failure. Length is counted in events, so every machine repeats the same runs.
+ * Read next: evidence.ts.
+ */
+import type {WhatRan} from '../../host/reach';
+import {compile} from '../../host/register.js';
+import {LONG_EVENTS, SHORT_EVENTS, mayBeShort, runIfShort} from '../../scenario/bounded-runs';
+import {testsCode} from '../../scenario/definition';
+import {judgedAs} from '../../scenario/diagnosis';
+import type {FixFirstSearch, Judged} from '../../scenario/diagnosis';
+import type {NamedLab} from '../../scenario/labs';
+import type {Outcome} from '../../scenario/outcome';
+import {modulesOf} from '../../scenario/subject';
+import type {Subject} from '../../scenario/subject';
+import {findOddity} from '../code/oddities';
+import type {Oddity} from '../code/oddities';
+import {ParsedFile} from '../code/parsed-file';
+import {filesWorkedOn, labOf} from './earlier-labs';
+import type {Evidence, RanStatements, WatchedFailure} from './evidence';
+import {functionsOf} from './functions';
+import type {SourceFunction} from './functions';
+import {unselectedThatPass} from './unselected-tests';
+
+export class Inquiry {
+  readonly lab: NamedLab;
+  /** The failures of the problem, with the told one first. */
+  readonly problem: readonly Judged[];
+  readonly otherFailures: readonly Judged[];
+  readonly passed: Judged[];
+  private failing: readonly WatchedFailure[] | undefined;
+  private statements: WhatRan['statements'] = [];
+  private ranInTold: readonly number[] | undefined;
+  private hasLooped = false;
+  private readonly filesByName = new Map<string, ParsedFile>();
+
+  private constructor(
+    judged: readonly Judged[], problem: readonly Judged[], readonly subject: Subject,
+    readonly search: FixFirstSearch,
+  ) {
+    const told = problem[0]!.definition;
+    const isOfSamePart = ({definition: {lab, part}}: Judged): boolean =>
+      lab === told.lab && part === told.part;
+    const others = judged.filter(test => isOfSamePart(test) && !problem.includes(test));
+    this.lab = labOf(told);
+    this.problem = problem.filter(isOfSamePart);
+    this.otherFailures = others.filter(({verdict}) => verdict === 'failed');
+    this.passed = others.filter(({verdict}) => verdict === 'passed');
+  }
+
+  /** Undefined unless the problem is one of the student's code. */
+  static open(
+    judged: readonly Judged[], subject: Subject, search: FixFirstSearch,
+  ): Inquiry | undefined {
+    const ofCode = judged.filter(({definition}) => testsCode(definition));
+    const failures = ofCode.filter(({verdict}) => verdict === 'failed');
+    const problem = search.problem?.flatMap(asked =>
+      failures.filter(({definition}) => definition === asked)) ?? failures;
+    return problem.length === 0 ? undefined : new Inquiry(ofCode, problem, subject, search);
+  }
+
+  async filesThatRan(): Promise<ReadonlySet<string>> {
+    await this.repeatProblem();
+    return new Set(this.ranInTold?.map(mark => this.statements[mark]?.file ?? ''));
+  }
+
+  /** Undefined if the problem does not come back, so that what ran says nothing. */
+  async gatherEvidence(): Promise<Evidence | undefined> {
+    const failing = await this.repeatProblem();
+    if (failing.length === 0) return undefined;
+    const otherFailing = await this.repeatFailures(this.otherFailures.filter(mayBeShort));
+    const passing = await this.repeatPassed();
+    const ofLab = filesWorkedOn(this.lab, this.subject.name);
+    return {
+      functions: functionsOf(this.statements).filter(({file}) => this.pathOf(file) !== undefined),
+      failing, otherFailing, passing, typeErrors: this.search.typeErrors ?? [],
+      isOfLab: file => ofLab.includes(file),
+      oddityIn: suspect => this.oddityIn(suspect),
+    };
+  }
+
+  /** @param shownAs a file of the subject, as failures name it. */
+  parsed(shownAs: string): ParsedFile {
+    if (!this.filesByName.has(shownAs)) {
+      const {readCompiled = compile} = this.search;
+      const file = this.pathOf(shownAs)!;
+      this.filesByName.set(shownAs, new ParsedFile(file, readCompiled(file)));
+    }
+    return this.filesByName.get(shownAs)!;
+  }
+
+  private pathOf(shownAs: string): string | undefined {
+    if (!shownAs.startsWith(`${this.subject.name}/`)) return undefined;
+    const sources = Object.values(modulesOf(this.subject, this.lab.lab.number));
+    return sources.find(source => source.shownAs === shownAs)?.file;
+  }
+
+  private oddityIn(suspect: SourceFunction): Oddity | undefined {
+    const mayBePlaceholder = this.search.isSelection === true && suspect.linesByMark.size === 1;
+    return mayBePlaceholder ? undefined : findOddity(suspect, this.parsed(suspect.file));
+  }
+
+  private async repeatProblem(): Promise<readonly WatchedFailure[]> {
+    const repeatable = this.problem.filter(({events = 0}) => events <= LONG_EVENTS);
+    this.failing ??= [
+      ...await this.repeatFailures(repeatable.slice(0, 1), LONG_EVENTS),
+      ...await this.repeatFailures(repeatable.slice(1).filter(mayBeShort)),
+    ];
+    return this.failing;
+  }
+
+  private async repeatFailures(
+    tests: readonly Judged[], eventsMax = SHORT_EVENTS,
+  ): Promise<readonly WatchedFailure[]> {
+    const failures: WatchedFailure[] = [];
+    for (const test of tests) {
+      // A second wait for an endless loop would show nothing new.
+      if (this.hasLooped && test.isEndless) continue;
+      this.hasLooped ||= test.isEndless;
+      const run = await this.repeat(test, eventsMax);
+      const parts = run?.outcome.failure?.parts;
+      if (run === undefined || parts === undefined) continue;
+      failures.push({parts, ran: new Set(run.ran), ranLast: new Set(run.ranLast)});
+    }
+    return failures;
+  }
+
+  private async repeatPassed(): Promise<readonly RanStatements[]> {
+    if (this.search.isSelection === true) await this.addUnselected();
+    const passing: RanStatements[] = [];
+    for (const test of this.passed.filter(mayBeShort)) {
+      const run = await this.repeat(test, SHORT_EVENTS);
+      if (run !== undefined) passing.push(new Set(run.ran));
+    }
+    return passing;
+  }
+
+  private async addUnselected(): Promise<void> {
+    const {problem, subject, search: {host, plainHost = host, budget}} = this;
+    const selected = [...problem, ...this.otherFailures, ...this.passed];
+    const outcomesByTest = await unselectedThatPass(problem[0]!.definition,
+      new Set(selected.map(({definition}) => definition)), {subject, host: plainHost, budget});
+    for (const [test, outcome] of outcomesByTest) this.passed.push(judgedAs(test, outcome));
+  }
+
+  /** Undefined if the run is too long. */
+  private async repeat(
+    {definition, seed, events = 0}: Judged, eventsMax: number,
+  ): Promise<WhatRan & {readonly outcome: Outcome} | undefined> {
+    const {subject, search: {host, budget}} = this;
+    if (events > eventsMax || budget?.allows(events) === false) return undefined;
+    // This drops the marks of earlier runs.
+    await host.whatRan();
+    const outcome = await runIfShort(definition, {subject, host, seed, budget}, eventsMax);
+    const ran = await host.whatRan();
+    this.statements = ran.statements;
+    this.ranInTold ??= ran.ran;
+    return outcome && {...ran, outcome};
+  }
+}

@@ -1,0 +1,113 @@
+/**
+ * Ranks the functions that ran in all failures of a problem. docs/diagnosis.md has the rules.
+ *
+ * Promises: if the told failure has seen one function do wrong, only that one and its helpers can
+ * lead, whichever lab they are from.
+ * Read next: clues.ts; ../trials/repair-search.ts.
+ */
+import {brokeInLastInput} from '../explain';
+import {blameIn, findMistypedLine, ochiai} from './clues';
+import type {Blame} from './clues';
+import {holderOf, ranIn, withHelpers} from './evidence';
+import type {Evidence} from './evidence';
+import type {SourceFunction} from './functions';
+
+export interface Ranking {
+  /** All functions that may have the mistake, the most likely first. */
+  readonly suspects: readonly SourceFunction[];
+  /** The first suspect and its close rivals. Empty if the evidence points nowhere. */
+  readonly leaders: readonly SourceFunction[];
+  /** A sentence about the first suspect's code. */
+  readonly remark?: string | undefined;
+}
+
+const POINTS = {oddity: 10, typeError: 4, ranLast: 2, coverage: 6} as const;
+/** A function that is this many points behind the first is no rival. */
+const CLEAR_LEAD = 4;
+
+interface Score {
+  readonly suspect: SourceFunction;
+  /** These points come from the problem that is told. */
+  readonly ofProblem: number;
+  /** The total adds points from all failures, because one mistake often causes several problems. */
+  readonly total: number;
+  readonly remark: string | undefined;
+}
+
+export function rankSuspects(evidence: Evidence): Ranking {
+  const ofProblem = evidence.failing.map(failure => blameIn(failure, evidence));
+  const ofRun = [...ofProblem, ...evidence.otherFailing.map(failure => blameIn(failure, evidence))];
+  const seen = withHelpers(seenDoingWrong(evidence));
+  const scores = listCandidates(evidence, ofProblem[0]!, seen)
+    .map(suspect => score(suspect, evidence, {ofProblem, ofRun}))
+    .sort((a, b) => b.total - a.total);
+  const contenders = seen.size === 0 ? scores : scores.filter(({suspect}) => seen.has(suspect));
+  const suspects = [...new Set([...contenders, ...scores])].map(({suspect}) => suspect);
+  const [best] = contenders;
+  if (best === undefined) return {suspects, leaders: []};
+  const leaders = contenders
+    .filter(rival => best.total - rival.total < CLEAR_LEAD || rival.ofProblem > best.ofProblem);
+  const isGuess = leaders.length > 1 && leaders[1]!.total === best.total &&
+    !ofProblem[0]!.responsible.has(best.suspect);
+  if (isGuess) return {suspects, leaders: []};
+  return {suspects, leaders: leaders.map(({suspect}) => suspect), remark: best.remark};
+}
+
+/** Finds the only function that a cause names, or that handled the input which broke the rule. */
+function seenDoingWrong({failing: [told], functions}: Evidence): readonly SourceFunction[] {
+  const {parts, ran, ranLast} = told!;
+  const isOfLastInput = brokeInLastInput(parts) || parts.cause === 'fault';
+  if (parts.origin === undefined && !isOfLastInput) return [];
+  const named = (parts.responsible ?? []).flatMap(place => holderOf(place, functions) ?? []);
+  if (named.length !== 1) return [];
+  return named.filter(only => ranIn(only, parts.origin === undefined ? ranLast : ran));
+}
+
+/** Two mistakes may break one rule and share no function. The told failure decides then. */
+function listCandidates(
+  {functions, failing, isOfLab}: Evidence, told: Blame, seen: ReadonlySet<SourceFunction>,
+): readonly SourceFunction[] {
+  const inTold = functions.filter(candidate => ranIn(candidate, told.failure.ran))
+    .filter(candidate => isOfLab(candidate.file) || told.responsible.has(candidate));
+  const inAll = inTold.filter(candidate =>
+    seen.has(candidate) || failing.every(({ran}) => ranIn(candidate, ran)));
+  return inAll.length > 0 ? inAll : inTold;
+}
+
+function score(
+  suspect: SourceFunction, evidence: Evidence,
+  blames: {readonly ofProblem: readonly Blame[]; readonly ofRun: readonly Blame[]},
+): Score {
+  let points = pointsFromFailures(suspect, blames.ofProblem, evidence);
+  let remark: string | undefined;
+  points += POINTS.ranLast * share(evidence.failing, ({ranLast}) => ranIn(suspect, ranLast));
+  const mistypedLine = findMistypedLine(suspect, evidence);
+  if (mistypedLine !== undefined) {
+    points += POINTS.typeError;
+    remark = `Line ${mistypedLine} has a type error, and the failed tests ran it.`;
+  }
+  // Students' code has harmless oddities too, so one counts only where a failure points.
+  const mayBeOdd =
+    blames.ofProblem.some(({responsible}) => responsible.has(suspect) || responsible.size === 0);
+  const oddity = mayBeOdd && evidence.isOfLab(suspect.file) && evidence.oddityIn(suspect);
+  if (oddity) {
+    points += POINTS.oddity;
+    remark = `Line ${oddity.line} ${oddity.text}.`;
+  }
+  const total = points + pointsFromFailures(suspect, blames.ofRun, evidence);
+  return {suspect, ofProblem: points, total, remark};
+}
+
+function pointsFromFailures(
+  suspect: SourceFunction, blames: readonly Blame[], evidence: Evidence,
+): number {
+  const failures = blames.map(({failure}) => failure);
+  return share(blames, ({responsible}) => responsible.has(suspect)) +
+    share(blames, ({named}) => named.includes(suspect)) +
+    share(blames, ({named}) => named[0] === suspect) +
+    POINTS.coverage * ochiai(suspect, failures, evidence);
+}
+
+function share<Item>(items: readonly Item[], holds: (item: Item) => boolean): number {
+  return items.filter(holds).length / items.length;
+}

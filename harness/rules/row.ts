@@ -1,0 +1,51 @@
+/**
+ * The columns of the rule table: a rule's harm, and the advice for a student who breaks it.
+ *
+ * Promises: only `harm` can change a verdict. An edit of any other column regrades nobody.
+ * Read next: table.ts; diagnosis/explain.ts, which reads the advice.
+ */
+import type {CodeName, FailureParts, Protection} from '../world/lab-failure';
+
+/** The things that diagnosis/causes/index.ts can follow through the trace of a Raft cluster. */
+export type CauseName =
+  'entry' | 'outcome' | 'ownEntry' | 'read' | 'request' | 'restart' | 'timer' | 'traffic' | 'vote';
+
+/** The facts about a failed run that a case can ask for. diagnosis/situations.ts defines them. */
+export type Situation =
+  | 'callback' | 'install' | 'installResults' | 'noLeader' | 'notJson' | 'restart' | 'restarted'
+  | 'snapshot' | 'take' | 'timers';
+
+/** A check that knows more than its rule may state `why`, `hint` and `functions` itself. */
+export interface Advice extends Pick<FailureParts, 'why' | 'hint'> {
+  /** The functions whose task the rule is, the most likely first. */
+  readonly functions?: readonly CodeName[];
+  /** The first of these that finds something becomes the failure's "Cause". */
+  readonly causes?: readonly CauseName[];
+}
+
+/** A case applies if all its conditions hold. Each column comes from the first case that has it. */
+export interface RuleCase extends Advice {
+  readonly form?: RegExp;
+  readonly found?: RegExp;
+  readonly field?: string;
+  readonly lab?: number;
+  readonly situation?: Situation;
+  /** A case with a harm is chosen by `form` and `found` alone. */
+  readonly harm?: Protection;
+  /** The condition for that harm, as docs/rules.md prints it. */
+  readonly when?: string;
+}
+
+export interface RuleRow extends Advice {
+  /**
+   * The harm that breaking this rule does by itself. Other rules report what may follow.
+   * - data: a write is lost, doubled or changed, an answer is stale or wrong, or there are two
+   *   leaders or two holders of a lock. The policy may cap the lab's points.
+   * - progress: the system stops, or it runs out of time or memory one day.
+   * - nothing: the mistake costs a round or a few bytes, or affects only bookkeeping.
+   */
+  readonly harm: Protection;
+  readonly cases?: readonly RuleCase[];
+}
+
+export type RuleRows = Readonly<Record<string, RuleRow>>;

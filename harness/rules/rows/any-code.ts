@@ -1,0 +1,144 @@
+/**
+ * The rules that any code can break, whatever its protocol.
+ *
+ * Read next: ../row.ts, which explains the columns.
+ */
+import {userOf} from '../../world/lab-failure';
+import type {RuleRows} from '../row';
+
+export const CODE_RULES = {
+  'error-of-the-kit': {harm: 'nothing'},
+  'events-come-to-an-end': {
+    harm: 'progress',
+    hint: 'Which message or timer causes more than one new message or timer?',
+  },
+  'few-effects-of-an-input': {
+    harm: 'progress',
+    hint: 'Which loop sends or writes here, and what should end it?',
+  },
+  'files-are-there': {harm: 'progress'},
+  'files-can-be-read': {harm: 'progress'},
+  'finishes-each-input': {
+    harm: 'progress',
+    hint: 'What must change for that loop to end? Nothing else runs until your function has ' +
+      'returned.',
+  },
+  'handles-its-rejections': {
+    harm: 'progress',
+    hint: 'Which promise is rejected there? If that error can happen in a correct run, where ' +
+      'does your code catch it? If it cannot, why was it thrown?',
+    cases: [
+      {
+        lab: 7,
+        hint: 'Which promise is rejected there, and where do you catch that? In lab 7d, ' +
+          'sockets.connect rejects if nobody answers, and after a failed write the driver must ' +
+          'call parts.failed.',
+      },
+    ],
+  },
+  'imports-what-it-may': {harm: 'progress'},
+  'keeps-data-at-the-extremes': {harm: 'data'},
+  'keeps-the-contract': {
+    harm: 'progress',
+    hint: 'On which path through your code does that function break this rule?',
+    cases: [
+      {
+        form: /^(?:set resolved|answer sent .* twice|handle\w+ returned .* reason to refuse)/,
+        harm: 'nothing',
+        when: 'a set has an outcome, a message is sent twice, or a refusal is needless',
+      },
+      {
+        form:
+          /^(runMap|handleRequest answered|(acquire|get|delete|append|compareAndSet) resolved)/,
+        harm: 'data',
+        when: 'a client or a job would get a wrong result',
+      },
+      {
+        form: /^\w+ was the last to run\b/, harm: 'data',
+        when: 'the servers of a group come to different states',
+      },
+      {form: /has a value already/, harm: 'data', when: 'a ballot asks for a second value'},
+      {
+        situation: 'notJson',
+        hint: 'Plain JSON has only objects, arrays, strings, numbers, booleans and null. How can ' +
+          'you store that value with these, and where does it come from?',
+      },
+    ],
+  },
+  'needs-only-messages-disk-and-clock': {
+    harm: 'progress',
+    hint: 'Can you do the same with a message, the disk or a timer?',
+  },
+  'object-answers': {harm: 'progress'},
+  'only-the-kit-answers': {harm: 'progress'},
+  'process-answers': {harm: 'progress'},
+  'process-of-tests-answers': {harm: 'progress'},
+  'process-of-tests-goes-on': {harm: 'progress'},
+  'results-of-tests-can-be-read': {harm: 'progress'},
+  'same-commands-same-state': {
+    harm: 'data',
+    hint: 'Can you compute that value from the commands alone? Each server applies them at a ' +
+      'different time.',
+  },
+  'sends-to-known-servers': {
+    harm: 'progress',
+    hint: 'Where does the name of the receiver come from? Can it be undefined, or a position ' +
+      'that `for … in` gave you?',
+  },
+  'survives-every-input': {
+    harm: 'progress', causes: ['restart'],
+    hint: 'Which value in that line is not what the code expects? Which of your functions gave ' +
+      'it that value?',
+    cases: [
+      {
+        form: / at a restart$/, harm: 'data',
+        when: 'a server cannot start again from what it has saved',
+      },
+      {
+        situation: 'restart',
+        functions: ['persistence.restore', 'persistence.answer'],
+        hint: 'Does restore handle an empty disk, and every kind of record that answer writes? ' +
+          'Do both mean the same by each field? After a snapshot, does restore call log.resetTo ' +
+          'before it adds entries?',
+      },
+      {
+        situation: 'callback',
+        hint: 'Which value in that line is not what the code expects? It may be `this`: a method ' +
+          'loses it when you pass it on as a value, as in setTimeout(object.method, ms).',
+      },
+      {
+        situation: 'snapshot',
+        functions: ['compaction.installSnapshotFor', 'compaction.handleInstallSnapshot'],
+        hint: 'Which value in that line is not what the code expects? If it is an index inside ' +
+          'the snapshot: does installSnapshotFor step in, and has lastApplied moved past it?',
+      },
+    ],
+  },
+  'tests-are-steady': {harm: 'progress'},
+  'tests-finish': {harm: 'progress'},
+  'tests-finish-on-a-broken-log': {harm: 'progress'},
+  'timers-do-not-multiply': {
+    harm: 'progress',
+    hint: 'When that line sets a timer, which clearTimeout or clearInterval stops the previous ' +
+      'one?',
+  },
+  'timers-take-time': {
+    harm: 'progress',
+    hint: 'Which delay does that timer get? Can it be 0, negative or NaN?',
+  },
+  'works-at-the-extremes': {harm: 'progress'},
+  'worlds-reach-their-goals': {
+    harm: 'progress',
+    cases: [
+      {
+        lab: 7, form: /(?:^|, )snapshot/,
+        functions: [
+          userOf('kv-server', 'snapshotBytes'), 'kv-server.apply', 'compaction.takeSnapshot',
+        ],
+        hint: 'Does takeSnapshot accept the snapshot? In lab 7c, does apply call ' +
+          'raft.takeSnapshot when raft.storedBytes is above raft.snapshotBytes, with the index ' +
+          'that it has just applied?',
+      },
+    ],
+  },
+} satisfies RuleRows;

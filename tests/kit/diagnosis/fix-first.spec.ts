@@ -1,0 +1,94 @@
+/**
+ * Which function is named for a mistake, from this process and another.
+ *
+ * Read next: harness/diagnosis/fix-first.ts.
+ */
+import {expect} from 'chai';
+import {InProcessHost} from '../../../harness/host/in-process-host';
+import {ProcessHost} from '../../../harness/host/process-host';
+import {Reach} from '../../../harness/host/reach';
+import type {WatchedHost} from '../../../harness/host/reach';
+import {earlierLabThatFails} from '../../../harness/diagnosis/ranking/earlier-labs';
+import type {ScenarioDefinition} from '../../../harness/scenario/definition';
+import {findFixFirst, functionToFix} from '../../../harness/diagnosis/fix-first';
+import {judgedAs} from '../../../harness/scenario/diagnosis';
+import type {Judged} from '../../../harness/scenario/diagnosis';
+import {findLab, findNamed} from '../../../harness/scenario/labs';
+import {registry} from '../../../harness/scenario/registry';
+import {resultOf} from '../../../harness/scenario/results';
+import type {Subject} from '../../../harness/scenario/subject';
+import {computedOnce} from '../../../harness/system/computed-once';
+import {allMutants, layOver} from '../mutants/lay-over';
+
+function brokenBy(id: string): Subject {
+  return layOver(allMutants().find(mutant => mutant.id === id)!);
+}
+
+async function judged(lab: string, subject: Subject): Promise<ReturnType<typeof judgedAs>[]> {
+  const host = new InProcessHost();
+  const found = [];
+  for (const definition of registry.scenariosOf(findLab(lab)).slice(0, 30)) {
+    const {shown} = await resultOf(definition, {subject, host, explain: false});
+    found.push(judgedAs(definition, shown));
+  }
+  await host.close();
+  return found;
+}
+
+describe('the function to fix first', () => {
+  const judgedCommit = computedOnce(() => judged('commit', brokenBy('R16-half-is-a-majority')));
+
+  it('is the same, whichever process the code runs in', async () => {
+    const subject = brokenBy('R16-half-is-a-majority');
+    const ran = await judgedCommit();
+    const hosts: readonly WatchedHost[] = [
+      new InProcessHost({reach: new Reach()}), new ProcessHost({isWatched: true}),
+    ];
+    const [here, there] = await Promise.all(hosts.map(host => functionToFix(ran, subject, {host})));
+    await Promise.all(hosts.map(host => host.close()));
+
+    expect(here?.place).to.match(/^advanceCommitIndex \(.*commit\.ts:\d+\)$/);
+    expect(there).to.deep.equal(here);
+  });
+
+  it('waits for an earlier lab that fails', async () => {
+    const subject = brokenBy('R5-never-truncates');
+    const ran = await judgedCommit();
+    const host = new InProcessHost({reach: new Reach()});
+    const found = await findFixFirst(ran, subject, {host});
+    await host.close();
+
+    expect(found).to.deep.include({kind: 'earlier lab', lab: findLab('log')});
+  });
+
+  it('waits for a leak in an earlier lab only if no ordinary test has failed', async () => {
+    const subject = brokenBy('keeps-answered-reads');
+    const definition = registry.find(findLab('7'), 'basic');
+    const hasNoLeak = (one: ScenarioDefinition): boolean => one.name !== 'read-forgotten';
+    const passed = ['1', '3', '4', '5', '6', '7a', '7b']
+      .flatMap(lab => registry.scenariosNamed(findNamed(lab))).filter(hasNoLeak)
+      .map((one): Judged => ({definition: one, verdict: 'passed', seed: 1, isEndless: false}));
+    const kindAfter = async (hasLongLife: boolean): Promise<string | undefined> => {
+      const host = new InProcessHost({reach: new Reach()});
+      const failed: Judged = {...passed[0]!, definition, verdict: 'failed', hasLongLife};
+      const found = await findFixFirst([...passed, failed], subject, {host});
+      await host.close();
+      return found?.kind;
+    };
+
+    expect(await kindAfter(true)).to.equal('earlier lab');
+    expect(await kindAfter(false)).to.equal(undefined);
+  });
+
+  it('waits for an earlier part whose mistake is in a file that it only extends', async () => {
+    const host = new InProcessHost({reach: new Reach()});
+    const files = new Set(['reference/replication.ts']);
+    const subject = {...brokenBy('b-hint-needs-a-term'), name: 'reference'};
+    const passed = new Set(['replication', 'commit', 'election', 'timing']
+      .flatMap(lab => registry.scenariosOf(findLab(lab))));
+    const found = await earlierLabThatFails(findNamed('7c'), {subject, host, files, passed});
+    await host.close();
+
+    expect(found?.part?.letter).to.equal('b');
+  });
+});

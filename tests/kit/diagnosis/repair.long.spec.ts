@@ -1,0 +1,188 @@
+/**
+ * A trial edit leads to the line of each kind of small mistake, and harms nothing.
+ *
+ * Read next: harness/diagnosis/trials/repair-search.ts.
+ */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import path from 'node:path';
+import vm from 'node:vm';
+import {listEdits} from '../../../harness/diagnosis/trials/function-edits';
+import {ParsedFile} from '../../../harness/diagnosis/code/parsed-file';
+import {Probes} from '../../../harness/diagnosis/trials/probes';
+import {isFunction, nameOfTop, nodesIn} from '../../../harness/host/function-facts';
+import {findOddity} from '../../../harness/diagnosis/code/oddities';
+import {compile, compileAhead, root} from '../../../harness/host/register.js';
+import {Watchdog} from '../../../harness/host/watchdog';
+import {filesAskedFor} from '../../../harness/diagnosis/ranking/earlier-labs';
+import {testsCode} from '../../../harness/scenario/definition';
+import {isTableOrStory} from '../../../harness/scenario/bounded-runs';
+import {findNamed} from '../../../harness/scenario/labs';
+import {registry} from '../../../harness/scenario/registry';
+import {TrialRuns} from '../../../harness/diagnosis/trials/trial-runs';
+import {RerunBudget} from '../../../harness/scenario/rerun-budget';
+import {findReference} from '../../../harness/scenario/subject';
+import {lineOf} from '../host/broken-subject';
+import {fixFirstFor} from '../mutants/made/named-first';
+
+const SNAPSHOTS = 'global-snapshots/snapshots.ts';
+
+const MISTAKES: readonly (readonly [
+  mistake: string, lab: string, file: string, right: string, wrong: string,
+])[] = [
+  ['a mistake that its caller could hide', '3', 'terms.ts', 'term > state.', 'term >= state.'],
+  ['many edits that never end', '1', 'log.ts', 'length = position', 'length = prevLogIndex'],
+  ['another variable', '8', SNAPSHOTS, 'recordings[snapshot] ??', 'recordings[from] ??'],
+  ['another field', '10', 'mapreduce/worker.ts', 'map(split.name,', 'map(split.text,'],
+  ['another operator', '2', 'framing.ts', 'bytes > this.limits', 'bytes >= this.limits'],
+  ['another setting', '6', 'timing.ts', 'settings.heartbeatIntervalMs', 'settings.rpcTimeoutMs'],
+  ['a missing await', '7d', 'driver.ts', 'await write();', 'write();'],
+];
+
+const pathOf = (file: string) => path.join(root, 'reference', file);
+const changed = (text: string, right: string, wrong: string) => {
+  expect(text.split(right), right).to.have.lengthOf(2);
+  return text.replace(right, wrong);
+};
+
+describe('a trial edit', () => {
+  let watchdog: Watchdog;
+  before(() => { watchdog = Watchdog.start()!; });
+  after(() => watchdog.stop());
+
+  for (const [mistake, lab, file, right, wrong] of MISTAKES) {
+    const textOf = (): string => changed(fs.readFileSync(pathOf(file), 'utf8'), right, wrong);
+    it(`leads to the line with ${mistake}, and keeps the edit to itself`, async () => {
+      const {named} = await fixFirstFor({file, text: textOf()}, lab, watchdog);
+
+      expect(named?.place).to.include(file);
+      expect(named?.remark).to.equal(`Look near line ${lineOf(file, right)}. ` +
+        'A small change there fixed this problem in a trial run.');
+    });
+  }
+
+  it('is no repair if it stalls the cluster, so that no test gets to its end', async () => {
+    const file = 'compaction.ts';
+    const text = changed(fs.readFileSync(pathOf(file), 'utf8'),
+      'if (lastIncludedTerm === undefined) return;', 'return;');
+    const {named} = await fixFirstFor({file, text}, '7b', watchdog);
+
+    expect(named).to.include({isUnsure: true, remark: undefined});
+  });
+
+  it('is no repair if its messages use up a test\'s events before the failure', async () => {
+    const file = 'timing.ts';
+    const text = changed(fs.readFileSync(pathOf(file), 'utf8'),
+      ' + Math.floor(Math.random() * (electionTimeoutMs + 1))', '');
+    const {named} = await fixFirstFor({file, text}, '6', watchdog);
+
+    expect(named?.remark ?? '').to.not.include('Look near');
+  });
+
+  it('that makes up for a mistake elsewhere does not outrank the stack of an error', async () => {
+    const file = 'persistence.ts';
+    const student = fs.readFileSync(path.join(root, 'tests/kit/mutants/made/fixtures/seen', file));
+    const text = changed(String(student), 'r.from - 1, state.log.termAt(r.from - 1)',
+      'r.from, state.log.termAt(r.from)');
+    const {named} = await fixFirstFor({file, text}, '7a', watchdog);
+
+    expect([named?.place, ...named?.otherPlaces ?? []].map(place => place?.split(' ')[0]))
+      .to.deep.equal(['restore']);
+    expect(named?.remark).to.equal(undefined);
+  });
+
+  it('is about the worst of several mistakes, and claims no other problem', async () => {
+    const file = 'election.ts';
+    const right = 'size > server.servers';
+    const harmless = changed(fs.readFileSync(pathOf(file), 'utf8'), 'state.leaderId = null;', '');
+    const text = changed(harmless, right, 'size >= server.servers');
+    const {named} = await fixFirstFor({file, text}, '5', watchdog);
+
+    expect(named?.place).to.match(/^receiveRequestVoteResults /);
+    expect(named?.remark).to.include(`line ${lineOf(file, right)}.`);
+    expect(named?.repaired).to.deep.equal([]);
+  });
+
+  const ENDLESS = [
+    ['a loop', 'this.isIdle = false;', 'for (;;) this.isIdle = false;'],
+    ['a recursion', 'this.isIdle = false;', 'void this.work([]); void this.work([]);'],
+    ['a chain of promises', 'this.isIdle = false;', 'while (true) await 0;'],
+    ['a buffer', 'this.isIdle = false;', 'new Uint8Array(2 ** 30); this.isIdle = false;'],
+  ] as const;
+  for (const [what, right, wrong] of ENDLESS) {
+    it(`that makes ${what} endless is stopped without the watchdog`, async () => {
+      const file = pathOf('driver.ts');
+      const code = changed(compile(file), right, wrong);
+      const definition = registry.scenariosNamed(findNamed('7d'))
+        .find(one => isTableOrStory(one) && /driver/i.test(one.section + one.group))!;
+      const runs = new TrialRuns(findReference()!, watchdog, new RerunBudget());
+      runs.load(new ParsedFile(file, code).instrumented([]));
+      const verdict = await runs.run({definition, seed: definition.seeds[0]!});
+      await runs.close();
+
+      expect([verdict, runs.hasWaited]).to.deep.equal(['unclear', false]);
+    });
+  }
+
+  it('is valid JavaScript, as are the probes, in solutions of any style', () => {
+    const folders = ['reference', 'tests/kit/alternatives'].map(one => path.join(root, one));
+    const files = folders.flatMap(folder => fs.readdirSync(folder, {recursive: true})
+      .map(name => path.join(folder, String(name))))
+      .filter(name => /[\\/](?:reads|kv-client|transport)\.ts$/.test(name));
+    let edits = 0;
+    for (const name of files) {
+      const file = new ParsedFile(name, compile(name));
+      const functions = file.nodes
+        .filter(({type}) => type === 'MethodDefinition')
+        .filter((one, _, all) => !all.some(other => other !== one && nodesIn(other).includes(one)));
+      const probes = new Probes(file, functions);
+      new vm.Script(probes.probedFile.code, {filename: name});
+      const all = functions.flatMap(node => listEdits(node, file, probes));
+      for (const edit of all) {
+        new vm.Script(file.edited(edit).code, {filename: `${name} ${edit.text}`});
+        edits++;
+      }
+    }
+    expect(edits).to.be.above(500);
+  });
+
+  it('relies on probes that leave correct code correct, in each lab', async () => {
+    for (const lab of ['0', '1', '2', '3', '6', '7a', '7b', '7c', '7d', '8', '9', '10', '11']) {
+      const named = findNamed(lab);
+      const tests = registry.scenariosNamed(named)
+        .filter(one => isTableOrStory(one) && testsCode(one))
+        .filter((_, n, all) => n % Math.ceil(all.length / 5) === 0);
+      for (const name of filesAskedFor(named, 'reference').filter(one => !one.includes('tests/'))) {
+        const file = new ParsedFile(path.join(root, name), compile(path.join(root, name)));
+        const probes = new Probes(file, file.nodes.filter(node => nameOfTop(node) !== '' &&
+          !file.pathTo(node).slice(1).some(outer => nameOfTop(outer) !== '')));
+        const runs = new TrialRuns(findReference()!, watchdog, new RerunBudget());
+        runs.load(probes.probedFile, probes.see);
+        for (const definition of tests) {
+          expect(await runs.run({definition, seed: definition.seeds[0]!, enoughEvents: 100}),
+            `${name} in ${definition.name}`).to.not.equal('failed');
+        }
+        await runs.close();
+      }
+    }
+  });
+
+  it('finds no idle variable or mixed unit in any correct solution', () => {
+    const folders = ['reference', 'tests/kit/alternatives', 'tests/kit/mutants/made/fixtures'];
+    const files = folders.map(folder => path.join(root, folder))
+      .flatMap(folder => fs.readdirSync(folder, {recursive: true})
+        .map(name => path.join(folder, String(name))))
+      .filter(name => name.endsWith('.ts'));
+    compileAhead(files);
+    for (const name of files) {
+      const file = new ParsedFile(name, compile(name));
+      const texts = file.nodes.filter(node => nameOfTop(node) !== '' && file.topOf(node) === node)
+        .filter(top => nodesIn(top).some(isFunction))
+        .flatMap(top => findOddity({name: nameOfTop(top), line: file.lineOf(top)!}, file) ?? [])
+        .map(({text}) => text);
+      const mayBeRight = /never used|does nothing|both sides|not await/;
+      expect(texts.filter(text => !mayBeRight.test(text)), name).to.deep.equal([]);
+    }
+    expect(files.length).to.be.above(40);
+  });
+});

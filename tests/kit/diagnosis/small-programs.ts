@@ -1,0 +1,57 @@
+/**
+ * Turns a few lines of JavaScript into what "Fix first" knows of a student's file.
+ *
+ * Read next: ranking.spec.ts.
+ */
+import vm from 'node:vm';
+import {findOddity} from '../../../harness/diagnosis/code/oddities';
+import {ParsedFile} from '../../../harness/diagnosis/code/parsed-file';
+import {instrument} from '../../../harness/host/instrumenter/insertion';
+import {MARKS, Reach, checkWhatRan} from '../../../harness/host/reach';
+import type {Evidence} from '../../../harness/diagnosis/ranking/evidence';
+import type {TypeErrorPlace} from '../../../harness/scenario/diagnosis';
+import {functionsOf} from '../../../harness/diagnosis/ranking/functions';
+import type {FailureParts} from '../../../harness/world/lab-failure';
+
+export interface FailureSetting {
+  /** The lines of the functions that the failure holds responsible. */
+  readonly named?: readonly number[];
+  readonly parts?: Partial<FailureParts>;
+  readonly typeErrors?: readonly TypeErrorPlace[];
+  readonly isOfEarlierLab?: boolean;
+}
+
+function compiled(lines: readonly string[]): string {
+  const mappings = lines.map((_, n) => (n === 0 ? 'AAAA' : 'AACA')).join(';');
+  const map = btoa(JSON.stringify({version: 3, sources: ['a.ts'], names: [], mappings}));
+  return `${lines.join('\n').replaceAll('private ', '')}\n` +
+    `//# sourceMappingURL=data:application/json;base64,${map}`;
+}
+
+/** Runs `answer(1)` as a test that fails and `answer(0)` as one that passes. */
+export function evidenceAgainst(
+  lines: readonly string[],
+  {named = [1], parts, typeErrors = [], isOfEarlierLab = false}: FailureSetting = {},
+): Evidence {
+  const reach = new Reach();
+  const context = vm.createContext({[MARKS]: reach.marks, disk: {sync: () => undefined}});
+  const code = compiled(lines);
+  vm.runInContext(instrument(code, reach.marksFor('a.ts', code)), context);
+  const [failed, passed] = [1, 0].map(given => {
+    reach.nextInput();
+    vm.runInContext(`answer(${given})`, context);
+    return checkWhatRan(JSON.stringify(reach.take()), []);
+  });
+  const ran = new Set(failed!.ran);
+  const responsible = named.map(line => `a.ts:${line}`);
+  return {
+    functions: functionsOf(failed!.statements), passing: [new Set(passed!.ran)], otherFailing: [],
+    failing: [{ran, ranLast: ran, parts: {kind: 'contract', claim: '', responsible, ...parts}}],
+    isOfLab: () => !isOfEarlierLab, typeErrors,
+    oddityIn: suspect => findOddity(suspect, new ParsedFile('a.ts', code)),
+  };
+}
+
+export function withParsedFile<T>(lines: readonly string[], use: (file: ParsedFile) => T): T {
+  return use(new ParsedFile('a.ts', compiled(lines)));
+}
