@@ -29,6 +29,7 @@ const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-build-'));
 const work = path.join(scratch, 'work');
 fs.mkdirSync(work);
 for (const [name, text] of Object.entries(files)) fs.writeFileSync(withParents(work, name), text);
+fs.writeFileSync(withParents(scratch, '.config/go/telemetry/mode'), 'off');
 const ownCache = fillsCache ? cache : path.join(scratch, 'cache');
 if (cache !== undefined && !fillsCache) {
   for (const {name} of filesIn(cache)) {
@@ -46,6 +47,7 @@ const built = status !== 0 ? [] : filesIn(work)
   }));
 const ending = status === 0 ? null : error?.code ?? signal ?? `exit code ${status}`;
 const output = `${stdout ?? ''}${stderr ?? ''}`;
-// eslint-disable-next-line no-restricted-properties -- The sandbox has no harness/system/.
-fs.rmSync(scratch, {recursive: true, force: true, maxRetries: 5});
 process.stdout.write(JSON.stringify({ending, output, built}));
+// A process that the compiler has left may still write there. That must not fail the build.
+// eslint-disable-next-line no-restricted-properties -- The sandbox has no harness/system/.
+fs.rm(scratch, {recursive: true, force: true, maxRetries: 5}, () => undefined);

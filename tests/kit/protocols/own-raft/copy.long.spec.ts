@@ -13,6 +13,7 @@ const SOURCES_BY_PLANTED_FILE = {
   [`${STARTERS}/python/raft.py`]: 'reference/own-raft/raft.py',
   [`${STARTERS}/go/raft.go`]: 'reference/own-raft/raft.go',
   'labs/12-own-raft/notes.txt': 'tests/kit/protocols/own-raft/fixtures/etcd/raft.go',
+  'labs/12-own-raft/more.txt': 'tests/kit/protocols/own-raft/fixtures/libraft/raft.c',
 };
 
 describe('a copy with lab 12', () => {
@@ -26,7 +27,7 @@ describe('a copy with lab 12', () => {
         .map(file => `${STARTERS}/${file}`));
   });
 
-  it('has no leak but the planted pieces of both solutions and of etcd\'s adapter', () => {
+  it('has no leak but the planted pieces of both solutions and of the adapters', () => {
     const planted = Object.entries(SOURCES_BY_PLANTED_FILE).map(([file, source]) =>
       [file, fs.readFileSync(path.join(root, source)).subarray(-1_500)] as const);
     const leaks = leaksIn(new Map([...copy, ...planted]), choice);

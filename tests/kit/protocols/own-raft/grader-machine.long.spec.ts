@@ -5,16 +5,20 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import sinon from 'sinon';
+import {courseFrom} from '../../../../harness/grade/course-labs';
 import {DEFAULT_POLICY} from '../../../../harness/grade/policy';
+import {unfinishedLines} from '../../../../harness/grade/reports/remarks';
 import {tryLanguages} from '../../../../harness/grade/sandbox/language-trial';
 import {ProgramStage} from '../../../../harness/grade/sandbox/program-stage';
 import {findSandbox} from '../../../../harness/grade/sandbox/sandbox';
 import type {Sandbox} from '../../../../harness/grade/sandbox/sandbox';
+import {changesOfLab} from '../../../../harness/handout/next-release';
 import {root} from '../../../../harness/host/register.js';
 import type {Language, Languages} from '../../../../harness/programs/languages';
 import {findLab} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {flotilla} from '../../cli/run-flotilla';
+import {grade} from '../../grade/reports/formats/example-grades';
 import {needs} from './programs';
 
 const HELLO = 'echo \'{"protocol":1}\'; cat > /dev/null';
@@ -108,6 +112,25 @@ describe('the grader\'s machine for lab 12', () => {
       ['grade-one', at('class/ann'), ...policy, '--format', 'gradescope', '--out', at('one')]);
     expect(code).to.equal(3);
     expect(fs.readFileSync(at('one'), 'utf8')).to.match(/the 0 is no.*no encodings/);
+  });
+
+  it('does not call a student slow when it has failed itself', () => {
+    const [line] = unfinishedLines({...grade([]), unfinished: {labs: [12]}, slips: ['no go']});
+    expect(line).to.include('not your fault');
+  });
+
+  it('names a program in a dry run', () => {
+    write('class/alderann_4101_9001_raft-1.py', '');
+    expect(flotilla(['grade', at('class'), '--lab', '12', '--dry-run', '--out', at('out')]).out)
+      .to.include('own-raft/raft.py').and.not.include('Nothing of the labs');
+  });
+
+  it('tells students the measured versions, unless the policy has others', () => {
+    const lab = findLab('own-raft');
+    const policy = policyWith({python: {version: '3.9'}, go: {}});
+    const now = courseFrom(policy, [lab], {python: '3.13', go: '1.22'});
+    expect(changesOfLab(lab, {before: undefined, now, changed: []}))
+      .to.include.members(['Lab 12 is graded with python 3.9.', 'Lab 12 is graded with go 1.22.']);
   });
 
   it('releases its version, which hand-in and a later grader are held to', () => {
