@@ -103,12 +103,14 @@ function notConfirmed(
   const answers = arrived.filter(answer => answer.to === id && roundNumber(answer) > oldRound);
   const confirmers = new Set(answers.map(({from}) => from));
   const hasAppliedOwn = log[state.lastApplied - 1]?.term === state.currentTerm;
-  if (!hasAppliedOwn || !cluster.isMajorityWith(confirmers.size)) return undefined;
+  if (!hasAppliedOwn || confirmers.size === 0) return undefined;
+  if (!cluster.isMajorityWith(confirmers.size)) return undefined;
   return {
     text: `The read arrived at t=${read.atMs}ms. A majority has answered a later round, and ` +
       `${id} has applied an entry of its term, but it did not allow the read.`,
-    hint: 'Is the read still stored, with the right round and index? Is a majority enough, with ' +
-      'the leader itself? Do both roundAnswered and entriesApplied look at the waiting reads?',
+    hint: 'Is the read still stored, with the right round and index? Are rounds compared as ' +
+      'numbers, and does the leader count itself? Do both roundAnswered and entriesApplied look ' +
+      'at the waiting reads?',
     functions: [userOf('reads', 'lastApplied'), ANSWERED, 'reads.entriesApplied', READ],
     steps: [read.sequence],
   };

@@ -72,7 +72,7 @@ async function listRepaired(
   const repaired: Judged[] = [];
   for (const failure of failures) {
     const verdict = await tests.verdictOfOther(failure);
-    if (verdict === 'failed') return undefined;
+    if (verdict === 'failed' || verdict === 'long') return undefined;
     if (verdict === 'passed') repaired.push(failure);
   }
   return repaired;

@@ -86,6 +86,7 @@ export class TrialTests {
     let longRuns = 0;
     for (const test of tests) {
       const verdict = await this.verdictOf(test);
+      if (verdict === 'long' && this.failing.includes(test)) return false;
       if (verdict === 'long') longRuns++;
       if (verdict === 'failed' || longRuns > LONGER_RUNS_MAX) return false;
     }

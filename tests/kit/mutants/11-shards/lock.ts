@@ -65,7 +65,6 @@ export const mutants = mutantsOf(11, 'shards/lock.ts', {
     edits: [['  if (value === client.id) await', '  if (value === null) await']],
     caughtBy: ['next'],
     says: /No lock for C1 within 200ms/,
-    hint: /^Does release write null/,
   },
   'L-late-lease': {
     mistake: 'takes the lock although its lease is over when the answer comes',

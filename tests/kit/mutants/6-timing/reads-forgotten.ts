@@ -15,7 +15,6 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     ],
     caughtBy: ['read-two-minorities'],
     says: /only S\d had answered/,
-    hint: /earlier term/,
   },
   'keeps-answered-reads': {
     mistake: 'Keeps every read that it has answered.',

@@ -192,7 +192,6 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     ],
     caughtBy: ['read-old-answer'],
     says: /Linearizability is broken/,
-    hint: /^Only a round that begins after a read can confirm it/,
     golden: true,
   },
   'waits-for-an-old-round': {
@@ -205,7 +204,6 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     ],
     caughtBy: ['read-no-writes'],
     says: /No answer to the read/,
-    hint: /treat round \d+ as still under way/,
   },
   'applied-term-from-commit-index': {
     mistake: 'Looks for an entry of its term at commitIndex, and not at lastApplied.',

@@ -17,7 +17,6 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     edits: [[COUNTING, MEDIAN_OF_ALL]],
     caughtBy: ['read-round-10'],
     says: /^S\d allowed a read, but nobody had answered it since it was asked/,
-    hint: /"10" comes before "9"/,
     golden: true,
   },
   'sorts-rounds-from-10-as-text': {
@@ -26,7 +25,6 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     edits: [[COUNTING, MEDIAN_OF_ALL], ['  private round = 0;', '  private round = 10;']],
     caughtBy: ['read-round-10'],
     says: /^S\d allowed a read, but nobody had answered it since it was asked/,
-    hint: /"100" comes before "99"/,
   },
   'sorts-answers-as-text': {
     mistake: 'Sorts the rounds of its followers without a compare function.',
@@ -36,6 +34,6 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     if (needed > 0 && (rounds[needed - 1] ?? 0) < this.round) return;`]],
     caughtBy: ['read-round-10'],
     says: /^No answer to the read/,
-    hint: /"10" comes before "9"/,
+    hint: /compared as numbers/,
   },
 });

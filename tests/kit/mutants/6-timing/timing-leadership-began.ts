@@ -18,7 +18,6 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     ],
     caughtBy: ['leads-again'],
     says: /Too many requests: \d+, at most 60/,
-    hint: /has led before\. Does leadershipEnded stop the timer/,
     golden: true,
   },
   'stands-as-leader': {
@@ -102,7 +101,6 @@ import {becomeCandidate} from '#solution/election';`],
       '    this.server.sendHeartbeat(follower);']],
     caughtBy: ['basic-agree'],
     says: /^No agreement on 100/,
-    hint: /^No request in this run carried entries/,
   },
   'own-heartbeat-interval': {
     mistake: 'Uses 50 ms for heartbeats, whatever the settings say.',

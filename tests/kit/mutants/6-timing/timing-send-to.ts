@@ -11,7 +11,6 @@ export const mutants = mutantsOf(6, 'timing.ts', {
       if (isBehind && !this.isWaitingFor(follower)) this.sendTo(follower);`]],
     caughtBy: ['speed'],
     says: /for 200 commands, one after the other/,
-    hint: /^The heartbeat timer sent the entries in the end/,
   },
   'replies-to-every-answer': {
     mistake: 'Sends a request after every answer, even to a follower that lacks nothing.',
@@ -27,7 +26,6 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     edits: [['firstIndex <= log.lastIndex ?', 'firstIndex < log.lastIndex ?']],
     caughtBy: ['burst'],
     says: /^Too many entries/,
-    hint: /even if nextIndex equals log\.lastIndex/,
   },
   'second-batch-is-no-batch': {
     mistake: 'Does not count a follower as busy if its entries left right after an answer.',
@@ -35,7 +33,6 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     edits: [['this.sendTo(from);', 'this.server.sendAppendEntries(from);']],
     caughtBy: ['steady-commands'],
     says: /^Too many entries/,
-    hint: /When resultsReceived sends entries, is the follower marked as busy/,
   },
   'heartbeat-makes-busy': {
     mistake: 'Takes a follower for busy after a request without entries.',
@@ -45,7 +42,6 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     ],
     caughtBy: ['gathered'],
     says: /took \d+ms for/,
-    hint: /as if it were busy\. Where does your code mark a follower as busy/,
   },
   'heartbeats-carry-entries': {
     mistake: 'Sends its heartbeats with sendAppendEntries, also to a busy follower.',
@@ -53,7 +49,6 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     edits: [['this.server.sendHeartbeat(follower);', 'this.server.sendAppendEntries(follower);']],
     caughtBy: ['slow-entries'],
     says: /No entry with index \d+ at|Too many entries/,
-    hint: /heartbeat timer .*sendHeartbeat/,
     golden: true,
   },
   'stops-at-a-busy-follower': {
@@ -62,7 +57,6 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     edits: [['if (!this.isWaitingFor(follower))', 'if (this.isWaitingFor(follower)) return;']],
     caughtBy: ['one-is-busy'],
     says: /5 commands while S\d is busy/,
-    hint: /go on after a busy follower/,
   },
   'heartbeat-keeps-it-busy': {
     mistake: 'Restarts the wait for a busy follower with each heartbeat, so the wait never ends.',

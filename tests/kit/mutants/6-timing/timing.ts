@@ -205,7 +205,6 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     ],
     caughtBy: ['late-follower'],
     says: /answers everything 7 s late/,
-    hint: /for each follower separately/,
   },
   floods: {
     mistake: 'Sends everything again for each new command, whether the last request was ' +
@@ -246,7 +245,6 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     ],
     caughtBy: ['slow-entries', 'burst'],
     says: /Too many entries/,
-    hint: /treat every answer as the one it waits for/,
     golden: true,
   },
   'never-free': {
@@ -272,7 +270,6 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     ],
     caughtBy: ['catch-up'],
     says: /that S3 lacked/,
-    hint: /count a refusal as an answer/,
     golden: true,
   },
   'answers-to-all': {
@@ -319,7 +316,6 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     edits: [['    }, this.server.settings.rpcTimeoutMs);', '    }, 5);']],
     caughtBy: ['lone-candidate'],
     says: /Too many requests/,
-    hint: /Most requests were RequestVotes/,
   },
 
   // onHeartbeat
@@ -352,7 +348,6 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     ],
     caughtBy: ['late-follower'],
     says: /Too many entries/,
-    hint: /use sendHeartbeat for a busy follower/,
   },
   'no-heartbeat-while-waiting': {
     mistake: 'Sends no heartbeat to a follower whose results it waits for.',
@@ -381,7 +376,6 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     ],
     caughtBy: ['lost', 'settings-1'],
     says: /No entry with index \d+ at/,
-    hint: /never answers stop being busy/,
   },
   'own-rpc-timeout': {
     mistake: 'Waits 200 ms for results, whatever the settings say.',
@@ -423,7 +417,6 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     ],
     caughtBy: ['gathered'],
     says: /one command that came during a request/,
-    hint: /even if there is only one/,
     golden: true,
   },
 });

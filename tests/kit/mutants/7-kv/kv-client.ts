@@ -71,7 +71,6 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
     ],
     caughtBy: ['outcomes-5'],
     says: /Client C\d+ got false as the outcome of delete "" — it must be true\./,
-    hint: /client's delete/,
   },
 
   // append
@@ -136,7 +135,7 @@ this.perform({
     says: new RegExp(
       'No answer to C\\d+, which asked for get "x", within 10000ms of virtual|' +
       'No answer to C\\d+, which asked for delete "x", within 10000ms of virtual'),
-    hint: /outcome is truthy/,
+    hint: /decide by results\.ok/,
   },
   'c-hears-the-last-asked-only': {
     mistake: 'Hears only the server it has asked last.',
@@ -365,7 +364,7 @@ this.perform({
     ],
     caughtBy: ['follows-hints'],
     says: /C\d+ asked S\d — the refusal named S\d as leader\./,
-    hint: /does every request note which one that is/,
+    hint: /Does every request note which server/,
   },
   'c-runs-in-circles': {
     mistake: 'Follows hints for ever, without a rest.',

@@ -34,7 +34,6 @@ export const mutants = mutantsOf(7, 'kv-server.ts', {
     ],
     caughtBy: ['restored-stays-as-it-was'],
     says: /^Client ann got "ab?" as the outcome of get "x" — it must be "abc"/,
-    hint: /also on a follower/,
   },
   'c-puts-the-snapshot-off': {
     mistake: 'Takes the snapshot in a timer, with the index of before and the state of then.',

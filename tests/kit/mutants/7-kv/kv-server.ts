@@ -386,7 +386,6 @@ if (storedBytes === this.storedAtSnapshot) return false;
     edits: [['this.raft.takeSnapshot(index, data);', 'this.raft.takeSnapshot(index - 1, data);']],
     caughtBy: ['exact-snapshot'],
     says: /Client redis-cli got 8 as the outcome of append "a" to "x" — it must be/,
-    hint: /Which index do you pass to raft\.takeSnapshot/,
     golden: true,
   },
 

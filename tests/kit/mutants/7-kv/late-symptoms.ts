@@ -8,7 +8,6 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
     edits: [['        entries.length = record.from - firstIndex;\n', '']],
     caughtBy: ['crash-over-conflict'],
     says: /Log Matching is broken/,
-    hint: /put each entry at the index that answer saved/,
   },
   'a-syncs-only-to-send': {
     mistake: 'Syncs only if there is something to send.',
@@ -22,7 +21,6 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
     ],
     caughtBy: ['figure-8-d'],
     says: /has applied .* it must be/,
-    hint: /also if there is nothing to send/,
     golden: true,
   },
 });

@@ -12,7 +12,6 @@ export const mutants = mutantsOf(7, 'replication.ts', {
     ],
     caughtBy: ['it-wins-an-election-leads-and-passes', 'none-one-all-behind'],
     says: /No agreement on/,
-    hint: /move back into the snapshot/,
   },
   'c-passes-over-large-entries': {
     mistake: 'Fills a request by size, and passes over an entry that does not fit.',

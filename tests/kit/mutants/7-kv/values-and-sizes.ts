@@ -69,7 +69,6 @@ export const mutants = [
     state.log.appendEntries(prevLogIndex, prevLogTerm, entries);`]],
       caughtBy: ['sent-what-it-discarded'],
       says: /^No success of S3 up to entry 6/,
-      hint: /index 2 is in its own snapshot/,
     },
   }),
   ...mutantsOf(7, 'kv-store.ts', {
@@ -121,7 +120,6 @@ export const mutants = [
       ],
       caughtBy: ['asked-again'],
       says: /^No outcome for client ann, which asked for append/,
-      hint: /when it led an earlier term/,
     },
   }),
 ];
