@@ -98,7 +98,7 @@ export interface FunctionToFix {
   readonly otherPlaces?: readonly string[];
   /** True if `place` is only the most likely of several places. */
   readonly isUnsure?: boolean;
-  /** Names of the failed tests, of those that students have, that ran through it. */
+  /** Names of the failed public tests whose problem it was named for. */
   readonly scenarios: readonly string[];
 }
 

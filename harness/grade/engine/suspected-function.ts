@@ -6,12 +6,15 @@
  * Read next: diagnosis/fix-first.ts, which students' own runs use as well.
  */
 import fs from 'node:fs';
+import {groupIntoProblems} from '../../report/problems';
+import type {Problem} from '../../report/problems';
 import {testsCode} from '../../scenario/definition';
 import {loadDiagnosis} from '../../scenario/diagnosis';
 import type {Judged, TypeErrorPlace} from '../../scenario/diagnosis';
 import {needsOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import type {FunctionToFix} from '../grade';
+import {gradedSymptom} from '../graded-problems';
 import type {Stage} from '../sandbox/stage';
 import type {Finding} from './finding';
 
@@ -31,18 +34,20 @@ export async function functionToFixOn(
     readonly compile: () => Promise<void>; readonly typeErrors: readonly string[];
   },
 ): Promise<{readonly lab: Lab; readonly found: FunctionToFix} | undefined> {
-  const lab = labToExplain(findings);
-  if (lab === undefined) return undefined;
+  const failures = problemToExplain(findings)?.failures;
+  if (failures === undefined) return undefined;
+  const {lab} = failures[0].task;
+  const problem = failures.map(({task}) => task.definition);
   await compile();
   const host = stage.newHost({isWatched: true});
   try {
     const judged = findings.filter(({task}) => task.lab === lab && !task.isHidden).map(judgedAs);
     const named = await loadDiagnosis().functionToFix(judged, stage.subject,
-      {host, readCompiled, typeErrors: typeErrors.flatMap(placeOfTypeError)});
+      {host, problem, readCompiled, typeErrors: typeErrors.flatMap(placeOfTypeError)});
     if (named === undefined) return undefined;
     const {place, otherPlaces, isUnsure} = named;
     const found = {
-      place, scenarios: [],
+      place, scenarios: problem.map(({name}) => name),
       ...otherPlaces === undefined ? {} : {otherPlaces}, ...isUnsure === true ? {isUnsure} : {},
     };
     return {lab, found};
@@ -53,18 +58,25 @@ export async function functionToFixOn(
   }
 }
 
-/** The first lab with a failure, if the mistake can only be in its own files. */
-function labToExplain(findings: readonly Finding[]): Lab | undefined {
+/** The worst problem whose mistake can only be in the files of its own lab or part. */
+function problemToExplain(findings: readonly Finding[]): Problem<Finding> | undefined {
   const failures = findings.filter(({verdict, told, task: {isHidden, definition}}) => (
     verdict === 'failed' && !isHidden && told.cause !== 'grader' && testsCode(definition)
   ));
-  const [first] = failures;
   // A process that was ended would be waited for once more.
-  if (first === undefined || failures.some(wasEnded)) return undefined;
-  const {labs} = needsOf(first.task.lab.number);
-  const isEarlier = ({task: {lab}}: Finding): boolean => labs.includes(lab.number);
-  const areGraded = labs.every(number => findings.some(({task}) => task.lab.number === number));
-  return areGraded && !failures.some(isEarlier) ? first.task.lab : undefined;
+  if (failures.some(wasEnded)) return undefined;
+  const problems = groupIntoProblems(failures,
+    ({task, told}) => gradedSymptom(task.lab.number, {...task.definition, ...told}));
+  const harmfulTests = problems.filter(({harm}) => harm !== 'nothing')
+    .map(problem => problem.failures[0].task.definition);
+  return problems.find(problem => {
+    const {lab, part = ''} = problem.failures[0].task.definition;
+    const {labs} = needsOf(lab);
+    const areGraded = labs.every(number => findings.some(({task}) => task.lab.number === number));
+    const hasEarlierCause = harmfulTests.some(test =>
+      labs.includes(test.lab) || test.lab === lab && (test.part ?? '') < part);
+    return areGraded && !hasEarlierCause;
+  });
 }
 
 function placeOfTypeError(error: string): readonly TypeErrorPlace[] {

@@ -5,10 +5,12 @@
  * a submission was refused, so they are text and never markup.
  * Read next: formats/summary.ts and html/submission-page.ts, which tell them.
  */
+import {groupIntoProblems} from '../../report/problems';
 import {checksumOf} from '../../submission/checksum';
 import {counted} from '../../world/text-layout';
 import {gradedExtras} from '../extras';
-import type {Capped, Grade, LabGrade, OwnDueDate, ScenarioGrade} from '../grade';
+import type {Capped, FunctionToFix, Grade, LabGrade, OwnDueDate, ScenarioGrade} from '../grade';
+import {gradedSymptom} from '../graded-problems';
 import {freeTime, momentInWords} from '../lateness';
 import {inSafetyOrder} from '../safety';
 
@@ -22,42 +24,42 @@ export function labsInWords(labs: readonly number[] = []): string {
   return labs.map(lab => `lab ${lab}`).join(', ');
 }
 
-export interface CostlyFunction {
-  readonly lab: number;
-  /** 'becomeLeader (skeleton/election.ts:120)'. */
-  readonly place: string;
-  /** It stands before the place, and tells how sure the kit is. */
-  readonly label: 'Fix first' | 'The most likely suspect';
-  /** Places to look at if that function is right. */
-  readonly otherPlaces: readonly string[];
-  /** Number of failed tests that ran through it. */
-  readonly tests: number;
-  /** Points that these tests cost. */
-  readonly points: number;
+export interface WorstProblem {
+  readonly lab: LabGrade;
+  /** The text after "Begin with lab 4": its harm and its claim, as far as they may be told. */
+  readonly details: string;
+  /** Absent if the grader has named no function for this problem. */
+  readonly suspect?: FunctionToFix;
 }
 
 /**
- * The function to fix first; undefined if nobody can tell.
+ * The problem that feedback begins with. Public tests come first, because students can run them.
  *
  * @param seen the tests that may be spoken of.
  */
-export function costlyFunctionOf(
+export function findWorstProblem(
   {labs}: Pick<Grade, 'labs'>, seen: (test: ScenarioGrade) => boolean = () => true,
-): CostlyFunction | undefined {
+): WorstProblem | undefined {
+  const all = labs.flatMap(lab => lab.scenarios
+    .filter(test => test.verdict === 'failed' && test.cause !== 'grader' && seen(test))
+    .map(test => ({lab, test, isExplained: lab.fixFirst?.scenarios.includes(test.name) === true})));
   // A mistake in an older hand-in may have been repaired since.
-  const newest = labs.findLast(({scenarios}) =>
-    scenarios.some(test => test.verdict === 'failed' && seen(test)));
-  const found = labs.find(lab => lab.fixFirst !== undefined && lab.checksum === newest?.checksum);
-  if (found === undefined) return undefined;
-  const {place, scenarios, otherPlaces = [], isUnsure} = found.fixFirst!;
-  const tests = found.scenarios.filter(one =>
-    scenarios.includes(one.name) && one.verdict === 'failed' && seen(one));
-  if (tests.length === 0) return undefined;
-  return {
-    lab: found.lab, place, otherPlaces, tests: tests.length,
-    label: isUnsure === true ? 'The most likely suspect' : 'Fix first',
-    points: costOfTests(found.scenarios.every(seen) ? found : {}, tests),
-  };
+  const newest = all.filter(({lab}) => lab.checksum === all.at(-1)?.lab.checksum);
+  const inPublic = newest.filter(({test}) => !test.isHidden);
+  const explainedFirst = (inPublic.length > 0 ? inPublic : newest)
+    .toSorted((a, b) => Number(b.isExplained) - Number(a.isExplained));
+  const [worst] = groupIntoProblems(explainedFirst, ({lab, test}) => gradedSymptom(lab.lab, test));
+  if (worst === undefined) return undefined;
+  const {lab, test, isExplained} = worst.failures[0];
+  const harm = worst.harm === 'data' ? ', which can lose data or give wrong answers' : '';
+  const mayTell = test.reveal !== 'nothing' && test.reason !== undefined;
+  const details = mayTell ? `${harm}: ${test.reason}` : '.';
+  return isExplained ? {lab, details, suspect: lab.fixFirst!} : {lab, details};
+}
+
+/** The words before a function's place, which tell how sure the kit is. */
+export function suspectLabel({isUnsure}: FunctionToFix): string {
+  return isUnsure === true ? 'The most likely suspect' : 'Fix first';
 }
 
 /** The points that these failed tests cost, with the safety cap. */

@@ -6,11 +6,10 @@
  */
 import {alignColumns, counted} from '../../../world/text-layout';
 import {gradedExtras} from '../../extras';
-import {roundPoints} from '../../grade';
 import type {Grade, LabGrade, Lateness} from '../../grade';
 import {datesInWords, daysInWords} from '../../lateness';
 import {
-  adjustmentsInWords, checksumLines, costlyFunctionOf, remarksOn, unfinishedLines,
+  adjustmentsInWords, checksumLines, findWorstProblem, remarksOn, suspectLabel, unfinishedLines,
 } from '../remarks';
 import {oneLine} from './plain-text';
 
@@ -33,7 +32,7 @@ export function summaryOf(grade: Grade, {showsTotal}: SummaryOptions): string {
     ...unfinishedLines(grade).flatMap(line => [oneLine(line), '']),
     ...showsTotal ? pointsByLab(grade) : ['Points are shown later, because some tests are not ' +
       'shown yet.'],
-    ...fixFirst(grade, showsTotal),
+    ...whereToBegin(grade),
     ...override === undefined ? penalties(grade) : [],
     ...showsTotal ? remarks(grade) : [],
     ...listed(`TypeScript finds ${counted(typeErrors.length, 'error')}:`, typeErrors),
@@ -65,13 +64,14 @@ function pointsByLab(grade: Grade): readonly string[] {
 }
 
 /** Speaks only of tests that are shown by now. */
-function fixFirst(grade: Grade, showsTotal: boolean): readonly string[] {
-  const named = costlyFunctionOf(grade, ({visibility}) => visibility === 'visible');
-  if (named === undefined) return [];
-  const {label, place, otherPlaces, tests, points} = named;
-  const worth = showsTotal ? `, worth ${roundPoints(points)} points` : '';
-  return ['', `${label}: ${oneLine(place)}. ${counted(tests, 'failed test')} ran through it` +
-    `${worth}.`, ...otherPlaces.map(other => `Or else: ${oneLine(other)}.`)];
+function whereToBegin(grade: Grade): readonly string[] {
+  const worst = findWorstProblem(grade, ({visibility}) => visibility === 'visible');
+  if (worst === undefined) return [];
+  const {lab, details, suspect} = worst;
+  const lines = ['', oneLine(`Begin with lab ${lab.lab}${details}`)];
+  if (suspect === undefined) return lines;
+  const others = (suspect.otherPlaces ?? []).map(place => `Or else: ${oneLine(place)}.`);
+  return [...lines, `${suspectLabel(suspect)}: ${oneLine(suspect.place)}.`, ...others];
 }
 
 /** One broken lab costs one lab: says so where it helped. */

@@ -5,18 +5,19 @@
  * folded away if the same was said before; what passed is one line until it is opened.
  * Read next: scenario-part.ts.
  */
+import {groupIntoProblems} from '../../../report/problems';
 import type {Verdict} from '../../../scenario/outcome';
 import type {LabGrade, ScenarioGrade} from '../../grade';
+import {gradedSymptom} from '../../graded-problems';
 import type {Content} from './markup';
 import {NOTHING, brief, countOf, html, pointsText} from './markup';
-import {messageOf} from './mistakes';
 import {notLoaded} from './not-loaded';
 import {failedScenario} from './scenario-part';
 import type {Reader} from './submission-page';
 
 /** Failures that stand open, of a lab. */
 const OPEN_AT_MOST = 3;
-/** More failures than these, with the same words, are folded away. */
+/** More failures than these, of the same problem, are folded away. */
 const FOLDED_FROM = 2;
 
 export function labPart(lab: LabGrade, reader: Reader): Content {
@@ -69,36 +70,23 @@ function verdicts(
   const write = (scenario: ScenarioGrade, isOpen = false): Content => (
     failedScenario(lab, scenario, {level, reader, isOpen})
   );
-  const articles = alikeIn(failed).map(([first, ...others], position) => (
-    html`${write(first, position < OPEN_AT_MOST)}${sameWords(others, one => write(one))}`
+  const problems = groupIntoProblems(failed, scenario => gradedSymptom(lab.lab, scenario));
+  const articles = problems.map(({failures: [first, ...others]}, position) => (
+    html`${write(first, position < OPEN_AT_MOST)}${sameProblem(others, one => write(one))}`
   ));
   const isMixed = failed.length + notRun.length > 0 || notWritten.length > 0;
   return html`${isMixed ? html`<p>${verdictCounts(scenarios)}</p>` : NOTHING}
 ${articles}${notRunList(notRun)}${notWrittenList(notWritten)}${passedList(passed)}`;
 }
 
-/** Scenarios that failed with the same words, but for numbers and servers, in order. */
-function alikeIn(
-  failed: readonly ScenarioGrade[],
-): readonly (readonly [ScenarioGrade, ...ScenarioGrade[]])[] {
-  const groups = new Map<string, [ScenarioGrade, ...ScenarioGrade[]]>();
-  for (const scenario of failed) {
-    const message = messageOf(scenario);
-    const group = groups.get(message);
-    if (group === undefined) groups.set(message, [scenario]);
-    else group.push(scenario);
-  }
-  return [...groups.values()];
-}
-
 /** A few stand by themselves; many wait in one line. */
-function sameWords(
+function sameProblem(
   scenarios: readonly ScenarioGrade[], write: (scenario: ScenarioGrade) => Content,
 ): Content {
   const all = scenarios.map(write);
   if (all.length <= FOLDED_FROM) return all;
   return html`<details class="alike"><summary><span class="bad" aria-hidden="true">✘</span>
-${all.length} more failed with the same message</summary>${all}</details>
+${all.length} more failed in the same way</summary>${all}</details>
 `;
 }
 

@@ -52,7 +52,7 @@ ${token === undefined ? NOTHING : html`<p>See it at home:
 `;
 }
 
-/** Many failures name no line, but the grader knows the function that they ran through. */
+/** Many failures name no line, but the grader may suspect a function. */
 function suspectIn(lab: LabGrade, {name}: ScenarioGrade, {isStaff, link}: Reader): Content {
   if (!isStaff || lab.fixFirst?.scenarios.includes(name) !== true) return NOTHING;
   return html`<p>Likely in <code>${link(lab, brief(lab.fixFirst.place, 200))}</code></p>`;

@@ -14,7 +14,9 @@ import type {AskedAbout} from '../../questions/ask-submission';
 import {ANONYMOUS} from '../../run/people';
 import {feedbackOf} from '../feedback';
 import type {ReportContext} from '../formats/report-maker';
-import {checksumLines, costlyFunctionOf, costOfTests, remarksOn, signed} from '../remarks';
+import {
+  checksumLines, costOfTests, findWorstProblem, remarksOn, signed, suspectLabel,
+} from '../remarks';
 import {handInsInWords} from './class-notes';
 import type {Entry} from './class-view';
 import {nameOf} from './class-view';
@@ -90,33 +92,31 @@ ${whereToBegin(grade, reader)}${about}${notes(grade, flags)}</header>
 ${grade.labs.length === 0 ? NOTHING : sumsSection(grade)}
 ${notLoadedSection(grade, (lab, scenario) => (
   failedScenario(lab, scenario, {level: 3, reader, isOpen: true})))}
-${dearestFirst(grade.labs).map(lab => labPart(lab, reader))}
+${worstLabFirst(grade).map(lab => labPart(lab, reader))}
 ${typeErrors(grade)}
 ${handedIn(grade)}
 ${howItWasGraded(grade, reader)}`;
 }
 
-/** The lab whose failures cost most, and the function to mend, if it is known. */
+/** The worst problem, and the function to fix, if it is known. */
 function whereToBegin(grade: Grade, {link}: Reader): Content {
-  const named = costlyFunctionOf(grade);
-  if (named !== undefined) {
-    const {lab, label, place, otherPlaces, tests, points} = named;
-    const graded = grade.labs.find(own => own.lab === lab)!;
-    const linked = (text: string): Content => html`<code>${link(graded, brief(text, 200))}</code>`;
-    const others = otherPlaces.map(other => html` Or else: ${linked(other)}.`);
-    return html`<p class="lead">${label}: ${linked(place)} in
-<a href="#lab-${lab}">lab ${lab}</a>. ${countOf(tests, 'failed test')} ran through it, worth
-${pointsText(points)} points.${others}</p>`;
-  }
-  const [dearest] = dearestFirst(grade.labs);
-  if (dearest === undefined || lostByFailures(dearest) === 0) return NOTHING;
-  return html`<p class="lead">Begin with <a href="#lab-${dearest.lab}">lab ${dearest.lab}</a>: its
-failures cost ${pointsText(lostByFailures(dearest))} points.</p>`;
+  const worst = findWorstProblem(grade);
+  if (worst === undefined) return NOTHING;
+  const {lab, details, suspect} = worst;
+  const problem = html`<p class="lead">Begin with <a href="#lab-${lab.lab}">lab ${lab.lab}</a>${
+    brief(details, 400)}</p>`;
+  if (suspect === undefined) return problem;
+  const linked = (text: string): Content => html`<code>${link(lab, brief(text, 200))}</code>`;
+  const others = (suspect.otherPlaces ?? []).map(place => html` Or else: ${linked(place)}.`);
+  return html`${problem}
+<p class="lead">${suspectLabel(suspect)}: ${linked(suspect.place)}.${others}</p>`;
 }
 
-/** Labs whose failures cost most stand first; the others follow in their order. */
-function dearestFirst(labs: readonly LabGrade[]): readonly LabGrade[] {
-  return [...labs].sort((a, b) => lostByFailures(b) - lostByFailures(a));
+/** The other labs follow by the cost of their failures. */
+function worstLabFirst(grade: Grade): readonly LabGrade[] {
+  const worst = findWorstProblem(grade)?.lab;
+  return grade.labs.toSorted((a, b) =>
+    Number(b === worst) - Number(a === worst) || lostByFailures(b) - lostByFailures(a));
 }
 
 function lostByFailures(lab: LabGrade): number {

@@ -177,7 +177,7 @@ describe('the page of a submission', () => {
       ...MISTAKES.votes, scenarios: /^(majority|own-term|figure-8|one-answers)/,
     }]});
     const page = pagesOf([grade]).get('report/submissions/often.html') ?? '';
-    expect(textOf(page)).to.include('✘ 5 more failed with the same message ✘ failed');
+    expect(textOf(page)).to.include('✘ 5 more failed in the same way ✘ failed');
     expect(allOf(page, /<details class="failure"( open)?>/g)).to.have.length(6);
     expect(allOf(page, /<details class="failure"( open)>/g)).to.have.length(1);
   });

@@ -26,7 +26,7 @@ describe('the page of a student', () => {
         'the earlier labs, so that a mistake in one lab costs points in that lab only;');
   });
 
-  it('begins with the lab whose failures cost most, and with the function to mend', () => {
+  it('begins with the worst problem, and with the function to fix', () => {
     const grade = gradeFor({submission: 'sly', labs: 7, mistakes: [MISTAKES.counts]});
     const failed = grade.labs.find(({lab}) => lab === 4)!.scenarios
       .filter(({verdict}) => verdict === 'failed').map(({name}) => name);
@@ -36,17 +36,34 @@ describe('the page of a student', () => {
     const page = pageOf(grade.labs);
     const headings = [...page.matchAll(/<h2 id="lab-(\d+)"/g)].map(([, lab]) => Number(lab));
     expect(headings).to.deep.equal([4, 5, 1, 2, 3, 6, 7]);
-    expect(textOf(page)).to.match(/Begin with lab 4 ?: its failures cost [\d.]+ points\./);
+    expect(textOf(page)).to.match(/Begin with lab 4\b[^:]*: The commit rule/);
 
     const named = pageOf(grade.labs.map(lab => lab.lab !== 4 ? lab
       : {...lab, fixFirst: {place, scenarios: failed}}));
-    expect(textOf(named)).to.include(`Fix first: ${place} in lab 4`)
-      .and.include(`${failed.length} failed test`);
+    expect(textOf(named)).to.include(`Fix first: ${place}`);
 
     const unsure = pageOf(grade.labs.map(lab => lab.lab !== 4 ? lab
       : {...lab, fixFirst: {place, scenarios: failed, isUnsure: true}}));
     expect(textOf(unsure)).to.include(`The most likely suspect: ${place}`)
       .and.not.include('Fix first');
+  });
+
+  it('begins with a later lab that can lose data, and names no other problem\'s function', () => {
+    const grade = gradeFor({submission: 'sly', labs: 7, mistakes: []});
+    const failuresByLab = new Map<number, object>([
+      [3, {rule: 'match-index-rises', reason: 'A slip.'}],
+      [5, {rule: 'one-leader', reason: 'Two leaders.', broke: ['Election Safety']}],
+    ]);
+    const labs = grade.labs.map(lab => {
+      const failure = failuresByLab.get(lab.lab);
+      if (failure === undefined) return lab;
+      const test = {...lab.scenarios[0]!, verdict: 'failed' as const, ...failure};
+      const fixFirst = {place: 'slip (skeleton/terms.ts:1)', scenarios: [test.name]};
+      return {...lab, scenarios: [test], ...lab.lab === 3 ? {fixFirst} : {}};
+    });
+    const text = textOf(pagesOf([{...grade, labs}]).get('feedback/sly.html') ?? '');
+    expect(text).to.match(/Begin with lab 5 ?, which can lose data[^:]*: Two leaders\./);
+    expect(text).to.not.include('Fix first');
   });
 
   it('compares no ways a lab was run where some of its tests are not shown', () => {
