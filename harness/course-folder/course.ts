@@ -32,6 +32,7 @@ export interface CourseSettings {
   /** Options of the students' copy. */
   readonly handout?: {
     readonly comments?: 'brief' | 'full';
+    readonly guidance?: 'full' | 'less';
     readonly assistant?: 'tutor' | 'free' | 'none';
     readonly hunts?: boolean;
     readonly unlock?: readonly string[];

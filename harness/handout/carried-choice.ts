@@ -10,7 +10,7 @@ import type {Course} from '../scenario/course';
 import type {Lab} from '../scenario/labs';
 import {ASSISTANT_FILE} from './assistant-page';
 import {ASSISTANTS, choose, filesOf, isUnlocked, unlockedNames} from './choice';
-import type {Assistant, Choice, Comments} from './choice';
+import type {Assistant, Choice, Comments, Guidance} from './choice';
 import {commentedParts} from './full-comments';
 import {readCopyRecord} from './releases';
 import type {LastRelease} from './releases';
@@ -20,6 +20,7 @@ export interface AskedChoice {
   readonly labs: string | undefined;
   readonly unlock: readonly string[];
   readonly comments: Comments | undefined;
+  readonly guidance?: Guidance | undefined;
   readonly assistant: Assistant | undefined;
   readonly hunts: boolean;
   readonly courseFor: ((labs: readonly Lab[]) => Course) | undefined;
@@ -35,6 +36,7 @@ export function carriedChoice(asked: AskedChoice, last?: LastRelease): Choice {
   const course = asked.courseFor?.(chosen.labs) ?? before?.course;
   return {
     ...chosen, assistant: asked.assistant ?? before?.assistant ?? chosen.assistant,
+    guidance: asked.guidance ?? before?.guidance ?? chosen.guidance,
     hasHunts: asked.hunts || before?.hasHunts === true, ...course === undefined ? {} : {course},
   };
 }
@@ -53,6 +55,7 @@ function choiceBehind({files, labs}: LastRelease): Choice {
   const page = textOf(ASSISTANT_FILE);
   return {
     ...chosen, comments: isFull ? 'full' : 'brief',
+    guidance: handout?.guidance === 'less' ? 'less' : 'full',
     assistant: ASSISTANTS.find(one => one === handout?.assistant) ??
       (page === '' ? 'none' : page.includes('be a tutor') ? 'tutor' : 'free'),
     hasHunts: [...files.keys()].some(isPackedFile), ...course === undefined ? {} : {course},

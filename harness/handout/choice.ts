@@ -17,6 +17,7 @@ export interface Choice {
   /** Finished labs, or parts of labs, for students who go on without theirs. */
   readonly unlocked: readonly NamedLab[];
   readonly comments: Comments;
+  readonly guidance: Guidance;
   readonly assistant: Assistant;
   /** Whether `hunt` is in it: its servers are unreadable builds of the reference. */
   readonly hasHunts?: boolean;
@@ -28,6 +29,9 @@ export interface Choice {
 
 /** Brief: the skeleton as it is. Full: its comments also say how each function is written. */
 export type Comments = 'full' | 'brief';
+
+/** With less, the pages have no folded rules, and test runs try no edits of a student's code. */
+export type Guidance = 'full' | 'less';
 
 export const ASSISTANTS = ['tutor', 'free', 'none'] as const;
 
@@ -55,7 +59,7 @@ export function choose(
   return {
     labs: allLabs().filter(lab => chosen.some(({number}) => number === lab.number)),
     unlocked: unlocked.flatMap(labNamesIn).map(findNamed),
-    comments, assistant: 'tutor',
+    comments, guidance: 'full', assistant: 'tutor',
   };
 }
 

@@ -65,9 +65,16 @@ export function handoutPage(choice: Choice): string {
 
 /** A lab's page without the steps that need what this copy does not have. */
 export function labPage(text: string, choice: Choice): string {
-  return text.split(/^(?=#{2,3} )/m)
+  const page = choice.guidance === 'less' ? withoutFoldedRules(text) : text;
+  return page.split(/^(?=#{2,3} )/m)
     .filter(step => hasCluster(choice) || !step.includes('\n<!-- cluster -->\n'))
     .join('').replaceAll(MARK, '');
+}
+
+/** The questions above the rules stay. */
+function withoutFoldedRules(page: string): string {
+  return page.replaceAll(/<details>\s*<summary>The rule<\/summary>[^]*?<\/details>/g, '')
+    .replaceAll(/^Each question has its rule folded.*\s+/gm, '');
 }
 
 /** Empty if the section is about something that this copy does not have. */

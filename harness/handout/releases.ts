@@ -39,6 +39,7 @@ export interface CopyRecord {
   readonly build?: string;
   readonly course?: Course;
   readonly handout?: {
+    readonly guidance?: string;
     readonly comments: string; readonly assistant: string; readonly unlock: readonly string[];
   };
 }

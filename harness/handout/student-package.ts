@@ -50,6 +50,7 @@ export function studentPackage(choice: Choice, packages: readonly string[]): Jso
       ...choice.course === undefined ? {} : {course: choice.course},
       handout: {
         comments: choice.comments, assistant: choice.assistant, unlock: unlockedNames(choice),
+        guidance: choice.guidance,
       }},
     bin, exports,
     imports: {

@@ -73,6 +73,7 @@ function addHandoutCommand(program: Command): void {
     .option('--labs <labs>', 'the labs to include: 1-3, or 1,2,5, or log,network')
     .option('--unlock <labs...>', 'include the solutions of these labs: log, 3, 7a')
     .option('--comments <length>', 'comments in the skeleton: brief or full (default: brief)')
+    .option('--guidance <amount>', 'less omits folded rules and trial lines (default: full)')
     .option('--assistant <part>',
       'the instructions for coding assistants: tutor, free or none (default: tutor)')
     .option('--hunts', 'include hunts, which use obfuscated builds of the reference')

@@ -9,7 +9,7 @@
 import {carriedChoice} from '../handout/carried-choice';
 import type {AskedChoice} from '../handout/carried-choice';
 import {ASSISTANTS, isUnlocked, unlockedNames} from '../handout/choice';
-import type {Assistant, Choice, Comments} from '../handout/choice';
+import type {Assistant, Choice, Comments, Guidance} from '../handout/choice';
 import {nextRelease} from '../handout/next-release';
 import {courseFrom} from '../grade/course-labs';
 import type {Policy} from '../grade/policy';
@@ -32,6 +32,7 @@ export interface HandoutOptions {
   readonly labs?: string;
   readonly unlock?: readonly string[];
   readonly comments?: string;
+  readonly guidance?: string;
   readonly assistant?: string;
   readonly hunts?: boolean;
   readonly policy?: string;
@@ -84,6 +85,7 @@ function askedChoice(options: HandoutOptions, policy: Policy | undefined): Asked
     labs: options.labs ?? swallowed('labs'),
     unlock: options.unlock ?? [swallowed('unlock') ?? []].flat(),
     comments: comments === undefined ? undefined : commentsOf(comments),
+    guidance: parseGuidance(options.guidance ?? swallowed('guidance')),
     assistant: assistant === undefined ? undefined : assistantOf(assistant),
     hunts: options.hunts === true || swallowed('hunts') === 'true',
     courseFor: policy === undefined ? undefined : labs => courseFrom(policy, labs),
@@ -100,6 +102,7 @@ function printChoice(choice: Choice, {courseFor}: AskedChoice): void {
       courseFor === undefined ? 'as in the last release (no --policy)' : 'by the policy'}`);
   }
   print(`  comments: ${choice.comments}`);
+  if (choice.guidance === 'less') print('  guidance: less (no folded rules, no trial lines)');
   print(`  coding assistants: ${choice.assistant}`);
   if (choice.hasHunts === true) print('  hunts: with unreadable builds of the reference');
 }
@@ -144,6 +147,11 @@ async function build(
 function commentsOf(word: string): Comments {
   if (word === 'full' || word === 'brief') return word;
   throw new WrongUse(`--comments takes full or brief, not "${word}"`);
+}
+
+function parseGuidance(word: string | undefined): Guidance | undefined {
+  if (word === undefined || word === 'full' || word === 'less') return word;
+  throw new WrongUse(`--guidance takes full or less, not "${word}"`);
 }
 
 function assistantOf(word: string): Assistant {

@@ -12,6 +12,7 @@ import {Watchdog} from '../host/watchdog';
 import type {ReporterOptions} from '../report/mocha-reporter';
 import {verdictsOf} from '../report/since-last-run';
 import type {Verdicts} from '../report/since-last-run';
+import {allowsTrialEdits} from '../scenario/course';
 import {allLabs, specFilesOf, withNeeded} from '../scenario/labs';
 import type {NamedLab} from '../scenario/labs';
 import {registry} from '../scenario/registry';
@@ -107,7 +108,7 @@ function reportOptions(
       const {explainProblems} =
         require('./explain-problems') as typeof import('./explain-problems');
       const search = {
-        watchdog: tests.watchdog,
+        watchdog: allowsTrialEdits() ? tests.watchdog : undefined,
         isSelection: isSelection(options), typeErrors: await typesChecked,
         recordsValues: options.verbose === true,
       };

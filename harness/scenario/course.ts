@@ -9,6 +9,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../host/register.js';
 import type {Languages} from '../programs/languages';
+import {computedOnce} from '../system/computed-once';
 import type {Versions} from '../programs/versions';
 
 export interface CourseLab {
@@ -33,16 +34,24 @@ export interface CourseLab {
 /** Keys are numbers of labs. */
 export type Course = Readonly<Record<string, CourseLab>>;
 
-const known: Course[] = [];
+interface CopySettings {
+  readonly course?: Course;
+  readonly handout?: {readonly guidance?: string};
+}
 
-/** That of package.json, which does not change while a process runs. */
+/** package.json does not change while a process runs. */
+const copySettings = computedOnce((): CopySettings => {
+  const text = fs.readFileSync(path.join(root, 'package.json'), 'utf8');
+  return (JSON.parse(text) as {readonly flotilla?: CopySettings}).flotilla ?? {};
+});
+
 function courseHere(): Course {
-  if (known[0] === undefined) {
-    const text = fs.readFileSync(path.join(root, 'package.json'), 'utf8');
-    const {flotilla} = JSON.parse(text) as {readonly flotilla?: {readonly course?: Course}};
-    known.push(flotilla?.course ?? {});
-  }
-  return known[0]!;
+  return copySettings().course ?? {};
+}
+
+/** False if the copy was handed out with `--guidance less`. */
+export function allowsTrialEdits(): boolean {
+  return copySettings().handout?.guidance !== 'less';
 }
 
 /** @param points as its test states them. */
