@@ -111,7 +111,7 @@ export const failureSamples: readonly FailureSample[] = [
   },
   {
     page: 'labs/12-own-raft/README.md', mutant: 'W-forgets-its-vote', scenario: 'forgotten-vote',
-    shown: [['Election Safety', 'S1  became'], ['The last steps', 'Play']],
+    shown: [['Election Safety', 'S1  became'], ['The last steps', 'Replay']],
   },
 ];
 
