@@ -5,10 +5,10 @@
  * Read next: problems.ts; render-failure.ts; runner/explain-problems.ts.
  */
 import type {FixFirst, FunctionToFix} from '../scenario/diagnosis';
-import {handoutOf, headingOf} from '../scenario/outcome';
+import {handoutOf} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
 import {replayCommandFor} from '../scenario/token';
-import {counted, cutAtWord, wrap} from '../world/text-layout';
+import {counted, cut, wrap} from '../world/text-layout';
 import type {LabReportOptions} from './lab-report';
 import {paintFor, tidy} from './look';
 import type {Look} from './look';
@@ -116,7 +116,7 @@ function labelled(label: string, text: string, look: Look): string[] {
 }
 
 function problemHeading({harm, failures}: Problem, number: number, look: Look): readonly string[] {
-  const where = `(${headingOf(failures[0])}, ${counted(failures.length, 'test')})`;
+  const where = `(lab ${failures[0].lab}, ${counted(failures.length, 'test')})`;
   const text = harm === 'data' ? `${LOSES_DATA} ${where}` : where;
   return ['', paintFor(look).bold(tidy(`Problem ${number} ${text}`, look))];
 }
@@ -173,7 +173,7 @@ function otherProblemLines(
   const width = Math.max(CLAIM_WIDTH_MIN, WIDTH - commandWidth - 4);
   for (const [position, {harm, failures}] of listed.entries()) {
     const claim = tidy(failures[0].shown.failure!.parts.claim, options);
-    const shortClaim = cutAtWord(claim, width, tidy('…', options)).padEnd(width);
+    const shortClaim = cut(claim, width, tidy('…', options)).padEnd(width);
     lines.push(`${harm === 'data' ? '!' : ' '} ${shortClaim}  ${commands[position]}`);
   }
   return lines.length === 0 ? [] : ['', ...lines];

@@ -1,12 +1,11 @@
 /**
  * Groups failures into problems, and puts the worst problem first.
  *
- * A problem is the failures of one lab or part that broke the same rule in the same form. Problems
+ * A problem is the failures of one lab that broke the same rule in the same form. Problems
  * of equal harm keep the order of the tests, which is the order of the page's steps.
  * Promises: it compares ids, and reads no sentence.
  * Read next: problem-lines.ts; scenario/protection.ts.
  */
-import {headingOf} from '../scenario/outcome';
 import type {ScenarioResult} from '../scenario/outcome';
 import {protectedBy} from '../scenario/protection';
 import {formOf, ruleOf} from '../world/broken-rule';
@@ -23,7 +22,7 @@ const RULES_OF_EXCEPTIONS = /-throws?-nothing$/;
 
 /** The facts about a failure that decide which problem it belongs to. */
 export interface Symptom {
-  /** Any text that differs between labs, and between the parts of a lab. */
+  /** Failures are kept apart if this differs: '5', or '7a' where each part counts by itself. */
   readonly lab: string;
   readonly rule: string;
   readonly form: string;
@@ -58,7 +57,7 @@ export function groupIntoProblems<Failure>(
 export function findProblems(results: readonly ScenarioResult[]): readonly Problem[] {
   const failures = results.filter(({verdict}) => verdict === 'failed');
   return groupIntoProblems(failures,
-    result => failureSymptom(headingOf(result), result.shown.failure!.parts));
+    result => failureSymptom(String(result.lab), result.shown.failure!.parts));
 }
 
 export function failureSymptom(lab: string, parts: FailureParts): Symptom {

@@ -9,7 +9,7 @@
  */
 import {ERROR_OF_KIT} from '../scenario/kit-error';
 import {handoutOf} from '../scenario/outcome';
-import type {FailureReport, ScenarioResult} from '../scenario/outcome';
+import type {FailureReport, ScenarioResult, ServerRow} from '../scenario/outcome';
 import {playCommandFor, replayCommandFor} from '../scenario/token';
 import type {Fact, FailureKind, FailureParts} from '../world/lab-failure';
 import type {ShownStep} from './causal-steps';
@@ -158,8 +158,8 @@ class FailureWriter {
 
   private cluster(most: number): string[] {
     const {atMs} = this.report;
-    const named = new Set(this.facts.flatMap(fact => fact.who.split(/\W+/)));
-    const servers = this.report.servers.filter(row => !this.isBrief || named.has(row.id));
+    const named = new Set(this.facts.map(fact => fact.who));
+    const servers = this.report.servers.filter(row => !this.isBrief || this.hasTakenPart(row));
     if (servers.length === 0 || most === 0) return [];
     const chosen = servers.length <= most ? servers : [
       ...servers.filter(row => named.has(row.id)), ...servers.filter(row => !named.has(row.id)),
@@ -168,6 +168,15 @@ class FailureWriter {
     const title = left === 0 ? 'The cluster' : `The cluster (${left} more not shown)`;
     const table = serverTable(chosen, FAILURE_WIDTH - 2).map(line => tidy(line, this.options));
     return [this.heading(`${title.padEnd(44)}t=${atMs}ms`), ...indent(table)];
+  }
+
+  /** False for a server that has only started, and for one that the test plays. */
+  private hasTakenPart({id, role, ...state}: ServerRow): boolean {
+    if (role !== 'crashed' && Object.keys(state).length === 0) return false;
+    const {steps, length} = this.report.trace;
+    if (steps.length < length || this.facts.some(({who}) => who === id)) return true;
+    return steps.some(step =>
+      step.kind === 'input' && step.box === id && step.input.kind !== 'boot');
   }
 
   /** Whole if it fits: half of it would not run. What is left out is the middle. */

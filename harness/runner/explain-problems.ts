@@ -66,9 +66,9 @@ async function chooseProblem(
 ): Promise<{readonly first: Problem; readonly fixFirst: FixFirst | undefined}> {
   const fixFirst = await diagnose(worst, run, 'findFixFirst');
   if (fixFirst?.kind !== 'earlier lab') return {first: worst, fixFirst};
-  const earlier = problems.find(({failures: [{lab, part}]}) =>
-    lab === fixFirst.lab.number && part?.letter === fixFirst.part?.letter);
-  if (earlier === undefined) return {first: worst, fixFirst};
+  const earlier = problems.find(({failures}) => failures.some(({lab, part}) =>
+    lab === fixFirst.lab.number && part?.letter === fixFirst.part?.letter));
+  if (earlier === undefined || earlier === worst) return {first: worst, fixFirst};
   if (earlier.harm !== 'nothing') return chooseProblem(earlier, problems, run);
   return {first: worst, fixFirst: await diagnose(worst, run, 'functionToFix')};
 }

@@ -29,7 +29,7 @@ describe('a failure that a page explains', () => {
       const result = await resultOf(registry.find(lab, scenario), {
         subject: layOver(mutant), host, explain: true,
       });
-      const lines = renderFailure(result, {...PLAIN, plain: false, linesAtMost: 30});
+      const lines = renderFailure(result, {...PLAIN, plain: false, linesAtMost: 38});
       expectShown(page, FAILURE, excerpt(lines, shown));
     });
   }

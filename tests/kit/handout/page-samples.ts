@@ -123,7 +123,7 @@ export const commandSamples: readonly CommandSample[] = [
   {
     page: 'HANDOUT.md', behind: /^```\n(?=Fix first)/m,
     words: ['test', 'commit'], unwritten: {}, mutant: 'R9-counts-old-terms',
-    shown: ['Fix first'],
+    shown: [['Fix first', 'Next:']],
   },
   {
     page: 'labs/3-replication/README.md',

@@ -101,6 +101,15 @@ describe('a brief report', () => {
     expect(text).to.include('40 type errors').and.include('not written yet: function0, ');
   });
 
+  it('leaves out the servers that took no part', () => {
+    const result = safetyStory();
+    const report = result.shown.failure!;
+    const servers = [report.servers[0]!, {id: 'S9', role: 'follower', currentTerm: 0}];
+    const results = [{...result, shown: {...result.shown, failure: {...report, servers}}}];
+    expect(printed(results)).to.include('The cluster (1 more not shown)').and.not.include('S9');
+    expect(printed(results, {}, {brief: false})).to.include('S9');
+  });
+
   it('keeps the remark of a test that passed', () => {
     const partial = passed({shown: outcome({remark: 'Not tested in full.'})});
     expect(printed([partial, STALLS])).to.include('Not tested in full.');

@@ -40,6 +40,7 @@ describe('Gradescope results', () => {
   it('say the points of each lab, and what was graded', () => {
     expect(gradescopeResults(PLAIN).output).to.equal([
       '2 of 3 points', '', 'Lab 5  Election  2 of 3', '',
+      'Begin with lab 5: Election Safety is broken: S1 and S2 lead term 3.', '',
       'Graded by Flotilla 0.1.0: 1 file.',
       'Checksum aaaaaaaaaaaa: npx flotilla hand-in prints the same for the same files.',
     ].join('\n'));

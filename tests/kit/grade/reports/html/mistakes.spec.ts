@@ -5,7 +5,7 @@ import type {ScenarioFound} from '../../../../../harness/grade/found';
 import type {Grade} from '../../../../../harness/grade/grade';
 import {DEFAULT_POLICY} from '../../../../../harness/grade/policy';
 import {rankMistakes} from '../../../../../harness/grade/reports/html/mistakes';
-import {costlyFunctionOf} from '../../../../../harness/grade/reports/remarks';
+import {findWorstProblem} from '../../../../../harness/grade/reports/remarks';
 import {labGrade} from '../../../../../harness/grade/run/settle-lab';
 import {withoutNames} from '../../../../../harness/world/broken-rule';
 import {pagesOf, textOf} from './made-pages';
@@ -99,9 +99,9 @@ describe('the mistakes of a class', () => {
       .and.match(/2\.9 by the safety cap tiny .* mend2 .* 1 mistake in the other labs .* rest/);
   });
 
-  it('send a student to the newest hand-in first, with what its cap costs', () => {
-    const {place, points} = costlyFunctionOf(failing({small: {}}, {tiny: UNSAFE}))!;
-    expect([place, points.toFixed(2)]).to.deep.equal(['mend2 (skeleton/log.ts:1)', '3.00']);
+  it('send a student to the newest hand-in first', () => {
+    const {suspect} = findWorstProblem(failing({small: UNSAFE}, {tiny: {}}))!;
+    expect(suspect?.place).to.equal('mend2 (skeleton/log.ts:1)');
   });
 });
 

@@ -36,7 +36,7 @@ describe('the page of a student', () => {
     const page = pageOf(grade.labs);
     const headings = [...page.matchAll(/<h2 id="lab-(\d+)"/g)].map(([, lab]) => Number(lab));
     expect(headings).to.deep.equal([4, 5, 1, 2, 3, 6, 7]);
-    expect(textOf(page)).to.match(/Begin with lab 4\b[^:]*: The commit rule/);
+    expect(textOf(page)).to.match(/Begin with lab 4\b[^:]*: State Machine Safety/);
 
     const named = pageOf(grade.labs.map(lab => lab.lab !== 4 ? lab
       : {...lab, fixFirst: {place, scenarios: failed}}));
