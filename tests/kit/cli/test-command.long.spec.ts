@@ -159,7 +159,7 @@ describe('a failure', () => {
   it('names the command that replays it, and the replay prints the same failure', () => {
     expect(first.code).to.equal(1);
     const token = /npx flotilla replay (\S+)/.exec(first.out)?.[1] ?? '';
-    const claim = /The commit rule is broken: .*/.exec(first.out)?.[0] ?? 'no claim';
+    const claim = /(?<=^ {2})The commit rule is broken: .*/m.exec(first.out)?.[0] ?? 'no claim';
 
     const again = flotilla(['replay', token, '--subject', mine.path]);
 

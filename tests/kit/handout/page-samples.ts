@@ -117,6 +117,11 @@ export const failureSamples: readonly FailureSample[] = [
 
 export const commandSamples: readonly CommandSample[] = [
   {
+    page: 'README.md', behind: /^```\n(?=Problem 1)/m,
+    words: ['test', 'commit'], unwritten: {}, mutant: 'R9-counts-old-terms',
+    shown: [['Problem 1', 'The commit rule'], ['The failure in', 'lost its write'], 'Fix first'],
+  },
+  {
     page: 'HANDOUT.md', behind: /^```\n(?=Lab 1 · log)/m,
     words: ['test', 'log'], unwritten: 'skeleton', shown: [['Lab 1 · log', 'Start with']],
   },

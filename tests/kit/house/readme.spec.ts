@@ -1,6 +1,6 @@
 /**
- * The first screen of README.md: its failure is one that a mutant causes, and its table of hours
- * and points says what the labs say.
+ * The table of hours and points in README.md says what the labs say. Its sample report is checked
+ * by handout/page-samples.long.spec.ts.
  *
  * Read next: points.spec.ts.
  */
@@ -15,14 +15,6 @@ const read = (file: string): string => fs.readFileSync(path.join(root, file), 'u
 
 describe('README.md', () => {
   const page = read('README.md');
-
-  it('shows lines of a real failure, in their order', () => {
-    const [, shown = ''] = /^```\n(The commit rule[^]*?)^```/m.exec(page) ?? [];
-    const lines = shown.split('\n').filter(line => line !== '');
-    const real = read('tests/kit/mutants/golden/R9-counts-old-terms.txt').split('\n');
-    expect(lines).to.have.length.above(5);
-    expect(lines).to.deep.equal(real.filter(line => lines.includes(line)));
-  });
 
   it('has the hours and points of each lab', () => {
     const cellsOf = (title: string): readonly string[] =>

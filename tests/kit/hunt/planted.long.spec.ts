@@ -84,7 +84,9 @@ describe('planted mistakes', () => {
 
   it('hide nothing from the proof of a copy', () => {
     const lab = findLab('commit');
-    const choice = {labs: [lab], unlocked: [], comments: 'brief', assistant: 'none'} as const;
+    const choice = {
+      labs: [lab], unlocked: [], comments: 'brief', guidance: 'full', assistant: 'none',
+    } as const;
     const hunted = huntedLab(lab);
     const readable = fs.readFileSync(path.join(root, 'reference/commit.ts'), 'utf8');
     // The builds of the next lab are left as they are, and include commit.ts too.
