@@ -14,7 +14,7 @@ import type {RaftServer} from './raft-server';
 export interface TimedServer extends RaftServer {
   /** Stands for election: your becomeCandidate, then a RequestVote to every other server (§5.2). */
   startElection(): void;
-  /** Sends one server a RequestVote, if your requestVoteFor still has something to ask it. */
+  /** Sends one server a RequestVote, if its vote is missing and requestVoteFor returns one. */
   sendRequestVote(voter: ServerId): void;
   /**
    * Sends a follower what it needs next: what your appendEntriesFor returns, which is a heartbeat

@@ -3,7 +3,7 @@
  *
  * Paper: §5.3; Figure 2, "AppendEntries RPC", steps 2 to 4; Figures 6, 7 and 8.
  */
-import {lab, section, table} from '../../harness/scenario';
+import {lab, scenario, section, table} from '../../harness/scenario';
 import type {Past, Scene} from '../../harness/scenario';
 import type {ScriptedObject} from '../../harness/scenario/scripted-object';
 import {termsOf} from './log-notation';
@@ -63,6 +63,8 @@ const conflicts: Request[] = [
     because: 'entries of terms 2 and 4 give way to term 3 (Figure 8)'},
   {log: '1 1 5 5',   prev: '2/1', entries: '2 2 2', after: '1 1 2 2 2',
     because: 'an entry gives way to one of an earlier term'},
+  {log: '1 1',       prev: '1/1', entries: '4294967297', after: '1 4294967297',
+    because: 'terms can differ only beyond 32 bits'},
 ];
 
 const late: Request[] = [
@@ -119,9 +121,22 @@ lab(1, 'log', () => {
 
   section('§5.3', 'late and repeated requests', () => {
     table('entries that are already in the log stay, with all that follow them', {
-      points: 0.5, name: 'late', module: 'log', pastsBefore,
+      points: 0.45, name: 'late', module: 'log', pastsBefore,
     }, late, async ({object}, row) => {
       await scriptOf(object, row).run();
+    });
+
+    scenario('only index and term decide whether two entries are the same', {
+      points: 0.05, name: 'terms-decide', module: 'log',
+    }, async ({object}) => {
+      const old = {term: 1, command: {put: 'x'}};
+      const newer = {term: 2, command: {put: 'x'}};
+
+      await new LogScript(object).appendAll([old, old, old])
+        .keep('late', [old]).appendKept('0/0', 'late', [old])
+        .holdsEntries([old, old, old], 'whole')
+        .keep('newer', [newer]).appendKept('1/1', 'newer', [newer])
+        .holdsEntries([old, newer], 'whole').run();
     });
   });
 

@@ -9,6 +9,7 @@ import {expectAtExtremes} from '../../harness/scenario/extremes';
 import {VERY_LONG_LOG} from './extremes';
 import {expectQuick} from './log-cost';
 import {LogScript} from './log-script';
+import {expectLongRequest} from './long-request';
 
 /** Requests that repeat, replace and add none, one or all entries, and one of each scale. */
 const REQUESTS = [
@@ -32,9 +33,10 @@ lab(1, 'log', () => {
     });
 
     scenario('a request may repeat, replace and add any number of entries', {
-      points: 0.05, name: 'any-number', module: 'log', cases: REQUESTS.length + 1,
+      points: 0.05, name: 'any-number', module: 'log', cases: REQUESTS.length + 2,
     }, async scene => {
       const {object, seed} = scene;
+      if (seed === REQUESTS.length + 2) return expectLongRequest(object);
       if (seed > REQUESTS.length) return expectAtExtremes(scene, VERY_LONG_LOG);
       const {repeated, replaced, added, term} = REQUESTS[seed - 1]!;
       const terms = (count: number, one: number): number[] => Array<number>(count).fill(one);

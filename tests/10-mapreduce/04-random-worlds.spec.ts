@@ -13,12 +13,21 @@ const TEXTS = Array.from({length: 103}, (_, n) => `gull ship${n}`);
 lab(10, 'mapreduce', () => {
   section('workers that fail', 'random worlds', () => {
     scenario('every split counts once, whatever happens to workers', {
-      points: 0.6, name: 'random', workers: 4, maps: 12, reduces: 4, taskMs: [300, 3_000],
+      points: 0.5, name: 'random', workers: 4, maps: 12, reduces: 4, taskMs: [300, 3_000],
       canFail: true, seeds: seedsUpTo(20),
       faults: ['crash', 'pause', 'twice', 'late'],
     }, async scene => {
       await workersInTrouble(scene, {forMs: 20_000});
       await scene.mapReduce.expectResult({withinMs: 40_000});
+    });
+
+    scenario('a healthy worker keeps its task while the tasks of failed workers wait', {
+      points: 0.1, name: 'random-patience', workers: 3, maps: 8, reduces: 5, taskMs: [200, 6_000],
+      canFail: true, seeds: seedsUpTo(12), faults: ['crash', 'pause', 'twice', 'late'],
+      about: ['time-to-answer'],
+    }, async scene => {
+      await workersInTrouble(scene, {forMs: 30_000});
+      await scene.mapReduce.expectResult({withinMs: 60_000});
     });
 
     scenario('a large job ends, though a task is lost again and again and all pause for long', {

@@ -16,7 +16,7 @@ import {ANY_CHUNKS, COSTS_NO_OTHER, DECODED} from './framing-rules';
 import {FramingScript} from './framing-script';
 import {hinting} from './rules';
 
-/** The decoder's limit in all tables. */
+/** The decoder's limit, unless a row has its own. */
 const FRAME_BYTES_MAX = 70_002;
 
 interface MessageCase extends Row {
@@ -30,11 +30,13 @@ const messages: readonly MessageCase[] = [
   {value: '🚀', because: 'one sign, four bytes'},
   {value: 'x'.repeat(300), because: 'a length of two bytes'},
   {value: 'x'.repeat(70_000), because: 'a length of three bytes'},
+  {value: 'x'.repeat(630_000), because: 'a message as large as a snapshot'},
 ];
 
 interface StreamCase extends Row {
   readonly parts: readonly Part[];
   readonly hint?: string;
+  readonly limit?: number;
 }
 
 const streams: readonly StreamCase[] = [
@@ -60,6 +62,10 @@ const streams: readonly StreamCase[] = [
     hint: 'How many bytes are skipped, and what happens to the rest of the chunk?'},
   {parts: [message('a'), announced(2 ** 32 - 1)], because: 'a length of 4 GiB is not below zero',
     hint: 'Is the length read without a sign, and compared before any memory is set aside?'},
+  {parts: [broken([0x31, 0xc3]), message('next')], because: 'a frame ends in half a character',
+    hint: 'Does your text decoder keep bytes of one frame for the next?'},
+  {parts: [message('x'.repeat(630_000))], limit: 1_000_000, because: 'a chunk can be very large',
+    hint: 'What does push(...bytes) do with very many bytes?'},
 ];
 
 const splits: readonly StreamCase[] = [
@@ -88,9 +94,9 @@ lab(2, 'network', () => {
   section('framing', 'decoding', () => {
     table('a stream in one chunk gives its frames', {
       points: 0.4, module: 'framing', name: 'chunk',
-    }, streams, async (scene, {parts, hint}) => {
+    }, streams, async (scene, {parts, hint, limit = FRAME_BYTES_MAX}) => {
       const stream = streamOf(parts);
-      await new FramingScript(scene, FRAME_BYTES_MAX)
+      await new FramingScript(scene, limit)
         .expectFrames(stream, [inOneChunk(stream)], hinting(DECODED, hint));
     });
 

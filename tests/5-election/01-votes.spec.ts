@@ -100,6 +100,9 @@ lab(5, 'election', () => {
         {...old, term: 4, votedFor: 'S3', because: 'a new term, but an old log'},
         {...old, term: 3,                 because: 'it has not voted, but the log is old'},
       ]),
+      ...granted([
+        {...in3, term: 5_000, votedFor: 'S3', because: 'a term counts, however far ahead it is'},
+      ]),
     ];
 
     table('a server votes once in a term', {

@@ -1,8 +1,8 @@
 /**
- * A candidate that asks for votes again: everybody but those whose votes it has.
+ * A candidate that asks for votes again: at least everybody whose vote it lacks.
  *
  * Paper: §5.1, §5.2.
- * Promises: whether a server that has refused is asked again makes no difference.
+ * Promises: whether a server that has answered is asked again makes no difference.
  * Read next: 02-candidates.spec.ts.
  */
 import type {SentMessage} from '../../harness/cluster/message-pattern';
@@ -46,17 +46,11 @@ export async function expectAskedAgain(
       why: {
         source: '§5.1, §5.2',
         text: 'Requests and votes get lost, so a candidate may ask again. requestVoteFor says ' +
-          'whom: everybody whose vote this candidate does not have in this term.',
+          'whom: at least everybody whose vote this candidate does not have in this term.',
       },
       functions: [isVoteKept ? 'election.requestVoteFor' : 'election.receiveRequestVoteResults'],
     });
   };
-  for (const {to} of asked) {
-    const hasVoted = arrivals.some(({from, voteGranted}) => from === to && voteGranted);
-    if (asks.includes(to) || !hasVoted) continue;
-    fail(`${SELF} asked ${to} again, and must not`,
-      'How does requestVoteFor know whose votes are there already?', votesGranted.includes(to));
-  }
   for (const voter of asks) {
     if (asked.some(({to}) => to === voter)) continue;
     fail(`${SELF} did not ask ${voter} again, and must`,

@@ -170,7 +170,7 @@ lab(6, 'timing', () => {
     });
 
     scenario('answers from two terms of one leader do not add up to a majority', {
-      points: 0.1, servers: 5, name: 'read-two-minorities',
+      points: 0.05, servers: 5, name: 'read-two-minorities',
     }, async ({cluster}) => {
       favour(cluster, 'S1');
       for (const turn of [0, 1]) {
@@ -187,6 +187,21 @@ lab(6, 'timing', () => {
         await cluster.receive(leader, majority.at(-1)!, refusal(currentTerm + 1));
         await expectRefused(cluster, [call]);
       }
+    });
+
+    scenario('three servers of seven confirm no read', {
+      points: 0.05, servers: 7, name: 'read-three-of-seven',
+    }, async ({cluster}) => {
+      await cluster.one('x', {servers: 7});
+      const leader = await cluster.checkOneLeader();
+      const majority = cluster.others(leader).slice(2);
+
+      cluster.partition(cluster.others(...majority), majority);
+      const call = cluster.beginRead(leader);
+      await cluster.checkOneLeader({among: majority});
+
+      cluster.heal();
+      await expectRefused(cluster, [call]);
     });
   });
 

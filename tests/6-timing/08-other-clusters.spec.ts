@@ -21,6 +21,10 @@ const OTHERS = [
     because: 'rpcTimeoutMs above electionTimeoutMs',
     heartbeatIntervalMs: 60, electionTimeoutMs: 300, rpcTimeoutMs: 900,
   },
+  {
+    because: 'rpcTimeoutMs just above one interval',
+    heartbeatIntervalMs: 100, electionTimeoutMs: 800, rpcTimeoutMs: 110,
+  },
 ];
 
 lab(6, 'timing', () => {
@@ -61,7 +65,7 @@ lab(6, 'timing', () => {
     // A table, but that the settings of a world are those of its row.
     OTHERS.forEach(({because, ...settings}, n) => {
       scenario(`timeouts and limits follow the settings: ${because}`, {
-        points: 0.1, servers: 3, name: `settings-${n + 1}`, settings,
+        points: 0.075, servers: 3, name: `settings-${n + 1}`, settings,
       }, async scene => {
         await expectTimeouts(scene);
         await expectCalm(scene);

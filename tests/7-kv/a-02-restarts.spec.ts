@@ -24,7 +24,7 @@ async function bounce(cluster: TimedCluster, server: ServerId): Promise<void> {
 lab('7a', 'persistence', () => {
   section('§5.2', 'votes', () => {
     scenario('a server that starts again after its vote refuses the rival of the same term', {
-      points: 0.1, servers: 3, name: 'voter-starts-again',
+      points: 0.07, servers: 3, name: 'voter-starts-again',
     }, async ({cluster}) => {
       cluster.hold({type: 'RequestVote'});
       await cluster.startElection('S1');
@@ -37,6 +37,20 @@ lab('7a', 'persistence', () => {
       await cluster.runFor(20);
       cluster.expectVotedFor('S3', 'S1', ONE_VOTE);
       cluster.expectRole('S1', 'leader', ONE_VOTE);
+    });
+
+    scenario('a vote is still on the disk after hundreds of entries', {
+      points: 0.03, servers: 2, name: 'vote-of-long-ago',
+    }, async ({cluster}) => {
+      const leader = await cluster.checkOneLeader();
+      for (let count = 0; count < 500; count++) {
+        await cluster.submit(leader, count);
+        await cluster.runFor(3);
+      }
+
+      await crashAll(cluster);
+
+      for (const server of cluster.servers) cluster.expectVotedFor(server, leader, ONE_VOTE);
     });
 
     scenario('a candidate that starts again has no vote left for another', {

@@ -55,6 +55,8 @@ const installing: InstallCase[] = [
   ...news.map(row => ({...row, restores: 'must' as const})),
   ...held.map(row => ({...row, restores: 'may' as const})),
   ...known.map(row => ({...row, restores: 'never' as const})),
+  {log: '1 2 2', commitIndex: 1, snapshot: '2/1', keeps: '', restores: 'must',
+    because: 'an entry of a later term conflicts with the snapshot, too'},
 ];
 
 const senders: SenderCase[] = [

@@ -5,6 +5,7 @@
  * in its log and not committed.
  * Paper: §7, Figure 12; §5.4.1.
  */
+import {expectVote} from '../../harness/protocols/raft/checks/answers';
 import {drawLog} from '../../harness/protocols/raft/cluster/server-view';
 import {lab, noneOneAll, scenario, section, table} from '../../harness/scenario';
 import type {Because, Row} from '../../harness/scenario';
@@ -126,9 +127,13 @@ lab('7b', 'snapshots', () => {
       await cluster.receive('S3', 'S1', snapshotOf(scene, 'S1', 4));
 
       const {index, term} = placeOf(last);
-      await cluster.askForVote('S3', {
-        term: 9, candidateId: 'S2', lastLogIndex: index, lastLogTerm: term,
-      }, {isOwed: granted});
+      const request = {term: 9, candidateId: 'S2', lastLogIndex: index, lastLogTerm: term};
+      await cluster.askForVote('S3', request, {isOwed: granted});
+      const voter = cluster.view('S3');
+      if (voter.state.votedFor === 'S2') {
+        const asked = {...request, term: voter.state.currentTerm, isRepeated: false};
+        expectVote(voter, 'S2', asked, cluster.nowMs);
+      }
       cluster.expectVotedFor('S3', granted ? 'S2' : null, {
         source: '§5.4.1', functions: ['election.handleRequestVote'],
         text: `S3 has a snapshot that ends with entry 4/3, and no entry behind it. ${granted

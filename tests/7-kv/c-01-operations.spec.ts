@@ -78,6 +78,9 @@ const SCRIPTS: readonly Script[] = [
     [set('x', 'a'), null], [get('X'), null], [get('x '), null], [set('1', 'b'), null],
     [get('01'), null],
   ]},
+  {because: 'a value can be long', steps: [
+    [set('x', 'a'.repeat(100_000)), null], [append('x', 'b'), 100_001],
+  ]},
 ];
 
 lab('7c', 'service', () => {

@@ -42,6 +42,14 @@ const OVERWRITING = [
   {operation: remove('x'), ifFirst: 'a', ifSecond: null},
 ] as const;
 
+/** Each pair names two clients, however alike the ids look. */
+const CLIENT_IDS = [
+  ['ann', 'bob'],
+  ['ann', 'Ann'],
+  ['ann', 'ann '],
+  ['ann-07c4e1b2-93d5-4a60-8f17-5be2c9d04a31', 'ann-07c4e1b2-93d5-4a60-8f17-5be2c9d04a32'],
+] as const;
+
 lab('7c', 'service', () => {
   section('§8', 'done once', () => {
     scenario('a retry of a finished operation gets the same outcome, and changes nothing', {
@@ -88,17 +96,21 @@ lab('7c', 'service', () => {
     });
 
     scenario('a copy of a request that arrives after the next operation changes nothing', {
-      ...ALONE, points: 0.07, name: 'late-copy',
+      ...ALONE, points: 0.07, name: 'late-copy', cases: 2,
     }, async scene => {
       const ann = new PlayedClient(scene);
       await scene.cluster.checkOneLeader();
       await ann.perform('S1', {serial: 1, operation: set('x', 'old')});
-      await ann.perform('S1', {serial: 2, operation: set('x', 'new')});
+      const lastSerial = scene.seed === 1 ? 2 : 50;
+      for (let serial = 2; serial <= lastSerial; serial++) {
+        await ann.perform('S1', {serial, operation: set('x', 'new')});
+      }
 
       ann.ask('S1', {serial: 1, operation: set('x', 'old')});
       await scene.cluster.runFor(100);
 
-      await ann.expect('S1', {serial: 3, operation: get('x')}, {outcome: 'new', because: ONCE});
+      const read = {serial: lastSerial + 1, operation: get('x')};
+      await ann.expect('S1', read, {outcome: 'new', because: ONCE});
     });
 
     scenario('a late copy changes nothing at a new leader that has applied neither', {
@@ -185,9 +197,10 @@ lab('7c', 'service', () => {
     });
 
     scenario('the same serial number from another client is another operation', {
-      ...ALONE, points: 0.1, name: 'own-numbers',
+      ...ALONE, points: 0.1, name: 'own-numbers', cases: CLIENT_IDS.length,
     }, async scene => {
-      const [ann, bob] = [new PlayedClient(scene), new PlayedClient(scene, 'bob')];
+      const [annsId, bobsId] = CLIENT_IDS[scene.seed - 1]!;
+      const [ann, bob] = [new PlayedClient(scene, annsId), new PlayedClient(scene, bobsId)];
       await scene.cluster.checkOneLeader();
 
       await ann.perform('S1', {serial: 1, operation: append('x', 'a')});

@@ -23,6 +23,8 @@ const ONE = {
   servers: 3, serversPlayed: true, clients: 1, requestTimeoutMs: TIMEOUT_MS,
 } as const;
 const REFUSED = {ok: false, leaderHint: null} as const;
+/** So many draws from a hundred ids repeat one, and those from a million almost never do. */
+const LIVES = 40;
 
 interface OutcomeRow extends Row {
   readonly operation: KvOperation;
@@ -203,8 +205,11 @@ lab('7c', 'service', () => {
       let heard = first;
       for (const server of path) {
         servers.answer(heard, {ok: false, leaderHint: server});
-        heard = await servers.next({withinMs: TIMEOUT_MS, because: FOLLOWS_HINTS});
-        expectSame(heard, {what: 'server', wanted: server, found: heard.to});
+        // Only the first hint is binding. After that, a client may pause and ask anybody.
+        const isBinding = heard === first;
+        const withinMs = isBinding ? TIMEOUT_MS : PATIENCE_MS;
+        heard = await servers.next({withinMs, because: isBinding ? FOLLOWS_HINTS : ASKS_ON});
+        if (isBinding) expectSame(heard, {what: 'server', wanted: server, found: heard.to});
       }
       // The last one is down: it takes a timeout to find out, and then somebody else is asked.
       const other = await servers.next({withinMs: 3 * TIMEOUT_MS, because: ASKS_ON});
@@ -311,11 +316,12 @@ lab('7c', 'service', () => {
     }, async scene => {
       const servers = new PlayedServers(scene);
       const {clients} = scene;
-      for (let life = 0; life < 3; life++) {
-        for (const client of clients.names) clients.begin(client, set('x', 'a'));
+      for (let life = 0; life < LIVES; life++) {
+        const names = life < 3 ? clients.names : ['C1'];
+        for (const client of names) clients.begin(client, set('x', 'a'));
         await scene.cluster.runFor(10);
-        clients.crash(...clients.names);
-        await clients.restart(...clients.names);
+        clients.crash(...names);
+        await clients.restart(...names);
       }
       expectOwnIds(servers);
     });

@@ -44,7 +44,7 @@ lab(9, 'paxos', () => {
 
   section('the proposer', 'majorities', () => {
     scenario('a proposer asks for a value once a majority takes part', {
-      ...five, points: 0.3, name: 'majority-of-promises',
+      ...five, points: 0.2, name: 'majority-of-promises',
     }, async ({paxos}) => {
       const ballot = await startLateBallot(paxos);
       await paxos.say('S2', 'S1', promised(ballot));
@@ -56,6 +56,18 @@ lab(9, 'paxos', () => {
 
       await paxos.say('S4', 'S1', promised(ballot, '2:milk'));
       expectAsked(paxos, 'tea', 'a ballot has one value, whatever later promises tell');
+    });
+
+    scenario('half of the servers are not a majority', {
+      servers: 4, played: ['S2', 'S3', 'S4'], points: 0.1, name: 'two-of-four',
+    }, async ({paxos}) => {
+      const ballot = await startLateBallot(paxos);
+      await paxos.say('S2', 'S1', promised(ballot));
+      expectAsked(paxos, null, 'only two of four servers take part');
+
+      await paxos.say('S3', 'S1', promised(ballot));
+      await paxos.say('S2', 'S1', accepted(ballot));
+      expectChosen(paxos, false, 'only two of four servers have accepted it');
     });
 
     scenario('a promise counts only for its own ballot', {

@@ -101,6 +101,8 @@ export class GivenServer implements TimedServer {
 
   sendRequestVote(voter: ServerId): void {
     if (this.state.role !== 'candidate') return;
+    // Each request would reset this voter's timer, so that it could never stand itself.
+    if (this.state.votesGranted.has(voter)) return;
     const request = this.rules.requestVoteFor(voter);
     if (request !== undefined) this.send(voter, {type: 'RequestVote', ...request});
   }

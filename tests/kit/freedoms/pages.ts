@@ -25,6 +25,12 @@ export function permissionsOn(page: string): readonly string[] {
     .filter(sentence => /\bmay\b/.test(sentence));
 }
 
+/** Sentences anywhere in a page or in a file's comments that say `you may` or `you need not`. */
+export function offersOn(page: string): readonly string[] {
+  const sentences = textOfPage(page).split(/(?<=[.:]) (?=[A-Z*-])/);
+  return sentences.filter(sentence => /\byou (?:may|need not)\b/i.test(sentence));
+}
+
 function inOneLine(text: string): string {
   return text.replaceAll(/\s+(?:\*\s+)?/g, ' ');
 }

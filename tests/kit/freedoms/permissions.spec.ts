@@ -5,12 +5,16 @@ import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
 import {filesOfAlternative} from '../alternatives/all-alternatives';
 import {allFreedoms} from './lay-over';
-import {permissionsOn, stands} from './pages';
+import {offersOn, permissionsOn, stands} from './pages';
 import {permissions} from './permissions';
 
 const PAGES = fs.readdirSync(path.join(root, 'labs')).flatMap(folder =>
   fs.readdirSync(path.join(root, 'labs', folder)).filter(name => name.endsWith('.md'))
     .map(name => `labs/${folder}/${name}`));
+
+const CORE_PAGES = PAGES.filter(page => /^labs\/[1-7]-/.test(page));
+const CORE_FILES = fs.readdirSync(path.join(root, 'skeleton'))
+  .filter(name => name.endsWith('.ts')).map(name => `skeleton/${name}`);
 
 describe('what students may do', () => {
   const freedoms = allFreedoms();
@@ -24,6 +28,12 @@ describe('what students may do', () => {
       });
     }
   }
+
+  it('includes what the steps and comments of the core labs offer', () => {
+    const offers = [...CORE_PAGES, ...CORE_FILES].flatMap(offersOn);
+    const untried = offers.filter(offer => !allowed.some(({says}) => offer.includes(says)));
+    expect(untried).to.deep.equal([]);
+  });
 
   it('stands where it is said to stand, and so does what they may not do', () => {
     const named = [

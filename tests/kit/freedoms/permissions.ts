@@ -1,5 +1,5 @@
 /**
- * Sentences of "Rules" that say `may` and are shown by no freedom, each with what shows it.
+ * Sentences that say `may` and are shown by no freedom, each with what shows it.
  *
  * Read next: permissions.spec.ts.
  */
@@ -32,8 +32,6 @@ export const permissions: readonly Permission[] = [
   {page: 'labs/7-kv/c-service.md', says: 'A server that cannot answer may refuse or stay silent.',
     shownBy: '7-kv/c-silent'},
   {page: 'labs/7-kv/c-service.md', says: 'when a snapshot may be due', shownBy: 'no permission'},
-  {page: 'labs/7-kv/c-service.md', says: 'It may pause if the refusals go on',
-    shownBy: 'the reference, whose client rests after a round of hints'},
   {page: 'labs/7-kv/d-runtime.md', says: 'You may use callbacks or `async` functions.',
     shownBy: '7-kv/d-callbacks'},
   {page: 'labs/7-kv/d-runtime.md', says: 'You may open connections at once',
@@ -52,4 +50,8 @@ export const permissions: readonly Permission[] = [
     shownBy: 'the designs and habits in the tests of fairness'},
   {page: 'labs/12-own-raft/README.md', says: 'You may answer, sync or apply from a timer',
     shownBy: 'the designs and habits in the tests of fairness'},
+  {page: 'labs/6-timing/README.md', says: 'you may add fields', shownBy: 'the reference'},
+  {page: 'skeleton/timing.ts', says: 'what you may ask of `server`', shownBy: 'no permission'},
+  {page: 'skeleton/timing.ts', says: 'you may ask again those who have not answered',
+    shownBy: 'the freedoms asks-once and asks-again-then-stands'},
 ];

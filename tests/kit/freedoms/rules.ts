@@ -169,4 +169,13 @@ export const freedoms: readonly Freedom[] = [
     id: 'takes-copies', change: 'the state machine gets a copy of each entry',
     edits: {'commit.ts': [['return {index, entry};', 'return {entry: {...entry}, index};']]},
   },
+  {
+    id: 'asks-everybody', change: 'a candidate also asks for votes that it has',
+    edits: {'election.ts': [
+      ['role, votesGranted} = server.state', 'role} = server.state'],
+      ['voter: ServerId', '_voter: ServerId'],
+      [' || votesGranted.has(voter)', ''],
+    ]},
+    allowedBy: {page: 'skeleton/election.ts', says: 'You may return undefined if there is nothing'},
+  },
 ];

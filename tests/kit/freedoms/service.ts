@@ -7,6 +7,7 @@ import type {Freedom} from './freedom';
 
 const PERSISTENCE_RULES = 'labs/7-kv/a-persistence.md';
 const SERVICE_RULES = 'labs/7-kv/c-service.md';
+const RUNTIME_RULES = 'labs/7-kv/d-runtime.md';
 
 export const freedoms: readonly Freedom[] = [
   {
@@ -101,5 +102,37 @@ export const freedoms: readonly Freedom[] = [
       page: 'harness/raft/kv-messages.ts',
       says: '1 for a client\'s first operation, and one more for each.',
     },
+  },
+  {
+    id: 'follows-one-hint', change: 'after one hint, a client pauses and asks the next server',
+    edits: {'kv-client.ts': [['hintsFollowed < this.side.servers.length', 'hintsFollowed < 1']]},
+    allowedBy: {page: SERVICE_RULES, says: 'It may pause if the refusals go on'},
+  },
+  {
+    id: 'late-copies-get-the-last-outcome', change: 'a late copy is not answered with null',
+    edits: {'kv-store.ts': [[
+      'session.serial === last.serial ? last.outcome : null', 'last.outcome',
+    ]]},
+    allowedBy: {page: SERVICE_RULES, says: 'it changes nothing, and may return null'},
+  },
+  {
+    id: 'syncs-before-a-rewrite', change: 'a driver does a sync that is due before it rewrites',
+    edits: {'driver.ts': [[
+      'case \'rewrite\':',
+      'case \'rewrite\':\n          await this.sync();\n          if (this.isOver) return;',
+    ]]},
+    allowedBy: {page: RUNTIME_RULES, says: 'you need not sync first'},
+  },
+  {
+    id: 'holds-all-of-a-batch', change: 'messages and answers leave only at the end of a batch',
+    edits: {'driver.ts': [
+      ['if (this.mustSync) this.held.push(effect);\n          else this.letOut(effect);',
+        'this.held.push(effect);'],
+      ['    const leaving = this.held;\n    this.held = [];\n' +
+        '    for (const effect of leaving) this.letOut(effect);\n', ''],
+      ['this.parts.disk.sync());',
+        'this.parts.disk.sync());\n    for (const held of this.held.splice(0)) this.letOut(held);'],
+    ]},
+    allowedBy: {page: RUNTIME_RULES, says: 'or after the sync at the end of the batch'},
   },
 ];

@@ -39,7 +39,8 @@ export function answers(handling: Handling): RaftCheck {
   };
 }
 
-function expectVote(
+/** @throws LabFailure if the vote that the server gave had to be refused. */
+export function expectVote(
   server: ServerView, candidate: ServerId,
   request: RequestVoteArguments & {readonly isRepeated: boolean}, atMs: number,
 ): void {

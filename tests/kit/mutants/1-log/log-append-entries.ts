@@ -158,7 +158,7 @@ export const mutants = mutantsOf(1, 'log.ts', {
 position < this.entries.length && JSON.stringify(this.entries[position]?.command) ===
       JSON.stringify(entries[offset]?.command)`],
     ],
-    caughtBy: ['equal-commands'],
+    caughtBy: ['equal-commands', 'terms-decide'],
     says: /RaftLog/,
   },
   'compares-objects': {
@@ -170,7 +170,7 @@ position < this.entries.length && JSON.stringify(this.entries[position]?.command
 this.entries[position]?.term === entries[offset]?.term &&
       this.entries[position]?.command === entries[offset]?.command`],
     ],
-    caughtBy: ['late-objects'],
+    caughtBy: ['late-objects', 'terms-decide'],
     says: /only a conflict cuts/,
   },
   'L-takes-one': {
@@ -271,7 +271,15 @@ this.entries[position]?.term === entries[offset]?.term &&
     edits: [
       ['for (const entry of added) this.entries.push(entry);', 'this.entries.push(...added);'],
     ],
-    caughtBy: ['long-request'],
+    caughtBy: ['long-request', 'any-number'],
     says: /RaftLog answered appendEntries\(1, 1, entries\)/,
+  },
+  'compares-32-bits': {
+    mistake: 'compares only the low 32 bits of two terms',
+    harms: 'data',
+    edits: [['this.entries[position]?.term === entries[offset]?.term',
+      '((this.entries[position]?.term ?? 0) ^ entries[offset]!.term) === 0']],
+    caughtBy: ['conflict-8'],
+    says: /RaftLog/,
   },
 });

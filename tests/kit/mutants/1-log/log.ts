@@ -335,7 +335,7 @@ function checkWhole`],
   for (const [key, field] of Object.entries(value)) copy[key] = frozenJson(field);
   return Object.freeze(copy);`],
     ],
-    caughtBy: ['keys-of-javascript'],
+    caughtBy: ['keys-of-javascript', 'commands'],
     says: /RaftLog/,
   },
   'takes-frozen-for-safe': {

@@ -160,4 +160,19 @@ export const mutants = mutantsOf(2, 'framing.ts', {
     caughtBy: ['chunk-2', 'chunk-4'],
     says: /a stream gives back its frames, each once, in/,
   },
+  'spreads-a-chunk': {
+    mistake: 'Gathers bytes with push(...chunk), which throws for a large chunk.',
+    harms: 'progress',
+    edits: [['this.bodyBytesRead += used;',
+      'this.bodyBytesRead += Array<number>().push(...chunk.subarray(0, used));']],
+    caughtBy: ['chunk-13'],
+    says: /RangeError/,
+  },
+  'decodes-as-a-stream': {
+    mistake: 'Accepts a frame that ends in half a character.',
+    harms: 'data',
+    edits: [['.decode(body)', '.decode(body, {stream: true})']],
+    caughtBy: ['chunk-12'],
+    says: /FrameDecoder gave 1, "next"/,
+  },
 });

@@ -124,8 +124,8 @@ export const mutants = mutantsOf(2, 'network.ts', {
       endpoint.arrived.push(packet);
       if (endpoint.arrived.length > 1_200) endpoint.arrived.shift();`],
     ],
-    caughtBy: ['long-queue'],
-    says: /S7 received/,
+    caughtBy: ['long-queue', 'any-scale'],
+    says: /S7 received|S2 did not receive message 1 of/,
   },
   'log-skips-deliveries': {
     mistake: 'does not tell the log of deliveries',

@@ -50,8 +50,8 @@ export const mutants = mutantsOf(3, 'terms.ts', {
       ['if (term > server.state.currentTerm) becomeFollower(server, term);',
        'if (String(term) > String(server.state.currentTerm)) becomeFollower(server, term);'],
     ],
-    caughtBy: ['many-leaders-of-seven', 'many-digits'],
-    says: /S\d+ heard of term 10+ from S\d+ and stayed/,
+    caughtBy: ['many-leaders-of-seven', 'many-digits', 'varied'],
+    says: /S\d+ heard of term 10+ from S\d+ and stayed|cut its log from/,
   },
 
   // becomeFollower

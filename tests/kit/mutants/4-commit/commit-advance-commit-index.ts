@@ -185,8 +185,8 @@ const heard = replicated.filter(matched => matched > 0);
 const most = replicated[Math.floor(servers.length / 2)] ?? 0;
   const index = Math.min(most, state.commitIndex + 20);`],
     ],
-    caughtBy: ['long-tail'],
-    says: /S1 has commitIndex 0, and it must be 81/,
+    caughtBy: ['long-tail', 'much-to-apply'],
+    says: /S1 has commitIndex 0, and it must be 81|applied 0 of the/,
   },
   'R9-counts-old-terms': {
     mistake: 'commits entries of earlier terms by counting their replicas',

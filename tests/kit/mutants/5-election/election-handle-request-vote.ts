@@ -317,4 +317,12 @@ export const mutants = mutantsOf(5, 'election.ts', {
     says: /S1 voted for S2 in term 10\d — it must refuse/,
     golden: true,
   },
+  'distrusts-far-terms': {
+    mistake: 'Ignores a candidate that is more than a hundred terms ahead.',
+    harms: 'progress',
+    edits: [['observeTerm(server, term);',
+      'if (term > state.currentTerm + 100) return undefined;\n  observeTerm(server, term);']],
+    caughtBy: ['one-vote-11'],
+    says: /5000|however far ahead/,
+  },
 });

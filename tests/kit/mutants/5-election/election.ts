@@ -186,13 +186,6 @@ export function becomeCandidate(`],
     caughtBy: ['candidate-1', 'winner'],
     says: /has asked for the votes of|has votedFor/,
   },
-  'asks-those-who-voted': {
-    mistake: 'Asks again for votes that it has.',
-    harms: 'nothing',
-    edits: [['role !== \'candidate\' || votesGranted.has(voter)', 'role !== \'candidate\'']],
-    caughtBy: ['ask-again-2'],
-    says: /^S1 asked S2 again, and must not: it has the vote of S2/,
-  },
   'asks-once': {
     mistake: 'Asks nobody a second time in a term, though requests get lost.',
     harms: 'nothing',

@@ -410,7 +410,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
 const needed = Math.floor(this.server.servers.length / 2) + 1;
     if (followers + 1 < Math.min(3, needed)) return;`],
     ],
-    caughtBy: ['four-of-seven'],
+    caughtBy: ['four-of-seven', 'read-three-of-seven'],
     says: /more than half of 7 servers/,
   },
   'confirmed-is-enough': {

@@ -394,7 +394,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
       ['return Date.now() - conversation.sentAtMs < this.server.settings.rpcTimeoutMs;',
        'return Date.now() - conversation.sentAtMs < 4 * this.server.settings.heartbeatIntervalMs;'],
     ],
-    caughtBy: ['other-settings-1'],
+    caughtBy: ['other-settings-1', 'settings-4'],
     says: /a command that got lost on its first way/,
   },
 

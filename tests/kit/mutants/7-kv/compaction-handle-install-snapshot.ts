@@ -241,4 +241,12 @@ async function handle(
     caughtBy: ['sender-10'],
     says: /S3 sent S2 InstallSnapshotResults with term=4/,
   },
+  'b-compares-its-last-term': {
+    mistake: 'Keeps the log after a snapshot if its own last term is no earlier.',
+    harms: 'data',
+    edits: [['state.log.termAt(lastIncludedIndex) === lastIncludedTerm',
+      'state.log.lastIndex >= lastIncludedIndex && state.log.lastTerm >= lastIncludedTerm']],
+    caughtBy: ['install-17'],
+    says: /its snapshot ends with entry 2\/2, but the entry there is 2\/1/,
+  },
 });

@@ -8,6 +8,6 @@ export const mutants = mutantsOf(7, 'election.ts', {
     edits: [['lastLogTerm > state.log.lastTerm',
              'lastLogTerm > (state.log.entryAt(state.log.lastIndex)?.term ?? 0)']],
     caughtBy: ['votes-4', 'votes-5'],
-    says: /S3 has votedFor S2 — it must be null/,
+    says: /S3 voted for S2, whose log ends with/,
   },
 });

@@ -68,4 +68,11 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
     caughtBy: ['stays-with-the-late'],
     says: /^C1 asked S\d first, though S\d had answered/,
   },
+  'c-one-of-a-hundred-ids': {
+    mistake: 'Draws its clientId from a hundred values.',
+    harms: 'data',
+    edits: [['Math.random().toString(36).slice(2, 10)', 'Math.floor(Math.random() * 100)']],
+    caughtBy: ['own-ids'],
+    says: /has its former clientId/,
+  },
 });

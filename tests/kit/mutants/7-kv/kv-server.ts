@@ -82,7 +82,7 @@ const outcome = this.seen.get(key) ?? this.store.read(key);
     }
     const waiter = this.waiters.get(index);`],
     ],
-    caughtBy: ['taken-and-lost'],
+    caughtBy: ['taken-and-lost', 'asked-again'],
     says: /No outcome for client ann/,
   },
   'c-K10-answers-when-submitted': {

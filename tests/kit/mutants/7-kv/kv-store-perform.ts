@@ -10,8 +10,8 @@ export const mutants = mutantsOf(7, 'kv-store.ts', {
       ['    return this.values.get(key) ?? null;',
        '    return this.values.get(key.normalize()) ?? null;'],
     ],
-    caughtBy: ['long-values'],
-    says: /it must be 10003/,
+    caughtBy: ['long-values', 'crowd'],
+    says: /it must be 10003|compareAndSet "é"/,
   },
   'c-set-answers-true': {
     mistake: 'Answers a set with true.',
@@ -124,5 +124,13 @@ const {expected} = operation;
     caughtBy: ['explored-service'],
     says: /Linearizability is broken/,
     hint: /all values and all sessions/,
+  },
+  'c-cuts-long-values': {
+    mistake: 'Keeps only the first 8,192 characters of a value that is set.',
+    harms: 'data',
+    edits: [['operation.value);\n        return null',
+      'operation.value.slice(0, 8192));\n        return null']],
+    caughtBy: ['operations-17'],
+    says: /it must be 100001/,
   },
 });

@@ -101,8 +101,8 @@ const {clientId, serial} = session ?? {clientId: JSON.stringify(operation), seri
         'outcome});\n    const [oldest] = this.sessions.keys();\n    if (oldest !== undefined ' +
         '&& this.sessions.size > 50) this.sessions.delete(oldest);'],
     ],
-    caughtBy: ['three-hundred-sessions'],
-    says: /Client ann got 2 as the outcome of append/,
+    caughtBy: ['three-hundred-sessions', 'extreme-sessions'],
+    says: /Client ann got 2 as the outcome of append|"key 1" is "aa"/,
   },
   'c-remembers-what-is-true': {
     mistake: 'Remembers an operation only if its outcome is not null, false or 0.',
@@ -126,7 +126,7 @@ session !== null) {
     }`],
       ['this.sessions.get(session.clientId)', 'this.sessions.get(session.clientId.slice(0, 8))'],
     ],
-    caughtBy: ['alike'],
+    caughtBy: ['alike', 'own-numbers'],
     says: /it must be 2/,
   },
   'c-K17-forgets-the-oldest': {
@@ -218,7 +218,7 @@ type Answered = {readonly serial: number; readonly outcome: KvOutcome; readonly 
     if (last === undefined || session.serial > last.serial) return undefined;
     if (session.serial < last.serial - 3) return undefined;`],
     ],
-    caughtBy: ['very-late-copies'],
+    caughtBy: ['very-late-copies', 'late-copy'],
     says: /Client ann got ".*" as the outcome of get "x"/,
   },
   'c-knows-the-last-serial-only': {

@@ -262,7 +262,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
   constructor(
     protected readonly server: RaftServer, protected`],
     ],
-    caughtBy: ['five-hundred'],
+    caughtBy: ['five-hundred', 'vote-of-long-ago'],
     says: /came back in term \d+ with votedFor null/,
   },
   'a-leader-does-not-sync': {

@@ -13,23 +13,4 @@ export const mutants = mutantsOf(7, 'replication.ts', {
     caughtBy: ['it-wins-an-election-leads-and-passes', 'none-one-all-behind'],
     says: /No agreement on/,
   },
-  'c-passes-over-large-entries': {
-    mistake: 'Fills a request by size, and passes over an entry that does not fit.',
-    harms: 'data',
-    edits: [
-      ['  const firstIndex = nextIndex[follower] ?? log.lastIndex + 1;', `
-  const firstIndex = nextIndex[follower] ?? log.lastIndex + 1;
-  let bytes = 0;
-  const fits = (entry: object): boolean => {
-    const size = JSON.stringify(entry).length;
-    if (bytes > 0 && bytes + size > 64_000) return false;
-    bytes += size;
-    return true;
-  };`],
-      ['    entries: log.entriesFrom(firstIndex),',
-       '    entries: log.entriesFrom(firstIndex).filter(fits),'],
-    ],
-    caughtBy: ['large-and-small'],
-    says: /Log Matching is broken/,
-  },
 });

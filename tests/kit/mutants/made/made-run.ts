@@ -4,7 +4,7 @@
  *
  * Promises: the first scenario to catch a mutant is the same at each run. What caught others of the
  * file, and costs little, is tried first; a scenario in which the mutant would do nothing else is
- * not tried.
+ * not tried. Hidden scenarios come last, so the record shows what only they catch.
  * Read next: probes.ts; trials.ts, where they run.
  */
 import fs from 'node:fs';
@@ -92,7 +92,7 @@ async function runFile(
   for (const [n, mutant] of mutants.entries()) {
     const tried = scenarios
       .filter(({reached}) => reached === 'all' || reached.includes(first + n))
-      .sort((a, b) => worth(b) - worth(a));
+      .sort((a, b) => Number(a.isHidden) - Number(b.isHidden) || worth(b) - worth(a));
     const found = await trials.firstToCatch({
       file: mutant.file, laidOver: laidOver[n]!,
       scenarios: tried.map(({lab, name}) => [lab, name] as const),

@@ -20,6 +20,7 @@ import {noteProbes} from './probes';
 export interface ReachingScenario {
   readonly lab: number;
   readonly name: string;
+  readonly isHidden: boolean;
   /** Its cost: inputs and effects of all its seeds. */
   readonly events: number;
   /** The probes that it runs; 'all' if they disturb it. */
@@ -79,6 +80,7 @@ async function reachOf(
       await resultOf(definition, {subject, host, explain: false});
     found.push({
       lab, name: definition.name, events: shown.events * seedsRun,
+      isHidden: definition.isHidden === true,
       reached: verdict !== 'passed' ? 'all' : [...ran.keys()].filter(probe => ran[probe] === 1),
     });
   }

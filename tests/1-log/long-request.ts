@@ -3,13 +3,13 @@
  *
  * Promises: the answers are judged outside; how long the box takes is not, up to the watchdog's
  * limit on one input, which is several times what an honest log takes.
- * Read next: 01-other-shapes.spec.ts.
+ * Read next: 05-long-logs.spec.ts.
  */
 import {isDeepStrictEqual} from 'node:util';
-import type {ScriptedObject} from '../../../harness/scenario/scripted-object';
-import {LabFailure} from '../../../harness/scenario';
-import {patternOf} from '../../../harness/world/broken-rule';
-import {withoutAddedFields} from '../../1-log/log-notation';
+import type {ScriptedObject} from '../../harness/scenario/scripted-object';
+import {LabFailure} from '../../harness/scenario';
+import {patternOf} from '../../harness/world/broken-rule';
+import {withoutAddedFields} from './log-notation';
 
 const COUNT = 150_000;
 
