@@ -17,8 +17,8 @@ import {withClientNames} from './client-names';
 import type {StepLine} from './describe-step';
 import {neverArrived} from './message-flights';
 import {
-  TraceTurns, countOf, effectsOf, hasChanged, hasNews, isByTest, outcomeOf, replacesState, timeOf,
-  withRemark,
+  TraceTurns, effectsOf, hasChanged, hasNews, isByTest, lastOfMany, replacesState, resultLines,
+  timeOf, withRemark,
 } from './trace-turns';
 import type {Turn} from './trace-turns';
 
@@ -120,7 +120,7 @@ class StepRanking {
   }
 
   private offerWitness(witness: Turn): void {
-    const outcome = outcomeOf(witness);
+    const outcome = resultLines(witness);
     this.reach(witness, 0);
     const isLatest = [...this.witnesses].every(other => timeOf(other) <= timeOf(witness));
     if (isLatest) this.offerLatest(outcome, 0, 0);
@@ -157,7 +157,7 @@ class StepRanking {
       const last = group.at(-1)!;
       const {type} = contentOf(last);
       const receivers = [...new Set(group.map(({boxes}) => boxes[1]))].sort();
-      const count = group.length > 1 ? `${countOf(group)} to ${receivers.join(' ')}` : '';
+      const count = group.length > 1 ? `${lastOfMany(group)} to ${receivers.join(' ')}` : '';
       const remarks = [count, this.fateOf(last)].filter(remark => remark !== '');
       this.offer(withRemark(last, remarks.join(', ')), seenTypes.has(type) ? BACKGROUND : DIRECT);
       seenTypes.add(type);
@@ -191,7 +191,7 @@ class StepRanking {
 
   private follow(turn: Turn, distance: number): void {
     if (turn.kind !== 'timer' || this.witnesses.has(turn)) this.offer(turn.start, distance);
-    for (const line of outcomeOf(turn)) this.offer(line, distance + DIRECT);
+    for (const line of resultLines(turn)) this.offer(line, distance + DIRECT);
     this.reach(turn.call, distance + DIRECT);
     this.reach(turn.sender?.turn, distance + LIKELY);
     const past = this.pastOf(turn);

@@ -120,12 +120,12 @@ export class TraceTurns {
 }
 
 /** Returns one line for all changes of a turn, and one for each other kind of result. */
-export function outcomeOf(turn: Turn): StepLine[] {
+export function resultLines(turn: Turn): StepLine[] {
   const lines = effectsOf(turn, 'restore', 'fault');
   // A call's own answer would only repeat its changes.
   const answers = turn.kind === 'call' && hasNews(turn) ? [] : effectsOf(turn, 'result', 'reject');
   for (const alike of [effectsOf(turn, 'apply'), answers]) {
-    if (alike.length > 0) lines.push(withRemark(alike.at(-1)!, countOf(alike)));
+    if (alike.length > 0) lines.push(withRemark(alike.at(-1)!, lastOfMany(alike)));
   }
   const changes = effectsOf(turn, 'changed');
   const news = changes.filter(({kind}) => kind === 'change');
@@ -134,7 +134,7 @@ export function outcomeOf(turn: Turn): StepLine[] {
   return lines;
 }
 
-export function countOf({length}: readonly StepLine[]): string {
+export function lastOfMany({length}: readonly StepLine[]): string {
   return length > 1 ? `last of ${length}` : '';
 }
 

@@ -16,7 +16,7 @@ import {expectOutcome} from './c-operations';
 import {append, compareAndSet, get, remove, set} from './c-operations';
 import {PlayedClient} from './c-played-client';
 import {expectForgottenRequests, findTooManyLooks} from './long-life';
-import {serveCrowd} from './c-crowd';
+import {CLIENT_IDS, serveCrowd} from './c-crowd';
 import {VERY_MANY_CLIENTS, VERY_MANY_OPERATIONS} from './c-extremes';
 
 const ALONE = {servers: 1, clients: 0} as const;
@@ -40,14 +40,6 @@ const WITHOUT_EFFECT = [
 const OVERWRITING = [
   {operation: set('x', 'old'), ifFirst: 'olda', ifSecond: 'old'},
   {operation: remove('x'), ifFirst: 'a', ifSecond: null},
-] as const;
-
-/** Each pair names two clients, however alike the ids look. */
-const CLIENT_IDS = [
-  ['ann', 'bob'],
-  ['ann', 'Ann'],
-  ['ann', 'ann '],
-  ['ann-07c4e1b2-93d5-4a60-8f17-5be2c9d04a31', 'ann-07c4e1b2-93d5-4a60-8f17-5be2c9d04a32'],
 ] as const;
 
 lab('7c', 'service', () => {

@@ -86,3 +86,11 @@ async function askAll({world}: Scene, because: Because, all: readonly Asking[]):
     }
   }
 }
+
+/** Each pair names two clients, however alike the ids look. */
+export const CLIENT_IDS = [
+  ['ann', 'bob'],
+  ['ann', 'Ann'],
+  ['ann', 'ann '],
+  ['ann-07c4e1b2-93d5-4a60-8f17-5be2c9d04a31', 'ann-07c4e1b2-93d5-4a60-8f17-5be2c9d04a32'],
+] as const;

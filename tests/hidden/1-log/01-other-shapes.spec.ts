@@ -5,7 +5,7 @@
  */
 import {hiddenLab, scenario, section} from '../../../harness/scenario';
 import type {Json, LogEntry} from '../../../harness/raft';
-import {expectLongRequest} from '../../1-log/long-request';
+import {expectLongRequest} from './long-request';
 import {LogScript} from '../../1-log/log-script';
 
 const options = {points: 1, module: 'log'};

@@ -11,7 +11,7 @@ export const mutants = mutantsOf(7, 'kv-store.ts', {
        '    return this.values.get(key.normalize()) ?? null;'],
     ],
     caughtBy: ['long-values', 'crowd'],
-    says: /it must be 10003|compareAndSet "é"/,
+    says: /it must be 10003|got false as the outcome of compareAndSet/,
   },
   'c-set-answers-true': {
     mistake: 'Answers a set with true.',
