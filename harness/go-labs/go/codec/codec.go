@@ -1,0 +1,174 @@
+// Package codec writes the solution's values as JSON, so that traces can show them.
+//
+// It follows the rules of gob, which the labs use. Only exported fields travel, and tags mean
+// nothing. An empty slice arrives as nil. A zero field does not overwrite the receiver's.
+// A value in an interface keeps its type, which must be registered.
+package codec
+
+import (
+	"bytes"
+	"encoding/gob"
+	"encoding/json"
+	"fmt"
+	"reflect"
+	"slices"
+	"strconv"
+)
+
+// exactDigitsMax is the length up to which the kit reads a whole number exactly.
+const exactDigitsMax = 15
+
+var (
+	typesByName  = map[string]reflect.Type{}
+	fieldsByType = map[reflect.Type][]reflect.StructField{}
+	selfEncoding = reflect.TypeFor[gob.GobEncoder]()
+)
+
+func init() {
+	for _, basic := range []any{
+		false, "", 0, int8(0), int16(0), int32(0), int64(0), float32(0), float64(0),
+		uint(0), uint8(0), uint16(0), uint32(0), uint64(0),
+	} {
+		Register(basic)
+		Register(reflect.Zero(reflect.SliceOf(reflect.TypeOf(basic))).Interface())
+	}
+}
+
+// Register allows values of this type in interfaces.
+func Register(value any) {
+	t := reflect.TypeOf(value)
+	typesByName[nameOf(t)] = t
+}
+
+func nameOf(t reflect.Type) string {
+	if t.Kind() == reflect.Pointer {
+		return nameOf(t.Elem())
+	}
+	return t.String()
+}
+
+// SentFields lists the fields of a struct that gob would send.
+func SentFields(t reflect.Type) []reflect.StructField {
+	fields, isKnown := fieldsByType[t]
+	if isKnown {
+		return fields
+	}
+	for n := range t.NumField() {
+		field := t.Field(n)
+		kind := field.Type.Kind()
+		if field.IsExported() && kind != reflect.Chan && kind != reflect.Func {
+			fields = append(fields, field)
+		}
+	}
+	fieldsByType[t] = fields
+	return fields
+}
+
+// Encode panics on a type that is not registered, as labrpc does.
+func Encode(value reflect.Value) []byte {
+	switch {
+	case !value.IsValid():
+		return []byte("null")
+	case value.CanInt():
+		return encodeDigits(strconv.FormatInt(value.Int(), 10))
+	case value.CanUint():
+		return encodeDigits(strconv.FormatUint(value.Uint(), 10))
+	case value.CanFloat():
+		return quote(fmt.Sprint(value.Float()))
+	}
+	switch value.Kind() {
+	case reflect.Bool:
+		return strconv.AppendBool(nil, value.Bool())
+	case reflect.String:
+		return quote(value.String())
+	case reflect.Pointer:
+		return Encode(value.Elem())
+	case reflect.Interface:
+		return encodeInterface(value.Elem())
+	case reflect.Struct:
+		return encodeStruct(value)
+	case reflect.Slice, reflect.Array:
+		return encodeList(value)
+	case reflect.Map:
+		return encodeMap(value)
+	}
+	panic("gob cannot encode a " + value.Type().String())
+}
+
+func encodeDigits(digits string) []byte {
+	if len(digits) > exactDigitsMax {
+		return quote(digits)
+	}
+	return []byte(digits)
+}
+
+func encodeInterface(value reflect.Value) []byte {
+	if !value.IsValid() || value.Type() == typesByName["string"] {
+		return Encode(value)
+	}
+	name := nameOf(value.Type())
+	if typesByName[name] == nil {
+		panic("gob: type not registered for interface: " + name)
+	}
+	return list(quote(name), Encode(value))
+}
+
+func encodeStruct(value reflect.Value) []byte {
+	if value.Type().Implements(selfEncoding) {
+		data, err := value.Interface().(gob.GobEncoder).GobEncode()
+		if err != nil {
+			panic(err)
+		}
+		return encodeBytes(data)
+	}
+	text := []byte{'{'}
+	for n, field := range SentFields(value.Type()) {
+		if n > 0 {
+			text = append(text, ',')
+		}
+		text = append(text, `"`+field.Name+`":`...)
+		text = append(text, Encode(value.FieldByIndex(field.Index))...)
+	}
+	return append(text, '}')
+}
+
+func encodeList(value reflect.Value) []byte {
+	if value.Kind() == reflect.Slice && value.Type().Elem().Kind() == reflect.Uint8 {
+		return encodeBytes(value.Bytes())
+	}
+	items := make([][]byte, value.Len())
+	for n := range items {
+		items[n] = Encode(value.Index(n))
+	}
+	return list(items...)
+}
+
+func encodeMap(value reflect.Value) []byte {
+	if value.IsNil() {
+		return []byte("null")
+	}
+	var pairs [][]byte
+	for _, key := range value.MapKeys() {
+		pairs = append(pairs, list(Encode(key), Encode(value.MapIndex(key))))
+	}
+	slices.SortFunc(pairs, bytes.Compare)
+	return list(pairs...)
+}
+
+// encodeBytes writes a character for each byte, so a snapshot's text stays readable.
+func encodeBytes(data []byte) []byte {
+	characters := make([]rune, len(data))
+	for n, b := range data {
+		characters[n] = rune(b)
+	}
+	return quote(string(characters))
+}
+
+func list(items ...[]byte) []byte {
+	return slices.Concat([]byte("["), bytes.Join(items, []byte(",")), []byte("]"))
+}
+
+func quote(text string) []byte {
+	quoted, _ := json.Marshal(text)
+	return quoted
+}

@@ -1,0 +1,114 @@
+package codec
+
+import (
+	"encoding/gob"
+	"encoding/json"
+	"fmt"
+	"reflect"
+	"strconv"
+)
+
+// DecodeText reads the result of Encode.
+func DecodeText(text []byte, into reflect.Value) error {
+	var parsed any
+	if err := json.Unmarshal(text, &parsed); err != nil {
+		return err
+	}
+	Decode(parsed, into)
+	return nil
+}
+
+// Decode reads the result of Encode after encoding/json has parsed it.
+func Decode(parsed any, into reflect.Value) {
+	if parsed == nil {
+		return
+	}
+	switch into.Kind() {
+	case reflect.Pointer:
+		if into.IsNil() {
+			into.Set(reflect.New(into.Type().Elem()))
+		}
+		Decode(parsed, into.Elem())
+	case reflect.Interface:
+		if typed, hasType := parsed.([]any); hasType {
+			into.Set(DecodeNew(typed[1], typesByName[typed[0].(string)]))
+		} else {
+			into.Set(reflect.ValueOf(parsed))
+		}
+	case reflect.Struct:
+		decodeStruct(parsed, into)
+	case reflect.Slice, reflect.Array:
+		decodeList(parsed, into)
+	case reflect.Map:
+		decodeMap(parsed.([]any), into)
+	default:
+		decodeScalar(parsed, into)
+	}
+}
+
+// DecodeNew decodes into a new variable.
+func DecodeNew(parsed any, t reflect.Type) reflect.Value {
+	value := reflect.New(t).Elem()
+	Decode(parsed, value)
+	return value
+}
+
+func decodeScalar(parsed any, into reflect.Value) {
+	digits, isText := parsed.(string)
+	switch {
+	case isText && into.CanInt():
+		parsed, _ = strconv.ParseInt(digits, 10, 64)
+	case isText && into.CanUint():
+		parsed, _ = strconv.ParseUint(digits, 10, 64)
+	case isText && into.CanFloat():
+		parsed, _ = strconv.ParseFloat(digits, 64)
+	}
+	if value := reflect.ValueOf(parsed); !value.IsZero() {
+		into.Set(value.Convert(into.Type()))
+	}
+}
+
+func decodeStruct(parsed any, into reflect.Value) {
+	if text, isSelfEncoded := parsed.(string); isSelfEncoded {
+		decoder := into.Addr().Interface().(gob.GobDecoder)
+		if err := decoder.GobDecode(decodeBytes(text)); err != nil {
+			panic(fmt.Sprint("gob: ", err))
+		}
+		return
+	}
+	for _, field := range SentFields(into.Type()) {
+		Decode(parsed.(map[string]any)[field.Name], into.FieldByIndex(field.Index))
+	}
+}
+
+func decodeList(parsed any, into reflect.Value) {
+	if text, isBytes := parsed.(string); isBytes {
+		into.SetBytes(decodeBytes(text))
+		return
+	}
+	items := parsed.([]any)
+	if into.Kind() == reflect.Slice && len(items) > 0 {
+		into.Set(reflect.MakeSlice(into.Type(), len(items), len(items)))
+	}
+	for n, item := range items {
+		Decode(item, into.Index(n))
+	}
+}
+
+func decodeMap(pairs []any, into reflect.Value) {
+	if into.IsNil() {
+		into.Set(reflect.MakeMap(into.Type()))
+	}
+	for _, pair := range pairs {
+		key := DecodeNew(pair.([]any)[0], into.Type().Key())
+		value := DecodeNew(pair.([]any)[1], into.Type().Elem())
+		into.SetMapIndex(key, value)
+	}
+}
+
+func decodeBytes(text string) (data []byte) {
+	for _, character := range text {
+		data = append(data, byte(character))
+	}
+	return data
+}

@@ -1,0 +1,3 @@
+module flotilla
+
+go 1.22

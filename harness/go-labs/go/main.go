@@ -1,0 +1,153 @@
+// The builder turns a solution of the Go labs into a program for lab 12.
+//
+//	go run . <folder of the Raft package> <program to write>
+//
+// It type-checks the solution (load.go), rewrites a copy (rewrite.go), and compiles that with the
+// packages below this folder. It prints the letters of the parts that are not written yet.
+// A problem with the solution is one line on standard error, and exit code 2.
+package main
+
+import (
+	"bytes"
+	"embed"
+	"fmt"
+	"go/version"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strings"
+)
+
+//go:embed codec given server sim std
+var kitFiles embed.FS
+
+const mainModule = `module flotilla
+
+go %s
+
+require solution v0.0.0
+
+replace solution => ./solution
+`
+
+const mainProgram = `package main
+
+import (
+	"flotilla/server"
+	"flotilla/std/time"
+	disk %q
+	raft %q
+)
+
+func main() {
+	time.KeepsStaleTicks = %t
+	server.Serve(raft.Make, disk.MakePersister)
+}
+`
+
+// A refusal is a problem that the user can fix. It travels as a panic.
+type refusal string
+
+func refuse(format string, values ...any) {
+	panic(refusal(fmt.Sprintf(format, values...)))
+}
+
+func check(err error) {
+	if err != nil {
+		refuse("%v", err)
+	}
+}
+
+func main() {
+	defer func() {
+		switch cause := recover().(type) {
+		case nil:
+		case refusal:
+			fmt.Fprintln(os.Stderr, strings.Join(strings.Fields(string(cause)), " "))
+			os.Exit(2)
+		default:
+			panic(cause)
+		}
+	}()
+	if len(os.Args) != 3 {
+		refuse("give the folder of the Raft package, and the program to write")
+	}
+	folder, err := filepath.Abs(os.Args[1])
+	check(err)
+	program, err := filepath.Abs(os.Args[2])
+	check(err)
+	build(folder, program)
+}
+
+func build(folder, program string) {
+	temporary, err := os.MkdirTemp(filepath.Dir(program), "_copy")
+	check(err)
+	defer os.RemoveAll(temporary)
+	work := workspace(temporary)
+	own := findModule(folder)
+	work.copyKit()
+	work.write("go.mod", fmt.Sprintf(mainModule, strings.TrimPrefix(installedVersion(), "go")))
+	work.write("solution/go.mod", "module solution\n\ngo "+strings.TrimPrefix(own.language(), "go"))
+
+	l := newLoader(own, work)
+	raft := l.load(own.raftPackage)
+	for _, file := range l.files {
+		work.write("solution/"+file.name, rewrite(l, file))
+	}
+	keepsStaleTicks := version.Compare(own.version, "go1.23") < 0
+	disk := l.persisterPackage(raft)
+	work.write("main.go", fmt.Sprintf(mainProgram, disk.Path(), raft.Path(), keepsStaleTicks))
+	work.runGo("build", "-ldflags=-s -w", "-o", program, ".")
+	fmt.Println(unwrittenParts(l))
+}
+
+func installedVersion() string {
+	return version.Lang(strings.Fields(runtime.Version())[0])
+}
+
+// A workspace is the folder in which the copy is built.
+type workspace string
+
+func (w workspace) write(name, text string) {
+	file := filepath.Join(string(w), name)
+	check(os.MkdirAll(filepath.Dir(file), 0o777))
+	check(os.WriteFile(file, []byte(text), 0o666))
+}
+
+func (w workspace) copyKit() {
+	check(fs.WalkDir(kitFiles, ".", func(name string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() {
+			w.write(name, kitFile(name))
+		}
+		return err
+	}))
+}
+
+func kitFile(name string) string {
+	text, err := kitFiles.ReadFile(name)
+	check(err)
+	return string(text)
+}
+
+// runGo uses -trimpath, so Go's cache serves every workspace.
+func (w workspace) runGo(arguments ...string) string {
+	var complaints bytes.Buffer
+	command := exec.Command("go", arguments...)
+	command.Dir = string(w)
+	command.Stderr = &complaints
+	command.Stdin = strings.NewReader("")
+	command.Env = append(command.Environ(), "GOFLAGS=-trimpath -buildvcs=false", "GOPROXY=off")
+	output, err := command.Output()
+	if err == nil {
+		return string(output)
+	}
+	for _, line := range strings.Split(complaints.String(), "\n") {
+		if line != "" && !strings.HasPrefix(line, "#") {
+			line = strings.TrimPrefix(filepath.ToSlash(line), "solution/")
+			refuse("%s (in the rewritten copy)", line)
+		}
+	}
+	panic(refusal("go " + arguments[0] + ": " + err.Error()))
+}

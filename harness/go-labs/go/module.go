@@ -1,0 +1,85 @@
+package main
+
+import (
+	"go/version"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"strings"
+)
+
+const (
+	// currentLabsVersion holds for files without a go.mod, such as a hand-in.
+	currentLabsVersion = "go1.22"
+	// oldestLanguage has the generics that the copy needs, and still the old loop variables.
+	oldestLanguage = "go1.21"
+)
+
+var (
+	moduleLine  = regexp.MustCompile(`(?m)^\W*module\s+"?([^\s"]+)`)
+	versionLine = regexp.MustCompile(`(?m)^\s*go\s+(1\.\d+)`)
+)
+
+// A module is the solution's tree of packages. Packages are named by their paths from its root.
+type module struct {
+	root        string
+	name        string
+	version     string
+	raftPackage string
+}
+
+func findModule(raftFolder string) module {
+	for root := raftFolder; root != filepath.Dir(root); root = filepath.Dir(root) {
+		text, err := os.ReadFile(filepath.Join(root, "go.mod"))
+		if err != nil {
+			continue
+		}
+		relative, err := filepath.Rel(root, raftFolder)
+		check(err)
+		m := module{root: root, version: oldestLanguage, raftPackage: filepath.ToSlash(relative)}
+		if match := moduleLine.FindSubmatch(text); match != nil {
+			m.name = string(match[1])
+		}
+		if match := versionLine.FindSubmatch(text); match != nil {
+			m.version = "go" + string(match[1])
+		}
+		return m
+	}
+	// The labs of 2020 have no go.mod. Their packages lie side by side.
+	old := module{
+		root:        filepath.Dir(raftFolder),
+		version:     oldestLanguage,
+		raftPackage: filepath.Base(raftFolder),
+	}
+	if old.has("labrpc") {
+		return old
+	}
+	return module{root: raftFolder, version: currentLabsVersion, raftPackage: "."}
+}
+
+func (m module) has(name string) bool {
+	_, err := os.Stat(filepath.Join(m.root, name))
+	return err == nil && filepath.IsLocal(name)
+}
+
+// language is the version of Go in which the copy is compiled.
+func (m module) language() string {
+	if version.Compare(m.version, oldestLanguage) < 0 {
+		return oldestLanguage
+	}
+	if version.Compare(m.version, installedVersion()) > 0 {
+		return installedVersion()
+	}
+	return m.version
+}
+
+// resolve finds the package that an import names, if it belongs to the solution.
+func (m module) resolve(importPath, importer string) (name string, isOwn bool) {
+	if strings.HasPrefix(importPath, ".") {
+		name = path.Join(importer, importPath)
+		return name, m.has(name)
+	}
+	name, hasPrefix := strings.CutPrefix(importPath, m.name+"/")
+	return name, (hasPrefix || m.name == "") && m.has(name)
+}

@@ -1,0 +1,113 @@
+// Package server makes a solution of the Go labs speak lab 12's protocol.
+// It plays the labs' tester: the network, the disk, and the service that reads applyCh.
+// The protocol is described in labs/12-own-raft/programs.md.
+package server
+
+import (
+	"encoding/json"
+	"io"
+	"log"
+	"os"
+	"runtime"
+	"runtime/debug"
+
+	"flotilla/sim"
+)
+
+const stackBytesMax = 32 << 20
+
+// Raft has the methods that solutions of all years have.
+type Raft interface {
+	GetState() (term int, isLeader bool)
+	Start(command any) (index, term int, isLeader bool)
+}
+
+type input struct {
+	Type    string
+	ID      int
+	Now     int64
+	Self    string
+	Servers []string
+	Seed    uint64
+	Records []record
+	From    string
+	Message object
+	Command string
+	Index   int
+	Data    string
+	// MayBeLate is set in the tests that do not depend on when a server acts.
+	MayBeLate bool
+}
+
+type answer struct {
+	Effects []effect     `json:"effects,omitempty"`
+	State   *state       `json:"state,omitempty"`
+	Log     *logChange   `json:"log,omitempty"`
+	Index   *int         `json:"index,omitempty"`
+	Error   *sim.Failure `json:"error,omitempty"`
+}
+
+type effect struct {
+	Type    string          `json:"type"`
+	To      string          `json:"to,omitempty"`
+	Message json.RawMessage `json:"message,omitempty"`
+	Records []record        `json:"records,omitempty"`
+	Index   *int            `json:"index,omitempty"`
+	Command json.RawMessage `json:"command,omitempty"`
+	Data    *string         `json:"data,omitempty"`
+	AfterMs int64           `json:"afterMs,omitempty"`
+}
+
+type object = map[string]any
+
+// A maker calls the solution's Make for a server.
+type maker func(*server) Raft
+
+// Serve takes the solution's Make, whose types differ between the years.
+func Serve[P Persister, M any, R Raft](
+	makeRaft func([]*Endpoint, int, P, chan M) R, makePersister func() P,
+) {
+	// Only one goroutine runs at a time, and a switch within one thread is cheapest.
+	runtime.GOMAXPROCS(1)
+	debug.SetMaxStack(stackBytesMax)
+	answerInputs(func(s *server) Raft {
+		persister := makePersister()
+		s.mount(persister)
+		applyCh := make(chan M)
+		s.startService(func() (any, bool) {
+			message, isOpen := <-sim.Receive(applyCh)
+			return message, isOpen
+		})
+		return makeRaft(s.endpoints, s.me, persister, applyCh)
+	})
+}
+
+func answerInputs(makeRaft maker) {
+	inputs := json.NewDecoder(os.Stdin)
+	answers := json.NewEncoder(sim.Answers)
+	serversByID := map[int]*server{}
+	for {
+		var in input
+		if err := inputs.Decode(&in); err == io.EOF {
+			return
+		} else if err != nil {
+			log.Fatal(err)
+		}
+		var result any = answer{}
+		switch in.Type {
+		case "hello":
+			result = rehearse(makeRaft)
+		case "boot":
+			serversByID[in.ID] = newServer(in, makeRaft)
+			result = serversByID[in.ID].handle(in)
+		case "end":
+			serversByID[in.ID].shutDown()
+			delete(serversByID, in.ID)
+		default:
+			result = serversByID[in.ID].handle(in)
+		}
+		if err := answers.Encode(result); err != nil {
+			log.Fatal(err)
+		}
+	}
+}

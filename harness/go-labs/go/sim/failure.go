@@ -1,0 +1,142 @@
+package sim
+
+import (
+	"fmt"
+	"path"
+	"runtime"
+	"slices"
+	"strings"
+	"time"
+)
+
+// RPCReply is the reason for which a Call waits.
+const RPCReply = "the reply to a Call"
+
+const endOfSleep = "the end of a sleep"
+
+// patience is the time after which a blocked call of the service counts as a deadlock.
+const patience = 10 * time.Second
+
+// A Failure ends a machine.
+type Failure struct {
+	// Text follows the server's name: "panicked: ...".
+	Text string `json:"text"`
+	// Stack has places in the solution: "ticker (raft/raft.go:61)".
+	Stack []string `json:"stack"`
+}
+
+// Fail ends the machine at the running goroutine's place. It does not return.
+func Fail(text string) {
+	if Active == startup {
+		panic(text)
+	}
+	Active.fail(text, currentFrames())
+	pause()
+}
+
+func (m *Machine) fail(text string, stack []string) {
+	if m.Failure == nil {
+		m.Failure = &Failure{Text: text, Stack: stack}
+	}
+}
+
+func (m *Machine) failWithPanic(cause any) {
+	m.fail(fmt.Sprint("panicked: ", cause), currentFrames())
+}
+
+// Await lets a goroutine finish within the current input, even if the clock has to run ahead.
+// If it does not finish, the machine fails with a deadlock.
+func (m *Machine) Await(g *Goroutine) {
+	lateness := m.Lateness
+	m.Lateness = 0
+	if !g.HasEnded {
+		wakeAll(&m.late)
+		m.Settle()
+	}
+	limit := m.Now + patience
+	for !g.HasEnded && m.Failure == nil {
+		if !m.RingNext(limit) {
+			m.failWithDeadlock(g)
+		}
+	}
+	m.Lateness = lateness
+}
+
+// CheckLocks fails the machine if goroutines wait for mutexes in a circle.
+func (m *Machine) CheckLocks() {
+	for _, g := range m.goroutines {
+		if g.wantedLock == nil {
+			continue
+		}
+		chain := g.blockers()
+		if chain[len(chain)-1].wantedLock != nil {
+			m.Await(g)
+			return
+		}
+	}
+}
+
+// blockers lists a goroutine, the holder of the mutex that it wants, and so on.
+func (g *Goroutine) blockers() []*Goroutine {
+	chain := []*Goroutine{g}
+	for g.wantedLock != nil && len(g.wantedLock.holders) > 0 {
+		g = g.wantedLock.holders[0]
+		if slices.Contains(chain, g) {
+			break
+		}
+		chain = append(chain, g)
+	}
+	return chain
+}
+
+func (m *Machine) failWithDeadlock(blocked *Goroutine) {
+	chain := blocked.blockers()
+	culprit := chain[len(chain)-1]
+	held := culprit.wantedLock
+	if len(chain) > 1 {
+		held = chain[len(chain)-2].wantedLock
+	}
+	if held == nil {
+		m.failIn(culprit, "is deadlocked: it waits forever for "+culprit.waitsFor)
+		return
+	}
+	takenAt := solutionFrames(held.takenAt[:])
+	if culprit.HasEnded {
+		m.fail("is deadlocked: a goroutine locked a mutex, and ended without unlocking it", takenAt)
+		return
+	}
+	text := "is deadlocked: a goroutine waits for " + culprit.waitsFor + " while it holds a mutex"
+	if len(takenAt) > 0 {
+		text += ", which it locked in " + takenAt[0]
+	}
+	m.failIn(culprit, text)
+}
+
+// failIn lets a paused goroutine add its own stack to the failure.
+func (m *Machine) failIn(g *Goroutine, text string) {
+	m.fail(text, []string{})
+	m.run(g)
+}
+
+func currentFrames() []string {
+	callers := make([]uintptr, 32)
+	return solutionFrames(callers[:runtime.Callers(1, callers)])
+}
+
+// solutionFrames keeps the frames of the module "solution", which the builder makes.
+func solutionFrames(callers []uintptr) []string {
+	places := []string{}
+	frames := runtime.CallersFrames(callers)
+	for hasMore := true; hasMore; {
+		var frame runtime.Frame
+		frame, hasMore = frames.Next()
+		module, file, _ := strings.Cut(frame.File, "/")
+		if !strings.HasPrefix(module, "solution") {
+			continue
+		}
+		_, function, _ := strings.Cut(path.Base(frame.Function), ".")
+		function = strings.ReplaceAll(function, "(*Raft).", "")
+		places = append(places, fmt.Sprintf("%s (%s:%d)", function, file, frame.Line))
+	}
+	return places
+}

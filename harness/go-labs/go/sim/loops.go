@@ -1,0 +1,103 @@
+package sim
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+)
+
+const (
+	// turnsMax limits the turns of all loops between two waits of a goroutine.
+	turnsMax = 20_000_000
+	// A loop is busy after so many turns without a wait, a mutex or a counter.
+	// It then gets a few turns after each input and each busyRest.
+	busyTurns        = 2000
+	busyTurnsPerRest = 10
+	busyRest         = 5 * time.Millisecond
+)
+
+type loopCounts struct {
+	all  int
+	idle int
+}
+
+// Turn begins the body of each loop that has a counter.
+func Turn() {
+	g := Self()
+	g.loops.all++
+	if g.loops.all > turnsMax {
+		Fail("is in a loop that does not end")
+	}
+}
+
+// Spin begins the body of each other loop, which may be waiting for another goroutine.
+func Spin() {
+	Turn()
+	g := Self()
+	if g.lockCount > 0 || Active == startup {
+		return
+	}
+	g.loops.idle++
+	if g.loops.idle > busyTurns {
+		g.loops = loopCounts{idle: busyTurns - busyTurnsPerRest}
+		g.waitsFor = "the end of a loop"
+		g.restIn(&Active.spinning, busyRest)
+	}
+}
+
+// RangeMap visits a map in a seeded order. `for k, v := range m` becomes
+// `for next, k, v := RangeMap(m); next(&k, &v);`, so the variables keep their scope.
+func RangeMap[K comparable, V any](entries map[K]V) (next func(*K, *V) bool, _ K, _ V) {
+	keys := ShuffledKeys(entries)
+	next = func(key *K, value *V) bool {
+		for len(keys) > 0 {
+			candidate := keys[0]
+			keys = keys[1:]
+			if found, exists := entries[candidate]; exists {
+				assign(key, candidate)
+				assign(value, found)
+				return true
+			}
+		}
+		return false
+	}
+	return
+}
+
+// RangeChannel is used like RangeMap. Its second variable is always blank.
+func RangeChannel[T any](from <-chan T) (next func(*T, *bool) bool, _ T, _ bool) {
+	next = func(value *T, _ *bool) bool {
+		received, isOpen := <-Receive(from)
+		if isOpen {
+			assign(value, received)
+		}
+		return isOpen
+	}
+	return
+}
+
+// ShuffledKeys returns an order that depends only on the keys and the seed.
+func ShuffledKeys[K comparable, V any](entries map[K]V) []K {
+	keys := make([]K, 0, len(entries))
+	texts := make(map[K]string, len(entries))
+	for key := range entries {
+		keys = append(keys, key)
+		texts[key] = fmt.Sprintf("%#v", key)
+	}
+	slices.SortFunc(keys, func(a, b K) int { return strings.Compare(texts[a], texts[b]) })
+	shuffle(keys)
+	return keys
+}
+
+func shuffle[T any](items []T) {
+	Active.Random.Shuffle(len(items), func(a, b int) {
+		items[a], items[b] = items[b], items[a]
+	})
+}
+
+func assign[T any](variable *T, value T) {
+	if variable != nil {
+		*variable = value
+	}
+}
