@@ -11,7 +11,6 @@ import {stackMapper} from '../host/register.js';
 import type {LastRun} from '../runner/test-run';
 import {progress} from '../system/progress';
 import {explain} from './main';
-import {runOnce} from './test';
 import type {RunEnded, WatchedRun} from './watch';
 
 const MEMORY_MOST = 1_500_000_000;
@@ -24,12 +23,13 @@ class WatchedRuns {
   private readonly lastRun: LastRun = {};
   private stopper = new AbortController();
 
-  async run({words, options}: WatchedRun): Promise<void> {
+  async run({words, options, runner = './test'}: WatchedRun): Promise<void> {
     if (isOutdated()) return end('outdated');
     this.stopper = new AbortController();
     const {signal} = this.stopper;
     this.lastRun.signal = signal;
     try {
+      const {runOnce} = require(runner) as Pick<typeof import('./test'), 'runOnce'>;
       await runOnce(words, options, performance.now(), this.lastRun);
     } catch (error) {
       if (error === signal.reason) process.stdout.write('\nSaved again: starting over.\n\n');

@@ -16,6 +16,8 @@ import type {TestOptions} from '../runner/test-options';
 export interface WatchedRun {
   readonly words: readonly string[];
   readonly options: TestOptions;
+  /** The module whose `runOnce` is called. The default is test.ts. */
+  readonly runner?: string;
 }
 
 /** What comes back: a process that is outdated has run nothing. */
@@ -57,7 +59,9 @@ class Runs {
 }
 
 /** Never resolves: Ctrl-C ends it. */
-export function watchAndRun(subject: Subject, run: WatchedRun): Promise<never> {
+export function watchAndRun(
+  subject: Pick<Subject, 'name' | 'folder'>, run: WatchedRun,
+): Promise<never> {
   const runs = new Runs(run, () => {
     process.stdout.write(`\nWaiting for a save in ${subject.name}/ (Ctrl-C ends)\n`);
   });

@@ -7,8 +7,8 @@ import type {Effect, Input} from '../host/box';
 import type {ServerRow} from '../scenario/outcome';
 import type {SampledRow} from '../world/circumstances';
 import {fieldsOf} from '../world/notation';
-import type {Notation} from '../world/notation';
-import type {PictureHints} from '../world/picture-hints';
+import type {Fields, Notation} from '../world/notation';
+import type {PictureHints, ServerHint} from '../world/picture-hints';
 import {cut} from '../world/text-layout';
 import type {EntryStore} from './entry-store';
 import {readDrawnLog} from './entry-store';
@@ -145,10 +145,10 @@ export class BoxRecorder {
 
   private currentState(): Omit<BoxState, 'event'> {
     const {fields, life, row, parts: {notation, hints}} = this;
-    const hint = hints?.server(fields);
+    const hint: Partial<ServerHint> = hints?.server(fields) ?? hintFromNames(fields);
     const lane = notation.lane({state: fields, log: new Map()});
-    const role = row?.role ?? hint?.role ?? (this.isClient ? 'client' : '');
-    const term = hint?.term ?? row?.currentTerm;
+    const role = row?.role ?? hint.role ?? (this.isClient ? 'client' : '');
+    const term = hint.term ?? row?.currentTerm;
     const look: BoxLook = life !== 'up' ? life : /^leader\b/.test(role) ? 'leading'
       : /^candidate\b/.test(role) ? 'rising' : lane.look;
     const cells = Object.entries(row?.cells ?? {}).map(([name, value]) =>
@@ -157,15 +157,24 @@ export class BoxRecorder {
     return {
       look, role: life === 'down' ? 'crashed' : life === 'paused' ? 'paused' : role,
       ...term === undefined ? {} : {term},
-      remark: life === 'down' ? '' : cut(hint?.remark ?? (term === undefined ? lane.band : ''),
+      remark: life === 'down' ? '' : cut(hint.remark ?? (term === undefined ? lane.band : ''),
         WORDS_MAX),
       lastEntry: this.lastEntry,
-      commitIndex: this.hasReportedLog ? hint?.commitIndex ?? 0 : this.appliedIndex,
-      snapshotIndex: Math.max(hint?.snapshotIndex ?? 0,
+      commitIndex: this.hasReportedLog ? hint.commitIndex ?? this.appliedIndex : this.appliedIndex,
+      snapshotIndex: Math.max(hint.snapshotIndex ?? 0,
         this.hasReportedLog ? 0 : this.restoredIndex),
-      ...hint?.progress === undefined || life === 'down' ? {} : {progress: hint.progress},
+      ...hint.progress === undefined || life === 'down' ? {} : {progress: hint.progress},
       ...cells.length > 0 ? {cells: Object.fromEntries(cells)}
         : life === 'down' && cellsBefore !== undefined ? {cells: cellsBefore} : {},
     };
   }
+}
+
+/** A server of the student's own design may still use the paper's names. */
+function hintFromNames({votedFor, commitIndex, lastIncludedIndex}: Fields): Partial<ServerHint> {
+  return {
+    ...typeof votedFor === 'string' && {remark: `voted for ${votedFor}`},
+    ...typeof commitIndex === 'number' && {commitIndex},
+    ...typeof lastIncludedIndex === 'number' && {snapshotIndex: lastIncludedIndex},
+  };
 }

@@ -67,7 +67,8 @@ export async function playCommand(word: string, options: PlayOptions): Promise<v
     game, subject: name, ...aboutOf(story), ...lecture === undefined ? {} : {lecture},
     ...other === undefined ? {} : {other: {game: other, title: 'The same in short'}},
   });
-  new FolderWatch(subject.folder, () => void server.change(async () => {
+  const watched = code.subject.program?.sources ?? subject.folder;
+  new FolderWatch(watched, () => void server.change(async () => {
     const former = code;
     try {
       code = await codeNow();

@@ -3,6 +3,7 @@
  *
  * Promises: the command runs in the lab's folder, as it does in the grader. A command that names a
  * file of the folder where it was typed, and none of the lab's folder, runs there instead.
+ * The whole path of a folder, in place of a command, means a solution of the Go labs.
  * Read next: home-host.ts.
  */
 import fs from 'node:fs';
@@ -14,12 +15,16 @@ import type {ServerProgram, Subject} from '../scenario/subject';
 import {WrongUse} from '../system/wrong-use';
 import {splitCommand} from './command-line';
 import type {Words} from './command-line';
+import {buildGoLabs, isFolder} from './go-labs-build';
 import {HomeHost} from './home-host';
 
 /** @throws WrongUse */
 export function withProgram(subject: Subject, command: string): Subject {
   const lab = allLabs().find(({isFromScratch}) => isFromScratch === true);
   if (lab?.elective === undefined) throw new WrongUse('--program needs lab 12, which is not here');
+  if (path.isAbsolute(command) && isFolder(command)) {
+    return {...subject, program: buildGoLabs(command).program};
+  }
   const words = onThisSystem(splitCommand(command, '--program'));
   const labFolder = path.join(subject.folder, lab.elective);
   const typedIn = process.env['INIT_CWD'] ?? process.cwd();

@@ -28,10 +28,17 @@ export interface Language {
 /** Keys are names, such as 'python'. A row without `run` adds to the kit's row of that name. */
 export type Languages = Readonly<Record<string, Partial<Language>>>;
 
+/** A solution of MIT's Go labs. */
+export const GO_LABS = {
+  file: 'raft.go', build: 'go run -C _kit -trimpath . .. ../raft.exe', run: './raft.exe',
+  version: '1.22', kitFolder: 'harness/go-labs/go', sample: 'harness/go-labs/sample',
+} as const satisfies Language;
+
 /** Windows needs the '.exe'. */
 export const KIT_LANGUAGES: Readonly<Record<string, Language>> = {
   python: {file: 'raft.py', run: 'python3 raft.py'},
   go: {file: 'raft.go', build: 'go build -o raft.exe .', run: './raft.exe'},
+  'go-labs': GO_LABS,
 };
 
 export const KIT_FOLDER = '_kit';

@@ -17,11 +17,13 @@ export const PROTOCOL_VERSION = 1;
 export const HELLO = JSON.stringify({type: 'hello', protocol: PROTOCOL_VERSION});
 
 const EFFECTS_MAX = 20_000;
+const LOG_INDEX_MAX = 100_000;
 const LINE_SHOWN = 60;
 const ERROR_SHOWN = 300;
 /** Thirty years. */
 const DELAY_MAX_MS = 1e12;
-const ANSWER_FIELDS = ['effects', 'state', 'index', 'error'];
+const ANSWER_FIELDS = ['effects', 'state', 'index', 'error', 'log'];
+const FRAMES_SHOWN = 6;
 
 /** An answer breaks the protocol. The message has the form "did this — the rule". */
 export class BadAnswer extends Error {
@@ -34,7 +36,7 @@ export function inputLine(id: number, self: BoxId, input: Input, timing?: Timing
   switch (input.kind) {
     case 'boot': return toAscii(`{"type":"boot",${head},"self":${JSON.stringify(self)},` +
       `"servers":${JSON.stringify(input.servers)},"seed":${input.seed >>> 1},` +
-      `${(JSON.stringify(timing) ?? input.settings).slice(1, -1)},` +
+      `${bootSettings(input.settings, timing).slice(1, -1)},` +
       `"records":[${input.disk.join()}]}`);
     case 'receive': return toAscii(
       `{"type":"receive",${head},"from":${JSON.stringify(input.from)},"message":${input.message}}`);
@@ -44,6 +46,12 @@ export function inputLine(id: number, self: BoxId, input: Input, timing?: Timing
       return toAscii(`{"type":${JSON.stringify(input.method)},${head}${fields}`);
     }
   }
+}
+
+/** A program that chooses no timing may be older than `mayBeLate`, and does not get it. */
+function bootSettings(settings: string, timing: Timing | undefined): string {
+  const {mayBeLate, ...usualTiming} = JSON.parse(settings) as Fields;
+  return JSON.stringify(timing === undefined ? usualTiming : {...timing, mayBeLate});
 }
 
 export function endLine(id: number): string {
@@ -97,6 +105,9 @@ export function readAnswer(line: string, input: Input, changes: StateChanges): E
     const text = `threw ${cut(error, ERROR_SHOWN)}`;
     return [{kind: 'fault', fault: 'throw', text, file: null, line: null, stack: []}];
   }
+  if (isObject(error) && typeof error['text'] === 'string') {
+    return [placedFault(error['text'], error['stack'])];
+  }
   const unknown = Object.keys(answer).find(field => !ANSWER_FIELDS.includes(field));
   if (unknown !== undefined || !isObject(state)) {
     throw new BadAnswer(`answered ${cut(line, LINE_SHOWN)} — an answer has the fields effects ` +
@@ -109,14 +120,37 @@ export function readAnswer(line: string, input: Input, changes: StateChanges): E
   }
   const effects = listed.map((effect: unknown) => readEffect(effect, input.nowMs));
   const changed = changes.since(state);
-  if (changed !== undefined) {
-    effects.push({kind: 'changed', fields: JSON.stringify(changed), log: null});
+  const log = readLogChange(answer['log']);
+  if (changed !== undefined || log !== null) {
+    effects.push({kind: 'changed', fields: JSON.stringify(changed ?? {}), log});
   }
   if (input.kind === 'call') {
     const value = input.method === 'start' ? JSON.stringify(index) : 'null';
     effects.push({kind: 'result', callId: input.callId, value});
   }
   return effects;
+}
+
+function placedFault(text: string, frames: unknown): Effect {
+  const stack = [frames].flat().filter(frame => typeof frame === 'string')
+    .slice(0, FRAMES_SHOWN).map(frame => cut(frame, ERROR_SHOWN));
+  const [, file = null, line] = / \((.+):(\d{1,9})\)$/.exec(stack[0] ?? '') ?? [];
+  return {
+    kind: 'fault', fault: 'throw', text: cut(text, ERROR_SHOWN), stack, file,
+    line: line === undefined ? null : Number(line),
+  };
+}
+
+function readLogChange(change: unknown): string | null {
+  if (change === undefined) return null;
+  const {from, entries} = isObject(change) ? change : {};
+  const isEntry = (entry: unknown): boolean => isObject(entry) && isWhole(entry['term']);
+  const isIndex = isWhole(from) && from >= 1 && from <= LOG_INDEX_MAX;
+  if (isIndex && Array.isArray(entries) && entries.every(isEntry)) {
+    return JSON.stringify({from, entries});
+  }
+  throw new BadAnswer(`answered with the log ${cut(JSON.stringify(change), LINE_SHOWN)} — it has ` +
+    '"from", an index, and "entries", each with a "term"');
 }
 
 /** A number in an effect must come back as it was written. The state is only shown. */

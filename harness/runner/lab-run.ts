@@ -29,6 +29,16 @@ import type {TestRun} from './test-run';
 
 type Run = (definition: ScenarioDefinition) => Promise<ScenarioResult>;
 
+export type ResultsByTest = ReadonlyMap<ScenarioDefinition, ScenarioResult>;
+
+export interface Judgement {
+  /** These come before the report. */
+  readonly lines: readonly string[];
+  readonly reported: ResultsByTest;
+}
+
+export type Judge = (results: ResultsByTest) => Judgement;
+
 /** The scenarios of what was named; undefined if their files can be loaded by mocha only. */
 export function scenariosWithoutMocha(
   {words, named, subject}: Pick<TestRun, 'words' | 'named' | 'subject'>,
@@ -56,6 +66,20 @@ export async function runScenarios(
   } finally {
     secondCore.stop();
   }
+}
+
+/** Runs all scenarios first. Returns whether any of those that the judge reports failed. */
+export async function runJudged(
+  definitions: readonly ScenarioDefinition[], judge: Judge,
+  {options, shown}: {readonly options: ResultOptions; readonly shown: ConsoleReportOptions},
+): Promise<boolean> {
+  const run = runningOnce(definitions.length, shown.signal, test => resultOf(test, options));
+  const results = new Map<ScenarioDefinition, ScenarioResult>();
+  for (const definition of definitions) results.set(definition, await run(definition));
+  const {lines, reported} = judge(results);
+  process.stdout.write(`${lines.join('\n')}\n`);
+  return reportScenarios([...reported.keys()], test => Promise.resolve(reported.get(test)!),
+    {options, shown: {...shown, hasNews: false, isWhole: false}});
 }
 
 async function reportScenarios(

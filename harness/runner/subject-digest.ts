@@ -21,6 +21,7 @@ export function digestOf(subject: Subject, lab: number): string {
   for (const [name, {file}] of Object.entries(modulesOf(subject, lab)).sort()) {
     hash.update(name).update('\0').update(fs.readFileSync(file)).update('\0');
   }
+  if (subject.program?.sources !== undefined) hash.update(subject.program.words[0]);
   const {folder: place = '', command} = subject.program ?? {};
   const sources = command === undefined ? [] : fs.readdirSync(place, {withFileTypes: true})
     .filter(entry => entry.isFile() && isProgramSource(entry.name)).map(({name}) => name);

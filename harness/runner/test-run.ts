@@ -24,7 +24,8 @@ import type {Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
 import type {TypeError} from '../scenario/type-check';
 import type {FinishedRun} from './explain-problems';
-import {hostFor, runScenarios, scenariosWithoutMocha} from './lab-run';
+import {hostFor, runJudged, runScenarios, scenariosWithoutMocha} from './lab-run';
+import type {Judge} from './lab-run';
 import {MINE, scenariosOf} from './own-scenarios';
 import type {TestOptions} from './test-options';
 import {noSuchTitle, selectScenarios} from './test-list';
@@ -47,6 +48,8 @@ export interface TestRun {
   readonly clockMs: () => number;
   /** Lines that the command prints before and after the report. */
   readonly linesAround?: number;
+  /** Sees all results before anything is printed. */
+  readonly judge?: Judge;
 }
 
 /** Verdicts that are kept from one run to the next, while somebody watches. */
@@ -153,9 +156,10 @@ function isWholeLab({all, rest, trace, verbose, grep, seed, seeds}: TestOptions)
 }
 
 /** A run of everything prints a line per lab and part. Traces are named in the lines of tests. */
-function isSummary({words, options}: TestRun): boolean {
+function isSummary({words, options, judge}: TestRun): boolean {
   const {verbose, trace} = options;
-  return words.length === 0 && verbose !== true && trace !== true && !isSelection(options);
+  const isOverview = words.length === 0 || judge !== undefined;
+  return isOverview && verbose !== true && trace !== true && !isSelection(options);
 }
 
 /** Files of the labs asked for, and of those that they need, that the subject does not have. */
@@ -179,7 +183,9 @@ async function runLabs(
   }
   if (scenarios === undefined) return undefined;
   if (scenarios.length === 0) throw new WrongUse(`no tests are here for ${words.join(', ')}`);
-  return runScenarios(selectScenarios(scenarios, options), running, shown);
+  const selected = selectScenarios(scenarios, options);
+  if (run.judge !== undefined) return runJudged(selected, run.judge, {options: running, shown});
+  return runScenarios(selected, running, shown);
 }
 
 async function runWithMocha(

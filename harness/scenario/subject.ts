@@ -35,6 +35,8 @@ export interface ServerProgram {
   /** It runs in this folder. */
   readonly folder: string;
   readonly shownFolder: string;
+  /** The folder from which the kit has built it. The program's name is then a digest. */
+  readonly sources?: string;
 }
 
 /** The folder named is not there. One line, for exit code 2. */

@@ -11,6 +11,7 @@ import type {KitPath} from '../../parts/declaration';
 import {withLoadedFiles} from '../../parts/imports';
 import {isScript, listKitFiles} from '../../parts/kit-files';
 import {sandboxFiles} from '../../parts/sandbox-files';
+import {GO_LABS} from '../../programs/languages';
 import {allLabs} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {computedOnce} from '../../system/computed-once';
@@ -35,11 +36,13 @@ export function owningElective(file: KitPath): string | undefined {
 }
 
 /** Hashes the files of the harness that only this lab's verdicts depend on. */
-export function electiveDigest({name, elective}: Lab): string {
+export function electiveDigest({name, elective, isFromScratch}: Lab): string {
   if (elective === undefined) return '';
   let digest = digestsByElective.get(name);
   if (digest === undefined) {
-    digest = digestKitFiles(verdictFiles().filter(file => owningElective(file) === name));
+    const files = verdictFiles().filter(file => owningElective(file) === name);
+    if (isFromScratch === true) files.push(...listKitFiles(GO_LABS.kitFolder));
+    digest = digestKitFiles(files);
     digestsByElective.set(name, digest);
   }
   return digest;

@@ -6,6 +6,7 @@
  * Read next: outside-cluster.ts and director.ts, the verbs; outside-rules.ts, what must hold.
  */
 import {wordsOf} from '../../scenario';
+import type {ScenarioOptions} from '../../scenario';
 import type {Ground, Protocol, Stage} from '../../scenario/protocol';
 import {electionSafety} from '../raft/checks/election-safety';
 import {boxNames, settingsWith} from '../raft/options';
@@ -50,7 +51,10 @@ export const protocol: Protocol<OwnRaftOptions, OwnRaftVerbs> = {
   calls: [{method: 'start', example: '{"command":"tea"}'}],
   settingsOf: options => {
     const {heartbeatIntervalMs, electionTimeoutMs} = settingsWith(options);
-    return {heartbeatIntervalMs, electionTimeoutMs};
+    // A story needs each step in time, and so does a test of manners or costs.
+    const {seeds, about} = options as Pick<ScenarioOptions, 'seeds' | 'about'>;
+    const mayBeLate = seeds !== undefined && about === undefined;
+    return {heartbeatIntervalMs, electionTimeoutMs, ...mayBeLate && {mayBeLate}};
   },
   patienceMs: options => PATIENCE_TIMEOUTS * settingsWith(options).electionTimeoutMs,
   advise: withDecidingVotes,

@@ -6,12 +6,13 @@
  * Read next: ../raft/cluster/raft-watch.ts; outside-cluster.ts.
  */
 import type {Effect, Input, WireText} from '../../host/box';
-import type {Command, ServerId} from '../../raft/messages';
+import type {Command, LogEntry, ServerId} from '../../raft/messages';
 import type {ServerRow} from '../../scenario/outcome';
 import {shortValue} from '../../world/notation';
 import type {Fields} from '../../world/notation';
 import {cut} from '../../world/text-layout';
 import {RaftWatch} from '../raft/cluster/raft-watch';
+import {drawLogEnd} from '../raft/cluster/server-view';
 
 /** A failure's table has room for so many of a student's own fields, each so wide. */
 const FIELDS_SHOWN = 5;
@@ -19,6 +20,8 @@ const FIELD_WIDTH = 16;
 
 export class OutsideWatch extends RaftWatch {
   private readonly statesByServer = new Map<ServerId, Fields>();
+  /** A program may show its log. No check reads it. */
+  private readonly logsByServer = new Map<ServerId, LogEntry[]>();
   /** Servers get strings. Tests get back the value that they offered. */
   private readonly offeredByWireText = new Map<WireText, WireText>();
 
@@ -37,10 +40,12 @@ export class OutsideWatch extends RaftWatch {
   override input(box: string, input: Input): void {
     if (input.kind !== 'boot') return;
     this.statesByServer.delete(box);
+    this.logsByServer.delete(box);
     super.input(box, input);
   }
 
   override effect(box: string, effect: Effect): void {
+    if (effect.kind === 'changed' && effect.log !== null) this.noteLog(box, effect.log);
     if (effect.kind === 'changed') this.noteState(box, effect.fields);
     else if (effect.kind === 'restore') super.effect(box, effect);
     else if (effect.kind === 'apply') {
@@ -62,7 +67,8 @@ export class OutsideWatch extends RaftWatch {
     if (!isUp) return {id, role: 'crashed', currentTerm};
     const {term, isLeader, chosenTiming, role: ownRole, ...own} = this.statesByServer.get(id) ?? {};
     // Some names are those of the table's own columns.
-    const {votedFor, commitIndex, lastApplied, currentTerm: _, id: _id, log, ...rest} = own;
+    const {votedFor, commitIndex, lastApplied, currentTerm: _, id: _id, log: ownLog, ...rest} = own;
+    const log = ownLog ?? this.drawnLog(id, own['lastIncludedIndex']);
     const shown = (value: unknown): string => cut(shortValue(value), FIELD_WIDTH);
     const cells = Object.entries(rest).slice(0, FIELDS_SHOWN);
     return {
@@ -74,6 +80,19 @@ export class OutsideWatch extends RaftWatch {
       ...cells.length === 0 ? {}
         : {cells: Object.fromEntries(cells.map(([name, value]) => [shown(name), shown(value)]))},
     };
+  }
+
+  private drawnLog(server: ServerId, snapshotIndex: unknown): string | undefined {
+    const log = this.logsByServer.get(server);
+    if (log === undefined) return undefined;
+    return drawLogEnd(log.slice(typeof snapshotIndex === 'number' ? snapshotIndex : 0));
+  }
+
+  private noteLog(server: ServerId, change: WireText): void {
+    const {from, entries} = JSON.parse(change) as {from: number; entries: LogEntry[]};
+    const log = this.logsByServer.get(server) ?? [];
+    log.length = from - 1;
+    this.logsByServer.set(server, log.concat(entries));
   }
 
   private noteState(server: ServerId, fieldsText: WireText): void {

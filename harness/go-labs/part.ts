@@ -1,0 +1,31 @@
+/**
+ * Runs solutions of MIT's Go labs under lab 12.
+ *
+ * Read next: command.ts; go/main.go, the builder.
+ */
+import type {Command} from 'commander';
+import type {Part} from '../parts/declaration';
+
+export const part: Part = {
+  name: 'go-labs',
+  audience: 'students',
+  layers: [['harness/go-labs']],
+  needs: ['own-raft'],
+  addCommands,
+  nondeterministic: {'harness/go-labs/command.ts': 'It reports how long the tests took.'},
+};
+
+function addCommands(program: Command): void {
+  const {lazily} = require('../cli/command-words') as typeof import('../cli/command-words');
+  program.command('go-labs')
+    .description('test your Raft from MIT\'s Go labs (6.5840, 6.824), unchanged')
+    .argument('<folder>', 'your checkout, or its Raft package')
+    .argument('[parts...]', '3A to 3D, or 2A to 2D (default: all)')
+    .option('--grep <text>', 'run only tests with this text in their title or group')
+    .option('--seed <number>', 'run random tests with this seed only')
+    .option('--seeds <count>', 'run random tests with seeds 1 to <count>')
+    .option('--watch', 'run again whenever you save a file')
+    .option('--verbose', 'show every test')
+    .option('--plain', 'no colours, ASCII only')
+    .action(lazily(() => require('./command') as typeof import('./command'), 'goLabsCommand'));
+}

@@ -1,0 +1,69 @@
+/** Typical mistakes of the Go labs, as edits of solution/raft.go. */
+export type Edit = readonly [from: string, to: string];
+
+export interface GoMutant {
+  readonly name: string;
+  readonly edits: readonly Edit[];
+  /** The name of a test that fails on its usual seeds. */
+  readonly test: string;
+  readonly says: RegExp;
+  /** The failure names the line that has this text. */
+  readonly at?: string;
+}
+
+const LOCK = '\trf.mu.Lock()\n\tdefer rf.mu.Unlock()\n';
+
+/** Only the scheduler finds or explains these. */
+export const GOROUTINE_MUTANTS: readonly GoMutant[] = [{
+  name: 'checks the term of a vote, unlocks, and then leads',
+  edits: [['\t\t\trf.becomeLeader()\n', `go func() {\n${LOCK}rf.becomeLeader()\n}()\n`]],
+  test: 'random-elections', says: /leader/,
+}, {
+  name: 'holds the mutex while it applies',
+  edits: [['rf.mu.Unlock()\n\t\tapplyCh <- message\n\t\trf.mu.Lock()', 'applyCh <- message']],
+  test: 'snapshots-three', at: 'applyCh <- message',
+  says: /deadlocked: a goroutine waits for a channel while it holds a mutex/,
+}, {
+  name: 'returns without unlocking',
+  edits: [['rf.mu.Lock()\n\t\tif !rf.is(leader, term) {\n\t\t\trf.mu.Unlock()',
+    'rf.mu.Lock() // Stays locked.\nif !rf.is(leader, term) {']],
+  test: 're-election', says: /ended without unlocking/, at: 'Stays locked',
+}, {
+  name: 'reads beyond the end of the log',
+  edits: [['index <= rf.lastIndex() && rf.termAt', 'rf.termAt']],
+  test: 'basic-agree', says: /panicked: runtime error: index out of range/, at: ') termAt(',
+}];
+
+export const FURTHER_MUTANTS: readonly GoMutant[] = [{
+  name: 'locks twice',
+  edits: [['\trf.role = leader\n', '\trf.role = leader\nrf.mu.Lock() // Again.\n']],
+  test: 'calm', says: /waits for a mutex while it holds a mutex.* askForVote/, at: 'Again.',
+}, {
+  name: 'waits in a loop while it holds the mutex',
+  edits: [['rf.committed.Wait()', '']],
+  test: 'calm', says: /loop that does not end/, at: 'for rf.lastApplied >=',
+}, {
+  name: 'misspells a handler',
+  edits: [['"Raft.RequestVote"', '"Raft.RequestVotes"']],
+  test: 'calm', says: /no such RPC handler/, at: 'RequestVotes',
+}, {
+  name: 'counts a vote of an earlier term',
+  edits: [['rf.is(candidate, args.Term)', 'rf.role == candidate']],
+  test: 'late-vote', says: /leader|leads/,
+}, {
+  name: 'believes a reply of an earlier term',
+  edits: [['if !rf.is(leader, term) {\n\t\treturn', 'if rf.role != leader {\n\t\treturn']],
+  test: 'late-answers', says: /is broken|panicked/,
+}, {
+  name: 'does not save its vote',
+  edits: [['args.CandidateId\n\t\trf.persist()', 'args.CandidateId']],
+  test: 'forgotten-vote', says: /Election Safety is broken/,
+}, {
+  name: 'commits an entry of an earlier term by counting',
+  edits: [[' && rf.termAt(index) == rf.currentTerm', '']],
+  test: 'figure-8', says: /is broken/,
+}, {
+  name: 'has a field in lower case, which gob does not send',
+  edits: [['VoteGranted', 'voteGranted']],
+  test: 'calm', says: /No leader/,
+}];
