@@ -69,6 +69,7 @@ export class OutsideWatch extends RaftWatch {
     // Some names are those of the table's own columns.
     const {votedFor, commitIndex, lastApplied, currentTerm: _, id: _id, log: ownLog, ...rest} = own;
     const log = ownLog ?? this.drawnLog(id, own['lastIncludedIndex']);
+    if (this.logsByServer.has(id)) delete rest['lastIncludedIndex'];
     const shown = (value: unknown): string => cut(shortValue(value), FIELD_WIDTH);
     const cells = Object.entries(rest).slice(0, FIELDS_SHOWN);
     return {
@@ -85,7 +86,8 @@ export class OutsideWatch extends RaftWatch {
   private drawnLog(server: ServerId, snapshotIndex: unknown): string | undefined {
     const log = this.logsByServer.get(server);
     if (log === undefined) return undefined;
-    return drawLogEnd(log.slice(typeof snapshotIndex === 'number' ? snapshotIndex : 0));
+    if (typeof snapshotIndex !== 'number') return drawLogEnd(log);
+    return `[to ${snapshotIndex}] ${drawLogEnd(log.slice(snapshotIndex))}`.trimEnd();
   }
 
   private noteLog(server: ServerId, change: WireText): void {

@@ -11,6 +11,7 @@ export interface GoMutant {
   readonly at?: string;
 }
 
+export const UNSAVED_VOTE: Edit = ['args.CandidateId\n\t\trf.persist()', 'args.CandidateId'];
 const LOCK = '\trf.mu.Lock()\n\tdefer rf.mu.Unlock()\n';
 
 /** Only the scheduler finds or explains these. */
@@ -56,7 +57,7 @@ export const FURTHER_MUTANTS: readonly GoMutant[] = [{
   test: 'late-answers', says: /is broken|panicked/,
 }, {
   name: 'does not save its vote',
-  edits: [['args.CandidateId\n\t\trf.persist()', 'args.CandidateId']],
+  edits: [UNSAVED_VOTE],
   test: 'forgotten-vote', says: /Election Safety is broken/,
 }, {
   name: 'commits an entry of an earlier term by counting',

@@ -21,8 +21,11 @@ describe('a copy with lab 12', () => {
   let copy: CopyFiles;
   before(() => { copy = copyFiles(choice); });
 
-  it('has no Python or Go but the starters', () => {
-    expect([...copy.keys()].filter(file => /\.(py|go)$/.test(file))).to.have.members(
+  it('has no Python or Go but the starters, and the builder for the Go labs', () => {
+    expect([...copy.keys()]).to.include.members(
+      ['go.mod', 'sim/lock.go'].map(file => `harness/go-labs/go/${file}`));
+    const others = [...copy.keys()].filter(file => !file.startsWith('harness/go-labs/'));
+    expect(others.filter(file => /\.(py|go)$/.test(file))).to.have.members(
       ['go/flotilla.go', 'go/raft.go', 'python/flotilla.py', 'python/raft.py']
         .map(file => `${STARTERS}/${file}`));
   });

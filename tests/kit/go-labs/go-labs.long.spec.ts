@@ -1,0 +1,207 @@
+/** Solutions of the Go labs are built unchanged, judged, replayed and graded. */
+import {expect} from 'chai';
+import {spawn, spawnSync} from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import {DEFAULT_POLICY} from '../../../harness/grade/policy';
+import {gradeSubmission} from '../../../harness/grade/run/one-submission';
+import {root} from '../../../harness/host/register.js';
+import {failedTimeline} from '../../../harness/picture/failed-timeline';
+import {splitCommand} from '../../../harness/programs/command-line';
+import {buildGoLabs} from '../../../harness/programs/go-labs-build';
+import {HomeHost} from '../../../harness/programs/home-host';
+import {BUILD_VARIABLES, GO_LABS} from '../../../harness/programs/languages';
+import {findLab} from '../../../harness/scenario/labs';
+import type {FailureReport} from '../../../harness/scenario/outcome';
+import {resultOf} from '../../../harness/scenario/results';
+import {findSubject} from '../../../harness/scenario/subject';
+import {packHandIn} from '../../../harness/submission/hand-in-zip';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {WrongUse} from '../../../harness/system/wrong-use';
+import {flotilla, program as flotillaFile} from '../cli/run-flotilla';
+import {casesToTest, itAtFullSize} from '../full-size';
+import {
+  ENDLESS_PATIENCE, claimsOf, resultsOn, scenariosNamed,
+} from '../protocols/own-raft/programs';
+import {eventually} from '../waiting';
+import {SOLUTION, editedSolution, makeCheckout, placeOfText, useRecentGo} from './checkouts';
+import {FURTHER_MUTANTS, GOROUTINE_MUTANTS, UNSAVED_VOTE} from './mutants';
+
+describe('the Go labs', () => {
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-go-labs-'));
+  after(() => removeFolder(folder));
+  useRecentGo();
+
+  async function failureOf(raftText: string, test: string): Promise<FailureReport | undefined> {
+    const {program} = buildGoLabs(makeCheckout(folder, raftText));
+    const subject = {...findSubject('reference'), program};
+    const host = new HomeHost(program, ENDLESS_PATIENCE);
+    const result = await resultOf(scenariosNamed(test)[0]!, {subject, host, explain: false})
+      .finally(() => host.close());
+    return result.shown.failure;
+  }
+
+  it('pass a correct solution with a BOM and CRLF, and leave its folder as it was', async () => {
+    const text = `\uFEFF${SOLUTION.replaceAll('\n', '\r\n')}`;
+    const checkout = makeCheckout(folder, text);
+    const files = fs.readdirSync(checkout, {recursive: true});
+    const tests = scenariosNamed('random-elections', 'figure-8', 'snapshots-three');
+    expect(claimsOf(await resultsOn(checkout, tests))).to.deep.equal([]);
+    expect(fs.readdirSync(checkout, {recursive: true})).to.deep.equal(files);
+    expect(fs.readFileSync(path.join(checkout, 'src/raft1/raft.go'), 'utf8')).to.equal(text);
+  });
+
+  itAtFullSize('pass it in all parts', () => {
+    const {code, out} = flotilla(['go-labs', makeCheckout(folder, SOLUTION)]);
+    expect(code, out).to.equal(0);
+  });
+
+  itAtFullSize('pass a solution that sleeps while it holds its mutex', async () => {
+    const text = editedSolution([['rf.committed.Wait()',
+      'time.Sleep(5 * time.Millisecond); rf.mu.Unlock(); rf.mu.Lock()']]);
+    expect(await failureOf(text, 'basic-agree')).to.equal(undefined);
+  });
+
+  const all = [...GOROUTINE_MUTANTS, ...FURTHER_MUTANTS];
+  for (const {name, edits, test, says, at} of casesToTest({usual: GOROUTINE_MUTANTS, full: all})) {
+    it(`fail a solution that ${name}`, async () => {
+      const text = editedSolution(edits);
+      const failure = await failureOf(text, test);
+      expect(failure?.parts.claim).to.match(says);
+      if (at !== undefined) expect(failure?.parts.claim).to.include(`(${placeOfText(text, at)})`);
+    });
+  }
+
+  it('draw roles, votes, and entries that are not committed', async () => {
+    const text = editedSolution([['\trf.advanceCommitIndex()', 'if lastSent > 0 { panic(1) }']]);
+    const failure = (await failureOf(text, 'basic-agree'))!;
+    const {boxes, entries} = failedTimeline(failure, failure.trace);
+    const leader = boxes.find(({states}) => states.at(-1)!.role === 'leader')!;
+    const state = leader.states.at(-1)!;
+    expect(state).to.include({term: 1, remark: `voted for ${leader.name}`, commitIndex: 0});
+    expect(entries[state.lastEntry]).to.include({index: 1, term: 1});
+  });
+
+  it('give the verdict first, and a command that replays the failure with its prints', () => {
+    const text = editedSolution([
+      UNSAVED_VOTE, ['rf.currentTerm++', 'rf.currentTerm++; log.Printf("%d stands", rf.me)'],
+    ]);
+    const {code, out} =
+      flotilla(['go-labs', makeCheckout(folder, text), '2C', '--grep', 'a voter crashes, and']);
+    expect(code).to.equal(1);
+    expect(out).to.match(/^Raft's guarantees did not hold in 1 of 1 test\./);
+    expect(out).to.include('RequestVoteReply Term=1 VoteGranted=true');
+    const replay = flotilla(splitCommand(/npx flotilla (replay .*)/.exec(out)![1]!, 'Replay'));
+    expect(replay.out).to.include('0 stands').and.include('Election Safety is broken');
+  });
+
+  it('list a cluster of one apart, and give a part that is not written one line', () => {
+    const text = editedSolution([[') Snapshot(', ') snapshotLater(']]);
+    const {code, out} = flotilla(['go-labs', makeCheckout(folder, text), '--grep', 'staying the']);
+    expect(code, out).to.equal(0);
+    expect(out).to.match(/^Raft's guarantees held in \d tests\.\nPart D is not written yet: .*\n\n/);
+    expect(out).to.include('fail nothing:\n  - a server alone leads by its own vote');
+  });
+
+  it('keep the meaning of Go\'s constructs, and let only the seed decide', () => {
+    const checkout = path.join(folder, '2020');
+    fs.cpSync(path.join(__dirname, 'constructs'), checkout, {recursive: true});
+    fs.mkdirSync(path.join(checkout, 'labrpc'));
+    const {program, unwrittenParts} = buildGoLabs(checkout);
+    const input = [7, 8, 7].map((seed, id) =>
+      JSON.stringify({type: 'boot', id, seed, self: 'S1', servers: ['S1']})).join('\n');
+    const {stdout, stderr} = spawnSync(program.words[0], {input, encoding: 'utf8'});
+    const [first = '', other, again] = stderr.split(/^(?=boots)/m);
+    expect(first.split('\n').slice(0, 5), stdout).to.deep.equal([
+      'boots 1', 'channels [0 1] <nil> false', 'goroutines 113 true',
+      'timers 1s context deadline exceeded false 1',
+      'encoding map[1:x 2:{4611686018427387905} 3:[255] 4:0]',
+    ]);
+    expect(again).to.equal(first);
+    expect(other).not.to.equal(first);
+    const answers = stdout.split('\n');
+    expect(answers[2]).to.equal(answers[0]).and.include('rewrite');
+    expect(unwrittenParts).to.equal('abcd');
+  });
+
+  for (const [code, line] of [
+    ['import "net"', /^raft1\/raft.go:2:8: the package "net" is not supported$/],
+    ['import "os"; var _ = os.ReadFile', /^raft1\/raft.go:2:22: os.ReadFile is not supported$/],
+    ['var term = missing', /^raft1\/raft.go:2:12: undefined: missing$/],
+  ] as const) {
+    it(`refuse \`${code}\` in one line`, () => {
+      const checkout = makeCheckout(folder, `package raft\n${code}\n`);
+      expect(() => buildGoLabs(checkout)).to.throw(WrongUse, line);
+    });
+  }
+
+  itAtFullSize('run again at a save, also after a compile error', async () => {
+    const checkout = makeCheckout(folder, `${SOLUTION}func {`);
+    const child = spawn(process.execPath,
+      [flotillaFile, 'go-labs', checkout, '--grep', 'InitialElection', '--watch']);
+    let output = '';
+    for (const stream of [child.stdout, child.stderr]) {
+      stream.on('data', chunk => { output += String(chunk); });
+    }
+    try {
+      await eventually('it waits', () => output.includes('Waiting for a save'));
+      fs.writeFileSync(path.join(checkout, 'src/raft1/raft.go'), SOLUTION);
+      await eventually('it passes', () => output.includes('guarantees held'));
+      expect(output).to.include('raft1/raft.go:');
+    } finally {
+      child.kill();
+    }
+  });
+
+  // The sandbox has its own cache, so it compiles the standard library once more.
+  itAtFullSize('are graded in the sandbox, the same each time', async () => {
+    const skeleton = path.join(folder, 'skeleton');
+    fs.mkdirSync(path.join(skeleton, 'own-raft'), {recursive: true});
+    fs.writeFileSync(path.join(skeleton, 'own-raft/raft.go'), editedSolution([UNSAVED_VOTE]));
+    fs.writeFileSync(`${skeleton}.zip`, packHandIn({name: 'skeleton', folder: skeleton}).zip);
+    const goRoot = String(spawnSync('go', ['env', 'GOROOT']).stdout).trim();
+    const languages = {'go-labs': {folders: [goRoot]}};
+    for (const name of ['first', 'second']) {
+      const {labs} = await gradeSubmission({name, path: `${skeleton}.zip`}, {
+        labs: [findLab('own-raft')], workFolder: folder, slot: 3, sandbox: {require: false},
+        policy: {...DEFAULT_POLICY, labs: {12: {points: 40}}, languages},
+        only: ['basic-agree', 'forgotten-vote', 'snapshot-init'],
+      });
+      const {scenarios} = labs[0]!;
+      expect(scenarios.map(({verdict}) => verdict), scenarios[0]?.reason)
+        .to.deep.equal(['passed', 'failed', 'passed']);
+      expect(scenarios[1]!.reason).to.include('Election Safety');
+    }
+  });
+
+  it('have Go code that gofmt and go vet accept', () => {
+    const formatting = spawnSync('gofmt', ['-l', 'harness/go-labs', __dirname], {cwd: root});
+    expect(String(formatting.stdout)).to.equal('');
+    const vet = spawnSync('go', ['vet', '-trimpath', './...'],
+      {cwd: path.join(root, GO_LABS.kitFolder), env: {...process.env, ...BUILD_VARIABLES}});
+    expect(vet.status, String(vet.stderr)).to.equal(0);
+  });
+});
+
+describe('flotilla go-labs says in one line', () => {
+  const solution = path.join(__dirname, 'solution');
+  const bin = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-go-'));
+  after(() => removeFolder(bin));
+
+  function expectLine(words: readonly string[], line: string): void {
+    const {code, err} = flotilla(['go-labs', ...words], {PATH: bin});
+    expect(code).to.equal(2);
+    expect(err.trim()).to.include(line).and.not.include('\n');
+  }
+
+  it('that a folder has no Raft', () => expectLine([bin], 'has no src/raft1/raft.go'));
+  it('that there is no such part', () => expectLine([solution, '4A'], 'there is no part "4A"'));
+  it('that Go is missing', () => expectLine([solution], 'there is no "go" on the PATH'));
+
+  it('that Go is too old', function () {
+    if (process.platform === 'win32') this.skip();
+    fs.writeFileSync(path.join(bin, 'go'), '#!/bin/sh\necho go version go1.9.2\n', {mode: 0o755});
+    expectLine([solution], 'needs Go 1.22 or later, and the "go" on the PATH is 1.9');
+  });
+});
