@@ -11,6 +11,7 @@ import {stackMapper} from '../host/register.js';
 import type {LastRun} from '../runner/test-run';
 import {progress} from '../system/progress';
 import {explain} from './main';
+import {runOnce} from './test';
 import type {RunEnded, WatchedRun} from './watch';
 
 const MEMORY_MOST = 1_500_000_000;
@@ -23,14 +24,13 @@ class WatchedRuns {
   private readonly lastRun: LastRun = {};
   private stopper = new AbortController();
 
-  async run({words, options, runner = './test'}: WatchedRun): Promise<void> {
+  async run({words, options, runner}: WatchedRun): Promise<void> {
     if (isOutdated()) return end('outdated');
     this.stopper = new AbortController();
     const {signal} = this.stopper;
     this.lastRun.signal = signal;
     try {
-      const {runOnce} = require(runner) as Pick<typeof import('./test'), 'runOnce'>;
-      await runOnce(words, options, performance.now(), this.lastRun);
+      await loadRunner(runner)(words, options, performance.now(), this.lastRun);
     } catch (error) {
       if (error === signal.reason) process.stdout.write('\nSaved again: starting over.\n\n');
       else explain(error, 'flotilla test --help');
@@ -44,6 +44,11 @@ class WatchedRuns {
     if (message === 'overtaken') this.stopper.abort();
     else void this.run(message);
   };
+}
+
+function loadRunner(runner: WatchedRun['runner']): typeof runOnce {
+  if (runner === undefined) return runOnce;
+  return (require(runner.module) as Record<string, typeof runOnce>)[runner.name]!;
 }
 
 /** Whether it holds what another process would read anew. */

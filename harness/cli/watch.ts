@@ -16,8 +16,8 @@ import type {TestOptions} from '../runner/test-options';
 export interface WatchedRun {
   readonly words: readonly string[];
   readonly options: TestOptions;
-  /** The module whose `runOnce` is called. The default is test.ts. */
-  readonly runner?: string;
+  /** An exported function that takes the place of `runOnce`. */
+  readonly runner?: {readonly module: string; readonly name: string};
 }
 
 /** What comes back: a process that is outdated has run nothing. */

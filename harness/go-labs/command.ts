@@ -33,10 +33,11 @@ export async function goLabsCommand(
   const expanded = typedFolder.replace(/^~(?=$|[/\\])/, () => os.homedir());
   const folder = path.resolve(process.env['INIT_CWD'] ?? '', expanded);
   const words = [folder, ...parts.map(partLetter)];
-  if (options.watch !== true) return leave(await runOnce(words, options) ? 0 : 1);
+  if (options.watch !== true) return leave(await testGoLabs(words, options) ? 0 : 1);
   const {sources} = findGoSolution(folder);
   progress.hide();
-  return watchAndRun({name: sources, folder: sources}, {words, options, runner: __filename});
+  const runner = {module: __filename, name: testGoLabs.name};
+  return watchAndRun({name: sources, folder: sources}, {words, options, runner});
 }
 
 function partLetter(word: string): string {
@@ -45,8 +46,8 @@ function partLetter(word: string): string {
   throw new WrongUse(`there is no part "${word}": name 3A to 3D, or 2A to 2D`);
 }
 
-/** `--watch` calls this after each save, as it calls the function of this name in cli/test.ts. */
-export async function runOnce(
+/** `--watch` calls this after each save, as it calls `runOnce` of cli/test.ts. */
+export async function testGoLabs(
   [folder = '', ...named]: readonly string[], options: TestOptions, beganMs = 0, lastRun?: LastRun,
 ): Promise<boolean> {
   const seeds = seedsAsked(options.seed, options.seeds);
@@ -60,7 +61,7 @@ export async function runOnce(
     } else if (unwrittenParts.startsWith(letter)) {
       notes.push(`Part ${letter.toUpperCase()} is not written yet: ${missing}.`);
     } else {
-      notes.push(`Part ${letter.toUpperCase()} waits for part ${unwrittenParts[0]!.toUpperCase()}.`);
+      notes.push(`Part ${letter.toUpperCase()} waits for the parts before it.`);
     }
   }
   if (words.length === 0) {

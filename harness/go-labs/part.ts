@@ -11,6 +11,7 @@ export const part: Part = {
   audience: 'students',
   layers: [['harness/go-labs']],
   needs: ['own-raft'],
+  foreignSources: ['harness/go-labs/go'],
   addCommands,
   nondeterministic: {'harness/go-labs/command.ts': 'It reports how long the tests took.'},
 };

@@ -47,6 +47,7 @@ export function copiedCode(labs: readonly Lab[], further: readonly KitPath[] = [
     ...labs.flatMap(lab => [...electivePrograms(lab), `labs/${folderOf(lab)}/lab.ts`]),
     ...labs.flatMap(lab => specFilesOf({lab}))
       .filter(file => courseTestName(file) === undefined).map(toKitPath),
+    ...parts.flatMap(part => part.foreignSources ?? []).flatMap(listKitFiles),
     ...further,
   ]);
   const checked = new Set<KitPath>();

@@ -171,8 +171,10 @@ export class BoxRecorder {
 }
 
 /** A server of the student's own design may still use the paper's names. */
-function hintFromNames({votedFor, commitIndex, lastIncludedIndex}: Fields): Partial<ServerHint> {
+function hintFromNames(fields: Fields): Partial<ServerHint> {
+  const {role, term, votedFor, commitIndex, lastIncludedIndex} = fields;
   return {
+    ...typeof role === 'string' && typeof term === 'number' && {role: cut(role, WORDS_MAX), term},
     ...typeof votedFor === 'string' && {remark: `voted for ${votedFor}`},
     ...typeof commitIndex === 'number' && {commitIndex},
     ...typeof lastIncludedIndex === 'number' && {snapshotIndex: lastIncludedIndex},

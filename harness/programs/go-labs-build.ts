@@ -12,6 +12,7 @@ import path from 'node:path';
 import {buildFolder} from '../host/folders.js';
 import {root} from '../host/register.js';
 import type {ServerProgram} from '../scenario/subject';
+import {isFolder, rename} from '../system/held-files.js';
 import {progress} from '../system/progress';
 import {removeFolder, removeNow} from '../system/remove-folder.js';
 import {WrongUse} from '../system/wrong-use';
@@ -38,10 +39,6 @@ export interface GoLabsBuild {
   readonly program: ServerProgram;
   /** Their letters: 'cd'. */
   readonly unwrittenParts: string;
-}
-
-export function isFolder(place: string): boolean {
-  return fs.existsSync(place) && fs.statSync(place).isDirectory();
 }
 
 /** @throws WrongUse */
@@ -104,7 +101,7 @@ function keepProgram(fresh: string): string {
   for (const old of others.slice(PROGRAMS_KEPT)) removeFolder(old);
   const kept = path.join(programs, name);
   if (process.platform === 'win32' && fs.existsSync(kept)) removeNow(fresh);
-  else fs.renameSync(fresh, kept);
+  else rename(fresh, kept);
   return kept;
 }
 

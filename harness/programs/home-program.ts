@@ -12,17 +12,18 @@ import type {Host} from '../host/box';
 import {allLabs} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
 import type {ServerProgram, Subject} from '../scenario/subject';
+import {isFolder} from '../system/held-files.js';
 import {WrongUse} from '../system/wrong-use';
 import {splitCommand} from './command-line';
 import type {Words} from './command-line';
-import {buildGoLabs, isFolder} from './go-labs-build';
+import {buildGoLabs} from './go-labs-build';
 import {HomeHost} from './home-host';
 
 /** @throws WrongUse */
 export function withProgram(subject: Subject, command: string): Subject {
   const lab = allLabs().find(({isFromScratch}) => isFromScratch === true);
   if (lab?.elective === undefined) throw new WrongUse('--program needs lab 12, which is not here');
-  if (path.isAbsolute(command) && isFolder(command)) {
+  if (path.isAbsolute(command) && fs.existsSync(command) && isFolder(command)) {
     return {...subject, program: buildGoLabs(command).program};
   }
   const words = onThisSystem(splitCommand(command, '--program'));

@@ -69,9 +69,10 @@ export class OutsideWatch extends RaftWatch {
     // Some names are those of the table's own columns.
     const {votedFor, commitIndex, lastApplied, currentTerm: _, id: _id, log: ownLog, ...rest} = own;
     const log = ownLog ?? this.drawnLog(id, own['lastIncludedIndex']);
-    if (this.logsByServer.has(id)) delete rest['lastIncludedIndex'];
     const shown = (value: unknown): string => cut(shortValue(value), FIELD_WIDTH);
-    const cells = Object.entries(rest).slice(0, FIELDS_SHOWN);
+    const cells = Object.entries(rest)
+      .filter(([name]) => name !== 'lastIncludedIndex' || !this.logsByServer.has(id))
+      .slice(0, FIELDS_SHOWN);
     return {
       id, currentTerm, lastApplied: this.lastApplied(id),
       role: role === 'leader' ? role : ownRole === undefined ? 'not leading' : shown(ownRole),

@@ -100,7 +100,8 @@ describe('the Go labs', () => {
     const text = editedSolution([[') Snapshot(', ') snapshotLater(']]);
     const {code, out} = flotilla(['go-labs', makeCheckout(folder, text), '--grep', 'staying the']);
     expect(code, out).to.equal(0);
-    expect(out).to.match(/^Raft's guarantees held in \d tests\.\nPart D is not written yet: .*\n\n/);
+    expect(out)
+      .to.match(/^Raft's guarantees held in \d tests\.\nPart D is not written yet: .*\n\n/);
     expect(out).to.include('fail nothing:\n  - a server alone leads by its own vote');
   });
 

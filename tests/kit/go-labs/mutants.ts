@@ -38,7 +38,7 @@ export const GOROUTINE_MUTANTS: readonly GoMutant[] = [{
 export const FURTHER_MUTANTS: readonly GoMutant[] = [{
   name: 'locks twice',
   edits: [['\trf.role = leader\n', '\trf.role = leader\nrf.mu.Lock() // Again.\n']],
-  test: 'calm', says: /waits for a mutex while it holds a mutex.* askForVote/, at: 'Again.',
+  test: 'calm', says: /waits for a mutex while it holds a mutex/, at: 'Again.',
 }, {
   name: 'waits in a loop while it holds the mutex',
   edits: [['rf.committed.Wait()', '']],

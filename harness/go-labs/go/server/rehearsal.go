@@ -5,6 +5,7 @@ import (
 	"os"
 	"reflect"
 	"slices"
+	"time"
 )
 
 const (
@@ -45,6 +46,9 @@ type actor struct {
 	heardAt int64
 }
 
+// heartbeatInterval is known after the rehearsal.
+var heartbeatInterval time.Duration
+
 var actorNames = []string{"S1", "S2", "S3"}
 
 func rehearse(makeRaft maker) greeting {
@@ -57,6 +61,7 @@ func rehearse(makeRaft maker) greeting {
 		return greeting{Protocol: 1}
 	}
 	heartbeat := min(max(slices.Max(r.heartbeatGaps), heartbeatMsMin), timeoutMsMax/4)
+	heartbeatInterval = time.Duration(heartbeat) * time.Millisecond
 	shortest := min(max(slices.Min(r.timeouts), heartbeat+1), timeoutMsMax/2)
 	longest := max(slices.Max(r.timeouts), shortest+1)
 	return greeting{

@@ -14,7 +14,7 @@ import (
 const (
 	// A Call without a reply considers giving up at this interval.
 	callCheckInterval = 100 * time.Millisecond
-	callTimeMax       = 3 * time.Second
+	callTimeMax       = 5 * time.Second
 )
 
 // An Endpoint is a labrpc.ClientEnd.
@@ -28,6 +28,7 @@ type Endpoint struct {
 type call struct {
 	to     *Endpoint
 	number int
+	term   int
 	sentAt time.Duration
 	caller *sim.Goroutine
 	alarm  *sim.Alarm
@@ -52,10 +53,12 @@ func (e *Endpoint) Call(method string, arguments, reply any) bool {
 	if s.raft != nil && !s.handler(name).IsValid() {
 		sim.Fail(fmt.Sprintf("called %q, but Raft has no such RPC handler", method))
 	}
+	sim.Self().HasReply = false
 	sim.Yield()
 	s.calls.count++
 	e.lastSent = s.calls.count
 	c := &call{to: e, number: s.calls.count, sentAt: s.machine.Now, caller: sim.Self()}
+	c.term = s.view.Term
 	id := s.calls.life + "-" + strconv.Itoa(c.number)
 	s.send(e.name, name, reflect.ValueOf(arguments), `"#call":"`+id+`"`)
 	s.calls.waitingByID[id] = c
@@ -64,6 +67,7 @@ func (e *Endpoint) Call(method string, arguments, reply any) bool {
 	if c.reply == nil {
 		return false
 	}
+	c.caller.HasReply = true
 	codec.Decode(payload(c.reply), reflect.ValueOf(reply))
 	return true
 }
@@ -84,15 +88,16 @@ func (s *server) checkLater(id string) {
 // givesUp guesses whether a message was lost. labrpc knows that, and then returns false soon.
 // Other calls stay open for long, because late replies bring bugs to light.
 func (s *server) givesUp(c *call) bool {
-	if s.machine.Now-c.sentAt >= callTimeMax {
+	age := s.machine.Now - c.sentAt
+	if age >= callTimeMax {
 		return true
 	}
 	isOvertaken := c.to.lastAnswered > c.number
-	if isOvertaken {
+	if isOvertaken && c.term == s.view.Term {
 		return s.machine.Random.IntN(2) == 0
 	}
 	// A leader that has sent nothing since may be waiting for this call.
-	return s.view.IsLeader && c.to.lastSent == c.number
+	return s.view.IsLeader && c.to.lastSent == c.number && age > heartbeatInterval
 }
 
 func (s *server) endCall(id string, reply object) {

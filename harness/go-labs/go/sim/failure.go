@@ -105,11 +105,11 @@ func (m *Machine) failWithDeadlock(blocked *Goroutine) {
 		m.fail("is deadlocked: a goroutine locked a mutex, and ended without unlocking it", takenAt)
 		return
 	}
-	text := "is deadlocked: a goroutine waits for " + culprit.waitsFor + " while it holds a mutex"
+	m.failIn(culprit, "is deadlocked: a goroutine waits for "+culprit.waitsFor+" while it holds a mutex")
 	if len(takenAt) > 0 {
-		text += ", which it locked in " + takenAt[0]
+		waitingAt := m.Failure.Stack[:min(len(m.Failure.Stack), 2)]
+		m.Failure.Stack = append(waitingAt, "the mutex was locked in "+takenAt[0])
 	}
-	m.failIn(culprit, text)
 }
 
 // failIn lets a paused goroutine add its own stack to the failure.

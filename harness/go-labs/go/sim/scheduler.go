@@ -19,6 +19,8 @@ const (
 	// A late goroutine goes on after so many inputs or so much time, whichever comes first.
 	lateInputsMax = 4
 	lateTimeMax   = 20 * time.Millisecond
+	// Work on a reply may be later, because the network could have been that slow.
+	lateReplyTimeMax = time.Second
 )
 
 // A Machine is one life of one server, from a boot to a crash.
@@ -49,7 +51,9 @@ type Goroutine struct {
 	IsUninterrupted bool
 	// IsObserver lets it pass a mutex whose holder sleeps or is in a Call. It must only read.
 	IsObserver bool
-	HasEnded   bool
+	// HasReply is true from the reply to a Call until the next wait. New goroutines inherit it.
+	HasReply bool
+	HasEnded bool
 
 	turn         chan struct{}
 	waitsFor     string
@@ -192,10 +196,11 @@ func Go[F any](function F) F {
 		call = value.CallSlice
 	}
 	starter := func(arguments []reflect.Value) (results []reflect.Value) {
-		Start(func() {
+		child := Start(func() {
 			Yield()
 			call(arguments)
 		})
+		child.HasReply = Self().HasReply
 		for n := range value.Type().NumOut() {
 			results = append(results, reflect.Zero(value.Type().Out(n)))
 		}
@@ -225,6 +230,7 @@ func Wait(reason string) {
 	g.waitsFor = reason
 	if g.wantedLock == nil {
 		g.loops = loopCounts{}
+		g.HasReply = false
 	}
 	pause()
 	g.waitsFor = ""
@@ -259,7 +265,11 @@ func Yield() {
 	mayBeLate := g.lockCount == 0 && !g.IsPunctual && g.loops.idle < busyTurns/2
 	if mayBeLate && m.Random.Float64() < m.Lateness {
 		g.lateInputs = 1 + m.Random.IntN(lateInputsMax)
-		g.restIn(&m.late, lateTimeMax)
+		limit := lateTimeMax
+		if g.HasReply && m.Random.IntN(2) == 0 {
+			limit = lateReplyTimeMax
+		}
+		g.restIn(&m.late, limit)
 	} else if len(m.runnable) > 0 && m.Random.IntN(3) == 0 {
 		g.Wake()
 		pause()
