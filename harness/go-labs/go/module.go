@@ -80,6 +80,10 @@ func (m module) resolve(importPath, importer string) (name string, isOwn bool) {
 		name = path.Join(importer, importPath)
 		return name, m.has(name)
 	}
+	// Without a go.mod, the whole checkout may lie in a GOPATH.
+	if _, below, isBelow := strings.Cut(importPath, "/src/"); isBelow && m.name == "" {
+		return below, m.has(below)
+	}
 	name, hasPrefix := strings.CutPrefix(importPath, m.name+"/")
 	return name, (hasPrefix || m.name == "") && m.has(name)
 }

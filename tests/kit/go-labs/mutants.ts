@@ -18,7 +18,7 @@ const LOCK = '\trf.mu.Lock()\n\tdefer rf.mu.Unlock()\n';
 export const GOROUTINE_MUTANTS: readonly GoMutant[] = [{
   name: 'checks the term of a vote, unlocks, and then leads',
   edits: [['\t\t\trf.becomeLeader()\n', `go func() {\n${LOCK}rf.becomeLeader()\n}()\n`]],
-  test: 'random-elections', says: /leader/,
+  test: 'search-elections-three', says: /Election Safety is broken|leads/,
 }, {
   name: 'holds the mutex while it applies',
   edits: [['rf.mu.Unlock()\n\t\tapplyCh <- message\n\t\trf.mu.Lock()', 'applyCh <- message']],

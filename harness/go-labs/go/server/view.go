@@ -22,8 +22,9 @@ type state struct {
 }
 
 type entry struct {
-	Term    int    `json:"term"`
-	Command string `json:"command"`
+	Term int `json:"term"`
+	// Command is nil for an entry of the solution's own, such as a new leader's empty one.
+	Command any `json:"command"`
 }
 
 // A logChange replaces the log from an index on.
