@@ -5,10 +5,13 @@ import (
 	"go/ast"
 	"go/token"
 	"go/types"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 )
+
+var lockingMethod = regexp.MustCompile(`^\(\*?sync\..*(Lock|Wait)$`)
 
 // An edit replaces the text between two positions.
 type edit struct {
@@ -22,6 +25,8 @@ type rewriter struct {
 	*loader
 	file  *sourceFile
 	edits []edit
+	// function is the name of the declaration that is being visited.
+	function string
 	// closers holds, for each open node, the edits that follow those of its children.
 	closers      [][]edit
 	isSelectCase map[ast.Node]bool
@@ -118,6 +123,7 @@ func (r *rewriter) visit(node ast.Node) {
 	case *ast.ValueSpec:
 		r.isolateVariables(n)
 	case *ast.FuncDecl:
+		r.function = n.Name.Name
 		r.reportSaves(n)
 	case *ast.CallExpr:
 		r.rewriteCall(n)
@@ -155,7 +161,9 @@ func (r *rewriter) rewriteMember(selector *ast.SelectorExpr) {
 	importPath := member.Pkg().Path()
 	name := types.ExprString(selector)
 	standIn := "std/" + importPath
-	if !hasStandIn(importPath) || r.loadCompiled("flotilla/"+standIn).Scope().Lookup(member.Name()) == nil {
+	isReplaced := hasStandIn(importPath) &&
+		r.loadCompiled("flotilla/"+standIn).Scope().Lookup(member.Name()) != nil
+	if !isReplaced {
 		if function, isFunction := member.(*types.Func); isFunction && !isSupportedFunction(function) {
 			r.refuseAt(selector.Pos(), name+" is not supported")
 		}
@@ -210,6 +218,11 @@ func (r *rewriter) rewriteCall(call *ast.CallExpr) {
 	case *types.Func:
 		if callee.Pkg() != nil && callee.Pkg().Path() == "sync/atomic" {
 			r.wrap(call.Fun, r.sim("Atomic("), ")")
+		}
+		if lockingMethod.MatchString(callee.FullName()) {
+			line := r.positions.Position(call.Pos()).Line
+			place := fmt.Sprintf("%s (%s:%d)", r.function, r.file.name, line)
+			r.wrap(call.Fun, r.sim("At(")+strconv.Quote(place)+", ", ")")
 		}
 	}
 }

@@ -100,16 +100,15 @@ func (m *Machine) failWithDeadlock(blocked *Goroutine) {
 		m.failIn(culprit, "is deadlocked: it waits forever for "+culprit.waitsFor)
 		return
 	}
-	takenAt := solutionFrames(held.takenAt[:])
 	if culprit.HasEnded {
-		m.fail("is deadlocked: a goroutine locked a mutex, and ended without unlocking it", takenAt)
+		const text = "is deadlocked: a goroutine locked a mutex, and ended without unlocking it"
+		m.fail(text, []string{held.takenAt})
 		return
 	}
-	m.failIn(culprit, "is deadlocked: a goroutine waits for "+culprit.waitsFor+" while it holds a mutex")
-	if len(takenAt) > 0 {
-		waitingAt := m.Failure.Stack[:min(len(m.Failure.Stack), 2)]
-		m.Failure.Stack = append(waitingAt, "the mutex was locked in "+takenAt[0])
-	}
+	waiting := "a goroutine waits for " + culprit.waitsFor
+	m.failIn(culprit, "is deadlocked: "+waiting+" while it holds a mutex")
+	waitingAt := m.Failure.Stack[:min(len(m.Failure.Stack), 2)]
+	m.Failure.Stack = append(waitingAt, "the mutex was locked in "+held.takenAt)
 }
 
 // failIn lets a paused goroutine add its own stack to the failure.
@@ -118,15 +117,12 @@ func (m *Machine) failIn(g *Goroutine, text string) {
 	m.run(g)
 }
 
+// currentFrames lists the frames of the module "solution", which the builder makes.
 func currentFrames() []string {
 	callers := make([]uintptr, 32)
-	return solutionFrames(callers[:runtime.Callers(1, callers)])
-}
-
-// solutionFrames keeps the frames of the module "solution", which the builder makes.
-func solutionFrames(callers []uintptr) []string {
+	count := runtime.Callers(1, callers)
+	frames := runtime.CallersFrames(callers[:count])
 	places := []string{}
-	frames := runtime.CallersFrames(callers)
 	for hasMore := true; hasMore; {
 		var frame runtime.Frame
 		frame, hasMore = frames.Next()

@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"runtime"
 	"slices"
 	"time"
 )
@@ -40,11 +39,17 @@ type Lock struct {
 	holders        []*Goroutine
 	isExclusive    bool
 	waitingWriters int
-	takenAt        [2]uintptr
+	takenAt        string
 	takenTime      time.Duration
 	queue          Queue
 	// overdue counts the goroutines that have waited for long, and now get the first try.
 	overdue int
+}
+
+// At wraps each method that takes a lock. Asking the runtime for the place would be slow.
+func At[F any](place string, method F) F {
+	Self().place = place
+	return method
 }
 
 func (l *Lock) Lock() {
@@ -56,7 +61,6 @@ func (l *Lock) Lock() {
 		l.wait()
 	}
 	l.waitingWriters--
-	runtime.Callers(2, l.takenAt[:])
 }
 
 func (l *Lock) RLock() {
@@ -66,7 +70,6 @@ func (l *Lock) RLock() {
 	for !l.TryRLock() {
 		l.wait()
 	}
-	runtime.Callers(2, l.takenAt[:])
 }
 
 // approach reports false if the running goroutine goes on without the lock.
@@ -135,6 +138,7 @@ func (l *Lock) RUnlock() {
 
 func (l *Lock) take() {
 	l.holders = append(l.holders, Self())
+	l.takenAt = Self().place
 	l.takenTime = Active.Now
 	Self().lockCount++
 }

@@ -56,6 +56,7 @@ type Goroutine struct {
 	HasEnded bool
 
 	turn         chan struct{}
+	place        string
 	waitsFor     string
 	wantedLock   *Lock
 	skippedLocks []*Lock
