@@ -85,6 +85,8 @@ export function dataLength(input: Input & {readonly length?: number}): number {
 export type FaultKind =
   /** A function threw. */
   | 'throw'
+  /** A program's goroutines or threads wait for ever. */
+  | 'stuck'
   /** A promise was rejected and nobody listened. */
   | 'rejection'
   /** An import or a name that a server may not use. */

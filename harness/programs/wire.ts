@@ -106,7 +106,7 @@ export function readAnswer(line: string, input: Input, changes: StateChanges): E
     return [{kind: 'fault', fault: 'throw', text, file: null, line: null, stack: []}];
   }
   if (isObject(error) && typeof error['text'] === 'string') {
-    return [placedFault(error['text'], error['stack'])];
+    return [placedFault(error['text'], error)];
   }
   const unknown = Object.keys(answer).find(field => !ANSWER_FIELDS.includes(field));
   if (unknown !== undefined || !isObject(state)) {
@@ -131,12 +131,13 @@ export function readAnswer(line: string, input: Input, changes: StateChanges): E
   return effects;
 }
 
-function placedFault(text: string, frames: unknown): Effect {
+function placedFault(text: string, {stack: frames, isStuck}: Fields): Effect {
   const stack = [frames].flat().filter(frame => typeof frame === 'string')
     .slice(0, FRAMES_SHOWN).map(frame => cut(frame, ERROR_SHOWN));
   const [, file = null, line] = / \((.+):(\d{1,9})\)$/.exec(stack[0] ?? '') ?? [];
   return {
-    kind: 'fault', fault: 'throw', text: cut(text, ERROR_SHOWN), stack, file,
+    kind: 'fault', fault: isStuck === true ? 'stuck' : 'throw',
+    text: cut(text, ERROR_SHOWN), stack, file,
     line: line === undefined ? null : Number(line),
   };
 }

@@ -82,6 +82,11 @@ const RULES: Readonly<Record<Told, Rule>> = {
     why: 'Other code relies on this contract. Without this check, the mistake would cause a ' +
       'failure later and somewhere else, where it is harder to find.',
   },
+  stuck: {
+    ...UNFINISHED_INPUT,
+    why: 'From here on this server answers nothing: no heartbeat, no vote, no client.',
+    hint: 'Does every path unlock the mutex? Is it free whenever the code waits?',
+  },
   loop: UNFINISHED_INPUT,
   work: UNFINISHED_INPUT,
   slow: {...UNFINISHED_INPUT, why: WHY_TIMED, hint: HINT_TIMED},

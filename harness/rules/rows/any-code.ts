@@ -94,6 +94,7 @@ export const CODE_RULES = {
         form: / at a restart$/, harm: 'data',
         when: 'a server cannot start again from what it has saved',
       },
+      {lab: 12, functions: [], hint: 'Which value in that line is not what the code expects?'},
       {
         situation: 'restart',
         functions: ['persistence.restore', 'persistence.answer'],

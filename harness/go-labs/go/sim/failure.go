@@ -23,6 +23,8 @@ type Failure struct {
 	Text string `json:"text"`
 	// Stack has places in the solution: "ticker (raft/raft.go:61)".
 	Stack []string `json:"stack"`
+	// IsStuck is true for a deadlock or an endless loop.
+	IsStuck bool `json:"isStuck"`
 }
 
 // Fail ends the machine at the running goroutine's place. It does not return.
@@ -38,6 +40,10 @@ func (m *Machine) fail(text string, stack []string) {
 	if m.Failure == nil {
 		m.Failure = &Failure{Text: text, Stack: stack}
 	}
+}
+
+func (m *Machine) failStuck(text string, stack []string) {
+	m.Failure = &Failure{Text: text, Stack: stack, IsStuck: true}
 }
 
 func (m *Machine) failWithPanic(cause any) {
@@ -102,7 +108,7 @@ func (m *Machine) failWithDeadlock(blocked *Goroutine) {
 	}
 	if culprit.HasEnded {
 		const text = "is deadlocked: a goroutine locked a mutex, and ended without unlocking it"
-		m.fail(text, []string{held.takenAt})
+		m.failStuck(text, []string{held.takenAt})
 		return
 	}
 	waiting := "a goroutine waits for " + culprit.waitsFor
@@ -113,7 +119,7 @@ func (m *Machine) failWithDeadlock(blocked *Goroutine) {
 
 // failIn lets a paused goroutine add its own stack to the failure.
 func (m *Machine) failIn(g *Goroutine, text string) {
-	m.fail(text, []string{})
+	m.failStuck(text, nil)
 	m.run(g)
 }
 

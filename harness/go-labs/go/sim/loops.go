@@ -27,7 +27,8 @@ func Turn() {
 	g := Self()
 	g.loops.all++
 	if g.loops.all > turnsMax {
-		Fail("is in a loop that does not end")
+		Active.failStuck("is in a loop that does not end", currentFrames())
+		pause()
 	}
 }
 
