@@ -66,7 +66,7 @@ lab('12a', 'own-election', () => {
 
     scenario('heartbeats of a replaced leader delay no election', {
       points: 0.25, servers: 5, name: 'old-heartbeats',
-    }, async ({cluster}) => {
+    }, async ({cluster, world}) => {
       const old = await cluster.checkOneLeader();
       cluster.isolate(old);
       const second = await cluster.checkOneLeader();
@@ -74,7 +74,12 @@ lab('12a', 'own-election', () => {
 
       cluster.partition(cluster.others(second));
       for (const server of cluster.others(old)) cluster.cutOneWay(server, old);
-      await cluster.checkOneLeader({among: cluster.others(old, second)});
+      // A leader that steps down becomes a deaf candidate, which may delay a correct Raft.
+      const among = cluster.others(old, second);
+      const isDecided = (): boolean => !cluster.leads(old) || cluster.leader(among) !== null;
+      await world.run(cluster.nowMs + 4 * cluster.settings.electionTimeoutMs, isDecided);
+      if (!cluster.leads(old)) cluster.isolate(old);
+      await cluster.checkOneLeader({among});
     });
 
     scenario('a majority finds a leader, although one of it still hears the old one', {

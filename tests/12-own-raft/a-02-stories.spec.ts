@@ -130,7 +130,7 @@ lab('12a', 'own-election', () => {
 
   section('§5.2', 'random elections', () => {
     scenario('candidates, votes and late mail in any order', {
-      points: 0.25, servers: 3, name: 'random-elections', seeds: seedsUpTo(10),
+      points: 0.05, servers: 3, name: 'random-elections', seeds: seedsUpTo(10),
     }, directedElections);
   });
 });

@@ -146,12 +146,15 @@ lab('12b', 'own-replication', () => {
     });
 
     scenario('answers to a leader arrive when it leads a later term', {
-      points: 0.15, servers: 5, name: 'late-answers',
+      points: 0.15, servers: 5, name: 'late-answers', cases: 2,
     }, async scene => {
       const {director} = scene;
       await beginWithLeader(scene);
       await give(scene, 'S1', numbered('lost', 6));
-      await director.replicate('S1', ['S2']);
+      // A remote call takes only its first answer, so in the second case that one is late.
+      if (scene.seed === 1) await director.replicate('S1', ['S2']);
+      else await sendAgain(scene, 'S1', 'S2');
+      director.setAside('S2', 'S1');
       director.lose('S1');
       await takeTheLead(scene, 'S3', ['S4', 'S5']);
       await commit(scene, 'S3', ['S1', 'S4'], ['kept']);
@@ -274,11 +277,11 @@ lab('12b', 'own-replication', () => {
 
   section('§5.4', 'random worlds', () => {
     scenario('short reigns and late mail, on three servers', {
-      points: 0.5, servers: 3, name: 'reigns-three', seeds: seedsUpTo(8),
+      points: 0.25, servers: 3, name: 'reigns-three', seeds: seedsUpTo(8),
     }, scene => directedWorld(scene, {reigns: 12}));
 
     scenario('short reigns and late mail, on five servers', {
-      points: 0.5, servers: 5, name: 'reigns-five', seeds: seedsUpTo(4),
+      points: 0.25, servers: 5, name: 'reigns-five', seeds: seedsUpTo(4),
     }, scene => directedWorld(scene, {reigns: 12}));
 
     scenario('cuts, and a network that loses, doubles and reorders', {

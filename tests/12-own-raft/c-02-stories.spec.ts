@@ -204,12 +204,12 @@ lab('12c', 'own-persistence', () => {
 
   section('Figure 2', 'random crashes', () => {
     scenario('short reigns and aimed crashes, on three servers', {
-      ...DISK, points: 0.75, servers: 3, name: 'crashes-three', seeds: seedsUpTo(8),
+      ...DISK, points: 0.5, servers: 3, name: 'crashes-three', seeds: seedsUpTo(8),
       unsynced: 'a prefix may survive',
     }, scene => directedWorld(scene, {reigns: 12, hasCrashes: true}));
 
     scenario('short reigns and aimed crashes, on five servers', {
-      ...DISK, points: 0.75, servers: 5, name: 'crashes-five', seeds: seedsUpTo(3),
+      ...DISK, points: 0.5, servers: 5, name: 'crashes-five', seeds: seedsUpTo(3),
     }, scene => directedWorld(scene, {reigns: 12, hasCrashes: true}));
 
     scenario('crashes, cuts and a bad network', {

@@ -130,7 +130,7 @@ lab('12d', 'own-snapshots', () => {
     }, async scene => {
       const {director} = scene;
       await beginWithLeader(scene);
-      await give(scene, 'S1', ['a', 'b']);
+      for (const command of ['a', 'b']) await give(scene, 'S1', [command]);
       await sendAgain(scene, 'S1', 'S3');
       await director.deliverOne('S1', 'S2', 'oldest');
       await director.deliver('S2', 'S1');
@@ -266,12 +266,12 @@ lab('12d', 'own-snapshots', () => {
 
   section('§7', 'random snapshots', () => {
     scenario('short reigns and aimed crashes, with a snapshot every three entries', {
-      ...THREE, points: 0.5, name: 'snapshots-three', seeds: seedsUpTo(8), snapshotEvery: 3,
+      ...THREE, points: 0.3, name: 'snapshots-three', seeds: seedsUpTo(8), snapshotEvery: 3,
       unsynced: 'a prefix may survive',
     }, scene => directedWorld(scene, {reigns: 12, hasCrashes: true}));
 
     scenario('the same on five servers, whose services hand over an earlier state', {
-      ...THREE, points: 0.5, servers: 5, name: 'snapshots-five', seeds: seedsUpTo(3),
+      ...THREE, points: 0.3, servers: 5, name: 'snapshots-five', seeds: seedsUpTo(3),
       snapshotEvery: 3, snapshotLag: 1,
     }, scene => directedWorld(scene, {reigns: 12, hasCrashes: true}));
 

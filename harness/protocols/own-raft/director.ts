@@ -14,7 +14,7 @@ import {StoryClocks} from './story-clocks';
 
 /** The limits of one verb. */
 const DELIVERIES_MAX = 400;
-const CANDIDACIES_MAX = 5;
+const CANDIDACIES_MAX = 6;
 const HEARTBEATS_MAX = 12;
 const GRACES_MAX = 12;
 /** After so many attempts, voters get the time to forget their leader (end of §6). */
@@ -99,20 +99,32 @@ export class Director {
   }
 
   /** Lets a server stand until it leads, or has lost a few times. Its last messages stay held. */
-  async campaign(server: ServerId, voters: readonly ServerId[]): Promise<void> {
+  async campaign(
+    server: ServerId, voters: readonly ServerId[], {givesUp = false} = {},
+  ): Promise<void> {
     const {cluster} = this;
     const until = (): boolean => cluster.leads(server) &&
       voters.every(voter => cluster.termOf(voter) <= cluster.termOf(server));
     this.tell('elect', `${server} stands, and only ${voters.join(' ') || 'nobody'} can hear it`,
       server, ...voters);
+    const termsBefore = voters.map(voter => cluster.termOf(voter));
     for (let attempt = 0; attempt < CANDIDACIES_MAX && !until(); attempt++) {
       if (!this.world.isUp(server)) return;
-      if (attempt >= CANDIDACIES_BEFORE_WAITING) await this.age(voters);
+      if (attempt === CANDIDACIES_BEFORE_WAITING) await this.age(voters);
+      if (attempt > CANDIDACIES_BEFORE_WAITING) {
+        const loyal = voters.filter((voter, n) => cluster.termOf(voter) === termsBefore[n]);
+        if (loyal.length === 0) return;
+        await this.timeOut(loyal);
+      }
       const skipped = new Set(this.held());
       // A leader of an earlier term first has to learn that it was replaced.
       if (cluster.leads(server)) await this.depose(server, voters);
       else await this.candidacy(server, voters);
+      const isBehind = (voter: ServerId): boolean => cluster.termOf(voter) < cluster.termOf(server);
+      const areVotesFree = voters.every(isBehind);
       await this.talk(server, voters, {until, skipped});
+      // Voters that enter a new term and still refuse will do so again.
+      if (givesUp && areVotesFree && !voters.some(isBehind)) return;
     }
   }
 
@@ -134,12 +146,14 @@ export class Director {
       : byLength(mail).at(-1);
     this.tell('release', `deliver the ${which} message ${from} → ${to}`, from, to);
     if (chosen !== undefined) await this.pass(chosen);
+    if (!this.isDrawn) await this.clocks.settle([to]);
   }
 
   /** Delivers the held mail from one server to another, oldest first. Answers stay held. */
   async deliver(from: ServerId, to: ServerId): Promise<void> {
     this.tell('release', `deliver the mail ${from} → ${to}`, from, to);
     for (const one of await this.neededMail(from, to)) await this.pass(one);
+    if (!this.isDrawn) await this.clocks.settle([to]);
   }
 
   /** Delivers held mail between a server and some others, and the answers, until none is left. */
@@ -188,6 +202,21 @@ export class Director {
   lose(from: ServerId, to: readonly ServerId[] = this.cluster.servers): void {
     this.tell('lose', `lose the mail ${from} → ${to.filter(id => id !== from).join(' ')}`, from);
     this.world.mail.takeHeld(held => held.from === from && to.includes(held.to));
+  }
+
+  /** Puts the held mail of a link among the earlier mail, which may arrive much later or never. */
+  setAside(from: ServerId, to: ServerId): void {
+    this.delivered.push(...this.world.mail.takeHeld(held => isOn(held, from, to)));
+  }
+
+  /** Delivers some of the earlier messages of a link. Equal ones are offered once, oldest first. */
+  async deliverOld(
+    from: ServerId, to: ServerId, choose: (messages: readonly string[]) => readonly string[],
+  ): Promise<void> {
+    const earlier = this.delivered.filter(held => isOn(held, from, to));
+    const chosen = choose([...new Set(earlier.map(({message}) => message))]);
+    if (chosen.length > 0) this.tell('release', `old mail ${from} → ${to} arrives`, from, to);
+    for (const message of chosen) await this.pass({from, to, message});
   }
 
   /** Delivers once more all that has gone from one server to another, oldest first. */
@@ -294,6 +323,15 @@ export class Director {
 
   private async age(servers: readonly ServerId[]): Promise<void> {
     for (const server of servers) await this.wake(server, this.cluster.timing.electionTimeoutMs);
+  }
+
+  /** Some voters stay loyal to a leader until their own timer has run out. */
+  private async timeOut(voters: readonly ServerId[]): Promise<void> {
+    const {cluster, clocks, longestTimeoutMs} = this;
+    for (const voter of voters) {
+      if (!cluster.leads(voter)) await this.wake(voter);
+      else await clocks.run([voter], longestTimeoutMs, () => !cluster.leads(voter));
+    }
   }
 
   /** Older mail stays held. */

@@ -17,6 +17,7 @@ import {notation} from './notation';
 import {OutsideCluster} from './outside-cluster';
 import {OutsideRules} from './outside-rules';
 import {OutsideWatch} from './outside-watch';
+import {ReachedMajority} from './reached-majority';
 import {Service} from './service';
 import {effectShapes} from './shapes';
 import {SyncedMajority} from './synced-majority';
@@ -40,7 +41,7 @@ const soon = (): Promise<null> => Promise.resolve(null);
 /** A shorter run may leave these verbs out. */
 const SPARED = Object.fromEntries([
   'offer', 'stand', 'elect', 'exchange', 'replicate', 'heartbeat', 'deliverLate', 'reboot',
-  'crashAtStep', 'runClocks', 'deliverOne', 'campaign',
+  'crashAtStep', 'runClocks', 'deliverOne', 'campaign', 'deliverOld',
 ].map(verb => [verb, soon]));
 
 /** A run that has not failed so many election timeouts after another did is fine. */
@@ -72,6 +73,7 @@ function setStage(ground: Ground, options: OwnRaftOptions): Stage<OwnRaftVerbs> 
   if (!isUnjudged) {
     watch.add(electionSafety());
     world.observe(new OutsideRules(now, index => service.snapshotAt(index)));
+    world.observe(new ReachedMajority(servers, now));
     if (needsDisk) world.observe(new SyncedMajority(servers, world));
   }
   world.observe(watch);

@@ -24,6 +24,11 @@ export const mutants = mutantsOf(12, 'own-raft/raft.ts', {
     says: /^Election Safety is broken: S\d and S\d are both leaders of term/,
     edits: [[RESTORE_VOTE, '      this.setVote(currentTerm, votedFor && null);']],
   },
+  'W-counts-old-answers': {
+    mistake: 'Counts an answer of an earlier term.',
+    harms: 'data', caughtBy: ['late-answers'], says: /which has reached at most 2 of 5 servers/,
+    edits: [['(message.term === ', '(message.type === \'Stored\' || message.term === ']],
+  },
   'W-sends-before-it-saves': {
     mistake: 'Sends, and then saves.',
     harms: 'data', caughtBy: ['forgotten-vote', 'follower-crashes'], says: / is broken: /,

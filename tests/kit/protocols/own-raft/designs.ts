@@ -62,6 +62,8 @@ export const DESIGNS = {
   private flush(): void {
     this.flushTimer = undefined;`]),
   'remote-calls': fixture('remote-calls.ts'),
+  // No test or seed was chosen with the mutants of this one.
+  'pipelined': fixture('pipelined.ts'),
 };
 
 export const HABITS = {

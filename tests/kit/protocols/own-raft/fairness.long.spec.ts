@@ -12,7 +12,7 @@ import type {ScenarioDefinition} from '../../../../harness/scenario/definition';
 import {resultOf} from '../../../../harness/scenario/results';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {TARGETS} from '../../../12-own-raft/target-table';
-import {bySize} from '../../full-size';
+import {bySize, casesToTest} from '../../full-size';
 import {DESIGNS, HABITS, edited, subjectFrom, withTiming} from './designs';
 import type {Edit} from './designs';
 import {SOLUTIONS, allScenarios, claimsOf, needs, resultsOn, scenariosNamed} from './programs';
@@ -35,15 +35,22 @@ function partsAToD() {
 
 /** Habits matter most in elections, and in the tests of manners and costs. */
 function sample() {
-  const usual = partsAToD().filter(scenario => scenario.part === 'a' ||
-    asksBeyondRaft(scenario) && scenario.options.snapshotEvery === undefined);
+  const usual = scenariosNamed('timeouts', 'heartbeats', 'twelve-terms', 'random-elections',
+    'count', 'lost-answers', 'log-goes');
   return bySize({usual, full: partsAToD()});
 }
 
 describe('lab 12 on servers that others wrote', () => {
   after(() => host.close());
 
-  for (const [name, text] of Object.entries(DESIGNS)) {
+  const {pipelined, ...withoutPreVote} = DESIGNS;
+  it('passes group commits, PreVote and pipelining', async () => {
+    expect(claimsOf(await run(DESIGNS['group-commit'], sample()))).to.deep.equal([]);
+    expect(claimsOf(await run(pipelined, sample()))).to.deep.equal([]);
+  });
+
+  const full = Object.entries(withoutPreVote);
+  for (const [name, text] of casesToTest({usual: full.slice(-1), full})) {
     it(`passes the design ${name}, and tells every story in full`, async () => {
       const results = await run(text, partsAToD());
       expect(claimsOf(results)).to.deep.equal([]);
@@ -63,6 +70,11 @@ describe('lab 12 on servers that others wrote', () => {
     expect(failed.map(({name}) => name)).to.deep.equal(['timeouts']);
     const [timeouts] = scenariosNamed('timeouts');
     expect(breaksRaft(timeouts!, failed[0]!.shown.failure!.parts)).to.equal(false);
+  });
+
+  it('knows which tests a correct Raft can fail', () => {
+    const tests = scenariosNamed('alone', 'count', 'heartbeats', 'target-idle', 'figure-8');
+    expect(tests.map(asksBeyondRaft)).to.deep.equal([true, true, true, true, false]);
   });
 
   it('counts broken safety in a test of manners as a broken guarantee', async () => {
