@@ -32,7 +32,7 @@ export function digestOf(subject: Subject, lab: number): string {
 }
 
 export function noteDigest(token: string, digest: string): void {
-  writeCacheFile(path.join(folder, token), digest);
+  writeCacheFile(path.join(folder, path.basename(token)), digest);
 }
 
 /** The digest noted for a token, or undefined. */

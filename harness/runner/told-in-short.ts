@@ -18,6 +18,7 @@ import type {Subject} from '../scenario/subject';
 import {ranHere} from '../scenario/diagnosis';
 import {replayCommandFor} from '../scenario/token';
 import {keepStory} from './story-file';
+import {digestOf, noteDigest} from './subject-digest';
 import {shortReplay} from './token-file';
 import {keepTrace} from './trace-writer';
 
@@ -55,6 +56,7 @@ async function toldInShort(
   const remarks = suspectStep === undefined ? {} : {[suspectStep.act]: ranHere(suspectStep)};
   const token = keepStory(name, {...story, remarks}) ??
     outcome.failure?.token ?? '';
+  noteDigest(token, digestOf(from.subject, definition.lab));
   const told = resultOfRun(definition, short.outcome);
   const replay = replayCommandFor(token, outcome.failure?.subject);
   const picture = keepTrace(`${story.lab}-${name}.html`,
@@ -78,6 +80,7 @@ async function calmedFailure(
   const name = `${definition.lab}-${definition.name}-s${run.seed}`;
   // The seed's own token brings back the same failure, with all that was around it.
   const token = shortReplay(failure.token, name) ?? failing.failure?.token ?? '';
+  noteDigest(token, digestOf(run.subject, definition.lab));
   const replay = replayCommandFor(token, failure.subject, failure.program);
   const result = resultOfRun(definition, outcome);
   const tracePath = keepTrace(`${name}.html`, tracePicture(result, trace, {replay})) ?? undefined;
