@@ -21,7 +21,7 @@ export interface Ranking {
   readonly remark?: string | undefined;
 }
 
-const POINTS = {oddity: 10, typeError: 4, ranLast: 2, coverage: 6} as const;
+const POINTS = {oddity: 10, otherOddity: 3, typeError: 4, ranLast: 2, ofLab: 2, coverage: 6};
 /** A function that is this many points behind the first is no rival. */
 const CLEAR_LEAD = 4;
 
@@ -81,17 +81,19 @@ function score(
   let points = pointsFromFailures(suspect, blames.ofProblem, evidence);
   let remark: string | undefined;
   points += POINTS.ranLast * share(evidence.failing, ({ranLast}) => ranIn(suspect, ranLast));
+  const isOfLab = evidence.isOfLab(suspect.file);
+  if (isOfLab) points += POINTS.ofLab;
   const mistypedLine = findMistypedLine(suspect, evidence);
   if (mistypedLine !== undefined) {
     points += POINTS.typeError;
     remark = `Line ${mistypedLine} has a type error, and the failed tests ran it.`;
   }
-  // Students' code has harmless oddities too, so one counts only where a failure points.
-  const mayBeOdd =
+  // Students' code has harmless oddities too, so one decides only where a failure points.
+  const isBlamed =
     blames.ofProblem.some(({responsible}) => responsible.has(suspect) || responsible.size === 0);
-  const oddity = mayBeOdd && evidence.isOfLab(suspect.file) && evidence.oddityIn(suspect);
+  const oddity = isOfLab && evidence.oddityIn(suspect);
   if (oddity) {
-    points += POINTS.oddity;
+    points += isBlamed ? POINTS.oddity : POINTS.otherOddity;
     remark = `Line ${oddity.line} ${oddity.text}.`;
   }
   const total = points + pointsFromFailures(suspect, blames.ofRun, evidence);

@@ -21,7 +21,7 @@ export interface TrialTest {
   readonly seed: number;
   /** A run that gets this far counts as passed. Without it, the run is expected to be short. */
   readonly enoughEvents?: number;
-  /** The virtual time of the test's failure. A run must get that far too. */
+  /** The virtual time of the test's failure. A run must get past that too. */
   readonly failedAtMs?: number | undefined;
   /** True if the test found an endless loop. Too much work in one input then means the same. */
   readonly isEndless?: boolean;
@@ -78,7 +78,7 @@ export class TrialRuns {
   }
 
   async run(
-    {definition, seed, enoughEvents, failedAtMs = 0, isEndless}: TrialTest,
+    {definition, seed, enoughEvents, failedAtMs = -1, isEndless}: TrialTest,
   ): Promise<TrialVerdict> {
     const {subject, host, budget} = this;
     this.isUnclear = false;
@@ -87,7 +87,7 @@ export class TrialRuns {
       : Math.max(enoughEvents, CATCH_UP_EVENTS_MAX);
     const {outcome, isTooLong} = await runUpTo(
       definition, {subject, host, seed, budget}, eventsMax,
-      (events, nowMs) => events >= (enoughEvents ?? Infinity) && nowMs >= failedAtMs);
+      (events, nowMs) => events >= (enoughEvents ?? Infinity) && nowMs > failedAtMs);
     // Much work in one input takes time too, though it is a single event.
     const turns = this.limit.count - countBefore;
     budget.charge(Math.max(0, turns / TURNS_PER_EVENT - outcome.events));

@@ -90,7 +90,7 @@ describe('an oddity in a helper', () => {
     expect(slipIn('apply')).to.equal('Line 1 declares index, which is never used.');
   });
 
-  it('does not count in a function that the failure does not hold responsible', () => {
+  it('does not decide in a function that the failure does not hold responsible', () => {
     expect(blame([
       'function idle(unused) { return 1; }', 'function answer(n) { other(); return n; }',
       'globalThis.other = idle;',
