@@ -44,7 +44,7 @@ export function failedTimeline(failure: FailureReport, trace: Trace): Timeline {
     ...told, ...landmarks, ...blamed, ...ofOperations, ...news.length > SHORT_RUN_NEWS ? [] : news,
   ]) if (event !== undefined && event.weight > WEIGHT.idle) event.weight = WEIGHT.key;
   for (const one of [...blamed, ...operations]) if (one !== undefined) one.isBlamed = true;
-  const named = failure.parts.claim.split(/\W+/);
+  const named = [...facts.map(({who}) => who), ...[...blamed, ...operations].map(of => of?.box)];
   return {
     ...timeline, failedEvent,
     blamedBoxes: boxes.map(({name}) => name).filter(name => named.includes(name)),
@@ -62,19 +62,19 @@ function factEvent(
 
 /** The operation that broke the rule comes first. */
 function blamedOperations(
-  {operations}: Timeline, {parts, atMs}: FailureReport,
+  {operations, events}: Timeline, {parts, atMs}: FailureReport,
 ): readonly DrawnOperation[] {
   if (parts.operations !== undefined) {
     return parts.operations.flatMap(({client, invokedAtMs}) =>
       operations.findLast(({box, startMs}) => box === client && startMs === invokedAtMs) ?? [])
       .slice(0, OPERATIONS_MAX);
   }
-  const named = new Set([parts.claim, ...(parts.facts ?? []).map(({what}) => what)]
-    .flatMap(text => text.split(/\W+/)));
+  const witnesses = [events.at(-1)?.box, ...(parts.facts ?? []).map(({who}) => who)];
+  const isInvolved = (box: string): boolean => parts.kind === 'progress' || witnesses.includes(box);
   const latestByBox =
     new Map(operations.filter(one => one.isSubmitted !== true).map(one => [one.box, one]));
   const latest = [...latestByBox.values()]
-    .filter(({box, end}) => named.has(box) && (end === undefined || end.atMs === atMs));
+    .filter(({box, end}) => isInvolved(box) && (end === undefined || end.atMs === atMs));
   // A read contradicts the last write that was done before it, and that it did not see.
   const missed = latest.flatMap(({index = Infinity, startEvent}) => operations.findLast(write =>
     write.term !== undefined && write.index! > index &&
