@@ -50,7 +50,14 @@ export function rankSuspects(evidence: Evidence): Ranking {
   const isGuess = leaders.length > 1 && leaders[1]!.total === best.total &&
     !ofProblem[0]!.responsible.has(best.suspect);
   if (isGuess) return {suspects, leaders: []};
-  return {suspects, leaders: leaders.map(({suspect}) => suspect), remark: best.remark};
+  // An edit elsewhere may keep a test away from a fault that was seen, and leave it in the code.
+  const stoppedIn = holderOf(evidence.failing[0]!.parts.stack?.[0] ?? '', evidence.functions);
+  const isNamedAndOdd = best.suspect === ofProblem[0]!.named[0] && best.remark !== undefined;
+  const isSettled = leaders.length === 1 && (best.suspect === stoppedIn || isNamedAndOdd);
+  return {
+    suspects: isSettled ? [best.suspect] : suspects,
+    leaders: leaders.map(({suspect}) => suspect), remark: best.remark,
+  };
 }
 
 /** Finds the only function that a cause names, or that handled the input which broke the rule. */

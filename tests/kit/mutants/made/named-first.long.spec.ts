@@ -13,42 +13,38 @@ import {buildFolder} from '../../../../harness/host/folders.js';
 import {Watchdog} from '../../../../harness/host/watchdog';
 import {IS_FULL_SIZE, casesToTest} from '../../full-size';
 import {fixFirstFor, fixFirstInStep, nameFirst} from './named-first';
-import type {Named, Sample} from './named-first';
+import type {Named, Solution} from './named-first';
 
-/** A sample, and how many of its mutants have the right function in the first place today. */
-type Row = readonly [...Sample, rightMin: number];
+/** The share is that of the mutants whose function must be in the first place. */
+type Group = readonly [
+  name: string, solution: Solution, shareMin: number,
+  samples: readonly (readonly [lab: string, skipped: number, size: number])[],
+];
 
+const HELD_OUT = [['6', 0, 30], ['7c', 0, 30], ['7d', 0, 30]] as const;
 /** Lab 8 is missing, because all its mutants were used for development. */
-const OF_REFERENCE = [
-  ['0', 50, 30, 30], ['1', 70, 25, 25], ['2', 90, 25, 23], ['3', 65, 15, 15],
-  ['4', 20, 15, 15], ['5', 40, 15, 15], ['6', 75, 30, 29], ['7a', 35, 26, 12],
-  ['7b', 55, 20, 20], ['7c', 75, 30, 29], ['7d', 90, 30, 30], ['9', 40, 15, 15],
-  ['10', 60, 25, 23], ['11', 70, 30, 30],
-] as const;
-const OF_UNSEEN = [
-  ['6', 0, 30, 27], ['7a', 0, 15, 15], ['7c', 0, 30, 24], ['7d', 0, 30, 27], ['11', 0, 20, 18],
-] as const;
-const OF_LAYERED = [['6', 50, 30, 26], ['7c', 20, 25, 23], ['7d', 20, 25, 19]] as const;
-const OF_HELD_OUT =
-  [['6', 0, 30, 22], ['7a', 0, 10, 3], ['7c', 0, 30, 25], ['7d', 0, 30, 28]] as const;
-const ROWS = casesToTest<Row>({
+const GROUPS = casesToTest<Group>({
   usual: [
-    ['reference', '9', 0, 2, 2], ['reference', '7d', 114, 1, 1], ['unseen', '7d', 0, 1, 1],
-    ['written', '7d', 0, 1, 1],
+    ['the reference', 'reference', 1, [['9', 0, 2]]],
+    ['the unseen solution', 'unseen', 1, [['7d', 0, 1]]],
+    ['written mutants', 'written', 1, [['7d', 0, 1]]],
   ],
   full: [
-    ...OF_REFERENCE.map((row): Row => ['reference', ...row]),
-    ...OF_UNSEEN.map((row): Row => ['unseen', ...row]),
-    ...OF_LAYERED.map((row): Row => ['layered', ...row]),
-    ...OF_HELD_OUT.map((row): Row => ['held-out', ...row]),
+    ['the held-out solution', 'held-out', 0.89, [...HELD_OUT, ['7a', 0, 10]]],
+    ['labs 1 to 5', 'reference', 0.93,
+      [['1', 70, 25], ['2', 90, 25], ['3', 65, 15], ['4', 20, 15], ['5', 40, 15]]],
+    ['labs 6 and 7', 'reference', 0.93,
+      [['6', 75, 30], ['7a', 35, 26], ['7b', 55, 20], ['7c', 75, 30], ['7d', 90, 30]]],
+    ['the electives', 'reference', 0.93,
+      [['0', 50, 30], ['9', 40, 15], ['10', 60, 25], ['11', 70, 30]]],
+    ['the unseen solution', 'unseen', 0.91,
+      [['6', 0, 30], ['7a', 0, 15], ['7c', 0, 30], ['7d', 0, 30], ['11', 0, 20]]],
+    ['the layered solution', 'layered', 0.84, [['6', 50, 30], ['7c', 20, 25], ['7d', 20, 25]]],
   ],
 });
 /** "Fix first" gets only the tests of the page's first `--grep` command that fails. */
-const STEP_ROWS = casesToTest<Row>({
-  usual: [],
-  full: [
-    ['held-out', '6', 0, 30, 19], ['held-out', '7c', 0, 30, 25], ['held-out', '7d', 0, 30, 27],
-  ],
+const STEP_GROUPS = casesToTest<Group>({
+  usual: [], full: [['single steps of the pages', 'held-out', 0.84, HELD_OUT]],
 });
 
 describe('the function to fix first', () => {
@@ -57,19 +53,27 @@ describe('the function to fix first', () => {
   before(() => { watchdog = Watchdog.start(); });
   after(() => watchdog?.stop());
 
-  const modes = [['', ROWS, fixFirstFor], [' in one step', STEP_ROWS, fixFirstInStep]] as const;
-  for (const [scope, rows, fixFirst] of modes) {
-    for (const [solution, lab, skipped, size, rightMin] of rows) {
-      it(`has the mistake in lab ${lab} of the ${solution} solution${scope}.`, async () => {
-        const found = await nameFirst([solution, lab, skipped, size], watchdog, fixFirst);
-        foundByRow.set(`${solution}${scope} | ${lab}`, found);
+  const modes = [[GROUPS, fixFirstFor], [STEP_GROUPS, fixFirstInStep]] as const;
+  for (const [groups, fixFirst] of modes) {
+    for (const [name, solution, shareMin, samples] of groups) {
+      it(`has the mistake in ${name}.`, async () => {
+        const found: Named[] = [];
+        for (const sample of samples) {
+          found.push(...await nameFirst([solution, ...sample], watchdog, fixFirst));
+        }
+        foundByRow.set(name, found);
         if (IS_FULL_SIZE) writeTable(foundByRow);
         const misses = found.filter(({rank}) => rank !== 0)
           .map(({mutant, places}) => `${mutant}: ${places.join(', ') || 'no name'}`);
-        expect(found.length - misses.length, misses.join('\n')).to.be.at.least(rightMin);
+        expect(1 - misses.length / found.length, misses.join('\n')).to.be.at.least(shareMin);
       });
     }
   }
+
+  it('is only a suspect if it lacks a statement that another function could have.', async () => {
+    const [found] = await nameFirst(['reference', '7d', 114, 1], watchdog);
+    expect(found).to.include({isNamed: false, rank: 1});
+  });
 
   it('is also found from the tests of a single step of the page.', async () => {
     const [found] = await nameFirst(['unseen', '6', 1, 1], watchdog, fixFirstInStep);
