@@ -77,7 +77,7 @@ describe('lab 12 in a course', () => {
   it('confirms no pass of a program that reads a real clock', async function () {
     needs(this, 'python3', '--version');
     const zip = handIn(PYTHON, text => text.replace(
-      '"lastIndex": durable.last_index', '"at": str(__import__("time").time())'));
+      '.send(to, message)', '.send(to, {"at": __import__("time").time(), **message})'));
     const reasons = reasonsOf(await graded(zip));
     expect(reasons).to.have.length(ONLY.length);
     expect(reasons[0]).to.match(/differently .* First: .*"at".* Then: /);
