@@ -29,6 +29,8 @@ interface OwedValue {
   isIn(record: string): boolean;
   /** False only if the record cannot hold the value, whatever its form. */
   mayBeIn(record: string): boolean;
+  /** Whether the record has the value that came back instead. */
+  isReplacedIn?(record: string): boolean;
 }
 
 export function lostInRestart({turns, views}: FailedCluster): Origin | undefined {
@@ -72,9 +74,10 @@ function notSaved({name, turn, mayBeIn}: OwedValue, disk: readonly string[]): Or
   };
 }
 
-function notRead({name, turn, isIn}: OwedValue, disk: readonly string[]): Origin | undefined {
-  const record = disk.findLast(isIn);
-  if (record === undefined) return undefined;
+function notRead(value: OwedValue, disk: readonly string[]): Origin | undefined {
+  const {name, turn, isIn} = value;
+  const record = disk.findLast(stored => isIn(stored) || value.isReplacedIn?.(stored));
+  if (record === undefined || !isIn(record)) return undefined;
   return {
     text: `The disk of ${turn.box} had ${name}, in ${cut(record, RECORD_LENGTH_MAX)}, but ` +
       'restore did not put it back.',
@@ -96,6 +99,7 @@ function owedFields(turns: readonly Turn[], {state}: ServerView): readonly OwedV
     values.push({
       name: `${field} ${String(value)}`, turn, isLost: true,
       isIn: record => plainValues(JSON.parse(record)).includes(value),
+      isReplacedIn: record => plainValues(JSON.parse(record)).includes(state[field]),
       mayBeIn: record =>
         value === null || plainValues(JSON.parse(record)).join().includes(String(value)),
     });

@@ -56,6 +56,7 @@ export const CODE_RULES = {
       {
         form: /^\w+ was the last to run\b/, harm: 'data',
         when: 'the servers of a group come to different states',
+        hint: 'Do you keep anything outside of group.memory, or one object in two places of it?',
       },
       {form: /has a value already/, harm: 'data', when: 'a ballot asks for a second value'},
       {

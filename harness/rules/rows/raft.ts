@@ -230,6 +230,11 @@ export const RAFT_RULES = {
         found: /^(?:role leader|votedFor null)$/, harm: 'data',
         when: 'a server leads although it must not, or has forgotten its vote',
       },
+      {
+        situation: 'restarted', field: 'applied',
+        functions: ['persistence.answer', 'persistence.restore'],
+        hint: 'Servers have restarted in this run. Is every new entry synced when answer returns?',
+      },
       ...FIELD_WRITERS,
       {situation: 'restart', hint: RESTORED_STATE},
       {
@@ -238,10 +243,6 @@ export const RAFT_RULES = {
           'observeTerm, and then set both matchIndex and nextIndex?',
       },
       {situation: 'snapshot', field: 'votedFor', hint: LAST_TERM},
-      {
-        situation: 'timers',
-        hint: 'Which of your functions last changed that value, or should have changed it?',
-      },
     ],
   },
   'ignores-earlier-leaders': {harm: 'data', functions: FOLLOWER, cases: TERMS},

@@ -40,7 +40,7 @@ export const STALLED: readonly RuleCase[] = [
   {
     situation: 'snapshot',
     hint: 'Does the follower need entries that are only in the leader\'s snapshot? Then does ' +
-      'installSnapshotFor return it, and do the results move nextIndex?',
+      'installSnapshotFor return it, do the results move nextIndex, and does the rest follow?',
   },
   {
     situation: 'timers',

@@ -61,7 +61,7 @@ export const failureSamples: readonly FailureSample[] = [
     page: 'labs/6-timing/README.md', mutant: 'K6-believes-itself', scenario: 'read-cut-off',
     shown: [
       ['Linearizability is broken', 'allowed it'], 'role      currentTerm',
-      ['S2  leader', 'S3  leader'], ['Hint', 'the current one'], 'Replay',
+      ['S2  leader', 'S3  leader'], 'Hint', 'Replay',
     ],
   },
   {
