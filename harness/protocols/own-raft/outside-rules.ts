@@ -15,6 +15,8 @@ class Life {
   term = 0;
   isLeader = false;
   lastApplied = 0;
+  /** The term that it led when `start` was last called, if any. */
+  ledAtStart: number | undefined;
   /** Its last answer to `start` that was an index. */
   lastTaken: {readonly index: number; readonly term: number; readonly atMs: number} | undefined;
 }
@@ -55,6 +57,8 @@ export class OutsideRules implements Observer {
     this.placesByCommand.set(command, places);
     places.unanswered++;
     this.starting = {command, places};
+    const life = this.lives.get(box)!;
+    life.ledAtStart = life.isLeader ? life.term : undefined;
   }
 
   effect(box: BoxId, effect: Effect): void {
@@ -126,9 +130,11 @@ export class OutsideRules implements Observer {
     places.unanswered--;
     if (index === null) return;
     places.indexes.add(index);
-    const {term, isLeader, lastTaken} = life;
+    const {isLeader, ledAtStart, lastTaken} = life;
+    // A leader may take a command, and then step down within the same input.
+    const term = isLeader ? life.term : ledAtStart ?? life.term;
     const taken = {server, index, command, term, atMs: this.now()};
-    if (!isLeader) broken.tookWithoutLeading(taken);
+    if (!isLeader && ledAtStart === undefined) broken.tookWithoutLeading(taken);
     if (lastTaken?.term === term && index <= lastTaken.index) broken.indexReused(taken, lastTaken);
     life.lastTaken = taken;
     // A leader of an earlier term may not know of the entry. The current input has no term yet.

@@ -63,6 +63,12 @@ describe('the Go labs', () => {
     expect(await failureOf(text, 'basic-agree')).to.equal(undefined);
   });
 
+  itAtFullSize('pass a leader that steps down right after Start', async () => {
+    const text = editedSolution([['return rf.lastIndex(), rf.currentTerm, true',
+      'if command == "c3" { rf.role = follower }\nreturn rf.lastIndex(), rf.currentTerm, true']]);
+    expect((await failureOf(text, 'reigns-three'))?.parts.claim).to.equal(undefined);
+  });
+
   const all = [...GOROUTINE_MUTANTS, ...FURTHER_MUTANTS];
   for (const {name, edits, test, says, at} of casesToTest({usual: GOROUTINE_MUTANTS, full: all})) {
     it(`fail a solution that ${name}`, async () => {

@@ -56,6 +56,10 @@ func rehearse(makeRaft maker) greeting {
 	r := &rehearsal{}
 	for round := range rounds {
 		r.playRound(makeRaft, round)
+		// An endless loop would take its time in every round.
+		if slices.ContainsFunc(r.actors, isStuck) {
+			break
+		}
 	}
 	if len(r.timeouts) == 0 || len(r.heartbeatGaps) == 0 {
 		return greeting{Protocol: 1}
@@ -71,6 +75,10 @@ func rehearse(makeRaft maker) greeting {
 		// A sample rarely holds the longest timeout there can be.
 		ElectionTimeoutMaxMs: min(longest+longest/10, timeoutMsMax),
 	}
+}
+
+func isStuck(a *actor) bool {
+	return a.machine.Failure != nil && a.machine.Failure.IsStuck
 }
 
 // muteOutput changes the file itself, because loggers keep pointers to it.

@@ -96,7 +96,7 @@ func (s *server) apply(message ApplyMsg) {
 }
 
 func (s *server) restore(index int, data string) {
-	s.service.snapshotIndex = index
+	s.service.snapshotIndex = max(s.service.snapshotIndex, index)
 	s.service.restoredIndex = index
 	s.emit(effect{Type: "restore", Index: &index, Data: &data})
 }
