@@ -70,7 +70,6 @@ func (s *server) emit(e effect) {
 func (s *server) handle(in input) answer {
 	s.activate()
 	s.answer = answer{}
-	termBefore := s.view.Term
 	now := time.Duration(in.Now)*time.Millisecond + s.lead
 	s.moveClock(now, in.Type == "timer")
 	switch in.Type {
@@ -90,7 +89,7 @@ func (s *server) handle(in input) answer {
 	if s.machine.Failure != nil {
 		return answer{Error: s.machine.Failure}
 	}
-	s.noteRole(in, termBefore)
+	s.noteLeader(in)
 	s.show()
 	if s.machine.Now > now {
 		s.lead += s.machine.Now - now

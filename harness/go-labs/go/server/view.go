@@ -73,11 +73,18 @@ func (s *server) role() string {
 	return "follower"
 }
 
-// noteRole tells candidates from followers by their inputs, because GetState does not.
-func (s *server) noteRole(in input, termBefore int) {
-	if in.Type == "timer" && s.view.Term > termBefore {
-		s.view.candidacyTerm = s.view.Term
+// noteRequest sees a candidacy in a request for a vote, because GetState does not show one.
+func (s *server) noteRequest(name string, arguments any) {
+	if strings.Contains(name, "Vote") && !strings.Contains(name, "Pre") {
+		term := findField(reflect.ValueOf(arguments), "term candidateterm")
+		if requested, exists := number(term); exists {
+			s.view.candidacyTerm = max(s.view.candidacyTerm, requested)
+		}
 	}
+}
+
+// noteLeader ends a candidacy when the server has won, or hears the winner.
+func (s *server) noteLeader(in input) {
 	name, _ := in.Message["type"].(string)
 	isFromLeader := in.Message["#call"] != nil && !strings.Contains(name, "Vote")
 	term, hasTerm := in.Message["Term"].(float64)
