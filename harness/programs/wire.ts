@@ -12,12 +12,12 @@ import type {Fields} from '../world/notation';
 import {cut} from '../world/text-layout';
 import {TIMING_FIELDS, TIMING_RULE, readTiming} from './chosen-timing';
 import type {Timing} from './chosen-timing';
+import {isShownLog} from './shown-log';
 
 export const PROTOCOL_VERSION = 1;
 export const HELLO = JSON.stringify({type: 'hello', protocol: PROTOCOL_VERSION});
 
 const EFFECTS_MAX = 20_000;
-const LOG_INDEX_MAX = 100_000;
 const LINE_SHOWN = 60;
 const ERROR_SHOWN = 300;
 /** Thirty years. */
@@ -144,12 +144,7 @@ function placedFault(text: string, {stack: frames, isStuck}: Fields): Effect {
 
 function readLogChange(change: unknown): string | null {
   if (change === undefined) return null;
-  const {from, entries} = isObject(change) ? change : {};
-  const isEntry = (entry: unknown): boolean => isObject(entry) && isWhole(entry['term']);
-  const isIndex = isWhole(from) && from >= 1 && from <= LOG_INDEX_MAX;
-  if (isIndex && Array.isArray(entries) && entries.every(isEntry)) {
-    return JSON.stringify({from, entries});
-  }
+  if (isShownLog(change)) return JSON.stringify({from: change.from, entries: change.entries});
   throw new BadAnswer(`answered with the log ${cut(JSON.stringify(change), LINE_SHOWN)} — it has ` +
     '"from", an index, and "entries", each with a "term"');
 }

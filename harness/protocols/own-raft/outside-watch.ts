@@ -6,6 +6,7 @@
  * Read next: ../raft/cluster/raft-watch.ts; outside-cluster.ts.
  */
 import type {Effect, Input, WireText} from '../../host/box';
+import {isShownLog} from '../../programs/shown-log';
 import type {Command, LogEntry, ServerId} from '../../raft/messages';
 import type {ServerRow} from '../../scenario/outcome';
 import {shortValue} from '../../world/notation';
@@ -92,7 +93,9 @@ export class OutsideWatch extends RaftWatch {
   }
 
   private noteLog(server: ServerId, change: WireText): void {
-    const {from, entries} = JSON.parse(change) as {from: number; entries: LogEntry[]};
+    const parsed: unknown = JSON.parse(change);
+    if (!isShownLog(parsed)) return;
+    const {from, entries} = parsed;
     const log = this.logsByServer.get(server) ?? [];
     log.length = from - 1;
     this.logsByServer.set(server, log.concat(entries));

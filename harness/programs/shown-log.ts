@@ -1,0 +1,25 @@
+/**
+ * The form in which a program may show a change of its log.
+ *
+ * Read next: wire.ts, which refuses other forms; protocols/own-raft/outside-watch.ts.
+ */
+import type {LogEntry} from '../raft/messages';
+
+/** The kit keeps a shown log as an array of this length at most. */
+const LOG_INDEX_MAX = 100_000;
+
+interface ShownLog {
+  readonly from: number;
+  readonly entries: readonly LogEntry[];
+}
+
+export function isShownLog(change: unknown): change is ShownLog {
+  const {from = 0, entries} = Object(change) as Partial<ShownLog>;
+  const isIndex = Number.isInteger(from) && from >= 1 && from <= LOG_INDEX_MAX;
+  return isIndex && Array.isArray(entries) && entries.every(hasTerm);
+}
+
+function hasTerm(entry: unknown): boolean {
+  const {term = -1} = Object(entry) as Partial<LogEntry>;
+  return Number.isSafeInteger(term) && term >= 0;
+}
