@@ -43,7 +43,7 @@ lab('12a', 'own-election', () => {
   section('§5.6', 'timers', () => {
     scenario('a server that hears nobody stands after random timeouts', {
       points: 0.25, servers: 3, name: 'timeouts',
-      about: ['random-timeouts-in-range', 'old-elections-end'],
+      about: ['random-timeouts-in-range'], limitsCosts: true,
       settings: {heartbeatIntervalMs: 40, electionTimeoutMs: 300},
     }, async scene => {
       scene.cluster.isolate(...scene.cluster.servers);

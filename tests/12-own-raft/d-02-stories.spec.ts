@@ -21,7 +21,7 @@ const THREE = {needsDisk: true, servers: 3, points: 0.2} as const;
 lab('12d', 'own-snapshots', () => {
   section('§7', 'taking snapshots', () => {
     scenario('the entries of a snapshot leave the disk', {
-      ...THREE, name: 'log-goes', about: ['snapshot-frees-the-disk'],
+      ...THREE, name: 'log-goes', limitsCosts: true,
     }, async scene => {
       const {cluster} = scene;
       await leaveBehindSnapshot(scene, numbered('a', 60).map(name => name.padEnd(200, '.')));

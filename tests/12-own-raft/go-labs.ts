@@ -9,9 +9,11 @@ import {scenario} from '../../harness/scenario';
 import type {ScenarioOptions} from '../../harness/scenario';
 
 /** These scenarios also limit what a server costs. */
-function costsOf({name, snapshotEvery}: ScenarioOptions): Pick<ScenarioOptions, 'about'> {
+function costsOf(
+  {name, snapshotEvery}: ScenarioOptions,
+): Pick<ScenarioOptions & OwnRaftOptions, 'about' | 'limitsCosts'> {
   if (name === 'count' || name === 'rpc-bytes') return {about: ['few-messages']};
-  return snapshotEvery === undefined ? {} : {about: ['stores-little']};
+  return snapshotEvery === undefined ? {} : {limitsCosts: true};
 }
 
 /** A `scenario` that gives each of them these options. Their goals need a look inside a server. */

@@ -29,6 +29,8 @@ export interface OwnRaftOptions
   readonly snapshotLag?: number;
   /** Whether servers must use their disks. Parts a and b come before persistence. */
   readonly needsDisk?: boolean;
+  /** The test limits a cost that Raft itself does not, such as the size of a disk. */
+  readonly limitsCosts?: boolean;
 }
 
 export interface OwnRaftVerbs {
@@ -54,7 +56,7 @@ export const protocol: Protocol<OwnRaftOptions, OwnRaftVerbs> = {
     const {heartbeatIntervalMs, electionTimeoutMs} = settingsWith(options);
     // A story needs each step in time, and so does a test of manners or costs.
     const {seeds, about} = options as Pick<ScenarioOptions, 'seeds' | 'about'>;
-    const mayBeLate = seeds !== undefined && about === undefined;
+    const mayBeLate = seeds !== undefined && about === undefined && !options.limitsCosts;
     return {heartbeatIntervalMs, electionTimeoutMs, ...mayBeLate && {mayBeLate}};
   },
   patienceMs: options => PATIENCE_TIMEOUTS * settingsWith(options).electionTimeoutMs,
