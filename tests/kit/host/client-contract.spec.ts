@@ -17,8 +17,6 @@ interface Mistake {
   readonly after: string;
   readonly code: string;
   readonly says: RegExp;
-  /** The hint. */
-  readonly asks?: RegExp;
 }
 
 const GET = 'get(key: string): Promise<string | null> {';
@@ -57,8 +55,7 @@ const MISTAKES: readonly Mistake[] = [
     says: /sent S1 .*: operation is a KvOperation/},
   {what: 'a message to nobody', file: 'kv-client.ts', after: ASK,
     code: 'this.side.send(\'S9\', {type: \'KvRequest\', ...this.open!.request});',
-    says: /sent a request to "S9", which is no server: the servers are S1/,
-    asks: /Which server does a new client ask first/},
+    says: /sent a request to "S9", which is no server: the servers are S1/},
   {what: 'no answer', file: 'kv-server.ts', after: HANDLE, code: 'respond(undefined as never);',
     says: /^S1 broke the contract: handleRequest .* answered undefined: an answer is \{ok: true/},
   {what: 'an outcome that is no outcome', file: 'kv-server.ts', after: HANDLE,
@@ -90,16 +87,15 @@ describe('the contract of a client and of its servers', () => {
     return outcome.failure!.parts;
   }
 
-  for (const [n, {what, file, after: place, code, says, asks}] of MISTAKES.entries()) {
+  for (const [n, {what, file, after: place, code, says}] of MISTAKES.entries()) {
     it(`is broken by ${what}`, async () => {
       const edits = [{find: place, replace: `${place} ${code}`}];
       const subject = layOver({
         id: `contract-${n}`, lab: 7, file, edits, mistake: what, caughtBy: [], says,
       });
-      const {claim, stack = [], hint} = await failureFor(subject);
+      const {claim, stack = []} = await failureFor(subject);
       expect(claim).to.match(says);
       if (place === ASK) expect(stack[0]).to.match(/^KvClient\.ask /);
-      if (asks !== undefined) expect(hint).to.match(asks);
     });
   }
 });

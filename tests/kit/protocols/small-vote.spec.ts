@@ -67,7 +67,7 @@ describe('a protocol of a hundred lines', () => {
     const {outcome, spared} = calmed;
     expect(spared.acts.kept.length).to.be.below(spared.acts.upTo / 2);
     const text = renderCalmed(outcome.failure!, {...PLAIN, replay: ''}).join('\n');
-    expect(text).to.match(/S\d crashes\n/);
+    expect(text).to.match(/S\d +crashes\n/);
   });
 
   it('can be played, from any moment of a run', async () => {
