@@ -63,7 +63,7 @@ export class RaftNetwork implements Network {
     return todo(2, 'partition', groups);
   }
 
-  /** Cuts the link from one server to another; the way back stays. */
+  /** Cuts the link from one server to another, or to itself. The way back stays. */
   cutOneWay(from: ServerId, to: ServerId): void {
     // TODO(lab 2): one link, one direction (§2).
     return todo(2, 'cutOneWay', from, to);

@@ -3,7 +3,7 @@
  *
  * Promises: the function ran in it. Of mutants made by machine, that is the step at which servers
  * began to differ from correct ones in most cases.
- * Read next: fix-first.ts, which finds the function; short-run.ts.
+ * Read next: fix-first.ts, which finds the function; scenario/short-run.ts.
  */
 import {InProcessHost} from '../host/in-process-host';
 import {Reach} from '../host/reach';

@@ -56,7 +56,8 @@ export class NetworkScript extends NetworkVerbs {
     const words = (list: string): string => list === '' ? 'nobody' : list.replaceAll(' ', ', ');
     const symptom = symptomOf(reached.get(first)!, awaited[first]!.split(' ').filter(Boolean));
     this.break(rule, {
-      what: `${first} reached ${words(reached.get(first)!.join(' '))}`,
+      what: `${first} reached ${words(reached.get(first)!.join(' '))}, but must reach ` +
+        words(awaited[first]!),
       facts: wrong.flatMap(from => [
         {who: from, what: `reached ${words(reached.get(from)!.join(' '))}`},
         {who: 'the rule', what: `${from} reaches ${words(awaited[from]!)}`},

@@ -21,14 +21,15 @@ interface Sent {
   readonly from: string;
   readonly to: string;
   readonly message: Json;
-  readonly intoCut: boolean;
+  /** The call that had cut its link, if any. */
+  readonly cutBy: string | undefined;
   times: number;
 }
 
 export class RandomNetwork {
   private readonly network: NetworkScript;
   private readonly sent: Sent[] = [];
-  private readonly cut = new Set<string>();
+  private readonly cut = new Map<string, string>();
   private readonly received = new Map(SERVERS.map(server => [server, [] as Received[]]));
 
   constructor(private readonly scene: Scene) {
@@ -76,19 +77,19 @@ export class RandomNetwork {
 
   private send(from: string, to: string): void {
     const message = {number: this.sent.length + 1, to};
-    this.sent.push({from, to, message, intoCut: this.cut.has(`${from} ${to}`), times: 0});
+    this.sent.push({from, to, message, cutBy: this.cut.get(`${from} ${to}`), times: 0});
     this.network.send(from, to, message);
   }
 
   private cutOneWay(from: string, to: string): void {
-    this.cut.add(`${from} ${to}`);
+    this.cut.set(`${from} ${to}`, `cutOneWay("${from}", "${to}")`);
     this.network.cutOneWay(from, to);
   }
 
   private cutOff(server: string): void {
     for (const other of SERVERS.filter(each => each !== server)) {
-      this.cut.add(`${server} ${other}`);
-      this.cut.add(`${other} ${server}`);
+      this.cut.set(`${server} ${other}`, `cutOff("${server}")`);
+      this.cut.set(`${other} ${server}`, `cutOff("${server}")`);
     }
     this.network.cutOff(server);
   }
@@ -127,8 +128,9 @@ export class RandomNetwork {
         this.network.refuse(`${words}, which was never sent to it`, NOTHING_FROM_NOWHERE);
       } else if (sent.times > 2) {
         this.network.refuse(`${words} three times`, NOTHING_FROM_NOWHERE);
-      } else if (sent.intoCut) {
-        this.network.refuse(`${words}, sent when the link was cut`, CUT_AT_SENDING);
+      } else if (sent.cutBy !== undefined) {
+        this.network.refuse(
+          `${words}, sent when the link was cut by ${sent.cutBy}`, CUT_AT_SENDING);
       }
     }
   }

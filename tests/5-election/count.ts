@@ -55,7 +55,8 @@ export async function expectOutcome(cluster: Cluster, row: Count): Promise<void>
       ],
       why: COUNTS,
       hint: arrivals.length === 0 ? hintBeforeResults(row) : 'For each of these results: is it ' +
-        'a vote, is it of currentTerm, and has this voter been counted already (§5.2)?',
+        'a vote, is it of currentTerm, and has this voter been counted already (§5.2)? How many ' +
+        'votes does your code take for a majority?',
     });
   }
   cluster.expectTerm(SELF, (row.outcome === 'follower' ? 9 : TERM) + termsLater, COUNTS);

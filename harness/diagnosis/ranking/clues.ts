@@ -24,10 +24,10 @@ export function blameIn(failure: WatchedFailure, {functions, isOfLab}: Evidence)
     frames.flatMap(frame => holderOf(frame, functions) ?? []);
   // A stack has places beside it only if there is a cause, and then its functions just stumbled.
   const onStack = places.length > 0 ? [] : holders(stack).filter(({file}) => isOfLab(file));
-  // A test of a single object shows its calls as code, and the last one went wrong.
+  // A test of a single object shows its calls as code, and the last one shows what is wrong.
   const lastCall = code.findLast(line => !line.startsWith('//'))?.split(/\W+/) ?? [];
   const called = functions.filter(({name}) => lastCall.includes(name));
-  const named = [...onStack, ...called, ...holders(responsible)]
+  const named = [...onStack, ...holders(responsible), ...called]
     .filter(candidate => ranIn(candidate, failure.ran));
   return {failure, named, responsible: withHelpers(named)};
 }

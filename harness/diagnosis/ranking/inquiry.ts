@@ -99,7 +99,13 @@ export class Inquiry {
 
   private oddityIn(suspect: SourceFunction): Oddity | undefined {
     const mayBePlaceholder = this.search.isSelection === true && suspect.linesByMark.size === 1;
-    return mayBePlaceholder ? undefined : findOddity(suspect, this.parsed(suspect.file));
+    if (mayBePlaceholder) return undefined;
+    try {
+      return findOddity(suspect, this.parsed(suspect.file));
+    } catch {
+      // The grader refuses to read a huge file, and the other clues still hold.
+      return undefined;
+    }
   }
 
   private async repeatProblem(): Promise<readonly WatchedFailure[]> {
@@ -122,7 +128,10 @@ export class Inquiry {
       const run = await this.repeat(test, eventsMax);
       const parts = run?.outcome.failure?.parts;
       if (run === undefined || parts === undefined) continue;
-      failures.push({parts, ran: new Set(run.ran), ranLast: new Set(run.ranLast)});
+      // A test of a single object ends by reading it, whichever call did the damage.
+      const endsWithReading = parts.code !== undefined && (parts.places?.length ?? 0) > 0;
+      const ranLast = new Set(endsWithReading ? run.ran : run.ranLast);
+      failures.push({parts, ran: new Set(run.ran), ranLast});
     }
     return failures;
   }
