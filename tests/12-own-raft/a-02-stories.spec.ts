@@ -113,7 +113,7 @@ lab('12a', 'own-election', () => {
     }, expectVoterWaits);
 
     scenario('leaders of twelve terms follow each other, and their old mail arrives', {
-      points: 0.2, servers: 3, name: 'twelve-terms',
+      points: 0.2, servers: 3, name: 'twelve-terms', cases: 2,
       about: ['takes-up-a-later-term', 'old-leaders-unseat-nobody'],
     }, async scene => {
       const {cluster, director} = scene;
@@ -121,7 +121,9 @@ lab('12a', 'own-election', () => {
       for (let term = 0; term < 12; term++) {
         const [next, voter, old] = [0, 1, 2].map(n => cluster.servers[(term + n) % 3]!);
         await director.elect(next!, [voter!]);
-        await director.heartbeat(old!, [next!]);
+        // The old leader learns of the new term from an answer, or from a request.
+        if (scene.seed === 1) await director.heartbeat(old!, [next!]);
+        else await director.heartbeat(next!, [old!]);
         await giveTimeToEnter(scene, old!);
         await director.replicate(next!, [voter!, old!]);
       }

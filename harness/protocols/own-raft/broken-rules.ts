@@ -60,6 +60,16 @@ export function appliedAgain(applied: AppliedBy, lastApplied: number): never {
   });
 }
 
+export function appliedFromLaterTerm(applied: Taken, ownTerm: number): never {
+  return refuse(`${applied.server} applied a command of term ${applied.term}, and is in term ` +
+    `${ownTerm} — a server enters a leader's term before it takes its entries.`,
+  [appliedFact(applied)], {
+    rule: 'applies-nothing-of-a-later-term', source: '§5.1',
+    text: 'The server still obeys the leader of its old term, which may overwrite these entries.',
+    hint: 'Does every request of a leader raise the term of its receiver?',
+  });
+}
+
 export function appliedDifferently(first: AppliedBy, next: AppliedBy, isAfterBoot: boolean): never {
   const {index} = next;
   const [skipper, other] = next.command === undefined ? [next, first] : [first, next];

@@ -8,7 +8,7 @@
 import type {BoxId, Effect, Input, WireText} from '../../host/box';
 import type {Observer} from '../../world/observer';
 import * as broken from './broken-rules';
-import type {AppliedBy} from './broken-rules';
+import type {AppliedBy, Taken} from './broken-rules';
 
 /** One life of a server. */
 class Life {
@@ -17,6 +17,8 @@ class Life {
   lastApplied = 0;
   /** The term that it led when `start` was last called, if any. */
   ledAtStart: number | undefined;
+  /** The last command that it applied, with the term in which a leader took it. */
+  lastCommand: Taken | undefined;
   /** Its last answer to `start` that was an index. */
   lastTaken: {readonly index: number; readonly term: number; readonly atMs: number} | undefined;
 }
@@ -31,6 +33,8 @@ interface Places {
   readonly indexes: Set<number>;
   /** Calls of `start` without an answer: the current one, and those that a crash has cut short. */
   unanswered: number;
+  /** The lowest term in which a server was given the command. */
+  term: number;
 }
 
 export class OutsideRules implements Observer {
@@ -53,7 +57,9 @@ export class OutsideRules implements Observer {
     if (input.kind === 'boot') this.lives.set(box, new Life());
     if (input.kind !== 'call' || input.method !== 'start') return;
     const command = JSON.stringify((JSON.parse(input.arguments) as {command?: string}).command);
-    const places = this.placesByCommand.get(command) ?? {indexes: new Set(), unanswered: 0};
+    const places = this.placesByCommand.get(command) ??
+      {indexes: new Set(), unanswered: 0, term: Infinity};
+    places.term = Math.min(places.term, this.lives.get(box)!.term);
     this.placesByCommand.set(command, places);
     places.unanswered++;
     this.starting = {command, places};
@@ -73,7 +79,10 @@ export class OutsideRules implements Observer {
   }
 
   inputDone(box: BoxId): void {
-    const {term} = this.lives.get(box)!;
+    const {term, lastCommand} = this.lives.get(box)!;
+    if (lastCommand !== undefined && lastCommand.term > term) {
+      broken.appliedFromLaterTerm(lastCommand, term);
+    }
     for (const agreed of this.appliedInInput) {
       agreed.committedByTerm = Math.min(agreed.committedByTerm, term);
     }
@@ -98,6 +107,7 @@ export class OutsideRules implements Observer {
     this.agree(applied, false);
     if (command === 'null') return;
     const places = this.placesByCommand.get(command);
+    life.lastCommand = {...applied, term: places?.term ?? 0};
     if (places !== undefined && (places.unanswered > 0 || places.indexes.has(index))) return;
     broken.appliedElsewhere(applied, places === undefined ? undefined : [...places.indexes]);
   }

@@ -261,6 +261,7 @@ export const ELECTIVE_RULES = {
   },
   'all-apply-the-same': {harm: 'data'},
   'applied-indexes-rise': {harm: 'data'},
+  'applies-nothing-of-a-later-term': {harm: 'data'},
   'applies-what-a-majority-synced': {harm: 'data'},
   'applies-what-reached-a-majority': {harm: 'data'},
   'applies-where-it-was-promised': {harm: 'data'},

@@ -56,6 +56,17 @@ export const mutants = mutantsOf(12, 'own-raft/raft.ts', {
     harms: 'progress', caughtBy: ['twelve-terms'], says: /is still in term \d+ after an answer/,
     edits: [['if (message.term > this', 'if (message.type !== \'Refused\' && message.term > this']],
   },
+  'W-obeys-without-the-term': {
+    mistake: 'Takes the entries of a later leader, and stays in its own term.',
+    harms: 'data', caughtBy: ['stale-tail'], says: /applied a command of term 2, and is in term 1/,
+    edits: [[ENTER_TERM, `
+    if (message.type === 'AppendEntries' && message.term > this.durable.currentTerm) {
+      this.dispatch(from, message);
+      for (const sent of this.outbox) sent.message.term = message.term;
+      return this.finishInput();
+    }
+${ENTER_TERM}`]],
+  },
   'W-follows-old-leaders': {
     mistake: 'Becomes a follower before it sees that a request is of an earlier term.',
     harms: 'progress', caughtBy: ['twelve-terms'], says: /stopped leading term \d+ for a request/,
