@@ -20,7 +20,10 @@ export async function languagesCommand(options: LanguagesOptions): Promise<void>
   if (options.packages !== true) {
     const versions = await tryLanguages({labs, policy});
     lines = languages.map(({name}) => `${name} ${versions[name] ?? '(no version)'} works.`);
-    if (lines.length === 0) lines = ['Only TypeScript earns points under this policy.'];
+    if (lines.length === 0) {
+      lines = ['Nothing was checked, because lab 12 has no points or no other language than ' +
+        'TypeScript. Name your policy with --policy.'];
+    }
   }
   for (const line of lines) process.stdout.write(`${line}\n`);
   await leave(0);

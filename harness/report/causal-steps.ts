@@ -200,14 +200,24 @@ class StepRanking {
       const rewrites = past.flatMap(earlier => effectsOf(earlier, 'rewrite'));
       this.offerLatest([...rewrites.slice(-1), ...writes.slice(-2)], distance + LIKELY, 0);
     }
-    this.reach(past.findLast(hasChanged) ?? past.at(-1), distance + BACKGROUND);
+    const change = past.findLast(hasChanged) ?? past.at(-1);
+    this.reach(change, distance + BACKGROUND);
+    if (change && hasNews(turn) && this.isCause(turn) && this.followsEarlierCause(change)) {
+      this.offerLatest([change.start, ...resultLines(change)], distance, 0);
+    }
     const reset = past.findLast(replacesState);
     if (reset === undefined) return;
-    // A crash between two causes on one box is likely to be the reason why they disagree.
-    const before = past.slice(0, past.indexOf(reset));
-    const isBetween = [...this.witnesses].some(witness =>
-      before.some(earlier => earlier === witness || earlier === witness.sender?.turn));
-    this.reach(reset, isBetween || turn.kind === 'boot' ? distance : distance + LIKELY);
+    const isDeciding = this.followsEarlierCause(reset) || turn.kind === 'boot';
+    this.reach(reset, isDeciding ? distance : distance + LIKELY);
+  }
+
+  /** A crash or a change between two causes on one box is the likely reason why they disagree. */
+  private followsEarlierCause(turn: Turn): boolean {
+    return this.pastOf(turn).some(earlier => this.isCause(earlier));
+  }
+
+  private isCause(turn: Turn): boolean {
+    return [...this.witnesses].some(witness => turn === witness || turn === witness.sender?.turn);
   }
 
   /** A message needs one line: its arrival, or else its departure. */

@@ -20,7 +20,7 @@ import type {SummaryLine} from './run-summary';
 
 const WIDTH = 100;
 const NEWS_LABELS = {
-  'failed': 'A test fails', 'passed': 'Passes now', 'not written': 'Still waits',
+  'failed': 'First to fail', 'passed': 'Passes now', 'not written': 'Still waits',
 };
 
 export interface LabReportOptions extends Look {

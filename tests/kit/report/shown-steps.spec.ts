@@ -37,12 +37,18 @@ const SHOWN = [
   [12, 'W-forgets-its-vote', 'both votes and the crash',
     /S3 ← S1 .*RequestVote[^]*S3 crashes[^]*S3 ← S2 .*RequestVote/, 'forgotten-vote'],
   [12, 'counts-old-answers', 'the late answer', /S1 ← S2 \(again, sent .*\) Stored term=1/],
+  [12, 'clears-its-vote', 'the change between both votes', /votedFor S\d → none/],
 ] as const;
 
-const COUNTS_OLD_ANSWERS = mutantsOf(12, 'own-raft/raft.ts', {
+const OWN_RAFTS = mutantsOf(12, 'own-raft/raft.ts', {
   'counts-old-answers': {
     mistake: 'An answer counts whatever its term is.', caughtBy: ['late-answers'], says: /applied/,
     edits: [[') this.dispatch(from', " || message.type === 'Stored') this.dispatch(from"]],
+  },
+  'clears-its-vote': {
+    mistake: 'Hearing the leader clears the vote.', says: /both/,
+    caughtBy: ['search-elections-three'],
+    edits: [['followLeader(): void {', 'followLeader(): void { this.durable.votedFor = null;']],
   },
 });
 
@@ -52,7 +58,7 @@ describe('the last steps', () => {
 
   for (const [lab, id, what, pattern, scenario] of SHOWN) {
     it(`of ${id} show ${what}, whatever the failure's words are`, async () => {
-      const mutants = [...COUNTS_OLD_ANSWERS, ...allMutants()];
+      const mutants = [...OWN_RAFTS, ...allMutants()];
       const mutant = mutants.find(known => known.lab === lab && known.id === id)!;
       const definition = registry.find(findLab(String(lab)), scenario ?? mutant.caughtBy[0]!);
       const {shown} = await resultOf(definition, {subject: layOver(mutant), host, explain: false});
