@@ -39,7 +39,7 @@ const USES: readonly (readonly [words: string, says: RegExp])[] = [
   ['run FOLDER/tests/log.test.ts', /\n +\d+ passing/],
   [`snapshot ${EVENTS}/three-servers.top ${EVENTS}/on-the-way.events`, /13 tokens/],
   ['mapreduce LICENSE --workers 1', /^software \d+$/m],
-  ['soak log --seeds 2', /\n25 passed, 0 failed\n$/],
+  ['soak log --seeds 2', /\n26 passed, 0 failed\n$/],
   ['hand-in log --out FOLDER/hand-in.zip', /8 of 8/],
 ];
 /** These commands read stdin or start programs that print, so each needs its own process. */

@@ -15,7 +15,7 @@ import {findNamed} from '../../../../harness/scenario/labs';
 import {registry} from '../../../../harness/scenario/registry';
 import {runSeed} from '../../../../harness/scenario/run';
 import {findSubject} from '../../../../harness/scenario/subject';
-import {readToken} from '../../../../harness/scenario/token';
+import {kitVersion, readToken} from '../../../../harness/scenario/token';
 import {copyOf, flotilla} from '../../cli/run-flotilla';
 import {IS_FULL_SIZE, casesToTest} from '../../full-size';
 import {digestOf} from './made-mutants';
@@ -75,7 +75,9 @@ async function followReport(lab: string, mistakes: readonly MadeMutant[]) {
   const {out: report} = flotilla(['test', lab, '--subject', draft.path], {CI: ''});
   draft.clean();
   const [, label, name, file] = /^(Fix first|Suspects): +(\S+) \(mine\/(.*?):/m.exec(report) ?? [];
-  const token = /flotilla replay (\S+)/.exec(report)![1]!;
+  // A token and a story's file both begin with the lab, the test and the seed.
+  const [, run] = /flotilla replay \S*?(\d+-\S+?-s\d+)/.exec(report)!;
+  const token = `${run}-v${kitVersion()}`;
   const remaining = mistakes.filter(mistake => functionOf(mistake) !== `${name} ${file}`);
   return {
     lab, report, label,
