@@ -160,7 +160,8 @@ function failed(
 /** A cause was seen in the run, so its texts replace those that were written in advance. */
 function withTextsOfCause(parts: FailureParts): FailureParts {
   if (parts.origin === undefined) return parts;
-  const {hint, why} = parts.origin;
+  const {hint, why, fitsAnyGuess} = parts.origin;
+  if (fitsAnyGuess && parts.withoutGuess !== undefined) return parts;
   return {...dropGuess(parts), ...hint && {hint}, ...why && {why}};
 }
 

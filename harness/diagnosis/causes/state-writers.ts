@@ -16,15 +16,17 @@ import {hasEffect, reported} from './turns';
 import type {Turn} from './turns';
 
 export function stateWriter(cluster: FailedCluster): Origin | undefined {
-  return firstFound(cluster.turns, snapshotBesideLog) ??
+  return firstFound(cluster.turns, turn => snapshotBesideLog(turn, cluster.turns)) ??
     firstFound(cluster.views, view => indexInsideSnapshot(view, cluster));
 }
 
 /** Undefined if the turn saved no snapshot, or one that ends where the log begins. */
-function snapshotBesideLog(turn: Turn): Origin | undefined {
+function snapshotBesideLog(turn: Turn, turns: readonly Turn[]): Origin | undefined {
   if (!hasEffect(turn, 'rewrite')) return undefined;
-  const fields = reported(turn, 'fields');
-  if (!('lastIncludedIndex' in fields)) return undefined;
+  const lastMove = turns.findLast(past =>
+    past.box === turn.box && past.sequence <= turn.sequence && setsBoundary(past));
+  if (lastMove === undefined) return undefined;
+  const fields = {lastIncludedIndex: 0, lastIncludedTerm: 0, ...reported(lastMove, 'fields')};
   const records = turn.effects.flatMap(effect => (effect.kind === 'rewrite' ? effect.records : []));
   const saved = records.flatMap(record => findSnapshots(JSON.parse(record)));
   if (saved.length === 0 || saved.includes(lastIncluded(fields))) return undefined;
@@ -35,6 +37,10 @@ function snapshotBesideLog(turn: Turn): Origin | undefined {
       'index? Does answer save state.snapshot unchanged?',
     functions: [snapshotWriter(turn), 'persistence.answer'], steps: [turn.sequence],
   };
+}
+
+function setsBoundary(turn: Turn): boolean {
+  return turn.input.kind === 'boot' || 'lastIncludedIndex' in reported(turn, 'fields');
 }
 
 function indexInsideSnapshot({id, state}: ServerView, cluster: FailedCluster): Origin | undefined {

@@ -110,7 +110,7 @@ function wrongOutcome(
     };
   }
   return {
-    text, steps: [sequence],
+    text, steps: [sequence], fitsAnyGuess: true,
     hint: 'Does every entry reach the store, which performs each request only once? Are "", 0, ' +
       'false and null values like any other? Does a get look at the store after raft.read()?',
     functions: [
