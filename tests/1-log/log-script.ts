@@ -112,7 +112,8 @@ export class LogScript {
       judge: ([answer]) => {
         const failure = badlyRefused(answer!, call, naming);
         if (failure === undefined) return;
-        if (this.isChecked(failure.parts.rule!, failure.parts.form)) throw failure;
+        if (!this.isChecked(failure.parts.rule!, failure.parts.form)) return;
+        throw new LabFailure({...failure.parts, functions: [`log.${method}`]});
       },
     });
   }

@@ -38,10 +38,7 @@ export const LOG_AND_NETWORK_RULES = {
   'log-names-bad-arguments': {harm: 'nothing'},
   'log-refuses-bad-arguments': {
     harm: 'progress', functions: [userOf('log', 'throw')],
-    cases: [
-      {form: /index$/i, harm: 'nothing', when: 'the argument is an index'},
-      {form: /term$/, functions: ['log.append', 'log.appendEntries', userOf('log', 'throw')]},
-    ],
+    cases: [{form: /index$/i, harm: 'nothing', when: 'the argument is an index'}],
   },
   'log-throws-nothing': {harm: 'progress'},
   'methods-of-the-log-agree': {harm: 'data'},

@@ -186,3 +186,12 @@ describe('a trial edit', () => {
     expect(files.length).to.be.above(40);
   });
 });
+
+describe('a bad argument that the log takes', () => {
+  it('is blamed on the method that got it', async () => {
+    const text = fs.readFileSync(pathOf('log.ts'), 'utf8')
+      .replace('checkEntries(entries, prevLogTerm);', '');
+    const {named} = await fixFirstFor({file: 'log.ts', text}, '1', undefined);
+    expect(named?.place).to.match(/^appendEntries /);
+  });
+});
