@@ -88,8 +88,8 @@ describe('an installed kit', () => {
       .and.deep.equal(tested.map(([place, {version}]) => [place, version]));
   });
 
-  it('bundles every package but the native compiler', () => {
-    expect([...KIT_PACKAGE.bundleDependencies, 'typescript-native'])
+  it('bundles every package but the native programs', () => {
+    expect([...KIT_PACKAGE.bundleDependencies, 'esbuild', 'typescript-native'])
       .to.have.members(Object.keys(KIT_PACKAGE.dependencies));
   });
 
