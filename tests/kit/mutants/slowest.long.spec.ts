@@ -20,7 +20,9 @@ describe('the slowest mutants', () => {
   it('rank one that hangs above one that does not', async () => {
     const [usual] = sampleMutants('0', 1);
     const file = 'states/explore.ts';
-    const hanging = {id: 'hangs', overlay: {[file]: layOver(file, 'for (;;);')}};
+    // A loop would be counted and stopped. A regular expression really hangs.
+    const code = '/(a+)+b/.test("a".repeat(99));';
+    const hanging = {id: 'hangs', overlay: {[file]: layOver(file, code)}};
 
     const [stopped] = await screenMutants('0', [hanging], {cpuMsMax: 1});
     const [ended] = await screenMutants('0', [usual!]);
