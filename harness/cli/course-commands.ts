@@ -29,7 +29,7 @@ export function addCourseCommands(program: Command): void {
   }
   program.command('replay')
     .description('repeat a failed run, and print every step')
-    .argument('<token>', 'a token such as 5-random-five-s7-v0.2.0, or a .story file')
+    .argument('<token>', 'a token such as 5-random-five-s7-v0.3.0, or a .story file')
     .option('--subject <subject>', SUBJECT)
     .option('--program <command>', PROGRAM)
     .option('--values <function>', 'print each call of this function with its values instead')

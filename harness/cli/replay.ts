@@ -108,7 +108,7 @@ function tokenOf({lab}: Pick<Story, 'lab'>): Token {
 /** What has changed since the token was printed. */
 function newsAbout(token: Token, text: string, digest: string): readonly string[] {
   const news: string[] = [];
-  if (!replaysExactly(token.version)) {
+  if (!replaysExactly(token)) {
     news.push(`The token is from kit ${token.version}, this is kit ${kitVersion()}: ` +
       'the same seed may mean another run.');
   }

@@ -11,8 +11,8 @@ import {shellOption} from '../system/shell-option';
 
 export {kitVersion};
 
-/** Earlier versions in which each seed meant the same run as it does today. */
-const VERSIONS_WITH_SAME_RUNS = ['0.1.0'];
+/** For each earlier version, the labs in which a seed may mean another run today. */
+const CHANGED_LABS = new Map<string, readonly number[]>([['0.1.0', [12]], ['0.2.0', [12]]]);
 
 export interface Token {
   readonly lab: number;
@@ -25,8 +25,10 @@ export interface Token {
 }
 
 /** Whether a token of this version brings back exactly the run that it was printed for. */
-export function replaysExactly(version: string): boolean {
-  return version === kitVersion() || VERSIONS_WITH_SAME_RUNS.includes(version);
+export function replaysExactly({version, lab}: Pick<Token, 'version' | 'lab'>): boolean {
+  if (version === kitVersion()) return true;
+  const changedLabs = CHANGED_LABS.get(version);
+  return changedLabs !== undefined && !changedLabs.includes(lab);
 }
 
 export function writeToken({lab, name, seed, off, version, spared}: Token): string {

@@ -28,7 +28,7 @@ for (const release of RELEASES) {
         const today: KeptRun[] = [];
         for (const run of ofLab) {
           const outcome = await replayer.replay(run.token, run.mistake);
-          const isOfThisKit = replaysExactly(readToken(run.token)!.version);
+          const isOfThisKit = replaysExactly(readToken(run.token)!);
           today.push({
             ...run, outcome: isOfThisKit ? outcome : {...run.outcome, verdict: outcome.verdict},
           });

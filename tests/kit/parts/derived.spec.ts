@@ -126,6 +126,9 @@ describe('the build', () => {
   });
 
   it('replays the tokens of version 0.1.0 exactly, and promises nothing for later ones', () => {
-    expect(['0.1.0', kitVersion(), '9.0.0'].map(replaysExactly)).to.deep.equal([true, true, false]);
+    const exactVersions = (lab: number): string[] => ['0.1.0', '0.2.0', kitVersion(), '9.0.0']
+      .filter(version => replaysExactly({version, lab}));
+    expect(exactVersions(5)).to.deep.equal(['0.1.0', '0.2.0', kitVersion()]);
+    expect(exactVersions(12)).to.deep.equal([kitVersion()]);
   });
 });
