@@ -2,7 +2,7 @@
  * The kit's rules about code. An editor shows them while one types, and `npm run check` runs them.
  *
  * eslint-suppressions.json counts the exceptions in older files.
- * Read next: tests/kit/house/lint/plugin.ts, the rules called flotilla/…; docs/writing-tests.md.
+ * Read next: tests/kit/house/lint/plugin.ts, the rules called flotilla/…; CONTRIBUTING.md.
  */
 import stylistic from '@stylistic/eslint-plugin';
 import {defineConfig, includeIgnoreFile} from 'eslint/config';

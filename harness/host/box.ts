@@ -37,7 +37,7 @@ export interface BoxSpec {
    * in its log, and its records are measured in characters. With large values that saves much.
    */
   readonly isUnwatched?: boolean;
-  /** The box overlooks slips against a contract that harm nothing. Other scenarios find those. */
+  /** The box overlooks harmless breaches of a contract. Other scenarios find those. */
   readonly isLenient?: boolean;
   /** A program in any language runs it. Its host ignores `program` and `modules`. */
   readonly isProgram?: boolean;

@@ -29,7 +29,7 @@ export interface GuestContext<
   readonly diskBytes: number;
   /** 0 on the first boot, one more after each restart. */
   readonly incarnation: number;
-  /** Whether to go on after a slip against the contract that harms nothing. */
+  /** Whether to go on after a harmless breach of the contract. */
   readonly isLenient?: boolean;
   /** This box's time in ms, as traces count it: from 0. The program's own `Date` is a real one. */
   now(): number;

@@ -1,7 +1,7 @@
 /**
  * Long tests run a fixed sample of their cases. FULL_SIZE=1 runs all of them, at full size.
  *
- * Read next: docs/writing-tests.md, which says when to do that.
+ * Read next: CONTRIBUTING.md, which says when to do that.
  */
 export const IS_FULL_SIZE = process.env['FULL_SIZE'] === '1';
 
