@@ -10,21 +10,29 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
 import {readToken, replaysExactly} from '../../../harness/scenario/token';
-import {fixture, RELEASES, unpacked} from './fixtures';
+import {fixture, unpacked} from './fixtures';
 import {Replayer} from './replayed';
 import type {KeptRun} from './replayed';
 
-for (const release of RELEASES) {
+/** The tokens of each version, and the solution that they ran on. */
+const VERSIONS = [
+  {release: '25e3bf6', archive: 'class', folder: 'submissions/ada-complete'},
+  {release: '94adf01a', archive: 'reference', folder: ''},
+  {release: 'tokens-0.3.0', archive: 'reference', folder: ''},
+];
+
+const labOf = ({token}: KeptRun): number => readToken(token)!.lab;
+
+for (const {release, archive, folder} of VERSIONS) {
   describe(`replay tokens of ${release}`, () => {
     const runs = JSON.parse(fs.readFileSync(fixture(release, 'tokens.json'), 'utf8')) as KeptRun[];
-    const handedIn = unpacked(release, 'class');
-    const replayer = new Replayer(
-      root, () => path.join(handedIn.folder, 'submissions/ada-complete'));
+    const solution = unpacked(release, archive);
+    const replayer = new Replayer(root, () => path.join(solution.folder, folder));
     after(() => replayer.close());
 
-    for (const lab of new Set(runs.map(({token}) => token[0]))) {
+    for (const lab of new Set(runs.map(labOf))) {
       it(`bring back the same runs: lab ${lab}`, async () => {
-        const ofLab = runs.filter(({token}) => token[0] === lab);
+        const ofLab = runs.filter(run => labOf(run) === lab);
         const today: KeptRun[] = [];
         for (const run of ofLab) {
           const outcome = await replayer.replay(run.token, run.mistake);

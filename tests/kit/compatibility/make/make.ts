@@ -53,9 +53,11 @@ const MAKERS = {
     await writeCommands(release, path.join(target, 'commands.json'));
     return [];
   },
-  tokens: async (release: Release, {target}: Places) => {
+  tokens: async (release: Release, {work, target}: Places) => {
+    fs.mkdirSync(target, {recursive: true});
     await writeTokens(release, path.join(target, 'tokens.json'));
-    return [];
+    fs.cpSync(release.at('reference'), path.join(work, 'reference'), {recursive: true});
+    return ['reference'];
   },
 };
 
