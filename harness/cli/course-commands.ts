@@ -64,6 +64,11 @@ function addHandIn(program: Command): void {
     .option('--plain', 'ASCII only')
     .addHelpText('after', '\nThe zip always holds all graded files, whichever labs you name.')
     .action(lazily(() => require('./hand-in') as typeof import('./hand-in'), 'handInCommand'));
+  program.command('unpack')
+    .description('put the files of a hand-in.zip into skeleton/, and keep those that it replaces')
+    .argument('<zip>', 'a zip from hand-in, or from the labs\' site')
+    .option('--subject <subject>', 'the folder to unpack into (default: skeleton)')
+    .action(lazily(() => require('./unpack') as typeof import('./unpack'), 'unpackCommand'));
   program.command('update')
     .description('merge the course\'s newest release, even if git pull finds no common history')
     .argument('<address>', 'the address of the course\'s git repository')

@@ -21,7 +21,7 @@ import {isFullName} from '../grade/run/identity-keys';
 import {journalFile} from '../grade/run/journal';
 import {keptFolderBeside, removeUnnamedFiles} from '../grade/run/kept-files';
 import {writeWhole} from '../grade/run/reports';
-import {universalTimeField} from '../submission/hand-in-zip';
+import {universalTimeField} from '../submission/zip-format';
 import {removeFolder, removeNow} from '../system/remove-folder.js';
 import {decodeSavedText} from '../system/saved-text';
 import {WrongUse} from '../system/wrong-use';

@@ -38,7 +38,7 @@ const AS_THEY_ARE = [
 /** What a student's commands make. npm installs no .gitignore, so an installed kit has none. */
 const IGNORED = [
   'node_modules/', 'build/', 'traces/', 'results/', 'coverage/', '.nyc_output/', 'cluster-data/',
-  'hand-in.zip', '*.class', '__pycache__/', 'raft.exe',
+  'hand-in.zip', 'replaced/', '*.class', '__pycache__/', 'raft.exe',
 ];
 const PAGES = /^(HANDOUT|labs\/.*)\.md$/;
 const LAB_PAGE = /^labs\/.*\.md$/;

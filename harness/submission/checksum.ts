@@ -6,27 +6,15 @@
  * Read next: hand-in-zip.ts.
  */
 import crypto from 'node:crypto';
+import {addToHash} from './zip-format';
 
-const CHECKSUM_DIGITS = 12;
-
-/** `hand-in` puts this file into the zip's skeleton. It holds the checksum. */
-export const RECEIPT_FILE = 'hand-in.json';
+export {checksumOf, RECEIPT_FILE, sortedByName} from './zip-format';
 
 /** The graded files in UTF-8, by their path within the skeleton. */
 export type GradedTexts = ReadonlyMap<string, Buffer>;
 
-export function sortedByName(texts: GradedTexts): GradedTexts {
-  return new Map([...texts].sort(([a], [b]) => (a < b ? -1 : 1)));
-}
-
 export function submissionDigest(texts: GradedTexts): string {
   const hash = crypto.createHash('sha256');
-  for (const [name, text] of sortedByName(texts)) {
-    hash.update(`${name}\0${text.length}\0`).update(text);
-  }
+  addToHash(hash, texts);
   return hash.digest('hex');
-}
-
-export function checksumOf(digest: string): string {
-  return digest.slice(0, CHECKSUM_DIGITS);
 }

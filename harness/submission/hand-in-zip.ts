@@ -5,18 +5,17 @@
  * stored in UTC, too, so it means the same moment in every time zone.
  * Read next: ../cli/hand-in.ts; home-files.ts, which chooses the files.
  */
-import {zipSync} from 'fflate';
-import type {Zippable} from 'fflate';
 import fs from 'node:fs';
 import path from 'node:path';
 import {kitBuild} from '../parts/build';
 import {newestRelease, releaseNamedBy, RELEASES_FOLDER} from '../scenario/release-notes';
 import type {Subject} from '../scenario/subject';
 import {WrongUse} from '../system/wrong-use';
-import {checksumOf, RECEIPT_FILE, sortedByName, submissionDigest} from './checksum';
+import {checksumOf, sortedByName, submissionDigest} from './checksum';
 import type {GradedTexts} from './checksum';
 import {gradedText, isFileOfLab, whyRefused} from './file-rule';
 import {lookAtHome} from './home-files';
+import {zipHandIn} from './zip-format';
 
 export interface HandInZip {
   readonly zip: Buffer;
@@ -24,11 +23,6 @@ export interface HandInZip {
   readonly checksum: string;
   readonly warnings: readonly string[];
 }
-
-/** The id of the extra field that holds a time in UTC. */
-const UNIVERSAL_TIME = 0x5455;
-/** A zip can store the times from 1980 until 2038. */
-const [EARLIEST_MS, LATEST_MS] = [Date.UTC(1980, 0, 3), Date.UTC(2038, 0, 1)];
 
 /** @throws WrongUse if the grader would refuse these files. */
 export function packHandIn(subject: Pick<Subject, 'name' | 'folder'>): HandInZip {
@@ -44,35 +38,19 @@ export function packHandIn(subject: Pick<Subject, 'name' | 'folder'>): HandInZip
   // A file may grow when it is converted to UTF-8.
   refuseFor(whyRefused([...texts].map(([name, text]) => ({name, bytes: text.length}))));
   const checksum = checksumOf(submissionDigest(texts));
-  const newestMs = Math.max(...graded.map(({modifiedMs}) => modifiedMs));
-  const receipt = Buffer.from(`${JSON.stringify({checksum, kit: kitBuild()}, null, 2)}\n`);
-  const entries = Object.fromEntries([
-    ...graded.map(({name, modifiedMs}) => zipEntry(name, texts.get(name)!, modifiedMs)),
-    ...newestReleaseNotes(subject.folder).map(name =>
-      zipEntry(name, fs.readFileSync(path.join(subject.folder, name)), newestMs)),
-    zipEntry(RECEIPT_FILE, receipt, newestMs),
-  ]);
-  return {zip: Buffer.from(zipSync(entries)), texts, checksum, warnings};
+  const files = new Map(graded.map(({name, modifiedMs}) =>
+    [name, {bytes: texts.get(name)!, modifiedMs}]));
+  const notes = new Map(newestReleaseNotes(subject.folder).map(name =>
+    [name, fs.readFileSync(path.join(subject.folder, name))]));
+  const zip = zipHandIn(files, notes, {checksum, kit: kitBuild()});
+  return {zip: Buffer.from(zip), texts, checksum, warnings};
 }
 
 /** The name of this file tells the grader in which release the code was written. */
-function newestReleaseNotes(folder: string): readonly string[] {
+export function newestReleaseNotes(folder: string): readonly string[] {
   const notes = path.join(folder, RELEASES_FOLDER);
   const files = fs.existsSync(notes) ? fs.readdirSync(notes) : [];
   const newest = newestRelease(files) ?? 0;
   return files.filter(file => releaseNamedBy(file) === newest)
     .map(file => `${RELEASES_FOLDER}/${file}`);
-}
-
-function zipEntry(
-  name: string, bytes: Buffer, modifiedMs: number,
-): readonly [string, Zippable[string]] {
-  const mtime = Math.min(Math.max(modifiedMs, EARLIEST_MS), LATEST_MS);
-  return [`skeleton/${name}`, [bytes, {mtime, extra: universalTimeField(mtime)}]];
-}
-
-export function universalTimeField(ms: number): Record<number, Uint8Array> {
-  const field = Buffer.from([1, 0, 0, 0, 0]);
-  field.writeInt32LE(Math.floor(Math.min(ms, LATEST_MS) / 1000), 1);
-  return {[UNIVERSAL_TIME]: field};
 }
