@@ -5,9 +5,7 @@
  * Hides: that package.json of a copy keeps all words that name them.
  * Read next: scenario/labs.ts.
  */
-import fs from 'node:fs';
-import path from 'node:path';
-import {root} from '../host/register.js';
+import {fileSystem, path, root} from '../host/surroundings';
 import {absentFiles, allLabs, folderOf} from '../scenario/labs';
 import {WrongUse} from '../system/wrong-use';
 
@@ -21,7 +19,7 @@ export function refuseAbsentLabs(words: readonly string[]): void {
 
 /** As one says it: '5 (election)'. */
 function absentLabNamed(word: string): string | undefined {
-  const text = fs.readFileSync(path.join(root, 'package.json'), 'utf8');
+  const text = fileSystem.readText(path.join(root, 'package.json'));
   const {flotilla} = JSON.parse(text) as {
     readonly flotilla?: {readonly absentLabs?: Readonly<Record<string, readonly string[]>>};
   };

@@ -5,7 +5,7 @@
  * or if the ranking leaves no rival. Otherwise it is one of the suspects, or nothing is said.
  * Read next: ranking/inquiry.ts; ranking/ranking.ts; trials/repair-search.ts.
  */
-import path from 'node:path';
+import {path} from '../host/surroundings';
 import type {FixFirst, FixFirstSearch, FunctionToFix, Judged} from '../scenario/diagnosis';
 import type {Subject} from '../scenario/subject';
 import {earlierLabThatFails} from './ranking/earlier-labs';

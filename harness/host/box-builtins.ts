@@ -4,11 +4,13 @@
  * Read next: module-loader.ts, which says which ones a program may import.
  */
 import type {BoxClock} from './box-clock';
+import {kitModules} from './surroundings';
 
 /** @param name without 'node:'. */
 export function builtin(name: string, clock: BoxClock): unknown {
   if (name === 'timers/promises') return timersPromises(clock);
-  return process.getBuiltinModule(`node:${name}`);
+  if (kitModules.ofNode === undefined) throw new Error('this test cannot run in a browser');
+  return kitModules.ofNode(name);
 }
 
 /** `node:timers/promises` on the box's own clock. */

@@ -7,12 +7,11 @@
  * mocha; the clocks of the box and of the process go on.
  * Read next: module-loader.ts; guests/student-tests/test-collector.ts, for the names it replaces.
  */
-import fs from 'node:fs';
-import vm from 'node:vm';
 import {PARAMETERS} from './environment';
+import {fileSystem, kitModules, path, root, scripts} from './surroundings';
 
 /** One file with all that sinon needs. */
-const SINON = 'sinon/pkg/sinon-no-sourcemaps.cjs';
+export const SINON = 'sinon/pkg/sinon-no-sourcemaps.cjs';
 
 type MakeSinon = (...values: readonly unknown[]) => void;
 
@@ -22,7 +21,7 @@ const compiled = new Map<string, MakeSinon>();
 
 /** What a box with this environment gets for an import of the package. */
 export function packageFor(environment: readonly unknown[], name: string): unknown {
-  if (name !== 'sinon') return require(name) as unknown;
+  if (name !== 'sinon') return kitModules.load(name);
   let sinon = sinons.get(environment);
   if (sinon === undefined) sinons.set(environment, sinon = makeSinon(environment));
   return sinon;
@@ -41,10 +40,9 @@ function makeSinon(environment: readonly unknown[]): object {
 function compiledSinon(): MakeSinon {
   let make = compiled.get(SINON);
   if (make === undefined) {
-    const filename = require.resolve(SINON);
-    make = vm.compileFunction(
-      fs.readFileSync(filename, 'utf8'), [...PARAMETERS, 'module', 'exports', 'require'],
-      {filename}) as MakeSinon;
+    const file = kitModules.resolve(SINON, path.join(root, 'package.json'));
+    const head = `(function(${PARAMETERS.join(',')},module,exports,require){`;
+    make = scripts.evaluate(`${head}${fileSystem.readText(file)}\n})`, file) as MakeSinon;
     compiled.set(SINON, make);
   }
   return make;

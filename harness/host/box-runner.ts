@@ -20,6 +20,7 @@ import {NotJson, toWire} from './json';
 import type {Json} from './json';
 import type {LoadingBox, ModuleLoader} from './module-loader';
 import {OLD_TICKERS_MAX} from './old-tickers';
+import {byteLength} from './surroundings';
 import {CHAINS_MOST} from './timer-chains';
 import type {SlowInput} from './watchdog';
 import {WorkLimit} from './work-limit';
@@ -334,7 +335,7 @@ export class BoxRunner implements LoadingBox {
 
   private bytesOf(records: readonly WireText[]): number {
     const sizeOf = this.spec.isUnwatched === true
-      ? ({length}: WireText) => length : (record: WireText) => Buffer.byteLength(record);
+      ? ({length}: WireText) => length : (record: WireText) => byteLength(record);
     return records.reduce((bytes, record) => bytes + sizeOf(record), 0);
   }
 

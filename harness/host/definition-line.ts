@@ -3,11 +3,11 @@
  *
  * Read next: faults.ts.
  */
-import fs from 'node:fs';
+import {fileSystem} from './surroundings';
 
 /** The 1-based line of a function's or method's definition, or null if it is not found. */
 export function definitionLine(file: string, name: string): number | null {
-  const lines = fs.readFileSync(file, 'utf8').split('\n');
+  const lines = fileSystem.readText(file).split('\n');
   const definition = `(function\\*?|const|let|class)\\s+${name}\\b`;
   const places = [
     new RegExp(`^(export\\s+)?(default\\s+)?(async\\s+)?${definition}`),

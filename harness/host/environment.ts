@@ -8,11 +8,13 @@
  * Read next: module-loader.ts.
  */
 import {xoroshiro128plus} from 'pure-rand/generator/xoroshiro128plus';
-import {formatWithOptions, promisify} from 'node:util';
 import type {BoxClock} from './box-clock';
+import {Buffer, formatValues} from './surroundings';
 
 /** `performance.now()` of a program that has just been loaded. */
 const LOADED_AFTER_MS = 40.25;
+/** `util.promisify` looks for this key. */
+const PROMISIFIED = Symbol.for('nodejs.util.promisify.custom');
 
 /** What a box gives to its environment. */
 export interface EnvironmentOwner {
@@ -164,11 +166,11 @@ function ownGlobals(owner: EnvironmentOwner): Record<string, unknown> {
   const setImmediate = (callback: Callback, ...values: unknown[]): unknown =>
     clock.setImmediate(callback, ...values);
   return {
-    setTimeout: Object.assign(setTimeout, {[promisify.custom]: wait}),
+    setTimeout: Object.assign(setTimeout, {[PROMISIFIED]: wait}),
     setInterval: (callback: Callback, delayMs = 0, ...values: unknown[]) =>
       clock.setInterval(callback, Number(delayMs) || 0, ...values),
     setImmediate: Object.assign(setImmediate, {
-      [promisify.custom]: (value?: unknown) =>
+      [PROMISIFIED]: (value?: unknown) =>
         new Promise(done => { clock.setImmediate(() => done(value)); }),
     }),
     clearTimeout: clear, clearInterval: clear, clearImmediate: clear,
@@ -238,7 +240,7 @@ function boxConsole(owner: EnvironmentOwner): object {
 }
 
 function show(values: readonly unknown[]): string {
-  return formatWithOptions({depth: 4, breakLength: Infinity}, ...values);
+  return formatValues({depth: 4, breakLength: Infinity}, ...values);
 }
 
 /** Uniform in [0, 1), from one seed: the `Math.random` of a box. */

@@ -7,12 +7,13 @@
  */
 import type {BoxSpec, Fault, FaultKind, ModuleSource} from './box';
 import {LoadRefused} from './module-loader';
+import {isStackOverflow} from './stack-overflow';
+import {scripts} from './surroundings';
 import type {ExceededLimit} from './work-limit';
 
 const FRAMES_SHOWN = 5;
 /** Characters of an error's message that are shown. */
 const MESSAGE_LIMIT = 500;
-const STACK_OVERFLOW = 'Maximum call stack size exceeded';
 
 /** Errors made inside a box belong to modules evaluated there, so only their names are known. */
 interface NamedError extends Error {
@@ -134,7 +135,7 @@ function sentence(error: NamedError, kind: FaultKind): string {
  * The innermost frame is no use, because the place of the overflow depends on V8's optimizer.
  */
 function recursionIn(error: NamedError, spec: BoxSpec): readonly Frame[] | undefined {
-  if (String(error.message) !== STACK_OVERFLOW) return undefined;
+  if (!isStackOverflow(error)) return undefined;
   return repeatedCalls(studentFrames(String(error.stack), spec, Infinity).slice(1));
 }
 
@@ -150,7 +151,7 @@ function repeatedCalls(frames: readonly Frame[]): readonly Frame[] | undefined {
  * arguments lie on it, so one call with some hundred thousand of them is too much.
  */
 function spreadIn(error: NamedError, frames: readonly Frame[]): string {
-  if (String(error.message) !== STACK_OVERFLOW) return '';
+  if (!isStackOverflow(error)) return '';
   const calls = new Set(frames.map(({text}) => text));
   const isRecursion = calls.size < frames.length || frames.length === 0;
   return isRecursion ? '' : ', as f(...list) does if the list is very long';
@@ -187,7 +188,7 @@ const FRAME = /^\s+at (?:(.*?) \()?(?:file:\/\/)?(\/.*?|[A-Za-z]:\\.*?):(\d+):\d
 export function studentFrames(stack: string, spec: BoxSpec, most = FRAMES_SHOWN): readonly Frame[] {
   const sources = studentSources(spec);
   const frames: Frame[] = [];
-  for (const text of stack.split('\n')) {
+  for (const text of scripts.mapStack(stack).split('\n')) {
     const frame = frameOf(text, sources);
     if (frame === undefined) continue;
     frames.push(frame);
@@ -200,7 +201,8 @@ export function studentFrames(stack: string, spec: BoxSpec, most = FRAMES_SHOWN)
  * Stacks in what a program prints, with the student's frames only: the others, and the folder the
  * kit lies in, differ from host to host and from machine to machine.
  */
-export function cleanStacks(printed: string, spec: BoxSpec): string {
+export function cleanStacks(text: string, spec: BoxSpec): string {
+  const printed = scripts.mapStack(text);
   if (!printed.includes('\n    at ')) return printed;
   const sources = studentSources(spec);
   const lines: string[] = [];

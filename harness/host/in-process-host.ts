@@ -3,10 +3,9 @@
  *
  * Promises: inputs are run one after the other, each to the end of its microtasks. `_tickCallback`
  * drains them at once, but only from a macrotask; it is tried at every start, and where it does
- * nothing each input is followed by a real `setImmediate` hop, slower, with the same trace.
+ * nothing each input is followed by a hop through the event loop, slower, with the same trace.
  * Read next: work-limit.ts (inputs that never end), process-host.ts (the same in another process).
  */
-import {setImmediate as hop} from 'node:timers/promises';
 import type {BatchEffects, BoxInput, Effect, WireText} from './box';
 import {BoxRunner} from './box-runner';
 import type {Json} from './json';
@@ -14,9 +13,11 @@ import {ModuleLoader} from './module-loader';
 import type {Patch} from './module-loader';
 import type {Reach, WatchedHost, WhatRan} from './reach';
 import {rejections} from './rejections';
+import {eventLoop, variables} from './surroundings';
 import type {Guard} from './watchdog';
 
-const tickCallback = (process as {_tickCallback?: () => void})._tickCallback?.bind(process);
+const tickCallback = eventLoop.drain;
+const hop = (): Promise<void> => new Promise(resolve => eventLoop.later(resolve));
 
 /** Whatever comes after it runs with the next microtasks. */
 const READY = Promise.resolve();
@@ -47,7 +48,7 @@ export class InProcessHost implements WatchedHost {
     this.loader = new ModuleLoader(options.reach);
     rejections.open();
     // A server's local time is the same on every machine.
-    process.env['TZ'] = 'UTC';
+    variables['TZ'] = 'UTC';
   }
 
   newBox(): number {
@@ -136,13 +137,16 @@ export class InProcessHost implements WatchedHost {
   private async drainByHops(runner: BoxRunner, item: BoxInput): Promise<void> {
     rejections.running = runner;
     this.options.reach?.nextInput(item.leftOut);
+    this.options.watchdog?.enter();
     runner.begin(item.input, item.leftOut);
     await hop();
     while (runner.isUnsettled) {
       runner.settle();
       await hop();
     }
+    const slow = this.options.watchdog?.leave();
     rejections.running = undefined;
+    if (slow !== undefined) runner.failSlow(slow);
   }
 
   private runnerOf(item: BoxInput): BoxRunner {

@@ -3,9 +3,7 @@
  *
  * Read next: in-process-host.ts.
  */
-
-const tickCallback =
-  (process as {_tickCallback?: () => void})._tickCallback?.bind(process);
+import {eventLoop} from './surroundings';
 
 /** A turn of the event loop costs more than most work, so this many share one. */
 const WORKS_PER_TURN = 100;
@@ -15,7 +13,7 @@ const works: (() => void)[] = [];
 
 /** Runs `work` once the microtasks are drained; no time passes in any world. */
 export function inMacrotask(work: () => void): void {
-  if (works.push(work) === 1) setImmediate(takeTurn);
+  if (works.push(work) === 1) eventLoop.later(takeTurn);
 }
 
 function takeTurn(): void {
@@ -23,10 +21,10 @@ function takeTurn(): void {
   try {
     while (count < Math.min(works.length, WORKS_PER_TURN)) {
       works[count++]!();
-      tickCallback?.();
+      eventLoop.drain?.();
     }
   } finally {
     works.splice(0, count);
-    if (works.length > 0) setImmediate(takeTurn);
+    if (works.length > 0) eventLoop.later(takeTurn);
   }
 }

@@ -7,10 +7,6 @@
  * refused, naming the file and the line.
  * Read next: box-runner.ts.
  */
-import fs from 'node:fs';
-import Module from 'node:module';
-import path from 'node:path';
-import vm from 'node:vm';
 import type {BoxSpec, ModuleSource} from './box';
 import {builtin} from './box-builtins';
 import type {BoxClock} from './box-clock';
@@ -20,10 +16,10 @@ import {cachedCounters} from './instrumenter/cached-counters';
 import {WORK, instrument, withMovedColumns} from './instrumenter/insertion';
 import {MARKS} from './reach';
 import type {Reach} from './reach';
-import {runInRealm} from './realm';
-import {compile, isDebugged, mapStacksBy} from './register.js';
 import {scan} from './source-scan';
 import {environmentWithoutChance} from './state-machine';
+import {fileSystem, kitModules, path, root, scripts} from './surroundings';
+import * as surroundings from './surroundings';
 import type {WorkLimit} from './work-limit';
 
 /** A file cannot be loaded into a box: a forbidden construct, a syntax error, or no such file. */
@@ -67,7 +63,9 @@ const INSTEAD: Readonly<Record<string, string>> = {
 /** A module's own `structuredClone` counts its work, if the module has counters. */
 const COUNTED_CLONE = `structuredClone=${WORK}.countedClone(structuredClone);`;
 
-const kitFolder = path.resolve(__dirname, '..');
+const kitFolder = path.join(root, 'harness');
+/** The kit's programs for boxes get the one that is loaded already. */
+const SURROUNDINGS = path.join(kitFolder, 'host/surroundings.ts');
 /** The given half of a server, and what it imports. */
 const GIVEN = 'raft/given';
 const FOR_GIVEN = ['host/guest.ts', 'host/json.ts'];
@@ -77,7 +75,7 @@ const FOR_GIVEN = ['host/guest.ts', 'host/json.ts'];
  */
 export const STATELESS: readonly string[] = [
   ...FOR_GIVEN,
-  ...fs.readdirSync(path.join(kitFolder, GIVEN), {recursive: true, encoding: 'utf8'})
+  ...fileSystem.listDeep(path.join(kitFolder, GIVEN))
     // The placeholder for elections imports a student's file.
     .filter(name => /\.[jt]s$/.test(name) && !name.endsWith('election.ts'))
     .map(name => `${GIVEN}/${name}`),
@@ -146,6 +144,7 @@ export class ModuleLoader {
         patched?.probes ?? this.reach?.marks, patched?.limit ?? limit);
       const importFrom = (name: string): unknown => {
         const target = resolve(name, file, source, spec);
+        if (target === SURROUNDINGS) return surroundings;
         if (typeof target === 'string') return evaluate(target);
         if ('package' in target) return packageFor(environment, target.package);
         return builtin(target.builtin, clock);
@@ -163,7 +162,7 @@ export class ModuleLoader {
     const programs = this.prepared.get(files) ?? new Set();
     if (programs.has(spec.program)) return;
     this.prepared.set(files, programs.add(spec.program));
-    const seen = new Set<string>();
+    const seen = new Set([SURROUNDINGS]);
     const visit = (file: string): void => {
       if (seen.has(file)) return;
       seen.add(file);
@@ -203,7 +202,8 @@ export class ModuleLoader {
     if (factory !== undefined) return factory;
     const source = this.tableOf(spec).sources.get(file);
     const isStudents = source !== undefined && !file.startsWith(kitFolder + path.sep);
-    factory = recentFactory(file, isStudents ? this.studentCode(source, spec) : codeOf(file));
+    const code = isStudents ? this.studentCode(source, spec) : scripts.compileToRun(file);
+    factory = recentFactory(file, code);
     this.factories.set(file, factory);
     return factory;
   }
@@ -211,10 +211,10 @@ export class ModuleLoader {
   private studentCode(source: ModuleSource, {isRealTime}: BoxSpec): string {
     const {file, shownAs} = source;
     refuseForbidden(file, source);
-    const code = codeOf(file);
+    const code = scripts.compileToRun(file);
     // A real server's state has no limit, and a debugger must stop only in the student's code.
-    const counters = isRealTime === true || isDebugged() ? [] : cachedCounters(file, code);
-    mapStacksBy(file, () => withMovedColumns(code, counters));
+    const counters = isRealTime === true || scripts.isDebugged() ? [] : cachedCounters(file, code);
+    scripts.mapStacksBy(file, () => withMovedColumns(code, counters));
     return instrument(code, [...counters, ...this.reach?.marksFor(shownAs, code) ?? []]);
   }
 }
@@ -250,16 +250,13 @@ function compileFactory(file: string, code: string, {countsCopies = true} = {}):
   const head = `(function(${PARAMETERS.join(',')},${MARKS},${WORK}){` +
     (countsClones ? COUNTED_CLONE : '') +
     'return function(exports,require,module,__filename,__dirname){"use strict";';
-  const script = new vm.Script(`${head}${code}\n}})`, {
-    filename: file, columnOffset: -head.length,
-  });
-  return runInRealm(script) as Factory;
+  return scripts.evaluate(`${head}${code}\n}})`, file, -head.length) as Factory;
 }
 
 function refuseForbidden(file: string, source: ModuleSource): void {
   let code: string;
   try {
-    code = compile(file);
+    code = scripts.compile(file);
   } catch (error) {
     throw syntaxRefusal(error, source);
   }
@@ -268,24 +265,6 @@ function refuseForbidden(file: string, source: ModuleSource): void {
   const {fault, what, line} = refused;
   const text = fault === 'syntax' ? `cannot load ${place(source.shownAs, line)}: ${what}` : what;
   throw new LoadRefused(fault, text, source.shownAs, line);
-}
-
-/** Asks the require hook itself, with `_compile` stubbed, so that nyc can instrument the code. */
-function codeOf(file: string): string {
-  const module = new Module(file) as Module & {_compile(code: string, file: string): void};
-  let code = '';
-  module.filename = file;
-  module.paths = [];
-  module._compile = given => { code = given; };
-  hooksOf(Module)[path.extname(file)]?.(module, file);
-  return code;
-}
-
-type Hooks = NodeJS.Dict<(module: Module, file: string) => void>;
-
-/** Node's types do not know of it. */
-function hooksOf(nodeModule: object): Hooks {
-  return (nodeModule as {readonly _extensions: Hooks})._extensions;
 }
 
 /** ts-node's diagnostics read 'skeleton/log.ts(12,3): error TS1005: …' in several lines. */
@@ -301,7 +280,8 @@ function syntaxRefusal(error: unknown, source: ModuleSource): LoadRefused {
 
 /** As the compiler writes them. */
 function importsOf(file: string): readonly string[] {
-  return [...compile(file).matchAll(/\brequire\("([^"]+)"\)/g)].map(([, name = '']) => name);
+  return [...scripts.compile(file).matchAll(/\brequire\("([^"]+)"\)/g)]
+    .map(([, name = '']) => name);
 }
 
 function place(file: string, line: number | null): string {
@@ -326,7 +306,8 @@ function resolve(
   }
   if (spec.packages?.includes(name) === true) return {package: name};
   const plain = name.replace(/^node:/, '');
-  if (BUILTINS.has(plain) || plain === 'timers/promises') return {builtin: plain};
+  if (plain === 'timers/promises') return {builtin: plain};
+  if (BUILTINS.has(plain) && kitModules.ofNode !== undefined) return {builtin: plain};
   throw refusedImport(name, from, importer, spec);
 }
 
@@ -367,12 +348,15 @@ function insteadOfImport(name: string, importer: string, given: string): string 
     return `write '#solution/${folders}${path.basename(name).replace(/\.[jt]s$/, '')}' instead`;
   }
   const module = name.replace(/^node:/, '').split('/')[0] ?? '';
+  if (BUILTINS.has(module) && kitModules.ofNode === undefined) {
+    return 'a browser has no modules of Node.js. Do without it, or run the tests in a terminal';
+  }
   return Object.hasOwn(INSTEAD, module) ? INSTEAD[module] as string
     : `a server may import ${given}, #solution/… and a few modules of Node.js, and nothing else`;
 }
 
 function lineOfImport(name: string, file: string): number | null {
-  const lines = fs.readFileSync(file, 'utf8').split('\n');
+  const lines = fileSystem.readText(file).split('\n');
   const quoted = [`'${name}'`, `"${name}"`];
   const says = (line: string): boolean => quoted.some(text => line.includes(text));
   const imports = lines.findIndex(line => says(line) && /\b(from|import|require)\b/.test(line));

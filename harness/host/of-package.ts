@@ -2,10 +2,11 @@
  * Whether a file is a package's: neither the kit's nor its user's, so nobody wants to see it.
  *
  * An installed kit lies among packages itself, and so do its skeleton and its reference.
- * Boxes load this file, so it imports nothing.
  */
+import {path, root} from './surroundings';
+
 /** With a separator at its end. */
-const kit = __dirname.replace(/[^\\/]+[\\/][^\\/]+$/, '');
+const kit = path.join(root, path.sep);
 
 /** @param text a file, or a line of a stack that names it. */
 export function isOfPackage(text: string): boolean {

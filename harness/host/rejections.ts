@@ -6,6 +6,8 @@
  * Promises: a rejection while no box runs is the kit's own and ends the process, as Node would.
  * Read next: in-process-host.ts.
  */
+import {eventLoop} from './surroundings';
+
 export interface Rejectable {
   fail(thrown: unknown, rejected: boolean): void;
 }
@@ -15,14 +17,15 @@ export class RejectionWatch {
   running: Rejectable | undefined;
   private readonly seen = new WeakSet<Promise<unknown>>();
   private hosts = 0;
+  private stopWatching: (() => void) | undefined;
 
   /** A host begins to run boxes. */
   open(): void {
-    if (this.hosts++ === 0) process.on('unhandledRejection', this.onRejection);
+    if (this.hosts++ === 0) this.stopWatching = eventLoop.watchRejections(this.onRejection);
   }
 
   close(): void {
-    if (--this.hosts === 0) process.removeListener('unhandledRejection', this.onRejection);
+    if (--this.hosts === 0) this.stopWatching?.();
   }
 
   private readonly onRejection = (reason: unknown, promise: Promise<unknown>): void => {

@@ -10,10 +10,10 @@
  * in which one of these words stands, or that V8 cannot read.
  * Read next: module-loader.ts.
  */
-import {SourceMap} from 'node:module';
-import vm from 'node:vm';
+import type {SourceMapMappings} from '@jridgewell/sourcemap-codec';
 import type {Node, Program} from 'acorn';
 import {insteadOf} from './environment';
+import {Buffer, scripts} from './surroundings';
 
 export interface Refused {
   readonly fault: 'import' | 'syntax';
@@ -51,7 +51,7 @@ export function scan(code: string): Refused | undefined {
 
 function isReadable(code: string): boolean {
   try {
-    new vm.Script(code);
+    scripts.checkSyntax(code);
     return true;
   } catch {
     return false;
@@ -96,7 +96,7 @@ function refusedSyntax(code: string, error: unknown): Refused {
 
 function wordsOfV8(code: string): string | undefined {
   try {
-    new vm.Script(`(function(){${code}\n})`);
+    scripts.checkSyntax(`(function(){${code}\n})`);
     return undefined;
   } catch (error) {
     return (error as SyntaxError).message;
@@ -110,10 +110,11 @@ function lineInSource(code: string, place: Position | undefined): number | null 
 
 /** Finds the lines of the .ts file for places in the compiled code; null without a source map. */
 export function sourceLines(code: string): (place: Position) => number | null {
-  const map = inlineMapOf(code);
+  const segmentsByLine = inlineMapOf(code);
   return ({line, column}) => {
-    const entry = map?.findEntry(line - 1, column) ?? {};
-    return 'originalLine' in entry ? Number(entry.originalLine) + 1 : null;
+    const segment = segmentsByLine[line - 1]?.findLast(([start]) => start <= column) ??
+      segmentsByLine.slice(0, line - 1).findLast(segments => segments.length > 0)?.at(-1);
+    return segment?.[2] === undefined ? null : segment[2] + 1;
   };
 }
 
@@ -121,9 +122,11 @@ export function withoutSourceMap(code: string): string {
   return code.replace(SOURCE_MAP, '');
 }
 
-function inlineMapOf(code: string): SourceMap | undefined {
+function inlineMapOf(code: string): SourceMapMappings {
   const found = SOURCE_MAP.exec(code);
-  if (found?.[1] === undefined) return undefined;
-  const payload: unknown = JSON.parse(Buffer.from(found[1], 'base64').toString('utf8'));
-  return new SourceMap(payload as ConstructorParameters<typeof SourceMap>[0]);
+  if (found?.[1] === undefined) return [];
+  const {decode} =
+    require('@jridgewell/sourcemap-codec') as typeof import('@jridgewell/sourcemap-codec');
+  const map = JSON.parse(Buffer.from(found[1], 'base64').toString('utf8')) as {mappings: string};
+  return decode(map.mappings);
 }

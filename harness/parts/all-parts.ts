@@ -5,8 +5,7 @@
  * Nothing lists them, so a students' copy leaves out a part by leaving out its files.
  * Read next: declaration.ts; ../../docs/architecture.md.
  */
-import path from 'node:path';
-import {root} from '../host/register.js';
+import {kitModules, path, root} from '../host/surroundings';
 import {computedOnce} from '../system/computed-once';
 import type {Audience, ElectivePart, KitPath, Part} from './declaration';
 import {existsInKit, isKitFile, liesIn, listKitFiles, listSubfolders} from './kit-files';
@@ -31,7 +30,7 @@ export function loadService(folder: string): unknown {
 }
 
 function readDeclaration(file: KitPath): Part {
-  return (require(path.join(root, file)) as {readonly part: Part}).part;
+  return (kitModules.load(path.join(root, file)) as {readonly part: Part}).part;
 }
 
 function declaredParts(): readonly Part[] {
@@ -42,7 +41,7 @@ function declaredParts(): readonly Part[] {
 
 function electiveParts(): readonly Part[] {
   return listSubfolders('labs').map(folder => `${folder}/lab.ts`).filter(isKitFile)
-    .map(file => require(path.join(root, file)) as LabModule)
+    .map(file => kitModules.load(path.join(root, file)) as LabModule)
     .toSorted((a, b) => a.lab.number - b.lab.number)
     .flatMap(({lab: {number, name, elective}, part}): Part[] => {
       if (elective === undefined) return [];

@@ -5,7 +5,7 @@
  * build, on every system.
  * Read next: grade/run/kit-digest.ts, which covers only the files that decide verdicts.
  */
-import crypto from 'node:crypto';
+import {hexDigest} from '../host/surroundings';
 import {computedOnce} from '../system/computed-once';
 import type {KitPath} from './declaration';
 import {listKitFiles, listSubfolders, readKitFile} from './kit-files';
@@ -39,11 +39,8 @@ export function withoutBuild(kit: string): string {
 
 /** Hashes names and contents. Line ends make no difference. */
 export function digestKitFiles(files: readonly KitPath[]): string {
-  const hash = crypto.createHash('sha256');
-  for (const file of files) {
-    hash.update(`${file}\0`).update(readKitFile(file).replaceAll('\r\n', '\n'));
-  }
-  return hash.digest('hex');
+  const pieces = files.flatMap(file => [`${file}\0`, readKitFile(file).replaceAll('\r\n', '\n')]);
+  return hexDigest('sha256', pieces);
 }
 
 /** Lists the folders with the labs' tests, public and hidden. */

@@ -3,28 +3,25 @@
  *
  * Read next: imports.ts.
  */
-import fs from 'node:fs';
-import path from 'node:path';
-import {root} from '../host/register.js';
+import {fileSystem, path, root} from '../host/surroundings';
 import type {KitPath} from './declaration';
 
 /** The grader's digests and its search for imports each go through the same thousand files. */
 const textsByFile = new Map<KitPath, string>();
 
 export function isKitFile(file: KitPath): boolean {
-  return textsByFile.has(file) ||
-    (fs.statSync(path.join(root, file), {throwIfNoEntry: false})?.isFile() ?? false);
+  return textsByFile.has(file) || fileSystem.isFile(path.join(root, file));
 }
 
 export function existsInKit(place: KitPath): boolean {
-  return fs.existsSync(path.join(root, place));
+  return fileSystem.exists(path.join(root, place));
 }
 
 /** Reads each file once in a process. */
 export function readKitFile(file: KitPath): string {
   let text = textsByFile.get(file);
   if (text === undefined) {
-    textsByFile.set(file, text = fs.readFileSync(path.join(root, file), 'utf8'));
+    textsByFile.set(file, text = fileSystem.readText(path.join(root, file)));
   }
   return text;
 }
@@ -42,7 +39,7 @@ export function liesIn(file: KitPath, place: KitPath): boolean {
 export function listKitFiles(place: KitPath): readonly KitPath[] {
   if (isKitFile(place)) return [place];
   if (!existsInKit(place)) return [];
-  return fs.readdirSync(path.join(root, place), {withFileTypes: true})
+  return fileSystem.listEntries(path.join(root, place))
     .flatMap(entry => (entry.isFile() ? `${place}/${entry.name}`
       : listKitFiles(`${place}/${entry.name}`)))
     .sort();
@@ -50,7 +47,7 @@ export function listKitFiles(place: KitPath): readonly KitPath[] {
 
 /** Lists the folders directly inside a folder, sorted. */
 export function listSubfolders(folder: KitPath): readonly KitPath[] {
-  return fs.readdirSync(path.join(root, folder), {withFileTypes: true})
+  return fileSystem.listEntries(path.join(root, folder))
     .filter(entry => !entry.isFile()).map(({name}) => `${folder}/${name}`)
     .filter(place => existsInKit(place) && !isKitFile(place)).sort();
 }

@@ -4,9 +4,8 @@
  *
  * Read next: scenario/subject.ts, which makes import tables of them.
  */
-import path from 'node:path';
 import type {ModuleSource} from '../host/box';
-import {root} from '../host/register.js';
+import {path, root} from '../host/surroundings';
 
 const TYPES = 'harness/raft/index.ts';
 

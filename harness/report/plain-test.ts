@@ -5,6 +5,7 @@
  * Read next: lab-report.ts.
  */
 import {isOfPackage} from '../host/of-package';
+import {path} from '../host/surroundings';
 import {LabFailure} from '../world/lab-failure';
 import type {Look} from './look';
 import {tidy} from './look';
@@ -65,7 +66,7 @@ function textOf(value: unknown): string {
 
 /** Frames outside packages and Node.js, with paths from the project's folder. */
 export function projectFrames(stack: string, look: Look): string[] {
-  const root = `${process.cwd()}/`;
+  const root = `${path.resolve()}/`;
   return stack.split('\n')
     .filter(line => /^\s+at /.test(line))
     .filter(line => !isOfPackage(line) && !/node:|[( ]<anonymous>|\(native\)/.test(line))

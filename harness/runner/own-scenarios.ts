@@ -4,8 +4,7 @@
  * `npm test -- mine` runs them. They are worth no points.
  * Read next: cli/test.ts; play/as-test.ts, which writes one.
  */
-import fs from 'node:fs';
-import path from 'node:path';
+import {fileSystem, path} from '../host/surroundings';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {findLab} from '../scenario/labs';
 import type {NamedLab} from '../scenario/labs';
@@ -19,8 +18,8 @@ export const MINE = 'mine';
 /** @throws WrongUse if a file cannot be loaded; there may be none. */
 export function ownScenarios({name, folder}: Subject): readonly ScenarioDefinition[] {
   const tests = path.join(folder, 'tests');
-  if (!fs.existsSync(tests)) return [];
-  const files = fs.readdirSync(tests).filter(file => file.endsWith('.spec.ts')).sort();
+  if (!fileSystem.exists(tests)) return [];
+  const files = fileSystem.list(tests).filter(file => file.endsWith('.spec.ts')).sort();
   return files.flatMap(file => {
     try {
       return registry.scenariosIn([path.join(tests, file)]);

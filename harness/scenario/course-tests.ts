@@ -7,10 +7,7 @@
  * Promises: processes that this one starts use the same folder.
  * Read next: labs.ts, which lists spec files; handout/course-test-files.ts.
  */
-import fs from 'node:fs';
-import Module from 'node:module';
-import path from 'node:path';
-import {root} from '../host/register.js';
+import {fileSystem, kitModules, path, root, variables} from '../host/surroundings';
 import {computedOnce} from '../system/computed-once';
 import {WrongUse} from '../system/wrong-use';
 
@@ -23,13 +20,13 @@ const KIT_TESTS = path.join(root, 'tests');
 const NOT_TESTS = /(^|\/)(node_modules\/|\.)/;
 
 export function useCourseTests(folder: string): void {
-  process.env[VARIABLE] = path.resolve(folder);
+  variables[VARIABLE] = path.resolve(folder);
 }
 
 /** Uses the tests of the course around a folder, if there is one. */
 export function useCourseTestsAround(start: string): void {
   const parent = path.dirname(start);
-  if (fs.existsSync(path.join(start, 'course.json'))) useCourseTests(path.join(start, 'tests'));
+  if (fileSystem.exists(path.join(start, 'course.json'))) useCourseTests(path.join(start, 'tests'));
   else if (parent !== start) useCourseTestsAround(parent);
 }
 
@@ -37,10 +34,10 @@ export function useCourseTestsAround(start: string): void {
 export function courseTestsFolder(): string | undefined {
   const carried = path.join(root, CARRIED_TESTS);
   // A students' copy may lie inside the course folder, and must run only what it carries.
-  const isKit = fs.existsSync(path.join(KIT_TESTS, 'hidden'));
-  const folder = (isKit ? process.env[VARIABLE] : undefined) ?? carried;
-  if (!fs.existsSync(folder)) return undefined;
-  const real = fs.realpathSync(folder);
+  const isKit = fileSystem.exists(path.join(KIT_TESTS, 'hidden'));
+  const folder = (isKit ? variables[VARIABLE] : undefined) ?? carried;
+  if (!fileSystem.exists(folder)) return undefined;
+  const real = fileSystem.realPath(folder);
   // A course.json in the kit's own folder does not make the kit's tests run twice.
   return real === KIT_TESTS ? undefined : real;
 }
@@ -49,9 +46,9 @@ export function courseTestsFolder(): string | undefined {
 export function listCourseTests(): readonly string[] {
   const folder = courseTestsFolder();
   if (folder === undefined) return [];
-  return fs.readdirSync(folder, {recursive: true, encoding: 'utf8'})
+  return fileSystem.listDeep(folder)
     .map(name => name.split(path.sep).join('/'))
-    .filter(name => !NOT_TESTS.test(name) && isFile(path.join(folder, name))).sort();
+    .filter(name => !NOT_TESTS.test(name) && fileSystem.isFile(path.join(folder, name))).sort();
 }
 
 /** Returns a file's path within the course's tests, or undefined if it lies elsewhere. */
@@ -65,23 +62,22 @@ export function courseTestName(file: string): string | undefined {
 export function courseSpecFiles(labFolder: string): readonly string[] {
   const specs = listCourseTests().filter(name => name.endsWith('.spec.ts'));
   if (specs.length === 0) return [];
-  const labs = fs.readdirSync(path.join(root, 'labs'));
+  const labs = fileSystem.list(path.join(root, 'labs'));
   const stray = specs.find(name =>
-    !labs.includes(path.posix.dirname(name).replace(/^hidden\//, '')));
+    !labs.includes(path.dirname(name).replace(/^hidden\//, '')));
   if (stray !== undefined) {
     throw new WrongUse(`the course's tests/${stray} belongs to no lab: move it into a folder ` +
       'such as tests/1-log/ or tests/hidden/1-log/');
   }
   resolveAsInKit();
-  return specs.filter(name => path.posix.dirname(name) === labFolder)
+  return specs.filter(name => path.dirname(name) === labFolder)
     .map(name => path.join(courseTestsFolder()!, name));
 }
 
 /** Names the course's spec file that is being evaluated now, whoever loads it. */
 export function loadingCourseSpec(): string | undefined {
   if (courseTestsFolder() === undefined) return undefined;
-  return Object.values(require.cache)
-    .flatMap(module => (module?.loaded === false ? courseTestName(module.filename) ?? [] : []))
+  return kitModules.loading().flatMap(file => courseTestName(file) ?? [])
     .find(name => name.endsWith('.spec.ts'));
 }
 
@@ -95,10 +91,10 @@ export function resolveCourseImport(specifier: string, importer: string): string
   const place = path.join(courseTestsFolder()!, path.dirname(importer), specifier);
   const own = !specifier.startsWith('.') ? undefined
     : [place, `${place.replace(/\.js$/, '')}.ts`, `${place}.json`, path.join(place, 'index.ts')]
-      .find(file => isFile(file) && courseTestName(file) !== undefined);
+      .find(file => fileSystem.isFile(file) && courseTestName(file) !== undefined);
   if (own !== undefined) return own;
   try {
-    return Module.createRequire(path.join(KIT_TESTS, importer)).resolve(specifier);
+    return kitModules.resolve(specifier, path.join(KIT_TESTS, importer));
   } catch {
     // A hidden test may use the helpers of its lab's public tests.
     return importer.startsWith('hidden/')
@@ -107,17 +103,9 @@ export function resolveCourseImport(specifier: string, importer: string): string
 }
 
 const resolveAsInKit = computedOnce((): true => {
-  type Resolve = (specifier: string, parent?: {filename?: string}, ...rest: unknown[]) => string;
-  const resolve = Reflect.get(Module, '_resolveFilename') as Resolve;
-  const resolveWithCourse: Resolve = (specifier, parent, ...rest) => {
-    const importer = courseTestName(parent?.filename ?? '');
-    return (importer === undefined ? undefined : resolveCourseImport(specifier, importer)) ??
-      resolve.call(Module, specifier, parent, ...rest);
-  };
-  Reflect.set(Module, '_resolveFilename', resolveWithCourse);
+  kitModules.redirect((specifier, file) => {
+    const importer = courseTestName(file);
+    return importer === undefined ? undefined : resolveCourseImport(specifier, importer);
+  });
   return true;
 });
-
-function isFile(place: string): boolean {
-  return fs.existsSync(place) && fs.statSync(place).isFile();
-}

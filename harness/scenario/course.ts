@@ -5,9 +5,7 @@
  * tests. Nothing of a policy is here but what every student may know.
  * Read next: language.ts, which states points; grade/course-labs.ts, which writes this.
  */
-import fs from 'node:fs';
-import path from 'node:path';
-import {root} from '../host/register.js';
+import {fileSystem, path, root} from '../host/surroundings';
 import type {Languages} from '../programs/languages';
 import {computedOnce} from '../system/computed-once';
 import type {Versions} from '../programs/versions';
@@ -41,7 +39,7 @@ interface CopySettings {
 
 /** package.json does not change while a process runs. */
 const copySettings = computedOnce((): CopySettings => {
-  const text = fs.readFileSync(path.join(root, 'package.json'), 'utf8');
+  const text = fileSystem.readText(path.join(root, 'package.json'));
   return (JSON.parse(text) as {readonly flotilla?: CopySettings}).flotilla ?? {};
 });
 

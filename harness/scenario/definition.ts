@@ -3,6 +3,7 @@
  *
  * Read next: language.ts, in which tests are written.
  */
+import {canWeighMemory} from '../host/surroundings';
 import {usual} from '../protocols';
 import type {UsualOptions, UsualVerbs} from '../protocols';
 import type {CrashPoints} from '../search/crash-points';
@@ -119,6 +120,8 @@ export interface ScenarioOptions extends UsualOptions {
   readonly isSearched?: boolean;
   /** `table` sets this. Rows are short, so they run first. */
   readonly isRow?: boolean;
+  /** A browser cannot do that, so the site names the test as not run. */
+  readonly weighsMemory?: boolean;
   /**
    * The rules that protect nothing and that this scenario is about. Checks which run in many
    * scenarios let a run go on when it breaks any other such rule (see rules/table.ts).
@@ -187,4 +190,8 @@ export function hasServers({options}: ScenarioDefinition): boolean {
 export function testsCode({lab, options}: ScenarioDefinition): boolean {
   const {servers, module, protocol} = options;
   return (servers ?? module ?? protocol) !== undefined || needsOf(lab).time === 'timers';
+}
+
+export function canRunHere({options}: ScenarioDefinition): boolean {
+  return canWeighMemory || options.weighsMemory !== true;
 }

@@ -5,9 +5,8 @@
  * declaration, so it is outside the digest of verdicts, and a change to it regrades nobody.
  * Read next: diagnosis/index.ts.
  */
-import path from 'node:path';
 import type {Host} from '../host/box';
-import {buildFolder} from '../host/folders.js';
+import {notes} from '../host/surroundings';
 import type {Guard} from '../host/watchdog';
 import type {WatchedHost} from '../host/reach';
 import type {Story} from '../stories/story';
@@ -23,7 +22,7 @@ import type {RunOptions} from './run';
 import type {Subject} from './subject';
 import type {TypeError} from './type-check';
 
-export const PASSED_LABS_FOLDER = path.join(buildFolder, 'passed-labs');
+export const PASSED_LABS_FOLDER = notes.folderFor('passed-labs');
 
 export interface RunToExplain extends FailedRun {
   readonly definition: ScenarioDefinition;

@@ -6,9 +6,7 @@
  * (`7a`, `persistence`, `kv-store`). Unknown names are refused with the names there are.
  * Read next: subject.ts.
  */
-import fs from 'node:fs';
-import path from 'node:path';
-import {root} from '../host/register.js';
+import {fileSystem, kitModules, path, root} from '../host/surroundings';
 import {courseSpecFiles} from './course-tests';
 import {nearestName} from './nearest-name';
 
@@ -93,9 +91,9 @@ const present: Lab[] = [];
 /** All labs present, in order. Later labs' folders may be missing. */
 export function allLabs(): readonly Lab[] {
   if (present.length === 0) {
-    present.push(...fs.readdirSync(labsFolder)
-      .filter(folder => fs.existsSync(path.join(labsFolder, folder, 'lab.ts')))
-      .map(folder => (require(path.join(labsFolder, folder, 'lab.ts')) as {lab: Lab}).lab)
+    present.push(...fileSystem.list(labsFolder)
+      .filter(folder => fileSystem.exists(path.join(labsFolder, folder, 'lab.ts')))
+      .map(folder => (kitModules.load(path.join(labsFolder, folder, 'lab.ts')) as {lab: Lab}).lab)
       .sort((a, b) => a.number - b.number));
   }
   return present;
@@ -156,7 +154,7 @@ export function isExplored({number}: Lab): boolean {
 /** Whether a person can play with its servers: an elective's need a protocol of their own. */
 export function isPlayed(lab: Lab): boolean {
   return isExplored(lab) || lab.elective !== undefined &&
-    fs.existsSync(path.join(root, 'harness/protocols', lab.elective));
+    fileSystem.exists(path.join(root, 'harness/protocols', lab.elective));
 }
 
 /** Where lab.ts does not say it, as in earlier releases, the number does. */
@@ -175,7 +173,7 @@ export function withNeeded(labs: readonly Lab[]): readonly Lab[] {
 
 /** Files of labs that this copy of the kit was made without, with the numbers of their labs. */
 export function absentFiles(): ReadonlyMap<string, number> {
-  const text = fs.readFileSync(path.join(root, 'package.json'), 'utf8');
+  const text = fileSystem.readText(path.join(root, 'package.json'));
   const {flotilla} = JSON.parse(text) as {
     readonly flotilla?: {readonly absent?: Readonly<Record<string, number>>};
   };
@@ -247,14 +245,14 @@ const hiddenFolder = path.join(root, 'tests/hidden');
 
 /** Whether the tests that only grade are here: no student's copy has them. */
 export function hasHiddenTests(): boolean {
-  return fs.existsSync(hiddenFolder);
+  return fileSystem.exists(hiddenFolder);
 }
 
 /** The spec files of a lab, or of one part of it, in order: the public or the hidden ones. */
 export function specFilesOf({lab, part, isHidden = false}: NamedLab): readonly string[] {
   const folder = path.join(isHidden ? hiddenFolder : path.join(root, 'tests'), folderOf(lab));
   const prefix = part === undefined ? '' : `${part.letter}-`;
-  const ofKit = (fs.existsSync(folder) ? fs.readdirSync(folder) : [])
+  const ofKit = (fileSystem.exists(folder) ? fileSystem.list(folder) : [])
     .filter(file => file.endsWith('.spec.ts')).sort().map(file => path.join(folder, file));
   return [...ofKit, ...courseSpecFiles(`${isHidden ? 'hidden/' : ''}${folderOf(lab)}`)]
     .filter(file => path.basename(file).startsWith(prefix));

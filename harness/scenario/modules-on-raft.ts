@@ -3,10 +3,8 @@
  *
  * Read next: subject.ts; ../runtime/shards/group-kind.ts, for real servers.
  */
-import fs from 'node:fs';
-import path from 'node:path';
 import type {BoxSpec, ModuleSource} from '../host/box';
-import {root} from '../host/register.js';
+import {fileSystem, path, root} from '../host/surroundings';
 import {PLACEHOLDERS, RAFT_FILES} from '../protocols/given-files';
 import {modulesOf} from './subject';
 import type {Subject} from './subject';
@@ -45,7 +43,7 @@ export function modulesOnRaft(
 /** Whether a server can run on the Raft among these files: all of it is there, and written. */
 export function hasRaft(modules: Modules): boolean {
   const names = RAFT_FILES.map(file => `#solution/${file}`);
-  return names.every(name => fs.existsSync(modules[name]?.file ?? '')) &&
+  return names.every(name => fileSystem.exists(modules[name]?.file ?? '')) &&
     firstUnwritten(modules, name => names.includes(name)) === undefined;
 }
 
@@ -56,8 +54,8 @@ export function firstUnwritten(
   modules: Modules, isNeeded: (name: string) => boolean,
 ): string | undefined {
   for (const [name, {file, shownAs}] of Object.entries(modules)) {
-    if (!name.startsWith('#solution/') || !isNeeded(name) || !fs.existsSync(file)) continue;
-    const [, , missing] = UNWRITTEN.exec(fs.readFileSync(file, 'utf8')) ?? [];
+    if (!name.startsWith('#solution/') || !isNeeded(name) || !fileSystem.exists(file)) continue;
+    const [, , missing] = UNWRITTEN.exec(fileSystem.readText(file)) ?? [];
     if (missing !== undefined) return `${shownAs}: ${missing}() is not written yet`;
   }
   return undefined;

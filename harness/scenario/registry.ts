@@ -5,7 +5,7 @@
  * Promises: loading a spec file twice adds nothing. Under mocha each scenario is also an `it`.
  * Read next: run.ts.
  */
-import {stripVTControlCharacters} from 'node:util';
+import {kitModules} from '../host/surroundings';
 import {WrongUse} from '../system/wrong-use';
 import {courseTestName, courseTestsFolder} from './course-tests';
 import type {Place, ScenarioDefinition} from './definition';
@@ -97,7 +97,7 @@ export class Registry {
     try {
       for (const file of files) {
         this.loading = file;
-        require(file);
+        kitModules.load(file);
       }
     } catch (error) {
       throw blamingCourse(error, this.loading ?? '');
@@ -125,7 +125,7 @@ export class Registry {
     for (const [key, definition] of this.definitions) {
       if (definition.courseFile === undefined) continue;
       this.definitions.delete(key);
-      delete require.cache[this.files.get(definition) ?? ''];
+      kitModules.forget(this.files.get(definition) ?? '');
     }
   }
 }
@@ -134,7 +134,8 @@ export class Registry {
 function blamingCourse(error: unknown, file: string): unknown {
   const name = courseTestName(file);
   if (name === undefined || error instanceof WrongUse) return error;
-  const text = stripVTControlCharacters(error instanceof Error ? error.message : String(error));
+  const message = error instanceof Error ? error.message : String(error);
+  const text = message.replace(/\u001b\[[\d;]*m/g, '');
   const reason = text.split('\n').find(line => /error TS\d/.test(line)) ?? text.split('\n', 1)[0];
   return new WrongUse(`the course's tests/${name} cannot be loaded: ${reason}`);
 }

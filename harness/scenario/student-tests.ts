@@ -7,14 +7,12 @@
  * the implementation is: in their box here, in another process where they are not trusted.
  * Read next: guests/student-tests/student-tests-guest.ts; tests/1-log, how it is used.
  */
-import fs from 'node:fs';
-import path from 'node:path';
 import {describeFrames} from '../guests/scripted/script';
 import type {Contract} from '../guests/student-tests/served/messages';
 import type {StudentTestResult} from '../guests/student-tests/test-collector';
 import {PROVIDED_NAMES, TEST_PACKAGES} from '../guests/student-tests/test-collector';
 import type {Host, ModuleSource} from '../host/box';
-import {root} from '../host/register.js';
+import {fileSystem, path, root} from '../host/surroundings';
 import {GIVEN_MODULES} from '../protocols/given-files';
 import {LabFailure} from '../world/lab-failure';
 import type {World} from '../world/world';
@@ -116,7 +114,7 @@ export function runsKnownOn(host: Host): Map<string, Promise<StudentTestsRun>> {
 /** @throws NotWrittenFault */
 export function expectTests(subject: Subject, options: StudentTestsOptions): ModuleSource {
   const tests = sourceOf(subject, options.file);
-  if (!fs.existsSync(tests.file)) throw notWritten(options, tests);
+  if (!fileSystem.exists(tests.file)) throw notWritten(options, tests);
   return tests;
 }
 

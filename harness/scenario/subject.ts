@@ -6,10 +6,8 @@
  * Files of labs that this copy was made without are the kit's, compiled, where a lab runs on them.
  * Read next: run.ts.
  */
-import fs from 'node:fs';
-import path from 'node:path';
 import type {ModuleSource} from '../host/box';
-import {root} from '../host/register.js';
+import {fileSystem, path, root} from '../host/surroundings';
 import {FINISHED, GIVEN_MODULES, PLACEHOLDERS} from '../protocols/given-files';
 import {absentFiles, allLabs, findLab, needsOf} from './labs';
 import type {Lab} from './labs';
@@ -68,7 +66,7 @@ export const PROGRAMS = {
 
 /** What package.json says: the kit grades its reference, a student's copy the skeleton. */
 export function defaultSubjectName(): 'skeleton' | 'reference' {
-  const text = fs.readFileSync(path.join(root, 'package.json'), 'utf8');
+  const text = fileSystem.readText(path.join(root, 'package.json'));
   const {flotilla} = JSON.parse(text) as {flotilla?: {role?: string}};
   return flotilla?.role === 'kit' ? 'reference' : 'skeleton';
 }
@@ -77,7 +75,7 @@ export function defaultSubjectName(): 'skeleton' | 'reference' {
 export function findSubject(named: string = defaultSubjectName()): Subject {
   const known = named === 'skeleton' || named === 'reference';
   const folder = known ? path.join(root, named) : path.resolve(named);
-  if (!fs.existsSync(folder) || !fs.statSync(folder).isDirectory()) {
+  if (!fileSystem.exists(folder) || fileSystem.isFile(folder)) {
     throw new UnknownSubject(`there is no folder "${named}" to take the code from`);
   }
   const isDefault = named === defaultSubjectName();
@@ -91,7 +89,7 @@ export function findReference(): Subject | undefined {
 
 const reference: Subject & {readonly there: boolean} = {
   name: 'reference', folder: path.join(root, 'reference'),
-  there: fs.existsSync(path.join(root, 'reference')),
+  there: fileSystem.exists(path.join(root, 'reference')),
 };
 
 type Modules = Readonly<Record<string, ModuleSource>>;
@@ -129,7 +127,7 @@ function makeTable(subject: Subject, lab: number): Modules {
   }
   const others = otherFiles(lab);
   const laidOver = Object.keys(subject.overlay ?? {});
-  for (const file of new Set([...fs.readdirSync(subject.folder), ...laidOver])) {
+  for (const file of new Set([...fileSystem.list(subject.folder), ...laidOver])) {
     if (!isModule(file) || others.has(file)) continue;
     modules[`#solution/${file.slice(0, -3)}`] = moduleOf(subject, file);
   }
@@ -137,13 +135,13 @@ function makeTable(subject: Subject, lab: number): Modules {
     const name = `#solution/${file.slice(0, -3)}`;
     const shownAs = `${FINISHED}/${file}`;
     const finished = path.join(root, shownAs);
-    if (others.has(file) || Object.hasOwn(modules, name) || !fs.existsSync(finished)) continue;
+    if (others.has(file) || Object.hasOwn(modules, name) || !fileSystem.exists(finished)) continue;
     modules[name] = {file: finished, shownAs};
   }
   for (const file of others) {
     const shownAs = `${PLACEHOLDERS}/${file}`;
     const placeholder = path.join(root, shownAs);
-    if (!fs.existsSync(placeholder)) continue;
+    if (!fileSystem.exists(placeholder)) continue;
     modules[`#solution/${file.slice(0, -3)}`] = {file: placeholder, shownAs};
   }
   return modules;
@@ -153,9 +151,9 @@ function makeTable(subject: Subject, lab: number): Modules {
 function electiveTable(subject: Subject, folder: string): Modules {
   const solution = path.join(subject.folder, folder);
   const files = [
-    ...fs.existsSync(solution) ? fs.readdirSync(solution) : [],
-    ...Object.keys(subject.overlay ?? {}).filter(file => path.posix.dirname(file) === folder)
-      .map(file => path.posix.basename(file)),
+    ...fileSystem.exists(solution) ? fileSystem.list(solution) : [],
+    ...Object.keys(subject.overlay ?? {}).filter(file => path.dirname(file) === folder)
+      .map(file => path.basename(file)),
   ];
   return Object.fromEntries(files.filter(isModule).map(file =>
     [`#solution/${folder}/${file.slice(0, -3)}`, moduleOf(subject, `${folder}/${file}`)]));
@@ -164,7 +162,7 @@ function electiveTable(subject: Subject, folder: string): Modules {
 /** The kit tries an elective's files with these. */
 function trialTable(folder: string): Modules {
   const trials = inGuests(folder);
-  return Object.fromEntries(fs.readdirSync(trials).filter(isModule).map(file => [
+  return Object.fromEntries(fileSystem.list(trials).filter(isModule).map(file => [
     `#trial/${file.slice(0, -3)}`,
     {file: path.join(trials, file), shownAs: `harness/guests/${folder}/${file}`},
   ]));

@@ -17,7 +17,8 @@ function decode(bytes: Buffer): string {
   const pairs = bytes.subarray(0, bytes.length - bytes.length % 2);
   if ((first === 0xff && second === 0xfe) || second === 0) return pairs.toString('utf16le');
   if ((first === 0xfe && second === 0xff) || first === 0) {
-    return Buffer.from(pairs).swap16().toString('utf16le');
+    const copy = Uint8Array.prototype.slice.call(pairs) as Buffer;
+    return copy.swap16().toString('utf16le');
   }
   const text = bytes.toString('utf8');
   // One damaged character does not make a file with UTF-8 arrows a Windows-1252 file.

@@ -6,7 +6,7 @@
  * no rule. Their rule has an id that is made of the claim, without names, numbers and values.
  * Read next: scenario/what-broke.ts; report/problems.ts.
  */
-import {createHash} from 'node:crypto';
+import {hexDigest} from '../host/surroundings';
 import type {FailureParts, RuleId} from './lab-failure';
 
 const DIGITS = 8;
@@ -52,5 +52,5 @@ export function patternOf(found: string): string {
 }
 
 function digestOf(text: string): Lowercase<string> {
-  return createHash('sha256').update(text).digest('hex').slice(0, DIGITS) as Lowercase<string>;
+  return hexDigest('sha256', [text]).slice(0, DIGITS) as Lowercase<string>;
 }

@@ -7,6 +7,7 @@
  * Read next: inhabitants.ts, which decides how much survives.
  */
 import type {WireText} from '../host/box';
+import {byteLength} from '../host/surroundings';
 
 /**
  * What a crash does to records that were not synced. A prefix is drawn; all of them survive on a
@@ -73,5 +74,5 @@ export class Disk {
 }
 
 function bytesOf(records: readonly WireText[]): number {
-  return records.reduce((bytes, record) => bytes + Buffer.byteLength(record), 0);
+  return records.reduce((bytes, record) => bytes + byteLength(record), 0);
 }

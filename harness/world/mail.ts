@@ -6,6 +6,7 @@
  * Read next: network.ts, which draws the fates.
  */
 import type {BoxId, WireText} from '../host/box';
+import {byteLength} from '../host/surroundings';
 import type {Network} from './network';
 import type {Fate, Trace} from './trace';
 import {sentToNobody} from './world-failures';
@@ -44,7 +45,7 @@ export class Mail {
   send(from: BoxId, to: BoxId, message: WireText): void {
     const {network} = this.parts;
     this.counts.messages++;
-    this.counts.bytes += Buffer.byteLength(message);
+    this.counts.bytes += byteLength(message);
     if (!this.parts.isKnown(to)) throw sentToNobody(from, to, this.parts.boxes());
     // Drawn for every message, so that a cut does not move the fates of those after it.
     const arrivals = network.arrivals(from, to, message);

@@ -4,7 +4,7 @@
  * Promises: the order of an object's fields does not count, and neither does an undefined field.
  * Read next: protocols/raft/cluster/expectations.ts.
  */
-import {isDeepStrictEqual} from 'node:util';
+import {isDeepStrictEqual} from '../host/surroundings';
 
 export function isSameJson(one: unknown, other: unknown): boolean {
   if (isIdentical(one, other)) return true;

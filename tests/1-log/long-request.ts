@@ -5,7 +5,7 @@
  * limit on one input, which is several times what an honest log takes.
  * Read next: 05-long-logs.spec.ts.
  */
-import {isDeepStrictEqual} from 'node:util';
+import {isDeepStrictEqual} from '../../harness/host/surroundings';
 import type {ScriptedObject} from '../../harness/scenario/scripted-object';
 import {LabFailure} from '../../harness/scenario';
 import {patternOf} from '../../harness/world/broken-rule';

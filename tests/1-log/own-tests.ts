@@ -4,10 +4,9 @@
  * Promises: a failure says which log it was about, and which test, with its line.
  * Read next: 07-own-tests.spec.ts; variants/, the logs.
  */
-import fs from 'node:fs';
-import path from 'node:path';
 import type {Contract} from '../../harness/guests/student-tests/served/messages';
 import type {ModuleSource} from '../../harness/host/box';
+import {fileSystem, path, root} from '../../harness/host/surroundings';
 import type {Scene} from '../../harness/scenario/definition';
 import type {
   FailedTest, Implementation, StudentTestsRun,
@@ -20,7 +19,7 @@ type Kind = 'correct' | 'broken';
 
 const FILE = 'tests/log.test.ts';
 const REFUSED = 'a correct log is refused';
-const FOLDER = path.join(__dirname, 'variants');
+const FOLDER = path.join(root, 'tests/1-log/variants');
 const CORRECT = namesIn('correct');
 const ALL: readonly Implementation[] = [
   ...CORRECT.map(name => ({source: sourceOf('correct', name), isCorrect: true})),
@@ -136,7 +135,7 @@ function runOn(
 }
 
 function namesIn(kind: Kind): readonly string[] {
-  return fs.readdirSync(path.join(FOLDER, kind)).sort().map(file => file.replace(/\.ts$/, ''));
+  return fileSystem.list(path.join(FOLDER, kind)).toSorted().map(file => file.replace(/\.ts$/, ''));
 }
 
 function sourceOf(kind: Kind, name: string): ModuleSource {
@@ -149,7 +148,8 @@ function placeOf(kind: Kind, name: string): string {
 
 function refusedCorrect(name: string, failed: FailedTest, count: number): LabFailure {
   const others: Fact[] = count === 1 ? [] : [{who: '', what: `and ${count - 1} more tests`}];
-  const isFrozen = /read only|not extensible|Cannot delete property/.test(failed.said);
+  const isFrozen = /read.only|not extensible|Cannot delete property|non-(writable|configurable)/
+    .test(failed.said);
   return new LabFailure({
     kind: 'contract', rule: 'tests-accept-correct-logs', found: REFUSED, form: name,
     claim: `Your tests refuse a correct log — ${placeOf('correct', name)} does all that lab 1 ` +

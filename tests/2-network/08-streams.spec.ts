@@ -3,6 +3,7 @@
  *
  * Source: the framing of lab.ts.
  */
+import {Buffer} from '../../harness/host/surroundings';
 import {lab, scenario, section} from '../../harness/scenario';
 import {EncodingScript} from './encoding-script';
 import {announced, message} from './frame-stream';

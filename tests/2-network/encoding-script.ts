@@ -4,8 +4,8 @@
  * Promises: a frame is judged by what its bytes say, however it writes the JSON.
  * Read next: frame-words.ts; 07-frames.spec.ts.
  */
-import {isDeepStrictEqual} from 'node:util';
 import type {ScriptValue} from '../../harness/guests/scripted/script';
+import {Buffer, isDeepStrictEqual} from '../../harness/host/surroundings';
 import type {Json} from '../../harness/raft';
 import {message} from './frame-stream';
 import {bytesIn, faultIn, hexWords} from './frame-words';

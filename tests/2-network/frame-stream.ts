@@ -5,6 +5,7 @@
  * from the code under test.
  * Read next: framing-script.ts.
  */
+import {Buffer} from '../../harness/host/surroundings';
 import type {Chance} from '../../harness/world/chance';
 import type {Frame, Json} from '../../harness/raft';
 

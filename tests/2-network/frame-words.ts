@@ -4,8 +4,8 @@
  * Promises: bytes are shown in hexadecimal, as a reader of the network would see them.
  * Read next: framing-script.ts.
  */
-import {isDeepStrictEqual} from 'node:util';
 import type {Answer, ScriptValue} from '../../harness/guests/scripted/script';
+import {Buffer, isDeepStrictEqual} from '../../harness/host/surroundings';
 import type {Frame, Json} from '../../harness/raft';
 import type {Fact} from '../../harness/world/lab-failure';
 import {shown} from './recorded-script';

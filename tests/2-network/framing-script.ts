@@ -4,7 +4,7 @@
  * Promises: a failure shows the stream, the chunks that it came in, and what each of them gave.
  * Read next: frame-stream.ts, frame-words.ts; 07-frames.spec.ts.
  */
-import {isDeepStrictEqual} from 'node:util';
+import {isDeepStrictEqual} from '../../harness/host/surroundings';
 import type {Frame} from '../../harness/raft';
 import type {Scene} from '../../harness/scenario/definition';
 import {cutInto} from './frame-stream';

@@ -5,7 +5,7 @@
  * receive and what the debug log is told. A failure shows both sides and what the test did.
  * Read next: network-words.ts, how lists are written down and compared; rules.ts.
  */
-import {isDeepStrictEqual} from 'node:util';
+import {isDeepStrictEqual} from '../../harness/host/surroundings';
 import {refuseBox} from '../../harness/protocols/raft/cluster/read-effects';
 import type {Answer, Operation, ScriptValue} from '../../harness/guests/scripted/script';
 import type {Json, NetworkEvent} from '../../harness/raft';

@@ -5,7 +5,7 @@
  * a debug log was told.
  * Read next: rules.ts, whose hints go by the symptom.
  */
-import {isDeepStrictEqual} from 'node:util';
+import {isDeepStrictEqual} from '../../harness/host/surroundings';
 import type {Json, NetworkEvent} from '../../harness/raft';
 import {shown} from './recorded-script';
 import type {Symptom} from './rules';

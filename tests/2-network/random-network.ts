@@ -5,7 +5,7 @@
  * drawn whether or not they are allowed, so that switching a fault off shifts no other.
  * Read next: 10-random-worlds.spec.ts.
  */
-import {isDeepStrictEqual} from 'node:util';
+import {isDeepStrictEqual} from '../../harness/host/surroundings';
 import type {Json} from '../../harness/raft';
 import type {Scene} from '../../harness/scenario/definition';
 import type {Received} from './network-words';

@@ -4,6 +4,7 @@
  * Promises: results are not counted, so an answer more or less costs nothing.
  * Read next: 07-cost.spec.ts.
  */
+import {byteLength} from '../../harness/host/surroundings';
 import type {Cluster} from '../../harness/protocols/raft/cluster/cluster';
 import type {ServerId} from '../../harness/raft/messages';
 import {LabFailure} from '../../harness/scenario';
@@ -50,7 +51,7 @@ export class Traffic {
       const sent = this.sent.get(to) ?? {requests: 0, entries: 0, bytes: 0};
       sent.requests++;
       sent.entries += message.entries.length;
-      sent.bytes += Buffer.byteLength(JSON.stringify(message));
+      sent.bytes += byteLength(JSON.stringify(message));
       this.sent.set(to, sent);
     });
   }

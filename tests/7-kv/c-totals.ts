@@ -5,6 +5,7 @@
  * Read next: c-06-go-4b.spec.ts.
  */
 import type {Effect} from '../../harness/host/box';
+import {byteLength} from '../../harness/host/surroundings';
 import {LabFailure} from '../../harness/scenario';
 import type {Because, Scene} from '../../harness/scenario';
 import {userOf} from '../../harness/world/lab-failure';
@@ -112,7 +113,7 @@ export async function expectSmallSnapshots(
   const sizes = new Map<string, number>();
   world.observe({
     effect: (box, effect: Effect) => {
-      if (effect.kind === 'restore') sizes.set(box, Buffer.byteLength(effect.snapshot));
+      if (effect.kind === 'restore') sizes.set(box, byteLength(effect.snapshot));
     },
   });
   cluster.crash(...cluster.servers);

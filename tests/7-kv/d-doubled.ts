@@ -4,6 +4,7 @@
  * Promises: decides no verdict. It blames the receiver only if the trace is complete.
  * Read next: d-transport.ts.
  */
+import {Buffer} from '../../harness/host/surroundings';
 import {traceCutAtMs} from '../../harness/world/trace';
 import type {Json} from '../../harness/raft';
 import type {Origin} from '../../harness/world/lab-failure';

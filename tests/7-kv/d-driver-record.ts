@@ -6,10 +6,10 @@
  * Read next: d-driver.ts.
  */
 import type {DriverEvent} from '../../harness/guests/runtime/driver-guest';
+import {isDeepStrictEqual} from '../../harness/host/surroundings';
 import type {MachineEffect} from '../../harness/raft';
 import {userOf} from '../../harness/world/lab-failure';
 import type {Fact, Origin} from '../../harness/world/lab-failure';
-import {isDeepStrictEqual} from 'node:util';
 import {
   DEAD_DISK, DISK_ORDER, IN_ORDER, LEAVES_ONCE, LEAVING_ORDER, NONE_LOST, ONE_AT_A_TIME,
   PASSED_OVER, REWRITE_ORDER, REWRITTEN_FIRST, RANG_TWICE, RINGS, SAFE_FIRST, STALE_TIMER, STARTED,

@@ -5,6 +5,7 @@
  * test.
  * Read next: d-wire.ts; d-undelivered.ts.
  */
+import {Buffer} from '../../harness/host/surroundings';
 import type {Json} from '../../harness/raft';
 
 const LENGTH_BYTES = 4;

@@ -5,8 +5,8 @@
  * Promises: it says nothing while a sync or a rewrite that covers the record has begun.
  * Read next: d-driver-record.ts, which asks when a message leaves too early or never.
  */
-import {isDeepStrictEqual} from 'node:util';
 import type {DriverEvent} from '../../harness/guests/runtime/driver-guest';
+import {isDeepStrictEqual} from '../../harness/host/surroundings';
 import type {Json, MachineEffect} from '../../harness/raft';
 import type {Origin} from '../../harness/world/lab-failure';
 import {

@@ -4,12 +4,12 @@
  * Verbs happen at the present instant of virtual time. Bytes take 1 ms from box to box.
  * Read next: d-transport-rules.ts; harness/guests/runtime/transport-guest.ts, the boxes.
  */
-import {isDeepStrictEqual} from 'node:util';
 import {GOOD_MANNERS} from '../../harness/guests/runtime/sockets';
 import type {Manners} from '../../harness/guests/runtime/sockets';
 import type {
   PlayedConnection, TransportBegin, TransportEvent, TransportSeen,
 } from '../../harness/guests/runtime/transport-guest';
+import {Buffer, isDeepStrictEqual} from '../../harness/host/surroundings';
 import type {Json} from '../../harness/raft';
 import type {Scene} from '../../harness/scenario/definition';
 import {userOf} from '../../harness/world/lab-failure';

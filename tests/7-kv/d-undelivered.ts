@@ -4,7 +4,7 @@
  * Promises: decides no verdict. It names an end only if the trace is complete.
  * Read next: d-transport.ts.
  */
-import {isDeepStrictEqual} from 'node:util';
+import {isDeepStrictEqual} from '../../harness/host/surroundings';
 import {traceCutAtMs} from '../../harness/world/trace';
 import type {Json} from '../../harness/raft';
 import {userOf} from '../../harness/world/lab-failure';

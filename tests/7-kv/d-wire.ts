@@ -3,8 +3,8 @@
  *
  * Read next: d-transport.ts.
  */
-import {isDeepStrictEqual} from 'node:util';
 import type {PlayedConnection} from '../../harness/guests/runtime/transport-guest';
+import {isDeepStrictEqual} from '../../harness/host/surroundings';
 import type {Json} from '../../harness/raft';
 import {whyOpenedAgain} from './d-connection-causes';
 import {HALF, messagesIn, NO_JSON} from './d-frames';

@@ -4,9 +4,9 @@
  * Promises: it reads only the text, because the grader's own process compiles no submission.
  * Read next: world/lab-failure.ts, which defines the names.
  */
-import fs from 'node:fs';
 import type {ModuleSource} from '../../host/box';
 import {definitionLine} from '../../host/definition-line';
+import {fileSystem} from '../../host/surroundings';
 import type {CodeName} from '../../world/lab-failure';
 
 /** The first line of a function or a method, with its indentation and its name. */
@@ -46,7 +46,7 @@ function findUsers(file: string, code: string): readonly FunctionText[] {
 function splitIntoFunctions(file: string): readonly FunctionText[] {
   const functions: FunctionText[] = [];
   let open: FunctionText | undefined;
-  for (const [position, text] of fs.readFileSync(file, 'utf8').split('\n').entries()) {
+  for (const [position, text] of fileSystem.readText(file).split('\n').entries()) {
     const code = text.trim().replaceAll('\'', '"');
     if (COMMENT.test(code)) continue;
     if (open !== undefined) {

@@ -7,7 +7,7 @@
  * others, so they are tried only if nothing else has failed here.
  * Read next: ../fix-first.ts.
  */
-import {testsCode} from '../../scenario/definition';
+import {canRunHere, testsCode} from '../../scenario/definition';
 import type {ScenarioDefinition} from '../../scenario/definition';
 import {allLabs, needsOf} from '../../scenario/labs';
 import type {NamedLab} from '../../scenario/labs';
@@ -84,7 +84,7 @@ function testsToTry(
     const file = `${subject.name}/${module}.ts`;
     return servers === undefined && ofLab.includes(file) && !files.has(file);
   };
-  return registry.scenariosNamed(earlier).filter(one =>
+  return registry.scenariosNamed(earlier).filter(canRunHere).filter(one =>
     isTableOrStory(one) && testsCode(one) && !passed.has(one) && !testsIdleFile(one));
 }
 

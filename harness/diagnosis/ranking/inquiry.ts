@@ -6,7 +6,7 @@
  * Read next: evidence.ts.
  */
 import type {WhatRan} from '../../host/reach';
-import {compile} from '../../host/register.js';
+import {scripts} from '../../host/surroundings';
 import {LONG_EVENTS, SHORT_EVENTS, mayBeShort, runIfShort} from '../../scenario/bounded-runs';
 import {testsCode} from '../../scenario/definition';
 import {judgedAs} from '../../scenario/diagnosis';
@@ -84,7 +84,7 @@ export class Inquiry {
   /** @param shownAs a file of the subject, as failures name it. */
   parsed(shownAs: string): ParsedFile {
     if (!this.filesByName.has(shownAs)) {
-      const {readCompiled = compile} = this.search;
+      const {readCompiled = scripts.compile} = this.search;
       const file = this.pathOf(shownAs)!;
       this.filesByName.set(shownAs, new ParsedFile(file, readCompiled(file)));
     }

@@ -4,8 +4,8 @@
  * Promises: it leaves out inputs that the world did not get to, because a rule broke first.
  * Read next: deciding-calls.ts; traced-code.ts.
  */
-import fs from 'node:fs';
 import type {BoxInput, Input, ModuleSource} from '../../host/box';
+import {fileSystem, scripts} from '../../host/surroundings';
 import {ParsedFile} from '../code/parsed-file';
 import type {TextEdit} from '../code/parsed-file';
 import {TracedCode} from './traced-code';
@@ -13,7 +13,6 @@ import type {TracedStatement} from './traced-code';
 import {ValueRecorder} from './value-recorder';
 import type {RanStatement} from './value-recorder';
 import {InProcessHost} from '../../host/in-process-host';
-import {compile} from '../../host/register.js';
 import type {Guard} from '../../host/watchdog';
 import {decodeSavedText} from '../../system/saved-text';
 import type {ScenarioDefinition} from '../../scenario/definition';
@@ -54,7 +53,7 @@ export interface Recording {
 }
 
 export function tracedCodeOf({file}: ModuleSource, edit?: TextEdit): TracedCode {
-  const parsed = new ParsedFile(file, compile(file));
+  const parsed = new ParsedFile(file, scripts.compile(file));
   return new TracedCode(edit === undefined ? parsed : parsed.withEdit(edit));
 }
 
@@ -88,7 +87,7 @@ export async function recordRun(
   try {
     host.patch({...code.tracedFile, probes: recorder});
     const {outcome} = await runSeed(definition, {...run, host, prepare});
-    const sourceLines = decodeSavedText(fs.readFileSync(source.file)).split(/\r\n?|\n/);
+    const sourceLines = decodeSavedText(fileSystem.readBytes(source.file)).split(/\r\n?|\n/);
     return {outcome, calls, sourceLines, isCutOff: recorder.isFull};
   } finally {
     await host.close();

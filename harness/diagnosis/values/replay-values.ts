@@ -3,8 +3,8 @@
  *
  * Read next: recorded-run.ts; value-lines.ts.
  */
-import path from 'node:path';
 import type {ModuleSource} from '../../host/box';
+import {path} from '../../host/surroundings';
 import type {Guard} from '../../host/watchdog';
 import type {Look} from '../../report/look';
 import {callLines} from './value-lines';

@@ -5,7 +5,7 @@
  * `util.inspect`, it gives the same text in every version of Node.js.
  * Read next: value-recorder.ts.
  */
-import {types} from 'node:util';
+import {isBuiltIn, isMap, isSet} from '../../host/surroundings';
 
 /** No further member of a list or a record begins after this many characters. */
 const ROOM = 56;
@@ -19,16 +19,16 @@ const KIT_FIELD = 'culprit';
 /** Functions and objects with methods, such as a server, say nothing in one line. */
 export function isData(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return typeof value !== 'function';
-  if (types.isProxy(value)) return false;
-  if (isCollection(value) || types.isPromise(value) || ArrayBuffer.isView(value)) return true;
+  if (isBuiltIn('Proxy', value)) return false;
+  if (isCollection(value) || isBuiltIn('Promise', value) || ArrayBuffer.isView(value)) return true;
   if (!isRecord(value)) return false;
   const fields = Object.values(Object.getOwnPropertyDescriptors(value));
   return fields.filter(one => one.get !== undefined || typeof one.value === 'function').length < 3;
 }
 
 export function isCollection(value: unknown): boolean {
-  return !types.isProxy(value) &&
-    (Array.isArray(value) || types.isMap(value) || types.isSet(value));
+  return !isBuiltIn('Proxy', value) &&
+    (Array.isArray(value) || isMap(value) || isSet(value));
 }
 
 export function valueText(value: unknown, room = ROOM, depth = 0): string {
@@ -44,14 +44,14 @@ export function valueText(value: unknown, room = ROOM, depth = 0): string {
 }
 
 function objectText(value: object, room: number, depth: number): string {
-  if (types.isProxy(value)) return '{…}';
-  if (types.isPromise(value)) return 'a promise';
+  if (isBuiltIn('Proxy', value)) return '{…}';
+  if (isBuiltIn('Promise', value)) return 'a promise';
   if (ArrayBuffer.isView(value)) return `${value.byteLength} bytes`;
   const inner = (one: unknown, left: number): string => valueText(one, left, depth + 1);
   const space = depth < DEPTH_MAX ? room : 0;
   if (Array.isArray(value)) return `[${members(value, value.length, space, inner)}]`;
-  if (types.isSet(value)) return `Set{${members(value, value.size, space, inner)}}`;
-  if (types.isMap(value)) {
+  if (isSet(value)) return `Set{${members(value, value.size, space, inner)}}`;
+  if (isMap(value)) {
     return `Map{${members(value, value.size, space,
       ([key, one], left) => `${inner(key, left)} → ${inner(one, left - 8)}`)}}`;
   }

@@ -6,7 +6,7 @@
  * Does not: see closures, #private fields or variables of a module. No verdict depends on it.
  * Read next: kept-memory.ts, which gives the verdict; tests/6-timing/long-life.ts, which asks.
  */
-import {types} from 'node:util';
+import {isBuiltIn, isMap, isSet} from '../../host/surroundings';
 
 const DEPTH_MAX = 6;
 /** The search ends before a level that has more objects than this. */
@@ -59,7 +59,7 @@ function countItems(subject: object): ReadonlyMap<string, GrownField> {
   for (let depth = 0; depth < DEPTH_MAX && level.length <= LEVEL_OBJECTS_MAX; depth++) {
     const next: Reached[] = [];
     for (const {value, holder} of level) {
-      if (seen.has(value) || types.isProxy(value) || ArrayBuffer.isView(value)) continue;
+      if (seen.has(value) || isBuiltIn('Proxy', value) || ArrayBuffer.isView(value)) continue;
       seen.add(value);
       const className = findClassName(value);
       const children = listChildren(value);
@@ -78,19 +78,19 @@ function countItems(subject: object): ReadonlyMap<string, GrownField> {
 
 /** Returns undefined for collections and plain objects. */
 function findClassName(value: object): string | undefined {
-  if (Array.isArray(value) || types.isMap(value) || types.isSet(value)) return undefined;
+  if (Array.isArray(value) || isMap(value) || isSet(value)) return undefined;
   const name = readOwn(readOwn(Object.getPrototypeOf(value), 'constructor'), 'name');
   return typeof name === 'string' && name !== 'Object' ? name : undefined;
 }
 
 function listChildren(value: object): readonly (readonly [field: string, child: unknown])[] {
-  if (types.isMap(value)) return Array.from(Map.prototype.values.call(value), one => ['', one]);
-  if (types.isSet(value)) return Array.from(Set.prototype.values.call(value), one => ['', one]);
+  if (isMap(value)) return Array.from(Map.prototype.values.call(value), one => ['', one]);
+  if (isSet(value)) return Array.from(Set.prototype.values.call(value), one => ['', one]);
   return Object.keys(value).map(field => [field, readOwn(value, field)]);
 }
 
 /** Reads a property without running a getter or a proxy. */
 function readOwn(owner: unknown, name: string): unknown {
-  if (owner === null || owner === undefined || types.isProxy(owner)) return undefined;
+  if (owner === null || owner === undefined || isBuiltIn('Proxy', owner)) return undefined;
   return Object.getOwnPropertyDescriptor(owner, name)?.value;
 }

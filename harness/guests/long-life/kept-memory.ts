@@ -8,8 +8,6 @@
  * ask for much more, and answer yes or no, since a replay must give the same answer.
  * Read next: long-life-guest.ts.
  */
-import {getHeapStatistics, setFlagsFromString} from 'node:v8';
-import {runInNewContext} from 'node:vm';
 
 const ROUNDS = 3;
 
@@ -45,6 +43,8 @@ export async function keepsMoreThan(
 }
 
 function heapWeigher(progress: () => void): () => number {
+  // Tests that weigh nothing load this file too, also in a browser.
+  const {getHeapStatistics} = require('node:v8') as typeof import('node:v8');
   const collect = collector();
   return () => {
     progress();
@@ -59,6 +59,8 @@ function heapWeigher(progress: () => void): () => number {
 
 /** V8 gives `gc` to contexts that are made while it is told so, and to no other. */
 function collector(): Collect {
+  const {setFlagsFromString} = require('node:v8') as typeof import('node:v8');
+  const {runInNewContext} = require('node:vm') as typeof import('node:vm');
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc') as Collect;
   setFlagsFromString('--no-expose-gc');

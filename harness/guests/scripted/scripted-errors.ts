@@ -8,6 +8,8 @@
  * Read next: script.ts, which says what a frame is.
  */
 import {isOfPackage} from '../../host/of-package';
+import {isStackOverflow} from '../../host/stack-overflow';
+import {path, root, scripts} from '../../host/surroundings';
 import type {Thrown, ThrownFrame} from './script';
 
 /** Errors of the kit that end the box; known by name, since modules are evaluated per box. */
@@ -19,13 +21,12 @@ const FOR_THE_HOST = new Set([
 /** '    at RaftLog.append (/a/folder/skeleton/log.ts:61:12)': name, file, line. */
 const FRAME = /^\s+at (?:(.*?) \()?(?:file:\/\/)?(\/.*?|[A-Za-z]:\\.*?):(\d+):\d+\)?$/;
 
-const GUEST = `${__dirname}${__dirname.includes('/') ? '/' : '\\'}scripted-guest.`;
-const KIT_FOLDER = __dirname.replace(/[^\\/]+[\\/][^\\/]+$/, '');
+const GUEST = path.join(root, 'harness/guests/scripted/scripted-guest.');
+const KIT_FOLDER = path.join(root, 'harness', path.sep);
 
 const FRAMES_SHOWN = 5;
 /** Stacks are this long after an overflow, until the host resets the limit at the next input. */
 const FRAMES_AFTER_OVERFLOW = 8;
-const STACK_OVERFLOW = 'Maximum call stack size exceeded';
 
 /** The test's own mistake: a script that says nothing sensible. */
 export class ScriptError extends Error {
@@ -45,7 +46,7 @@ export function thrownAs(thrown: unknown, {hasFrames} = {hasFrames: true}): Thro
   if (isForTheHost(thrown)) throw thrown;
   const {name, message} = thrown;
   // A script goes on after an error, and mapping a full stack for each overflow is slow.
-  if (message === STACK_OVERFLOW) Error.stackTraceLimit = FRAMES_AFTER_OVERFLOW;
+  if (isStackOverflow(thrown)) Error.stackTraceLimit = FRAMES_AFTER_OVERFLOW;
   const frames = hasFrames ? framesOf(stackOutsideKit(thrown)) : [];
   return {name: String(name), message: String(message), frames};
 }
@@ -72,7 +73,7 @@ function stackOutsideKit(thrown: Error): string {
 /** The frames inside the operation that are neither the kit's, nor Node's, nor a package's. */
 function framesOf(stack: string): readonly ThrownFrame[] {
   const frames: ThrownFrame[] = [];
-  for (const text of stack.split('\n')) {
+  for (const text of scripts.mapStack(stack).split('\n')) {
     const found = FRAME.exec(text);
     const file = found?.[2];
     if (file?.startsWith(GUEST)) break;

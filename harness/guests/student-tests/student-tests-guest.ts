@@ -15,7 +15,6 @@ import type {Guest, GuestContext} from '../../host/guest';
 import {ScriptError, thrownAs} from '../scripted/scripted-errors';
 import {cloneMirrorsToo} from './served/clone';
 import type {Contract} from './served/messages';
-import {QuestionPipe} from './served/question-pipe';
 import {offer} from './served/served-class';
 import {Service} from './served/service';
 import {TEST_NAMES, TestCollector} from './test-collector';
@@ -89,6 +88,9 @@ function linkHere({settings, progress}: GuestContext): Link {
 
 /** The host answers. If it cannot, it ends this process. */
 function linkByPipe({settings, progress}: GuestContext): Link {
+  // Only the grader has a pipe, and a browser could not load this file.
+  const {QuestionPipe} =
+    require('./served/question-pipe') as typeof import('./served/question-pipe');
   const pipe = new QuestionPipe();
   const attend = offer(settings['contract'] as object as Contract, text => {
     progress?.();

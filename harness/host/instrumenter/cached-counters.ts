@@ -3,10 +3,8 @@
  *
  * Read next: counters.ts.
  */
-import fs from 'node:fs';
-import path from 'node:path';
-import {cachedOnDisk} from '../register.js';
 import {withoutSourceMap} from '../source-scan';
+import {fileSystem, path, root, scripts} from '../surroundings';
 import type {Probe} from './insertion';
 
 /** The grader writes a file with this ending beside a .ts file, because a sandbox has no cache. */
@@ -20,12 +18,13 @@ const makerTexts: string[] = [];
 /** @throws SyntaxError */
 export function cachedCounters(file: string, compiled: string): readonly Probe[] {
   const beside = file + COUNTERS_ENDING;
-  if (fs.existsSync(beside)) return JSON.parse(fs.readFileSync(beside, 'utf8')) as Probe[];
+  if (fileSystem.exists(beside)) return JSON.parse(fileSystem.readText(beside)) as Probe[];
   if (makerTexts.length === 0) {
-    makerTexts.push(...MAKERS.map(name => fs.readFileSync(path.join(__dirname, name), 'utf8')));
+    const folder = path.join(root, 'harness/host/instrumenter');
+    makerTexts.push(...MAKERS.map(name => fileSystem.readText(path.join(folder, name))));
   }
   const code = withoutSourceMap(compiled);
-  return JSON.parse(cachedOnDisk([...makerTexts, code], () => countersText(code))) as Probe[];
+  return JSON.parse(scripts.cached([...makerTexts, code], () => countersText(code))) as Probe[];
 }
 
 /** Returns undefined for code that is huge or cannot be parsed. Its box then deals with it. */

@@ -6,6 +6,7 @@
  * Read next: probe-places.ts, which makes probes; counters.ts, which every run has.
  */
 import type {SourceMapMappings} from '@jridgewell/sourcemap-codec';
+import {Buffer} from '../surroundings';
 
 /** The name under which counted code finds its `WorkLimit`. */
 export const WORK = '$countedWork';

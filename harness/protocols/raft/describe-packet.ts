@@ -5,6 +5,7 @@
  * last byte of a frame's length, whatever it is.
  * Read next: guests/runtime/sockets.ts, which makes them.
  */
+import {Buffer} from '../../host/surroundings';
 import type {Fields} from '../../world/notation';
 import {shortValue} from '../../world/notation';
 import {counted} from '../../world/text-layout';

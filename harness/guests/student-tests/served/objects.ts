@@ -7,23 +7,24 @@
  * looks like a plain object. Dates, maps, sets and the like cannot be handed over at all.
  * Read next: membrane.ts.
  */
-import {types} from 'node:util';
+import type {BuiltInKind} from '../../../host/surroundings';
+import {isBuiltIn} from '../../../host/surroundings';
 import {CONFIGURABLE, ENUMERABLE, PLAIN, WRITABLE} from './messages';
 import type {Crossing, Field, Kind, Snapshot} from './messages';
 
-const STRANGE: readonly (readonly [(value: unknown) => boolean, string])[] = [
-  [types.isDate, 'a Date'], [types.isRegExp, 'a RegExp'], [types.isMap, 'a Map'],
-  [types.isSet, 'a Set'], [types.isWeakMap, 'a WeakMap'], [types.isWeakSet, 'a WeakSet'],
-  [types.isPromise, 'a Promise'], [types.isAnyArrayBuffer, 'an ArrayBuffer'],
-  [ArrayBuffer.isView, 'a view of bytes'], [types.isBoxedPrimitive, 'a boxed value'],
-  [types.isNativeError, 'an Error'], [types.isGeneratorObject, 'a generator'],
+const STRANGE: readonly (readonly [BuiltInKind, string])[] = [
+  ['Date', 'a Date'], ['RegExp', 'a RegExp'], ['Map', 'a Map'], ['Set', 'a Set'],
+  ['WeakMap', 'a WeakMap'], ['WeakSet', 'a WeakSet'], ['Promise', 'a Promise'],
+  ['AnyArrayBuffer', 'an ArrayBuffer'], ['ArrayBufferView', 'a view of bytes'],
+  ['BoxedPrimitive', 'a boxed value'], ['NativeError', 'an Error'],
+  ['GeneratorObject', 'a generator'],
 ];
 
 /** @throws TypeError if such an object cannot be handed over */
 export function kindOf(object: object): Kind {
   if (typeof object === 'function') return 'function';
   if (Array.isArray(object)) return 'array';
-  const strange = STRANGE.find(([is]) => is(object));
+  const strange = STRANGE.find(([kind]) => isBuiltIn(kind, object));
   if (strange !== undefined) {
     throw new TypeError(`${strange[1]} cannot be handed over: entries are plain objects`);
   }
