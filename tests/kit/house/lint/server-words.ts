@@ -2,7 +2,7 @@
 import {defineRule} from './rule';
 
 const SYNONYMS = /\b(?:peers?|nodes?|disconnect)\b/gi;
-const NODE_JS = /^(?:Node\b|node:\w|node-version)/;
+const NODE_JS = /^(?:Node\b|node:\w|node-(?:version|surroundings))/;
 
 export const serverWords = defineRule({
   synonym: 'Do not write "{{word}}". The paper says "server", and a link is "cut".',
