@@ -68,7 +68,18 @@ export function labPage(text: string, choice: Choice): string {
   const page = choice.guidance === 'less' ? withoutFoldedRules(text) : text;
   return page.split(/^(?=#{2,3} )/m)
     .filter(step => hasCluster(choice) || !step.includes('\n<!-- cluster -->\n'))
+    .map(step => step.startsWith('## Now see yours') ? endingFor(choice, step) : step)
     .join('').replaceAll(MARK, '');
+}
+
+/** A page's ending offers only commands and labs that the copy has. */
+function endingFor(choice: Choice, section: string): string {
+  let ending = section;
+  if (huntedIn(choice).length === 0) ending = ending.replace(/^- `npx flotilla hunt .*\n/m, '');
+  if (!hasCluster(choice)) ending = ending.replace(/^- `npm run cluster .*\n/m, '');
+  const isNextAbsent = absentLabs(choice).some(lab => ending.includes(`(../${folderOf(lab)}/`));
+  if (!isNextAbsent) return ending;
+  return ending.replace(/^Next: \[(.*)\].*$/m, 'Next: $1, if your course hands it out.');
 }
 
 /** The questions above the rules stay. */

@@ -14,6 +14,7 @@ export const part: Part = {
     ['harness/hunt'],
   ],
   needs: ['course'],
+  foreignSources: ['harness/play/lectures', 'harness/play/endings', 'harness/play/recorded'],
   addCommands: program => (require('./tutor-commands') as typeof import('./tutor-commands'))
     .addTutorCommands(program),
   nondeterministic: {

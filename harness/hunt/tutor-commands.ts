@@ -17,11 +17,13 @@ export function addTutorCommands(program: Command): void {
 function addPlay(program: Command): void {
   program.command('play')
     .description('control a cluster\'s messages, timers and crashes in a browser')
-    .argument('<what>', 'a lab, a replay token, a .story file, or an example such as figure-8')
+    .argument('<what>', 'a lab, a replay token, a .story file, or a lecture such as figure-8')
     .option('--subject <subject>', SUBJECT)
     .option('--program <command>', PROGRAM)
     .option('--servers <count>', 'number of servers, 1 to 9 (default: 3)')
     .option('--port <port>', 'the local port for the page (default: any free one)')
+    .option('--mine', 'run a lecture on your code, even if it goes wrong there')
+    .option('--recorded', 'show the recording of a lecture, even if your code can play it')
     .option('--at <ms>', 'start the run or story at this virtual time')
     .option('--plain', 'play in the terminal, one action per line')
     .action(lazily(() =>

@@ -6,12 +6,14 @@
 'use strict';
 const {captionLines} = require('./panels');
 const {cursorAtEvent, cursorAtTime, lastReached} = require('./timeline');
-const {Viewer, byId, readingMs, showRunning, stepDurationMs} = require('./viewer');
+const {Viewer, byId, prefersStills, readingMs, showRunning, stepDurationMs} = require('./viewer');
 
 /** Run looks at the speed again after this much real time. */
 const PIECE_MS = 600;
 /** While it runs, changes stay marked for this much virtual time. */
 const MARKED_MS = 30;
+/** A page that starts by itself leaves this long to read its first caption. */
+const OPENING_MS = 3_000;
 
 class FilePage {
   isRunning = false;
@@ -41,7 +43,9 @@ class FilePage {
     });
     await viewer.load();
     viewer.show(viewer.state.cursor);
+    this.findStop();
     document.body.classList.add('ready');
+    if (viewer.state.startsRunning && !prefersStills()) this.setRunning(true, OPENING_MS);
   }
 
   press(id) {
@@ -54,11 +58,11 @@ class FilePage {
     else void this.goToStop(by);
   }
 
-  setRunning(isRunning) {
+  setRunning(isRunning, delayMs = 0) {
     this.isRunning = isRunning;
     showRunning(isRunning);
     this.viewer.halt();
-    if (isRunning) void (this.stops === undefined ? this.runTime() : this.runStory());
+    if (isRunning) void (this.stops === undefined ? this.runTime() : this.runStory(delayMs));
   }
 
   findStop() {
@@ -106,9 +110,18 @@ class FilePage {
     this.findStop();
   }
 
-  async runStory() {
-    while (this.isRunning && await this.goToStop(1)) {
-      if (!await this.viewer.wait(readingMs(this.caption, this.viewer.speed))) return;
+  /** A story that has ended starts again. */
+  async runStory(delayMs) {
+    const {viewer} = this;
+    const lastStop = viewer.runs.at(-1).stops.at(-1);
+    if (this.stops[this.stop] === lastStop) {
+      viewer.shown = 0;
+      this.jumpTo(false);
+    }
+    if (!await viewer.wait(delayMs)) return;
+    while (this.isRunning && this.stops[this.stop] !== lastStop) {
+      if (!await this.goToStop(1)) return;
+      if (!await viewer.wait(readingMs(this.caption, viewer.speed))) return;
     }
     this.setRunning(false);
   }

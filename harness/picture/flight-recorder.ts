@@ -16,6 +16,7 @@ import {ARRIVED} from './timeline';
 import type {Cursor, DrawnFlight} from './timeline';
 
 const TEXT_MAX = 140;
+const MEANING_MAX = 30;
 const LOSSES: readonly string[] = ['lost', 'cut off', 'receiver is down'];
 
 export interface SeenFlight {
@@ -29,6 +30,7 @@ export class FlightRecorder {
   /** The time that held messages take from now on. Null: they wait for a person. */
   travelMs: number | null = null;
   private readonly underWay = new Map<string, Flight[]>();
+  private readonly typesBySign = new Map<string, string>();
   private readonly seenByFlight = new WeakMap<Flight, SeenFlight>();
 
   constructor(
@@ -67,10 +69,12 @@ export class FlightRecorder {
     {event, atMs}: Cursor,
   ): SeenFlight {
     const fields = fieldsOf(message) ?? {};
+    const {type} = fields;
     const hint = this.hintFor(fields);
     const isRoutine = this.notation.isRoutine(fields);
     const flight: DrawnFlight = {
       from, to, text: cut(text, TEXT_MAX), sign: hint.sign,
+      meaning: hint.meaning ?? cut(typeof type === 'string' ? type : 'message', MEANING_MAX),
       look: hint.isAnswer ? 'answer' : isRoutine ? 'heartbeat' : 'request',
       ...hint.term === undefined ? {} : {term: hint.term}, sentEvent: event, sentMs: atMs,
     };
@@ -83,6 +87,14 @@ export class FlightRecorder {
     const hint = this.hints?.message(message) ?? {sign: '', isAnswer: false};
     const {type} = message;
     const isKnown = hint.sign !== '' || hint.term !== undefined;
-    return isKnown || typeof type !== 'string' ? hint : {...hint, sign: type.slice(0, 2)};
+    return isKnown || typeof type !== 'string' ? hint : {...hint, sign: this.signFor(type)};
+  }
+
+  /** Prepare gets 'Pr', so Promised gets 'Po'. */
+  private signFor(type: string): string {
+    const signs = [...type.slice(1, MEANING_MAX)].map(letter => `${type[0]}${letter}`);
+    const free = signs.find(sign => (this.typesBySign.get(sign) ?? type) === type);
+    if (free !== undefined) this.typesBySign.set(free, type);
+    return free ?? type.slice(0, 2);
   }
 }

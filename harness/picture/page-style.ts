@@ -5,7 +5,7 @@
  * Read next: view-style.ts; panels.ts.
  */
 import {LINE_HEIGHT} from './steps';
-import {DAY_COLOURS, NIGHT_COLOURS, VIEW_STYLE} from './view-style';
+import {DAY_COLOURS, LEGEND_STYLE, NIGHT_COLOURS, VIEW_STYLE} from './view-style';
 
 const BASE = `
 * { box-sizing: border-box; }
@@ -45,7 +45,7 @@ th { color: var(--soft); font-weight: 400; }
 .sheet code { overflow-wrap: anywhere; }
 `;
 
-const SCREEN = `
+const SCREEN = `${LEGEND_STYLE}
 .screen { display: flex; flex-direction: column; gap: 8px; padding: 8px 14px 10px;
   height: 100vh; min-height: 600px; }
 header { display: flex; gap: 8px 16px; align-items: center; justify-content: space-between; }
@@ -70,8 +70,6 @@ nav { display: flex; gap: 6px; align-items: center; }
   min-height: 24px; flex: none; }
 h2 { font-size: 12px; letter-spacing: .04em; text-transform: uppercase; color: var(--soft);
   white-space: nowrap; }
-.legend { display: flex; gap: 10px; font-size: 11px; color: var(--soft); white-space: nowrap;
-  overflow: hidden; }
 .legend i { display: inline-block; width: 14px; height: 10px; margin-right: 4px;
   border: 2px solid; border-radius: 3px; vertical-align: -1px; }
 .legend .dashed { border: 1px dashed; }
@@ -226,7 +224,6 @@ h1 { white-space: normal; }
 .playing .panel.time { position: sticky; bottom: 0; z-index: 3; }
 .playing .passing, .speed output { display: none; }
 .speed { margin: 0; }
-.legend { flex-wrap: wrap; gap: 0 10px; }
 ol.steps button { grid-template-columns: 58px 22px minmax(0, 1fr); column-gap: 5px; }
 }
 `;

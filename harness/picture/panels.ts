@@ -24,6 +24,7 @@ import type {Cursor, Stop, Timeline} from './timeline';
 export const SPEEDS = [10, 25, 50, 100, 250, 500, 1000] as const;
 const DEFAULT_SPEED = 3;
 const STEPS_AROUND = 30;
+const LEGEND_ITEMS_MAX = 16;
 
 export interface Showing extends RingOptions {
   readonly timeline: Timeline;
@@ -77,7 +78,16 @@ class="head"><h2 id="title-${name}">${title}</h2>${aside}</div>${content}</secti
 export function ringPanel(showing: Showing, size: Size, below: Content = ''): Markup {
   const hasTimers = showing.timeline.boxes.some(({timers}) => timers.some(one => one.leftMs));
   const aside = hasTimers ? html`<p class="legend">arc: time left on the timer</p>` : '';
-  return panel('ring', {title: 'Cluster', aside}, view('ring', showing, size), below);
+  return panel('ring', {title: 'Cluster', aside}, view('ring', showing, size),
+    messageLegend(showing.timeline), below);
+}
+
+/** Explains each kind of dot that the run has. */
+export function messageLegend({flights}: Timeline): Markup {
+  const flightsByMeaning = new Map(flights.map(flight => [flight.meaning, flight]));
+  const items = [...flightsByMeaning.values()].slice(0, LEGEND_ITEMS_MAX)
+    .map(({look, sign, meaning}) => html`<span><b class="${look}">${sign}</b>${meaning}</span>`);
+  return html`<p class="legend messages">${items}</p>`;
 }
 
 export function gridPanel(showing: Showing, size: Size): Markup {

@@ -141,7 +141,7 @@ function roleLabel({look, term, role, remark}: BoxState, radius: number): string
   return role === 'up' || (role === 'follower' && radius < SMALL_RADIUS) ? '' : role;
 }
 
-function stateText({role, term, remark}: BoxState): string {
+export function stateText({role, term, remark}: BoxState): string {
   return [role, term === undefined ? '' : `term ${term}`, remark].filter(Boolean).join(', ');
 }
 

@@ -115,6 +115,8 @@ export interface DrawnFlight {
   readonly to: string;
   readonly text: string;
   readonly sign: string;
+  /** Its line in the legend: 'vote request'. */
+  readonly meaning: string;
   readonly look: 'request' | 'answer' | 'heartbeat';
   readonly term?: number;
   readonly sentEvent: number;

@@ -35,6 +35,16 @@ ${termRules(2)}
 }
 `;
 
+export const LEGEND_STYLE = `
+.legend { display: flex; flex-wrap: wrap; gap: 2px 10px; font-size: 12px; color: var(--soft); }
+.messages { justify-content: center; min-height: 20px; flex: none; }
+.messages span { display: flex; gap: 4px; align-items: center; }
+.messages b { box-sizing: border-box; min-width: 1.7em; height: 1.7em; border-radius: 1em;
+  border: 1.5px solid var(--soft); font-size: .85em; line-height: 1.45; text-align: center; }
+.messages b:not(.answer) { background: var(--soft); color: var(--ground); }
+.messages .heartbeat:empty { scale: .6; }
+`;
+
 export const VIEW_STYLE = `
 svg text { fill: var(--ink); white-space: pre;
   font-family: system-ui, -apple-system, 'Segoe UI', 'DejaVu Sans', sans-serif; }

@@ -93,7 +93,7 @@ class Viewer {
   async glide(target, durationMs, sinceOf = () => target.sinceEvent) {
     const glide = ++this.#glides;
     const fromMs = this.cursor.atMs;
-    const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
+    const isStill = prefersStills();
     const beganAt = await nextFrame();
     for (let now = beganAt, drawnAt = now; now - beganAt < durationMs; now = await nextFrame()) {
       if (glide !== this.#glides) return false;
@@ -220,6 +220,10 @@ class Viewer {
   }
 }
 
+function prefersStills() {
+  return matchMedia('(prefers-reduced-motion: reduce)').matches;
+}
+
 function nextFrame() {
   return new Promise(resolve => { requestAnimationFrame(resolve); });
 }
@@ -234,8 +238,7 @@ function unpack(base64) {
 
 /** The real time for a step of a story that takes so many virtual ms. */
 function stepDurationMs(virtualMs) {
-  return matchMedia('(prefers-reduced-motion: reduce)').matches ? 0
-    : Math.min(2_200, 320 * virtualMs);
+  return prefersStills() ? 0 : Math.min(2_200, 320 * virtualMs);
 }
 
 /** The time to read a remark when a story runs by itself. */
@@ -248,4 +251,4 @@ function showRunning(isRunning) {
   byId('run')?.replaceChildren(isRunning ? '❚❚ Pause' : '▶ Run');
 }
 
-module.exports = {Viewer, byId, readingMs, showRunning, stepDurationMs};
+module.exports = {Viewer, byId, prefersStills, readingMs, showRunning, stepDurationMs};

@@ -35,6 +35,8 @@ const pageScript = computedOnce(() => [
 export interface Answer {
   readonly type: 'html' | 'css' | 'javascript' | 'plain';
   readonly text: string;
+  /** Whether the page has its own security policy, which allows only its inline script. */
+  readonly hasOwnPolicy?: boolean;
 }
 
 /** The page or the act that a request asks for. */
@@ -98,8 +100,9 @@ export abstract class PageServer {
       else {
         response.writeHead(200, {
           'content-type': `text/${answer.type}; charset=utf-8`, 'cache-control': 'no-store',
+          'content-security-policy': answer.hasOwnPolicy ? "frame-ancestors 'none'" : SECURITY,
           // Under 'no-referrer' browsers do not say which page a form is from.
-          'content-security-policy': SECURITY, 'referrer-policy': 'same-origin',
+          'referrer-policy': 'same-origin',
           'x-content-type-options': 'nosniff',
         }).end(answer.text);
       }
@@ -156,7 +159,7 @@ export abstract class PageServer {
 /** A page that goes on by itself. Some proxies change the address of a redirect, others do not. */
 function leadTo(address: string): Answer {
   return {type: 'html', text: `<!doctype html><html lang="en"><title>play</title>
-<meta http-equiv="refresh" content="0; url=${address}"><a href="${address}">Go on</a></html>
+<meta http-equiv="refresh" content="0; url=${address}"><a href="${address}">Continue</a></html>
 `};
 }
 

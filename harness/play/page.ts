@@ -20,6 +20,7 @@ import {brokenOf, endingOf} from './ending';
 import {RUN_MS_MAX} from './game';
 import type {Game, Place} from './game';
 import type {GameMoment} from './game-timeline';
+import {lectureTitle} from './lectures';
 import type {About} from './offers';
 import {THE_END} from './run-before';
 import {goForm, otherStoryMenu, placeInWords, storyMenu} from './story-menu';
@@ -84,14 +85,13 @@ export function isGivenAhead({nextStop}: Game): boolean {
 }
 
 export function titleOf({lab, labName, lecture}: PlayedPage): string {
-  return lecture?.replaceAll('-', ' ').replace(/^./, first => first.toUpperCase()) ??
-    `Lab ${lab} · ${labName}`;
+  return lecture === undefined ? `Lab ${lab} · ${labName}` : lectureTitle(lecture);
 }
 
 export function heading(played: PlayedPage): Markup {
   const {lab, lecture, subject} = played;
   return html`<h1>${titleOf(played)} <span class="quiet">${
-    lecture === undefined ? '' : `lab ${lab} · `}${subject}</span></h1>`;
+    lecture === undefined ? '' : `lab ${lab} · running the code in `}${subject}</span></h1>`;
 }
 
 function navigation({game, other, task}: PlayedPage): Markup {

@@ -6,7 +6,8 @@
  * Read next: play-server.ts; game.ts; what-to-play.ts.
  */
 import {Watchdog} from '../host/watchdog';
-import {Game} from './game';
+import {chooseLecture} from './lecture-trial';
+import {LECTURES} from './lectures';
 import type {LiveOptions} from './live-run';
 import type {PlayedPage} from './page';
 import {PlayServer} from './play-server';
@@ -22,8 +23,8 @@ import {FolderWatch} from '../system/folder-watch';
 import {WrongUse} from '../system/wrong-use';
 import {leave} from '../cli/leave';
 import {servedUntilStopped} from './served-page';
-import {whatToPlay} from './what-to-play';
-import type {Playable} from './what-to-play';
+import {showRecording} from './show-recording';
+import {openGame, whatToPlay} from './what-to-play';
 
 /** A day of virtual time is longer than any run. */
 const AT_MS_MAX = 86_400_000;
@@ -37,6 +38,8 @@ export interface PlayOptions {
   readonly at?: string;
   /** In the terminal, in the place of a browser. */
   readonly plain?: boolean;
+  readonly mine?: boolean;
+  readonly recorded?: boolean;
 }
 
 export async function playCommand(word: string, options: PlayOptions): Promise<void> {
@@ -49,10 +52,11 @@ export async function playCommand(word: string, options: PlayOptions): Promise<v
     return {subject: now, host: await hostFor(now, watchdog)};
   };
   let code = await codeNow();
-  const asked = await whatToPlay(word, options, code);
+  const asked = await playableOrRecording(word, options, code);
+  if ('reason' in asked) return showRecording(word, {...options, ...asked, atMs});
   const {story, inShort, lecture} = asked;
   withProgramFor([findLab(String(story.lab))], subject, options.program);
-  const game = await gameOf(asked, code);
+  const game = await openGame(asked, code);
   if (atMs !== undefined) await game.goToTime(atMs);
   if (options.plain === true) {
     await playInTerminal({
@@ -61,7 +65,7 @@ export async function playCommand(word: string, options: PlayOptions): Promise<v
     });
     return leave(0);
   }
-  const other = inShort === undefined ? undefined : await gameOf(inShort, code);
+  const other = inShort === undefined ? undefined : await openGame(inShort, code);
   const name = options.program ?? subject.name;
   const server = new PlayServer({
     game, subject: name, ...aboutOf(story), ...lecture === undefined ? {} : {lecture},
@@ -80,21 +84,23 @@ export async function playCommand(word: string, options: PlayOptions): Promise<v
     await other?.playAgain(code);
     await former.host.close();
     const others = game.wayTo().filter(({isOther}) => isOther).length;
-    return others === 0 ? 'The new code has run: everything is as it was.'
-      : `The new code has run: ${others} states are others than before. The story marks them.`;
+    return others === 0 ? 'Your new code has run, and nothing changed.'
+      : `Your new code has run. Steps that changed: ${others}. The Story menu marks them.`;
   }));
   await servedUntilStopped(server, `Subject: ${name}\n`, options.port);
   await leave(0);
 }
 
-async function gameOf(
-  {story, ending, before, isAtEnd}: Playable, code: LiveOptions,
-): Promise<Game> {
-  const game = await Game.open(story, code, before);
-  if (ending !== undefined) game.addEnding(ending);
-  const last = game.ahead.at(-1);
-  if (isAtEnd === true && last !== undefined) await game.goTo(last.id);
-  return game;
+async function playableOrRecording(
+  word: string, options: PlayOptions, code: LiveOptions,
+): ReturnType<typeof chooseLecture> {
+  const isMine = options.mine === true || options.program !== undefined;
+  if (options.recorded === true) {
+    if (isMine) throw new WrongUse('--recorded runs no code, so leave out --mine and --program');
+    return {reason: ''};
+  }
+  if (LECTURES.has(word) && !isMine) return chooseLecture(word, code);
+  return whatToPlay(word, options, code);
 }
 
 function aboutOf(

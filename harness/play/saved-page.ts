@@ -14,14 +14,28 @@ import {NO_FILTER} from '../picture/step-rows';
 import {cursorAtTime} from '../picture/timeline';
 import type {Stop} from '../picture/timeline';
 import {html} from '../report/markup';
+import type {Markup} from '../report/markup';
 import type {Game, Place} from './game';
 import {GameTimelines} from './game-timeline';
 import {heading, titleOf} from './page';
 import type {PlayedPage} from './page';
 import {placeInWords} from './story-menu';
 
+export interface RunsPage {
+  readonly title: string;
+  readonly header: Markup;
+  readonly startsRunning?: boolean;
+  readonly atMs?: number;
+}
+
 export async function savedPage(played: PlayedPage): Promise<string> {
-  const {game} = played;
+  return pageOfRuns(await runsOfGame(played.game), {
+    title: titleOf(played), header: heading(played),
+  });
+}
+
+/** Returns one run for each ending. */
+export async function runsOfGame(game: Game): Promise<readonly Required<ShownRun>[]> {
   const isGiven = game.endings.length > 1 && (game.ahead.at(-1) ?? game.here).isGiven === true;
   const runs: Required<ShownRun>[] = [];
   const told = new Set<Place>();
@@ -30,9 +44,15 @@ export async function savedPage(played: PlayedPage): Promise<string> {
     runs.push(await runUntil(game, end, way.filter(place => !told.has(place))));
     for (const place of way) told.add(place);
   }
+  return runs;
+}
+
+export function pageOfRuns(
+  runs: readonly Required<ShownRun>[], {title, header, startsRunning, atMs = 0}: RunsPage,
+): string {
   const {timeline, stops} = runs[0]!;
-  const showing = {timeline, stops, cursor: cursorAtTime(timeline, 0), filter: NO_FILTER};
-  return pageAsFile(titleOf(played), html`<header>${heading(played)}<nav aria-label="View">${
+  const showing = {timeline, stops, cursor: cursorAtTime(timeline, atMs), filter: NO_FILTER};
+  return pageAsFile(title, html`<header>${header}<nav aria-label="View">${
     PRESENT_BUTTON}</nav></header>
 <div class="caption"><div id="caption" role="status">${captionLines(stops[0]!.remark)}</div></div>
 <div class="board game">${ringPanel(showing, {width: 420, height: 420})}<div class="row top">${
@@ -40,7 +60,7 @@ export async function savedPage(played: PlayedPage): Promise<string> {
   operationsPanel(showing, {width: 330, height: 250})}</div><div class="row low">${
   stepsPanel(showing, {width: 860, height: 140})}</div></div>
 ${timePanel(showing, 1312, FILE_TRANSPORT)}
-${packedElement(packRuns(runs).packed, {cursor: showing.cursor})}`);
+${packedElement(packRuns(runs).packed, {cursor: showing.cursor, startsRunning})}`);
 }
 
 /** @param places those that get a stop, if a lecturer would stop there. */

@@ -80,6 +80,7 @@ async function answer(said: string, terminal: TerminalGame): Promise<string> {
     case 'story': return writeStory(game.told);
     case 'test': return asTest(game, terminal);
     case 'back':
+    case 'next':
     case 'on': {
       const {here, ahead: [next = here.continuesAt]} = game;
       const place = said === 'back' ? here.parent : next;
@@ -119,8 +120,8 @@ function shown(terminal: TerminalGame): string {
       : [`t=${moment.atMs}ms`, ...serverTable(moment.servers.map(({row}) => row), WIDTH)],
     ...mailLines(moment),
     ...moment.passedOver === undefined ? [] : [moment.passedOver],
-    ...game.here.remark === undefined ? []
-      : [game.here.remark.replace('Go on with the right arrow key.', 'Type "on" to go on.')],
+    ...game.here.remark === undefined ? [] : [game.here.remark],
+    ...game.isLecture && game.here === game.beginning ? ['Type "next" to continue.'] : [],
     ...broken === undefined ? [] : ['', ...brokenOf(game.now), ''],
     ...ended === undefined ? [offers.join(' · ')] : ['', ...endingOf(ended)],
   ];

@@ -4,6 +4,7 @@
  * Read next: play-command.ts; scenario/short-run.ts, for a run in a few steps.
  */
 import {storyAt} from './address';
+import {Game} from './game';
 import {BEFORE_ELECTIONS, ENDINGS, LECTURES} from './lectures';
 import type {LiveOptions} from './live-run';
 import {runBefore} from './run-before';
@@ -61,12 +62,28 @@ export async function whatToPlay(
 async function lectureFor(word: string, code: LiveOptions): Promise<Playable> {
   const lecture = readLecture(word);
   const other = BEFORE_ELECTIONS.get(word);
+  if (other !== undefined && !hasLabFor(lecture)) return lectureFor(other, code);
+  refuseAbsentLabs([String(lecture.story.lab)]);
   if (other === undefined) return lecture;
   const {outcome} = await runSeed(scenarioOf(lecture.story, word), {...code, seed: 1});
   return outcome.verdict === 'not written' ? readLecture(other) : lecture;
 }
 
-function readLecture(name: string): Playable {
+export async function openGame(
+  {story, ending, before, isAtEnd}: Playable, code: LiveOptions,
+): Promise<Game> {
+  const game = await Game.open(story, code, before);
+  if (ending !== undefined) game.addEnding(ending);
+  const last = game.ahead.at(-1);
+  if (isAtEnd === true && last !== undefined) await game.goTo(last.id);
+  return game;
+}
+
+export function hasLabFor({story}: Playable): boolean {
+  return allLabs().some(lab => lab.number === story.lab);
+}
+
+export function readLecture(name: string): Playable {
   const ending = ENDINGS.get(name);
   return {
     story: storyIn(LECTURES.get(name)!), ...ending === undefined ? {} : {ending: storyIn(ending)},
@@ -149,6 +166,6 @@ function labNamed(word: string): NamedLab {
     return findNamed(word);
   } catch (error) {
     const stories = [...LECTURES.keys()].join(', ');
-    throw new WrongUse(`${(error as Error).message}; stories are ${stories}`);
+    throw new WrongUse(`${(error as Error).message}; the lectures are ${stories}`);
   }
 }

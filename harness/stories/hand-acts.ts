@@ -36,8 +36,8 @@ interface Form {
 
 /** Told to a person who wrote something else. */
 export const HAND_ACTS = [
-  'lose S1 → S2 RequestVote t1', 'crash S1', 'crash S1 after 2 steps of its next work', 'start S1',
-  'a timer of S1 rings', '100 ms pass', 'cut S1 and S2', 'heal S1 and S2', 'run for 100 ms',
+  'lose S1 → S2 RequestVote t1', 'crash S1', 'crash S1 after 2 more steps', 'start S1',
+  "S1's timer fires", 'wait 100 ms', 'cut S1 and S2', 'heal S1 and S2', 'run for 100 ms',
   'S1 and S2 exchange messages', 'lose all messages',
 ] as const;
 
@@ -48,10 +48,13 @@ export const HAND_FORMS: readonly Form[] = [
   },
   {pattern: /^crash ([A-Z]\d*)$/, read: ([server = '']) => ({kind: 'crash', server})},
   {
-    pattern: /^crash ([A-Z]\d*) after (\d+) steps? of its next work$/,
+    pattern: /^crash ([A-Z]\d*) after (\d+) (?:more steps?|steps? of its next work)$/,
     read: ([server = '', after]) => ({kind: 'crash', server, after: Number(after)}),
   },
   {pattern: /^start ([A-Z]\d*)$/, read: ([server = '']) => ({kind: 'start', server})},
+  {pattern: /^([A-Z]\d*)['’]s timer fires$/, read: ([server = '']) => ({kind: 'ring', server})},
+  {pattern: /^wait (\d+) ?ms$/, read: ([ms]) => ({kind: 'pass', ms: Number(ms)})},
+  // Stored stories may have the next two forms.
   {pattern: /^a timer of ([A-Z]\d*) rings$/, read: ([server = '']) => ({kind: 'ring', server})},
   {pattern: /^(\d+) ?ms pass(?:es)?$/, read: ([ms]) => ({kind: 'pass', ms: Number(ms)})},
   {pattern: /^run for (\d+) ?ms$/, read: ([ms]) => ({kind: 'run', ms: Number(ms)})},
@@ -82,11 +85,11 @@ export function writeHandAct(act: HandAct): string {
     case 'crash': {
       const {server, after} = act;
       if (after === undefined) return `crash ${server}`;
-      return `crash ${server} after ${after} ${after === 1 ? 'step' : 'steps'} of its next work`;
+      return `crash ${server} after ${after} more ${after === 1 ? 'step' : 'steps'}`;
     }
     case 'start': return `start ${act.server}`;
-    case 'ring': return `a timer of ${act.server} rings`;
-    case 'pass': return `${act.ms} ms pass`;
+    case 'ring': return `${act.server}'s timer fires`;
+    case 'pass': return `wait ${act.ms} ms`;
     case 'run': return `run for ${act.ms} ms`;
     case 'lose all': return 'lose all messages';
     case 'exchange': return `${act.from} and ${act.server} exchange messages`;

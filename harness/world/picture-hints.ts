@@ -23,6 +23,10 @@ export interface ServerHint {
 export interface MessageHint {
   /** One or two characters inside its dot. */
   readonly sign: string;
+  /** Its line in the legend. Default: its type. */
+  readonly meaning?: string;
+  /** The part of the sender's log that it reveals. */
+  readonly claimedLog?: {readonly from: number; readonly entries: readonly unknown[]};
   readonly isAnswer: boolean;
   readonly term?: number;
   /** Names the client's command that it carries. Entries with that command have the same id. */

@@ -2,7 +2,7 @@ lab 4, 5 servers
 # S3 gets "a"
 lose all messages
 submit c to S1
-# (e) This time S1 first appends "c", an entry of its own term 4. It is the same moment as in (c).
+# (e) This time S1 first appends "c", an entry from its own term 4. It is the same moment as in (c).
 S1 sends AppendEntries
 S1 and S2 exchange messages
 # S2 gets "c". Two of five servers have it.

@@ -2,7 +2,7 @@ lab 5, 5 servers
 # S3 gets "a"
 lose all messages
 submit c to S1
-# (e) This time S1 first appends "c", an entry of its own term 4. It is the same moment as in (c).
+# (e) This time S1 first appends "c", an entry from its own term 4. It is the same moment as in (c).
 S1 sends AppendEntries
 S1 and S2 exchange messages
 # S2 gets "c". Two of five servers have it.
@@ -18,7 +18,7 @@ S5 stands for election
 S5 → S2  RequestVote t5
 S5 → S3  RequestVote t5
 S5 → S4  RequestVote t5
-# S2 and S3 refuse their votes. Their last entry is of term 4, and that of S5 is of term 3 (§5.4.1).
+# S2 and S3 refuse their votes. Their last entry is from term 4, and S5's is from term 3 (§5.4.1).
 S2 → S5  RequestVoteResults t5 refused
 S3 → S5  RequestVoteResults t5 refused
 S4 → S5  RequestVoteResults t5 granted

@@ -4,40 +4,40 @@ S2 begins with the log 1
 S3 begins with the log 1
 S4 begins with the log 1
 S5 begins with the log 1
-# Figure 8: why a leader counts copies only for entries of its own term. Go on with the right arrow key.
+# Figure 8: why a leader counts copies only for entries from its own term.
 S1 wins term 2 with the votes of S2 S3
-# S1 wins term 2. Elections come in lab 5. Until then the kit holds them, and only a server that could win does.
+# S1 wins term 2. Elections come in lab 5. Until then, the kit picks a server that could have won.
 submit a to S1
 # S1 appends "a" at index 2. So far nobody else has it.
 lose all messages
 S1 sends AppendEntries
 S1 and S2 exchange messages
-# (a) Only S2 gets "a". Two of five servers are no majority.
+# (a) Only S2 gets "a". Two of five servers are not a majority.
 lose all messages
 crash S1
 # (b) S1 crashes. S3, S4 and S5 have never heard of "a".
 S5 wins term 3 with the votes of S3 S4
-# S5 wins term 3. Its log is as good as those of its voters, S3 and S4.
+# S5 wins term 3. Its log is as up to date as its voters' logs.
 submit b to S5
 # S5 appends "b" at index 2. S1 and S2 have "a" there.
 lose all messages
 crash S5
 start S1
-# (c) S5 crashes before anybody hears of "b". S1 is back, and still has "a".
+# (c) S5 crashes before anyone hears about "b". S1 is back, and still has "a".
 S1 wins term 4 with the votes of S2 S3
-# S1 wins term 4. It goes on telling the others about "a".
+# S1 wins term 4. It keeps replicating "a".
 S1 and S2 exchange messages
 # S2 confirms that it has "a". S1 moves its matchIndex for S2 to 2.
 S1 and S3 exchange messages
-# S3 gets "a", so it is on a majority. May S1 commit it? No: it counts copies only for entries of its own term (§5.4.2). The next steps show why.
+# S3 gets "a", so it is on a majority. May S1 commit it? No: it counts copies only for entries from its own term (§5.4.2). The next steps show why.
 lose all messages
 crash S1
 start S5
-# (d) S1 crashes, and S5 comes back with "b". Its last entry is of term 3, and "a" is of term 2.
+# (d) S1 crashes, and S5 comes back with "b". Its last entry is from term 3, and "a" is from term 2.
 S5 wins term 5 with the votes of S3 S4
 # S5 wins term 5. Its last term is the later one, so even S3 votes for it (§5.4.1).
 S5 and S2 exchange messages
-# S5 replaces "a" on S2 with its own entry of term 3. A follower always takes the log of its leader (§5.3).
+# S5 replaces "a" on S2 with its own entry from term 3. A follower always adopts its leader's log (§5.3).
 S5 and S3 exchange messages
 # S3 loses "a", too. It was on three of five servers.
 S5 and S4 exchange messages

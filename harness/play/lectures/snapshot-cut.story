@@ -1,21 +1,21 @@
 lab 8, every-schedule
-# Global snapshots: how servers that never stop are counted. Three servers have 5 tokens each. Go on with the right arrow key.
+# How to count tokens while they keep moving. Three servers have 5 tokens each.
 S1: sendTokens {"to":"S2","count":2}
-# Two tokens are on their way. S1 has 3 left.
+# S1 sends two tokens to S2, and has 3 left.
 S2: startSnapshot {"snapshot":"A"}
-# S2 begins snapshot A: it notes its 5 tokens, and sends markers. What comes to it from now on, and was sent before the sender's cut, was under way.
+# S2 starts snapshot A. It records its 5 tokens, and sends a marker on each link.
 S2: sendTokens {"to":"S3","count":1}
-# It goes on working. This token leaves behind the marker, so it is counted with S2.
+# S2 keeps working, and sends a token to S3. The token follows the marker, so it counts as one of S2's 5.
 S1 → S2  Tokens count=2 number=1
-# The two tokens arrive. S2 has heard no marker from S1 yet, so it notes them as under way.
+# The two tokens arrive. S2 has had no marker from S1 yet, so it records them as in flight.
 S2 → S1  Marker snapshot=A number=1
-# The marker is the cut of S1: it notes 3 tokens, and passes markers on.
+# S1 gets its first marker. It records its 3 tokens, and sends its own markers.
 S1 → S2  Marker snapshot=A number=2
-# Behind this marker nothing of S1 belongs to the snapshot any more.
+# S1's marker reaches S2. Anything that follows on this link is not part of the snapshot.
 S2 → S3  Marker snapshot=A number=1
 S2 → S3  Tokens count=1 number=2
-# S3 notes 5 tokens. The token comes after the marker, and so is not counted a second time.
+# S3 records 5 tokens. The sixth arrives after the marker, so it is not counted twice.
 S1 and S3 exchange messages
-# S1 and S3 get each other's markers. No token was under way between them.
+# S1 and S3 get each other's markers. No token was in flight between them.
 S2 and S3 exchange messages
-# All markers have arrived. The snapshot has 3, 5 and 5 tokens and 2 under way: 15, as there always were.
+# All markers have arrived. The snapshot has 3, 5 and 5 tokens, plus 2 in flight: all 15.

@@ -14,6 +14,13 @@ import {kvOperationText} from './describe-kv';
 
 const KV_METHODS: readonly string[] = ['get', 'set', 'delete', 'append', 'compareAndSet'];
 
+const SIGNS_BY_TYPE: ReadonlyMap<unknown, Pick<MessageHint, 'sign' | 'meaning'>> = new Map([
+  ['RequestVote', {sign: '?', meaning: 'vote request'}],
+  ['AppendEntries', {sign: '', meaning: 'heartbeat'}],
+  ['InstallSnapshot', {sign: 'S', meaning: 'snapshot'}],
+  ['KvRequest', {sign: '#', meaning: 'client request'}],
+]);
+
 export const raftPictureHints: PictureHints = {
   server: serverHint, entry: entryHint, message: messageHint, operation: operationHint,
   outcome: value => {
@@ -60,12 +67,21 @@ function messageHint(message: Fields): MessageHint {
   const ofTerm = typeof term === 'number' ? {term} : {};
   if (typeof type === 'string' && type.endsWith('Results')) {
     const isYes = (success ?? voteGranted ?? ok ?? lastIncludedIndex !== 0) === true;
-    return {sign: isYes ? '✓' : '✗', isAnswer: true, ...ofTerm};
+    return {sign: isYes ? '✓' : '✗', meaning: isYes ? 'yes' : 'no', isAnswer: true, ...ofTerm};
   }
   const count = Array.isArray(entries) ? entries.length : 0;
-  const sign = type === 'RequestVote' ? '?' : type === 'InstallSnapshot' ? 'S'
-    : type === 'KvRequest' ? '#' : count === 0 ? '' : String(Math.min(count, 99));
-  return {sign, isAnswer: false, ...ofTerm, ...commandIdIn(message)};
+  const sign = count > 0 ? {sign: String(Math.min(count, 99)), meaning: 'entries (how many)'}
+    : SIGNS_BY_TYPE.get(type) ?? {sign: ''};
+  return {...sign, isAnswer: false, ...ofTerm, ...commandIdIn(message), ...claimedLogIn(message)};
+}
+
+function claimedLogIn(message: Fields): Pick<MessageHint, 'claimedLog'> {
+  const index = message['lastLogIndex'] ?? message['prevLogIndex'] ?? message['lastIncludedIndex'];
+  const term = message['lastLogTerm'] ?? message['prevLogTerm'] ?? message['lastIncludedTerm'];
+  if (typeof index !== 'number') return {};
+  const entries: unknown[] = Array.isArray(message['entries']) ? message['entries'] : [];
+  if (index === 0) return {claimedLog: {from: 1, entries}};
+  return {claimedLog: {from: index, entries: [{term, command: ''}, ...entries]}};
 }
 
 function operationHint(method: string, given: Fields): OperationHint | undefined {

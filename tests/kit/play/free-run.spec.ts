@@ -76,7 +76,7 @@ describe('a game that goes on by itself', () => {
       expect(Object.fromEntries(logsByRemark)).to.include({
         '(a) Only S2 gets "a"': '1 2 | 1 2 | 1 | 1 | 1',
         'S3 gets "a", so it is on a majority': '1 2 | 1 2 | 1 2 | 1 | 1 3',
-        'S5 replaces "a" on S2 with its own entry of term 3': '1 2 | 1 3 | 1 2 | 1 | 1 3',
+        'S5 replaces "a" on S2 with its own entry from term 3': '1 2 | 1 3 | 1 2 | 1 | 1 3',
         'Now "a" is gone everywhere': '1 3 | 1 3 | 1 3 | 1 3 | 1 3',
       });
     });

@@ -1,36 +1,76 @@
-/** The stories for a lecture happen as they are written, act by act. */
+/**
+ * Lectures happen as they are written, and play on any code.
+ *
+ * UPDATE_GOLDENS=1 writes the recordings in harness/play/recorded/.
+ */
 import {expect} from 'chai';
 import fs from 'node:fs';
-import path from 'node:path';
 import {InProcessHost} from '../../../harness/host/in-process-host';
-import {root} from '../../../harness/host/register.js';
+import {chooseLecture, statesAtStops} from '../../../harness/play/lecture-trial';
 import {LECTURES} from '../../../harness/play/lectures';
-import {readStory} from '../../../harness/protocols';
-import {scenarioOf} from '../../../harness/scenario/played-story';
-import {runSeed} from '../../../harness/scenario/run';
+import {readRecording, recordingFile} from '../../../harness/play/recordings';
+import {runsOfGame} from '../../../harness/play/saved-page';
+import {openGame, readLecture} from '../../../harness/play/what-to-play';
 import {findSubject} from '../../../harness/scenario/subject';
+import {passedOverLines} from '../../../harness/stories/passed-over-acts';
+import {allMutants, layOver} from '../mutants/lay-over';
 
-const folder = path.join(root, 'harness/play/lectures');
+const RENEW = 'UPDATE_GOLDENS=1 npx mocha tests/kit/play/lectures.spec.ts renews the recording';
 
-describe('a story for a lecture', () => {
+describe('a lecture', () => {
   const host = new InProcessHost();
+  const reference = {subject: findSubject('reference'), host};
   after(() => host.close());
 
-  it('can be asked for by its name', () => {
-    expect([...LECTURES.values()].sort())
-      .to.deep.equal(fs.readdirSync(folder).map(file => path.join(folder, file)).sort());
-  });
-
-  for (const [name, file] of LECTURES) {
-    it(`happens as it is written: ${name}`, async () => {
-      const story = readStory(fs.readFileSync(file, 'utf8'));
-      const {outcome, trace} = await runSeed(
-        scenarioOf(story, 'lecture'), {subject: findSubject('reference'), host, seed: 1});
-      const passedOver = trace.steps.flatMap(step =>
-        step.kind === 'act' && step.text.startsWith('passed over') ? [step.text] : []);
-      expect(passedOver).to.deep.equal([]);
-      expect(outcome.verdict).to.equal('passed');
-      expect(Object.keys(story.remarks ?? {}).length).to.be.at.least(story.acts.length / 3);
+  for (const name of LECTURES.keys()) {
+    it(`happens as it is written and recorded: ${name}`, async () => {
+      const lecture = readLecture(name);
+      const {acts, lab, remarks = {}} = lecture.story;
+      const game = await openGame(lecture, reference);
+      const runs = await runsOfGame(game);
+      // The details of an event would show the reference's records on disk.
+      for (const event of runs.flatMap(run => run.timeline.events)) event.details.length = 0;
+      if (process.env['UPDATE_GOLDENS'] === '1') {
+        fs.writeFileSync(recordingFile(name), `${JSON.stringify({lab, runs})}\n`);
+      }
+      for (const end of new Set([game.ahead.at(-1)!, ...game.endings])) {
+        const {trace, ended, broken} = await game.preview(end);
+        expect(passedOverLines(acts, trace)).to.deep.equal([]);
+        expect((ended ?? broken?.result)?.verdict).to.equal(undefined);
+      }
+      expect(Object.keys(remarks).length).to.be.at.least(acts.length / 3);
+      const recorded = readRecording(name).runs;
+      expect(recorded.map(run => run.stops), RENEW).to.deep.equal(runs.map(run => run.stops));
+      expect(statesAtStops(recorded), RENEW).to.deep.equal(statesAtStops(runs));
     });
   }
+
+  it('is a recording while nothing is written', async () => {
+    for (const name of LECTURES.keys()) {
+      const chosen = await chooseLecture(name, {subject: findSubject('skeleton'), host});
+      expect(chosen, name).to.have.property('reason').that.matches(/after lab \d/);
+    }
+  });
+
+  it('runs on code that can play it', async () => {
+    expect(await chooseLecture('figure-8', reference)).to.have.nested.property('story.lab', 5);
+  });
+
+  it('is a recording, with the way to the failure, if the code breaks a rule', async () => {
+    const subject = layOver(allMutants().find(({id}) => id === 'R9-commits-earlier-terms')!);
+    expect(await chooseLecture('figure-8', {subject, host}))
+      .to.have.property('reason').that.matches(/fails .* play figure-8 --mine$/);
+  });
+
+  it('is a recording if the captions would be false, though no rule breaks', async () => {
+    const subject = layOver({
+      id: 'lecture-never-commits', mistake: 'Commits nothing.', lab: 4, file: 'commit.ts',
+      caughtBy: [], says: /./, edits: [{
+        find: 'export function advanceCommitIndex(',
+        replace: 'export function advanceCommitIndex(): void {}\nexport function unused(',
+      }],
+    });
+    expect(await chooseLecture('figure-8', {subject, host}))
+      .to.have.property('reason').that.includes('differently at step 18');
+  });
 });

@@ -51,7 +51,7 @@ describe('a story by hand', () => {
     ]);
     expect(passedOver).to.deep.equal([
       'passed over, as it was never sent: S1 → S2  RequestVote t1',
-      'passed over, as it has set none: a timer of S3 rings',
+      "passed over, as it has set none: S3's timer fires",
       'passed over, as S3 is up: start S3', 'passed over, as S2 is down: crash S2',
     ]);
     expect(roles['S1']).to.equal('candidate');

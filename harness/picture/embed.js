@@ -1,0 +1,119 @@
+/**
+ * A small picture that plays by itself inside another page. A shadow root keeps the styles apart.
+ *
+ * Read next: embed.d.ts; film.ts.
+ */
+'use strict';
+const {frameAt, shotsOfRuns} = require('./film');
+const {VIEWS, messageLegend} = require('./panels');
+const {DAY_COLOURS, LEGEND_STYLE, NIGHT_COLOURS, VIEW_STYLE} = require('./view-style');
+const {prefersStills} = require('./viewer');
+
+const LOOP_PAUSE_MS = 3_000;
+/** A hidden tab draws no frames, and the picture waits for it. */
+const FRAME_MS_MAX = 200;
+const COLOURS = `${DAY_COLOURS}${NIGHT_COLOURS}`.replaceAll(':root', '.picture');
+const CONTENT = `<style>${COLOURS}${VIEW_STYLE}${LEGEND_STYLE}
+.picture { display: flex; flex-direction: column; gap: 4px; box-sizing: border-box; height: 100%;
+  padding: 8px; background: var(--ground); color: var(--ink); font: 14px/1.3 system-ui, sans-serif;
+  container-type: inline-size; }
+p { margin: 0; }
+#caption { min-height: 2.6em; font-weight: 600; overflow-wrap: anywhere; }
+.views, .bar { display: flex; gap: 8px; }
+.views, #ring, #grid, input { flex: 1; position: relative; min-width: 0; }
+.views svg { position: absolute; overflow: visible; }
+#grid { flex: 1.2; }
+button { width: 4.5em; font: inherit; }
+@container (max-width: 440px) { .views { flex-direction: column; } #grid { flex: .7; } }
+</style><div class="picture"><p id="caption"></p>
+<div class="views"><div id="ring"></div><div id="grid"></div></div><div id="legend"></div>
+<div class="bar"><button id="back">Back</button><button id="run"></button>
+<button id="on">Step</button>
+<input id="time" type="range" step="any" aria-label="Time"></div></div>`;
+
+const picturesByElement = new WeakMap();
+
+class Picture {
+  resizes = new ResizeObserver(() => this.draw());
+
+  constructor(element, {runs, caption, isLooping}) {
+    const root = element.shadowRoot ?? element.attachShadow({mode: 'open'});
+    const [{timeline, stops}] = runs;
+    Object.assign(this, {root, caption, isLooping, shots: shotsOfRuns(runs)});
+    root.innerHTML = CONTENT;
+    this.endMs = this.shots.at(-1)?.endMs ?? 0;
+    this.realMs = prefersStills() && stops === undefined ? this.endMs : 0;
+    const hasCells = timeline.boxes.some(box => box.states.some(state => state.cells));
+    this.part('grid').hidden = timeline.entries.length === 0 && !hasCells;
+    this.part('legend').innerHTML = messageLegend(timeline);
+    this.part('time').max = this.endMs;
+    this.part('time').oninput = ({target}) => {
+      this.realMs = Number(target.value);
+      this.setRunning(false);
+    };
+    this.part('run').onclick = () => {
+      if (!this.isRunning && this.realMs >= this.endMs) this.realMs = 0;
+      this.setRunning(!this.isRunning);
+    };
+    this.part('back').onclick = () => this.stepBy(-1);
+    this.part('on').onclick = () => this.stepBy(1);
+    this.resizes.observe(element);
+    this.setRunning(!prefersStills());
+  }
+
+  part(id) {
+    return this.root.getElementById(id);
+  }
+
+  stepBy(direction) {
+    const stills = this.shots.map(shot => shot.startMs + shot.moveMs);
+    if (direction > 0) this.realMs = stills.find(ms => ms > this.realMs) ?? this.endMs;
+    else this.realMs = stills.findLast(ms => ms < this.realMs) ?? 0;
+    this.setRunning(false);
+  }
+
+  setRunning(isRunning) {
+    cancelAnimationFrame(this.request);
+    this.isRunning = isRunning;
+    this.part('run').textContent = isRunning ? 'Pause' : 'Play';
+    this.draw();
+    if (isRunning) this.request = requestAnimationFrame(now => this.advance(now, now));
+  }
+
+  advance(before, now) {
+    this.realMs += Math.min(FRAME_MS_MAX, now - before);
+    if (this.realMs >= this.endMs && !this.isLooping) return this.setRunning(false);
+    if (this.realMs >= this.endMs + LOOP_PAUSE_MS) this.realMs = 0;
+    this.draw();
+    this.request = requestAnimationFrame(next => this.advance(now, next));
+  }
+
+  draw() {
+    if (this.shots.length === 0) return;
+    const frame = frameAt(this.shots, this.realMs);
+    const closing = this.realMs >= this.endMs ? this.caption : undefined;
+    this.part('caption').textContent = closing ?? frame.caption;
+    this.part('time').value = this.realMs;
+    for (const name of ['ring', 'grid']) {
+      const view = this.part(name);
+      const size = {width: view.clientWidth, height: view.clientHeight};
+      const key = JSON.stringify([frame.cursor, size]);
+      if (size.width > 0 && key !== view.drawnKey) view.innerHTML = VIEWS[name](frame, size);
+      view.drawnKey = key;
+    }
+  }
+
+  destroy() {
+    cancelAnimationFrame(this.request);
+    this.resizes.disconnect();
+    if (picturesByElement.get(this.root.host) === this) this.root.replaceChildren();
+  }
+}
+
+function mountPicture(element, embedded) {
+  picturesByElement.get(element)?.destroy();
+  picturesByElement.set(element, new Picture(element, embedded));
+  return picturesByElement.get(element);
+}
+
+module.exports = {mountPicture};

@@ -1,0 +1,74 @@
+/**
+ * Spreads runs over real time, for a picture that plays by itself.
+ *
+ * Events get equal time, because a message takes a hundredth of the wait for a timer.
+ * Read next: embed.js.
+ */
+import type {ShownRun} from './packed-run';
+import {WEIGHT, cursorAtEvent, cursorAtTime, lastReached} from './timeline';
+import type {Cursor, Timeline} from './timeline';
+
+const EVENT_MS = 700;
+const RUN_MS_MAX = 20_000;
+
+/** A shot moves from one moment to the next, and then stands still. Its times are real. */
+export interface Shot {
+  readonly timeline: Timeline;
+  readonly from: Cursor;
+  readonly to: Cursor;
+  readonly caption: string;
+  readonly startMs: number;
+  readonly moveMs: number;
+  readonly endMs: number;
+}
+
+export function shotsOfRuns(runs: readonly ShownRun[]): readonly Shot[] {
+  const shots: Shot[] = [];
+  for (const {timeline, stops} of runs) {
+    const targets = stops?.map(({atMs, remark}) => ({
+      to: cursorAtTime(timeline, atMs), caption: remark,
+    })) ?? notableEvents(timeline);
+    const eventMs = Math.min(EVENT_MS, RUN_MS_MAX / targets.length);
+    for (const [n, {to, caption}] of targets.entries()) {
+      const from = targets[n - 1]?.to ?? to;
+      const startMs = shots.at(-1)?.endMs ?? 0;
+      const moveMs = stops ? Math.min(2_200, 320 * (to.atMs - from.atMs)) : eventMs;
+      const readMs = stops ? (n === 0 ? 20 : 45) * caption.length : 0;
+      shots.push({timeline, from, to, caption, startMs, moveMs, endMs: startMs + moveMs + readMs});
+    }
+  }
+  return shots;
+}
+
+function notableEvents(timeline: Timeline): readonly Pick<Shot, 'to' | 'caption'>[] {
+  const {events, firstEvent, failedEvent = firstEvent + events.length - 1} = timeline;
+  const targets = [];
+  for (const [n, event] of events.slice(0, failedEvent - firstEvent + 1).entries()) {
+    if (event.weight === WEIGHT.idle && firstEvent + n < failedEvent) continue;
+    const words = event.result || event.cause;
+    const caption = event.box === '' || words.includes(event.box) && event.result === '' ? words
+      : `${event.box}: ${words}`;
+    targets.push({to: cursorAtEvent(timeline, firstEvent + n), caption});
+  }
+  return targets;
+}
+
+export interface FilmFrame {
+  readonly timeline: Timeline;
+  readonly cursor: Cursor;
+  readonly caption: string;
+}
+
+/** A caption appears once it is true. */
+export function frameAt(shots: readonly Shot[], realMs: number): FilmFrame {
+  const position = lastReached(shots, shot => shot.startMs <= realMs);
+  const {timeline, from, to, caption, startMs, moveMs, endMs} = shots[position]!;
+  const sinceEvent = from.event;
+  if (realMs >= startMs + moveMs) return {timeline, caption, cursor: {...to, sinceEvent}};
+  const atMs = from.atMs + (to.atMs - from.atMs) * (realMs - startMs) / moveMs;
+  if (endMs > startMs + moveMs) {
+    const cursor = {...cursorAtTime(timeline, atMs), sinceEvent};
+    return {timeline, cursor, caption: `Next: ${caption}`};
+  }
+  return {timeline, cursor: {...from, atMs}, caption: shots[position - 1]?.caption ?? caption};
+}

@@ -1,0 +1,38 @@
+/** Each lab's page opens with a lecture, and ends with the student's own run and the next lab. */
+import {expect} from 'chai';
+import {choose} from '../../../harness/handout/choice';
+import {labPage} from '../../../harness/handout/pages';
+import {readKitFile} from '../../../harness/parts/kit-files';
+import {readRecording} from '../../../harness/play/recordings';
+import {isAsked} from '../../../harness/quiz/question-sources';
+import {allLabs, folderOf, isPlayed, isSearched} from '../../../harness/scenario/labs';
+
+describe('the page of a lab', () => {
+  for (const lab of allLabs().filter(({points}) => points > 0)) {
+    const files = new Set(['README.md', ...(lab.parts ?? []).map(part => part.handout)]);
+    const pages = [...files].map(file => readKitFile(`labs/${folderOf(lab)}/${file}`));
+    const endings = pages.map(page => page.split(/^## /m).at(-1)!);
+
+    it(`opens with a recorded lecture: ${lab.name}`, () => {
+      for (const page of pages) {
+        const [opening = ''] = page.split(/^## /m);
+        const [, name = ''] = /\*\*Watch first\.\*\* `npx flotilla play (\S+)`/.exec(opening) ?? [];
+        expect(readRecording(name).runs[0]!.stops.length).to.be.above(3);
+      }
+    });
+
+    it(`ends with the commands that the lab has, and a next step: ${lab.name}`, () => {
+      for (const ending of endings) expect(ending).to.match(/^Now see yours\n[^]*\nNext: \[.*\n$/);
+      const offers = (command: string) => endings.join('').includes(`${command} ${lab.name}\``);
+      expect(['play', 'quiz', 'hunt'].map(offers))
+        .to.deep.equal([isPlayed(lab), isAsked(lab), isSearched(lab)]);
+    });
+  }
+
+  it('offers no hunt and links no lab that its copy lacks', () => {
+    const choice = {...choose('3'), hasHunts: false};
+    const page = labPage(readKitFile('labs/3-replication/README.md'), choice);
+    expect(page).to.include('flotilla quiz').and.not.include('flotilla hunt');
+    expect(page).to.match(/\nNext: Lab 4: Commit, if your course hands it out\.\n$/);
+  });
+});
