@@ -12,12 +12,13 @@ export function addCourseCommands(program: Command): void {
     .argument('[labs...]', 'a number, name or file, such as 5, election or terms')
     .option('--subject <subject>', SUBJECT)
     .option('--program <command>', PROGRAM)
+    .option('--step <number>', 'run only the tests of this step of the lab\'s page')
     .option('--grep <text>', 'run only tests with this text in their title or group')
     .option('--id <name>', 'run only this test; reports and replay tokens have its name')
     .option('--seed <number>', 'run random tests with this seed only')
     .option('--seeds <count>', 'run random tests with seeds 1 to <count>')
     .option('--list', 'list the tests and their points, without running them')
-    .option('--watch', 'run again whenever you save a file')
+    .option('--watch', 'run again at each save, and move on when the tests pass')
     .option('--verbose', 'show every test and every problem, with values')
     .option('--trace', 'write every test\'s full trace to traces/')
     .option('--plain', 'no colours, ASCII only')
@@ -27,6 +28,7 @@ export function addCourseCommands(program: Command): void {
     test.option('--all', 'also run electives, hidden and long tests')
       .option('--rest', 'run only what --all adds');
   }
+  addStatus(program);
   program.command('replay')
     .description('repeat a failed run, and print every step')
     .argument('<token>', 'a token such as 5-random-five-s7-v0.3.0, or a .story file')
@@ -53,6 +55,14 @@ export function addCourseCommands(program: Command): void {
     .action(lazily(() => require('./explore') as typeof import('./explore'), 'exploreCommand'));
   addRun(program);
   addHandIn(program);
+}
+
+function addStatus(program: Command): void {
+  program.command('status')
+    .description('show your labs, steps and points, and what to do next')
+    .option('--subject <subject>', SUBJECT)
+    .option('--plain', 'no colours, ASCII only')
+    .action(lazily(() => require('./status') as typeof import('./status'), 'statusCommand'));
 }
 
 function addHandIn(program: Command): void {

@@ -10,6 +10,7 @@ import {OPTIMIZE_LATE, setV8Flags} from '../host/inline-little';
 import {kitBuild} from '../parts/build';
 import {progress} from '../system/progress';
 import {removeLeftovers} from '../system/remove-folder.js';
+import {HAS_REFERENCE} from './command-words';
 import {addCommands} from './commands';
 import {EXIT} from './exit-codes';
 import {leave} from './leave';
@@ -35,7 +36,9 @@ const OF_NO_DISK = /^(bind|connect|kill|listen|spawn)/;
 const KIT_BUG = 'This is a bug in the lab kit, not in your code. Please send us these lines:\n';
 
 /** Runs a command and sets the process's exit code. */
-export async function main(words: readonly string[]): Promise<void> {
+export async function main(typed: readonly string[]): Promise<void> {
+  const isBare = typed.length === 0 || /^--(plain|subject)/.test(typed[0]!);
+  let words = isBare ? ['status', ...typed] : typed;
   // A lab's tests gain a fifth from early optimization, which runs on another core.
   if (words[0] !== 'test') setV8Flags(OPTIMIZE_LATE);
   const program = new Command('flotilla');
@@ -56,7 +59,8 @@ export async function main(words: readonly string[]): Promise<void> {
     });
   }
   try {
-    useCourseTestsAround(process.cwd());
+    const isInstructor = useCourseTestsAround(process.cwd()) && HAS_REFERENCE;
+    if (isInstructor && /^status( --plain)?$/.test(words.join(' '))) words = ['course', 'status'];
     addCommands(program, words[0]);
     refuseNpmOptions(program, words);
     progress.start();

@@ -18,6 +18,7 @@ export const part: Part = {
     ['harness/scenario', 'harness/protocols', 'harness/programs'],
     ['harness/submission'],
     ['harness/picture', 'harness/report'],
+    ['harness/progress'],
     // Lab 10 runs boxes on real time, too, and its copies need not have the cluster.
     ['machine.ts', 'orphan-watch.ts', 'real-box.ts', 'server-end.ts', 'server-status.ts']
       .map(file => `harness/runtime/${file}`),

@@ -13,6 +13,7 @@ import {progress} from '../system/progress';
 import {explain} from './main';
 import {runOnce} from './test';
 import type {RunEnded, WatchedRun} from './watch';
+import {WatchRoute} from './watch-route';
 
 const MEMORY_MOST = 1_500_000_000;
 const beganMs = Date.now();
@@ -23,14 +24,15 @@ progress.start();
 class WatchedRuns {
   private readonly lastRun: LastRun = {};
   private stopper = new AbortController();
+  private route: WatchRoute | undefined;
 
-  async run({words, options, runner}: WatchedRun): Promise<void> {
+  async run(asked: WatchedRun): Promise<void> {
     if (isOutdated()) return end('outdated');
     this.stopper = new AbortController();
     const {signal} = this.stopper;
     this.lastRun.signal = signal;
     try {
-      await loadRunner(runner)(words, options, performance.now(), this.lastRun);
+      await this.follow(this.route ??= new WatchRoute(asked));
     } catch (error) {
       if (error === signal.reason) process.stdout.write('\nSaved again: starting over.\n\n');
       else explain(error, 'flotilla test --help');
@@ -38,6 +40,21 @@ class WatchedRuns {
     progress.hide();
     // All that was printed comes before what the other process prints next.
     process.stdout.write('', () => end('over'));
+  }
+
+  /** No run is repeated for one save, even if the records cannot be saved. */
+  private async follow(route: WatchRoute): Promise<void> {
+    const seen = new Set<string>();
+    let run: WatchedRun | undefined = route.start();
+    while (run !== undefined && !seen.has(JSON.stringify(run))) {
+      const {words, options, runner}: WatchedRun = run;
+      const step = options.step === undefined ? '' : `, step ${options.step}`;
+      if (seen.size > 0) process.stdout.write(`\nMoving on to ${words[0]}${step}.\n\n`);
+      seen.add(JSON.stringify(run));
+      const hasPassed = await loadRunner(runner)(words, options, performance.now(), this.lastRun);
+      run = route.after(hasPassed, this.lastRun.progress);
+      if (run !== undefined) delete this.lastRun.verdicts;
+    }
   }
 
   readonly take = (message: WatchedRun | 'overtaken'): void => {

@@ -1,5 +1,5 @@
 /**
- * `--watch`: runs the same labs again whenever the files of the subject change.
+ * `--watch`: runs the tests again whenever the files of the subject change.
  *
  * Promises: the process that runs them stays, so a run begins at once and is fast; it reads the
  * subject's files anew for each. A save during a run ends it, and starts the next.

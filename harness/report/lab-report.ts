@@ -1,10 +1,11 @@
 /**
  * What `npm test -- <lab>` prints, while the results come in.
  *
- * Each test gets a line. A brief report prints these lines only if all tests pass, and otherwise
- * one line per lab or part.
+ * Each test gets a line. A brief report has one line per group in place of many tests, and one
+ * line per lab or part if a test fails.
  * Promises: two runs of the same code print the same text but for the one line that says how long
  * it took. The last line is 'N passed, N failed', with ', N skipped' if any test was skipped.
+ * A brief report of tests that only wait for unwritten functions ends with 'N passed, N to go'.
  * Read next: report-ending.ts.
  */
 import {headingOf} from '../scenario/outcome';
@@ -15,10 +16,12 @@ import {paintFor, tidy} from './look';
 import type {PlainTest} from './plain-test';
 import type {NotRun, ReportEnd} from './report-ending';
 import {endingLines, unwrittenLines} from './report-ending';
-import {labLine, partLines} from './run-summary';
+import {groupLines, labLine, partLines} from './run-summary';
 import type {SummaryLine} from './run-summary';
 
 const WIDTH = 100;
+/** A brief report lists this many passing tests one by one. */
+const TESTS_LISTED_MAX = 12;
 const NEWS_LABELS = {
   'failed': 'First to fail', 'passed': 'Passes now', 'not written': 'Still waits',
 };
@@ -28,6 +31,8 @@ export interface LabReportOptions extends Look {
   readonly brief?: boolean;
   /** Whether each lab and each part of the kit get one line, even if all tests pass. */
   readonly isSummary?: boolean;
+  /** Whether some tests were picked. Each of them keeps its line. */
+  readonly isSelection?: boolean;
   /** Whether the first failure is also named at once, in one line. */
   readonly hasNews?: boolean;
   readonly write: (text: string) => void;
@@ -50,6 +55,7 @@ export class LabReport {
   private readonly left: NotRun[] = [];
   /** The lines of tests and of labs wait here until it is known which of them are printed. */
   private readonly heldTestLines: string[] = [];
+  private readonly heldGroupLines: string[] = [];
   private readonly heldLabLines: SummaryLine[] = [];
   private testsOfLab: (ScenarioResult | NotRun)[] = [];
   private lab: LabName | null = null;
@@ -122,11 +128,14 @@ export class LabReport {
     this.finishLab();
     this.start();
     const {options, results, plainTests} = this;
-    const hasPassed = results.every(({verdict}) => verdict === 'passed') &&
-      plainTests.every(({state}) => state !== 'failed');
-    const hasLabLines = options.isSummary === true || options.brief === true && !hasPassed;
+    const open = results.filter(({verdict}) => verdict !== 'passed');
+    const isCrowded = open.some(({verdict}) => verdict === 'failed') ||
+      new Set(open.map(headingOf)).size > 1 || plainTests.some(({state}) => state === 'failed');
+    const hasLabLines = options.isSummary === true || options.brief === true && isCrowded;
+    const hasGroups = options.brief && !options.isSelection && plainTests.length === 0 &&
+      results.length - open.length > TESTS_LISTED_MAX;
     if (hasLabLines) this.writeSummary([...this.heldLabLines, ...partLines(plainTests)]);
-    else this.write(this.heldTestLines);
+    else this.write(hasGroups ? this.heldGroupLines : this.heldTestLines);
     const linesUsed = this.linesWritten + (options.linesAround ?? 0);
     this.write(
       endingLines({results, plainTests, notRun: this.left, end, options, hasLabLines, linesUsed}));
@@ -152,7 +161,10 @@ export class LabReport {
     const tests = this.testsOfLab;
     const waiting = tests.filter((test): test is ScenarioResult =>
       'verdict' in test && test.verdict === 'not written');
-    if (waiting.length > 0) this.print('', ...unwrittenLines(waiting, this.options));
+    const unwritten = waiting.length > 0 ? ['', ...unwrittenLines(waiting, this.options)] : [];
+    this.print(...unwritten);
+    const heading = this.paint.bold(this.clean(headingOf(this.lab)));
+    this.heldGroupLines.push('', heading, ...groupLines(tests, this.options), ...unwritten);
     // A lab that is not begun gets no line.
     if (waiting.length < tests.length) this.heldLabLines.push(labLine(tests));
     if (this.options.isSummary === true) this.writeSummary(this.heldLabLines.splice(0));

@@ -40,6 +40,8 @@ export interface ReportEnd {
   readonly before?: Verdicts | undefined;
   /** The default is the problems as the results show them, without further runs. */
   readonly explained?: ExplainedProblems | undefined;
+  /** These say how far the student is, and what comes next. */
+  readonly nextLines?: readonly string[] | undefined;
 }
 
 /** A scenario that was left out, because three others ended in one loop or several took long. */
@@ -74,7 +76,11 @@ export function endingLines(ending: Ending): string[] {
     ...sinceLastRun(results, end.before, options),
   ];
   const sum = sumLines(ending, {isFitted});
-  if (!hasProblems) return [...plainFailures, ...spaced([firstUnwrittenLab(ending), notes, sum])];
+  const {nextLines = []} = end;
+  if (!hasProblems) {
+    return [...plainFailures, ...spaced([firstUnwrittenLab(ending), notes, nextLines, sum])];
+  }
+  notes.push(...nextLines);
 
   // A run without failures need not wait for these modules.
   const {findProblems} = require('./problems') as typeof import('./problems');
@@ -184,6 +190,13 @@ function sumLines(ending: Ending, {isFitted}: {readonly isFitted: boolean}): str
   const skipped = skippedTests + notRun.length;
   const failed = results.length + plainTests.length - passed - skippedTests;
   const sum = `${passed} passed, ${failed} failed${skipped === 0 ? '' : `, ${skipped} skipped`}`;
+  const waiting = results.filter(({verdict}) => verdict === 'not written').length;
+  const colour = failed === 0 ? paint.green : paint.red;
+  let counts = [...unwrittenLine(ending, failed), paint.bold(colour(sum))];
+  // Scripts read the last line of a run of all labs, or with --verbose, so that keeps its form.
+  if (waiting > 0 && waiting === failed && ending.options.brief && !ending.options.isSummary) {
+    counts = [paint.bold(`${passed} passed, ${waiting} to go`)];
+  }
   const earned = pointLines(results, notRun);
   const labs = results.filter(({verdict}) => !isFitted || verdict === 'failed').map(({lab}) => lab);
   // Beside a problem there is room for one due date, and none for the rule about late work.
@@ -192,8 +205,7 @@ function sumLines(ending: Ending, {isFitted}: {readonly isFitted: boolean}): str
     ...[...ending.hasLabLines ? earned.slice(-1) : earned, ...courseCapLines(results), ...dates]
       .map(line => tidy(line, ending.options)),
     ...end.tookMs === undefined ? [] : [`Took ${(end.tookMs / 1000).toFixed(1)} s`],
-    ...unwrittenLine(ending, failed),
-    paint.bold(failed === 0 ? paint.green(sum) : paint.red(sum)),
+    ...counts,
   ];
 }
 

@@ -5,11 +5,16 @@
  */
 import {headingOf} from '../scenario/outcome';
 import type {ScenarioResult, Verdict} from '../scenario/outcome';
+import {alignColumns, cut, wrap} from '../world/text-layout';
+import {paintFor, tidy} from './look';
+import type {Look} from './look';
 import type {PlainTest} from './plain-test';
 import type {NotRun} from './report-ending';
-import {pointsOf} from './scenario-list';
+import {gathered, pointsOf} from './scenario-list';
 
 const NAME_WIDTH = 34;
+const GROUP_WIDTH = 60;
+const REMARK_WIDTH = 94;
 const COUNT_WIDTH = 4;
 /** Tests in mocha's own words may also stand in a lab's spec files. */
 const WITHOUT_PART = 'Other tests';
@@ -33,6 +38,24 @@ export function labLine(tests: readonly (ScenarioResult | NotRun)[]): SummaryLin
     text += `   ${pointsOf(passed)} of ${pointsOf(tests)} points`;
   }
   return {hasPassed: passed.length === tests.length, text};
+}
+
+/** Gives one line to each group of a lab's tests, with the remarks of its tests below it. */
+export function groupLines(tests: readonly (ScenarioResult | NotRun)[], look: Look): string[] {
+  const results = tests.filter(test => 'verdict' in test);
+  const groups = gathered(results, ({section, group}) => `${group} (${section})`);
+  const rows = alignColumns(groups.map(([name, all]) => {
+    const passed = all.filter(({verdict}) => verdict === 'passed').length;
+    const mark = tidy(passed === all.length ? '✔' : '·', look);
+    return [mark, cut(tidy(name, look), GROUP_WIDTH, '...'), `${passed} of ${all.length} pass`];
+  }), ['left', 'left', 'right']);
+  return groups.flatMap(([, all], position) => {
+    const remarks = all.filter(({shown}) => shown.remark !== undefined)
+      .flatMap(({title, shown}) => [`${title}:`, shown.remark!])
+      .flatMap(text => wrap(tidy(text, look), REMARK_WIDTH));
+    const row = rows[position]!.replace(/^✔/, paintFor(look).green);
+    return [`  ${row}`, ...remarks.map(line => `      ${line}`)];
+  });
 }
 
 /** Parts are listed in the order of their first tests. */

@@ -46,10 +46,10 @@ export function listLines(scenarios: readonly ScenarioDefinition[], look: Look):
 }
 
 /** Scenarios of one key together, in the order of the first ones. */
-function gathered(
-  scenarios: readonly ScenarioDefinition[], keyOf: (scenario: ScenarioDefinition) => string,
-): readonly (readonly [string, readonly ScenarioDefinition[]])[] {
-  const found = new Map<string, ScenarioDefinition[]>();
+export function gathered<Test>(
+  scenarios: readonly Test[], keyOf: (scenario: Test) => string,
+): readonly (readonly [string, readonly Test[]])[] {
+  const found = new Map<string, Test[]>();
   for (const one of scenarios) {
     const key = keyOf(one);
     found.set(key, [...found.get(key) ?? [], one]);

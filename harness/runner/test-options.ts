@@ -6,6 +6,7 @@ export interface TestOptions {
   readonly rest?: boolean;
   readonly subject?: string;
   readonly program?: string;
+  readonly step?: string;
   readonly grep?: string;
   /** The name of one test, as in its replay token. */
   readonly id?: string;

@@ -27,6 +27,7 @@ import type {FinishedRun} from './explain-problems';
 import {hostFor, runJudged, runScenarios, scenariosWithoutMocha} from './lab-run';
 import type {Judge} from './lab-run';
 import {MINE, scenariosOf} from './own-scenarios';
+import type {RunProgress} from './run-progress';
 import type {TestOptions} from './test-options';
 import {noSuchTitle, selectScenarios} from './test-list';
 import {TRACE_EVENTS_MAX, TraceWriter} from './trace-writer';
@@ -50,12 +51,14 @@ export interface TestRun {
   readonly linesAround?: number;
   /** Sees all results before anything is printed. */
   readonly judge?: Judge;
+  readonly progress?: Pick<RunProgress, 'select' | 'finish'>;
 }
 
 /** Verdicts that are kept from one run to the next, while somebody watches. */
 export interface LastRun {
   verdicts?: Verdicts;
   signal?: AbortSignal;
+  progress?: RunProgress;
 }
 
 /** Whether all passed, whatever the types say. @throws WrongUse if nothing can run. */
@@ -104,7 +107,9 @@ function reportOptions(
     commandFor: result => commandForTest(result, run),
     typeErrors: () => typesChecked, clockMs, isWhole: isWholeLab(options), brief: !isVerbose,
     isSummary: isSummary(run), hasNews: true, signal, before: lastRun?.verdicts, linesAround,
-    plain: options.plain === true,
+    plain: options.plain === true, isSelection: isSelection(options),
+    nextLines: async look =>
+      run.progress?.finish([...tests.definitionsByResult.keys()], await typesChecked, look),
     explain: async look => {
       const results = [...tests.definitionsByResult.keys()];
       if (results.every(({verdict}) => verdict !== 'failed')) return undefined;
@@ -137,12 +142,12 @@ function keepVerdicts(lastRun: LastRun, results: readonly ScenarioResult[]): voi
 }
 
 /** A save in the subject changes no test of the kit, so `--watch` leaves those out. */
-function hasOnlyLabs({words, options: {watch, all, rest, id}}: TestRun): boolean {
-  return words.length > 0 || id !== undefined || watch === true && all !== true && rest !== true;
+function hasOnlyLabs({words, options: {watch, all, rest, id, step}}: TestRun): boolean {
+  return (words[0] ?? id ?? step) !== undefined || watch === true && all !== true && rest !== true;
 }
 
-function isSelection({grep, id}: TestOptions): boolean {
-  return grep !== undefined || id !== undefined;
+function isSelection({grep, id, step}: TestOptions): boolean {
+  return (grep ?? id ?? step) !== undefined;
 }
 
 function subjectLine({subject: {name, program}, options}: TestRun): string {
@@ -175,7 +180,7 @@ async function runLabs(
 ): Promise<boolean | undefined> {
   const {words, options} = run;
   let scenarios = scenariosWithoutMocha(run);
-  if (scenarios === undefined && options.id !== undefined) {
+  if (scenarios === undefined && (options.id ?? options.step) !== undefined) {
     // Mocha loads the files, but it cannot choose a test by its id.
     const {loadedMocha} = require('./mocha-run') as typeof import('./mocha-run');
     await loadedMocha(run.named.flatMap(specFilesOf), {});
@@ -183,7 +188,7 @@ async function runLabs(
   }
   if (scenarios === undefined) return undefined;
   if (scenarios.length === 0) throw new WrongUse(`no tests are here for ${words.join(', ')}`);
-  const selected = selectScenarios(scenarios, options);
+  const selected = selectScenarios(run.progress?.select(scenarios) ?? scenarios, options);
   if (run.judge !== undefined) return runJudged(selected, run.judge, {options: running, shown});
   return runScenarios(selected, running, shown);
 }

@@ -23,11 +23,14 @@ export function useCourseTests(folder: string): void {
   variables[VARIABLE] = path.resolve(folder);
 }
 
-/** Uses the tests of the course around a folder, if there is one. */
-export function useCourseTestsAround(start: string): void {
+/** Uses the tests of the course around a folder, and says whether there is one. */
+export function useCourseTestsAround(start: string): boolean {
   const parent = path.dirname(start);
-  if (fileSystem.exists(path.join(start, 'course.json'))) useCourseTests(path.join(start, 'tests'));
-  else if (parent !== start) useCourseTestsAround(parent);
+  if (!fileSystem.exists(path.join(start, 'course.json'))) {
+    return parent !== start && useCourseTestsAround(parent);
+  }
+  useCourseTests(path.join(start, 'tests'));
+  return true;
 }
 
 /** Returns the real path, or undefined if there is no such folder. */

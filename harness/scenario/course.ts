@@ -33,12 +33,13 @@ export interface CourseLab {
 export type Course = Readonly<Record<string, CourseLab>>;
 
 interface CopySettings {
+  readonly build?: string;
   readonly course?: Course;
   readonly handout?: {readonly guidance?: string};
 }
 
 /** package.json does not change while a process runs. */
-const copySettings = computedOnce((): CopySettings => {
+export const copySettings = computedOnce((): CopySettings => {
   const text = fileSystem.readText(path.join(root, 'package.json'));
   return (JSON.parse(text) as {readonly flotilla?: CopySettings}).flotilla ?? {};
 });

@@ -31,6 +31,7 @@ export interface LabPart {
   readonly goesOnIn?: readonly string[];
   /** In the lab's folder. */
   readonly handout: string;
+  readonly testsByStep?: Lab['testsByStep'];
 }
 
 /** What a lab's tests run with besides its own files. */
@@ -70,6 +71,11 @@ export interface Lab {
    */
   readonly isFromScratch?: boolean;
   readonly files: readonly LabFile[];
+  /**
+   * Texts in the titles of tests, by the step from which they pass. It lists only the tests that
+   * the page's commands would put into another step.
+   */
+  readonly testsByStep?: Readonly<Record<number, readonly string[]>>;
   /** In order; absent if the lab is one piece. */
   readonly parts?: readonly LabPart[];
   /** Sections and figures its tests may cite beside the paper's own: 'Go labs'. */

@@ -4,7 +4,6 @@ import {OneProcess} from './one-process';
 import {flotilla} from './run-flotilla';
 
 const MISTAKES: readonly {readonly words: readonly string[]; readonly says: RegExp}[] = [
-  {words: [], says: /no command was given. See flotilla --help/},
   {words: ['frobnicate'], says: /unknown command 'frobnicate'/},
   {words: ['tset'], says: /unknown command 'tset'.*Did you mean test/},
   {words: ['test', 'zab'], says: /there is no lab "zab"; the labs are 0-states, 1-log, /},

@@ -50,16 +50,23 @@ describe('the summary of a whole run', () => {
     ]);
   });
 
-  const unwritten = () => waiting('advanceCommitIndex', 27, {lab: 4, labName: 'commit'});
-  for (const [kind, result] of [['fails', safetyStory], ['is not written', unwritten]] as const) {
-    it(`tells a lab that ${kind} as a run of that lab does`, () => {
-      const run = (report: LabReport): void => {
-        report.result(passed());
-        report.result(result());
-      };
-      expect(printed(run)).to.equal(printed(run, {isSummary: false}));
-    });
-  }
+  it('tells a lab that fails as a run of that lab does', () => {
+    const run = (report: LabReport): void => {
+      report.result(passed());
+      report.result(safetyStory());
+    };
+    expect(printed(run)).to.equal(printed(run, {isSummary: false}));
+  });
+
+  it('counts unwritten tests as failed, which a run of their lab does not', () => {
+    const run = (report: LabReport): void => {
+      report.result(passed());
+      report.result(waiting('advanceCommitIndex', 27, {lab: 4, labName: 'commit'}));
+    };
+    expect(printed(run)).to.match(/advanceCommitIndex.*\n1 passed, 1 failed\n$/s);
+    expect(printed(run, {isSummary: false}))
+      .to.match(/✔ a leader .*advanceCommitIndex.*\n1 passed, 1 to go\n$/s).and.not.include('fail');
+  });
 
   it('tells a failing test of the kit in full, and marks its part', () => {
     const text = printed(report => {

@@ -1,0 +1,36 @@
+/**
+ * `flotilla status`, and `flotilla` alone: shows where a student is, and runs no test.
+ *
+ * Read next: progress/progress-lines.ts.
+ */
+import {nextLines, statusLines} from '../progress/progress-lines';
+import {chooseLook, tidy} from '../report/look';
+import {ProgressStore} from '../runner/progress-store';
+import {defaultSubjectName, findSubject} from '../scenario/subject';
+import {leave} from './leave';
+
+const IN_KIT = [
+  'This is the whole kit, with the solutions. Students work in a copy of it.', '',
+  'To do the labs:   npx flotilla learn ../my-raft',
+  'To teach them:    read docs/first-term.md',
+  'To see progress:  npx flotilla status --subject skeleton',
+  'All commands:     npx flotilla --help',
+];
+
+export async function statusCommand(options: {subject?: string; plain?: boolean}): Promise<void> {
+  let lines = IN_KIT;
+  if (options.subject !== undefined || defaultSubjectName() !== 'reference') {
+    const look = chooseLook({...options, terminal: process.stdout.isTTY}, process.env);
+    const store = new ProgressStore(findSubject(options.subject)).load();
+    const standings = store.standings();
+    const next = store.next(standings);
+    lines = [
+      ...statusLines(standings, look, next), '',
+      ...[...store.warnings].map(warning => tidy(warning, look)),
+      'npx flotilla --help lists all commands.', '',
+      ...nextLines(standings, look, next),
+    ];
+  }
+  process.stdout.write(`${lines.join('\n')}\n`);
+  await leave(0);
+}

@@ -1,0 +1,81 @@
+/**
+ * The text of `flotilla status`, and the lines that end a run with what comes next.
+ *
+ * Read next: runner/progress-store.ts.
+ */
+import {paintFor, tidy} from '../report/look';
+import type {Look} from '../report/look';
+import {alignColumns, wrap} from '../world/text-layout';
+import {sumPoints} from './standing';
+import type {Next, Standing} from './standing';
+
+const WIDTH = 100;
+
+/** Lists every unit. Those in progress, and the next one, also show their steps. */
+export function statusLines(all: readonly Standing[], look: Look, next?: Next): readonly string[] {
+  const core = all.filter(({unit}) => unit.kind !== 'elective');
+  const optional = all.filter(({unit}) => unit.kind === 'elective');
+  const rowsOf = (standing: Standing): readonly string[] =>
+    unitLines(standing, look, standing === next?.standing || standing.state === 'begun');
+  const lines = core.flatMap(rowsOf);
+  const pointsMax = sumPoints(core.map(standing => ({points: standing.pointsMax})));
+  if (pointsMax > 0) lines.push(`${sumPoints(core)} of ${pointsMax} points in your last runs`);
+  if (optional.length > 0) lines.push('', 'Optional:', ...optional.flatMap(rowsOf));
+  return lines;
+}
+
+function unitLines(standing: Standing, look: Look, hasSteps: boolean): readonly string[] {
+  const {unit, state, points, pointsMax, changedFiles} = standing;
+  const score = pointsMax > 0 ? `${points} of ${pointsMax} points` : '';
+  let row = `${state.padEnd(9)}${unit.heading.padEnd(26)}${score.padStart(20)}`;
+  const notes = unit.due === undefined ? [] : [`due ${unit.due}`];
+  if (notes[0] && row.length + notes[0].length + 2 <= WIDTH) row += `  ${notes.pop()}`;
+  if (changedFiles.length > 0) notes.push(`changed since tests ran: ${changedFiles.join(', ')}`);
+  const steps = standing.steps.map(({step, state: stepState, passed, total}) => [
+    step.greps.length > 0 ? stepState : '',
+    `${step.number}. ${step.title}`,
+    total > 0 ? `${passed} of ${total} pass` : '',
+  ]);
+  const below = [...hasSteps ? alignColumns(steps) : [], ...fitted(notes, look, WIDTH - 9)];
+  const paint = paintFor(look);
+  const colour = {done: paint.green, begun: paint.bold, waiting: String}[state];
+  return [colour(tidy(row.trimEnd(), look)), ...below.map(line => tidy(`         ${line}`, look))];
+}
+
+/** Names the next thing to do. The command stands alone on the last line. */
+export function nextLines(
+  all: readonly Standing[], look: Look, next: Next | undefined,
+): readonly string[] {
+  if (next === undefined) {
+    const left = all.filter(({unit, state}) => unit.kind === 'elective' && state !== 'done');
+    const names = [...new Set(left.map(({unit}) => unit.lab.name))].join(', ');
+    return fitted([`You have finished the labs.${names && ` Still optional: ${names}.`}`], look);
+  }
+  const {standing, step, command} = next;
+  const place = step ? `, step ${step.number}: ${step.title}` : '';
+  const sentences = [`Next: ${standing.unit.heading}${place}`, `${taskOf(next)}:`];
+  return [...fitted(sentences, look), `  ${paintFor(look).bold(command)}`];
+}
+
+function taskOf({standing, step}: Next): string {
+  const {unit, state, passed, total} = standing;
+  if (state === 'done') return 'Files have changed since its tests passed, so run them all again';
+  if (total > 0 && passed === total) return 'Fix the type errors that this command shows';
+  const {failed, waitsFor} = standing.steps.find(tally => tally.step === step) ?? standing;
+  if (failed > 0) return 'This command explains what fails';
+  if (!waitsFor?.file) return `Read ${unit.page}, and run`;
+  return `Read ${unit.page}, write ${waitsFor.functionName}() in ${waitsFor.file}, and run`;
+}
+
+/** Says how far a run has brought a unit. */
+export function standingLine({unit, state, steps, changedFiles}: Standing): string {
+  if (state === 'waiting') return `${unit.heading} is ready for you. Its tests wait for your code.`;
+  if (state === 'done' && changedFiles.length === 0) return `${unit.heading} is done.`;
+  const done = steps.filter(tally => tally.state === 'done').map(({step}) => step.number);
+  if (done.length === 0) return `${unit.heading} is under way.`;
+  return done.length === 1 ? `Step ${done[0]} is done.` : `Steps ${done.join(', ')} are done.`;
+}
+
+function fitted(texts: readonly string[], look: Look, width = WIDTH): readonly string[] {
+  return texts.flatMap(text => wrap(tidy(text, look), width));
+}

@@ -1,0 +1,51 @@
+/**
+ * The record of a unit's runs, as JSON: each test's last verdict, and the files that it ran on.
+ *
+ * Read next: standing.ts.
+ */
+import type {NotWrittenYet, ScenarioResult, Verdict} from '../scenario/outcome';
+
+export type DigestsByFile = Readonly<Record<string, string>>;
+
+export interface TestRecord {
+  readonly name: string;
+  readonly title: string;
+  readonly points: number;
+  readonly verdict?: Verdict;
+  /** The order of the run that gave the verdict. */
+  readonly order?: number;
+  readonly waitsFor?: NotWrittenYet | undefined;
+}
+
+export interface UnitRecord {
+  /** Later runs have higher numbers. */
+  readonly order: number;
+  readonly tests: readonly TestRecord[];
+  readonly filesByOrder: Readonly<Record<number, DigestsByFile>>;
+  readonly hasTypeErrors?: boolean;
+}
+
+export interface UnitRun extends Omit<UnitRecord, 'filesByOrder'> {
+  /** Tests without a result keep their verdicts. */
+  readonly results: readonly ScenarioResult[];
+  readonly files: DigestsByFile;
+}
+
+export function withRun(record: UnitRecord | undefined, run: UnitRun): UnitRecord {
+  const {order, hasTypeErrors = false} = run;
+  const tests = run.tests.map((test): TestRecord => {
+    const result = run.results.find(({name}) => name === test.name);
+    if (result) return {...test, order, verdict: result.verdict, waitsFor: result.shown.notWritten};
+    return {...record?.tests.find(({name}) => name === test.name), ...test};
+  });
+  const usedFiles = Object.entries({...record?.filesByOrder, [order]: run.files})
+    .filter(([key]) => tests.some(test => test.order === Number(key)));
+  return {order, tests, hasTypeErrors, filesByOrder: Object.fromEntries(usedFiles)};
+}
+
+/** Lists the files that were edited, added or removed since any of the verdicts. */
+export function filesChangedSince(record: UnitRecord, now: DigestsByFile): readonly string[] {
+  const changed = Object.values(record.filesByOrder).flatMap(then =>
+    Object.keys({...then, ...now}).filter(file => then[file] !== now[file]));
+  return [...new Set(changed)];
+}

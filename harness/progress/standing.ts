@@ -1,0 +1,106 @@
+/**
+ * Works out how far a student is in each unit, and what comes next.
+ *
+ * Read next: progress-lines.ts.
+ */
+import type {NotWrittenYet} from '../scenario/outcome';
+import {filesChangedSince} from './records';
+import type {DigestsByFile, TestRecord, UnitRecord} from './records';
+import {testsOfStep} from './units';
+import type {Step, Unit} from './units';
+
+export interface Tally {
+  readonly state: 'done' | 'begun' | 'waiting';
+  readonly passed: number;
+  readonly failed: number;
+  readonly total: number;
+  readonly waitsFor: NotWrittenYet | undefined;
+}
+
+export interface Standing extends Tally {
+  readonly unit: Unit;
+  /** The order of its last run, or 0. */
+  readonly order: number;
+  readonly points: number;
+  readonly pointsMax: number;
+  readonly steps: readonly (Tally & {readonly step: Step})[];
+  readonly changedFiles: readonly string[];
+}
+
+export interface Next {
+  readonly standing: Standing;
+  readonly step: Step | undefined;
+  readonly command: string;
+}
+
+export function standingOf(
+  unit: Unit, record: UnitRecord | undefined, filesNow: DigestsByFile,
+): Standing {
+  const tests = record?.tests ?? [];
+  const tally = tallyOf(tests);
+  return {
+    ...tally, unit,
+    state: tally.state === 'done' && record?.hasTypeErrors ? 'begun' : tally.state,
+    order: record?.order ?? 0,
+    points: sumPoints(tests.filter(({verdict}) => verdict === 'passed')),
+    pointsMax: sumPoints(record?.tests ?? [unit]),
+    steps: unit.steps.map(step => ({step, ...tallyOf(testsOfStep(unit, step.number, tests))})),
+    changedFiles: record ? filesChangedSince(record, filesNow) : [],
+  };
+}
+
+export function sumPoints(items: readonly {readonly points: number}[]): number {
+  return Math.round(items.reduce((sum, {points}) => sum + points, 0) * 100) / 100;
+}
+
+function tallyOf(tests: readonly TestRecord[]): Tally {
+  const passed = tests.filter(({verdict}) => verdict === 'passed').length;
+  const failed = tests.filter(({verdict}) => verdict === 'failed').length;
+  let state: Tally['state'] = passed === tests.length ? 'done' : 'begun';
+  if (passed + failed === 0) state = 'waiting';
+  const waitsFor = tests.find(test => test.waitsFor)?.waitsFor;
+  return {state, passed, failed, total: tests.length, waitsFor};
+}
+
+/** Undefined if only electives are left that nobody has begun. */
+export function nextOf(standings: readonly Standing[]): Next | undefined {
+  let standing = nextUnit(standings);
+  if (standing === undefined) return undefined;
+  standing = missingBase(standing, standings) ?? standing;
+  const {unit, steps, order} = standing;
+  let step = steps.find(({passed, total}) => passed < total)?.step;
+  if (order === 0) step = unit.steps.find(({greps}) => greps.length > 0);
+  const command = `npx flotilla test ${unit.word}${step ? ` --step ${step.number}` : ''}`;
+  return {standing, step, command};
+}
+
+/** The student stays with the last run's unit until it passes as a whole, and then goes forward. */
+function nextUnit(all: readonly Standing[]): Standing | undefined {
+  const isOpen = ({state}: Standing): boolean => state !== 'done';
+  const isStale = ({changedFiles}: Standing): boolean => changedFiles.length > 0;
+  const lastOrder = Math.max(...all.map(({order}) => order));
+  const lastRun = all.filter(({order}) => order === lastOrder);
+  const current = lastRun.find(isOpen) ?? lastRun.find(isStale);
+  if (current) return current;
+
+  const last = lastRun.at(-1)!;
+  const hasCore = all.some(({unit}) => unit.kind === 'core');
+  const position = all.indexOf(last);
+  const wanted = [...all.slice(position), ...all.slice(0, position)].filter(({unit, state}) => {
+    if (unit.kind !== 'elective') return unit.kind === 'core';
+    return !hasCore || state !== 'waiting' || unit.lab === last.unit.lab;
+  });
+  const open = wanted.filter(isOpen);
+  return open.find(({unit}) => unit.lab === last.unit.lab) ??
+    open.find(({unit}) => unit.kind === 'core') ?? open[0] ?? wanted.find(isStale);
+}
+
+/** Finds the unfinished lab whose function a unit waits for, if that is another lab. */
+function missingBase({unit, waitsFor}: Standing, all: readonly Standing[]): Standing | undefined {
+  if (waitsFor === undefined) return undefined;
+  return all.slice(0, all.findIndex(other => other.unit === unit)).find(other => {
+    const {lab, part} = other.unit;
+    const hasFile = part?.files.some(file => waitsFor.file?.endsWith(`/${file}`)) ?? true;
+    return other.state !== 'done' && lab.number === waitsFor.lab && hasFile;
+  });
+}

@@ -1,0 +1,87 @@
+/**
+ * The units that a student works through: labs, or their parts. Their steps come from their pages.
+ *
+ * Promises: this folder is pure, so it runs in a browser too.
+ * Read next: records.ts.
+ */
+import type {Course} from '../scenario/course';
+import type {Lab, LabPart} from '../scenario/labs';
+
+export interface Step {
+  readonly number: number;
+  readonly title: string;
+  /** The texts that its commands pass to --grep. A command for the whole lab gives ''. */
+  readonly greps: readonly string[];
+}
+
+export interface Unit {
+  /** '5', '7a' or 'warm-up'. */
+  readonly id: string;
+  readonly lab: Lab;
+  readonly part?: LabPart;
+  readonly heading: string;
+  /** Its name in `flotilla test`. */
+  readonly word: string;
+  readonly page: string;
+  readonly points: number;
+  readonly due: string | undefined;
+  /** In a course, the graded labs are the core. */
+  readonly kind: 'warm-up' | 'core' | 'elective';
+  readonly steps: readonly Step[];
+}
+
+export function unitsOf(
+  labs: readonly Lab[], readPage: (page: string) => string, course: Course = {},
+): readonly Unit[] {
+  return labs.flatMap(lab => (lab.parts ?? [undefined]).map((part): Unit => {
+    const kind = kindOf(lab, course);
+    const isWarmUp = kind === 'warm-up';
+    const id = isWarmUp ? lab.name : `${lab.number}${part?.letter ?? ''}`;
+    const folder = isWarmUp ? lab.name : `${lab.number}-${lab.name}`;
+    const page = `labs/${folder}/${part?.handout ?? 'README.md'}`;
+    const labPoints = course[lab.number]?.points || lab.points;
+    return {
+      id, lab, page, kind, ...part && {part},
+      heading: isWarmUp ? lab.title : `Lab ${id} · ${(part ?? lab).name}`,
+      word: part ? id : lab.name,
+      points: part ? labPoints * part.points / lab.points : labPoints,
+      due: course[lab.number]?.due,
+      steps: stepsIn(readPage(page)),
+    };
+  }));
+}
+
+function kindOf(lab: Lab, course: Course): Unit['kind'] {
+  if (lab.number < 0) return 'warm-up';
+  const points = course[lab.number]?.points;
+  const isCore = points === undefined ? lab.elective === undefined : points > 0;
+  return isCore ? 'core' : 'elective';
+}
+
+function stepsIn(page: string): readonly Step[] {
+  return page.split(/^##+ /m).flatMap(section => {
+    const heading = /^(\d+)\. (.+)/.exec(section);
+    if (heading === null) return [];
+    const commands = section.matchAll(/^npm test -- \S+(?: --grep "(.+?)")?/gm);
+    const greps = Array.from(commands, command => command[1] ?? '');
+    return {number: Number(heading[1]), title: heading[2]!, greps};
+  });
+}
+
+/** @param tests have full titles, as --grep sees them. */
+export function testsOfStep<Test extends {readonly title: string}>(
+  unit: Unit, number: number, tests: readonly Test[],
+): readonly Test[] {
+  return tests.filter(({title}) => stepOf(unit, title) === number);
+}
+
+/** A test belongs to the first step that names it, or else to the one that runs the whole lab. */
+function stepOf({lab, part, steps}: Unit, title: string): number | undefined {
+  const isInTitle = (text: string): boolean => text !== '' && title.includes(text);
+  const stated = (part ?? lab).testsByStep;
+  const step = steps.findLast(({number}) => stated?.[number]?.some(isInTitle)) ??
+    steps.find(({greps}) => greps.some(isInTitle)) ??
+    steps.find(({greps}) => greps.includes('')) ??
+    steps.findLast(({greps}) => greps.length > 0);
+  return step?.number;
+}

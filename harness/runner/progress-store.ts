@@ -1,0 +1,117 @@
+/**
+ * Keeps the records of one subject's runs in build/progress/, a file for each unit.
+ *
+ * Promises: a damaged record counts as no run, and one that cannot be saved stops no test.
+ * Read next: progress/records.ts; run-progress.ts.
+ */
+import crypto from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+import {buildFolder} from '../host/folders.js';
+import {root} from '../host/register.js';
+import type {DigestsByFile, UnitRecord} from '../progress/records';
+import {nextOf, standingOf} from '../progress/standing';
+import type {Next, Standing} from '../progress/standing';
+import {unitsOf} from '../progress/units';
+import type {Unit} from '../progress/units';
+import {copySettings, pointsInCourse} from '../scenario/course';
+import {allLabs, specFilesOf} from '../scenario/labs';
+import {modulesOf} from '../scenario/subject';
+import type {ServerProgram, Subject} from '../scenario/subject';
+import {subjectOptions} from '../scenario/token';
+import {readCacheFile, writeCacheFile} from '../system/cache-file.js';
+import {isProgramSource} from '../system/source-names';
+
+/** Its points are those of the spec files, because a course may change its own. */
+export interface StoredRecord extends UnitRecord {
+  readonly program?: ServerProgram | undefined;
+}
+
+export class ProgressStore {
+  readonly units =
+    unitsOf(allLabs(), page => readText(path.join(root, page)), copySettings().course);
+  readonly records = new Map<Unit, StoredRecord>();
+  readonly warnings = new Set<string>();
+  private readonly folder: string;
+
+  constructor(private readonly subject: Subject) {
+    const place = path.relative(root, fs.realpathSync(subject.folder));
+    this.folder = path.join(buildFolder, 'progress', digest(place));
+  }
+
+  load(): this {
+    for (const unit of this.units) {
+      const text = readCacheFile(this.fileOf(unit))?.toString();
+      if (text !== undefined) this.records.set(unit, JSON.parse(text) as StoredRecord);
+      else if (fs.existsSync(this.fileOf(unit))) {
+        this.warnings.add(`The record of ${unit.heading} is damaged. Its next run replaces it.`);
+      }
+    }
+    return this;
+  }
+
+  /** Returns false if the disk did not take it. */
+  save(unit: Unit, record: StoredRecord): boolean {
+    const text = JSON.stringify(record);
+    this.records.set(unit, record);
+    writeCacheFile(this.fileOf(unit), text);
+    return readCacheFile(this.fileOf(unit))?.toString() === text;
+  }
+
+  standings(): readonly Standing[] {
+    return this.units.map(unit => {
+      const record = this.records.get(unit);
+      if (record === undefined) return standingOf(unit, undefined, {});
+      const tests = record.tests
+        .map(test => ({...test, points: pointsInCourse({...test, lab: unit.lab.number})}));
+      return standingOf(unit, {...record, tests}, this.digestFiles(unit, record.program));
+    });
+  }
+
+  /** The command names this subject, and the program that the lab ran last. */
+  next(standings: readonly Standing[]): Next | undefined {
+    const next = nextOf(standings);
+    if (next === undefined) return undefined;
+    const options = subjectOptions(this.subject.named, this.programOf(next.standing.unit));
+    return {...next, command: [next.command, ...options].join(' ')};
+  }
+
+  programOf({lab}: Unit): string | undefined {
+    const ofLab = [...this.records].filter(([unit]) => unit.lab === lab);
+    return ofLab.sort(([, a], [, b]) => b.order - a.order)[0]?.[1].program?.command;
+  }
+
+  /** Digests all that a unit's verdicts depend on. */
+  digestFiles({lab, part}: Unit, program?: ServerProgram): DigestsByFile {
+    const folder = program?.sources ?? program?.folder ?? this.subject.folder;
+    const laterFiles = lab.parts?.slice(lab.parts.indexOf(part!) + 1).flatMap(({files}) => files);
+    const modules = Object.values(modulesOf(this.subject, lab.number))
+      .filter(({file}) => file.startsWith(folder + path.sep))
+      .map(({file}) => path.relative(folder, file).replaceAll(path.sep, '/'));
+    let files = [...lab.files.map(({file}) => file), ...modules];
+    if (program && fs.existsSync(folder)) files = fs.readdirSync(folder).filter(isProgramSource);
+    const tests = [copySettings().build, ...specFilesOf({lab}).map(readText)];
+    const digests: Record<string, string> = {'the kit\'s tests': digest(tests.join())};
+    for (const file of new Set(files)) {
+      if (!laterFiles?.includes(file)) digests[file] = digest(readText(path.join(folder, file)));
+    }
+    return digests;
+  }
+
+  private fileOf(unit: Unit): string {
+    return path.join(this.folder, `${unit.id}.v1`);
+  }
+}
+
+function digest(text: string): string {
+  return crypto.createHash('sha1').update(text).digest('hex').slice(0, 12);
+}
+
+/** A file that is missing or unreadable counts as empty. */
+function readText(file: string): string {
+  try {
+    return fs.readFileSync(file, 'utf8').replaceAll('\r\n', '\n');
+  } catch {
+    return '';
+  }
+}
