@@ -14,7 +14,7 @@ import {chooseLook, tidy} from '../report/look';
 import {countHomePoints} from '../runner/home-points';
 import type {LabPoints} from '../runner/home-points';
 import {percent} from '../scenario/course';
-import {allLabs, findNamed, usualLabs} from '../scenario/labs';
+import {allLabs, findGraded, usualLabs} from '../scenario/labs';
 import {findSubject} from '../scenario/subject';
 import {packHandIn} from '../submission/hand-in-zip';
 import {rename} from '../system/held-files.js';
@@ -41,7 +41,7 @@ export async function handInCommand(
     for (const line of lines) process.stdout.write(`${tidy(line, look)}\n`);
   };
   refuseAbsentLabs(words);
-  const labs = words.length === 0 ? usualLabs().map(lab => ({lab})) : words.map(findNamed);
+  const labs = words.length === 0 ? usualLabs().map(lab => ({lab})) : words.map(findGraded);
   const file = zipFileNamed(options.out);
   // The kit's own default is the reference, which nobody should pack by accident.
   const subject = findSubject(options.subject ?? 'skeleton');

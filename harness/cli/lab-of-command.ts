@@ -3,7 +3,7 @@
  *
  * Read next: quiz/quiz-command.ts; hunt/hunt-command.ts.
  */
-import {allLabs, findNamed, folderOf} from '../scenario/labs';
+import {allLabs, findNamed, folderOf, warmUp} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
 import {refuseAbsentLabs} from './absent-labs';
 import {WrongUse} from '../system/wrong-use';
@@ -25,6 +25,7 @@ export function labOfCommand(word: string | undefined, {isMadeFor, missing}: Mad
   } catch (error) {
     throw new WrongUse((error as Error).message);
   }
+  if (lab === warmUp) throw new WrongUse(`${missing} the warm-up: there are some for ${there}`);
   if (isMadeFor(lab)) return lab;
   throw new WrongUse(`${missing} lab ${lab.number}, ${lab.name}: there are some for ${there}`);
 }

@@ -26,7 +26,7 @@ export const part: Part = {
     ['harness/cli'],
   ],
   needs: ['simulator'],
-  pages: ['docs/glossary.md', 'docs/test-cluster.md'],
+  pages: ['docs/glossary.md', 'docs/test-cluster.md', 'docs/typescript.md'],
   addCommands: program => (require('./course-commands') as typeof import('./course-commands'))
     .addCourseCommands(program),
   packages: ['@types/mocha', '@types/node', 'chai', 'fast-check', 'nyc', 'sinon'],
@@ -40,6 +40,7 @@ export const part: Part = {
     'harness/cli/test.ts': 'It reports how long the tests took.',
     'harness/cli/watch-process.ts': 'It compares the times of saved files with the clock.',
     'harness/guests/runtime': 'These programs run in a box, where time is virtual.',
+    'harness/guests/warm-up': 'It runs in a box, where time is virtual.',
     'harness/programs/line-pipe.ts': 'It waits for the last output of a program that has ended.',
     'harness/programs/program-host.ts': 'It yields to the event loop for error output.',
     'harness/runner/second-core.ts': 'It looks for an idle core now and then.',

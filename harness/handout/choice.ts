@@ -7,7 +7,7 @@
  */
 import type {Course} from '../scenario/course';
 import {
-  allLabs, coreLabs, findLab, findNamed, isSearched, needsOf, UnknownLab, withNeeded,
+  allLabs, coreLabs, findLab, findGraded, isSearched, needsOf, UnknownLab, withNeeded,
 } from '../scenario/labs';
 import type {Lab, NamedLab} from '../scenario/labs';
 
@@ -52,13 +52,13 @@ export function choose(
   labs: string | undefined, unlocked: readonly string[] = [], comments: Comments = 'brief',
 ): Choice {
   const chosen = labs === undefined ? coreLabs() : labNamesIn(labs).map(named => {
-    const {lab, part} = findNamed(named);
+    const {lab, part} = findGraded(named);
     if (part === undefined) return lab;
     throw new UnknownLab(`labs are handed out whole: say ${lab.number}, not ${named}`);
   });
   return {
     labs: allLabs().filter(lab => chosen.some(({number}) => number === lab.number)),
-    unlocked: unlocked.flatMap(labNamesIn).map(findNamed),
+    unlocked: unlocked.flatMap(labNamesIn).map(findGraded),
     comments, guidance: 'full', assistant: 'tutor',
   };
 }

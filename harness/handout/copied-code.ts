@@ -14,7 +14,7 @@ import {importedFiles, importedNames, resolveImport} from '../parts/imports';
 import {isKitFile, isScript, listKitFiles, readKitFile, toKitPath} from '../parts/kit-files';
 import {PLACEHOLDERS} from '../protocols/given-files';
 import {courseTestName} from '../scenario/course-tests';
-import {folderOf, specFilesOf} from '../scenario/labs';
+import {folderOf, specFilesOf, warmUp} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
 
 export interface CopiedCode {
@@ -45,7 +45,8 @@ export function copiedCode(labs: readonly Lab[], further: readonly KitPath[] = [
     ...ENTRY_POINTS.flatMap(name => resolveImport(name, '') ?? []),
     ...[...owned].filter(file => FOUND_BY_PLACE.test(file)),
     ...labs.flatMap(lab => [...electivePrograms(lab), `labs/${folderOf(lab)}/lab.ts`]),
-    ...labs.flatMap(lab => specFilesOf({lab}))
+    ...electivePrograms(warmUp),
+    ...[warmUp, ...labs].flatMap(lab => specFilesOf({lab}))
       .filter(file => courseTestName(file) === undefined).map(toKitPath),
     ...parts.flatMap(part => part.foreignSources ?? []).flatMap(listKitFiles),
     ...further,

@@ -12,7 +12,7 @@ import {pack, packedFileOf} from '../hunt/hunted';
 import type {KitPath} from '../parts/declaration';
 import {isKitFile} from '../parts/kit-files';
 import {ABSENT, FINISHED} from '../protocols/given-files';
-import {folderOf} from '../scenario/labs';
+import {folderOf, warmUp} from '../scenario/labs';
 import type {Lab, NamedLab} from '../scenario/labs';
 import {ASSISTANT_FILE, assistantPage} from './assistant-page';
 import {absentFiles, filesOf, huntedIn, isUnlocked, neededFiles} from './choice';
@@ -34,6 +34,7 @@ export type CopyFiles = ReadonlyMap<KitPath, Buffer>;
 const LINK = /(?:\]\(<?|\b(?:src|href)="|^\[[^\]]+\]: *<?)([^\s"#)>]+)/gm;
 const AS_THEY_ARE = [
   'LICENSE', '.gitattributes', '.devcontainer/devcontainer.json', '.vscode/launch.json',
+  `labs/${folderOf(warmUp)}/README.md`, ...warmUp.files.map(({file}) => `skeleton/${file}`),
 ];
 /** What a student's commands make. npm installs no .gitignore, so an installed kit has none. */
 const IGNORED = [

@@ -13,7 +13,7 @@ import {COURSE_FILE, readPolicy, readRules} from '../grade/policy-file';
 import {editedPolicy, lastPolicyIn} from '../grade/run/last-policy';
 import type {PolicyFrom} from '../grade/run/last-policy';
 import {courseSpecFiles} from '../scenario/course-tests';
-import {allLabs, findNamed, folderOf} from '../scenario/labs';
+import {allLabs, findGraded, folderOf} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
 import {registry} from '../scenario/registry';
 import {fittingPattern} from './class-named';
@@ -72,7 +72,7 @@ export function notesOnFreeTime({late: {daysFree, hoursFree = 0}}: Policy): read
 
 /** A lab has one grade: its parts have none of their own. @throws WrongUse for a part of a lab. */
 export function wholeLab(named: string, option: string): Lab {
-  const {lab, part} = findNamed(named);
+  const {lab, part} = findGraded(named);
   if (part === undefined) return lab;
   throw new WrongUse(`labs are graded whole: say ${option} ${lab.number}, not ${named}`);
 }

@@ -5,7 +5,7 @@
  * Read next: runner/own-scenarios.ts; scenario/definition.ts, where `story` is.
  */
 import {usual} from '../protocols';
-import {findLab} from '../scenario/labs';
+import {findLab, isWarmUp} from '../scenario/labs';
 import {registry} from '../scenario/registry';
 import {withoutDigest} from '../stories/message-names';
 import {digestOf, writeAct} from '../stories/story';
@@ -25,7 +25,7 @@ export function asTest(game: Game, {labName}: {readonly labName: string}): strin
   return `// Save it in skeleton/tests/ under a name like mine.spec.ts. npm test -- mine runs it.
 ${words}
 
-lab(${story.lab}, '${labName}', () => {
+lab(${isWarmUp(story.lab) ? `'${labName}'` : story.lab}, '${labName}', () => {
   section('${isUsual ? '§5' : 'by hand'}', 'by hand', () => {
     scenario('${titleOf(game)}', {${options}}, async ({${isUsual ? 'cluster, ' : ''}story}) => {
       await story(\`

@@ -24,6 +24,7 @@ import {lectureTitle} from './lectures';
 import type {About} from './offers';
 import {THE_END} from './run-before';
 import {goForm, otherStoryMenu, placeInWords, storyMenu} from './story-menu';
+import {labHeading} from '../stories/lab-words';
 
 export interface PlayedPage extends About {
   readonly game: Game;
@@ -85,7 +86,7 @@ export function isGivenAhead({nextStop}: Game): boolean {
 }
 
 export function titleOf({lab, labName, lecture}: PlayedPage): string {
-  return lecture === undefined ? `Lab ${lab} · ${labName}` : lectureTitle(lecture);
+  return lecture === undefined ? labHeading(lab, labName) : lectureTitle(lecture);
 }
 
 export function heading(played: PlayedPage): Markup {

@@ -15,6 +15,7 @@ import type {Look} from './look';
 import type {Problem} from './problems';
 import {renderFailure} from './render-failure';
 import type {FailureOptions} from './render-failure';
+import {labLabel} from '../stories/lab-words';
 
 const WIDTH = 100;
 /** A long --subject makes a line longer, because a shorter claim would say nothing. */
@@ -116,7 +117,7 @@ function labelled(label: string, text: string, look: Look): string[] {
 }
 
 function problemHeading({harm, failures}: Problem, number: number, look: Look): readonly string[] {
-  const where = `(lab ${failures[0].lab}, ${counted(failures.length, 'test')})`;
+  const where = `(${labLabel(failures[0].lab)}, ${counted(failures.length, 'test')})`;
   const text = harm === 'data' ? `${LOSES_DATA} ${where}` : where;
   return ['', paintFor(look).bold(tidy(`Problem ${number} ${text}`, look))];
 }

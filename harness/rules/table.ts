@@ -14,6 +14,7 @@ import {RAFT_RULES} from './rows/raft';
 import {SERVICE_RULES} from './rows/service';
 import {STORAGE_RULES} from './rows/storage';
 import {TIMING_RULES} from './rows/timing';
+import {WARM_UP_RULES} from './rows/warm-up';
 
 /** The advice in these rows speaks of the core labs' files, even if an elective checks the rule. */
 export const CORE_RULES = {
@@ -21,7 +22,7 @@ export const CORE_RULES = {
   ...SERVICE_RULES,
 };
 
-const ALL_RULES = {...CORE_RULES, ...CODE_RULES, ...ELECTIVE_RULES};
+const ALL_RULES = {...CORE_RULES, ...CODE_RULES, ...ELECTIVE_RULES, ...WARM_UP_RULES};
 
 export type KitRuleId = keyof typeof ALL_RULES;
 

@@ -33,6 +33,7 @@ import {noSuchTitle, selectScenarios} from './test-list';
 import {TRACE_EVENTS_MAX, TraceWriter} from './trace-writer';
 import {progress} from '../system/progress';
 import {WrongUse} from '../system/wrong-use';
+import {isWarmUp, labWord} from '../stories/lab-words';
 
 export interface TestRun {
   readonly named: readonly NamedLab[];
@@ -75,7 +76,8 @@ export async function runTests(run: TestRun): Promise<boolean> {
     onResult: async (definition, result) => {
       definitionsByResult.set(result, definition);
       progress.show(`${definitionsByResult.size} tests are done`);
-      if (all) await traces.write(definition, result);
+      // The warm-up's page says to reload the picture after a fix.
+      if (all || isWarmUp(result.lab)) await traces.write(definition, result);
     },
   };
   const shown = reportOptions(run, {definitionsByResult, running, traces, watchdog});
@@ -130,7 +132,7 @@ function commandForTest(
   {lab, name, isHidden, shown}: ScenarioResult, {words, seeds, subject}: TestRun,
 ): string | undefined {
   if (isHidden === true) return undefined;
-  const command = [`npx flotilla test ${words.includes(MINE) ? MINE : lab} --id ${name}`];
+  const command = [`npx flotilla test ${words.includes(MINE) ? MINE : labWord(lab)} --id ${name}`];
   if (seeds !== undefined) command.push(`--seed ${shown.seed}`);
   return [...command, ...subjectOptions(subject.named, subject.program?.command)].join(' ');
 }

@@ -20,6 +20,7 @@ import type {Subject} from '../scenario/subject';
 import {kitVersion, writeToken} from '../scenario/token';
 import {showsTable} from '../world/notation';
 import type {Trace} from '../world/trace';
+import {isWarmUp} from '../stories/lab-words';
 
 export interface TraceWriterOptions {
   readonly subject: Subject;
@@ -53,7 +54,7 @@ export class TraceWriter {
 
   async write(definition: ScenarioDefinition, result: ScenarioResult): Promise<void> {
     if (result.verdict === 'not written') return;
-    if (result.verdict === 'passed' && !this.options.all) return;
+    if (result.verdict === 'passed' && !this.options.all && !isWarmUp(result.lab)) return;
     const {lab, name} = definition;
     const {seed} = result.shown;
     const trace = await this.fullestTrace(definition, result.shown);

@@ -9,6 +9,9 @@
 import {fileSystem, kitModules, path, root} from '../host/surroundings';
 import {courseSpecFiles} from './course-tests';
 import {nearestName} from './nearest-name';
+import {WARM_UP_NAME, WARM_UP_NUMBER, isWarmUp} from '../stories/lab-words';
+
+export {isWarmUp, labHeading, labLabel, labWord} from '../stories/lab-words';
 
 export interface LabFile {
   /** Under `skeleton/`: 'log.ts'. */
@@ -84,6 +87,18 @@ export interface Lab {
   readonly needs?: LabNeeds;
 }
 
+/** Every copy has the warm-up. It runs like an elective, but `allLabs` hides it from grading. */
+export const warmUp: Lab = {
+  number: WARM_UP_NUMBER,
+  name: WARM_UP_NAME,
+  title: 'Warm-up',
+  points: 0,
+  elective: WARM_UP_NAME,
+  files: [{file: 'warm-up/vote.ts', functions: ['onVoteForMe', 'onTimeout']}],
+  sources: ['step 1', 'step 2'],
+  needs: {labs: [], time: 'tests', records: 'kit'},
+};
+
 /** The names given do not name a lab. One line, for exit code 2. */
 export class UnknownLab extends Error {
   override readonly name = 'UnknownLab';
@@ -105,6 +120,10 @@ export function allLabs(): readonly Lab[] {
   return present;
 }
 
+export function labNumbered(number: number): Lab | undefined {
+  return isWarmUp(number) ? warmUp : allLabs().find(lab => lab.number === number);
+}
+
 /** Those that everybody does. */
 export function coreLabs(): readonly Lab[] {
   return allLabs().filter(({elective}) => elective === undefined);
@@ -122,7 +141,7 @@ const needs = new Map<number, LabNeeds>();
 export function needsOf(number: number): LabNeeds {
   let known = needs.get(number);
   if (known === undefined) {
-    known = allLabs().find(lab => lab.number === number)?.needs ?? formerNeeds(number);
+    known = labNumbered(number)?.needs ?? formerNeeds(number);
     needs.set(number, known);
   }
   return known;
@@ -174,7 +193,7 @@ export function formerNeeds(number: number): LabNeeds {
 /** Labs with those whose files they use, in order. */
 export function withNeeded(labs: readonly Lab[]): readonly Lab[] {
   const numbers = new Set(labs.flatMap(({number}) => [number, ...needsOf(number).labs]));
-  return allLabs().filter(({number}) => numbers.has(number));
+  return [warmUp, ...allLabs()].filter(({number}) => numbers.has(number));
 }
 
 /** Files of labs that this copy of the kit was made without, with the numbers of their labs. */
@@ -188,7 +207,7 @@ export function absentFiles(): ReadonlyMap<string, number> {
 
 /** '5-election': the folder of a lab's handout and of its tests. */
 export function folderOf(lab: Lab): string {
-  return `${lab.number}-${lab.name}`;
+  return isWarmUp(lab.number) ? lab.name : `${lab.number}-${lab.name}`;
 }
 
 /** @throws UnknownLab */
@@ -209,12 +228,20 @@ export function findNamed(named: string): NamedLab {
     if (part !== undefined) return {lab, part};
     if (lab.files.some(({file}) => isFile(file))) return {lab};
   }
+  if (/^warm-?up$/i.test(named) || isWarmUp(Number(named))) return {lab: warmUp};
   const names = labs.flatMap(lab => [
     folderOf(lab), ...lab.parts?.map(({letter}) => `${lab.number}${letter}`) ?? [],
   ]);
-  const meant = nearestName(named, labs.flatMap(namesOf));
+  const meant = nearestName(named, [...labs.flatMap(namesOf), warmUp.name]);
   const guess = meant === undefined ? '; the' : `: did you mean ${meant}? The`;
   throw new UnknownLab(`there is no lab "${named}"${guess} labs are ${names.join(', ')}`);
+}
+
+/** Finds a lab or part to hand out, hand in or grade. @throws UnknownLab */
+export function findGraded(named: string): NamedLab {
+  const found = findNamed(named);
+  if (found.lab !== warmUp) return found;
+  throw new UnknownLab('the warm-up is in every copy and is never graded: name a lab');
 }
 
 /** In words, without numbers alone: '7e' is not a misspelt '7a'. */

@@ -9,7 +9,7 @@ import {WrongUse} from '../system/wrong-use';
 import {pointsInCourse} from './course';
 import {COURSE_PREFIX, loadingCourseSpec} from './course-tests';
 import type {AnyScene, Place, ScenarioDefinition, ScenarioOptions, Scene} from './definition';
-import {findLab} from './labs';
+import {findLab, folderOf, warmUp} from './labs';
 import {runForMocha} from './mocha-bridge';
 import {pastOfSeed} from './past';
 import type {Past} from './past';
@@ -19,7 +19,7 @@ import {registry} from './registry';
 /** All tests of a file belong to one lab, or to one part of it: `lab('7a', 'persistence', …)`. */
 export function lab(named: number | string, name: string, body: () => void): void {
   registry.place = placeOf(named, 'lab');
-  grouped(`Lab ${named} · ${name}`, body);
+  grouped(named === warmUp.name ? warmUp.title : `Lab ${named} · ${name}`, body);
   registry.place = undefined;
 }
 
@@ -31,10 +31,10 @@ export function hiddenLab(named: number | string, name: string, body: () => void
 }
 
 function placeOf(named: number | string, word: 'lab' | 'hiddenLab'): Place {
-  const [, number = '', part] = /^(\d+)([a-z]?)$/.exec(String(named)) ?? [];
-  const {name: labName} = findLab(number);
+  const [, number = '', part] = /^(\d+|warm-up)([a-z]?)$/.exec(String(named)) ?? [];
+  const found = findLab(number);
   const courseFile = loadingCourseSpec();
-  const folder = `${word === 'hiddenLab' ? 'hidden/' : ''}${number}-${labName}/`;
+  const folder = `${word === 'hiddenLab' ? 'hidden/' : ''}${folderOf(found)}/`;
   // The folder decides whether students get the file, so it has to agree with the file's words.
   if (courseFile?.startsWith(folder) === false) {
     const advice = word === 'lab' && courseFile.startsWith('hidden/')
@@ -43,7 +43,7 @@ function placeOf(named: number | string, word: 'lab' | 'hiddenLab'): Place {
       advice);
   }
   return {
-    lab: Number(number), labName, ...part ? {part} : {}, section: '', group: '',
+    lab: found.number, labName: found.name, ...part ? {part} : {}, section: '', group: '',
     ...courseFile === undefined ? {} : {courseFile},
   };
 }

@@ -8,6 +8,7 @@
 import type {FailureParts} from '../world/lab-failure';
 import type {Trace} from '../world/trace';
 import type {FoundSchedule} from './every-schedule';
+import {isWarmUp, labHeading} from '../stories/lab-words';
 
 /** One row of the failure's table of servers. Missing values print as '-'. */
 export interface ServerRow {
@@ -88,12 +89,14 @@ export type LabName = Pick<ScenarioResult, 'lab' | 'labName' | 'part' | 'isHidde
 
 /** 'Lab 5 · election', 'Lab 7a · persistence', 'Lab 5 · election, hidden'. */
 export function headingOf({lab, labName, part, isHidden}: LabName): string {
+  if (isWarmUp(lab)) return labHeading(lab, labName);
   const [number, name] = part === undefined ? [lab, labName] : [`${lab}${part.letter}`, part.name];
   return `Lab ${number} · ${name}${isHidden === true ? ', hidden' : ''}`;
 }
 
 /** The handout of a lab or of its part, from the kit's own folder. */
 export function handoutOf({lab, labName, part}: LabName): string {
+  if (isWarmUp(lab)) return `labs/${labName}/README.md`;
   return `labs/${lab}-${labName}/${part?.handout ?? 'README.md'}`;
 }
 

@@ -9,7 +9,7 @@
 import type {ModuleSource} from '../host/box';
 import {fileSystem, path, root} from '../host/surroundings';
 import {FINISHED, GIVEN_MODULES, PLACEHOLDERS} from '../protocols/given-files';
-import {absentFiles, allLabs, findLab, needsOf} from './labs';
+import {absentFiles, allLabs, findLab, labNumbered, needsOf} from './labs';
 import type {Lab} from './labs';
 
 export interface Subject {
@@ -119,7 +119,7 @@ export function modulesOfProcess(subject: Subject): Modules {
 
 function makeTable(subject: Subject, lab: number): Modules {
   const modules: Record<string, ModuleSource> = {...GIVEN_MODULES};
-  const found = allLabs().find(({number}) => number === lab);
+  const found = labNumbered(lab);
   if (found?.elective !== undefined) {
     const given = found.isFromScratch === true ? contractModules([found])
       : {...modules, ...trialTable(found.elective)};

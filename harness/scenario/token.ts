@@ -8,6 +8,7 @@
  */
 import {kitVersion} from '../parts/build';
 import {shellOption} from '../system/shell-option';
+import {labWord, readLabWord} from '../stories/lab-words';
 
 export {kitVersion};
 
@@ -32,13 +33,14 @@ export function replaysExactly({version, lab}: Pick<Token, 'version' | 'lab'>): 
 }
 
 export function writeToken({lab, name, seed, off, version, spared}: Token): string {
-  if (spared !== undefined) return `${lab}-${name}-s${seed}-short1-${spared}-v${version}`;
+  const run = `${labWord(lab)}-${name}-s${seed}`;
+  if (spared !== undefined) return `${run}-short1-${spared}-v${version}`;
   const without = off.length === 0 ? '' : `-without-${off.join('-')}`;
-  return `${lab}-${name}-s${seed}${without}-v${version}`;
+  return `${run}${without}-v${version}`;
 }
 
 const TOKEN =
-  /^(\d+)-([a-z0-9-]+?)-s(\d+)(?:-without-([a-z-]+?)|-short1-([a-z0-9_.]+))?-v(\d[\w.]*)$/;
+  /^(\d+|warm-up)-([a-z0-9-]+?)-s(\d+)(?:-without-([a-z-]+?)|-short1-([a-z0-9_.]+))?-v(\d[\w.]*)$/;
 
 /** The command that brings a failing world back. */
 export function replayCommandFor(token: string, subject?: string, program?: string): string {
@@ -70,7 +72,7 @@ export function readToken(text: string): Token | undefined {
     return undefined;
   }
   return {
-    lab: Number(lab), name, seed: Number(seed),
+    lab: readLabWord(lab), name, seed: Number(seed),
     off: off === undefined ? [] : off.split('-'), version,
     ...spared === undefined ? {} : {spared},
   };

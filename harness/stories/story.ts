@@ -13,6 +13,7 @@
 import {mix, nameNumber} from '../world/chance';
 import {HAND_ACTS, HAND_FORMS, isHandAct, namesInHandAct, writeHandAct} from './hand-acts';
 import type {HandAct} from './hand-acts';
+import {labWord, readLabWord} from './lab-words';
 
 /** An act of one protocol alone. Its line says all of it. */
 export interface OwnAct {
@@ -75,7 +76,7 @@ export class UnreadableStory extends Error {
   override readonly name = 'UnreadableStory';
 }
 
-const FIRST_LINE = /^lab (\d+) ?, ?(?:([1-9]) servers?|([a-z][a-z\d-]*))$/;
+const FIRST_LINE = /^lab (\d+|warm-up) ?, ?(?:([1-9]) servers?|([a-z][a-z\d-]*))$/;
 const LINE_END = /\r\n?|\n/;
 const LOG = /^(S\d+) begins with the log ([\d ]+)$/;
 
@@ -113,7 +114,7 @@ export function writeStory(
     [writeAct(act), ...remarks[n] === undefined ? [] : [`# ${remarks[n]}`]]);
   const whose = scenario ?? `${servers} servers`;
   const first = remarks[-1] === undefined ? [] : [`# ${remarks[-1]}`];
-  return [`lab ${lab}, ${whose}`, ...begins, ...first, ...told, ''].join('\n');
+  return [`lab ${labWord(lab)}, ${whose}`, ...begins, ...first, ...told, ''].join('\n');
 }
 
 export function writeLog(server: string, log: string): string {
@@ -136,7 +137,7 @@ export class StoryReader {
       throw new UnreadableStory(
         `a story begins with its lab and its servers: "lab ${exampleLab}, 3 servers"`);
     }
-    const [, lab, count = 0, scenario] = found;
+    const [, lab = '', count = 0, scenario] = found;
     const servers = Number(count);
     const logs: Record<string, string> = {};
     const acts: AnyAct[] = [];
@@ -151,7 +152,7 @@ export class StoryReader {
     }
     const remarks = remarksIn(text);
     return {
-      lab: Number(lab), servers, acts, ...scenario === undefined ? {} : {scenario},
+      lab: readLabWord(lab), servers, acts, ...scenario === undefined ? {} : {scenario},
       ...Object.keys(remarks).length === 0 ? {} : {remarks},
       ...Object.keys(logs).length === 0 ? {} : {logs},
     };

@@ -6,7 +6,7 @@
  * Read next: home-files.ts, which applies the rule at home; checksum.ts.
  */
 import {isUtf8} from 'node:buffer';
-import {absentFiles, allLabs} from '../scenario/labs';
+import {absentFiles, allLabs, warmUp} from '../scenario/labs';
 import {decodeSavedText} from '../system/saved-text';
 import {isProgramSource} from '../system/source-names';
 import {splitPath, whyNameIsUngraded} from './names-and-sizes';
@@ -41,6 +41,11 @@ export function isProgramFile(name: string): boolean {
 /** A submission needs one such file at least. */
 export function isFileOfLab(name: string): boolean {
   return LAB_FILES.has(name) || isProgramFile(name);
+}
+
+/** The warm-up's folder is never handed in, and nobody needs to be told so. */
+export function isInWarmUp(name: string): boolean {
+  return name.toLowerCase().startsWith(`${warmUp.name}/`);
 }
 
 /** Says why a path within the skeleton is not graded. A graded file gives undefined. */

@@ -8,7 +8,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import type {Subject} from '../scenario/subject';
 import {
-  GRADED_FOLDERS, isSideFile, LAB_FILES, PROGRAM_FOLDERS, splitPath, whyPassedOver, whyRefused,
+  GRADED_FOLDERS, isInWarmUp, isSideFile, LAB_FILES, PROGRAM_FOLDERS, splitPath, whyPassedOver,
+  whyRefused,
 } from './file-rule';
 import type {SizedFile} from './file-rule';
 
@@ -43,7 +44,7 @@ const BUILT = /^(?:.*\.(?:class|exe|jar|o|pdb)|__pycache__|target|Cargo\.lock|ra
 const NAMES_SHOWN = 5;
 
 export function lookAtHome({name: shownAs, folder}: Pick<Subject, 'name' | 'folder'>): HomeFiles {
-  const entries = withLabCase(entriesBelow(folder, ''));
+  const entries = withLabCase(entriesBelow(folder, '')).filter(({name}) => !isInWarmUp(name));
   const reasons = new Map(entries.map(entry => [entry, whyLeftOut(entry)]));
   const taken = entries.filter(entry => reasons.get(entry) === undefined);
   const graded = taken.flatMap(({name, path: file, stats}) => (stats?.isFile() === true

@@ -11,7 +11,7 @@ import {allMutants, compileAll, layOver} from '../../tests/kit/mutants/lay-over'
 import type {Mutant} from '../../tests/kit/mutants/mutant';
 import {leave} from '../cli/leave';
 import {Watchdog} from '../host/watchdog';
-import {allLabs, findNamed} from '../scenario/labs';
+import {allLabs, findGraded} from '../scenario/labs';
 import {findSubject} from '../scenario/subject';
 import {WrongUse} from '../system/wrong-use';
 import {MutantGrader, unitOfMutant} from './mutant-grades';
@@ -41,7 +41,7 @@ export async function mutantPointsCommand(
 function mutantsNamed(words: readonly string[]): readonly Mutant[] {
   const mutants = allMutants();
   const named = words.length === 0
-    ? allLabs().map(lab => ({lab, part: undefined})) : words.map(findNamed);
+    ? allLabs().map(lab => ({lab, part: undefined})) : words.map(findGraded);
   return [...new Set(named.flatMap(({lab, part}) => mutants.filter(mutant =>
     mutant.lab === lab.number &&
     (part === undefined || unitOfMutant(mutant).name === `${lab.number}${part.letter}`))))];

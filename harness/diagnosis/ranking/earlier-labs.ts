@@ -9,7 +9,7 @@
  */
 import {canRunHere, testsCode} from '../../scenario/definition';
 import type {ScenarioDefinition} from '../../scenario/definition';
-import {allLabs, needsOf} from '../../scenario/labs';
+import {allLabs, labNumbered, needsOf} from '../../scenario/labs';
 import type {NamedLab} from '../../scenario/labs';
 import {registry} from '../../scenario/registry';
 import {RerunBudget} from '../../scenario/rerun-budget';
@@ -32,7 +32,7 @@ export interface EarlierLabSearch extends Pick<RunOptions, 'subject' | 'host' | 
 
 /** The lab of a scenario, with its part if it has parts. */
 export function labOf({lab: number, part: letter}: ScenarioDefinition): NamedLab {
-  const lab = allLabs().find(one => one.number === number)!;
+  const lab = labNumbered(number)!;
   const part = lab.parts?.find(one => one.letter === letter);
   return part === undefined ? {lab} : {lab, part};
 }

@@ -13,7 +13,7 @@
 import {PLAIN, tidy} from '../../report/look';
 import {RECEIPT_FILE} from '../../submission/checksum';
 import {
-  GRADED_FOLDERS, PROGRAM_FOLDERS, isProgramFile, splitPath, whyPassedOver, whyRefused,
+  GRADED_FOLDERS, PROGRAM_FOLDERS, isInWarmUp, isProgramFile, splitPath, whyPassedOver, whyRefused,
 } from '../../submission/file-rule';
 import {cut} from '../../world/text-layout';
 import {isProgramSource} from '../../system/source-names';
@@ -89,7 +89,7 @@ export function choose(
     const isTaken = whyPassedOver(name) === undefined && !isOlderCopy(named, gaps) &&
       isOrdinary(item, name, labFiles);
     if (isTaken) chosen.push([name, item]);
-    else if (name !== RECEIPT_FILE) left.push(item);
+    else if (name !== RECEIPT_FILE && !isInWarmUp(name)) left.push(item);
   }
   const refusal = whyRefused(chosen.map(([name, {bytes}]) => ({name, bytes})));
   if (refusal !== undefined) throw new Refused(refusal);

@@ -7,7 +7,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
-import {allLabs, folderOf, needsOf} from '../../../harness/scenario/labs';
+import {allLabs, folderOf, needsOf, warmUp} from '../../../harness/scenario/labs';
 import {declarationsOf} from './declarations';
 
 const read = (...parts: string[]): string => fs.readFileSync(path.join(root, ...parts), 'utf8');
@@ -20,7 +20,8 @@ describe('skeleton and reference', () => {
       fs.readdirSync(path.join(root, folder), {recursive: true, encoding: 'utf8'})
         .filter(file => file.endsWith('.ts')).map(file => file.split(path.sep).join('/')).sort()
     );
-    expect(sources('skeleton')).to.deep.equal(files.map(({file}) => file).sort());
+    expect(sources('skeleton')).to.deep.equal(
+      [...files, ...warmUp.files].map(({file}) => file).sort());
     expect(sources('reference')).to.deep.equal(sources('skeleton'));
   });
 
