@@ -156,6 +156,8 @@ const BLOCKS = [
     ignores: [...SUBMISSIONS, 'tests/kit/waiting.ts'],
     rules: {'flotilla/no-race': 'error'},
   },
+  // The skeleton has imports and parameters that only a solution uses.
+  {files: ['skeleton/**'], rules: {'@typescript-eslint/no-unused-vars': 'off'}},
   {files: ['**/*.spec.ts'], rules: {'flotilla/no-test-timeout': 'error'}},
   {
     files: ['harness/**'],

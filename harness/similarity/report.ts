@@ -15,7 +15,7 @@ import {Refused, take} from '../grade/intake/submission';
 import type {Submission} from '../grade/intake/submission';
 import {huntedLab} from '../handout/hunt/hunted-builds';
 import {root} from '../host/register.js';
-import {allLabs, isSearched} from '../scenario/labs';
+import {allLabs, isSearched, warmUp} from '../scenario/labs';
 import {commonMostFor, filePairsAmong, hashesOf, pairsAmong} from './comparison';
 import type {ComparisonOptions, Pair} from './comparison';
 import {documentFrom, hashesIn} from './document';
@@ -117,7 +117,7 @@ class Reader {
 function textsBelow(folder: string): readonly (readonly [name: string, text: string])[] {
   const place = path.join(root, folder);
   return fs.readdirSync(place, {recursive: true, encoding: 'utf8'})
-    .filter(file => file.endsWith('.ts')).sort()
+    .filter(file => file.endsWith('.ts') && path.dirname(file) !== warmUp.name).sort()
     .map(file => [file.split(path.sep).join('/'), fs.readFileSync(path.join(place, file), 'utf8')]);
 }
 

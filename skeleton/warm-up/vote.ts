@@ -25,7 +25,7 @@ export function onYes(server: Server): void {
 
 /** Step 2. This runs every 100 ms while the server is a candidate. */
 export function onTimeout(server: Server): void {
-  console.log(`${server.name} is still waiting`);
+  // So far, it only waits.
 }
 
 export interface Server {

@@ -43,7 +43,7 @@ export class Election extends Boxes<Typed> implements Observer {
   }
 
   input(_server: BoxId, input: Input): void {
-    if (input.kind !== 'message') return;
+    if (input.kind !== 'receive') return;
     this.deliveredTypes.add((JSON.parse(input.message) as Typed).type);
   }
 

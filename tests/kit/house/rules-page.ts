@@ -9,7 +9,7 @@
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
 import {wrap} from '../../../harness/world/text-layout';
-import {allLabs} from '../../../harness/scenario/labs';
+import {allLabs, warmUp} from '../../../harness/scenario/labs';
 import {listedProtection} from '../../../harness/scenario/protection';
 import {RULE_TABLE, casesWithHarm} from '../../../harness/rules/table';
 import type {FailureParts} from '../../../harness/world/lab-failure';
@@ -47,7 +47,8 @@ export function rulesPage(examples: ReadonlyMap<string, FailureParts>): string {
     const title = sectionOf(rule);
     sections.set(title, [...sections.get(title) ?? [], entryOf(rule, examples.get(rule.id))]);
   }
-  const titles = [RAFT, ANY_CODE, ...allLabs().map(titleOf)].filter(title => sections.has(title));
+  const titles = [RAFT, ANY_CODE, ...allLabs().map(titleOf), warmUp.title]
+    .filter(title => sections.has(title));
   return [HEAD, ...titles.map(title => `## ${title}\n\n${sections.get(title)!.join('\n')}`)]
     .join('\n');
 }
@@ -55,6 +56,7 @@ export function rulesPage(examples: ReadonlyMap<string, FailureParts>): string {
 function sectionOf({file}: RuleInCode): string {
   const [, number, folder] =
     /^(?:tests\/(?:hidden\/)?(\d+)-|harness\/protocols\/([\w-]+))/.exec(file) ?? [];
+  if (folder === warmUp.name) return warmUp.title;
   const lab = allLabs().find(one => String(one.number) === number || one.name === folder);
   if (lab !== undefined) return titleOf(lab);
   return /^harness\/(?:world|scenario|host)\//.test(file) ? ANY_CODE : RAFT;

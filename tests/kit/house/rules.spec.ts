@@ -12,6 +12,7 @@ import {findPlaces} from '../../../harness/diagnosis/code/places';
 import {findReference, modulesOf} from '../../../harness/scenario/subject';
 import {rulesInCode} from './rules-in-code';
 import {RULES_PAGE} from './rules-page';
+import {warmUp} from '../../../harness/scenario/labs';
 
 describe('rules', () => {
   const rules = rulesInCode();
@@ -38,7 +39,8 @@ describe('rules', () => {
   });
 
   it('name only functions that the reference has', () => {
-    const modules = {...modulesOf(findReference()!, 2), ...modulesOf(findReference()!, 7)};
+    const modules = Object.fromEntries(
+      [warmUp.number, 2, 7].flatMap(lab => Object.entries(modulesOf(findReference()!, lab))));
     const rowsAndCases = [...RULE_TABLE.values()].flatMap(row => [row, ...row.cases ?? []]);
     const names = new Set(rowsAndCases.flatMap(({functions = []}) => functions));
     expect(names.size).to.be.above(50);

@@ -25,6 +25,9 @@ export const PROJECTS: readonly KitPath[] = [...CHECKED_PROJECTS, 'tsconfig.refe
 /** No tsconfig file names a cache, because students' copies and `flotilla test` inherit it. */
 const CACHES = 'build/check';
 
+/** The skeleton has imports and parameters that only a solution uses. */
+const UNUSED_IN_SKELETON = /^skeleton\/.*: error TS6(?:133|192|196): .*\s*/gm;
+
 /** Each check gives its tool's output if it fails, and '' if it passes. */
 export async function runChecks(eslintWords: readonly string[]): Promise<readonly string[]> {
   const outputs = await Promise.all([checkProjects(), lintKit(eslintWords)]);
@@ -38,8 +41,10 @@ export async function checkProjects(): Promise<string> {
     const output = await withToolCache(`${CACHES}/${project}.tsbuildinfo`, cache =>
       failureOutput(program, [
         ...words, '-p', project, '--pretty', 'false', '--incremental', '--tsBuildInfoFile', cache,
+        '--noUnusedLocals', '--noUnusedParameters',
       ]));
-    if (output !== '') return output;
+    const errors = output.replaceAll(UNUSED_IN_SKELETON, '');
+    if (errors !== '') return errors;
   }
   return '';
 }
