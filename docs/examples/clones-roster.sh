@@ -30,6 +30,9 @@ for clone in "$clones"/*/; do
     # Windows and macOS take Log.ts for log.ts.
     while read -r file; do files+=(":(glob,icase)**/$file"); done \
       < <(sed -n "s/.*file: '\([^']*\)'.*/\1/p" "$lab/lab.ts")
+    # An elective's folder may hold helpers, or a program in another language.
+    folder="$(sed -n "s/.*elective: '\([^']*\)'.*/\1/p" "$lab/lab.ts")"
+    if [ -n "$folder" ]; then files+=(":(glob,icase)**/skeleton/$folder/**"); fi
     row="$row,$(git -C "$clone" log -1 --format=%cI -- "${files[@]}")"
   done
   echo "$row"

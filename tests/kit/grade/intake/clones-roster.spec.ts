@@ -17,7 +17,7 @@ describe('a roster of clones', () => {
 
   function commit(file: string, at: string, name = 'raft-ada'): void {
     const clone = path.join(folder, name);
-    fs.mkdirSync(path.join(clone, 'skeleton'), {recursive: true});
+    fs.mkdirSync(path.join(clone, 'skeleton', path.dirname(file)), {recursive: true});
     fs.writeFileSync(path.join(clone, 'skeleton', file), at);
     const env = {
       ...process.env, GIT_AUTHOR_DATE: at, GIT_COMMITTER_DATE: at, GIT_CONFIG_GLOBAL: '/dev/null',
@@ -32,11 +32,13 @@ describe('a roster of clones', () => {
     if (process.platform === 'win32') this.skip();
     commit('log.ts', '2026-11-03T21:04:00+01:00');
     commit('election.ts', '2026-12-03T21:04:00+01:00');
+    commit('own-raft/raft.py', '2026-12-20T21:04:00+01:00');
     const roster = path.join(folder, 'roster.csv');
     fs.writeFileSync(roster, execFileSync(SCRIPT, [folder]));
     const {submissions: [ada]} = withRoster([{name: 'raft-ada', path: '/x/raft-ada'}], roster);
     expect(ada?.submittedAtByLab).to.deep.equal({
       1: '2026-11-03T21:04:00+01:00', 5: '2026-12-03T21:04:00+01:00',
+      12: '2026-12-20T21:04:00+01:00',
     });
   });
 
