@@ -1,5 +1,5 @@
 /**
- * The table of docs/figures.md: the share of points that mutants keep, by what they harm.
+ * The table of `mutants --points`: the share of points that mutants keep, by what they harm.
  *
  * Promises: pure. It also says whether the two goals are met, and names each mutant that misses.
  * Read next: mutant-points.ts, the command; mutant-grades.ts, which measures.

@@ -2,7 +2,7 @@
  * Which hand-in of each lab counts, and what lateness takes off.
  *
  * What was handed in for a lab when it was due counts. Something later counts instead only where
- * the student has more points with it, lateness taken off. So handing in again never costs points.
+ * the student has more points with it, lateness taken off. So a late hand-in never costs points.
  * Promises: late days are used up in the order of labs, excused ones before free ones; of all
  * choices the student gets the one with the most points, and of equal ones the one that leaves the
  * most days. With `"spend": "best"` a lab may also leave free time to a later one.

@@ -5,7 +5,7 @@
  * one grade, so an entry for one member is for the whole group.
  * Promises: pure. Of several dates for one lab the latest counts. A name that may be two students
  * is nobody's, and `unclearNames` tells it.
- * Read next: due-dates.ts; settle.ts, which asks; docs/policy.md, "One student, one tutor group".
+ * Read next: due-dates.ts; settle.ts, which asks; docs/policy.md, "Due dates and late days".
  */
 import type {Student} from '../grade';
 import type {Policy, StudentPolicy} from '../policy';
