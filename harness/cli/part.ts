@@ -39,6 +39,7 @@ export const part: Part = {
     'harness/cli/search-progress.ts': 'It shows the speed of a search.',
     'harness/cli/test.ts': 'It reports how long the tests took.',
     'harness/cli/watch-process.ts': 'It compares the times of saved files with the clock.',
+    'harness/guests/first-call-guest.ts': 'It runs in a box, where time is virtual.',
     'harness/guests/runtime': 'These programs run in a box, where time is virtual.',
     'harness/guests/warm-up': 'It runs in a box, where time is virtual.',
     'harness/programs/line-pipe.ts': 'It waits for the last output of a program that has ended.',

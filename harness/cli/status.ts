@@ -3,7 +3,7 @@
  *
  * Read next: progress/progress-lines.ts.
  */
-import {nextLines, statusLines} from '../progress/progress-lines';
+import {nextLines, overviewLines} from '../progress/progress-lines';
 import {chooseLook, tidy} from '../report/look';
 import {ProgressStore} from '../runner/progress-store';
 import {defaultSubjectName, findSubject} from '../scenario/subject';
@@ -25,7 +25,7 @@ export async function statusCommand(options: {subject?: string; plain?: boolean}
     const standings = store.standings();
     const next = store.next(standings);
     lines = [
-      ...statusLines(standings, look, next), '',
+      ...overviewLines(standings, look, next), '',
       ...[...store.warnings].map(warning => tidy(warning, look)),
       'npx flotilla --help lists all commands.', '',
       ...nextLines(standings, look, next),

@@ -12,7 +12,9 @@ import type {Next, Standing} from './standing';
 const WIDTH = 100;
 
 /** Lists every unit. Those in progress, and the next one, also show their steps. */
-export function statusLines(all: readonly Standing[], look: Look, next?: Next): readonly string[] {
+export function overviewLines(
+  all: readonly Standing[], look: Look, next?: Next,
+): readonly string[] {
   const core = all.filter(({unit}) => unit.kind !== 'elective');
   const optional = all.filter(({unit}) => unit.kind === 'elective');
   const rowsOf = (standing: Standing): readonly string[] =>
@@ -32,7 +34,7 @@ function unitLines(standing: Standing, look: Look, hasSteps: boolean): readonly 
   if (notes[0] && row.length + notes[0].length + 2 <= WIDTH) row += `  ${notes.pop()}`;
   if (changedFiles.length > 0) notes.push(`changed since tests ran: ${changedFiles.join(', ')}`);
   const steps = standing.steps.map(({step, state: stepState, passed, total}) => [
-    step.greps.length > 0 ? stepState : '',
+    total + step.greps.length > 0 || unit.lab.testsByStep?.[step.number] ? stepState : '',
     `${step.number}. ${step.title}`,
     total > 0 ? `${passed} of ${total} pass` : '',
   ]);

@@ -80,6 +80,10 @@ function nextUnit(all: readonly Standing[]): Standing | undefined {
   const isStale = ({changedFiles}: Standing): boolean => changedFiles.length > 0;
   const lastOrder = Math.max(...all.map(({order}) => order));
   const lastRun = all.filter(({order}) => order === lastOrder);
+  // A first run of all labs is no choice to skip the warm-up.
+  const isWarmingUp = all[0]?.unit.kind === 'warm-up' && isOpen(all[0]) &&
+    all.slice(1).every(({state}) => state === 'waiting');
+  if (isWarmingUp && lastRun[0]!.unit.lab !== lastRun.at(-1)!.unit.lab) return all[0];
   const current = lastRun.find(isOpen) ?? lastRun.find(isStale);
   if (current) return current;
 
@@ -91,7 +95,10 @@ function nextUnit(all: readonly Standing[]): Standing | undefined {
     return !hasCore || state !== 'waiting' || unit.lab === last.unit.lab;
   });
   const open = wanted.filter(isOpen);
-  return open.find(({unit}) => unit.lab === last.unit.lab) ??
+  const begunLater = all.slice(position)
+    .filter(({unit, state}) => unit.kind === 'core' && state === 'begun')
+    .sort((a, b) => b.order - a.order);
+  return open.find(({unit}) => unit.lab === last.unit.lab) ?? begunLater[0] ??
     open.find(({unit}) => unit.kind === 'core') ?? open[0] ?? wanted.find(isStale);
 }
 

@@ -60,7 +60,7 @@ function kindOf(lab: Lab, course: Course): Unit['kind'] {
 
 function stepsIn(page: string): readonly Step[] {
   return page.split(/^##+ /m).flatMap(section => {
-    const heading = /^(\d+)\. (.+)/.exec(section);
+    const heading = /^(?:Step )?(\d+)[.:] (.+)/.exec(section);
     if (heading === null) return [];
     const commands = section.matchAll(/^npm test -- \S+(?: --grep "(.+?)")?/gm);
     const greps = Array.from(commands, command => command[1] ?? '');

@@ -191,7 +191,8 @@ function sumLines(ending: Ending, {isFitted}: {readonly isFitted: boolean}): str
   const failed = results.length + plainTests.length - passed - skippedTests;
   const sum = `${passed} passed, ${failed} failed${skipped === 0 ? '' : `, ${skipped} skipped`}`;
   const waiting = results.filter(({verdict}) => verdict === 'not written').length;
-  const colour = failed === 0 ? paint.green : paint.red;
+  let colour = failed === waiting ? paint.yellow : paint.red;
+  if (failed === 0) colour = paint.green;
   let counts = [...unwrittenLine(ending, failed), paint.bold(colour(sum))];
   // Scripts read the last line of a run of all labs, or with --verbose, so that keeps its form.
   if (waiting > 0 && waiting === failed && ending.options.brief && !ending.options.isSummary) {

@@ -13,7 +13,7 @@ import type {NotRun} from './report-ending';
 import {gathered, pointsOf} from './scenario-list';
 
 const NAME_WIDTH = 34;
-const GROUP_WIDTH = 60;
+const GROUP_WIDTH = 80;
 const REMARK_WIDTH = 94;
 const COUNT_WIDTH = 4;
 /** Tests in mocha's own words may also stand in a lab's spec files. */
@@ -46,9 +46,9 @@ export function groupLines(tests: readonly (ScenarioResult | NotRun)[], look: Lo
   const groups = gathered(results, ({section, group}) => `${group} (${section})`);
   const rows = alignColumns(groups.map(([name, all]) => {
     const passed = all.filter(({verdict}) => verdict === 'passed').length;
-    const mark = tidy(passed === all.length ? '✔' : '·', look);
-    return [mark, cut(tidy(name, look), GROUP_WIDTH, '...'), `${passed} of ${all.length} pass`];
-  }), ['left', 'left', 'right']);
+    const marked = tidy(`${passed === all.length ? '✔' : '·'} ${name}`, look);
+    return [cut(marked, GROUP_WIDTH, '...'), `${passed} of ${all.length} pass`];
+  }), ['left', 'right']);
   return groups.flatMap(([, all], position) => {
     const remarks = all.filter(({shown}) => shown.remark !== undefined)
       .flatMap(({title, shown}) => [`${title}:`, shown.remark!])

@@ -41,7 +41,8 @@ export async function refuseMissingFile(
 /** The file that the first scenario could not start without. */
 async function fileMissedFirst(asked: Asked, host: Host): Promise<string | undefined> {
   const {named, subject, options: {grep = ''}} = asked;
-  const first = scenariosWithoutMocha(asked)?.find(one => fullTitleOf(one).includes(grep));
+  const first = scenariosWithoutMocha(asked)
+    ?.find(test => !test.options.isUngraded && fullTitleOf(test).includes(grep));
   // Mocha may be the one to run them, and has to load them itself.
   for (const file of named.flatMap(specFilesOf)) delete require.cache[file];
   if (first === undefined) return undefined;

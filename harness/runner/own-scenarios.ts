@@ -56,5 +56,5 @@ export function scenariosOf(
   {named, subject}: {readonly named: readonly NamedLab[]; readonly subject: Subject},
 ): readonly ScenarioDefinition[] {
   return words.includes(MINE) ? ownScenarios(subject)
-    : [...new Set(named.flatMap(one => registry.scenariosNamed(one)))];
+    : [...new Set(named.flatMap(one => registry.homeScenariosOf(one)))];
 }

@@ -15,7 +15,7 @@ import type {Next, Standing} from '../progress/standing';
 import {unitsOf} from '../progress/units';
 import type {Unit} from '../progress/units';
 import {copySettings, pointsInCourse} from '../scenario/course';
-import {allLabs, specFilesOf} from '../scenario/labs';
+import {allLabs, specFilesOf, warmUp} from '../scenario/labs';
 import {modulesOf} from '../scenario/subject';
 import type {ServerProgram, Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
@@ -28,11 +28,11 @@ export interface StoredRecord extends UnitRecord {
 }
 
 export class ProgressStore {
-  readonly units =
-    unitsOf(allLabs(), page => readText(path.join(root, page)), copySettings().course);
+  readonly units = unitsOf(
+    [warmUp, ...allLabs()], page => readText(path.join(root, page)), copySettings().course);
   readonly records = new Map<Unit, StoredRecord>();
   readonly warnings = new Set<string>();
-  private readonly folder: string;
+  readonly folder: string;
 
   constructor(private readonly subject: Subject) {
     const place = path.relative(root, fs.realpathSync(subject.folder));

@@ -49,7 +49,8 @@ export class RunProgress {
     const titled = all.map(test => ({test, title: fullTitleOf(test)}));
     const found = testsOfStep(unit, Number(step), titled);
     if (found.length > 0) return found.map(({test}) => test);
-    const numbers = unit.steps.filter(({greps}) => greps.length > 0).map(({number}) => number);
+    const numbers = unit.steps.map(({number}) => number)
+      .filter(number => testsOfStep(unit, number, titled).length > 0);
     throw new WrongUse(`${unit.word} has no tests for step "${step}". ` +
       `Steps with tests: ${numbers.join(', ') || 'none'}`);
   }
@@ -90,12 +91,13 @@ export class RunProgress {
 
   private newRecord(unit: Unit, {results, typeErrors, order}: Finished): StoredRecord | undefined {
     const {subject: {program}, seeds} = this.run;
-    const definitions = registry.scenariosNamed(unit);
-    const counted = results.filter(({lab, name, verdict, seedsRun}) => {
+    const definitions = registry.homeScenariosOf(unit);
+    const counted = results.filter(({lab, name, verdict, seedsRun, shown}) => {
       const test = definitions.find(other => other.lab === lab && other.name === name);
       if (test === undefined) return false;
-      // A pass on fewer seeds than usual proves too little.
-      return !seeds || verdict !== 'passed' || seedsRun >= test.seeds.length;
+      if (seeds === undefined) return true;
+      // The record must say what a run with the usual seeds would find.
+      return verdict === 'passed' ? seedsRun >= test.seeds.length : test.seeds.includes(shown.seed);
     });
     let before = this.store.records.get(unit);
     if (before?.program?.command !== program?.command) {

@@ -14,7 +14,8 @@ import type {SecondCoreOrder} from './second-core';
 async function runUntilFailure({subject, seeds, tests}: SecondCoreOrder): Promise<void> {
   const host = new InProcessHost({watchdog: Watchdog.start()});
   for (const {lab, name} of tests) {
-    const definition = registry.scenariosOf(findLab(String(lab))).find(test => test.name === name)!;
+    const definition = registry.homeScenariosOf({lab: findLab(String(lab))})
+      .find(test => test.name === name)!;
     const result = await resultOf(definition, {subject, host, seeds, explain: false});
     if (result.verdict !== 'passed') return;
     await new Promise(sent => process.send?.(result, sent));

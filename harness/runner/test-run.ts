@@ -122,7 +122,11 @@ function reportOptions(
         isSelection: isSelection(options), typeErrors: await typesChecked,
         recordsValues: options.verbose === true,
       };
-      return explainProblems({...tests, search, look, isVerbose, signal});
+      // A graded test that fails explains more than a first call does.
+      const graded = [...tests.definitionsByResult].filter(([, test]) => !test.options.isUngraded);
+      const definitionsByResult = graded.some(([{verdict}]) => verdict === 'failed')
+        ? new Map(graded) : tests.definitionsByResult;
+      return explainProblems({...tests, definitionsByResult, search, look, isVerbose, signal});
     },
   };
 }

@@ -89,6 +89,7 @@ export interface Lab {
 
 /** Every copy has the warm-up. It runs like an elective, but `allLabs` hides it from grading. */
 export const warmUp: Lab = {
+  testsByStep: {1: ['step 1'], 2: ['step 2']},
   number: WARM_UP_NUMBER,
   name: WARM_UP_NAME,
   title: 'Warm-up',

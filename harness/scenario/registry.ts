@@ -56,12 +56,13 @@ export class Registry {
    * not yet known.
    */
   scenariosOf(lab: Lab, part?: LabPart): readonly ScenarioDefinition[] {
-    return this.load({lab, ...part === undefined ? {} : {part}});
+    return this.homeScenariosOf({lab, ...part && {part}})
+      .filter(({options}) => options.isUngraded !== true);
   }
 
   /** The same for those that only grade. In a student's copy there are none. */
   hiddenScenariosOf(lab: Lab, part?: LabPart): readonly ScenarioDefinition[] {
-    return this.load({lab, isHidden: true, ...part === undefined ? {} : {part}});
+    return this.homeScenariosOf({lab, isHidden: true, ...part === undefined ? {} : {part}});
   }
 
   /** The scenarios of what was named: hidden ones, or those that everybody has. */
@@ -71,7 +72,7 @@ export class Registry {
 
   /** By the name in its token, hidden or not. @throws Error naming what there is, in one line. */
   find(lab: Lab, name: string): ScenarioDefinition {
-    const all = [...this.scenariosOf(lab), ...this.hiddenScenariosOf(lab)];
+    const all = [...this.homeScenariosOf({lab}), ...this.hiddenScenariosOf(lab)];
     const found = all.find(definition => definition.name === name);
     if (found !== undefined) return found;
     const none = `lab ${folderOf(lab)} has no scenario "${name}"`;
@@ -107,7 +108,8 @@ export class Registry {
     }
   }
 
-  private load({lab, part, isHidden = false}: NamedLab): readonly ScenarioDefinition[] {
+  /** The scenarios of what was named, with those that are never graded. */
+  homeScenariosOf({lab, part, isHidden = false}: NamedLab): readonly ScenarioDefinition[] {
     this.forgetOtherCourse();
     this.require(specFilesOf({lab, isHidden}));
     return [...this.definitions.values()].filter(definition => definition.lab === lab.number &&

@@ -18,6 +18,7 @@ export const lab: Lab = {
       functions: ['reachableStates', 'shortestPath', 'deadlocks', 'pathToTrap'],
     },
   ],
+  testsByStep: {6: ['about one model']},
   sources: ['the crossing', 'the explorer'],
   needs: {labs: [], time: 'tests', records: 'kit'},
 };

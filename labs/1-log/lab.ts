@@ -14,6 +14,11 @@ export const lab: Lab = {
     {file: 'log.ts', functions: ['RaftLog']},
     {file: 'tests/log.test.ts', functions: ['describe']},
   ],
+  testsByStep: {
+    4: ['several entries at once'],
+    5: ['terms in a log', 'long logs'],
+    6: ['your own'],
+  },
   sources: [],
   needs: {labs: [], time: 'tests', records: 'kit'},
 };

@@ -22,6 +22,7 @@ export const lab: Lab = {
     {file: 'shards/mover.ts', functions: ['changeTo', 'moveShard']},
     {file: 'shards/shard-client.ts', functions: ['ShardClient.perform']},
   ],
+  testsByStep: {5: ['thousands of clients keep'], 6: ['every schedule']},
   sources: ['the lock', 'placement', 'groups', 'movers', 'clients'],
   needs: {labs: [], mayUse: [1, 3, 4, 5, 6, 7], time: 'timers', records: 'kit'},
 };

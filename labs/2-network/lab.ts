@@ -14,6 +14,7 @@ export const lab: Lab = {
     {file: 'framing.ts', functions: ['encodeFrame', 'FrameDecoder']},
     {file: 'network.ts', functions: ['RaftNetwork']},
   ],
+  testsByStep: {5: ['any number of messages', 'does not heal'], 6: ['healing changes links']},
   sources: ['the network', 'framing'],
   needs: {labs: [1], time: 'tests', records: 'kit'},
 };

@@ -20,6 +20,9 @@ export const lab: Lab = {
       ],
     },
   ],
+  testsByStep: {
+    5: ['rules of terms: results', 'rules of terms: a leader st', 'at nextIndex: a follower'],
+  },
   sources: [],
   needs: {labs: [1, 2], time: 'tests', records: 'kit'},
 };

@@ -19,6 +19,7 @@ export const lab: Lab = {
       ],
     },
   ],
+  testsByStep: {4: ['first election was not won'], 6: ['Figure 8', 'random', 'every schedule']},
   sources: [],
   needs: {labs: [1, 2, 3, 4], time: 'tests', records: 'kit'},
 };

@@ -38,6 +38,7 @@ export const lab: Lab = {
     {
       letter: 'c', name: 'service', title: 'The service', points: 8,
       files: ['kv-store.ts', 'kv-server.ts', 'kv-client.ts'], handout: 'c-service.md',
+      testsByStep: {7: ['thousands of clients keep', 'leads again does a request']},
     },
     {
       letter: 'd', name: 'runtime', title: 'The runtime', points: 3,

@@ -21,6 +21,10 @@ export const lab: Lab = {
       ],
     },
   ],
+  testsByStep: {
+    6: ['no reason to give up', 'random worlds'],
+    7: ['every schedule'],
+  },
   sources: ['the acceptor', 'the proposer', 'the learner', 'crashes', 'progress', 'agreement'],
   needs: {labs: [], time: 'tests', records: 'kit'},
 };

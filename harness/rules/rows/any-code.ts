@@ -23,6 +23,7 @@ export const CODE_RULES = {
     hint: 'What must change for that loop to end? Nothing else runs until your function has ' +
       'returned.',
   },
+  'first-call-works': {harm: 'progress'},
   'handles-its-rejections': {
     harm: 'progress',
     hint: 'Which promise is rejected there? If that error can happen in a correct run, where ' +

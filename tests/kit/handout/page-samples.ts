@@ -132,16 +132,6 @@ export const commandSamples: readonly CommandSample[] = [
   },
   {
     page: 'labs/3-replication/README.md',
-    behind: /^npm test -- replication --grep "answers by the rules"\n\n/m,
-    words: ['test', 'replication', '--grep', 'answers by the rules'],
-    unwritten: {
-      'replication.ts': ['initializeLeader', 'appendEntriesFor', 'handleAppendEntries',
-        'receiveAppendEntriesResults'],
-    },
-    shown: [['not written yet', 'Start with']],
-  },
-  {
-    page: 'labs/3-replication/README.md',
     behind: /^npm test -- replication --grep "the rules of terms"\n\n/m,
     words: ['test', 'replication', '--grep', 'the rules of terms'],
     unwritten: {

@@ -102,7 +102,7 @@ function blocksIn(text: string): readonly Block[] {
 function titlesRunBy(line: string): readonly string[] {
   const [, words = ''] = /^npm test -- (.+?)(?: --|$)/.exec(line) ?? [];
   const [, text = ''] = /--grep "([^"]+)"/.exec(line) ?? [];
-  return findAllNamed(words.trim().split(' ')).flatMap(named => registry.scenariosNamed(named))
+  return findAllNamed(words.trim().split(' ')).flatMap(named => registry.homeScenariosOf(named))
     .filter(({section, group, title}) => [section, group, title].join(' ').includes(text))
-    .map(({title}) => title);
+    .map(({section, group, title}) => (text === '' ? `${group} (${section})` : title));
 }

@@ -1,7 +1,7 @@
 /** The functions and classes that each page asks for, by step, in the page's order. */
 export const WRITTEN_BY_STEP: Record<string, Record<number, string>> = {
   '0': {2: 'nextState', 4: 'reachableStates', 5: 'shortestPath', 6: 'deadlocks pathToTrap'},
-  '1': {2: 'append lastIndex lastTerm termAt entryAt entriesFrom', 3: 'appendEntries'},
+  '1': {2: 'lastIndex append lastTerm termAt entryAt entriesFrom', 3: 'appendEntries'},
   '2': {
     2: 'createEndpoint send receive setDelay',
     5: 'cutOff partition cutOneWay heal',
@@ -21,7 +21,7 @@ export const WRITTEN_BY_STEP: Record<string, Record<number, string>> = {
     4: 'receiveRequestVoteResults becomeLeader',
   },
   '6': {
-    2: 'start electionTimerReset',
+    2: 'electionTimerReset start',
     3: 'leadershipBegan leadershipEnded entriesAppended resultsReceived currentRound ' +
       'roundAnswered entriesApplied',
     5: 'read',
@@ -34,7 +34,7 @@ export const WRITTEN_BY_STEP: Record<string, Record<number, string>> = {
     5: 'installSnapshotFor receiveInstallSnapshotResults',
   },
   '7c': {
-    2: 'KvStore.apply outcomeOf read',
+    2: 'KvStore.read outcomeOf KvStore.apply',
     3: 'handleRequest apply',
     5: 'leadershipEnded',
     6: 'KvClient',

@@ -12,7 +12,8 @@ describe('a command in the handout of lab 8', () => {
   const steps = {'Servers at rest': 'the servers', 'Each token once': 'each token once'};
   for (const [step, only] of Object.entries(steps)) {
     it(`runs that step's tests alone: ${step}`, () => {
-      const command = new RegExp(`### \\d\\. ${step}[^]*?--grep "(.+?)"`);
+      // The step's last command shows its sample. progress/steps.spec.ts runs all of them.
+      const command = new RegExp(`### \\d\\. ${step}[^]*?--grep "(.+?)"\\n\\n`);
       const [, words = ''] = command.exec(handout) ?? [];
       const groups = scenarios.filter(({section, group, title}) =>
         `${section} ${group} ${title}`.includes(words)).map(({group}) => group);

@@ -1,0 +1,77 @@
+/** The next command follows from the runs so far. */
+import {expect} from 'chai';
+import {readKitFile} from '../../../harness/parts/kit-files';
+import {overviewLines} from '../../../harness/progress/progress-lines';
+import {withRun} from '../../../harness/progress/records';
+import type {UnitRecord} from '../../../harness/progress/records';
+import {nextOf, standingOf} from '../../../harness/progress/standing';
+import {unitsOf} from '../../../harness/progress/units';
+import {PLAIN} from '../../../harness/report/look';
+import type {Course} from '../../../harness/scenario/course';
+import {allLabs, warmUp} from '../../../harness/scenario/labs';
+import {passed, waiting} from '../report/trace-builder';
+
+const PAGE = '### 1. Pen\r\n### 2. A\r\nnpm test -- x --grep "a"\r\n### 3. B\r\nnpm test -- x\r\n';
+const TESTS = ['a', 'b'].map(name => ({name, title: name, points: 1}));
+const CORE = '1,2,3,4,5,6,7a,7b,7c,7d';
+
+/** '1:+-' runs both tests of lab 1: + passes, - fails, ? waits for lab 5, and . is left out. */
+function standingsAfter(history: string, course?: Course) {
+  const records = new Map<string, UnitRecord>();
+  let files = {'log.ts': ''};
+  for (const [position, event] of history.split(' ').entries()) {
+    if (event === 'edit') files = {'log.ts': String(position)};
+    const [ids = '', marks] = event.split(':');
+    if (marks === undefined) continue;
+    const results = TESTS.flatMap(({name}, index) => ({
+      '+': passed({name}), '-': passed({name, verdict: 'failed'}), '?': waiting('vote', 1, {name}),
+    })[marks[index]!] ?? []);
+    const hasTypeErrors = marks.endsWith('!');
+    const run = {tests: TESTS, results, files, order: position + 1, hasTypeErrors};
+    for (const id of ids.split(',')) records.set(id, withRun(records.get(id), run));
+  }
+  return unitsOf([warmUp, ...allLabs()], () => PAGE, course)
+    .map(unit => standingOf(unit, records.get(unit.id), files));
+}
+
+describe('the next command', () => {
+  for (const [because, history, words] of [
+    ['is the warm-up in a new copy', '', 'warm-up --step 2'],
+    ['stays the warm-up after a first npm test', `${CORE}:??`, 'warm-up --step 2'],
+    ['is lab 1 after the warm-up', 'warm-up:++', 'log --step 2'],
+    ['lets a student skip the warm-up', 'warm-up:-- 1:??', 'log --step 2'],
+    ['never returns to a skipped warm-up', `warm-up:-- ${CORE}:++`, undefined],
+    ['keeps a step done while the next is edited', '1:+. edit', 'log --step 3'],
+    ['returns to a step that broke', '1:++ 1:-.', 'log --step 2'],
+    ['runs the whole lab if its steps passed on different code', '1:+. edit 1:.+', 'log'],
+    ['stays with type errors', '1:++!', 'log'],
+    ['goes forward past an unfinished lab', '2:+- 3:++', 'commit --step 2'],
+    ['returns to the work after a look back', '1:++ 2:+- 5:+- 1:++', 'election --step 3'],
+    ['leads to the lab that the tests wait for', '6:??', 'election --step 2'],
+    ['stays in an elective with parts', '12a:++', '12b --step 2'],
+    ['returns from an elective', '1:++ 9:++', 'network --step 2'],
+    ['checks changed labs at the end', `${CORE}:++ edit 7d:++`, 'log'],
+  ] as const) {
+    it(because, () => {
+      expect(nextOf(standingsAfter(history))?.command)
+        .to.equal(words && `npx flotilla test ${words}`);
+    });
+  }
+
+  it('follows a course, whose points and dates are shown', () => {
+    const due = '10 November 2026, 23:59 UTC+01:00';
+    const standings = standingsAfter('1:++', {
+      2: {points: 0, share: 1}, 3: {points: 30, share: 2, due},
+      9: {points: 5, share: 0.5, due: `${due}; tutor group A: ${due}; tutor group B: ${due}`},
+    });
+    const text = overviewLines(standings, PLAIN).join('\n');
+
+    expect(nextOf(standings)?.standing.unit.id).to.equal('3');
+    expect(text).to.include(`0 of 30 points  due ${due}`).and.not.match(/.{101}/);
+    expect(text).to.match(/paxos.*group B.*\n2 of 107 points.*Optional:.*network/s);
+  });
+
+  it('knows both steps of the warm-up', () => {
+    expect(unitsOf([warmUp], readKitFile)[0]!.steps.map(({number}) => number)).to.eql([1, 2]);
+  });
+});

@@ -1,0 +1,87 @@
+/** A student's first hour at the command line, with `status` and --watch. */
+import {expect} from 'chai';
+import {spawn} from 'node:child_process';
+import {once} from 'node:events';
+import fs from 'node:fs';
+import path from 'node:path';
+import {readKitFile} from '../../../harness/parts/kit-files';
+import {ProgressStore} from '../../../harness/runner/progress-store';
+import {findSubject} from '../../../harness/scenario/subject';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {copyOf, edit, flotilla, program} from '../cli/run-flotilla';
+
+describe('a student\'s progress', () => {
+  let mine: ReturnType<typeof copyOf>;
+  let records: string;
+  const run = (...words: string[]) => flotilla([...words, '--subject', mine.path]);
+  const save = (file: string, from: string): void => {
+    fs.writeFileSync(`${mine.path}.new`, readKitFile(`${from}/${file}`));
+    fs.renameSync(`${mine.path}.new`, path.join(mine.path, file));
+  };
+  before(() => {
+    mine = copyOf('skeleton');
+    records = new ProgressStore(findSubject(mine.path)).folder;
+  });
+  after(() => {
+    removeFolder(records);
+    mine.clean();
+  });
+
+  it('is not kept for the kit itself, which points to learn', () => {
+    expect(flotilla([])).to.include({code: 0}).and.have.property('out').include('flotilla learn');
+  });
+
+  it('moves --watch from step to step, on to the next lab, and back to an edited one', async () => {
+    save('tests/log.test.ts', 'reference');
+    const words = ['test', 'log', '--step', '2', '--watch', '--subject', mine.path];
+    const child = spawn(process.execPath, [program, ...words]);
+    const chunks = child.stdout.setEncoding('utf8')[Symbol.asyncIterator]();
+    const nextRuns = async (): Promise<string> => {
+      let text = '';
+      while (!text.includes('Waiting for a save')) {
+        const chunk = await chunks.next();
+        expect(chunk.done, text).to.equal(false);
+        text += String(chunk.value);
+      }
+      return text;
+    };
+    try {
+      expect(await nextRuns()).to.match(/ready for you.*write lastIndex/s).and.not.include('fail');
+      save('log.ts', 'reference');
+      expect(await nextRuns())
+        .to.match(/Step 2 is done.*on to log, step 3.*log is done.*write createEndpoint/s);
+      save('tests/log.test.ts', 'skeleton');
+      const groups = await nextRuns();
+      expect(groups).to.match(/✔ conflicts \(§5\.3\) +8 of 8 pass.*Next: Lab 1 · log, step 6/s);
+    } finally {
+      child.kill();
+      await once(child, 'exit');
+    }
+  });
+
+  it('shows steps, points and changed files', () => {
+    edit(mine.path, 'log.ts', 'export class', '\nexport class');
+    expect(run().out).to.match(/begun +Lab 1 · log +5 of 8 points\n.*\n +done +2\. /)
+      .and.include('changed since tests ran: log.ts\n')
+      .and.match(/\n {2}npx flotilla test log --step 6 --subject .+\n$/);
+  });
+
+  it('names a damaged record', () => {
+    fs.truncateSync(path.join(records, '1.v1'), 100);
+    expect(run('status').out).to.include('The record of Lab 1 · log is damaged');
+  });
+
+  it('lets tests pass whose record cannot be written', () => {
+    removeFolder(records);
+    fs.writeFileSync(records, '');
+    const {code, out} = run('test', 'log', '--step', '2');
+    expect(code).to.equal(0);
+    expect(out).to.match(/could not be saved.*step 3/s);
+  });
+
+  it('refuses a step without tests', () => {
+    const {code, err} = run('test', 'log', '--step', '1', '--list');
+    expect(code).to.equal(2);
+    expect(err).to.include('Steps with tests: 2, 3, 4, 5, 6\n');
+  });
+});

@@ -1,0 +1,134 @@
+/** A student who follows a page sees green: after the first function, and after every step. */
+import {expect} from 'chai';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import {InProcessHost} from '../../../harness/host/in-process-host';
+import {inMacrotask} from '../../../harness/host/macrotask';
+import {readKitFile} from '../../../harness/parts/kit-files';
+import {testsOfStep, unitsOf} from '../../../harness/progress/units';
+import type {Unit} from '../../../harness/progress/units';
+import {fullTitleOf} from '../../../harness/report/scenario-list';
+import type {ScenarioDefinition} from '../../../harness/scenario/definition';
+import {allLabs, findLab} from '../../../harness/scenario/labs';
+import {registry} from '../../../harness/scenario/registry';
+import {resultOf} from '../../../harness/scenario/results';
+import {findSubject} from '../../../harness/scenario/subject';
+import type {Subject} from '../../../harness/scenario/subject';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
+import {alternativesOf} from '../alternatives/all-alternatives';
+import {itAtFullSize} from '../full-size';
+import {stagedSolution} from './staged-solution';
+import {WRITTEN_BY_STEP} from './written-by-step';
+
+const SERVER_ALONE = `export function createServer() {
+  let state = {term: 0, isLeader: false};
+  setTimeout(() => { state = {term: 1, isLeader: true}; }, 300);
+  return {getState: () => state, receive() {}, start: () => null, snapshot() {}};
+}`;
+
+/** Each row has a lab, a file, a function, a wrong first line for it, and the failure. */
+const MISTAKES = [
+  [1, 'log', 'lastIndex', 'return -1', 'In a new log, lastIndex must be 0, but is -1.'],
+  [1, 'log', 'append', 'return NaN', 'the result must be 1, but is NaN'],
+  [2, 'network', 'createEndpoint', 'return', 'must be "function", but is "undefined"'],
+  [3, 'terms', 'becomeFollower', 'term--', 'currentTerm must be 3, but is 2'],
+  [3, 'terms', 'observeTerm', 'return', 'role must be "follower", but is "candidate"'],
+  [4, 'commit', 'takeCommitted', 'return {index: 1}', 'lastApplied must be 1, but is 0'],
+  [5, 'election', 'becomeCandidate', 'return', 'role must be "candidate"'],
+  [6, 'timing', 'electionTimerReset', 'return', 'but is "not called"'],
+  [7, 'kv-store', 'read', 'return', 'must be null, but is undefined'],
+  [7, 'kv-store', 'apply', 'return 2', 'the second outcome must be 4, but is 2'],
+] as const;
+
+const units = unitsOf(allLabs(), readKitFile).filter(({lab}) => !lab.isFromScratch);
+
+function testsOf(unit: Unit, step: number): readonly ScenarioDefinition[] {
+  const titled = registry.homeScenariosOf(unit).map(test => ({test, title: fullTitleOf(test)}));
+  return testsOfStep(unit, step, titled).map(({test}) => test);
+}
+
+describe('the steps of a page', () => {
+  const host = new InProcessHost({});
+  let folder: string;
+  before(() => {
+    folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-steps-'));
+  });
+  after(async () => {
+    await host.close();
+    removeFolder(folder);
+  });
+
+  async function run(test: ScenarioDefinition, subject: Subject) {
+    await new Promise<void>(inMacrotask);
+    return resultOf(test, {subject, host, explain: false});
+  }
+
+  function referenceWith(file: string, text: string): Subject {
+    const laid = path.join(fs.mkdtempSync(path.join(folder, 'own-')), path.basename(file));
+    fs.writeFileSync(laid, text);
+    return {...findSubject('reference'), overlay: {[file]: laid}};
+  }
+
+  for (const unit of units) {
+    const written = WRITTEN_BY_STEP[unit.id]!;
+    const [step, names] = Object.entries(written)[0]!;
+    const first = names.split(' ')[0]!;
+
+    it(`turn a test green with ${first}, the first function of lab ${unit.id}`, async () => {
+      const text = readKitFile(unit.page).split(`### ${step}. `)[1]!;
+      expect(/write\s`(.+?)`/i.exec(text)?.[1]).to.equal(first.replace('.constructor', ''));
+      const untouched = stagedSolution(unit, [], folder);
+      const begun = stagedSolution(unit, [first], folder);
+      for (const test of testsOf(unit, Number(step))) {
+        if ((await run(test, begun)).verdict !== 'passed') continue;
+        if ((await run(test, untouched)).verdict === 'not written') return;
+      }
+      expect.fail('No test turned green.');
+    });
+
+    it(`have tests wherever lab ${unit.id} shows a command`, () => {
+      const withCommands = unit.steps.filter(({greps}) => greps.length > 0);
+      expect(withCommands.filter(({number}) => testsOf(unit, number).length === 0)).to.eql([]);
+    });
+
+    itAtFullSize(`pass in lab ${unit.id} without the functions of later steps`, async () => {
+      const early: string[] = [];
+      const soFar: string[] = [];
+      const lastWritten = Number(Object.keys(written).at(-1));
+      for (const {number} of unit.steps.filter(other => other.number < lastWritten)) {
+        soFar.push(...written[number]?.split(' ') ?? []);
+        const subject = stagedSolution(unit, soFar, folder);
+        for (const test of testsOf(unit, number)) {
+          const {verdict, shown: {notWritten}} = await run(test, subject);
+          if (verdict !== 'passed') early.push(`${test.title}: ${notWritten?.functionName}`);
+        }
+      }
+      expect(early).to.eql([]);
+    });
+  }
+
+  it('turn a test green with a first createServer in lab 12', async () => {
+    const subject = referenceWith('own-raft/raft.ts', SERVER_ALONE);
+    expect((await run(registry.find(findLab('12'), 'alone'), subject)).verdict).to.equal('passed');
+  });
+
+  for (const [number, file, name, mistake, claim] of MISTAKES) {
+    const lab = findLab(String(number));
+    const findTest = () => registry.find(lab, `first-${name.toLowerCase()}`);
+
+    it(`refuse a wrong ${name}, in a test that is never graded`, async () => {
+      const text = readKitFile(`reference/${file}.ts`)
+        .replace(new RegExp(` ${name}\\(.*\\): .* \\{`), `$& ${mistake};`);
+      const {shown} = await run(findTest(), referenceWith(`${file}.ts`, text));
+      expect(shown.failure?.parts.claim).to.include(claim);
+      expect(registry.scenariosOf(lab)).to.not.include(findTest());
+    });
+
+    itAtFullSize(`accept the ${name} of other designs`, async () => {
+      for (const subject of alternativesOf(lab)) {
+        expect((await run(findTest(), subject)).verdict, subject.name).to.equal('passed');
+      }
+    });
+  }
+});
