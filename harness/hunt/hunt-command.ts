@@ -110,7 +110,7 @@ async function tryStory(
   const hint = only === undefined || others.length > 0 ? '' : ` ${tidy(only.hint, PLAIN)}`;
   if (isCaught) return true;
   printPassedOver(mistakesByPassedOver, hunts.length);
-  print(`No mistake is caught.${hint}\n`);
+  print(`No mistake was caught.${hint}\n`);
   return false;
 }
 

@@ -8,9 +8,9 @@ import type {Hunt} from './hunt';
 
 export function taskInTerminal(hunt: Hunt): Task {
   return {
-    help: `  hint              what to watch, after some acts
+    help: `  hint              says what to watch, once you have tried a few actions
 
-Each of these servers has the same mistake: ${hunt.title}. Make a rule break.
+Each of these servers has the same mistake: ${hunt.title}. Make them break a rule.
 `,
     answer: said => said === 'hint' ? `${hunt.hint}\n` : undefined,
     sawAct: async game => {

@@ -60,10 +60,11 @@ function taskOf(hunt: Hunt, isHintAsked: boolean): Markup {
     return html`<section class="caption" aria-labelledby="task"><div><h2 class="headline"
 id="task">${first}</h2><p>${more.join(' ')}</p></div>
 ${nextToCatch(options) === undefined ? '' : html`<form method="post" action="next"><button
-class="main">Go on with the next</button></form>`}</section>`;
+class="main">Next mistake</button></form>`}</section>`;
   }
   return html`<section class="caption" aria-labelledby="task"><div><h2 class="headline"
-id="task">Make a rule break</h2><p>Each of these servers has the same mistake. ${first} ${
+id="task">Make them break a rule</h2><p>These servers all have the same mistake. Click a server
+to control it. ${first} ${
   isHintAsked ? html`<b>${hint}</b>` : ''}</p></div>
 <form method="post" action="hint"><button>Hint</button></form></section>`;
 }

@@ -55,9 +55,9 @@ export class Hunt {
     if (caughtIn === undefined) return why === undefined ? [] : [why];
     const next = nextToCatch(this.options);
     return [
-      `Caught in ${counted(caughtIn, 'act')}.`, mistakes[number - 1]!.told,
+      `Caught in ${counted(caughtIn, 'action')}.`, mistakes[number - 1]!.told,
       `The story is in ${this.shownFile}.`,
-      next === undefined ? `You have caught all mistakes of lab ${lab.number}.`
+      next === undefined ? `You have caught every mistake in lab ${lab.number}.`
         : `Next: npx flotilla hunt ${lab.name} ${next}`,
     ];
   }
@@ -65,7 +65,7 @@ export class Hunt {
   /** Says what to watch, or how many acts are still to try. */
   get hint(): string {
     const left = ACTS_BEFORE_HINT - this.tried;
-    return left > 0 && !this.isCaught ? `There is a hint after ${counted(left, 'more act')}.`
+    return left > 0 && !this.isCaught ? `You get a hint after ${counted(left, 'more action')}.`
       : this.options.hunted.mistakes[this.number - 1]!.hint;
   }
 

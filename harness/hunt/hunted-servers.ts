@@ -92,10 +92,10 @@ export async function judgeStory(
 /** @throws UnreadableStory if it would take too long. */
 function expectPlayable({acts}: Story<AnyAct>): void {
   if (acts.length > ACTS_MOST) {
-    throw new UnreadableStory(`a story in a hunt has at most ${ACTS_MOST} acts`);
+    throw new UnreadableStory(`a story in a hunt has at most ${ACTS_MOST} actions`);
   }
   const ms = acts.reduce((sum, act) => sum + (act.kind === 'pass' ? act.ms : 0), 0);
   if (ms > PASSING_MS_MOST) {
-    throw new UnreadableStory(`in a story of a hunt at most ${PASSING_MS_MOST} ms pass`);
+    throw new UnreadableStory(`a story in a hunt may last at most ${PASSING_MS_MOST} ms`);
   }
 }

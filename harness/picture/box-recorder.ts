@@ -12,9 +12,14 @@ import type {PictureHints, ServerHint} from '../world/picture-hints';
 import {cut} from '../world/text-layout';
 import type {EntryStore} from './entry-store';
 import {readDrawnLog} from './entry-store';
+import type {SeenFlight} from './flight-recorder';
 import type {BoxLook, BoxState, Cursor, TimerState} from './timeline';
 
 const WORDS_MAX = 80;
+const PLAYED = {
+  look: 'played', role: 'played by the test', remark: '', lastEntry: -1, commitIndex: 0,
+  snapshotIndex: 0,
+} as const;
 /** A box whose timer rings so often without any effect looks at the clock in intervals. */
 const IDLE_RINGS_OF_POLLING = 3;
 
@@ -31,6 +36,9 @@ export class BoxRecorder {
   row: SampledRow | undefined;
   idleRings = 0;
   hasLentTimer = false;
+  hasSent = false;
+  /** Replaces the real state once the test speaks for this box. */
+  private claimed: Omit<BoxState, 'event'> | undefined;
   private fields: Record<string, unknown> = {};
   private lastEntry = -1;
   private hasReportedLog = false;
@@ -45,7 +53,30 @@ export class BoxRecorder {
   constructor(readonly name: string, private readonly parts: BoxRecorderParts) {}
 
   get isClient(): boolean {
-    return /^C\d+$/.test(this.name);
+    return /^C\d+$/.test(this.name) || (this.isPlayed && /^[a-z]/.test(this.name));
+  }
+
+  get isPlayed(): boolean {
+    return this.claimed !== undefined;
+  }
+
+  /** A box that has never spoken for itself counts as played from the start. */
+  play(): void {
+    if (this.isPlayed) return;
+    this.claimed = PLAYED;
+    if (!this.hasSent) this.states.splice(0, Infinity, {...PLAYED, event: 0});
+  }
+
+  /** Takes a message that the test has sent in this box's name. */
+  claim({flight, hint: {term, claimedLog}}: SeenFlight): void {
+    this.play();
+    const {from = 1, entries = []} = claimedLog ?? {};
+    this.claimed = {
+      ...PLAYED,
+      ...term === undefined ? {} : {term},
+      remark: `sent ${flight.text}`,
+      lastEntry: this.parts.entries.replace(-1, from, entries),
+    };
   }
 
   /** Begins with what a row says, in a trace that has lost its beginning. */
@@ -73,6 +104,7 @@ export class BoxRecorder {
 
   effect(effect: Effect, now: Cursor): void {
     const {entries} = this.parts;
+    if (effect.kind === 'send') this.hasSent = true;
     if (effect.kind === 'arm' && !this.isPolling) {
       this.setTimer(effect.atMs === null ? null : effect.atMs - this.clockMs, now);
     } else if (effect.kind === 'changed') {
@@ -107,7 +139,10 @@ export class BoxRecorder {
   /** Keeps the state if it is a new one, and then returns it. */
   settle(now: Cursor): BoxState | undefined {
     this.restartTimeout(now);
-    const state = this.currentState();
+    if (this.row?.role === PLAYED.role) this.play();
+    const real = this.currentState();
+    const isRealLeader = real.look === 'leading' && (real.term ?? -1) >= (this.claimed?.term ?? 0);
+    const state = isRealLeader ? real : this.claimed ?? real;
     const text = JSON.stringify(state);
     if (text === this.stateText) return undefined;
     this.stateText = text;

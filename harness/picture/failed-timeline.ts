@@ -44,11 +44,19 @@ export function failedTimeline(failure: FailureReport, trace: Trace): Timeline {
     ...told, ...landmarks, ...blamed, ...ofOperations, ...news.length > SHORT_RUN_NEWS ? [] : news,
   ]) if (event !== undefined && event.weight > WEIGHT.idle) event.weight = WEIGHT.key;
   for (const one of [...blamed, ...operations]) if (one !== undefined) one.isBlamed = true;
+  for (const event of new Set(blamed)) if (event !== undefined) addAnswer(event);
   const named = [...facts.map(({who}) => who), ...[...blamed, ...operations].map(of => of?.box)];
   return {
     ...timeline, failedEvent,
     blamedBoxes: boxes.map(({name}) => name).filter(name => named.includes(name)),
   };
+}
+
+/** A step may be blamed for its answer, while its changes are correct. */
+function addAnswer(event: RunEvent): void {
+  const sends = event.details.filter(detail => detail.startsWith('to '));
+  if (event.kind !== 'message' || sends.length !== 1) return;
+  event.result = [`sends ${sends[0]}`, event.result].filter(Boolean).join('; ');
 }
 
 /** A fact means the last event of its box and time that changed something. */

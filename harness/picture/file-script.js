@@ -5,8 +5,9 @@
  */
 'use strict';
 const {captionLines} = require('./panels');
+const {eventCaption} = require('./steps');
 const {cursorAtEvent, cursorAtTime, lastReached} = require('./timeline');
-const {Viewer, byId, prefersStills, readingMs, showRunning, stepDurationMs} = require('./viewer');
+const {Viewer, byId, prefersStills, readingMs, showRunning} = require('./viewer');
 
 /** Run looks at the speed again after this much real time. */
 const PIECE_MS = 600;
@@ -77,22 +78,24 @@ class FilePage {
       this.caption = remark;
       byId('caption').innerHTML = String(captionLines(remark));
     }
-    byId('play-at')?.replaceChildren(String(Math.floor(this.viewer.cursor.atMs)));
+    const {timeline, cursor} = this.viewer;
+    byId('step-words')?.replaceChildren(eventCaption(timeline, cursor.event));
+    byId('play-at')?.replaceChildren(String(Math.floor(cursor.atMs)));
   }
 
   /** Goes to a neighbouring stop of a story. After its last stop comes the next ending. */
   goToStop(by) {
     const {viewer} = this;
-    const [from, isAtEdge] = [viewer.cursor, this.stops[this.stop + by] === undefined];
+    const isAtEdge = this.stops[this.stop + by] === undefined;
     if (isAtEdge && viewer.runs[viewer.shown + by] === undefined) return Promise.resolve(false);
     if (isAtEdge) viewer.shown += by;
     const {stops, viewer: {timeline}} = this;
     this.stop = !isAtEdge ? this.stop + by : by > 0 ? 0 : stops.length - 1;
     const {atMs} = stops[this.stop];
-    const sinceEvent = cursorAtTime(timeline, stops[this.stop - 1]?.atMs ?? atMs - 1).event;
-    this.showWords();
-    return viewer.glide({...cursorAtTime(timeline, atMs), sinceEvent},
-      by < 0 || isAtEdge ? 0 : stepDurationMs(atMs - from.atMs));
+    const previous = cursorAtTime(timeline, stops[this.stop - 1]?.atMs ?? atMs - 1);
+    const target = {...cursorAtTime(timeline, atMs), sinceEvent: previous.event};
+    viewer.show(by < 0 || isAtEdge ? target : previous);
+    return viewer.glideToStop(target);
   }
 
   goToSending({sentEvent}) {

@@ -5,6 +5,7 @@
  * Read next: embed.js.
  */
 import type {ShownRun} from './packed-run';
+import {eventCaption} from './steps';
 import {WEIGHT, cursorAtEvent, cursorAtTime, lastReached} from './timeline';
 import type {Cursor, Timeline} from './timeline';
 
@@ -45,9 +46,7 @@ function notableEvents(timeline: Timeline): readonly Pick<Shot, 'to' | 'caption'
   const targets = [];
   for (const [n, event] of events.slice(0, failedEvent - firstEvent + 1).entries()) {
     if (event.weight === WEIGHT.idle && firstEvent + n < failedEvent) continue;
-    const words = event.result || event.cause;
-    const caption = event.box === '' || words.includes(event.box) && event.result === '' ? words
-      : `${event.box}: ${words}`;
+    const caption = eventCaption(timeline, firstEvent + n);
     targets.push({to: cursorAtEvent(timeline, firstEvent + n), caption});
   }
   return targets;

@@ -23,6 +23,8 @@ export interface SeenFlight {
   readonly flight: DrawnFlight;
   readonly hint: MessageHint;
   readonly isRoutine: boolean;
+  /** True if no box has sent this copy. */
+  readonly isUnsent?: boolean;
 }
 
 export class FlightRecorder {
@@ -52,7 +54,7 @@ export class FlightRecorder {
     const seen = known !== undefined && known.flight.end === undefined ? known
       : this.begin({from, to: step.box, message, text}, now);
     seen.flight.end = {event: now.event, atMs: now.atMs, fate: ARRIVED};
-    return seen;
+    return {...seen, isUnsent: known === undefined};
   }
 
   fate(step: Step & {readonly kind: 'fate'}, {event, atMs}: Cursor): SeenFlight | undefined {

@@ -10,10 +10,10 @@ import {entriesByIndex, stateAt, stateBefore} from './frame';
 import {chooseColumns, isReplaced} from './grid-columns';
 import type {GridRow} from './grid-columns';
 import {
-  clamp, classNames, element, tenths, termColour, textLine, textWidth, tooltip, viewSvg,
+  clamp, classNames, element, tenths, termColour, textBlock, textLine, textWidth, tooltip, viewSvg,
 } from './shapes';
 import type {Point, Size} from './shapes';
-import type {Cursor, DrawnEntry, Timeline} from './timeline';
+import type {BoxState, Cursor, DrawnEntry, Timeline} from './timeline';
 
 const HEADER_HEIGHT = 20;
 const ROW_HEIGHT_MAX = 62;
@@ -68,7 +68,8 @@ function gridRowsAt(timeline: Timeline, cursor: Cursor): readonly GridRow[] {
   return timeline.boxes.filter(({isClient}) => !isClient).map(box => {
     const [state, before] = [stateAt(box, cursor.event), stateBefore(box, cursor)];
     // A log that a server reads from its disk is no news.
-    const earlier = before.look === 'absent' || before.look === 'down' ? state : before;
+    const isNews = !['absent', 'down', 'played'].includes(before.look) && state.look !== 'played';
+    const earlier = isNews ? before : state;
     return {
       name: box.name, state, log: entriesByIndex(timeline, state),
       before: {log: entriesByIndex(timeline, earlier), commitIndex: earlier.commitIndex},
@@ -111,7 +112,7 @@ function layOutGrid(
   });
   const entries = rows.flatMap(({log}) => [...log.values()].slice(0, 30));
   const hasLabels = entries.some(({command}) => command !== undefined);
-  const room = Math.floor((width - left - 4) / (hasLabels ? 54 : CELL_WIDTH.min));
+  const room = Math.floor((width - left - 4) / (hasLabels ? 62 : CELL_WIDTH.min));
   const columns = chooseColumns(rows, {room: clamp(room, 2, 24), isBlamed});
   return {
     columns, left, fields, rowHeight, width, isBlamed,
@@ -130,24 +131,35 @@ function drawLabel({name, state, fields = {}}: GridRow, layout: Layout): Content
   const {role, term, remark, look} = state;
   const y = layout.cellHeight / 2;
   const hasTwoLines = layout.left >= 168 && layout.fields.length === 0;
-  const more = [term === undefined ? '' : `term ${term}`, remark].filter(Boolean).join(' · ');
+  const termText = term === undefined ? '' : `term ${term}`;
+  const more = look === 'played' ? termText && `claims ${termText}`
+    : [termText, remark].filter(Boolean).join(' · ');
   return [
     textLine(name, {x: 2, y, size: clamp(layout.rowHeight * 0.45, 12, 17), look: 'name'}),
-    textLine(role, {
+    textBlock(role, {
       x: 33, y: hasTwoLines ? y - 6.5 : y, width: Math.min(layout.left, 168) - 35,
+      height: hasTwoLines ? 0 : layout.rowHeight, size: 12,
       look: look === 'leading' ? 'strong' : 'soft',
     }),
-    hasTwoLines ? textLine(more, {x: 33, y: y + 7.5, size: 10.5, width: 146, look: 'soft'}) : '',
+    hasTwoLines ? textLine(more, {x: 33, y: y + 7.5, size: 10.5, width: 138, look: 'soft'}) : '',
     layout.fields.map(([field, x]) => textLine(fields[field] ?? '', {x, y, look: 'middle'})),
   ];
 }
 
 function drawCells(row: GridRow, layout: Layout): Content {
   const {columns, left, cellWidth, cellHeight: height, isBlamed} = layout;
+  const isPlayed = row.state.look === 'played';
+  const lastIndex = row.log.keys().next().value ?? 0;
+  if (isPlayed && lastIndex === 0) return drawClaim(row.state, {x: left, y: 0, ...layout, height});
   return columns.map((index, n) => {
     const place = {x: left + n * cellWidth + 2.5, y: 0, width: cellWidth - 5, height};
     const entry = row.log.get(index);
     if (index <= row.state.snapshotIndex) return '';
+    if (entry === undefined && isPlayed && index < lastIndex) {
+      return element('g', {class: 'entry no-term'}, element('rect', {...place, rx: 6}),
+        tooltip('The test does not say which entry this is.'),
+        textLine('?', {x: place.x + place.width / 2, y: height / 2, look: 'soft middle'}));
+    }
     if (entry === undefined) return element('rect', {...place, rx: 6, class: 'empty'});
     const isCommitted = index <= row.state.commitIndex;
     const news = isReplaced(row, index) ? 'replaced' : !row.before.log.has(index) ? 'new'
@@ -166,6 +178,13 @@ function drawCells(row: GridRow, layout: Layout): Content {
   });
 }
 
+/** Draws the last message of a server that the test plays, from `x` to the view's width. */
+export function drawClaim({remark}: BoxState, {x, y, width, height}: Point & Size): Content {
+  return textBlock(remark, {
+    x: x + 4, y: y + height / 2, width: width - x - 6, height, size: 13, look: 'claim',
+  });
+}
+
 /** The kit names the entries of a prepared log after their places, which says nothing new. */
 function entryWords({index, term, text, command}: DrawnEntry): string {
   return text === `${index}/${term}` ? '' : command?.label ?? text;
@@ -179,7 +198,7 @@ function drawEntryText(entry: DrawnEntry, place: Point & Size): Content {
   const isTall = height >= 25;
   const termWidth = isTall ? 0 : textWidth(String(term), 11) + 8;
   const room = width - termWidth - 2;
-  if (words === '' || room < textWidth(words.slice(0, 5), 9.5)) {
+  if (words === '' || room < textWidth(words.slice(0, 12), 9.2)) {
     return textLine(String(term) || words.slice(0, 2), {
       x: x + width / 2, y: height / 2, size: clamp(height * 0.48, 11, 18), look: 'term middle',
     });
@@ -214,18 +233,19 @@ function drawSnapshot({state: {snapshotIndex}}: GridRow, layout: Layout): Conten
     }));
 }
 
-/** Below a follower's row: a dot where the leader knows it to match, an arrow where it sends. */
+/** On a follower's row: a dot where the leader knows it to match, an arrow where it sends. */
 function drawProgress(
   progress: readonly [next: number, match: number] | undefined,
-  {columns, left, cellWidth, cellHeight, rowHeight}: Layout,
+  {columns, left, cellWidth, cellHeight}: Layout,
 ): Content {
   if (progress === undefined) return '';
   const [next, match] = progress;
-  const y = (cellHeight + rowHeight) / 2;
+  const y = cellHeight - 1;
   const matched = match === 0 && columns[0] === 1 ? 0 : columns.indexOf(match) + 1 || undefined;
+  const dotX = left + Math.max(0, (matched ?? 0) - 0.5) * cellWidth;
   const column = columns.indexOf(next);
   return element('g', {class: 'progress'}, tooltip(`nextIndex ${next}, matchIndex ${match}`),
-    matched === undefined ? '' : element('circle', {cx: left + matched * cellWidth, cy: y, r: 3.5}),
+    matched === undefined ? '' : element('circle', {cx: dotX, cy: y, r: 3.5}),
     column === -1 ? '' : element('path', {
       d: `M${tenths(left + (column + 0.5) * cellWidth)} ${tenths(y - 4)}l4.5 7h-9z`,
     }));
@@ -239,7 +259,7 @@ function drawReplaced(row: GridRow, layout: Layout): Content {
   if (first === undefined) return '';
   const x = left + (columns.findLastIndex(index => row.log.has(index)) + 1) * cellWidth + 8;
   const what = gone.length > 1 ? `${gone.length} entries are gone`
-    : `was ${entryWords(first) === '' ? '' : `"${entryWords(first)}" `}of term ${first.term}`;
+    : `was ${entryWords(first) === '' ? '' : `"${entryWords(first)}" `}from term ${first.term}`;
   const words = [`← ${what}`, `← ${gone.length} gone`, `−${gone.length}`]
     .find(one => textWidth(one, 13) <= width - x) ?? '';
   return textLine(words, {x, y: cellHeight / 2, size: 13, look: 'was'});

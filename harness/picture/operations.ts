@@ -15,7 +15,7 @@ import type {Size} from './shapes';
 import type {Cursor, DrawnOperation, Timeline} from './timeline';
 
 const LABEL_WIDTH = 58;
-const NONE_YET = 'No client has asked yet.';
+const NONE_YET = 'No requests yet.';
 const ROW_HEIGHT = {min: 36, max: 52};
 
 export function drawOperations(timeline: Timeline, cursor: Cursor, size: Size): Markup {
@@ -59,7 +59,14 @@ function chooseOperations(
   const distance = ({end}: DrawnOperation): number => Math.max(0, event - (end?.event ?? event));
   const nearest = others.slice(-200).reverse().sort((a, b) => distance(a) - distance(b));
   return [...blamed, ...nearest].slice(0, Math.max(room, blamed.length))
+    .map(operation => withoutLaterAnswer(operation, event))
     .sort((a, b) => a.startEvent - b.startEvent);
+}
+
+function withoutLaterAnswer(operation: DrawnOperation, event: number): DrawnOperation {
+  const {end, ...waiting} = operation;
+  if (operation.isBlamed || end === undefined || end.event <= event) return operation;
+  return {...waiting, sends: 1};
 }
 
 function operationText({text, end}: DrawnOperation): string {

@@ -49,8 +49,7 @@ const SCREEN = `${LEGEND_STYLE}
 .screen { display: flex; flex-direction: column; gap: 8px; padding: 8px 14px 10px;
   height: 100vh; min-height: 600px; }
 header { display: flex; gap: 8px 16px; align-items: center; justify-content: space-between; }
-h1 { font-size: 19px; min-width: 0; overflow: hidden; text-overflow: ellipsis;
-  white-space: nowrap; }
+h1 { font-size: 19px; min-width: 0; overflow-wrap: anywhere; }
 h1 .quiet { font-size: 14px; margin-left: 10px; }
 nav { display: flex; gap: 6px; align-items: center; }
 .caption, .panel { background: var(--ground); border: 1px solid var(--line); border-radius: 12px; }
@@ -60,7 +59,7 @@ nav { display: flex; gap: 6px; align-items: center; }
 .caption p { font-size: 15px; color: var(--soft); overflow-wrap: anywhere; }
 .caption .headline { font-size: 18px; line-height: 1.25; font-weight: 700; color: var(--ink);
   letter-spacing: 0; text-transform: none; }
-.caption.bad .headline { font-size: 16.5px; max-height: 5em; overflow: hidden; }
+.caption.bad .headline { font-size: 16.5px; max-height: 40vh; overflow: auto; }
 .caption.bad p { font-size: 14px; }
 .board { flex: 1; min-height: 0; display: grid; gap: 8px; }
 .row { display: flex; gap: 8px; min-width: 0; min-height: 0; }
@@ -68,8 +67,7 @@ nav { display: flex; gap: 6px; align-items: center; }
 .panel { display: flex; flex-direction: column; min-width: 0; min-height: 0; padding: 6px 12px; }
 .head { display: flex; gap: 12px; align-items: center; justify-content: space-between;
   min-height: 24px; flex: none; }
-h2 { font-size: 12px; letter-spacing: .04em; text-transform: uppercase; color: var(--soft);
-  white-space: nowrap; }
+h2 { font-size: 12px; letter-spacing: .04em; text-transform: uppercase; color: var(--soft); }
 .legend i { display: inline-block; width: 14px; height: 10px; margin-right: 4px;
   border: 2px solid; border-radius: 3px; vertical-align: -1px; }
 .legend .dashed { border: 1px dashed; }
@@ -110,6 +108,7 @@ ol.steps button { display: grid; grid-template-columns: 68px 30px minmax(0, 1fr)
 ol.steps button:hover { background: var(--faint); }
 ol.steps .time { color: var(--soft); text-align: right; font-size: 12px; }
 ol.steps .what, ol.steps .detail { grid-column: 3; overflow: hidden; text-overflow: ellipsis; }
+.view > ol.steps .what { white-space: normal; overflow-wrap: anywhere; }
 ol.steps .what .quiet { margin-left: 8px; font-size: 12px; }
 ol.steps .detail, ol.steps .fold, ol.steps .later { color: var(--soft); }
 ol.steps .detail, ol.steps .fold { font-size: 12px; }
@@ -168,10 +167,11 @@ html:not(.live) .controls { max-height: 45%; overflow: auto; }
   white-space: normal; overflow-wrap: anywhere; }
 .story .ahead .line { color: var(--soft); }
 .story .line[aria-current] { background: var(--chosen); font-weight: 700; }
-.board.quiz { grid-template: 'top ask' minmax(0, 1.15fr) 'low ask' minmax(0, 1fr) /
+.board.quiz { grid-template: 'top ask' minmax(0, 1.3fr) 'low ask' minmax(0, 1fr) /
   minmax(0, 2fr) minmax(0, 1fr); }
 .board.quiz.bare { grid-template: 'top ask' minmax(0, 1fr) / minmax(0, 1fr) minmax(0, 1fr); }
-.quiz .ring { flex-grow: .6; }
+.quiz .ring { flex-grow: .7; }
+.calm .state :is(table, li, pre) { font-size: 14px; }
 .quiz .state { flex-grow: 1.2; }
 .quiz .question { grid-area: ask; }
 .question .scroll, .state .scroll { display: grid; gap: 8px; align-content: start;
@@ -187,13 +187,26 @@ html:not(.live) .controls { max-height: 45%; overflow: auto; }
 .choices .wrong { border: 2px dashed var(--bad); }
 `;
 
+const CALM = `
+.calm .controls, .calm :not(.quiz) > .low, .calm .speed, .calm .passing, .calm nav > .menu,
+.calm .quiz .panel.steps, .calm .quiz + .time,
+body:not(.calm) #step-words { display: none !important; }
+.calm .seat.chosen .halo { fill: transparent; }
+.calm:not(.running) .seat:not(:hover, .down) .switch { opacity: 0; }
+#step-words { flex: 1 1 300px; margin: 0 8px; overflow-wrap: anywhere; }
+.moving #caption .headline::before { content: 'Next: '; }
+.moving #caption .headline { color: var(--soft); }
+.moving .server dl { visibility: hidden; }
+`;
+
 const PRESENTING = `@media (min-width: 901px) {
-.presenting .controls, .presenting .low, .presenting .speed output, .presenting .passing,
-.presenting nav > :not(#present, .ending) { display: none; }
-.presenting .board.game { grid-template: 'ring top' minmax(0, 1fr) /
+.presenting #details { display: none; }
+.calm .screen .board.game { grid-template: 'ring top' minmax(0, 1fr) /
   minmax(0, 2fr) minmax(0, 3fr); }
-.presenting .game .top { flex-direction: column; }
-.presenting .board.failure { grid-template-rows: minmax(0, 1fr); }
+.calm .game .top { flex-direction: column; }
+.calm .screen .board.failure:not(.bare) { grid-template-rows: minmax(0, 1fr); }
+.calm .failure .ring { flex-basis: 32%; }
+.calm .legend { font-size: 14px; }
 .presenting .caption { min-height: 15vh; }
 .presenting .caption .headline { font-size: 3.9vh; }
 .presenting .caption.bad .headline { font-size: 3.2vh; }
@@ -209,7 +222,6 @@ const PHONE = `@media (max-width: 900px) {
 .screen { height: auto; padding: 8px; }
 header, nav, .head { flex-wrap: wrap; }
 header, .head, .controls { position: relative; }
-h1 { white-space: normal; }
 .menu { position: static; }
 .sheet, .filter .sheet { right: 0; left: 0; top: 100%; width: auto; grid-auto-flow: row; }
 .caption { position: relative; flex-wrap: wrap; }
@@ -217,11 +229,18 @@ h1 { white-space: normal; }
 .screen .board, .screen .row { display: flex; flex-direction: column; flex: none; }
 .screen .row > *, .screen .board > * { flex: none; }
 .view { flex: none; height: 260px; }
-.ring > .view { height: 300px; }
+.ring > .view { height: 270px; }
 .slider .view { flex: 1; height: auto; }
 .scroll { flex: none; max-height: 70vh; }
 .mail .scroll { max-height: 220px; }
-.playing .panel.time { position: sticky; bottom: 0; z-index: 3; }
+.screen > .board:not(.quiz) { order: 1; }
+.quiz .question { order: -1; }
+.question .scroll { max-height: none; }
+.grid > .view { height: calc(24px + 50px * var(--boxes)); }
+.operations > .view { height: 180px; }
+.caption:has([role=status]) { min-height: 124px; }
+.calm header { flex-wrap: nowrap; }
+.calm .slider, #present { display: none; }
 .playing .passing, .speed output { display: none; }
 .speed { margin: 0; }
 ol.steps button { grid-template-columns: 58px 22px minmax(0, 1fr); column-gap: 5px; }
@@ -229,4 +248,5 @@ ol.steps button { grid-template-columns: 58px 22px minmax(0, 1fr); column-gap: 5
 `;
 
 export const PAGE_STYLE_SHEET =
-  [DAY_COLOURS, NIGHT_COLOURS, VIEW_STYLE, BASE, SCREEN, STEPS, PAGES, PRESENTING, PHONE].join('');
+  [DAY_COLOURS, NIGHT_COLOURS, VIEW_STYLE, BASE, SCREEN, STEPS, PAGES, CALM, PRESENTING, PHONE]
+    .join('');

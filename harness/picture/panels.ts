@@ -61,7 +61,8 @@ function stretchOfRows(rows: readonly StepRow[]): readonly [number, number] | un
 }
 
 function view(name: ViewName, showing: Showing, size: Size): Markup {
-  return html`<div class="view" id="view-${name}" data-view="${name}">${
+  return html`<div class="view" id="view-${name}" data-view="${name}"
+style="--boxes: ${showing.timeline.boxes.length}">${
     showing.isLeftToScript === true ? '' : VIEWS[name](showing, size)}</div>`;
 }
 
@@ -94,7 +95,7 @@ export function gridPanel(showing: Showing, size: Size): Markup {
   const {tableTitle, boxes} = showing.timeline;
   const hasProgress = boxes.some(({states}) => states.some(({progress}) => progress !== undefined));
   const legend = html`<p class="legend"><span><i class="solid"></i>committed</span><span><i
-class="dashed"></i>not yet</span>${
+class="dashed"></i>not committed</span>${
     hasProgress ? html`<span>● matchIndex</span><span>▲ nextIndex</span>` : ''}</p>`;
   return panel('grid', {title: tableTitle ?? 'Logs', aside: tableTitle === undefined ? legend : ''},
     view('grid', showing, size));
@@ -146,7 +147,7 @@ export function timePanel(showing: Showing, width: number, transport?: Transport
   const {timeline, cursor} = showing;
   const height = stripHeight(timeline);
   return html`<section class="panel time" id="panel-time" aria-label="Time"><div class="slider"
-id="slider" role="slider" tabindex="0" aria-label="Moment of the run" style="--height: ${height}px"
+id="slider" role="slider" tabindex="0" aria-label="Time in the run" style="--height: ${height}px"
 aria-valuemin="${timeline.startMs}" aria-valuemax="${timeline.endMs}" aria-valuenow="${cursor.atMs}"
 aria-valuetext="${timeText(cursor.atMs)}">${view('strip', showing, {width, height})}</div>${
   transport === undefined ? '' : html`<div class="transport">${transport.back}<button type="button"
@@ -171,8 +172,11 @@ export function captionLines(remark: string): Markup {
   return html`<p class="headline">${headline}</p>${rest === '' ? '' : html`<p>${rest}</p>`}`;
 }
 
-export const PRESENT_BUTTON: Markup = html`<button type="button" class="scripted" id="present"
-aria-pressed="false" data-own>Present</button>`;
+export const DETAILS_BUTTON: Markup = html`<button type="button" class="scripted" id="details"
+aria-pressed="false" data-own>Details</button>`;
+
+export const VIEW_BUTTONS: Markup = html`${DETAILS_BUTTON}<button type="button" class="scripted"
+id="present" aria-pressed="false" data-own>Present</button>`;
 
 /** A button that opens a sheet over the page. It needs no script. */
 export function menu(id: string, title: string, ...content: Content[]): Markup {

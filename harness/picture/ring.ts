@@ -9,7 +9,7 @@ import type {Content, Markup} from '../report/markup';
 import {cutLinksAt, messagesAt, stateAt, timerAt} from './frame';
 import type {MessageInFlight} from './frame';
 import {
-  clamp, classNames, element, tenths, termColour, textLine, tooltip, viewSvg,
+  clamp, classNames, element, tenths, termColour, textLine, textWidth, tooltip, viewSvg,
 } from './shapes';
 import type {Point, Size} from './shapes';
 import type {BoxState, BoxTrack, Cursor, Timeline} from './timeline';
@@ -17,9 +17,10 @@ import type {BoxState, BoxTrack, Cursor, Timeline} from './timeline';
 /** A link has room for this many dots. It shows its latest messages. */
 const DOTS_PER_LINK = 3;
 const CLIENTS_WIDTH = 46;
-const LABEL_HEIGHT = 24;
+const LABEL_HEIGHT = 29;
 /** A ring of smaller servers has no room to call its followers so. */
 const SMALL_RADIUS = 27;
+const POWER_SIGN = 'm0 -5v4.5m-3 -2.5a4.3 4.3 0 1 0 6 0';
 
 export interface RingOptions {
   /** Servers that get a button that crashes or starts them. */
@@ -42,7 +43,7 @@ export function drawRing(
   const seats = seatsFor(timeline.boxes, size);
   const messages = messagesAt(timeline, cursor);
   const said = seats.map(({box}) => `${box.name} ${stateText(stateAt(box, cursor.event))}`);
-  return viewSvg(size, `${said.join('; ')}. Messages under way: ${messages.length}.`,
+  return viewSvg(size, `${said.join('; ')}. Messages in flight: ${messages.length}.`,
     element('g', {}, drawLinks(seats, cutLinksAt(timeline, cursor))),
     element('g', {}, seats.map(seat => drawSeat(seat, cursor, {
       ...size, isBlamed: cursor.event === timeline.failedEvent &&
@@ -101,14 +102,13 @@ function drawLinks(
 
 function drawSeat(
   seat: Seat, cursor: Cursor,
-  {switchable = [], chosen, isBlamed}: RingOptions & {readonly isBlamed: boolean},
+  {switchable = [], chosen, isBlamed, width}: RingOptions & Size & {readonly isBlamed: boolean},
 ): Markup {
-  const {box, x, y, radius, isBeside, isUpper} = seat;
+  const {box, x, y, radius, isBeside} = seat;
   const state = stateAt(box, cursor.event);
   const {look, term} = state;
   const inside = isBeside || radius < 17 ? '' : look === 'down' ? 'down'
     : term === undefined ? '' : `term ${term}`;
-  const outside = isBeside ? '' : roleLabel(state, radius);
   const nameSize = isBeside ? 11 : clamp(radius * 0.56, 11, 22);
   const shape = isBeside
     ? element('rect', {
@@ -127,16 +127,27 @@ function drawSeat(
     look: 'name middle',
   }),
   textLine(inside, {x, y: y + radius * 0.38, size: clamp(radius * 0.36, 9, 14), look: 'middle'}),
-  textLine(outside, {
-    x, y: y + (isUpper ? -1 : 1) * (radius + 17), size: clamp(radius * 0.4, 10.5, 14),
-    width: 150, look: 'role middle',
-  }),
+  isBeside ? '' : drawRole(seat, state, width),
   switchable.includes(box.name) ? drawSwitch(seat, state) : '');
 }
 
+/** The label moves inward if it would leave the view. */
+function drawRole({x, y, radius, isUpper}: Seat, state: BoxState, viewWidth: number): Content {
+  const label = roleLabel(state, radius);
+  const size = clamp(radius * 0.4, 10.5, 14);
+  const width = Math.max(textWidth(label, 9.2), Math.min(viewWidth / 2 - 14, 4.2 * radius));
+  const margin = 0.54 * Math.min(width, textWidth(label, size));
+  return textLine(label, {
+    x: clamp(x, margin, viewWidth - margin), y: y + (isUpper ? -1 : 1) * (radius + 17),
+    size, width: Math.min(width, 0.9 * viewWidth), look: 'role middle',
+  });
+}
+
 function roleLabel({look, term, role, remark}: BoxState, radius: number): string {
+  if (look === 'played') return role;
   if (term === undefined && look !== 'quiet' && remark !== '') return remark;
   if (look === 'leading') return `♛ ${role}`;
+  if (look === 'rising' && radius < SMALL_RADIUS) return role;
   if (look === 'rising') return [role, remark].filter(Boolean).join(' · ');
   return role === 'up' || (role === 'follower' && radius < SMALL_RADIUS) ? '' : role;
 }
@@ -149,19 +160,20 @@ export function stateText({role, term, remark}: BoxState): string {
 function drawTimer({box, x, y, radius, isBeside}: Seat, state: BoxState, cursor: Cursor): Content {
   const timer = timerAt(box, cursor);
   const isLeader = state.look === 'leading' && state.term !== undefined;
-  if (timer === undefined || isBeside || isLeader || state.look === 'down') return '';
+  if (timer === undefined || isBeside || isLeader) return '';
+  if (state.look === 'down' || state.look === 'played') return '';
   const share = clamp(timer.leftMs / Math.max(1, timer.fullMs), 0, 1);
   return element('circle', {
     cx: x, cy: y, r: radius + 5, class: 'timer', pathLength: 100,
     'stroke-dasharray': `${tenths(100 * share)} 100`,
     transform: `rotate(-90 ${tenths(x)} ${tenths(y)})`,
-  }, tooltip(`${Math.ceil(timer.leftMs)} ms are left on the timer of ${box.name}`));
+  }, tooltip(`${box.name}'s timer fires in ${Math.ceil(timer.leftMs)} ms`));
 }
 
 function drawSwitch({box: {name}, x, y, radius}: Seat, {look}: BoxState): Markup {
   const line = `${look === 'down' ? 'start' : 'crash'} ${name}`;
   const [cx, cy] = [x + (radius + 5) * 0.85, y - (radius + 5) * 0.53];
-  const sign = look === 'down' ? 'm-2 -3.5l6 3.5l-6 3.5z' : 'm-3 -3l6 6m0 -6l-6 6';
+  const sign = look === 'down' ? 'm-2 -3.5l6 3.5l-6 3.5z' : POWER_SIGN;
   return element('g', {class: 'switch', 'data-line': line}, tooltip(line),
     element('circle', {cx, cy, r: clamp(radius * 0.32, 7.5, 11)}),
     element('path', {d: `M${tenths(cx)} ${tenths(cy)}${sign}`}));

@@ -22,6 +22,7 @@ type Attributes = Readonly<Record<string, string | number | undefined>>;
 
 /** The width of an average character of the widest font, in em. */
 const CHARACTER_EM = 0.61;
+const SIZE_MIN = 9;
 const TERM_COLOURS = 8;
 
 export function element(name: string, attributes: object, ...children: Content[]): Markup {
@@ -41,16 +42,37 @@ export function viewSvg({width, height}: Size, label: string, ...children: Conte
   }, children);
 }
 
-/** Draws one line of text whose middle is at `y`. With a `width` it is cut to fit. */
+/** Draws one line of text whose middle is at `y`. To fit a `width` it shrinks, and then is cut. */
 export function textLine(
   text: string,
-  {x, y, size = 12, width = Infinity, look}: Point & {
+  {x, y, size: wanted = 12, width = Infinity, look}: Point & {
     readonly size?: number; readonly width?: number; readonly look?: string;
   },
 ): Content {
+  const size = Math.min(wanted, Math.max(SIZE_MIN, width / textWidth(text, 1.01)));
   const fitted = fittedText(text, width, size);
   return fitted === '' ? ''
     : element('text', {x, y: y + size * 0.35, 'font-size': size, class: look}, fitted);
+}
+
+/** Wraps a text into as many lines as the height allows. Their middle is at `y`. */
+export function textBlock(
+  text: string, place: Point & Size & {readonly size: number; readonly look: string},
+): Content {
+  const {y, width, height, size} = place;
+  const linesMax = Math.max(1, Math.floor(height / size));
+  const lines: string[] = [];
+  for (const word of text.split(' ')) {
+    const longer = `${lines.at(-1)} ${word}`;
+    const isFull = textWidth(longer, size) > width && lines.length < linesMax;
+    if (lines.length === 0 || isFull) lines.push(word);
+    else lines[lines.length - 1] = longer;
+  }
+  if (size > SIZE_MIN && textWidth(lines.at(-1)!, size) > width) {
+    return textBlock(text, {...place, size: Math.max(SIZE_MIN, size - 1)});
+  }
+  return lines.map((line, n) =>
+    textLine(line, {...place, y: y + 1.1 * size * (n - (lines.length - 1) / 2)}));
 }
 
 export function tooltip(text: string): Markup {

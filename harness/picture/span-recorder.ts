@@ -42,7 +42,7 @@ export class SpanRecorder {
     const cutOff = servers.filter(box => 2 * lostBy(box).length > servers.length - 1);
     for (const box of servers) {
       const lost = lostBy(box).filter(other => !cutOff.includes(other));
-      const text = cutOff.includes(box) ? 'cut off' : `cut from ${lost.join(' ')}`;
+      const text = cutOff.includes(box) ? 'cut off' : `cut off from ${lost.join(' ')}`;
       const isCut = cutOff.includes(box) || lost.length > 0;
       this.change(`cut ${box}`, isCut ? {box, look: 'cut', text, fromMs: atMs} : undefined, atMs);
     }
@@ -64,11 +64,12 @@ export class SpanRecorder {
 /** A quiet server gets a span for the first cell of its row: 'serves 0 1'. Empty: no span. */
 function spanText({look, term, role, remark, cells = {}}: BoxState): string {
   if (look === 'absent') return '';
+  if (look === 'played') return role;
   if (look === 'quiet') {
     const [name, value = ''] = Object.entries(cells)[0] ?? [];
     return term !== undefined || ['', '-'].includes(value) ? '' : `${name} ${value}`;
   }
   if (look === 'down' || look === 'paused') return look;
   if (term === undefined) return remark === '' ? role : remark;
-  return look === 'leading' ? `leads term ${term}` : `stands in term ${term}`;
+  return look === 'leading' ? `leads term ${term}` : `candidate in term ${term}`;
 }

@@ -8,9 +8,9 @@ import {groupedNumber} from './shapes';
 import {WEIGHT} from './timeline';
 import type {RunEvent, Timeline} from './timeline';
 
-export const STEP_MODES = {matters: 'What matters', all: 'All', lanes: 'Lanes'} as const;
+export const STEP_MODES = {matters: 'Key steps', all: 'All', lanes: 'Arrows'} as const;
 export const STEP_KINDS = {
-  change: 'changes', message: 'messages', crash: 'crashes', act: 'acts',
+  change: 'changes', message: 'messages', crash: 'crashes', act: 'actions',
   heartbeat: 'heartbeats too',
 } as const;
 
@@ -30,6 +30,13 @@ export type StepRow =
   | {readonly number: number; readonly event: RunEvent}
   /** `number` is the event that a click on the fold goes to. */
   | {readonly number: number; readonly fold: string};
+
+/** Lists all steps of a run without a cluster, but none of servers that are not drawn. */
+export function filterForOneBox({boxes, events}: Timeline): StepFilter {
+  const name = boxes[0]?.name ?? '';
+  const hasOthers = events.some(({box}) => box !== '' && box !== name);
+  return {...NO_FILTER, mode: 'all', server: hasOthers ? name : ''};
+}
 
 /** Reads the form above the list. */
 export function readStepFilter(form: {get(name: string): unknown}): StepFilter {

@@ -10,7 +10,7 @@ import type {Content, Markup} from '../report/markup';
 import {stateAt} from './frame';
 import {classNames, element, tenths, termColour, textLine, timeText, tooltip} from './shapes';
 import type {StepRow} from './step-rows';
-import {ARRIVED} from './timeline';
+import {ARRIVED, WEIGHT} from './timeline';
 import type {Cursor, DrawnFlight, RunEvent, Timeline} from './timeline';
 
 /** The style sheet gives each line of the list this height, so the lanes fit beside it. */
@@ -28,7 +28,7 @@ export function drawSteps(
     readonly rows: readonly StepRow[]; readonly hasLanes: boolean; readonly width: number;
   },
 ): Markup {
-  if (rows.every(row => 'fold' in row)) return html`<p class="quiet">No step is like that.</p>`;
+  if (rows.every(row => 'fold' in row)) return html`<p class="quiet">No steps to show.</p>`;
   const items = rows.map(row => html`<li><button type="button" data-event="${row.number}" class="${
     'fold' in row ? 'fold' : classNames('step', row.event.isBlamed && 'blamed',
       row.number > current && 'later')}"${
@@ -43,7 +43,7 @@ export function drawSteps(
   return html`<div class="lane-names">${element('svg', {
     width: lanesWidth, height: 20, 'aria-hidden': 'true',
   }, drawLaneNames(timeline, lanesWidth))}</div><div class="with-lanes">${element('svg', {
-    width: lanesWidth, height, role: 'img', 'aria-label': 'Lanes with arrows for the steps beside',
+    width: lanesWidth, height, role: 'img', 'aria-label': 'An arrow for each message',
   }, drawLanes(timeline, rows, {width: lanesWidth, linesOfRow}))}${list}</div>`;
 }
 
@@ -51,6 +51,17 @@ export function drawSteps(
 export function stepWords(event: RunEvent): readonly [main: string, aside: string] {
   const {result, cause, kind} = event;
   return result === '' ? [cause, ''] : [result, kind === 'crash' ? '' : cause];
+}
+
+/** Describes the latest event up to this one in which anything happened. */
+export function eventCaption({events, firstEvent}: Timeline, number: number): string {
+  let position = number - firstEvent;
+  while (events[position]?.weight === WEIGHT.idle) position--;
+  const event = events[position];
+  if (event === undefined) return '';
+  if (event.isAct && event.result === '') return event.cause;
+  const isArrival = event.result === '' && /^from \S+:/.test(event.cause);
+  return `${event.box}${isArrival ? ' receives' : ':'} ${stepWords(event)[0]}`;
 }
 
 function stepCells(event: RunEvent, hasDetails: boolean): Markup {
@@ -134,7 +145,7 @@ function drawArrow(
     : end === undefined ? 'M0 0a3 3 0 1 0 6 0a3 3 0 1 0 -6 0' : 'M-4 -4l8 8m0 -8l-8 8';
   return element('g', {
     class: classNames('arrow', look, !isArrived && (end === undefined ? 'open' : 'lost')),
-  }, tooltip(`${from} → ${to}  ${text} (${end?.fate ?? 'under way'})`),
+  }, tooltip(`${from} → ${to}  ${text} (${end?.fate ?? 'in flight'})`),
   element('line', {x1, y1, x2, y2}),
   element('path', {d: tip, transform: `translate(${tenths(x2)} ${y2}) rotate(${degrees})`}));
 }

@@ -76,7 +76,7 @@ export function drawStrip(timeline: Timeline, cursor: Cursor, options: StripOpti
   drawSpans(spans.filter(({box}) => box === name), {xOf, endMs, laneHeight}),
   blamed.filter(({box}) => box === name).map(({atMs}) => element('path', {
     class: 'fact', d: `M${tenths(xOf(atMs) - 5)} ${tenths(laneHeight / 2)}l5 -5l5 5l-5 5z`,
-  }, tooltip('The failure speaks of this step.'))))),
+  }, tooltip('The failure mentions this step.'))))),
   failedMs.map(atMs => upright(atMs, 'failed-at')), upright(cursor.atMs, 'now'),
   element('circle', {class: 'knob', cx: xOf(cursor.atMs), cy: AXIS_HEIGHT - 1, r: 4}));
 }

@@ -9,6 +9,7 @@ import {usual} from '../protocols';
 import {StepDescriber, changesTold} from '../report/describe-step';
 import type {StepLine} from '../report/describe-step';
 import type {ServerRow} from '../scenario/outcome';
+import {boxesAtEnd} from '../world/circumstances';
 import type {DatedCircumstance} from '../world/circumstances';
 import type {Notation} from '../world/notation';
 import type {PictureHints} from '../world/picture-hints';
@@ -17,6 +18,7 @@ import type {Act, Step, Trace} from '../world/trace';
 import {BoxRecorder} from './box-recorder';
 import {EntryStore} from './entry-store';
 import {FlightRecorder} from './flight-recorder';
+import type {SeenFlight} from './flight-recorder';
 import {OperationRecorder} from './operation-recorder';
 import {SpanRecorder} from './span-recorder';
 import {WEIGHT, lastReached} from './timeline';
@@ -87,7 +89,8 @@ export class TimelineRecorder {
       if (Object.keys(row).length > 1) this.box(row.id).row = row;
     }
     this.settle();
-    const boxes = [...this.boxesByName.values()]
+    const isShown = boxesAtEnd(this.trace);
+    const boxes = [...this.boxesByName.values()].filter(box => isShown(box.name))
       .map(({name, isClient, states, timers}) => ({name, isClient, states, timers}));
     return {
       boxes: boxes.sort((a, b) => Number(a.isClient) - Number(b.isClient)), firstEvent: 0, events,
@@ -149,6 +152,7 @@ export class TimelineRecorder {
     const weight = QUIET_ACTS.includes(act.kind) ? WEIGHT.plain : WEIGHT.news;
     this.begin(step, {box: '', kind: 'act', weight, cause: text}).isAct = true;
     this.open.act = act;
+    if (act.kind === 'play servers') for (const name of act.boxes ?? []) this.box(name).play();
     if (act.kind !== 'pause' && act.kind !== 'resume') return;
     for (const name of act.boxes ?? []) {
       this.box(name).life = act.kind === 'pause' ? 'paused' : 'up';
@@ -156,9 +160,10 @@ export class TimelineRecorder {
   }
 
   private takeInput(name: string, input: Input, line: StepLine): void {
+    const isGiven = this.open.act?.kind === 'give';
     const isRestart = input.kind === 'boot' && input.incarnation > 0;
     const cause = input.kind === 'receive' ? `from ${input.from}: ${line.text}`
-      : input.kind === 'timer' ? 'its timer rings' : isRestart ? ''
+      : input.kind === 'timer' ? 'its timer fires' : isRestart ? ''
         : line.text.replace(/ \{\}$/, '');
     const event = this.begin(line.step, {
       box: name, cause,
@@ -171,7 +176,19 @@ export class TimelineRecorder {
     if (isRestart) this.open.results.push(line.text);
     if (input.kind === 'call') this.operations.call(box, input, this.now);
     const seen = this.flights.message(line, this.now);
-    if (seen !== undefined) event.weight = seen.isRoutine ? WEIGHT.heartbeat : WEIGHT.plain;
+    if (seen === undefined) return;
+    event.weight = seen.isRoutine ? WEIGHT.heartbeat : WEIGHT.plain;
+    if (this.isFromTest(seen, isGiven)) this.box(seen.flight.from).claim(seen);
+  }
+
+  /** A message that a real leader could have sent does not hide that leader's state. */
+  private isFromTest({flight, isUnsent}: SeenFlight, isGiven: boolean): boolean {
+    const sender = this.boxesByName.get(flight.from);
+    if (sender === undefined) return false;
+    const state = sender.states.at(-1);
+    if (isGiven) return state?.look !== 'leading' || state.term !== flight.term;
+    const isComplete = this.trace.length === this.trace.steps.length;
+    return sender.isPlayed || (isUnsent === true && isComplete && !sender.hasSent);
   }
 
   private takeEffect(name: string, effect: Effect, line: StepLine): void {
@@ -292,6 +309,7 @@ export class TimelineRecorder {
   private notice(change: DatedCircumstance): void {
     const now = {event: this.now.event, atMs: change.atMs};
     switch (change.kind) {
+      case 'apart': return;
       case 'link': return this.spans.link(change.from, change.to, change.isCut);
       case 'clock': return this.box(change.box).setRate(change.rate, now);
       case 'row':

@@ -42,7 +42,7 @@ export interface BoxTrack {
   readonly timers: readonly TimerState[];
 }
 
-export type BoxLook = 'absent' | 'quiet' | 'rising' | 'leading' | 'paused' | 'down';
+export type BoxLook = 'absent' | 'quiet' | 'rising' | 'leading' | 'paused' | 'down' | 'played';
 
 export interface BoxState {
   /** The state holds from this event on. */
@@ -50,7 +50,7 @@ export interface BoxState {
   readonly look: BoxLook;
   readonly role: string;
   readonly term?: number;
-  /** 'voted for S1', 'ballot 4'. */
+  /** 'voted for S1', 'ballot 4'. A server that the test plays has its last message here. */
   readonly remark: string;
   /** The position of its last log entry in `entries`, or -1. */
   readonly lastEntry: number;
@@ -170,6 +170,11 @@ export interface CutLinks {
 export interface Stop {
   readonly atMs: number;
   readonly remark: string;
+}
+
+/** False if the test has only called one object. */
+export function showsCluster({boxes}: Timeline): boolean {
+  return boxes.length > 1 || boxes.some(box => box.states.some(state => state.lastEntry >= 0));
 }
 
 /** The position of the last item that `isReached` accepts, or -1. It must accept a prefix. */

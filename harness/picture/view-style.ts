@@ -40,7 +40,8 @@ export const LEGEND_STYLE = `
 .messages { justify-content: center; min-height: 20px; flex: none; }
 .messages span { display: flex; gap: 4px; align-items: center; }
 .messages b { box-sizing: border-box; min-width: 1.7em; height: 1.7em; border-radius: 1em;
-  border: 1.5px solid var(--soft); font-size: .85em; line-height: 1.45; text-align: center; }
+  border: 1.5px solid var(--soft); font-size: .85em; line-height: 1.45; text-align: center;
+  padding: 0 2px; }
 .messages b:not(.answer) { background: var(--soft); color: var(--ground); }
 .messages .heartbeat:empty { scale: .6; }
 `;
@@ -61,15 +62,18 @@ svg .was { fill: var(--bad); paint-order: stroke; stroke: var(--ground); stroke-
 .seat.rising .body { stroke-width: 2.5; stroke-opacity: 1; stroke-dasharray: 6 4; }
 .seat.down .body, .seat.absent .body, .seat.paused .body { fill: var(--grey); stroke: var(--soft);
   stroke-dasharray: 2 3; stroke-opacity: 1; }
+.seat.played .body { fill: var(--ground); stroke: var(--accent); stroke-width: 3;
+  stroke-opacity: 1; stroke-dasharray: 0 6; stroke-linecap: round; }
+.seat.played .role, svg .claim { fill: var(--accent); font-style: italic; }
 .seat.down text, .seat.absent text, .seat .role { fill: var(--soft); }
 .seat .role { paint-order: stroke; stroke: var(--ground); stroke-width: 4px; }
 .seat.leading .role, .seat.rising .role { fill: var(--edge); font-weight: 700; }
 .halo { fill: transparent; }
 .seat.chosen .halo { fill: var(--chosen); }
-.seat.blamed .halo { fill: var(--bad-ground); stroke: var(--bad); stroke-width: 1.5; }
+.seat.blamed:not(.played) .halo { fill: var(--bad-ground); stroke: var(--bad); stroke-width: 1.5; }
 .timer { fill: none; stroke: var(--soft); stroke-width: 3.5; }
 .switch circle { fill: var(--ground); stroke: var(--soft); }
-.switch path { stroke: var(--ink); stroke-width: 1.8; stroke-linejoin: round; fill: var(--ink); }
+.switch path { stroke: var(--ink); stroke-width: 1.5; stroke-linejoin: round; fill: none; }
 .dot circle, .dot path { fill: var(--edge); }
 .dot text { fill: var(--ground); font-weight: 700; }
 .dot.answer circle { fill: var(--ground); stroke: var(--edge); stroke-width: 2; }
@@ -86,7 +90,7 @@ svg .was { fill: var(--bad); paint-order: stroke; stroke: var(--ground); stroke-
 .blamed .badge circle { fill: var(--bad); }
 .log .badge text { fill: var(--ground); font-weight: 700; }
 .snapshot rect { fill: var(--grey); stroke: var(--soft); stroke-width: 2; }
-.progress { fill: var(--ink); }
+.progress { fill: var(--ink); stroke: var(--ground); stroke-width: 2; paint-order: stroke; }
 .gap { stroke: var(--soft); stroke-dasharray: 2 3; }
 .field > rect { fill: var(--fill, var(--faint)); }
 .field.changed > rect { stroke: var(--ink); stroke-width: 2; }

@@ -13,6 +13,7 @@ const {cursorAtEvent, cursorAtTime} = require('./timeline');
 
 /** Presenting draws each view this much smaller, and lets the browser enlarge it. */
 const PRESENTING_ZOOM = 1.4;
+const CALM_ZOOM = 1.25;
 /** With reduced motion a run is shown in stills, this far apart. */
 const STILL_MS = 600;
 const BUTTONS_BY_KEY = {
@@ -43,6 +44,7 @@ class Viewer {
     this.hooks = hooks;
     document.documentElement.classList.add('live');
     this.#listenToPointer();
+    this.showDetails(byId('details') === null);
     this.#listenToControls();
     this.#present(document.cookie.split('; ').includes(PRESENTING_COOKIE));
   }
@@ -82,8 +84,23 @@ class Viewer {
     if (event !== undefined) this.show(cursorAtEvent(this.timeline, event));
   }
 
+  /** A page opens calm: without its lists and controls. */
+  showDetails(isWanted = document.body.classList.contains('calm')) {
+    document.body.classList.toggle('calm', !isWanted);
+    byId('details')?.setAttribute('aria-pressed', isWanted);
+    this.draw();
+  }
+
   halt() {
     this.#glides++;
+    document.body.classList.remove('moving');
+  }
+
+  /** Glides through a step of a story. Until it arrives, its words are marked as the next ones. */
+  glideToStop(target) {
+    const durationMs = stepDurationMs(target.atMs - this.cursor.atMs);
+    document.body.classList.toggle('moving', durationMs > 0);
+    return this.glide(target, durationMs);
   }
 
   /**
@@ -117,8 +134,7 @@ class Viewer {
     const {timeline, cursor, filter} = this;
     if (timeline === undefined) return;
     const showing = {...this.runs[this.shown], ...this.ringOptions, cursor, filter};
-    const zoom = document.body.classList.contains('presenting') && innerWidth > 900
-      ? PRESENTING_ZOOM * Math.max(1, innerHeight / 768) : 1;
+    const zoom = currentZoom();
     const views = [...document.querySelectorAll('[data-view]')].map(view =>
       ({view, size: {width: view.clientWidth / zoom, height: view.clientHeight / zoom}}));
     for (const {view, size} of views.filter(one => one.size.width > 0)) {
@@ -172,6 +188,7 @@ class Viewer {
       for (const menu of document.querySelectorAll('.menu[open]')) {
         if (!menu.contains(target)) menu.open = false;
       }
+      if (target.closest('#details') !== null) this.showDetails();
       if (target.closest('#present') !== null) this.#present();
       const event = target.closest('[data-event]')?.dataset.event;
       if (event === undefined || this.timeline === undefined) return;
@@ -193,6 +210,7 @@ class Viewer {
       const {key, target} = event;
       if (key === 'Escape') return this.#escape();
       if (target.matches('input, select') || event.ctrlKey || event.metaKey || event.altKey) return;
+      if (key === 'd' && byId('details')?.offsetParent) return this.showDetails();
       if (key === 'p' && byId('present') !== null) return this.#present();
       const isPressable = target.closest('button, summary, a') !== null;
       const id = key === ' ' && !isPressable ? 'run' : BUTTONS_BY_KEY[key];
@@ -213,11 +231,19 @@ class Viewer {
   #present(isWanted = !document.body.classList.contains('presenting')) {
     if (byId('present') === null) return;
     document.body.classList.toggle('presenting', isWanted);
+    if (isWanted) this.showDetails(false);
     byId('present').setAttribute('aria-pressed', isWanted);
     const seconds = isWanted ? 400 * 24 * 60 * 60 : 0;
     document.cookie = `${PRESENTING_COOKIE}; path=/; samesite=strict; max-age=${seconds}`;
     this.draw();
   }
+}
+
+function currentZoom() {
+  const {classList} = document.body;
+  if (innerWidth <= 900 || !classList.contains('calm') || byId('present') === null) return 1;
+  const zoom = classList.contains('presenting') ? PRESENTING_ZOOM : CALM_ZOOM;
+  return zoom * Math.max(1, Math.min(innerHeight / 768, innerWidth / 1366));
 }
 
 function prefersStills() {
@@ -251,4 +277,4 @@ function showRunning(isRunning) {
   byId('run')?.replaceChildren(isRunning ? '❚❚ Pause' : '▶ Run');
 }
 
-module.exports = {Viewer, byId, prefersStills, readingMs, showRunning, stepDurationMs};
+module.exports = {Viewer, byId, prefersStills, readingMs, showRunning};

@@ -6,7 +6,7 @@
  * Read next: page.ts; offers.ts.
  */
 import {menu, panel} from '../picture/panels';
-import {html} from '../report/markup';
+import {countOf, html} from '../report/markup';
 import type {Content, Markup} from '../report/markup';
 import type {Offer} from '../scenario/protocol';
 import type {Moment, SeenMessage, SeenServer} from './moment';
@@ -59,8 +59,8 @@ function faultsMenu({row: {id}}: SeenServer, {servers, cuts}: Moment): Markup {
     const does = cuts.some(pair => pair.includes(id) && pair.includes(other)) ? 'heal' : 'cut';
     return actForm(`${does} ${id} and ${other}`, html`<button>${does} ${id} – ${other}</button>`);
   }), [1, 2, 3].map(after => actForm(
-    `crash ${id} after ${after} ${after === 1 ? 'step' : 'steps'} of its next work`,
-    html`<button>crash after step ${after} of its next work</button>`)));
+    `crash ${id} after ${after} more steps`,
+    html`<button>crash after ${countOf(after, 'more step')}</button>`)));
 }
 
 export function mailPanel(moment: Moment, isFixed: boolean): Markup {
@@ -68,13 +68,13 @@ export function mailPanel(moment: Moment, isFixed: boolean): Markup {
   const past = hasSteadyLinks || isFixed ? [] : mail.filter(one => !isUnderWay(one)).reverse();
   const aside = isFixed || hasSteadyLinks || past.length === mail.length ? ''
     : actForm('lose all messages', html`<button class="small">lose all</button>`);
-  return panel('mail', {title: 'Messages under way', aside}, html`<div class="scroll" tabindex="0"
+  return panel('mail', {title: 'Messages in flight', aside}, html`<div class="scroll" tabindex="0"
 role="group" aria-label="Messages">${mailList(moment, isFixed)}${pastList(past)}</div>`);
 }
 
 function pastList(past: readonly SeenMessage[]): Content {
-  return past.length === 0 ? '' : html`<details id="past"><summary>Arrived or lost: ${past.length}.
-They can come again</summary><ul>${
+  return past.length === 0 ? '' : html`<details id="past"><summary>Delivered or lost: ${
+  past.length}. You can deliver them again</summary><ul>${
     past.slice(0, MESSAGES_SHOWN).map(one => messageRow(one, ['again']))}</ul></details>`;
 }
 

@@ -21,8 +21,8 @@ export function brokenOf({broken}: Played): readonly string[] {
   if (broken === undefined) return [];
   const {result, isNew, harm} = broken;
   return [
-    ...isNew ? [...endingOf(result), '', 'Go on, to see what comes of it.']
-      : wrap(`Before: ${result.shown.failure?.parts.claim}`, FAILURE_WIDTH),
+    ...isNew ? [...endingOf(result), '', 'Continue to see the damage.']
+      : wrap(`Earlier: ${result.shown.failure?.parts.claim}`, FAILURE_WIDTH),
     ...harm.length === 0 ? [] : ['', ...wrap(`And so: ${harm.join('. ')}.`, FAILURE_WIDTH)],
   ];
 }

@@ -155,7 +155,7 @@ export class Game {
     if (act !== undefined) await this.play(act);
   }
 
-  /** Says why an act would be passed over here: 'as S1 is down'. Asking changes nothing. */
+  /** Says why an act would be passed over here: 'because S1 is down'. Asking changes nothing. */
   whyImpossible(act: AnyAct): string | undefined {
     return this.run?.whyImpossible(act);
   }

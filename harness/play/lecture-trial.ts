@@ -21,7 +21,7 @@ export async function chooseLecture(
 ): Promise<Playable | {readonly reason: string}> {
   const {reason, isUnfinished} = await findObstacle(name, code);
   if (reason === undefined) return {...readLecture(name), lecture: name};
-  if (!isUnfinished) return {reason: `${reason} To see that, run: npx flotilla play ${name} --mine`};
+  if (!isUnfinished) return {reason: `${reason}\nTo see yours: npx flotilla play ${name} --mine`};
   const simpler = BEFORE_ELECTIONS.get(name);
   return simpler === undefined ? {reason} : chooseLecture(simpler, code);
 }
@@ -39,10 +39,11 @@ async function findObstacle(
     if ((ended ?? broken) !== undefined) return {reason: 'Yours fails in this story.'};
   }
   const found = statesAtStops(await runsOfGame(game));
-  const recorded = statesAtStops(readRecording(name).runs);
-  const step = recorded.findIndex((state, n) => state !== found[n]);
+  const {runs} = readRecording(name);
+  const step = statesAtStops(runs).findIndex((state, n) => state !== found[n]);
   if (step === -1) return {};
-  return {reason: `Yours behaves differently at step ${step}, which need not be a mistake.`};
+  const [caption] = runs.flatMap(run => run.stops)[step]!.remark.split(/\.(?: |$)/);
+  return {reason: `Yours differs, perhaps harmlessly, at this step: ${caption}.`};
 }
 
 /** Returns a text for each stop. Followers may learn of a commit sooner or later. */

@@ -41,7 +41,7 @@ export interface Moment {
   readonly servers: readonly SeenServer[];
   /** Oldest first. */
   readonly mail: readonly SeenMessage[];
-  /** Why the last act did not happen: 'passed over, as S1 is down: …'. */
+  /** Why the last act did not happen: 'skipped, because S1 is down: …'. */
   readonly passedOver?: string;
   /** Pairs of servers that cannot reach each other. */
   readonly cuts: readonly (readonly [string, string])[];

@@ -35,7 +35,7 @@ export function offersFor(
       : calls.filter(({servers}) => servers?.includes(id) ?? true).map(({method, example}) =>
         ({says: method, line: `${id}: ${method} ${WRITTEN}`, written: example})),
     ...timerMs === null ? []
-      : [{says: `ring timer (${timerMs} ms)`, line: `a timer of ${id} rings`}],
+      : [{says: `fire timer (${timerMs} ms)`, line: `${id}'s timer fires`}],
     ...lasting.includes(id) ? [] : [{says: 'crash', line: `crash ${id}`}],
   ];
 }

@@ -7,7 +7,7 @@
 import {PAGE_META} from '../picture/file-page';
 import {packedElement} from '../picture/packed-run';
 import {
-  PRESENT_BUTTON, captionLines, gridPanel, menu, operationsPanel, ringPanel, stepsPanel, timePanel,
+  VIEW_BUTTONS, captionLines, gridPanel, menu, operationsPanel, ringPanel, stepsPanel, timePanel,
 } from '../picture/panels';
 import type {Showing, Transport} from '../picture/panels';
 import {NO_FILTER} from '../picture/step-rows';
@@ -97,13 +97,14 @@ export function heading(played: PlayedPage): Markup {
 
 function navigation({game, other, task}: PlayedPage): Markup {
   const sharing = game.before !== undefined ? '' : html`<a href="test">as a test</a>
-<a href="story">as text</a><p>${task === undefined ? 'Anyone with the same code gets here by'
-    : 'Your own code gets the same story by'}</p>
+<a href="story">as text</a><p>${task === undefined
+    ? 'This command takes anyone with your code here:'
+    : 'This command plays the same story on your own code:'}</p>
 <code>npx flotilla play ${addressOf(game.told)}</code>`;
   return html`<nav aria-label="Game">${endingButtons(game)}${
     other === undefined ? '' : otherStoryMenu(other.game, other.title)}${storyMenu(game)}${
-    menu('save', 'Save', html`<a href="saved" download="played.html">as a page</a>`, sharing)}${
-    PRESENT_BUTTON}</nav>`;
+    menu('save', 'Save', html`<a href="saved" download="played.html">as a picture</a>`, sharing)}${
+    VIEW_BUTTONS}</nav>`;
 }
 
 /** An ending is named after the last mark such as '(d)' that its remarks begin with. */
@@ -126,27 +127,28 @@ function caption({game, refused, task}: PlayedPage): Content {
     const {failure} = (ended ?? broken!.result).shown;
     const harm = broken === undefined || broken.harm.length === 0 ? undefined
       : `And so: ${broken.harm.join('. ')}.`;
-    const below = news ?? harm ?? (ended === undefined ? 'Go on, to see what comes of it.' : '');
+    const below = news ?? harm ?? (ended === undefined ? 'Continue to see the damage.' : '');
     return html`<div class="caption bad" id="caption"><div role="status"><p class="headline">${
-      broken?.isNew === false ? 'Before: ' : ''}${failure?.parts.claim ?? lines.join(' ')}</p><p>${
+      broken?.isNew === false ? 'Earlier: ' : ''}${failure?.parts.claim ?? lines.join(' ')}</p><p>${
       below}</p></div>${failure === undefined ? ''
-      : menu('failure', 'Read all', html`<pre>${lines.join('\n')}</pre>`)}</div>`;
+      : menu('failure', 'Full report', html`<pre>${lines.join('\n')}</pre>`)}</div>`;
   }
   if (task !== undefined && news === undefined) return '';
   return html`<div class="caption" id="caption"><div role="status">${
     captionLines(remark ?? placeRemark(game.here))}${
-    news === undefined ? '' : html`<p><b>${news}</b></p>`}</div></div>`;
+    game.isLecture && game.here === game.beginning ? html`<p>Press Run, or → for one step.</p>` : ''
+  }${news === undefined ? '' : html`<p><b>${news}</b></p>`}</div></div>`;
 }
 
 /** Says what has happened at a place of which the story says nothing. */
 export function placeRemark(place: Place): string {
   const {act, instant} = place;
   if (act?.kind === 'run') {
-    return 'The cluster runs by itself. Click ✕ at a server to crash it, and ▶ to start it again.';
+    return 'The cluster runs by itself. Click a server\'s power button to crash it.';
   }
   if (act !== undefined || instant === THE_END) return placeInWords(place);
   return instant === undefined
-    ? 'The beginning. Press Run, or choose a server and give it something to do.'
+    ? 'Press Run to start the cluster. Or click a server to control it yourself.'
     : `The run at t=${instant.atMs}ms. Step through it, or do something else from here.`;
 }
 
@@ -155,7 +157,7 @@ function transport(game: Game): Transport {
   const button = (id: string, says: string, place: Place | undefined): Markup => html`<button
 id="${id}" ${constant(place === undefined ? 'disabled' : '')}>${says}</button>`;
   const passing = ended !== undefined ? [] : [10, 100, 1000].map(ms =>
-    actForm(`${ms} ms pass`, html`<button class="small">${ms} ms pass</button>`));
+    actForm(`wait ${ms} ms`, html`<button class="small">wait ${ms} ms</button>`));
   const remarked = [...game.wayTo(), ...ahead].filter(({remark}) => remark !== undefined);
   const step = game.isLecture && remarked.includes(game.here)
     ? `step ${remarked.indexOf(game.here) + 1} of ${remarked.length} · ` : '';
@@ -166,6 +168,6 @@ id="${id}" ${constant(place === undefined ? 'disabled' : '')}>${says}</button>`;
       goForm(ahead.at(-1), button('end', 'To the end', ahead.at(-1)))} ${
       passing.map(form => [form, ' '])}</span>`,
     status: step + (ended?.verdict === 'not written' ? 'something is not written yet'
-      : (ended ?? broken) === undefined ? 'all rules hold' : 'a rule is broken'),
+      : (ended ?? broken) === undefined ? 'no rule is broken' : 'a rule is broken'),
   };
 }

@@ -69,7 +69,7 @@ export async function playCommand(word: string, options: PlayOptions): Promise<v
   const name = options.program ?? subject.name;
   const server = new PlayServer({
     game, subject: name, ...aboutOf(story), ...lecture === undefined ? {} : {lecture},
-    ...other === undefined ? {} : {other: {game: other, title: 'The same in short'}},
+    ...other === undefined ? {} : {other: {game: other, title: 'Shortened run'}},
   });
   const watched = code.subject.program?.sources ?? subject.folder;
   new FolderWatch(watched, () => void server.change(async () => {

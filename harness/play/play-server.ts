@@ -14,7 +14,7 @@ import {PageServer} from './page-server';
 import type {Answer} from './page-server';
 import {savedPage} from './saved-page';
 
-const WHOLE = 'The whole run';
+const WHOLE = 'Full run';
 /** The page asks for shorter pieces of a run. */
 const PIECE_MS_MAX = 1_000;
 
@@ -63,7 +63,7 @@ export class PlayServer extends PageServer {
       return await this.part();
     } catch (error) {
       if (!(error instanceof UnreadableStory)) throw error;
-      return this.part(`"${line}" cannot happen here.`);
+      return this.part(`"${line}" is not possible here.`);
     }
   }
 
@@ -97,6 +97,6 @@ export class PlayServer extends PageServer {
 function withOther(played: PlayedPage): PlayedPage {
   const {game, other} = played;
   if (other === undefined) return played;
-  const title = other.title === WHOLE ? 'The same in short' : WHOLE;
+  const title = other.title === WHOLE ? 'Shortened run' : WHOLE;
   return {...played, game: other.game, other: {game, title}};
 }

@@ -8,7 +8,7 @@ import {FILE_TRANSPORT, pageAsFile} from '../picture/file-page';
 import {packRuns, packedElement} from '../picture/packed-run';
 import type {ShownRun} from '../picture/packed-run';
 import {
-  PRESENT_BUTTON, captionLines, gridPanel, operationsPanel, ringPanel, stepsPanel, timePanel,
+  VIEW_BUTTONS, captionLines, gridPanel, operationsPanel, ringPanel, stepsPanel, timePanel,
 } from '../picture/panels';
 import {NO_FILTER} from '../picture/step-rows';
 import {cursorAtTime} from '../picture/timeline';
@@ -53,7 +53,7 @@ export function pageOfRuns(
   const {timeline, stops} = runs[0]!;
   const showing = {timeline, stops, cursor: cursorAtTime(timeline, atMs), filter: NO_FILTER};
   return pageAsFile(title, html`<header>${header}<nav aria-label="View">${
-    PRESENT_BUTTON}</nav></header>
+    VIEW_BUTTONS}</nav></header>
 <div class="caption"><div id="caption" role="status">${captionLines(stops[0]!.remark)}</div></div>
 <div class="board game">${ringPanel(showing, {width: 420, height: 420})}<div class="row top">${
   gridPanel(showing, {width: 860, height: 250})}${

@@ -6,13 +6,14 @@
  */
 'use strict';
 const {cursorAtTime} = require('../picture/timeline');
-const {Viewer, byId, readingMs, showRunning, stepDurationMs} = require('../picture/viewer');
+const {Viewer, byId, readingMs, showRunning} = require('../picture/viewer');
 
 /** The time to wait when a request for changes has failed. */
 const RETRY_MS = 3000;
 /** Run asks for the next piece while it shows one of this real length. */
 const PIECE_MS = 300;
 const MARKED_MS = 30;
+const IDLE_SPEED = 400;
 /** These attributes are the person's, and an answer does not change them. */
 const OWN_ATTRIBUTES = ['open', 'hidden', 'aria-pressed'];
 const MORPHING = {morphStyle: 'innerHTML', callbacks: {
@@ -54,8 +55,8 @@ class ServedPage {
     const done = this.queue.then(work);
     this.queue = done.catch(() => {
       this.setRunning(false);
-      this.game.querySelector('[role=status]')?.replaceChildren('Nobody answers. Has play ended ' +
-        'in the terminal? Start it again, and open its new address.');
+      this.game.querySelector('[role=status]')?.replaceChildren('The connection is lost. ' +
+        'Run the command again in your terminal, and open its new address.');
     });
     return done.catch(() => undefined);
   }
@@ -86,12 +87,13 @@ class ServedPage {
   /** Sends a request, and moves the views to where it has led. */
   async send(action, fields) {
     const {viewer} = this;
-    const fromMs = viewer.cursor.atMs;
+    const from = viewer.state.cursor;
     if (!await this.take(await this.ask(action, fields)) || viewer.timeline === undefined) return;
     const {cursor} = viewer.state;
-    const isForward = /(^|\/)(act|on|choose)$/.test(action) && cursor.atMs > fromMs;
-    if (!isForward || this.run !== undefined) viewer.show(cursor);
-    else void viewer.glide(cursor, stepDurationMs(cursor.atMs - fromMs));
+    const isForward = /(^|\/)(act|on|choose)$/.test(action) && cursor.atMs > from?.atMs;
+    if (!isForward || this.run !== undefined) return viewer.show(cursor);
+    viewer.show(from);
+    void viewer.glideToStop(cursor);
   }
 
   /** The game follows the views. A moment within an act stays in sight. */
@@ -123,8 +125,10 @@ class ServedPage {
 
   async keepRunning(run) {
     const {viewer} = this;
+    // Nothing moves before the first message, so that time passes quickly.
+    const speed = () => Math.max(viewer.speed, viewer.timeline.flights.length > 0 ? 0 : IDLE_SPEED);
     const askForPiece = () => this.inTurn(() =>
-      this.ask('run', {ms: Math.max(1, Math.round(viewer.speed * PIECE_MS / 1000))}));
+      this.ask('run', {ms: Math.max(1, Math.round(speed() * PIECE_MS / 1000))}));
     const sinceOf = atMs => cursorAtTime(viewer.timeline, atMs - MARKED_MS).event;
     for (let next = askForPiece(); next !== undefined;) {
       const isGiven = viewer.state.isGivenAhead;
@@ -136,8 +140,8 @@ class ServedPage {
       next = this.run === run && !isGiven ? askForPiece() : undefined;
       const virtualMs = Math.max(0, cursor.atMs - viewer.cursor.atMs);
       const isTold = isGiven && remark !== undefined;
-      if (isTaken && isTold) await viewer.glide(cursor, stepDurationMs(virtualMs));
-      else if (isTaken) await viewer.glide(cursor, 1000 * virtualMs / viewer.speed, sinceOf);
+      if (isTaken && isTold) await viewer.glideToStop(cursor);
+      else if (isTaken) await viewer.glide(cursor, 1000 * virtualMs / speed(), sinceOf);
       if (isTold && this.run === run) await viewer.wait(readingMs(remark, viewer.speed));
       if (this.run === run) next ??= askForPiece();
     }
@@ -167,7 +171,7 @@ class ServedPage {
     const rows = [...this.game.querySelectorAll('#under-way > li')];
     const picked = rows.find(row => row.dataset.message.startsWith(begins));
     for (const row of rows) row.classList.toggle('picked', row === picked);
-    // The list is hidden while presenting, so there a click delivers the message.
+    // The list is hidden on a calm page, so there a click delivers the message.
     if (picked?.offsetParent === null) return picked.querySelector('button')?.click();
     picked?.scrollIntoView({block: 'nearest'});
     picked?.querySelector('button')?.focus();
@@ -213,6 +217,7 @@ class ServedPage {
     const name = event.target.closest('[data-server]')?.dataset.server;
     if (name === undefined || event.target.closest('[data-line]') !== null) return;
     this.chosen = name;
+    if (!document.body.classList.contains('presenting')) this.viewer.showDetails(true);
     this.viewer.ringOptions = {...this.viewer.ringOptions, chosen: this.showChosen()};
     this.viewer.draw();
   }

@@ -21,7 +21,7 @@ export function storyMenu(game: Game): Markup {
     const others = (place.parent?.next ?? []).filter(one => one !== place);
     const marks = [
       place.isBroken === true ? 'a rule breaks here' : '',
-      place.isOther === true ? 'another state than with the code before' : '',
+      place.isOther === true ? 'differs from your previous code' : '',
     ].filter(Boolean).join(', ');
     return html`<li class="${isAhead ? 'ahead' : ''}">${jumpForm(place, game.here)}
 ${marks === '' ? '' : html`<strong>${marks}</strong>`}${others.length === 0 ? ''
@@ -59,7 +59,7 @@ function nextOfServers(game: Game): Content {
   const found = game.now.moment.servers.flatMap(({row: {id}}) => {
     const place = game.nextOf(id);
     return place === undefined ? []
-      : [goForm(place, html`<button class="small">next of ${id}</button>`), ' '];
+      : [goForm(place, html`<button class="small">${id}'s next step</button>`), ' '];
   });
   return found.length === 0 ? '' : html`<div>${found}</div>`;
 }

@@ -22,7 +22,7 @@ export function mailLines(moment: Moment): readonly string[] {
   const pastCount = pastMail(moment).length;
   return [
     ...mailUnderWay(moment).map((one, n) => `${String(n + 1).padStart(3)}  ${describe(one)}`),
-    ...pastCount === 0 ? [] : [`Arrived or lost: ${pastCount}. Type "again" to list them.`],
+    ...pastCount === 0 ? [] : [`Delivered or lost: ${pastCount}. Type "again" to list them.`],
   ];
 }
 
@@ -45,15 +45,15 @@ export function readMailLine(line: string, moment: Moment): MailLine | undefined
   }
   if (text !== undefined) return undefined;
   return {
-    reply: isAgain ? `No message that can come again has the number ${number}. "again" lists them.`
-      : `No message under way has the number ${number}.`,
+    reply: isAgain ? `No earlier message has the number ${number}. "again" lists them.`
+      : `No message in flight has the number ${number}.`,
   };
 }
 
 function listPastMail(moment: Moment): string {
-  if (moment.hasSteadyLinks) return 'These links deliver each message once. None can come again.';
+  if (moment.hasSteadyLinks) return 'These links deliver each message once.';
   const past = pastMail(moment);
-  if (past.length === 0) return 'A message can come again once it has arrived or was lost.';
+  if (past.length === 0) return 'No message has been delivered or lost yet.';
   const shown = past.slice(0, PAST_SHOWN_MOST);
   const group = (fate: SeenMessage['fate'], heading: string): readonly string[] => {
     const lines = shown.flatMap((one, n) =>
@@ -61,8 +61,8 @@ function listPastMail(moment: Moment): string {
     return lines.length === 0 ? [] : [heading, ...lines];
   };
   return [
-    ...group('arrived', 'These have arrived, and can come again:'),
-    ...group('lost', 'These were lost, and can still come:'),
+    ...group('arrived', 'Delivered, and can be duplicated:'),
+    ...group('lost', 'Lost, but can still be delivered:'),
     ...past.length === shown.length ? [] : [`Older ones have the numbers up to ${past.length}.`],
   ].join('\n');
 }

@@ -38,15 +38,15 @@ export interface TerminalGame extends About {
 }
 
 const WIDTH = 95;
-const HELP = `A number delivers that message. Other lines are acts, as offered or in stories:
-  lose 1            its number, or S1 → S2 and the message
-  again             lists the messages that have arrived or were lost
-  again 1           lets one of them come again
-  100 ms pass       timers ring, messages arrive
-  run for 900 ms    the cluster runs by itself, and a message takes 20 ms
-  cut S1 and S2     heal S1 and S2
-  back · on         along the way that was taken
-  story · test      what was played, as text or as a test
+const HELP = `Type a message's number to deliver it, or an action from the last line. Or type:
+  lose 1            drops message 1
+  again             lists the messages that were delivered or lost
+  again 1           delivers one of those again
+  wait 100 ms       lets timers fire and messages arrive
+  run for 900 ms    runs the cluster, with 20 ms for each message
+  cut S1 and S2     cuts their link, until you type: heal S1 and S2
+  back · next       moves one step through the story
+  story · test      prints what you played, as text or as a test
   quit
 `;
 
@@ -96,7 +96,7 @@ async function answer(said: string, terminal: TerminalGame): Promise<string> {
     return act === undefined ? shown(terminal) : await playIfPossible(act, terminal);
   } catch (error) {
     if (!(error instanceof UnreadableStory)) throw error;
-    return `"${said}" cannot happen here: help\n`;
+    return `"${said}" is not possible here. Type "help" for a list.\n`;
   }
 }
 
@@ -104,7 +104,7 @@ async function answer(said: string, terminal: TerminalGame): Promise<string> {
 async function playIfPossible(act: AnyAct, terminal: TerminalGame): Promise<string> {
   const {game, task, look} = terminal;
   const why = game.whyImpossible(act);
-  if (why !== undefined) return tidyLines(`passed over, ${why}: ${writeAct(act)}\n`, look);
+  if (why !== undefined) return tidyLines(`skipped, ${why}: ${writeAct(act)}\n`, look);
   await game.play(act);
   const news = await task?.sawAct(game) ?? '';
   return `${shown(terminal)}${tidyLines(news, look)}`;

@@ -1,5 +1,5 @@
 /**
- * "From now on your code lacks this line. Which of these requests has a different result then?"
+ * "Suppose that you remove this line. Which of these requests has a different result then?"
  *
  * Read next: which-one.ts; ask-line.ts, the same for servers.
  */
@@ -50,7 +50,7 @@ async function effectsWithout(
     if (without === undefined || now === undefined || then === undefined) continue;
     if (now !== then && !call.isAboutIdea) continue;
     effects.set(call, {
-      isDifferent: now !== then, happens: [`So far: ${now}`, `With the change: ${then}`],
+      isDifferent: now !== then, happens: [`As written: ${now}`, `With the change: ${then}`],
       because: `Your choice has the same result with and without the change: ${now}.`,
       evidence: [reaction.evidence, without.evidence],
     });

@@ -39,7 +39,7 @@ interface Changes {
   readonly others: readonly Change[];
 }
 
-/** "From now on your code lacks this line. This happens. What is the result?" */
+/** "Suppose that you remove this line. This happens. What is the result?" */
 export async function askWithoutLine(
   events: readonly AskedEvent[], asking: AskingCode,
 ): Promise<MadeQuestion | undefined> {
@@ -52,7 +52,7 @@ export async function askWithoutLine(
     asks: `${leftOut(line)} ${event.asks}`, topic: line.place, right, deciding: [line],
     wrong: new Map(wrong.map(answer => [answer, undefined])),
     reasons: new Map([[whole.answer, 'Your choice is what your code does without the change.']]),
-    happens: [`So far: ${whole.answer}`, `With the change: ${right}`],
+    happens: [`As written: ${whole.answer}`, `With the change: ${right}`],
     evidence: [whole.reaction.evidence, reaction.evidence], shown: event.shown,
   }, asking);
   const about = {place: line.place, code: shownCode(line)};

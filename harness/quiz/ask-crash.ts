@@ -52,7 +52,7 @@ async function askAbout(message: UnderWay, asking: Asking): Promise<MadeQuestion
     asks: questionAbout(message, asking),
     right, wrong, deciding, reasons,
     happens: [
-      `${to} begins again with nothing but its disk.`,
+      `${to} restarts with only what is on its disk.`,
       ...deedsOf({id: to, effects: again!.effects}, 0),
     ],
     evidence: [evidence, again!],

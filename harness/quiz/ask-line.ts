@@ -1,5 +1,5 @@
 /**
- * "From now on your code lacks this line. For which of these messages does that matter?"
+ * "Suppose that you remove this line. For which of these messages does that matter?"
  *
  * Neither the paper nor somebody else's solution has the answer.
  * Read next: which-message.ts; lone-server.ts.
@@ -47,10 +47,10 @@ export async function askLine(asking: Asking): Promise<MadeQuestion | undefined>
   return undefined;
 }
 
-/** 'From now on your code lacks this line (skeleton/log.ts:31).' */
+/** 'Suppose that you remove this line (skeleton/log.ts:31).' */
 export function leftOut({within, place}: OwnLine): string {
-  return within === undefined ? `From now on your code lacks this line (${place}).`
-    : `From now on this condition of your code is shorter (${place}).`;
+  return within === undefined ? `Suppose that you remove this line (${place}).`
+    : `Suppose that you shorten this condition (${place}).`;
 }
 
 /** Effects of messages. Those at whose arrival the code stops have none. */
@@ -71,8 +71,8 @@ async function effectsWithout(
     if (now !== then && !isAboutIdea(message, asking)) return [];
     return now === undefined || then === undefined ? [] : [[message, {
       isDifferent: now !== then, then: [deliver(message)],
-      happens: [`So far: ${now}`, `With the change: ${then}`],
-      because: `Your choice gives the same with and without the change: ${
+      happens: [`As written: ${now}`, `With the change: ${then}`],
+      because: `Your choice has the same result with and without the change: ${
         now.replace(/\.$/, '')}.`,
       evidence: both.map(({evidence}) => evidence),
     }] as const];

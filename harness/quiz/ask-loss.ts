@@ -37,7 +37,7 @@ export async function askLoss(asking: Asking): Promise<MadeQuestion | undefined>
       happens: [`If it is lost: ${factsOf(happened).join(', ')}`,
         `If all arrive: ${factsOfAll.join(', ')}`, ...happened.deeds],
       isDifferent: factsOf(happened).some(fact => !factsOfAll.includes(fact)),
-      because: `If your choice is lost, the end is the same: ${factsOfAll.join(', ')}.`,
+      because: `If your choice is lost, the outcome is the same: ${factsOfAll.join(', ')}.`,
     });
     if (areEnough(effects)) break;
   }

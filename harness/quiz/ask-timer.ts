@@ -1,5 +1,5 @@
 /**
- * "No message reaches S2 any more. What does it do when its next timer rings?"
+ * "No message reaches S2 any more. What does it do when its next timer fires?"
  *
  * Wrong choices are what it would do if a message that is under way had arrived before, or with a
  * line less.
@@ -45,7 +45,7 @@ async function askAbout(id: string, asking: Asking): Promise<MadeQuestion | unde
     told: reactions => Promise.resolve(reactions.map(one => one && choiceFor(one))),
   }, asking);
   return balanced && questionWith({
-    asks: `No message reaches ${id} any more. What does it do when its next timer rings?`,
+    asks: `No message reaches ${id} any more. What does it do when its next timer fires?`,
     right: balanced.right, wrong: balanced.wrong, deciding: balanced.deciding,
     reasons: balanced.reasons, happens: reaction.deeds,
     evidence: [reaction.evidence],

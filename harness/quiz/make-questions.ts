@@ -48,7 +48,7 @@ const VAIN_MOST = 60;
 const STOPPED = 5;
 /** A short solution has few lines. After so many moments, another template may use one again. */
 const SAME_TOPIC_AFTER = 10;
-const NO_STORY = 'no story was found that leaves something to ask';
+const NO_STORY = 'none of the runs led to a question';
 
 /**
  * Questions about the lab's ideas in turn, each about something else. Fewer than wanted, if no more

@@ -21,7 +21,7 @@ export function pictureOf(shown: Shown): string {
 export function notesBelowServers({moment, needsMail}: ShownServers): readonly string[] {
   const underWay = moment.mail.filter(({fate}) => fate === 'under way')
     .map(({from, to, text}) => `  ${from} → ${to}  ${text}`);
-  return [...bookkeepingNotes(moment), ...needsMail === true ? ['Under way:', ...underWay] : []];
+  return [...bookkeepingNotes(moment), ...needsMail === true ? ['In flight:', ...underWay] : []];
 }
 
 /** A leader's nextIndex and matchIndex, and a candidate's votes. */

@@ -8,7 +8,7 @@ import {WIDTH, pictureOf} from './picture';
 import type {Choice, Question} from './question';
 
 const LOGS =
-  'A log is drawn by the terms of its entries. 3/2 is the entry at index 3, of term 2.';
+  'A log is shown as the terms of its entries. 3/2 is the entry at index 3, from term 2.';
 
 /** Explains how logs are drawn; empty where there are none. */
 export function legendFor(questions: readonly Question[]): string {
@@ -16,7 +16,7 @@ export function legendFor(questions: readonly Question[]): string {
   return [
     ...pictures.some(text => /\blog\b/.test(text)) ? [LOGS] : [],
     ...pictures.some(text => /(?<!entries=)\[\d+\/\d+\]/.test(text))
-      ? ['In a log, [3/2] is a snapshot of all up to there.'] : [],
+      ? ['In a log, [3/2] is a snapshot up to that entry.'] : [],
   ].join(' ');
 }
 

@@ -54,7 +54,7 @@ export async function quizCommand(
   const ideas = new Set(questions.flatMap(({idea}) => idea?.name ?? []));
   process.stdout.write([
     `This quiz is about: ${[...ideas].join('; ')}.`,
-    'An answer is right if your code does so, whether Raft does or not. ' +
+    'The right answer is what your code does, even if that is not correct Raft. ' +
       `"npm test -- ${lab.number}" checks the code.`,
     ...failure === undefined ? [] : [`Your code failed in one of the stories: ${failure}`],
     ...questions.length < count ? [`There are only ${questions.length} questions with this seed.`]

@@ -6,7 +6,9 @@
  * Read next: quiz-server.ts; picture/panels.ts.
  */
 import {packRuns, packedElement} from '../picture/packed-run';
-import {gridPanel, panel, ringPanel, stepsPanel, timePanel} from '../picture/panels';
+import {
+  DETAILS_BUTTON, gridPanel, panel, ringPanel, stepsPanel, timePanel,
+} from '../picture/panels';
 import {NO_FILTER} from '../picture/step-rows';
 import {cursorAtTime} from '../picture/timeline';
 import {TimelineRecorder} from '../picture/timeline-recorder';
@@ -41,8 +43,9 @@ export function quizPart({title, questions, place, chosen, trace}: AskedPage): M
   const question = questions[place];
   if (question === undefined) return ending(title, questions, chosen);
   const asked = questionPart(question, chosen[place]);
+  const isText = 'picture' in question || trace === undefined;
   return html`<header><h1>${title} <span class="quiet">question ${place + 1} of ${
-    questions.length}</span></h1></header>${'picture' in question || trace === undefined
+    questions.length}</span></h1>${isText ? '' : DETAILS_BUTTON}</header>${isText
     ? html`<div class="board quiz bare">${panel('state', {title: 'The state'},
       html`<pre>${pictureOf(question)}</pre>`)}${asked}</div>`
     : withViews(question, trace, asked)}`;
@@ -56,10 +59,10 @@ function withViews({moment}: ShownServers, trace: Trace, asked: Markup): Markup 
   const showing = {timeline, cursor, filter: NO_FILTER};
   return html`<div class="board quiz" id="board"><div class="row top" id="top">${
     ringPanel(showing, {width: 310, height: 290})}${gridPanel(showing, {width: 520, height: 290})}
-</div><div class="row low" id="low">${panel('state', {title: 'At the question'}, html`<div
+</div><div class="row low" id="low">${panel('state', {title: 'State when the question was asked'}, html`<div
 class="scroll mail" tabindex="0" role="group" aria-label="Servers and messages">${
   serverRowsTable(moment.servers.map(({row}) => row))}${
-  bookkeepingNotes(moment).map(note => html`<pre>${note}</pre>`)}<h2>Messages under way</h2>${
+  bookkeepingNotes(moment).map(note => html`<pre>${note}</pre>`)}<h2>Messages in flight</h2>${
   mailList(moment, true)}</div>`)}${stepsPanel(showing, {width: 380, height: 250})}</div>${asked}
 </div>${timePanel(showing, 1312)}${packedElement(packRuns([{timeline}]).packed, {cursor})}`;
 }
@@ -72,12 +75,12 @@ aria-label="Question and choices">
 ${about === undefined ? '' : html`<p class="quiet">${about.place}</p><pre>${about.code}</pre>`}
 <p class="asks">${asks}</p><ol class="choices">${choices.map((one, n) => html`<li>${
   choice === undefined ? choiceForm(one, n) : html`<div class="answered ${verdict(n)}"><pre>${
-    one.text}</pre>${n === right ? html`<b>✔ the right one</b>`
+    one.text}</pre>${n === right ? html`<b>✔ correct answer</b>`
     : n === choice ? html`<b>✘ your choice</b>` : ''}</div>`}</li>`)}</ol>
 <p role="status" class="asks">${choice === undefined ? '' : choice === right ? 'Right.' : 'No.'}</p>
 ${choice === undefined ? html`<p class="quiet">${legendFor([question])}</p>`
   : answered(question, choice)}</div>${choice === undefined ? ''
-  : html`<form method="post" action="next"><button class="main" id="on">Go on</button></form>`}`);
+  : html`<form method="post" action="next"><button class="main" id="on">Next</button></form>`}`);
 }
 
 function choiceForm({text}: Choice, place: number): Markup {
@@ -92,7 +95,7 @@ ${idea === undefined ? '' : html`<p><strong>The rule:</strong> ${idea.rule}</p>`
 ${decidedIn.length === 0 ? '' : html`<p>Decided in ${decidedIn.join(', ')}.</p>`}`}
 <h3>What happens</h3><pre class="happens">${
   happens.length === 0 ? 'Nothing else.' : happens.join('\n')}</pre>
-${'story' in question ? html`<p class="quiet">The views go on until then.</p>` : ''}`;
+${'story' in question ? html`<p class="quiet">The picture now shows this too.</p>` : ''}`;
 }
 
 function ending(
@@ -103,6 +106,6 @@ function ending(
 <div class="caption"><p class="headline" role="status">${rights} of ${questions.length} right.</p>
 </div><ol class="choices summary">${questions.map(({asks, right}, n) => html`<li>${
   constant(chosen[n] === right ? '✔' : '✘')} ${asks}</li>`)}</ol>
-<p>For other questions, end this quiz in the terminal with Ctrl-C and start
+<p>For new questions, press Ctrl-C in the terminal, and run
 <code>npx flotilla quiz ${String(questions[0]?.lab)}</code>.</p>`;
 }

@@ -72,5 +72,5 @@ export function whichOne<C>(
 }
 
 export function shownCode({code, within, otherSide}: OwnLine): string {
-  return within === undefined ? code : `so far:       ${within}\nfrom now on:  ${otherSide}`;
+  return within === undefined ? code : `as written:   ${within}\nchanged to:   ${otherSide}`;
 }

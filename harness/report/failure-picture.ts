@@ -9,10 +9,10 @@ import {failedTimeline} from '../picture/failed-timeline';
 import {VIEWS} from '../picture/panels';
 import type {Showing, ViewName} from '../picture/panels';
 import {clamp, element, textLine, timeText} from '../picture/shapes';
-import {NO_FILTER, stepRows} from '../picture/step-rows';
+import {NO_FILTER, filterForOneBox, stepRows} from '../picture/step-rows';
 import {LINE_HEIGHT, drawLaneNames, drawLanes, stepWords} from '../picture/steps';
 import {stripHeight} from '../picture/strip';
-import {WEIGHT, cursorAtEvent} from '../picture/timeline';
+import {WEIGHT, cursorAtEvent, showsCluster} from '../picture/timeline';
 import {DAY_COLOURS, NIGHT_COLOURS, VIEW_STYLE} from '../picture/view-style';
 import type {ScenarioResult} from '../scenario/outcome';
 import {constant} from './markup';
@@ -48,14 +48,14 @@ function drawFailure({shown: {failure}}: ScenarioResult): string | null {
   const timeline = failedTimeline(failure, failure.trace);
   const cursor = cursorAtEvent(timeline, timeline.failedEvent!);
   const showing = {timeline, cursor, filter: NO_FILTER};
-  const hasCluster = timeline.boxes.length > 1 || timeline.entries.length > 0;
+  const hasCluster = showsCluster(timeline);
   if (!hasCluster && timeline.events.every(({weight}) => weight === WEIGHT.idle)) return null;
   const bands = hasCluster ? [
     clusterBand(showing), viewBand(showing, 'strip', stripHeight(timeline)),
     ...timeline.operations.some(({isBlamed}) => isBlamed)
       ? [viewBand(showing, 'operations', 36 * Math.min(5, timeline.operations.length))] : [],
     stepsBand(showing),
-  ] : [stepsBand({...showing, filter: {...NO_FILTER, mode: 'all'}})];
+  ] : [stepsBand({...showing, filter: filterForOneBox(timeline)})];
   // A picture that is too large loses its bands from the last to the first.
   for (let count = bands.length; count > 0; count--) {
     const drawn = stack(bands.slice(0, count));

@@ -7,6 +7,7 @@
  * 100; the same result gives the same text, byte for byte.
  * Read next: causal-steps.ts, server-table.ts.
  */
+import {boxesAtEnd} from '../world/circumstances';
 import {ERROR_OF_KIT} from '../scenario/kit-error';
 import {handoutOf} from '../scenario/outcome';
 import type {FailureReport, ScenarioResult, ServerRow} from '../scenario/outcome';
@@ -159,7 +160,9 @@ class FailureWriter {
   private cluster(most: number): string[] {
     const {atMs} = this.report;
     const named = new Set(this.facts.map(fact => fact.who));
-    const servers = this.report.servers.filter(row => !this.isBrief || this.hasTakenPart(row));
+    const isAtEnd = boxesAtEnd(this.report.trace);
+    const servers = this.report.servers.filter(row => isAtEnd(row.id))
+      .filter(row => !this.isBrief || this.hasTakenPart(row));
     if (servers.length === 0 || most === 0) return [];
     const chosen = servers.length <= most ? servers : [
       ...servers.filter(row => named.has(row.id)), ...servers.filter(row => !named.has(row.id)),

@@ -39,12 +39,14 @@ export function renderTrace(trace: Trace, look: Look): string[] {
     rows.push([`t=${step.atMs}ms`, lanes, tidy(line.who, look), tidy(text, look)]);
     kinds.push(line.kind);
   }
+  if (rows.length === 0) return [];
+  const legend = boxes.length > 1 ? [[...describer.notation.legend, ...LEGEND].join('   ')] : [];
   const header = boxes.map(box => box.padEnd(LANE)).join('');
   const lost = complete ? [] : [`The first ${trace.length - steps.length} steps were not kept.`];
   const lines = alignColumns([['', header, '', ''], ...rows], ['right']);
   const [top, ...rest] = lines;
   return [
-    tidy([...describer.notation.legend, ...LEGEND].join('   '), look), ...lost, '',
+    ...legend.map(line => tidy(line, look)), ...lost, '',
     paint.bold(top ?? ''),
     ...rest.map((line, position) => coloured(line, kinds[position] ?? 'other', paint)),
   ];

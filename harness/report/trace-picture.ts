@@ -9,12 +9,12 @@ import {failedTimeline} from '../picture/failed-timeline';
 import {FILE_TRANSPORT, pageAsFile} from '../picture/file-page';
 import {packRuns, packedElement} from '../picture/packed-run';
 import {
-  PRESENT_BUTTON, gridPanel, menu, operationsPanel, panel, ringPanel, stepsPanel, timePanel,
+  VIEW_BUTTONS, gridPanel, menu, operationsPanel, panel, ringPanel, stepsPanel, timePanel,
 } from '../picture/panels';
 import type {Showing} from '../picture/panels';
 import {groupedNumber, timeText} from '../picture/shapes';
-import {NO_FILTER} from '../picture/step-rows';
-import {WEIGHT, cursorAtEvent} from '../picture/timeline';
+import {NO_FILTER, filterForOneBox} from '../picture/step-rows';
+import {WEIGHT, cursorAtEvent, showsCluster} from '../picture/timeline';
 import {TimelineRecorder} from '../picture/timeline-recorder';
 import {headingOf} from '../scenario/outcome';
 import type {FailureReport, ScenarioResult, ServerRow} from '../scenario/outcome';
@@ -43,9 +43,9 @@ export function tracePicture(
   const timeline = failure === undefined ? new TimelineRecorder(withClientNames(trace)).record()
     : failedTimeline(failure, trace);
   const cursor = cursorAtEvent(timeline, timeline.failedEvent ?? timeline.events.length - 1);
-  const hasCluster = timeline.boxes.length > 1 || timeline.entries.length > 0;
+  const hasCluster = showsCluster(timeline);
   const hasSteps = hasCluster || timeline.events.some(({weight}) => weight > WEIGHT.idle);
-  const showing = {timeline, cursor, filter: hasCluster ? NO_FILTER : {...NO_FILTER, mode: 'all'}};
+  const showing = {timeline, cursor, filter: hasCluster ? NO_FILTER : filterForOneBox(timeline)};
   const command = replay ??
     (failure && replayCommandFor(failure.token, failure.subject, failure.program));
   const {packed, isCut} = packRuns([{timeline}], {lastEvent: cursor.event + 100});
@@ -53,16 +53,17 @@ export function tracePicture(
   return pageAsFile(result.title, html`<header><h1>${headingOf(result)}<span class="quiet">${
     result.title} · seed ${seed}</span></h1><nav aria-label="Commands">${
     command === undefined ? '' : commandMenus(command, hasCluster ? cursor.atMs : undefined)}${
-    hasCluster ? PRESENT_BUTTON : ''}</nav></header>
+    hasCluster ? VIEW_BUTTONS : ''}</nav></header>
 ${claimCaption(result)}
 ${!hasSteps ? '' : timePanel(showing, 1312, {
   ...FILE_TRANSPORT, status: `${groupedNumber(trace.length)} steps`,
   more: html`<button type="button" class="scripted" id="end">To the ${
-    failure === undefined ? 'end' : 'failure'}</button>${notice}`,
+    failure === undefined ? 'end' : 'failure'}</button>${notice}<p id="step-words"></p>`,
 })}
 <div class="board failure ${hasCluster ? '' : 'bare'}">${hasCluster ? upperRow(showing) : ''}
 <div class="row low">${!hasSteps ? '' : stepsPanel(showing, {width: 810, height: 190})}${
-  failure === undefined ? '' : factsPanel(failure)}</div></div>
+  failure === undefined ? '' : factsPanel(hasCluster ? failure : {...failure, servers: []})
+}</div></div>
 ${packedElement(packed, {cursor})}`);
 }
 
@@ -93,7 +94,7 @@ function commandMenus(replay: string, atMs: number | undefined): Content {
     menu('replay', 'Replay', html`<p>This command repeats the run in your terminal:</p>
 <code id="replay-command">${replay}</code>`, copy('replay-command')),
     play === undefined ? '' : menu('play', 'Play from here', html`<p>This command opens the run at
-the moment that you see. From there on you decide what happens:</p>
+the moment shown. From there, you decide what happens:</p>
 <code id="play-command">${play} --at <span id="play-at">${atMs ?? 0}</span></code>`,
     copy('play-command')),
   ];

@@ -182,6 +182,7 @@ export class Rig {
           if (skipsLongLife === true) throw new Error('this run is too long to be repeated');
         }
         world.add({id, program: PROGRAMS[program], modules}, group);
+        if (group.length === 1) world.notice({kind: 'apart', box: id});
         world.boot(id);
       },
     };

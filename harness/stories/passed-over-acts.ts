@@ -8,13 +8,13 @@ import {PASSED_OVER} from './play-story';
 import type {AnyAct} from './story';
 
 /**
- * Returns one line per act: 'Act 2 was passed over, as S1 is down: crash S1'.
+ * Returns one line per act: 'Act 2 was skipped, because S1 is down: crash S1'.
  *
  * @param trace the whole trace of a run that played these very acts.
  */
 export function passedOverLines(acts: readonly AnyAct[], trace: Trace): readonly string[] {
   return trace.steps.flatMap(step => {
     if (step.kind !== 'act' || step.act?.kind !== PASSED_OVER) return [];
-    return [`Act ${acts.indexOf(step.act['act'] as AnyAct) + 1} was ${step.text}`];
+    return [`Action ${acts.indexOf(step.act['act'] as AnyAct) + 1} was ${step.text}`];
   });
 }

@@ -22,7 +22,7 @@ import {serversIn, writeAct} from './story';
 
 /** A protocol's answers to acts of its own. */
 export interface OwnActs {
-  /** Why an act cannot happen now: 'as it cannot win'. */
+  /** Why an act cannot happen now: 'because it cannot win'. */
   hindrance(act: OwnAct): string | undefined;
   perform(act: OwnAct, player: StoryPlayer): Promise<void>;
   /** Goes on by chance, as a random world of the lab may: so many acts. */
@@ -125,17 +125,18 @@ export class StoryPlayer {
     return ownActs?.perform(act, this);
   }
 
-  /** Says why an act would be passed over now: 'as S1 is down'. Asking changes nothing. */
+  /** Says why an act would be passed over now: 'because S1 is down'. Asking changes nothing. */
   whyImpossible(act: AnyAct): string | undefined {
     const {world, ownActs} = this.ground;
     const stranger = serversIn(act).find(id => !world.boxes.includes(id));
-    if (stranger !== undefined) return `as there is no ${stranger} here`;
+    if (stranger !== undefined) return `because there is no ${stranger} here`;
     if (act.kind === 'deliver' || act.kind === 'lose') {
-      return this.find(act) === undefined ? 'as it was never sent' : undefined;
+      return this.find(act) === undefined ? 'because it was never sent' : undefined;
     }
     if (isHandAct(act)) return this.hindrance(act);
     if (act.kind === 'restart') return undefined;
-    return ownActs === undefined ? 'as these servers know no such thing' : ownActs.hindrance(act);
+    return ownActs === undefined ? 'because this lab has no such action'
+      : ownActs.hindrance(act);
   }
 
   /** A message that arrives with the act that sent it. */
@@ -249,12 +250,12 @@ export class StoryPlayer {
     switch (act.kind) {
       case 'call':
         if (calls?.includes(act.method) === false) {
-          return `as servers know only ${calls.join(', ')}`;
+          return `because the only calls are ${calls.join(', ')}`;
         }
-        return world.isUp(act.server) ? undefined : `as ${act.server} is down`;
-      case 'crash': return world.isUp(act.server) ? undefined : `as ${act.server} is down`;
-      case 'start': return world.isUp(act.server) ? `as ${act.server} is up` : undefined;
-      case 'ring': return world.timerOf(act.server) === null ? 'as it has set none' : undefined;
+        return world.isUp(act.server) ? undefined : `because ${act.server} is down`;
+      case 'crash': return world.isUp(act.server) ? undefined : `because ${act.server} is down`;
+      case 'start': return world.isUp(act.server) ? `because ${act.server} is up` : undefined;
+      case 'ring': return world.timerOf(act.server) === null ? 'because none is set' : undefined;
       default: return undefined;
     }
   }
@@ -270,7 +271,7 @@ export class StoryPlayer {
   }
 
   private passOver(act: AnyAct, why: string): void {
-    this.ground.world.act(`passed over, ${why}: ${writeAct(act)}`, {
+    this.ground.world.act(`skipped, ${why}: ${writeAct(act)}`, {
       kind: PASSED_OVER, boxes: serversIn(act), act,
     });
   }

@@ -174,7 +174,7 @@ export class StoryReader {
     const act = read(line) ?? read(singleSpaced(line));
     if (act === undefined) {
       throw new UnreadableStory(
-        `line ${number} of the story is no act: "${line}". Acts are: ` + [
+        `line ${number} of the story is not an action: "${line}". Examples: ` + [
           ...this.own.examples, 'crash and restart S1', 'S1 → S2 RequestVote t1', ...HAND_ACTS,
         ].join(', '));
     }
@@ -226,7 +226,7 @@ function sharedAct(line: string, number: number): AnyAct | undefined {
     try {
       return read(found.slice(1));
     } catch {
-      throw new UnreadableStory(`line ${number} of the story: what is in braces is no JSON`);
+      throw new UnreadableStory(`line ${number} of the story: the text in braces is not JSON`);
     }
   }
   return undefined;

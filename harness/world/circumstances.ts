@@ -1,10 +1,11 @@
 /**
  * Changes in a world that are no steps of its trace: links, clocks, and the table of servers.
  *
- * Only pictures read them. They have no numbers of their own, so they move no step and no token.
+ * Only reports read them. They have no numbers of their own, so they move no step and no token.
  * Read next: trace.ts, which keeps them; picture/timeline-recorder.ts, which reads them.
  */
 import type {BoxId, WireText} from '../host/box';
+import type {Trace} from './trace';
 
 /** A row of the table of servers, as far as pictures read it. */
 export interface SampledRow {
@@ -24,7 +25,16 @@ export type Circumstance =
   | {readonly kind: 'dropped'; readonly from: BoxId; readonly to: BoxId; readonly message: WireText}
   /** From now on held messages are delivered after this time. Null: they wait for a person. */
   | {readonly kind: 'pace'; readonly travelMs: number | null}
+  /** The test tries this box on its own, outside the cluster. */
+  | {readonly kind: 'apart'; readonly box: BoxId}
   | {readonly kind: 'row'; readonly row: SampledRow};
 
 /** `steps` counts the steps of the trace that came before it. */
 export type DatedCircumstance = Circumstance & {readonly steps: number; readonly atMs: number};
+
+/** A run ends either in the cluster or in a box outside it. The result accepts those boxes. */
+export function boxesAtEnd({circumstances, steps}: Trace): (box: BoxId) => boolean {
+  const apart = circumstances.flatMap(change => change.kind === 'apart' ? [change.box] : []);
+  const last = steps.findLast(step => step.kind === 'input')?.box ?? '';
+  return box => apart.includes(last) ? box === last : !apart.includes(box);
+}

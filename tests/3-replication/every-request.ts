@@ -102,7 +102,7 @@ function describeMissing(
     }, {
       who: 'its leader',
       what: `sent AppendEntries with prev=${prevLogIndex}/${prevLogTerm} and entries [${terms}]`,
-    }, {who: 'the test', what: 'tried this on a new server, outside the cluster below'}],
+    }, {who: 'the test', what: 'tried this on a new server, outside the cluster'}],
     ...isHeartbeat && effect !== 'hasResetTimer' ? BY_PAST : BY_REQUEST,
   });
 }

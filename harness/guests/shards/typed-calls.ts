@@ -13,7 +13,7 @@ import type {Configurations} from './messages';
 type Fields = Readonly<Record<string, unknown>>;
 
 /** A rejection that begins with this word explains why an act cannot happen. */
-export const HINDRANCE = 'as ';
+export const HINDRANCE = 'because ';
 
 /** The first letter of the boxes that know each call. */
 const KNOWN_BY: ReadonlyMap<string, string> = new Map([

@@ -8,7 +8,7 @@ import type {PlantedMistake} from './planted-mistake';
 export const PLANTED_IN_COMMIT: readonly PlantedMistake[] = [
   {
     mutant: 'commits-what-it-stores',
-    told: 'A follower takes everything that it has stored for committed.',
+    told: 'A follower treats every entry that it has stored as committed.',
     hint: 'Let a follower store something, and watch its commitIndex.',
     story: `
       S1 wins term 3 with the vote of S3
@@ -40,7 +40,7 @@ export const PLANTED_IN_COMMIT: readonly PlantedMistake[] = [
   },
   {
     mutant: 'R8-moves-back',
-    told: 'A follower lets its commitIndex fall when an old request comes late.',
+    told: 'A follower lowers its commitIndex when an old request arrives late.',
     hint: 'A request that has arrived can arrive again, long after the next ones.',
     story: `
       S1 wins term 3 with the vote of S2
@@ -55,7 +55,7 @@ export const PLANTED_IN_COMMIT: readonly PlantedMistake[] = [
   {
     mutant: 'ignores-leader-commit',
     told: 'A follower commits up to the last new entry as soon as leaderCommit has risen at all.',
-    hint: 'Let a request carry more than its leader has committed, and something that it has.',
+    hint: 'Send a request with both committed and uncommitted entries.',
     story: `
       S1 wins term 3 with the vote of S2
       S2 → S1  AppendEntriesResults t3 refused 3

@@ -9,7 +9,7 @@ export const PLANTED_IN_ELECTION: readonly PlantedMistake[] = [
   {
     mutant: 'E1-votes-twice',
     told: 'A server grants a second vote in the same term, because it never looks at votedFor.',
-    hint: 'Let two servers want the same term. Watch votedFor of each.',
+    hint: 'Make two servers candidates in the same term, and watch votedFor.',
     story: `
       S1 stands for election
       S2 stands for election
@@ -18,7 +18,7 @@ export const PLANTED_IN_ELECTION: readonly PlantedMistake[] = [
   {
     mutant: 'counts-old-votes',
     told: 'A candidate counts votes that were given to it in an earlier election.',
-    hint: 'Answers may take long. What has the candidate done meanwhile?',
+    hint: 'Answers can be slow. What might the candidate do in the meantime?',
     story: `
       S1 stands for election
       S1 → S2  RequestVote t1
@@ -28,7 +28,7 @@ export const PLANTED_IN_ELECTION: readonly PlantedMistake[] = [
   {
     mutant: 'leader-frees-vote',
     told: 'A server forgets its vote when it becomes leader, and votes again in the same term.',
-    hint: 'An election is not over when somebody has won: other requests are still under way.',
+    hint: 'An election is not over when somebody has won: other requests are still in flight.',
     story: `
       S1 stands for election
       S2 stands for election
@@ -39,7 +39,7 @@ export const PLANTED_IN_ELECTION: readonly PlantedMistake[] = [
   {
     mutant: 'E10-term-only',
     told: 'A voter compares the terms of the last entries, and not the lengths of the logs.',
-    hint: 'Let a server ask for votes whose log is worse. There are two ways to be worse (§5.4.1).',
+    hint: 'Pick a candidate whose log is behind. There are two ways to be behind (§5.4.1).',
     story: `
       S1 stands for election
       S1 → S2  RequestVote t1

@@ -8,7 +8,7 @@ import type {PlantedMistake} from './planted-mistake';
 export const PLANTED_IN_REPLICATION: readonly PlantedMistake[] = [
   {
     mutant: 'R1-no-term-check',
-    told: 'A follower asks only whether it has an entry at prevLogIndex, and not of which term.',
+    told: 'A follower checks that it has an entry at prevLogIndex, but ignores its term.',
     hint: 'Compare the logs of S1 and S2. What must S2 answer to the first heartbeat of S1?',
     story: `
       appoint S1 leader of term 3
@@ -17,7 +17,7 @@ export const PLANTED_IN_REPLICATION: readonly PlantedMistake[] = [
   {
     mutant: 'first-entry-only',
     told: 'A follower stores the first entry of a request, and confirms all of them.',
-    hint: 'Choose the follower that lacks most, and watch its log while it catches up.',
+    hint: 'Choose the follower that is furthest behind, and watch its log while it catches up.',
     story: `
       appoint S1 leader of term 3
       S1 → S3  AppendEntries t3 prev 3/2 []
@@ -38,7 +38,7 @@ export const PLANTED_IN_REPLICATION: readonly PlantedMistake[] = [
     mutant: 'R13-match-index-from-next',
     told: 'A leader takes matchIndex from nextIndex as it is when a success arrives, and not ' +
       'from the results.',
-    hint: 'The network may deliver a message twice. Watch matchIndex of the leader.',
+    hint: 'The network may deliver a message twice. Watch the leader\'s matchIndex.',
     story: `
       appoint S1 leader of term 3
       S1 → S2  AppendEntries t3 prev 3/2 []
@@ -49,7 +49,7 @@ export const PLANTED_IN_REPLICATION: readonly PlantedMistake[] = [
   },
   {
     mutant: 'R3-always-truncates',
-    told: 'A follower cuts its log behind the last entry of every request, conflict or not.',
+    told: 'A follower truncates its log after the last entry of every request, conflict or not.',
     hint: 'Requests may overtake each other. What does the older one do to a log that is longer?',
     story: `
       appoint S1 leader of term 3

@@ -9,6 +9,7 @@ S7 begins with the log 1 1 1 2 2 2 3 3 3 3 3
 # Figure 7: the logs that a new leader may find on its followers.
 S1 stands for election
 # S2 to S7 are the figure's followers (a) to (f). S5 led term 7, so S1 needs a later one.
+lose all messages
 S1 stands for election
 # Term 8. S1 asks for votes, and says where its log ends: index 10, term 6.
 S1 → S2  RequestVote t8

@@ -13,7 +13,7 @@ export function passOverRejectedCalls(world: World): void {
     if (effect.kind !== 'reject' || input.kind !== 'call') return;
     if (!effect.error.startsWith(HINDRANCE)) return;
     const act = {kind: 'call', server, method: input.method, arguments: input.arguments} as const;
-    world.act(`passed over, ${effect.error}: ${writeHandAct(act)}`, {
+    world.act(`skipped, ${effect.error}: ${writeHandAct(act)}`, {
       kind: PASSED_OVER, boxes: [server], act,
     });
   }});

@@ -37,7 +37,7 @@ describe('a hunt', () => {
     const {status, stdout} = run(
       ['election', write('my.story', CATCHING), '--subject', code]);
     expect(stdout).to.match(/^Lab 5-election, mistake 1 of 5\nOne vote a term is broken/)
-      .and.match(/\nCaught in 3 acts\.\nA server grants a second vote in the same term/)
+      .and.match(/\nCaught in 3 actions\.\nA server grants a second vote in the same term/)
       .and.match(/\nThe story is in skeleton\/tests\/hunt-5-1\.ts\.\nNext: .* hunt election 2\n/);
     expect(status).to.equal(0);
   });
@@ -45,7 +45,7 @@ describe('a hunt', () => {
   it('tries a story again that was kept', () => {
     const {status, stdout} = run(
       ['election', '1', path.join(code, 'tests/hunt-5-1.ts'), '--subject', code]);
-    expect(stdout).to.include('Caught in 3 acts.');
+    expect(stdout).to.include('Caught in 3 actions.');
     expect(status).to.equal(0);
   });
 
@@ -53,7 +53,7 @@ describe('a hunt', () => {
     const story = write('short.story', CATCHING.split('\n').slice(0, 2).join('\n'));
     const {status, stdout} = run(['election', '1', story, '--subject', code]);
     expect([status, stdout]).to.deep.equal(
-      [1, 'No mistake is caught. There is a hint after 9 more acts.\n']);
+      [1, 'No mistake was caught. You get a hint after 9 more actions.\n']);
   });
 
   it('does not count what breaks a rule on right servers, too', () => {
@@ -70,7 +70,7 @@ describe('a hunt', () => {
     const {status, stdout} = run(
       ['election', '--plain', '--subject', code], [...acts, 'quit', ''].join('\n'));
     expect(stdout).to.match(/the same mistake: mistake 2 of 5/)
-      .and.match(/There is a hint after 7 more acts/).and.match(/Caught in 4 acts\./);
+      .and.match(/You get a hint after 7 more actions/).and.match(/Caught in 4 actions\./);
     expect(status).to.equal(0);
   });
 
@@ -89,7 +89,7 @@ describe('a hunt', () => {
     const {status, stdout} = run(['election', '--grade', 'class', '--out', 'out']);
     expect(stdout).to.include('ada-complete: 2 of 5\n').and.include(
       'hugo-commits-by-counting: 0 of 5; hunt-5-1.ts holds no story; hunt-5-2.ts breaks no rule; ' +
-      'hunt-5-3.ts cannot be played: in a story of a hunt at most 20000 ms pass\n');
+      'hunt-5-3.ts cannot be played: a story in a hunt may last at most 20000 ms\n');
     expect(fs.readFileSync(path.join(folder, 'out/points.csv'), 'utf8')).to.equal(
       'submission,right,questions,counted\nada-complete,2,5,2 of 5\n' +
       'hugo-commits-by-counting,0,5,0 of 5\n');

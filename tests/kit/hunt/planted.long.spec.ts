@@ -53,7 +53,7 @@ describe('planted mistakes', () => {
         expect(outcome.verdict, told).to.equal('passed');
         // Names of messages lead to the ones that are meant.
         const acts = trace.steps.flatMap(step => step.kind === 'act' ? [step.text] : []);
-        expect(acts.filter(act => act.startsWith('passed over')), story.acts.map(writeAct).join())
+        expect(acts.filter(act => act.startsWith('skipped')), story.acts.map(writeAct).join())
           .to.have.lengthOf.at.most(1);
       });
     }

@@ -76,12 +76,12 @@ describe('the report of a hunt', () => {
   });
 
   const opening = 'lab 5, 3 servers\nS1 stands for election\nS1 -> S2  RequestVote term=7\n';
-  const passedOver = 'Act 2 was passed over, as it was never sent: S1 -> S2  RequestVote term=7\n';
+  const passedOver = 'Action 2 was skipped, because it was never sent: S1 -> S2  RequestVote term=7\n';
 
   it('says which acts were passed over, and so does a replay', () => {
     const file = write('wrong.story', opening);
     expect(flotilla(['hunt', 'election', file, '--subject', folder]))
-      .to.include({code: 1, out: `${passedOver}No mistake is caught.\n`});
+      .to.include({code: 1, out: `${passedOver}No mistake was caught.\n`});
     expect(flotilla(['replay', file, '--plain', '--subject', 'reference']).out)
       .to.include(passedOver);
   });
@@ -91,7 +91,7 @@ describe('the report of a hunt', () => {
       '  3  S2 -> S1  RequestVote term=1 last=0/0\ncrash S3\n';
     const file = write('my.story.txt', Buffer.from(text, 'utf16le'));
     const {code, out} = flotilla(['hunt', 'election', '1', file, '--subject', folder]);
-    expect(out).to.include(`${passedOver}Caught in 4 acts.`);
+    expect(out).to.include(`${passedOver}Caught in 4 actions.`);
     expect(code).to.equal(0);
   });
 

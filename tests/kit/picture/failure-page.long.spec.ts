@@ -16,9 +16,10 @@ import type {Visit} from '../grade/reports/html/browser';
 import {TraceBuilder, failed} from '../report/trace-builder';
 import {FAILING_LABS, failureOfLab, longFailure} from './runs';
 import type {FailingLab} from './runs';
-import {LAPTOP, PHONE, overflowOf} from './screens';
+import {LAPTOP, clippedOnScreens, overflowOf} from './screens';
 
 const SHOWN: Readonly<Record<FailingLab, readonly RegExp[]>> = {
+  'played': [/played by the test/, /claims term 3/],
   '5': [/leads term \d+/, /Logs/], '6': [/✕ read → sees the log/, /cut off/],
   '7c': [/entries \d+, \d+/, /cannot all be true/],
   '9': [/What each acceptor has promised/, /1:tea/], '11': [/Who holds which shard/, /serves/],
@@ -57,6 +58,8 @@ describe('the page of a failure', () => {
     const colorScheme = n % 2 === 0 ? 'light' : 'dark';
     it(`opens at the failure of lab ${lab}, fits, and passes axe in ${colorScheme}`, async () => {
       const {page, incidents} = await open(results.get(lab)!, {colorScheme});
+      const clipped = [...await clippedOnScreens(page, `failure-${lab}`)];
+      await page.getByRole('button', {name: 'Details'}).click();
       const text = await page.locator('main').textContent();
       expect(text).to.include(results.get(lab)!.shown.failure!.parts.claim.replace(/\s+/g, ' '));
       for (const shown of SHOWN[lab]) expect(text).to.match(shown);
@@ -64,8 +67,8 @@ describe('the page of a failure', () => {
       expect(current!.y + current!.height).to.be.within(LAPTOP.height / 2, LAPTOP.height);
       expect(await overflowOf(page)).to.deep.equal({right: 0, bottom: 0});
       expect(await violationsOf(page)).to.deep.equal([]);
-      await page.setViewportSize(PHONE);
-      expect((await overflowOf(page)).right).to.equal(0);
+      clipped.push(...await clippedOnScreens(page, `failure-${lab}-details`));
+      expect(clipped).to.deep.equal([]);
       expect(incidents).to.deep.equal([]);
     });
   }
@@ -82,12 +85,13 @@ describe('the page of a failure', () => {
     await page.mouse.up();
     await page.keyboard.press('End');
     await page.keyboard.press('ArrowLeft');
+    await page.keyboard.press('d');
     await page.getByText('Play from here').click();
     const atMs = await page.locator('#slider').getAttribute('aria-valuenow');
     expect(await page.locator('#play-command').innerText())
       .to.match(new RegExp(`^npx flotilla play 6-read-cut-off-s\\S+ --at ${atMs}$`));
     await page.keyboard.press('Escape');
-    await page.getByLabel('Lanes', {exact: true}).check();
+    await page.getByLabel('Arrows', {exact: true}).check();
     expect(await page.locator('.arrow').count()).to.be.above(3);
     expect(await page.locator('.stretch').count()).to.equal(1);
     expect(incidents).to.deep.equal([]);
@@ -105,7 +109,8 @@ describe('the page of a failure', () => {
       .send('S1', 'S2', {type: nasty}).effect('S1', {kind: 'log', line: nasty});
     const facts = [{who: nasty, what: nasty}];
     const {page, incidents} = await open(failed({kind: 'safety', claim: nasty, facts}, {trace}));
-    await page.getByLabel('Lanes', {exact: true}).check();
+    await page.getByRole('button', {name: 'Details'}).click();
+    await page.getByLabel('Arrows', {exact: true}).check();
     expect(await page.locator('#view-steps').innerText()).to.include(`console.log: ${nasty}`);
     expect(await page.locator('img, #made').count()).to.equal(0);
     expect(incidents).to.deep.equal([]);

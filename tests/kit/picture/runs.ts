@@ -21,7 +21,16 @@ const APPLIES_AGAIN: Mutant = {
   caughtBy: [], says: /twice/,
 };
 
+const COMPARES_BOTH: Mutant = {
+  id: 'picture-compares-both', mistake: 'Wants a later log to be as long, too.', lab: 5,
+  file: 'election.ts', caughtBy: [], says: /vote/, edits: [{
+    find: 'isFree && isUpToDate;',
+    replace: 'isFree && isUpToDate && lastLogIndex >= state.log.lastIndex;',
+  }],
+};
+
 const FAILURES = {
+  'played': [5, COMPARES_BOTH.id, 'up-to-date-6'],
   '5': [5, 'E14-votes-not-fresh', 'random-five'],
   '6': [6, 'K6-believes-itself', 'read-cut-off'],
   '7c': [7, APPLIES_AGAIN.id, 'persist-partition-unreliable'],
@@ -35,7 +44,8 @@ export const FAILING_LABS = Object.keys(FAILURES) as readonly FailingLab[];
 /** The first seed on which the lab's mutant fails, with its whole trace. */
 export async function failureOfLab(name: FailingLab, host: Host): Promise<ScenarioResult> {
   const [lab, id, scenario] = FAILURES[name];
-  const mutant = [APPLIES_AGAIN, ...allMutants()].find(one => one.lab === lab && one.id === id)!;
+  const mutant = [APPLIES_AGAIN, COMPARES_BOTH, ...allMutants()]
+    .find(one => one.lab === lab && one.id === id)!;
   const definition = registry.find(findLab(String(lab)), scenario);
   for (let seed = 1; seed <= 20; seed++) {
     const {outcome} =
@@ -43,6 +53,23 @@ export async function failureOfLab(name: FailingLab, host: Host): Promise<Scenar
     if (outcome.verdict === 'failed') return resultOfRun(definition, outcome);
   }
   throw new Error(`${id} passes ${scenario}`);
+}
+
+/** Lab 3 tries many requests on a server of its own, after a row has passed in the cluster. */
+export async function failureOutsideCluster(host: Host): Promise<ScenarioResult> {
+  const subject = layOver({
+    id: 'picture-long-request', mistake: 'Ignores its timer for five entries.', lab: 3,
+    file: 'replication.ts', caughtBy: [], says: /timer/, edits: [{
+      find: 'server.resetElectionTimer();',
+      replace: 'if (request.entries.length !== 5) server.resetElectionTimer();',
+    }],
+  });
+  const rows = registry.scenariosOf(findLab('3')).filter(({name}) => name.startsWith('heard'));
+  for (const row of rows) {
+    const {outcome} = await runSeed(row, {subject, host, seed: 1, wholeTrace: true});
+    if (outcome.verdict === 'failed') return resultOfRun(row, outcome);
+  }
+  throw new Error('the mutant passes');
 }
 
 /** S1 replicates one command after the other. */

@@ -98,7 +98,7 @@ describe('the timeline of a run', () => {
 
   it('has a span for each leader, crash and cut', () => {
     const spans = timeline.spans.map(({box, text}) => `${box} ${text}`);
-    expect(spans).to.include.members(['S3 down', 'S1 cut from S2', 'S2 cut from S1']);
+    expect(spans).to.include.members(['S3 down', 'S1 cut off from S2', 'S2 cut off from S1']);
     expect(spans.filter(text => /leads term \d/.test(text))).to.have.length.above(1);
   });
 

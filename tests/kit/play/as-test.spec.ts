@@ -37,7 +37,7 @@ describe('a game as a test', () => {
     const {outcome: {verdict}, trace} = await runSeed(mine!, {subject, host, seed: 1});
     expect(verdict).to.equal('passed');
     const acts = trace.steps.flatMap(step => step.kind === 'act' ? [step.text] : []);
-    expect(acts.filter(text => text.startsWith('passed over'))).to.deep.equal([]);
+    expect(acts.filter(text => text.startsWith('skipped'))).to.deep.equal([]);
   });
 
   it('runs, and fails where something else comes of it', async () => {

@@ -67,7 +67,7 @@ describe('a game that goes on by itself', () => {
         await game.stepOn();
         const {moment, broken, trace} = game.now;
         expect(broken).to.equal(undefined);
-        expect(trace.steps.some(one => one.kind === 'act' && one.text.startsWith('passed over')))
+        expect(trace.steps.some(one => one.kind === 'act' && one.text.startsWith('skipped')))
           .to.equal(false);
         logsByRemark.set(game.here.remark!.split('.')[0]!,
           moment.servers.map(({row}) => row.log).join(' | '));

@@ -59,7 +59,7 @@ describe('a lecture', () => {
   it('is a recording, with the way to the failure, if the code breaks a rule', async () => {
     const subject = layOver(allMutants().find(({id}) => id === 'R9-commits-earlier-terms')!);
     expect(await chooseLecture('figure-8', {subject, host}))
-      .to.have.property('reason').that.matches(/fails .* play figure-8 --mine$/);
+      .to.have.property('reason').that.matches(/fails [^]* play figure-8 --mine$/);
   });
 
   it('is a recording if the captions would be false, though no rule breaks', async () => {
@@ -71,6 +71,6 @@ describe('a lecture', () => {
       }],
     });
     expect(await chooseLecture('figure-8', {subject, host}))
-      .to.have.property('reason').that.includes('differently at step 18');
+      .to.have.property('reason').that.includes('so S1 commits index 3');
   });
 });

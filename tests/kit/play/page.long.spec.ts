@@ -13,7 +13,7 @@ import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {
   isThere, launch, skipWithoutBrowser, violationsOf, visit,
 } from '../grade/reports/html/browser';
-import {LAPTOP, PHONE, overflowOf} from '../picture/screens';
+import {LAPTOP, PHONE, clippedOnScreens, overflowOf} from '../picture/screens';
 
 describe('the page of a game', function () {
   const host = new InProcessHost();
@@ -63,11 +63,13 @@ describe('the page of a game', function () {
 
   it('leads to a split vote by clicking, which is a test then', async () => {
     const {page, address, incidents} = await open('election');
+    expect(await clippedOnScreens(page, 'play')).to.deep.equal([]);
     for (const id of ['S1', 'S2', 'S3']) {
       await page.locator(`#ring-${id} .body`).click({force: true});
-      await page.getByRole('button', {name: 'stand for election'}).click();
+      await page.getByRole('button', {name: 'start election'}).click();
       await page.locator(`#ring-${id}.rising`).waitFor();
     }
+    expect(await clippedOnScreens(page, 'play-details')).to.deep.equal([]);
     await page.locator('.dot', {hasText: 'S1 → S2'}).click();
     await page.locator('.picked', {hasText: 'S1 → S2'}).waitFor();
     await page.keyboard.press('Enter');
@@ -96,7 +98,7 @@ describe('the page of a game', function () {
     await saved.page.locator('body.ready').waitFor();
     for (const shown of [page, saved.page]) {
       await stepUntil(shown, 'S5 replaces "a" on S2');
-      await shown.locator('#log-S2', {hasText: '← was "a" of term 2'}).waitFor();
+      await shown.locator('#log-S2', {hasText: '← was "a" from term 2'}).waitFor();
       expect(await overflowOf(shown)).to.deep.equal({right: 0, bottom: 0});
       expect(await violationsOf(shown)).to.deep.equal([]);
       await stepUntil(shown, 'S1 commits index 3');
@@ -109,6 +111,7 @@ describe('the page of a game', function () {
   it('runs until it has a leader, and has another one after a click has killed it', async () => {
     const {page, incidents} =
       await open('timing', {reducedMotion: 'no-preference', colorScheme: 'dark'});
+    await page.getByRole('button', {name: 'Details'}).click();
     await page.locator('#speed').fill('6');
     await page.getByRole('button', {name: 'Run'}).click();
     const killed = await page.locator('.seat.leading').getAttribute('id');
@@ -134,7 +137,7 @@ describe('the page of a game', function () {
   it('plays without its script, too', async () => {
     const {page} = await open('election', {javaScriptEnabled: false});
     for (const id of ['S1', 'S2']) {
-      await page.locator(`#server-${id}`).getByRole('button', {name: 'stand for election'}).click();
+      await page.locator(`#server-${id}`).getByRole('button', {name: 'start election'}).click();
       await page.locator(`#ring-${id}.rising`).waitFor();
     }
   });

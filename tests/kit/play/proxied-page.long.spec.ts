@@ -37,7 +37,7 @@ describe('a browser behind a proxy', function () {
   });
 
   const stand = (page: Page): Promise<void> => page.locator('#server-S1')
-    .getByRole('button', {name: 'stand for election'}).click();
+    .getByRole('button', {name: 'start election'}).click();
 
   for (const place of PLACES.filter(({name}) => TRIED.includes(name))) {
     it(`plays, with script and without, and sees new code: ${place.name}`, async () => {
@@ -53,6 +53,7 @@ describe('a browser behind a proxy', function () {
         page.on('console', message => incidents.push(message.text()));
         await page.goto(address);
         const before = await page.locator('.story li').count();
+        if (javaScriptEnabled) await page.locator('.ready #details').click();
         await stand(page);
         await page.locator('.story li').nth(before).waitFor({state: 'attached'});
         expect(page.url()).to.equal(address);

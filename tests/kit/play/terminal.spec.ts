@@ -130,11 +130,11 @@ describe('a game in the terminal', () => {
     });
   }
 
-  it('does not repeat "passed over" after a message that arrives', async () => {
+  it('does not repeat "skipped" after a message that arrives', async () => {
     const game = await Game.open(readStory(
       'lab 5, 3 servers\nS1 stands for election\nstart S1\nS1 → S2 RequestVote t1'), code);
     const screens = await type(game, ['on', 'on', 'on']);
-    expect(screens.map(screen => screen.includes('passed over')))
+    expect(screens.map(screen => screen.includes('skipped')))
       .to.deep.equal([false, false, true, false]);
   });
 });

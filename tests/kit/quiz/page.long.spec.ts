@@ -8,7 +8,7 @@ import type {OpenCode} from '../../../harness/quiz/quiz-code';
 import {QuizServer} from '../../../harness/quiz/quiz-server';
 import {findSubject} from '../../../harness/scenario/subject';
 import {isThere, launch, skipWithoutBrowser, violationsOf} from '../grade/reports/html/browser';
-import {LAPTOP} from '../picture/screens';
+import {LAPTOP, PHONE, clippedOnScreens} from '../picture/screens';
 
 describe('the page of a quiz', function () {
   let browser: Browser;
@@ -42,6 +42,13 @@ describe('the page of a quiz', function () {
       for (const [n, {asks, right, choices}] of questions.entries()) {
         await page.getByText(`question ${n + 1} of 2`).waitFor();
         await page.getByText(asks).waitFor();
+        if (n === 0 && javaScriptEnabled) {
+          await page.setViewportSize(PHONE);
+          const question = (await page.getByText(asks).boundingBox())!;
+          expect(question.y + question.height).to.be.below(PHONE.height);
+          expect(await clippedOnScreens(page, 'quiz')).to.deep.equal([]);
+          await page.getByRole('button', {name: 'Details'}).click();
+        }
         // The second one is answered wrongly.
         const chosen = n === 1 ? (right + 1) % choices.length : right;
         const atMs = Number(await page.locator('#slider').getAttribute('aria-valuemax'));
@@ -55,7 +62,7 @@ describe('the page of a quiz', function () {
         if (process.env['SHOW'] !== undefined) {
           await page.screenshot({path: `${process.env['SHOW']}/${n}.png`, fullPage: true});
         }
-        await page.getByRole('button', {name: 'Go on'}).click();
+        await page.getByRole('button', {name: 'Next', exact: true}).click();
       }
       await page.getByText('1 of 2 right.').waitFor();
       expect(incidents).to.deep.equal([]);
@@ -74,7 +81,7 @@ describe('the page of a quiz', function () {
     if (process.env['SHOW'] !== undefined) {
       await page.screenshot({path: `${process.env['SHOW']}/log.png`, fullPage: true});
     }
-    await page.getByRole('button', {name: 'Go on'}).click();
+    await page.getByRole('button', {name: 'Next', exact: true}).click();
     await page.getByText('1 of 1 right.').waitFor();
     server.close();
   });

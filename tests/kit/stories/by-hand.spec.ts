@@ -19,7 +19,7 @@ describe('a story by hand', () => {
     const roles: Record<string, unknown> = {};
     const passedOver: string[] = [];
     for (const step of trace.steps) {
-      if (step.kind === 'act' && step.text.startsWith('passed over')) passedOver.push(step.text);
+      if (step.kind === 'act' && step.text.startsWith('skipped')) passedOver.push(step.text);
       if (step.kind !== 'effect' || step.effect.kind !== 'changed') continue;
       const {role} = JSON.parse(step.effect.fields) as {readonly role?: string};
       if (role !== undefined) roles[step.box] = role;
@@ -50,9 +50,9 @@ describe('a story by hand', () => {
       'crash S2 after 1 step of its next work', 'a timer of S2 rings', 'crash S2',
     ]);
     expect(passedOver).to.deep.equal([
-      'passed over, as it was never sent: S1 → S2  RequestVote t1',
-      "passed over, as it has set none: S3's timer fires",
-      'passed over, as S3 is up: start S3', 'passed over, as S2 is down: crash S2',
+      'skipped, because it was never sent: S1 → S2  RequestVote t1',
+      "skipped, because none is set: S3's timer fires",
+      'skipped, because S3 is up: start S3', 'skipped, because S2 is down: crash S2',
     ]);
     expect(roles['S1']).to.equal('candidate');
   });
@@ -62,10 +62,10 @@ describe('a story by hand', () => {
       'crash S9', 'S1 → S9  Prepare ballot=1', 'cut S1 and S9', 'S1: offer {"value":"tea"}',
     ], 'lab 9, every-schedule');
     expect(passedOver).to.deep.equal([
-      'passed over, as there is no S9 here: crash S9',
-      'passed over, as there is no S9 here: S1 → S9  Prepare ballot=1',
-      'passed over, as there is no S9 here: cut S1 and S9',
-      'passed over, as servers know only propose: S1: offer {"value":"tea"}',
+      'skipped, because there is no S9 here: crash S9',
+      'skipped, because there is no S9 here: S1 → S9  Prepare ballot=1',
+      'skipped, because there is no S9 here: cut S1 and S9',
+      'skipped, because the only calls are propose: S1: offer {"value":"tea"}',
     ]);
   });
 });

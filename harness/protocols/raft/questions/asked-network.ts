@@ -52,14 +52,14 @@ export function askedNetwork(chance: Chance, focus: Focus): AskedObject {
       `Each message takes ${DELAY_MS} ms. Nothing else is set at first.`, '',
       ...steps.map(({text}, n) => `t=${times[n]}ms`.padEnd(8) + text),
     ],
-    asksWhich: `At t=${endMs}ms each server receives all that waits for it. Who receives ` +
+    asksWhich: `At t=${endMs}ms each server receives its waiting messages. Who receives ` +
       'something else then?',
-    asksWhichGives: answer => `At t=${endMs}ms each server receives all that waits for it. Who ` +
+    asksWhichGives: answer => `At t=${endMs}ms each server receives its waiting messages. Who ` +
       `receives exactly this: ${answer}?`,
     calls: SERVERS.map((server): AskedCall => ({
       isAboutIdea: true, guesses: ['nothing'],
       text: server, told, operations: [...history(), ...receiveAll(server)],
-      asks: `At t=${endMs}ms ${server} receives all that waits for it. What is it?`,
+      asks: `At t=${endMs}ms ${server} receives its waiting messages. What are they?`,
       near: overlooked.map(step => ({
         operations: [...history(step), ...receiveAll(server)],
         because: `Your choice misjudges the step at t=${times[steps.indexOf(step)]}ms: ${

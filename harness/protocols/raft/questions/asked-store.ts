@@ -38,7 +38,7 @@ export function askedStore(chance: Chance): AskedObject {
     ],
     picture: [
       'The store has applied:', ...applied.map(command => `  ${textOf(command)}`),
-      ...isRestored ? ['A new store goes on from its snapshot.'] : [],
+      ...isRestored ? ['A new store is restored from its snapshot.'] : [],
     ],
     asksWhich: 'Which of these commands changes the store differently then, if it is applied ' +
       'next?',
@@ -62,8 +62,8 @@ function mistakenCalls(command: KvCommand): readonly NearCall[] {
   const instead = (operation: Operation, because: string): NearCall =>
     ({operations: [operation, ...READ_ALL], because: `Your choice assumes that ${because}.`});
   return [
-    instead(apply({...command, session: null}), 'the store takes the command for a new one'),
-    instead({make: null, as: 'nothing'}, 'the store takes the command for a copy'),
+    instead(apply({...command, session: null}), 'the store treats the command as new'),
+    instead({make: null, as: 'nothing'}, 'the store treats it as a duplicate'),
     ...KEYS.filter(key => key !== command.operation.key).map(key => instead(
       apply({session: null, operation: {...command.operation, key}}), `the command is for ${key}`)),
   ];

@@ -69,7 +69,7 @@ const REPLICATION: readonly Idea[] = [{
 const COMMIT: readonly Idea[] = [{
   name: 'which entries a leader commits',
   rule: 'A leader commits the highest index that a majority has, itself included, but only if ' +
-    'that entry is of its own term. Earlier entries are committed with it (§5.3, §5.4.2).',
+    'that entry is from its own term. Earlier entries are committed with it (§5.3, §5.4.2).',
   files: ['commit.ts'], templates: OF_MESSAGES,
   begin: drawnCluster(4), direct: directed.committing, watched: watched.COMMIT_INDEX,
   isAbout: ({matchIndex = 0}, {role, commitIndex = 0}) =>

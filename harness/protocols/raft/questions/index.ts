@@ -64,8 +64,8 @@ function namesOf(servers: readonly string[]): string {
 function difference(rows: readonly ServerRow[], lab: number): AskedDifference | undefined {
   if (!elects({number: lab}) || !rows.some(({role}) => role === 'candidate')) return undefined;
   return {
-    asks: 'One message is lost. All others that are under way arrive, in the order in which they ' +
-      'were sent, and so does all that servers send because of them. No timer rings. Which one ' +
+    asks: 'One message is lost. All others that are in flight arrive, in the order in which they ' +
+      'were sent, and so do the messages that they cause. No timer fires. Which one ' +
       'has to be lost to change who leads in the end, if anybody does?',
     outcomeOf: leaderIn, isClose: after => !hasVoteToSpare(after),
   };

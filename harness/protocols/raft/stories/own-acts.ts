@@ -34,7 +34,7 @@ export class RaftActs implements OwnActs {
 
   hindrance({line}: OwnAct): string | undefined {
     const act = raftActIn(line);
-    return act?.kind === 'win' && !canWin(this.views, act) ? 'as it cannot win' : undefined;
+    return act?.kind === 'win' && !canWin(this.views, act) ? 'because it cannot win' : undefined;
   }
 
   async perform({line, server}: OwnAct, player: StoryPlayer): Promise<void> {

@@ -59,7 +59,7 @@ function offersFor(
   if (needsOf(lab).time === 'timers') return isLeader ? [submit] : [];
   if (isLeader) return [submit, {says: 'send AppendEntries', line: `${id} sends AppendEntries`}];
   if (elects({number: lab})) {
-    return [{says: 'stand for election', line: `${id} stands for election`}];
+    return [{says: 'start election', line: `${id} stands for election`}];
   }
   const term = Math.max(...servers.map(({currentTerm}) => currentTerm ?? 0)) + 1;
   const votes = servers.map(server => server.id).filter(one => one !== id);

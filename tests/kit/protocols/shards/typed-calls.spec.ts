@@ -27,14 +27,14 @@ describe('a call that cannot happen in lab 11', () => {
     [`${GET}\n${GET}`, 'C1 has an operation under way'],
     [GET, 'C1 does not know perform', 'next'],
   ] as const) {
-    it(`is passed over, as ${why}`, async () => {
+    it(`is skipped, because ${why}`, async () => {
       const {outcome, trace} = await runSeed({
         ...registry.find(findLab('shards'), name),
         body: scene => scene.story(`${lines}\n100 ms pass`),
       }, {subject: findSubject('reference'), host, seed: 1, wholeTrace: true});
       expect(outcome.failure?.parts.claim).to.equal(undefined);
       const acts = trace.steps.flatMap(step => step.kind === 'act' ? [step.text] : []);
-      expect(acts.join('\n')).to.include(`passed over, as ${why}: `);
+      expect(acts.join('\n')).to.include(`skipped, because ${why}: `);
     });
   }
 });

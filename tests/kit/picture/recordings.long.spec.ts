@@ -1,0 +1,78 @@
+/** Recorded lectures in a browser: as pages of their own, and inside another page. */
+import {expect} from 'chai';
+import type {Browser} from 'playwright-core';
+import {bundleForBrowser} from '../../../harness/picture/browser-bundle';
+import {LECTURES} from '../../../harness/play/lectures';
+import {readRecording, recordingPage} from '../../../harness/play/recordings';
+import {RecordingServer} from '../../../harness/play/show-recording';
+import {casesToTest} from '../full-size';
+import {isThere, launch, skipWithoutBrowser} from '../grade/reports/html/browser';
+import {LAPTOP, PHONE, clippedTexts} from './screens';
+
+const NAMES = casesToTest({usual: ['split-vote', 'moving-shard'], full: [...LECTURES.keys()]});
+
+describe('a recorded lecture', () => {
+  let browser: Browser;
+  let server: RecordingServer | undefined;
+
+  before(async function () {
+    if (!isThere) return skipWithoutBrowser(this);
+    browser = await launch({servedBy: '127.0.0.1'});
+  });
+  afterEach(async () => {
+    server?.close();
+    await Promise.all(browser.contexts().map(context => context.close()));
+  });
+  after(() => browser?.close());
+
+  const open = async (name: string, reducedMotion: 'reduce' | 'no-preference') => {
+    server = new RecordingServer(recordingPage(readRecording(name)));
+    const page = await browser.newPage({viewport: LAPTOP, reducedMotion});
+    await page.goto(await server.listen());
+    await page.locator('body.ready').waitFor();
+    return page;
+  };
+
+  for (const name of NAMES) {
+    it(`clips nothing at any step, on a laptop or a phone: ${name}`, async () => {
+      const page = await open(name, 'reduce');
+      const stops = readRecording(name).runs.flatMap(run => run.stops);
+      const clipped = new Set<string>();
+      for (const [screen, key] of [[LAPTOP, 'ArrowRight'], [PHONE, 'ArrowLeft']] as const) {
+        await page.setViewportSize(screen);
+        for (const step of stops.keys()) {
+          for (const text of await clippedTexts(page)) clipped.add(`${screen.width} px, ${text}`);
+          if (process.env['SHOW'] !== undefined && step === Math.floor(stops.length / 2)) {
+            await page.screenshot({path: `${process.env['SHOW']}/${name}-${screen.width}.png`});
+          }
+          await page.keyboard.press(key);
+        }
+      }
+      expect([...clipped]).to.deep.equal([]);
+    });
+  }
+
+  it('starts by itself, says whose run it is, and shows details on request', async () => {
+    const page = await open('split-vote', 'no-preference');
+    await page.locator('#ring-S1.rising').waitFor();
+    expect(await page.locator('header').innerText()).to.include('not your code');
+    expect(await page.locator('.messages').innerText()).to.include('vote request');
+    expect(await page.locator('#panel-steps').isVisible()).to.equal(false);
+    await page.getByRole('button', {name: 'Details'}).click();
+    await page.locator('#panel-steps').waitFor();
+  });
+
+  it('plays and steps in a small pane of another page', async () => {
+    const page = await browser.newPage({viewport: {width: 500, height: 350}});
+    const script = bundleForBrowser(require.resolve('../../../harness/picture/embed.js'));
+    await page.setContent('<body style="margin: 0"><div id="pane" style="height: 350px"></div>');
+    await page.evaluate(script.replace('\nload(0);',
+      () => `load(0).mountPicture(pane, ${JSON.stringify(readRecording('three-logs'))});`));
+    await page.locator('.seat.leading').waitFor();
+    await page.locator('#time').fill('0');
+    await page.getByRole('button', {name: 'Step'}).dblclick();
+    expect(await page.locator('#caption').innerText()).to.match(/^S1 sends the entry/);
+    expect(await page.locator('.entry').count()).to.equal(3);
+    if (process.env['SHOW']) await page.screenshot({path: `${process.env['SHOW']}/embedded.png`});
+  });
+});
