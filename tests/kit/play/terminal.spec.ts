@@ -95,7 +95,7 @@ describe('a game in the terminal', () => {
       const [help, , , list] = await type(game, ['1', 'lose 1', 'again']);
       expect(help).to.match(/^ {2}again 1 /m);
       const {mail, hasSteadyLinks} = game.now.moment;
-      if (hasSteadyLinks) return void expect(list).to.include('None can come again');
+      if (hasSteadyLinks) return void expect(list).to.include('deliver each message once');
       const past = mail.filter(({fate}) => fate !== 'under way').toReversed();
       expect(listedIn(list)).to.have.length(past.length).and.not.have.length(0);
       for (const line of listedIn(list)) {
