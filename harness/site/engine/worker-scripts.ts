@@ -1,0 +1,88 @@
+/**
+ * Compiles and evaluates the code of boxes in a Web Worker, and maps its stacks to .ts lines.
+ *
+ * Promises: a file compiles to the same JavaScript as in Node.js.
+ * Read next: host/compiler.js; host/faults.ts, which reads the stacks.
+ */
+import type TypeScript from 'typescript';
+import {LANGUAGE_OPTIONS} from '../../host/language-options.js';
+import type {sourceLines} from '../../host/source-scan';
+import type {Files, Scripts} from '../../host/surroundings';
+import {ROOT, image} from './kit-image';
+
+declare const ts: typeof TypeScript;
+
+/** Both have a name, a file, a line and a column. The second is of Firefox and Safari. */
+const V8_FRAME = /^ {4}at (?:(.*?) \()?(\/kit\/.*):(\d+):(\d+)\)?$/;
+const OTHER_FRAME = /^\s*([^@]*)@((?:\/kit\/|blob:).*):(\d+):(\d+)$/;
+/** Each edit adds a text to the cache. */
+const CACHED_TEXTS_MAX = 300;
+
+const textsByInputs = new Map<string, string>();
+const codeMakersByFile = new Map<string, () => string>();
+const lineFindersByFile = new Map<string, ReturnType<typeof sourceLines>>();
+
+export function scriptsOf(files: Files): Scripts {
+  function compile(file: string): string {
+    const source = files.readText(file);
+    const shipped = image.codeByFile[file];
+    if (shipped !== undefined && source === image.textsByFile[file]) return shipped;
+    return cached([source], () => transpile(source, file));
+  }
+  return {
+    compile, cached,
+    compileToRun: compile,
+    evaluate: (code, file) => (0, eval)(`${code}\n//# sourceURL=${encodeURI(file)}`) as unknown,
+    checkSyntax: code => void new Function(code),
+    mapStacksBy(file, makeCode) {
+      codeMakersByFile.set(file, makeCode);
+      lineFindersByFile.delete(file);
+    },
+    mapStack: text => (text.includes(ROOT) ? text.split('\n').map(mapFrame).join('\n') : text),
+    isDebugged: () => false,
+  };
+}
+
+function cached(inputs: readonly string[], make: () => string): string {
+  const key = JSON.stringify(inputs);
+  const text = textsByInputs.get(key) ?? make();
+  if (textsByInputs.size > CACHED_TEXTS_MAX) textsByInputs.clear();
+  textsByInputs.set(key, text);
+  return text;
+}
+
+function transpile(source: string, fileName: string): string {
+  const wanted = {...LANGUAGE_OPTIONS, inlineSourceMap: true};
+  const compilerOptions = ts.convertCompilerOptionsFromJson(wanted, ROOT).options;
+  const {outputText, diagnostics = []} =
+    ts.transpileModule(source, {fileName, compilerOptions, reportDiagnostics: true});
+  if (diagnostics.length === 0) return outputText;
+  throw new Error(ts.formatDiagnostics(diagnostics, {
+    getCanonicalFileName: name => name,
+    getCurrentDirectory: () => ROOT,
+    getNewLine: () => '\n',
+  }));
+}
+
+function mapFrame(text: string): string {
+  const frame = V8_FRAME.exec(text) ?? OTHER_FRAME.exec(text);
+  if (frame === null) return text;
+  const [, name = '', address = '', line, column] = frame;
+  const file = decodeURI(address);
+  const sourceLine = lineFinder(file)({line: Number(line), column: Number(column) - 1});
+  const place = `${file}:${sourceLine ?? line}:${column}`;
+  // V8 calls a nameless function in evaluated code 'eval', and Firefox calls it 'outer/<'.
+  if (/^$|\beval\b|<$/.test(name)) return `    at ${place}`;
+  return `    at ${name.replace(/^async\*/, 'async ').replace(/.*[*/]/, '')} (${place})`;
+}
+
+function lineFinder(file: string): ReturnType<typeof sourceLines> {
+  let finder = lineFindersByFile.get(file);
+  if (finder === undefined) {
+    // That file needs the surroundings, so it cannot load before them.
+    const scan = require('../../host/source-scan') as typeof import('../../host/source-scan');
+    finder = scan.sourceLines(codeMakersByFile.get(file)?.() ?? image.codeByFile[file] ?? '');
+    lineFindersByFile.set(file, finder);
+  }
+  return finder;
+}
