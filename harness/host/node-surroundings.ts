@@ -68,6 +68,7 @@ function compileToRun(file: string): string {
 const eventLoop = Object.freeze<EventLoop>({
   drain: (process as {_tickCallback?: () => void})._tickCallback?.bind(process),
   later: setImmediate,
+  startWatchdog: () => (require('./watchdog') as typeof import('./watchdog')).Watchdog.start(),
   watchRejections(listener) {
     process.on('unhandledRejection', listener);
     return () => process.removeListener('unhandledRejection', listener);
@@ -90,7 +91,6 @@ function cacheFiles(): typeof import('../system/cache-file.js') {
 export const surroundings = Object.freeze<Surroundings>({
   root, path, fileSystem, kitModules, scripts, eventLoop, notes, Buffer, isDeepStrictEqual,
   variables: process.env,
-  canWeighMemory: true,
   byteLength: text => Buffer.byteLength(text),
   hexDigest(algorithm, pieces) {
     // A process in the sandbox starts faster without this module.

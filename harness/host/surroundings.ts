@@ -7,6 +7,7 @@
  */
 import type {PlatformPath} from 'node:path';
 import {surroundings} from './node-surroundings';
+import type {Guard} from './watchdog';
 
 export interface Files {
   isFile(place: string): boolean;
@@ -62,6 +63,8 @@ export interface EventLoop {
   readonly later: (work: () => void) => void;
   /** Returns a function that removes the listener. */
   watchRejections(listener: RejectionListener): () => void;
+  /** Absent in a browser, where the page ends a worker that is silent. */
+  startWatchdog?(): Guard | undefined;
 }
 
 /** Notes only save time, so they may get lost. */
@@ -86,7 +89,6 @@ export interface Surroundings {
   readonly eventLoop: EventLoop;
   readonly notes: Notes;
   readonly variables: Record<string, string | undefined>;
-  readonly canWeighMemory: boolean;
   /** The handout promises this class to every box. */
   readonly Buffer: BufferConstructor;
   /** Counts the bytes of a text in UTF-8. */
@@ -100,7 +102,7 @@ export interface Surroundings {
 }
 
 export const {
-  Buffer, byteLength, canWeighMemory, eventLoop, fileSystem, formatValues, hexDigest, isBuiltIn,
+  Buffer, byteLength, eventLoop, fileSystem, formatValues, hexDigest, isBuiltIn,
   isDeepStrictEqual, kitModules, notes, path, root, scripts, variables,
 } = surroundings;
 

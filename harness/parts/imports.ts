@@ -20,7 +20,7 @@ const STATEMENT = /^[ \t]*(?:import|export)\s+(?<type>type\s)?(?:[\w$\s{},*]+?\b
 const CALL = /\b(?:(?<typeOf>import)|require(?:\.resolve)?)\(\s*/;
 const IMPORT =
   new RegExp(`(?:${STATEMENT.source}|${CALL.source})['"](?<specifier>[^'"\\n]+)['"]`, 'gm');
-const ENDINGS = ['', '.ts', '.js', '/index.ts'];
+export const ENDINGS = ['', '.ts', '.js', '/index.ts'];
 
 /** Hundreds of files import the same few. */
 const filesByPlace = new Map<string, KitPath | undefined>();

@@ -7,7 +7,7 @@
  */
 import {withClientNames} from '../report/client-names';
 import {stepsThatMatter} from '../report/causal-steps';
-import type {FailureReport} from '../scenario/outcome';
+import type {FailureReport, ScenarioResult} from '../scenario/outcome';
 import type {Trace} from '../world/trace';
 import {WEIGHT, cursorAtTime} from './timeline';
 import type {DrawnOperation, RunEvent, Timeline} from './timeline';
@@ -19,6 +19,11 @@ const LANDMARKS_MAX = 8;
 /** In a run with no more news than this, all of it matters. */
 const SHORT_RUN_NEWS = 12;
 const OPERATIONS_MAX = 5;
+
+export function timelineOfResult({shown: {failure}}: ScenarioResult, trace: Trace): Timeline {
+  if (failure !== undefined) return failedTimeline(failure, trace);
+  return new TimelineRecorder(withClientNames(trace)).record();
+}
 
 /** @param trace the same run as the failure's. It may have kept more steps. */
 export function failedTimeline(failure: FailureReport, trace: Trace): Timeline {

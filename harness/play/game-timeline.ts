@@ -5,14 +5,14 @@
  * again. So a cluster can run for minutes.
  * Read next: picture/timeline-recorder.ts; page.ts.
  */
-import {failedTimeline} from '../picture/failed-timeline';
 import {packRuns} from '../picture/packed-run';
 import type {ShownRun} from '../picture/packed-run';
 import {cursorAtTime} from '../picture/timeline';
-import type {Cursor, Stop, Timeline} from '../picture/timeline';
-import {TimelineRecorder} from '../picture/timeline-recorder';
+import type {Cursor, Stop} from '../picture/timeline';
+import type {TimelineRecorder} from '../picture/timeline-recorder';
 import type {Trace} from '../world/trace';
 import type {Game, Place} from './game';
+import {timelineOfRun} from './game-runs';
 import type {Played} from './live-run';
 
 /** While the cluster runs, the page gets this many of the latest events. */
@@ -33,7 +33,7 @@ export class GameTimelines {
     const played = await game.endOfWay();
     if (this.last?.played !== played || this.last.isRunning !== isRunning) {
       const run = {
-        timeline: this.timelineOfRun(played),
+        timeline: timelineOfRun(played, this.recorders),
         stops: remarkedStops([game.beginning, ...game.wayTo(), ...game.ahead]),
       };
       const {packed} = packRuns([run], isRunning ? {eventsMax: EVENTS_WHILE_RUNNING} : {});
@@ -45,15 +45,6 @@ export class GameTimelines {
       : game.previousStop?.atMs ?? atMs;
     const sinceEvent = cursorAtTime(timeline, sinceMs).event;
     return {timeline, stops, packed, cursor: {...cursorAtTime(timeline, atMs), sinceEvent}};
-  }
-
-  timelineOfRun({trace, moment, ended}: Played): Timeline {
-    const failure = ended?.shown.failure;
-    if (failure !== undefined) return failedTimeline(failure, trace);
-    const recorder = this.recorders.get(trace) ??
-      new TimelineRecorder(trace, moment.servers.map(({row: {id}}) => ({id})));
-    this.recorders.set(trace, recorder);
-    return recorder.record(moment.atMs);
   }
 }
 

@@ -11,8 +11,8 @@ import {cursorAtTime} from '../picture/timeline';
 import {BEFORE_ELECTIONS} from './lectures';
 import type {LiveOptions} from './live-run';
 import {readRecording} from './recordings';
-import {runsOfGame} from './saved-page';
-import {hasLabFor, openGame, readLecture} from './what-to-play';
+import {runsOfGame} from './game-runs';
+import {hasLabFor, openGame, readLecture} from './lecture-game';
 import type {Playable} from './what-to-play';
 
 /** Returns the lecture, or the reason to show its recording instead. */

@@ -3,8 +3,7 @@
  *
  * Read next: lectures/, where they are; play/play-command.ts.
  */
-import fs from 'node:fs';
-import path from 'node:path';
+import {fileSystem, path, root} from '../host/surroundings';
 
 /** Files by the name that a person gives: 'figure-8'. */
 export const LECTURES = storiesInFolder('lectures');
@@ -25,8 +24,8 @@ export function lectureTitle(name: string): string {
 }
 
 function storiesInFolder(name: string): ReadonlyMap<string, string> {
-  const folder = path.join(__dirname, name);
-  const files = fs.readdirSync(folder).filter(file => file.endsWith('.story'));
+  const folder = path.join(root, 'harness/play', name);
+  const files = fileSystem.list(folder).filter(file => file.endsWith('.story'));
   const names = files.map(file => path.basename(file, '.story')).sort();
   return new Map(names.map(story => [story, path.join(folder, `${story}.story`)]));
 }

@@ -6,6 +6,7 @@
  * Read next: play-server.ts; game.ts; what-to-play.ts.
  */
 import {Watchdog} from '../host/watchdog';
+import {openGame} from './lecture-game';
 import {chooseLecture} from './lecture-trial';
 import {LECTURES} from './lectures';
 import type {LiveOptions} from './live-run';
@@ -24,7 +25,7 @@ import {WrongUse} from '../system/wrong-use';
 import {leave} from '../cli/leave';
 import {servedUntilStopped} from './served-page';
 import {showRecording} from './show-recording';
-import {openGame, whatToPlay} from './what-to-play';
+import {whatToPlay} from './what-to-play';
 
 /** A day of virtual time is longer than any run. */
 const AT_MS_MAX = 86_400_000;

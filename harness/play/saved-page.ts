@@ -12,14 +12,11 @@ import {
 } from '../picture/panels';
 import {NO_FILTER} from '../picture/step-rows';
 import {cursorAtTime} from '../picture/timeline';
-import type {Stop} from '../picture/timeline';
 import {html} from '../report/markup';
 import type {Markup} from '../report/markup';
-import type {Game, Place} from './game';
-import {GameTimelines} from './game-timeline';
+import {runsOfGame} from './game-runs';
 import {heading, titleOf} from './page';
 import type {PlayedPage} from './page';
-import {placeInWords} from './story-menu';
 
 export interface RunsPage {
   readonly title: string;
@@ -32,19 +29,6 @@ export async function savedPage(played: PlayedPage): Promise<string> {
   return pageOfRuns(await runsOfGame(played.game), {
     title: titleOf(played), header: heading(played),
   });
-}
-
-/** Returns one run for each ending. */
-export async function runsOfGame(game: Game): Promise<readonly Required<ShownRun>[]> {
-  const isGiven = game.endings.length > 1 && (game.ahead.at(-1) ?? game.here).isGiven === true;
-  const runs: Required<ShownRun>[] = [];
-  const told = new Set<Place>();
-  for (const end of isGiven ? game.endings : [game.ahead.at(-1) ?? game.here]) {
-    const way = [game.beginning, ...game.wayTo(end)];
-    runs.push(await runUntil(game, end, way.filter(place => !told.has(place))));
-    for (const place of way) told.add(place);
-  }
-  return runs;
 }
 
 export function pageOfRuns(
@@ -61,19 +45,4 @@ export function pageOfRuns(
   stepsPanel(showing, {width: 860, height: 140})}</div></div>
 ${timePanel(showing, 1312, FILE_TRANSPORT)}
 ${packedElement(packRuns(runs).packed, {cursor: showing.cursor, startsRunning})}`);
-}
-
-/** @param places those that get a stop, if a lecturer would stop there. */
-async function runUntil(
-  game: Game, end: Place, places: readonly Place[],
-): Promise<Required<ShownRun>> {
-  const played = await game.preview(end);
-  const failure = (played.ended ?? played.broken?.result)?.shown.failure;
-  const stops = places.filter(place => game.isStop(place)).flatMap((place): Stop[] => {
-    const {atMs = Infinity, remark = placeInWords(place)} = place;
-    if (atMs > played.moment.atMs) return [];
-    const isBroken = failure !== undefined && atMs >= failure.atMs;
-    return [{atMs, remark: isBroken ? `${failure.parts.claim} ${remark}` : remark}];
-  });
-  return {timeline: new GameTimelines().timelineOfRun(played), stops};
 }

@@ -4,8 +4,8 @@
  * Read next: play-command.ts; scenario/short-run.ts, for a run in a few steps.
  */
 import {storyAt} from './address';
-import {Game} from './game';
-import {BEFORE_ELECTIONS, ENDINGS, LECTURES} from './lectures';
+import {lectureFor} from './lecture-game';
+import {LECTURES} from './lectures';
 import type {LiveOptions} from './live-run';
 import {runBefore} from './run-before';
 import type {RunAsTold, RunBefore} from './run-before';
@@ -13,9 +13,7 @@ import {hasServers, isRandom} from '../scenario/definition';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {allLabs, findNamed, folderOf, isExplored, isPlayed} from '../scenario/labs';
 import type {NamedLab} from '../scenario/labs';
-import {scenarioOf} from '../scenario/played-story';
 import {registry} from '../scenario/registry';
-import {runSeed} from '../scenario/run';
 import {calmedRunOf, shortRunOf} from '../scenario/short-run';
 import {ranHere} from '../scenario/diagnosis';
 import {readToken} from '../scenario/token';
@@ -56,38 +54,6 @@ export async function whatToPlay(
   if (sent !== undefined) return {story: sent, isAtEnd: true};
   if (LECTURES.has(word)) return {...await lectureFor(word, code), lecture: word};
   return {story: storyOf(word, options)};
-}
-
-/** Figure 8 explains a rule of lab 4, where nobody has written an election yet. */
-async function lectureFor(word: string, code: LiveOptions): Promise<Playable> {
-  const lecture = readLecture(word);
-  const other = BEFORE_ELECTIONS.get(word);
-  if (other !== undefined && !hasLabFor(lecture)) return lectureFor(other, code);
-  refuseAbsentLabs([String(lecture.story.lab)]);
-  if (other === undefined) return lecture;
-  const {outcome} = await runSeed(scenarioOf(lecture.story, word), {...code, seed: 1});
-  return outcome.verdict === 'not written' ? readLecture(other) : lecture;
-}
-
-export async function openGame(
-  {story, ending, before, isAtEnd}: Playable, code: LiveOptions,
-): Promise<Game> {
-  const game = await Game.open(story, code, before);
-  if (ending !== undefined) game.addEnding(ending);
-  const last = game.ahead.at(-1);
-  if (isAtEnd === true && last !== undefined) await game.goTo(last.id);
-  return game;
-}
-
-export function hasLabFor({story}: Playable): boolean {
-  return allLabs().some(lab => lab.number === story.lab);
-}
-
-export function readLecture(name: string): Playable {
-  const ending = ENDINGS.get(name);
-  return {
-    story: storyIn(LECTURES.get(name)!), ...ending === undefined ? {} : {ending: storyIn(ending)},
-  };
 }
 
 /** @throws WrongUse if it is cut off. */

@@ -50,6 +50,7 @@ export interface NotRun extends LabName {
   readonly points: number;
   /** The place of the loop, if there is one: 'receive (skeleton/framing.ts:40)'. */
   readonly loop?: string;
+  readonly needsNode?: true;
 }
 
 interface Ending {
@@ -151,6 +152,13 @@ function skippedLines(tests: readonly PlainTest[]): string[] {
 }
 
 function notRunLines(notRun: readonly NotRun[]): readonly string[] {
+  const lines = leftOutLines(notRun.filter(test => !test.needsNode));
+  const titles = notRun.filter(test => test.needsNode).map(({title}) => `  ${title}`);
+  if (titles.length === 0) return lines;
+  return [...lines, 'Not run in a browser, but graded as usual:', ...titles];
+}
+
+function leftOutLines(notRun: readonly NotRun[]): readonly string[] {
   return [...new Set(notRun.map(({loop}) => loop))].flatMap(loop => {
     const alike = notRun.filter(one => one.loop === loop);
     if (loop !== undefined) {

@@ -5,7 +5,7 @@
  * script the page still shows the moment of the failure.
  * Read next: picture/panels.ts, the views; picture/failed-timeline.ts.
  */
-import {failedTimeline} from '../picture/failed-timeline';
+import {timelineOfResult} from '../picture/failed-timeline';
 import {FILE_TRANSPORT, pageAsFile} from '../picture/file-page';
 import {packRuns, packedElement} from '../picture/packed-run';
 import {
@@ -15,12 +15,10 @@ import type {Showing} from '../picture/panels';
 import {groupedNumber, timeText} from '../picture/shapes';
 import {NO_FILTER, filterForOneBox} from '../picture/step-rows';
 import {WEIGHT, cursorAtEvent, showsCluster} from '../picture/timeline';
-import {TimelineRecorder} from '../picture/timeline-recorder';
 import {headingOf} from '../scenario/outcome';
 import type {FailureReport, ScenarioResult, ServerRow} from '../scenario/outcome';
 import {playCommandFor, replayCommandFor} from '../scenario/token';
 import type {Trace} from '../world/trace';
-import {withClientNames} from './client-names';
 import {brief, html} from './markup';
 import type {Content, Markup} from './markup';
 import {namesOf, valueOf} from './server-table';
@@ -40,8 +38,7 @@ export function tracePicture(
 ): string {
   if (trace === undefined) throw new Error(`no trace was kept of "${result.title}"`);
   const {failure, seed} = result.shown;
-  const timeline = failure === undefined ? new TimelineRecorder(withClientNames(trace)).record()
-    : failedTimeline(failure, trace);
+  const timeline = timelineOfResult(result, trace);
   const cursor = cursorAtEvent(timeline, timeline.failedEvent ?? timeline.events.length - 1);
   const hasCluster = showsCluster(timeline);
   const hasSteps = hasCluster || timeline.events.some(({weight}) => weight > WEIGHT.idle);

@@ -7,6 +7,7 @@
 import {InProcessHost} from '../host/in-process-host';
 import {Reach} from '../host/reach';
 import type {Look} from '../report/look';
+import {output} from '../report/output';
 import type {ExplainedProblems, ShortFailure} from '../report/problem-lines';
 import {findProblems} from '../report/problems';
 import type {Problem} from '../report/problems';
@@ -19,7 +20,6 @@ import {endedInTimeout, isCostly} from '../scenario/loops';
 import type {ScenarioResult} from '../scenario/outcome';
 import {explained} from '../scenario/results';
 import type {ResultOptions} from '../scenario/results';
-import {progress} from '../system/progress';
 import {shrinkFailure} from './told-in-short';
 import type {TraceWriter} from './trace-writer';
 
@@ -46,11 +46,11 @@ export interface FinishedRun {
 
 /** At least one test must have failed. */
 export async function explainProblems(run: FinishedRun): Promise<ExplainedProblems> {
-  progress.show('Looking for the function to fix');
+  output.showProgress('Looking for the function to fix');
   const found = findProblems([...run.definitionsByResult.keys()]);
   const {first, fixFirst} = await chooseProblem(found[0]!, found, run);
   run.signal?.throwIfAborted();
-  progress.show('Shortening the failures');
+  output.showProgress('Shortening the failures');
   const problems = [first, ...found.filter(problem => problem !== first)];
   for (const [position, problem] of problems.slice(0, run.isVerbose ? TRACES_MAX : 1).entries()) {
     problems[position] = await withTrace(problem, run);

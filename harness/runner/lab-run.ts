@@ -5,29 +5,23 @@
  * has tests in mocha's own words needs it.
  * Promises: prints what mocha would with the kit's reporter, except for the first failure, and the
  * long tests that slow-failures.ts leaves out.
- * Read next: first-news.ts; second-core.ts; scenario/results.ts; report/console-report.ts.
+ * Read next: reported-scenarios.ts; second-core.ts; scenario/results.ts.
  */
 import type {ConsoleReportOptions} from '../report/console-report';
-import {endReport, openReport} from '../report/console-report';
 import type {Host} from '../host/box';
 import {InProcessHost} from '../host/in-process-host';
 import type {Watchdog} from '../host/watchdog';
 import {specFilesOf} from '../scenario/labs';
 import type {ScenarioDefinition} from '../scenario/definition';
 import type {ScenarioResult} from '../scenario/outcome';
-import {RepeatedLoop} from '../scenario/repeated-loop';
-import {describeScenario, resultOf} from '../scenario/results';
+import {resultOf} from '../scenario/results';
 import type {ResultOptions} from '../scenario/results';
 import type {Subject} from '../scenario/subject';
-import {progress} from '../system/progress';
 import {WrongUse} from '../system/wrong-use';
-import {tellFirstNews} from './first-news';
 import {scenariosOf} from './own-scenarios';
+import {reportScenarios, runningOnce} from './reported-scenarios';
 import {SecondCore} from './second-core';
-import {SlowFailures} from './slow-failures';
 import type {TestRun} from './test-run';
-
-type Run = (definition: ScenarioDefinition) => Promise<ScenarioResult>;
 
 export type ResultsByTest = ReadonlyMap<ScenarioDefinition, ScenarioResult>;
 
@@ -80,50 +74,6 @@ export async function runJudged(
   process.stdout.write(`${lines.join('\n')}\n`);
   return reportScenarios([...reported.keys()], test => Promise.resolve(reported.get(test)!),
     {options, shown: {...shown, hasNews: false, isWhole: false}});
-}
-
-async function reportScenarios(
-  definitions: readonly ScenarioDefinition[], run: Run,
-  {options, shown}: {readonly options: ResultOptions; readonly shown: ConsoleReportOptions},
-): Promise<boolean> {
-  const report = openReport(shown);
-  const loops = new RepeatedLoop();
-  // A CI job runs every test, because nobody waits for it.
-  const isInCi = !['', 'false'].includes(process.env['CI'] ?? '');
-  const slow = shown.isWhole === true && !isInCi ? new SlowFailures() : undefined;
-  await tellFirstNews(definitions, run, {report, before: shown.before});
-  let failed = false;
-  for (const definition of definitions) {
-    const loop = loops.placeIn(definition.lab);
-    if (loop !== undefined) {
-      report.notRun({...describeScenario(definition), loop});
-      continue;
-    }
-    if (await slow?.leavesOut(definition, options) === true) {
-      report.notRun(describeScenario(definition));
-      continue;
-    }
-    const result = await run(definition);
-    await options.onResult?.(definition, result);
-    report.result(result);
-    loops.note(result);
-    slow?.note(definition, result);
-    failed ||= result.verdict !== 'passed';
-  }
-  await endReport(report, shown);
-  return failed;
-}
-
-/** Makes a function that runs a scenario, unless it has run already. */
-function runningOnce(count: number, signal: AbortSignal | undefined, run: Run): Run {
-  const results = new Map<ScenarioDefinition, ScenarioResult>();
-  return async definition => {
-    signal?.throwIfAborted();
-    progress.show(`${results.size} of ${count} tests are done`);
-    const result = results.get(definition) ?? await run(definition);
-    results.set(definition, result);
-    return result;
-  };
 }
 
 /** The host for a subject's servers. @throws WrongUse if its program does not start. */

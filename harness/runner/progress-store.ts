@@ -4,11 +4,7 @@
  * Promises: a damaged record counts as no run, and one that cannot be saved stops no test.
  * Read next: progress/records.ts; run-progress.ts.
  */
-import crypto from 'node:crypto';
-import fs from 'node:fs';
-import path from 'node:path';
-import {buildFolder} from '../host/folders.js';
-import {root} from '../host/register.js';
+import {fileSystem, hexDigest, notes, path, root} from '../host/surroundings';
 import type {DigestsByFile, UnitRecord} from '../progress/records';
 import {nextOf, standingOf} from '../progress/standing';
 import type {Next, Standing} from '../progress/standing';
@@ -19,7 +15,6 @@ import {allLabs, specFilesOf, warmUp} from '../scenario/labs';
 import {modulesOf} from '../scenario/subject';
 import type {ServerProgram, Subject} from '../scenario/subject';
 import {subjectOptions} from '../scenario/token';
-import {readCacheFile, writeCacheFile} from '../system/cache-file.js';
 import {isProgramSource} from '../system/source-names';
 
 /** Its points are those of the spec files, because a course may change its own. */
@@ -35,15 +30,15 @@ export class ProgressStore {
   readonly folder: string;
 
   constructor(private readonly subject: Subject) {
-    const place = path.relative(root, fs.realpathSync(subject.folder));
-    this.folder = path.join(buildFolder, 'progress', digest(place));
+    const place = path.relative(root, fileSystem.realPath(subject.folder));
+    this.folder = path.join(notes.folderFor('progress'), digest(place));
   }
 
   load(): this {
     for (const unit of this.units) {
-      const text = readCacheFile(this.fileOf(unit))?.toString();
+      const text = notes.read(this.fileOf(unit));
       if (text !== undefined) this.records.set(unit, JSON.parse(text) as StoredRecord);
-      else if (fs.existsSync(this.fileOf(unit))) {
+      else if (fileSystem.exists(this.fileOf(unit))) {
         this.warnings.add(`The record of ${unit.heading} is damaged. Its next run replaces it.`);
       }
     }
@@ -54,8 +49,8 @@ export class ProgressStore {
   save(unit: Unit, record: StoredRecord): boolean {
     const text = JSON.stringify(record);
     this.records.set(unit, record);
-    writeCacheFile(this.fileOf(unit), text);
-    return readCacheFile(this.fileOf(unit))?.toString() === text;
+    notes.write(this.fileOf(unit), text);
+    return notes.read(this.fileOf(unit)) === text;
   }
 
   standings(): readonly Standing[] {
@@ -89,7 +84,9 @@ export class ProgressStore {
       .filter(({file}) => file.startsWith(folder + path.sep))
       .map(({file}) => path.relative(folder, file).replaceAll(path.sep, '/'));
     let files = [...lab.files.map(({file}) => file), ...modules];
-    if (program && fs.existsSync(folder)) files = fs.readdirSync(folder).filter(isProgramSource);
+    if (program && fileSystem.exists(folder)) {
+      files = fileSystem.list(folder).filter(isProgramSource);
+    }
     const tests = [copySettings().build, ...specFilesOf({lab}).map(readText)];
     const digests: Record<string, string> = {'the kit\'s tests': digest(tests.join())};
     for (const file of new Set(files)) {
@@ -104,13 +101,13 @@ export class ProgressStore {
 }
 
 function digest(text: string): string {
-  return crypto.createHash('sha1').update(text).digest('hex').slice(0, 12);
+  return hexDigest('sha1', [text]).slice(0, 12);
 }
 
 /** A file that is missing or unreadable counts as empty. */
 function readText(file: string): string {
   try {
-    return fs.readFileSync(file, 'utf8').replaceAll('\r\n', '\n');
+    return fileSystem.readText(file).replaceAll('\r\n', '\n');
   } catch {
     return '';
   }

@@ -3,21 +3,19 @@
  *
  * Read next: stories/story.ts; cli/replay.ts.
  */
-import fs from 'node:fs';
-import path from 'node:path';
-import {userFolder} from '../host/folders.js';
+import {fileSystem, path} from '../host/surroundings';
 import {readStory} from '../protocols';
+import {output} from '../report/output';
 import {UnreadableStory, writeStory} from '../stories/story';
 import type {AnyAct, Story} from '../stories/story';
 import {decodeSavedText} from '../system/saved-text';
-import {keepTrace} from './trace-writer';
 import {WrongUse} from '../system/wrong-use';
 
 const ENDING = '.story';
 
 /** Where it was written, relative to the project; undefined if it could not be. */
 export function keepStory(name: string, story: Story<AnyAct>): string | undefined {
-  return keepTrace(`${story.lab}-${name}${ENDING}`, writeStory(story)) ?? undefined;
+  return output.keepTrace(`${story.lab}-${name}${ENDING}`, writeStory(story)) ?? undefined;
 }
 
 /** Notepad adds `.txt` to the name that it is given. */
@@ -40,7 +38,8 @@ export function storyIn(file: string, exampleLab?: number): Story<AnyAct> {
 
 /** Windows hides the ending `.txt`, so `my.story` may stand for `my.story.txt`. */
 export function readSavedFile(file: string): string {
-  const places = [path.resolve(file), path.resolve(userFolder, file)]
+  const places = [path.resolve(file), path.resolve(output.folder, file)]
     .flatMap(named => [named, `${named}.txt`]);
-  return decodeSavedText(fs.readFileSync(places.find(fs.existsSync) ?? places.at(-1)!));
+  const found = places.find(fileSystem.exists) ?? places.at(-1)!;
+  return decodeSavedText(fileSystem.readBytes(found));
 }

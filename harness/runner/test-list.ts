@@ -3,7 +3,7 @@
  *
  * Read next: report/scenario-list.ts.
  */
-import {chooseLook} from '../report/look';
+import {output} from '../report/output';
 import {fullTitleOf, listLines} from '../report/scenario-list';
 import type {ScenarioDefinition} from '../scenario/definition';
 import type {TestOptions} from './test-options';
@@ -15,8 +15,8 @@ export function listScenarios(
 ): void {
   const {plain = false} = options;
   const found = selectScenarios(all, options);
-  const look = chooseLook({plain, terminal: process.stdout.isTTY}, process.env);
-  process.stdout.write(listLines(found, look).map(line => `${line}\n`).join(''));
+  const look = output.look({plain});
+  output.print(listLines(found, look).map(line => `${line}\n`).join(''));
 }
 
 /** The tests that --grep and --id ask for. @throws WrongUse if there is none. */

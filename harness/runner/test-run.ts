@@ -2,7 +2,7 @@
  * The run behind `flotilla test`: scenarios of labs, and in the kit's own repository its tests.
  *
  * Promises: labs that were named run without mocha if their files allow it.
- * Read next: lab-run.ts; mocha-run.ts; spec-processes.ts.
+ * Read next: run-setup.ts; lab-run.ts; mocha-run.ts; spec-processes.ts.
  */
 import fs from 'node:fs';
 import os from 'node:os';
@@ -10,30 +10,21 @@ import path from 'node:path';
 import {root} from '../host/register.js';
 import {Watchdog} from '../host/watchdog';
 import type {ReporterOptions} from '../report/mocha-reporter';
-import {verdictsOf} from '../report/since-last-run';
 import type {Verdicts} from '../report/since-last-run';
-import {allowsTrialEdits} from '../scenario/course';
-import {allLabs, specFilesOf, withNeeded} from '../scenario/labs';
+import {specFilesOf, withNeeded} from '../scenario/labs';
 import type {NamedLab} from '../scenario/labs';
 import {registry} from '../scenario/registry';
-import type {ScenarioDefinition} from '../scenario/definition';
-import type {ScenarioResult} from '../scenario/outcome';
-import {RerunBudget} from '../scenario/rerun-budget';
 import type {ResultOptions} from '../scenario/results';
 import type {Subject} from '../scenario/subject';
-import {subjectOptions} from '../scenario/token';
 import type {TypeError} from '../scenario/type-check';
-import type {FinishedRun} from './explain-problems';
 import {hostFor, runJudged, runScenarios, scenariosWithoutMocha} from './lab-run';
 import type {Judge} from './lab-run';
-import {MINE, scenariosOf} from './own-scenarios';
+import {scenariosOf} from './own-scenarios';
 import type {RunProgress} from './run-progress';
+import {keepVerdicts, setUpRun} from './run-setup';
 import type {TestOptions} from './test-options';
 import {noSuchTitle, selectScenarios} from './test-list';
-import {TRACE_EVENTS_MAX, TraceWriter} from './trace-writer';
-import {progress} from '../system/progress';
 import {WrongUse} from '../system/wrong-use';
-import {isWarmUp, labWord} from '../stories/lab-words';
 
 export interface TestRun {
   readonly named: readonly NamedLab[];
@@ -64,23 +55,9 @@ export interface LastRun {
 
 /** Whether all passed, whatever the types say. @throws WrongUse if nothing can run. */
 export async function runTests(run: TestRun): Promise<boolean> {
-  const {subject, seeds, options} = run;
   const watchdog = Watchdog.start();
-  const host = await hostFor(subject, watchdog);
-  const all = options.trace === true;
-  const budget = new RerunBudget();
-  const traces = new TraceWriter({subject, host, all, budget: budget.share(TRACE_EVENTS_MAX)});
-  const definitionsByResult = new Map<ScenarioResult, ScenarioDefinition>();
-  const running: ResultOptions = {
-    subject, host, seeds, explain: false, budget,
-    onResult: async (definition, result) => {
-      definitionsByResult.set(result, definition);
-      progress.show(`${definitionsByResult.size} tests are done`);
-      // The warm-up's page says to reload the picture after a fix.
-      if (all || isWarmUp(result.lab)) await traces.write(definition, result);
-    },
-  };
-  const shown = reportOptions(run, {definitionsByResult, running, traces, watchdog});
+  const host = await hostFor(run.subject, watchdog);
+  const {definitionsByResult, running, shown} = setUpRun(run, host, watchdog);
   try {
     const gone = filesGone(run);
     if (gone.length > 0) {
@@ -96,81 +73,9 @@ export async function runTests(run: TestRun): Promise<boolean> {
   }
 }
 
-function reportOptions(
-  run: TestRun, tests: Pick<FinishedRun, 'definitionsByResult' | 'running' | 'traces' | 'watchdog'>,
-): ReporterOptions {
-  const {options, typesChecked, clockMs, lastRun, linesAround = 0} = run;
-  const isVerbose = options.verbose === true || options.trace === true;
-  const signal = lastRun?.signal;
-  return {
-    subject: subjectLine(run),
-    labNames: new Map(allLabs().map(lab => [lab.number, lab.name])),
-    tracePathOf: result => tests.traces.pathOf(result),
-    commandFor: result => commandForTest(result, run),
-    typeErrors: () => typesChecked, clockMs, isWhole: isWholeLab(options), brief: !isVerbose,
-    isSummary: isSummary(run), hasNews: true, signal, before: lastRun?.verdicts, linesAround,
-    plain: options.plain === true, isSelection: isSelection(options),
-    nextLines: async look =>
-      run.progress?.finish([...tests.definitionsByResult.keys()], await typesChecked, look),
-    explain: async look => {
-      const results = [...tests.definitionsByResult.keys()];
-      if (results.every(({verdict}) => verdict !== 'failed')) return undefined;
-      const {explainProblems} =
-        require('./explain-problems') as typeof import('./explain-problems');
-      const search = {
-        watchdog: allowsTrialEdits() ? tests.watchdog : undefined,
-        isSelection: isSelection(options), typeErrors: await typesChecked,
-        recordsValues: options.verbose === true,
-      };
-      // A graded test that fails explains more than a first call does.
-      const graded = [...tests.definitionsByResult].filter(([, test]) => !test.options.isUngraded);
-      const definitionsByResult = graded.some(([{verdict}]) => verdict === 'failed')
-        ? new Map(graded) : tests.definitionsByResult;
-      return explainProblems({...tests, definitionsByResult, search, look, isVerbose, signal});
-    },
-  };
-}
-
-/** The command that runs one test again. Undefined for a hidden test, which its replay tells. */
-function commandForTest(
-  {lab, name, isHidden, shown}: ScenarioResult, {words, seeds, subject}: TestRun,
-): string | undefined {
-  if (isHidden === true) return undefined;
-  const command = [`npx flotilla test ${words.includes(MINE) ? MINE : labWord(lab)} --id ${name}`];
-  if (seeds !== undefined) command.push(`--seed ${shown.seed}`);
-  return [...command, ...subjectOptions(subject.named, subject.program?.command)].join(' ');
-}
-
-/** A run that a save has ended knows only some of the verdicts, so the others stay. */
-function keepVerdicts(lastRun: LastRun, results: readonly ScenarioResult[]): void {
-  const verdicts = verdictsOf(results);
-  lastRun.verdicts = new Map([...lastRun.verdicts ?? [], ...verdicts]);
-}
-
 /** A save in the subject changes no test of the kit, so `--watch` leaves those out. */
 function hasOnlyLabs({words, options: {watch, all, rest, id, step}}: TestRun): boolean {
   return (words[0] ?? id ?? step) !== undefined || watch === true && all !== true && rest !== true;
-}
-
-function isSelection({grep, id, step}: TestOptions): boolean {
-  return (grep ?? id ?? step) !== undefined;
-}
-
-function subjectLine({subject: {name, program}, options}: TestRun): string {
-  if (program !== undefined) return `${program.command} (in ${program.shownFolder})`;
-  return `${name}${options.subject === undefined ? ' (from package.json)' : ''}`;
-}
-
-/** Whether nothing was asked for but the tests of a lab. */
-function isWholeLab({all, rest, trace, verbose, grep, seed, seeds}: TestOptions): boolean {
-  return ![all, rest, trace, verbose].includes(true) && (grep ?? seed ?? seeds) === undefined;
-}
-
-/** A run of everything prints a line per lab and part. Traces are named in the lines of tests. */
-function isSummary({words, options, judge}: TestRun): boolean {
-  const {verbose, trace} = options;
-  const isOverview = words.length === 0 || judge !== undefined;
-  return isOverview && verbose !== true && trace !== true && !isSelection(options);
 }
 
 /** Files of the labs asked for, and of those that they need, that the subject does not have. */

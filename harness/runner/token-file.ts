@@ -4,11 +4,11 @@
  * Promises: `replay` and `play` take the file wherever they take a token.
  * Read next: scenario/token.ts; story-file.ts, which does the same for stories.
  */
+import {output} from '../report/output';
 import {readToken} from '../scenario/token';
 import type {Token} from '../scenario/token';
 import {WrongUse} from '../system/wrong-use';
 import {readSavedFile} from './story-file';
-import {keepTrace} from './trace-writer';
 
 const ENDING = '.replay';
 /** With the command and its label, a line has 100 characters. */
@@ -17,7 +17,7 @@ const TOKEN_MOST = 67;
 /** The token, or the file that holds it. Undefined if it is long and cannot be written. */
 export function shortReplay(token: string, name: string): string | undefined {
   if (token.length <= TOKEN_MOST) return token;
-  return keepTrace(`${name}${ENDING}`, `${token}\n`) ?? undefined;
+  return output.keepTrace(`${name}${ENDING}`, `${token}\n`) ?? undefined;
 }
 
 /** Undefined if the word is neither a token nor such a file. @throws WrongUse */

@@ -4,6 +4,7 @@
  * Read next: cli/replay.ts; play/play-command.ts.
  */
 import type {ScenarioDefinition} from '../scenario/definition';
+import {canRunHere} from '../scenario/definition';
 import {findLab} from '../scenario/labs';
 import {registry} from '../scenario/registry';
 import type {RunOptions} from '../scenario/run';
@@ -27,7 +28,9 @@ export function sparedBy(
 export function scenarioNamed(token: Token, subject: Subject): ScenarioDefinition {
   try {
     const own = ownScenarios(subject).find(one => one.lab === token.lab && one.name === token.name);
-    return own ?? registry.find(findLab(String(token.lab)), token.name);
+    const found = own ?? registry.find(findLab(String(token.lab)), token.name);
+    if (!canRunHere(found)) throw new Error('this test cannot run in a browser');
+    return found;
   } catch (error) {
     throw new WrongUse((error as Error).message);
   }

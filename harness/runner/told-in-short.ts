@@ -5,9 +5,9 @@
  */
 import type {Host} from '../host/box';
 import type {Look} from '../report/look';
+import {output} from '../report/output';
 import type {ShortFailure} from '../report/problem-lines';
 import {renderCalmed, renderShort, storyLines} from '../report/short-story';
-import {tracePicture} from '../report/trace-picture';
 import type {ScenarioDefinition} from '../scenario/definition';
 import type {Outcome} from '../scenario/outcome';
 import type {RerunBudget} from '../scenario/rerun-budget';
@@ -20,7 +20,6 @@ import {replayCommandFor} from '../scenario/token';
 import {keepStory} from './story-file';
 import {digestOf, noteDigest} from './subject-digest';
 import {shortReplay} from './token-file';
-import {keepTrace} from './trace-writer';
 
 export interface FailingSeed {
   readonly subject: Subject;
@@ -59,8 +58,8 @@ async function toldInShort(
   noteDigest(token, digestOf(from.subject, definition.lab));
   const told = resultOfRun(definition, short.outcome);
   const replay = replayCommandFor(token, outcome.failure?.subject);
-  const picture = keepTrace(`${story.lab}-${name}.html`,
-    tracePicture(told, short.outcome.failure!.trace, {replay}));
+  const picture = output.keepPicture(`${story.lab}-${name}.html`,
+    {result: told, trace: short.outcome.failure!.trace, replay});
   const tracePath = picture ?? undefined;
   return {
     result: told, options: {story: storyLines(short, look), replayCommand: replay, tracePath},
@@ -83,7 +82,7 @@ async function calmedFailure(
   noteDigest(token, digestOf(run.subject, definition.lab));
   const replay = replayCommandFor(token, failure.subject, failure.program);
   const result = resultOfRun(definition, outcome);
-  const tracePath = keepTrace(`${name}.html`, tracePicture(result, trace, {replay})) ?? undefined;
+  const tracePath = output.keepPicture(`${name}.html`, {result, trace, replay}) ?? undefined;
   return {
     result, options: {replayCommand: replay, tracePath},
     lines: renderCalmed(failure, {...look, replay, picture: tracePath}),

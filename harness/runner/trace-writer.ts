@@ -6,11 +6,10 @@
  * fail a test.
  * Read next: report/trace-columns.ts, report/trace-picture.ts.
  */
-import fs from 'node:fs';
-import path from 'node:path';
 import type {Host} from '../host/box';
-import {userFolder} from '../host/folders.js';
+import {byteLength} from '../host/surroundings';
 import {PLAIN} from '../report/look';
+import {output} from '../report/output';
 import type {ScenarioDefinition} from '../scenario/definition';
 import {isCostly} from '../scenario/loops';
 import type {Outcome, ScenarioResult} from '../scenario/outcome';
@@ -64,13 +63,11 @@ export class TraceWriter {
     noteDigest(token, digestOf(this.options.subject, lab));
     const {renderTrace} =
       require('../report/trace-columns') as typeof import('../report/trace-columns');
-    const {tracePicture} =
-      require('../report/trace-picture') as typeof import('../report/trace-picture');
     const asText = (kept: Trace): string => `${renderTrace(kept, PLAIN).join('\n')}\n`;
-    const written = keepTrace(`${token}.txt`,
+    const written = output.keepTrace(`${token}.txt`,
       this.options.all ? asText(trace) : fitted(trace, asText));
     const drawn = trace.steps.length <= STEPS_IN_PICTURE ? trace : trace.last(STEPS_IN_PICTURE);
-    const picture = keepTrace(`${token}.html`, tracePicture(result, drawn));
+    const picture = output.keepPicture(`${token}.html`, {result, trace: drawn});
     const shown = picture ?? written;
     if (shown !== null) this.paths.set(result, shown);
   }
@@ -93,19 +90,7 @@ export function fitted(trace: Trace, asText: (kept: Trace) => string): string {
   const {length} = trace.steps;
   if (length > STEPS_IN_FILE) return fitted(trace.last(STEPS_IN_FILE), asText);
   const text = asText(trace);
-  const share = FILE_BYTES_MOST / Buffer.byteLength(text);
+  const share = FILE_BYTES_MOST / byteLength(text);
   if (share >= 1 || length <= 1) return text;
   return fitted(trace.last(Math.max(1, Math.floor(0.9 * share * length))), asText);
-}
-
-/** Where it was written, relative to the project; null if it could not be. */
-export function keepTrace(name: string, text: string): string | null {
-  const folder = path.join(userFolder, 'traces');
-  try {
-    fs.mkdirSync(folder, {recursive: true});
-    fs.writeFileSync(path.join(folder, name), text);
-  } catch {
-    return null;
-  }
-  return `traces/${name}`;
 }

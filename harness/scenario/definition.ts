@@ -3,7 +3,7 @@
  *
  * Read next: language.ts, in which tests are written.
  */
-import {canWeighMemory} from '../host/surroundings';
+import {kitModules} from '../host/surroundings';
 import {usual} from '../protocols';
 import type {UsualOptions, UsualVerbs} from '../protocols';
 import type {CrashPoints} from '../search/crash-points';
@@ -122,8 +122,8 @@ export interface ScenarioOptions extends UsualOptions {
   readonly isUngraded?: boolean;
   /** `table` sets this. Rows are short, so they run first. */
   readonly isRow?: boolean;
-  /** A browser cannot do that, so the site names the test as not run. */
-  readonly weighsMemory?: boolean;
+  /** A browser cannot weigh memory, for example. The site names such a test as not run. */
+  readonly needsNode?: boolean;
   /**
    * The rules that protect nothing and that this scenario is about. Checks which run in many
    * scenarios let a run go on when it breaks any other such rule (see rules/table.ts).
@@ -195,5 +195,5 @@ export function testsCode({lab, options}: ScenarioDefinition): boolean {
 }
 
 export function canRunHere({options}: ScenarioDefinition): boolean {
-  return canWeighMemory || options.weighsMemory !== true;
+  return kitModules.ofNode !== undefined || options.needsNode !== true;
 }

@@ -7,7 +7,7 @@
  */
 import type Mocha from 'mocha';
 import {InProcessHost} from '../host/in-process-host';
-import {Watchdog} from '../host/watchdog';
+import {eventLoop} from '../host/surroundings';
 import type {ScenarioDefinition} from './definition';
 import type {ScenarioResult} from './outcome';
 import {registry} from './registry';
@@ -66,7 +66,7 @@ export function runForMocha(definition: ScenarioDefinition): Mocha.AsyncFunc {
 /** What the command line chose; mocha started by hand gets the default subject. */
 function optionsForMocha(): ResultOptions {
   registry.options ??= {
-    subject: findSubject(), host: new InProcessHost({watchdog: Watchdog.start()}),
+    subject: findSubject(), host: new InProcessHost({watchdog: eventLoop.startWatchdog?.()}),
   };
   return registry.options;
 }

@@ -10,4 +10,8 @@ export const part: Part = {
   audience: 'instructors',
   layers: [['harness/site']],
   needs: ['instructor'],
+  nondeterministic: {
+    'harness/site/engine/tasks.ts': 'It reports how long the tests took.',
+    'harness/site/engine/worker-output.ts': 'It gives the page signs of life.',
+  },
 };

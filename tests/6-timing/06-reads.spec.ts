@@ -79,7 +79,7 @@ lab(6, 'timing', () => {
 
     // A leader that keeps answered reads would need minutes for the second part.
     scenario('reads that were answered are forgotten, and their rounds confirm no later read', {
-      points: 0.05, name: 'read-forgotten', weighsMemory: true,
+      points: 0.05, name: 'read-forgotten', needsNode: true,
     }, async scene => {
       await expectForgottenReads(scene);
       await expectAtExtremes(scene, READS_IN_TURN);

@@ -118,7 +118,7 @@ lab('7b', 'snapshots', () => {
 
     // It is about the student's own log: nothing can stand in for it.
     scenario('entries that a snapshot covers leave the memory too', {
-      points: 0.05, name: 'entries-forgotten', weighsMemory: true, module: 'log',
+      points: 0.05, name: 'entries-forgotten', needsNode: true, module: 'log',
     }, expectForgetfulLog);
   });
 });

@@ -234,7 +234,7 @@ lab('7c', 'service', () => {
     });
 
     scenario('thousands of requests of one client leave one session', {
-      points: 0.05, name: 'one-session-each', weighsMemory: true,
+      points: 0.05, name: 'one-session-each', needsNode: true,
     }, expectForgottenRequests);
 
     scenario('thousands of clients keep their sessions, and one client never repeats a serial', {

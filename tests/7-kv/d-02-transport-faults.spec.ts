@@ -298,7 +298,7 @@ lab('7d', 'runtime', () => {
 
   section('the transport', 'the end of a connection', () => {
     scenario('connections that are over are forgotten', {
-      points: 0.02, name: 'connections-forgotten', weighsMemory: true,
+      points: 0.02, name: 'connections-forgotten', needsNode: true,
     }, expectForgottenConnections);
   });
 

@@ -4,7 +4,7 @@
  * The bundle begins by filling this object, before any other file of the kit is evaluated.
  * Read next: bundle-worker.ts; worker-surroundings.ts.
  */
-import type {DescribedTest} from './messages';
+import type {ScenarioDefinition} from '../../scenario/definition';
 
 /** The copy's folder, as the worker knows it. */
 export const ROOT = '/kit';
@@ -16,8 +16,9 @@ export interface KitImage {
   /** Functions that evaluate a spec file, a declaration or a package. */
   readonly loadersByName: Record<string, () => unknown>;
   /** A course's tests whose files use Node.js. They are not in the bundle. */
-  readonly unbundledTests: readonly DescribedTest[];
+  readonly unbundledTests: readonly Omit<ScenarioDefinition, 'body'>[];
+  readonly compilerOptions: object;
 }
 
 export const image: KitImage =
-  {textsByFile: {}, codeByFile: {}, loadersByName: {}, unbundledTests: []};
+  {textsByFile: {}, codeByFile: {}, loadersByName: {}, unbundledTests: [], compilerOptions: {}};

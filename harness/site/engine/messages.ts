@@ -6,24 +6,39 @@
  * Read next: worker.ts; bundle-worker.ts.
  */
 import type {ShownRun} from '../../picture/packed-run';
+import type {UnitRecord} from '../../progress/records';
+import type {Standing} from '../../progress/standing';
 import type {TypeErrorLine} from '../../report/report-ending';
 import type {NotWrittenYet, ScenarioResult, Verdict} from '../../scenario/outcome';
 
 /** Texts by their path in skeleton/: 'election.ts'. Other files are as the copy has them. */
 export type StudentFiles = Readonly<Record<string, string>>;
 
+/** As `flotilla test <lab>`, with its options. */
+export interface TestTask {
+  readonly kind: 'test';
+  readonly lab: string;
+  readonly testId?: string | undefined;
+  readonly grep?: string | undefined;
+  readonly step?: number | string | undefined;
+  readonly seeds?: readonly number[] | undefined;
+  readonly isVerbose?: boolean;
+  readonly typeErrors?: readonly TypeErrorLine[];
+}
+
+/** A task overtakes the earlier ones of its kind. */
 export type Task =
-  /** As `flotilla test <lab> --id <testId>`. It overtakes earlier tasks of its kind. */
-  | {
-    readonly kind: 'test'; readonly lab: string; readonly testId?: string;
-    readonly isVerbose?: boolean; readonly typeErrors?: readonly TypeErrorLine[];
-  }
+  | TestTask
+  | {readonly kind: 'status'}
   /** As `flotilla replay`. It takes a token, or a file in traces/ that a report has named. */
   | {readonly kind: 'replay'; readonly token: string}
   /** Plays a lecture, such as 'figure-8', on the student's code. */
   | {readonly kind: 'lecture'; readonly name: string};
 
-export type WorkerRequest = Task & {readonly id: number; readonly files: StudentFiles};
+export type RecordsByUnit = Readonly<Record<string, UnitRecord>>;
+
+export type WorkerRequest =
+  Task & {readonly id: number; readonly files: StudentFiles; readonly records?: RecordsByUnit};
 
 export interface TestVerdict
   extends Omit<ScenarioResult, 'verdict' | 'shown' | 'seedsRun' | 'seedsPassed'> {
@@ -33,26 +48,35 @@ export interface TestVerdict
   /** Replays the run, whether it passed or not. */
   readonly token?: string;
   /** The first sentence of its failure. */
-  readonly claim?: string;
-  readonly notWritten?: NotWrittenYet;
+  readonly claim?: string | undefined;
+  readonly notWritten?: NotWrittenYet | undefined;
 }
 
 export interface Picture {
   readonly title: string;
-  readonly claim?: string;
+  readonly claim?: string | undefined;
   /** A lecture has one for each ending. */
   readonly runs: readonly ShownRun[];
 }
 
+export interface Done {
+  readonly kind: 'done';
+  /** Whether all tests that can run in a browser have passed. */
+  readonly hasPassed: boolean;
+  /** The page stores these records of the units that ran, and sends all with each request. */
+  readonly records?: RecordsByUnit;
+  readonly standings?: readonly Standing[];
+}
+
 export type Answer =
-  /** Sent about once a second. After `SILENCE_MS_MAX` without any answer, end the worker. */
+  /** Sent twice a second. After `SILENCE_MS_MAX` without any answer, end the worker. */
   | {readonly kind: 'progress'; readonly text: string}
   /** The next lines of the terminal's output, without colours. */
   | {readonly kind: 'output'; readonly text: string}
   | {readonly kind: 'verdict'; readonly test: TestVerdict}
   /** The run that the output tells. If no test fails, it is a run of the lab's cluster. */
   | {readonly kind: 'picture'; readonly picture: Picture}
-  | {readonly kind: 'done'; readonly hasPassed: boolean}
+  | Done
   /** Bad input, or an error of the kit. */
   | {readonly kind: 'refused'; readonly reason: string}
   | {readonly kind: 'overtaken'};
@@ -67,4 +91,6 @@ export interface WorkerScripts {
   /** TypeScript, as the global `ts`. */
   readonly compiler: string;
   readonly engine: string;
+  /** The absolute paths of the bundled files. */
+  readonly inputs: readonly string[];
 }

@@ -5,7 +5,6 @@
  * Read next: host/compiler.js; host/faults.ts, which reads the stacks.
  */
 import type TypeScript from 'typescript';
-import {LANGUAGE_OPTIONS} from '../../host/language-options.js';
 import type {sourceLines} from '../../host/source-scan';
 import type {Files, Scripts} from '../../host/surroundings';
 import {ROOT, image} from './kit-image';
@@ -52,8 +51,7 @@ function cached(inputs: readonly string[], make: () => string): string {
 }
 
 function transpile(source: string, fileName: string): string {
-  const wanted = {...LANGUAGE_OPTIONS, inlineSourceMap: true};
-  const compilerOptions = ts.convertCompilerOptionsFromJson(wanted, ROOT).options;
+  const compilerOptions = ts.convertCompilerOptionsFromJson(image.compilerOptions, ROOT).options;
   const {outputText, diagnostics = []} =
     ts.transpileModule(source, {fileName, compilerOptions, reportDiagnostics: true});
   if (diagnostics.length === 0) return outputText;

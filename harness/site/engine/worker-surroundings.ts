@@ -80,7 +80,6 @@ export const surroundings: Surroundings = {
     write: (file, text) => notesByFile.set(file, text),
   },
   variables: {},
-  canWeighMemory: false,
   byteLength: text => (/[^ -~]/.test(text) ? encoder.encode(text).length : text.length),
   hexDigest(algorithm, pieces) {
     const hash = {sha1, sha256}[algorithm].create();

@@ -20,7 +20,7 @@ const NOT_NEEDED = new RegExp([
   'harness/host/instrumenter/(counters|statement-marks)', 'node_modules/acorn',
   'harness/scenario/(bounded-runs|failing-story|harm|short)',
   'harness/report/(?!console-report|lab-report|look|report-ending|run-summary|scenario-list|' +
-    'since-last-run)',
+    'since-last-run|output)',
   'harness/runner/(told-in-short|mocha-run|spec-)',
 ].join('|'));
 /** These labs' tests provoke errors in the student's code, and note their lines. */

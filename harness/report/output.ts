@@ -1,0 +1,55 @@
+/**
+ * The output of a run: the terminal, and the folder traces/.
+ *
+ * The site's bundle has site/engine/worker-output.ts in place of this file.
+ * Read next: host/surroundings.ts, the same for the simulator.
+ */
+import fs from 'node:fs';
+import path from 'node:path';
+import {userFolder} from '../host/folders.js';
+import type {ScenarioResult} from '../scenario/outcome';
+import {progress} from '../system/progress';
+import type {Trace} from '../world/trace';
+import {chooseLook} from './look';
+import type {Look} from './look';
+import type {TracePageOptions} from './trace-picture';
+
+export interface DrawnRun extends TracePageOptions {
+  readonly result: ScenarioResult;
+  readonly trace: Trace;
+}
+
+export interface Output {
+  /** The folder that has traces/. */
+  readonly folder: string;
+  look(asked: {readonly plain?: boolean}): Look;
+  print(text: string): void;
+  /** Waits until a pipe has taken all that was printed. */
+  flush(): Promise<void>;
+  showProgress(text: string): void;
+  /** Returns the file's path from `folder`, or null if it could not be written. */
+  keepTrace(name: string, text: string): string | null;
+  keepPicture(name: string, run: DrawnRun): string | null;
+}
+
+export const output: Output = {
+  folder: userFolder,
+  look: asked => chooseLook({...asked, terminal: process.stdout.isTTY}, process.env),
+  print: text => process.stdout.write(text),
+  flush: () => new Promise(resolve => process.stdout.write('', () => resolve())),
+  showProgress: text => progress.show(text),
+  keepTrace(name, text) {
+    const folder = path.join(userFolder, 'traces');
+    try {
+      fs.mkdirSync(folder, {recursive: true});
+      fs.writeFileSync(path.join(folder, name), text);
+    } catch {
+      return null;
+    }
+    return `traces/${name}`;
+  },
+  keepPicture(name, {result, trace, ...options}) {
+    const {tracePicture} = require('./trace-picture') as typeof import('./trace-picture');
+    return output.keepTrace(name, tracePicture(result, trace, options));
+  },
+};

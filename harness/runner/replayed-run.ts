@@ -1,0 +1,128 @@
+/**
+ * Runs a token or a story again and prints every step, in a terminal or in a browser.
+ *
+ * Read next: cli/replay.ts; token-run.ts.
+ */
+import type {Host} from '../host/box';
+import type {Guard} from '../host/watchdog';
+import {tidy} from '../report/look';
+import type {DrawnRun} from '../report/output';
+import {output} from '../report/output';
+import {renderFailure} from '../report/render-failure';
+import {renderTrace} from '../report/trace-columns';
+import {scenarioOf} from '../scenario/played-story';
+import {isRandom} from '../scenario/definition';
+import type {ScenarioDefinition} from '../scenario/definition';
+import {resultOfRun} from '../scenario/results';
+import {runSeed} from '../scenario/run';
+import type {Subject} from '../scenario/subject';
+import {kitVersion, replaysExactly} from '../scenario/token';
+import type {Token} from '../scenario/token';
+import {passedOverLines} from '../stories/passed-over-acts';
+import type {AnyAct, Story} from '../stories/story';
+import {shrinkFailure} from './told-in-short';
+import {digestOf, writtenDigest} from './subject-digest';
+import {isStoryFile, storyIn} from './story-file';
+import {loadDiagnosis} from '../scenario/diagnosis';
+import {tokenIn} from './token-file';
+import {scenarioNamed, sparedBy} from './token-run';
+import {WrongUse} from '../system/wrong-use';
+
+export interface ReplayOptions {
+  readonly subject?: string;
+  readonly program?: string;
+  readonly values?: string;
+  readonly plain?: boolean;
+}
+
+export interface Replay {
+  /** The token or file, as it was typed. */
+  readonly text: string;
+  readonly token: Token;
+  readonly story: Story<AnyAct> | undefined;
+}
+
+interface ReplayedCode {
+  readonly subject: Subject;
+  readonly host: Host;
+  readonly watchdog: Guard | undefined;
+}
+
+/** @throws WrongUse */
+export function readReplay(text: string): Replay {
+  const story = isStoryFile(text) ? storyIn(text) : undefined;
+  const token = story === undefined ? tokenIn(text) : tokenOf(story);
+  if (token === undefined) {
+    const example = `5-random-five-s7-v${kitVersion()}`;
+    throw new WrongUse(`"${text}" is no replay token; one looks like ${example}`);
+  }
+  return {text, token, story};
+}
+
+export async function printReplay(
+  {text, token, story}: Replay, {subject, host, watchdog}: ReplayedCode, options: ReplayOptions,
+): Promise<DrawnRun> {
+  const definition = story === undefined ? scenarioNamed(token, subject)
+    : storyDefinition(story, token.name);
+  const look = output.look(options);
+  const listCalls = options.values === undefined ? undefined
+    : loadDiagnosis().watchFunction(options.values, definition, subject);
+  print(`Subject: ${options.program ?? subject.name}`,
+    ...newsAbout(token, text, digestOf(subject, token.lab)));
+
+  const {outcome, trace} = await runSeed(definition, {
+    subject, host, seed: token.seed, wholeTrace: true, ...sparedBy(token, definition),
+  });
+  // Tests of the student's own tests happen in no world: there are no steps to show.
+  const steps = listCalls === undefined ? trace.steps.length === 0 ? [] : renderTrace(trace, look)
+    : await listCalls({subject, seed: token.seed, watchdog, look, ...sparedBy(token, definition)});
+  print('', ...steps.length === 0 ? [] : [steps.join('\n'), '']);
+  const passedOver = story === undefined ? [] : passedOverLines(story.acts, trace);
+  if (passedOver.length > 0) print(...passedOver.map(line => tidy(line, look)), '');
+  if (outcome.verdict === 'passed') {
+    print(`${definition.title}: passed, t=${outcome.virtualMs}ms, ${outcome.messages} messages`);
+  } else if (outcome.notWritten !== undefined) {
+    print(`${definition.title}: ${outcome.notWritten.functionName}() is not written yet`);
+  } else {
+    const {failure} = outcome;
+    const shown = failure === undefined || story === undefined && token.spared === undefined
+      ? outcome : {...outcome, failure: {...failure, token: text}};
+    print(...renderFailure(resultOfRun(definition, shown), look));
+    const {seed, off} = token;
+    const short = isRandom(definition) && token.spared === undefined
+      ? await shrinkFailure(definition, {subject, host, seed, off, look}) : undefined;
+    if (short !== undefined) print('', ...short.lines);
+  }
+  return {result: resultOfRun(definition, outcome), trace};
+}
+
+function print(...lines: readonly string[]): void {
+  output.print(lines.map(line => `${line}\n`).join(''));
+}
+
+/** @throws WrongUse if it names a scenario that is not there. */
+function storyDefinition(story: Story<AnyAct>, name: string): ScenarioDefinition {
+  try {
+    return scenarioOf(story, name);
+  } catch (error) {
+    throw new WrongUse((error as Error).message);
+  }
+}
+
+/** A story has no chance in it, and is the same in every version. */
+function tokenOf({lab}: Pick<Story, 'lab'>): Token {
+  return {lab, name: 'story', seed: 1, off: [], version: kitVersion()};
+}
+
+/** What has changed since the token was printed. */
+function newsAbout(token: Token, text: string, digest: string): readonly string[] {
+  const news: string[] = [];
+  if (!replaysExactly(token)) {
+    news.push(`The token is from kit ${token.version}, this is kit ${kitVersion()}: ` +
+      'the same seed may mean another run.');
+  }
+  const written = writtenDigest(text);
+  if (written === digest) news.push('Same code: the same run.');
+  else if (written !== undefined) news.push('Your code changed since: the same faults, a new run.');
+  return news;
+}

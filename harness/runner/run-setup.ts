@@ -1,0 +1,118 @@
+/**
+ * Sets up a run of tests and its report, for a terminal or a browser.
+ *
+ * Read next: test-run.ts; reported-scenarios.ts.
+ */
+import type {Host} from '../host/box';
+import type {Guard} from '../host/watchdog';
+import type {ReporterOptions} from '../report/mocha-reporter';
+import {output} from '../report/output';
+import {verdictsOf} from '../report/since-last-run';
+import {allowsTrialEdits} from '../scenario/course';
+import {allLabs} from '../scenario/labs';
+import type {ScenarioDefinition} from '../scenario/definition';
+import type {ScenarioResult} from '../scenario/outcome';
+import {RerunBudget} from '../scenario/rerun-budget';
+import type {ResultOptions} from '../scenario/results';
+import {subjectOptions} from '../scenario/token';
+import type {FinishedRun} from './explain-problems';
+import {MINE} from './own-scenarios';
+import type {TestOptions} from './test-options';
+import {TRACE_EVENTS_MAX, TraceWriter} from './trace-writer';
+import {isWarmUp, labWord} from '../stories/lab-words';
+import type {LastRun, TestRun} from './test-run';
+
+export interface RunSetup extends Pick<FinishedRun, 'definitionsByResult' | 'running'> {
+  readonly shown: ReporterOptions;
+}
+
+export function setUpRun(run: TestRun, host: Host, watchdog: Guard | undefined): RunSetup {
+  const {subject, seeds, options} = run;
+  const all = options.trace === true;
+  const budget = new RerunBudget();
+  const traces = new TraceWriter({subject, host, all, budget: budget.share(TRACE_EVENTS_MAX)});
+  const definitionsByResult = new Map<ScenarioResult, ScenarioDefinition>();
+  const running: ResultOptions = {
+    subject, host, seeds, explain: false, budget,
+    onResult: async (definition, result) => {
+      definitionsByResult.set(result, definition);
+      output.showProgress(`${definitionsByResult.size} tests are done`);
+      // The warm-up's page says to reload the picture after a fix.
+      if (all || isWarmUp(result.lab)) await traces.write(definition, result);
+    },
+  };
+  const shown = reportOptions(run, {definitionsByResult, running, traces, watchdog});
+  return {definitionsByResult, running, shown};
+}
+
+function reportOptions(
+  run: TestRun, tests: Pick<FinishedRun, 'definitionsByResult' | 'running' | 'traces' | 'watchdog'>,
+): ReporterOptions {
+  const {options, typesChecked, clockMs, lastRun, linesAround = 0} = run;
+  const isVerbose = options.verbose === true || options.trace === true;
+  const signal = lastRun?.signal;
+  return {
+    subject: subjectLine(run),
+    labNames: new Map(allLabs().map(lab => [lab.number, lab.name])),
+    tracePathOf: result => tests.traces.pathOf(result),
+    commandFor: result => commandForTest(result, run),
+    typeErrors: () => typesChecked, clockMs, isWhole: isWholeLab(options), brief: !isVerbose,
+    isSummary: isSummary(run), hasNews: true, signal, before: lastRun?.verdicts, linesAround,
+    plain: options.plain === true, isSelection: isSelection(options),
+    nextLines: async look =>
+      run.progress?.finish([...tests.definitionsByResult.keys()], await typesChecked, look),
+    explain: async look => {
+      const results = [...tests.definitionsByResult.keys()];
+      if (results.every(({verdict}) => verdict !== 'failed')) return undefined;
+      const {explainProblems} =
+        require('./explain-problems') as typeof import('./explain-problems');
+      const search = {
+        watchdog: allowsTrialEdits() ? tests.watchdog : undefined,
+        isSelection: isSelection(options), typeErrors: await typesChecked,
+        recordsValues: options.verbose === true,
+      };
+      // A graded test that fails explains more than a first call does.
+      const graded = [...tests.definitionsByResult].filter(([, test]) => !test.options.isUngraded);
+      const definitionsByResult = graded.some(([{verdict}]) => verdict === 'failed')
+        ? new Map(graded) : tests.definitionsByResult;
+      return explainProblems({...tests, definitionsByResult, search, look, isVerbose, signal});
+    },
+  };
+}
+
+/** The command that runs one test again. Undefined for a hidden test, which its replay tells. */
+function commandForTest(
+  {lab, name, isHidden, shown}: ScenarioResult, {words, seeds, subject}: TestRun,
+): string | undefined {
+  if (isHidden === true) return undefined;
+  const command = [`npx flotilla test ${words.includes(MINE) ? MINE : labWord(lab)} --id ${name}`];
+  if (seeds !== undefined) command.push(`--seed ${shown.seed}`);
+  return [...command, ...subjectOptions(subject.named, subject.program?.command)].join(' ');
+}
+
+/** A run that a save has ended knows only some of the verdicts, so the others stay. */
+export function keepVerdicts(lastRun: LastRun, results: readonly ScenarioResult[]): void {
+  const verdicts = verdictsOf(results);
+  lastRun.verdicts = new Map([...lastRun.verdicts ?? [], ...verdicts]);
+}
+
+function isSelection({grep, id, step}: TestOptions): boolean {
+  return (grep ?? id ?? step) !== undefined;
+}
+
+function subjectLine({subject: {name, program}, options}: TestRun): string {
+  if (program !== undefined) return `${program.command} (in ${program.shownFolder})`;
+  return `${name}${options.subject === undefined ? ' (from package.json)' : ''}`;
+}
+
+/** Whether nothing was asked for but the tests of a lab. */
+function isWholeLab({all, rest, trace, verbose, grep, seed, seeds}: TestOptions): boolean {
+  return ![all, rest, trace, verbose].includes(true) && (grep ?? seed ?? seeds) === undefined;
+}
+
+/** A run of everything prints a line per lab and part. Traces are named in the lines of tests. */
+function isSummary({words, options, judge}: TestRun): boolean {
+  const {verbose, trace} = options;
+  const isOverview = words.length === 0 || judge !== undefined;
+  return isOverview && verbose !== true && trace !== true && !isSelection(options);
+}

@@ -1,0 +1,100 @@
+/**
+ * Chooses the files of a students' copy that the worker finds by their paths.
+ *
+ * Read next: kit-image.ts, which they fill.
+ */
+import {execFileSync} from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import {withoutFolder} from '../../grade/sandbox/guest-package';
+import {SINON} from '../../host/box-packages';
+import {compilerOptions} from '../../host/compiler.js';
+import {cacheFolder} from '../../host/folders.js';
+import {compile, compileAhead} from '../../host/register.js';
+import {CARRIED_TESTS} from '../../scenario/course-tests';
+import {allLabs, folderOf} from '../../scenario/labs';
+import {ROOT} from './kit-image';
+import type {KitImage} from './kit-image';
+
+/** Boxes evaluate these afresh at each boot. */
+const IN_BOXES = [
+  /^(harness\/(guests|raft)|tests\/[^/]+\/variants)\/.*(?<!\.d)\.ts$/,
+  /^harness\/host\/(guest|json|of-package|stack-overflow)\.ts$/,
+];
+/** The kit loads these when it needs them. */
+const LOADED = [/^tests\/.*\.spec\.ts$/, /^labs\/[^/]+\/lab\.ts$/, /^harness\/diagnosis\/part\.ts/];
+/** The kit only reads these. */
+const READ = [
+  /^package\.json$/, /^skeleton\/.*\.ts$/, /^labs\/.*\.md$/, /^(harness|tests)\/.*\.story$/,
+  /^harness\/host\/instrumenter\//,
+];
+
+/** This runs in the copy, and prints the tests of the spec files that it is given. */
+const LIST_TESTS = `JSON.stringify(require('./harness/scenario/registry').registry
+  .scenariosIn(process.argv.slice(1))
+  .map(test => ({...test, options: {points: test.options.points, needsNode: true}})))`;
+
+export class CopyImage {
+  readonly sinonFile = require.resolve(SINON);
+  private readonly files: readonly string[];
+  private readonly leftOut: string[] = [];
+
+  constructor(private readonly copy: string) {
+    const electives = allLabs().flatMap(lab => (lab.elective ? [lab.elective, folderOf(lab)] : []));
+    const files = ['harness', 'labs', 'skeleton', 'tests'].flatMap(folder =>
+      fs.readdirSync(path.join(copy, folder), {recursive: true, encoding: 'utf8'})
+        .map(name => `${folder}/${name.replaceAll(path.sep, '/')}`));
+    this.files = ['package.json', ...files.sort()]
+      .filter(file => !electives.some(folder => file.includes(`/${folder}/`)));
+  }
+
+  courseSpecs(): readonly string[] {
+    return this.matching(LOADED).filter(file => file.startsWith(`${CARRIED_TESTS}/`));
+  }
+
+  /** The worker will know only the names and points of this file's tests. */
+  leaveOut(specFile: string): void {
+    this.leftOut.push(specFile);
+  }
+
+  /** Writes the code that fills the image. */
+  script(): string {
+    const {rootDir: _root, sourceMap: _map, ...options} = compilerOptions;
+    const image: KitImage = {
+      textsByFile: {[`${ROOT}/node_modules/${SINON}`]: fs.readFileSync(this.sinonFile, 'utf8')},
+      codeByFile: {},
+      loadersByName: {},
+      compilerOptions: {...options, inlineSourceMap: true},
+      unbundledTests: this.leftOutTests(),
+    };
+    for (const file of this.matching([...IN_BOXES, ...LOADED, ...READ])) {
+      image.textsByFile[`${ROOT}/${file}`] = fs.readFileSync(this.placeOf(file), 'utf8');
+    }
+    compileAhead(this.matching(IN_BOXES).map(this.placeOf));
+    for (const file of this.matching(IN_BOXES)) {
+      image.codeByFile[`${ROOT}/${file}`] = withoutFolder(compile(this.placeOf(file)));
+    }
+    const loaders = this.matching(LOADED).map(file =>
+      `${JSON.stringify(`${ROOT}/${file}`)}: () => require(${JSON.stringify(this.placeOf(file))})`);
+    return `Object.assign(require('./kit-image').image, ${JSON.stringify(image)},
+      {loadersByName: {chai: () => require('chai'), ${loaders.join()}}});`;
+  }
+
+  private readonly placeOf = (file: string): string => path.join(this.copy, file);
+
+  private matching(patterns: readonly RegExp[]): readonly string[] {
+    return this.files
+      .filter(file => patterns.some(pattern => pattern.test(file)) && !this.leftOut.includes(file));
+  }
+
+  private leftOutTests(): KitImage['unbundledTests'] {
+    if (this.leftOut.length === 0) return [];
+    const words = ['-r', './harness/host/register.js', '-p', LIST_TESTS];
+    // The copy has no packages of its own.
+    const borrowed = {NODE_PATH: module.paths.join(path.delimiter), FLOTILLA_CACHE: cacheFolder};
+    const printed = execFileSync(process.execPath, [...words, ...this.leftOut.map(this.placeOf)], {
+      cwd: this.copy, encoding: 'utf8', env: {...process.env, ...borrowed},
+    });
+    return JSON.parse(printed.trim().split('\n').at(-1)!) as KitImage['unbundledTests'];
+  }
+}

@@ -1,0 +1,187 @@
+/**
+ * The worker's tasks. Each calls the code of the terminal's command, and adds a picture.
+ *
+ * Read next: runner/run-setup.ts; runner/replayed-run.ts; play/lecture-game.ts.
+ */
+import {refuseAbsentLabs} from '../../cli/absent-labs';
+import {InProcessHost} from '../../host/in-process-host';
+import {timelineOfResult} from '../../picture/failed-timeline';
+import {timelineEnd} from '../../picture/timeline-end';
+import {runsOfGame} from '../../play/game-runs';
+import {lectureFor, openGame} from '../../play/lecture-game';
+import {LECTURES, lectureTitle} from '../../play/lectures';
+import type {LiveOptions} from '../../play/live-run';
+import {overviewLines} from '../../progress/progress-lines';
+import type {DrawnRun} from '../../report/output';
+import {verdictKey} from '../../report/since-last-run';
+import {scenariosOf} from '../../runner/own-scenarios';
+import {ProgressStore} from '../../runner/progress-store';
+import {printReplay, readReplay} from '../../runner/replayed-run';
+import {reportScenarios, runningOnce} from '../../runner/reported-scenarios';
+import {RunProgress} from '../../runner/run-progress';
+import {keepVerdicts, setUpRun} from '../../runner/run-setup';
+import type {RunSetup} from '../../runner/run-setup';
+import {selectScenarios} from '../../runner/test-list';
+import type {LastRun, TestRun} from '../../runner/test-run';
+import {canRunHere, hasServers} from '../../scenario/definition';
+import type {ScenarioDefinition} from '../../scenario/definition';
+import {findAllNamed} from '../../scenario/labs';
+import type {ScenarioResult} from '../../scenario/outcome';
+import {registry} from '../../scenario/registry';
+import {describeScenario, resultOf} from '../../scenario/results';
+import {runSeed} from '../../scenario/run';
+import {findSubject} from '../../scenario/subject';
+import {kitVersion, writeToken} from '../../scenario/token';
+import {WrongUse} from '../../system/wrong-use';
+import {image} from './kit-image';
+import type {Done, TestTask, TestVerdict, WorkerRequest} from './messages';
+import {output} from './worker-output';
+
+interface WatchedLab extends LastRun {
+  /** The picture stays with a test that has failed, so that it shows the effect of the fix. */
+  failedKey?: string;
+}
+
+/** A longer run that has passed is too long to watch. */
+const WATCHED_EVENTS_MAX = 2_000;
+const DRAWN_EVENTS_MAX = 40_000;
+
+const {watchdog} = output;
+/** The worker remembers verdicts as `--watch` does, so the last failures run first. */
+const lastRunsByLab = new Map<string, WatchedLab>();
+
+for (const test of image.unbundledTests) {
+  registry.add({...test, body: () => Promise.reject(new Error('this test needs Node.js'))});
+}
+
+export async function runTask(request: WorkerRequest, signal: AbortSignal): Promise<Done> {
+  const code = {subject: findSubject(), host: new InProcessHost({watchdog})};
+  const store = new ProgressStore(code.subject);
+  for (const unit of store.units) {
+    const record = request.records?.[unit.id];
+    if (record !== undefined) store.save(unit, record);
+  }
+  try {
+    switch (request.kind) {
+      case 'test': return await test(request, code, signal);
+      case 'replay': return await replay(request.token, code);
+      case 'lecture': return await playLecture(request.name, code);
+      case 'status': return status(store.load());
+    }
+  } finally {
+    await code.host.close();
+  }
+}
+
+async function test(task: TestTask, code: LiveOptions, signal: AbortSignal): Promise<Done> {
+  const lastRun = {...lastRunsByLab.get(task.lab), signal};
+  lastRunsByLab.set(task.lab, lastRun);
+  const run = testRunOf(task, code);
+  const progress = new RunProgress(run);
+  const tests = selectScenarios(progress.select(scenariosOf(run.words, run)), run.options);
+  const setup = setUpRun({...run, progress, lastRun}, code.host, watchdog);
+  const waiting = new Set(tests);
+  const runOnce = runningOnce(tests.length, signal, async definition => {
+    const result = await resultOf(definition, setup.running);
+    signal.throwIfAborted();
+    waiting.delete(definition);
+    output.send({kind: 'verdict', test: verdictOf(definition, result)});
+    return result;
+  });
+  const hasFailed =
+    await reportScenarios(tests, runOnce, {options: setup.running, shown: setup.shown});
+  keepVerdicts(lastRun, [...setup.definitionsByResult.keys()]);
+  for (const definition of waiting) output.send({kind: 'verdict', test: verdictOf(definition)});
+
+  const failure = output.toldFailure();
+  if (failure !== undefined) lastRun.failedKey = verdictKey(failure.result);
+  const drawn = failure ?? await runToWatch(setup, lastRun.failedKey);
+  if (drawn !== undefined) sendPicture(drawn);
+
+  const records = [...progress.store.records].filter(([unit]) => progress.filesByUnit.has(unit));
+  return {
+    kind: 'done',
+    hasPassed: !hasFailed && waiting.size < tests.length && !task.typeErrors?.length,
+    records: Object.fromEntries(records.map(([unit, record]) => [unit.id, record])),
+    standings: progress.store.standings(),
+  };
+}
+
+function testRunOf(task: TestTask, {subject}: LiveOptions): TestRun {
+  const {lab, testId, grep, step, seeds, isVerbose = false, typeErrors = []} = task;
+  const beganAtMs = performance.now();
+  refuseAbsentLabs([lab]);
+  const asked = {id: testId, grep, step: step?.toString(), seeds: seeds?.length.toString()};
+  const given = Object.entries(asked).filter(([, value]) => value !== undefined);
+  return {
+    subject, seeds,
+    words: [lab],
+    named: findAllNamed([lab]),
+    options: {...Object.fromEntries(given), verbose: isVerbose},
+    typesChecked: Promise.resolve(typeErrors.map(error => ({more: [], ...error}))),
+    clockMs: () => performance.now() - beganAtMs,
+  };
+}
+
+function verdictOf(definition: ScenarioDefinition, result?: ScenarioResult): TestVerdict {
+  const described = describeScenario(definition);
+  if (!canRunHere(definition)) return {...described, verdict: 'not run', needsNode: true};
+  if (result === undefined) return {...described, verdict: 'not run'};
+  const {lab, name, verdict, shown: {seed, failure, notWritten}} = result;
+  const token = writeToken({lab, name, seed, off: [], version: kitVersion()});
+  return {...described, verdict, token, claim: failure?.parts.claim, notWritten};
+}
+
+/** Repeats the preferred test, or else the short one with the most messages. */
+async function runToWatch(
+  {definitionsByResult, running: {subject, host}}: RunSetup, preferredKey: string | undefined,
+): Promise<DrawnRun | undefined> {
+  const passed = [...definitionsByResult].filter(([{verdict, shown}, definition]) =>
+    verdict === 'passed' && shown.searches === undefined && hasServers(definition));
+  const short = passed.filter(([{shown}]) => shown.events <= WATCHED_EVENTS_MAX)
+    .sort(([first], [second]) => second.shown.messages - first.shown.messages);
+  const preferred = passed.find(([result]) => verdictKey(result) === preferredKey);
+  const chosen = preferred ?? short[0] ?? passed[0];
+  if (chosen === undefined) return undefined;
+  const [result, definition] = chosen;
+  const {seed} = result.shown;
+  const {trace} = await runSeed(definition, {subject, host, seed, wholeTrace: true});
+  return {result, trace};
+}
+
+function sendPicture({result, trace}: DrawnRun): void {
+  const whole = timelineOfResult(result, trace);
+  const timeline = timelineEnd(whole, DRAWN_EVENTS_MAX, whole.failedEvent ?? Infinity);
+  const claim = result.shown.failure?.parts.claim;
+  output.send({kind: 'picture', picture: {title: result.title, claim, runs: [{timeline}]}});
+}
+
+async function replay(text: string, code: LiveOptions): Promise<Done> {
+  const asked = readReplay(text);
+  refuseAbsentLabs([String(asked.token.lab)]);
+  const drawn = await printReplay(asked, {...code, watchdog}, {});
+  sendPicture(drawn);
+  return {kind: 'done', hasPassed: drawn.result.verdict === 'passed'};
+}
+
+async function playLecture(name: string, code: LiveOptions): Promise<Done> {
+  if (!LECTURES.has(name)) throw new WrongUse(`there is no lecture "${name}"`);
+  const game = await openGame(await lectureFor(name, code), code);
+  let claim: string | undefined;
+  for (const end of game.endings) {
+    const {ended, broken} = await game.preview(end);
+    const missing = ended?.shown.notWritten?.functionName;
+    if (missing !== undefined) throw new WrongUse(`${missing}() is not written yet`);
+    claim ??= (ended ?? broken?.result)?.shown.failure?.parts.claim;
+  }
+  const runs = await runsOfGame(game);
+  output.send({kind: 'picture', picture: {title: lectureTitle(name), claim, runs}});
+  return {kind: 'done', hasPassed: claim === undefined};
+}
+
+function status(store: ProgressStore): Done {
+  const standings = store.standings();
+  const lines = overviewLines(standings, output.look({}), store.next(standings));
+  output.print(`${lines.join('\n')}\n`);
+  return {kind: 'done', hasPassed: true, standings};
+}

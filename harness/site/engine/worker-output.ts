@@ -1,0 +1,80 @@
+/**
+ * The output of a run in a Web Worker: answers to the page, and files that stay in memory.
+ *
+ * Read next: report/output.ts, which explains each name; worker.ts.
+ */
+import type {Guard} from '../../host/watchdog';
+import type {DrawnRun, Output} from '../../report/output';
+import {ROOT} from './kit-image';
+import type {Answer} from './messages';
+import {scope} from './worker-loop';
+import {textsByFile} from './worker-surroundings';
+
+const PROGRESS_EVERY_MS = 500;
+
+class WorkerOutput implements Output {
+  readonly folder = ROOT;
+  private id = 0;
+  private signal: AbortSignal | undefined;
+  private printed = '';
+  private progress = '';
+  private progressAtMs = 0;
+  private readonly runsByPath = new Map<string, DrawnRun>();
+
+  /** The page is the watchdog, so inputs give it signs of life. An overtaken task gets no input. */
+  readonly watchdog: Guard = {
+    enter: () => {
+      this.signal?.throwIfAborted();
+      this.showProgress(this.progress);
+    },
+    progress: () => this.showProgress(this.progress),
+    leave: () => undefined,
+  };
+
+  begin(id: number, signal: AbortSignal): void {
+    this.id = id;
+    this.signal = signal;
+    this.printed = '';
+    this.progress = 'Running';
+    this.runsByPath.clear();
+  }
+
+  send(answer: Answer): void {
+    if (this.signal?.aborted !== true) scope.postMessage({...answer, id: this.id});
+  }
+
+  readonly look: Output['look'] = () => ({plain: false, colour: false});
+  readonly flush: Output['flush'] = () => Promise.resolve();
+
+  readonly print = (text: string): void => {
+    this.printed += text;
+    this.send({kind: 'output', text});
+  };
+
+  showProgress(text: string): void {
+    this.progress = text;
+    if (Math.abs(Date.now() - this.progressAtMs) < PROGRESS_EVERY_MS) return;
+    this.progressAtMs = Date.now();
+    this.send({kind: 'progress', text});
+  }
+
+  keepTrace(name: string, text: string): string {
+    // Only files that can be replayed are ever read again.
+    if (!name.endsWith('.txt')) textsByFile.set(`${ROOT}/traces/${name}`, text);
+    return `traces/${name}`;
+  }
+
+  keepPicture(name: string, run: DrawnRun): string {
+    this.runsByPath.set(`traces/${name}`, run);
+    return `traces/${name}`;
+  }
+
+  /** Finds the first failure whose picture the report has named. */
+  toldFailure(): DrawnRun | undefined {
+    const failures = [...this.runsByPath].filter(([, run]) => run.result.verdict === 'failed');
+    const named = failures.find(([file]) => this.printed.includes(file));
+    return (named ?? failures[0])?.[1];
+  }
+}
+
+export const output = new WorkerOutput();

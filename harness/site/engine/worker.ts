@@ -1,0 +1,59 @@
+/**
+ * The site's worker. It takes the page's requests, and works on one at a time.
+ *
+ * Read next: messages.ts; tasks.ts.
+ */
+import {path} from '../../host/surroundings';
+import {ROOT, image} from './kit-image';
+import type {StudentFiles, WorkerAnswer, WorkerRequest} from './messages';
+import {runTask} from './tasks';
+import {scope} from './worker-loop';
+import {output} from './worker-output';
+import {textsByFile} from './worker-surroundings';
+
+const SKELETON = `${ROOT}/skeleton/`;
+
+/** The first request is the one that runs. */
+const controllersByRequest = new Map<WorkerRequest, AbortController>();
+
+scope.onmessage = ({data}) => {
+  const request = data as WorkerRequest;
+  for (const [earlier, controller] of controllersByRequest) {
+    if (earlier.kind !== request.kind || controller.signal.aborted) continue;
+    controller.abort();
+    scope.postMessage({id: earlier.id, kind: 'overtaken'} satisfies WorkerAnswer);
+  }
+  controllersByRequest.set(request, new AbortController());
+  if (controllersByRequest.size === 1) void answerAll();
+};
+
+async function answerAll(): Promise<void> {
+  // Iterating over a map also visits the entries that are added meanwhile.
+  for (const [request, {signal}] of controllersByRequest) {
+    output.begin(request.id, signal);
+    try {
+      signal.throwIfAborted();
+      useFiles(request.files);
+      output.send(await runTask(request, signal));
+    } catch (error) {
+      const reason = error instanceof Error ? error.message : String(error);
+      output.send({kind: 'refused', reason});
+    }
+    controllersByRequest.delete(request);
+  }
+}
+
+export function useFiles(files: StudentFiles): void {
+  for (const file of textsByFile.keys()) {
+    if (!file.startsWith(SKELETON)) continue;
+    const shipped = image.textsByFile[file];
+    if (shipped === undefined) textsByFile.delete(file);
+    else textsByFile.set(file, shipped);
+  }
+  for (const [name, text] of Object.entries(files)) {
+    const file = path.join(SKELETON, name);
+    if (!file.startsWith(SKELETON)) throw new Error(`"${name}" is not in skeleton/`);
+    // A student's own scenarios import the kit, so only a terminal can run them.
+    if (!file.endsWith('.spec.ts')) textsByFile.set(file, text);
+  }
+}
