@@ -11,6 +11,8 @@ export interface TestRecord {
   readonly name: string;
   readonly title: string;
   readonly points: number;
+  /** A browser cannot run it. It earns no points there, and does not keep its step open. */
+  readonly needsNode?: boolean;
   readonly verdict?: Verdict;
   /** The order of the run that gave the verdict. */
   readonly order?: number;

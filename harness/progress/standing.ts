@@ -53,7 +53,8 @@ export function sumPoints(items: readonly {readonly points: number}[]): number {
   return Math.round(items.reduce((sum, {points}) => sum + points, 0) * 100) / 100;
 }
 
-function tallyOf(tests: readonly TestRecord[]): Tally {
+function tallyOf(all: readonly TestRecord[]): Tally {
+  const tests = all.filter(test => !test.needsNode);
   const passed = tests.filter(({verdict}) => verdict === 'passed').length;
   const failed = tests.filter(({verdict}) => verdict === 'failed').length;
   let state: Tally['state'] = passed === tests.length ? 'done' : 'begun';

@@ -13,6 +13,7 @@ import {tidy} from '../report/look';
 import type {Look} from '../report/look';
 import {fullTitleOf} from '../report/scenario-list';
 import type {ScenarioDefinition} from '../scenario/definition';
+import {canRunHere} from '../scenario/definition';
 import type {ScenarioResult} from '../scenario/outcome';
 import {registry} from '../scenario/registry';
 import type {TypeError} from '../scenario/type-check';
@@ -107,8 +108,10 @@ export class RunProgress {
     }
     if (counted.length === 0) return undefined;
     const files = this.filesByUnit.get(unit)!;
-    const tests = definitions
-      .map(test => ({name: test.name, title: fullTitleOf(test), points: test.options.points}));
+    const tests = definitions.map(test => ({
+      name: test.name, title: fullTitleOf(test), points: test.options.points,
+      ...canRunHere(test) ? {} : {needsNode: true},
+    }));
     const hasTypeErrors = Object.keys(files)
       .some(name => typeErrors.some(({file}) => file.endsWith(`/${name}`)));
     const record = withRun(before, {tests, results: counted, files, order, hasTypeErrors});
