@@ -2,9 +2,9 @@
  * Which entries are committed, and which of them the state machine gets next.
  *
  * Paper: §5.3, §5.4.2; Figure 2, "Rules for Servers".
- * Promises: lastApplied <= commitIndex, neither ever falls, and an index that is committed here
+ * Promises: lastApplied <= commitIndex, neither ever decreases, and an index that is committed here
  * holds the same entry on every server that ever commits it (State Machine Safety).
- * Does not: replicate; replication.ts keeps matchIndex, this file only counts with it.
+ * Does not: replicate; replication.ts keeps matchIndex, and this file only reads it.
  * Read next: election.ts, lab 5, which makes sure that no leader lacks a committed entry.
  */
 import type {CommittedEntry, RaftServer} from '#raft';
@@ -21,7 +21,7 @@ import type {CommittedEntry, RaftServer} from '#raft';
  * on three servers of five and counts it as committed; S1 crashes, and S5, whose last entry is of
  * term 3, wins the votes of the others; S5 overwrites what S1 has applied already.
  *
- * server.ts calls this while this server leads: after every AppendEntries results, when matchIndex
+ * server.ts calls this while this server leads: after every reply to AppendEntries, when matchIndex
  * may have risen, and after every entry the leader appends to its own log.
  */
 export function advanceCommitIndex(server: RaftServer): void {
@@ -40,7 +40,7 @@ export function advanceCommitIndex(server: RaftServer): void {
  * A follower learns how far the leader has committed (§5.3; Figure 2, "AppendEntries RPC").
  *
  * leaderCommit came with an AppendEntries that succeeded. lastNewIndex is the last entry which that
- * request confirmed: prevLogIndex and as many more as it carried. What this log holds beyond it
+ * request confirmed: prevLogIndex plus the number of entries in it. What this log holds beyond it
  * may be left over from another leader, so commitIndex does not pass it, however far the leader is.
  * Nor does it ever fall: an old request that arrives late carries an old leaderCommit, and a new
  * one may confirm less than is known here. Danger: S3 knows that three entries are committed; S1
@@ -64,8 +64,8 @@ export function learnCommitIndex(
  * or causes another input while it works, the next call still goes on with the next entry: none is
  * given twice, and none is left out.
  *
- * server.ts calls this after every input, on every server, until it returns undefined. Of a
- * thousand entries and more it leaves the rest for the next input, so that heartbeats are not late.
+ * server.ts calls this after every input, on every server, until it returns undefined. After a
+ * thousand entries, it leaves the rest for the next input, so that heartbeats are not late.
  */
 export function takeCommitted(server: RaftServer): CommittedEntry | undefined {
   const {state} = server;

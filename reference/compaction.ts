@@ -18,8 +18,8 @@ import {becomeFollower, observeTerm} from '#solution/terms';
  *
  * It becomes state.snapshot, and the log begins after it (your discardThrough in log.ts). The
  * service may call this while it is being given that very entry, or much later. A snapshot that is
- * no later than the one this server has is of no use, and one of entries that were never given to
- * the service cannot be: both change nothing.
+ * no later than the one this server has is of no use, and one that covers entries that the service
+ * never got is invalid. Ignore both.
  *
  * Your Persistence learns of it as `changes.snapshot` when the input is over.
  */
@@ -49,14 +49,14 @@ export function installSnapshotFor(
 }
 
 /**
- * A follower is sent a snapshot (§7; Figure 13, receiver).
+ * A follower receives a snapshot (§7; Figure 13, receiver).
  *
- * As with AppendEntries, a request of an earlier term is refused or ignored, and any other comes
- * from the leader of currentTerm: this server is its follower, and restarts its election timer.
- * A refusal carries currentTerm and lastIncludedIndex 0. Danger: S1 sends a snapshot up to
- * 8 in term 1, loses an election, and leads again in term 3; the snapshot arrives now, and S2, in
- * term 3 too, refuses it with term 3 and index 8; S1 counts S2, which has none of these entries,
- * for all eight.
+ * As with AppendEntries, a request from an earlier term is refused or ignored, and any other comes
+ * from the leader of currentTerm: this server is its follower, and restarts its election timer. A
+ * refusal carries currentTerm and lastIncludedIndex 0. Danger: S1 sends a snapshot up to 8 in term
+ * 1, loses an election, and leads again in term 3; the snapshot arrives now, and S2, in term 3
+ * too, refuses it with term 3 and index 8; S1 counts S2, which has none of these entries, for all
+ * eight.
  *
  * Then there are three cases:
  * - This server knows all entries up to lastIncludedIndex to be committed: it needs nothing. It
@@ -98,7 +98,7 @@ export function handleInstallSnapshot(
 }
 
 /**
- * The leader is sent the results of an InstallSnapshot, perhaps late or twice (§7).
+ * The leader receives the results of an InstallSnapshot, perhaps late or twice (§7).
  *
  * They count as results of AppendEntries do: only for the leader of the term they carry. The
  * follower now equals this log up to results.lastIncludedIndex, so matchIndex and nextIndex rise to

@@ -16,16 +16,16 @@ type Leaving = Extract<MachineEffect, {readonly kind: 'send' | 'result'}>;
  * 1. The machine takes one input at a time: none before the promise of the last has resolved and
  *    its effects have been carried out or wait for the disk. Inputs are taken in the order of their
  *    arrival, whatever their kind, and none is lost.
- * 2. Records reach the disk in the machine's order, and so do messages and answers reach the world.
- * 3. What stands behind a `sync` or a `rewrite` leaves when that has resolved: then everything that
- *    was appended before it is safe. What stands before need not wait. This holds from one input to
+ * 2. Records are written in the machine's order. Messages and answers are sent in that order too.
+ * 3. An effect after a `sync` or a `rewrite` waits until that has resolved: then everything that
+ *    was appended before it is safe. Earlier effects need not wait. This holds from one input to
  *    the next: what a later input sends may rest on what an earlier one appended.
- * 4. While the disk is at work, inputs gather. Then all of them are taken, and what they append
+ * 4. While the disk is busy, inputs queue up. Then all of them are taken, and what they append
  *    shares one sync (group commit). Those that arrive meanwhile wait for the next.
  * 5. When the disk fails, nothing leaves any more, ever: neither what waits nor anything new.
  * 6. The machine has one alarm. When its clock, parts.now(), has reached it, never before, and once
- *    for each time it is set, a `timer` input is taken. If an input that stands before that one
- *    sets the alarm anew, the former alarm is gone, due or not.
+ *    for each time it is set, a `timer` input is taken. If an earlier input in the queue sets the
+ *    alarm again, the old alarm is cancelled, due or not.
  */
 export class Driver {
   // What else a driver keeps is yours to choose.
@@ -67,8 +67,8 @@ export class Driver {
   }
 
   /**
-   * Ends it all: nothing leaves any more, no timer rings, the machine takes no input. A sync under
-   * way may come to its end, and nobody is told.
+   * Stops the driver: nothing more is sent, no timer fires, and the machine takes no input. A sync
+   * in progress may finish, but nobody is told.
    */
   stop(): void {
     this.isOver = true;

@@ -1,5 +1,5 @@
 /**
- * How a leader is chosen: who stands, who votes for whom, and when the votes are enough.
+ * How a leader is chosen: who runs, who votes for whom, and when the votes are enough.
  *
  * Paper: §5.2, §5.4.1; Figure 2, "RequestVote RPC" and "Rules for Servers".
  * Promises: at most one leader in each term (Election Safety), and that leader's log holds every
@@ -13,7 +13,7 @@ import {initializeLeader} from '#solution/replication';
 import {observeTerm} from '#solution/terms';
 
 /**
- * Starts an election: this server stands in a new term (§5.2; Figure 2, "Candidates").
+ * Starts an election: this server campaigns in a new term (§5.2; Figure 2, "Candidates").
  *
  * It enters the next term, also if it is a candidate already, whose last election ended in a split
  * vote. In the new term it knows no leader, and has one vote, its own: the votes of the last
@@ -63,14 +63,14 @@ export function requestVoteFor(
  * - The candidate's log is at least as up to date as this one (§5.4.1). The log whose last entry
  *   has the later term is the more up to date; of two that end in the same term, the longer.
  *
- * Granting a vote restarts the election timer, so that the candidate has time to win. Refusing
- * does not. Danger: S3 lacks committed entries and stands again and again; S1 and S2 refuse, but
- * restart their timers each time; so neither of them, who could win, ever stands.
+ * Granting a vote restarts the election timer, so that the candidate has time to win. Refusing does
+ * not. Danger: S3 lacks committed entries and keeps starting elections; S1 and S2 refuse, but
+ * restart their timers each time; so the two servers that could win never start an election.
  *
  * A vote does not make a leader: the candidate may lose, so leaderId waits for its AppendEntries.
  *
  * Results carry currentTerm, so that a candidate that is behind learns of it. A stale request may
- * also be ignored: return undefined. It costs the candidate the time until somebody else tells it.
+ * also be ignored: return undefined. The candidate then has to learn the term from someone else.
  */
 export function handleRequestVote(
   server: RaftServer, request: RequestVoteArguments,
@@ -90,7 +90,7 @@ export function handleRequestVote(
 }
 
 /**
- * A candidate is sent the results of a RequestVote, perhaps late or twice (§5.2; Figure 2).
+ * A candidate receives the results of a RequestVote, perhaps late or twice (§5.2; Figure 2).
  *
  * A vote counts for the election it was given in: this server must still be a candidate, and the
  * results must carry currentTerm. Count voters, not messages: the same vote may arrive twice.
@@ -115,7 +115,7 @@ export function receiveRequestVoteResults(
  * It leads, knows that it does (leaderId), keeps no votes any longer, and prepares nextIndex and
  * matchIndex by initializeLeader of lab 3. Its log stays as it is: a leader never removes an entry
  * of its own (Leader Append-Only). server.ts then sends AppendEntries to every other server, so
- * that nobody else stands for election.
+ * that nobody else starts an election.
  *
  * In the tests of labs 3 and 4 a placeholder does this when the harness appoints a leader.
  */

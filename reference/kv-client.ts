@@ -3,7 +3,7 @@
  *
  * Paper: §8.
  * Promises: an operation is done once, however often it was asked for; its promise resolves when a
- * server has answered it, and until then the client goes on asking, for ever.
+ * server has answered it, and until then the client goes on asking, forever.
  * Does not: know how servers work. It sees requests, results and its own clock, and a server that
  * is down, cut off, or slow looks the same to it: no results come.
  * Read next: harness/raft/service.ts, what a client has; then transport.ts, for the real network.
@@ -12,7 +12,7 @@ import type {
   KvClientRules, KvClientSide, KvOperation, KvOutcome, KvRequest, KvResults, ServerId,
 } from '#raft';
 
-/** The one operation under way. */
+/** The one operation in progress. */
 interface OpenOperation {
   readonly request: KvRequest;
   resolve(outcome: KvOutcome): void;
@@ -39,7 +39,7 @@ export class KvClient implements KvClientRules {
   private timer: ReturnType<typeof setTimeout> | undefined;
 
   /**
-   * Called once in each life of a client, and a client that crashed starts with nothing. So it
+   * Called each time a client starts. After a crash it begins a new life, with no memory. So it
    * needs a clientId that no other client has, and no other life of this one: side.self alone is
    * not enough, crypto.randomUUID() or Math.random() differ in each life (§8). Danger: C1 sets x as
    * serial 1 and restarts; its new life deletes y, under the same clientId, as serial 1; the
@@ -96,7 +96,7 @@ export class KvClient implements KvClientRules {
    *   results are lost, servers crash, and a leader that was cut off may never answer.
    *
    * Neither a refusal nor a timeout says that nothing was done: the next server is asked the same
-   * question, with the same serial. And nothing is ever the last try.
+   * question, with the same serial. The client never gives up.
    */
   receive(from: ServerId, results: KvResults): void {
     const {open, clientId} = this;
@@ -135,7 +135,7 @@ export class KvClient implements KvClientRules {
     this.ask(servers[(servers.indexOf(this.asked) + 1) % servers.length] ?? this.asked);
   }
 
-  /** A hint may be as old as the server's own knowledge, so hints are not followed for ever. */
+  /** A hint may be as old as the server's own knowledge, so hints are not followed forever. */
   private refused(leaderHint: ServerId | null): void {
     const isUseful = leaderHint !== null && leaderHint !== this.asked;
     if (isUseful && this.hintsFollowed < this.side.servers.length) {

@@ -1,14 +1,14 @@
 /**
- * The state machine: keys with their values, and what each client was answered last.
+ * The state machine: keys with their values, and the last answer to each client.
  *
  * Paper: §2 and Figure 1, replicated state machines; §8 for sessions; §7 for snapshots.
  * Promises:
  *   1. The same commands in the same order give the same state and the same outcomes, on every
- *      server and in every life of a server. No clock, no chance, nothing from outside.
- *   2. A command with a session changes the state once, however often it stands in the log.
+ *      server and after every restart. No clock, no randomness, nothing from outside.
+ *   2. A command with a session changes the state once, however often it appears in the log.
  *   3. Any string is a key like any other: '', '__proto__' and 'constructor' too.
- * Does not: know of Raft, of messages, or of time.
- * Read next: kv-server.ts, which stands between this file and Raft.
+ * Does not: know about Raft, messages or time.
+ * Read next: kv-server.ts, which sits between this file and Raft.
  */
 import type {Json, KvCommand, KvOperation, KvOutcome, KvSession} from '#raft';
 
@@ -30,7 +30,7 @@ export class KvStore {
    * Carries out a command that is committed, and returns its outcome (§8; kv-messages.ts says for
    * each operation what that is).
    *
-   * A command may stand in the log twice: its client was not answered in time and asked another
+   * A command may appear in the log twice: its client was not answered in time and asked another
    * server. So the store remembers for each clientId the last serial it has applied, and what came
    * of it: the same serial again changes nothing and has the same outcome; an earlier one is a late
    * copy, whose client has long been answered: it changes nothing, and may return null. A command
@@ -68,7 +68,7 @@ export class KvStore {
   }
 
   /**
-   * The whole state as plain JSON, from which restore makes it again (§7, Figure 12).
+   * The whole state as plain JSON, from which restore rebuilds it (§7, Figure 12).
    *
    * The sessions are part of the state. Danger: S1 applies C1's append and takes a snapshot without
    * them; S2 installs it; C1, which was not answered, asks S2: a retry that nobody recognises.

@@ -4,7 +4,7 @@
  * Paper: §8, the last two paragraphs.
  * Promises: a read that is allowed sees all that was committed, anywhere, before it was asked for
  * (linearizability). Many reads that wait at the same time cost one round of messages.
- * Does not: read anything. What the state machine holds is read by whoever asked.
+ * Does not: read anything. The caller reads the state machine itself.
  * Read next: persistence.ts, lab 7a.
  */
 import type {ReadRules, ServerId, TimedServer} from '#raft';
@@ -17,12 +17,12 @@ interface Read {
 }
 
 /*
- * Why a leader may not answer from its own state, just like that: S1 leads term 1 and is cut off;
- * S2 is elected in term 2 and commits a write; a client that can still reach S1 reads there. S1
- * believes that it leads, and answers with the past. So a leader makes sure, after it was asked and
- * before it answers, that a majority still followed it: each AppendEntries carries a round, the
- * given half echoes it in the results, and a majority of answers to a round that began after the
- * question prove that nobody had replaced this leader when the question came.
+ * Why a leader must not simply answer from its own state: S1 leads term 1 and is cut off; S2 is
+ * elected in term 2 and commits a write; a client that can still reach S1 reads there. S1 believes
+ * that it leads, and returns stale data. So a leader makes sure, after it was asked and before it
+ * answers, that a majority still followed it: each AppendEntries carries a round, the given half
+ * echoes it in the results, and a majority of answers to a round that began after the question
+ * prove that nobody had replaced this leader when the read arrived.
  */
 export class Reads implements ReadRules {
   private round = 0;
@@ -40,14 +40,14 @@ export class Reads implements ReadRules {
    * This server has just become the leader. What earlier leaders committed is in its log, but it
    * does not know how far that goes until an entry of its own term is committed (§5.4.2). So it
    * appends one that does nothing, at once: server.append(null). Without it, reads in a term in
-   * which nobody writes would wait for ever (§8).
+   * which nobody writes would wait forever (§8).
    */
   leadershipBegan(): void {
     this.answered.clear();
     this.firstIndexOfTerm = this.server.append(null);
   }
 
-  /** This server leads no longer: reads that wait are refused, and may be asked elsewhere. */
+  /** This server no longer leads. Waiting reads are refused, so clients can try elsewhere. */
   leadershipEnded(): void {
     const waiting = [...this.queued, ...this.confirming, ...this.confirmed];
     this.queued = [];
@@ -62,9 +62,9 @@ export class Reads implements ReadRules {
    * resolves to true when all of this has happened:
    * - An entry of this leader's term is applied, and with it all that earlier leaders committed.
    * - After the question, a majority has answered that it follows this leader; it counts itself.
-   * - The state machine has been given all that was committed when the question came.
+   * - The state machine has been given all that was committed when the read arrived.
    *
-   * Danger: S1 has confirmed that it leads, and a read comes; S1 answers by that confirmation;
+   * Danger: S1 has confirmed that it leads, and a read comes; S1 relies on that confirmation;
    * between the two S2 was elected and committed a write. Only what is confirmed after the question
    * counts.
    */
@@ -79,8 +79,8 @@ export class Reads implements ReadRules {
   }
 
   /**
-   * The round that an AppendEntries carries which leaves now. The given half asks for each one,
-   * heartbeats too, and puts no round on a message while this is 0. It must never fall.
+   * The round number for an AppendEntries that is sent now. The given half asks for each one,
+   * heartbeats too, and puts no round on a message while this is 0. It must never decrease.
    */
   currentRound(): number {
     return this.round;

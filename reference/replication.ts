@@ -1,5 +1,5 @@
 /**
- * AppendEntries from both ends: the leader brings every follower's log to equal its own.
+ * AppendEntries from both ends: the leader makes every follower's log match its own.
  *
  * Paper: §5.3; Figure 2, "AppendEntries RPC" and "Rules for Servers", the part for leaders.
  * Promises: after a success, the follower's log equals the leader's up to matchIndex (Log
@@ -16,7 +16,7 @@ import {becomeFollower, observeTerm} from '#solution/terms';
  * Prepares what a new leader keeps about each other server (§5.3; Figure 2, "State").
  *
  * nextIndex starts right after the leader's last entry, a guess that the consistency check will
- * correct, and matchIndex at 0, because nothing is known yet. This server itself has no place in
+ * correct, and matchIndex at 0, because nothing is known yet. This server itself has no entry in
  * them. Whatever an earlier leadership left there is void: a follower may have cut those entries.
  */
 export function initializeLeader(server: RaftServer): void {
@@ -54,9 +54,9 @@ export function appendEntriesFor(server: RaftServer, follower: ServerId): Append
 }
 
 /**
- * A follower is sent AppendEntries (§5.1 to §5.3; Figure 2, "AppendEntries RPC", receiver).
+ * A follower receives AppendEntries (§5.1 to §5.3; Figure 2, "AppendEntries RPC", receiver).
  *
- * The first question is whether the sender still leads. A request of an earlier term comes from a
+ * The first question is whether the sender still leads. A request from an earlier term comes from a
  * leader that was replaced: it changes nothing here. Refuse it, so that the sender learns of
  * currentTerm at once, or return undefined, which ignores it: one message less, but the sender
  * stays in the dark until it hears from somebody else.
@@ -66,7 +66,7 @@ export function appendEntriesFor(server: RaftServer, follower: ServerId): Append
  * leaderId, and restarts its election timer.
  *
  * Then the log decides (your appendEntries of lab 1). If it accepts, matchIndex is the last index
- * that *this request* confirms: prevLogIndex and as many more as it carried. Danger: S3 holds 5
+ * that *this request* confirms: prevLogIndex plus the number of entries in it. Danger: S3 holds 5
  * entries, the last two from an old leader; S1 sends a heartbeat with prevLogIndex 3; S3 answers
  * with its own lastIndex, 5, and S1 counts two entries it never sent as replicated.
  *
@@ -101,10 +101,10 @@ export function handleAppendEntries(
 }
 
 /**
- * The leader is sent the results of an AppendEntries, perhaps late or twice (§5.3; Figure 2).
+ * The leader receives the results of an AppendEntries, perhaps late or twice (§5.3; Figure 2).
  *
- * Results may answer a request of long ago. They count only if this server is the leader of the
- * very term they carry: if it lost and won again, results from its first time mean nothing.
+ * Results may answer a very old request. They count only if this server is the leader of the very
+ * term they carry: if it lost and won again, results from its first time mean nothing.
  *
  * A success says that the follower equals this log up to results.matchIndex: matchIndex rises to
  * it, if it is higher, and nextIndex follows. Neither falls when an older success arrives late.

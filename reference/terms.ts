@@ -2,7 +2,7 @@
  * The two rules about terms, which every server follows in every role.
  *
  * Paper: §5.1; Figure 2, "Rules for Servers", the part for all servers.
- * Promises: currentTerm never falls, and nothing of one term is carried into the next.
+ * Promises: currentTerm never decreases, and nothing of one term is carried into the next.
  * Does not: make anybody a candidate or a leader; that is election.ts, lab 5.
  * Read next: replication.ts, whose functions call observeTerm first.
  */

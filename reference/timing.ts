@@ -1,10 +1,10 @@
 /**
- * When a server acts by itself: it stands for election, sends heartbeats, sends again.
+ * When a server acts by itself: it starts an election, sends heartbeats, sends again.
  *
  * Paper: §5.2, §5.3, §5.6; Figure 2, "Rules for Servers".
- * Promises: somebody stands soon after a leader has gone, and rarely two at once. While a leader is
- * there and can be heard, nobody stands. A slow or silent follower costs little.
- * Does not: know any rule of elections or logs; those are yours of labs 3 to 5, behind `server`.
+ * Promises: an election starts soon after a leader is lost, and rarely two at once. None starts
+ * while the leader can be heard. A slow or silent follower costs little.
+ * Does not: know any rule of elections or logs; `server` runs your code from labs 3 to 5.
  * Read next: harness/raft/timed-server.ts, what you may ask of `server`; then reads.ts.
  */
 import type {ServerId, TimedServer, TimingRules} from '#raft';
@@ -19,7 +19,7 @@ interface Conversation {
 /*
  * Time is setTimeout, setInterval and Date, as in any program; each server has a clock of its own,
  * and in tests it is virtual. A callback runs between two messages, never during one. Whether you
- * set a timer for each deadline or look at the time every 10 ms is yours to choose.
+ * set a timer for each deadline or look at the time every 10 ms is up to you.
  *
  * server.settings says how long things take. Tests also run with other values.
  */
@@ -32,7 +32,7 @@ export class Timing implements TimingRules {
 
   /**
    * The server has just started, for the first time or after a crash, and is a follower. If it
-   * hears of no leader within an election timeout, it stands for election (§5.2).
+   * hears from no leader within an election timeout, it starts an election (§5.2).
    */
   start(): void {
     this.electionTimerReset();
@@ -40,16 +40,16 @@ export class Timing implements TimingRules {
 
   /**
    * The election timer restarts: your functions of labs 3 and 5 have called
-   * server.resetElectionTimer(). If nothing resets it again, it runs out after a time that is drawn
-   * anew, each time, from [T, 2T] (T is electionTimeoutMs); then this server stands for election,
-   * with server.startElection(). A leader never does.
+   * server.resetElectionTimer(). If nothing resets it again, it runs out after a new random time
+   * from [T, 2T] (T is electionTimeoutMs); then this server starts an election, with
+   * server.startElection(). A leader never does.
    *
    * Danger: S1 and S2 time out at the same moment and split the votes; with a timeout that is drawn
-   * once, or is the same for all, they do so for ever.
+   * once, or is the same for all, they do so forever.
    *
-   * An election may come to nothing. becomeCandidate has reset the timer, so the next attempt is on
-   * its way already. Requests get lost, too: you may ask again those who have not answered, but not
-   * sooner than rpcTimeoutMs after the last request, with server.sendRequestVote (§5.1).
+   * An election may have no winner. becomeCandidate has reset the timer, so the next attempt is on
+   * its way already. Requests get lost, too: you may resend to servers that have not answered, but
+   * not sooner than rpcTimeoutMs after the last request, with server.sendRequestVote (§5.1).
    */
   electionTimerReset(): void {
     clearTimeout(this.electionTimer);
@@ -74,7 +74,7 @@ export class Timing implements TimingRules {
   }
 
   /**
-   * This server leads no longer: it sends no more heartbeats, and it needs an election timer again,
+   * This server no longer leads: it sends no more heartbeats, and it needs an election timer again,
    * because stepping down has not started one.
    */
   leadershipEnded(): void {

@@ -29,9 +29,9 @@ export class Transport {
    *   parts.frameBytesMax as its limit.
    * - The first frame says who speaks. If it is anything else, or names no other server of this
    *   cluster, nobody knows whose messages these would be: close the connection.
-   * - Every later frame is a message: deliver it, in order. A frame that is no message (`error` of
-   *   lab 2) costs itself and no other.
-   * - When a connection is over, nothing of it is kept: there will be many.
+   * - Every later frame is a message: deliver it, in order. Skip a bad frame (`error` in lab 2),
+   *   and carry on with the next one.
+   * - When a connection closes, forget everything about it: there will be many.
    */
   constructor(protected readonly parts: TransportParts) {
     parts.sockets.listen(connection => this.accept(connection));
@@ -40,15 +40,15 @@ export class Transport {
   /**
    * Sends a message to another server, or throws it away. Returns at once (§2).
    *
-   * - Without a connection, one is opened. What is sent meanwhile waits for it and leaves behind
-   *   the introduction; if nobody answers, it is thrown away.
-   * - Between two attempts to reach one server lie at least parts.reconnectMs, however the first
-   *   ended, and however much is sent: without a pause, a server that is down keeps all others busy
-   *   with asking. What is sent in the pause is thrown away. After it the next message tries again.
+   * - Without a connection, one is opened. What is sent meanwhile waits for it and follows the
+   *   introduction; if nobody answers, it is thrown away.
+   * - Wait at least parts.reconnectMs between attempts to reach a server, however the first ended,
+   *   and however much is sent: without a pause, a server that is down keeps all others busy
+   *   reconnecting. Messages in the pause are dropped. The first one after it tries again.
    * - While more than parts.queuedBytesMax are queued on the connection, or wait for it, messages
    *   are thrown away, whole. Half a frame would spoil all that follow. Danger: S2 is paused; S1
    *   queues a heartbeat every 50 ms, for hours; S1 runs out of memory because S2 was slow.
-   * - When a connection is over, the next message needs a new one.
+   * - When a connection closes, the next message needs a new one.
    */
   send(to: ServerId, message: Json): void {
     if (this.isClosed) return;

@@ -2,9 +2,9 @@
  * Which entries are committed, and which of them the state machine gets next.
  *
  * Paper: §5.3, §5.4.2; Figure 2, "Rules for Servers".
- * Promises: lastApplied <= commitIndex, neither ever falls, and an index that is committed here
+ * Promises: lastApplied <= commitIndex, neither ever decreases, and an index that is committed here
  * holds the same entry on every server that ever commits it (State Machine Safety).
- * Does not: replicate; replication.ts keeps matchIndex, this file only counts with it.
+ * Does not: replicate; replication.ts keeps matchIndex, and this file only reads it.
  * Read next: election.ts, lab 5, which makes sure that no leader lacks a committed entry.
  */
 import {todo, type CommittedEntry, type RaftServer} from '#raft';
@@ -16,7 +16,7 @@ import {todo, type CommittedEntry, type RaftServer} from '#raft';
  * counts it as committed; S1 crashes, and S5, whose last entry is of term 3, wins the votes of the
  * others; S5 overwrites what S1 has applied already.
  *
- * server.ts calls this while this server leads: after every AppendEntries results, when matchIndex
+ * server.ts calls this while this server leads: after every reply to AppendEntries, when matchIndex
  * may have risen, and after every entry the leader appends to its own log.
  */
 export function advanceCommitIndex(server: RaftServer): void {
@@ -28,7 +28,7 @@ export function advanceCommitIndex(server: RaftServer): void {
  * A follower learns how far the leader has committed (§5.3; Figure 2, "AppendEntries RPC").
  *
  * leaderCommit came with an AppendEntries that succeeded. lastNewIndex is the last entry which that
- * request confirmed: prevLogIndex and as many more as it carried.
+ * request confirmed: prevLogIndex plus the number of entries in it.
  *
  * Danger: S3 knows that three entries are committed; S1 sends it entry 1 alone, with leaderCommit
  * 4; S3 takes the smaller of 4 and 1, and forgets two.
@@ -50,8 +50,8 @@ export function learnCommitIndex(
  * it is returned. Danger: the state machine throws, or causes another input while it works; the
  * next call returns the same entry again.
  *
- * server.ts calls this after every input, on every server, until it returns undefined. Of a
- * thousand entries and more it leaves the rest for the next input, so that heartbeats are not late.
+ * server.ts calls this after every input, on every server, until it returns undefined. After a
+ * thousand entries, it leaves the rest for the next input, so that heartbeats are not late.
  */
 export function takeCommitted(server: RaftServer): CommittedEntry | undefined {
   // TODO(lab 4): is there a committed entry that was not applied yet, and what changes when it is

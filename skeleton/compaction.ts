@@ -11,6 +11,7 @@ import {
   todo, type InstallSnapshotArguments, type InstallSnapshotResults, type Json, type RaftServer,
   type ServerId,
 } from '#raft';
+import {becomeFollower, observeTerm} from '#solution/terms';
 
 /**
  * The service hands over its state after the entry at `index`: the log may forget all up to there
@@ -18,8 +19,8 @@ import {
  *
  * It becomes state.snapshot, and the log begins after it (your discardThrough in log.ts). The
  * service may call this while it is being given that very entry, or much later. A snapshot that is
- * no later than the one this server has is of no use, and one of entries that were never given to
- * the service cannot be: both change nothing.
+ * no later than the one this server has is of no use, and one that covers entries that the service
+ * never got is invalid. Ignore both.
  *
  * Your Persistence learns of it as `changes.snapshot` when the input is over.
  */
@@ -42,9 +43,9 @@ export function installSnapshotFor(
 }
 
 /**
- * A follower is sent a snapshot (§7; Figure 13, receiver).
+ * A follower receives a snapshot (§7; Figure 13, receiver).
  *
- * As with AppendEntries, a request of an earlier term is refused or ignored, and any other comes
+ * As with AppendEntries, a request from an earlier term is refused or ignored, and any other comes
  * from the leader of currentTerm. A refusal carries currentTerm and lastIncludedIndex 0. Danger: S1
  * sends a snapshot up to 8 in term 1, loses an election, and leads again in term 3; the snapshot
  * arrives now, and S2, in term 3 too, refuses it with term 3 and index 8; S1 counts S2, which has
@@ -57,7 +58,7 @@ export function installSnapshotFor(
  * sent long ago, arrives; S2 throws its whole log away; S1 has counted S2 for entry 8, which is now
  * nowhere but on S1.
  *
- * News or not, results carry currentTerm and the lastIncludedIndex of the request, so that the
+ * In either case, results carry currentTerm and the lastIncludedIndex of the request, so that the
  * leader knows what was answered.
  */
 export function handleInstallSnapshot(
@@ -68,8 +69,8 @@ export function handleInstallSnapshot(
 }
 
 /**
- * The leader is sent the results of an InstallSnapshot, perhaps late or twice (§7). They count as
- * results of AppendEntries do.
+ * The leader receives the results of an InstallSnapshot, perhaps late or twice (§7). Treat them
+ * like the results of AppendEntries.
  */
 export function receiveInstallSnapshotResults(
   server: RaftServer, from: ServerId, results: InstallSnapshotResults,

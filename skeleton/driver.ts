@@ -7,7 +7,7 @@
  * Read next: harness/raft/runtime-interfaces.ts, the contract; then `npm run cluster`.
  */
 import {todo} from '#raft';
-import type {DriverParts, Json, MachineEffect} from '#raft';
+import type {DriverParts, Json, MachineEffect, MachineInput} from '#raft';
 
 /**
  * The rules, which hold for all that follows:
@@ -15,19 +15,19 @@ import type {DriverParts, Json, MachineEffect} from '#raft';
  * 1. The machine takes one input at a time: none before the promise of the last has resolved and
  *    its effects have been carried out or wait for the disk. Inputs are taken in the order of their
  *    arrival, whatever their kind, and none is lost.
- * 2. Records reach the disk in the machine's order, and so do messages and answers reach the world.
- * 3. What stands behind a `sync` or a `rewrite` leaves when that has resolved: then everything that
- *    was appended before it is safe. What stands before need not wait. This holds from one input to
+ * 2. Records are written in the machine's order. Messages and answers are sent in that order too.
+ * 3. An effect after a `sync` or a `rewrite` waits until that has resolved: then everything that
+ *    was appended before it is safe. Earlier effects need not wait. This holds from one input to
  *    the next: what a later input sends may rest on what an earlier one appended.
- * 4. While the disk is at work, inputs gather. Then all of them are taken, and what they append
+ * 4. While the disk is busy, inputs queue up. Then all of them are taken, and what they append
  *    shares one sync (group commit). Those that arrive meanwhile wait for the next.
  * 5. When the disk fails, nothing leaves any more, ever: neither what waits nor anything new.
  * 6. The machine has one alarm. When its clock, parts.now(), has reached it, never before, and once
- *    for each time it is set, a `timer` input is taken. If an input that stands before that one
- *    sets the alarm anew, the former alarm is gone, due or not.
+ *    for each time it is set, a `timer` input is taken. If an earlier input in the queue sets the
+ *    alarm again, the old alarm is cancelled, due or not.
  */
 export class Driver {
-  // What else a driver keeps is yours to choose.
+  // Add any fields that you need.
 
   constructor(protected readonly parts: DriverParts) {}
 
@@ -42,7 +42,7 @@ export class Driver {
 
   /** A message has arrived. It is an input: it waits for its turn (rule 1). */
   receive(from: string, message: Json): void {
-    // TODO(lab 7): who takes it, if the machine or the disk is at work (rules 1 and 4)?
+    // TODO(lab 7): who takes it, if the machine or the disk is busy (rules 1 and 4)?
     return todo(7, 'Driver.receive', from, message);
   }
 
@@ -57,11 +57,11 @@ export class Driver {
   }
 
   /**
-   * Ends it all: nothing leaves any more, no timer rings, the machine takes no input. A sync under
-   * way may come to its end, and nobody is told.
+   * Stops the driver: nothing more is sent, no timer fires, and the machine takes no input. A sync
+   * in progress may finish, but nobody is told.
    */
   stop(): void {
-    // TODO(lab 7): what may still be under way, and what becomes of it?
+    // TODO(lab 7): what may still be in progress, and what happens to it?
     return todo(7, 'Driver.stop');
   }
 }

@@ -1,5 +1,5 @@
 /**
- * How a leader is chosen: who stands, who votes for whom, and when the votes are enough.
+ * How a leader is chosen: who runs, who votes for whom, and when the votes are enough.
  *
  * Paper: §5.2, §5.4.1; Figure 2, "RequestVote RPC" and "Rules for Servers".
  * Promises: at most one leader in each term (Election Safety), and that leader's log holds every
@@ -10,16 +10,18 @@
  */
 import type {RaftServer, RequestVoteArguments, RequestVoteResults, ServerId} from '#raft';
 import {todo} from '#raft';
+import {initializeLeader} from '#solution/replication';
+import {observeTerm} from '#solution/terms';
 
 /**
- * Starts an election: this server stands in a new term (§5.2; Figure 2, "Candidates"). It may be a
- * candidate already, whose last election ended in a split vote.
+ * Starts an election: this server campaigns in a new term (§5.2; Figure 2, "Candidates"). It may be
+ * a candidate already, whose last election ended in a split vote.
  *
  * In a cluster of one it becomes the leader before this returns. Otherwise server.ts calls
  * requestVoteFor for every other server next.
  */
 export function becomeCandidate(server: RaftServer): void {
-  // TODO(lab 5): what changes when a server stands for election (§5.2)?
+  // TODO(lab 5): what changes when a server starts an election (§5.2)?
   return todo(5, 'becomeCandidate', server);
 }
 
@@ -41,13 +43,13 @@ export function requestVoteFor(
  *
  * The results may have been lost, so the same candidate may ask again.
  *
- * Danger: S3 lacks committed entries and stands again and again; S1 and S2 refuse, but restart
- * their timers each time; so neither of them, who could win, ever stands.
+ * Danger: S3 lacks committed entries and keeps starting elections; S1 and S2 refuse, but restart
+ * their timers each time; so the two servers that could win never start an election.
  *
  * A vote does not make a leader: the candidate may lose, so leaderId waits for its AppendEntries.
  *
  * Results carry currentTerm, so that a candidate that is behind learns of it. A stale request may
- * also be ignored: return undefined. It costs the candidate the time until somebody else tells it.
+ * also be ignored: return undefined. The candidate then has to learn the term from someone else.
  */
 export function handleRequestVote(
   server: RaftServer, request: RequestVoteArguments,
@@ -57,11 +59,11 @@ export function handleRequestVote(
 }
 
 /**
- * A candidate is sent the results of a RequestVote, perhaps late or twice (§5.2; Figure 2).
+ * A candidate receives the results of a RequestVote, perhaps late or twice (§5.2; Figure 2).
  *
- * With enough votes it becomes the leader before this returns. Danger: S1 stands in term 1, and
- * again in term 2; now S2's vote of term 1 arrives, and S1 leads term 2 by it; but in term 2, S2
- * has voted for S3.
+ * With enough votes it becomes the leader before this returns. Danger: S1 is a candidate in term 1,
+ * and again in term 2; now S2's vote from term 1 arrives, and S1 counts it to win term 2; but in
+ * term 2, S2 has voted for S3.
  */
 export function receiveRequestVoteResults(
   server: RaftServer, from: ServerId, results: RequestVoteResults,
@@ -73,9 +75,9 @@ export function receiveRequestVoteResults(
 /**
  * Makes this server the leader of currentTerm (§5.2; Figure 2, "Leaders").
  *
- * Afterwards each field of the state is true of a leader; state.ts says what it means. Its log
- * stays as it is: a leader never removes an entry of its own (Leader Append-Only). server.ts then
- * sends AppendEntries to every other server, so that nobody else stands for election.
+ * Afterwards every field of the state must be right for a leader (see state.ts). Its log stays as
+ * it is: a leader never removes an entry of its own (Leader Append-Only). server.ts then sends
+ * AppendEntries to every other server, so that nobody else starts an election.
  *
  * In the tests of labs 3 and 4 a placeholder does this when the harness appoints a leader.
  */

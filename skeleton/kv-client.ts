@@ -3,13 +3,15 @@
  *
  * Paper: §8.
  * Promises: an operation is done once, however often it was asked for; its promise resolves when a
- * server has answered it, and until then the client goes on asking, for ever.
+ * server has answered it, and until then the client goes on asking, forever.
  * Does not: know how servers work. It sees requests, results and its own clock, and a server that
  * is down, cut off, or slow looks the same to it: no results come.
  * Read next: harness/raft/service.ts, what a client has; then transport.ts, for the real network.
  */
 import {todo} from '#raft';
-import type {KvClientRules, KvClientSide, KvResults, ServerId} from '#raft';
+import type {
+  KvClientRules, KvClientSide, KvOperation, KvOutcome, KvRequest, KvResults, ServerId,
+} from '#raft';
 
 /**
  * The five operations differ in their arguments and in what they resolve to; how they are asked for
@@ -17,10 +19,10 @@ import type {KvClientRules, KvClientSide, KvResults, ServerId} from '#raft';
  * when the promise of the last has resolved.
  */
 export class KvClient implements KvClientRules {
-  // What else a client remembers is yours to choose.
+  // Add any fields that you need.
 
   /**
-   * Called once in each life of a client, and a client that crashed starts with nothing. So it
+   * Called each time a client starts. After a crash it begins a new life, with no memory. So it
    * needs a clientId that no other client has, and no other life of this one: side.self alone is
    * not enough, crypto.randomUUID() or Math.random() differ in each life (§8). Danger: C1 sets x as
    * serial 1 and restarts; its new life deletes y, under the same clientId, as serial 1; the
@@ -69,15 +71,15 @@ export class KvClient implements KvClientRules {
    * this client's former life. Or nobody answers: requests and results are lost, and servers crash.
    *
    * Neither a refusal nor a timeout says that nothing was done: the next server is asked the same
-   * question, with the same serial. And nothing is ever the last try.
+   * question, with the same serial. The client never gives up.
    *
-   * Danger: a leader is cut off together with C1; it never answers, and C1 waits with it, for ever.
+   * Danger: a leader is cut off together with C1; it never answers, and C1 waits with it, forever.
    *
    * Danger: a cluster has no leader, and S1 and S2 name each other; C1 asks at once whoever is
-   * named, and they have nothing to do but to refuse it.
+   * named, and they spend all their time refusing it.
    */
   receive(from: ServerId, results: KvResults): void {
-    // TODO(lab 7): is this the answer the client waits for, and if it is none, whom to ask (§8)?
+    // TODO(lab 7): is this the answer the client waits for, and if not, whom does it ask (§8)?
     return todo(7, 'KvClient.receive', from, results);
   }
 }

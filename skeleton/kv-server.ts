@@ -12,16 +12,17 @@
  */
 import {todo} from '#raft';
 import type {Command, Json, KvAnswer, KvCommand, RaftService, Service} from '#raft';
+import {KvStore} from '#solution/kv-store';
 
 export class KvServer implements Service {
-  // What else a server keeps is yours to choose.
+  // Add any fields that you need.
 
   constructor(protected readonly raft: RaftService) {}
 
   /**
    * A client asks. respond is called now, or in a later input, once, or never (§8).
    *
-   * If this server does not lead, it says so, with whom it takes for the leader, if it knows.
+   * If this server does not lead, it says so, and names the leader if it knows one.
    *
    * A read makes no entry (end of §8). Danger: S1 leads and is cut off from the others, but not
    * from C1; S2 is elected, and sets x to 2; C1 asks S1, whose store says 1.
@@ -42,7 +43,7 @@ export class KvServer implements Service {
    * 5 and is cut off; S2, leader of term 2, puts C2's delete at index 5, and commits it; S1 hears
    * of it, applies the entry at index 5, and tells C1 that its set was done.
    *
-   * Here is also the place to look whether a snapshot is due (§7): when raft.storedBytes is above
+   * This is also the place to check whether a snapshot is due (§7): when raft.storedBytes is above
    * raft.snapshotBytes. Give it the index of the entry just applied, and the state as it is right
    * after that entry. Not at each entry, though, if the state alone is large: each snapshot writes
    * all of it.
@@ -55,8 +56,8 @@ export class KvServer implements Service {
 
   /**
    * The state is now this snapshot, which has replaced all entries up to `index`: after a restart,
-   * or because this server was too far behind (§7). Nobody is told anymore what came of an entry
-   * that the snapshot covers, so whoever waits for one must ask again.
+   * or because this server was too far behind (§7). This server will never see the entries that the
+   * snapshot covers, so whoever waits for one must ask again.
    */
   restore(index: number, data: Json): void {
     // TODO(lab 7): whose state is this now, and who waits for what is gone (§7)?
@@ -64,8 +65,8 @@ export class KvServer implements Service {
   }
 
   /**
-   * This server leads no longer: what it has submitted may be committed or not, and it may be long
-   * until it learns which (§8). Those who wait are better off with the next leader.
+   * This server no longer leads: what it has submitted may be committed or not, and it may not find
+   * out for a long time (§8). Those who wait are better off with the next leader.
    */
   leadershipEnded(): void {
     // TODO(lab 7): what can those who wait be told (§8)?

@@ -1,26 +1,26 @@
 /**
- * The state machine: keys with their values, and what each client was answered last.
+ * The state machine: keys with their values, and the last answer to each client.
  *
  * Paper: §2 and Figure 1, replicated state machines; §8 for sessions; §7 for snapshots.
  * Promises:
  *   1. The same commands in the same order give the same state and the same outcomes, on every
- *      server and in every life of a server. No clock, no chance, nothing from outside.
- *   2. A command with a session changes the state once, however often it stands in the log.
+ *      server and after every restart. No clock, no randomness, nothing from outside.
+ *   2. A command with a session changes the state once, however often it appears in the log.
  *   3. Any string is a key like any other: '', '__proto__' and 'constructor' too.
- * Does not: know of Raft, of messages, or of time.
- * Read next: kv-server.ts, which stands between this file and Raft.
+ * Does not: know about Raft, messages or time.
+ * Read next: kv-server.ts, which sits between this file and Raft.
  */
 import {todo} from '#raft';
-import type {Json, KvCommand, KvOutcome, KvSession} from '#raft';
+import type {Json, KvCommand, KvOperation, KvOutcome, KvSession} from '#raft';
 
 export class KvStore {
-  // How keys, values and sessions are kept is yours to choose.
+  // You choose how to store keys, values and sessions.
 
   /**
    * Carries out a command that is committed, and returns its outcome (§8; kv-messages.ts says for
    * each operation what that is).
    *
-   * A command may stand in the log twice: its client was not answered in time and asked another
+   * A command may appear in the log twice: its client was not answered in time and asked another
    * server. It changes the state once, and has the same outcome each time. If a copy comes after
    * its client's next operation, null will do. A command without a session is applied each time.
    *
@@ -41,7 +41,7 @@ export class KvStore {
    * It saves work and nothing else; apply must find the copies that this one cannot know of.
    */
   outcomeOf(session: KvSession): KvOutcome | undefined {
-    // TODO(lab 7): what has this client been answered last (§8)?
+    // TODO(lab 7): what was the last answer to this client (§8)?
     return todo(7, 'KvStore.outcomeOf', session);
   }
 
@@ -52,7 +52,7 @@ export class KvStore {
   }
 
   /**
-   * The whole state as plain JSON, from which restore makes it again (§7, Figure 12).
+   * The whole state as plain JSON, from which restore rebuilds it (§7, Figure 12).
    *
    * The sessions are part of the state. Danger: S1 applies C1's append and takes a snapshot without
    * them; S2 installs it; C1, which was not answered, asks S2: a retry that nobody recognises.

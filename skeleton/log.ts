@@ -1,9 +1,9 @@
 /**
- * The log of one server: entries at indexes 1, 2, 3, … without a hole.
+ * The log of one server: entries at indexes 1, 2, 3, … with no gaps.
  *
  * Paper: §5.3 and the box "State" of Figure 2; Figure 3 (Log Matching); §7 for the boundary.
  * Promises:
- *   1. Terms never fall from one index to the next.
+ *   1. Terms never decrease from one index to the next.
  *   2. An entry cannot be changed from outside: not through the object that was appended, not
  *      through one that was handed out, and not through anything inside its command.
  *   3. A call that throws leaves the log as it was.
@@ -11,28 +11,28 @@
  * Read next: harness/raft/log-interface.ts, the contract; then network.ts.
  */
 import {todo} from '#raft';
-import type {Log, LogEntry} from '#raft';
+import type {Json, Log, LogEntry} from '#raft';
 
 /*
- * How to read the contract. An index that is no whole number, or is below 0, is refused with an
- * error whose message names the argument (`index`, `prevLogIndex`), and so is an entry whose `term`
- * is no whole number of at least 1 (`term`). Which class of Error it is, is yours to choose. An
- * index past the end is no error: no entry is there yet.
+ * Bad arguments: throw an error if an index is negative or not an integer, or if an entry's term is
+ * below 1 or not an integer. The message must name the argument (`index`, `prevLogIndex` or
+ * `term`). You can use any class of Error. An index past the end is not an error: there is just no
+ * entry there yet.
  */
 export class RaftLog implements Log {
-  // Given: 0 until lab 7 moves them. The first entry this log holds is at lastIncludedIndex + 1.
+  // Both stay 0 until lab 7 adds snapshots. The log's first entry is at lastIncludedIndex + 1.
   lastIncludedIndex = 0;
   lastIncludedTerm = 0;
 
-  // How the entries are kept is yours to choose.
+  // You choose how to store the entries.
 
-  /** Index of the last entry; lastIncludedIndex when no entry is held. */
+  /** Index of the last entry; lastIncludedIndex if the log is empty. */
   get lastIndex(): number {
     // TODO(lab 1): where does the log end (§5.3)?
     return todo(1, 'lastIndex');
   }
 
-  /** Term of the last entry; lastIncludedTerm when no entry is held. */
+  /** Term of the last entry; lastIncludedTerm if the log is empty. */
   get lastTerm(): number {
     // TODO(lab 1): and in which term (§5.3)?
     return todo(1, 'lastTerm');
@@ -57,8 +57,8 @@ export class RaftLog implements Log {
    * The entries from `index` to the end, in a new array; empty past the end.
    *
    * There is no right answer for an index up to lastIncludedIndex, 0 included, and no test asks for
-   * one. An error is wise: the first entry of an answer would not be the one that was asked for,
-   * and a leader would send it with a wrong prevLogIndex.
+   * one. It is best to throw an error: otherwise the result would start with the wrong entry, and a
+   * leader would send it with a wrong prevLogIndex.
    */
   entriesFrom(index: number): LogEntry[] {
     // TODO(lab 1): what a leader sends to a follower whose nextIndex is `index` (§5.3).
@@ -69,7 +69,7 @@ export class RaftLog implements Log {
    * Adds one entry at the end and returns its index (§5.3). A leader calls this; it never changes
    * what is already there (Leader Append-Only, Figure 3).
    *
-   * An entry of a term below lastTerm is refused with an error that names `term`: terms never fall.
+   * If the entry's term is below lastTerm, throw an error that names `term`.
    */
   append(entry: LogEntry): number {
     // TODO(lab 1): check the entry, keep a copy, return its index (§5.3).
@@ -83,12 +83,12 @@ export class RaftLog implements Log {
    * Danger: the log holds `1 1 2 2 3`; a request with its first two entries, sent long ago, arrives
    * now; the log drops the other three, though this server has acknowledged them.
    *
-   * An entry may be replaced by one of an earlier term (Figure 8), but along prevLogTerm and the
-   * new entries terms may not fall: that is refused with an error that names `term`, before
-   * anything is changed.
+   * An entry may be replaced by one of an earlier term (Figure 8), but terms must not decrease from
+   * prevLogTerm through the new entries. If they do, throw an error that names `term` before you
+   * change anything.
    *
-   * Lab 7: what a snapshot covers is committed, hence equal everywhere. If prevLogIndex is below
-   * lastIncludedIndex, entries up to there are taken as already here, without a look.
+   * Lab 7: what a snapshot covers is committed, so all servers agree on it. If prevLogIndex is
+   * below lastIncludedIndex, assume that the entries up to there match.
    */
   appendEntries(
     prevLogIndex: number, prevLogTerm: number, entries: readonly LogEntry[],
@@ -101,19 +101,19 @@ export class RaftLog implements Log {
    * Lab 7: forgets the entries up to and including `index`, which a snapshot now covers (§7). What
    * follows stays, and keeps its indexes; lastIndex and lastTerm do not change.
    *
-   * Discarding what is gone already changes nothing; an index past lastIndex is a RangeError.
+   * Discarding entries again changes nothing; an index past lastIndex is a RangeError.
    */
   discardThrough(index: number): void {
-    // TODO(lab 7): move the boundary, drop what is behind it (§7).
+    // TODO(lab 7): move the boundary, drop the entries up to it (§7).
     return todo(7, 'discardThrough', index);
   }
 
   /**
-   * Lab 7: throws all entries away and starts again behind a snapshot whose last entry had this
+   * Lab 7: throws all entries away and starts again after a snapshot whose last entry had this
    * index and this term (§7; Figure 13, step 7).
    */
   resetTo(lastIncludedIndex: number, lastIncludedTerm: number): void {
-    // TODO(lab 7): an empty log that begins behind a snapshot (§7).
+    // TODO(lab 7): an empty log that begins after a snapshot (§7).
     return todo(7, 'resetTo', lastIncludedIndex, lastIncludedTerm);
   }
 }

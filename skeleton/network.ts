@@ -2,8 +2,8 @@
  * A network inside one process, for testing servers before they meet a real one.
  *
  * Paper: §2, the faults a Raft cluster must live with.
- * Promises: time and chance come only from `schedule` and `random`, so the same ones give the same
- * run. Sender, network and receivers share no object.
+ * Promises: time and randomness come only from `schedule` and `random`, so every run can be
+ * repeated. Sender, network and receivers share no object.
  * Hides: what is on its way, which links are cut.
  * Read next: harness/raft/network-interface.ts, the contract; then framing.ts.
  */
@@ -13,7 +13,7 @@ import type {
   ServerId,
 } from '#raft';
 
-// What else these classes keep is yours to choose.
+// Add any fields that you need to these classes.
 
 /** A server's end of the network; after a restart of the server, another one takes its place. */
 export class RaftEndpoint implements Endpoint {
@@ -31,7 +31,7 @@ export class RaftEndpoint implements Endpoint {
   }
 
   /**
-   * The message that has waited longest, as a copy of its own, or undefined if none waits.
+   * Returns a copy of the oldest waiting message, or undefined if there is none.
    *
    * Each copy is received once. An endpoint that was replaced receives nothing.
    */
@@ -45,15 +45,15 @@ export class RaftEndpoint implements Endpoint {
 export class RaftNetwork implements Network {
   constructor(protected readonly options: NetworkOptions) {}
 
-  /** Puts a server on the network, or puts it there anew after a restart. */
+  /** Puts a server on the network, or puts it back after a restart. */
   createEndpoint(server: ServerId): RaftEndpoint {
-    // TODO(lab 2): a server is on the network from here on; what if it was before (§2)?
+    // TODO(lab 2): a server is on the network from here on; what if it already was (§2)?
     return todo(2, 'createEndpoint', server);
   }
 
   /** Cuts all links of a server, in both directions. It can still send to itself. */
   cutOff(server: ServerId): void {
-    // TODO(lab 2): which links are these, and who looks at them when (§2)?
+    // TODO(lab 2): which links are these, and when must you check them (§2)?
     return todo(2, 'cutOff', server);
   }
 
@@ -63,13 +63,13 @@ export class RaftNetwork implements Network {
     return todo(2, 'partition', groups);
   }
 
-  /** Cuts the link from one server to another, or to itself. The way back stays. */
+  /** Cuts the link from one server to another, or to itself. The reverse link is unchanged. */
   cutOneWay(from: ServerId, to: ServerId): void {
     // TODO(lab 2): one link, one direction (§2).
     return todo(2, 'cutOneWay', from, to);
   }
 
-  /** Makes all links whole again. What was thrown away stays so: a retry is the sender's affair. */
+  /** Restores all links. Dropped messages stay lost: it is up to the sender to retry. */
   heal(): void {
     // TODO(lab 2): forget all cuts, and nothing else (§2).
     return todo(2, 'heal');
@@ -77,7 +77,7 @@ export class RaftNetwork implements Network {
 
   /** From 0 to 1, per message. At 0 every message passes; at 1 none does. */
   setLoss(lossProbability: number): void {
-    // TODO(lab 2): refuse what is no probability, keep the rest for send (§2).
+    // TODO(lab 2): check that it is a probability, and store it for send (§2).
     return todo(2, 'setLoss', lossProbability);
   }
 
@@ -87,7 +87,7 @@ export class RaftNetwork implements Network {
     return todo(2, 'setDelay', delay);
   }
 
-  /** From 0 to 1, per message: that a second copy of it is sent, with a delay of its own. */
+  /** The probability, from 0 to 1, that a message is sent twice. Each copy has its own delay. */
   setDuplication(duplicationProbability: number): void {
     // TODO(lab 2): keep it for send, as with loss (§2).
     return todo(2, 'setDuplication', duplicationProbability);
@@ -103,8 +103,8 @@ export class RaftNetwork implements Network {
   }
 
   /**
-   * Tells `write` what happens to each message, or nobody any more if it is undefined. To follow
-   * every message by eye: `network.setDebugLog(event => console.log(event))`.
+   * Tells `write` what happens to each message. Passing undefined turns this off. To print every
+   * event: `network.setDebugLog(event => console.log(event))`.
    */
   setDebugLog(write: ((event: NetworkEvent) => void) | undefined): void {
     // TODO(lab 2): keep it, and call it wherever something happens to a message (§2).

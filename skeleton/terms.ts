@@ -2,7 +2,7 @@
  * The two rules about terms, which every server follows in every role.
  *
  * Paper: §5.1; Figure 2, "Rules for Servers", the part for all servers.
- * Promises: currentTerm never falls, and nothing of one term is carried into the next.
+ * Promises: currentTerm never decreases, and nothing of one term is carried into the next.
  * Does not: make anybody a candidate or a leader; that is election.ts, lab 5.
  * Read next: replication.ts, whose functions call observeTerm first.
  */
@@ -15,22 +15,22 @@ import {todo, type RaftServer} from '#raft';
  * with the term of the message, before it looks at anything else.
  */
 export function observeTerm(server: RaftServer, term: number): void {
-  // TODO(lab 3): which terms change something, and what becomes of this server then (§5.1)?
+  // TODO(lab 3): which terms change something, and what happens to this server (§5.1)?
   return todo(3, 'observeTerm', server, term);
 }
 
 /**
  * Makes this server a follower in `term`, which is currentTerm or a later one (§5.1, §5.2).
  *
- * Afterwards each field of the state is true of a follower in that term; state.ts says what it
- * means. Danger: S2 votes for itself in term 3; hears from S1, the leader of term 3, and forgets
- * its vote; then votes for S3, also in term 3. It has voted twice, and two servers may lead one
- * term (§5.2).
+ * Afterwards every field of the state must be right for a follower in that term (see state.ts).
+ * Danger: S2 votes for itself in term 3; hears from S1, the leader of term 3, and forgets its
+ * vote; then votes for S3, also in term 3. It has voted twice, and two servers may lead one term
+ * (§5.2).
  *
  * The election timer stays as it is: a later term may come from a candidate, so it does not show
  * that a leader is alive.
  */
 export function becomeFollower(server: RaftServer, term: number): void {
-  // TODO(lab 3): what does a follower forget when the term is new, and what in any case (§5.1)?
+  // TODO(lab 3): what must a follower always forget, and what only in a new term (§5.1)?
   return todo(3, 'becomeFollower', server, term);
 }

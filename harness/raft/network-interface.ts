@@ -2,14 +2,14 @@
  * A network between servers, and messages over a stream of bytes: the contract of lab 2.
  *
  * Paper: §2, what Raft expects of a network: delay, partitions, loss, duplication, reordering.
- * Promises: messages are one-way and asynchronous; none is ever bent, and none arrives that was not
+ * Promises: messages are one-way and asynchronous; none is corrupted, and none arrives that was not
  * sent. Everything else may go wrong, and the controls say how often.
  * Given. You need not change this file.
  * Read next: skeleton/network.ts and skeleton/framing.ts, which implement it.
  */
 import type {Json, ServerId} from './messages';
 
-/** Chance: uniform in [0, 1). */
+/** A random number, uniform in [0, 1). */
 export type Random = () => number;
 
 /**
@@ -18,7 +18,7 @@ export type Random = () => number;
  */
 export type Schedule = (delayMs: number, callback: () => void) => void;
 
-/** What a network is made of. It uses no other source of chance or time, so it is repeatable. */
+/** What a network is made of. It uses no other randomness or clock, so it is repeatable. */
 export interface NetworkOptions {
   readonly servers: readonly ServerId[];
   readonly random: Random;
@@ -36,7 +36,7 @@ export interface Endpoint {
   readonly server: ServerId;
   /**
    * Sends a copy of `message` as it is now, and returns at once. Nobody tells the sender what
-   * becomes of it.
+   * happens to it.
    */
   send(to: ServerId, message: Json): void;
   /** The message that has waited longest here, or undefined if none does. */
@@ -75,11 +75,11 @@ export interface NetworkEvent {
  * duplicated or held back, and every delay is 0 ms; even so a message arrives by way of `schedule`,
  * never while it is being sent.
  *
- * A server that is not one of `servers` is refused everywhere with a RangeError that names it, and
- * a probability or a delay that is none with one that names the argument. A call that is refused
+ * Every method throws a RangeError for a server that is not in `servers`, and names that server.
+ * For an invalid probability or delay, the RangeError names the argument. A call that throws
  * changes nothing.
  *
- * In which order, and how often, chance is asked is up to the implementation.
+ * You may call `random` in any order, and as often as you like.
  */
 export interface Network {
   /**
@@ -90,20 +90,20 @@ export interface Network {
   createEndpoint(server: ServerId): Endpoint;
 
   // Links are one-way. Cuts add up, until heal() takes all of them back. A message is thrown away
-  // if its link is cut when it is sent or when it is due, even if the link was whole in between;
+  // if its link is cut when it is sent or when it is due, even if the link was up in between;
   // nothing is kept for later. What waits at its receiver has arrived, and no cut takes it away.
 
   /** Cuts all links of a server, in both directions. */
   cutOff(server: ServerId): void;
   /** Cuts all links between different groups. A server in no group is alone. */
   partition(groups: readonly (readonly ServerId[])[]): void;
-  /** Cuts the link from one server to another; the way back stays. */
+  /** Cuts the link from one server to another; the reverse link is unchanged. */
   cutOneWay(from: ServerId, to: ServerId): void;
-  /** Makes all links whole again. Loss, delay, duplication and reordering stay as they are. */
+  /** Restores all links. Loss, delay, duplication and reordering stay as they are. */
   heal(): void;
 
-  // Chances are drawn for each message on its own when it is sent; a change holds for what is sent
-  // from then on. If all messages on a link take the same time, they arrive in the order sent.
+  // Random choices are made for each message when it is sent; a change applies only to later
+  // messages. If all messages on a link take the same time, they arrive in the order sent.
 
   /** From 0 to 1, per message. */
   setLoss(lossProbability: number): void;
@@ -119,12 +119,12 @@ export interface Network {
 
 /**
  * What a frame turned out to hold: a message, or the reason why it holds none. Plain data, so that
- * a broken frame costs its own message and no other.
+ * a broken frame loses only its own message.
  */
 export type Frame = {readonly message: Json} | {readonly error: FrameError};
 
 export interface FrameError {
-  /** Its length is above the limit, or its bytes are no JSON text in UTF-8. */
+  /** Its length is above the limit, or its bytes are not valid JSON in UTF-8. */
   readonly reason: 'oversize' | 'not JSON';
   /** The length the frame announced, the four bytes that announce it not included. */
   readonly bytes: number;

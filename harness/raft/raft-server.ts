@@ -13,7 +13,7 @@ import type {RaftState} from './state';
 export interface Settings {
   /** A leader sends each follower something at least this often. */
   readonly heartbeatIntervalMs: number;
-  /** T: an election timer is drawn anew from [T, 2T] each time it is reset (§5.2). */
+  /** T: an election timer is drawn again from [T, 2T] each time it is reset (§5.2). */
   readonly electionTimeoutMs: number;
   /** How long to wait for results before a request is worth sending again. */
   readonly rpcTimeoutMs: number;

@@ -22,7 +22,7 @@ export type Snapshot = {
 export interface RaftState {
   // Persistent state on all servers: on disk before any answer that depends on it leaves.
 
-  /** Latest term this server has seen; starts at 0 and never falls. */
+  /** Latest term this server has seen; starts at 0 and never decreases. */
   currentTerm: number;
   /** The candidate that received this server's vote in currentTerm, or null. */
   votedFor: ServerId | null;
@@ -33,7 +33,7 @@ export interface RaftState {
 
   // Volatile state on all servers.
 
-  /** Index of the highest entry known to be committed; starts at 0 and never falls. */
+  /** Index of the highest entry known to be committed; starts at 0 and never decreases. */
   commitIndex: number;
   /** Index of the highest entry given to the state machine. lastApplied <= commitIndex. */
   lastApplied: number;

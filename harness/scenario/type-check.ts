@@ -35,6 +35,9 @@ export interface TypeError {
  */
 export const REFUSED_PROJECT = /^error TS(?:5\d{3}|6059): .*/m;
 
+/** The kit's own code is stricter. Students may write `nextIndex[s] - 1` or `timer = undefined`. */
+export const STUDENT_OPTIONS = {noUncheckedIndexedAccess: false, exactOptionalPropertyTypes: false};
+
 const LOOKS_BINARY = 'TS1490';
 
 /** No checker could do its work, so nothing is known of the types. */
@@ -106,8 +109,7 @@ function writeProject(subject: Subject, onlyFiles?: readonly string[]): string {
   fs.writeFileSync(project, JSON.stringify({
     extends: path.join(root, 'tsconfig.json'),
     compilerOptions: {
-      // What is not used yet is no error of types.
-      noUnusedLocals: false, noUnusedParameters: false,
+      ...STUDENT_OPTIONS,
       rootDir: path.parse(root).root,
       typeRoots: [...new Set(TYPES.map(name => path.dirname(packageFolder(name))))],
       paths: {

@@ -81,8 +81,7 @@ export async function similarityReport(
 class Reader {
   readonly documents: Document[] = [];
   readonly notCompared: {name: string; why: string}[] = [];
-  private readonly given = hashesIn([...textsBelow('skeleton'), ...textsBelow('harness/raft')]
-    .map(([, text]) => text));
+  private readonly given = givenHashes();
 
   async read(submissions: readonly Submission[], origin: Origin, prefix = ''): Promise<void> {
     for (const submission of submissions) {
@@ -112,6 +111,13 @@ class Reader {
   ): void {
     this.documents.push(documentFrom(whose, texts, this.given));
   }
+}
+
+/** Includes the hashes that only the skeletons of earlier releases have. */
+export function givenHashes(): ReadonlySet<number> {
+  const texts = [...textsBelow('skeleton'), ...textsBelow('harness/raft')].map(([, text]) => text);
+  const former = require('./former-skeletons.json') as readonly number[];
+  return new Set([...hashesIn(texts), ...former]);
 }
 
 function textsBelow(folder: string): readonly (readonly [name: string, text: string])[] {

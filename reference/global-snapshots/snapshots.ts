@@ -3,10 +3,10 @@
  *
  * Servers pass tokens to each other over links. A link leads one way, loses nothing and keeps its
  * order. No two servers can look at their tokens at the same instant, yet a snapshot must hold each
- * token once. A marker makes that possible: a message that parts what was sent before the snapshot
- * from what was sent after it.
+ * token once. A marker makes that possible: a message that separates what was sent before the
+ * snapshot from what was sent after it.
  * Promises: servers never wait for a snapshot, and it changes nothing that they do.
- * Does not: send tokens. Servers do that whenever they like, also while a snapshot is taken.
+ * Does not: send tokens. Servers do that whenever they like, even while a snapshot is taken.
  * Read next: labs/8-global-snapshots/README.md.
  */
 import type {ServerId} from '#raft';
@@ -19,13 +19,13 @@ export interface Part {
   /** How many tokens the server had when the snapshot reached it. */
   readonly tokens: number;
   /**
-   * What was under way to this server, by the server that had sent it: how many tokens each message
+   * The messages that were in flight to this server, by sender: how many tokens each message
    * brought, the oldest first. `{S1: [3, 1], S2: []}` are two messages from S1, and none from S2.
    */
   readonly underWay: Readonly<Record<ServerId, readonly number[]>>;
 }
 
-/** What this server has to remember between two calls. It is yours: give it the fields you need. */
+/** What this server has to remember between two calls. Add any fields that you need. */
 interface Memory {
   /** Snapshots that have reached this server, and are not complete here. */
   readonly recordings: Record<SnapshotId, Recording>;

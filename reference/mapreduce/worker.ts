@@ -4,7 +4,7 @@
  * A map task reads one split and sorts what comes out into partitions, one for each reduce task. A
  * reduce task gets one partition of every split, and makes the result of its keys.
  * Promises: the same task has the same result on every worker, each time.
- * Does not: know of other workers, or of failures. That is the coordinator's affair.
+ * Does not: know about other workers or failures. That is the coordinator's job.
  * Read next: coordinator.ts; harness/guests/mapreduce/jobs.ts for the jobs.
  */
 /** A key and a value: `['whale', '3']`. */
@@ -27,7 +27,7 @@ export interface Job {
 /**
  * Which reduce task gets a key: a whole number from 0 to `reduces - 1`.
  *
- * - The same key has the same answer on every worker, also on one that has just been started.
+ * - The same key has the same answer on every worker, even on one that has just been started.
  * - Different keys are spread: with many keys, every reduce task gets some.
  */
 export function partitionOf(key: string, reduces: number): number {
@@ -50,11 +50,11 @@ export function runMap(job: Job, split: Split, reduces: number): readonly (reado
 
 /**
  * Runs a reduce task: each key once, with the value that `job.reduce` makes of all its values. The
- * order of the keys means nothing; the kit sorts them in the end.
+ * order of the keys does not matter; the kit sorts them in the end.
  *
  * `job.reduce` is called once for a key, with its values in the order in which `pairs` has them.
  *
- * Danger: a key is any text, and texts hold words such as "constructor".
+ * Danger: a key can be any string, including "constructor".
  */
 export function runReduce(job: Job, pairs: readonly Pair[]): readonly Pair[] {
   const valuesOf = new Map<string, string[]>();

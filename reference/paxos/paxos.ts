@@ -15,8 +15,8 @@ import type {ServerId} from '#raft';
  * A ballot is one attempt to have a value chosen. Its number is a whole number from 1 on, and of
  * two ballots the one with the higher number is the later.
  *
- * Each server has numbers of its own, so that two servers can never use the same. Of three
- * servers, S1 has 1, 4, 7 and so on; S2 has 2, 5, 8; S3 has 3, 6, 9.
+ * Each server has numbers of its own, so that two servers never use the same one. Of three servers,
+ * S1 has 1, 4, 7 and so on; S2 has 2, 5, 8; S3 has 3, 6, 9.
  */
 export type Ballot = number;
 
@@ -53,7 +53,7 @@ export interface Accepted {
   readonly ballot: Ballot;
 }
 
-/** An acceptor takes no part in this ballot, because it has promised itself to a later one. */
+/** An acceptor takes no part in this ballot, because it has made a promise to a later one. */
 export interface Refused {
   readonly type: 'Refused';
   readonly ballot: Ballot;
@@ -101,7 +101,7 @@ export interface PaxosServer {
 
 /** All that outlives a crash. */
 export interface Disk {
-  /** Writes a record behind the others. It holds as many fields of the state as you like. */
+  /** Writes a record after the others. It holds as many fields of the state as you like. */
   append(record: Partial<PaxosState>): void;
   /** What was appended before is safe once this returns. Without it, a crash may lose it. */
   sync(): void;
@@ -250,12 +250,12 @@ export function restore(
  * calls startBallot again.
  *
  * `attempt` says which ballot it is since the server was asked to propose: 1, 2, 3 and so on. The
- * result is between 1 and 60,000. This function alone may use chance: Math.random().
+ * result is between 1 and 60,000. Only this function may use randomness: Math.random().
  *
- * Two proposers can stop each other for ever: S1 starts a ballot before S2's value is accepted,
- * then S2 before S1's is. Nobody knows how long a message takes today. So how do you make sure
- * that some day one of them has enough time alone? But do not begin with a long time: if the first
- * messages were lost, a client waits for nothing.
+ * Two proposers can stop each other forever: S1 starts a ballot before S2's value is accepted, then
+ * S2 before S1's is. Nobody knows how long a message takes today. So how do you make sure that some
+ * day one of them has enough time alone? But do not begin with a long time: if the first messages
+ * were lost, a client waits for nothing.
  */
 export function retryAfterMs(attempt: number): number {
   const longestMs = Math.min(60_000, 50 * 2 ** attempt);

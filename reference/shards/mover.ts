@@ -1,8 +1,8 @@
 /**
  * A mover: it leads the cluster from one configuration to the next.
  *
- * Promises: whatever is acknowledged stays, wherever a mover crashes. Another one finishes its
- * work. Two of them may be at work at the same time.
+ * Promises: no acknowledged write is lost, whenever a mover crashes. Another one finishes its work.
+ * Two of them may be running at the same time.
  * Does not: decide who gets which shard; see placement.ts.
  * Read next: shard-client.ts.
  */
@@ -14,7 +14,7 @@ import type {Configuration, ShardData} from '#solution/shards/shard-server';
 export type Configurations = {
   /** Clients go by this one. */
   readonly current: Configuration;
-  /** The one that movers are working for; null if nothing is to be done. */
+  /** The one that movers are working towards; null if nothing is to be done. */
   readonly next: Configuration | null;
 };
 

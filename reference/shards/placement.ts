@@ -1,7 +1,7 @@
 /**
  * Which group serves which shard, when groups join and leave.
  *
- * Promises: whoever computes it comes to the same, and moves no shard that can stay.
+ * Promises: everyone computes the same placement, and no shard moves unless it must.
  * Does not: move anything. That is the mover's work.
  * Read next: shard-server.ts.
  */
@@ -17,7 +17,7 @@ export type Placement = readonly GroupId[];
  *
  * - Each group has as many shards as any other, or one more or less.
  * - As few shards as possible change their group.
- * - The order of `groups` makes no difference: whoever computes it comes to the same.
+ * - The order of `groups` makes no difference: everyone computes the same placement.
  */
 export function place(before: Placement, groups: readonly GroupId[]): Placement {
   const after: (GroupId | null)[] = before.map(group => groups.includes(group) ? group : null);

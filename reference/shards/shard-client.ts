@@ -1,5 +1,5 @@
 /**
- * A client: it finds the group that serves a shard, also while the shard moves.
+ * A client: it finds the group that serves a shard, even while the shard moves.
  *
  * Promises: a command is done once, however often it was asked for.
  * Read next: labs/11-shards/README.md, for the real cluster.
@@ -35,11 +35,11 @@ export class ShardClient {
   constructor(protected readonly side: ClientSide) {}
 
   /**
-   * Resolves to the outcome, when the command has been done. A client has one operation under way
+   * Resolves to the outcome, when the command has been done. A client has one operation in progress
    * at a time.
    *
    * While a shard moves, no group serves it: ask again, but let some milliseconds pass. You may ask
-   * any group, also the one that `next` names: it refuses as long as it has not got the shard. The
+   * any group, even the one that `next` names: it refuses as long as it has not got the shard. The
    * register need not be read for each operation, because most of the time nothing moves.
    *
    * A group that has handed on all of its shards may be switched off, and never answer again.

@@ -1,5 +1,5 @@
 /**
- * The coordinator: it hands out the tasks of a job, and has those done again that got lost.
+ * The coordinator: it hands out the tasks of a job, and reassigns those that get lost.
  *
  * Promises: the result is the one that a single program would have, byte for byte, whatever happens
  * to workers. Each split counts exactly once.
@@ -36,8 +36,8 @@ export type TaskDone =
   | {readonly kind: 'reduce'; readonly number: number; readonly output: readonly Pair[]};
 
 /**
- * All that the coordinator remembers. It is yours: give it the fields that you need. It is plain
- * JSON: objects, arrays, texts and numbers, but no Map and no Set.
+ * All that the coordinator remembers. Add any fields that you need. It is plain JSON: objects,
+ * arrays, strings and numbers, but no Map and no Set.
  */
 interface Memory {
   readonly maps: number;
@@ -71,7 +71,7 @@ export function startJob(maps: number, reduces: number): Memory {
  * without one. No reduce task is given before every map task is done.
  */
 export function workerStarted(coordinator: Coordinator, worker: WorkerId): void {
-  // TODO(lab 10): what can it do now? And what became of the task that it had?
+  // TODO(lab 10): what can it do now? And what happened to the task that it had?
   return todo(10, 'workerStarted', coordinator, worker);
 }
 

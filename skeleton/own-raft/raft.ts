@@ -6,7 +6,7 @@
  * whoever crashes. They make progress while a majority can talk.
  * Read next: labs/12-own-raft/README.md; harness/guests/own-raft/contract.ts.
  */
-import type {Environment, Server} from '#own-raft';
+import type {Environment, Server, ServerId, ServerState} from '#own-raft';
 import {todo} from '#own-raft';
 
 /** Starts a server, for the first time or after a crash. */

@@ -2,18 +2,18 @@
  * A lock for many clients, kept in a register that all of them can read and write.
  *
  * Promises: at no time do two clients hold it. A client that crashes while it holds the lock keeps
- * the others waiting for a while, and not for ever.
+ * the others waiting for a while, and not forever.
  * Read next: labs/11-shards/README.md.
  */
 import {todo} from '#raft';
 import type {Json} from '#raft';
 
-/** The value of a register, and since when it stands there. */
+/** The value of a register, and how long it has been there. */
 export interface Stored<Value extends Json> {
   readonly value: Value;
   /** Each write that succeeds makes it one higher. */
   readonly version: number;
-  /** How long the value has stood there, in ms, by the register's own clock. */
+  /** How long the value has been there, in ms, by the register's own clock. */
   readonly ageMs: number;
 }
 
@@ -22,8 +22,8 @@ export interface Register<Value extends Json> {
   /** Resolves when the server has answered, however often it had to be asked. */
   read(): Promise<Stored<Value>>;
   /**
-   * Puts a value in the place of `version`. Resolves to true if it was put there, and to false if
-   * the register had another version when it was asked.
+   * Writes a value if the register is still at `version`. Resolves to true if it was written, and
+   * to false if the register had another version when it was asked.
    *
    * Danger: C1 writes its name, and the answer is lost. So the register is asked once more, and has
    * another version: that of C1's own name. C1 is told false.
@@ -42,7 +42,7 @@ export interface LockClient {
   wait(durationMs: number): Promise<void>;
 }
 
-/** So long after it was written, a client's id in the register counts for nothing. */
+/** A client's id in the register expires this long after it was written. */
 export const LEASE_MS = 1_000;
 
 /**
@@ -62,7 +62,7 @@ export async function acquire(client: LockClient): Promise<number> {
 /**
  * Gives the lock back, so that nobody has to wait for the end of the lease.
  *
- * Danger: the lease is over, and C2 has the lock. Whose is it that C1 gives back?
+ * Danger: the lease is over, and C2 has the lock. Whose lock does C1 release?
  */
 export async function release(client: LockClient): Promise<void> {
   // TODO(lab 11): give back what is yours, and nothing else.

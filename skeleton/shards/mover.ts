@@ -1,8 +1,8 @@
 /**
  * A mover: it leads the cluster from one configuration to the next.
  *
- * Promises: whatever is acknowledged stays, wherever a mover crashes. Another one finishes its
- * work. Two of them may be at work at the same time.
+ * Promises: no acknowledged write is lost, whenever a mover crashes. Another one finishes its work.
+ * Two of them may be running at the same time.
  * Does not: decide who gets which shard; see placement.ts.
  * Read next: shard-client.ts.
  */
@@ -15,7 +15,7 @@ import type {Configuration, ShardData} from '#solution/shards/shard-server';
 export type Configurations = {
   /** Clients go by this one. */
   readonly current: Configuration;
-  /** The one that movers are working for; null if nothing is to be done. */
+  /** The one that movers are working towards; null if nothing is to be done. */
   readonly next: Configuration | null;
 };
 
@@ -60,6 +60,6 @@ export async function changeTo(mover: Mover, wanted: Configuration): Promise<voi
  * Danger: a crash can come after each line of this function. Where is the shard then?
  */
 export async function moveShard(mover: Mover, {shard, from, to, number}: Move): Promise<void> {
-  // TODO(lab 11): three questions, in the one order in which nothing can get lost.
+  // TODO(lab 11): three requests, in the one order in which nothing can get lost.
   return todo(11, 'moveShard', mover, {shard, from, to, number});
 }

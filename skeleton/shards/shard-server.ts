@@ -3,7 +3,7 @@
  *
  * A group is several servers that agree on the order of all commands. Each of them runs these
  * functions, so the same commands must lead to the same memory on all of them.
- * Promises: a shard is served by one group at a time, and a command is done once, also if its shard
+ * Promises: a shard is served by one group at a time, and a command is done once, even if its shard
  * moves meanwhile.
  * Does not: send anything, or know who asks.
  * Read next: harness/raft/kv-messages.ts, for commands and outcomes; mover.ts, which says what the
@@ -28,8 +28,8 @@ interface Contents {
 }
 
 /**
- * All that a group remembers. It is yours: give it the fields that you need. It is plain JSON:
- * objects, arrays, texts and numbers, but no Map and no Set.
+ * All that a group remembers. Add any fields that you need. It is plain JSON: objects, arrays,
+ * strings and numbers, but no Map and no Set.
  */
 interface Memory {
   readonly shards: {data: Contents | null}[];
@@ -72,9 +72,9 @@ export function handleCommand(group: Group, shard: number, command: KvCommand): 
  *
  * A mover asks again if no answer comes, and another mover may ask the same: until the shard is
  * dropped, each of them is told the same. It returns null if there is nothing to hand on any more,
- * since the shard was dropped, or since a later configuration is at work.
+ * since the shard was dropped, or since a later configuration has begun.
  *
- * Danger: the request has been on its way for long. In configuration 5 the shard has come back, and
+ * Danger: the request was delayed for a long time. In configuration 5 the shard has come back, and
  * the group is asked to freeze it for configuration 4.
  */
 export function freeze(group: Group, shard: number, number: number): ShardData | null {
@@ -84,7 +84,7 @@ export function freeze(group: Group, shard: number, number: number): ShardData |
 }
 
 /**
- * Takes a shard over, and serves it from now on: so it is in configuration `number`.
+ * Takes a shard over, and serves it from now on, as configuration `number` says.
  *
  * Danger: the request comes twice, and a client has written something in between.
  */

@@ -3,7 +3,7 @@
  *
  * A model is a system made small: where it begins, what can happen, and what follows. Your
  * traffic-light.ts is one. So is a lock that two servers want, or a vote among three.
- * Promises: works for every model whose states are plain JSON and come to an end.
+ * Promises: works for every model with a finite number of states that are plain JSON.
  * Does not: know what a state means.
  * Read next: labs/0-states/README.md, for the models that the tests bring.
  */
@@ -17,11 +17,11 @@ export interface Model<State, Event> {
 }
 
 /**
- * Every state that can be reached, once, the nearest first: the initial one, then what one event
- * makes of it, then what two make of it.
+ * Every state that can be reached, once, the nearest first: the initial one, then those that are
+ * one event away, then two, and so on.
  *
- * Two states are the same if they hold the same JSON. The order of an object's keys means nothing:
- * `{a: 1, b: 2}` is `{b: 2, a: 1}`.
+ * Two states are the same if they hold the same JSON. The order of an object's keys does not
+ * matter: `{a: 1, b: 2}` is `{b: 2, a: 1}`.
  *
  * One call of a function of this file asks nextState at most once about each state and event,
  * whatever other functions it calls.
@@ -34,10 +34,10 @@ export function reachableStates<State, Event>(
 }
 
 /**
- * The fewest events that lead from the initial state to one that is wanted; of several such ways,
- * any. `[]` if the initial state is wanted, undefined if no state that can be reached is.
+ * The fewest events that lead from the initial state to one that is wanted; any one, if several are
+ * equally short. `[]` if the initial state is wanted, undefined if no state that can be reached is.
  *
- * To look for a broken rule, want a state that breaks it.
+ * To look for a broken rule, search for a state that breaks it.
  */
 export function shortestPath<State, Event>(
   model: Model<State, Event>, isWanted: (state: State) => boolean,
@@ -61,6 +61,6 @@ export function deadlocks<State, Event>(model: Model<State, Event>): readonly St
 export function pathToTrap<State, Event>(
   model: Model<State, Event>, isWanted: (state: State) => boolean,
 ): readonly Event[] | undefined {
-  // TODO(lab 0): from which states does a way lead to a wanted one? Where would you begin to look?
+  // TODO(lab 0): from which states does a path lead to a wanted one? Where would you begin to look?
   return todo(0, 'pathToTrap', model, isWanted);
 }

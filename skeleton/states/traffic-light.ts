@@ -2,7 +2,7 @@
  * The lights of a crossing: a state, the events that can happen, and the state that follows.
  *
  * The road `ew` leads from east to west, the road `ns` from north to south. Each has one light for
- * its cars. Who walks presses a button to get across a road, and goes when its cars have red.
+ * its cars. A pedestrian presses a button to cross a road, and walks when its light is red.
  * Promises: no rule of the crossing breaks, in whichever order events happen.
  * Does not: wait, or look at a clock. Time is an event: the tick.
  * Read next: explore.ts, which visits every state that this file can get into.
@@ -19,13 +19,13 @@ export type Event = 'tick' | Press;
 /** Everything that can happen. */
 export const events: readonly Event[] = ['tick', 'press ew', 'press ns'];
 
-/** Cars have green for so many ticks if nobody wants to walk. */
+/** A light stays green for this many ticks if nobody wants to walk. */
 export const GREEN_TICKS = 30;
-/** And for no fewer than these, however many people press a button. */
+/** It stays green for at least this many, however many people press a button. */
 export const GREEN_TICKS_LEAST = 10;
 export const YELLOW_TICKS = 5;
 
-/** What nextState has to know beside the colours. It is yours: give it the fields that you need. */
+/** What nextState has to know besides the colours. Add any fields that you need. */
 interface Memory {
   readonly ticks: number;
 }
@@ -33,7 +33,7 @@ interface Memory {
 const memoryAtFirst: Memory = {ticks: 0};
 
 /**
- * All that decides what comes next. Two crossings in equal states do the same for ever.
+ * All that decides what comes next. Two crossings in equal states do the same forever.
  *
  * A state is plain JSON, and never changes: what comes next is a new object.
  */
@@ -49,14 +49,14 @@ export const initialState: Crossing = {ew: 'green', ns: 'red', memory: memoryAtF
 /**
  * The state after an event.
  *
- * - Colours change with ticks alone. A press changes none.
+ * - Only ticks change colours. A press never does.
  * - A road has green for GREEN_TICKS ticks: with the 30th it becomes yellow.
  * - It has yellow for YELLOW_TICKS ticks. With the 5th it becomes red, and the other road green.
  * - If somebody presses its button while it has green, it becomes yellow earlier: with the 10th
  *   tick of its green, or with the next one if these have passed.
  * - A press for a road that has yellow or red changes nothing at all: its cars stop anyway.
  *
- * Danger: a state that counts something for ever never comes back. There is then no end to the
+ * Danger: a state that counts something forever never comes back. There is then no end to the
  * states, and nobody can visit them all.
  */
 export function nextState(state: Crossing, event: Event): Crossing {

@@ -1,14 +1,14 @@
 /**
- * Your own tests of the log: a second pair of eyes that never gets tired.
+ * Your own tests of the log. Compare arrays and objects with `to.deep.equal`, not `to.equal`.
  *
  * Paper: §5.3; Figure 2, "State" and "AppendEntries RPC"; Figure 3.
  * They are run on correct logs, each of which must pass every test, and on broken ones, each of
- * which must fail one. So ask for what log.ts promises, and not for the way yours keeps it.
+ * which must fail one. So test what log.ts promises, and not how your own log works inside.
  * Promises: each test makes a log of its own; none relies on another.
  * Read next: labs/1-log/README.md, step 6.
  */
 import {expect} from 'chai';
-import {todo} from '#raft';
+import {todo, type LogEntry} from '#raft';
 import {RaftLog} from '#solution/log';
 
 describe('RaftLog', () => {

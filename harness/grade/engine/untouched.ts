@@ -20,6 +20,8 @@ const DIGITS = 16;
 export interface GivenFile {
   readonly text: string;
   readonly code: string;
+  /** Digests of the code that earlier kits gave out. A course keeps its first release's files. */
+  readonly formerCodes: readonly string[];
 }
 
 /** By the name within the skeleton. */
@@ -43,7 +45,8 @@ export function isUntouchedFrom(lab: Lab, texts: ReadonlyMap<string, Buffer>): b
 export function isAsGiven(name: string, text: Buffer): boolean {
   const given = GIVEN.get(name);
   if (given === undefined) return false;
-  return isGivenText(name, text) || given.code === codeDigest(text.toString('utf8'));
+  if (isGivenText(name, text)) return true;
+  return [given.code, ...given.formerCodes].includes(codeDigest(text.toString('utf8')));
 }
 
 /** Whether a file is as it was given, to the letter. */

@@ -47,6 +47,11 @@ export function withElectiveFolders(
       if (isMissing && flat.includes(file)) copy(file, name);
     }
   }
+  // The warm-up is not graded, even if it was uploaded without its folder.
+  if (texts.get('vote.ts')?.includes('onVoteForMe') === true && !ofCore.has('vote.ts')) {
+    texts.delete('vote.ts');
+    taken.delete('vote.ts');
+  }
   return {...files, texts, taken, unclear};
 }
 

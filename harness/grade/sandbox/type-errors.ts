@@ -8,7 +8,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {REFUSED_PROJECT, asPattern} from '../../scenario/type-check';
+import {asPattern, REFUSED_PROJECT, STUDENT_OPTIONS} from '../../scenario/type-check';
 import {LAB_FILES} from '../../submission/file-rule';
 import {capture} from './captured';
 import {BUILD_DEADLINE_MS, CHECKED_LIMIT, CHECKER} from './limits';
@@ -91,8 +91,7 @@ function projectOf(stage: Stage): object {
   return {
     extends: ofKit('tsconfig.json'),
     compilerOptions: {
-      // What is not used yet is no error of types.
-      noUnusedLocals: false, noUnusedParameters: false,
+      ...STUDENT_OPTIONS,
       // Windows has a root for each drive.
       rootDir: path.parse(skeleton).root, typeRoots: [ofKit('node_modules/@types')],
       paths: {'#solution/*': [skeleton], '#raft': [ofKit('harness/raft/index.ts')]},

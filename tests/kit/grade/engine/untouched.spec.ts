@@ -14,12 +14,17 @@ const skeleton = path.join(root, 'skeleton');
 
 describe('a lab that was not begun', () => {
   it('is told by digests of the skeleton', () => {
+    const file = path.join(root, 'harness/grade/engine/given-files.json');
+    const known = JSON.parse(fs.readFileSync(file, 'utf8'));
     const digests = Object.fromEntries(fs.readdirSync(skeleton, {recursive: true, encoding: 'utf8'})
       .filter(file => file.endsWith('.ts')).sort().map(file => {
         const given = fs.readFileSync(path.join(skeleton, file), 'utf8');
-        return [file.split(path.sep).join('/'), {text: textDigest(given), code: codeDigest(given)}];
+        const name = file.split(path.sep).join('/');
+        const code = codeDigest(given);
+        const codes = name in known ? [...known[name].formerCodes, known[name].code] : [];
+        const formerCodes = [...new Set(codes)].filter(former => former !== code);
+        return [name, {text: textDigest(given), code, formerCodes}];
       }));
-    const file = path.join(root, 'harness/grade/engine/given-files.json');
     const text = `${JSON.stringify(digests, null, 2)}\n`;
     if (process.env['UPDATE_GOLDENS'] === '1') fs.writeFileSync(file, text);
     expect(fs.readFileSync(file, 'utf8')).to.equal(text);
