@@ -13,7 +13,7 @@ import {languageLine, versionWarnings} from '../programs/home-language';
 import {chooseLook, tidy} from '../report/look';
 import {countHomePoints} from '../runner/home-points';
 import type {LabPoints} from '../runner/home-points';
-import {percent} from '../scenario/course';
+import {isSelfStudy, percent} from '../scenario/course';
 import {allLabs, findGraded, usualLabs} from '../scenario/labs';
 import {findSubject} from '../scenario/subject';
 import {packHandIn} from '../submission/hand-in-zip';
@@ -64,6 +64,7 @@ export async function handInCommand(
     print(`  ${typeErrors === undefined ? 'Types were not checked'
       : counted(typeErrors, 'type error')}: npm test says more`);
   }
+  if (isSelfStudy()) return leave(EXIT.passed);
   print('', `Nothing has been sent. Upload ${shown} to your course.`,
     `Your feedback will show the checksum ${checksum} if these files were graded.`);
   await leave(EXIT.passed);

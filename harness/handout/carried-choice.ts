@@ -37,6 +37,7 @@ export function carriedChoice(asked: AskedChoice, last?: LastRelease): Choice {
   return {
     ...chosen, assistant: asked.assistant ?? before?.assistant ?? chosen.assistant,
     guidance: asked.guidance ?? before?.guidance ?? chosen.guidance,
+    isSelfStudy: before?.isSelfStudy === true && course === undefined,
     hasHunts: asked.hunts || before?.hasHunts === true, ...course === undefined ? {} : {course},
   };
 }
@@ -56,6 +57,7 @@ function choiceBehind({files, labs}: LastRelease): Choice {
   return {
     ...chosen, comments: isFull ? 'full' : 'brief',
     guidance: handout?.guidance === 'less' ? 'less' : 'full',
+    isSelfStudy: handout?.selfStudy === true,
     assistant: ASSISTANTS.find(one => one === handout?.assistant) ??
       (page === '' ? 'none' : page.includes('be a tutor') ? 'tutor' : 'free'),
     hasHunts: [...files.keys()].some(isPackedFile), ...course === undefined ? {} : {course},

@@ -21,6 +21,8 @@ export interface Choice {
   readonly assistant: Assistant;
   /** Whether `hunt` is in it: its servers are unreadable builds of the reference. */
   readonly hasHunts?: boolean;
+  /** True for the copy of `learn`, whose pages speak of no course. */
+  readonly isSelfStudy?: boolean;
   /** Points and due dates, if the instructor named a policy. */
   readonly course?: Course;
   /** Files that students have already, and whose new text lies outside `skeleton/`. */

@@ -21,12 +21,12 @@ import {compiledLogs} from './compiled-logs';
 import {copiedCode} from './copied-code';
 import {withCoursePoints} from './course-pages';
 import {publicCourseTests} from './course-test-files';
-import {EDITOR_SETTINGS, editorSettings} from './editor-settings';
+import {EDITOR_SETTINGS, editorSettings, mochaSettings, typeSettings} from './editor-settings';
 import {compiledFile, declarationsOf, stillToWrite, unlockedFile} from './finished-files';
 import {withCommentsOf, withFullComments, withLinesIn} from './full-comments';
 import {huntedLab} from './hunt/hunted-builds';
 import {handoutPage, labPage, studentReadme} from './pages';
-import {readJson, studentLock, studentPackage} from './student-package';
+import {studentLock, studentPackage} from './student-package';
 
 export type CopyFiles = ReadonlyMap<KitPath, Buffer>;
 
@@ -89,7 +89,8 @@ export function copyFiles(choice: Choice, kept: CopyFiles = new Map()): CopyFile
   }
   put('package.json', inJson(student));
   put('package-lock.json', inJson(studentLock(student)));
-  put('tsconfig.json', inJson({...readJson('tsconfig.json'), exclude: ['tests/*/variants']}));
+  put('tsconfig.json', inJson(typeSettings()));
+  put('.mocharc.js', mochaSettings(copy.keys()));
   return new Map([...copy].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 

@@ -1,11 +1,14 @@
 /**
- * The editor's settings in a students' copy: search and the file picker show what students read.
+ * The settings of the editor, the type checker and mocha in a students' copy.
  *
- * The rest of the harness stays in the file tree, and a link in a stack trace still opens it.
+ * Search and the file picker show what students read. The rest of the harness stays in the file
+ * tree, and a link in a stack trace still opens it.
  * Read next: copy-files.ts.
  */
 import type {KitPath} from '../parts/declaration';
 import {readKitFile} from '../parts/kit-files';
+import {STUDENT_OPTIONS} from '../scenario/type-check';
+import {readJson} from './student-package';
 
 export const EDITOR_SETTINGS = '.vscode/settings.json';
 
@@ -27,5 +30,24 @@ export function editorSettings(files: Iterable<KitPath>): string {
     '  "search.exclude": {',
     patterns.map(pattern => `    "${pattern}": true`).join(',\n'),
     '  },',
+    '  "mochaExplorer.files": ["skeleton/tests/*.test.ts", "tests/*/*.spec.ts"],',
   ].join('\n'));
+}
+
+export function typeSettings(): object {
+  const settings = readJson('tsconfig.json');
+  const compilerOptions = {...settings['compilerOptions'] as object, ...STUDENT_OPTIONS};
+  return {...settings, compilerOptions, exclude: ['tests/*/variants']};
+}
+
+/** This is a script because mocha would add a fixed `spec` to the files that a command names. */
+export function mochaSettings(files: Iterable<KitPath>): string {
+  const hasOwnTests = [...files].some(file => file.startsWith('skeleton/tests/'));
+  const spec = hasOwnTests ? 'skeleton/tests/*.test.ts' : 'tests/warm-up/*.spec.ts';
+  return `// Settings for npx mocha and test explorers. npm test explains failures better.
+module.exports = ${JSON.stringify(readJson('.mocharc.json'), null, 2)};
+
+const namesTests = process.argv.slice(2).some(word => /\\.ts$|\\btests[\\\\/]/.test(word));
+if (!namesTests) module.exports.spec = '${spec}';
+`;
 }

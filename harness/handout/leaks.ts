@@ -37,7 +37,7 @@ const KNOWN_ANYWAY =
   /^(skeleton|harness\/raft|labs\/[^/]+\/starters)\/|^tests\/1-log\/log-notation\.ts$/;
 /** They write what students get. */
 const WRITERS =
-  /^harness\/handout\/(pages|assistant-page|finished-files|compiled-logs|next-release)\.ts$/;
+  /handout\/(pages|assistant-page|finished-files|compiled-logs|next-release|editor-settings)\.ts$/;
 
 /** Public names stand between mangled ones, so that a short piece of a build means nothing. */
 const COMPILED = /^(tests\/\d-\w+\/variants|harness\/(raft\/finished|hunt\/packed))\//;

@@ -34,6 +34,8 @@ export interface NextRelease {
 
 export const SKELETON = 'skeleton/';
 const WIDTH = 98;
+const HAND_IN_NOTE =
+  'Leave this file here and hand it in with the rest. It tells the grader which release you have.';
 
 export function nextRelease(choice: Choice, last?: LastRelease): NextRelease {
   const kept = new Map([...last?.files ?? []].filter(([file]) => file.startsWith(SKELETON)));
@@ -59,7 +61,7 @@ export function nextRelease(choice: Choice, last?: LastRelease): NextRelease {
       .map(change => `Lab ${lab.number} ${change}.`)),
     ...last === undefined ? [] : changesSince(last, {choice, files, changed}),
   ];
-  files.set(releaseNotesFile(number), Buffer.from(releaseNotes(number, changes)));
+  files.set(releaseNotesFile(number), Buffer.from(releaseNotes(number, changes, choice)));
   return {number, isNew: true, changes, files: new Map([...files].sort(byName))};
 }
 
@@ -125,12 +127,12 @@ function newVersions(now?: CourseLab, before?: CourseLab): readonly string[] {
     .map(([name, version]) => `is graded with ${name} ${version}`);
 }
 
-function releaseNotes(number: number, changes: readonly string[]): string {
+function releaseNotes(number: number, changes: readonly string[], {isSelfStudy}: Choice): string {
   const points = changes.length === 0 ? ['Pages or settings of the copy have changed.'] : changes;
   return `# Release ${number}
 
 ${points.map(point => `- ${wrap(point, WIDTH).join('\n  ')}`).join('\n')}
 
-Leave this file here and hand it in with the rest. It tells the grader which release you have.
+${isSelfStudy === true ? 'Leave this file here. Updates need it.' : HAND_IN_NOTE}
 `;
 }

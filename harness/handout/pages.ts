@@ -4,8 +4,8 @@
  *
  * HANDOUT.md is the instructor's to edit. So nothing here relies on its words. Comments below its
  * headings mark the sections that a copy may lack or change: start, labs, play, quiz, hunt,
- * cluster. Rows and paragraphs that lead to a lab which is left out go, and examples name a lab
- * that is there.
+ * cluster, course. Rows and paragraphs that lead to a lab which is left out go, and examples name a
+ * lab that is there.
  * Read next: copy-files.ts.
  */
 import fs from 'node:fs';
@@ -23,12 +23,23 @@ import {stillToWrite} from './finished-files';
 import {hasCluster} from './student-package';
 
 /** Marks of sections; no copy has them. */
-const MARK = /^<!-- (?:start|labs|play|quiz|hunt|cluster) -->\n/gm;
+const MARK = /^<!-- (?:start|labs|play|quiz|hunt|cluster|course) -->\n/gm;
 /** The lab that examples of commands are about. */
 const EXAMPLE = 'election';
 /** Of a table that has nothing to say. */
 const HEADER_ROWS = 2;
-const UPDATING = `
+const UPDATING_ALONE = `
+## Updating
+
+Commit your work. Then update the kit that made this copy, and run
+\`npx flotilla handout --out FOLDER\` there, with this copy's folder. Your files in \`skeleton/\`
+stay as they are. Afterwards, run \`npm ci\` here.
+`;
+const IN_A_COURSE = `
+## Handing in
+
+\`npx flotilla hand-in\` packs your files into the zip that you upload.
+
 ## Updating
 
 New labs, corrected tests and new dates come as releases. A release never changes a file that you
@@ -60,13 +71,23 @@ export function handoutPage(choice: Choice): string {
     choice.hasHunts === true;
   const copy = isWhole ? text : introduction(text, choice).split(/^(?=## )/m)
     .map(section => sectionFor(choice, section)).join('').replace(/\n+$/, '\n');
-  return copy.replaceAll(MARK, '');
+  return forReader(copy, choice).replaceAll(MARK, '');
+}
+
+/** Someone who learns alone gets no sections or remarks about a course. */
+function forReader(page: string, {isSelfStudy}: Choice): string {
+  if (isSelfStudy !== true) return page;
+  return page.split(/^(?=## )/m)
+    .filter(section => !section.includes('\n<!-- course -->\n'))
+    .join('')
+    .replaceAll(/,\sif\syour\scourse\scounts\sthem|\sthat\syour\scourse\s\w+(?=\.)/g, '')
+    .replace(/\n+$/, '\n');
 }
 
 /** A lab's page without the steps that need what this copy does not have. */
 export function labPage(text: string, choice: Choice): string {
   const page = choice.guidance === 'less' ? withoutFoldedRules(text) : text;
-  return page.split(/^(?=#{2,3} )/m)
+  return forReader(page, choice).split(/^(?=#{2,3} )/m)
     .filter(step => hasCluster(choice) || !step.includes('\n<!-- cluster -->\n'))
     .map(step => step.startsWith('## Now see yours') ? endingFor(choice, step) : step)
     .join('').replaceAll(MARK, '');
@@ -119,11 +140,8 @@ function startingLab({labs}: Choice): Lab | undefined {
 /** The first lab of the copy in place of the one that the page shows. */
 function startSection(section: string, choice: Choice): string {
   const first = startingLab(choice);
-  if (first === undefined || section.includes(`npm test -- ${first.name}\n`)) return section;
-  return section.replace(/^(npm test -- ).*$/m, `$1${first.name}`)
-    .replace(/labs\/\d[\w-]*\/README\.md/g, `labs/${folderOf(first)}/README.md`)
-    // The command prints the other lab's output there.
-    .replace(/:\n\n```\n\s*Lab \d[^]*?```\n/, '.\n');
+  if (first === undefined) return section;
+  return section.replace(/labs\/\d[\w-]*\/README\.md/g, `labs/${folderOf(first)}/README.md`);
 }
 
 function withExamples(text: string, {labs}: Choice): string {
@@ -215,25 +233,35 @@ function unlockedNotes(choice: Choice): readonly string[] {
 }
 
 export function studentReadme(choice: Choice): string {
-  const first = startingLab(choice);
-  const rows = choice.labs.map(lab =>
-    `- [Lab ${lab.number}: ${lab.title}](labs/${folderOf(lab)}/README.md), ${
-      choice.course?.[lab.number]?.points ?? lab.points} points`);
+  const core = choice.labs.filter(({elective}) => elective === undefined);
+  const electives = choice.labs.filter(lab => !core.includes(lab));
+  const rows = [...core, ...electives].map(lab => {
+    const link = `[Lab ${lab.number}: ${lab.title}](labs/${folderOf(lab)}/README.md)`;
+    const points = choice.course?.[lab.number]?.points ?? lab.points;
+    const isOptional = choice.isSelfStudy === true && electives.includes(lab);
+    return `- ${link}, ${isOptional ? 'optional' : `${points} points`}`;
+  });
   return `# Flotilla
 
-Build Raft, lab by lab, and see it survive a network that you can break. Start with
-[HANDOUT.md](HANDOUT.md).
+Three servers hold an election, and two of them win. See why:
 
 \`\`\`
 npm ci
-npm test -- ${first?.name ?? ''}
+npm test -- warm-up
 \`\`\`
 
+Add one line to \`skeleton/warm-up/vote.ts\`, and test again. [The warm-up](labs/warm-up/README.md)
+has hints.
+
+## The labs
+
+\`npx flotilla\` tells you what to do next. [HANDOUT.md](HANDOUT.md) explains the commands. If you
+come from Java or Python, read [TypeScript in ten minutes](docs/typescript.md).
+${core.length === 0 ? '' : 'The labs follow [the Raft paper](https://raft.github.io/raft.pdf).\n'}
 ${rows.join('\n')}
 ${notes(choice) === '' ? '' : `\n${notes(choice).trimEnd()}\n`}
-You edit files in \`skeleton/\`. \`npx flotilla hand-in\` packs them into the zip that you upload.
-Keep your copy in a private repository, so that others can solve the labs themselves.
+You edit files in \`skeleton/\`. Keep your copy private, so that others can solve the labs too.
 ${assistantNote(choice)}
 This is kit ${kitBuild()} (\`npx flotilla --version\`). Mention it when you report a problem.
-${UPDATING}`;
+${choice.isSelfStudy === true ? UPDATING_ALONE : IN_A_COURSE}`;
 }

@@ -14,8 +14,11 @@ import {beginAt, writeCopy} from '../handout/write-copy';
 import {allLabs} from '../scenario/labs';
 import {removeFolder} from '../system/remove-folder.js';
 import {WrongUse} from '../system/wrong-use';
+import {runNpm} from '../system/run-command';
 
-export async function learnCommand(folder: string): Promise<void> {
+export async function learnCommand(
+  folder: string, options: {readonly install: boolean},
+): Promise<void> {
   const typed = /\s/.test(folder) ? `"${folder}"` : folder;
   const building = beginAt(folder);
   process.once('exit', () => building.clean());
@@ -27,7 +30,8 @@ export async function learnCommand(folder: string): Promise<void> {
       `this one: npx flotilla handout --out ${typed}`);
   }
   process.stdout.write('Making a copy with all labs and no solutions.\n');
-  const choice = {...choose(allLabs().map(({number}) => number).join()), hasHunts: true};
+  const labs = allLabs().map(({number}) => number).join();
+  const choice = {...choose(labs), hasHunts: true, isSelfStudy: true};
   const release = nextRelease(choice, undefined);
   try {
     proveContents(release.files, {choice, tell: () => undefined});
@@ -40,7 +44,18 @@ export async function learnCommand(folder: string): Promise<void> {
   building.finish();
   // Only a class needs the zip.
   removeFolder(`${path.resolve(folder)}.zip`);
-  process.stdout.write(`It is ready. Read HANDOUT.md there, and start with:\n\n  cd ${typed}\n` +
-    '  npm ci\n  npm test -- log\n');
+  const isInstalled = options.install && await installPackages(folder);
+  process.stdout.write(`It is ready. Start with the ten-minute warm-up:\n\n  cd ${typed}\n`);
+  if (!isInstalled) process.stdout.write('  npm ci\n');
+  process.stdout.write('  npm test -- warm-up\n');
   await leave(EXIT.passed);
+}
+
+/** npm has the packages in its cache since the kit was installed. Without them, it fails fast. */
+async function installPackages(folder: string): Promise<boolean> {
+  process.stdout.write('Installing its packages.\n');
+  const ran = await runNpm(folder, ['ci', '--offline', '--no-audit']).catch(() => undefined);
+  if (ran?.code === 0) return true;
+  process.stdout.write('That did not work offline, so you need to run npm ci yourself.\n');
+  return false;
 }

@@ -35,7 +35,7 @@ export type Course = Readonly<Record<string, CourseLab>>;
 interface CopySettings {
   readonly build?: string;
   readonly course?: Course;
-  readonly handout?: {readonly guidance?: string};
+  readonly handout?: {readonly guidance?: string; readonly selfStudy?: boolean};
 }
 
 /** package.json does not change while a process runs. */
@@ -51,6 +51,11 @@ function courseHere(): Course {
 /** False if the copy was handed out with `--guidance less`. */
 export function allowsTrialEdits(): boolean {
   return copySettings().handout?.guidance !== 'less';
+}
+
+/** True in a copy that `learn` has made. */
+export function isSelfStudy(): boolean {
+  return copySettings().handout?.selfStudy === true;
 }
 
 /** @param points as its test states them. */

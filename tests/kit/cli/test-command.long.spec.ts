@@ -3,7 +3,6 @@ import {expect} from 'chai';
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import {root} from '../../../harness/host/register.js';
 import {allLabs} from '../../../harness/scenario/labs';
 import {IS_FULL_SIZE, bySize} from '../full-size';
 import {OneProcess} from './one-process';
@@ -45,12 +44,6 @@ describe('npm test -- <lab>', () => {
       expect(lab).to.match(/not written yet: \w+\(\) +skeleton\/\w+\.ts:\d+/);
       expect(lab).to.match(/Start with labs\/\d-\w+\/[\w-]+\.md/);
     }
-  });
-
-  it('prints what HANDOUT.md shows', async () => {
-    const text = fs.readFileSync(path.join(root, 'HANDOUT.md'), 'utf8');
-    const [, shown = 'no block'] = /^```\n(Lab 1 [\s\S]*?)^```/m.exec(text) ?? [];
-    expect((await one.flotilla(['test', 'log', '--subject', 'skeleton'])).out).to.include(shown);
   });
 
   it('passes on the reference, and uses only ASCII when asked', async () => {

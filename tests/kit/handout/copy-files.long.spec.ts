@@ -81,15 +81,15 @@ describe('a copy with labs 1 and 2', () => {
 
   it('has a HANDOUT.md whose commands and links are there', () => {
     const page = textOf(copy, 'HANDOUT.md');
-    const commands = [...page.matchAll(/npm test -- (\w+)|npm run (\w+)/g)]
+    const commands = [...page.matchAll(/npm test -- ([\w-]+)|npm run (\w+)/g)]
       .map(([, lab, script]) => lab ?? script);
-    expect([...new Set(commands)]).to.deep.equal(['log', 'network', 'coverage']);
-    const links = [...page.matchAll(/\]\(([^)]+)\)/g)].map(([, link]) => link);
+    expect([...new Set(commands)]).to.deep.equal(['warm-up', 'network', 'coverage']);
+    const links = [...page.matchAll(/\]\((?!https:)([^)]+)\)/g)].map(([, link]) => link);
     const headings = [...page.matchAll(/^#+ (.+)$/gm)]
       .map(([, heading = '']) => `#${heading.toLowerCase().replaceAll(' ', '-')}`);
     expect(links.filter(link => ![...names, ...headings].includes(link ?? ''))).to.deep.equal([]);
     expect(page).to.include('- Labs 3, 4, 5, 6 and 7 are not part of this copy.');
-    expect(page).to.not.match(/election|redis|Lab 7 has|[Ee]lective/);
+    expect(page).to.not.match(/(?<!broken )election|redis|Lab 7 has|[Ee]lective/);
   });
 
   it('shows the points and dates of a policy, and nothing else of it', () => {
@@ -131,7 +131,7 @@ describe('a copy with full comments', () => {
     expect([...copy.keys()]).to.deep.equal([...brief.keys()]);
     const others = [...copy.keys()].filter(file => textOf(copy, file) !== textOf(brief, file));
     expect(others.filter(file => !file.startsWith('skeleton/')))
-      .to.have.members(['HANDOUT.md', 'labs/3-replication/README.md', 'package.json']);
+      .to.have.members(['labs/3-replication/README.md', 'package.json']);
     expect(textOf(copy, 'package.json').replace('"comments": "full"', '"comments": "brief"'))
       .to.equal(textOf(brief, 'package.json'));
     expect(others).to.include.members(['skeleton/replication.ts', 'skeleton/election.ts']);

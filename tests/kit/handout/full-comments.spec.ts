@@ -48,7 +48,7 @@ describe('full comments', () => {
   }
 
   it('move the lines that a page names', () => {
-    for (const page of ['HANDOUT.md', 'labs/3-replication/README.md']) {
+    for (const page of ['labs/3-replication/README.md']) {
       const text = read(page);
       expect(withLinesIn(text, file => read('skeleton', file)), page).to.equal(text);
       const full = withLinesIn(text, file => withFullComments(file, read('skeleton', file)));

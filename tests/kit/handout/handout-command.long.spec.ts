@@ -123,15 +123,15 @@ describe('npm run handout', () => {
   afterEach(() => removeFolder(parent));
 
   it('is also `learn`, which makes a copy with every lab and never changes one', () => {
-    const {code, out, err} = flotilla(['learn', at('my raft')]);
+    const {code, out, err} = flotilla(['learn', at('my raft'), '--no-install']);
 
     expect([code, err]).to.deep.equal([0, '']);
-    expect(out).to.include(`\n  cd "${at('my raft')}"\n  npm ci\n  npm test -- log\n`);
+    expect(out).to.include(`\n  cd "${at('my raft')}"\n  npm ci\n  npm test -- warm-up\n`);
     expect(fs.readdirSync(at('my raft', 'labs')))
       .to.have.members(fs.readdirSync(path.join(root, 'labs')));
     expect(fs.readdirSync(at('my raft'))).to.not.include('reference');
     expect(fs.readFileSync(at('my raft', 'HANDOUT.md'), 'utf8')).to.include('flotilla hunt');
-    expect(fs.readFileSync(at('my raft', 'README.md'), 'utf8')).to.include('npm test -- log\n');
+    expect(fs.readFileSync(at('my raft', 'README.md'), 'utf8')).to.not.match(/course|upload/);
     const again = flotilla(['learn', at('my raft')]);
     expect(again.code).to.equal(2);
     expect(again.err)

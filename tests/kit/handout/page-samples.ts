@@ -122,10 +122,6 @@ export const commandSamples: readonly CommandSample[] = [
     shown: [['Problem 1', 'The commit rule'], ['The failure in', 'lost its write'], 'Fix first'],
   },
   {
-    page: 'HANDOUT.md', behind: /^```\n(?=Lab 1 · log)/m,
-    words: ['test', 'log'], unwritten: 'skeleton', shown: [['Lab 1 · log', 'Start with']],
-  },
-  {
     page: 'HANDOUT.md', behind: /^```\n(?=Fix first)/m,
     words: ['test', 'commit'], unwritten: {}, mutant: 'R9-counts-old-terms',
     shown: [['Fix first', 'Next:']],
