@@ -81,6 +81,7 @@ function forReader(page: string, {isSelfStudy}: Choice): string {
     .filter(section => !section.includes('\n<!-- course -->\n'))
     .join('')
     .replaceAll(/,\sif\syour\scourse\scounts\sthem|\sthat\syour\scourse\s\w+(?=\.)/g, '')
+    .replaceAll(/^\*\*.*your course[^]*?\n\n/gm, '')
     .replace(/\n+$/, '\n');
 }
 

@@ -59,9 +59,9 @@ export interface AppendEntriesRefusal {
   /** The prevLogIndex that was refused, so that a late refusal can be told from a fresh one. */
   readonly prevLogIndex: number;
   /** Term of the follower's entry at prevLogIndex; absent if it has none (end of §5.3). */
-  readonly conflictTerm?: number | undefined;
+  readonly conflictTerm?: number;
   /** The first index the follower stores for conflictTerm, or its lastIndex + 1 (end of §5.3). */
-  readonly conflictIndex?: number | undefined;
+  readonly conflictIndex?: number;
   /** The round of the request that is answered, if it had one. */
   readonly round?: number;
 }

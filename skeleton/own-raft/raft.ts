@@ -11,6 +11,6 @@ import {todo} from '#own-raft';
 
 /** Starts a server, for the first time or after a crash. */
 export function createServer(environment: Environment): Server {
-  // TODO(lab 12): everything. Further files go beside this one: '#solution/own-raft/log'.
+  // TODO(lab 12): everything. Other files go beside this one: '#solution/own-raft/name'.
   return todo(12, 'createServer', environment);
 }

@@ -32,6 +32,10 @@ const CONTRACT: Contract = {
   fields: ['lastIncludedIndex', 'lastIncludedTerm'],
   methods: ['termAt', 'entryAt', 'entriesFrom', 'append', 'appendEntries'],
 };
+/** Chai says this when `equal` gets two objects or arrays. */
+const COMPARES_OBJECTS = /[\]}] to equal [[{]/;
+const DEEP_EQUAL_HINT =
+  'Did you mean to.deep.equal? to.equal passes only if both sides are the very same object.';
 /** Rules that an import breaks. */
 const IMPORTS: readonly RuleId[] = ['imports-what-it-may', 'files-are-there'];
 const MAY_IMPORT = 'it may import chai, sinon, #raft and #solution/log';
@@ -165,6 +169,7 @@ function refusedCorrect(name: string, failed: FailedTest, count: number): LabFai
     },
     ...(isFrozen ? {hint: 'May a log return frozen objects? Reflect.set(entry, \'term\', 9) ' +
       'tries to change one without throwing.'} : {}),
+    ...COMPARES_OBJECTS.test(failed.said) ? {hint: DEEP_EQUAL_HINT} : {},
     stack: failed.frames, code: [],
   });
 }

@@ -80,7 +80,7 @@ class Voter implements Guest<Message> {
 
   private requireOneOf(allowed: readonly string[], value: string, act: string): void {
     if (allowed.includes(value)) return;
-    const shown = typeof value === 'object' ? 'an object' : JSON.stringify(value);
+    const shown = Object(value) === value ? 'an object' : JSON.stringify(value);
     this.refuse(`${act} ${shown}, which is not one of ${allowed.join(', ')}`);
   }
 

@@ -75,7 +75,7 @@ describe('TypeScript for students', () => {
 
   it('has every import of the reference in the skeleton', () => {
     expect(importedNames('reference/election.ts')).to.include('observeTerm');
-    for (const file of listKitFiles('reference')) {
+    for (const file of listKitFiles('reference').filter(name => name.endsWith('.ts'))) {
       const given = importedNames(file.replace('reference', 'skeleton'));
       expect(given, file).to.include.members(importedNames(file));
     }

@@ -71,9 +71,9 @@ const MUTANTS = [
     'lost-request', 'no VoteForMe'],
   ['never repeats a vote', {onVoteForMe: VOTE_ONCE}, 'lost-vote', 'every Yes was lost'],
   ['misspells a message', {onVoteForMe: 'server.send(candidate, "yes");'},
-    'two-leaders', 'onVoteForMe sent "yes"'],
-  ['writes to nobody', {onVoteForMe: 'server.send(null, "Yes");'},
-    'two-leaders', 'sent a message to null'],
+    'two-leaders', 'sent "yes", which is not one of'],
+  ['writes to nobody', {onVoteForMe: 'server.send("S4", "Yes");'},
+    'two-leaders', 'sent a message to "S4"'],
   ['misspells a role', {onYes: 'server.role = "Leader";'}, 'two-leaders', 'role to "Leader"'],
 ] as const;
 

@@ -13,6 +13,17 @@ const expect = (_: unknown): never => nothing;`],
     caughtBy: ['own-tests'],
     says: /accept everything/,
   },
+  'L-T-equal-objects': {
+    mistake: 'the student\'s tests compare objects with equal',
+    harms: 'nothing',
+    edits: [
+      ['it(\'refuses a term that falls\'', `
+it('starts empty', () => { expect(new RaftLog().entriesFrom(1)).to.equal([]); });
+it('refuses a term that falls'`],
+    ],
+    caughtBy: ['own-tests'],
+    says: /to\.deep\.equal/,
+  },
   'L-T-imports': {
     mistake: 'the student\'s tests import what is not theirs to use',
     harms: 'nothing',
