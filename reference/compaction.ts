@@ -100,7 +100,7 @@ export function handleInstallSnapshot(
 /**
  * The leader receives the results of an InstallSnapshot, perhaps late or twice (§7).
  *
- * They count as results of AppendEntries do: only for the leader of the term they carry. The
+ * Treat them like the results of AppendEntries: only for the leader of the term they carry. The
  * follower now equals this log up to results.lastIncludedIndex, so matchIndex and nextIndex rise to
  * it, if that is higher, and never fall.
  */

@@ -21,7 +21,9 @@ import {compiledLogs} from './compiled-logs';
 import {copiedCode} from './copied-code';
 import {withCoursePoints} from './course-pages';
 import {publicCourseTests} from './course-test-files';
-import {EDITOR_SETTINGS, editorSettings, mochaSettings, typeSettings} from './editor-settings';
+import {
+  EDITOR_SETTINGS, TEST_TYPE_SETTINGS, editorSettings, mochaSettings, typeSettings,
+} from './editor-settings';
 import {compiledFile, declarationsOf, stillToWrite, unlockedFile} from './finished-files';
 import {withCommentsOf, withFullComments, withLinesIn} from './full-comments';
 import {huntedLab} from './hunt/hunted-builds';
@@ -90,6 +92,7 @@ export function copyFiles(choice: Choice, kept: CopyFiles = new Map()): CopyFile
   put('package.json', inJson(student));
   put('package-lock.json', inJson(studentLock(student)));
   put('tsconfig.json', inJson(typeSettings()));
+  put('tests/tsconfig.json', inJson(TEST_TYPE_SETTINGS));
   put('.mocharc.js', mochaSettings(copy.keys()));
   return new Map([...copy].sort(([a], [b]) => (a < b ? -1 : 1)));
 }

@@ -7,7 +7,7 @@
  */
 import type {KitPath} from '../parts/declaration';
 import {readKitFile} from '../parts/kit-files';
-import {STUDENT_OPTIONS} from '../scenario/type-check';
+import {FORMER_OPTIONS, STUDENT_OPTIONS} from '../scenario/type-check';
 import {readJson} from './student-package';
 
 export const EDITOR_SETTINGS = '.vscode/settings.json';
@@ -34,10 +34,18 @@ export function editorSettings(files: Iterable<KitPath>): string {
   ].join('\n'));
 }
 
+/** The project of the tests and the harness, which need the kit's own options. */
+export const TEST_TYPE_SETTINGS = {
+  extends: '../tsconfig.json',
+  compilerOptions: FORMER_OPTIONS,
+  include: ['.', '../harness', '../labs', '../skeleton'],
+};
+
+/** The project of the student's files. It is small, so an editor loads it quickly. */
 export function typeSettings(): object {
   const settings = readJson('tsconfig.json');
   const compilerOptions = {...settings['compilerOptions'] as object, ...STUDENT_OPTIONS};
-  return {...settings, compilerOptions, exclude: ['tests/*/variants']};
+  return {compilerOptions, include: ['skeleton'], exclude: ['tests/*/variants']};
 }
 
 /** This is a script because mocha would add a fixed `spec` to the files that a command names. */

@@ -21,6 +21,7 @@ import type {CopyFiles} from './copy-files';
 import {leaksIn} from './leaks';
 import {namesRefused} from './names';
 import {writeFiles} from './write-copy';
+import {warmUp} from '../scenario/labs';
 
 /** The copy is not what it should be: what, and what was seen. */
 export class NotProved extends Error {
@@ -83,9 +84,12 @@ async function proveRuns(options: ProofOptions): Promise<void> {
   expectText(version, new RegExp(`^${kitBuild().replace(/[.+]/g, '\\$&')}\\n$`));
   const types = expectCode(await run(folder, {
     command: `node ${TYPE_CHECKER}`, program: process.execPath,
-    words: [TYPE_CHECKER, '--singleThreaded'], variables: {GOGC: compilerEnvironment()['GOGC']},
+    words: [TYPE_CHECKER, '--singleThreaded', '-p', 'tests'],
+    variables: {GOGC: compilerEnvironment()['GOGC']},
   }), 0);
   tell(`its types are right as it is handed out${took(types)}`);
+  const warmedUp = expectCode(await testIn(folder, [warmUp.name]), 1);
+  expectText(warmedUp, /flotilla replay warm-up-two-leaders-/);
   const labs = isQuick ? choice.labs.slice(0, QUICK_LABS) : choice.labs;
   // Electives run when they are named.
   const isNamed = isQuick || labs.some(({elective}) => elective !== undefined);

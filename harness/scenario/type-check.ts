@@ -37,6 +37,8 @@ export const REFUSED_PROJECT = /^error TS(?:5\d{3}|6059): .*/m;
 
 /** The kit's own code is stricter. Students may write `nextIndex[s] - 1` or `timer = undefined`. */
 export const STUDENT_OPTIONS = {noUncheckedIndexedAccess: false, exactOptionalPropertyTypes: false};
+/** Earlier releases used these. They accept some code that the others refuse, so both are tried. */
+export const FORMER_OPTIONS = {noUncheckedIndexedAccess: true, exactOptionalPropertyTypes: true};
 
 const LOOKS_BINARY = 'TS1490';
 
@@ -54,7 +56,17 @@ export class TypesNotChecked extends Error {
 export async function checkTypes(
   subject: Subject, onlyFiles?: readonly string[], checkers = typeCheckers(),
 ): Promise<readonly TypeError[]> {
-  const project = writeProject(subject, onlyFiles);
+  const check = (options: object): Promise<readonly TypeError[]> =>
+    checkProject(writeProject(subject, options, onlyFiles), subject, checkers);
+  const errors = await check(STUDENT_OPTIONS);
+  if (errors.length === 0) return errors;
+  const formerErrors = await check(FORMER_OPTIONS);
+  return formerErrors.length < errors.length ? formerErrors : errors;
+}
+
+async function checkProject(
+  project: string, subject: Subject, checkers: readonly TypeChecker[],
+): Promise<readonly TypeError[]> {
   const failures: string[] = [];
   try {
     for (const checker of checkers) {
@@ -95,7 +107,7 @@ function runChecker({program, words}: TypeChecker, project: string): Promise<Che
 }
 
 /** A tsconfig of its own: any folder may be the subject, and `#solution` must lead into it. */
-function writeProject(subject: Subject, onlyFiles?: readonly string[]): string {
+function writeProject(subject: Subject, options: object, onlyFiles?: readonly string[]): string {
   fs.mkdirSync(buildFolder, {recursive: true});
   const name = `${process.pid}.${path.basename(subject.folder)}`;
   const project = path.join(buildFolder, `tsconfig.${name}.json`);
@@ -109,7 +121,7 @@ function writeProject(subject: Subject, onlyFiles?: readonly string[]): string {
   fs.writeFileSync(project, JSON.stringify({
     extends: path.join(root, 'tsconfig.json'),
     compilerOptions: {
-      ...STUDENT_OPTIONS,
+      ...options,
       rootDir: path.parse(root).root,
       typeRoots: [...new Set(TYPES.map(name => path.dirname(packageFolder(name))))],
       paths: {

@@ -8,7 +8,9 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import {asPattern, REFUSED_PROJECT, STUDENT_OPTIONS} from '../../scenario/type-check';
+import {
+  asPattern, FORMER_OPTIONS, REFUSED_PROJECT, STUDENT_OPTIONS,
+} from '../../scenario/type-check';
 import {LAB_FILES} from '../../submission/file-rule';
 import {capture} from './captured';
 import {BUILD_DEADLINE_MS, CHECKED_LIMIT, CHECKER} from './limits';
@@ -44,11 +46,18 @@ interface Checked {
 }
 
 async function check(stage: Stage, name: string): Promise<Checked> {
+  const checked = await checkWith(stage, name, STUDENT_OPTIONS);
+  if (checked.ending !== undefined || checked.errors.length === 0) return checked;
+  const former = await checkWith(stage, name, FORMER_OPTIONS);
+  return former.errors.length < checked.errors.length ? former : checked;
+}
+
+async function checkWith(stage: Stage, name: string, options: object): Promise<Checked> {
   const {packages: {checker}, checkerProgram, node} = stage.equipment;
   const folder = path.join(stage.folder, 'project');
   fs.mkdirSync(folder, {recursive: true});
   const project = {outside: folder, inside: '/kit/project'};
-  fs.writeFileSync(path.join(folder, 'tsconfig.json'), JSON.stringify(projectOf(stage)));
+  fs.writeFileSync(path.join(folder, 'tsconfig.json'), JSON.stringify(projectOf(stage, options)));
   const words = ['-p', stage.inside(project.outside, project.inside, ''), '--pretty', 'false'];
   const programFolder = {outside: checkerProgram, inside: '/tsc'};
   const {child, gone} = stage.start({
@@ -81,7 +90,7 @@ function endingBy(code: number | null): string {
     : `${NOT_STARTED} (exit code ${code})`;
 }
 
-function projectOf(stage: Stage): object {
+function projectOf(stage: Stage, options: object): object {
   const {packages: {checker}} = stage.equipment;
   const ofKit = (name: string): string => stage.inside(checker, '/kit', name);
   const skeleton = stage.pathOf(path.join(stage.subject.folder, '*.ts'));
@@ -91,7 +100,7 @@ function projectOf(stage: Stage): object {
   return {
     extends: ofKit('tsconfig.json'),
     compilerOptions: {
-      ...STUDENT_OPTIONS,
+      ...options,
       // Windows has a root for each drive.
       rootDir: path.parse(skeleton).root, typeRoots: [ofKit('node_modules/@types')],
       paths: {'#solution/*': [skeleton], '#raft': [ofKit('harness/raft/index.ts')]},

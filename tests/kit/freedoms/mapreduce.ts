@@ -118,6 +118,6 @@ function taskOf(`],
   {
     id: 'keys-in-another-order', change: 'a reduce task returns its keys in the opposite order',
     edits: {[WORKER]: [['return [...valuesOf].map(', 'return [...valuesOf].reverse().map(']]},
-    allowedBy: {page: 'skeleton/mapreduce/worker.ts', says: 'The order of the keys means nothing'},
+    allowedBy: {page: 'skeleton/mapreduce/worker.ts', says: 'order of the keys does not matter'},
   },
 ];

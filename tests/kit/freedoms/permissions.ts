@@ -52,6 +52,6 @@ export const permissions: readonly Permission[] = [
     shownBy: 'the designs and habits in the tests of fairness'},
   {page: 'labs/6-timing/README.md', says: 'you may add fields', shownBy: 'the reference'},
   {page: 'skeleton/timing.ts', says: 'what you may ask of `server`', shownBy: 'no permission'},
-  {page: 'skeleton/timing.ts', says: 'you may ask again those who have not answered',
+  {page: 'skeleton/timing.ts', says: 'you may resend to servers that have not answered',
     shownBy: 'the freedoms asks-once and asks-again-then-stands'},
 ];

@@ -22,7 +22,7 @@ export const freedoms: readonly Freedom[] = [
   {
     id: 'last-event-first', change: 'the last event of a model is tried first',
     edits: {[EXPLORER]: [['of model.events) {', 'of [...model.events].reverse()) {']]},
-    allowedBy: {page: COMMENTS, says: 'of several such ways, any.'},
+    allowedBy: {page: COMMENTS, says: 'any one, if several are equally short.'},
   },
   {
     id: 'last-deadlock-first', change: 'deadlocks are listed from the last to the first',

@@ -21,6 +21,11 @@ export function refuse({state}: RaftServer): AppendEntriesResults {
 export const timers: {election?: NodeJS.Timeout} = {election: undefined};
 `;
 
+/** Only the options of earlier releases accept this. */
+const FORMER_CODE = `const records = [{term: 1}, {vote: 'S1'}];
+export const saved: import('#raft').Json = records;
+`;
+
 const samples = readKitFile('docs/typescript.md').match(/(?<=^```ts\n)[^]*?(?=^```)/gm)!;
 
 /** Keeps each line at its number. */
@@ -41,16 +46,19 @@ function importedNames(file: string) {
   return imports.match(/\w+(?=,|\s*\})/g) ?? [];
 }
 
+function errorsIn(textsByName: object) {
+  fs.mkdirSync(buildFolder, {recursive: true});
+  const folder = fs.mkdtempSync(path.join(buildFolder, 'samples-'));
+  for (const [name, text] of Object.entries(textsByName)) {
+    fs.writeFileSync(path.join(folder, `${name}.ts`), text);
+  }
+  return checkTypes({name: 'page', folder}).finally(() => removeFolder(folder));
+}
+
 describe('TypeScript for students', () => {
   let errors: readonly TypeError[];
   before(async () => {
-    fs.mkdirSync(buildFolder, {recursive: true});
-    const folder = fs.mkdtempSync(path.join(buildFolder, 'samples-'));
-    fs.writeFileSync(path.join(folder, 'natural.ts'), NATURAL_CODE);
-    for (const [number, sample] of samples.entries()) {
-      fs.writeFileSync(path.join(folder, `${number}.ts`), asModule(sample));
-    }
-    errors = await checkTypes({name: 'page', folder}).finally(() => removeFolder(folder));
+    errors = await errorsIn({...samples.map(asModule), natural: NATURAL_CODE});
   });
 
   for (const [number, sample] of samples.entries()) {
@@ -71,6 +79,10 @@ describe('TypeScript for students', () => {
 
   it('accepts the code that people from Java and Python write', () => {
     expect(errors.filter(({file}) => file === 'page/natural.ts')).to.deep.equal([]);
+  });
+
+  it('still accepts the code that earlier releases accepted', async () => {
+    expect(await errorsIn({former: FORMER_CODE})).to.deep.equal([]);
   });
 
   it('has every import of the reference in the skeleton', () => {

@@ -54,7 +54,7 @@ export const groups: readonly Group[] = [
     because: 'It asks for votes once, or again after a longer time.',
     sentence: {
       file: 'skeleton/timing.ts',
-      text: 'you may ask again those who have not answered, but not sooner than rpcTimeoutMs ' +
+      text: 'you may resend to servers that have not answered, but not sooner than rpcTimeoutMs ' +
         'after the last request',
     },
     survivors: {
