@@ -22,7 +22,7 @@ interface Read {
  * that it leads, and returns stale data. So a leader makes sure, after it was asked and before it
  * answers, that a majority still followed it: each AppendEntries carries a round, the given half
  * echoes it in the results, and a majority of answers to a round that began after the question
- * prove that nobody had replaced this leader when the read arrived.
+ * prove that nobody had replaced this leader when the question came.
  */
 export class Reads implements ReadRules {
   private round = 0;
@@ -40,7 +40,7 @@ export class Reads implements ReadRules {
    * This server has just become the leader. What earlier leaders committed is in its log, but it
    * does not know how far that goes until an entry of its own term is committed (§5.4.2). So it
    * appends one that does nothing, at once: server.append(null). Without it, reads in a term in
-   * which nobody writes would wait forever (§8).
+   * which nobody writes would wait for ever (§8).
    */
   leadershipBegan(): void {
     this.answered.clear();
@@ -62,7 +62,7 @@ export class Reads implements ReadRules {
    * resolves to true when all of this has happened:
    * - An entry of this leader's term is applied, and with it all that earlier leaders committed.
    * - After the question, a majority has answered that it follows this leader; it counts itself.
-   * - The state machine has been given all that was committed when the read arrived.
+   * - The state machine has been given all that was committed when the question came.
    *
    * Danger: S1 has confirmed that it leads, and a read comes; S1 relies on that confirmation;
    * between the two S2 was elected and committed a write. Only what is confirmed after the question

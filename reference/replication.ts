@@ -56,7 +56,7 @@ export function appendEntriesFor(server: RaftServer, follower: ServerId): Append
 /**
  * A follower receives AppendEntries (§5.1 to §5.3; Figure 2, "AppendEntries RPC", receiver).
  *
- * The first question is whether the sender still leads. A request from an earlier term comes from a
+ * The first question is whether the sender still leads. A request of an earlier term comes from a
  * leader that was replaced: it changes nothing here. Refuse it, so that the sender learns of
  * currentTerm at once, or return undefined, which ignores it: one message less, but the sender
  * stays in the dark until it hears from somebody else.
@@ -66,7 +66,7 @@ export function appendEntriesFor(server: RaftServer, follower: ServerId): Append
  * leaderId, and restarts its election timer.
  *
  * Then the log decides (your appendEntries of lab 1). If it accepts, matchIndex is the last index
- * that *this request* confirms: prevLogIndex plus the number of entries in it. Danger: S3 holds 5
+ * that *this request* confirms: prevLogIndex and as many more as it carried. Danger: S3 holds 5
  * entries, the last two from an old leader; S1 sends a heartbeat with prevLogIndex 3; S3 answers
  * with its own lastIndex, 5, and S1 counts two entries it never sent as replicated.
  *

@@ -74,7 +74,7 @@ export class Timing implements TimingRules {
   }
 
   /**
-   * This server no longer leads: it sends no more heartbeats, and it needs an election timer again,
+   * This server leads no longer: it sends no more heartbeats, and it needs an election timer again,
    * because stepping down has not started one.
    */
   leadershipEnded(): void {

@@ -22,7 +22,7 @@ it('starts empty', () => { expect(new RaftLog().entriesFrom(1)).to.equal([]); })
 it('refuses a term that falls'`],
     ],
     caughtBy: ['own-tests'],
-    says: /to\.deep\.equal/,
+    says: /a correct log/,
   },
   'L-T-imports': {
     mistake: 'the student\'s tests import what is not theirs to use',

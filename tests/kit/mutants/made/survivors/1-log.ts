@@ -26,7 +26,7 @@ export const groups: readonly Group[] = [
     because: 'Only two arguments have to be looked at and named.',
     sentence: {
       file: 'skeleton/log.ts',
-      text: 'an error whose message names the argument (`index`, `prevLogIndex`)',
+      text: 'The message must name the argument (`index`, `prevLogIndex` or `term`)',
     },
     survivors: {
       'RaftLog.appendEntries': [
@@ -52,7 +52,7 @@ export const groups: readonly Group[] = [
     because: 'It takes the last entry of a snapshot for equal.',
     sentence: {
       file: 'skeleton/log.ts',
-      text: 'what a snapshot covers is committed, hence equal everywhere',
+      text: 'what a snapshot covers is committed, so all servers agree on it',
     },
     survivors: {
       'RaftLog.appendEntries': [

@@ -11,7 +11,7 @@ export const groups: readonly Group[] = [
     because: 'It draws any time but the longest.',
     sentence: {
       file: 'skeleton/timing.ts',
-      text: 'it runs out after a time that is drawn anew, each time, from [T, 2T]',
+      text: 'it runs out after a new random time from [T, 2T]',
     },
     survivors: {
       'Timing.electionTimerReset': [

@@ -34,7 +34,7 @@ export const groups: readonly Group[] = [
     because: 'It waits a moment longer.',
     sentence: {
       file: 'skeleton/transport.ts',
-      text: 'Between two attempts to reach one server lie at least parts.reconnectMs',
+      text: 'Wait at least parts.reconnectMs between attempts to reach a server',
     },
     survivors: {
       'Link.tryToOpen': [
@@ -124,7 +124,7 @@ export const groups: readonly Group[] = [
     because: 'It begins one more sync.',
     sentence: {
       file: 'skeleton/driver.ts',
-      text: 'A sync under way may come to its end, and nobody is told.',
+      text: 'A sync in progress may finish, but nobody is told.',
     },
     survivors: {
       'Driver.sync': [

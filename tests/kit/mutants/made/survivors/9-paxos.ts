@@ -111,7 +111,7 @@ export const groups: readonly Group[] = [
     because: 'Without chance the time of a ballot grows all the same.',
     sentence: {
       file: 'skeleton/paxos/paxos.ts',
-      text: 'This function alone may use chance',
+      text: 'Only this function may use randomness',
     },
     survivors: {
       retryAfterMs: [
