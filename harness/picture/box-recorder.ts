@@ -186,14 +186,15 @@ export class BoxRecorder {
     const term = hint.term ?? row?.currentTerm;
     const look: BoxLook = life !== 'up' ? life : /^leader\b/.test(role) ? 'leading'
       : /^candidate\b/.test(role) ? 'rising' : lane.look;
-    const cells = Object.entries(row?.cells ?? {}).map(([name, value]) =>
+    const band = term === undefined && look !== 'quiet' ? lane.band : '';
+    const vote = row?.votedFor === undefined ? {} : {votedFor: row.votedFor};
+    const cells = Object.entries(row?.cells ?? vote).map(([name, value]) =>
       [name, cut(String(value ?? '-'), WORDS_MAX)] as const);
     const cellsBefore = this.states.at(-1)?.cells;
     return {
       look, role: life === 'down' ? 'crashed' : life === 'paused' ? 'paused' : role,
       ...term === undefined ? {} : {term},
-      remark: life === 'down' ? '' : cut(hint.remark ?? (term === undefined ? lane.band : ''),
-        WORDS_MAX),
+      remark: life === 'down' ? '' : cut(band || (hint.remark ?? ''), WORDS_MAX),
       lastEntry: this.lastEntry,
       commitIndex: this.hasReportedLog ? hint.commitIndex ?? this.appliedIndex : this.appliedIndex,
       snapshotIndex: Math.max(hint.snapshotIndex ?? 0,

@@ -117,7 +117,7 @@ function drawSeat(
     : element('circle', {cx: x, cy: y, r: radius, class: 'body'});
   return element('g', {
     id: `ring-${box.name}`, 'data-server': box.name,
-    class: classNames('seat', look, termColour(look === 'down' ? undefined : term),
+    class: classNames('seat', look, seatColour(state),
       isBlamed && 'blamed', chosen === box.name && 'chosen'),
   }, tooltip(`${box.name} ${stateText(state)}`),
   element('circle', {cx: x, cy: y, r: radius + (isBeside ? 7 : 9), class: 'halo'}), shape,
@@ -129,6 +129,12 @@ function drawSeat(
   textLine(inside, {x, y: y + radius * 0.38, size: clamp(radius * 0.36, 9, 14), look: 'middle'}),
   isBeside ? '' : drawRole(seat, state, width),
   switchable.includes(box.name) ? drawSwitch(seat, state) : '');
+}
+
+/** A leader stands out even in a protocol without terms. */
+function seatColour({look, term}: BoxState): string {
+  if (look === 'down') return termColour(undefined);
+  return termColour(look === 'leading' ? term ?? 2 : term);
 }
 
 /** The label moves inward if it would leave the view. */
@@ -145,7 +151,7 @@ function drawRole({x, y, radius, isUpper}: Seat, state: BoxState, viewWidth: num
 
 function roleLabel({look, term, role, remark}: BoxState, radius: number): string {
   if (look === 'played') return role;
-  if (term === undefined && look !== 'quiet' && remark !== '') return remark;
+  if (term === undefined && role !== 'leader' && remark !== '') return remark;
   if (look === 'leading') return `♛ ${role}`;
   if (look === 'rising' && radius < SMALL_RADIUS) return role;
   if (look === 'rising') return [role, remark].filter(Boolean).join(' · ');

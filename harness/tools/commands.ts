@@ -40,9 +40,8 @@ export function addMakersCommands(program: Command): void {
     .action(lazily(() =>
       require('./versions/versions') as typeof import('./versions/versions'), 'versionsCommand'));
   program.command('screenshot')
-    .description('retake the README\'s picture: Figure 8, played on the reference')
-    .option('--out <file>', 'the picture to write (default: docs/play.png)')
-    .option('--browser <program>', 'the path of Chromium or Chrome', '/usr/bin/chromium')
+    .description('remake the README\'s moving picture from two runs of the warm-up')
+    .option('--out <file>', 'the picture to write (default: docs/demo.svg)')
     .action(lazily(() =>
       require('./screenshot') as typeof import('./screenshot'), 'screenshotCommand'));
   program.command('soak')

@@ -12,6 +12,7 @@ export interface SampledRow {
   readonly id: string;
   readonly role?: string;
   readonly currentTerm?: number;
+  readonly votedFor?: string | null;
   readonly cells?: Readonly<Record<string, string | number | null>>;
 }
 
