@@ -86,8 +86,9 @@ export class FlightRecorder {
 
   /** A message that the hints know nothing of is signed with the first letters of its type. */
   private hintFor(message: Fields): MessageHint {
-    const hint = this.hints?.message(message) ?? {sign: '', isAnswer: false};
     const {type} = message;
+    const hint = this.hints?.message(message) ?? this.notation.dots?.get(type) ??
+      {sign: '', isAnswer: false};
     const isKnown = hint.sign !== '' || hint.term !== undefined;
     return isKnown || typeof type !== 'string' ? hint : {...hint, sign: this.signFor(type)};
   }

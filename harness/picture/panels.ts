@@ -11,7 +11,7 @@ import {drawGrid} from './grid';
 import {drawOperations} from './operations';
 import {drawRing} from './ring';
 import type {RingOptions} from './ring';
-import {timeText} from './shapes';
+import {clamp, timeText} from './shapes';
 import type {Size} from './shapes';
 import {drawStateTable} from './state-table';
 import {STEP_KINDS, STEP_MODES, stepRows} from './step-rows';
@@ -136,6 +136,8 @@ aria-label="Only steps with this text"></div></details>${
 export interface Transport {
   readonly back: Content;
   readonly on: Content;
+  /** A position in SPEEDS. */
+  readonly speed?: number;
   /** Further buttons. */
   readonly more?: Content;
   /** A few words after the time: 'all rules hold'. */
@@ -146,6 +148,7 @@ export interface Transport {
 export function timePanel(showing: Showing, width: number, transport?: Transport): Markup {
   const {timeline, cursor} = showing;
   const height = stripHeight(timeline);
+  const speed = transport?.speed ?? DEFAULT_SPEED;
   return html`<section class="panel time" id="panel-time" aria-label="Time"><div class="slider"
 id="slider" role="slider" tabindex="0" aria-label="Time in the run" style="--height: ${height}px"
 aria-valuemin="${timeline.startMs}" aria-valuemax="${timeline.endMs}" aria-valuenow="${cursor.atMs}"
@@ -153,9 +156,14 @@ aria-valuetext="${timeText(cursor.atMs)}">${view('strip', showing, {width, heigh
   transport === undefined ? '' : html`<div class="transport">${transport.back}<button type="button"
 class="main scripted" id="run" data-own>▶ Run</button>${transport.on}<label class="speed scripted"
 id="speed-label" data-own>speed <input type="range" id="speed" min="0" max="${SPEEDS.length - 1}"
-value="${DEFAULT_SPEED}"><output id="speed-text" for="speed">${speedText(DEFAULT_SPEED)}</output
+value="${speed}"><output id="speed-text" for="speed">${speedText(speed)}</output
 ></label>${transport.more ?? ''}<p class="clock"><span id="clock">${clockText(cursor)}</span>${
     transport.status === undefined ? '' : ` · ${transport.status}`}</p></div>`}</section>`;
+}
+
+/** A short run is slowed down, so that it takes about five seconds. */
+export function speedForRun(durationMs: number): number {
+  return clamp(SPEEDS.findLastIndex(speed => 5 * speed <= durationMs), 0, DEFAULT_SPEED);
 }
 
 export function speedText(position: number): string {

@@ -23,7 +23,7 @@ const DURATION_MS_MIN = 4;
 /** Operations of clients that a failure names share a lane with this name. */
 const CLIENTS = 'ops';
 /** A span without a term borrows the colour of this term. */
-const COLOURS_BY_LOOK: Readonly<Record<string, number>> = {quiet: 1, rising: 2, leading: 4};
+const COLOURS_BY_LOOK: Readonly<Record<string, number>> = {quiet: 1, rising: 5, leading: 2};
 
 export interface StripOptions extends Size {
   readonly stops?: readonly Stop[];

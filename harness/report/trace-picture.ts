@@ -9,7 +9,8 @@ import {timelineOfResult} from '../picture/failed-timeline';
 import {FILE_TRANSPORT, pageAsFile} from '../picture/file-page';
 import {packRuns, packedElement} from '../picture/packed-run';
 import {
-  VIEW_BUTTONS, gridPanel, menu, operationsPanel, panel, ringPanel, stepsPanel, timePanel,
+  VIEW_BUTTONS, gridPanel, menu, operationsPanel, panel, ringPanel, speedForRun, stepsPanel,
+  timePanel,
 } from '../picture/panels';
 import type {Showing} from '../picture/panels';
 import {groupedNumber, timeText} from '../picture/shapes';
@@ -53,7 +54,8 @@ export function tracePicture(
     hasCluster ? VIEW_BUTTONS : ''}</nav></header>
 ${claimCaption(result)}
 ${!hasSteps ? '' : timePanel(showing, 1312, {
-  ...FILE_TRANSPORT, status: `${groupedNumber(trace.length)} steps`,
+  ...FILE_TRANSPORT, speed: speedForRun(cursor.atMs - timeline.startMs),
+  status: `${groupedNumber(trace.length)} steps`,
   more: html`<button type="button" class="scripted" id="end">To the ${
     failure === undefined ? 'end' : 'failure'}</button>${notice}<p id="step-words"></p>`,
 })}

@@ -3,16 +3,17 @@
  *
  * Promises: the result is one SVG that only CSS animates, so it plays as an image. With reduced
  * motion it shows the failure.
- * Read next: picture/film.ts.
+ * Read next: picture/ring.ts.
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import {InProcessHost} from '../host/in-process-host';
 import {root} from '../host/register.js';
 import {readKitFile} from '../parts/kit-files';
-import {frameAt, shotsOfRuns} from '../picture/film';
+import {failedTimeline} from '../picture/failed-timeline';
 import {drawRing} from '../picture/ring';
 import {element, textLine} from '../picture/shapes';
+import {cursorAtTime} from '../picture/timeline';
 import {TimelineRecorder} from '../picture/timeline-recorder';
 import {DAY_COLOURS, VIEW_STYLE} from '../picture/view-style';
 import {warmUp} from '../scenario/labs';
@@ -22,9 +23,9 @@ import {findSubject} from '../scenario/subject';
 import {WrongUse} from '../system/wrong-use';
 
 const FILE = 'warm-up/vote.ts';
-const FRAMES_PER_SECOND = 15;
+const FRAMES_PER_SECOND = 20;
 /** Each half shows the code, then the run, and then the verdict. */
-const FRAMES = {code: 25, run: 65, all: 135};
+const FRAMES = {code: 30, run: 80, all: 170};
 const STYLE = `${DAY_COLOURS}${VIEW_STYLE}
 svg svg { overflow: visible; }
 svg text.code { font-family: ui-monospace, Menlo, Consolas, 'DejaVu Sans Mono', monospace; }
@@ -60,23 +61,25 @@ async function filmSubject(name: string, title: string): Promise<readonly Frame[
   const {outcome, trace} =
     await runSeed(test, {subject: findSubject(name), host, seed: 1, wholeTrace: true});
   await host.close();
-  const timeline = new TimelineRecorder(trace).record();
+  const {failure} = outcome;
+  const recorded = failure ? failedTimeline(failure, trace) : new TimelineRecorder(trace).record();
+  const timeline = {...recorded, boxes: recorded.boxes.map(box => ({...box, timers: []}))};
   const wonMs = timeline.spans.findLast(span => span.look === 'leading')!.fromMs;
-  const shots = shotsOfRuns([{timeline}]).filter(shot => shot.to.atMs <= wonMs);
-  const {claim, facts = []} = outcome.failure?.parts ?? {};
+  const {claim, facts = []} = failure?.parts ?? {};
   const verdict = [
     claim === undefined ? line(`✓ ${test.title}`, 288, 'good') : line(`✗ ${claim}`, 288, 'was'),
     ...facts.map((fact, n) => line(`  ${fact.who} ${fact.what}`, 310 + 19 * n)),
   ].join('');
   const fixed = [
     textLine(title, {x: 18, y: 32, size: 23, look: 'name'}),
+    textLine('? vote for me     ✓ yes', {x: 632, y: 362, size: 14, look: 'soft middle'}),
     ...drawCode(name),
     line('$ npm test -- warm-up', 261, 'soft'),
   ].join('');
   return Array.from({length: FRAMES.all}, (_, n) => {
     const share = Math.max(0, n - FRAMES.code) / FRAMES.run;
-    const {cursor} = frameAt(shots, share * shots.at(-1)!.endMs);
-    const ring = String(drawRing(timeline, cursor, {width: 316, height: 316}))
+    const cursor = cursorAtTime(timeline, Math.min(1, share) * wonMs);
+    const ring = String(drawRing(timeline, cursor, {width: 316, height: 296}))
       .replace(/<title>.*?<\/title>|<\/?svg[^>]*>| (id|data-\w+)="[^"]*"/g, '');
     const layers = ring.split(/(?=<g>)/)
       .map(layer => `<g transform="translate(474 56)">${layer}</g>`);

@@ -5,7 +5,7 @@
  * same traces, pictures and failures.
  * Read next: plain-notation.ts, which others begin with; protocols/raft/notation.ts.
  */
-import type {PictureHints} from './picture-hints';
+import type {MessageHint, PictureHints} from './picture-hints';
 import type {Step} from './trace';
 
 /** A JSON object whose fields nobody has looked at yet. */
@@ -35,6 +35,8 @@ export interface Notation {
   readonly legend: readonly string[];
   /** The heading of its table of servers, which then takes the place of the logs in a picture. */
   readonly tableTitle?: string;
+  /** The dots of messages by type, for a protocol without picture hints. */
+  readonly dots?: ReadonlyMap<unknown, MessageHint>;
   /** Loads the data that pictures need to draw logs. Absent: they draw the table of servers. */
   pictureHints?(): PictureHints;
   /** @deprecated Pictures no longer read it. */

@@ -20,6 +20,10 @@ const notation: Notation = {
   ...plainNotation,
   legend: ['L leader', 'C candidate', '| follower'],
   tableTitle: 'The votes',
+  dots: new Map([
+    ['VoteForMe', {sign: '?', isAnswer: false}],
+    ['Yes', {sign: '✓', isAnswer: true}],
+  ]),
   blankState: () => ({...FIRST_STATE}),
   lane: view => LANES[String(view.state['role'])] ?? plainNotation.lane(view),
 };
