@@ -59,7 +59,8 @@ function withViews({moment}: ShownServers, trace: Trace, asked: Markup): Markup 
   const showing = {timeline, cursor, filter: NO_FILTER};
   return html`<div class="board quiz" id="board"><div class="row top" id="top">${
     ringPanel(showing, {width: 310, height: 290})}${gridPanel(showing, {width: 520, height: 290})}
-</div><div class="row low" id="low">${panel('state', {title: 'State when the question was asked'}, html`<div
+</div><div class="row low" id="low">${
+  panel('state', {title: 'State when the question was asked'}, html`<div
 class="scroll mail" tabindex="0" role="group" aria-label="Servers and messages">${
   serverRowsTable(moment.servers.map(({row}) => row))}${
   bookkeepingNotes(moment).map(note => html`<pre>${note}</pre>`)}<h2>Messages in flight</h2>${

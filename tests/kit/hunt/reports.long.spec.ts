@@ -76,7 +76,8 @@ describe('the report of a hunt', () => {
   });
 
   const opening = 'lab 5, 3 servers\nS1 stands for election\nS1 -> S2  RequestVote term=7\n';
-  const passedOver = 'Action 2 was skipped, because it was never sent: S1 -> S2  RequestVote term=7\n';
+  const passedOver =
+    'Action 2 was skipped, because it was never sent: S1 -> S2  RequestVote term=7\n';
 
   it('says which acts were passed over, and so does a replay', () => {
     const file = write('wrong.story', opening);

@@ -31,7 +31,8 @@ export function clippedTexts(page: Page): Promise<readonly string[]> {
       const box = role.getBoundingClientRect();
       for (const other of visible('.seat text, .messages span, .controls')) {
         const {left, right, top, bottom} = other.getBoundingClientRect();
-        const overlaps = left < box.right && box.left < right && top < box.bottom && box.top < bottom;
+        const overlaps =
+          left < box.right && box.left < right && top < box.bottom && box.top < bottom;
         if (other !== role && overlaps) note('covers ' + other.textContent.slice(0, 20), role);
       }
     }
@@ -52,7 +53,7 @@ export async function clippedOnScreens(page: Page, name: string): Promise<readon
   for (const screen of [PHONE, LAPTOP]) {
     await page.setViewportSize(screen);
     found.push(...(await clippedTexts(page)).map(text => `${name}, ${screen.width} px, ${text}`));
-    if (folder !== undefined) await page.screenshot({path: `${folder}/${name}-${screen.width}.png`});
+    if (folder) await page.screenshot({path: `${folder}/${name}-${screen.width}.png`});
   }
   return found;
 }

@@ -52,7 +52,8 @@ describe('what to play', () => {
     const said = (word: string): Promise<string> =>
       whatToPlay(word, {}, {subject: findSubject('reference'), host})
         .then(() => '', (error: Error) => error.message);
-    expect(await said('figure-9')).to.include('the lectures are bad-network, duel, failover, figure-7, figure-8');
+    expect(await said('figure-9'))
+      .to.include('the lectures are bad-network, duel, failover, figure-7, figure-8');
     expect(await said('log')).to.equal('there are no servers in lab 1, log, to ' +
       'play with: they are in labs 3-replication, 4-commit, 5-election, 6-timing, 7-kv, ' +
       '8-global-snapshots, 9-paxos, 10-mapreduce, 11-shards, 12-own-raft');

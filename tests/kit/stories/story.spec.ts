@@ -25,7 +25,8 @@ describe('a story', () => {
 
   it('says which line nobody can read, and what lines there are', () => {
     expect(() => readStory(`${STORY}S1 sleeps`))
-      .to.throw(UnreadableStory, /^line 10 of the story is not an action: "S1 sleeps". Examples: S1 /);
+      .to.throw(UnreadableStory,
+      /^line 10 of the story is not an action: "S1 sleeps". Examples: S1 /);
   });
 
   it('says which server is not there, and takes commands as they are', () => {
