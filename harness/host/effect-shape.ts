@@ -157,7 +157,7 @@ function frames(fields: Fields): string[] {
 
 function text(fields: Fields, name: string, most = TEXT_LIMIT): string {
   const value = fields[name];
-  if (typeof value !== 'string') throw new Error(`${name} is no text`);
+  if (typeof value !== 'string') throw new Error(`${name} is not a string`);
   if (value.length > most) throw new TooMuch(`${name} has more than ${most} characters`);
   return value;
 }
@@ -174,7 +174,7 @@ function parse(value: string, name: string): unknown {
   try {
     return JSON.parse(value) as unknown;
   } catch {
-    throw new Error(`${name} is no JSON text`);
+    throw new Error(`${name} is not JSON text`);
   }
 }
 
@@ -184,7 +184,7 @@ function jsonObject(fields: Fields, name: string): {readonly value: string; read
   refuseDepth(value, name);
   const parsed = parse(value, name);
   if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed)) {
-    throw new Error(`${name} is no object`);
+    throw new Error(`${name} is not an object`);
   }
   return {value, read: parsed as Fields};
 }
@@ -192,7 +192,7 @@ function jsonObject(fields: Fields, name: string): {readonly value: string; read
 function logSuffix(fields: Fields): string {
   const {value, read} = jsonObject(fields, 'log');
   if (count(read, 'from') < 1 || !Array.isArray(read['entries'])) {
-    throw new Error('log is no suffix of a log');
+    throw new Error('log is not a suffix of a log');
   }
   return value;
 }
@@ -200,7 +200,7 @@ function logSuffix(fields: Fields): string {
 function texts(fields: Fields, name: string): string[] {
   const value = fields[name];
   if (!Array.isArray(value) || !value.every(item => typeof item === 'string')) {
-    throw new Error(`${name} is no list of texts`);
+    throw new Error(`${name} is not a list of texts`);
   }
   if (value.length > TEXTS_LIMIT) throw new TooMuch(`${name} has more than ${TEXTS_LIMIT} texts`);
   return [...value as string[]];
@@ -208,13 +208,14 @@ function texts(fields: Fields, name: string): string[] {
 
 function finite(fields: Fields, name: string): number {
   const value = fields[name];
-  if (typeof value !== 'number' || !Number.isFinite(value)) throw new Error(`${name} is no number`);
+  if (typeof value !== 'number' || !Number.isFinite(value)) throw new Error(`${name} is not a ` +
+    'number');
   return value;
 }
 
 function count(fields: Fields, name: string, most = COUNT_LIMIT): number {
   const value = finite(fields, name);
-  if (!Number.isInteger(value)) throw new Error(`${name} is no whole number`);
+  if (!Number.isInteger(value)) throw new Error(`${name} is not a whole number`);
   if (Math.abs(value) > most) throw new Error(`${name} is beyond all counting`);
   return value;
 }

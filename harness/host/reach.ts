@@ -67,9 +67,9 @@ export function checkWhatRan(answer: string, known: WhatRan['statements']): What
     Array.isArray(value) && value.length <= STATEMENTS_MOST;
   const numbersIn = (value: unknown): readonly number[] => {
     if (isList(value) && value.every(Number.isInteger)) return value as readonly number[];
-    throw new Error('what ran is no list of numbers');
+    throw new Error('what ran is not a list of numbers');
   };
-  if (statements !== undefined && !isList(statements)) throw new Error('statements are no list');
+  if (statements !== undefined && !isList(statements)) throw new Error('statements are not a list');
   return {
     statements: statements === undefined ? known : statements.map(statementIn),
     ran: numbersIn(ran), ranLast: numbersIn(ranLast),

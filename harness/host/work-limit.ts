@@ -86,7 +86,7 @@ export class WorkLimit {
     if (this.count <= this.countMax) {
       // A loop that awaits or reports progress has made its turns in several steps.
       if (beganAt < this.stepBeganAt) return this.count;
-      this.stop({text: `a loop went round over ${this.limits.turnsMax} times`, isInLoop: true});
+      this.stop({text: `a loop ran more than ${this.limits.turnsMax} times`, isInLoop: true});
     }
     const hasUsedTheSum = this.count - beganAt > this.limits.countMax / 2;
     if (hasUsedTheSum || this.isSearchOver) this.stopForSum({isInLoop: hasUsedTheSum});
@@ -134,7 +134,7 @@ export class WorkLimit {
   }
 
   private stopForSum({isInLoop}: Pick<ExceededLimit, 'isInLoop'>): never {
-    const text = `it made over ${this.limits.countMax} calls and turns of loops`;
+    const text = `it made over ${this.limits.countMax} calls and loop iterations`;
     this.stop({text, isInLoop, isSum: true});
   }
 

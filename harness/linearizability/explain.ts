@@ -68,8 +68,8 @@ function undecided(
 ): FailureParts {
   return {
     kind: 'kit', rule: 'history-too-long-to-judge',
-    claim: `What clients did to ${part} is neither proved linearizable nor proved wrong: the ` +
-      `check gave up after ${steps} steps and ${memoEntries} memo entries.`,
+    claim: `The kit could not decide whether the operations on ${part} are linearizable: it gave ` +
+      `up after ${steps} steps and ${memoEntries} memo entries.`,
     why: {
       source: '§8',
       text: 'Too many operations were under way at once, or ended without an answer. This says ' +
@@ -88,8 +88,8 @@ interface Telling<Input, Output> {
 }
 
 /** Herlihy and Wing's definition, in as few words as it takes. */
-const DEFINITION = 'Linearizable means: each operation seems to happen at one instant between ' +
-  'its invocation and its return, in one order for all clients.';
+const DEFINITION = 'Linearizable means that each operation seems to happen at one instant ' +
+  'between its invocation and its return, in one order for all clients.';
 
 class Explanation<Input, Output, State> {
   private readonly words: Words<Input, Output>;
@@ -169,7 +169,7 @@ class Explanation<Input, Output, State> {
         rule: 'Of two operations that are under way at once, one still comes first.',
       };
       case 'no order': return {
-        claim: `the ${facts.length} operations on ${part} below have no order`,
+        claim: `the ${facts.length} operations on ${part} below cannot be put in any valid order`,
         rule: 'An operation that returned before another one was invoked comes before it. All ' +
           'others may come in any order, but one order must explain every result.',
       };

@@ -56,7 +56,7 @@ function operationLines<Input, Output>(
 /** @param isProved what is shown contradicts itself whatever the others did */
 function others(count: number, part: string, isProved: boolean): Fact {
   const [noun, them] = count === 1 ? ['operation', 'it'] : ['operations', 'them'];
-  const why = isProved ? `; with or without ${them}, this cannot be` : '';
+  const why = isProved ? `; the history is impossible with or without ${them}` : '';
   return {who: 'and', what: `${count} more ${noun} on ${part}${why}`};
 }
 

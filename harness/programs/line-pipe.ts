@@ -9,7 +9,7 @@ import type {ChildProcess} from 'node:child_process';
 import {ProgramDied} from '../host/box';
 import type {DeathCause} from '../host/box';
 import {Deadline} from '../host/deadline';
-import {cut} from '../world/text-layout';
+import {counted, cut} from '../world/text-layout';
 
 /** A process that has been started, with pipes for all three streams. */
 export interface StartedProgram {
@@ -96,7 +96,7 @@ export class LinePipe {
     this.errorOutput = '';
     const leftOut = lines.length - 2 * ERROR_LINES_KEPT;
     const kept = leftOut <= 1 ? lines : [
-      ...lines.slice(0, ERROR_LINES_KEPT), `(${leftOut} more lines)`,
+      ...lines.slice(0, ERROR_LINES_KEPT), `(${counted(leftOut, 'more line')})`,
       ...lines.slice(-ERROR_LINES_KEPT),
     ];
     return kept.map(line => cut(line, ERROR_LINE_WIDTH));
@@ -128,7 +128,7 @@ export class LinePipe {
     pieces[0] = this.partial + pieces[0]!;
     this.partial = pieces.pop()!;
     if (this.partial.length > LINE_MAX) {
-      this.die(`printed more than ${LINE_MAX / MB} MB without a line end — each answer is one ` +
+      this.die(`printed more than ${LINE_MAX / MB} MB without a newline — each answer is one ` +
         'line', 'output');
       return;
     }
@@ -141,8 +141,8 @@ export class LinePipe {
     const {asking} = this;
     if (asking === undefined || asking.lines.length + lines.length > asking.count) {
       const stray = [...asking?.lines ?? [], ...lines].find(line => !line.startsWith('{'));
-      this.die(`printed ${JSON.stringify(cut(stray ?? lines.at(-1)!, 60))} — each input gets ` +
-        'one line of JSON, and all else goes to standard error', 'output');
+      this.die(`printed ${JSON.stringify(cut(stray ?? lines.at(-1)!, 60))} — each input gets one ` +
+        'line of JSON, and everything else goes to standard error', 'output');
       return;
     }
     for (const line of lines) asking.lines.push(line);
@@ -166,7 +166,7 @@ export class LinePipe {
   private deadlineOf(limitMs: number): Deadline {
     return new Deadline(limitMs, () => {
       let rule = this.partial === '' ? 'it must finish each input, and flush its answer'
-        : 'its answer needs a line end';
+        : 'its answer must end with a newline';
       if (this.patience.isBuilding === true && !this.hasAnswered && this.partial === '') {
         rule = 'its build may not have finished, so build it once by hand, and try again';
       }
@@ -188,5 +188,5 @@ export class LinePipe {
 
 function whyNotStarted(file: string, {code, message}: NodeJS.ErrnoException): string {
   if (code === 'ENOENT') return `there is no "${file}" here, or on the PATH`;
-  return code === 'EACCES' ? `"${file}" is no file that may be executed` : message;
+  return code === 'EACCES' ? `"${file}" is not an executable file` : message;
 }

@@ -14,7 +14,7 @@ export function notRepeated(difference: Difference): LabFailure {
   const kind = input.kind === 'call' ? input.method : input.kind;
   return new LabFailure({
     kind: 'contract', rule: 'program-repeats', cause: 'fault', code: [],
-    claim: `The program does not repeat: ${box} answered ${what} differently in a second ` +
+    claim: `The program is not deterministic: ${box} answered ${what} differently in a second ` +
       'process — the same inputs must give the same answers.',
     facts: [
       {who: box, what: `was given: ${kind}, with now=${input.nowMs}`},
@@ -23,10 +23,10 @@ export function notRepeated(difference: Difference): LabFailure {
     ],
     why: {
       source: 'labs/12-own-raft/programs.md',
-      text: 'A failure can only be replayed, and a grade only be checked, if a server depends on ' +
-        'nothing but its inputs.',
+      text: 'Failures can be replayed and grades verified only if a server depends on nothing ' +
+        'but its inputs.',
     },
-    hint: 'Does it use a real clock, chance that is not seeded by boot, a thread, the order of a ' +
-      'hash map or set, or a variable that servers share?',
+    hint: 'Does it use a real clock, random numbers that are not seeded from boot, a thread, the ' +
+      'order of a hash map or set, or a variable that servers share?',
   });
 }

@@ -94,7 +94,7 @@ export function readObject(line: string): Fields {
     return value;
   }
   throw new BadAnswer(`printed ${JSON.stringify(cut(line, LINE_SHOWN))} — standard output is for ` +
-    'answers, one JSON object on each line, and all else goes to standard error');
+    'answers, one JSON object on each line, and everything else goes to standard error');
 }
 
 /** @throws BadAnswer */
@@ -202,7 +202,7 @@ const FORMS: ReadonlyMap<unknown, EffectForm> = new Map(Object.entries<EffectFor
       : {kind: 'restore', index, snapshot: JSON.stringify(data)}),
   },
   setTimer: {
-    has: '"afterMs", a number from 0 on, or null',
+    has: '"afterMs", a number, 0 or more, or null',
     read: ({afterMs}, nowMs) => {
       if (afterMs === null) return {kind: 'arm', atMs: null};
       const isDelay = typeof afterMs === 'number' && afterMs >= 0 && afterMs <= DELAY_MAX_MS;

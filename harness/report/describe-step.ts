@@ -129,7 +129,8 @@ export class StepDescriber {
       }
       case 'restore': {
         const bytes = effect.snapshot.length;
-        return line('change', box, `restored a snapshot to index ${effect.index} (${bytes} bytes)`);
+        return line('change', box, `restored a snapshot up to index ${effect.index} (${bytes} ` +
+          'bytes)');
       }
       case 'arm': return line(
         'dull', box, effect.atMs === null ? 'alarm off' : `alarm at ${effect.atMs}ms of its clock`,
@@ -139,7 +140,7 @@ export class StepDescriber {
       case 'reject': return this.answer(box, effect.callId, `rejected: ${effect.error}`);
       case 'changed': return this.change(box, effect.fields, effect.log);
       case 'log': return line('other', box, `console.log: ${effect.line}`);
-      case 'fault': return line('fault', box, `fault (${effect.fault}): ${effect.text}`);
+      case 'fault': return line('fault', box, `error (${effect.fault}): ${effect.text}`);
     }
   }
 

@@ -32,11 +32,11 @@ export function runsInWords(explored: ExploredRuns, asked: AskedRuns): readonly 
   if (end === 'broken') return [`One run fails. It was found after ${looked}.`];
   if (end === 'stopped') {
     const left = crashes === 0 ? '' : ` of ${grouped(crashesOf)}`;
-    return [`Stopped. Nothing failed in ${looked}${left}. Others were not looked at.`, reached];
+    return [`Stopped. Nothing failed in ${looked}${left}. The rest were not checked.`, reached];
   }
   const crashed = Math.min(asked.crashedRuns, runs);
   return [
-    `Nothing failed in ${howMany(runs, 'run')}. There are others: --seeds takes more.`,
+    `Nothing failed in ${howMany(runs, 'run')}. Use --seeds to try more.`,
     ...crashed === 0 ? [] : [
       `In the first ${crashed === 1 ? 'run' : crashed} every crash was tried, one after each ` +
       `new step of a server: ${grouped(crashes)}.`,

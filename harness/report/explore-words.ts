@@ -39,8 +39,8 @@ export function endInWords(
   if (hidden !== undefined) {
     const told = hiddenInWords(hidden, states, search);
     return drawn === undefined ? told : [...told, end === 'broken'
-      ? `So schedules were drawn, too: number ${grouped(drawn)} breaks a rule.`
-      : `No rule broke in ${grouped(drawn)} others that were drawn, either.`];
+      ? `So random schedules were tried too: number ${grouped(drawn)} breaks a rule.`
+      : `No rule broke in ${grouped(drawn)} random schedules, either.`];
   }
   const looked = `${grouped(states)} states, ${depth} steps deep`;
   const reached = `Reached: ${[...goals].join(', ') || 'nothing'}.`;
@@ -58,12 +58,13 @@ export function endInWords(
     }
     case 'states':
       return [
-        `No rule broke in the first ${looked}. Others were not looked at: --states takes more.`,
+        `No rule broke in the first ${looked}. The rest were not checked: use --states to check ` +
+          'more.',
         reached, ...missed.length === 0 ? [] : [`Not reached: ${missed.join(', ')}.`],
         ...stagedInWords(explored),
       ];
     case 'stopped':
-      return [`Stopped. No rule broke in the first ${looked}. Others were not looked at.`, reached];
+      return [`Stopped. No rule broke in the first ${looked}. The rest were not checked.`, reached];
   }
 }
 
@@ -96,8 +97,8 @@ function hiddenInWords(
     ? [`It sent ${first} both times, and was in different states afterwards.`]
     : [`  once it sent:      ${first}`, `  another time:      ${second}`];
   return [
-    `${act.server} keeps something that its state does not show. It was twice in the same state,`,
-    `the same happened, and it did not do the same:  ${lineOf(act)}`, ...both,
+    `${act.server} keeps something that its state does not show. It was in the same state twice,`,
+    `got the same input, and behaved differently:  ${lineOf(act)}`, ...both,
     `Is there a variable outside of ${state}? It may do no harm, but a search cannot tell`,
     `which schedules there are. No rule broke in the ${grouped(states)} states that it has seen.`,
   ];

@@ -18,7 +18,7 @@ import {stepsThatMatter} from './causal-steps';
 import type {Look, Paint} from './look';
 import {paintFor, tidy} from './look';
 import {serverTable} from './server-table';
-import {alignColumns, cut, cutAtWord, wrap} from '../world/text-layout';
+import {alignColumns, counted, cut, cutAtWord, wrap} from '../world/text-layout';
 
 export const FAILURE_WIDTH = 95;
 const LINES_AT_MOST = 38;
@@ -230,7 +230,8 @@ class FailureWriter {
       ...this.places(places),
       ...this.command('Replay', replay),
       ...this.command('Play', showsPlay ? playCommandFor(replay) ?? '' : ''),
-      ...this.label('Trace', trace === undefined || steps === 0 ? '' : `${trace} (${steps} steps)`),
+      ...this.label('Picture', trace === undefined || steps === 0 ? '' : `${trace} ` +
+        `(${counted(steps, 'step')})`),
       ...this.label('Read', handout),
     ];
   }
@@ -294,8 +295,9 @@ function factLines(facts: readonly Fact[], look: Look, most: number): string[] {
   });
   if (lines.length <= most) return lines;
   const hidden = lines.length - most + 1;
-  return isChronicle(facts) ? [`(${hidden} earlier lines not shown)`, ...lines.slice(hidden)]
-    : [...lines.slice(0, most - 1), `(${hidden} more lines not shown)`];
+  return isChronicle(facts) ? [`(${counted(hidden, 'earlier line')} not ` +
+    'shown)', ...lines.slice(hidden)]
+    : [...lines.slice(0, most - 1), `(${counted(hidden, 'more line')} not shown)`];
 }
 
 /** Facts in the order of time lead up to the failure, so the last ones matter most. */

@@ -117,7 +117,7 @@ function remarkLines({results, hasLabLines, options}: Ending): readonly string[]
     results.filter(({verdict, shown}) => verdict === 'passed' && shown.remark !== undefined);
   if (!hasLabLines || first === undefined) return [];
   const more = others.length === 0 ? '' : ` (and ${others.length} more)`;
-  return wrap(tidy(`Passed with a remark: ${first.name}${more}. ${first.shown.remark}`, options),
+  return wrap(tidy(`Passed with a note: ${first.name}${more}. ${first.shown.remark}`, options),
     WIDTH);
 }
 

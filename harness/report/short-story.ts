@@ -85,7 +85,7 @@ function actLines({story, outcome, suspectStep}: ShortRun, look: Look): string[]
 /** The end of what happened, if all of it is too long. */
 function harmLines(harm: readonly string[] | undefined, look: Look): readonly string[] {
   if (harm === undefined || harm.length === 0) return [];
-  const lines = wrap(tidy(`And so: ${harm.join('. ')}.`, look), FAILURE_WIDTH);
+  const lines = wrap(tidy(`Result: ${harm.join('. ')}.`, look), FAILURE_WIDTH);
   return lines.length > HARM_LINES_MOST ? harmLines(harm.slice(1), look) : lines;
 }
 
@@ -102,7 +102,7 @@ export function renderCalmed(
   const lines = alignColumns(rows, ['right'])
     .map(line => cutAtWord(`  ${line}`, FAILURE_WIDTH, mark));
   return [
-    paint.bold('The same failure with less around it'), '', ...lines, '', ...claim, '',
+    paint.bold('The same failure in a simpler run'), '', ...lines, '', ...claim, '',
     ...endOf(replay, picture, paint),
   ];
 }

@@ -144,7 +144,8 @@ export function explainSafely(run: RunToExplain): Explanation {
   try {
     return loadDiagnosis().explain(run);
   } catch (error) {
-    return {origin: {text: `The kit could not look for one: ${String(error)}`, functions: []}};
+    return {origin: {text: 'The kit could not look for the cause: ' +
+      `${String(error)}`, functions: []}};
   }
 }
 

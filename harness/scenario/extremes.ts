@@ -92,8 +92,8 @@ const WHY = {
   text: 'A server runs for years, and its clients may send any value. No rule in this lab allows ' +
     'a limit on a count, or treats one value differently from another.',
 };
-const HINT = 'The same steps went well with small numbers and ordinary values. Which limit, ' +
-  'counter or test such as `if (value)` in your code holds only for those?';
+const HINT = 'The same steps passed with small numbers and ordinary values. Which limit, counter ' +
+  'or condition such as `if (value)` in your code works only for those?';
 
 /** @throws LabFailure */
 export async function expectAtExtremes(scene: TrialScene, trial: Trial): Promise<void> {

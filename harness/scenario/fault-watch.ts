@@ -66,15 +66,15 @@ const RULES: Readonly<Record<Told, Rule>> = {
   import: {
     id: 'needs-only-messages-disk-and-clock',
     rule: 'a server has only its messages, its disk and its clock',
-    why: 'A server has only its messages, its disk and its clock. Everything else would tie it ' +
-      'to the machine it runs on, and a run could not be replayed.',
+    why: 'A server has only its messages, its disk and its clock. Anything else would tie it to ' +
+      'the machine it runs on, and a run could not be replayed.',
   },
   chance: {
     id: 'same-commands-same-state',
     rule: 'the same commands must lead to the same state on every server',
-    why: 'Each server applies the log by itself, at another time and with other random numbers. ' +
-      'If the state depends on either, the servers come to different states, and clients see it ' +
-      'when another server leads.',
+    why: 'Each server applies the log by itself, at a different time and with different random ' +
+      'numbers. If the state depends on either, the servers end up in different states, and ' +
+      'clients see it when another server leads.',
   },
   contract: {
     id: 'keeps-the-contract',
@@ -92,22 +92,22 @@ const RULES: Readonly<Record<Told, Rule>> = {
   slow: {...UNFINISHED_INPUT, why: WHY_TIMED, hint: HINT_TIMED},
   storm: {
     id: 'timers-take-time',
-    rule: 'timers without delay must not set each other for ever',
+    rule: 'timers without delay must not set each other forever',
     why: 'Virtual time stands still as long as there is more work at the same instant.',
   },
   timers: {
     id: 'timers-do-not-multiply',
     rule: 'a timer that is no longer needed must be cleared',
-    why: 'Setting a new timer does not stop the old one, even in the same variable. Both ring, ' +
-      'both set another, and soon the timers are all that runs.',
+    why: 'Setting a new timer does not stop the old one, even in the same variable. Both fire, ' +
+      'both set another, and soon the server does nothing but run timers.',
     hint: 'The line below set one of them. Which clearTimeout or clearInterval stops it when the ' +
-      'next one is set, or when its purpose is over?',
+      'next one is set, or when it is no longer needed?',
   },
   flood: {
     id: 'few-effects-of-an-input',
     rule: 'a server must finish each input',
-    why: 'Each message, record and printed line is an effect. So many effects of one input come ' +
-      'from a loop that does not end, or that sends everything to all servers again and again.',
+    why: 'Each message, record and printed line is an effect. This many effects from one input ' +
+      'point to a loop that does not end, or that sends everything to all servers again and again.',
   },
   syntax: {
     id: UNREADABLE,
@@ -117,8 +117,8 @@ const RULES: Readonly<Record<Told, Rule>> = {
   missing: {
     id: 'files-are-there',
     rule: 'no server can start without it',
-    why: 'A server runs the files of its lab and of the labs before it. Those of later labs are ' +
-      'not there yet, so that each lab stands on its own.',
+    why: 'A server runs the files of its lab and of the labs before it. The files of later labs ' +
+      'are not loaded, so that each lab stands on its own.',
   },
 };
 
@@ -127,16 +127,16 @@ const WHY_JSON = 'Messages, records and commands travel as JSON text. A value th
   'express would arrive changed, or not at all.';
 
 const UNFINISHED_CALL: Omit<Rule, 'id'> = {
-  rule: 'each call must come to an end',
-  why: 'Does it find the same again and again, or compare everything with everything? The loop ' +
-    'is in the innermost function below, or in one that calls it.',
+  rule: 'every call must return',
+  why: 'Does it keep finding the same state, or compare everything with everything? The loop is ' +
+    'in the innermost function below, or in one that calls it.',
 };
 
 /** What is said otherwise of an object that is no server. */
 const OF_OBJECTS: Readonly<Partial<Record<Told, Omit<Rule, 'id'>>>> = {
   throw: {
-    rule: 'no test can run then',
-    why: 'This came while the file was being loaded, before any of its functions was called.',
+    rule: 'no test can run',
+    why: 'This happened while the file was being loaded, before any of its functions was called.',
   },
   loop: UNFINISHED_CALL,
   work: UNFINISHED_CALL,
@@ -152,7 +152,7 @@ const CLIENT = /^C\d+$/;
 const THROW_OF_CLIENT: Omit<Rule, 'id'> = {
   rule: 'a client must survive every input',
   why: 'A thrown error ends this client. Its caller never learns whether the open operation was ' +
-    'done, and can ask for no other.',
+    'done, and cannot start another.',
 };
 
 /** The reason that servers are given which no paper describes. */
@@ -233,7 +233,9 @@ function claimOf(who: BoxId, fault: Fault, kind: Told): string {
     case 'missing': {
       // It says the rule itself, or what to do instead.
       const [fact = '', own = rule] = said.split(' — ');
-      return `${box} ${fact}${place} — ${own}.`;
+      // A name such as 'a server with 20 entries' has nothing to do with a bad import.
+      const subject = kind !== 'chance' && who.startsWith('a ') ? 'Your code' : box;
+      return `${subject} ${fact}${place} — ${own}.`;
     }
     case 'loop':
       return `${box} runs code that does not end${place}: ${said} — ${rule}.`;
@@ -267,7 +269,7 @@ function describeWork(input: Input, fault: Fault): string {
   if (isAfterWait(input, fault)) return 'had been waiting for a promise or a timeout';
   if (input.kind !== 'boot') return `was handling ${nameOf(input)}`;
   return input.incarnation === 0 ? 'was starting'
-    : `was starting again, with ${counted(input.disk.length, 'record')} on its disk`;
+    : `was restarting, with ${counted(input.disk.length, 'record')} on its disk`;
 }
 
 /** The last records that a restarting server found on its disk. */

@@ -66,7 +66,7 @@ export function scenario(
 ): void {
   const {place} = registry;
   if (place === undefined || place.section === '') {
-    throw new Error('a scenario stands in a section');
+    throw new Error('a test must be in a section');
   }
   const stated = options.name ?? nameOf(title);
   if (place.courseFile !== undefined) checkCourseScenario(place.courseFile, stated, options);
@@ -82,10 +82,10 @@ export function scenario(
 
 /** Nothing checks the types of a course's tests before they grade. @throws WrongUse */
 function checkCourseScenario(file: string, name: string, {points}: ScenarioOptions): void {
-  const mistake = !/^[a-z0-9-]+$/.test(name) ? 'a name of small letters, digits and hyphens'
+  const mistake = !/^[a-z0-9-]+$/.test(name) ? 'a name of lower-case letters, digits and hyphens'
     : !Number.isFinite(points) || points < 0 ? 'points: a number, 0 or more' : undefined;
   if (mistake === undefined) return;
-  throw new WrongUse(`the course's tests/${file}: the scenario "${name}" needs ${mistake}`);
+  throw new WrongUse(`the course's tests/${file}: the test "${name}" needs ${mistake}`);
 }
 
 /**
@@ -190,11 +190,11 @@ export function seedsUpTo(
 
 function seedsOf({seeds, cases, pasts}: ScenarioOptions): readonly number[] {
   if (pasts !== undefined) {
-    if ((seeds ?? cases) !== undefined) throw new Error('a scenario with pasts has no other seeds');
+    if ((seeds ?? cases) !== undefined) throw new Error('a test with pasts has no other seeds');
     return seedsUpTo(1 + pasts.length);
   }
   if (cases === undefined) return seeds ?? [1];
-  if (seeds !== undefined) throw new Error('a scenario has seeds or cases, and not both');
+  if (seeds !== undefined) throw new Error('a test has seeds or cases, and not both');
   return seedsUpTo(cases);
 }
 

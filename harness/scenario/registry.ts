@@ -39,7 +39,7 @@ export class Registry {
         (known.title !== definition.title || known.courseFile !== definition.courseFile)) {
       const both = [known, definition].map(({title, courseFile}) =>
         `"${title}"${courseFile === undefined ? '' : ` in tests/${courseFile}`}`);
-      throw new WrongUse(`two scenarios of lab ${definition.lab} are called ${definition.name}: ` +
+      throw new WrongUse(`two tests of lab ${definition.lab} are called ${definition.name}: ` +
         `${both.join(' and ')}. Give one of them another name`);
     }
     this.definitions.set(key, definition);
@@ -75,10 +75,10 @@ export class Registry {
     const all = [...this.homeScenariosOf({lab}), ...this.hiddenScenariosOf(lab)];
     const found = all.find(definition => definition.name === name);
     if (found !== undefined) return found;
-    const none = `lab ${folderOf(lab)} has no scenario "${name}"`;
+    const none = `lab ${folderOf(lab)} has no test "${name}"`;
     throw new Error(hasHiddenTests()
       ? `${none}; it has ${all.map(definition => definition.name).join(', ')}`
-      : `${none} in this copy: it is mistyped, or one of the tests that only grade`);
+      : `${none} in this copy: it is mistyped, or a hidden test`);
   }
 
   /** The scenarios of spec files that belong to no lab: a student's own. */

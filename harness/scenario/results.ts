@@ -217,8 +217,7 @@ function missedGoals(
         `${first.virtualMs}ms of virtual time.`,
     why: {
       source: '§5',
-      text: 'No rule was broken, but the servers never got this far, so the scenario has shown ' +
-        'nothing.',
+      text: 'No rule was broken, but the servers never got this far, so the test proves nothing.',
     },
     ...protocolOf(definition.options).adviseOnGoals?.(missed, definition.options),
   });

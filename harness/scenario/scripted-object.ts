@@ -36,8 +36,7 @@ export class ScriptedObject {
     if (areAnswers(answers, script.length)) return answers;
     throw new LabFailure({
       kind: 'contract', rule: 'only-the-kit-answers', cause: 'process',
-      claim: 'The process of the object answered as no object can — nobody but the kit writes ' +
-        'answers.',
+      claim: 'The process of the object sent an invalid answer — only the kit may write answers.',
     });
   }
 

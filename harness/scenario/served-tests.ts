@@ -263,14 +263,14 @@ function withoutAnswer({stopped}: StudentTestsRun): LabFailure {
   return new LabFailure({
     kind: 'contract', rule: 'process-of-tests-answers',
     ...stopped?.parts.cause === undefined ? {} : {cause: stopped.parts.cause},
-    claim: `The process of your tests gave no answer, twice — ${reason}`,
+    claim: `The process that runs your tests failed to respond twice — ${reason}`,
   });
 }
 
 function diesAgain(): StudentTestsRun {
   return stoppedBy(new LabFailure({
     kind: 'contract', rule: 'process-of-tests-goes-on', cause: 'process',
-    claim: 'The process of your tests ended again and again — they are not run again.',
+    claim: 'The process that runs your tests kept exiting — they will not be run again.',
   }));
 }
 
@@ -278,7 +278,7 @@ function unsteady(): LabFailure {
   return new LabFailure({
     kind: 'contract', rule: 'tests-are-steady', cause: 'fault',
     claim: 'Your tests do not behave the same each time — two logs gave them the same answers, ' +
-      'and yet they went on differently.',
+      'but they behaved differently.',
     why: {
       source: 'labs/1-log/README.md, step 6',
       text: 'A test sees only the answers of a log. If it passes or fails for any other reason, ' +

@@ -49,6 +49,7 @@ export function serialsStep(count: number, functions: readonly string[]): TrialS
     did: `asked one client for up to ${count} appends, and answered each at once`,
     judge: ({operation, serial, serialBefore}) => (operation === undefined ? undefined
       : `Operation ${Number(operation)} has serial ${Number(serial)}, after serial ` +
-        `${Number(serialBefore)} — a server takes it for a late copy, and never does it.`),
+        `${Number(serialBefore)} — a server would treat it as a late duplicate, and never ` +
+        'perform it.'),
   };
 }

@@ -57,11 +57,11 @@ function frameOf(value: unknown): ThrownFrame {
 
 function fieldsOf(value: unknown): Fields {
   if (typeof value === 'object' && value !== null) return value as Fields;
-  throw new BadResults('a part that is no object');
+  throw new BadResults('a part that is not an object');
 }
 
 function textOf(value: unknown, most: number): string {
-  if (typeof value !== 'string') throw new BadResults('a part that is no text');
+  if (typeof value !== 'string') throw new BadResults('a part that is not a string');
   const shown = value.replace(CONTROL, '\ufffd');
   return shown.length > most ? `${shown.slice(0, most)}…` : shown;
 }

@@ -54,7 +54,7 @@ export class Variation {
     const what = `awkward values, size ${count}, numbers from ${firstNumber} on, outage of ` +
       `${outageMs}ms`;
     return {
-      hint: 'If the plain tests pass: which limit, timeout or comparison in your code holds only ' +
+      hint: 'If the plain tests pass: which limit, timeout or comparison in your code works only ' +
         'for small numbers, short waits or ordinary values?',
       ...parts, facts: [...parts.facts ?? [], {who: 'world', what}],
     };

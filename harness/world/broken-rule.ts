@@ -15,6 +15,16 @@ const CLAIM_MOST = 1_000;
 /** The parts of a failure that tell of its rule. */
 export type Broken = Pick<FailureParts, 'rule' | 'form' | 'found' | 'claim'>;
 
+/**
+ * Words for what a check found. Results store a form that is made of them, so words that were
+ * changed after a release keep their first version in `storedAs`.
+ */
+export type Observation = string | {readonly text: string; readonly storedAs: string};
+
+export function observedText(found: Observation): string {
+  return typeof found === 'string' ? found : found.text;
+}
+
 /** The id of the rule that broke: 'one-vote'. */
 export function ruleOf({rule, claim}: Broken): RuleId {
   return rule ?? `claim-${digestOf(patternOf(halvesOf(claim)[0]))}`;
@@ -46,8 +56,9 @@ export function withoutNames(sentence: string): string {
  * A form made of what was found, where a rule can be broken in as many ways as there are values.
  * Lists are the same, however long they are.
  */
-export function patternOf(found: string): string {
-  return withoutNames(found).replace(/\bS(?:(?:, | and | )S)+\b/g, 'S')
+export function patternOf(found: Observation): string {
+  const stored = typeof found === 'string' ? found : found.storedAs;
+  return withoutNames(stored).replace(/\bS(?:(?:, | and | )S)+\b/g, 'S')
     .replace(/#(?:[ /]#)+/g, '#').replace(/\bhave\b/g, 'has');
 }
 

@@ -57,8 +57,8 @@ export function alignColumns(
 }
 
 /** '1 scenario', '2 scenarios'. */
-export function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
+export function counted(count: number, noun: string, plural = `${noun}s`): string {
+  return `${count} ${count === 1 ? noun : plural}`;
 }
 
 /** 'no crash', '1 command', '1,200 states'. */

@@ -39,7 +39,7 @@ export function tooManyInputs(limit: number, atMs: number, when = 'by'): LabFail
     claim: `Too many events: ${limit} ${when} t=${atMs}ms, and still more on their way.`,
     why: {
       source: '§5.3',
-      text: 'Something answers every message with more than one, or never rests.',
+      text: 'Some code answers each message with several more, or never stops sending.',
     },
   });
 }

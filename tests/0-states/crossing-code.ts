@@ -40,7 +40,7 @@ export function expectCrossing(states: States, events: readonly Event[]): void {
   const what = at === 0 ? 'initialState is' : `nextState(state, '${events[at - 1]}') returned`;
   throw new LabFailure({
     kind: 'contract', rule: 'states-have-two-colours', form: at === 0 ? 'first' : 'next',
-    claim: `${what} no state of the crossing — a state has ew and ns, each 'green', 'yellow' or ` +
+    claim: `${what} an invalid state — a state must have ew and ns, each 'green', 'yellow' or ` +
       '\'red\'.',
     facts: [{who: 'it is', what: JSON.stringify(states[at]) ?? 'undefined'}],
     code: codeOf(events.slice(0, at)),

@@ -44,9 +44,9 @@ export function firstBroken(events: readonly Event[], states: States): Broken | 
   if (first.ew !== 'green' || first.ns !== 'red') {
     return {
       id: 'crossing-begins-with-green', rule: 'first', after: 0,
-      claim: `The crossing begins with ${colours(first)} — it begins ` +
-        'with green for ew and red for ns.',
-      facts: [], why: 'Everybody has to begin in the same state to come to the same ones.',
+      claim: `The crossing begins with ${colours(first)} — it must begin with green for ew and ` +
+        'red for ns.',
+      facts: [], why: 'Every solution must start in the same state to reach the same states.',
     };
   }
   let phase = FIRST;
@@ -82,7 +82,7 @@ function brokenColours({event, before, now}: Step): Found | undefined {
   if (now.ew !== 'red' && now.ns !== 'red') {
     return {
       id: 'one-road-has-red', rule: 'both', facts,
-      claim: `Cars go on both roads: ${colours(now)} — one road has red at any time.`,
+      claim: `Cars may drive on both roads: ${colours(now)} — one road must always have red.`,
       why: 'This is what the lights are for. A rule that must hold in every state is an invariant.',
     };
   }
@@ -90,8 +90,8 @@ function brokenColours({event, before, now}: Step): Found | undefined {
   if (event !== 'tick' && changed.length > 0) {
     return {
       id: 'colours-change-with-ticks', rule: 'press', facts,
-      claim: `'${event}' made ${changed[0]} ${now[changed[0]!]} at once — colours change with ` +
-        'ticks alone.',
+      claim: `'${event}' made ${changed[0]} ${now[changed[0]!]} at once — colours may change ` +
+        'only on a tick.',
       why: 'A driver who sees yellow needs the same time to stop, whoever pressed a button.',
     };
   }
@@ -99,16 +99,17 @@ function brokenColours({event, before, now}: Step): Found | undefined {
   if (jumped !== undefined) {
     return {
       id: 'green-yellow-red', rule: 'order', facts,
-      claim: `${jumped} went from ${before[jumped]} to ${now[jumped]} — green, yellow, red, and ` +
-        'then green again.',
-      why: 'Yellow tells drivers that red is near. Without it they cannot stop in time.',
+      claim: `${jumped} went from ${before[jumped]} to ${now[jumped]} — the order must be green, ` +
+        'yellow, red, and then green again.',
+      why: 'Yellow tells drivers that red is coming. Without it they cannot stop in time.',
     };
   }
   if (now.ew === 'red' && now.ns === 'red') {
     const road = changed[0] ?? 'ew';
     return {
       id: 'somebody-may-go', rule: 'none', facts,
-      claim: `${road} became red, and the other road did not get green — it does in the same tick.`,
+      claim: `${road} became red, but the other road did not turn green — both must change in ` +
+        'the same tick.',
       why: 'Nobody may go now. If no tick changes this, nobody ever will.',
     };
   }
@@ -126,16 +127,16 @@ function brokenTimes({event, before, now}: Step, {ticks, pressedAt}: Phase): Fou
   if (isOver === (had === due)) return undefined;
   const pressed = pressedAt === null ? 'nobody pressed its button during this green'
     : `its button was pressed after ${counted(pressedAt)} of it`;
-  const why = colour === 'yellow' ? 'yellow ends with its 5th tick'
-    : pressedAt === null ? 'without a press, green ends with its 30th tick'
-      : 'a press ends green with its 10th tick, or with the next one if these have passed';
+  const why = colour === 'yellow' ? 'yellow ends on its 5th tick'
+    : pressedAt === null ? 'without a press, green ends on its 30th tick'
+      : 'after a press, green ends on its 10th tick, or on the next tick if 10 have already passed';
   return {
     id: 'colours-last-as-long-as-agreed', found: `${road} ${colour} ${isOver ? 'early' : 'late'}`,
     rule: `${colour} ${isOver ? 'early' : 'late'} ${pressedAt === null ? '' : 'pressed'}`,
-    claim: isOver ? `${road} had ${colour} for ${counted(had)} only — ${why}.`
+    claim: isOver ? `${road} had ${colour} for only ${counted(had)} — ${why}.`
       : `${road} still has ${colour} when ${counted(had)} have passed — ${why}.`,
     facts: colour === 'yellow' ? [] : [{who: road, what: `green for ${counted(had)}; ${pressed}`}],
-    why: 'Who waits must know for how long at most, and who drives, for how long at least.',
+    why: 'Pedestrians need a maximum waiting time, and drivers need a minimum time to cross.',
     ...had === due + 1 || isOver && had === due - 1
       ? {hint: 'Is the tick that is being handled counted, or only those before it?'} : {},
   };

@@ -22,7 +22,7 @@ const ROUNDS_OF_EVENTS: readonly {readonly what: string; readonly round: readonl
 const ROUNDS = 40;
 const WHY = {
   source: 'skeleton/states/traffic-light.ts, "Crossing"',
-  text: 'A state is all that decides what comes next. Only then can a program visit each of them ' +
+  text: 'The state alone must decide what comes next. Only then can a program visit each state ' +
     'once and know that it has seen everything.',
 };
 
@@ -47,8 +47,8 @@ interface NewState {
 function endless(states: States, {at, before, what}: NewState): LabFailure {
   return new LabFailure({
     kind: 'contract', rule: 'crossing-comes-round',
-    claim: `After ${at} ${what} the crossing still gets into new states — with the same colours, ` +
-      'nothing may be different for ever.',
+    claim: `After ${at} ${what} the crossing still reaches new states — its states must ` +
+      'eventually repeat.',
     facts: [
       {who: `after ${before} ${what}`, what: textOf(states[before])},
       {who: `after ${at} ${what}`, what: textOf(states[at])},
@@ -74,14 +74,14 @@ function differs(
 ): LabFailure {
   return new LabFailure({
     kind: 'contract', rule: 'next-state-is-a-function',
-    claim: `nextState answered '${events[at - 1]}' in two ways for one state — all that it knows ` +
-      'is in the state.',
+    claim: `nextState returned two different results for '${events[at - 1]}' in the same state — ` +
+      'it may depend only on its arguments.',
     facts: [
       {who: 'the state', what: textOf(first[at - 1])},
-      {who: 'first it made', what: textOf(first[at])},
-      {who: 'then it made', what: textOf(again[at])},
+      {who: 'first result', what: textOf(first[at])},
+      {who: 'second result', what: textOf(again[at])},
     ],
-    why: WHY, hint: 'Does a variable outside of nextState, or chance, have a part in it?',
+    why: WHY, hint: 'Does the result depend on a variable outside nextState, or on random numbers?',
   });
 }
 

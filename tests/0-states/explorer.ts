@@ -10,6 +10,7 @@ import type {NamedModel} from '../../harness/guests/states/models';
 import type {ScriptedObject} from '../../harness/scenario/scripted-object';
 import {LabFailure} from '../../harness/world/lab-failure';
 import type {Fact, FailureParts, RuleId} from '../../harness/world/lab-failure';
+import {counted} from '../../harness/world/text-layout';
 import {canonical} from '../1-log/log-notation';
 import {answerOf} from './states-answer';
 
@@ -46,8 +47,8 @@ export class Explorer {
     const isFirst = places.get(canonical(this.model.initialState)) === 0;
     if (!isFirst) {
       this.fail('states-begin-with-the-first',
-        'reachableStates does not begin with the initial state — it can be reached, too, ' +
-        'and nothing is nearer.', [{who: 'it begins with', what: shown(states[0])}]);
+        'reachableStates does not begin with the initial state — that state is reachable too, ' +
+        'and it is the nearest.', [{who: 'it begins with', what: shown(states[0])}]);
     }
     const distances = states.map((_, n) => (n === 0 ? 0 : Infinity));
     for (const [n, state] of states.entries()) {
@@ -61,16 +62,16 @@ export class Explorer {
     const stray = distances.indexOf(Infinity);
     if (stray !== -1) {
       this.fail('only-reachable-states',
-        'reachableStates has a state that cannot be reached — only events lead from ' +
-        'state to state.', [{who: 'the state', what: shown(states[stray])}]);
+        'reachableStates returned a state that cannot be reached — only events lead from state ' +
+        'to state.', [{who: 'the state', what: shown(states[stray])}]);
     }
     const late = distances.findIndex((distance, n) => distance < (distances[n - 1] ?? 0));
     if (late !== -1) {
       this.fail('nearest-states-first',
-        `reachableStates has a state ${distances[late]} events away behind one that is ` +
-        `${distances[late - 1]} away — the nearest come first.`, [
+        `reachableStates listed a state at distance ${distances[late]} after one at distance ` +
+        `${distances[late - 1]} — the nearest must come first.`, [
         {who: 'first', what: shown(states[late - 1])}, {who: 'then', what: shown(states[late])},
-      ], 'Which of the states that wait comes next: the last one found, or the first?');
+      ], 'Which of the waiting states comes next: the last one found, or the first?');
     }
     this.expectFewCalls();
   }
@@ -84,15 +85,15 @@ export class Explorer {
         canonical(this.model.nextState(state, one)) !== canonical(state));
       if (event === undefined) continue;
       this.fail('deadlocks-are-final',
-        `deadlocks has a state that '${event}' changes — no event changes a deadlock.`, [
+        `deadlocks() returned a state that '${event}' changes — no event changes a deadlock.`, [
         {who: 'the state', what: shown(state)},
         {who: event, what: shown(this.model.nextState(state, event))},
       ]);
     }
     if (states.length === count) return this.expectFewCalls();
     this.fail('all-deadlocks',
-      `deadlocks found ${states.length} states in the model ${this.known.model} — there ` +
-      `are ${count}.`, [], 'An event may be possible and change nothing.');
+      `deadlocks() found ${counted(states.length, 'state')} in the model "${this.known.model}" — ` +
+      `it must find ${count}.`, [], 'An event may be allowed but leave the state unchanged.');
   }
 
   /** @param length of the shortest way; undefined if there is none. */
@@ -102,7 +103,7 @@ export class Explorer {
     const end = this.endOf(path);
     if (!WANTED[this.known.wanted!]!(end)) {
       this.fail('way-leads-to-the-goal',
-        `The way that shortestPath found does not lead to "${this.known.wanted}".`, [
+        `The path that shortestPath found does not lead to "${this.known.wanted}".`, [
         {who: 'the way', what: shown(path)}, {who: 'it ends in', what: shown(end)},
       ]);
     }
@@ -116,7 +117,7 @@ export class Explorer {
     const end = this.endOf(path);
     if (path.length <= length! && !ends.some(one => canonical(one) === canonical(end))) {
       this.fail('way-leads-into-a-trap',
-        `The way that pathToTrap found does not lead into a trap — from there, ` +
+        'The path that pathToTrap found does not lead into a trap — from there, ' +
         `"${this.known.wanted}" can still be reached.`, [
         {who: 'the way', what: shown(path)}, {who: 'it ends in', what: shown(end)},
       ]);
@@ -127,7 +128,7 @@ export class Explorer {
   private expectLength(by: string, path: readonly string[], length: number): void {
     if (path.length === length) return this.expectFewCalls();
     this.fail('shortest-way',
-      `${by} found a way of ${path.length} events — there is one of ${length}.`,
+      `${by} found a path of length ${path.length} — the shortest has length ${length}.`,
       [{who: 'the way', what: shown(path)}]);
   }
 
@@ -138,18 +139,18 @@ export class Explorer {
     const looked = `${by} found`;
     if (answer === null) {
       if (length === undefined) return void this.expectFewCalls();
-      this.fail('way-is-found', `${looked} no way — there is one of ${length} events.`, []);
+      this.fail('way-is-found', `${looked} no path — there is one of length ${length}.`, []);
     }
     const {events} = this.model;
     if (!Array.isArray(answer) || answer.some(event => !events.includes(event as string))) {
       this.fail('way-is-a-list-of-events',
-        `${by} returned what is no list of events — each is one of the model's events.`, [
+        `${by} did not return a list of events — each item must be one of the model's events.`, [
         {who: 'it returned', what: shown(answer)}, {who: 'the events', what: events.join(', ')},
       ]);
     }
     if (length !== undefined) return answer as readonly string[];
     return this.fail('no-way-where-none-is',
-      `${looked} a way — there is none, and the answer is undefined.`, [
+      `${looked} a path — there is none, so it must return undefined.`, [
       {who: 'the way', what: shown(answer)},
       {who: 'it ends in', what: shown(this.endOf(answer as readonly string[]))},
     ]);
@@ -163,7 +164,8 @@ export class Explorer {
   private async list(by: 'reachableStates' | 'deadlocks'): Promise<readonly unknown[]> {
     const answer = await this.ask(by);
     if (Array.isArray(answer)) return answer;
-    return this.fail('states-are-a-list', `${by} returned no list — it returns an array of states.`,
+    return this.fail('states-are-a-list', `${by} did not return a list — it must return an array ` +
+      'of states.',
       [{who: 'it returned', what: shown(answer)}]);
   }
 
@@ -180,8 +182,8 @@ export class Explorer {
     if (stop === undefined) return answer;
     throw new LabFailure({
       ...this.partsOf('no-question-twice', this.tooManyCalls(`more than ${callsMax}`), []),
-      hint: 'Does it find the same state again and again, and never come to an end? Or does it ' +
-        'visit all states more than once?',
+      hint: 'Does it find the same state again and again, and never finish? Or does it visit all ' +
+        'states more than once?',
       stack: this.object.framesOf(stop),
     });
   }
@@ -192,16 +194,16 @@ export class Explorer {
 
   private tooManyCalls(count: string): string {
     const {by, questions, known: {states}, model: {events}} = this;
-    return `${by} called nextState ${count} times — ${states} states and ${events.length} ` +
-      `events are ${questions} questions, and none is asked twice.`;
+    return `${by} called nextState ${count} times — with ${counted(states, 'state')} and ` +
+      `${counted(events.length, 'event')}, the limit is ${questions}, one call per pair.`;
   }
 
   /** Comes after all that explains why there were more. */
   private expectFewCalls(): void {
     if (this.calls <= this.questions) return;
     this.fail('no-question-twice', this.tooManyCalls(String(this.calls)), [],
-      'Does it visit all states more than once? One function of your own can keep what it finds ' +
-      'out for all four.');
+      'Does it visit all states more than once? All four functions can share one helper that ' +
+      'records what it finds.');
   }
 
   /** Where each state stands. */
@@ -211,9 +213,11 @@ export class Explorer {
       const former = places.get(canonical(state));
       if (former !== undefined) {
         const isExact = JSON.stringify(state) === JSON.stringify(states[former]);
-        this.fail('each-state-once', `${by} has a state twice — each stands in the list once.`, [
+        this.fail('each-state-once', `${by} returned a state twice — it must list each state ` +
+          'once.', [
           {who: 'first', what: shown(states[former])}, {who: 'again', what: shown(state)},
-        ], isExact ? undefined : 'Two objects are equal whatever the order of their keys.');
+        ], isExact ? undefined : 'The order of its keys does not make an object a different ' +
+          'state.');
       }
       places.set(canonical(state), n);
     }
@@ -221,9 +225,9 @@ export class Explorer {
   }
 
   private lacks(state: unknown, event: string, next: unknown): never {
-    return this.fail('all-reachable-states', 'reachableStates lacks a state that can be reached.', [
-      {who: 'it has', what: shown(state)}, {who: event, what: `makes of it ${shown(next)}`},
-    ], 'Does your code take it for another state, which it knows?');
+    return this.fail('all-reachable-states', 'reachableStates missed a reachable state.', [
+      {who: 'it has', what: shown(state)}, {who: event, what: `leads to ${shown(next)}`},
+    ], 'Does your code mistake it for a state that it has already seen?');
   }
 
   /** Its models stand beside the skeleton. */
@@ -252,8 +256,8 @@ export class Explorer {
       code: this.code,
       why: {
         source: `skeleton/states/explore.ts, "${this.by}"`,
-        text: 'A program that visits every state proves a rule, or finds the shortest way to ' +
-          'break it. It does either only if it misses no state.',
+        text: 'Visiting every state either proves a rule or finds the shortest way to break it, ' +
+          'but only if no state is missed.',
       },
     };
   }

@@ -22,20 +22,20 @@ export async function answerOf(
     const {name: kind, message} = answer.threw;
     throw new LabFailure({
       kind: 'contract', rule: 'exploring-throws-nothing', form: patternOf(told.call), ...code,
-      claim: `${told.call} threw ${kind} — nothing is wrong with this call.`,
-      facts: [{who: 'it said', what: message}], stack: object.framesOf(answer.threw),
+      claim: `${told.call} threw ${kind} — this call is valid, so it must not throw.`,
+      facts: [{who: 'the error', what: message}], stack: object.framesOf(answer.threw),
       why: {
         source: 'labs/0-states/README.md, "Rules"',
-        text: 'States never change. The tests freeze them, and whoever writes to one is stopped ' +
-          'there; outside of the tests the same code runs on.',
+        text: 'States never change. The tests freeze them, so code that writes to one throws an ' +
+          'error. Outside the tests, that mistake goes unnoticed.',
       },
     });
   }
   const refused = answer !== undefined && 'refused' in answer ? answer.refused : 'nothing';
   throw new LabFailure({
     kind: 'contract', rule: 'states-are-json', form: patternOf(told.call), ...code,
-    claim: `${told.call} returned what is not plain JSON — a state can be written down and ` +
-      'compared.',
+    claim: `${told.call} returned a value that is not plain JSON — states must be, so that they ` +
+      'can be stored and compared.',
     facts: [{who: 'it returned', what: refused}],
   });
 }

@@ -29,7 +29,7 @@ const broken: BrokenLog[] = [
   },
   {
     name: 'ignores-prev-term', because: 'an entry at prevLogIndex is accepted whatever its term is',
-    hint: 'What if there is an entry at prevLogIndex, of another term?',
+    hint: 'What if the entry at prevLogIndex has a different term?',
   },
   {
     name: 'believes-heartbeats', because: 'every request without entries is accepted',

@@ -17,7 +17,7 @@ export const VERY_LONG_LOG: Trial = {
     judge: wants({'entriesFrom(1).length': depth, 'the last command': depth}), losesData: true,
     functions: ['log.entriesFrom'],
   }, {
-    call: 'appendEntries', did: `sent an entry for index ${wide + 1}, far behind the end`,
+    call: 'appendEntries', did: `sent an entry for index ${wide + 1}, far beyond the end`,
     given: {prevLogIndex: wide, prevLogTerm: 1, entries: [{term: 2, command: 'late'}]},
     judge: wants({lastIndex: depth, lastTerm: 1}), losesData: true,
     functions: ['log.appendEntries'],

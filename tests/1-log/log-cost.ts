@@ -25,14 +25,14 @@ export async function expectQuick(
     if (!(error instanceof LabFailure) || error.parts.rule !== 'finishes-each-input') throw error;
     throw new LabFailure({
       kind: 'contract', rule: 'quick-answers-in-a-long-log',
-      claim: `RaftLog is stuck over ${questions.length} questions in a log of ${entries.length} ` +
+      claim: `RaftLog is too slow for ${questions.length} calls on a log of ${entries.length} ` +
         'entries — lastIndex, lastTerm and termAt must be as quick in a long log as in a short ' +
         'one.',
       facts: [{who: 'it took', what: 'as much work as thousands of copies of the log'}],
       why: {
         source: 'skeleton/log.ts, promise 4',
-        text: 'A server asks its log several times for each message, and its tests send hundreds ' +
-          'of thousands.',
+        text: 'A server reads its log several times per message, and the tests send hundreds of ' +
+          'thousands of messages.',
       },
       hint: 'Which of them loops over all entries, or copies them?',
       stack: error.parts.stack ?? [],

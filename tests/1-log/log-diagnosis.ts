@@ -73,13 +73,12 @@ function changedFromOutside({change, held, wanted}: Wrong): Verdict | undefined 
   const at = firstDifference(held, wanted);
   return {
     rule: 'log-changes-by-its-methods', form: patternOf(change.call),
-    claim: `RaftLog changed at index ${at + 1} by ${change.call} — only its own methods may ` +
+    claim: `RaftLog changed at index ${at + 1} after ${change.call} — only its own methods may ` +
       'change a log.',
     why: {
       source: '§5.3',
-      text: 'A caller may go on to change an object that it has passed in or got back. If the ' +
-        'log keeps the same object, the log changes with it. Across a real network that cannot ' +
-        'happen.',
+      text: 'A caller may later change an object that it has passed in or got back. If the log ' +
+        'keeps the same object, the log changes with it. Across a real network that cannot happen.',
     },
     hint: 'Does the log copy an entry completely, with the objects inside its command, both when ' +
       'it stores the entry and when it returns it?',
@@ -90,7 +89,7 @@ function changedByRefusal({change}: Wrong): Verdict | undefined {
   if (change.success !== false) return undefined;
   return {
     rule: 'refusal-changes-nothing', form: patternOf(change.call),
-    claim: `RaftLog changed in ${change.call} — a refusal changes nothing.`,
+    claim: `RaftLog changed in ${change.call} — a refused call must not change the log.`,
     why: {
       source: 'Figure 2, "AppendEntries RPC", step 2',
       text: 'The caller goes on as if a refused call had never been made, so the log must not ' +
@@ -118,8 +117,8 @@ function addedTwice({held, wanted, change}: Wrong): Verdict | undefined {
   if (!extra.every(entry => change.entries.some(sent => isSame(entry, sent)))) return undefined;
   return {
     rule: 'entries-are-added-once', form: patternOf(change.call),
-    claim: `RaftLog added entries twice in ${change.call} — entries that are already there are ` +
-      'not added again.',
+    claim: `RaftLog added entries twice in ${change.call} — entries that are already there must ` +
+      'not be added again.',
     why: {
       source: 'Figure 2, "AppendEntries RPC", step 4',
       text: 'A leader that gets no answer sends the request again (§5.5). The log must end up ' +
@@ -139,10 +138,10 @@ function cutWithoutConflict({held, wanted, change}: Wrong): Verdict | undefined 
   return {
     rule: 'only-a-conflict-cuts',
     form: patternOf(`${last === lost ? 'one' : 'some'} ${change.call}`),
-    claim: `RaftLog lost ${entriesNamed(lost, last)} in ` +
-      `${change.call} — only a conflict cuts.`,
+    claim: `RaftLog lost ${entriesNamed(lost, last)} in ${change.call} — it may remove entries ` +
+      'only if there is a conflict.',
     why: ONLY_CONFLICTS_CUT,
-    hint: 'Does your code compare the terms at each index before it cuts?',
+    hint: 'Does your code compare the terms at each index before it removes entries?',
   };
 }
 
@@ -152,12 +151,12 @@ function keptConflict({held, wanted, change}: Wrong): Verdict | undefined {
   if (kept === undefined || wanted[at] === undefined || !isSame(held[at], kept)) return undefined;
   return {
     rule: 'leader-wins-a-conflict',
-    claim: `RaftLog kept entry ${at + 1}/${kept.term} against the leader's ` +
+    claim: `RaftLog kept entry ${at + 1}/${kept.term} instead of the leader's ` +
       `${at + 1}/${wanted[at].term} — in a conflict the leader's entry wins.`,
     why: {
       source: '§5.3; Figure 2, "AppendEntries RPC", step 3',
       text: 'In Raft a leader makes its followers\' logs the same as its own, even where its ' +
-        'entry is of an earlier term (Figure 8).',
+        'entry has an earlier term (Figure 8).',
     },
   };
 }
@@ -168,8 +167,8 @@ function keptTail({held, wanted, change}: Wrong): Verdict | undefined {
   if (!isSame(held[at], change.before[at])) return undefined;
   return {
     rule: 'conflict-cuts-the-rest', form: held.length === at + 1 ? 'one' : 'some',
-    claim: `RaftLog kept ${entriesNamed(at + 1, held.length)} after a conflict — a conflicting ` +
-      'entry is removed, with all entries after it.',
+    claim: `RaftLog kept ${entriesNamed(at + 1, held.length)} after a conflict — it must remove ` +
+      'a conflicting entry and all entries after it.',
     why: {
       source: '§5.3; Figure 2, "AppendEntries RPC", step 3',
       text: 'The entries after a conflict are not the leader\'s. If they stay, later entries ' +
@@ -182,12 +181,11 @@ function addedNothing({held, wanted, change}: Wrong): Verdict | undefined {
   if (!isSame(held, change.before) || wanted.length <= held.length) return undefined;
   return {
     rule: 'new-entries-are-added', form: patternOf(change.call),
-    claim: `RaftLog took no entry of ${change.call} — entries that the log does not have are ` +
-      'added.',
+    claim: `RaftLog added no entry from ${change.call} — it must add the entries that it does ` +
+      'not have yet.',
     why: {
       source: 'Figure 2, "AppendEntries RPC", step 4',
-      text: 'When a server answers true, the leader counts it as one that stores the entries ' +
-        '(§5.3).',
+      text: 'When a server answers true, the leader assumes that it stores the entries (§5.3).',
     },
   };
 }
@@ -198,12 +196,12 @@ function addedPart({held, wanted, change}: Wrong): Verdict | undefined {
   if (held.length < after || held.length >= wanted.length) return undefined;
   return {
     rule: 'all-entries-are-added', form: patternOf(change.call),
-    claim: `RaftLog took ${held.length - after} of ${change.entries.length} entries of ` +
-      `${change.call} — all are added, in order.`,
+    claim: `RaftLog added only ${held.length - after} of ${change.entries.length} entries of ` +
+      `${change.call} — it must add all of them, in order.`,
     why: {
       source: 'Figure 2, "AppendEntries RPC", step 4',
-      text: 'When a server answers true, the leader counts it as one that stores all entries of ' +
-        'the request.',
+      text: 'When a server answers true, the leader assumes that it stores all entries of the ' +
+        'request.',
     },
   };
 }
@@ -213,8 +211,8 @@ function changedEntry({held, wanted, change}: Wrong): Verdict | undefined {
   if (draw(held) !== draw(wanted) || wanted[at] === undefined) return undefined;
   return {
     rule: 'entries-are-stored-as-they-came', form: patternOf(change.call),
-    claim: `RaftLog changed entry ${at + 1} in ${change.call} — an entry is stored exactly as it ` +
-      'arrived.',
+    claim: `RaftLog changed entry ${at + 1} in ${change.call} — an entry must be stored exactly ` +
+      'as it arrived.',
     why: {
       source: '§5.3',
       text: 'Raft never looks inside a command: null, 0, an empty string and a list are valid ' +

@@ -78,7 +78,7 @@ function judgeQuestions(questions: readonly Question[], answers: readonly Answer
     if (isRight) return;
     throw wrongValue({
       rule: 'answers-follow-from-entries', form: patternOf(`${said} ${shownAnswer(answer)}`),
-      claim: `RaftLog answered ${said} with ${shownAnswer(answer)} — this contradicts its entries.`,
+      claim: `RaftLog returned ${shownAnswer(answer)} for ${said} — this contradicts its entries.`,
       got: answer, wanted: right, who: said, code: printCode(`log.${said}`, right),
     });
   });
@@ -127,7 +127,8 @@ function methodsDiffer(
     kind: 'contract', rule: 'methods-of-the-log-agree', form: patternOf(method), facts,
     code: isList
       ? codeOfList(read, entries) : printCode(`log.${method}`, jsonAt(entries, position)),
-    claim: `RaftLog gives a wrong answer to ${method} — ${other} finds the right entries.`,
+    claim: `RaftLog returned a wrong result for ${method} — it must agree with ${other}, which ` +
+      'is correct.',
     why: {
       source: '§5.3',
       text: 'A leader sends the entries that entriesFrom returns. If they are off by one, ' +
@@ -173,7 +174,7 @@ function listIn(answer: Answer, entries: readonly LogEntry[]): readonly unknown[
   if ('value' in answer && Array.isArray(answer.value)) return answer.value as readonly unknown[];
   throw new LabFailure({
     kind: 'contract', rule: 'entries-from-is-an-array',
-    claim: `RaftLog answered entriesFrom(1) with ${shownAnswer(answer)} — it is an array.`,
+    claim: `RaftLog answered entriesFrom(1) with ${shownAnswer(answer)} — it must return an array.`,
     code: printCode('log.entriesFrom(1)', jsonOf(entries)),
     why: {source: '§5.3', text: 'A leader puts this array into an AppendEntries, empty or not.'},
   });

@@ -275,7 +275,7 @@ export class LogScript {
     if (isAnswer(answer, value)) return;
     throw wrongValue({
       rule: 'log-gives-the-right-answer', form: patternOf(`${call} ${shownAnswer(answer)}`),
-      claim: `RaftLog answered ${call} with ${shownAnswer(answer)} — the answer is ` +
+      claim: `RaftLog returned ${shownAnswer(answer)} for ${call} — it must return ` +
         `${value === undefined ? 'undefined' : codeOf(value)}.`,
       got: answer, wanted: value, who: call,
     });

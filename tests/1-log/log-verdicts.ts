@@ -37,11 +37,11 @@ export function unexpectedThrow(
 ): LabFailure {
   const claim = name === 'not an Error'
     ? `RaftLog threw ${cut(message)} in ${cut(call)} — it must throw an Error with a message.`
-    : `RaftLog threw ${name} in ${cut(call)} — nothing is wrong with this call.`;
+    : `RaftLog threw ${name} in ${cut(call)} — this call is valid, so it must not throw.`;
   return new LabFailure({
     kind: 'contract', rule: 'log-throws-nothing', form: patternOf(`${name} ${call}`), claim,
     stack,
-    facts: name === 'not an Error' ? [] : [{who: 'it said', what: message}],
+    facts: name === 'not an Error' ? [] : [{who: 'the error', what: message}],
     why: {
       source: '§5.3',
       text: 'A server reads its log for every message. If the log throws instead of answering, ' +
@@ -85,12 +85,12 @@ export function wrongAnswer({answer, before, prev, success}: {
     {who: 'it answered', what: shownAnswer(answer)},
   ];
   const rule = success
-    ? 'the entry before the new ones is there'
-    : here === 'no entry' ? 'entries behind a gap would leave a hole'
-      : 'the entry before the new ones is of another term';
+    ? 'it must accept, because its entry at prevLogIndex matches'
+    : here === 'no entry' ? 'it must refuse, because its log ends before prevLogIndex'
+      : 'it must refuse, because its entry at prevLogIndex has a different term';
   const claim = isBoolean
     ? `RaftLog ${success ? 'refused' : 'accepted'} an AppendEntries after ${prev} — ${rule}.`
-    : `RaftLog answered an AppendEntries with ${shownAnswer(answer)} — the answer is true or ` +
+    : `RaftLog returned ${shownAnswer(answer)} for an AppendEntries — it must return true or ` +
       'false.';
   return new LabFailure({
     kind: 'contract', rule: 'consistency-check',
@@ -100,7 +100,7 @@ export function wrongAnswer({answer, before, prev, success}: {
     why: {
       source: '§5.3; Figure 2, "AppendEntries RPC", step 2',
       text: 'The consistency check is the induction step behind Log Matching: if the entry ' +
-        'before the new ones is the leader\'s, all before it are too.',
+        'before the new ones is the leader\'s, all entries before it are too.',
     },
   });
 }
@@ -112,14 +112,14 @@ export function badlyRefused(answer: Answer, call: string, naming: string): LabF
     text: naming === 'term'
       ? 'An entry with a bad term stays in the log and is sent on, and every later comparison ' +
         'of terms goes wrong; an error that names the term shows it at once.'
-      : 'A bad index that is answered like a good one hides a mistake elsewhere for a long ' +
-        'time; an error that names the argument shows it at once.',
+      : 'Accepting a bad index hides a mistake elsewhere. An error that names the argument ' +
+        'reveals it at once.',
   };
   if (!('threw' in answer)) {
     return new LabFailure({
       kind: 'contract', rule: 'log-refuses-bad-arguments', why,
       found: 'took a bad argument', form: naming,
-      claim: `RaftLog took a bad argument — it must refuse it with an error that names ${naming}.`,
+      claim: `RaftLog accepted a bad argument — it must throw an error that names ${naming}.`,
       facts: [{who: 'the call', what: call}, {who: 'it answered', what: shownAnswer(answer)}],
     });
   }
@@ -128,9 +128,9 @@ export function badlyRefused(answer: Answer, call: string, naming: string): LabF
   return new LabFailure({
     kind: 'contract', rule: 'log-names-bad-arguments', why,
     found: 'no name of a bad argument', form: naming,
-    claim: 'RaftLog refused a bad argument without naming it — the error\'s message says ' +
+    claim: 'RaftLog refused a bad argument without naming it — the error message must contain ' +
       `"${naming}".`,
-    facts: [{who: 'the call', what: call}, {who: 'it said', what: `${name}: ${message}`}],
+    facts: [{who: 'the call', what: call}, {who: 'the error', what: `${name}: ${message}`}],
   });
 }
 

@@ -10,6 +10,7 @@ import type {ScriptedObject} from '../../harness/scenario/scripted-object';
 import {LabFailure} from '../../harness/scenario';
 import {patternOf} from '../../harness/world/broken-rule';
 import {withoutAddedFields} from './log-notation';
+import {shownAnswer} from './log-verdicts';
 
 const COUNT = 150_000;
 
@@ -41,12 +42,12 @@ export async function expectLongRequest(object: ScriptedObject): Promise<void> {
     throw new LabFailure({
       kind: 'contract', rule: 'takes-a-long-request', form: patternOf(asked[n] ?? ''),
       claim: `RaftLog answered ${asked[n] ?? ''} with ` +
-        `${JSON.stringify(found[n] ?? null).slice(0, 120)} — it was given ${COUNT} ` +
-        'entries in one request, and must take them all.',
+        `${shownAnswer(found[n] ?? {value: null})} — it was given ${COUNT} entries in ` +
+        'one request, and must add them all.',
       why: {
         source: '§5.3',
-        text: 'A follower that was away for long, or is new, gets all it lacks at once. It must ' +
-          'not break over their number.',
+        text: 'A follower that is new, or was away for a long time, gets all its missing entries ' +
+          'at once. It must cope with any number of them.',
       },
       hint: 'What does push(...entries) do with very many entries?',
     });

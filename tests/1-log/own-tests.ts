@@ -63,7 +63,7 @@ export async function expectCounting(scene: Scene, brokenLog?: string): Promise<
     if (brokenLog !== undefined && await isFoundBySoundTest(scene, brokenLog)) return;
     throw new LabFailure({
       kind: 'contract', rule: 'tests-accept-correct-logs-again', found: REFUSED, code: [],
-      claim: 'Your tests refuse a correct log — see the failure above.',
+      claim: 'Your tests fail on a correct log — see the failure above.',
     });
   }
 }
@@ -90,7 +90,7 @@ export async function expectFound(
   if (stopped !== undefined || failed.length > 0) return;
   throw new LabFailure({
     kind: 'contract', rule: 'tests-find-broken-logs', hint,
-    claim: 'Your tests pass on a broken log — a test of yours must fail on it.',
+    claim: 'Your tests pass on a broken log — at least one of your tests must fail on it.',
     facts: [
       {who: 'its mistake', what: mistake},
       {who: 'the log', what: placeOf('broken', name)},
@@ -98,7 +98,7 @@ export async function expectFound(
     ],
     why: {
       source: 'labs/1-log/README.md, step 6',
-      text: 'A test that never fails shows nothing. The next person who changes this log relies ' +
+      text: 'A test that never fails proves nothing. The next person who changes this log relies ' +
         'on your tests to notice this mistake.',
     },
     code: [],
@@ -117,7 +117,7 @@ export async function findsAny({studentTests}: Scene, names: readonly string[]):
 export function foundNone(count: number): LabFailure {
   return new LabFailure({
     kind: 'contract', rule: 'tests-find-any-broken-log',
-    claim: `Your tests pass on all ${count} broken logs too — tests that accept everything show ` +
+    claim: `Your tests pass on all ${count} broken logs too — tests that accept everything prove ` +
       'nothing.',
     facts: [{who: 'the broken logs', what: 'tests/1-log/variants/broken/'}],
     why: {
@@ -156,10 +156,10 @@ function refusedCorrect(name: string, failed: FailedTest, count: number): LabFai
     .test(failed.said);
   return new LabFailure({
     kind: 'contract', rule: 'tests-accept-correct-logs', found: REFUSED, form: name,
-    claim: `Your tests refuse a correct log — ${placeOf('correct', name)} does all that lab 1 ` +
-      'asks for.',
+    claim: `Your tests fail on a correct log — ${placeOf('correct', name)} does everything that ` +
+      'lab 1 asks for.',
     facts: [
-      {who: 'the test', what: failed.title}, {who: 'it said', what: failed.said}, ...others,
+      {who: 'the test', what: failed.title}, {who: 'the error', what: failed.said}, ...others,
     ],
     why: {
       source: 'labs/1-log/README.md, step 6',

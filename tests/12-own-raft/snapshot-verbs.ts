@@ -53,8 +53,9 @@ export function expectLogGone(
       `snapshot covers ${coveredBytes} bytes of commands.`,
     why: {
       source: '§7',
-      text: 'A snapshot is there to let the log go. A disk that only grows is full one day.',
+      text: 'The point of a snapshot is to discard the log. Otherwise the disk eventually fills ' +
+        'up.',
     },
-    hint: 'Does your server call rewrite when it takes a snapshot, and when it is sent one?',
+    hint: 'Does your server call rewrite when it takes a snapshot, and when it receives one?',
   });
 }

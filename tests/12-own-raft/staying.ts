@@ -25,7 +25,7 @@ export async function expectLeaderStays({cluster, world}: Scene, timeouts: numbe
     : `entered term ${cluster.termOf(restless)} while ${leader} led term ${term}`;
   throw new LabFailure({
     kind: 'contract', rule: 'heard-leader-stays',
-    claim: `${restless} ${did} — a leader stays while everybody can hear it.`,
+    claim: `${restless} ${did} — a leader must not be replaced while everybody can hear it.`,
     facts: cluster.whatAllDid(), why: STAYS,
     hint: 'Does the leader send to every follower in each heartbeat interval? Does that reset ' +
       'the follower\'s election timer, and has the leader stopped its own?',
@@ -49,7 +49,7 @@ export async function expectToWin(
   throw new LabFailure({
     kind: 'contract', rule: 'deserved-votes-elect',
     claim: `${candidate} does not lead term ${cluster.termOf(candidate)} — it has asked ` +
-      `${voters.join(' and ')}, and only votes that it deserves were needed.`,
+      `${voters.join(' and ')}, and it was entitled to every vote that it needed.`,
     facts: cluster.whatAllDid(),
     why: {
       source: '§5.2; Figure 2, "RequestVote RPC"',
@@ -95,7 +95,7 @@ export async function expectToFollow(
       text: 'The election is over, and nobody else can win it. A follower only answers, until ' +
         'its election timeout runs out.',
     },
-    hint: 'Does every request of the leader end a candidacy, also if the terms are equal? Does ' +
+    hint: 'Does every request of the leader end a candidacy, even if the terms are equal? Does ' +
       'the candidate then stop asking for votes?',
   });
 }

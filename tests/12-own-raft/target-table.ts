@@ -45,7 +45,7 @@ export const TARGETS: readonly Target[] = [
   }, {
     name: 'recover', because: 'the first command after a leader\'s crash, on average',
     unit: 'milliseconds', measure: timeToRecover, reference: 751, most: 950,
-    hint: 'Do your election timeouts lie between electionTimeoutMs and twice as much?',
+    hint: 'Do your election timeouts fall between electionTimeoutMs and twice that?',
   }, {
     name: 'catch-up', because: `a follower that catches up on ${COMMANDS} commands`,
     unit: 'milliseconds', measure: timeToCatchUp, reference: 150, most: 300,

@@ -32,7 +32,8 @@ export async function expectRandomTimeouts(
   throw new LabFailure({
     kind: 'contract', rule: 'random-timeouts-in-range', form: isInRange ? 'alike' : 'range',
     claim: `${server} waited between ${least}ms and ${most}ms before ${CANDIDACIES} elections — ` +
-      `each timeout is drawn anew, from ${electionTimeoutMs}ms to ${electionTimeoutMaxMs}ms.`,
+      `each timeout must be a new random value from ${electionTimeoutMs}ms to ` +
+      `${electionTimeoutMaxMs}ms.`,
     facts: [{who: server, what: `waited ${waitsMs.join(', ')} ms`}],
     why: {
       source: '§5.2',
@@ -55,7 +56,7 @@ export async function expectFewRequests({cluster, world}: Scene): Promise<void> 
     claim: `Too many messages: ${count}, at most ${most} allowed for ${intervals} heartbeat ` +
       `intervals in which ${length} servers hear nobody.`,
     facts: cluster.whatAllDid(),
-    why: {source: '§5.2', text: 'Timers that outlive their election pile up without end.'},
+    why: {source: '§5.2', text: 'Timers that outlive their election keep piling up.'},
     hint: 'Do the timers of an election stop when the next one begins?',
   });
 }
@@ -93,7 +94,7 @@ export async function expectHeartbeats(
     if (silentMs <= 2 * heartbeatIntervalMs || !cluster.leads(leader)) return;
     throw new LabFailure({
       kind: 'contract', rule: 'leader-sends-to-everybody',
-      claim: `${leader} sent ${follower} nothing for ${silentMs}ms — a leader sends each ` +
+      claim: `${leader} sent ${follower} nothing for ${silentMs}ms — a leader must send each ` +
         `follower a message every ${heartbeatIntervalMs}ms.`,
       facts: cluster.whatAllDid(), why: STAYS,
       hint: 'Does a follower also get heartbeats while the leader waits for its answer?',

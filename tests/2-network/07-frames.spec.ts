@@ -41,7 +41,7 @@ interface StreamCase extends Row {
 
 const streams: readonly StreamCase[] = [
   {parts: [message({term: 1})], because: 'one frame',
-    hint: 'Do you return a frame with the chunk in which it ends?'},
+    hint: 'Does push() return a frame as soon as its last byte arrives?'},
   {parts: [message('a'), message('b'), message('c')], because: 'three frames back to back',
     hint: 'When a frame is complete, what happens to the bytes after it in the same chunk?'},
   {parts: [message(null), message(false), message(0), message('')],
@@ -55,13 +55,14 @@ const streams: readonly StreamCase[] = [
   {parts: [broken('{"term":'), message('next')], because: 'half an object is no JSON',
     hint: 'What happens to the rest of the chunk when JSON.parse throws?'},
   {parts: [broken([0x22, 0xff, 0x22]), message('next')], because: 'a byte that is no UTF-8',
-    hint: 'What does a text decoder make of bytes that are no UTF-8, unless told to be strict?'},
+    hint: 'What does a text decoder do with bytes that are not valid UTF-8, unless told to be ' +
+      'strict?'},
   {parts: [message('x'.repeat(70_000)), message('next')], because: 'the limit itself is allowed',
     hint: 'Is the length compared with > or with >=, and without its own four bytes?'},
   {parts: [oversize(FRAME_BYTES_MAX + 1), message('next')], because: 'one byte above the limit',
     hint: 'How many bytes are skipped, and what happens to the rest of the chunk?'},
   {parts: [message('a'), announced(2 ** 32 - 1)], because: 'a length of 4 GiB is not below zero',
-    hint: 'Is the length read without a sign, and compared before any memory is set aside?'},
+    hint: 'Is the length read as unsigned, and checked before any memory is allocated?'},
   {parts: [broken([0x31, 0xc3]), message('next')], because: 'a frame ends in half a character',
     hint: 'Does your text decoder keep bytes of one frame for the next?'},
   {parts: [message('x'.repeat(630_000))], limit: 1_000_000, because: 'a chunk can be very large',

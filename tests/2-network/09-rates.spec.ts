@@ -65,7 +65,10 @@ lab(2, 'network', () => {
         const found = arrivals.filter(({afterMs}) => afterMs === ms).length;
         const expected = ms >= 5 && ms <= 7 ? bounds : {least: 0, most: 0};
         network.expectWithin(found, {
-          words: count => `let ${count} of ${MESSAGES} arrive after ${ms}ms of 5 to 7ms`,
+          words: count => ({
+            text: `delayed ${count} of ${MESSAGES} messages by ${ms}ms, with a range of 5 to 7ms`,
+            storedAs: `let ${count} of ${MESSAGES} arrive after ${ms}ms of 5 to 7ms`,
+          }),
           ...expected,
         }, UNIFORM);
       }
@@ -86,7 +89,10 @@ lab(2, 'network', () => {
 
       const apart = [...times.values()].filter(([first, second]) => first !== second).length;
       network.expectWithin(apart, {
-        words: count => `let the copies of ${count} in 500 messages arrive apart`,
+        words: count => ({
+          text: `delivered the two copies at different times for ${count} of 500 messages`,
+          storedAs: `let the copies of ${count} in 500 messages arrive apart`,
+        }),
         ...boundsOf({among: 500, probability: 0.9}),
       }, OWN_DELAY);
     });

@@ -11,14 +11,14 @@ const CONTRACT = 'harness/raft/network-interface.ts';
 
 export const REFUSED: Rule = {
   id: 'network-refuses-bad-arguments',
-  rule: 'an invalid server, probability or delay is refused with a RangeError that names it',
+  rule: 'an invalid server, probability or delay must cause a RangeError that names it',
   why: 'Otherwise a mistyped name in a test would cut nothing, and the test would prove nothing.',
   source: CONTRACT,
 };
 
 export const REFUSED_CHANGES_NOTHING: Rule = {
   id: 'network-refused-changes-nothing',
-  rule: 'a call that is refused changes nothing',
+  rule: 'a rejected call must not change anything',
   why: 'All checks come before the first change. Otherwise a test goes on in a network that is ' +
     'only half cut.',
   source: CONTRACT,
@@ -27,9 +27,9 @@ export const REFUSED_CHANGES_NOTHING: Rule = {
 
 export const EXACT: Rule = {
   id: 'network-leaves-nothing-to-chance',
-  rule: 'a control set to 0 or 1, or to a range of one, leaves nothing to chance',
-  why: 'Random is uniform in [0, 1): it may draw 0, and never draws 1. Stories that count ' +
-    'messages rely on never and always.',
+  rule: 'a probability of 0 or 1, or a range with one value, must always give the same result',
+  why: 'options.random may return 0, but never 1. Tests that count messages rely on 0 meaning ' +
+    'never and 1 meaning always.',
   hints: {
     more: 'How do you compare the random number with the probability: which one must be smaller, ' +
       'and is it < or <=?',
@@ -46,14 +46,14 @@ export const TELLS_THE_LOG: Rule = {
     'rely on this sum when you debug later labs.',
   source: CONTRACT,
   hints: {
-    fewer: 'Which way out of send() and of the scheduled callback writes no event?',
+    fewer: 'Which path through send() or the scheduled callback logs no event?',
     more: 'Do you log an event twice, or before it has happened?',
   },
 };
 
 export const NO_TIMER: Rule = {
   id: 'network-sets-no-timer',
-  rule: 'time comes only from the schedule it is given',
+  rule: 'it may use only options.schedule',
   why: 'A test controls time through schedule: it can stop it, replay it and speed it up. It has ' +
     'no control over a timer that the network sets by itself.',
   source: CONTRACT,
@@ -62,7 +62,7 @@ export const NO_TIMER: Rule = {
 
 export const REPEATABLE: Rule = {
   id: 'network-repeatable',
-  rule: 'the same random gives the same run',
+  rule: 'the same random numbers must give the same run',
   why: 'A failure can be examined only if it can be repeated. All random numbers come from ' +
     'options.random, so that one seed decides a whole run.',
   source: CONTRACT,
@@ -71,16 +71,16 @@ export const REPEATABLE: Rule = {
 
 export const ALL_CHANCE_IS_GIVEN: Rule = {
   id: 'network-takes-its-chance',
-  rule: 'another random gives another run',
-  why: 'A network with a random of its own repeats one run for ever, and the seeds that later ' +
-    'labs try would all be the same.',
+  rule: 'different random numbers must give a different run',
+  why: 'A network with its own random generator repeats one run forever, and the seeds that ' +
+    'later labs try would all be the same.',
   source: CONTRACT,
   hints: {other: 'Which random numbers do not come from options.random?'},
 };
 
 export const APART: Rule = {
   id: 'networks-share-nothing',
-  rule: 'two networks share nothing',
+  rule: 'two networks must not share state',
   why: 'Each test creates its own network. If networks share a variable, one test changes the ' +
     'next.',
   hints: {
@@ -91,12 +91,12 @@ export const APART: Rule = {
 
 export const FROM_THEN_ON: Rule = {
   id: 'network-controls-hold-from-then-on',
-  rule: 'a control that changes holds for what is sent from then on',
+  rule: 'a new setting applies only to messages that are sent afterwards',
   why: 'The fate of a message is decided when it is sent.',
   source: CONTRACT,
   hints: {
-    fewer: 'Are all draws made in send(), or some in the scheduled callback?',
-    more: 'Are all draws made in send(), or some in the scheduled callback?',
+    fewer: 'Are all random numbers drawn in send(), or some in the scheduled callback?',
+    more: 'Are all random numbers drawn in send(), or some in the scheduled callback?',
   },
 };
 
@@ -109,9 +109,9 @@ export const LOG_IS_REPLACED: Rule = {
 
 export const RATE: Rule = {
   id: 'network-draws-for-each-message',
-  rule: 'a probability is drawn for each message on its own',
+  rule: 'each message needs its own random draw',
   why: 'Tests choose rates at which a cluster still makes progress. With twice the loss, or with ' +
-    'loss in long runs, it may make none. The bounds here are seven standard deviations wide.',
+    'long bursts of loss, it may make none. The bounds here are seven standard deviations wide.',
   hints: {
     more: 'How many random numbers do you draw for one message, and how do you compare them with ' +
       'the probability?',
@@ -130,8 +130,8 @@ export const EACH_ON_ITS_OWN: Rule = {
 
 export const UNIFORM: Rule = {
   id: 'network-delays-are-uniform',
-  rule: 'a delay is drawn from min to max, both included, each millisecond as often as any other',
-  why: 'Timeouts are chosen for the whole range, and the rare ends are where they fail.',
+  rule: 'every delay from min to max, inclusive, must be equally likely',
+  why: 'Timeouts are chosen for the whole range, and they tend to fail at its extremes.',
   source: CONTRACT,
   hints: {
     more: 'How many whole numbers are there from min to max?',
@@ -149,8 +149,8 @@ export const OWN_DELAY: Rule = {
 
 export const OVERTAKEN: Rule = {
   id: 'network-reorders',
-  rule: 'a message held back arrives after its delay and that of reordering, and is overtaken',
-  why: 'An old request that arrives late looks like one of a leader that was replaced.',
+  rule: 'a message that is held back gets the reordering delay on top of its normal delay',
+  why: 'An old request that arrives late looks like one from a leader that was replaced.',
   source: CONTRACT,
   hints: {
     more: 'Do you hold back messages that the random number did not choose?',
@@ -161,12 +161,13 @@ export const OVERTAKEN: Rule = {
 export const ADDS_UP: Rule = {
   id: 'network-log-adds-up',
   rule: 'once nothing is on its way, sent + duplicated = delivered + lost + cut + away',
-  why: 'Each copy ends in exactly one way. If the sum is wrong, a message was forgotten, or one ' +
+  why: 'Each copy has exactly one outcome. If the sum is wrong, a message was forgotten, or one ' +
     'came from nowhere.',
   source: CONTRACT,
   hints: {
-    more: 'Which way out of send() and of the scheduled callback writes no event?',
-    fewer: 'Which copy ends twice? Is a message delivered after it was logged as lost?',
+    more: 'Which path through send() or the scheduled callback logs no event?',
+    fewer: 'Which copy is logged with two outcomes? Is a message delivered after it was logged ' +
+      'as lost?',
   },
 };
 
@@ -178,7 +179,7 @@ export const NOTHING_FROM_NOWHERE: Rule = {
 
 export const CUT_AT_SENDING: Rule = {
   id: 'network-cuts-at-sending',
-  rule: 'a message sent into a cut link never arrives',
+  rule: 'a message sent over a cut link must never arrive',
   why: NO_QUEUE,
   hints: {more: 'Does send() check the link, too?'},
 };

@@ -81,7 +81,7 @@ export class EncodingScript extends RecordedScript {
     const found = thrown === undefined ? 'was accepted' : `threw ${thrown.name}: ${thrown.message}`;
     this.break(NO_JSON_TEXT, {
       what: `The call ${told} ${found}`,
-      facts: [{who: 'the call', what: found}, {who: 'the rule', what: 'throws a TypeError'}],
+      facts: [{who: 'the call', what: found}, {who: 'expected', what: 'throws a TypeError'}],
       ...(thrown === undefined ? {} : {thrown}),
     });
   }

@@ -11,7 +11,7 @@ export const VERY_MANY_MESSAGES: Trial = {
     call: 'send', given: {count: kept},
     did: `sent S2 the numbers from 1 to ${kept} without faults, and only then called receive`,
     judge: ({received}) => (received === kept ? undefined
-      : `S2 did not receive message ${Number(received) + 1} of ${kept} in its turn — a network ` +
+      : `S2 did not receive message ${Number(received) + 1} of ${kept} in order — a network ` +
         'without faults delivers all messages, in order.'),
     functions: ['network.send', 'network.receive'],
   }],

@@ -98,7 +98,7 @@ function lengthHint(announced: number, body: Uint8Array): string | undefined {
   if (announced === Buffer.from(body).toString('utf8').length) {
     return 'Does the length count characters, or bytes?';
   }
-  if (announced === body.length % 0x1_0000) return 'How many bytes has the length?';
+  if (announced === body.length % 0x1_0000) return 'How many bytes does the length take?';
   return undefined;
 }
 

@@ -10,7 +10,7 @@ const SOURCE = 'framing.ts';
 
 export const ENCODED: Rule = {
   id: 'frames-have-length-and-json',
-  rule: 'a frame is the number of its bytes in four bytes, most significant first, then the JSON',
+  rule: 'a frame is the length of the JSON in bytes (four bytes, big-endian), followed by the JSON',
   why: 'The receiver reads these four bytes first, and then waits for exactly that many bytes. ' +
     'If the length is off by one, no later frame can be read.',
   source: SOURCE,
@@ -18,7 +18,7 @@ export const ENCODED: Rule = {
 
 export const KEEPS_ITS_BYTES: Rule = {
   id: 'frames-keep-their-bytes',
-  rule: 'a frame keeps its bytes when the next one is encoded',
+  rule: 'a frame must not change when the next one is encoded',
   why: 'A socket may send a frame long after encodeFrame has returned.',
   source: SOURCE,
   hints: {other: 'Do two frames share one buffer?'},
@@ -26,14 +26,15 @@ export const KEEPS_ITS_BYTES: Rule = {
 
 export const NO_JSON_TEXT: Rule = {
   id: 'frames-refuse-what-is-no-json',
-  rule: 'what has no JSON text is refused with a TypeError',
-  why: 'The receiver would get a frame that it cannot read, and nobody would know from whom.',
+  rule: 'a value that JSON cannot encode must cause a TypeError',
+  why: 'The receiver would get a frame that it cannot read, and nobody would know where it came ' +
+    'from.',
   source: SOURCE,
 };
 
 export const DECODED: Rule = {
   id: 'frames-come-back-in-order',
-  rule: 'a stream gives back its frames, each once, in their order',
+  rule: 'the decoder must return each frame once, in order',
   why: 'A connection is a stream of bytes. Only the lengths say where one message ends and the ' +
     'next begins.',
   source: SOURCE,
@@ -41,9 +42,8 @@ export const DECODED: Rule = {
 
 export const COSTS_NO_OTHER: Rule = {
   id: 'frames-cost-no-others',
-  rule: 'an oversize frame costs its own message and no other, however the stream is cut',
-  why: 'One bad message may come from a bug or a stranger. All that follow it on the connection ' +
-    'are good.',
+  rule: 'only the oversize frame may be lost, no matter how the stream is split',
+  why: 'One bad message may come from a bug or a stranger. The messages after it are still valid.',
   source: SOURCE,
   hints: {
     fewer: 'How many bytes of a chunk belong to the oversize frame, and what becomes of the rest?',
@@ -54,7 +54,7 @@ export const COSTS_NO_OTHER: Rule = {
 
 export const ANY_CHUNKS: Rule = {
   id: 'frames-in-any-chunks',
-  rule: 'however a stream is cut into chunks, the same frames come out',
+  rule: 'the same frames must come out, no matter how the stream is split',
   why: 'TCP delivers bytes as they arrive: half a length, a part of a character, or three frames ' +
     'and the beginning of a fourth. This is rare on one machine, and common under load.',
   source: SOURCE,
@@ -68,7 +68,7 @@ export const ANY_CHUNKS: Rule = {
 
 export const AT_ONCE: Rule = {
   id: 'frames-at-once',
-  rule: 'push() returns the frames that this chunk completes, no later',
+  rule: 'push() must return each frame as soon as it is complete',
   why: 'A follower that holds a complete message back until more bytes come may wait for a ' +
     'leader that waits for its answer.',
   source: SOURCE,
@@ -77,9 +77,9 @@ export const AT_ONCE: Rule = {
 
 export const REFUSED_AT_ONCE: Rule = {
   id: 'frames-too-long-are-refused-at-once',
-  rule: 'an oversize frame is an error once, and as soon as its length is known',
-  why: 'A decoder that waits for the body first stores the bytes that it means to refuse, or ' +
-    'waits for ever.',
+  rule: 'an oversize frame must be reported once, as soon as its length is known',
+  why: 'A decoder that waits for the body either stores bytes that it is going to reject, or ' +
+    'waits forever.',
   source: SOURCE,
   hints: {
     fewer: 'Do you compare the length with the limit before the body has arrived?',
@@ -89,15 +89,15 @@ export const REFUSED_AT_ONCE: Rule = {
 
 export const NOT_KEPT: Rule = {
   id: 'frames-too-long-are-not-kept',
-  rule: 'the bytes of an oversize frame are counted and skipped, not kept',
-  why: 'Anybody who can connect could fill the server\'s memory with one length of 4 GiB.',
+  rule: 'the bytes of an oversize frame must be counted and skipped, not stored',
+  why: 'Anybody who can connect could fill the server\'s memory by announcing a frame of 4 GiB.',
   source: SOURCE,
   hints: {other: 'What happens to a chunk that lies wholly inside an oversize frame?'},
 };
 
 export const OWN_MEMORY: Rule = {
   id: 'frames-own-their-memory',
-  rule: 'the caller may use a chunk\'s memory again',
+  rule: 'the caller may reuse a chunk\'s memory',
   why: 'Sockets reuse their buffers. If you keep only a view of half a frame, the next chunk ' +
     'overwrites it.',
   source: SOURCE,
@@ -109,8 +109,8 @@ export const OWN_MEMORY: Rule = {
 
 export const OWN_STATE: Rule = {
   id: 'decoders-share-nothing',
-  rule: 'decoders of different connections share nothing',
-  why: 'A server has a connection to every other, and chunks of all of them arrive in turn.',
+  rule: 'decoders of different connections must not share state',
+  why: 'A server has a connection to every other server, and their chunks arrive interleaved.',
   source: SOURCE,
   hints: {
     other: 'Do you keep anything outside the class, or in a static field?',

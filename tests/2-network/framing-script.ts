@@ -56,7 +56,7 @@ export class FramingScript extends RecordedScript {
       what: `FrameDecoder.push gave ${framesWords(found)}`,
       facts: [
         {who: 'this chunk', what: `gave ${framesWords(found)}`},
-        {who: 'the rule', what: `it gives ${framesWords(awaited)}`},
+        {who: 'expected', what: `it gives ${framesWords(awaited)}`},
       ],
       hint: rule.hints?.[symptomOf(found.map(frameWords), awaited.map(frameWords))],
       ...formOfDifference(found, awaited),
@@ -92,7 +92,7 @@ export class FramingScript extends RecordedScript {
       facts: [
         ...pushFacts(cutInto(stream, cutting), pushes),
         {who: 'in all', what: framesWords(found)},
-        {who: 'the rule', what: framesWords(stream.frames)},
+        {who: 'expected', what: framesWords(stream.frames)},
       ],
       hint: rule.hints?.[symptomOf(found.map(frameWords), stream.frames.map(frameWords))],
       ...formOfDifference(found, stream.frames),
@@ -116,7 +116,7 @@ export class FramingScript extends RecordedScript {
         : `FrameDecoder holds ${held} bytes in the middle of an oversize frame`,
       facts: [
         {who: decoder, what: `gave ${framesWords(told)} and holds ${held} bytes`},
-        {who: 'the rule', what: `gives no frame and holds at most ${bytesAtMost} bytes`},
+        {who: 'expected', what: `gives no frame and holds at most ${bytesAtMost} bytes`},
       ],
       hint: rule.hints?.other,
     });

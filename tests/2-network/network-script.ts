@@ -9,6 +9,9 @@ import {isDeepStrictEqual} from '../../harness/host/surroundings';
 import {refuseBox} from '../../harness/protocols/raft/cluster/read-effects';
 import type {Answer, Operation, ScriptValue} from '../../harness/guests/scripted/script';
 import type {Json, NetworkEvent} from '../../harness/raft';
+import {observedText, patternOf} from '../../harness/world/broken-rule';
+import type {Observation} from '../../harness/world/broken-rule';
+import {counted} from '../../harness/world/text-layout';
 import type {Bounds} from './bounds';
 import {NetworkVerbs} from './network-verbs';
 import {compareLists, eventWords, listWords, symptomOf} from './network-words';
@@ -60,7 +63,7 @@ export class NetworkScript extends NetworkVerbs {
         words(awaited[first]!),
       facts: wrong.flatMap(from => [
         {who: from, what: `reached ${words(reached.get(from)!.join(' '))}`},
-        {who: 'the rule', what: `${from} reaches ${words(awaited[from]!)}`},
+        {who: 'expected', what: `${from} reaches ${words(awaited[from]!)}`},
       ]),
       hint: rule.hints?.[symptom],
     });
@@ -75,7 +78,7 @@ export class NetworkScript extends NetworkVerbs {
       what: `A ${name} became ${shown(found)}`,
       facts: [
         {who: name, what: `is ${shown(found)}`},
-        {who: 'the rule', what: `it stays ${shown(awaited)}`},
+        {who: 'expected', what: `it stays ${shown(awaited)}`},
       ],
       hint: rule.hints?.other,
     });
@@ -90,8 +93,11 @@ export class NetworkScript extends NetworkVerbs {
     if (isDeepStrictEqual(told, wanted)) return;
     const words = (list: readonly string[]): string => list.join(', ') || 'nothing';
     this.break(rule, {
-      what: `RaftNetwork told its log: ${words(told)}`,
-      facts: [{who: 'told', what: words(told)}, {who: 'the rule', what: words(wanted)}],
+      what: {
+        text: `RaftNetwork logged: ${words(told)}`,
+        storedAs: `RaftNetwork told its log: ${words(told)}`,
+      },
+      facts: [{who: 'logged', what: words(told)}, {who: 'expected', what: words(wanted)}],
       hint: rule.hints?.[symptomOf(told, wanted)],
     });
   }
@@ -105,7 +111,7 @@ export class NetworkScript extends NetworkVerbs {
 
   /** Everything a server receives, without judging it. */
   async drain(server: string): Promise<readonly Received[]> {
-    const told = `${server} receives all that has arrived`;
+    const told = `${server} receives everything that has arrived`;
     const answer = await this.ask({operation: {drain: this.id(server)}, told});
     return listIn(answer, this.scene.world.nowMs);
   }
@@ -121,7 +127,8 @@ export class NetworkScript extends NetworkVerbs {
       const received = listIn<Received>(answer, this.scene.world.nowMs);
       found.push(...received.map(one => ({...one, afterMs})));
     }
-    this.scene.world.act(`${withinMs}ms pass, and ${server} receives ${found.length} messages`, {
+    this.scene.world.act(`after ${withinMs}ms, ${server} receives ` +
+      `${counted(found.length, 'message')}`, {
       kind: 'pass', boxes: [server], ms: withinMs,
     });
     return found;
@@ -140,7 +147,7 @@ export class NetworkScript extends NetworkVerbs {
       what: `${server} received ${words(found)}`,
       facts: [
         {who: server, what: `received ${words(found)}`},
-        {who: 'the rule', what: `${server} receives ${words(awaited.atMs)}`},
+        {who: 'expected', what: `${server} receives ${words(awaited.atMs)}`},
       ],
       hint: rule.hints?.[symptomOf(found.map(String), awaited.atMs.map(String))],
     });
@@ -154,8 +161,8 @@ export class NetworkScript extends NetworkVerbs {
     this.break(rule, {
       what: 'RaftNetwork set a timer of its own',
       facts: [
-        {who: 'timers', what: `set ${timers} times by the code under test`},
-        {who: 'the rule', what: 'none: options.schedule is the only way to wait'},
+        {who: 'timers', what: `set ${counted(timers, 'time')} by the code under test`},
+        {who: 'expected', what: 'none: options.schedule is the only way to wait'},
       ],
       hint: rule.hints?.more,
     });
@@ -171,8 +178,10 @@ export class NetworkScript extends NetworkVerbs {
     this.break(rule, {
       what: `S2 received ${words(first[at])} in one run, and ${words(second[at])} in the other`,
       facts: [
-        {who: 'run 1', what: `${first.length} messages; number ${at + 1} is ${words(first[at])}`},
-        {who: 'run 2', what: `${second.length} messages; number ${at + 1} is ${words(second[at])}`},
+        {who: 'run 1', what: `${counted(first.length, 'message')}; number ${at + 1} is ` +
+          `${words(first[at])}`},
+        {who: 'run 2', what: `${counted(second.length, 'message')}; number ${at + 1} is ` +
+          `${words(second[at])}`},
       ],
       hint: rule.hints?.other,
     });
@@ -184,8 +193,8 @@ export class NetworkScript extends NetworkVerbs {
     this.break(rule, {
       what: `S2 received the same ${first.length} messages at the same times in both runs`,
       facts: [
-        {who: 'run 1', what: `${first.length} messages, with one random`},
-        {who: 'run 2', what: 'the same ones at the same times, with another random'},
+        {who: 'run 1', what: `${first.length} messages, with one seed`},
+        {who: 'run 2', what: 'the same ones at the same times, with a different seed'},
       ],
       hint: rule.hints?.other,
     });
@@ -207,7 +216,7 @@ export class NetworkScript extends NetworkVerbs {
       what: `The call ${told} ${found}`.replace(/\.$/, ''),
       facts: [
         {who: 'the call', what: `${told} ${found}`},
-        {who: 'the rule', what: `a RangeError whose text has ${names.source.replace('|', ' or ')}`},
+        {who: 'expected', what: `a RangeError whose text has ${names.source.replace('|', ' or ')}`},
       ],
       ...(thrown === undefined ? {} : {thrown}),
     });
@@ -220,14 +229,17 @@ export class NetworkScript extends NetworkVerbs {
 
   /** Whether a count lies within bounds; `words` says what was counted: 'lost 17 of 20'. */
   expectWithin(
-    count: number, {words, least, most}: Bounds & {readonly words: (count: number) => string},
+    count: number, {words, least, most}: Bounds & {readonly words: (count: number) => Observation},
     rule: Rule,
   ): void {
     if (count >= least && count <= most) return;
     const right = least === most ? `${least}` : `${least} to ${most}`;
     this.break(rule, {
-      what: `RaftNetwork ${words(count)}, where ${right} would be right`,
-      facts: [{who: 'counted', what: `${count}`}, {who: 'the rule', what: right}],
+      what: {
+        text: `RaftNetwork ${observedText(words(count))} (expected: ${right})`,
+        storedAs: `RaftNetwork ${patternOf(words(count))}, where ${right} would be right`,
+      },
+      facts: [{who: 'counted', what: `${count}`}, {who: 'expected', what: right}],
       hint: rule.hints?.[count < least ? 'fewer' : 'more'],
     });
   }
@@ -243,7 +255,7 @@ export class NetworkScript extends NetworkVerbs {
       what: `${server} received ${listWords(received)}`,
       facts: [
         {who: server, what: `received ${listWords(received)}`},
-        {who: 'the rule', what: `${server} receives ${listWords(awaited)}`},
+        {who: 'expected', what: `${server} receives ${listWords(awaited)}`},
       ],
       hint: broken.hints?.[symptom],
     });
@@ -255,6 +267,7 @@ function listIn<T>(answer: Answer, atMs: number): readonly T[] {
   const value = 'value' in answer ? answer.value : answer;
   if (Array.isArray(value)) return value.map(one => Object(one) as T);
   return refuseBox({id: 'RaftNetwork', atMs}, {
-    did: 'was read to its end and gave', what: value, rule: 'what is read one by one makes a list',
+    did: 'was read to its end and gave', what: value, rule: 'repeated calls must return the ' +
+      'messages, and then undefined',
   });
 }

@@ -38,7 +38,7 @@ export class NetworkVerbs extends RecordedScript {
       ? {seedRandom: start.seed ?? scene.seed} : {fixRandom: start.fixedRandom};
     this.do('makes chance', {...random, as: this.id('random')}, true);
     this.do('makes time', {makeSchedule: true, as: this.id('schedule')}, true);
-    this.do(`makes a network of ${this.servers.join(', ')}`, {
+    this.do(`creates a network of ${this.servers.join(', ')}`, {
       construct: 'RaftNetwork', as: this.id('network'),
       arguments: [{
         servers: this.servers, random: kept(this.id('random')), schedule: kept(this.id('schedule')),

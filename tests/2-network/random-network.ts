@@ -110,11 +110,17 @@ export class RandomNetwork {
     for (const {what} of events) this.scene.reached(what);
     const begun = count('sent', 'duplicated');
     this.network.expectWithin(count('sent'), {
-      words: told => `told its log of ${told} messages sent`,
+      words: told => ({
+        text: `logged ${told} of the messages as sent`,
+        storedAs: `told its log of ${told} messages sent`,
+      }),
       least: this.sent.length, most: this.sent.length,
     }, ADDS_UP);
     this.network.expectWithin(count('delivered', 'lost', 'cut', 'away'), {
-      words: told => `told its log of ${told} ends of copies`, least: begun, most: begun,
+      words: told => ({
+        text: `logged an outcome for ${told} of the copies`,
+        storedAs: `told its log of ${told} ends of copies`,
+      }), least: begun, most: begun,
     }, ADDS_UP);
   }
 

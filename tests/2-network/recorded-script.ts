@@ -7,7 +7,8 @@
  */
 import type {Answer, Operation, ScriptValue, Thrown} from '../../harness/guests/scripted/script';
 import type {Scene} from '../../harness/scenario/definition';
-import {patternOf} from '../../harness/world/broken-rule';
+import {observedText, patternOf} from '../../harness/world/broken-rule';
+import type {Observation} from '../../harness/world/broken-rule';
 import {LabFailure} from '../../harness/world/lab-failure';
 import type {Fact} from '../../harness/world/lab-failure';
 import type {Rule} from './rules';
@@ -26,7 +27,7 @@ export interface ToldOperation {
 
 export interface BrokenRule {
   /** 'S2 received "a" from S1': the first half of the claim. */
-  readonly what: string;
+  readonly what: Observation;
   readonly facts: readonly Fact[];
   readonly hint?: string | undefined;
   readonly thrown?: Thrown;
@@ -42,13 +43,13 @@ const MAY_NOT_THROW: Rule = {
 };
 
 const PLAIN: Rule = {
-  id: 'network-hands-out-json', rule: 'what is handed out is plain JSON',
+  id: 'network-hands-out-json', rule: 'the result must be plain JSON',
   source: 'harness/raft/messages.ts',
   why: 'A real network carries text. A value that JSON cannot express would not arrive.',
 };
 
 const ENDLESS = 'Does receive() remove what it returns, and return undefined in the end, not null?';
-const MISSING = 'Was a message received before this, or told to the log, as {from, message}?';
+const MISSING = 'Was a message received before this, or logged, as {from, message}?';
 
 export class RecordedScript {
   private waiting: ToldOperation[] = [];
@@ -137,7 +138,7 @@ export class RecordedScript {
     throw new LabFailure({
       kind: 'contract', rule: rule.id, found: patternOf(what),
       ...(form === undefined ? {} : {form}),
-      claim: `${what} — ${rule.rule}.`,
+      claim: `${observedText(what)} — ${rule.rule}.`,
       facts: facts.map(fact => ({...fact, atMs: nowMs})),
       why: {source: rule.source ?? '§2', text: rule.why},
       ...(hint === undefined ? {} : {hint}),

@@ -29,11 +29,11 @@ export function hinting(rule: Rule, hint: string | undefined): Rule {
 }
 
 export const NO_QUEUE = 'Raft sends important messages again. A network that keeps messages ' +
-  'would flood a returning server with those of terms long past.';
+  'would flood a returning server with messages from old terms.';
 
 export const ASYNCHRONOUS: Rule = {
   id: 'network-is-asynchronous',
-  rule: 'a message arrives through schedule, never while send() is running',
+  rule: 'a message must arrive through options.schedule, never while send() is running',
   why: 'On a real network no answer arrives before send() has returned. Code that is called back ' +
     'in the middle of its own work breaks in ways that are hard to find.',
   hints: {more: 'Does a message with a delay of 0ms go through options.schedule, too?'},
@@ -41,7 +41,7 @@ export const ASYNCHRONOUS: Rule = {
 
 export const ARRIVES: Rule = {
   id: 'network-delivers-once',
-  rule: 'on a whole network every message arrives, once',
+  rule: 'without faults, every message must arrive exactly once',
   why: 'Loss and duplication are faults that a test switches on. Before it does, there are none.',
   hints: {
     fewer: 'Does send() call schedule, and does the callback put the message where receive() ' +
@@ -52,7 +52,7 @@ export const ARRIVES: Rule = {
 
 export const ANY_JSON: Rule = {
   id: 'network-takes-any-json',
-  rule: 'any JSON is a message',
+  rule: 'any JSON value is a valid message',
   why: 'A vote of false and a term of 0 are answers, too.',
   source: 'harness/raft/messages.ts',
   hints: {fewer: 'How does your code tell "no message" from `false`, `0` or `\'\'`?'},
@@ -60,7 +60,7 @@ export const ANY_JSON: Rule = {
 
 export const IN_ORDER: Rule = {
   id: 'network-keeps-the-order',
-  rule: 'messages on a link that take the same time arrive in the order sent',
+  rule: 'messages with the same link and delay must arrive in the order sent',
   why: 'Reordering is a fault that a test switches on; a later test counts what overtakes what.',
   hints: {order: 'At which end of the list do you add a message, and from which end does ' +
     'receive() take one?'},
@@ -68,14 +68,15 @@ export const IN_ORDER: Rule = {
 
 export const THROWN_AWAY: Rule = {
   id: 'network-keeps-nothing-for-the-absent',
-  rule: 'a message that is due while its receiver is away is dropped, never queued',
+  rule: 'a message that is due while its receiver is away must be dropped, not queued',
   why: NO_QUEUE,
   hints: {more: 'Do you keep anything for a server that has no endpoint yet?'},
 };
 
 export const STILL_COMES: Rule = {
   id: 'network-decides-when-due',
-  rule: 'whether its receiver is away is decided when a message is due, not when it is sent',
+  rule: 'the network must check whether the receiver is away when a message is due, not when it ' +
+    'is sent',
   why: 'A message can still reach a server that was down when the message was sent.',
   hints: {fewer: 'Is the receiver\'s endpoint looked up in send(), or in the scheduled callback?'},
 };
@@ -90,9 +91,9 @@ export const FRESH_ENDPOINT: Rule = {
 
 export const DEAD_ENDPOINT: Rule = {
   id: 'network-former-endpoint-is-dead',
-  rule: 'an endpoint that was replaced neither sends nor receives',
-  why: 'The process that held it has crashed. If its messages were still sent, one server could ' +
-    'vote twice in a term.',
+  rule: 'an endpoint that was replaced must not send or receive',
+  why: 'The process that held the endpoint has crashed. If its messages were still sent, one ' +
+    'server could vote twice in a term.',
   hints: {more: 'How does an endpoint find out that it has been replaced?'},
 };
 
@@ -100,7 +101,7 @@ export const DEAD_SENDER: Rule = {
   ...DEAD_ENDPOINT,
   origin: {
     text: 'An endpoint sent that message after it had been replaced.',
-    hint: 'Does send() check that its endpoint is still the one that its server has?',
+    hint: 'Does send() check that its endpoint is still its server\'s current one?',
     functions: ['network.send'],
   },
 };
@@ -113,7 +114,7 @@ export const CUTS_OUTLIVE: Rule = {
 
 export const SENT_AS_IT_WAS: Rule = {
   id: 'network-sends-what-it-was',
-  rule: 'what arrives is the message as it was when it was sent',
+  rule: 'a message must arrive as it was when it was sent',
   why: 'The sender goes on changing its own objects. A log that grows must not grow in a message ' +
     'that was sent long ago.',
   hints: {other: 'When do you copy the message, and does the copy include the objects inside it?'},
@@ -121,16 +122,16 @@ export const SENT_AS_IT_WAS: Rule = {
 
 export const OWN_COPY: Rule = {
   id: 'network-gives-own-copies',
-  rule: 'sender, receivers and debug log never share a message object',
-  why: 'Servers are different machines. If two share one object, one changes the log of the ' +
-    'other without a word on the network, and no message explains the failure.',
+  rule: 'sender, receivers and debug log must never share a message object',
+  why: 'Servers are different machines. If two share one object, one can change the other\'s log ' +
+    'without sending anything, and no message explains the failure.',
   hints: {other: 'How many copies do you make: one per send(), or one for everybody who gets the ' +
     'message?'},
 };
 
 export const SETTINGS_COPIED: Rule = {
   id: 'network-copies-its-settings',
-  rule: 'a control keeps the values it was given, not the object they came in',
+  rule: 'a control must copy its values, not keep the caller\'s object',
   why: 'A test may reuse one object for several calls. That must not change a control that was ' +
     'set before.',
   hints: {
@@ -140,8 +141,8 @@ export const SETTINGS_COPIED: Rule = {
 
 export const CUT: Rule = {
   id: 'network-cuts-links',
-  rule: 'a link that is cut carries nothing, and every other link is whole',
-  why: 'A partition that leaks, or cuts too much, tests something else than what it says.',
+  rule: 'a link that is cut carries nothing, and every other link must still work',
+  why: 'A partition that leaks, or cuts too much, does not test what it claims to.',
   hints: {
     more: 'Does every place that a message passes look up the cut by (from, to)?',
     fewer: 'Which links were cut besides those that were asked for?',
@@ -155,7 +156,7 @@ export const UNNAMED_IS_ALONE: Rule = {
 
 export const ONE_WAY: Rule = {
   id: 'network-cuts-one-way',
-  rule: 'a one-way cut leaves the way back whole',
+  rule: 'after a one-way cut, the other direction must still work',
   why: 'A server may receive messages while its own are lost: it hears the leader, but the ' +
     'leader believes that it is down.',
   hints: {fewer: 'Is a cut kept for a pair of servers, or for a direction?'},
@@ -163,27 +164,28 @@ export const ONE_WAY: Rule = {
 
 export const CUTS_ADD_UP: Rule = {
   id: 'network-cuts-add-up',
-  rule: 'cuts add up until heal() takes all of them back',
+  rule: 'cuts add up until heal() removes them all',
   why: 'A test that cuts off a second server relies on the first one still being cut off.',
   hints: {more: 'Does a new cut remove the earlier ones?'},
 };
 
 export const HEALED: Rule = {
   id: 'network-heals',
-  rule: 'heal() makes every link whole',
+  rule: 'heal() must restore every link',
   why: 'After heal() a majority must be able to make progress, whatever was cut before.',
-  hints: {fewer: 'Does heal() forget every cut, of every server and both directions?'},
+  hints: {fewer: 'Does heal() forget every cut, for every server and in both directions?'},
 };
 
 export const HEAL_IS_FOR_LINKS: Rule = {
   id: 'network-heals-links-only',
-  rule: 'heal() mends links and leaves loss, delay, duplication and reordering as they are',
-  why: 'Tests heal a partition in a network that stays bad.',
+  rule: 'heal() must restore the links, and leave loss, delay, duplication and reordering as ' +
+    'they are',
+  why: 'Tests heal a partition in a network that is still unreliable.',
 };
 
 export const ASKED_TWICE: Rule = {
   id: 'network-asks-twice',
-  rule: 'a message is thrown away if its link is cut when sent or when due, and only then',
+  rule: 'a message must be dropped if, and only if, its link is cut when it is sent or due',
   why: NO_QUEUE,
   hints: {
     more: 'Do you check the link twice: in send(), and in the scheduled callback?',
@@ -194,7 +196,7 @@ export const ASKED_TWICE: Rule = {
 
 export const HAS_ARRIVED: Rule = {
   id: 'network-cannot-cut-what-arrived',
-  rule: 'a message that waits at its receiver has arrived, and no cut removes it',
-  why: 'Once delivered, a message lies in the receiver\'s own memory.',
+  rule: 'cutting a link must not remove a message that has already arrived',
+  why: 'Once delivered, a message is in the receiver\'s own memory.',
   hints: {fewer: 'Does receive() check whether a link is cut?'},
 };

@@ -31,7 +31,7 @@ const backups: BackupCase[] = [
 const FAST: Because = {
   source: 'end of §5.3',
   text: 'A refusal can name the term of the conflicting entry and the first index the follower ' +
-    'stores for it. So the leader passes all entries of that term in one round, not one by one.',
+    'stores for it. So the leader skips all entries of that term in one round, not one by one.',
 };
 
 lab(3, 'replication', () => {
@@ -89,8 +89,8 @@ lab(3, 'replication', () => {
       cluster.expectSameLogs('S1', cluster.others('S1'));
       traffic.expectAtMost('entries', {
         most: 10, what: 'the one follower that lacked 10 entries',
-        hint: 'Does each follower have its own nextIndex, or does one follower\'s move that of ' +
-          'another?',
+        hint: 'Does each follower have its own nextIndex, or can one follower\'s results change ' +
+          'another\'s?',
       });
     });
   });

@@ -6,6 +6,7 @@
 import type {Cluster} from '../../harness/protocols/raft/cluster/cluster';
 import {LabFailure, lab, section, table} from '../../harness/scenario';
 import type {Because, Row} from '../../harness/scenario';
+import {counted} from '../../harness/world/text-layout';
 
 interface SizeCase extends Row {
   readonly bytes: number;
@@ -58,10 +59,11 @@ function expectNoGaps(cluster: Cluster): void {
     if (found === 0) return;
     throw new LabFailure({
       kind: 'contract', rule: 'entries-leave-no-gap',
-      claim: `S1 sent ${to} its entry ${found}/${odd.term} in the place of ` +
+      claim: `S1 sent ${to} its entry ${found}/${odd.term} in place of ` +
         `${index}/${log[index - 1]?.term ?? 0} — a request carries entries without a gap.`,
       facts: [
-        {who: 'S1', what: `sent ${entries.length} entries after index ${prevLogIndex}`, atMs},
+        {who: 'S1', what: `sent ${counted(entries.length, 'entry', 'entries')} after index ` +
+          `${prevLogIndex}`, atMs},
         {who: 'S1', what: `has ${log.length} entries, and left out number ${index}`},
       ],
       why: NO_GAP, functions: ['replication.appendEntriesFor'],

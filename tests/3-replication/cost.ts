@@ -10,6 +10,7 @@ import type {ServerId} from '../../harness/raft/messages';
 import {LabFailure} from '../../harness/scenario';
 import type {Because} from '../../harness/scenario';
 import {patternOf} from '../../harness/world/broken-rule';
+import {counted} from '../../harness/world/text-layout';
 
 interface Sent {
   requests: number;
@@ -63,7 +64,8 @@ export class Traffic {
       kind: 'cost', rule: 'few-append-entries', form: patternOf(`${unit} ${what}`),
       claim: `Too many ${UNIT_NAMES[unit]}: ${total}, at most ${most} allowed for ${what}.`,
       facts: [...this.sent].map(([to, {requests, entries, bytes}]) => ({
-        who: to, what: `was sent ${requests} AppendEntries with ${entries} entries, ${bytes} bytes`,
+        who: to, what: `was sent ${requests} AppendEntries with ` +
+          `${counted(entries, 'entry', 'entries')}, ${bytes} bytes`,
         atMs: this.cluster.nowMs,
       })),
       why, ...hint === undefined ? {} : {hint},

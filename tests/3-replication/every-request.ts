@@ -89,8 +89,8 @@ function describeMissing(
 ): LabFailure {
   const {past, request: {term, prevLogIndex, prevLogTerm, entries}} = hearing;
   const {rule, ...why} = REASONS[effect];
-  const mistake = effect === 'hasResetTimer' ? 'did not restart its election timer'
-    : `must have ${effect} ${wantedEffects(hearing)[effect]} now, and has ${found?.[effect]}`;
+  const mistake = effect === 'hasResetTimer' ? 'did not reset its election timer'
+    : `has ${effect} ${found?.[effect]}, but it must be ${wantedEffects(hearing)[effect]}`;
   const isHeartbeat = prevLogIndex === 0 && entries.length === 0;
   const terms = entries.map(entry => entry.term).join(' ');
   return new LabFailure({

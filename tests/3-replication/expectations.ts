@@ -7,7 +7,8 @@ import type {Cluster} from '../../harness/protocols/raft/cluster/cluster';
 import {drawLog} from '../../harness/protocols/raft/cluster/server-view';
 import type {Command, ServerId} from '../../harness/raft/messages';
 import {LabFailure} from '../../harness/scenario';
-import {patternOf} from '../../harness/world/broken-rule';
+import {observedText, patternOf} from '../../harness/world/broken-rule';
+import type {Observation} from '../../harness/world/broken-rule';
 import {showLog} from './notation';
 
 /** One command of each kind, and some that look like something else. */
@@ -24,11 +25,11 @@ export function expectGuess(cluster: Cluster, leader: ServerId): void {
   const wanted = {nextIndex: log.length + 1, matchIndex: 0};
   for (const field of ['nextIndex', 'matchIndex'] as const) {
     const found = state[field];
-    const complain = (what: string): never => {
+    const complain = (what: Observation): never => {
       throw new LabFailure({
         kind: 'contract', rule: 'new-leader-begins-with-a-guess', form: patternOf(what),
-        claim: `${leader} ${what} — a new leader has ${field} ${wanted[field]} for each other ` +
-          'server.',
+        claim: `${leader} ${observedText(what)} — a new leader has ${field} ` +
+          `${wanted[field]} for each other server.`,
         facts: [{who: leader, what: `leads term ${state.currentTerm} with log ` +
           `${logOf(cluster, leader)}, ${field} ${JSON.stringify(found)}`, atMs: cluster.nowMs}],
         why: {
@@ -39,7 +40,12 @@ export function expectGuess(cluster: Cluster, leader: ServerId): void {
         },
       });
     };
-    if (leader in found) complain(`has a place for itself in ${field}`);
+    if (leader in found) {
+      complain({
+        text: `includes itself in ${field}`,
+        storedAs: `has a place for itself in ${field}`,
+      });
+    }
     for (const follower of cluster.others(leader)) {
       if (found[follower] === wanted[field]) continue;
       complain(`has ${field} ${String(found[follower])} for ${follower}`);

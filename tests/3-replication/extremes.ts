@@ -7,6 +7,7 @@
 import type {AppendEntriesResults} from '../../harness/raft/messages';
 import {wants} from '../../harness/scenario/extremes';
 import type {Extremes, Trial, TrialStep} from '../../harness/scenario/extremes';
+import {counted} from '../../harness/world/text-layout';
 
 export const BECOME_LEADER: TrialStep = {call: 'becomeLeader', did: 'made S1 the leader'};
 
@@ -16,7 +17,8 @@ export function nameLongServer({depth}: Extremes): string {
 
 export function storeEntries(count: number, {term}: {readonly term: number}): TrialStep {
   return {
-    call: 'storeEntries', given: {term, count}, did: `gave S1 ${count} entries of term ${term}`,
+    call: 'storeEntries', given: {term, count}, did: 'gave S1 ' +
+      `${counted(count, 'entry', 'entries')} of term ${term}`,
   };
 }
 

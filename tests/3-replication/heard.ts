@@ -26,8 +26,8 @@ const FOLLOWER = 'S2';
 
 export const HEARS_ITS_LEADER = {
   rule: 'hears-from-its-leader', source: '§5.2',
-  text: 'A follower that hears from the leader of its term has no reason to stand for ' +
-    'election. One that does not restart its timer will do so in lab 6, again and again.',
+  text: 'A follower that hears from the leader of its term has no reason to stand for election. ' +
+    'If it does not reset its timer, it will keep starting elections in lab 6.',
 } as const;
 
 export async function expectHeard(cluster: Cluster, row: HeardCase): Promise<void> {
@@ -41,15 +41,15 @@ export async function expectHeard(cluster: Cluster, row: HeardCase): Promise<voi
     kind: 'contract',
     rule, form: restarted ? 'too often' : 'too seldom', isOfRow: true,
     claim: restarted
-      ? `${FOLLOWER} restarted its election timer, which had to run on — ${row.because}.`
-      : `${FOLLOWER} did not restart its election timer — ${row.because}.`,
+      ? `${FOLLOWER} reset its election timer — it must not, because ${row.because}.`
+      : `${FOLLOWER} did not reset its election timer — it must, because ${row.because}.`,
     facts: [
       {who: FOLLOWER, what: `follower in term ${row.currentTerm ?? 2}`},
       {who: LEADER, what: `sent ${inWords(request, LEADER)}`, atMs: cluster.nowMs},
     ],
     why,
-    hint: 'Where in handleAppendEntries is it certain that the sender leads this term? There ' +
-      'belongs server.resetElectionTimer().',
+    hint: 'Where in handleAppendEntries is it certain that the sender leads this term? Call ' +
+      'server.resetElectionTimer() there.',
     functions: ['replication.handleAppendEntries'],
   });
 }

@@ -12,6 +12,7 @@ import {LabFailure} from '../../harness/scenario';
 import type {Row, ScenarioOptions} from '../../harness/scenario';
 import {patternOf} from '../../harness/world/broken-rule';
 import {isSameJson} from '../../harness/world/same-json';
+import {counted} from '../../harness/world/text-layout';
 import {entriesAfter, inWords, showLog, termsOf} from './notation';
 import type {Drawn, DrawnRequest, Request} from './notation';
 
@@ -46,8 +47,9 @@ const FOLLOWER = 'S2';
 
 const WHY_MATCH: Rule = {
   rule: 'match-index-by-successes', source: '§5.3; Figure 2, State',
-  text: 'matchIndex is the last entry that is known to be on a follower, and the leader commits ' +
-    'by it. A success raises it to the index that it names. Within a term it never falls.',
+  text: 'matchIndex is the last entry that is known to be on a follower, and the leader uses it ' +
+    'to decide what is committed. A success raises it to the index that it names. Within a term ' +
+    'it never decreases.',
 };
 const WHY_NEXT: Rule = {
   rule: 'next-index-by-refusals', source: '§5.3',
@@ -91,7 +93,7 @@ function expectAllEntries(cluster: Cluster): void {
   if (entries.length >= wanted) return;
   throw new LabFailure({
     kind: 'contract', rule: 'sends-all-entries',
-    claim: `${LEADER} sent ${FOLLOWER} ${entries.length} entries after ` +
+    claim: `${LEADER} sent ${FOLLOWER} ${counted(entries.length, 'entry', 'entries')} after ` +
       `${prevLogIndex}/${prevLogTerm} — it must send ${wanted}: an AppendEntries carries all ` +
       'entries from nextIndex on.',
     facts: [{who: LEADER, what: `sent ${inWords(found, LEADER)}`, atMs: cluster.nowMs}],
@@ -146,7 +148,8 @@ export function expectRequest(
   throw new LabFailure({
     kind: 'contract', isOfRow: true,
     rule: 'sends-from-next-index-on', form: patternOf(`${sent}, not ${right}`),
-    claim: `${LEADER} sent ${FOLLOWER} ${sent} — it must send ${right}: ${row.because}.`,
+    claim: `${LEADER} sent ${FOLLOWER} ${sent} — it must send ${right} in this case: ` +
+      `${row.because}.`,
     facts: [
       {who: LEADER, what: `leads term ${termOf(row)} with ${logOf(cluster)}, nextIndex ` +
         `${String(cluster.view(LEADER).state.nextIndex[FOLLOWER])}`},
@@ -211,7 +214,7 @@ function complain(
   throw new LabFailure({
     kind: 'contract', rule, isOfRow: true,
     form: patternOf(`${what}, not ${wanted.replace(/^between (\d+) and/, 'from $1 to')}`),
-    claim: `${LEADER} ${what} — it must be ${wanted}: ${row.because}.`, why,
+    claim: `${LEADER} ${what} — it must be ${wanted} in this case: ${row.because}.`, why,
     ...isUnknown ? {functions: ['replication.initializeLeader']} : {},
     facts: [
       {who: LEADER, what: `leads term ${term} with ${logOf(cluster)}, ` +

@@ -14,7 +14,8 @@ import {raftNotation} from '../../harness/protocols/raft/notation';
 import {fieldsOf} from '../../harness/world/notation';
 import {LabFailure} from '../../harness/scenario';
 import type {Scene} from '../../harness/scenario';
-import {patternOf} from '../../harness/world/broken-rule';
+import {observedText, patternOf} from '../../harness/world/broken-rule';
+import type {Observation} from '../../harness/world/broken-rule';
 
 /** Nothing came out for so long: no delay in these scenarios is longer. */
 const QUIET_MS = 50;
@@ -102,15 +103,20 @@ export class NetworkBridge {
     const answers = await this.scene.object.run(script);
     for (const answer of answers) {
       if ('threw' in answer) this.fail(`threw ${answer.threw.name}: ${answer.threw.message}`);
-      if ('refused' in answer) this.fail(`gave what is no JSON: ${answer.refused}`);
+      if ('refused' in answer) {
+        this.fail({
+          text: `returned a value that is not JSON: ${answer.refused}`,
+          storedAs: `gave what is no JSON: ${answer.refused}`,
+        });
+      }
     }
     return answers;
   }
 
-  private fail(what: string): never {
+  private fail(what: Observation): never {
     throw new LabFailure({
       kind: 'contract', rule: 'own-network-carries-raft', form: patternOf(what),
-      claim: `RaftNetwork ${what} — here it carries the messages of your own Raft.`,
+      claim: `RaftNetwork ${observedText(what)} — here it carries the messages of your own Raft.`,
       why: {
         source: '§2',
         text: 'Raft tolerates a network that loses, delays and repeats messages, but not one ' +

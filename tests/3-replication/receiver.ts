@@ -10,7 +10,8 @@ import {drawLog} from '../../harness/protocols/raft/cluster/server-view';
 import type {Fact, FailureParts, RuleId} from '../../harness/world/lab-failure';
 import {LabFailure} from '../../harness/scenario';
 import type {Row} from '../../harness/scenario';
-import {patternOf} from '../../harness/world/broken-rule';
+import {observedText, patternOf} from '../../harness/world/broken-rule';
+import type {Observation} from '../../harness/world/broken-rule';
 import {inWords, requestOf, showLog, termsOf} from './notation';
 import type {DrawnRequest, Hint, Request, Results} from './notation';
 
@@ -48,19 +49,18 @@ const FOLLOWER = 'S2';
 
 const CHECK: Why = {
   source: '§5.3',
-  text: 'If a follower has the same entry before the new ones, its log equals the leader\'s up ' +
-    'to that entry. So one check is enough for a log of any length, and every request needs it.',
+  text: 'If a follower\'s entry at prevLogIndex matches, its log equals the leader\'s up to that ' +
+    'entry. So one check is enough for a log of any length, and every request needs it.',
 };
 const LOG_AFTERWARDS: Why = {
   source: '§5.3; Figure 2, AppendEntries RPC',
-  text: 'Only an entry that conflicts with one that arrives is removed, with all that follow it. ' +
-    'Requests arrive late and twice, and the entries that they do not mention may have been ' +
-    'acknowledged already.',
+  text: 'A follower removes entries only from the first conflict on. Requests may arrive late or ' +
+    'twice, and the entries that they do not mention may have been acknowledged already.',
 };
 const CONFIRMED: Why = {
   source: '§5.3',
-  text: 'matchIndex tells the leader up to where both logs are certainly equal: up to the last ' +
-    'entry that this request named. The leader counts these entries as replicated.',
+  text: 'matchIndex tells the leader how far the two logs are known to match: up to the last ' +
+    'entry that this request covers. The leader counts these entries as replicated.',
 };
 const STALE: Why = {
   source: '§5.1',
@@ -69,9 +69,9 @@ const STALE: Why = {
 };
 const HINTS: Why = {
   source: 'end of §5.3',
-  text: 'conflictTerm is the term of the follower\'s entry at prevLogIndex, if it has one ' +
-    'there, and conflictIndex the first index it stores for that term, or lastIndex + 1. The ' +
-    'leader jumps by them.',
+  text: 'conflictTerm is the term of the follower\'s entry at prevLogIndex, if it has one there. ' +
+    'conflictIndex is the first index it stores for that term, or lastIndex + 1. The leader uses ' +
+    'them to skip back.',
 };
 
 /** S1 sends S2 a request; its results are kept from S1. */
@@ -90,29 +90,31 @@ export function expectAnswer(cluster: Cluster, row: ReceiverCase, exchange: Exch
       kind: 'contract', rule, isOfRow: true,
       // A check of every event finds this, too.
       ...rule === CONFIRMS ? {found: 'matchIndex beyond the request'} : {form: patternOf(what)},
-      claim: `${FOLLOWER} ${what} — ${row.because}.`, why,
+      claim: `${FOLLOWER} ${observedText(what)} — ${row.because}.`, why,
       facts: factsOf(cluster, row, exchange), ...hint === undefined ? {} : {hint},
     });
   };
   expectVerdict(row, exchange, complain);
   const held = drawLog(cluster.view(FOLLOWER).log);
   if (held !== row.then) {
-    complain('holds-what-the-leader-sent',
-      `must hold ${showLog(row.then)} now, and holds ${showLog(held)}`, LOG_AFTERWARDS,
+    complain('holds-what-the-leader-sent', {
+      text: `holds ${showLog(held)}, but must hold ${showLog(row.then)}`,
+      storedAs: `must hold ${showLog(row.then)} now, and holds ${showLog(held)}`,
+    }, LOG_AFTERWARDS,
       hintOnLog(row, held));
   }
   expectFields(row, exchange, complain);
 }
 
-type Complain = (rule: RuleId, what: string, why: Why, hint?: string) => never;
+type Complain = (rule: RuleId, what: Observation, why: Why, hint?: string) => never;
 
 function expectVerdict(row: ReceiverCase, {request, results}: Exchange, complain: Complain): void {
   if (results === undefined) {
     if (row.answer === 'stale') return;
     return complain('answers-its-leader', 'did not answer an AppendEntries of its leader', {
       source: 'Figure 2, AppendEntries RPC',
-      text: 'Only a request of an earlier term may be ignored. To any other the leader needs the ' +
-        'results, or it never learns what the follower holds.',
+      text: 'Only a request of an earlier term may be ignored. The leader needs an answer to ' +
+        'every other request, or it never learns what the follower holds.',
     });
   }
   const isHeartbeat = request.entries.length === 0;
@@ -155,8 +157,8 @@ function expectFields(row: ReceiverCase, {request, results}: Exchange, complain:
       `refused prevLogIndex ${results.prevLogIndex}, but was asked about ` +
       `${request.prevLogIndex}`, {
       source: '§5.3',
-      text: 'Results may arrive late. A refusal says what it refuses, or the leader cannot tell ' +
-        'which of its requests is meant.',
+      text: 'Results may arrive late. A refusal must say what it refuses, or the leader cannot ' +
+        'tell which of its requests is meant.',
     });
     return;
   }
@@ -212,8 +214,8 @@ function factsOf(
 
 function hintOnLog({log, answer}: ReceiverCase, held: string): string | undefined {
   if (answer.startsWith('success') && held.length < log.length && log.startsWith(held)) {
-    return 'Which entries may a request remove: all after its own, or only those that conflict ' +
-      '(§5.3)?';
+    return 'Which entries may a request remove: all that come after its own, or only those that ' +
+      'conflict (§5.3)?';
   }
   return undefined;
 }

@@ -9,7 +9,8 @@ import type {RaftMessage, ServerId} from '../../harness/raft/messages';
 import type {Role} from '../../harness/raft/state';
 import {LabFailure} from '../../harness/scenario';
 import type {Row, ScenarioOptions} from '../../harness/scenario';
-import {patternOf} from '../../harness/world/broken-rule';
+import {observedText, patternOf} from '../../harness/world/broken-rule';
+import type {Observation} from '../../harness/world/broken-rule';
 import type {FailureParts, RuleId} from '../../harness/world/lab-failure';
 import {inWords, requestOf} from './notation';
 import type {Drawn, DrawnRequest} from './notation';
@@ -58,7 +59,7 @@ export const WHY: Readonly<Record<keyof ClassGrades, Why>> = {
 const STAYS: Why = {
   rule: 'stays-what-it-is', source: '§5.1, §5.2',
   text: 'Only a later term, or the leader of its own term, makes a candidate or leader a ' +
-    'follower. One that gives up for less keeps the cluster without a leader.',
+    'follower. A server that steps down for any other reason leaves the cluster without a leader.',
 };
 
 const EMPTIED: Why = {
@@ -88,8 +89,10 @@ export function expectStanding(cluster: Cluster, row: TermCase): void {
   for (const field of ['currentTerm', 'role', 'votedFor', 'leaderId'] as const) {
     if (state[field] === row.then[field]) continue;
     const isDeposed = field === 'role' && state.role === 'follower';
-    complain(cluster, row, isDeposed ? STAYS : WHY[field],
-      `must have ${field} ${show(row.then[field])} now, and has ${show(state[field])}`,
+    complain(cluster, row, isDeposed ? STAYS : WHY[field], {
+      text: `has ${field} ${show(state[field])}, but it must be ${show(row.then[field])}`,
+      storedAs: `must have ${field} ${show(row.then[field])} now, and has ${show(state[field])}`,
+    },
       hintFor(field, state, row));
   }
   const left = leftOver(cluster.view(SERVER));
@@ -113,12 +116,12 @@ function leftOver({state}: ServerView): string | undefined {
 }
 
 function complain(
-  cluster: Cluster, row: TermCase, {rule, ...why}: Why, what: string,
+  cluster: Cluster, row: TermCase, {rule, ...why}: Why, what: Observation,
   hint: string | undefined = undefined,
 ): never {
   throw new LabFailure({
     kind: 'contract', rule, form: patternOf(what), isOfRow: true,
-    claim: `${SERVER} ${what} — ${row.because}.`, why,
+    claim: `${SERVER} ${observedText(what)} — ${row.because}.`, why,
     facts: [
       {who: SERVER, what: `was a ${row.role} of term ${row.term ?? TERM}${voteOf(row)}`},
       {who: row.from ?? 'S2', what: `sent ${inWords(messageOf(row), row.from ?? 'S2')}`},

@@ -73,7 +73,7 @@ lab(4, 'commit', () => {
         expectCommitted(cluster, {S1: row.commits}, {
           source: '§5.3',
           text: 'An entry of the leader’s own term is committed once more than half of all ' +
-            `servers store it, the leader included. Here ${row.because}.`,
+            `servers store it, the leader included. This test's case: ${row.because}.`,
         });
       }, initialOf);
   });
@@ -94,7 +94,7 @@ function ownTerm(because: string): Because {
     source: '§5.4.2, Figure 8',
     text: 'An entry of an earlier term may be on a majority and still be overwritten. A leader ' +
       'counts replicas only for entries of its own term. Committing such an entry commits all ' +
-      `entries before it. Here ${because}.`,
+      `entries before it. This test's case: ${because}.`,
   };
 }
 

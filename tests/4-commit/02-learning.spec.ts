@@ -9,6 +9,7 @@ import {TERMS_LATER, pastsOfServer} from '../../harness/protocols/raft/pasts';
 import type {RaftMessage} from '../../harness/raft/messages';
 import {entriesOf, lab, section, table} from '../../harness/scenario';
 import type {Past, ScenarioOptions, Scene} from '../../harness/scenario';
+import {counted} from '../../harness/world/text-layout';
 import {
   expectAppliedEntries, expectCommitted, expectLearned, whileLearning,
 } from './expectations';
@@ -82,7 +83,8 @@ lab(4, 'commit', () => {
         cluster.hold({});
         await cluster.appoint('S1', {term: 2});
         await cluster.receive('S1', 'S2', ALL_OF_IT);
-        expectCommitted(cluster, {S1: 4}, {source: '§5.3', text: 'S2 holds all that S1 holds.'});
+        expectCommitted(cluster, {S1: 4}, {source: '§5.3', text: 'S2 has every entry that S1 ' +
+          'has.'});
 
         await whileLearning(cluster, {id: 'S3', index: commits}, async () => {
           for (const one of requests) await cluster.receive('S3', 'S1', messageOf(one, term));
@@ -115,7 +117,8 @@ function pastsBefore(row: LearnCase): readonly Past<Scene, LearnCase>[] {
 /** What S3 held, what it was sent, and what follows. */
 function storyOf({follower, requests, commits, because}: LearnCase): string {
   const sent = requests.map(({prevLogIndex, carries, leaderCommit}) =>
-    `prev=${prevLogIndex} with ${carries} entries and leaderCommit=${leaderCommit}`);
+    `prev=${prevLogIndex} with ${counted(carries, 'entry', 'entries')} and ` +
+      `leaderCommit=${leaderCommit}`);
   return `S1's log is ${LEADER}, and S3's was ${follower === '' ? 'empty' : follower}. S1 sent ` +
     `${sent.join(', then ')}. That makes S3's commitIndex ${commits}: ${because}.`;
 }

@@ -128,7 +128,7 @@ lab(4, 'commit', () => {
       await cluster.replicateAndDeliver('S2');
       expectLearned(cluster, {S2: 2}, {
         source: 'Figure 2, "State"',
-        text: 'commitIndex only ever rises: what is committed stays so, whoever leads.',
+        text: 'commitIndex never decreases: a committed entry stays committed, whoever leads.',
       });
       await cluster.submit('S2', 'x = 3');
       await cluster.replicateAndDeliver('S2');

@@ -86,7 +86,7 @@ lab(4, 'commit', () => {
       expectCommitted(cluster, {S1: 3}, {
         source: '§5.4.2, Figure 8 (e)',
         text: 'Entry 3/4 is on three of five servers, so S5 can no longer win an election, and ' +
-          'all that stands before 3/4 is safe.',
+          'everything before 3/4 is safe.',
       });
 
       cluster.crash('S1');

@@ -28,7 +28,7 @@ export async function winElection(
   });
   for (const voter of votes) expectVote(cluster.view(voter), cluster.view(candidate), term);
   if (1 + votes.length <= cluster.servers.length / 2) {
-    throw new Error(`${candidate} and ${votes.join(' ')} are no majority`);
+    throw new Error(`${candidate} and ${votes.join(' ')} are not a majority`);
   }
 
   const news = {from: candidate, with: {term}} as const;
@@ -84,7 +84,7 @@ function expectVote(voter: ServerView, candidate: ServerView, term: number): voi
     facts: [candidate, voter].map(({id, log}) => ({who: id, what: `log ${drawLog(log)}`})),
     why: {
       source: '§5.4.1',
-      text: 'At this step of the story that server must be able to win. Both logs were made by ' +
+      text: 'At this point in the test, that server must be able to win. Both logs were made by ' +
         'AppendEntries alone, so one of them is not what it should be.',
     },
   });

@@ -13,6 +13,7 @@ import {LabFailure} from '../../harness/scenario';
 import type {Because} from '../../harness/scenario';
 import {explaining} from '../../harness/scenario/advice';
 import {isSameJson} from '../../harness/world/same-json';
+import {counted} from '../../harness/world/text-layout';
 
 /** A server, and the commitIndex it must have by now: no less, and no more. */
 export type CommitIndexes = Readonly<Record<ServerId, number>>;
@@ -42,7 +43,7 @@ function expectLeader(cluster: Cluster, {id, index}: Wanted, because: Because): 
   if (commitIndex === index) return;
   throw new LabFailure({
     kind: 'contract', rule: 'leader-commits-in-time', found: 'commitIndex',
-    claim: `${id} has commitIndex ${commitIndex}, and it must be ${index} — ` +
+    claim: `${id} has commitIndex ${commitIndex}, but it must be ${index} — ` +
       `${whereIs(cluster, view, Math.max(commitIndex, index))}.`,
     facts: [
       {who: id, what: `currentTerm ${currentTerm}, lastIndex ${view.log.length}`},
@@ -58,7 +59,7 @@ function expectFollower(cluster: Cluster, {id, index}: Wanted, because: Because)
   throw new LabFailure({
     kind: 'contract', rule: 'follower-learns-what-is-committed',
     found: 'commitIndex', ...commitIndex > index ? {form: 'too far'} : {},
-    claim: `${id} has commitIndex ${commitIndex}, and it must be ${index} — a follower commits ` +
+    claim: `${id} has commitIndex ${commitIndex}, but it must be ${index} — a follower commits ` +
       'what its leader has committed, as far as their logs are known to be equal.',
     facts: cluster.servers.map(who => {
       const {state} = cluster.view(who);
@@ -102,8 +103,8 @@ export function expectAppliedEntries(
     kind: 'contract', rule: 'applies-all-that-is-committed',
     form: wanted.length === 1 ? 'one entry' : 'some entries',
     claim: `${server} applied ${found.length} of ` +
-      `${wanted.length === 1 ? 'the one entry' : `the ${wanted.length} entries`} due — every ` +
-      'committed entry is applied, in order, once.',
+      `${wanted.length === 1 ? 'the one entry' : `the ${wanted.length} entries`} that it should ` +
+      'have — every committed entry must be applied once, in order.',
     facts: [
       {who: server, what: `applied ${listed(found)}`, atMs: cluster.nowMs},
       {who: 'due', what: listed(wanted)},
@@ -112,7 +113,7 @@ export function expectAppliedEntries(
     why: {
       source: '§5.3; Figure 2, "Rules for Servers"',
       text: 'Every server gives the same commands to its state machine in the same order. A ' +
-        'server that skips or repeats a command stays in a different state for ever.',
+        'server that skips or repeats a command stays in a different state forever.',
     },
     hint: commitIndex < wanted.length
       ? `Which message tells ${server} what is committed, and what happened to that message (§5.3)?`
@@ -150,9 +151,8 @@ function whereIs(cluster: Cluster, view: ServerView, index: number): string {
   if (entry === undefined) return `its log ends at index ${view.log.length}`;
   const holders = servers.filter(id => isSameJson(cluster.view(id).log[index - 1], entry));
   const majority = Math.floor(servers.length / 2) + 1;
-  const verb = majority === 1 ? 'is' : 'are';
-  return `entry ${index}/${entry.term} is on ${holders.length} of ${servers.length} servers ` +
-    `(${holders.join(' ')}), and ${majority} ${verb} a majority`;
+  return `entry ${index}/${entry.term} is on ${holders.length} of ` +
+    `${counted(servers.length, 'server')} (${holders.join(' ')}), and a majority is ${majority}`;
 }
 
 function matchIndexes({state}: ServerView): string {

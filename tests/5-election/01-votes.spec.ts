@@ -10,9 +10,9 @@ import {ballotPasts} from './pasts';
 const UP_TO_DATE = {
   why: {
     source: '§5.4.1',
-    text: 'The log whose last entry has the later term is the more up to date; of two that end ' +
-      'in the same term, the longer. A server that votes only for logs at least as up to date as ' +
-      'its own never helps to elect a leader that lacks a committed entry.',
+    text: 'The log whose last entry has the later term is more up to date. If those terms are ' +
+      'equal, the longer log is. A server that votes only for logs at least as up to date as its ' +
+      'own never helps to elect a leader that lacks a committed entry.',
   },
   hint: 'What does S1 compare first, the terms of the last entries or the lengths? And what if ' +
     'the logs are equal (§5.4.1)?',

@@ -35,8 +35,9 @@ export async function expectAskedAgain(
   const {votesGranted} = cluster.view(SELF).state;
   const fail = (claim: string, hint: string, isVoteKept: boolean): never => {
     throw new LabFailure({
-      kind: 'contract', rule: 'asks-only-for-missing-votes', isOfRow: true, form: claim,
-      claim: `${claim}: ${because}.`, hint,
+      kind: 'contract', rule: 'asks-only-for-missing-votes', isOfRow: true,
+      form: `${claim}, and must`,
+      claim: `${claim} — it must in this case: ${because}.`, hint,
       facts: [
         ...arrivals.map(({from, voteGranted, term}) =>
           ({who: from, what: `${voteGranted ? 'voted for it' : 'refused'} in term ${term}`})),
@@ -45,16 +46,17 @@ export async function expectAskedAgain(
       ],
       why: {
         source: '§5.1, §5.2',
-        text: 'Requests and votes get lost, so a candidate may ask again. requestVoteFor says ' +
-          'whom: at least everybody whose vote this candidate does not have in this term.',
+        text: 'Requests and votes get lost, so a candidate may ask again. requestVoteFor must ' +
+          'return a request for every server whose vote is still missing in this term.',
       },
       functions: [isVoteKept ? 'election.requestVoteFor' : 'election.receiveRequestVoteResults'],
     });
   };
   for (const voter of asks) {
     if (asked.some(({to}) => to === voter)) continue;
-    fail(`${SELF} did not ask ${voter} again, and must`,
-      'When is there nothing to ask a voter: after a request, or after its vote?',
+    fail(`${SELF} did not ask ${voter} again`,
+      'When can a candidate stop asking a voter: once it has sent a request, or once it has the ' +
+        'vote?',
       !votesGranted.includes(voter));
   }
 }

@@ -64,7 +64,8 @@ export async function expectBallot(
     const must = row.granted ? 'must grant its vote' : 'must refuse';
     throw new LabFailure({
       kind: 'contract', rule: 'voter-answers-by-the-rules', form: patternOf(did), isOfRow: true,
-      claim: `${VOTER} ${did} ${CANDIDATE} in term ${request.term} — it ${must}: ${row.because}.`,
+      claim: `${VOTER} ${did} ${CANDIDATE} in term ${request.term} — it ${must}, because ` +
+        `${reasonForVote(row)}.`,
       facts, why, hint, ...otherCause(cluster, row, request.term),
     });
   }
@@ -77,6 +78,26 @@ export async function expectBallot(
   const kept = isLater ? null : row.votedFor ?? null;
   cluster.expectVotedFor(VOTER, row.granted ? CANDIDATE : kept, REMEMBERS);
   cluster.expectSame(VOTER, 'leaderId', cluster.view(VOTER).state.leaderId, null, NOT_A_LEADER);
+}
+
+/** The rule of Figure 2 that decides this ballot. A row's title is too short to say it. */
+function reasonForVote(row: Ballot): string {
+  const {term, lastLogIndex, lastLogTerm} = requestOf(row);
+  if (term < currentTermOf(row)) return 'the request is from an earlier term';
+  if (term === currentTermOf(row) && row.votedFor !== undefined) {
+    return `it has already voted for ${row.votedFor} in this term`;
+  }
+
+  const own = lastEntryOf(row.voter);
+  if (lastLogTerm < own.lastLogTerm) return `${CANDIDATE}'s log ends in an earlier term`;
+  const noVoteYet = 'it has not voted in this term';
+  if (lastLogTerm > own.lastLogTerm) {
+    return `${noVoteYet}, and ${CANDIDATE}'s log ends in a later term`;
+  }
+  if (lastLogIndex < own.lastLogIndex) {
+    return `both logs end in the same term, and ${CANDIDATE}'s is shorter`;
+  }
+  return `${noVoteYet}, and ${CANDIDATE}'s log is at least as up to date`;
 }
 
 /** The cause of a refusal, if it is not what the table is about. */
@@ -121,7 +142,7 @@ function lastEntryOf(
 const SEES_TERMS: Because = {
   source: '§5.1',
   text: 'A server that sees a later term enters it, whether or not the candidate gets its vote. ' +
-    'An earlier term never takes it back.',
+    'It never goes back to an earlier term.',
 };
 const ASKED_AGAIN = {
   why: {
@@ -129,12 +150,13 @@ const ASKED_AGAIN = {
     text: 'Messages get lost. A candidate that has heard no answer asks again, and needs the ' +
       'vote that it has been given.',
   },
-  hint: `${CANDIDATE} has this vote already. Is it one of the others for which votedFor says no?`,
+  hint: `${CANDIDATE} has this vote already. Does your check of votedFor allow the same ` +
+    'candidate to ask again?',
 };
 const TELLS_TERM: Because = {
   source: '§5.1, Figure 2 "RequestVote RPC"',
   text: 'Results carry the currentTerm of the voter, so that a candidate that is behind learns ' +
-    'of it and can stand in a later one.',
+    'of it and can try again in a later term.',
 };
 const REMEMBERS: Because = {
   source: '§5.2, Figure 2 "State"',

@@ -14,13 +14,13 @@ export const FOLLOWS: Because = {
 
 export const ONE_VOTE: Because = {
   source: '§5.2',
-  text: 'A vote is for the whole term. If votedFor changes or is emptied within a term, a second ' +
+  text: 'A vote is for the whole term. If votedFor changes or is cleared within a term, a second ' +
     'candidate may get the same vote, and two may lead.',
 };
 
 export const FRESH: Because = {
   source: '§5.3, Figure 2 "State", leaders',
-  text: 'A new leader sets nextIndex and matchIndex to their first values again, and forgets its ' +
+  text: 'A new leader sets nextIndex and matchIndex to their initial values, and forgets its ' +
     'votes. What it knew as an earlier leader may be wrong, because followers may have removed ' +
     'entries since.',
   functions: ['election.becomeLeader'],
@@ -40,7 +40,7 @@ export const TWO_OF_FIVE: Because = {
 
 export const NO_LEADER_YET: Because = {
   source: '§5.1',
-  text: 'A later term begins without a leader. To name the leader of the term before would send ' +
+  text: 'A later term begins without a leader. Naming the previous term\'s leader would send ' +
     'clients to a server that no longer leads.',
 };
 

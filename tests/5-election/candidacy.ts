@@ -29,8 +29,8 @@ export function candidateOf(row: Candidacy): NonNullable<ScenarioOptions['initia
 const STANDS: Because = {
   source: '§5.2, Figure 2 "Candidates"',
   text: 'To begin an election a server increments currentTerm, votes for itself, resets its ' +
-    'election timer, and asks every other server for its vote. If the election brings no leader, ' +
-    'it does all of this again in the next term, where the old votes no longer count.',
+    'election timer, and asks every other server for its vote. If nobody wins, it does all of ' +
+    'this again in the next term, where the old votes no longer count.',
   functions: ['election.becomeCandidate'],
 };
 
@@ -61,7 +61,8 @@ export async function expectCandidacy(cluster: Cluster, row: Candidacy): Promise
   if (electionTimerResets === resetsBefore) {
     throw new LabFailure({
       kind: 'contract', rule: 'resets-its-timer-when-it-stands', found: 'timer ran on',
-      claim: `${SELF} let its election timer run — it must reset it when it stands for election.`,
+      claim: `${SELF} did not reset its election timer — it must do so when it stands for ` +
+        'election.',
       facts: [{who: SELF, what: `stands in term ${term + 1}`, atMs: cluster.nowMs}],
       why: STANDS,
       hint: 'If nobody wins this election, what makes S1 try again (§5.2)?',
@@ -102,7 +103,8 @@ function expectAsked(
       cluster.expectSame(SELF, `asked ${to} with ${field}`, request[field], wanted[field], {
         source: '§5.4.1, Figure 2 "RequestVote RPC"',
         text: 'A voter compares its log with the last entry that the candidate names. A ' +
-          'candidate that names another entry wins votes that it must not get, or none.',
+          'candidate that names the wrong entry may win votes that it must not get, or lose ' +
+          'votes that it needs.',
         functions: ASKING,
       });
     }

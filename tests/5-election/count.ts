@@ -46,17 +46,18 @@ export async function expectOutcome(cluster: Cluster, row: Count): Promise<void>
   if (role !== row.outcome) {
     throw new LabFailure({
       kind: 'contract', rule: 'counts-votes', found: `is ${role}`, form: row.outcome, isOfRow: true,
-      claim: `${SELF} is ${role} of term ${currentTerm} — it must be ${row.outcome}: ` +
-        `${row.because}.`,
+      claim: `${SELF} is a ${role} in term ${currentTerm} — it must be a ${row.outcome} in this ` +
+        `case: ${row.because}.`,
       facts: [
-        {who: SELF, what: `stood in term ${TERM + termsLater}, one of ${row.servers} servers`},
+        {who: SELF, what: `became a candidate in term ${TERM + termsLater}, in a cluster of ` +
+          `${row.servers}`},
         ...arrivals.map(({from, voteGranted, term}) => (
           {who: from, what: `${voteGranted ? 'voted for it' : 'refused'} in term ${term}`})),
       ],
       why: COUNTS,
-      hint: arrivals.length === 0 ? hintBeforeResults(row) : 'For each of these results: is it ' +
-        'a vote, is it of currentTerm, and has this voter been counted already (§5.2)? How many ' +
-        'votes does your code take for a majority?',
+      hint: arrivals.length === 0 ? hintBeforeResults(row) : 'For each of these results: is it a ' +
+        'vote, is it from currentTerm, and has this voter been counted already (§5.2)? How many ' +
+        'votes does your code treat as a majority?',
     });
   }
   cluster.expectTerm(SELF, (row.outcome === 'follower' ? 9 : TERM) + termsLater, COUNTS);
@@ -96,6 +97,6 @@ function arrivalOf(text: string): Arrival {
 const COUNTS: Because = {
   source: '§5.2',
   text: 'A candidate wins with the votes of a majority of all servers, its own included, given ' +
-    'in this very term. A majority is more than half, so two candidates cannot both have one; ' +
-    'and voters are counted, not messages, since the network may deliver one twice.',
+    'in the current term. A majority is more than half, so two candidates cannot both have one. ' +
+    'Count voters, not messages, because a message may arrive twice.',
 };

@@ -40,8 +40,8 @@ function expectMajority(
   if (voters.size > length / 2) return;
   throw new LabFailure({
     kind: 'contract', rule: 'sends-as-an-elected-leader',
-    claim: `${leader} leads term ${term} with the votes of ${[...voters].join(' and ')} — it ` +
-      `needs those of more than half of ${length} servers.`,
+    claim: `${leader} leads term ${term} with votes from only ${[...voters].join(' and ')} — it ` +
+      `needs votes from more than half of the ${length} servers.`,
     facts: [
       {who: leader, what: `sends AppendEntries of term ${term}, as its leader`, atMs},
       ...mine.slice(-5).map(vote => (
@@ -50,9 +50,10 @@ function expectMajority(
     why: {
       source: '§5.2',
       text: 'A candidate wins with the votes of a majority of all servers, given in its own ' +
-        'term. With fewer, or with votes of another election, a second leader may win beside it.',
+        'term. With fewer, or with votes from another election, a second leader could win the ' +
+        'same term.',
     },
-    hint: `Does ${leader} count only votes of term ${term}, and each voter once? How many votes ` +
-      `of ${length} does it need (§5.2)?`,
+    hint: `Does ${leader} count only votes from term ${term}, and each voter once? How many of ` +
+      `the ${length} votes does it need (§5.2)?`,
   });
 }

@@ -82,11 +82,11 @@ async function leadAnybody(cluster: Cluster, order: readonly ServerId[]): Promis
   }
   throw new LabFailure({
     kind: 'progress', rule: 'some-leader-stays', instance: `${cluster.nowMs}ms`,
-    claim: `No leader that stays within ${cluster.nowMs}ms of virtual time.`,
+    claim: `No stable leader within ${cluster.nowMs}ms of virtual time.`,
     why: {
       source: '§5.2, §5.4.1',
-      text: 'Every server is up, every message arrives, and each server has stood three times, ' +
-        'one after the other. The one with the most up-to-date log can have every vote.',
+      text: 'Every server is up, every message arrives, and each server has started three ' +
+        'elections, in turn. The one with the most up-to-date log can win every vote.',
     },
   });
 }

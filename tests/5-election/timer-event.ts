@@ -46,16 +46,16 @@ export async function expectTimer(cluster: Cluster, row: TimerEvent): Promise<vo
     rule: 'resets-its-election-timer', isOfRow: true,
     found: started ? 'timer was reset' : 'timer ran on',
     claim: started
-      ? `${SELF} reset its election timer — it must let it run: ${row.because}.`
-      : `${SELF} let its election timer run — it must reset it: ${row.because}.`,
+      ? `${SELF} reset its election timer — it must not in this case: ${row.because}.`
+      : `${SELF} did not reset its election timer — it must in this case: ${row.because}.`,
     facts: [
       {who: SELF, what: `follower in term ${term}, log 1 1, ` +
         `votedFor ${row.votedFor ?? 'nobody'}, when the message arrived`},
       {who: OTHER, what: `sent ${type} ${inWords(fields)}`, atMs: cluster.nowMs},
     ],
     why: started ? TOO_OFTEN : TOO_SELDOM,
-    hint: 'Where does S1 call resetElectionTimer? It has three reasons: it grants a vote, it ' +
-      'hears from the leader of its term, or it stands for election.',
+    hint: 'Where does S1 call resetElectionTimer? It should in only three cases: when it grants ' +
+      'a vote, hears from the leader of its term, or stands for election.',
   });
 }
 
@@ -69,7 +69,8 @@ function inWords(fields: object): string {
 const TOO_OFTEN = {
   source: '§5.2, Figure 2 "Followers"',
   text: 'A server whose log is too old to win may ask again and again. If its requests reset the ' +
-    'timers of the others, the servers that could win never stand, and there is no leader.',
+    'timers of the others, the servers that could win never start an election, and there is no ' +
+    'leader.',
 };
 const TOO_SELDOM = {
   source: '§5.2, Figure 2 "Followers"',

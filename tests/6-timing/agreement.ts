@@ -16,12 +16,12 @@ import type {Traffic} from './cost';
 const NEXT_INDEX: Because = {
   source: '§5.3',
   text: 'A leader appends each command once, right after the last entry. A command that is in ' +
-    'the log twice is applied twice, and an entry in between is none that a client has sent.',
+    'the log twice is applied twice, and any extra entry holds a command that no client sent.',
 };
 const NO_MAJORITY: Because = {
   source: '§5.3, §5.4',
-  text: 'No entry is committed before a majority of all servers store it. The servers that can ' +
-    'reach each other here are fewer.',
+  text: 'No entry is committed before a majority of all servers store it. Here, too few servers ' +
+    'can reach each other.',
 };
 
 /** A command took the place right behind another one, in the same leader's log. */
@@ -92,8 +92,8 @@ export async function agreeTogether(
   }
   throw new LabFailure({
     kind: 'progress', rule: 'leader-stays', instance: `${cluster.nowMs}ms`,
-    claim: `No leader that stays while ${count} commands are agreed on within ` +
-      `${cluster.nowMs}ms of virtual time.`,
+    claim: `No stable leader while ${count} commands are agreed on within ${cluster.nowMs}ms of ` +
+      'virtual time.',
     facts: cluster.whatAllDid(),
     functions: ['timing.leadershipBegan', 'timing.electionTimerReset'],
   });

@@ -14,14 +14,14 @@ export const STAYS: Because = {
 
 export const TOLD: Because = {
   source: '§5.2',
-  text: 'A new leader sends AppendEntries to everybody at once, so that nobody else stands: the ' +
-    'election timers of the others have been running for long.',
+  text: 'A new leader sends AppendEntries to everybody at once, so that nobody else starts an ' +
+    'election: the other servers\' timers may be about to run out.',
 };
 
 export const RETURNS: Because = {
   source: '§5.1, §5.2',
-  text: 'A server that was away may be terms ahead, and may depose the leader or not. But then ' +
-    'the servers agree on one term and one leader again.',
+  text: 'A server that was away may be terms ahead, and may or may not depose the leader. But ' +
+    'then the servers agree on one term and one leader again.',
 };
 
 export const SPARE: Because = {
@@ -57,8 +57,8 @@ export const GATHER: Because = {
 
 export const REPEAT: Because = {
   source: '§5.3, §5.5',
-  text: 'Messages get lost. The leader sends AppendEntries again, without end, until all ' +
-    'followers store all entries; rpcTimeoutMs is how long it waits for results.',
+  text: 'Messages get lost. The leader keeps resending AppendEntries until all followers store ' +
+    'all entries; rpcTimeoutMs is how long it waits for results.',
 };
 
 export const SLOW_ONE: Because = {
@@ -87,6 +87,6 @@ export const ALONE: Because = {
 
 export const DRIFT: Because = {
   source: '§5.6',
-  text: 'Safety does not depend on timing, and the rest only on its order: heartbeats are ten ' +
-    'times as frequent as elections. A clock that is a tenth wrong makes no difference to that.',
+  text: 'Safety does not depend on timing. Progress only needs heartbeats to be about ten times ' +
+    'as frequent as timeouts, so a clock that is 10% off does no harm.',
 };

@@ -53,7 +53,7 @@ export class Candidacies {
   /** Waits for a server that has just heard from its leader, so that its timer began anew. */
   async nextAfterHeartbeat(server: ServerId): Promise<Candidacy> {
     return this.next(server, {
-      hint: 'When a heartbeat arrives, from when on does your timer count?',
+      hint: 'When a heartbeat arrives, from which moment does your timer count?',
       functions: ['timing.electionTimerReset'],
     });
   }
@@ -73,15 +73,15 @@ export function forbidElections(cluster: TimedCluster, why: Because): () => void
       throw new LabFailure({
         kind: 'contract', rule: 'leader-is-never-silent',
         claim: `${from} heard nothing from its leader ${leader} for ${silentMs}ms, and stood for ` +
-          'election — a leader sends each follower something at least every ' +
+          'election — a leader must send each follower something at least every ' +
           `${heartbeatIntervalMs}ms.`,
         facts: cluster.whatAllDid(), why, functions: ['timing.leadershipBegan'],
       });
     }
     throw new LabFailure({
       kind: 'contract', rule: 'nobody-stands-beside-a-leader',
-      claim: `${from} stood for election in term ${message.term} — nobody stands while there is ` +
-        'a leader that everybody can hear.',
+      claim: `${from} stood for election in term ${message.term} — no server may start an ` +
+        'election while all of them hear from the leader.',
       facts: [
         {who: from, what: `asks for votes of term ${message.term}`, atMs}, ...cluster.whatAllDid(),
       ],

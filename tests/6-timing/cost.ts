@@ -11,6 +11,7 @@ import type {ServerId} from '../../harness/raft/messages';
 import {LabFailure} from '../../harness/scenario';
 import type {Because, Scene} from '../../harness/scenario';
 import {patternOf} from '../../harness/world/broken-rule';
+import {counted} from '../../harness/world/text-layout';
 
 interface Sent {
   requests: number;
@@ -117,7 +118,8 @@ export function expectNoGrowth(
     kind: 'cost', rule: 'reads-add-no-entries', form: patternOf(what),
     claim: `Too many entries: ${log.length - before}, at most 0 allowed for ${what}.`,
     facts: [
-      {who: server, what: `had ${before} entries in its log, now has ${log.length}`},
+      {who: server, what: `had ${counted(before, 'entry', 'entries')} in its log, now has ` +
+        `${log.length}`},
       {who: server, what: `the last command is ${JSON.stringify(log.at(-1)?.command ?? null)}`},
     ],
     why, functions,

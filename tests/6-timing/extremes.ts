@@ -28,7 +28,7 @@ export const READS_AT_ONCE: Trial = {
 function findWrongRead({early, unanswered}: Found): string | undefined {
   if (early !== undefined) {
     return `Read number ${Number(early)} was allowed before any follower had answered a new ` +
-      'round — only an answer to a heartbeat after the question confirms a read.';
+      'round — only an answer to a heartbeat sent after the read arrived confirms a read.';
   }
   return unanswered === undefined ? undefined
     : `Read number ${Number(unanswered)} was not allowed — both followers answered every round.`;

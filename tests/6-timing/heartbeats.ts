@@ -65,7 +65,7 @@ export class HeartbeatGaps {
       : `lost its leadership to ${rival.from}`;
     throw new LabFailure({
       kind: 'contract', rule: 'heartbeats-in-time',
-      claim: `${leader} ${seen} — a leader sends each follower something at least every ` +
+      claim: `${leader} ${seen} — a leader must send each follower something at least every ` +
         `${heartbeatIntervalMs}ms.`,
       facts: rival ? [{who: rival.from, what: 'sent AppendEntries as leader', atMs: rival.atMs}] : [
         this.times(leader, follower).includes(fromMs)
@@ -95,7 +95,7 @@ export function expectToldAtOnce(
     const waited = first === undefined ? 'has not told' : `waited ${first - electedAtMs}ms to tell`;
     throw new LabFailure({
       kind: 'contract', rule: 'heartbeats-at-once', form: first === undefined ? 'never' : 'late',
-      claim: `${leader} won the election and ${waited} ${follower} — a new leader sends a ` +
+      claim: `${leader} won the election and ${waited} ${follower} — a new leader must send a ` +
         'heartbeat to every server at once.',
       facts: [
         {who: leader, what: 'became leader', atMs: electedAtMs},

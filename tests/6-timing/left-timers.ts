@@ -49,7 +49,7 @@ export async function expectOneTimer({cluster, world}: Scene): Promise<void> {
   if (then <= most) return;
   throw new LabFailure({
     kind: 'cost', rule: 'few-timers-ring',
-    claim: `Too many timers that ring: ${then}, at most ${most} allowed for 10 heartbeats, long ` +
+    claim: `Too many timers fired: ${then}, at most ${most} allowed for 10 heartbeats, long ` +
       `after ${HEARTBEATS} others.`,
     facts: [
       {who: SELF, what: `was woken up by its timers ${first} times during 10 heartbeats`},
@@ -58,8 +58,8 @@ export async function expectOneTimer({cluster, world}: Scene): Promise<void> {
     ],
     why: {
       source: '§5.2',
-      text: 'Every message of a leader restarts the timer. If each restart begins something that ' +
-        'never ends, a server is slower every day, until it does nothing else.',
+      text: 'Every message from the leader resets the timer. If each reset leaves an old timer ' +
+        'running, the server gets slower and slower.',
     },
     code: [],
     hint: 'Which timer keeps running, or keeps setting itself again, after you start a new one?',

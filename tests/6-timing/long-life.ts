@@ -46,7 +46,7 @@ export async function liveLong(
   if (call.value !== undefined) return JSON.parse(call.value);
   throw new LabFailure({
     kind: 'contract', rule: 'process-lives-long', cause: 'process',
-    claim: 'The process gave no answer — it was asked what a long life costs.',
+    claim: 'The process gave no answer — the test was measuring the cost of a long run.',
   });
 }
 
@@ -97,16 +97,16 @@ export async function expectForgottenReads(scene: Pick<Scene, 'world' | 'addBox'
   if (isKept !== true) return;
   throw new LabFailure({
     kind: 'contract', rule: 'reads-are-forgotten',
-    claim: `Reads keeps something of each of ${reads} reads that were answered — a read is over ` +
-      'when its promise has resolved.',
+    claim: `The class Reads still holds data for each of ${reads} answered reads — it must ` +
+      'forget a read once its promise has resolved.',
     facts: [
       {who: 'the test', what: `asked a leader for ${reads} reads, 500 at a time`},
       {who: 'the leader', what: 'answered all of them, and grew by more than 60 bytes for each'},
     ],
     why: {
       source: '§8',
-      text: 'Reads are what clients ask for most. A leader that keeps the answered ones has no ' +
-        'memory left one day, and before that each read takes longer than the last.',
+      text: 'Reads are the most common request. A leader that keeps the answered ones gets ' +
+        'slower with every read, and eventually runs out of memory.',
     },
     code: [],
     hint: 'From which list is a read removed when it is answered?',
@@ -142,7 +142,7 @@ export async function expectWaitingRead(scene: Pick<Scene, 'world' | 'addBox'>):
     why: {
       source: '§8',
       text: 'Each read waits for the entries that were committed when it was asked for. A client ' +
-        'whose read is forgotten waits for ever.',
+        'whose read is forgotten waits forever.',
     },
     code: [],
     ...waitingReadAdvice(reads),
@@ -162,7 +162,7 @@ function waitingReadAdvice(
   if (isDropped === false && answered?.[1] === 0) {
     return {
       hint: 'Neither read was allowed. Does a round begin? Does roundAnswered note a number for ' +
-        'each follower, also at its first answer, and are those counted? Does entriesApplied ' +
+        'each follower, even on its first answer, and are those counted? Does entriesApplied ' +
         'check every waiting read again?',
       functions: ['reads.roundAnswered', userOf('reads', 'servers.length'), 'reads.entriesApplied',
         userOf('reads', 'lastApplied'), 'reads.read'],

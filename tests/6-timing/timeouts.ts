@@ -37,8 +37,9 @@ const LATE: Because = {
 };
 const SPREAD: Because = {
   source: '§5.2',
-  text: 'Two servers that wait equally long stand at the same moment, split the votes, and do so ' +
-    'again and again. Random timeouts end this, if each of them is drawn separately.',
+  text: 'Two servers that have the same timeout start elections at the same moment, split the ' +
+    'votes, and do so again and again. Random timeouts end this, if each of them is drawn ' +
+    'separately.',
 };
 
 const FUNCTIONS = ['timing.electionTimerReset', 'timing.start'];
@@ -151,8 +152,8 @@ function expectInRange(
   const stood = next === undefined ? 'has not stood for election' : 'stood for election';
   throw new LabFailure({
     kind: 'contract', rule: 'timeouts-in-range', form: patternOf(`${stood} ${since}`),
-    claim: `${server} ${stood} ${waitedMs}ms after ${since} — it hears from nobody, and waits ` +
-      `for ${rangeOf(cluster)}.`,
+    claim: `${server} ${stood} ${waitedMs}ms after ${since} — a server that hears from nobody ` +
+      `must do so after ${rangeOf(cluster)}.`,
     facts: [
       {who: server, what: `${since.replace(/^it /, '')}`, atMs: fromMs},
       ...(next === undefined ? []

@@ -65,12 +65,12 @@ function expectInTime(cluster: TimedCluster, observed: Observed): void {
     claim: rule.startsAfresh
       ? `${SELF} stood for election ${afterMs}ms after it had to reset its election timer — it ` +
         `must wait at least ${electionTimeoutMs}ms after a reset. In this test, ${rule.because}.`
-      : `${SELF} put its election off by ${afterMs - 1}ms — its timer must keep running, because ` +
-        'this message is no reason to reset it.',
+      : `${SELF} postponed its election by ${afterMs - 1}ms — its timer must keep running, ` +
+        'because this message must not reset it.',
     facts: [
       {who: OTHER, what: `gave ${SELF} ${type} ${inWords(fields)}`, atMs: arrivedAtMs},
       {who: SELF, what: `stood for election in term ${next.term}`, atMs: next.atMs},
-      {who: SELF, what: 'would have stood without that message', atMs: undisturbed.atMs},
+      {who: SELF, what: 'would have timed out without that message', atMs: undisturbed.atMs},
     ],
     why: rule.startsAfresh ? TOO_EARLY : TOO_LATE,
     ...adviceFor(observed, electionTimeoutMs),
@@ -99,11 +99,11 @@ function adviceFor(
 
 function tooEarlyHint(undisturbed: Candidacy, next: Candidacy, electionTimeoutMs: number): string {
   const oldTimer = 'Does a reset stop the running timer? Is the handle of every timer stored, ' +
-    'also of the one that start() sets?';
+    'including the one that start() sets?';
   const range = 'Is each timeout at least server.settings.electionTimeoutMs?';
   if (undisturbed.atMs < electionTimeoutMs) return `The first timeout was too short too. ${range}`;
   return next.atMs > undisturbed.atMs + SLACK_MS ? `${range} ${oldTimer}`
-    : `electionTimerReset() was called, but ${SELF} stood all the same. ${oldTimer}`;
+    : `electionTimerReset() was called, but ${SELF} started an election anyway. ${oldTimer}`;
 }
 
 /** 'term=4 lastLogIndex=1 lastLogTerm=1': who sent it is said already. */
@@ -124,12 +124,13 @@ const HANDLED_BY: Readonly<Record<string, string>> = {
 const TOO_EARLY: Because = {
   source: '§5.2, Figure 2 "Followers"',
   text: 'A follower must reset its timer when it hears from its leader or grants a vote. ' +
-    'Otherwise it soon stands for election itself, and deposes one good leader after the other.',
+    'Otherwise it soon stands for election itself, and keeps deposing healthy leaders.',
 };
 const TOO_LATE: Because = {
   source: '§5.2, Figure 2 "Followers"',
   text: 'A server whose log is too old to win may ask again and again. If its requests reset the ' +
-    'timers of the others, the servers that could win never stand, and there is no leader.',
+    'timers of the others, the servers that could win never start an election, and there is no ' +
+    'leader.',
 };
 
 export function afresh(rows: readonly Omit<TimerRule, 'startsAfresh'>[]): readonly TimerRule[] {

@@ -31,7 +31,7 @@ lab('7a', 'persistence', () => {
       await cluster.runFor(30 * cluster.settings.heartbeatIntervalMs);
       const allowance = {
         most: 0, what: '30 heartbeats', why: NOTHING_NEW,
-        hint: 'Does `answer` append and sync only if something has changed? For a heartbeat, ' +
+        hint: 'Does answer() append and sync only if something has changed? For a heartbeat, ' +
           'changes.vote is false and changes.log is undefined.',
       };
       for (const server of cluster.servers) {

@@ -8,7 +8,7 @@ import type {Because} from '../../harness/scenario';
 
 export const ONE_VOTE: Because = {
   source: '§5.2; Figure 2, "State"',
-  text: 'A vote is for the whole term, also after a crash. A server that forgot it would vote ' +
+  text: 'A vote is for the whole term, even after a crash. A server that forgot it would vote ' +
     'again, and two candidates could each have a majority.',
 };
 
@@ -21,7 +21,7 @@ export const LATER_TERM: Because = {
 export const APPLIES_AGAIN: Because = {
   source: '§5.3; Figure 2, "State"',
   text: 'commitIndex and lastApplied are volatile, and so is the state machine. As soon as a ' +
-    'leader says what is committed, a server that started again applies its log from the start.',
+    'leader says what is committed, a restarted server applies its log from the start.',
 };
 
 export const STAYS: Because = {

@@ -122,8 +122,8 @@ function expectThere(cluster: TimedCluster, {index, command}: Seen, lastIndex: n
     facts: cluster.whatAllDid(),
     why: {
       source: '§5.4.3, Figure 3',
-      text: 'What one server has given to its state machine is there for ever, whoever crashes ' +
-        'and comes back.',
+      text: 'Once any server has applied a command, it is permanent, no matter which servers ' +
+        'crash.',
     },
   });
 }

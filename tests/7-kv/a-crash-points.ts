@@ -11,6 +11,7 @@ import type {ServerId} from '../../harness/raft/messages';
 import {LabFailure} from '../../harness/scenario';
 import type {Scene} from '../../harness/scenario';
 import type {TimedCluster} from '../../harness/protocols/raft/cluster/timed-cluster';
+import {counted} from '../../harness/world/text-layout';
 
 /** The goal that tells that the seeds have come to the end: in one of them nobody crashed. */
 export const BEYOND_THE_END = 'run without a crash';
@@ -81,15 +82,15 @@ function tooMany(counted: readonly Effect['kind'][], {fewerThan}: Points): never
   throw new LabFailure({
     kind: 'cost', rule: 'few-effects',
     claim: `Too many effects: ${counted.length} and perhaps more, at most ${fewerThan - 1} ` +
-      'allowed for what all servers do in this story.',
+      'allowed for all servers together in this test.',
     facts: [{
-      who: 'all', what: `${of('send')} messages, ${of('append')} records, ${of('sync')} syncs, ` +
-        `${of('rewrite')} rewrites`,
+      who: 'all', what: `${counted(of('send'), 'message')}, ${counted(of('append'), 'record')}, ` +
+        `${counted(of('sync'), 'sync')}, ${counted(of('rewrite'), 'rewrite')}`,
     }],
     why: {
       source: 'Figure 2, "State"',
-      text: 'Only what has changed must be saved. Here somebody crashes after each effect in ' +
-        'turn, and that takes as many worlds as there are effects.',
+      text: 'Only what has changed must be saved. This test tries a crash after each effect, so ' +
+        'it needs one run per effect.',
     },
     functions: ['persistence.answer'],
   });

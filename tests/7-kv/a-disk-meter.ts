@@ -10,6 +10,7 @@ import type {ServerId} from '../../harness/raft/messages';
 import {LabFailure} from '../../harness/scenario';
 import type {Because, Scene} from '../../harness/scenario';
 import {patternOf} from '../../harness/world/broken-rule';
+import {counted} from '../../harness/world/text-layout';
 
 interface Work {
   records: number;
@@ -61,8 +62,8 @@ export class DiskMeter {
         `${found}, at most ${most} allowed for ${what}.`,
       facts: cluster.servers.map(who => ({
         who, atMs: world.nowMs,
-        what: `${this.count('records', who)} records, ${this.count('syncs', who)} syncs, ` +
-          `${world.storedBytes(who)} bytes stored`,
+        what: `${counted(this.count('records', who), 'record')}, ` +
+          `${counted(this.count('syncs', who), 'sync')}, ${world.storedBytes(who)} bytes stored`,
       })),
       why, hint, functions, ...cause === undefined ? {} : {origin: {text: cause, functions}},
     });

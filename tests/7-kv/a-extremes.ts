@@ -39,7 +39,7 @@ export function storeBatch(call: 'receiveBatch' | 'appendBatch', batch: Batch): 
   return {
     call, given: batch,
     did: `let S1 ${call === 'receiveBatch' ? 'receive' : 'append'} ${count} entries of term ` +
-      `${term} behind index ${prevLogIndex}, all in one input`,
+      `${term} after index ${prevLogIndex}, all in one input`,
   };
 }
 

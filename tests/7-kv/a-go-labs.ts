@@ -120,7 +120,7 @@ function noAgreement(cluster: TimedCluster, left: readonly Command[]): never {
     why: {
       source: '§5.3',
       text: 'A majority of the servers is up all the time and can talk, though one message in ' +
-        'ten is lost. What a leader sends and gets no answer to, it sends again.',
+        'ten is lost. A leader resends every request that gets no answer.',
     },
   });
 }

@@ -148,12 +148,12 @@ function expectCommands({log}: ServerView, before: Before, atMs: number): void {
   const [found, known] = [log, before.log].map(one => JSON.stringify(one[wrong]?.command));
   throw new LabFailure({
     kind: 'contract', rule: 'commands-survive-restarts', form: patternOf(found ?? 'none'),
-    claim: `${SELF} started again with the command ${found ?? 'none'} at index ${wrong + 1} — ` +
+    claim: `${SELF} restarted with the command ${found ?? 'none'} at index ${wrong + 1} — ` +
       `before, it was ${known ?? 'none'}.`,
     facts: [{who: SELF, what: `log ${drawLog(log)}; at index ${wrong + 1} ${found ?? ''}`, atMs}],
     why: {
       source: '§5.3; Figure 2, "State"',
-      text: 'A command is any JSON value, null, false and 0 too, and an entry never changes.',
+      text: 'A command is any JSON value, including null, false and 0, and an entry never changes.',
     },
     functions: ['persistence.restore', 'persistence.answer'],
   });
@@ -163,13 +163,13 @@ function volatileKept(view: ServerView, atMs: number): never {
   const {role, commitIndex} = view.state;
   throw new LabFailure({
     kind: 'contract', rule: 'restarts-as-a-follower', form: role,
-    claim: `${SELF} started again as a ${role} with commitIndex ${commitIndex} — it begins as a ` +
+    claim: `${SELF} restarted as a ${role} with commitIndex ${commitIndex} — it begins as a ` +
       'follower, and nothing was committed.',
     facts: factsOf(view, atMs),
     why: {
       source: '§5.2; Figure 2, "State"',
-      text: 'Role and commitIndex are volatile. Others may have elected a leader meanwhile; what ' +
-        'is committed, the next leader will say.',
+      text: 'Role and commitIndex are volatile. Others may have elected a leader meanwhile; the ' +
+        'next leader will say what is committed.',
     },
     functions: ['persistence.restore'],
   });

@@ -19,7 +19,7 @@ const REPLACED: Because = {
   source: '§5.3, §5.4.2, Figure 8',
   text: 'The leader of term 4 has replaced both entries of term 3 by one of term 2, and S3 has ' +
     'confirmed it. An entry that comes back from the disk is in no other log, and later ones are ' +
-    'appended behind it.',
+    'appended after it.',
 };
 
 interface TakeCase extends Row {
@@ -136,7 +136,8 @@ lab('7b', 'snapshots', () => {
       }
       cluster.expectVotedFor('S3', granted ? 'S2' : null, {
         source: '§5.4.1', functions: ['election.handleRequestVote'],
-        text: `S3 has a snapshot that ends with entry 4/3, and no entry behind it. ${granted
+        text: 'S3 has a snapshot that ends with entry 4/3, and no entry after it. ' +
+          `${granted
           ? 'The candidate is at least as up to date' : 'The candidate is less up to date'}: ` +
           `${because}. lastIncludedIndex and lastIncludedTerm are the end of such a log.`,
       });

@@ -17,14 +17,14 @@ const GONE = {
 const THERE = {
   source: '§7',
   text: 'A snapshot is large, and a follower takes it only if it must: with the last entry of ' +
-    'the snapshot in its log, the entries behind it are all it lacks.',
+    'the snapshot in its log, the entries after it are all that it needs.',
 };
 const COVERED = {
   why: {
     source: '§7; Figure 2, "AppendEntries RPC"',
     text: 'S1 did not hear that S3 has the entries, so it sends them again from index 3 on. S3 ' +
       'has discarded the entry at prevLogIndex, but that entry is committed, so it matches. If ' +
-      'S3 refuses, S1 sends the same request for ever.',
+      'S3 refuses, S1 sends the same request forever.',
   },
   hint: 'Does handleAppendEntries compare termAt(prevLogIndex) itself? What does that return for ' +
     'an index below lastIncludedIndex?',
@@ -142,7 +142,7 @@ lab('7b', 'snapshots', () => {
 
       await cluster.letLead('S4', {
         source: '§5.4.1, §7',
-        text: 'S4 has a snapshot up to entry 4/3 and no entry behind it: lastLogIndex is 4 and ' +
+        text: 'S4 has a snapshot up to entry 4/3 and no entry after it: lastLogIndex is 4 and ' +
           'lastLogTerm 3, and nobody has more.',
       });
       const index = await cluster.one('x', {servers: 4});

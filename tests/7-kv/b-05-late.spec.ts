@@ -107,8 +107,8 @@ lab('7b', 'snapshots', () => {
       await cluster.release(RESULTS);
       cluster.expectSame('S1', 'matchIndex[S3]', cluster.view('S1').state.matchIndex['S3'], 0, {
         source: '§5.1; Figure 2, "Rules for Servers"',
-        text: 'S1 leads another term now, and knows nothing of its followers from its first ' +
-          'time. In between, another leader may have overwritten what they held.',
+        text: 'S1 leads another term now, and cannot rely on what it knew about its followers in ' +
+          'the earlier term. In between, another leader may have overwritten what they held.',
       });
     });
 
@@ -144,7 +144,7 @@ lab('7b', 'snapshots', () => {
       await cluster.runFor(10);
       cluster.expectSame('S1', 'matchIndex[S3]', cluster.view('S1').state.matchIndex['S3'], 0, {
         source: '§5.1; harness/raft/messages.ts',
-        text: 'S3 has refused the snapshot, in term 5, which S1 leads. Nothing of it is on S3.',
+        text: 'S3 has refused the snapshot, in term 5, which S1 leads. S3 has stored none of it.',
       });
     });
 
@@ -190,12 +190,12 @@ function expectNothingNoted({cluster}: Scene, server: ServerId): void {
     claim: `${server} noted matchIndex ${noted.map(([id, index]) => `${id}=${index}`).join(' ')} ` +
       `as a ${role} — results count only for the leader of their term.`,
     facts: [
-      {who: server, what: `led term ${currentTerm}, crashed, and started again as a follower`},
+      {who: server, what: `led term ${currentTerm}, crashed, and restarted as a follower`},
       {who: server, what: `was then sent results of term ${currentTerm}`, atMs: cluster.nowMs},
     ],
     why: {
       source: '§7; Figure 2, "State"',
-      text: 'Only leaders keep nextIndex and matchIndex. An equal term does not say that this ' +
+      text: 'Only leaders keep nextIndex and matchIndex. A matching term does not mean that this ' +
         'server still leads.',
     },
     functions: ['compaction.receiveInstallSnapshotResults'],

@@ -18,13 +18,13 @@ const ONCE: Because = {
 };
 const FOLLOWS: Because = {
   source: '§5.3, §7',
-  text: 'A follower that has answered InstallSnapshot has nothing under way, and still lacks the ' +
-    'entries behind the snapshot. The answer is the moment to send them.',
+  text: 'A follower that has answered InstallSnapshot has no request in flight, and still lacks ' +
+    'the entries after the snapshot. The answer is the moment to send them.',
 };
 const SILENT: Because = {
   source: '§5.3, §7',
-  text: 'A follower that does not answer is sent the same thing again after rpcTimeoutMs. A ' +
-    'heartbeat in between keeps its election timer quiet, and costs next to nothing.',
+  text: 'If a follower does not answer, the leader resends the request after rpcTimeoutMs. A ' +
+    'heartbeat in between resets its election timer, and costs next to nothing.',
 };
 
 const SAVED: Because = {
@@ -102,7 +102,7 @@ lab('7b', 'snapshots', () => {
       for (const server of ['S1', 'S3']) {
         meter.expectAtMost('syncs', server, {
           most: 0, what: '20 heartbeats after a snapshot', why: SAVED,
-          hint: 'Does `answer` ask whether there is a snapshot, or whether it has changed?',
+          hint: 'Does answer() ask whether there is a snapshot, or whether it has changed?',
         });
       }
 

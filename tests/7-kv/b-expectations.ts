@@ -39,17 +39,18 @@ export async function expectSnapshot(
     return expectLastTerm(cluster.view(server), {index, term}, cluster.nowMs);
   }
   const {state, log} = cluster.view(server);
-  const named = (upTo: number): string => upTo === 0 ? 'no snapshot' : `one up to index ${upTo}`;
+  const named = (upTo: number): string => upTo === 0 ? 'no snapshot' : 'a snapshot up to index ' +
+    `${upTo}`;
   throw new LabFailure({
     kind: 'contract',
     rule: 'snapshot-up-to-the-right-index', isOfRow: true,
     form: index < state.lastIncludedIndex ? 'gap' : `${index > 0} ${wanted.index > 0}`,
-    claim: `${server} has ${named(index)}, and must have ${named(wanted.index)} — ` +
+    claim: `${server} has ${named(index)}, but must have ${named(wanted.index)} — in this test, ` +
       `${wanted.because}.`,
     facts: [{
       who: server, atMs: cluster.nowMs,
-      what: `lastIncludedIndex ${state.lastIncludedIndex}, lastApplied ${state.lastApplied}, ` +
-        `log to index ${log.length}`,
+      what: `lastIncludedIndex ${state.lastIncludedIndex}, lastApplied ${state.lastApplied}, log ` +
+        `up to index ${log.length}`,
     }],
     why: {
       source: '§7, Figure 12',
@@ -79,13 +80,13 @@ function expectShortLog({id, state, log}: ServerView, index: number, atMs: numbe
   if (first >= index) return;
   throw new LabFailure({
     kind: 'contract', rule: 'log-begins-behind-the-snapshot',
-    claim: `${id} has a snapshot up to index ${index}, and its log still begins with entry ` +
-      `${first} — what a snapshot covers must leave the log.`,
+    claim: `${id} has a snapshot up to index ${index}, but its log still begins with entry ` +
+      `${first} — the entries that a snapshot covers must be discarded.`,
     facts: [{who: id, atMs, what: `log from index ${first} to ${log.length}`}],
     why: {
       source: 'labs/7-kv/b-snapshots.md, "Rules"',
-      text: 'The log begins behind the snapshot. Of the entries that it covers only the last may ' +
-        'stay.',
+      text: 'The log starts after the snapshot. Of the entries that the snapshot covers, only ' +
+        'the last may stay.',
     },
     functions: ['compaction.takeSnapshot', 'log.discardThrough'],
   });
@@ -142,8 +143,8 @@ export function expectRestored({cluster}: Scene, server: ServerId, because: Beca
   if (restoredIndex > 0) return;
   throw new LabFailure({
     kind: 'contract', rule: 'restored-by-a-snapshot',
-    claim: `${server} was not brought up by a snapshot — the entries it lacks are in no log any ` +
-      'more.',
+    claim: `${server} did not catch up from a snapshot — it needs one, because no log still has ` +
+      'its missing entries.',
     facts: [{
       who: server, what: `lastApplied ${state.lastApplied}, no snapshot given to its state machine`,
       atMs: cluster.nowMs,
@@ -159,8 +160,7 @@ export function expectAllApplied({cluster}: Scene, index: number, because: Becau
     if (hasApplied(view, index)) continue;
     throw new LabFailure({
       kind: 'progress', rule: 'all-entries-reach-the-service', instance: `${cluster.nowMs}ms`,
-      claim: `No entry ${index} at the state machine of ${server} within ${cluster.nowMs}ms of ` +
-        'virtual time.',
+      claim: `No entry ${index} applied by ${server} within ${cluster.nowMs}ms of virtual time.`,
       facts: cluster.servers.map(id => {
         const {state: {commitIndex, lastApplied}, restoredIndex} = cluster.view(id);
         return {

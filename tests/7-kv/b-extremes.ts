@@ -116,7 +116,7 @@ function installSnapshot({index, term, data}: Snapshot): TrialStep {
 function appendBehind(late: number): TrialStep {
   const term = late + 2;
   return {
-    call: 'handleAppendEntries', did: `sent S1 four entries of term ${term} behind the snapshot`,
+    call: 'handleAppendEntries', did: `sent S1 four entries of term ${term} after the snapshot`,
     given: {
       term, leaderId: 'S2', prevLogIndex: late, prevLogTerm: late, leaderCommit: late,
       entries: [...'abcd'].map(command => ({term, command})),

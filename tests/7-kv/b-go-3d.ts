@@ -113,7 +113,8 @@ async function allCrash(scene: Scene): Promise<void> {
         `index ${before} was taken already.`,
       why: {
         source: '§7; Figure 2, "State"',
-        text: 'Snapshot and log together are all that was ever agreed on. New entries follow them.',
+        text: 'The snapshot and the log together hold everything that was ever agreed on. New ' +
+          'entries follow them.',
       },
     });
   }
@@ -146,12 +147,13 @@ function expectShort({cluster, world}: Scene): void {
         `allowed with a snapshot every ${EVERY} entries.`,
       facts: log.length === 0 ? [] : [{
         who: server, atMs: cluster.nowMs,
-        what: `lastIncludedIndex ${state.lastIncludedIndex}, log to index ${log.length}`,
+        what: `lastIncludedIndex ${state.lastIncludedIndex}, log up to index ${log.length}`,
       }],
       why: {
         source: '§7',
-        text: 'A disk is full one day, and a log that only grows is read from its beginning at ' +
-          'each start. With each snapshot the entries it covers go, from the disk too.',
+        text: 'A log that only grows eventually fills the disk, and must be read in full at ' +
+          'every restart. So each snapshot must also remove the entries that it covers from the ' +
+          'disk.',
       },
     });
   }

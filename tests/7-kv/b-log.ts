@@ -140,14 +140,15 @@ function judgeStep({operation, code, answer: wanted}: Step, answer: Answer, abou
     if ('threw' in answer) return;
     throw failure(about, {
       rule: 'log-refuses-what-it-cannot-discard',
-      claim: `RaftLog accepted ${said} — it must refuse it with an error`,
+      claim: `RaftLog accepted ${said} — it must throw an error`,
       got: answer, shows: [...code, '// must throw an error'], said,
     });
   }
   if ('threw' in answer) {
     throw failure(about, {
       rule: 'snapshots-throw-nothing',
-      claim: `RaftLog threw ${answer.threw.name} in ${said} — nothing is wrong with this call`,
+      claim: `RaftLog threw ${answer.threw.name} in ${said} — this call is valid, so it must not ` +
+        'throw',
       got: answer, shows: code, said,
     });
   }
@@ -182,7 +183,7 @@ function judgeQuestion(question: Question, answer: Answer, about: About): void {
   const wanted = right === undefined ? 'undefined' : codeOf(right);
   throw failure(about, {
     rule: 'log-goes-on-behind-a-snapshot',
-    claim: `RaftLog answers ${said} with ${shownAnswer(answer)} — it must be ${wanted}`,
+    claim: `RaftLog returned ${shownAnswer(answer)} for ${said} — it must be ${wanted}`,
     got: answer, shows: printCode(`log.${said}`, right), said,
   });
 }
@@ -231,7 +232,7 @@ function failure(about: About, {rule, claim, got, shows, said}: {
   const thrown = 'threw' in got ? {stack: object.framesOf(got.threw)} : {};
   return new LabFailure({
     kind: 'contract', rule, form: patternOf(`${said} ${shownAnswer(got)}`), isOfRow: true,
-    claim: `${claim}: ${row.because}.`, ...thrown,
+    claim: `${claim} in this case: ${row.because}.`, ...thrown,
     ...'threw' in got ? {} : blameOf(about, rule, said),
     code: [...code, ...shows],
     facts: [
@@ -242,8 +243,8 @@ function failure(about: About, {rule, claim, got, shows, said}: {
     ],
     why: {
       source: '§7, Figure 12; harness/raft/log-interface.ts',
-      text: 'A snapshot replaces the beginning of the log, and indexes stay what they were. The ' +
-        'log keeps the index and the term of the last entry that was replaced, because the ' +
+      text: 'A snapshot replaces the beginning of the log, and indexes do not change. The log ' +
+        'keeps the index and the term of the last entry that was replaced, because the ' +
         'consistency check of the next entry needs them.',
     },
   });

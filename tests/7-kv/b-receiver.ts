@@ -14,7 +14,8 @@ import type {InstallSnapshotResults} from '../../harness/raft/messages';
 import type {Role} from '../../harness/raft/state';
 import {LabFailure, inThePast} from '../../harness/scenario';
 import type {Because, Past, Row, Scene} from '../../harness/scenario';
-import {patternOf} from '../../harness/world/broken-rule';
+import {observedText, patternOf} from '../../harness/world/broken-rule';
+import type {Observation} from '../../harness/world/broken-rule';
 import type {Fact, FailureParts, RuleId} from '../../harness/world/lab-failure';
 import {giveLog, lead, placeOf, snapshotOf} from './b-scene';
 import type {InstallSnapshot} from './b-scene';
@@ -86,7 +87,7 @@ async function leadAlone(scene: Scene): Promise<void> {
 }
 
 type Complain = (
-  rule: RuleId, what: string, why: Because, more?: Pick<FailureParts, 'hint' | 'origin'>,
+  rule: RuleId, what: Observation, why: Because, more?: Pick<FailureParts, 'hint' | 'origin'>,
 ) => never;
 
 function complaintsOf(
@@ -100,11 +101,11 @@ function complaintsOf(
       {who: sender, what: `sent InstallSnapshot lastIncluded=${snapshot}`},
       {who: FOLLOWER, atMs: cluster.nowMs, what: `${state.role} of term ${state.currentTerm}, ` +
         `lastIncludedIndex ${state.lastIncludedIndex}, commitIndex ${state.commitIndex}, ` +
-        `lastApplied ${state.lastApplied}, log to index ${log.length}`},
+        `lastApplied ${state.lastApplied}, log up to index ${log.length}`},
     ];
     throw new LabFailure({
       kind: 'contract', rule, form: patternOf(what), isOfRow: true,
-      claim: `${FOLLOWER} ${what} — ${because}.`, facts, why, ...more,
+      claim: `${FOLLOWER} ${observedText(what)} — in this test, ${because}.`, facts, why, ...more,
     });
   };
 }
@@ -135,7 +136,7 @@ function expectResults(
 const ANSWERS: Because = {
   source: 'Figure 13, "Results"',
   text: 'Without results, or with results for another snapshot, the leader does not learn that ' +
-    'this one is there. It sends the whole snapshot again.',
+    'this one has arrived. It sends the whole snapshot again.',
 };
 
 function expectLog({cluster}: Scene, row: InstallCase, complain: Complain): void {
@@ -149,8 +150,10 @@ function expectLog({cluster}: Scene, row: InstallCase, complain: Complain): void
   }
   const behind = drawLog(log.slice(index));
   if (behind === row.keeps) return;
-  complain('keeps-what-follows-the-snapshot',
-    `must hold ${showLog(row.keeps)} behind the snapshot, and holds ${showLog(behind)}`,
+  complain('keeps-what-follows-the-snapshot', {
+    text: `holds ${showLog(behind)} after the snapshot, but must hold ${showLog(row.keeps)}`,
+    storedAs: `must hold ${showLog(row.keeps)} behind the snapshot, and holds ${showLog(behind)}`,
+  },
     row.keeps === '' ? CONFLICTS : KEEPS,
     row.keeps === '' ? {} : {
       hint: 'Does your code discard the whole log without looking at the entry at ' +
@@ -173,7 +176,7 @@ const KEEPS: Because = {
   source: 'Figure 13, step 6',
   text: 'This log contains the snapshot\'s last entry, so the entries after it are still valid. ' +
     'The snapshot may have been sent long ago, and the leader may have counted this server for ' +
-    'the entries behind it.',
+    'the entries after it.',
 };
 
 function expectStateMachine({cluster}: Scene, row: InstallCase, complain: Complain): void {
@@ -189,8 +192,10 @@ function expectStateMachine({cluster}: Scene, row: InstallCase, complain: Compla
   for (const [name, found] of Object.entries({commitIndex, lastApplied})) {
     if (found >= least && found <= most) continue;
     const right = least === most ? `${least}` : `${least} or ${most}`;
-    complain('applies-the-snapshot',
-      `has ${name} ${found}, and it must be ${right}`, found < least ? APPLIED : BACKWARDS);
+    complain('applies-the-snapshot', {
+      text: `has ${name} ${found}, but it must be ${right}`,
+      storedAs: `has ${name} ${found}, and it must be ${right}`,
+    }, found < least ? APPLIED : BACKWARDS);
   }
 }
 
@@ -211,7 +216,7 @@ const APPLIED: Because = {
   source: '§7, Figure 12; Figure 13, step 8',
   text: 'The entries that a snapshot replaces are committed, and they are applied as soon as the ' +
     'state machine has the snapshot. They are no longer in the log: a server with a lower ' +
-    'lastApplied waits for them for ever.',
+    'lastApplied waits for them forever.',
 };
 const SKIPPED: Because = {
   source: '§7, Figure 12; Figure 13, step 8',
@@ -256,14 +261,22 @@ export async function expectHeard(scene: Scene, row: SenderCase): Promise<void> 
   const isTimerNew = state.electionTimerResets > before.electionTimerResets;
   if (row.sender === 'leader') {
     const {role: now, currentTerm: entered, leaderId} = state;
-    if (now !== 'follower') complain('follows-who-sends-a-snapshot',
-      `is ${now}, and it must be follower`, FOLLOWS);
-    if (entered !== term) complain('enters-the-term-of-a-snapshot',
-      `is in term ${entered}, and it must be ${term}`, FOLLOWS);
-    if (leaderId !== 'S2') complain('knows-who-sent-the-snapshot',
-      `has leaderId ${leaderId}, and it must be S2`, FOLLOWS);
-    if (!isTimerNew) complain('snapshot-resets-the-timer',
-      'let its election timer run, and must reset it', FOLLOWS);
+    if (now !== 'follower') complain('follows-who-sends-a-snapshot', {
+      text: `is a ${now}, but it must be a follower`,
+      storedAs: `is ${now}, and it must be follower`,
+    }, FOLLOWS);
+    if (entered !== term) complain('enters-the-term-of-a-snapshot', {
+      text: `is in term ${entered}, but it must be in term ${term}`,
+      storedAs: `is in term ${entered}, and it must be ${term}`,
+    }, FOLLOWS);
+    if (leaderId !== 'S2') complain('knows-who-sent-the-snapshot', {
+      text: `has leaderId ${leaderId}, but it must be S2`,
+      storedAs: `has leaderId ${leaderId}, and it must be S2`,
+    }, FOLLOWS);
+    if (!isTimerNew) complain('snapshot-resets-the-timer', {
+      text: 'did not reset its election timer, although it must',
+      storedAs: 'let its election timer run, and must reset it',
+    }, FOLLOWS);
     return;
   }
   if (isTimerNew) complain('replaced-leader-resets-no-timer', 'reset its election timer', REPLACED);

@@ -48,14 +48,15 @@ export function expectBehind(
 ): void {
   const {state: {commitIndex, lastApplied}, log, restoredIndex} = cluster.view(server);
   const fail = (form: string, how: string, hint: string): never => {
-    const snapshot = restoredIndex === 0 ? 'no snapshot' : `a snapshot to index ${restoredIndex}`;
+    const snapshot = restoredIndex === 0 ? 'no snapshot' : 'a snapshot up to index ' +
+      `${restoredIndex}`;
     throw new LabFailure({
       kind: 'contract', rule: 'restarts-behind-its-snapshot', form,
-      claim: `${server} started again ${how}.`,
+      claim: `${server} restarted ${how}.`,
       facts: [
-        {who: server, what: `had a snapshot up to index ${index} and a log to index ${length}`},
-        {who: server, atMs: cluster.nowMs, what: `has ${snapshot}, commitIndex ` +
-          `${commitIndex}, lastApplied ${lastApplied}, log to index ${log.length}`},
+        {who: server, what: `had a snapshot up to index ${index} and a log up to index ${length}`},
+        {who: server, atMs: cluster.nowMs, what: `has ${snapshot}, commitIndex ${commitIndex}, ` +
+          `lastApplied ${lastApplied}, log up to index ${log.length}`},
       ],
       why: BEGINS, hint,
     });
@@ -64,11 +65,11 @@ export function expectBehind(
     const found = restoredIndex === 0 ? 'without state.snapshot'
       : `with a state.snapshot up to index ${restoredIndex}`;
     fail('a snapshot up to index', `${found} — it must have its snapshot up to index ${index}`,
-      'Does restore set state.snapshot to the latest snapshot on the disk? Did answer save it?');
+      'Does restore set state.snapshot to the latest snapshot on the disk? Did answer() save it?');
   }
   if (log.length < length) {
     fail('a log up to index', `with log.lastIndex ${log.length} — it must be ${length}`,
-      'Does restore add the entries that follow the snapshot? Did answer save them with it?');
+      'Does restore add the entries that follow the snapshot? Did answer() save them with it?');
   }
   for (const [field, found] of Object.entries({commitIndex, lastApplied})) {
     if (found >= index) continue;

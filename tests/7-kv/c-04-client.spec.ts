@@ -185,8 +185,8 @@ lab('7c', 'service', () => {
       expectOneQuestion(servers);
       throw new LabFailure({
         kind: 'contract', rule: 'late-answers-count',
-        claim: 'C1 ignored an answer that came after it had asked another server — it is the ' +
-          'answer to its question.',
+        claim: 'C1 ignored an answer that came after it had asked another server — a late answer ' +
+          'to the current operation still counts.',
         facts: [{who: first.to, what: 'answered #1', atMs: scene.world.nowMs}],
         why: LATE_IS_GOOD,
       });
@@ -279,7 +279,7 @@ lab('7c', 'service', () => {
       throw new LabFailure({
         kind: 'contract', rule: 'client-stays-with-who-answered',
         claim: `C1 asked ${then.to} first, though ${first.to} had answered its last operation — ` +
-          'the server that answers leads.',
+          'a client must start with the server that last answered.',
         facts: servers.heard.map(({client, to, request, atMs}) =>
           ({who: client, what: `asked ${to}, #${request.serial}`, atMs})),
         why: STAYS, hint: 'Which server does your client remember when an answer comes late?',
@@ -340,7 +340,7 @@ function expectFollowed(
   throw new LabFailure({
     kind: 'contract', rule: 'client-follows-each-hint',
     claim: `${client} did not follow the hint in operation ${n}: it asked ${to} after ` +
-      `${tookMs}ms — a client asks the named leader at once.`,
+      `${tookMs}ms — a client must ask the named leader at once.`,
     facts: [
       {who: client, what: `was refused, and told that ${leader} leads`, atMs: refusedAtMs + 1},
       {who: client, what: `asked ${to}`, atMs},
@@ -388,7 +388,8 @@ function expectOwnIds({heard}: PlayedServers): void {
       kind: 'contract', rule: 'client-id-for-each-life',
       form: other.client === one.client ? 'former life' : 'other client',
       claim: other.client === one.client
-        ? `${one.client} has its former clientId ${shown} — each life of a client needs a new one.`
+        ? `${one.client} reused its old clientId ${shown} — a client needs a new one after every ` +
+          'restart.'
         : `${one.client} and ${other.client} both have the clientId ${shown} — each client needs ` +
           'its own.',
       facts: [other, one].map(({client, atMs}) =>

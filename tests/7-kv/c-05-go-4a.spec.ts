@@ -76,7 +76,7 @@ lab('7c', 'service', () => {
         throw new LabFailure({
           kind: 'contract', rule: 'two-of-five-decide-nothing',
           claim: `${client} was answered by one of ${leader} and ${friend} — two of five servers ` +
-            'decide nothing.',
+            'are not a majority.',
           facts: [{who: client, what: 'was answered', atMs: world.nowMs}], why: NOT_BEFORE_HEALED,
         });
       }

@@ -9,8 +9,8 @@ import type {Because} from '../../harness/scenario';
 
 export const ONCE: Because = {
   source: '§8',
-  text: 'A client that was not answered asks again, with the same number. For each client, the ' +
-    'server remembers the last number that it has applied and its outcome, and answers a retry ' +
+  text: 'A client that was not answered asks again, with the same serial. For each client, the ' +
+    'server remembers the last serial that it has applied and its outcome, and answers a retry ' +
     'with that outcome.',
 };
 
@@ -34,8 +34,8 @@ export const EVERY_STORE: Because = {
 
 export const FALSY_OUTCOME: Because = {
   source: '§8', functions: ['kv-store.apply', 'kv-store.outcomeOf'],
-  text: 'null, false and 0 are outcomes like any other. If the store takes one for "no outcome ' +
-    'yet", it applies the copy, which undoes what another client wrote in between.',
+  text: 'null, false and 0 are outcomes like any other. If the store mistakes one for "no ' +
+    'outcome yet", it applies the copy, which undoes what another client wrote in between.',
 };
 
 export const OLDER_SERIAL: Because = {
@@ -46,14 +46,14 @@ export const OLDER_SERIAL: Because = {
 
 export const EACH_ITS_OWN: Because = {
   source: '§8',
-  text: 'Every client numbers its operations from 1. An operation is known by its client and its ' +
-    'number together.',
+  text: 'Every client numbers its operations from 1. An operation is identified by its clientId ' +
+    'and serial together.',
 };
 
 export const READ_ANEW: Because = {
   source: '§8',
-  text: 'A read with a number of its own is a new read. It sees every write that was done before ' +
-    'it was asked for.',
+  text: 'A read with a new serial is a new read. It sees every write that was done before it was ' +
+    'asked for.',
 };
 
 export const NEVER_FORGOTTEN: Because = {
@@ -78,7 +78,7 @@ export const IN_THE_SNAPSHOT: Because = {
 export const ANY_OUTCOME: Because = {
   source: '§7, §8',
   text: 'null, false and 0 are outcomes like any other. If the session of such an operation is ' +
-    'missing in the snapshot, a server that restores it applies the retry as a new operation.',
+    'missing from the snapshot, a server that restores it applies the retry as a new operation.',
 };
 
 export const HINT: Because = {
@@ -120,26 +120,27 @@ export const NO_ENTRY: Because = {
 export const ASKS_ON: Because = {
   source: '§8',
   text: 'A server that does not answer may be down, cut off, or waiting for a majority that does ' +
-    'not come. Some other one leads by then, or will: a client asks until it is answered.',
+    'not come. Another server leads by then, or soon will, so a client keeps trying until it ' +
+    'gets an answer.',
 };
 
 export const SAME_NUMBER: Because = {
   source: '§8',
-  text: 'The same number means the same operation, and a new number means a new one. A server ' +
+  text: 'The same serial means the same operation, and a new serial means a new one. A server ' +
     'has no other way to distinguish a retry from a new operation.',
 };
 
 export const OF_ANOTHER: Because = {
   source: '§8',
-  text: 'Results may arrive late or twice. They carry the number of the operation that they ' +
+  text: 'Results may arrive late or twice. They carry the serial of the operation that they ' +
     'answer. Results of an earlier operation, or from before a restart of the client, say ' +
     'nothing about this one.',
 };
 
 export const LATE_IS_GOOD: Because = {
   source: '§8',
-  text: 'In a slow network every answer comes after the timeout. A client that hears only the ' +
-    'server it asked last never hears anything there.',
+  text: 'In a slow network every answer comes after the timeout. A client that listens only to ' +
+    'the last server it asked would never get one.',
 };
 
 export const FOLLOWS_HINTS: Because = {
@@ -156,8 +157,8 @@ export const TIMES_OUT: Because = {
 
 export const STAYS: Because = {
   source: '§8',
-  text: 'Leaders change rarely. A client that begins each operation with some server pays a ' +
-    'refusal or a timeout for each.',
+  text: 'Leaders change rarely. A client that begins each operation with an arbitrary server ' +
+    'keeps paying for refusals and timeouts.',
 };
 
 export const NO_FLOOD: Because = {
@@ -168,8 +169,8 @@ export const NO_FLOOD: Because = {
 
 export const OWN_ID: Because = {
   source: '§8',
-  text: 'Two clients with one clientId share their numbers. A server then takes an operation of ' +
-    'one for a retry of the other\'s, and does not apply it.',
+  text: 'Two clients with one clientId use the same serials. A server then mistakes one ' +
+    'client\'s operation for a retry by the other, and does not apply it.',
 };
 
 export const SPEED: Because = {
@@ -207,25 +208,25 @@ export const NO_LIMIT: Because = {
   source: '§7', functions: [
     userOf('kv-server', 'snapshotBytes'), userOf('kv-server', 'takeSnapshot'),
   ],
-  text: 'When to take snapshots is a setting of the service. Where snapshotBytes is null, the ' +
-    'whole log is to be kept.',
+  text: 'When to take snapshots is a setting of the service. If snapshotBytes is null, the ' +
+    'server must keep the whole log.',
 };
 
 export const NEW_LIFE: Because = {
   source: '§8',
-  text: 'A client that restarts counts from 1 again. If it keeps its clientId, servers take its ' +
-    'first operations for retries of its old ones.',
+  text: 'A client that restarts counts from 1 again. If it keeps its clientId, servers mistake ' +
+    'its first operations for retries of its old ones.',
 };
 
 export const BELOW_LIMIT: Because = {
   source: '§7',
   text: 'A snapshot writes the whole state. While the log is short, it costs more than it saves: ' +
-    'snapshotBytes says from where on it is worth it.',
+    'snapshotBytes is the size at which it becomes worthwhile.',
 };
 
 export const AS_IT_WAS: Because = {
   source: '§7, Figure 12',
   text: 'Raft keeps what KvStore.snapshot returned, and may send it much later, with the entries ' +
-    'behind it. If an object in it is still in use by the store, the snapshot holds what came ' +
-    'since, and a server that installs it gets that twice, or takes it for done.',
+    'after it. If an object in it is still in use by the store, the snapshot also holds later ' +
+    'changes, and a server that installs it gets that twice, or wrongly treats it as done.',
 };

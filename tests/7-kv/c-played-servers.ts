@@ -29,7 +29,7 @@ export class PlayedServers {
   constructor(private readonly scene: Scene) {
     const {world, cluster, clients} = scene;
     clients.history.isJudged = false;
-    world.act(`answer in the place of ${cluster.servers.join(' ')}`, {
+    world.act(`answer in place of ${cluster.servers.join(' ')}`, {
       kind: 'play servers', boxes: cluster.servers,
     });
     for (const server of cluster.servers) cluster.playedByTest.add(server);

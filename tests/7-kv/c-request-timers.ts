@@ -67,7 +67,7 @@ export async function expectRetry(
   throw new LabFailure({
     ...NO_RETRY, form: leaderHint === null ? 'pause' : 'hint',
     claim: `No retry within ${PATIENCE_MS}ms of virtual time: ${client} asked ${to} after a ` +
-      `refusal, and still waits for it. Its requestTimeoutMs is ${TIMEOUT_MS}ms.`,
+      `refusal, and is still waiting for it. Its requestTimeoutMs is ${TIMEOUT_MS}ms.`,
     facts: [
       {who: first.to, what: refusal, atMs: first.atMs},
       {who: client, what: `asked ${to}, which never answers`, atMs},

@@ -79,7 +79,7 @@ export function expectSame({client, to, atMs}: Heard, {what, wanted, found, form
   throw new LabFailure({
     kind: 'contract', rule: 'client-repeats-its-question', form: form ?? patternOf(`${what} ${is}`),
     claim: isServer ? `${client} asked ${to} — the refusal named ${String(wanted)} as leader.`
-      : `${client} asked with ${what} ${is} — it must be ${must}.`,
+      : `${client} sent a request with ${what} ${is} — it must be ${must}.`,
     facts: [{who: client, what: `asked ${to}${isServer ? '' : ` with ${what} ${is}`}`, atMs}],
     why: isServer ? FOLLOWS_HINTS : SAME_NUMBER, ...origin === undefined ? {} : {origin},
   });

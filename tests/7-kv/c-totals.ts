@@ -68,9 +68,10 @@ export function expectAppendsOnce(
         continue;
       }
       const what = again >= 0 ? 'twice' : value.includes(text) ? 'out of order' : 'not at all';
+      const problem = what === 'not at all' ? 'is missing' : `appears ${what}`;
       throw new LabFailure({
         kind: 'contract', rule: 'appends-once', found: 'appends', form: what,
-        claim: `${client} appended ${JSON.stringify(text)} once — it is there ${what}.`,
+        claim: `${client} appended ${JSON.stringify(text)} once — but it ${problem}.`,
         facts: [{who: client, what: `the value is ${JSON.stringify(value)}`, atMs: world.nowMs}],
         why: because,
       });

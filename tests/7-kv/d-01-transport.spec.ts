@@ -149,8 +149,8 @@ lab('7d', 'runtime', () => {
       await story.pass(40);
       await story.expectDelivered('S1', [...wanted, {from: 'S2', message: 'same piece'}], {
         ...COSTS_ITSELF,
-        hint: 'That message arrived in the same piece of bytes as a bad frame. Does your loop go ' +
-          'on with the next frame, or does it return?',
+        hint: 'That message arrived in the same chunk as a bad frame. Does your loop go on with ' +
+          'the next frame, or does it return?',
       });
     });
 

@@ -35,7 +35,7 @@ export function findDoubler(steps: readonly Step[], doubled: DoubledMessage): Or
   }
   return traceCutAtMs(steps) !== undefined ? undefined : {
     ...DOUBLED.byReceiver, steps: [first.sequence],
-    text: `${from} wrote that message only once, at t=${first.atMs}ms. So ${to} has doubled it.`,
+    text: `${from} wrote that message only once, at t=${first.atMs}ms. So ${to} has duplicated it.`,
   };
 }
 

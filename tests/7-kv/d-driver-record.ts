@@ -98,7 +98,7 @@ export class DriverRecord {
         'sync, and no record was waiting for one.',
       why: {
         source: 'skeleton/driver.ts, rules 3 and 4',
-        text: 'Inputs and answers wait while the disk is at work. A needless sync makes reads as ' +
+        text: 'Inputs and answers wait while the disk is busy. A needless sync makes reads as ' +
           'slow as writes, and timers late.',
       },
       hint: 'How does your code decide whether to call disk.sync? If a variable says that a sync ' +

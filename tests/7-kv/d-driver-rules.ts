@@ -9,7 +9,7 @@ import type {Rule} from './d-rule';
 
 export const ONE_AT_A_TIME: Rule = {
   id: 'driver-takes-one-input-at-a-time',
-  rule: 'the machine takes no input while another runs (rule 1)',
+  rule: 'the machine must get only one input at a time (rule 1)',
   why: 'In the middle of a message a server has changed only half of its state. An input that ' +
     'comes in between sees that half.',
   hint: 'What happens if an input arrives while `await machine.step(…)` waits? If a flag says ' +
@@ -18,8 +18,8 @@ export const ONE_AT_A_TIME: Rule = {
 
 export const IN_ORDER: Rule = {
   id: 'driver-takes-inputs-in-order',
-  rule: 'inputs are taken in the order of their arrival, whatever their kind (rule 1)',
-  why: 'An input that later ones can overtake may wait for ever while the server is busy.',
+  rule: 'inputs must be handled in order of arrival, whatever their kind (rule 1)',
+  why: 'An input that later ones can overtake may wait forever while the server is busy.',
   hint: 'How many queues are there, and from which end is an input taken? At which end is ' +
     'one added?',
 };
@@ -51,7 +51,7 @@ export const TAKEN_ONCE: Rule = {
 export const NONE_LOST: Rule = {
   id: 'driver-loses-no-input',
   rule: 'no input is lost (rule 1)',
-  why: 'A network may lose messages, and a driver may not: a call that is lost is never answered.',
+  why: 'A network may lose messages, but a driver must not: a call that is lost is never answered.',
   hint: 'If a flag says that work is under way, is it cleared when the queue is empty? What ' +
     'starts the work again if an input arrives when the last one has just ended?',
 };
@@ -59,7 +59,7 @@ export const NONE_LOST: Rule = {
 /** The places at which an input is lost. */
 export const LOST_INPUT = {
   afterStaleTimer: {
-    hint: 'When your code skips a timer input, does it go on with the inputs that wait after it?',
+    hint: 'When your code skips a timer input, does it go on with the inputs queued after it?',
     functions: [userOf('driver', '"timer"'), userOf('driver', 'step')],
   },
   beforeStart: {
@@ -88,9 +88,9 @@ export const NONE_TAKEN: Rule = {
 
 export const DISK_ORDER: Rule = {
   id: 'driver-writes-in-order',
-  rule: 'records reach the disk in the machine\'s order (rule 2)',
-  why: 'After a crash the disk holds the first of the records that were appended. In another ' +
-    'order, they are a state that the server never had.',
+  rule: 'records must reach the disk in the machine\'s order (rule 2)',
+  why: 'After a crash the disk holds a prefix of the appended records. If they are out of order, ' +
+    'they describe a state that the server never had.',
   hint: 'Does each record reach the disk once, and unchanged?',
 };
 
@@ -102,7 +102,7 @@ export const REWRITE_ORDER: Rule = {
 
 export const LEAVING_ORDER: Rule = {
   id: 'driver-sends-in-order',
-  rule: 'messages and answers leave in the machine\'s order, each once (rule 2)',
+  rule: 'messages and answers must leave in the machine\'s order, each once (rule 2)',
   why: 'The machine orders its effects so that a crash between them does no harm. In another ' +
     'order, a crash may break a rule of Raft.',
   hint: 'Do messages and answers all take the same path through your code, first in, first out?',
@@ -143,16 +143,17 @@ export const LEAVES_ONCE: Rule = {
   ...LEAVING_ORDER,
   rule: 'each message and each answer leaves once',
   why: 'A driver that repeats old messages sends more and more of them, and it answers calls ' +
-    'that are long over.',
+    'that finished long ago.',
   hint: 'Where do messages and answers wait for the disk, and does your code remove them from ' +
     'there when they leave? Can one both leave at once and wait?',
 };
 
 export const SAFE_FIRST: Rule = {
   id: 'driver-syncs-first',
-  rule: 'messages and answers after a sync leave when the sync has resolved (rule 3)',
-  why: 'S1 votes for S2, crashes before its vote is on the disk, and votes for S3 in the same ' +
-    'term: two leaders. Persistent state is on stable storage before a server answers.',
+  rule: 'messages and answers after a sync must wait until it has resolved (rule 3)',
+  why: 'Suppose that S1 votes for S2, crashes before the vote is on disk, and then votes for S3 ' +
+    'in the same term. Both could become leader. Persistent state must be on stable storage ' +
+    'before a server answers.',
   source: 'Figure 2, "Persistent state"',
   hint: 'Has a sync resolved that began after the last record on which this message or answer ' +
     'depends?',
@@ -204,7 +205,7 @@ export const SYNC_TOO_OLD: Omit<Origin, 'text'> = {
 
 export const REWRITTEN_FIRST: Rule = {
   ...SAFE_FIRST,
-  rule: 'messages and answers after a rewrite leave when the rewrite has resolved (rule 3)',
+  rule: 'messages and answers after a rewrite must wait until it has resolved (rule 3)',
   hint: 'disk.rewrite returns a promise, as disk.sync does. Do the effects after it wait for that?',
   functions: [userOf('driver', 'rewrite')],
 };
@@ -218,7 +219,7 @@ export const LEAVES: Rule = {
 
 export const AT_ONCE: Rule = {
   id: 'driver-sends-at-once',
-  rule: 'messages and answers that depend on no new record do not wait',
+  rule: 'messages and answers that depend on no new record must not wait',
   why: 'A read appends nothing. If it waits for the disk, reads are as slow as writes.',
   hint: 'Does a message or an answer wait even if no sync is due before it? Is the disk synced ' +
     'although nothing was appended?',
@@ -235,13 +236,13 @@ export const ONE_SYNC_FOR_MANY: Rule = {
 export const SYNC_NOT_SHARED: Omit<Origin, 'text'> = {
   why: {source: 'skeleton/driver.ts, rule 4', text: ONE_SYNC_FOR_MANY.why},
   hint: 'Does your loop wait for disk.sync after each input, or once after all inputs of a ' +
-    'batch? Does a batch hold all inputs that wait (step 5)?',
+    'batch? Does a batch hold all waiting inputs (step 5)?',
   functions: [userOf('driver', 'step'), userOf('driver', 'sync')],
 };
 
 export const SYNC_IS_DUE: Rule = {
   id: 'driver-sync-is-due',
-  rule: 'inputs that keep coming do not put off the sync (rule 4)',
+  rule: 'inputs that keep coming must not delay the sync (rule 4)',
   why: 'A server under load always has another input waiting. If it syncs only when the queue ' +
     'is empty, it never syncs, and nobody is ever answered.',
   hint: 'Does a batch hold only the inputs that were waiting when it began?',
@@ -253,7 +254,7 @@ export const ENDLESS_BATCH: Omit<Origin, 'text'> = {
 
 export const DEAD_DISK: Rule = {
   id: 'driver-keeps-silent-without-disk',
-  rule: 'when the disk has failed, nothing leaves any more (rule 5)',
+  rule: 'nothing may be sent after the disk has failed (rule 5)',
   why: 'After a disk error nobody knows which records are on the disk, and a second sync may ' +
     'succeed although the records of the first are gone.',
   hint: 'What happens to the messages and answers that waited for the disk, and to the ' +
@@ -262,7 +263,7 @@ export const DEAD_DISK: Rule = {
 
 export const TOLD_ONCE: Rule = {
   id: 'driver-fails-once',
-  rule: 'failed() is called once (rule 5)',
+  rule: 'it must call failed() exactly once (rule 5)',
   why: 'failed() tells the program around the driver to stop the server. If it is not called, ' +
     'clients are the first to notice.',
   hint: 'What handles a rejected promise of sync(), and of rewrite()?',
@@ -271,8 +272,8 @@ export const TOLD_ONCE: Rule = {
 
 export const RINGS: Rule = {
   id: 'driver-rings-in-time',
-  rule: 'a timer input is taken when the machine\'s clock has reached the alarm, never before, ' +
-    'and once (rule 6)',
+  rule: 'the machine must get one timer input when its clock reaches the alarm, and none before ' +
+    '(rule 6)',
   why: 'A timer that rings early starts an election against a leader who is alive; one that does ' +
     'not ring leaves a cluster without a leader.',
   hint: 'Does your code compare the alarm with parts.now(), and not with Date.now()? Is it the ' +
@@ -313,7 +314,7 @@ export const MISSED_ALARM = {
   },
   notRenewed: {functions: [userOf('driver', 'setTimeout')]},
   replaced: {
-    hint: 'A timer input for the former alarm may have been waiting. When your code skips it, ' +
+    hint: 'A timer input for the previous alarm may have been waiting. When your code skips it, ' +
       'does the loop go on, and can the next input wake the driver again? Do the new alarm and ' +
       'its timeout stay in place? If simpler tests of the timer fail too, fix those first.',
     functions: [userOf('driver', 'step'), userOf('driver', 'setTimeout')],
@@ -339,8 +340,9 @@ export const RINGS_ON_SLOW_CLOCK: Rule = {
 };
 
 export const STALE_TIMER: Omit<Origin, 'text'> = {
-  hint: 'Is the timer input of the former alarm still in your queue, or in a batch that you have ' +
-    'already taken from it? Does your code check the alarm again when that input has its turn?',
+  hint: 'Is the timer input of the previous alarm still in your queue, or in a batch that you ' +
+    'have already taken from it? Does your code check the alarm again when that input has its ' +
+    'turn?',
   functions: [
     userOf('driver', '"timer"'), userOf('driver', 'step'), userOf('driver', 'setTimeout'),
   ],
@@ -359,9 +361,9 @@ export const RANG_TWICE: Omit<Origin, 'text'> = {
 
 export const STARTED: Rule = {
   id: 'driver-waits-for-its-start',
-  rule: 'inputs that arrive before start() wait for it',
-  why: 'start() brings the effects of the machine\'s boot. The effects of all inputs come after ' +
-    'them, or the order is wrong from the beginning.',
+  rule: 'inputs that arrive before start() must wait for it',
+  why: 'start() receives the effects of the machine\'s boot. The effects of all inputs come ' +
+    'after them, or the order is wrong from the beginning.',
   hint: 'Does a new driver count as idle? Then the first input sets it to work before start().',
   functions: ['driver.constructor', 'driver.start'],
 };

@@ -81,7 +81,7 @@ export function explainLeftBehind(
     return {
       text: `The driver never called parts.${method} in this run.`,
       hint: `Does each \`${effect.kind}\` effect reach parts.${method}, whether it leaves at ` +
-        'once or has waited for a sync? When a sync has resolved, do all that waited leave?',
+        'once or has waited for a sync? When a sync has resolved, do all waiting effects leave?',
       functions: events.some(isLeaving) ? [...handlers, userOf('driver', 'sync')]
         : [userOf('driver', 'sync'), ...handlers],
     };

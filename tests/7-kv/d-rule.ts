@@ -6,7 +6,8 @@
  */
 import {refuseBox} from '../../harness/protocols/raft/cluster/read-effects';
 import type {Scene} from '../../harness/scenario/definition';
-import {patternOf} from '../../harness/world/broken-rule';
+import {observedText, patternOf} from '../../harness/world/broken-rule';
+import type {Observation} from '../../harness/world/broken-rule';
 import {LabFailure} from '../../harness/world/lab-failure';
 import type {CodeName, Fact, Origin, RuleId} from '../../harness/world/lab-failure';
 import {areFrames} from './d-shapes';
@@ -26,7 +27,7 @@ export interface Rule {
 export interface Finding {
   readonly rule: Rule;
   /** 'The driver sent "a" to S2 before …': the first half of the claim. */
-  readonly what: string;
+  readonly what: Observation;
   /** 'No answer to call 1 within 50ms of virtual time.': instead of `what` and the rule. */
   readonly missing?: string;
   /** 'Too many syncs: 20, at most 2 allowed for 20 calls.': likewise. */
@@ -67,7 +68,7 @@ export async function expectNothing(
   throw new LabFailure({
     kind: missing !== undefined ? 'progress' : cost !== undefined ? 'cost' : 'contract',
     rule: id, found: patternOf(missing ?? cost ?? what),
-    claim: missing ?? cost ?? `${what} — ${rule}.`,
+    claim: missing ?? cost ?? `${observedText(what)} — ${rule}.`,
     facts, why: {source: source ?? SOURCE, text: why},
     ...form === undefined ? {} : {form}, ...hint === undefined ? {} : {hint},
     ...functions === undefined ? {} : {functions}, ...origin === undefined ? {} : {origin},

@@ -9,7 +9,7 @@ import type {Rule} from './d-rule';
 
 export const ARRIVES: Rule = {
   id: 'transport-delivers-once-in-order',
-  rule: 'on whole connections every message arrives, once, in the order sent',
+  rule: 'on working connections, every message must arrive once, in the order sent',
   why: 'A network may lose messages (§2), but only when something is wrong with it.',
   hint: 'What happens to a message while its connection is being opened? Is it written after ' +
     'the introduction? Does the receiver deliver every frame after the first?',
@@ -17,15 +17,15 @@ export const ARRIVES: Rule = {
 
 export const ANY_PIECES: Rule = {
   id: 'transport-reads-any-pieces',
-  rule: 'however the bytes are cut into pieces, the same messages come out',
-  why: 'A connection carries bytes. A piece may hold half a message, or three and the beginning ' +
+  rule: 'the same messages must come out, no matter how the bytes are split',
+  why: 'A connection carries bytes. A chunk may hold half a message, or three and the beginning ' +
     'of a fourth.',
   hint: 'How long does a FrameDecoder live, and is every frame that push() returns looked at?',
 };
 
 export const COSTS_ITSELF: Rule = {
   id: 'transport-skips-bad-frames',
-  rule: 'a frame that is no message is skipped, and the next ones are read',
+  rule: 'an invalid frame must be skipped, and the frames after it must still be read',
   why: 'One program with a mistake may send one bad frame a minute. If that ends a ' +
     'connection, or a server, the mistake is contagious.',
   hint: 'What does the loop over the frames do with one that has an `error`?',
@@ -34,7 +34,7 @@ export const COSTS_ITSELF: Rule = {
 
 export const INTRODUCED: Rule = {
   id: 'transport-knows-who-speaks',
-  rule: 'a connection is closed if its first frame does not say which other server speaks',
+  rule: 'a connection must be closed unless its first frame names another server as the sender',
   why: 'Raft counts votes by who sent them. Messages from an unknown sender, or from a server ' +
     'outside this cluster, must not count.',
   hint: 'Do you check that the first frame names a server of this cluster, and not this server ' +
@@ -56,8 +56,8 @@ export const NOT_CLOSED: Rule = {
 export const BY_CONNECTION: Rule = {
   id: 'transport-keeps-connections-apart',
   rule: 'each connection has its own bytes and its own sender',
-  why: 'Two servers speak at the same time. Mixed bytes are broken frames; mixed names are ' +
-    'votes of the wrong server.',
+  why: 'Two servers may send at the same time. Mixing up their bytes breaks frames, and mixing ' +
+    'up their names credits votes to the wrong server.',
   hint: 'Which of your variables belong to one connection?',
 };
 
@@ -84,7 +84,7 @@ export const NO_INTRODUCTION: Omit<Origin, 'text'> = {
 
 export const ONE_WAY: Rule = {
   id: 'transport-speaks-one-way',
-  rule: 'on a connection only the server that opened it speaks',
+  rule: 'only the server that opened a connection may write to it',
   why: 'The other end may run somebody else\'s code, which does not listen there.',
   source: 'harness/raft/runtime-interfaces.ts',
   hint: 'Which connection does send() take, if the other server has opened one, too?',
@@ -93,8 +93,8 @@ export const ONE_WAY: Rule = {
 export const ONE_CONNECTION: Rule = {
   id: 'transport-one-connection',
   rule: 'one connection carries all messages from one server to another',
-  why: 'Opening a connection takes a message there and one back before the first byte is sent. ' +
-    'And what travels on two connections may arrive in another order.',
+  why: 'Opening a connection takes a round trip before the first byte is sent. Also, messages on ' +
+    'different connections may arrive out of order.',
   hint: 'When does send() open a connection, and when does it use the one that it has?',
 };
 
@@ -120,7 +120,7 @@ export const OPENED_AGAIN = {
 
 export const PACED: Rule = {
   id: 'transport-pauses',
-  rule: 'between two attempts to reach one server lie at least reconnectMs',
+  rule: 'attempts to reach the same server must be at least reconnectMs apart',
   why: 'A leader sends twenty heartbeats a second to a server that is down. Without a pause each ' +
     'of them opens a connection, which costs work at both ends.',
 };
@@ -134,9 +134,9 @@ export const NO_PAUSE: Omit<Origin, 'text'> = {
 
 export const REACHED_AGAIN: Rule = {
   id: 'transport-tries-again',
-  rule: 'when the pause is over, the next message tries again',
+  rule: 'when the pause is over, the next message must trigger a new attempt',
   why: 'A server that was restarted must hear from the others, or the cluster is one server ' +
-    'short for ever.',
+    'short forever.',
   hint: 'What do you remember of a connection that failed or ended, and who clears it?',
 };
 
@@ -176,9 +176,9 @@ export const NOT_REACHED = {
 
 export const OPENS: Rule = {
   id: 'transport-opens-by-a-message',
-  rule: 'a message that finds no connection opens one, waits for it, and is sent',
-  why: 'A server that was away for long needs one message to catch up. If the message that opens ' +
-    'the connection is always lost, the server waits until the next one.',
+  rule: 'if there is no connection, the transport must open one and then send the message',
+  why: 'A server that was away for a long time needs one message to catch up. If the message ' +
+    'that opens the connection is always lost, the server waits until the next one.',
   hint: 'Does the message that opens a connection wait for it, and is it written then?',
 };
 
@@ -186,7 +186,7 @@ export const OPENS: Rule = {
 export const NOT_WRITTEN = {
   nothing: {
     hint: 'When sockets.connect resolves, do you write the introduction and the messages that ' +
-      'waited, also if earlier attempts have failed?',
+      'waited, even if earlier attempts have failed?',
     functions: [userOf('transport', 'connect'), 'transport.send'],
   },
   introduction: {
@@ -203,7 +203,7 @@ export const NOT_WRITTEN = {
 
 export const THROWN_AWAY: Rule = {
   id: 'transport-keeps-nothing-for-the-absent',
-  rule: 'for a server that is away nothing is kept',
+  rule: 'no messages may be kept for a server that is away',
   why: 'Raft sends important messages again. Messages that are kept are out of date when they ' +
     'arrive, and until then they fill the memory of the sender.',
   hint: 'Do you throw away the messages that waited when sockets.connect rejects, and those that ' +
@@ -213,8 +213,8 @@ export const THROWN_AWAY: Rule = {
 export const BOUNDED_WHILE_OPENING: Rule = {
   ...THROWN_AWAY,
   rule: 'queuedBytesMax also limits the messages that wait while a connection is being opened',
-  why: 'Opening a connection can take long. Without a limit, the messages that wait for it fill ' +
-    'the memory of the sender.',
+  why: 'Opening a connection can take a long time. Without a limit, the messages that wait for ' +
+    'it fill the memory of the sender.',
   hint: 'Do you add the length in bytes of each waiting frame to a total, and compare that total ' +
     'with queuedBytesMax before you keep another? Once the connection is open, do you compare ' +
     'connection.bytesQueued instead?',
@@ -224,8 +224,8 @@ export const BOUNDED_WHILE_OPENING: Rule = {
 export const BOUNDED: Rule = {
   id: 'transport-bounds-its-queue',
   rule: 'no message is written while more than queuedBytesMax are queued',
-  why: 'A server that does not read is as good as down, but its connection stands. Whatever is ' +
-    'written to it stays in the memory of the writer.',
+  why: 'A server that does not read is as good as down, but its connection stays open. Whatever ' +
+    'is written to it stays in the memory of the writer.',
   hint: 'Do you compare connection.bytesQueued with queuedBytesMax before each write?',
 };
 
@@ -255,10 +255,10 @@ export const SNAPSHOTS_TAKEN: Rule = {
 
 export const CLOSED: Rule = {
   id: 'transport-closes',
-  rule: 'after close() nothing is delivered, and no connection is left',
-  why: 'The transport is closed when its server ends. A message that arrives later would find ' +
-    'only half of a server.',
-  hint: 'Does the loop over the frames of a piece check before each deliver() whether close() ' +
+  rule: 'after close(), nothing may be delivered and no connection may stay open',
+  why: 'The transport is closed when its server ends. A message that arrives later would reach a ' +
+    'server that is shutting down.',
+  hint: 'Does the loop over the frames of a chunk check before each deliver() whether close() ' +
     'has been called?',
   functions: [userOf('transport', 'deliver'), 'transport.close'],
 };
@@ -298,9 +298,9 @@ export const LEFT_OPEN = {
 
 export const HONEST: Rule = {
   id: 'transport-invents-nothing',
-  rule: 'what is delivered was sent by that server, once, and nothing overtakes on a connection',
-  why: 'A network may lose messages, and TCP neither doubles nor changes them. If that happens, ' +
-    'the transport has done it.',
+  rule: 'a connection may deliver only what its sender sent, at most once and in order',
+  why: 'A network may lose messages, but TCP neither duplicates nor changes them. If that ' +
+    'happens, the transport has done it.',
   hint: 'Is anything sent again when a connection breaks?',
 };
 
@@ -324,7 +324,7 @@ export const DOUBLED = {
   },
   byReceiver: {
     hint: 'Does your code call deliver once for each frame that push() returns? Does it keep ' +
-      'frames or bytes from an earlier piece?',
+      'frames or bytes from an earlier chunk?',
     functions: [userOf('transport', 'deliver')],
   },
 } as const satisfies Record<string, Omit<Origin, 'text'>>;
@@ -355,13 +355,13 @@ export const UNDELIVERED = {
     functions: ['transport.constructor'],
   },
   byReceiver: {
-    hint: 'Does each connection keep its own FrameDecoder and its own sender, from one piece of ' +
-      'bytes to the next? Does your loop pass every frame after the first to deliver?',
+    hint: 'Does each connection keep its own FrameDecoder and its own sender, from one chunk to ' +
+      'the next? Does your loop pass every frame after the first to deliver?',
     functions: [userOf('transport', 'deliver'), userOf('transport', 'onBytes')],
   },
   withIntroduction: {
-    hint: 'One piece of bytes may hold the introduction and further frames. Does your loop over ' +
-      'the frames go on after the introduction?',
+    hint: 'One chunk may hold the introduction and further frames. Does your loop over the ' +
+      'frames go on after the introduction?',
     functions: [userOf('transport', 'onBytes'), userOf('transport', 'deliver')],
   },
   falsy: {
@@ -369,14 +369,14 @@ export const UNDELIVERED = {
     functions: [userOf('transport', 'deliver'), userOf('transport', 'onBytes')],
   },
   skipped: {
-    hint: 'One piece of bytes may hold several frames, or part of one. Does every piece go to ' +
-      'the same FrameDecoder, and every message that push() returns to deliver?',
+    hint: 'One chunk may hold several frames, or part of one. Does every chunk go to the same ' +
+      'FrameDecoder, and every message that push() returns to deliver?',
     functions: [userOf('transport', 'deliver'), userOf('transport', 'onBytes')],
   },
   refused: {
     hint: 'Why did the introduction look wrong? Does each connection have its own FrameDecoder ' +
-      'and its own sender, which last from one piece of bytes to the next? Does your code wait ' +
-      'for the first whole frame, find the name in its message, and accept every other server?',
+      'and its own sender, which last from one chunk to the next? Does your code wait for the ' +
+      'first whole frame, find the name in its message, and accept every other server?',
     functions: [userOf('transport', 'onBytes'), userOf('transport', 'deliver')],
   },
   refusedAgain: {
@@ -385,7 +385,7 @@ export const UNDELIVERED = {
     functions: [userOf('transport', 'onBytes'), userOf('transport', 'deliver')],
   },
   closedLater: {
-    hint: 'Does your code take a later frame for the introduction? The name of the sender and ' +
+    hint: 'Does your code mistake a later frame for the introduction? The name of the sender and ' +
       'the FrameDecoder must last as long as the connection. Are both declared outside the ' +
       'listener that you pass to onBytes, and once for each connection?',
     functions: [userOf('transport', 'onBytes'), userOf('transport', 'deliver')],

@@ -113,7 +113,8 @@ export function findWrongIntroduction(steps: readonly Step[], link: Link): Origi
 export function findSplitStream(steps: readonly Step[], link: Link): Origin | undefined {
   const {length} = readStreams(steps, link).filter(({bytes}) => bytes !== '');
   return length < 2 || link.sent.length === 0 ? undefined : {
-    text: `${link.from} wrote to ${link.to} on ${length} connections, which keep no common order.`,
+    text: `${link.from} wrote to ${link.to} on ${length} connections, so their order is not ` +
+      'guaranteed.',
     hint: 'Do you remember for each server that a connection is open or being opened, and does ' +
       'the next send() find that note?',
     functions: ['transport.send', userOf('transport', 'connect')],
@@ -158,7 +159,7 @@ export function findMisdelivery(
     return because('sender', `The message is right, but its sender was ${due.from}.`);
   }
   if (isDeepStrictEqual(got.message, {from: due.from})) {
-    return because('introduction', `That is the introduction of ${due.from}, and no message.`);
+    return because('introduction', `That is the introduction of ${due.from}, not a message.`);
   }
   return !isDeepStrictEqual(got.message, {message: due.message}) ? undefined
     : because('frame', 'That is the right message, wrapped in an object.');

@@ -112,8 +112,11 @@ export async function expectBounded(
   ));
   if (strange === undefined) return;
   await story.expectNo('S1', {
-    rule: {...BOUNDED, rule: 'messages are thrown away whole'},
-    what: `${played} read bytes that are no frame`,
+    rule: {...BOUNDED, rule: 'a message must be either sent whole or dropped whole'},
+    what: {
+      text: `${played} read bytes that are not a valid frame`,
+      storedAs: `${played} read bytes that are no frame`,
+    },
     facts: strange.slice(-4).map(message => ({who: played, what: `read ${words(message)}`})),
   });
 }

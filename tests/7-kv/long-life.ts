@@ -25,8 +25,8 @@ export async function expectForgetfulLog(scene: Pick<Scene, 'world' | 'addBox'>)
   if (await live(scene, 'log', given) !== true) return;
   throw new LabFailure({
     kind: 'contract', rule: 'log-forgets-what-it-discards',
-    claim: `RaftLog keeps most of ${entries} entries in memory after discardThrough — what a ` +
-      'snapshot covers is forgotten.',
+    claim: `RaftLog keeps most of ${entries} entries in memory after discardThrough — the ` +
+      'entries that a snapshot covers must be freed.',
     facts: [
       {who: 'the test', what: `appended ${entries} entries of 1,000 characters each`},
       {who: '', what: 'and discarded them, 50 at a time: 10 MB in all'},
@@ -35,7 +35,7 @@ export async function expectForgetfulLog(scene: Pick<Scene, 'world' | 'addBox'>)
     why: {
       source: '§7, Figure 12',
       text: 'A log grows with every command of every client. Snapshots are there to bound it: a ' +
-        'server that only moves the boundary has no memory left one day.',
+        'server that only moves lastIncludedIndex eventually runs out of memory.',
     },
     code: [],
     hint: 'discardThrough moves lastIncludedIndex. What still refers to the entries before it?',
@@ -58,20 +58,20 @@ export async function expectForgottenRequests(
   if (await live(scene, 'requests', given) !== true) return;
   throw new LabFailure({
     kind: 'contract', rule: 'service-forgets-old-requests',
-    claim: `KvServer keeps something of each of ${requests} requests that one client has been ` +
-      'answered — of a client only its last request counts.',
+    claim: `KvServer still holds data for each of ${requests} answered requests from one client ` +
+      '— it must keep only a client\'s last request.',
     facts: [
       {who: 'the test', what: `set one key ${requests} times, as one client, one after the other`},
       {who: 'service', what: 'has grown by more than 20 bytes of memory for each of them'},
     ],
     why: {
       source: '§8',
-      text: 'A client asks the next thing when it has been answered, so an earlier request can ' +
-        'only be a late copy. A server that remembers them all has no memory left one day, and ' +
-        'its snapshots grow too.',
+      text: 'A client sends its next request only after it gets an answer, so an earlier request ' +
+        'can only be a late copy. A server that remembers them all eventually runs out of ' +
+        'memory, and its snapshots grow too.',
     },
     code: [],
-    hint: 'What is added for each request, and where is it taken away again?',
+    hint: 'What is added for each request, and where is it removed?',
     functions: ['kv-store.apply', 'kv-server.handleRequest', 'kv-server.apply'],
     ...await explainLeak(scene, {
       name: 'requests', given, work: `${requests} requests`,
@@ -101,8 +101,8 @@ export async function expectUntouchedState(scene: Pick<Scene, 'world' | 'addBox'
   const {keys, entries, looks, most} = {...STATE, ...found};
   throw new LabFailure({
     kind: 'cost', rule: 'service-leaves-other-keys-alone',
-    claim: `Too many looks at values: ${looks}, at most ${most} allowed for ${entries} entries ` +
-      `that leave ${keys} other keys as they are.`,
+    claim: `Too many accesses to stored values: ${looks}, at most ${most} allowed for ${entries} ` +
+      `entries that leave ${keys} other keys as they are.`,
     facts: [
       {who: 'the test', what: `stored ${keys} keys, and then set another one ${entries} times`},
       {who: 'the disk', what: 'held far less than snapshotBytes, so no snapshot was due'},
@@ -127,8 +127,8 @@ export async function expectForgottenConnections(
   if (await liveLong(scene, {program: 'manyConnections', name: 'kept', given}) !== true) return;
   throw new LabFailure({
     kind: 'contract', rule: 'transport-forgets-connections',
-    claim: `Transport keeps most of ${connections} connections that are over — nothing is kept ` +
-      'of a connection when it has ended.',
+    claim: `Transport keeps most of ${connections} closed connections in memory — it must forget ` +
+      'a connection once it has ended.',
     facts: [
       {who: 'the test', what: `opened ${connections} connections to S1, one after the other`},
       {who: '', what: 'each brought an introduction and a message, and ended'},
@@ -137,7 +137,7 @@ export async function expectForgottenConnections(
     why: {
       source: 'labs/7-kv/d-runtime.md, "Before you start"',
       text: 'A server that restarts again and again opens a new connection each time. If the ' +
-        'others keep the old ones, they have no memory left one day.',
+        'others keep the old ones, they eventually run out of memory.',
     },
     code: [],
     hint: 'Where do you store a connection that you accept, and what removes it in onClose?',
@@ -166,8 +166,8 @@ export async function expectFewSnapshots(scene: Pick<Scene, 'world' | 'addBox'>)
     ],
     why: {
       source: '§7',
-      text: 'A snapshot is written when the input is over, and only then storedBytes falls. A ' +
-        'server that has thousands of entries to apply copies its whole state for each of them.',
+      text: 'A snapshot is written when the input is over, and only then does storedBytes drop. ' +
+        'A server that has thousands of entries to apply copies its whole state for each of them.',
     },
     code: [],
     hint: 'How does your server know that it has already handed over a snapshot that is not on ' +

@@ -55,7 +55,7 @@ lab(9, 'paxos', () => {
       expectAsked(paxos, 'tea', 'three of five servers take part');
 
       await paxos.say('S4', 'S1', promised(ballot, '2:milk'));
-      expectAsked(paxos, 'tea', 'a ballot has one value, whatever later promises tell');
+      expectAsked(paxos, 'tea', 'a ballot has one value, whatever later promises report');
     });
 
     scenario('half of the servers are not a majority', {

@@ -91,7 +91,7 @@ lab(9, 'paxos', () => {
       await paxos.restart('S1');
       await paxos.say('S2', 'S1', promised(ballot));
       for (const from of ['S4', 'S5']) await paxos.say(from, 'S1', promised(ballot, '2:milk'));
-      expectAsked(paxos, 'tea', 'it has asked for that before it crashed');
+      expectAsked(paxos, 'tea', 'it asked for that value before it crashed');
     });
 
     scenario('an acceptor may crash after anything that it does', {

@@ -43,8 +43,8 @@ export async function expectAnswer(
   throw new LabFailure({
     kind: 'contract', isOfLastInput: true, isOfRow: true,
     rule: 'acceptor-answers', form: patternOf(`${told(asked)} ${told(answer)}`),
-    claim: `S1 answers ${told(asked)} with ${told(answer)} — the answer is ` +
-      `${answers.map(told).join(', or ')}: ${because}.`,
+    claim: `S1 answers ${told(asked)} with ${told(answer)} — it must answer ` +
+      `${answers.map(told).join(', or ')} in this case: ${because}.`,
     facts: heard.map(message => ({who: 'S1', what: `had heard ${told(message)}`})),
     functions: [`paxos/paxos.${asked.type === 'Prepare' ? 'handlePrepare' : 'handleAccept'}`],
   });

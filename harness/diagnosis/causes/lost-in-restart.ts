@@ -69,7 +69,7 @@ function notSaved({name, turn, mayBeIn}: OwedValue, disk: readonly string[]): Or
   }
   return {
     text: `${got} No record on its disk has it.`,
-    hint: 'Does answer save all that `changes` reports, also when several things change at once?',
+    hint: 'Does answer() save all that `changes` reports, even when several things change at once?',
     functions: [ANSWER], steps,
   };
 }
@@ -81,8 +81,8 @@ function notRead(value: OwedValue, disk: readonly string[]): Origin | undefined 
   return {
     text: `The disk of ${turn.box} had ${name}, in ${cut(record, RECORD_LENGTH_MAX)}, but ` +
       'restore did not put it back.',
-    hint: 'Do answer and restore mean the same by each field of that record? Does restore go ' +
-      'from the oldest record to the newest, and let a later one replace what it has read?',
+    hint: 'Do answer() and restore() agree on what each field of that record means? Does restore ' +
+      'go from the oldest record to the newest, and let a later one replace what it has read?',
     functions: ['persistence.restore', ANSWER], steps: [turn.sequence],
   };
 }

@@ -43,16 +43,16 @@ function stuckClient(turns: readonly Turn[], {exchanges}: FailedCluster): Origin
   const answer = concerning(request.message, exchanges.arrived).find(isOutcome);
   if (answer !== undefined) {
     return {
-      text: `The answer reached ${client} at t=${answer.atMs}ms, and its promise did not resolve.`,
-      hint: 'Does receive compare the results with the clientId and serial that were sent? Does ' +
-        'it decide by results.ok, whatever the outcome is, and then resolve the promise?',
+      text: `The answer reached ${client} at t=${answer.atMs}ms, but its promise did not resolve.`,
+      hint: 'Does receive() compare the results with the clientId and serial that were sent? ' +
+        'Does it check results.ok, whatever the outcome is, and then resolve the promise?',
       functions: [RECEIVE, SENDING], steps: [answer.sequence],
     };
   }
   const hadAlarm = turns.some(turn => hasEffect(turn, 'arm'));
   const since = hadAlarm || turns.length > 1 ? findLostAlarm(turns) : turns[0];
   return since && {
-    text: `${client} still waits, but it has set no timer since t=${since.atMs}ms.`,
+    text: `${client} is still waiting, but it has set no timer since t=${since.atMs}ms.`,
     hint: 'Does every request set a timer, a retry too? Does that timer send the request again?',
     functions: since.input.kind === 'receive' ? [RECEIVE, WAITING] : [SENDING, WAITING, RECEIVE],
     steps: [since.sequence],
@@ -70,8 +70,8 @@ function stuckAtLeader(client: string, {exchanges, leader}: FailedCluster): Orig
   if (isAnswered || index > leader.state.lastApplied) return undefined;
   if (index === 0) {
     return {
-      text: `The request reached ${leader.id}, which leads. It is in no entry, and it was not ` +
-        'answered.',
+      text: `The request reached ${leader.id}, which leads. It was not added to the log, and it ` +
+        'was not answered.',
       hint: 'Does every path through handleRequest either submit the request or answer it?',
       functions: ['kv-server.handleRequest'], steps: [arrival.sequence],
     };

@@ -100,7 +100,7 @@ function notSent(gap: Gap, lastTry: Passage | undefined, isTimed: boolean): Orig
   const unsent = knownFromMs === undefined ? `was never sent to ${id}`
     : `has not been sent to ${id} since t=${knownFromMs}ms or earlier`;
   const what = lastTry === undefined ? `Entry ${index} ${unsent}`
-    : `Entry ${index} was last sent to ${id} at t=${lastTry.atMs}ms, in vain`;
+    : `Entry ${index} was last sent to ${id} at t=${lastTry.atMs}ms, without success`;
   const text = `${what}. Its nextIndex is ${nextIndex}, and ${leader.id} has sent it ` +
     `${later.length === 0 ? 'nothing' : `${counted(later.length, 'request')} without the entry`}.`;
   const last = later.at(-1)?.message;
@@ -133,7 +133,7 @@ function notCommitted(
     .some(({message}) => message.type === 'AppendEntriesResults' && message.success &&
       message.term === currentTerm && message.matchIndex >= index));
   return !isMajority(confirming) ? undefined : {
-    text: `${what}. The confirmations arrived, and the matchIndex of ${id} does not show them.`,
+    text: `${what}. The confirmations arrived, but the matchIndex of ${id} does not show them.`,
     functions: [RESULTS],
   };
 }

@@ -94,8 +94,8 @@ function notConfirmed(
     return {
       text: `${id} was asked for a read at t=${read.atMs}ms, and began no round for it. Its ` +
         `requests still carry ${oldRound === 0 ? 'no round' : `round ${oldRound}`}.`,
-      hint: 'Does read begin a round if none is under way, and does currentRound return it? Who ' +
-        'begins the next round when one is confirmed, or was left over from an earlier term?',
+      hint: 'Does read() begin a round if none is under way, and does currentRound return it? ' +
+        'Who begins the next round when one is confirmed, or was left over from an earlier term?',
       functions: [...beginners, userOf('reads', 'sendHeartbeat'), 'reads.currentRound'],
       steps: [read.sequence],
     };

@@ -40,8 +40,8 @@ function noHeartbeatTimer({id}: ServerView, cluster: FailedCluster): Origin | un
     return {
       text: `${id} ${event} at t=${turn.atMs}ms. After that, no timer was due in time for its ` +
         'next heartbeat.',
-      hint: 'Does a timer ring once per server.settings.heartbeatIntervalMs, for as long as the ' +
-        'server leads, and each time that it does?',
+      hint: 'Does a timer fire once per server.settings.heartbeatIntervalMs, for as long as the ' +
+        'server leads, in every term that it leads?',
       functions, steps: [turn.sequence],
     };
   }
@@ -77,5 +77,5 @@ function followerEvent(turn: Turn, roleBefore: unknown): Event {
   if ('currentTerm' in reported(turn, 'fields')) {
     return ['it stood for election', RESET, 'election.becomeCandidate'];
   }
-  return ['its last one rang and started no election', userOf('timing', 'startElection'), RESET];
+  return ['its last one fired and started no election', userOf('timing', 'startElection'), RESET];
 }

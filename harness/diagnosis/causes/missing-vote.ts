@@ -6,6 +6,7 @@
  * Read next: index.ts.
  */
 import type {Origin} from '../../world/lab-failure';
+import {counted} from '../../world/text-layout';
 import {Exchanges} from './exchanges';
 import type {FailedCluster} from './failed-cluster';
 
@@ -26,8 +27,8 @@ export function missingVote({steps, size}: FailedCluster): Origin | undefined {
 
   if (2 * (voters.size + 1) > size) {
     return {
-      text: `${candidate} has ${voters.size + 1} of ${size} votes, including its own. That is a ` +
-        'majority.',
+      text: `${candidate} has ${voters.size + 1} of ${counted(size, 'vote')}, including its own. ` +
+        'That is a majority.',
       functions: ['election.receiveRequestVoteResults', 'election.becomeCandidate'],
     };
   }
@@ -38,8 +39,8 @@ export function missingVote({steps, size}: FailedCluster): Origin | undefined {
     };
   }
   return {
-    text: `${candidate} asked all other servers, and received a vote from ` +
-      `${voters.size === 0 ? 'nobody' : `only ${namesOrNobody(voters)}`}.`,
+    text: `${candidate} asked all other servers, but received ` +
+      `${voters.size === 0 ? 'no votes' : `votes from only ${namesOrNobody(voters)}`}.`,
     functions: ['election.handleRequestVote', 'terms.becomeFollower'],
   };
 }

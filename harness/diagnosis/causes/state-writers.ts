@@ -34,7 +34,7 @@ function snapshotBesideLog(turn: Turn, turns: readonly Turn[]): Origin | undefin
     text: `At t=${turn.atMs}ms, ${turn.box} saved a snapshot with lastIncluded=${saved[0]}, but ` +
       `its log had lastIncluded=${lastIncluded(fields)}. The two must be equal.`,
     hint: 'Do state.snapshot and the log get the same index, and the term of the entry at that ' +
-      'index? Does answer save state.snapshot unchanged?',
+      'index? Does answer() save state.snapshot unchanged?',
     functions: [snapshotWriter(turn), 'persistence.answer'], steps: [turn.sequence],
   };
 }
@@ -52,7 +52,7 @@ function indexInsideSnapshot({id, state}: ServerView, cluster: FailedCluster): O
     .findLast(past => 'lastIncludedIndex' in reported(past, 'fields'));
   return turn && {
     text: `At t=${turn.atMs}ms, ${id} got a snapshot up to index ${lastIncludedIndex}, but its ` +
-      `${field} is ${state[field]}. A snapshot is committed and applied.`,
+      `${field} is ${state[field]}. Everything in a snapshot counts as committed and applied.`,
     functions: [snapshotWriter(turn)], steps: [turn.sequence],
   };
 }

@@ -68,7 +68,7 @@ function misreadResults({exchanges, turns}: FailedCluster): Origin | undefined {
       : 'accepted results that belong to a different request';
     return {
       text: `At t=${atMs}ms, ${box} ${deed}.`,
-      hint: 'Does receive compare both the serial and the clientId with those of the open ' +
+      hint: 'Does receive() compare both the serial and the clientId with those of the open ' +
         'request? Does the outcome reach the caller unchanged?',
       functions: ['kv-client.receive', `kv-client.${request.message.operation.op}`],
       steps: [sequence],
@@ -98,7 +98,8 @@ function wrongOutcome(
   if (possible.length === 0 || possible.includes(results.outcome)) return undefined;
   const {operation} = request.message;
   const text = `At t=${atMs}ms, ${server} answered ${kvModel.describeInput(operation)} with ` +
-    `${JSON.stringify(results.outcome)}, but the log gives ${JSON.stringify(possible[0])}.`;
+    `${JSON.stringify(results.outcome)}, but according to the log the answer is ` +
+    `${JSON.stringify(possible[0])}.`;
   const applying = ['kv-store.apply', 'kv-server.apply', 'kv-server.handleRequest'];
   if (hasRestored) {
     return {

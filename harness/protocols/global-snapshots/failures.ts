@@ -15,9 +15,9 @@ const MESSAGES_SHOWN = 5;
 const WHY = {
   cut: 'A snapshot holds each token once: with the server that had it at its cut, or on the link ' +
     'that it was on. The cut of a server is the moment at which the snapshot reaches it.',
-  marker: 'A marker parts what was sent before the snapshot from what was sent after it. That ' +
-    'works if there is one on each link, and if nothing overtakes it.',
-  tokens: 'Servers go on as if there were no snapshot. A token that is lost here is missing in ' +
+  marker: 'A marker separates what was sent before the snapshot from what was sent after it. ' +
+    'That works if there is one on each link, and if nothing overtakes it.',
+  tokens: 'Servers go on as if there were no snapshot. A token that is lost here is missing from ' +
     'every later snapshot.',
 } as const;
 
@@ -45,8 +45,8 @@ export class Failures {
     }];
     return this.fail({
       rule: 'no-token-is-lost',
-      claim: `${server} says that it has ${tokens(said)} — with all that it sent and got, it has ` +
-        `${has}.`,
+      claim: `${server} says that it has ${tokens(said)} — after everything that it sent and ` +
+        `received, it must have ${has}.`,
       facts: got, why: 'tokens', rules: ['receiveToken'],
       hint: 'What becomes of the tokens of a message while a snapshot is being taken?',
     });
@@ -57,7 +57,7 @@ export class Failures {
       snapshot,
       rule: 'marker-comes-first', form: snapshot,
       claim: `${from} sent tokens to ${to} before the marker of snapshot ${snapshot} — the ` +
-        'marker comes first.',
+        'marker must come first.',
       facts: [this.reached(snapshot, from)],
       why: 'marker', rules: ['startSnapshot', 'receiveMarker'],
     });
@@ -76,7 +76,8 @@ export class Failures {
     return this.fail({
       snapshot,
       rule: 'one-marker-on-a-link', form: snapshot,
-      claim: `${from} sent the marker of snapshot ${snapshot} to ${to} twice — each link has one.`,
+      claim: `${from} sent the marker of snapshot ${snapshot} to ${to} twice — it must send only ` +
+        'one per link.',
       facts: [this.reached(snapshot, from)], why: 'marker',
       hint: 'Which of the markers that arrive makes a server send its own?',
     });
@@ -95,7 +96,7 @@ export class Failures {
     return this.fail({
       snapshot,
       rule: 'one-part-of-a-server', form: snapshot,
-      claim: `${server} finished snapshot ${snapshot} twice — its part is complete once.`,
+      claim: `${server} finished snapshot ${snapshot} twice — it may finish only once.`,
       facts: [this.reached(snapshot, server)], why: 'cut',
     });
   }
@@ -110,7 +111,8 @@ export class Failures {
       hint: this.truth.hadMany
         ? 'Several snapshots are being taken. To which of them does a marker belong?'
         : this.truth.partBefore(snapshot, server) !== undefined ? LEFT_OVER
-        : 'Which links does a marker speak of: all that lead to this server, or its own?',
+        : 'Which links does a marker apply to: all incoming links, or only the one that it ' +
+          'arrived on?',
     });
   }
 
@@ -143,8 +145,8 @@ export class Failures {
       snapshot,
       rule: 'part-has-what-was-under-way', form: counts.length === 0 ? 'nothing was' : 'some were',
       found: `${snapshot} has ${recorded.length === 0 ? 'nothing' : 'some'}`,
-      claim: `Snapshot ${snapshot} has ${listed(recorded)} under way from ${from} to ${to} — ` +
-        `it was ${listed(counts)}.`,
+      claim: `Snapshot ${snapshot} records ${listed(recorded)} as under way from ${from} to ` +
+        `${to} — it must record ${listed(counts)}.`,
       facts: [
         this.reached(snapshot, from), this.reached(snapshot, to),
         ...this.messagesAround(cut, from, to),
@@ -206,8 +208,9 @@ function hintFor(
     return 'A record has one count for each message. What does yours have?';
   }
   if (recorded.length > counts.length) {
-    return areMany ? 'Which fields of its memory do the snapshots share, and which does each have?'
-      : 'When does the record of a link begin, and what ends it?';
+    return areMany ? 'Which fields of its memory do the snapshots share, and which does each ' +
+      'keep separately?'
+      : 'When does the recording of a link begin, and what ends it?';
   }
   if (recorded.length < counts.length) {
     return areMany ? 'Several snapshots are being taken. To which of them does a message belong?'

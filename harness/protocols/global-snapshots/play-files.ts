@@ -72,6 +72,6 @@ function mistakeIn(
   one: Happening, system: TokenSystem, name: string,
 ): StoryMistake | undefined {
   if (one.kind !== 'send' || one.count <= system.tokensOf(one.from)) return undefined;
-  return new StoryMistake(`${name}:${one.line}: ${one.from} is to send ${tokens(one.count)}, and ` +
-    `has ${tokens(system.tokensOf(one.from))} at that moment`);
+  return new StoryMistake(`${name}:${one.line}: ${one.from} must send ${tokens(one.count)}, but ` +
+    `has only ${tokens(system.tokensOf(one.from))} at that moment`);
 }

@@ -10,6 +10,7 @@
  */
 import type {BoxId} from '../../host/box';
 import {decodeSavedText} from '../../system/saved-text';
+import {counted} from '../../world/text-layout';
 import {outOfReachOf} from './topology';
 import type {Link, Topology} from './topology';
 
@@ -52,12 +53,12 @@ export function readTopology(file: StoryFile): Topology {
   const count = further.length === 0 ? wholeNumber(number, 1, SERVERS_MOST) : undefined;
   if (count === undefined) {
     refuse(first.line, `"${said(first)}" is not the number of servers, 1 to ${SERVERS_MOST}, ` +
-      'with which such a file begins');
+      'which must be on the first line');
   }
   const tokens = readServers(rest.slice(0, count), refuse);
   const left = count - rest.slice(0, count).length;
   if (left > 0) {
-    refuse(first.line, `there are to be ${count} servers, but ${left} of them ` +
+    refuse(first.line, `the file announces ${counted(count, 'server')}, but ${left} of them ` +
       `${left === 1 ? 'has' : 'have'} no line such as "S1 10"`);
   }
   return {tokens, links: readLinks(rest.slice(count), {tokens, links: []}, refuse)};
@@ -69,12 +70,12 @@ function readServers(lines: readonly Line[], refuse: Refuse): Topology['tokens']
     const [name = '', text, ...further] = one.words;
     const count = wholeNumber(text, 0, Number.MAX_SAFE_INTEGER);
     if (count === undefined || further.length > 0) {
-      refuse(one.line, `"${said(one)}" is no server: its line has a name and its tokens, such as ` +
-        '"S1 10"');
+      refuse(one.line, `"${said(one)}" is not a server: a server's line has a name and its ` +
+        'tokens, such as "S1 10"');
     }
     // Names become keys, and text in traces.
     if (!/^[\w.-]+$/.test(name) || name in {}) {
-      refuse(one.line, `"${name}" is no name for a server: take letters and digits`);
+      refuse(one.line, `"${name}" is not a valid server name: use letters and digits`);
     }
     if (Object.hasOwn(tokens, name)) refuse(one.line, `there is a server ${name} already`);
     tokens[name] = count;
@@ -89,7 +90,8 @@ function readLinks(
   for (const one of lines) {
     const [from = '', to = '', ...further] = one.words;
     if (to === '' || further.length > 0) {
-      refuse(one.line, `"${said(one)}" is no link: its line has two servers, such as "S1 S2"`);
+      refuse(one.line, `"${said(one)}" is not a link: a link's line has two servers, such as "S1 ` +
+        'S2"');
     }
     for (const name of [from, to]) requireServer(name, tokens, one.line, refuse);
     if (from === to) refuse(one.line, `a link leads from ${from} to itself`);
@@ -106,7 +108,7 @@ export function readEvents(file: StoryFile, topology: Topology): readonly Happen
   const refuse: Refuse = refuseIn(file);
   const happenings = linesIn(file).map(one => readEvent(one, topology, refuse));
   if (happenings.some(({kind}) => kind === 'snapshot')) return happenings;
-  return refuse(undefined, 'takes no snapshot: a line such as "snapshot S1" does');
+  return refuse(undefined, 'takes no snapshot: add a line such as "snapshot S1"');
 }
 
 function readEvent(one: Line, topology: Topology, refuse: Refuse): Happening {
@@ -139,7 +141,7 @@ function readEvent(one: Line, topology: Topology, refuse: Refuse): Happening {
       if (words.length <= 1 && ticks !== undefined) return {kind: 'tick', line, ticks};
       return refuse(line, `"${said(one)}" is not of the form "tick" or "tick 5"`);
     }
-    default: return refuse(line, `"${verb}" is none of the events send, snapshot and tick`);
+    default: return refuse(line, `"${verb}" is not an event: use send, snapshot or tick`);
   }
 }
 

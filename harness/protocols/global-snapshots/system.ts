@@ -128,8 +128,8 @@ export class TokenSystem extends Boxes<Message> {
       facts: this.whatAllDid(),
       why: {
         source: 'labs/8-global-snapshots/README.md, "Before you start"',
-        text: 'A server\'s part is complete when a marker has come on each of its links. So each ' +
-          'server sends one on each of its own, and notices when it has the last.',
+        text: 'A server\'s part is complete when a marker has arrived on each incoming link. So ' +
+          'each server must send one on each outgoing link, and notice when the last one arrives.',
       },
       ...this.hintFor(this.truth.unfinished[0]),
       functions: ['startSnapshot', 'receiveMarker']
@@ -141,12 +141,12 @@ export class TokenSystem extends Boxes<Message> {
     const {truth, servers} = this;
     if (truth.hadMany) {
       return {hint: 'Several snapshots were taken at once. What does your code remember for each ' +
-        'of them, and what for all together?'};
+        'of them, and what do they share?'};
     }
     const isLater = snapshot !== undefined &&
       servers.some(server => truth.partBefore(snapshot, server) !== undefined);
     return isLater
-      ? {hint: 'What does your code still remember of the snapshot before?'} : {};
+      ? {hint: 'What does your code still remember of the previous snapshot?'} : {};
   }
 
   private async letAllThrough(): Promise<void> {

@@ -134,8 +134,8 @@ export class Truth {
     if (cut === undefined) return 'never got a marker';
     if (cut.part !== undefined) return 'finished its part';
     const missing = [...cut.underWay.keys()].filter(from => !cut.markersFrom.has(from));
-    if (cut.underWay.size === 0) return 'has no marker to wait for, and did not finish its part';
-    if (missing.length === 0) return 'got a marker on each link, and did not finish its part';
+    if (cut.underWay.size === 0) return 'has no marker to wait for, but did not finish its part';
+    if (missing.length === 0) return 'got a marker on each link, but did not finish its part';
     return `waits for a marker from ${missing.join(' and ')}, which sent none`;
   }
 }

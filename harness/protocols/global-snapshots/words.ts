@@ -2,7 +2,7 @@
 import type {Taken} from './system';
 
 /** A hint. */
-export const LEFT_OVER = 'Is this left over from the snapshot before?';
+export const LEFT_OVER = 'Is this left over from the previous snapshot?';
 
 export function tokens(count: number): string {
   return count === 1 ? '1 token' : `${count} tokens`;

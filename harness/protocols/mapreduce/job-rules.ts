@@ -90,19 +90,20 @@ export class JobRules implements Observer {
     const {id, life, sinceMs, startedAtMs} = known;
     // It may stand in a list of free workers twice.
     const again = life === 0 ? []
-      : [{who: id, what: 'started again, and had no task', atMs: startedAtMs}];
+      : [{who: id, what: 'restarted, and had no task', atMs: startedAtMs}];
     this.refuse({
       rule: 'one-task-at-a-time', form: patternOf(`${nameOf(next)} ${nameOf(has)}`),
-      claim: `${id} was given ${nameOf(next)} while it had ${nameOf(has)} — a worker has one ` +
-        'task at a time',
+      claim: `${id} was given ${nameOf(next)} while it had ${nameOf(has)} — a worker may have ` +
+        'only one task at a time',
       facts: [
         ...again,
         {who: id, what: `was given ${nameOf(has)}, and has not answered`, atMs: sinceMs},
         this.nowGiven(id, next),
       ],
       functions: [...new Set([...life === 0 ? [] : ['workerStarted'], this.running])],
-      why: 'A worker does one task after the other. While one waits behind another, somebody ' +
-        'else could do it. A result that comes late or twice does not say that its worker is free.',
+      why: 'A worker does one task after the other. A task that is queued at a busy worker could ' +
+        'have run elsewhere. A result that comes late or twice does not mean that its worker is ' +
+        'free.',
     });
   }
 
@@ -112,9 +113,10 @@ export class JobRules implements Observer {
     this.refuse({
       rule: 'reduce-after-all-maps',
       claim: `${worker} was given ${nameOf(task)} before ${nameOf(missing)} was done — reducing ` +
-        'begins when all map tasks are done',
+        'may begin only when all map tasks are done',
       facts: [this.whereIs(missing), this.nowGiven(worker, task)],
-      why: 'A reduce task needs its partition of every split. What comes later would not count.',
+      why: 'A reduce task needs its partition of every split. Pairs that arrive later would be ' +
+        'left out.',
     });
   }
 
@@ -128,13 +130,14 @@ export class JobRules implements Observer {
         one.worker === from && atMs - one.atMs >= TASK_TIMEOUT_MS);
       this.refuse({
         rule: 'no-task-done-twice', form: patternOf(name),
-        claim: `${worker} was given ${name}, which was done — no task is done twice`,
+        claim: `${worker} was given ${name}, which was already done — a finished task must not ` +
+          'run again',
         facts: [
           {who: COORDINATOR, what: `received the result of ${name} from ${from}`, atMs},
           ...this.failuresOf(task), this.nowGiven(worker, task),
         ],
         functions: [...new Set([...wasLate ? ['taskDone'] : [], ...this.mayGiveAgain(task)])],
-        why: 'The coordinator has its result. Whoever does it again does nothing else meanwhile.',
+        why: 'The coordinator already has the result. Running the task again wastes a worker.',
       });
     }
     const healthy = this.ledger.healthyWorkersOf(task).at(-1);
@@ -147,7 +150,7 @@ export class JobRules implements Observer {
         `${nameOf(waiting)} waits — a worker has ${TASK_TIMEOUT_MS}ms to answer`,
       facts: [...this.failuresOf(task), ...facts, this.whereIs(waiting)],
       functions: [...new Set([...this.hasTicked ? ['onTick'] : [], ...this.mayGiveAgain(task)])],
-      why: 'A worker is healthy, as far as anybody knows, until it has started again or has not ' +
+      why: 'A worker is healthy, as far as anybody knows, until it has restarted or has not ' +
         'answered in time. Before that, others do its task only if they have nothing else to do.',
     });
   }
@@ -163,11 +166,11 @@ export class JobRules implements Observer {
     if (nowMs - this.idleSinceMs <= IDLE_MS_MOST) return;
     this.refuse({
       rule: 'nobody-is-idle', form: patternOf(nameOf(task)),
-      claim: `${worker.id} has nothing to do while ${nameOf(task)} waits — no worker is idle ` +
+      claim: `${worker.id} has nothing to do while ${nameOf(task)} waits — no worker may be idle ` +
         'while there is work',
       facts: [this.ledger.idleness(worker), this.whereIs(task)],
-      why: 'Workers that wait make a job longer. Whenever a worker becomes free, or a task ' +
-        'begins to wait, one may be there for the other.',
+      why: 'Idle workers slow a job down. Try to assign work whenever a worker becomes free or a ' +
+        'task becomes ready.',
       functions: this.mayOweWork(worker, task),
     });
   }
@@ -186,7 +189,7 @@ export class JobRules implements Observer {
    */
   private failuresOf({number}: LedgerTask): readonly Fact[] {
     return this.failed(number).map(({name, worker: who, isLost, atMs}) =>
-      ({who, what: `was given ${name}, and ${isLost ? 'started again' : 'is late'}`, atMs}));
+      ({who, what: `was given ${name}, and ${isLost ? 'restarted' : 'is late'}`, atMs}));
   }
 
   private mayGiveAgain({number}: LedgerTask): readonly string[] {
@@ -212,8 +215,8 @@ export class JobRules implements Observer {
     const last = task.assignments.at(-1);
     if (last === undefined) return {who: nameOf(task), what: 'was never given to a worker'};
     const {worker: who, atMs} = last;
-    const since = task.result !== undefined ? 'and its result is there'
-      : last.isLost ? 'and has started again' : 'and has not answered';
+    const since = task.result !== undefined ? 'and its result has arrived'
+      : last.isLost ? 'and has restarted' : 'and has not answered';
     return {who, what: `was given ${nameOf(task)}, ${since}`, atMs};
   }
 

@@ -129,7 +129,7 @@ export class MapReduce extends Boxes<MapReduceMessage> {
   private get withoutPairs(): string {
     const empty = this.job.ledger.of('reduce').filter(({result}) =>
       result?.kind === 'reduce' && result.output.length === 0).length;
-    return empty === 0 ? '' : `, ${empty} of them without a word`;
+    return empty === 0 ? '' : `, ${empty} of them empty`;
   }
 
   private whatDid(who: BoxId): Fact {

@@ -5,6 +5,7 @@
  */
 import {plainNotation} from '../../world/plain-notation';
 import type {Fields, Lane, Notation} from '../../world/notation';
+import {counted} from '../../world/text-layout';
 
 export const notation: Notation = {
   ...plainNotation,
@@ -19,9 +20,10 @@ export const notation: Notation = {
 function told({type, kind, number, life, ...rest}: Fields): string | null {
   const task = `${String(kind)} ${String(number)}`;
   switch (type) {
-    case 'WorkerStarted': return life === 0 ? 'has started' : 'has started again';
+    case 'WorkerStarted': return life === 0 ? 'has started' : 'has restarted';
     case 'DoTask':
-      return kind === 'map' ? `do ${task}` : `do ${task}, ${countOf(rest['pairs'])} pairs`;
+      return kind === 'map' ? `do ${task}` : `do ${task}, ` +
+        `${counted(countOf(rest['pairs']), 'pair')}`;
     case 'TaskDone': return `${task} is done`;
     default: return null;
   }

@@ -34,8 +34,8 @@ export function expectResultOfOneProgram(
     ],
     why: {
       source: 'workers that fail',
-      text: 'Whoever runs a job must not see how many workers there were, who was the fastest, ' +
-        'or who crashed. The result is the one of a single program, byte for byte.',
+      text: 'The result must not depend on the number of workers, their speed, or their crashes. ' +
+        'It must equal that of a sequential program, byte for byte.',
     },
   });
 }
@@ -71,7 +71,7 @@ function differenceOf(
   }
   return {
     form: 'other',
-    claim: `The result says "${same[0]!}" — one program that reads all texts finds "${line}".`,
+    claim: `The result says "${same[0]!}" — a sequential program finds "${line}".`,
     functions: workersOwn('runReduce'),
   };
 }

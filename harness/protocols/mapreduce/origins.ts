@@ -53,7 +53,7 @@ function notReducing(ledger: JobLedger, suspects: readonly CodeName[]): Origin |
     text: `${COORDINATOR} has had the results of all map tasks since t=${atMs}ms, and has given ` +
       'out no reduce task.',
     hint: 'Does taskDone keep the partitions of each map task? After the last one, do the reduce ' +
-      'tasks begin to wait, and do the free workers get them?',
+      'tasks become ready, and do the free workers get them?',
     functions: [...new Set([TASK_DONE, ...suspects])],
   };
 }

@@ -28,14 +28,15 @@ export function expectPairsOfAllSplits(
   const concerned = split === undefined ? maps : [maps[split]!];
   throw new LabFailure({
     kind: 'safety', rule: 'each-split-counts-once', form: patternOf(what),
-    claim: `Exactly once is broken: reduce ${number} was given ${what}.`,
+    claim: `The exactly-once rule is broken: reduce ${number} was given ${what}.`,
     facts: concerned.flatMap(task => task.results.map(({worker, atMs}) =>
       ({who: COORDINATOR, what: `received the result of ${nameOf(task)} from ${worker}`, atMs})))
       .sort((one, other) => one.atMs - other.atMs),
     why: {
       source: 'the coordinator',
       text: 'A reduce task gets partition r of split 0, then of split 1, and so on, each of them ' +
-        'once. So the result does not tell which worker was the fastest, or who did a task twice.',
+        'once. So the result does not depend on which worker was the fastest, or who did a task ' +
+        'twice.',
     },
     isOfLastInput: true, functions,
   });

@@ -29,8 +29,8 @@ export function expectSamePartitions(one: Made, other: Made): void {
         ],
         why: {
           source: 'the worker',
-          text: 'If the pairs of a key come to two reduce tasks, neither has all its values, and ' +
-            'the key stands in the result twice.',
+          text: 'If the pairs of a key go to two reduce tasks, neither has all its values, and ' +
+            'the key appears in the result twice.',
         },
         functions: ['mapreduce/worker.partitionOf'],
       });
@@ -47,14 +47,14 @@ export function expectPartition(key: string, found: string, reduces: number): vo
     : `a key of ${key.length} letters, "${key.slice(0, KEY_LENGTH_SHOWN)}…"`;
   throw new LabFailure({
     kind: 'contract', rule: 'partition-is-a-number', form: patternOf(`${found} ${shown}`),
-    claim: `partitionOf returned ${found} for ${shown} — it returns a whole number from 0 to ` +
+    claim: `partitionOf returned ${found} for ${shown} — it must return a whole number from 0 to ` +
       `${reduces - 1}.`,
     facts: [{who: 'the job', what: `has the reduce tasks 0 to ${reduces - 1}, and no ${found}`}],
     why: {
       source: 'the worker',
-      text: 'A key that belongs to no reduce task is missing in the result. A number that grows ' +
-        'with each letter leaves the whole numbers that JavaScript can tell apart, and `|` and ' +
-        '`<<` make it negative.',
+      text: 'A key that belongs to no reduce task is missing from the result. A number that ' +
+        'grows with each letter soon exceeds JavaScript\'s safe integers, and `|` and `<<` make ' +
+        'it negative.',
     },
     functions: ['mapreduce/worker.partitionOf'],
   });
@@ -67,11 +67,11 @@ export function expectSpread(partitions: Partitions): void {
   const count = partitions.reduce((sum, part) => sum + part.length, 0);
   throw new LabFailure({
     kind: 'contract', rule: 'keys-are-spread',
-    claim: `Reduce ${empty} gets none of ${count} keys — different keys are spread over all tasks.`,
+    claim: `Reduce ${empty} gets none of ${count} keys — keys must be spread over all tasks.`,
     facts: partitions.map((part, n) => ({who: `reduce ${n}`, what: `gets ${part.length} keys`})),
     why: {
       source: 'the worker',
-      text: 'Reduce tasks run side by side only if there is something to do for each.',
+      text: 'Reduce tasks run in parallel only if each has something to do.',
     },
     functions: ['mapreduce/worker.partitionOf'],
   });

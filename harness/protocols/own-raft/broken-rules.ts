@@ -43,7 +43,8 @@ function takenFact({server, index, command, term, atMs}: Taken): Fact {
 }
 
 export function termFell({server, atMs}: Witness, before: number, term: number): never {
-  return refuse(`${server} went back from term ${before} to term ${term} — a term only grows.`,
+  return refuse(`${server} went back from term ${before} to term ${term} — a term must never ` +
+    'decrease.',
     [{who: server, what: `reported term ${term}`, atMs}], {
       rule: 'reported-term-only-grows', source: '§5.1',
       text: 'A server that goes back to an earlier term may vote in it again, and obeys a leader ' +
@@ -61,12 +62,12 @@ export function appliedAgain(applied: AppliedBy, lastApplied: number): never {
 }
 
 export function appliedFromLaterTerm(applied: Taken, ownTerm: number): never {
-  return refuse(`${applied.server} applied a command of term ${applied.term}, and is in term ` +
-    `${ownTerm} — a server enters a leader's term before it takes its entries.`,
+  return refuse(`${applied.server} applied a command of term ${applied.term}, but is in term ` +
+    `${ownTerm} — a server must enter a leader's term before it accepts its entries.`,
   [appliedFact(applied)], {
     rule: 'applies-nothing-of-a-later-term', source: '§5.1',
     text: 'The server still obeys the leader of its old term, which may overwrite these entries.',
-    hint: 'Does every request of a leader raise the term of its receiver?',
+    hint: 'Does every request from a leader raise the term of its receiver?',
   });
 }
 
@@ -74,7 +75,7 @@ export function appliedDifferently(first: AppliedBy, next: AppliedBy, isAfterBoo
   const {index} = next;
   const [skipper, other] = next.command === undefined ? [next, first] : [first, next];
   const isSkipped = skipper.command === undefined;
-  const who = first.server === next.server ? `${next.server}, in two lives,`
+  const who = first.server === next.server ? `${next.server}, before and after a restart,`
     : `${first.server} and ${next.server}`;
   const what = isSkipped
     ? `${skipper.server} skipped index ${index}, where ${other.server} applied a command`
@@ -82,12 +83,13 @@ export function appliedDifferently(first: AppliedBy, next: AppliedBy, isAfterBoo
   return broken('State Machine Safety', what, [first, next].map(appliedFact), {
     rule: 'all-apply-the-same', form: isSkipped ? 'skipped' : 'different',
     source: '§5.4.3, Figure 3',
-    text: 'Once a server has applied an entry at an index, every server applies the same there.',
+    text: 'Once a server has applied an entry at an index, every server must apply the same ' +
+      'entry there.',
     hint: isAfterBoot
       ? 'The service is empty after a boot. Does your server restore its snapshot, or apply its ' +
         'log from the beginning?'
       : 'Was the first entry really committed: synced on a majority, and counted in its own ' +
-        'term? Or was the second one applied without being checked against the leader\'s log?',
+        'term? Or was the second one applied without being checked instead of the leader\'s log?',
   });
 }
 
@@ -98,13 +100,14 @@ export function appliedElsewhere(
   const {server, index, command} = applied;
   const truth = indexes === undefined ? 'no server was given that command'
     : indexes.length === 0 ? 'start has refused that command'
-      : `start answered index ${indexes.join(' or ')} for that command`;
+      : `start() returned index ${indexes.join(' or ')} for that command`;
   return refuse(`${server} applied ${shown(command)} at index ${index} — ${truth}.`,
     [appliedFact(applied)], {
       rule: 'applies-where-it-was-promised', form: indexes === undefined ? 'unknown' : 'moved',
       source: '§5.3',
       text: 'A client waits for its command at the index that start returned. The command is ' +
-        'applied there or nowhere. An entry of the server\'s own is applied as null, or skipped.',
+        'applied there or nowhere. An entry that the server adds by itself is applied as null, ' +
+        'or skipped.',
       ...indexes === undefined && MISREAD.test(command ?? '') ? {
         hint: 'Does your program read and write UTF-8, whatever the locale is? This command ' +
           'looks as if characters were lost on the way.',
@@ -128,7 +131,7 @@ export function restoredOtherData(
 
 export function restoredOlder({server, atMs}: Witness, index: number, lastApplied: number): never {
   return refuse(`${server} restored a snapshot of index ${index} after it had applied index ` +
-    `${lastApplied} — a service never goes back.`,
+    `${lastApplied} — a service must never be rolled back.`,
   [{who: server, what: `restored index ${index}`, atMs}], {
     rule: 'restores-nothing-older', source: '§7, Figure 13',
     text: 'Clients may have seen the later state already.',
@@ -137,8 +140,8 @@ export function restoredOlder({server, atMs}: Witness, index: number, lastApplie
 }
 
 export function tookWithoutLeading(taken: Taken): never {
-  return refuse(`${taken.server} answered start with index ${taken.index}, and says that it does ` +
-    'not lead — only a leader takes commands.', [takenFact(taken)], {
+  return refuse(`${taken.server} returned index ${taken.index} from start(), but says that it ` +
+    'does not lead — only a leader takes commands.', [takenFact(taken)], {
     rule: 'only-a-leader-starts', source: '§5.3',
     text: 'The leader alone decides where a command goes. Any other server answers null.',
   });

@@ -24,14 +24,14 @@ export function termNotEntered({server, atMs}: Witness, term: number, heard: Hea
     text: 'A server that stays in an earlier term obeys a leader that has been replaced, or goes ' +
       'on being one.',
     hint: `Does this message carry the current term of ${heard.from}? Does ${server} look at ` +
-      'that term before all else?',
+      'that term before anything else?',
   });
 }
 
 export function unseatedByOldLeader({server, atMs}: Witness, term: number, heard: Heard): never {
-  return refuse(`${server} stopped leading term ${term} for a request of ${heard.from}, the ` +
-    `leader of term ${heard.term} — a request of an earlier term changes nothing.`,
-  [{who: server, what: 'says that it leads no longer', atMs}], {
+  return refuse(`${server} stopped leading term ${term} because of a request from ${heard.from}, ` +
+    `the leader of term ${heard.term} — a request of an earlier term changes nothing.`,
+  [{who: server, what: 'says that it no longer leads', atMs}], {
     rule: 'old-leaders-unseat-nobody', source: '§5.1',
     text: 'Old messages may arrive at any time. Each would cost the cluster an election.',
   });
@@ -39,12 +39,12 @@ export function unseatedByOldLeader({server, atMs}: Witness, term: number, heard
 
 export function termForgotten({server, atMs}: Witness, term: number, before: number): never {
   return broken('Persistence',
-    `${server} answered a leader in term ${before}, and starts again in term ${term}`,
+    `${server} answered a leader in term ${before}, but restarted in term ${term}`,
     [{who: server, what: `started in term ${term}`, atMs}], {
       rule: 'term-survives-a-crash', source: '§5.1; Figure 2, "State"',
       text: 'The server would now obey the leader of an earlier term, and let it overwrite ' +
         'entries that the later leader has counted.',
-      hint: 'Is a new term synced before the answer leaves, also if the server gave no vote in it?',
+      hint: 'Is a new term synced before the answer leaves, even if the server gave no vote in it?',
     });
 }
 
@@ -54,11 +54,11 @@ export function stoodEarly(
 ): never {
   return refuse(`${server} stood for election ${afterMs}ms after ${by} — a server waits at least ` +
     `electionTimeoutMs, here ${electionTimeoutMs}ms.`,
-  [{who: server, what: 'entered a new term when a timer rang', atMs}], {
+  [{who: server, what: 'entered a new term when a timer fired', atMs}], {
     rule: 'waits-a-whole-timeout', source: '§5.2, §5.6',
     text: 'Every needless election stops the cluster for a moment.',
-    hint: 'Does a vote restart the timer, and every request of the current leader, also one that ' +
-      'you refuse? Is the earlier timer then gone?',
+    hint: 'Do you reset the timer when you grant a vote, and on every request from the current ' +
+      'leader, even one that you refuse? Does that stop the old timer?',
   });
 }
 

@@ -14,7 +14,7 @@ export function withDecidingVotes({parts, steps}: FailedRun): FailureParts {
   const votes = facts.flatMap(win => voteFor(win, steps) ?? []).sort((a, b) => a.atMs! - b.atMs!);
   return {
     ...parts, facts: [...facts, ...votes],
-    hint: 'Can a server vote twice in a term, also across a crash? Does a candidate count each ' +
+    hint: 'Can a server vote twice in a term, even across a crash? Does a candidate count each ' +
       'voter once, and only in this term?',
   };
 }

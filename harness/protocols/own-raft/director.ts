@@ -7,7 +7,7 @@
  */
 import type {Effect} from '../../host/box';
 import type {ServerId} from '../../raft/messages';
-import type {HeldMessage} from '../../world/mail';
+import type {HeldMessage} from '../../world/messages';
 import type {World} from '../../world/world';
 import type {OutsideCluster} from './outside-cluster';
 import {StoryClocks} from './story-clocks';
@@ -50,8 +50,8 @@ export class Director {
    */
   needs(hasHappened: boolean, step: string): boolean {
     if (!hasHappened && this.missedStep === undefined && !this.isDrawn) {
-      this.missedStep = `Not tested in full: the story could not ${step}.`;
-      this.tell('missed', `the story could not ${step}`);
+      this.missedStep = `Not tested in full: the test could not ${step}.`;
+      this.tell('missed', `the test could not ${step}`);
     }
     return hasHappened && this.missedStep === undefined;
   }
@@ -73,7 +73,7 @@ export class Director {
     for (const server of cluster.servers) world.crashAfter(server, () => false);
     this.isInCharge = false;
     await this.restartCrashed();
-    world.act('all clocks run, and all mail arrives', {kind: 'release'});
+    world.act('all clocks run, and all messages arrive', {kind: 'release'});
     world.mail.hold(undefined);
     this.clocks.start(cluster.servers);
     for (const {from, to, message} of world.mail.takeHeld(() => true)) {
@@ -105,7 +105,8 @@ export class Director {
     const {cluster} = this;
     const until = (): boolean => cluster.leads(server) &&
       voters.every(voter => cluster.termOf(voter) <= cluster.termOf(server));
-    this.tell('elect', `${server} stands, and only ${voters.join(' ') || 'nobody'} can hear it`,
+    this.tell('elect', `${server} stands for election, and only ${voters.join(' ') || 'nobody'} ` +
+      'can hear it',
       server, ...voters);
     const termsBefore = voters.map(voter => cluster.termOf(voter));
     for (let attempt = 0; attempt < CANDIDACIES_MAX && !until(); attempt++) {
@@ -130,7 +131,7 @@ export class Director {
 
   /** Runs some clocks. All mail stays held. */
   async runClocks(servers: readonly ServerId[], durationMs: number): Promise<void> {
-    this.tell('clock', `${durationMs}ms pass for ${servers.join(' ')}`, ...servers);
+    this.tell('clock', `advance the clock of ${servers.join(' ')} by ${durationMs}ms`, ...servers);
     await this.clocks.run(servers, durationMs);
   }
 
@@ -151,7 +152,7 @@ export class Director {
 
   /** Delivers the held mail from one server to another, oldest first. Answers stay held. */
   async deliver(from: ServerId, to: ServerId): Promise<void> {
-    this.tell('release', `deliver the mail ${from} → ${to}`, from, to);
+    this.tell('release', `deliver the messages ${from} → ${to}`, from, to);
     for (const one of await this.neededMail(from, to)) await this.pass(one);
     if (!this.isDrawn) await this.clocks.settle([to]);
   }
@@ -160,7 +161,7 @@ export class Director {
   async exchange(
     server: ServerId, others: readonly ServerId[], limits: Limits = {},
   ): Promise<void> {
-    this.tell('release', `${server} and ${others.join(' ') || 'nobody'} get each other's mail`,
+    this.tell('release', `${server} and ${others.join(' ') || 'nobody'} get each other's messages`,
       server, ...others);
     await this.talk(server, others, {...limits, skipped: new Set()});
   }
@@ -200,7 +201,8 @@ export class Director {
 
   /** Loses the held mail from a server: all of it, or that to some others. */
   lose(from: ServerId, to: readonly ServerId[] = this.cluster.servers): void {
-    this.tell('lose', `lose the mail ${from} → ${to.filter(id => id !== from).join(' ')}`, from);
+    this.tell('lose', `lose the messages ${from} → ` +
+      `${to.filter(id => id !== from).join(' ')}`, from);
     this.world.mail.takeHeld(held => held.from === from && to.includes(held.to));
   }
 
@@ -215,13 +217,13 @@ export class Director {
   ): Promise<void> {
     const earlier = this.delivered.filter(held => isOn(held, from, to));
     const chosen = choose([...new Set(earlier.map(({message}) => message))]);
-    if (chosen.length > 0) this.tell('release', `old mail ${from} → ${to} arrives`, from, to);
+    if (chosen.length > 0) this.tell('release', `old messages ${from} → ${to} arrive`, from, to);
     for (const message of chosen) await this.pass({from, to, message});
   }
 
   /** Delivers once more all that has gone from one server to another, oldest first. */
   async repeat(from: ServerId, to: ServerId, {butLast = false} = {}): Promise<void> {
-    this.tell('release', `earlier mail ${from} → ${to} arrives again`, from, to);
+    this.tell('release', `earlier messages ${from} → ${to} arrive again`, from, to);
     const earlier = this.delivered.filter(one => isOn(one, from, to));
     if (butLast) earlier.pop();
     for (const one of earlier.slice(0, DELIVERIES_MAX)) await this.pass(one);

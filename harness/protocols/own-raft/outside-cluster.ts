@@ -126,7 +126,7 @@ export class OutsideCluster extends TimedCluster {
     const why = {
       source: '§5.2, §5.6',
       text: 'A server that hears from no leader for its election timeout stands for election. ' +
-        'With random timeouts, one of them usually wins before another one stands.',
+        'With random timeouts, one of them usually wins before another one times out.',
     };
     const idle = servers.find(id => this.isUp(id) && this.world.timerOf(id) === null);
     const isInStep = servers.length > 1 && servers.every(id => this.termOf(id) > 2) &&
@@ -135,7 +135,7 @@ export class OutsideCluster extends TimedCluster {
       return {why, hint: `${idle} has no timer. When will it stand for election?`};
     }
     if (isInStep) {
-      const hint = 'Do all servers stand at the same moment? How does each choose its timeout?';
+      const hint = 'Do all servers time out at the same moment? How does each choose its timeout?';
       return {why, hint};
     }
     const oldLeader = this.leader(this.others(...servers));

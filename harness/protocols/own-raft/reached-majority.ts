@@ -64,7 +64,7 @@ export class ReachedMajority implements Observer {
       'servers — a command is committed only when a majority stores it.', [
       {who: servers[origin.position]!, what: `was given ${shown}`, atMs: origin.atMs},
       {who: server, what: `applied ${shown}`, atMs: this.now()},
-      ...behind.map(who => ({who, what: 'has got no message that could hold it'})),
+      ...behind.map(who => ({who, what: 'has received no message that could contain it'})),
     ], {
       rule: 'applies-what-reached-a-majority', source: '§5.3',
       text: 'The other servers can elect a leader without the command, which overwrites it.',

@@ -58,12 +58,12 @@ export class SyncedMajority implements Observer {
     const count = servers.length - behind.length;
     if (2 * count > servers.length) return;
     broken('Persistence', `${server} applied ${cut(command, 40)}, which at most ${count} of ` +
-      `${servers.length} servers have synced`, behind.map(who => (
+      `${servers.length} servers had synced`, behind.map(who => (
       {who, what: `has synced no record since the command was given at t=${given.atMs}ms`})), {
       rule: 'applies-what-a-majority-synced', source: '§5.3; Figure 2, "State"',
       text: 'If all servers crash now, a majority starts again without the command, and may ' +
         'elect a leader that overwrites it.',
-      hint: 'Does each server sync an entry before it answers for it, or counts its own copy?',
+      hint: 'Does each server sync an entry before it acknowledges it, or counts its own copy?',
     });
   }
 }

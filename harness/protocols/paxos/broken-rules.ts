@@ -27,8 +27,8 @@ export class BrokenRules {
     const own = [0, 1, 2].map(round => first + round * servers.length).join(', ');
     return this.contract({
       rule: 'own-ballot-numbers',
-      claim: `${box} started ballot ${ballot} — of ${servers.length} servers, ${box} has the ` +
-        `numbers ${own} and so on.`,
+      claim: `${box} started ballot ${ballot} — with ${servers.length} servers, ${box} may use ` +
+        `only the numbers ${own} and so on.`,
       why: 'If two servers could start the same ballot, acceptors would mix up their values.',
       functions: ['startBallot'],
     });
@@ -38,7 +38,7 @@ export class BrokenRules {
   ballotAgain(box: BoxId, ballot: number, crashes: number): LabFailure {
     return this.contract({
       rule: 'new-ballot-number',
-      claim: `${box} started ballot ${ballot} a second time — each ballot has a new number.`,
+      claim: `${box} started ballot ${ballot} a second time — each ballot needs a new number.`,
       facts: this.crashOf(box, crashes),
       why: 'Acceptors cannot tell the two apart, and the second one may ask for another value.',
       functions: ['startBallot'],
@@ -53,20 +53,20 @@ export class BrokenRules {
     const madeBy = promised.byAccepting === true ? 'handleAccept' : 'handlePrepare';
     return this.contract({
       rule: 'keeps-its-promise', form: does,
-      claim: `${box} ${does} ballot ${ballot} — it had promised to take part in none before ` +
-        `ballot ${promised.ballot}.`,
+      claim: `${box} ${does} ballot ${ballot} — it had promised not to take part in any ballot ` +
+        `before ballot ${promised.ballot}.`,
       facts: [
         {who: box, atMs: promised.atMs, what: promised.byAccepting === true
           ? `accepted the value of ballot ${promised.ballot}, which is also a promise`
-          : `promised itself to ballot ${promised.ballot}`},
+          : `made a promise for ballot ${promised.ballot}`},
         ...crash,
         {who: box, what: `${does} ballot ${ballot}`, atMs: this.now()},
       ],
       why: promised.byAccepting === true
-        ? 'An acceptor tells of one proposal, that of the latest ballot it has accepted. Nobody ' +
-          'would ever hear of an earlier one that it accepts now.'
-        : 'A later proposer has chosen its value by what this acceptor had accepted until then. ' +
-          'What is added behind its back may be chosen, and then two values are.',
+        ? 'An acceptor reports only the latest proposal that it has accepted. Nobody would ever ' +
+          'hear of an earlier one that it accepts now.'
+        : 'A later proposer picked its value based on what this acceptor had accepted so far. If ' +
+          'the acceptor now accepts in an earlier ballot, two values may be chosen.',
       functions: crash.length > 0 ? [madeBy, 'restore']
         : promised.byAccepting === true ? [...new Set([madeBy, asked])] : [asked],
     });
@@ -93,13 +93,13 @@ export class BrokenRules {
   tooEarly(box: BoxId, {number, promises}: Ballot): LabFailure {
     const {servers} = this.ballots;
     const by = [...promises.keys()].sort();
-    const takePart = by.length > 1 ? `${by.join(' and ')} take part`
-      : `${by[0] ?? 'nobody'} takes part`;
+    const takePart = by.length > 1 ? `only ${by.join(' and ')} take part`
+      : `${by.length === 0 ? 'nobody' : `only ${by[0]}`} takes part`;
     return this.contract({
       rule: 'asks-after-promises-of-a-majority', form: `${by.length}`,
-      claim: `${box} asks for a value in ballot ${number}, in which only ${takePart} — it ` +
+      claim: `${box} asks for a value in ballot ${number}, in which ${takePart} — it ` +
         `needs the promises of more than half of ${servers.length} servers.`,
-      why: 'Only a majority surely has a member that knows of a value which is chosen already.',
+      why: 'Only a majority is sure to include a server that knows about an already chosen value.',
       functions: this.functionsThatHeard(box),
     });
   }
@@ -109,9 +109,9 @@ export class BrokenRules {
     return this.contract({
       rule: 'one-value-in-a-ballot',
       claim: `${box} asks for "${other}" in ballot ${number}, in which it has asked for ` +
-        `"${value}" — a ballot has one value.`,
+        `"${value}" — a ballot may have only one value.`,
       facts: [{who: box, what: `asked for "${value}"`, atMs: asked?.atMs ?? 0}, ...crash],
-      why: 'Some acceptors would count for the one value, and some for the other.',
+      why: 'Some acceptors would accept one value, and some the other.',
       functions: crash.length > 0 ? ['receivePromised', 'restore'] : this.functionsThatHeard(box),
     });
   }
@@ -141,7 +141,7 @@ export class BrokenRules {
   madeUp(box: BoxId, value: string): LabFailure {
     return new LabFailure({
       kind: 'safety', rule: 'value-was-proposed', isOfLastInput: true,
-      claim: `Validity is broken: ${box} asks for "${value}", which nobody wanted.`,
+      claim: `Validity is broken: ${box} asks for "${value}", which nobody proposed.`,
     });
   }
 

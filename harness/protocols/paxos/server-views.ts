@@ -80,7 +80,7 @@ export class ServerViews implements Observer {
       .map(([who, {role, told: {learned = null}, ballots, lastedMs}]) => ({
         who, what: [
           ...role === 'up' ? [] : [role], `started ${counted(ballots, 'ballot')}`,
-          ...ballots > 1 ? [`the last but one had ${lastedMs}ms`] : [],
+          ...ballots > 1 ? [`the previous one had ${lastedMs}ms`] : [],
           learned === null ? 'learned nothing' : `learned "${learned}"`,
         ].join(', '),
       }));

@@ -73,8 +73,8 @@ export class AskedByHand {
     if (call.value?.includes(text) !== true) return;
     throw new LabFailure({
       kind: 'cost', rule: 'forgets-what-left',
-      claim: `${group} still remembers "${text}", which stood in a shard that it has dropped — a ` +
-        'shard that has left costs no memory.',
+      claim: `${group} still remembers "${text}", which was in a shard that it has dropped — a ` +
+        'shard that has left must not take up memory.',
       functions: ['shards/shard-server.drop', 'shards/shard-server.freeze'],
       ...isClientId ? {
         hint: 'Where does a group keep its sessions, and which of them go when a shard is dropped?',

@@ -72,13 +72,15 @@ export class ClientRules {
     const hasSessions = session !== null && first.session !== null;
     throw new LabFailure({
       kind: 'safety', rule: 'operation-done-once', ...hasSessions ? {} : {form: 'no session'},
-      claim: `${client} asks for ${told} once, and it was done twice — ${hasSessions
-        ? 'a client that asks again keeps its serial' : 'every write needs a session'}.`,
+      claim: `${client} asks for ${told} once, but it was performed twice — ` +
+        `${hasSessions
+        ? 'a retry must keep its serial' : 'every write needs a session'}.`,
       facts: [first.fact, fact],
       why: {
         source: 'clients',
         text: hasSessions
-          ? 'By the serial a group knows that it has done a command. With a new one it cannot.'
+          ? 'A group recognises a retry by its serial. With a new serial, a retry looks like a ' +
+            'new command.'
           : 'A command without a session is done each time it arrives. Even a set or a delete ' +
             'then undoes what another client wrote in between.',
       },
@@ -98,10 +100,10 @@ export class ClientRules {
     throw new LabFailure({
       kind: 'contract', rule: 'tells-the-outcome', form: done === undefined ? notDone : 'other',
       claim: done === undefined
-        ? `${client} says that its operation is done, and no group has done it — a client asks ` +
-          'until a group answers with ok: true, and each operation has a new serial.'
-        : `${client} says that the outcome is ${outcome}, and the group has answered ` +
-          `${done.outcome} — that is what the operation resolves to.`,
+        ? `${client} says that its operation is done, but no group has performed it — a client ` +
+          'asks until a group answers with ok: true, and each operation has a new serial.'
+        : `${client} says that the outcome is ${outcome}, but the group answered ${done.outcome} ` +
+          '— the operation must resolve to the group\'s answer.',
       facts: fact === undefined ? [] : [fact],
       functions: ['shards/shard-client.perform'],
     });

@@ -87,7 +87,7 @@ export class GroupRules {
     const hasMoved = shard.from !== null;
     this.refuse({
       rule: 'finds-what-was-done', form: hasMoved ? 'after a move' : 'without a move',
-      claim: `${found} — what is acknowledged stays`,
+      claim: `${found} — an acknowledged write must not be lost`,
       facts: [...this.wayOf(shard, group), this.now(group, `answered ${told}`)],
       why: 'Clients were told that it was done. They must find it again, whichever group serves ' +
         'the shard now.',
@@ -120,10 +120,10 @@ export class GroupRules {
     this.refuse({
       rule: 'repeat-changes-nothing',
       claim: `${found}: it has done ${kvModel.describeInput(operation)} a second time — a ` +
-        'command is done once',
+        'command must be performed only once',
       facts: [...this.wayOf(shard, group), fact, this.now(group, `answered ${told}`)],
-      why: 'Every write needs its session, set and delete too. Done a second time, it undoes ' +
-        'what was written in between.',
+      why: 'Every write needs its session, even set and delete. Repeating a write undoes what ' +
+        'was written in between.',
       functions: ['handleCommand', ...shard.from === null ? [] : ['freeze', 'install']],
     });
   }
@@ -136,14 +136,15 @@ export class GroupRules {
     const isSameGroup = before.group === group;
     this.refuse({
       rule: 'command-done-once', form: isSameGroup ? 'same group' : 'other group',
-      claim: `${group} answers ${told} with ${JSON.stringify(outcome)}, and was asked before: ` +
-        `then the answer was ${JSON.stringify(before.outcome)} — a command is done once`,
+      claim: `${group} answers ${told} with ${JSON.stringify(outcome)}, but its earlier answer ` +
+        `to the same command was ${JSON.stringify(before.outcome)} — a command must be performed ` +
+        'only once',
       facts: [
         {who: before.group, what: `did ${command}: ${told}`, atMs: before.atMs},
         ...this.wayOf(shard, group), this.now(group, `was asked for ${command} again`),
       ],
-      why: 'A client asks again if no answer comes. What it was answered first belongs to the ' +
-        'shard, and moves with it.',
+      why: 'A client asks again if no answer comes. The first answer belongs to the shard, and ' +
+        'moves with it.',
       functions: this.behind(shard, group, 'handleCommand', ...isSameGroup ? []
         : ['freeze', 'install']),
     });
@@ -155,10 +156,10 @@ export class GroupRules {
     const hasLeft = from === group;
     this.refuse({
       kind: 'safety', rule: 'one-group-serves', form: hasLeft ? 'has left' : 'never came',
-      claim: `${group} carries out a command for shard ${shard.shard}, which ${now} — one ` +
-        'group serves a shard at a time',
+      claim: `${group} carries out a command for shard ${shard.shard}, which ${now} — only one ` +
+        'group may serve a shard at a time',
       facts: [...this.wayOf(shard, group), this.now(group, `carried out ${told}`)],
-      why: 'What a group does after it has handed a shard on, the next group never hears of.',
+      why: 'The next group never learns what the old group does after the handover.',
       functions: this.behind(shard, group, 'handleCommand', ...hasLeft ? ['freeze']
         : ['install', 'startGroup']),
     });
@@ -173,10 +174,10 @@ export class GroupRules {
       (late.order !== 'install' || shard.isServedSinceArrival);
     this.refuse({
       rule: 'shard-is-served', form: isAfterLate ? 'after a late request' : form,
-      claim: `${group} refuses a command for shard ${shard.shard}, which it serves — a shard is ` +
-        'served as soon as it has arrived, and until it is frozen',
+      claim: `${group} refuses a command for shard ${shard.shard}, which it serves — a shard ` +
+        'must be served from when it arrives until it is frozen',
       facts: [...this.wayOf(shard, group), this.now(group, `refused ${told}`)],
-      why: 'No other group has this shard, so clients ask again and again, and in vain.',
+      why: 'No other group has this shard, so clients keep retrying without success.',
       functions: hasCome && !isAfterLate && !shard.isServedSinceArrival
         ? ['install', 'startGroup', 'handleCommand']
         : this.behind(shard, group, 'handleCommand', hasCome ? 'install' : 'startGroup'),
@@ -208,10 +209,10 @@ export class GroupRules {
     this.refuse({
       rule: 'same-answer-to-each-mover', form: isFirst ? 'first' : 'again',
       claim: data === null
-        ? `${group} hands on nothing of ${name}, which it has — a mover is told all that the ` +
-          'next group needs'
-        : `${group} hands on something else of ${name} than the first time — each mover is told ` +
-          'the same',
+        ? `${group} hands over nothing for ${name}, although it has that shard — a mover must ` +
+          'get everything that the next group needs'
+        : `${group} hands over different data for ${name} than the first time — every mover must ` +
+          'get the same data',
       facts: [
         ...facts, this.now(group, `was asked to freeze ${name} for configuration ${number}`),
       ],
@@ -227,16 +228,18 @@ export class GroupRules {
     const isDropped = shard.from === group && shard.number === number;
     if (isDropped && !this.isChecked('late-movers-get-nothing', 'dropped')) return;
     const over = shard.from === null ? 'that configuration does not move the shard'
-      : `that is over: the shard has moved for configuration ${shard.number}`;
+      : `that request is stale: the shard has moved for configuration ${shard.number}`;
     this.refuse({
       rule: 'late-movers-get-nothing', form: isDropped ? 'dropped' : 'late',
-      claim: `${group} hands on ${name} for configuration ${number} — ${isDropped
-        ? 'it was dropped, so there is nothing to hand on' : over}`,
+      claim: `${group} hands over ${name} for configuration ${number} — ` +
+        `${isDropped
+        ? 'it was dropped, so there is nothing to hand over' : over}`,
       facts: [
         ...this.wayOf(shard, group),
         this.now(group, `was asked to freeze ${name} for configuration ${number}`),
       ],
-      why: 'A request may be on its way for long. By its number a group knows that it is late.',
+      why: 'A request may be delayed for a long time. Its configuration number tells a group ' +
+        'that it is stale.',
       functions: isDropped ? ['drop', 'freeze']
         : ['freeze', shard.holder === group ? 'install' : 'drop'],
     });
@@ -283,7 +286,7 @@ export class GroupRules {
     if (from === null) return lately;
     return [
       {who: from, what: `froze shard ${shard} for configuration ${number}`, atMs: frozenAtMs},
-      ...holder === null ? [] : [{who: holder, what: `has taken shard ${shard} over`}], ...lately,
+      ...holder === null ? [] : [{who: holder, what: `has taken over shard ${shard}`}], ...lately,
     ];
   }
 

@@ -41,7 +41,7 @@ export function settingsOfServers(all: ServersByGroup): object {
 }
 
 const OF_RAFT = 'The groups run on your labs 3 to 7, and this is a mistake there: `npm test` ' +
-  'finds it with less around it.';
+  'shows it in a simpler test.';
 
 export class GroupServers extends Boxes<RaftMessage> {
   /** One for each group. */
@@ -122,7 +122,8 @@ export class GroupServers extends Boxes<RaftMessage> {
   }
 
   private async stall(group: BoxId): Promise<void> {
-    this.world.act(`${group} is one box, and stalls for ${ELECTION_MS}ms as in an election`, {
+    this.world.act(`${group} is a single server, and stalls for ${ELECTION_MS}ms as in an ` +
+      'election', {
       kind: 'stall', boxes: [group],
     });
     this.world.call(group, 'stall', {forMs: ELECTION_MS});

@@ -53,7 +53,7 @@ interface Verbs {
 
 const BOXES_MOST = 9;
 const FIRST_NUMBER = 1;
-const ONE_BOX = 'Each group ran as one box, not as three servers: labs 3 to 7 are not written.';
+const ONE_BOX = 'Each group ran as one server, not three: labs 3 to 7 are not written.';
 
 /** Programs by the first letter of a box's name. */
 const PROGRAMS: Readonly<Record<string, string>> = {

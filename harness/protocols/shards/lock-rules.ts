@@ -53,7 +53,8 @@ export class LockRules {
     throw new LabFailure({
       kind: 'safety', rule: 'one-holder-at-a-time',
       form: unwritten === undefined ? isTooLong ? 'too long' : 'taken' : 'not written',
-      claim: `${client} has the lock, and so has ${other.client} — one client has it at a time.`,
+      claim: `${client} has the lock, and so does ${other.client} — only one client may hold it ` +
+        'at a time.',
       facts: [
         ...other.writtenAtMs === undefined ? [] : [{
           who: other.client, atMs: other.writtenAtMs,
@@ -85,8 +86,8 @@ export class LockRules {
     if (atMs - last.atMs >= LEASE_MS || value !== null && during === 'acquire') return;
     throw new LabFailure({
       kind: 'safety', rule: 'gives-back-its-own', isOfLastInput: true,
-      claim: `${client} erases the id of ${last.client}, whose lease is not over — a client ` +
-        'gives back only its own lock.',
+      claim: `${client} erases the id of ${last.client}, whose lease has not expired — a client ` +
+        'may release only its own lock.',
       facts: [
         {who: last.client, what: 'wrote its id into the register', atMs: last.atMs},
         {who: client, what: `wrote ${JSON.stringify(value)} over it, in ${during}`, atMs},

@@ -41,7 +41,7 @@ export class MoverRules {
       this.refuse({
         rule: 'next-before-moves',
         claim: `${mover} asks ${group} to ${verb} ${name} for configuration ${number}, which is ` +
-          'not known as the next one — the register says first what is to come',
+          'not known as the next one — it must first be stored in the register as next',
         why: 'If this mover crashes now, nobody knows what it was doing.',
         functions: ['changeTo'],
       });
@@ -66,9 +66,9 @@ export class MoverRules {
     if (holder !== null && holder !== group) return;
     this.refuse({
       rule: 'drop-after-arrival',
-      claim: `${mover} asks ${group} to drop shard ${shard}, and no other group has it yet — a ` +
-        'shard is dropped when it has arrived',
-      why: 'If this mover crashes now, the shard is nowhere.',
+      claim: `${mover} asks ${group} to drop shard ${shard}, but no other group has it yet — a ` +
+        'shard may be dropped only after it has arrived',
+      why: 'If this mover crashes now, the shard is lost.',
       functions: ['moveShard'],
     });
   }
@@ -81,11 +81,11 @@ export class MoverRules {
     this.refuse({
       rule: 'hands-on-what-it-got', form: isFrozen ? 'other' : 'not frozen',
       claim: isFrozen
-        ? `${mover} brings something else of shard ${shard} than ${from!} has handed on — a ` +
-          'mover changes nothing'
+        ? `${mover} delivers data for shard ${shard} that differs from what ${from!} handed over ` +
+          '— a mover must pass it on unchanged'
         : `${mover} brings shard ${shard}, which nobody has frozen for configuration ${number} — ` +
-          'first the old group stops serving it',
-      why: 'The next group knows no more of the shard than what it is brought.',
+          'the old group must stop serving it first',
+      why: 'The next group knows only what the mover gives it.',
       functions: ['moveShard'],
     });
   }
@@ -105,12 +105,12 @@ export class MoverRules {
       ...isLeft ? {
         form: 'not cleared',
         claim: `${mover} makes configuration ${current.number} the current one, and leaves it as ` +
-          'the next one too — next is null when nothing is to be done',
+          'the next one too — next must be null when no change is pending',
         why: 'A mover that finds a next configuration finishes it, and cannot begin its own.',
       } : {
         claim: `${mover} makes ${next.number} the next configuration, while ${current.number} is ` +
-          'the current one — each has the number that follows',
-        why: 'Movers and groups tell by the number what is late.',
+          'the current one — configuration numbers must go up by one',
+        why: 'Movers and groups use the number to recognise stale requests.',
       },
       functions: ['changeTo'],
     });
@@ -122,9 +122,9 @@ export class MoverRules {
         (next === null || isSameJson(next, after.next))) return;
     this.refuse({
       rule: 'begun-is-finished',
-      claim: `${mover} takes configuration ${(next ?? before.current).number} back, which the ` +
-        'register has already named — what has begun is finished',
-      why: 'Another mover may be at work for it, and may have moved some shards.',
+      claim: `${mover} withdraws configuration ${(next ?? before.current).number}, which the ` +
+        'register has already named — a change that has begun must be finished',
+      why: 'Another mover may be working on it, and may have moved some shards.',
       functions: ['changeTo'],
     });
   }
@@ -135,8 +135,9 @@ export class MoverRules {
     if (!isSameJson(before.next, current)) {
       this.refuse({
         rule: 'next-before-current',
-        claim: `${told}, which was not the next one — the register says first what is to come`,
-        why: 'Another mover may be at work for another one.',
+        claim: `${told}, which was not the next one — it must first be stored in the register as ` +
+          'next',
+        why: 'Another mover may be working on a different configuration.',
         functions: ['changeTo'],
       });
     }
@@ -146,14 +147,14 @@ export class MoverRules {
       const {shard, holder, from} = missing;
       this.refuse({
         rule: 'arrives-before-current',
-        claim: `${told} before shard ${shard} has arrived at ${current.shards[shard]!} — first ` +
-          'the shards move, and then all are told',
+        claim: `${told} before shard ${shard} has arrived at ${current.shards[shard]!} — the ` +
+          'shards must move first',
         facts: [holder === null
           ? {who: from ?? '', what: `has frozen shard ${shard}, and nobody has it`}
           : {who: holder, what: `still has shard ${shard}`}],
-        why: 'Whoever reads the register believes that all is done. If this mover crashes now, ' +
-          'nobody finishes its work, and the next move takes the shard from a group that has not ' +
-          'got it.',
+        why: 'Anyone who reads the register believes that the move is finished. If this mover ' +
+          'crashes now, nobody finishes its work, and the next move takes the shard from a group ' +
+          'that does not have it.',
         functions: ['changeTo', 'moveShard'],
       });
     }
@@ -161,9 +162,9 @@ export class MoverRules {
     if (kept === undefined || !this.isChecked('nobody-keeps-what-left')) return;
     this.refuse({
       rule: 'nobody-keeps-what-left',
-      claim: `${told}, and ${kept.from ?? ''} still has its copy of shard ${kept.shard} — a ` +
-        'shard that has left is dropped',
-      why: 'Nobody will look after it later, and the memory of the group grows with every move.',
+      claim: `${told}, but ${kept.from ?? ''} still has its copy of shard ${kept.shard} — a ` +
+        'shard that has left must be dropped',
+      why: 'Nobody will clean it up later, and the memory of the group grows with every move.',
       functions: ['moveShard', 'changeTo'],
     });
   }
@@ -174,9 +175,9 @@ export class MoverRules {
     if (current.number >= number) return;
     this.refuse({
       rule: 'done-when-current',
-      claim: `${mover} has done its work, and configuration ${current.number} is the current ` +
-        `one — changeTo resolves when it is ${number} or a later one`,
-      why: 'Whoever asked for it goes on, and relies on it.',
+      claim: `${mover} has finished, but configuration ${current.number} is still current — ` +
+        `changeTo may resolve only when ${number} or a later one is`,
+      why: 'The caller continues, and relies on the new configuration.',
       functions: ['changeTo'],
     });
   }

@@ -55,7 +55,7 @@ function told(message: ShardsMessage): string | null {
     }
     case 'Done': return message.ok ? `done: ${shortValue(message.outcome)}` : 'not served here';
     case 'Freeze': return `freeze shard ${message.shard} for ${message.number}`;
-    case 'Frozen': return message.data === null ? 'nothing to hand on' : shortValue(message.data);
+    case 'Frozen': return message.data === null ? 'nothing to hand over' : shortValue(message.data);
     case 'Install': return `install shard ${message.shard} for ${message.number}`;
     case 'Installed': return 'installed';
     case 'Drop': return `drop shard ${message.shard} for ${message.number}`;

@@ -55,9 +55,9 @@ export async function expectPatience(
   throw new LabFailure({
     kind: 'cost', rule: 'asks-now-and-then',
     claim: `${client} has ${asks} ${count} times within ${forMs}ms while it waits for ` +
-      `${waitsFor} — ${most} times are enough.`,
+      `${waitsFor} — the limit is ${most}.`,
     why: {
-      source: 'clients', text: 'All clients that wait do the same, and nobody else can be heard.',
+      source: 'clients', text: 'If all waiting clients do this, no other request gets through.',
     },
     functions: [name],
   });

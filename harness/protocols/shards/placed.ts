@@ -12,11 +12,11 @@ export const options = {module: '#trial/placements'} as const;
 const ADVICE = {
   'each-shard-has-a-group': {
     why: 'Nobody serves a shard whose group has left.',
-    hint: 'What does place do with a shard whose group is no longer in the list?',
+    hint: 'What does place() do with a shard whose group is no longer in the list?',
   },
   'spread-evenly': {
     why: 'A group with more shards than the others has more load.',
-    hint: 'How many shards should each group end up with? Does place take shards away from a ' +
+    hint: 'How many shards should each group end up with? Does place() take shards away from a ' +
       'group that has too many?',
   },
   'few-moves': {
@@ -45,9 +45,9 @@ export async function expectPlaced(
   for (const [n, shards] of placed.entries()) {
     if (JSON.stringify(shards) === JSON.stringify(others[n])) continue;
     refuse('same-for-everybody', {
-      claim: `place gives ${inWords(shards)} for the groups ${groups[n]!.join(', ')}, and ` +
-        `${inWords(others[n])} if they are named in another order — whoever computes it comes to ` +
-        'the same',
+      claim: `place() returned ${inWords(shards)} for the groups ${groups[n]!.join(', ')}, and ` +
+        `${inWords(others[n])} if they are listed in a different order — the result must not ` +
+        'depend on that order',
       before: n === 0 ? before.split(' ') : placed[n - 1] as string[], groups: groups[n]!,
     });
   }
@@ -65,12 +65,12 @@ async function placementsOf(
 
 function judge(before: readonly string[], groups: readonly string[], placed: unknown): void {
   const facts = {before, groups};
-  const told = `place gives ${inWords(placed)}`;
+  const told = `place() returned ${inWords(placed)}`;
   const isWhole = Array.isArray(placed) && placed.length === before.length &&
     placed.every(group => groups.includes(group as string));
   if (!isWhole) {
     refuse('each-shard-has-a-group', {
-      claim: `${told} — each of the ${before.length} shards has one of the groups ` +
+      claim: `${told} — each of the ${before.length} shards must go to one of the groups ` +
         groups.join(', '), ...facts,
     });
   }
@@ -79,8 +79,8 @@ function judge(before: readonly string[], groups: readonly string[], placed: unk
   const [least, most] = [Math.min(...counts), Math.max(...counts)];
   if (most - least > 1) {
     refuse('spread-evenly', {
-      claim: `${told}: one group has ${most} shards, and another ${least} — no group has two ` +
-        'more than another', ...facts,
+      claim: `${told}: one group has ${most} shards, and another ${least} — the counts may ` +
+        'differ by at most one', ...facts,
     });
   }
   const moves = shards.filter((group, shard) => group !== before[shard]).length;

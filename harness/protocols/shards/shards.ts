@@ -127,7 +127,8 @@ export class Shards extends Boxes<ShardsMessage> {
     const last = next ?? current;
     const shards = last.shards.map((group, shard) => moves[shard] ?? group);
     const wanted = {number: last.number + 1, shards};
-    this.world.act(`${mover} is to lead to ${inWords(wanted)}`, {kind: 'change', boxes: [mover]});
+    this.world.act(`${mover} is asked to change to ` +
+      `${inWords(wanted)}`, {kind: 'change', boxes: [mover]});
     return this.callMover(mover, 'changeTo', wanted);
   }
 

@@ -63,7 +63,7 @@ export class WaitingClients {
       }
       const silenceMs = this.longestSilenceMs(call);
       return silenceMs <= SILENT_MS_MOST ? []
-        : [{who, what: `asked nothing for ${silenceMs}ms: a client waits a second at most`}];
+        : [{who, what: `asked nothing for ${silenceMs}ms: a client may wait at most a second`}];
     });
   }
 

@@ -56,8 +56,9 @@ export const CODE_RULES = {
       },
       {
         form: /^\w+ was the last to run\b/, harm: 'data',
-        when: 'the servers of a group come to different states',
-        hint: 'Do you keep anything outside of group.memory, or one object in two places of it?',
+        when: 'the servers of a group end up in different states',
+        hint: 'Do you keep anything outside of group.memory, or one object in two places inside ' +
+          'it?',
       },
       {form: /has a value already/, harm: 'data', when: 'a ballot asks for a second value'},
       {
@@ -100,9 +101,9 @@ export const CODE_RULES = {
       {
         situation: 'restart',
         functions: ['persistence.restore', 'persistence.answer'],
-        hint: 'Does restore handle an empty disk, and every kind of record that answer writes? ' +
-          'Do both mean the same by each field? After a snapshot, does restore call log.resetTo ' +
-          'before it adds entries?',
+        hint: 'Does restore handle an empty disk, and every kind of record that answer() writes? ' +
+          'Do both agree on what each field means? After a snapshot, does restore call ' +
+          'log.resetTo before it adds entries?',
       },
       {
         situation: 'callback',

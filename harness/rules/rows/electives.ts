@@ -107,7 +107,7 @@ export const ELECTIVE_RULES = {
   'finds-what-was-done': {
     harm: 'data',
     hint: 'Does handleCommand perform every new command once, on the values of this shard, and ' +
-      'return that outcome? Can it take a new command for a repeat?',
+      'return that outcome? Can it mistake a new command for a retry?',
     cases: [
       {
         form: /^after a move$/,
@@ -141,7 +141,7 @@ export const ELECTIVE_RULES = {
     cases: [
       {
         form: /^dropped$/, harm: 'nothing',
-        when: 'the group hands on a copy that it should have dropped',
+        when: 'the group hands over a copy that it should have dropped',
       },
     ],
   },
@@ -154,8 +154,8 @@ export const ELECTIVE_RULES = {
   'next-before-moves': {
     harm: 'progress',
     hint: 'Does changeTo write the next configuration to the register, and check that the write ' +
-      'succeeded, before it moves any shard? Does it move them for the number of the next that ' +
-      'it has read, which may not be the wanted one?',
+      'succeeded, before it moves any shard? Does it use the number of the `next` that it has ' +
+      'read, which may differ from `wanted`?',
   },
   'nobody-keeps-what-left': {
     harm: 'nothing',
@@ -193,14 +193,14 @@ export const ELECTIVE_RULES = {
       {
         form: /^taken$/,
         hint: 'Does acquire write only if the register is empty, holds its own id, or has an ' +
-          'ageMs of at least LEASE_MS? Does the write name the version of that very read?',
+          'ageMs of at least LEASE_MS? Does the write name the version of that same read?',
       },
     ],
   },
   'operation-done-once': {
     harm: 'data',
-    hint: 'Does perform choose one serial per operation, and send that session with every write ' +
-      'and every retry?',
+    hint: 'Does perform() choose one serial per operation, and send that session with every ' +
+      'write and every retry?',
   },
   'repeat-changes-nothing': {harm: 'data', hint: SESSIONS},
   'right-group-is-asked': {
@@ -223,14 +223,14 @@ export const ELECTIVE_RULES = {
   'same-for-everybody': {harm: 'progress'},
   'shard-is-served': {
     harm: 'progress',
-    hint: 'Does startGroup give each shard of this group all that handleCommand checks? Does ' +
-      'handleCommand refuse only if this very shard is not here or frozen?',
+    hint: 'Does startGroup give each shard of this group everything that handleCommand checks? ' +
+      'Does handleCommand refuse only if this particular shard is not here or frozen?',
     cases: [
       {form: /^after a late request$/, hint: NUMBERS},
       {
         form: /^has come$/,
         hint: 'Does install accept this number, given the one that startGroup has stored? Does ' +
-          'it store all that handleCommand checks?',
+          'it store everything that handleCommand checks?',
       },
     ],
   },
@@ -254,8 +254,8 @@ export const ELECTIVE_RULES = {
       },
       {
         form: /^other$/,
-        hint: 'Does perform return the group\'s outcome unchanged, even if it is null, false, 0 ' +
-          'or ""? Does it keep asking until it has one?',
+        hint: 'Does perform() return the group\'s outcome unchanged, even if it is null, false, ' +
+          '0 or ""? Does it keep asking until it has one?',
       },
     ],
   },

@@ -218,7 +218,7 @@ export const RAFT_RULES = {
           source: 'labs/11-shards/README.md, "Rules"',
           text: 'Messages get lost and others crash, but everybody who keeps trying gets through.',
         },
-        hint: 'Does perform read the configuration again after a refusal or a timeout? Does it ' +
+        hint: 'Does perform() read the configuration again after a refusal or a timeout? Does it ' +
           'accept null and false as outcomes?',
       },
     ],
@@ -233,7 +233,8 @@ export const RAFT_RULES = {
       {
         situation: 'restarted', field: 'applied',
         functions: ['persistence.answer', 'persistence.restore'],
-        hint: 'Servers have restarted in this run. Is every new entry synced when answer returns?',
+        hint: 'Servers have restarted in this run. Is every new entry synced when answer() ' +
+          'returns?',
       },
       ...FIELD_WRITERS,
       {situation: 'restart', hint: RESTORED_STATE},
@@ -275,7 +276,7 @@ export const RAFT_RULES = {
         situation: 'snapshot',
         hint: 'Does takeSnapshot keep the entries after its index? After a snapshot, an entry\'s ' +
           'position in your array is no longer its index. Does every function of log.ts allow ' +
-          'for that, also after a second snapshot?',
+          'for that, even after a second snapshot?',
       },
       {
         situation: 'timers',
@@ -322,7 +323,7 @@ export const RAFT_RULES = {
   'never-goes-back': {
     harm: 'data',
     cases: [
-      {form: /^commitIndex$/, harm: 'nothing', when: 'it is commitIndex that falls'},
+      {form: /^commitIndex$/, harm: 'nothing', when: 'only commitIndex decreases'},
       ...FIELD_WRITERS,
       {situation: 'install', hint: OLD},
       {situation: 'take', hint: LATE_SNAPSHOT},
@@ -354,7 +355,7 @@ export const RAFT_RULES = {
     cases: [
       {
         form: /^leader$/, harm: 'nothing',
-        when: 'the server only notes a vote for the leader that it follows already',
+        when: 'the server only records a vote for the leader that it already follows',
       },
       ...VOTING,
     ],
@@ -391,7 +392,7 @@ export const RAFT_RULES = {
     harm: 'progress',
     why: {
       source: '§5.3',
-      text: 'Messages that cause each other without end keep the servers busy for nothing.',
+      text: 'Messages that trigger each other endlessly keep the servers busy for nothing.',
     },
     hint: 'Which answer makes your code send again, although nothing is left to send?',
   },

@@ -20,7 +20,7 @@ const ACCEPTING = [userOf('transport', 'onBytes'), 'transport.constructor'];
 const OUTCOME_OF_SET: readonly RuleCase[] = [
   {
     form: /^set\b/, harm: 'nothing',
-    when: 'it is about the outcome of a set, which no client reads',
+    when: 'it concerns the outcome of a set, which no client reads',
   },
 ];
 
@@ -208,7 +208,7 @@ export const SERVICE_RULES = {
   },
   'no-write-is-lost-at-all': {
     harm: 'data',
-    hint: 'Does your driver wait for the sync before it sends or answers, also across batches?',
+    hint: 'Does your driver wait for the sync before it sends or answers, even across batches?',
   },
   'transport-bounds-its-queue': {harm: 'progress', functions: ['transport.send']},
   'transport-closes': {harm: 'progress'},

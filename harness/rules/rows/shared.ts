@@ -49,8 +49,8 @@ export const STALLED: readonly RuleCase[] = [
       text: 'While a majority of the servers can talk to each other, they elect a leader, and ' +
         'every server that the leader can reach gets all entries and applies them.',
     },
-    hint: 'Does the leader send a follower the entries that it lacks as soon as it is not busy? ' +
-      'Does it stop being busy when its nextIndex moves, or after rpcTimeoutMs?',
+    hint: 'Does the leader send the missing entries as soon as a follower is not busy? Does the ' +
+      'follower stop being busy when its nextIndex moves, or after rpcTimeoutMs?',
   },
 ];
 export const COMMITTING: readonly RuleCase[] = [

@@ -14,7 +14,7 @@ const ANSWER = 'Does every path through handleInstallSnapshot return results, wi
   'and the lastIncludedIndex of the request?';
 const COMMAND_SURVIVES = 'Does restore give back each command exactly as it was saved, and at ' +
   'the same index?';
-const LOG_SURVIVES = 'Does answer save all of changes.log, in every role, and can a crash ' +
+const LOG_SURVIVES = 'Does answer() save all of changes.log, in every role, and can a crash ' +
   'between two of its records lose older entries? Does restore put each entry at its index?';
 const FOLLOW = 'Compare handleInstallSnapshot with your handleAppendEntries. Does it set the ' +
   'term, the role and leaderId, and reset the timer, before it looks at the snapshot?';
@@ -50,7 +50,7 @@ export const STORAGE_RULES = {
   'enters-the-term-of-a-snapshot': {harm: 'data', functions: INSTALLING, hint: FOLLOW},
   'few-effects': {
     harm: 'nothing',
-    hint: 'How many times does answer call append and sync for one input? One sync is enough.',
+    hint: 'How many times does answer() call append and sync for one input? One sync is enough.',
   },
   'few-snapshots': {
     harm: 'nothing',
@@ -108,7 +108,7 @@ export const STORAGE_RULES = {
   'refuses-snapshots-of-a-replaced-leader': {harm: 'data', functions: INSTALLING, hint: REFUSE},
   'remembers-its-term': {
     harm: 'data', causes: ['restart'],
-    hint: 'Does answer save every new term, even without a vote, and in a rewrite too? Does ' +
+    hint: 'Does answer() save every new term, even without a vote, and in a rewrite too? Does ' +
       'restore use the newest record that has a term?',
   },
   'remembers-its-vote': {
@@ -118,7 +118,7 @@ export const STORAGE_RULES = {
   },
   'remembers-what-it-synced': {
     harm: 'data', causes: ['restart'],
-    hint: 'Did answer append that value before the sync, and does a rewrite keep it? Does ' +
+    hint: 'Did answer() append that value before the sync, and does a rewrite keep it? Does ' +
       'restore read all records, from the oldest to the newest?',
   },
   'replaced-leader-resets-no-timer': {harm: 'progress', functions: INSTALLING, hint: REFUSE},
@@ -214,8 +214,8 @@ export const STORAGE_RULES = {
   'stores-little': {
     harm: 'progress',
     functions: ['compaction.takeSnapshot', 'persistence.answer'],
-    hint: 'Does takeSnapshot call discardThrough? Does answer then use rewrite, so that the old ' +
-      'records leave the disk?',
+    hint: 'Does takeSnapshot call discardThrough? Does answer() then use rewrite, so that the ' +
+      'old records leave the disk?',
   },
   'synced-before-counted': {harm: 'data', functions: [userOf('persistence', 'sync')]},
   'synced-before-sent': {harm: 'data', functions: [userOf('persistence', 'sync')]},

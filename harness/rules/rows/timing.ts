@@ -50,7 +50,8 @@ export const TIMING_RULES = {
   'nobody-stands-beside-a-leader': {
     harm: 'progress',
     hint: 'Was an old election timer still running? Check that each reset stops the previous ' +
-      'timer, that a new leader stops its own, and that none is below T.',
+      'timer, that a new leader stops its own, and that no timeout is shorter than ' +
+      'electionTimeoutMs.',
   },
   'only-leaders-allow-reads': {
     harm: 'data',

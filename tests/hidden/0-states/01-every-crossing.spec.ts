@@ -67,7 +67,6 @@ function keyOf({state, phase}: Reached): string {
 function endless(): LabFailure {
   return new LabFailure({
     kind: 'contract', rule: 'crossing-has-few-states',
-    claim: `The crossing has more than ${STATES_MOST} states — with the same colours, nothing ` +
-      'may be different for ever.',
+    claim: `The crossing has more than ${STATES_MOST} states — its states must eventually repeat.`,
   });
 }

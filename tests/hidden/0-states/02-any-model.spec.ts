@@ -8,6 +8,7 @@ import type {Explored} from '../../../harness/guests/states/explorer';
 import type {Scene} from '../../../harness/scenario/definition';
 import {LabFailure} from '../../../harness/world/lab-failure';
 import {answerOf} from '../../0-states/states-answer';
+import {counted} from '../../../harness/world/text-layout';
 import {drawn, endOf, truthOf} from './graph';
 import type {Truth} from './graph';
 
@@ -25,7 +26,7 @@ async function expectOfMany({object, chance}: Scene, by: string, isRight: Judge)
     if (isRight(answer, truth, model) && calls <= model.next.length * model.events.length) continue;
     throw new LabFailure({
       kind: 'contract', rule: 'explores-any-model', form: by,
-      claim: `${by} is wrong about a model of ${model.next.length} states.`,
+      claim: `${by} is wrong about a model of ${counted(model.next.length, 'state')}.`,
       facts: [
         {who: 'what events make of 0, 1, …', what: JSON.stringify(model.next)},
         {who: 'wanted', what: JSON.stringify(model.wanted)},

@@ -11,12 +11,13 @@ import {liveThroughIt} from './random-world';
 
 const ALL_AT_ONCE = {
   source: '§5.4.2',
-  text: 'Once an entry of the leader\'s own term is on a majority, it is committed, and all that ' +
-    'stand before it are committed with it, however many they are.',
+  text: 'Once an entry of the leader\'s own term is on a majority, it is committed, and so are ' +
+    'all entries before it, however many there are.',
 };
 const NOT_BY_COUNTING = {
   source: '§5.4.2; Figure 8',
-  text: 'An entry of an earlier term is not committed by counting replicas, be it on all servers.',
+  text: 'An entry of an earlier term is not committed by counting replicas, even if it is on all ' +
+    'servers.',
 };
 const CRUEL = {
   conditions: {

@@ -16,8 +16,8 @@ const CRUEL = {
 } satisfies Partial<ScenarioOptions>;
 const KEPT = {
   source: '§5.4.1, §5.4.3',
-  text: 'What a majority has stored is in the log of one server at least of every other ' +
-    'majority, and that server votes for no candidate without it, whoever wrote the candidate.',
+  text: 'If a majority has stored an entry, every other majority includes a server that has it, ' +
+    'and that server votes for no candidate without it, whoever wrote the candidate.',
 };
 
 hiddenLab(5, 'election', () => {

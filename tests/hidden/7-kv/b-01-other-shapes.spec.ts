@@ -17,8 +17,8 @@ const CRUEL = {
 } satisfies Partial<ScenarioOptions>;
 const GONE = {
   source: '§7',
-  text: 'What this server lacks is in no log any more. The snapshot holds it, whoever wrote the ' +
-    'server that sends it, and however large it is.',
+  text: 'No log still has the entries that this server lacks. The snapshot covers them, whoever ' +
+    'wrote the server that sends it, and however large it is.',
 };
 
 hiddenLab('7b', 'snapshots', () => {

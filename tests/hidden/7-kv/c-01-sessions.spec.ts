@@ -12,7 +12,7 @@ import {crashLater, letLead} from '../../7-kv/c-workload';
 const NOTHING_LEFT_OUT = {
   source: '§5.3',
   text: 'Each of these texts was acknowledged, so every later leader has it. A request may end ' +
-    'before an entry that is too large for it, and must not pass over it.',
+    'before an entry that is too large for it, but must not skip it.',
 };
 const ALONE = {servers: 1, clients: 0} as const;
 

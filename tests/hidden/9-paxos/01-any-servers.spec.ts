@@ -43,7 +43,7 @@ hiddenLab(9, 'paxos', () => {
       await paxos.propose('S1', 'tea');
       await paxos.propose('S3', 'milk');
       await paxos.deliver();
-      paxos.expectNothingLearned('two of four servers are no majority');
+      paxos.expectNothingLearned('two of four servers are not a majority');
 
       paxos.heal();
       await paxos.insist('S4', 'water');

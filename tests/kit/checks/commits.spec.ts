@@ -22,7 +22,7 @@ describe('the commit rule', () => {
     expectFailure(() => story.at(12).does('S1', changed({commitIndex: 1})), {
       kind: 'safety',
       claim: 'The commit rule is broken: S1 committed 1/1, which only S1 and S2 have as far as ' +
-        'it knows — 2 of 5 servers is no majority.',
+        'it knows — 2 of 5 servers is not a majority.',
       facts: ['S1: commitIndex 0 → 1; matchIndex {"S2":1,"S3":0,"S4":0,"S5":0}, t=12ms'],
       source: '§5.3; Figure 2, "Rules for Servers"',
     });
@@ -60,8 +60,8 @@ describe('the commit rule', () => {
     story.follows('S2', 'S1');
     expectFailure(() => story.at(6).does('S2', changed({commitIndex: 1})), {
       kind: 'safety',
-      claim: 'The commit rule is broken: S2 believes index 1 to be committed, but no leader has ' +
-        'committed any entry after index 0.',
+      claim: 'The commit rule is broken: S2 believes that index 1 is committed, but no leader ' +
+        'has committed any entry after index 0.',
       facts: ['S2: commitIndex 0 → 1, t=6ms'],
       source: '§5.3',
     });
@@ -72,7 +72,7 @@ describe('the commit rule', () => {
       .appends('S1', 'x').replicates('S1', ['S2'], 1);
     expectFailure(() => story.at(7).does('S3', changed({commitIndex: 1})), {
       kind: 'safety',
-      claim: 'The commit rule is broken: S3 takes its entry 1/1 as committed, but S1 committed ' +
+      claim: 'The commit rule is broken: S3 treats its entry 1/1 as committed, but S1 committed ' +
         '1/2 at that index.',
       facts: [
         'S1: committed 1/2 "x", t=3ms', 'S3: commitIndex 0 → 1, and holds 1/1 "1/1", t=7ms',

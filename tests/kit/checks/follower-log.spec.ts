@@ -28,11 +28,11 @@ describe('the log of a follower', () => {
     expectFailure(() => story.handles('S2', 'S1', request,
       ...story.saved('S2', entered, suffix(1, [])), yes(0)), {
       kind: 'contract',
-      claim: 'S2 removed entry 1/1, though the AppendEntries of S1 does not conflict with it — a ' +
-        'conflict is an entry of another term at the same index.',
+      claim: 'S2 removed entry 1/1, though the AppendEntries of S1 does not conflict with it — ' +
+        'entries conflict only if they have the same index and different terms.',
       facts: [
         'S1: sent prev=0/0 entries=[]',
-        'S2: removed 1/1 and all after it; its log now ends at index 0, t=20ms',
+        'S2: removed 1/1 and everything after it; its log now ends at index 0, t=20ms',
       ],
       source: '§5.3; Figure 2, "AppendEntries RPC", step 3',
     });
@@ -45,11 +45,11 @@ describe('the log of a follower', () => {
     expectFailure(() => story.handles('S2', 'S1', late,
       ...story.saved('S2', entered, suffix(2, [])), yes(1)), {
       kind: 'contract',
-      claim: 'S2 removed entry 2/1, though the AppendEntries of S1 does not conflict with it — a ' +
-        'conflict is an entry of another term at the same index.',
+      claim: 'S2 removed entry 2/1, though the AppendEntries of S1 does not conflict with it — ' +
+        'entries conflict only if they have the same index and different terms.',
       facts: [
         'S1: sent prev=0/0 entries=[1/1]',
-        'S2: removed 2/1 and all after it; its log now ends at index 1, t=20ms',
+        'S2: removed 2/1 and everything after it; its log now ends at index 1, t=20ms',
       ],
       source: '§5.3; Figure 2, "AppendEntries RPC", step 3',
     });
@@ -128,7 +128,7 @@ describe('a success', () => {
     expectFailure(() => story.handles('S2', 'S1', request, ...story.saved('S2', entered), yes(4)), {
       kind: 'contract',
       claim: 'S2 answered matchIndex 4, but the request confirms only up to 0 — matchIndex is ' +
-        'the last index that this request named.',
+        'the last index that this request covers.',
       facts: [
         'S1: sent prev=0/0 entries=[]', 'S2: answered matchIndex 4; its log ends at index 4, ' +
         't=20ms',
@@ -159,9 +159,9 @@ describe('a success', () => {
     expectFailure(() => story.handles('S2', 'S1', request,
       send('S1', {type: 'AppendEntriesResults', term: 5, success: true, matchIndex: 3})), {
       kind: 'contract',
-      claim: 'S2 is in term 5 and said yes to AppendEntries of term 3 — a server refuses or ' +
+      claim: 'S2 is in term 5 but accepted AppendEntries from term 3 — a server refuses or ' +
         'ignores a request of an earlier term.',
-      facts: ['S1: sent AppendEntries of term 3', 'S2: said yes to it in term 5, t=20ms'],
+      facts: ['S1: sent AppendEntries of term 3', 'S2: accepted it in term 5, t=20ms'],
       source: '§5.1; Figure 2',
     });
   });
@@ -195,9 +195,9 @@ describe('a vote', () => {
     expectFailure(() => story.handles('S2', 'S1', story.requestVote('S1'),
       send('S1', {type: 'RequestVoteResults', term: 4, voteGranted: true})), {
       kind: 'contract',
-      claim: 'S2 is in term 4 and said yes to RequestVote of term 1 — a server refuses or ' +
-        'ignores a request of an earlier term.',
-      facts: ['S1: sent RequestVote of term 1', 'S2: said yes to it in term 4, t=20ms'],
+      claim: 'S2 is in term 4 but accepted RequestVote from term 1 — a server refuses or ignores ' +
+        'a request of an earlier term.',
+      facts: ['S1: sent RequestVote of term 1', 'S2: accepted it in term 4, t=20ms'],
       source: '§5.1; Figure 2',
     });
   });

@@ -132,7 +132,8 @@ describe('what a server acknowledged or committed', () => {
       kind: 'safety',
       claim: 'Log Matching is broken: S2 cut its log from index 2 on, though it acknowledged ' +
         'index 2 in the same term.',
-      facts: ['S2: answered matchIndex=2, t=5ms', 'S2: removed index 2 and all after it, t=6ms'],
+      facts: ['S2: answered matchIndex=2, t=5ms', 'S2: removed index 2 and everything after it, ' +
+        't=6ms'],
       source: '§5.3; Figure 2, "AppendEntries RPC"',
     });
   });
@@ -149,7 +150,7 @@ describe('what a server acknowledged or committed', () => {
       kind: 'safety',
       claim: 'State Machine Safety is broken: S2 cut its log from index 1 on, though it knows ' +
         'that index 1 is committed.',
-      facts: ['S2: removed index 1 and all after it; commitIndex 1, t=6ms'],
+      facts: ['S2: removed index 1 and everything after it; commitIndex 1, t=6ms'],
       source: '§5.3, Figure 3',
     });
     expect(() => history().does('S2', changed({commitIndex: 1, currentTerm: 7})).does('S2', cut(2)))

@@ -160,7 +160,7 @@ describe('a server alone', () => {
   it('may not take something else for it', () => {
     const story = cut().restartsWith('S1', {currentTerm: 1, votedFor: 'S1', log: '2'});
     expect(() => story.does('S1', changed({commitIndex: 1})))
-      .to.throw(LabFailure, 'S1 believes index 1 to be committed, but no leader has');
+      .to.throw(LabFailure, 'S1 believes that index 1 is committed, but no leader has');
   });
 });
 
@@ -171,8 +171,8 @@ describe('owed after a restart', () => {
     expectFailure(() => acknowledged().at(30).crashes('S2').at(40)
       .restartsWith('S2', {currentTerm: 1, votedFor: 'S1'}), {
       kind: 'safety',
-      claim: 'Persistence is broken: S2 acknowledged index 1 to S1, and started again without ' +
-        'entry 1/1.',
+      claim: 'Persistence is broken: S2 acknowledged index 1 to S1, but restarted without entry ' +
+        '1/1.',
       facts: [
         'S2: acknowledged index 1 to S1, t=0ms', 'S2: started again with an empty log, t=40ms',
       ],
@@ -184,7 +184,7 @@ describe('owed after a restart', () => {
     expectFailure(() => acknowledged().crashes('S1').at(40)
       .restartsWith('S1', {currentTerm: 1, votedFor: 'S1'}), {
       kind: 'safety',
-      claim: 'Persistence is broken: S1 committed index 1, counting itself, and started again ' +
+      claim: 'Persistence is broken: S1 committed index 1, counting itself, but restarted ' +
         'without entry 1/1.',
       facts: [
         'S1: committed index 1, counting itself, t=20ms',
@@ -209,8 +209,8 @@ describe('owed after a restart', () => {
     story.crashes('S2').at(40);
     expectFailure(() => story.restartsWith('S2', {currentTerm: 1, votedFor: 'S1', log: '1'}), {
       kind: 'safety',
-      claim: 'Persistence is broken: S2 acknowledged index 1 to S1, and started again with ' +
-        'another command at index 1.',
+      claim: 'Persistence is broken: S2 acknowledged index 1 to S1, but restarted with a ' +
+        'different command at index 1.',
       facts: ['S2: held "x" at 1/1, t=0ms', 'S2: started again with "1/1" there, t=40ms'],
       source: '§5.3; Figure 2, "State"',
     });
@@ -248,6 +248,6 @@ describe('owed after a restart', () => {
       changed({commitIndex: 1, lastApplied: 1}, entry('kept', 2)), record, sync,
       apply(1, 2, 'kept'));
     expect(() => story.crashes('S1').restartsWith('S1', {currentTerm: 2, votedFor: 'S1'}))
-      .to.throw(LabFailure, 'S1 committed index 1, counting itself, and started again without');
+      .to.throw(LabFailure, 'S1 committed index 1, counting itself, but restarted without');
   });
 });

@@ -10,8 +10,8 @@ describe('a snapshot', () => {
     const story = led().appends('S1', 'z');
     expectFailure(() => story.takes('S1', 5), {
       kind: 'contract',
-      claim: 'S1 has discarded its log up to index 5, but no server has applied more than index ' +
-        '4 — a snapshot covers only applied entries.',
+      claim: 'S1 has discarded its log up to index 5, but no server has applied anything beyond ' +
+        'index 4 — a snapshot covers only applied entries.',
       facts: ['S1: lastIncludedIndex 5, lastApplied 4, t=20ms'],
       source: '§7, Figure 12',
     });
@@ -31,7 +31,7 @@ describe('a snapshot', () => {
     const story = led();
     expectFailure(() => story.does('S1', restore(2, story.stateAfter('S1', 2))), {
       kind: 'safety',
-      claim: 'State Machine Safety is broken: the state machine of S1 was taken back from index ' +
+      claim: 'State Machine Safety is broken: the state machine of S1 was rolled back from index ' +
         '4 to a snapshot at index 2.',
       facts: [
         'S1: had applied up to index 4, t=20ms', 'S1: restored a snapshot up to index 2, t=20ms',
@@ -116,8 +116,8 @@ describe('installing a snapshot', () => {
     const [story, request] = withOneMore();
     expectFailure(() => story.installs('S3', request, NOTHING_BEHIND), {
       kind: 'contract',
-      claim: 'S3 held entry 4/3, with which the snapshot of S1 ends, and threw away 5/3 and all ' +
-        'after it — what follows a matching entry stays.',
+      claim: 'S3 held entry 4/3, with which the snapshot of S1 ends, and threw away 5/3 and ' +
+        'everything after it — the entries after a matching entry must stay.',
       facts: [
         'S1: sent InstallSnapshot up to 4/3',
         'S3: removed 5/3; its log now ends at index 4, t=20ms',
@@ -143,9 +143,9 @@ describe('installing a snapshot', () => {
     expectFailure(() => story.handles('S3', 'S1', request,
       changed(story.owning('S3', request), NOTHING_BEHIND), rewrite, send('S1', installed(3, 5))), {
       kind: 'contract',
-      claim: 'S3 sent S1 InstallSnapshotResults with lastIncludedIndex=5, but its log ' +
-        'and its snapshot end at index 4 — a server cannot ' +
-        'confirm a snapshot that it does not have, and a refusal says 0.',
+      claim: 'S3 sent S1 InstallSnapshotResults with lastIncludedIndex=5, but its log and its ' +
+        'snapshot end at index 4 — a server cannot confirm a snapshot that it does not have, and ' +
+        'a refusal must carry 0.',
       facts: ['S3: its log and its snapshot end at index 4, t=20ms'],
       source: '§7, Figure 13',
     });
@@ -194,10 +194,10 @@ describe('installing a snapshot', () => {
     story.at(30).stands('S3');
     expectFailure(() => story.handles('S3', 'S1', request, send('S1', installed(4, 4))), {
       kind: 'contract',
-      claim: 'S3 is in term 4 and said yes to InstallSnapshot of term 3 — a server refuses or ' +
+      claim: 'S3 is in term 4 but accepted InstallSnapshot from term 3 — a server refuses or ' +
         'ignores a request of an earlier term.',
       facts: [
-        'S1: sent InstallSnapshot of term 3', 'S3: said yes to it in term 4, t=30ms',
+        'S1: sent InstallSnapshot of term 3', 'S3: accepted it in term 4, t=30ms',
       ],
       source: '§5.1; Figure 2',
     });
@@ -208,8 +208,8 @@ describe('installing a snapshot', () => {
     story.installs('S3', request, NOTHING_BEHIND).at(30).crashes('S3').at(40);
     expectFailure(() => story.restartsWith('S3', {currentTerm: 3, votedFor: null}), {
       kind: 'safety',
-      claim: 'Persistence is broken: S3 acknowledged index 4 to S1, and started again without ' +
-        'entry 1/1.',
+      claim: 'Persistence is broken: S3 acknowledged index 4 to S1, but restarted without entry ' +
+        '1/1.',
       facts: [
         'S3: acknowledged index 4 to S1, t=20ms', 'S3: started again with an empty log, t=40ms',
       ],

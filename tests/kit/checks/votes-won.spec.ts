@@ -10,9 +10,9 @@ describe('votes won', () => {
     const story = history({servers: 4}).stands('S1').at(20).votes('S2', {for: 'S1'});
     expectFailure(() => story.at(30).wins('S1', {votesOf: ['S2']}), {
       kind: 'contract',
-      claim: 'S1 leads term 1 with the votes of S1 and S2 — it needs those of more than half of ' +
-        '4 servers.',
-      facts: ['S2: its vote of term 1 reached S1, t=30ms', 'S1: became leader of term 1, t=30ms'],
+      claim: 'S1 leads term 1 with votes from only S1 and S2 — it needs votes from more than ' +
+        'half of the 4 servers.',
+      facts: ['S2: its vote in term 1 reached S1, t=30ms', 'S1: became leader of term 1, t=30ms'],
       source: '§5.2; Figure 2, "Rules for Servers"',
     });
   });
@@ -21,9 +21,9 @@ describe('votes won', () => {
     const story = history({servers: 5}).stands('S1').votes('S2', {for: 'S1'}).at(30);
     expectFailure(() => story.wins('S1', {votesOf: ['S2', 'S2']}), {
       kind: 'contract',
-      claim: 'S1 leads term 1 with the votes of S1 and S2 — it needs those of more than half of ' +
-        '5 servers.',
-      facts: ['S2: its vote of term 1 reached S1, t=30ms', 'S1: became leader of term 1, t=30ms'],
+      claim: 'S1 leads term 1 with votes from only S1 and S2 — it needs votes from more than ' +
+        'half of the 5 servers.',
+      facts: ['S2: its vote in term 1 reached S1, t=30ms', 'S1: became leader of term 1, t=30ms'],
       source: '§5.2; Figure 2, "Rules for Servers"',
     });
   });
@@ -35,8 +35,8 @@ describe('votes won', () => {
       ...story.saved('S2', story.enters('S2', 1)), send('S1', refusal)).at(30);
     expectFailure(() => story.handles('S1', 'S2', refusal, changed(story.asLeader('S1'))), {
       kind: 'contract',
-      claim: 'S1 leads term 1 with no vote but its own — it needs those of more than half of ' +
-        '3 servers.',
+      claim: 'S1 leads term 1 with no vote but its own — it needs votes from more than half of ' +
+        'the 3 servers.',
       facts: ['S1: became leader of term 1, t=30ms'],
       source: '§5.2; Figure 2, "Rules for Servers"',
     });
@@ -47,8 +47,8 @@ describe('votes won', () => {
     const late = {type: 'RequestVoteResults', term: 1, voteGranted: true} as const;
     expectFailure(() => story.handles('S1', 'S2', late, changed(story.asLeader('S1'))), {
       kind: 'contract',
-      claim: 'S1 leads term 2 with no vote but its own — it needs those of more than half of ' +
-        '3 servers.',
+      claim: 'S1 leads term 2 with no vote but its own — it needs votes from more than half of ' +
+        'the 3 servers.',
       facts: ['S1: became leader of term 2, t=30ms'],
       source: '§5.2; Figure 2, "Rules for Servers"',
     });

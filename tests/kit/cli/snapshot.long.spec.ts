@@ -56,8 +56,8 @@ describe('flotilla snapshot', () => {
     const mine = path.join(folder, 'mine.events');
     fs.writeFileSync(mine, 'snapshot S1\nsend S3 S1 1\n');
     const wrong = {
-      [mine]: `${mine}:2: S3 is to send 1 token, and has 0 tokens at that moment`,
-      [SERVERS]: `${SERVERS}:2: "3" is none of the events send, snapshot and tick`,
+      [mine]: `${mine}:2: S3 must send 1 token, but has only 0 tokens at that moment`,
+      [SERVERS]: `${SERVERS}:2: "3" is not an event: use send, snapshot or tick`,
       [folder]: `${folder} cannot be read (EISDIR)`,
       'none.events': 'there is no file none.events',
     };

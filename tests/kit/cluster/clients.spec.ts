@@ -149,7 +149,8 @@ describe('an answer on its way to a client', () => {
     expect(claimFor({...request, ...answer(1), ok: false, leaderHint: null} as KvMessage))
       .to.equal('nothing failed');
     expect(claimFor(answer('a'))).to.equal(
-      'S2 answered C1\'s append with "a" — its outcome is the length of the value afterwards.');
+      'S2 answered C1\'s append with "a" — the outcome must be the length of the value ' +
+        'afterwards.');
     expect(claimFor(answer(null))).to.match(/^S2 answered C1's append with null/);
   });
 

@@ -99,7 +99,7 @@ describe('the watch over reads', () => {
     story.answers('S1', 'S3');
     expect(story.allows(call, 1)).to.equal(
       'Linearizability is broken: S1 let a client read the state up to index 1, though S2 had ' +
-      'applied index 2 before the question.');
+      'applied index 2 before the read arrived.');
   });
 
   it('does not ask for what was applied after the question', () => {
@@ -123,7 +123,7 @@ describe('the watch over reads', () => {
     const call = story.asks('S1');
     story.answers('S1', 'S2').answers('S1', 'S2');
     expect(story.allows(call, 0)).to.equal(
-      'S1 allowed a read, but only S2 had answered it since it was asked — more than half of 5 ' +
+      'S1 allowed a read, but only S2 had responded since the read arrived — more than half of 5 ' +
       'servers must first confirm that it leads, itself included.');
   });
 

@@ -39,7 +39,7 @@ export const failureSamples: readonly FailureSample[] = [
   },
   {
     page: 'labs/2-network/README.md', mutant: 'shares-the-object', scenario: 'sender-changes',
-    shown: [['S2 received', 'the rule'], ['The last steps', 'Replay']],
+    shown: [['S2 received', 'expected'], ['The last steps', 'Replay']],
   },
   {
     page: 'labs/3-replication/README.md',

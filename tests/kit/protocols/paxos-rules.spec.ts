@@ -82,7 +82,7 @@ describe('the rules of Paxos', () => {
 
   it('know that a value must be somebody\'s wish', () => {
     expect(brokenBy(() => new Run().ballot(1, 'S1', 'S2', 'tea')))
-      .to.equal('Validity is broken: S1 asks for "tea", which nobody wanted.');
+      .to.equal('Validity is broken: S1 asks for "tea", which nobody proposed.');
   });
 
   it('know that a chosen value is never overruled, even if nobody has told of it', () => {
@@ -118,8 +118,8 @@ describe('the rules of Paxos', () => {
   it('know that to accept is also a promise', () => {
     const accepted = new Run().send('S1', 'S3', {type: 'Accepted', ballot: 3});
     expect(brokenBy(() => accepted.send('S1', 'S2', {type: 'Accepted', ballot: 2})))
-      .to.equal('S1 accepts the value of ballot 2 — it had promised to take part in none before ' +
-        'ballot 3.');
+      .to.equal('S1 accepts the value of ballot 2 — it had promised not to take part in any ' +
+        'ballot before ballot 3.');
   });
 
   it('let a value that few have accepted be overruled by those who know nothing of it', () => {

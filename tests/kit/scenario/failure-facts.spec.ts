@@ -33,7 +33,7 @@ describe('the text of a failure', () => {
     const text = await failureText(7, 'replaced-behind', 'persistence.ts',
       ['record.from - firstIndex', 'record.from - 1']);
 
-    expect(text).to.include('S3 was starting again, with 5 records on its disk');
+    expect(text).to.include('S3 was restarting, with 5 records on its disk');
     expect(text).to.include('record 5: {"from":3,');
     expect(text).to.match(/S3 crashes.* S3 restarts, .* fault \(throw\)/);
     expect(text).to.include('at Persistence.restore');

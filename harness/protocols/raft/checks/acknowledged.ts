@@ -53,7 +53,8 @@ function cutCommitted(
   return broken('State Machine Safety',
     `${id} cut its log from index ${from} on, though it knows that index ${commitIndex} is ` +
     'committed',
-    [{who: id, what: `removed index ${from} and all after it; commitIndex ${commitIndex}`, atMs}], {
+    [{who: id, what: `removed index ${from} and everything after it; commitIndex ` +
+      `${commitIndex}`, atMs}], {
       rule: 'keeps-committed-entries', source: '§5.3, Figure 3',
       text: 'A committed entry never leaves its index, because some state machine may have ' +
         'applied it.',
@@ -66,7 +67,7 @@ function cutAcknowledged({id}: ServerView, from: number, given: Given, atMs: num
     'in the same term',
     [
       {who: id, what: `answered matchIndex=${given.matchIndex}`, atMs: given.atMs},
-      {who: id, what: `removed index ${from} and all after it`, atMs},
+      {who: id, what: `removed index ${from} and everything after it`, atMs},
     ], {
       rule: 'keeps-acknowledged-entries', source: '§5.3; Figure 2, "AppendEntries RPC"',
       text: 'A follower deletes only entries that conflict with the leader’s. Entries that it ' +

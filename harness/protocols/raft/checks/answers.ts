@@ -60,7 +60,7 @@ export function expectVote(
     text: 'A committed entry is on a majority, so at least one voter of every election has it. ' +
       'That voter must refuse a candidate without the entry, or a leader could lack it. Of two ' +
       'logs, the one whose last entry has the later term is more up to date; if the terms are ' +
-      'equal, the longer one is.',
+      'equal, the longer log wins.',
   });
 }
 
@@ -73,8 +73,8 @@ function expectMatch(
   if (term < state.currentTerm) staleYes(server, leaderId, {type: 'AppendEntries', term}, atMs);
   const last = prevLogIndex + entries.length;
   if (matchIndex > last) {
-    refuse(`${id} answered matchIndex ${matchIndex}, but the request confirms only up to ` +
-      `${last} — matchIndex is the last index that this request named.`, [
+    refuse(`${id} answered matchIndex ${matchIndex}, but the request confirms only up to ${last} ` +
+      '— matchIndex is the last index that this request covers.', [
       {who: leaderId, what: `sent ${drawRequest(request)}`},
       fact(id, `answered matchIndex ${matchIndex}; its log ends at index ${log.length}`, atMs),
     ], {
@@ -123,7 +123,7 @@ function expectInstalled(
     rule: 'confirms-an-installed-snapshot', form: held === undefined ? 'no entry' : 'other entry',
     source: '§7, Figure 13',
     text: 'The leader uses this index as matchIndex: it sends the entries after it next, and ' +
-      'counts this server as one that stores everything up to it.',
+      'assumes that this server stores everything up to it.',
   });
 }
 
@@ -131,10 +131,10 @@ function staleYes(
   {id, state}: ServerView, to: ServerId,
   {type, term}: {readonly type: string; readonly term: number}, atMs: number,
 ): never {
-  refuse(`${id} is in term ${state.currentTerm} and said yes to ${type} of term ${term} — a ` +
+  refuse(`${id} is in term ${state.currentTerm} but accepted ${type} from term ${term} — a ` +
     'server refuses or ignores a request of an earlier term.', [
     {who: to, what: `sent ${type} of term ${term}`},
-    fact(id, `said yes to it in term ${state.currentTerm}`, atMs),
+    fact(id, `accepted it in term ${state.currentTerm}`, atMs),
   ], {
     rule: 'refuses-earlier-terms', form: type, source: '§5.1; Figure 2',
     text: 'The sender does not know yet that its term is over. If the answer is yes, it goes on ' +

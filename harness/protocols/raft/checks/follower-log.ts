@@ -97,9 +97,10 @@ function expectConflict(
   if (shown !== undefined && shown !== first.term) return;
   const place = at(from, first.term);
   refuse(`${id} removed entry ${place}, though the AppendEntries of ${message.leaderId} does not ` +
-    'conflict with it — a conflict is an entry of another term at the same index.', [
+    'conflict with it — entries conflict only if they have the same index and different terms.', [
     {who: message.leaderId, what: `sent ${drawRequest(message)}`},
-    fact(id, `removed ${place} and all after it; its log now ends at index ${log.length}`, atMs),
+    fact(id, `removed ${place} and everything after it; its log now ends at index ` +
+      `${log.length}`, atMs),
   ], WHY_REMOVE,
   'Does the follower cut its log after every request, or only where the terms differ?');
 }
@@ -123,7 +124,7 @@ function expectSent(
   if (added.length === 0 || held === prevLogTerm) return;
   refuse(`${id} appended entries after ${at(prevLogIndex, held)}, but the AppendEntries of ` +
     `${message.leaderId} names ${at(prevLogIndex, prevLogTerm)} — a follower refuses a request ` +
-    'if its entry at prevLogIndex has another term.', [
+    'if its entry at prevLogIndex has a different term.', [
     {who: message.leaderId, what: `sent ${drawRequest(message)}`},
     {who: id, what: `holds ${at(prevLogIndex, held)} and appended ${added.length} after it`, atMs},
   ], {rule: 'appends-after-a-match', ...WHY_APPEND});

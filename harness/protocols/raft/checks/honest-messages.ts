@@ -14,6 +14,7 @@ import type {
 } from '../../../raft/messages';
 import {EVERY_RULE} from '../../../world/lab-failure';
 import type {RuleFilter, RuleId} from '../../../world/lab-failure';
+import {counted} from '../../../world/text-layout';
 import {at, refuse} from './failures';
 
 /** Functions that set nextIndex, which appendEntriesFor follows. */
@@ -130,7 +131,7 @@ function wrongRole({id, state}: Sender, role: 'leader' | 'candidate'): Wrong | n
 function wrongSender({id}: Sender, field: string, named: ServerId): Wrong | null {
   if (named === id) return null;
   return {
-    id: 'names-itself', found: `${field}=${named}`, rule: 'the sender names itself here',
+    id: 'names-itself', found: `${field}=${named}`, rule: 'this field must name the sender',
     truth: `it was sent by ${id}`, source: 'Figure 2', why: `${field} tells others whom to follow.`,
   };
 }
@@ -218,7 +219,8 @@ function wrongSnapshot(server: Sender, message: InstallSnapshotArguments): Wrong
     id: 'names-the-last-included-entry',
     found: `lastIncluded=${at(lastIncludedIndex, lastIncludedTerm)}`,
     rule: 'lastIncludedIndex and lastIncludedTerm name the last entry in the snapshot',
-    truth: lastIncludedIndex > lastApplied ? `it has applied ${lastApplied} entries`
+    truth: lastIncludedIndex > lastApplied ? 'it has applied ' +
+      `${counted(lastApplied, 'entry', 'entries')}`
       : `the entry at index ${lastIncludedIndex} has term ${term}`,
     source: '§7, Figure 13',
     why: 'The follower’s log begins after this entry. The next AppendEntries is checked against ' +
@@ -232,7 +234,7 @@ function wrongInstalled(
   if (lastIncludedIndex <= log.length) return null;
   return {
     id: 'confirms-a-snapshot-it-has', found: `lastIncludedIndex=${lastIncludedIndex}`,
-    rule: 'a server cannot confirm a snapshot that it does not have, and a refusal says 0',
+    rule: 'a server cannot confirm a snapshot that it does not have, and a refusal must carry 0',
     truth: `its log and its snapshot end at index ${log.length}`, source: '§7, Figure 13',
     why: 'The leader uses this index as matchIndex and counts it towards a majority.',
   };
@@ -247,7 +249,7 @@ function wrongLast(server: Sender, message: RequestVoteArguments): Wrong | null 
     id: 'names-its-last-entry', found: `last=${at(lastLogIndex, lastLogTerm)}`,
     rule: 'a RequestVote names the candidate’s last entry',
     truth: `its last entry is ${at(index, term)}`, source: '§5.4.1; Figure 2, "RequestVote RPC"',
-    why: 'Voters compare it with their own last entry. They vote only if the candidate’s log is ' +
-      'at least as up to date as theirs.',
+    why: 'Voters compare the candidate\'s last entry with their own. They vote only if the ' +
+      'candidate’s log is at least as up to date as theirs.',
   };
 }

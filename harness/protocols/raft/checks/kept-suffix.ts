@@ -24,16 +24,16 @@ export function keptSuffix(handling: Handling): RaftCheck {
       const isKept = added[first - from]?.term === lost?.term;
       if (had !== lastIncludedTerm || lost === undefined || isKept) return;
       const boundary = at(lastIncludedIndex, lastIncludedTerm);
-      refuse(`${id} held entry ${boundary}, with which the snapshot of ${leaderId} ends, and ` +
-        `threw away ${at(first, lost.term)} and all after it — what follows a matching entry ` +
-        'stays.',
+      refuse(`${id} held entry ${boundary}, the last entry of ${leaderId}'s snapshot, but ` +
+        `discarded its log from ${at(first, lost.term)} on — the entries after a matching entry ` +
+        'must stay.',
       [
         {who: leaderId, what: `sent InstallSnapshot up to ${boundary}`},
         fact(id, `removed ${at(first, lost.term)}; its log now ends at index ${log.length}`, atMs),
       ], {
         rule: 'snapshot-keeps-what-follows', source: '§7; Figure 13, step 6',
         text: 'An old snapshot may arrive late. The leader may have committed the entries after ' +
-          'it, counting this server as one that stores them.',
+          'it, counting on this server\'s copies.',
       });
     },
   };

@@ -15,8 +15,8 @@ import type {Why} from './failures';
 
 const WHY: Why = {
   rule: 'log-matching', source: '§5.3, Figure 3',
-  text: 'A leader creates at most one entry with a given index in a term, and a follower takes ' +
-    'entries only where the one before them matches. So the same index and term means the same ' +
+  text: 'A leader creates at most one entry with a given index in a term, and a follower accepts ' +
+    'entries only if the one before them matches. So the same index and term means the same ' +
     'entry, and the same log before it.',
 };
 
@@ -89,7 +89,7 @@ function differentBefore(
   const isOne = known.id === found.id;
   const both = isOne ? `${known.id} still holds` : `${known.id} and ${found.id} both hold`;
   const claim = isOne && known.incarnation !== found.incarnation
-    ? `${known.id} started again with entry ${place}, which others had replaced`
+    ? `${known.id} restarted with entry ${place}, which others had replaced`
     : `${both} entry ${place}, but not the same entry before it`;
   return broken('Log Matching', claim, [
       {who: known.id, what: `holds ${place} with ${before(known.previousTerm)}`, atMs: known.atMs},

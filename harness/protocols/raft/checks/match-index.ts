@@ -19,8 +19,8 @@ const NEXT = 'The leader\'s nextIndex';
 
 const WHY: Why = {
   rule: 'true-match-index', source: '§5.3; Figure 2, "State"',
-  text: 'The leader commits by counting matchIndex. One that is too high commits an entry that a ' +
-    'majority does not have.',
+  text: 'The leader commits by counting matchIndex. If a value is too high, it commits an entry ' +
+    'that is not on a majority.',
 };
 
 /** What a leader was told in a term: the highest matchIndex of each follower's successes. */
@@ -122,8 +122,8 @@ function fell(
     `${server.id} lowered matchIndex[${follower}] from ${known} to ${index} in one term`,
     [{who: server.id, what: `matchIndex[${follower}] ${known} → ${index}`, atMs}], {
       rule: 'match-index-rises', source: '§5.3; Figure 2, "State"',
-      text: 'matchIndex only rises, because a follower keeps the entries that it stored for this ' +
-        'leader. Results may arrive late, twice or out of order.',
+      text: 'matchIndex never decreases, because a follower keeps the entries that it stored for ' +
+        'this leader. Results may arrive late, twice or out of order.',
     });
 }
 

@@ -15,7 +15,7 @@ import {broken, refuse} from './failures';
 
 const WHY = {
   currentTerm: 'Terms are Raft’s clock: they show which messages are out of date. A server whose ' +
-    'term falls accepts such messages again.',
+    'term decreases accepts such messages again.',
   commitIndex: 'A committed entry stays committed. A request may confirm less than this server ' +
     'knows already, and then it changes nothing.',
   lastApplied: 'A state machine cannot undo a command that it has applied.',
@@ -61,7 +61,8 @@ export function monotonic(durable: DurableLogs, isChecked = EVERY_RULE): RaftChe
 function fell(
   {id, state}: ServerView, before: Readonly<ReportedState>, field: keyof typeof WHY, atMs: number,
 ): never {
-  return broken('Monotonicity', `${field} of ${id} fell from ${before[field]} to ${state[field]}`,
+  return broken('Monotonicity', `${field} of ${id} decreased from ${before[field]} to ` +
+    `${state[field]}`,
     [{who: id, what: `${field} ${before[field]} → ${state[field]}`, atMs}],
     {rule: 'never-goes-back', form: field, source: 'Figure 2, "State"', text: WHY[field]});
 }

@@ -88,7 +88,7 @@ function twice(voter: ServerId, term: number, first: Vote, second: Vote): never 
     what: candidate === voter ? `stood for election in term ${term} and voted for itself`
       : `gave ${candidate} its vote in term ${term}`,
   });
-  return broken('One vote a term',
+  return broken('One vote per term',
     `${voter} voted for ${first.candidate} and for ${second.candidate} in term ${term}`,
     [fact(first), fact(second)], {
       ...second.isForLeader === true ? {form: 'leader'} : {},

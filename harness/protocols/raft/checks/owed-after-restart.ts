@@ -125,9 +125,9 @@ function forgot(view: ServerView, owed: Owed, index: number, atMs: number): neve
   const entry = at(index, owed.entries[index - 1]?.term ?? 0);
   const left = log.length === 0 ? 'an empty log' : `the log ${drawHeld(view)}`;
   return broken('Persistence',
-    `${id} ${owed.because}, and started again without entry ${entry}`, [
+    `${id} ${owed.because}, but restarted without entry ${entry}`, [
       fact(id, owed.because, owed.atMs),
-      fact(id, `started again with ${left}`, atMs),
+      fact(id, `restarted with ${left}`, atMs),
     ], {
       rule: 'keeps-entries-over-a-restart', form: patternOf(owed.because),
       source: 'Figure 2, "State"',
@@ -140,9 +140,9 @@ function forgot(view: ServerView, owed: Owed, index: number, atMs: number): neve
 function changed({id, log}: ServerView, owed: Owed, index: number, atMs: number): never {
   const [before, now] = [owed.entries, log].map(entries => entries[index - 1]!);
   return broken('Persistence',
-    `${id} ${owed.because}, and started again with another command at index ${index}`, [
+    `${id} ${owed.because}, but restarted with a different command at index ${index}`, [
       fact(id, `held ${show(before!.command)} at ${at(index, before!.term)}`, owed.atMs),
-      fact(id, `started again with ${show(now!.command)} there`, atMs),
+      fact(id, `restarted with ${show(now!.command)} there`, atMs),
     ], {
       rule: 'keeps-commands-over-a-restart', form: patternOf(owed.because),
       source: '§5.3; Figure 2, "State"',

@@ -12,7 +12,7 @@ export const PAPER: Readonly<Record<string, string>> = {
   '§1': 'What Raft is for',
   '§2': 'Replicated state machines',
   '§3': 'What is wrong with Paxos',
-  '§4': 'Designing for people who must understand it',
+  '§4': 'Designing for understandability',
   '§5': 'The algorithm',
   '§5.1': 'Terms, roles and the two RPCs',
   '§5.2': 'Electing a leader',

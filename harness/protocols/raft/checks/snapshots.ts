@@ -76,7 +76,7 @@ class ExpectedStates {
 function nobodyApplied({id, state}: ServerView, last: number, atMs: number): never {
   const index = state.lastIncludedIndex;
   return refuse(`${id} has discarded its log up to index ${index}, but no server has applied ` +
-    `more than index ${last} — a snapshot covers only applied entries.`,
+    `anything beyond index ${last} — a snapshot covers only applied entries.`,
   [fact(id, `lastIncludedIndex ${index}, lastApplied ${state.lastApplied}`, atMs)], WHY_APPLIED);
 }
 
@@ -90,7 +90,7 @@ export function refuseSnapshotTerm(
   [fact(id, `lastIncludedIndex ${index}, lastIncludedTerm ${term}`, atMs)], {
     rule: 'snapshot-knows-its-last-term', source: '§7, Figure 12',
     text: 'The first AppendEntries after the snapshot is checked against this term. If no entry ' +
-      'follows the snapshot, voters also judge by it how up to date the log is.',
+      'follows the snapshot, voters also use it to judge how up to date the log is.',
   });
 }
 
@@ -98,7 +98,7 @@ function wentBack(
   {id}: ServerView, {index, last}: Record<'index' | 'last', number>, atMs: number,
 ): never {
   return broken('State Machine Safety',
-    `the state machine of ${id} was taken back from index ${last} to a snapshot at index ${index}`,
+    `the state machine of ${id} was rolled back from index ${last} to a snapshot at index ${index}`,
     [fact(id, `had applied up to index ${last}`, atMs),
       fact(id, `restored a snapshot up to index ${index}`, atMs)], {
       rule: 'snapshot-never-goes-back', source: '§7; Figure 13',

@@ -47,14 +47,14 @@ function whereToLook(
 ): Pick<Why, 'functions' | 'hint'> {
   const functions = ['persistence.answer'];
   if (unappended.length > 0) {
-    const hint = `The change has no record yet when ${then}. Does answer append every kind of ` +
-      'change before it sends, and also if it has nothing to send?';
+    const hint = `The change has not been written to a record when ${then}. Does answer() append ` +
+      'every kind of change before it sends, even if it has nothing to send?';
     return {functions, hint};
   }
   if (pending.length === 0) return {functions};
   return {
     functions,
-    hint: `Is the record synced when ${then}? Does answer sync after every change, ${syncCase}?`,
+    hint: `Is the record synced when ${then}? Does answer() sync after every change, ${syncCase}?`,
   };
 }
 

@@ -51,16 +51,16 @@ function tooFew(
   const term = state.currentTerm;
   const votes = voters.size === 0 ? 'no vote but its own'
     : `the votes of ${listed([id, ...voters.keys()])}`;
-  refuse(`${id} leads term ${term} with ${votes} — it needs those of more than half of ` +
+  refuse(`${id} leads term ${term} with ${votes} — it needs votes from more than half of the ` +
     `${servers.length} servers.`, [
     ...[...voters].map(([voter, votedAtMs]) => (
-      fact(voter, `its vote of term ${term} reached ${id}`, votedAtMs))),
+      fact(voter, `its vote in term ${term} reached ${id}`, votedAtMs))),
     fact(id, `became leader of term ${term}`, atMs),
   ], {
     rule: 'leads-by-majority', form: voters.size === 0 ? 'alone' : 'too few',
     source: '§5.2; Figure 2, "Rules for Servers"',
     text: 'Any two majorities share a server, and each server votes once per term, so a term has ' +
-      'one leader. A candidate counts each voter once, only votes of this term, and no refusals.',
-  }, `Does ${id} count only votes of term ${term}, and each voter once? How many votes of ` +
-    `${servers.length} does it need (§5.2)?`);
+      'one leader. A candidate counts only votes granted in this term, and each voter once.',
+  }, `Does ${id} count only votes from term ${term}, and each voter once? How many of the ` +
+    `${servers.length} votes does it need (§5.2)?`);
 }

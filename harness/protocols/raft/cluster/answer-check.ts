@@ -57,8 +57,8 @@ export class AnswerCheck {
       facts: [{who: client, what: `asked as ${shown}`, atMs: this.now()}],
       why: {
         source: '§8',
-        text: 'Servers know by clientId and serial which question they have answered already. ' +
-          'Two clients with one clientId get each other\'s outcomes.',
+        text: 'Servers use clientId and serial to recognise a request that they have already ' +
+          'answered. Two clients with one clientId get each other\'s outcomes.',
       },
     });
   }
@@ -76,13 +76,13 @@ export class AnswerCheck {
     throw new LabFailure({
       kind: 'contract', rule: 'answers-with-a-fitting-outcome', instance: to,
       form: patternOf(`${op} ${JSON.stringify(results.outcome)}`),
-      claim: `${from} answered ${to}'s ${op} with ${JSON.stringify(results.outcome)} — its ` +
-        `outcome is ${OUTCOMES[op].rule}.`,
+      claim: `${from} answered ${to}'s ${op} with ${JSON.stringify(results.outcome)} — the ` +
+        `outcome must be ${OUTCOMES[op].rule}.`,
       facts: [{who: from, what: `answered ${JSON.stringify(told)}`, atMs: this.now()}],
       why: {
         source: '§8',
-        text: 'Either the outcome is not what was agreed on (harness/raft/kv-messages.ts), or it ' +
-          'is that of another operation.',
+        text: 'Either the outcome has the wrong type (see harness/raft/kv-messages.ts), or it ' +
+          'belongs to another operation.',
       },
     });
   }

@@ -62,11 +62,12 @@ function told(events: readonly Event[], key: string): string {
   const index = applied.at(-1)?.index ?? 0;
   const snapshot = restored?.kind === 'restore' ? restored.index : 0;
   if (index === 0 && snapshot === 0) return 'had applied nothing since it started';
-  if (index <= snapshot) return `had a snapshot to index ${snapshot}`;
+  if (index <= snapshot) return `had a snapshot up to index ${snapshot}`;
   const last = applied.findLast(({command}) => operationOf(command)?.key === key);
   const operation = last === undefined ? undefined : operationOf(last.command);
-  return `had applied to index ${index}${last === undefined || operation === undefined ? ''
-    : `, last to ${JSON.stringify(key)} ${last.index}: ${kvModel.describeInput(operation)}`}`;
+  return 'had applied up to index ' +
+    `${index}${last === undefined || operation === undefined ? ''
+    : `, last write to ${JSON.stringify(key)} at ${last.index}: ${kvModel.describeInput(operation)}`}`;
 }
 
 function operationOf(command: string): KvOperation | undefined {

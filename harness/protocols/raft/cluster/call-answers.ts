@@ -40,7 +40,7 @@ export class CallAnswers implements Observer {
     }
     const what: unknown = JSON.parse(effect.value);
     if (this.isAnswer(call.method, what)) return;
-    refuseBox(speaker, {did, what, rule: 'this value is no valid answer to that call'});
+    refuseBox(speaker, {did, what, rule: 'this value is not a valid answer to that call'});
   }
 
   private isAnswer(method: string, value: unknown): boolean {

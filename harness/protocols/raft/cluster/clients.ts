@@ -230,7 +230,7 @@ export class Clients {
         `${this.history.describe(first.operation)}${others}, within ${withinMs}ms of virtual time.`,
       why: {
         source: '§8',
-        text: 'A client repeats its request, also to other servers, until it gets an answer. ' +
+        text: 'A client repeats its request, trying other servers too, until it gets an answer. ' +
           'Servers that form a majority and can talk to each other must answer it.',
       },
     });

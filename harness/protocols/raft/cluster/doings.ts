@@ -67,12 +67,12 @@ export class Doings implements RaftCheck {
   sentence(view: ServerView): string {
     const {id, isUp, state} = view;
     if (!isUp) return 'crashed';
-    const votes = state.role === 'candidate' ? `, votes of ${state.votesGranted.join(' ')}` : '';
+    const votes = state.role === 'candidate' ? `, votes from ${state.votesGranted.join(' ')}` : '';
     const {stood, stoodAtMs, heardFrom, heardAtMs} = this.of.get(id) ?? NOTHING_YET;
-    const elections = stood === 0 ? 'never stood'
-      : `stood ${stood === 1 ? 'once' : `${stood} times, last`} at t=${stoodAtMs}ms`;
-    const nobody = state.role === 'leader' ? 'heard no other leader' : 'heard no leader';
-    const heard = heardFrom === null ? nobody : `heard ${heardFrom} at t=${heardAtMs}ms`;
+    const elections = stood === 0 ? 'started no election'
+      : `stood for election ${stood === 1 ? 'once' : `${stood} times, last`} at t=${stoodAtMs}ms`;
+    const nobody = state.role === 'leader' ? 'heard from no other leader' : 'heard from no leader';
+    const heard = heardFrom === null ? nobody : `last heard from ${heardFrom} at t=${heardAtMs}ms`;
     return `${roleAndTerm(view)}${votes}; ${elections}; ${heard}`;
   }
 }

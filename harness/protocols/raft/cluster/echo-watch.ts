@@ -91,14 +91,14 @@ function refuseEchoes(
     claim: `${leader} keeps replying to answers with ${reply} — only the heartbeat timer ` +
       'repeats a request without entries.',
     facts: [
-      {who: leader, what: `last had news for ${follower}`, atMs: newsAtMs},
+      {who: leader, what: `last had something new for ${follower}`, atMs: newsAtMs},
       {who: leader, what: `has since sent it ${echoes} requests right after an answer`,
         atMs: sentAtMs},
     ],
     why: {
       source: '§5.2',
       text: 'Every request gets an answer. If every answer causes another request, the exchange ' +
-        'never ends, and takes all the time and bandwidth that there is.',
+        'never ends, and uses up all available time and bandwidth.',
     },
     ...isNewRound ? {
       hint: 'When a majority has answered a round, do you start the next one only if a read is ' +

@@ -54,8 +54,8 @@ export function expectElected(
   {id, state}: ServerView, facts: readonly Fact[], because: Because = WINNER,
 ): void {
   if (state.role === 'leader') return;
-  const claim = `${id} stood for election and did not become leader — a majority of the servers ` +
-    'could vote for it.';
+  const claim = `${id} stood for election and did not become leader — it must win, because a ` +
+    'majority could vote for it.';
   throw new LabFailure({
     kind: 'contract', rule: 'candidate-wins-with-a-majority', claim, facts, why: because,
   });
@@ -74,8 +74,8 @@ export function expectSameLog(
   const index = firstDifference(leader.log, follower.log);
   throw new LabFailure({
     kind: 'contract', rule: 'all-logs-become-equal',
-    claim: `The logs of ${leader.id} and ${follower.id} differ from index ${index} on — every ` +
-      'message between them has arrived.',
+    claim: `The logs of ${leader.id} and ${follower.id} differ from index ${index} on — they ` +
+      'must be equal, because all messages have arrived.',
     facts: [leader, follower].map(({id, log}) => ({who: id, what: describeLog(log, index), atMs})),
     why: because,
   });

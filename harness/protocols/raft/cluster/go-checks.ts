@@ -70,8 +70,7 @@ export function expectNoLeader(views: readonly ServerView[], atMs: number): void
     why: {
       source: '§5.2',
       text: 'A candidate wins with the votes of a majority of all servers of the cluster, not ' +
-        'only of those it can reach. Otherwise both parts of a divided cluster could have a ' +
-        'leader.',
+        'only of those it can reach. Otherwise both sides of a partition could have a leader.',
     },
   });
 }

@@ -20,18 +20,18 @@ export function refuseOpenRead(
   throw new LabFailure({
     kind: 'progress', rule: 'no-read-waits-for-ever', form: leads ? 'leader' : 'no leader',
     claim: `${box} never answered the read of t=${invokedAtMs}ms — ${leads
-      ? 'it leads, and a majority answers it' : 'it does not lead, so it must refuse'}.`,
+      ? 'it must, because it is the leader and a majority responds' : 'it does not lead, so it must refuse'}.`,
     facts: [
       {who: box, what: 'was asked for a read', atMs: invokedAtMs},
       {who: box, what: `was last answered by ${heard.join(', ') || 'nobody'}`},
-      {who: box, what: `is ${roleAndTerm(server)}, and the read still waits`, atMs},
+      {who: box, what: `is ${roleAndTerm(server)}, and the read is still waiting`, atMs},
     ],
     why: {
       source: '§8',
-      text: 'A client whose read is forgotten waits for ever. A leader allows a read once a ' +
+      text: 'A client whose read is forgotten waits forever. A leader allows a read once a ' +
         'majority answers its round or a later one, and refuses it if it steps down first.',
     },
-    hint: leads ? 'Which answers confirm a read if those to its own round never come?'
+    hint: leads ? 'Which answers confirm a read if the answers to its own round never come?'
       : 'Where do reads wait, and does leadershipEnded refuse all of them?',
     functions: leads ? ['reads.roundAnswered', 'reads.read'] : ['reads.leadershipEnded'],
   });

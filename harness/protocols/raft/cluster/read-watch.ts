@@ -54,7 +54,7 @@ const NEW_LEADER = {
     'is only up to date when it has applied an entry of its own term.',
 };
 
-const EXACTLY_HALF = 'Does your code take exactly half of the servers for a majority? If it ' +
+const EXACTLY_HALF = 'Does your code treat exactly half of the servers as a majority? If it ' +
   'sorts their rounds, check the direction and the position for an even number of servers.';
 const NOT_LEADING = 'What does read() resolve to on a server that does not lead? What does ' +
   'leadershipEnded resolve the waiting reads to?';
@@ -143,7 +143,8 @@ export class ReadWatch implements RaftCheck {
     throw new LabFailure({
       kind: 'safety', property: 'Linearizability', rule: 'reads-show-what-was-applied',
       claim: `Linearizability is broken: ${server} let a client read the state up to index ` +
-        `${lastApplied}, though ${floor.by} had applied index ${floor.index} before the question.`,
+        `${lastApplied}, though ${floor.by} had applied index ${floor.index} before the read ` +
+        'arrived.',
       facts: [
         {who: floor.by, what: `was the first to apply index ${floor.index}`, atMs: floor.atMs},
         ...this.ask(asked, server),
@@ -161,7 +162,7 @@ export class ReadWatch implements RaftCheck {
       kind: 'contract',
       rule: 'reads-are-confirmed-by-a-majority',
       form: followers.length === 0 ? 'nobody' : 'too few',
-      claim: `${server} allowed a read, but ${who} had answered it since it was asked — more ` +
+      claim: `${server} allowed a read, but ${who} had responded since the read arrived — more ` +
         `than half of ${this.servers.length} servers must first confirm that it leads, itself ` +
         'included.',
       facts: this.ask(asked, server), why: REPLACED,
@@ -197,9 +198,9 @@ function staleReadCause(
     return {why: REPLACED, hint};
   }
   if (log[commitIndex - 1]?.term === currentTerm) {
-    const hint = 'Which index does a read wait for? The commitIndex at its arrival is too low ' +
-      `on a new leader. Does it wait until an entry of term ${currentTerm} is applied, and not ` +
-      'only committed?';
+    const hint = 'Which index does a read wait for? On a new leader, commitIndex is too low when ' +
+      `the read arrives. Does the read wait until an entry of term ${currentTerm} is applied, ` +
+      'and not only committed?';
     const text = `When ${id} allowed the read, it had committed index ${commitIndex}, but ` +
       `applied only ${lastApplied}.`;
     const functions = [

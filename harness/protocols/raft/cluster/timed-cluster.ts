@@ -227,8 +227,8 @@ export class TimedCluster extends Cluster {
     const why = {
       source: '§5.2, §5.6',
       text: 'A server that hears from no leader for its election timeout stands for election. ' +
-        'Timeouts are random, so usually one server stands first, and has won before another one ' +
-        'stands.',
+        'Timeouts are random, so one server usually starts first, and wins before another one ' +
+        'times out.',
     };
     const functions = ['timing.start', 'timing.electionTimerReset'];
     if (!this.doings.hasAnybodyStood(servers)) {
@@ -253,15 +253,15 @@ export class TimedCluster extends Cluster {
     throw new LabFailure({
       kind: 'progress', rule: 'agreement-in-time', form: patternOf(shown),
       instance: `${this.nowMs - beganAtMs}ms`,
-      claim: `No agreement on ${shown} among ${servers} servers within ` +
+      claim: `No agreement on ${shown} among ${counted(servers, 'server')} within ` +
         `${this.nowMs - beganAtMs}ms of virtual time.`,
       facts: this.whatAllDid().map(({who, what}) => (
-        {who, what: `${what}; applied ${this.lastAppliedOf(who)} entries`}
+        {who, what: `${what}; applied ${counted(this.lastAppliedOf(who), 'entry', 'entries')}`}
       )),
       why: {
         source: '§5.3',
-        text: 'While a majority of the servers can talk to each other, they have a leader, and ' +
-          'it sends each command again until the others store it.',
+        text: 'As long as a majority of the servers can talk to each other, they have a leader, ' +
+          'and it resends each command until the others store it.',
       },
       ...(leader === null ? this.explainNoLeader(this.connected) : {}),
     });

@@ -18,7 +18,8 @@ const OF_MESSAGES: readonly Template[] = ['result', 'which', 'in order', ...OF_L
 const LOG: readonly Idea[] = [{
   name: 'which entries a request replaces',
   rule: 'Only a conflict removes entries: a different term at the same index. Then that entry ' +
-    'and all after it go. Entries that match stay, and so does everything after them (§5.3).',
+    'and everything after it go. Entries that match stay, and so does everything after them ' +
+    '(§5.3).',
   files: ['log.ts'], templates: OF_OBJECTS, drawObject: chance => askedLog(chance, 'accepted'),
 }, {
   name: 'the consistency check',

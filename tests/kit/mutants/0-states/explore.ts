@@ -13,7 +13,7 @@ export const mutants = mutantsOf(0, 'states/explore.ts', {
       ['        states.push(next);', '        states.push(next);\n        waiting.push(next);'],
     ],
     caughtBy: ['every-state-3', 'every-state-6'],
-    says: /the nearest come first/,
+    says: /the nearest must come first/,
     golden: true,
   },
   'X-order-of-keys': {
@@ -21,7 +21,7 @@ export const mutants = mutantsOf(0, 'states/explore.ts', {
     harms: 'progress',
     edits: [['fields.sort().join()', 'fields.join()']],
     caughtBy: ['every-state-7'],
-    says: /has a state twice/,
+    says: /returned a state twice/,
   },
   'X-order-of-inner-keys': {
     mistake: 'sorts the keys of the outer object only, and loses what is inside',
@@ -30,7 +30,7 @@ export const mutants = mutantsOf(0, 'states/explore.ts', {
              '  if (typeof state === \'object\') {\n' +
              '    return JSON.stringify(state, Object.keys(state ?? {}).sort());\n  }']],
     caughtBy: ['every-state-8'],
-    says: /lacks a state/,
+    says: /missed a reachable state\./,
   },
   'X-compares-as-text': {
     mistake: 'compares states as String writes them',
@@ -38,7 +38,7 @@ export const mutants = mutantsOf(0, 'states/explore.ts', {
     edits: [['  if (typeof state !== \'object\' || state === null) return JSON.stringify(state);',
              '  if (typeof state !== \'object\' || state === null) return String(state);']],
     caughtBy: ['every-state-10'],
-    says: /lacks a state that can be reached/,
+    says: /missed a reachable state\./,
     golden: true,
   },
   'X-lists-are-objects': {
@@ -46,14 +46,14 @@ export const mutants = mutantsOf(0, 'states/explore.ts', {
     harms: 'progress',
     edits: [['  if (Array.isArray(state)) return `[${state.map(textOf).join()}]`;\n', '']],
     caughtBy: ['every-state-10'],
-    says: /lacks a state that can be reached/,
+    says: /missed a reachable state\./,
   },
   'X-bare-keys': {
     mistake: 'writes keys without quotes, so that one key looks like two',
     harms: 'progress',
     edits: [['${JSON.stringify(key)}:', '${key}:']],
     caughtBy: ['every-state-10'],
-    says: /lacks a state that can be reached/,
+    says: /missed a reachable state\./,
   },
   'X-false-is-no-state': {
     mistake: 'takes a state that is false or empty for none',
@@ -61,7 +61,7 @@ export const mutants = mutantsOf(0, 'states/explore.ts', {
     edits: [['  return found === undefined ? undefined : pathTo(found);',
              '  return !found?.state ? undefined : pathTo(found);']],
     caughtBy: ['way-9'],
-    says: /shortestPath found no way — there is one of 6 events/,
+    says: /shortestPath found no path — there is one of length 6\./,
   },
   'X-remembers-a-model': {
     mistake: 'keeps the states of the first model for all others',
@@ -85,7 +85,7 @@ export const mutants = mutantsOf(0, 'states/explore.ts', {
              'const trap = states.find((one, n) =>\n' +
              '    !saved.has(one) && (n === 0 || n < states.length - 1));']],
     caughtBy: ['trap-6'],
-    says: /pathToTrap found no way — there is one of 1 events/,
+    says: /pathToTrap found no path — there is one of length 1\./,
   },
   'X-compares-objects': {
     mistake: 'takes a state for known only if it is the same object',
@@ -121,7 +121,7 @@ export const mutants = mutantsOf(0, 'states/explore.ts', {
     edits: [['      former.leadsTo.push(next);', '      former.leadsTo.push(next);\n' +
              '      if (next === former) break;']],
     caughtBy: ['every-state-3', 'every-state-5'],
-    says: /lacks a state/,
+    says: /missed a reachable state\./,
   },
   'X-never-at-the-goal': {
     mistake: 'does not look at the initial state',
@@ -129,7 +129,7 @@ export const mutants = mutantsOf(0, 'states/explore.ts', {
     edits: [['const found = visit(model).find(({state}) => isWanted(state));',
              'const found = visit(model).slice(1).find(({state}) => isWanted(state));']],
     caughtBy: ['way-1'],
-    says: /found no way/,
+    says: /found no path/,
   },
   'X-from-the-end': {
     mistake: 'tells the way from its end',
@@ -151,7 +151,7 @@ export const mutants = mutantsOf(0, 'states/explore.ts', {
     harms: 'progress',
     edits: [['one.leadsTo.every(next => next === one)', 'one.leadsTo.length === 0']],
     caughtBy: ['deadlocks-3', 'deadlocks-4'],
-    says: /deadlocks found 0 states/,
+    says: /deadlocks\(\) found 0 states/,
   },
   'X-one-event-is-enough': {
     mistake: 'takes a state for a deadlock if one event does not change it',
@@ -167,7 +167,7 @@ export const mutants = mutantsOf(0, 'states/explore.ts', {
              'const trap = states.find(one =>\n' +
              '    !saved.has(one) && one.leadsTo.every(next => next === one));']],
     caughtBy: ['trap-3'],
-    says: /pathToTrap found no way/,
+    says: /pathToTrap found no path/,
     golden: true,
   },
   'X-no-trap-at-the-beginning': {

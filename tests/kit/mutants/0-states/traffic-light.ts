@@ -11,7 +11,7 @@ export const mutants = mutantsOf(0, 'states/traffic-light.ts', {
        'const changed = {ticks: 0, isPressed: false, rounds: (memory.rounds ?? 0) + 1};'],
     ],
     caughtBy: ['states-return'],
-    says: /still gets into new states/,
+    says: /still reaches new states/,
     golden: true,
   },
   'T-counts-walkers': {
@@ -42,7 +42,7 @@ export const mutants = mutantsOf(0, 'states/traffic-light.ts', {
              'return {ew: ew === \'red\' ? \'green\' : \'yellow\', ' +
              'ns: ns === \'red\' ? \'green\' : \'yellow\', memory: changed};']],
     caughtBy: ['first-road', 'turns'],
-    says: /Cars go on both roads/,
+    says: /Cars may drive on both roads/,
   },
   'T-nobody-goes': {
     mistake: 'stops both roads after yellow',
@@ -52,7 +52,7 @@ export const mutants = mutantsOf(0, 'states/traffic-light.ts', {
       ['ns: ns === \'red\' ? \'green\' : \'red\',', 'ns: \'red\','],
     ],
     caughtBy: ['first-road'],
-    says: /the other road did not get green/,
+    says: /the other road did not turn green/,
   },
   'T-one-tick-more': {
     mistake: 'green lasts a tick longer',
@@ -67,7 +67,7 @@ export const mutants = mutantsOf(0, 'states/traffic-light.ts', {
     harms: 'progress',
     edits: [['ticks === YELLOW_TICKS', 'ticks === YELLOW_TICKS - 1']],
     caughtBy: ['first-road', 'turns'],
-    says: /had yellow for 4 ticks only/,
+    says: /had yellow for only 4 ticks/,
   },
   'T-forgets-the-press': {
     mistake: 'remembers a press until the next tick only',
@@ -129,7 +129,7 @@ export const mutants = mutantsOf(0, 'states/traffic-light.ts', {
       ['/** Of the road that', 'let isWaited = false;\n\n/** Of the road that'],
     ],
     caughtBy: ['equal-futures'],
-    says: /in two ways for one state/,
+    says: /in the same state/,
   },
   'T-writes-to-the-state': {
     mistake: 'changes the state that it was given',

@@ -61,7 +61,7 @@ export const mutants = mutantsOf(1, 'log.ts', {
        '    this.entries.length = Math.min(this.entries.length, position);'],
     ],
     caughtBy: ['figure7-1', 'figure7-2', 'figure7-5'],
-    says: /would leave a hole/,
+    says: /it must refuse, because its log ends before prevLogIndex\./,
   },
   'L-gap-throws': {
     mistake: 'throws where it should refuse: no entry at prevLogIndex',
@@ -87,7 +87,7 @@ export const mutants = mutantsOf(1, 'log.ts', {
     if (before !== undefined && before !== prevLogTerm) {`],
     ],
     caughtBy: ['check-6', 'check-7', 'check-8'],
-    says: /would leave a hole/,
+    says: /it must refuse, because its log ends before prevLogIndex\./,
   },
   'L-refuses-empty': {
     mistake: 'refuses a request without entries',
@@ -148,7 +148,7 @@ export const mutants = mutantsOf(1, 'log.ts', {
        '(this.entries[position]?.term ?? 0) >= entries[offset]!.term'],
     ],
     caughtBy: ['conflict-7', 'histories'],
-    says: /against the leader's/,
+    says: /instead of the leader's/,
   },
   'compares-commands': {
     mistake: 'takes an entry for the same if its command says the same, in whatever term',
@@ -171,7 +171,7 @@ this.entries[position]?.term === entries[offset]?.term &&
       this.entries[position]?.command === entries[offset]?.command`],
     ],
     caughtBy: ['late-objects', 'terms-decide'],
-    says: /only a conflict cuts/,
+    says: /only if there is a conflict\./,
   },
   'L-takes-one': {
     mistake: 'takes the first new entry only',
@@ -211,7 +211,7 @@ this.entries[position]?.term === entries[offset]?.term &&
     if (this.lastTerm === added[0]!.term) return true;`],
     ],
     caughtBy: ['check-3', 'late-6', 'figure6-1'],
-    says: /took no entry of/,
+    says: /added no entry from/,
   },
   'L-R5-never-cuts': {
     mistake: 'adds what is new at the end, behind the entries in conflict',
@@ -240,7 +240,7 @@ this.entries[position]?.term === entries[offset]?.term &&
        '    this.entries.length = Math.min(this.entries.length, position + 1);'],
     ],
     caughtBy: ['conflict-6', 'figure7-5', 'figure7-6'],
-    says: /against the leader's/,
+    says: /instead of the leader's/,
   },
   'L-cuts-one-more': {
     mistake: 'cuts the entry before the conflict too',
@@ -263,7 +263,7 @@ this.entries[position]?.term === entries[offset]?.term &&
     return undefined as never;`],
     ],
     caughtBy: ['check-1', 'figure6-3', 'figure6-4'],
-    says: /with undefined — the answer is true or false/,
+    says: /— it must return true or false/,
   },
   'adds-by-spreading': {
     mistake: 'adds all entries of a request by one push(...entries), which a very long one breaks',

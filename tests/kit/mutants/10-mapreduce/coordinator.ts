@@ -194,7 +194,7 @@ export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
     edits: [['if (!isDone(coordinator, done)) {',
              'if (!isDone(coordinator, done) && !(kind === \'reduce\' && had?.isOverdue)) {']],
     caughtBy: ['late-reduce'],
-    says: /W1 was given reduce 0, which was done/,
+    says: /W1 was given reduce 0, which was already done/,
   },
   'C-any-late-result-frees': {
     mistake: 'takes a late worker for free as soon as any result of it comes',

@@ -10,7 +10,7 @@ export const mutants = mutantsOf(11, 'shards/lock.ts', {
     harms: 'data',
     edits: [['value !== null && ageMs < LEASE_MS', 'value === client.id && ageMs < 0']],
     caughtBy: ['next'],
-    says: /C2 has the lock, and so has C1/,
+    says: /C2 has the lock, and so does C1/,
     hint: /^Does acquire write only if the register is empty/,
   },
   'L-waits-for-ever': {
@@ -34,7 +34,7 @@ export const mutants = mutantsOf(11, 'shards/lock.ts', {
     edits: [['client.nowMs < untilMs) return untilMs;', 'client.nowMs < untilMs) return ' +
                                                         'client.nowMs + LEASE_MS;']],
     caughtBy: ['late-answer'],
-    says: /C2 has the lock, and so has C1/,
+    says: /C2 has the lock, and so does C1/,
     golden: true,
   },
   'L-no-is-a-no': {
@@ -57,7 +57,7 @@ export const mutants = mutantsOf(11, 'shards/lock.ts', {
     harms: 'data',
     edits: [['  if (value === client.id) await', '  if (value !== null) await']],
     caughtBy: ['gives-back-its-own'],
-    says: /C1 erases the id of C2, whose lease is not over/,
+    says: /C1 erases the id of C2, whose lease has not expired/,
   },
   'L-keeps-it': {
     mistake: 'does not give the lock back',
@@ -90,7 +90,7 @@ export const mutants = mutantsOf(11, 'shards/lock.ts', {
     edits: [['  for (;;) {', '  for (let tries = 0; ; tries++) {\n' +
                              '    if (tries === 1_000) return client.nowMs + LEASE_MS;']],
     caughtBy: ['never-gives-up'],
-    says: /C1 has the lock, and so has C2/,
+    says: /C1 has the lock, and so does C2/,
   },
   'L-gives-up-writing': {
     mistake: 'throws after 100 writes that the register refused',
@@ -110,6 +110,6 @@ export const mutants = mutantsOf(11, 'shards/lock.ts', {
   while (!isFree) isFree = await client.holder.write(null, (await client.holder.read()).version);`,
     ]],
     caughtBy: ['late-release'],
-    says: /C1 erases the id of C2, whose lease is not over/,
+    says: /C1 erases the id of C2, whose lease has not expired/,
   },
 });

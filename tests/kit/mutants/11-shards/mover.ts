@@ -15,7 +15,7 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
     edits: [['write({current, next: wanted}, version);',
              'write({current, next: {...wanted, number: wanted.number + 1}}, version);']],
     caughtBy: ['moves'],
-    says: /makes 3 the next configuration, while 1 is the current one — each has the number/,
+    says: /makes 3 the next configuration, while 1 is the current one — configuration numbers must go up by one\./,
   },
   'M-leaves-next': {
     mistake: 'makes the next configuration the current one, and does not clear next',
@@ -56,7 +56,7 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
     edits: [[ORDER, '  await mover.drop(from, shard, number);\n  await mover.install(to, shard, ' +
                     'number, data);']],
     caughtBy: ['moves', 'every-schedule'],
-    says: /asks G1 to drop shard 0, and no other group has it yet/,
+    says: /asks G1 to drop shard 0, but no other group has it yet/,
     golden: true,
   },
   'M-drops-nothing': {
@@ -72,7 +72,7 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
     edits: [['  if (data === null) return;\n  await mover.install(to, shard, number, data);',
              '  await mover.install(to, shard, number, data ?? {values: {}, sessions: {}});']],
     caughtBy: ['every-schedule'],
-    says: /brings something else of shard 0 than G1 has handed on/,
+    says: /delivers data for shard 0 that differs from what G1 handed over/,
   },
   'M-says-nothing-before': {
     mistake: 'moves shards before the register names the next configuration',
@@ -120,7 +120,7 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
              '    await configurations.write({current: next, next: null}, version);\n    ' +
              'return;\n  }']],
     caughtBy: ['stands-still'],
-    says: /changeTo resolves when/,
+    says: /changeTo may resolve only when/,
   },
   'M-moves-all': {
     mistake: 'moves shards that stay where they are',
@@ -150,7 +150,7 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
              '  ]);\n}\n\n' +
              'async function lead(mover: Mover, wanted: Configuration): Promise<void> {']],
     caughtBy: ['mover-outage'],
-    says: /changeTo resolves when/,
+    says: /changeTo may resolve only when/,
   },
   'M-skips-empty-shards': {
     mistake: 'takes a shard without keys for nothing to hand on',

@@ -16,7 +16,7 @@ export const mutants = mutantsOf(11, 'shards/placement.ts', {
     harms: 'progress',
     edits: [[' || (a < b ? -1 : 1)', '']],
     caughtBy: ['placed-8'],
-    says: /if they are named in another order — whoever computes it comes to the same/,
+    says: /if they are listed in a different order — the result must not depend on that order\./,
   },
   'A-only-homeless': {
     mistake: 'moves only the shards of groups that have left',
@@ -24,13 +24,13 @@ export const mutants = mutantsOf(11, 'shards/placement.ts', {
     edits: [['if (homeless === -1 && shardsOf(most) - shardsOf(least) <= 1)', 'if (homeless === ' +
                                                                               '-1)']],
     caughtBy: ['placed-1'],
-    says: /no group has two more than another/,
+    says: /the counts may differ by at most one\./,
   },
   'A-forgets-the-homeless': {
     mistake: 'leaves shards with groups that are gone',
     harms: 'progress',
     edits: [['groups.includes(group) ? group : null', 'group']],
     caughtBy: ['placed-2'],
-    says: /each of the 6 shards has one of the groups/,
+    says: /each of the 6 shards must go to one of the groups/,
   },
 });

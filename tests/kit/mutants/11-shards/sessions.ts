@@ -12,7 +12,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
     edits: [[WITHOUT_SESSION,
              '  if (session === null || [\'set\', \'delete\'].includes(operation.op)) return']],
     caughtBy: ['again-1', 'again-4', 'again-5', 'again-moved-1', 'again-moved-4'],
-    says: /a command is done once/,
+    says: /a command must be performed only once/,
     golden: true,
   },
   'G-forgets-sets': {
@@ -28,14 +28,14 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
     edits: [[WITHOUT_SESSION,
              '  if (session === null || operation.op === \'compareAndSet\') return']],
     caughtBy: ['again-6', 'again-7', 'again-moved-6'],
-    says: /a command is done once/,
+    says: /a command must be performed only once/,
   },
   'G-forgets-falsy-outcomes': {
     mistake: 'takes a remembered null, false or 0 for no answer',
     harms: 'data',
     edits: [['last !== undefined && serial', 'last?.outcome && serial']],
     caughtBy: ['again-1', 'again-5', 'again-7', 'again-moved-7'],
-    says: /a command is done once/,
+    says: /a command must be performed only once/,
   },
   'G-frozen-outside-of-memory': {
     mistake: 'keeps the frozen shards in a Set of its module',

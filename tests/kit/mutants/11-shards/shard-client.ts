@@ -10,7 +10,7 @@ export const mutants = mutantsOf(11, 'shards/shard-client.ts', {
              '    for (;;) {\n      const command = {session: {clientId: side.id, serial: ' +
              '++this.serial}, operation};']],
     caughtBy: ['answer-lost', 'answer-lost-and-moved'],
-    says: /C1 asks for append "b" to "x" once, and it was done twice/,
+    says: /C1 asks for append "b" to "x" once, but it was performed twice/,
     golden: true,
   },
   'K-one-serial': {
@@ -18,7 +18,7 @@ export const mutants = mutantsOf(11, 'shards/shard-client.ts', {
     harms: 'data',
     edits: [['serial: ++this.serial', 'serial: 1']],
     caughtBy: ['answer-lost', 'follows'],
-    says: /that its operation is done, and no group has done it/,
+    says: /that its operation is done, but no group has performed it/,
     hint: /^Does each operation get a higher serial/,
   },
   'K-never-looks-again': {
@@ -50,7 +50,7 @@ export const mutants = mutantsOf(11, 'shards/shard-client.ts', {
     edits: [['      this.known = undefined;',
              '      if (reply !== null) return null;\n      this.known = undefined;']],
     caughtBy: ['follows', 'waits'],
-    says: /says that its operation is done, and no group has done it/,
+    says: /says that its operation is done, but no group has performed it/,
   },
   'K-gives-up': {
     mistake: 'resolves to null if no answer comes',
@@ -58,7 +58,7 @@ export const mutants = mutantsOf(11, 'shards/shard-client.ts', {
     edits: [['      this.known = undefined;',
              '      if (reply === null) return null;\n      this.known = undefined;']],
     caughtBy: ['answer-lost'],
-    says: /C1 says that the outcome is null, and the group has answered 2/,
+    says: /C1 says that the outcome is null, but the group answered 2/,
   },
   'K-gives-up-when-refused': {
     mistake: 'resolves to null after 1,000 refusals',
@@ -70,7 +70,7 @@ export const mutants = mutantsOf(11, 'shards/shard-client.ts', {
        '      this.known = undefined;'],
     ],
     caughtBy: ['long-frozen'],
-    says: /says that its operation is done, and no group has done it/,
+    says: /says that its operation is done, but no group has performed it/,
   },
   'K-gives-up-after-100': {
     mistake: 'resolves to null after 100 tries',
@@ -78,7 +78,7 @@ export const mutants = mutantsOf(11, 'shards/shard-client.ts', {
     edits: [['    for (;;) {',
              '    for (let tries = 0; ; tries++) {\n      if (tries === 100) return null;']],
     caughtBy: ['long-silent', 'long-frozen'],
-    says: /says that its operation is done, and no group has done it/,
+    says: /says that its operation is done, but no group has performed it/,
     golden: true,
   },
   'K-false-is-no-answer': {
@@ -108,7 +108,7 @@ export const mutants = mutantsOf(11, 'shards/shard-client.ts', {
     harms: 'data',
     edits: [['return reply.outcome;', 'return reply.outcome === \'\' ? null : reply.outcome;']],
     caughtBy: ['outcome-10'],
-    says: /says that the outcome is null, and the group has answered ""/,
+    says: /says that the outcome is null, but the group answered ""/,
   },
   'K-session-only-for-append': {
     mistake: 'sends set, delete and compareAndSet without a session',
@@ -116,7 +116,7 @@ export const mutants = mutantsOf(11, 'shards/shard-client.ts', {
     edits: [['shard, command);', 'shard, operation.op === \'append\' ? command\n' +
                                  '        : {session: null, operation});']],
     caughtBy: ['outcome-1', 'outcome-4', 'outcome-6'],
-    says: /once, and it was done twice — every write needs a session/,
+    says: /once, but it was performed twice — every write needs a session/,
     golden: true,
   },
 });

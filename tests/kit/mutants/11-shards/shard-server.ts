@@ -34,7 +34,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
     edits: [['  if (last !== undefined && serial <= last.serial) return {ok: true, outcome: ' +
              'last.outcome};\n', '']],
     caughtBy: ['once'],
-    says: /a command is done once/,
+    says: /a command must be performed only once/,
   },
   'G-forgets-earlier': {
     mistake: 'knows only the very last command of a client again',
@@ -50,7 +50,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
              '  return !one.isServed && number === one.number && one.data !== null\n' +
              '    ? {...one.data, sessions: {}} : null;']],
     caughtBy: ['sessions-move', 'answer-lost-and-moved', 'every-schedule'],
-    says: /a command is done once/,
+    says: /a command must be performed only once/,
     golden: true,
   },
   'G-sessions-of-all-shards': {
@@ -63,7 +63,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
       ['  data.sessions[clientId] =', '  group.memory.all[clientId] ='],
     ],
     caughtBy: ['sessions-move'],
-    says: /a command is done once/,
+    says: /a command must be performed only once/,
   },
   'G-hands-on-once': {
     mistake: 'answers only the first mover that freezes a shard',
@@ -85,14 +85,14 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
              '  const {times = 0} = one.data as {times?: number};\n' +
              '  return Object.assign(one.data, {times: times + 1});']],
     caughtBy: ['freeze-again'],
-    says: /hands on something else of shard 0 than the first time/,
+    says: /hands over different data for shard 0 than the first time/,
   },
   'G-freezes-late': {
     mistake: 'freezes a shard for a configuration that is over',
     harms: 'progress',
     edits: [['one.isServed && number > one.number', 'one.isServed']],
     caughtBy: ['late-move'],
-    says: /hands on shard 0 for configuration 2 — that is over/,
+    says: /hands over shard 0 for configuration 2 — that request is stale:/,
     golden: true,
   },
   'G-installs-twice': {
@@ -136,7 +136,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
     edits: [['  if (!one.isServed && number === one.number) one.data', '  if (!one.isServed) ' +
                                                                        'one.data']],
     caughtBy: ['late-drop'],
-    says: /hands on nothing of shard 0, which it has/,
+    says: /hands over nothing for shard 0, although it has/,
   },
   'G-drops-what-it-serves': {
     mistake: 'drops a shard that has come back',

@@ -38,12 +38,12 @@ export const mutants = mutantsOf(12, 'own-raft/raft.ts', {
   },
   'W-never-syncs': {
     mistake: 'Appends its records, and never syncs.',
-    harms: 'data', caughtBy: ['persist-1'], says: /which at most 0 of 3 servers have synced/,
+    harms: 'data', caughtBy: ['persist-1'], says: /which at most 0 of 3 servers had synced/,
     edits: [['      disk.sync();\n', '']],
   },
   'W-forgets-its-term': {
     mistake: 'Starts again in the term before its own.',
-    harms: 'data', caughtBy: ['persist-1'], says: /answered a leader in term 1, and starts again/,
+    harms: 'data', caughtBy: ['persist-1'], says: /answered a leader in term 1, but restarted/,
     edits: [[RESTORE_VOTE, '      this.setVote(currentTerm - 1, votedFor);']],
   },
   'W-goes-back-in-terms': {
@@ -58,7 +58,7 @@ export const mutants = mutantsOf(12, 'own-raft/raft.ts', {
   },
   'W-obeys-without-the-term': {
     mistake: 'Takes the entries of a later leader, and stays in its own term.',
-    harms: 'data', caughtBy: ['stale-tail'], says: /applied a command of term 2, and is in term 1/,
+    harms: 'data', caughtBy: ['stale-tail'], says: /applied a command of term 2, but is in term 1/,
     edits: [[ENTER_TERM, `
     if (message.type === 'AppendEntries' && message.term > this.durable.currentTerm) {
       this.dispatch(from, message);
@@ -122,7 +122,7 @@ ${ENTER_TERM}`]],
   },
   'W-answers-the-next-index': {
     mistake: 'Answers start with the index after the command.',
-    harms: 'data', caughtBy: ['basic-agree'], says: /at index 2 — start answered index 3 for/,
+    harms: 'data', caughtBy: ['basic-agree'], says: /at index 2 — start\(\) returned index 3 for/,
     edits: [['    return this.durable.lastIndex;', '    return this.durable.lastIndex + 1;']],
   },
   'W-answers-its-commit-index': {
@@ -132,7 +132,7 @@ ${ENTER_TERM}`]],
   },
   'W-anybody-starts': {
     mistake: 'Takes a command also as a follower.',
-    harms: 'data', caughtBy: ['leader-failure'], says: /and says that it does not lead/,
+    harms: 'data', caughtBy: ['leader-failure'], says: /6 from start\(\), but says that it does not lead/,
     edits: [['    if (this.role.name !== \'leader\') return null;\n', '']],
   },
   'W-applies-a-number': {

@@ -45,7 +45,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
     if (this.lengthBytesRead < LENGTH_BYTES) this.lengthBytesRead = 0;`],
     ],
     caughtBy: ['split-1', 'split-3'],
-    says: /however a stream is cut into chunks, the same/,
+    says: /the same/,
   },
   'waits-for-the-next-frame': {
     mistake: 'returns a frame when the next one begins',
@@ -158,7 +158,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
     harms: 'data',
     edits: [['    return frames;', '    return frames.slice(-1);']],
     caughtBy: ['chunk-2', 'chunk-4'],
-    says: /a stream gives back its frames, each once, in/,
+    says: /the decoder must return each frame once, in/,
   },
   'spreads-a-chunk': {
     mistake: 'Gathers bytes with push(...chunk), which throws for a large chunk.',

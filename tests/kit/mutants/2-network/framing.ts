@@ -38,21 +38,21 @@ const scratch = new Uint8Array(FRAME_BYTES_MAX);
     harms: 'progress',
     edits: [['setUint32(0, body.length);', 'setUint32(0, text.length);']],
     caughtBy: ['encode-3', 'encode-4'],
-    says: /a frame is the number of its bytes in four bytes,/,
+    says: /a frame is the length of the JSON in bytes \(four bytes,/,
   },
   'length-counts-itself': {
     mistake: 'counts the four bytes of the length as well',
     harms: 'progress',
     edits: [['setUint32(0, body.length);', 'setUint32(0, frame.length);']],
     caughtBy: ['encode-1', 'encode-2'],
-    says: /a frame is the number of its bytes in four bytes,/,
+    says: /a frame is the length of the JSON in bytes \(four bytes,/,
   },
   'length-of-two-bytes': {
     mistake: 'writes the length into two of the four bytes',
     harms: 'progress',
     edits: [['setUint32(0, body.length);', 'setUint16(2, body.length);']],
     caughtBy: ['encode-6'],
-    says: /a frame is the number of its bytes in four bytes,/,
+    says: /a frame is the length of the JSON in bytes \(four bytes,/,
   },
   'little-endian': {
     mistake: 'writes and reads the length with its least byte first',
@@ -75,7 +75,7 @@ const scratch = new Uint8Array(FRAME_BYTES_MAX);
   return Buffer.concat([frame, Buffer.from('\\n')]);`],
     ],
     caughtBy: ['encode-1', 'encode-2'],
-    says: /a frame is the number of its bytes in four bytes,/,
+    says: /a frame is the length of the JSON in bytes \(four bytes,/,
   },
 
   // body
@@ -98,7 +98,7 @@ const unfinished = {body: new Uint8Array(0)};
 /** Takes the bytes of one connection,`],
     ],
     caughtBy: ['two-connections'],
-    says: /gave \{"term":2\} — decoders of different connections share nothing/,
+    says: /gave \{"term":2\} — decoders of different connections must not share state\./,
   },
 
   // skip

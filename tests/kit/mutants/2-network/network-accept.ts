@@ -50,7 +50,7 @@ message: structuredClone(packet.text) as Json};
        '    this.write?.({what, from, to, message: structuredClone(text)});'],
     ],
     caughtBy: ['sender-changes'],
-    says: /what arrives is the message as it was when it was/,
+    says: /a message must arrive as it was when it was/,
   },
   'log-gets-the-message-itself': {
     mistake: 'shows the debug log the very object that is received',
@@ -202,6 +202,6 @@ message: packet.text as Json};
     harms: 'nothing',
     edits: [['      this.tell(\'duplicated\', packet);\n', '']],
     caughtBy: ['log-6'],
-    says: /RaftNetwork told its log: delivered S1 → S2/,
+    says: /RaftNetwork logged: delivered S1 → S2/,
   },
 });

@@ -46,7 +46,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
       return;`],
     ],
     caughtBy: ['log-5'],
-    says: /RaftNetwork told its log: sent S1 → S2 "a"/,
+    says: /RaftNetwork logged: sent S1 → S2 "a"/,
   },
   'waits-for-the-link': {
     mistake: 'tries again later when the link is cut',
@@ -73,7 +73,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
     } else if (endpoint === undefined) {`],
     ],
     caughtBy: ['loss-rate'],
-    says: /a probability is drawn for each message on/,
+    says: /each message needs/,
   },
   'queues-for-the-absent': {
     mistake: 'keeps messages for a server that has no endpoint yet',
@@ -100,7 +100,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
     harms: 'nothing',
     edits: [['      this.tell(\'away\', packet);', '      return;']],
     caughtBy: ['log-2'],
-    says: /RaftNetwork told its log: sent S1 → S3 "a"/,
+    says: /RaftNetwork logged: sent S1 → S3 "a"/,
   },
   'tells-delivery-too-early': {
     mistake: 'tells the log of a delivery when the message leaves',

@@ -28,7 +28,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
     } else if (this.happens(this.lossProbability)) {`],
     ],
     caughtBy: ['log-4'],
-    says: /RaftNetwork told its log: sent S1 → S2 "a"/,
+    says: /RaftNetwork logged: sent S1 → S2 "a"/,
   },
   'draws-loss-late': {
     mistake: 'draws the loss when a message is due',
@@ -58,7 +58,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   private count = 0;`],
     ],
     caughtBy: ['loss-rate'],
-    says: /a probability is drawn for each message on/,
+    says: /each message needs/,
   },
   'log-skips-losses': {
     mistake: 'does not tell the log of losses',
@@ -71,7 +71,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
     } else {`],
     ],
     caughtBy: ['log-3'],
-    says: /RaftNetwork told its log: sent S1 → S2 "a"/,
+    says: /RaftNetwork logged: sent S1 → S2 "a"/,
   },
   'lost-and-delivered': {
     mistake: 'a message that is lost is delivered all the same',

@@ -69,7 +69,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   }`],
     ],
     caughtBy: ['repeatable'],
-    says: /another random gives another/,
+    says: /different random numbers must give a different/,
   },
 
   // heal
@@ -104,7 +104,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
       ['    this.cutFrom.clear();', '    this.cutFrom.delete(this.options.servers[0] ?? \'\');'],
     ],
     caughtBy: ['cut-off', 'cuts-add-up'],
-    says: /heal\(\) makes every link/,
+    says: /heal\(\) must restore every link\./,
   },
 
   // setLoss
@@ -129,7 +129,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
        '    this.lossProbability = this.happens(lossProbability) ? 1 : 0;'],
     ],
     caughtBy: ['loss-rate'],
-    says: /a probability is drawn for each message on/,
+    says: /each message needs/,
   },
 
   // setDelay
@@ -157,7 +157,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
        '    this.duplicationProbability = this.happens(duplicationProbability) ? 1 : 0;'],
     ],
     caughtBy: ['duplication-rate'],
-    says: /a probability is drawn for each message on/,
+    says: /each message needs/,
   },
 
   // setReordering
@@ -168,7 +168,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
       ['    requireProbability(reordering.reorderProbability, \'reorderProbability\');\n', ''],
     ],
     caughtBy: ['refused-13'],
-    says: /an invalid server, probability or delay is/,
+    says: /an invalid server, probability or delay must cause/,
   },
   'keeps-the-reordering-object': {
     mistake: 'keeps the caller\'s reordering object',
@@ -184,7 +184,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
     harms: 'nothing',
     edits: [['    this.write = write;', '    this.write = write ?? this.write;']],
     caughtBy: ['log-replaced'],
-    says: /RaftNetwork told its log: delivered S1 → S2/,
+    says: /RaftNetwork logged: delivered S1 → S2/,
   },
   'logs-pile-up': {
     mistake: 'tells all debug logs that were ever set',
@@ -198,7 +198,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
     });`],
     ],
     caughtBy: ['log-replaced'],
-    says: /RaftNetwork told its log: delivered S1 → S2/,
+    says: /RaftNetwork logged: delivered S1 → S2/,
   },
 
   // drawDelayMs
@@ -210,7 +210,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
        '    const heldBack = this.reordering.reorderProbability > 0;'],
     ],
     caughtBy: ['reordering-rate'],
-    says: /a message held back arrives after its delay/,
+    says: /a message that is held back gets the reordering delay on top of its normal delay\./,
   },
   'holds-back-for-min': {
     mistake: 'holds messages back for the least time always',
@@ -220,7 +220,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
        '    return heldBack ? delayMs + this.reordering.delayMsMin : delayMs;'],
     ],
     caughtBy: ['reordering-rate'],
-    says: /a message held back arrives after its delay/,
+    says: /a message that is held back gets the reordering delay on top of its normal delay\./,
   },
   'reordering-does-nothing': {
     mistake: 'keeps what setReordering says and never looks at it',
@@ -263,7 +263,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
        '    return delayMsMin + this.options.random() * (delayMsMax - delayMsMin);'],
     ],
     caughtBy: ['delay-range'],
-    says: /a delay is drawn from min to max, both/,
+    says: /every delay from min to max, inclusive, must be equally likely\./,
   },
   'rounds-the-delay': {
     mistake: 'rounds a delay, so that min and max are half as likely',
@@ -273,14 +273,14 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
        '    return delayMsMin + Math.round(this.options.random() * (delayMsMax - delayMsMin));'],
     ],
     caughtBy: ['delay-range'],
-    says: /a delay is drawn from min to max, both/,
+    says: /every delay from min to max, inclusive, must be equally likely\./,
   },
   'never-max': {
     mistake: 'a delay is below max, never max itself',
     harms: 'nothing',
     edits: [['(delayMsMax - delayMsMin + 1));', '(delayMsMax - delayMsMin));']],
     caughtBy: ['delay-range'],
-    says: /a delay is drawn from min to max, both/,
+    says: /every delay from min to max, inclusive, must be equally likely\./,
   },
 
   // happens
@@ -292,7 +292,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
        '    return Math.random() < probability;'],
     ],
     caughtBy: ['repeatable'],
-    says: /the same random gives the same/,
+    says: /the same random numbers must give the same/,
   },
   'counter-in-the-class': {
     mistake: 'counts its draws in a static field, and seeds itself from there',
@@ -306,7 +306,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   private lossProbability = 0;`],
     ],
     caughtBy: ['repeatable'],
-    says: /the same random gives the same/,
+    says: /the same random numbers must give the same/,
   },
   'loses-at-zero': {
     mistake: 'loses a message at a loss of 0 when random draws 0',
@@ -326,7 +326,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
        '    return this.options.random() >= probability;'],
     ],
     caughtBy: ['exact-1', 'exact-2'],
-    says: /a control set to 0 or 1, or to a range of one,/,
+    says: /a probability of 0 or 1, or a range with one value, must always give the same result\./,
   },
 
   // cut
@@ -351,7 +351,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
        '    throw new RangeError(\'no such server\');'],
     ],
     caughtBy: ['refused-1', 'refused-3'],
-    says: /an invalid server, probability or delay is/,
+    says: /an invalid server, probability or delay must cause/,
   },
 
   // requireProbability
@@ -374,7 +374,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
   throw new RangeError(\`lossProbability must be from 0 to 1, but is \${String(probability)}\`);`],
     ],
     caughtBy: ['refused-13', 'refused-9'],
-    says: /an invalid server, probability or delay is/,
+    says: /an invalid server, probability or delay must cause/,
   },
   'refuses-with-any-error': {
     mistake: 'refuses with an Error that is no RangeError',
@@ -396,7 +396,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
        '  if (!Number.isSafeInteger(delayMsMin)) {'],
     ],
     caughtBy: ['refused-10'],
-    says: /an invalid server, probability or delay is/,
+    says: /an invalid server, probability or delay must cause/,
   },
   'takes-any-range': {
     mistake: 'takes ranges that end before they begin',
@@ -406,7 +406,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
        '  if (!Number.isSafeInteger(delayMsMax)) {'],
     ],
     caughtBy: ['refused-12'],
-    says: /an invalid server, probability or delay is/,
+    says: /an invalid server, probability or delay must cause/,
   },
   'takes-half-milliseconds': {
     mistake: 'takes fractional delays',
@@ -416,7 +416,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
        '  if (!(delayMsMax >= delayMsMin)) {'],
     ],
     caughtBy: ['refused-11'],
-    says: /an invalid server, probability or delay is/,
+    says: /an invalid server, probability or delay must cause/,
   },
   'takes-nan-for-a-delay': {
     mistake: 'takes NaN for a delay',
@@ -426,7 +426,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
        '  if (delayMsMax < delayMsMin) {'],
     ],
     caughtBy: ['refused-14', 'refused-11'],
-    says: /an invalid server, probability or delay is/,
+    says: /an invalid server, probability or delay must cause/,
   },
   'takes-half-a-millisecond-as-the-least': {
     mistake: 'takes a fractional delayMsMin',
@@ -434,6 +434,6 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
     edits: [['  if (!Number.isSafeInteger(delayMsMin) || delayMsMin < 0) {',
       '  if (!(delayMsMin >= 0)) {']],
     caughtBy: ['refused-15'],
-    says: /an invalid server, probability or delay is/,
+    says: /an invalid server, probability or delay must cause/,
   },
 });

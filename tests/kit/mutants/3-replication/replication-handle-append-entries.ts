@@ -18,7 +18,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
     harms: 'progress',
     edits: [['  server.resetElectionTimer();\n', '']],
     caughtBy: ['heard-1', 'heard-2', 'heard-3', 'heard-4'],
-    says: /S2 did not restart its election timer/,
+    says: /S2 did not reset its election timer/,
     golden: true,
   },
   'restarts-the-timer-for-anybody': {
@@ -33,7 +33,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   if (term < state.currentTerm) return`],
     ],
     caughtBy: ['heard-5'],
-    says: /restarted its election timer, which had to run on — its sender led an earlier term/,
+    says: /reset its election timer — it must not, because its sender led an earlier term/,
   },
   'stale-leader-remembered': {
     mistake: 'takes a leader of an earlier term for its leader',
@@ -61,7 +61,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   if (term < state.currentTerm) return`],
     ],
     caughtBy: ['terms-11'],
-    says: /must have role candidate now, and has follower/,
+    says: /must be candidate/,
   },
   'E25-accepts-earlier-leaders': {
     mistake: 'accepts AppendEntries of an earlier term',
@@ -111,7 +111,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
       ['import {becomeFollower, observeTerm}', 'import {observeTerm}'],
     ],
     caughtBy: ['terms-8'],
-    says: /must have role follower now, and has candidate/,
+    says: /must be a follower in this case:/,
   },
   'leader-id-on-success': {
     mistake: 'remembers the leader only if its entries fit',

@@ -21,7 +21,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
     harms: 'nothing',
     edits: [['    if (follower === self) continue;', '    void self;']],
     caughtBy: ['new-leader'],
-    says: /has a place for itself in nextIndex/,
+    says: /includes itself in nextIndex/,
   },
   'stops-at-itself': {
     mistake: 'prepares only the followers that come before itself',
@@ -255,7 +255,7 @@ export function appendEntriesFor(`],
        '    entries: log.entriesFrom(firstIndex).filter(fits),'],
     ],
     caughtBy: ['large-1', 'large-2', 'large-3'],
-    says: /^S1 sent S2 its entry 4\/1 in the place of 3\/1/,
+    says: /^S1 sent S2 its entry 4\/1 in place of 3\/1/,
     golden: true,
   },
   'stops-at-index-500': {
@@ -276,7 +276,7 @@ export function appendEntriesFor(`],
     heldTerm >= (entries.at(-1)?.term ?? 0);
   if (seemsHeld || state.log.appendEntries(prevLogIndex, prevLogTerm, entries)) {`]],
     caughtBy: ['receiver-10'],
-    says: /S2 must hold log 1 2 now, and holds log 1 3/,
+    says: /S2 holds log 1 3, but must hold log 1 2/,
   },
   'answers-with-the-term-before': {
     mistake: 'reads currentTerm before observeTerm, and answers a new leader with it',

@@ -67,7 +67,7 @@ if (servers.length === 1) return;
   replicated.sort((a, b) => b - a);`],
     ],
     caughtBy: ['alone'],
-    says: /S1 has commitIndex 0, and it must be 2/,
+    says: /S1 has commitIndex 0, but it must be 2/,
   },
   'sorts-as-text': {
     mistake: 'sorts indexes with sort() alone, which compares them as text',
@@ -238,7 +238,7 @@ if (index > state.commitIndex &&
        'if (index > state.commitIndex + 1 && state.log.termAt(index) === state.currentTerm) {'],
     ],
     caughtBy: ['majority-2', 'next-message', 'half'],
-    says: /S1 has commitIndex 0, and it must be 1/,
+    says: /S1 has commitIndex 0, but it must be 1/,
   },
   'starts-from-zero': {
     mistake: 'finds the index again each time, and takes 0 if there is none',

@@ -32,7 +32,7 @@ const bound = Math.min(leaderCommit, state.log.lastIndex);
   state.commitIndex = Math.max(state.commitIndex, lastNewIndex > 0 ? bound : 0);`],
     ],
     caughtBy: ['learn-7', 'learn-8'],
-    says: /The commit rule is broken: S3 takes its entry 2\/1 as committed/,
+    says: /The commit rule is broken: S3 treats its entry 2\/1 as committed/,
     golden: true,
   },
   'commits-what-it-stores': {
@@ -55,7 +55,7 @@ if (leaderCommit > state.commitIndex) {
   }`],
     ],
     caughtBy: ['learn-13'],
-    says: /commitIndex of S3 fell from 3 to 1/,
+    says: /commitIndex of S3 decreased from 3 to 1/,
   },
   'ignores-leader-commit': {
     mistake: 'commits up to the last new entry as soon as the leader has committed anything',
@@ -65,7 +65,7 @@ if (leaderCommit > state.commitIndex) {
        'if (leaderCommit > state.commitIndex) state.commitIndex = lastNewIndex;'],
     ],
     caughtBy: ['learn-2'],
-    says: /S3 has commitIndex 4, and it must be 2/,
+    says: /S3 has commitIndex 4, but it must be 2/,
   },
   'learns-one-at-a-time': {
     mistake: 'moves commitIndex by one for each request',
@@ -108,7 +108,7 @@ const index = Math.min(leaderCommit, lastNewIndex);
   if (index > state.commitIndex && isOwn) state.commitIndex = index;`],
     ],
     caughtBy: ['learn-4', 'learn-6'],
-    says: /S3 has commitIndex 0, and it must be 1/,
+    says: /S3 has commitIndex 0, but it must be 1/,
   },
   'one-behind': {
     mistake: 'stays one entry behind the leader',
@@ -252,7 +252,7 @@ state.lastApplied = index;
   state.commitIndex = Math.max(state.commitIndex, Math.min(leaderCommit, confirmed));`],
     ],
     caughtBy: ['learn-14'],
-    says: /S3 takes its entry 2\/1 as committed, but S1 committed 2\/2/,
+    says: /S3 treats its entry 2\/1 as committed, but S1 committed 2\/2/,
     golden: true,
   },
   'forgets-what-waits': {
@@ -260,7 +260,7 @@ state.lastApplied = index;
     harms: 'nothing',
     edits: [['Math.max(state.commitIndex, Math.min(', 'Math.max(state.lastApplied, Math.min(']],
     caughtBy: ['much-to-apply'],
-    says: /^Monotonicity is broken: commitIndex of S3 fell from 1002 to 1000/,
+    says: /^Monotonicity is broken: commitIndex of S3 decreased from 1002 to 1000/,
   },
   'skips-null': {
     mistake: 'takes the command null for nothing, and does not apply it',

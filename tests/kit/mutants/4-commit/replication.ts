@@ -20,7 +20,7 @@ export const mutants = mutantsOf(4, 'replication.ts', {
        'return {term, success: true, matchIndex: state.log.lastIndex};'],
     ],
     caughtBy: ['learn-7', 'learn-8'],
-    says: /The commit rule is broken: S3 takes its entry 2\/1 as committed/,
+    says: /The commit rule is broken: S3 treats its entry 2\/1 as committed/,
   },
 
   // receiveAppendEntriesResults

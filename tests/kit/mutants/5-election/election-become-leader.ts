@@ -61,7 +61,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   state.votes`],
     ],
     caughtBy: ['loser', 'rival-3'],
-    says: /One vote a term is broken/,
+    says: /One vote per term is broken/,
   },
   'leader-new-term': {
     mistake: 'Enters a new term when it becomes leader.',

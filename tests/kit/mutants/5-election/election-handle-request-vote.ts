@@ -161,7 +161,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
        '  const isFree = true;'],
     ],
     caughtBy: ['one-vote-5', 'one-vote-6', 'split-vote', 'every-election'],
-    says: /One vote a term is broken/,
+    says: /One vote per term is broken/,
   },
   'frees-vote-when-asked': {
     mistake: 'Forgets whom it voted for whenever a better log asks.',
@@ -172,7 +172,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
         'state.votedFor === candidateId;'],
     ],
     caughtBy: ['rival-2', 'figure-8-d'],
-    says: /One vote a term is broken/,
+    says: /One vote per term is broken/,
   },
   'refuses-repeats': {
     mistake: 'Refuses the candidate it has voted for, when its request comes again.',
@@ -207,7 +207,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   if (voteGranted) state.votedFor = candidateId;`],
     ],
     caughtBy: ['timer-9', 'timer-7', 'timer-8', 'timer-10'],
-    says: /must let it run/,
+    says: /must not in this case:/,
     golden: true,
   },
   'no-timer-on-grant': {
@@ -221,7 +221,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   }`, '  if (voteGranted) state.votedFor = candidateId;'],
     ],
     caughtBy: ['timer-1', 'timer-2'],
-    says: /must reset it/,
+    says: /must in this case:/,
   },
   'remembers-refused': {
     mistake: 'Remembers the candidate that asked, also when it refuses.',

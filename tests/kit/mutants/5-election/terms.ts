@@ -55,6 +55,6 @@ export const mutants = mutantsOf(5, 'terms.ts', {
   server.resetElectionTimer();`],
     ],
     caughtBy: ['timer-9', 'timer-13', 'timer-15'],
-    says: /must let it run/,
+    says: /must not in this case:/,
   },
 });

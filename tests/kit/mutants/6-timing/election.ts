@@ -63,7 +63,7 @@ export const mutants = mutantsOf(6, 'election.ts', {
   if (state.votesGranted.size >= Math.floor(server.servers.length / 2)) becomeLeader(server);`],
     ],
     caughtBy: ['many-elections', 'fail-no-agree'],
-    says: /needs those of more than half/,
+    says: /needs votes from more than half/,
   },
   'E17-needs-all': {
     mistake: 'Leads only with the votes of all servers.',

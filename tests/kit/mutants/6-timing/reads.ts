@@ -23,7 +23,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     harms: 'data',
     edits: [['    this.answered.clear();', '    this.round = 0;']],
     caughtBy: ['read-leads-again'],
-    says: /nobody had answered/,
+    says: /nobody had responded/,
   },
   'no-no-op': {
     mistake: 'A new leader appends nothing, and waits for an entry of its term.',
@@ -175,7 +175,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
   private leaseUntilMs = 0;`],
     ],
     caughtBy: ['read-majority', 'read-leads-again'],
-    says: /nobody had answered/,
+    says: /nobody had responded/,
   },
   'joins-the-round': {
     mistake: 'A read joins the round that is under way.',

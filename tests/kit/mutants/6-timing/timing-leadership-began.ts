@@ -38,7 +38,7 @@ import {becomeCandidate} from '#solution/election';`],
     this.server.startElection();`],
     ],
     caughtBy: ['calm', 'initial-election'],
-    says: /nobody stands while/,
+    says: /no server may start an election while/,
   },
   'tells-once': {
     mistake: 'A leader sends AppendEntries when it is elected, and no heartbeats.',

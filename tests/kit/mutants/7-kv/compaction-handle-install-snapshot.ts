@@ -68,7 +68,7 @@ async function handle(
        '  if (state.role === \'leader\') becomeFollower(server, term);'],
     ],
     caughtBy: ['sender-4'],
-    says: /is candidate, and it must be follower/,
+    says: /is a candidate, but it must be a follower/,
   },
   'b-E32-no-timer': {
     mistake: 'Lets its election timer run when a snapshot arrives.',
@@ -79,7 +79,7 @@ async function handle(
   server.resetElectionTimer();`, '  state.leaderId = leaderId;'],
     ],
     caughtBy: ['sender-1', 'sender-2'],
-    says: /let its election timer run, and must reset it/,
+    says: /did not reset its election timer, although it must/,
   },
   'b-no-leader-id': {
     mistake: 'Does not remember who sent the snapshot.',
@@ -99,7 +99,7 @@ async function handle(
   if (lastIncludedIndex > state.commitIndex) server.resetElectionTimer();`],
     ],
     caughtBy: ['sender-2'],
-    says: /let its election timer run, and must reset it/,
+    says: /did not reset its election timer, although it must/,
   },
   'b-S7-later': {
     mistake: 'Answers at once and installs the snapshot a little later.',

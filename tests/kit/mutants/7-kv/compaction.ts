@@ -61,7 +61,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   if (index > state.lastApplied) return;`],
     ],
     caughtBy: ['take-5'],
-    says: /has one up to index 1, and must have one up to index 2/,
+    says: /has a snapshot up to index 1, but must have a snapshot up to index 2/,
   },
   'b-S17-beyond-applied': {
     mistake: 'Takes a snapshot of entries that were not applied.',
@@ -71,7 +71,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
        '  if (index <= state.log.lastIncludedIndex) return;'],
     ],
     caughtBy: ['take-6', 'take-7'],
-    says: /but no server has applied more than index 6/,
+    says: /but no server has applied anything beyond index 6/,
   },
   'b-applied-is-not-enough': {
     mistake: 'Takes no snapshot up to the last entry that was applied.',

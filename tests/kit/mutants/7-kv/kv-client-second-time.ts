@@ -73,6 +73,6 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
     harms: 'data',
     edits: [['Math.random().toString(36).slice(2, 10)', 'Math.floor(Math.random() * 100)']],
     caughtBy: ['own-ids'],
-    says: /has its former clientId/,
+    says: /reused its old clientId/,
   },
 });

@@ -135,7 +135,7 @@ this.perform({
     says: new RegExp(
       'No answer to C\\d+, which asked for get "x", within 10000ms of virtual|' +
       'No answer to C\\d+, which asked for delete "x", within 10000ms of virtual'),
-    hint: /decide by results\.ok/,
+    hint: /check results\.ok/,
   },
   'c-hears-the-last-asked-only': {
     mistake: 'Hears only the server it has asked last.',

@@ -208,7 +208,7 @@ const isMine = command !== null && this.waiters.has(index);
     harms: 'progress',
     edits: [['    this.waiters.delete(index);\n    waiter?.respond(', '    waiter?.respond(']],
     caughtBy: ['one-session-each'],
-    says: /KvServer keeps something of each of 20000 requests/,
+    says: /KvServer still holds data for each of 20000 answered requests/,
   },
 
   // restore
@@ -337,7 +337,7 @@ if (storedBytes === this.storedAtSnapshot) return false;
     if (snapshotBytes === null || storedBytes === this.storedAtSnapshot) return false;`],
     ],
     caughtBy: ['untouched-state'],
-    says: /Too many looks at values: 80000, at most 4000 allowed for 200 entries/,
+    says: /Too many accesses to stored values: 80000, at most 4000 allowed for 200 entries/,
     golden: true,
   },
   'c-copies-at-each-entry': {
@@ -349,7 +349,7 @@ if (storedBytes === this.storedAtSnapshot) return false;
     if (this.isSnapshotDue() && data !== null) this.saveSnapshot(index);`],
     ],
     caughtBy: ['untouched-state'],
-    says: /Too many looks at values: 40000, at most 4000 allowed for 200 entries/,
+    says: /Too many accesses to stored values: 40000, at most 4000 allowed for 200 entries/,
   },
   'c-K20-always-a-snapshot': {
     mistake: 'Takes a snapshot after each entry.',

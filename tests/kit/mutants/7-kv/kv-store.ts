@@ -88,7 +88,7 @@ const {clientId, serial} = session ?? {clientId: JSON.stringify(operation), seri
     if (session !== null) this.sessions.set(`],
     ],
     caughtBy: ['one-session-each'],
-    says: /KvServer keeps something of each of 20000 requests/,
+    says: /KvServer still holds data for each of 20000 answered requests/,
     golden: true,
   },
   'c-fifty-sessions': {

@@ -139,7 +139,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
    * Lab 7: throws`],
     ],
     caughtBy: ['discard-5'],
-    says: /answers lastIncludedIndex with 2 — it must be 3/,
+    says: /returned 2 for lastIncludedIndex — it must be 3 in this case:/,
   },
   'b-discards-what-is-not-there': {
     mistake: 'Discards beyond the end of the log.',
@@ -216,7 +216,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
     this.lastIncludedTerm = term;`, '    this.lastIncludedIndex = index;'],
     ],
     caughtBy: ['discard-1', 'discard-3'],
-    says: /answers lastIncludedTerm with 0 — it must be/,
+    says: /returned 0 for lastIncludedTerm — it must be/,
   },
 
   'b-keeps-what-it-discards': {

@@ -59,7 +59,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
     harms: 'progress',
     edits: [['    connection.onClose(() => this.accepted.delete(connection));\n', '']],
     caughtBy: ['connections-forgotten'],
-    says: /^Transport keeps most of 2000 connections/,
+    says: /^Transport keeps most of 2000 closed connections/,
     golden: true,
   },
   'd-writes-its-backlog-again': {

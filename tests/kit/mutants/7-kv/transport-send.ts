@@ -30,7 +30,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
       this.connection.write(frame.subarray(0, Math.max(0, room)));`],
     ],
     caughtBy: ['slow-reader'],
-    says: /^S2 read bytes that are no frame/,
+    says: /^S2 read bytes that are not a valid frame/,
   },
   'd-gives-up-the-slow': {
     mistake: 'writes nothing more to a server that was slow once',

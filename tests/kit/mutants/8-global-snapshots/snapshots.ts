@@ -35,7 +35,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
     harms: 'data',
     edits: [['    if (open.includes(from)) underWay[from]?.push(count);\n', '']],
     caughtBy: ['place-2', 'in-order', 'random-one'],
-    says: /has \[\] under way from/,
+    says: /records \[\] as under way from/,
     golden: true,
   },
   'G-records-for-ever': {

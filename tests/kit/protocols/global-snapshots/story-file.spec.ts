@@ -62,21 +62,23 @@ describe('a story in files', () => {
 
   const wrongTops: Readonly<Record<string, string>> = {
     '': 'a.top has no servers: its first line says how many there are',
-    'N1 1': 'a.top:1: "N1 1" is not the number of servers, 1 to 100, with which such a file begins',
-    '0': 'a.top:1: "0" is not the number of servers, 1 to 100, with which such a file begins',
+    'N1 1': 'a.top:1: "N1 1" is not the number of servers, 1 to 100, which must be on the first ' +
+      'line',
+    '0': 'a.top:1: "0" is not the number of servers, 1 to 100, which must be on the first line',
     '2\nN1 1': 'a.top:1: there are to be 2 servers, but 1 of them has no line such as "S1 10"',
     '1\nN1 -1':
-      'a.top:2: "N1 -1" is no server: its line has a name and its tokens, such as "S1 10"',
+      'a.top:2: "N1 -1" is not a server: a server\'s line has a name and its tokens, such as "S1 ' +
+        '10"',
     '2\nN1 1\nN1 2': 'a.top:3: there is a server N1 already',
-    '1\n__proto__ 1': 'a.top:2: "__proto__" is no name for a server: take letters and digits',
+    '1\n__proto__ 1': 'a.top:2: "__proto__" is not a valid server name: use letters and digits',
     '1\nN1 1\nN2 1': 'a.top:3: there is no server N2: there are N1',
-    '1\nN1 1\nN1': 'a.top:3: "N1" is no link: its line has two servers, such as "S1 S2"',
+    '1\nN1 1\nN1': 'a.top:3: "N1" is not a link: a link\'s line has two servers, such as "S1 S2"',
     '1\nN1 1\nN1 N1': 'a.top:3: a link leads from N1 to itself',
     '2\nN1 1\nN2 1\nN1 N2\n\nN1 N2': 'a.top:6: there is a link from N1 to N2 already',
   };
   const wrongEvents: Readonly<Record<string, string>> = {
-    '': 'b.events takes no snapshot: a line such as "snapshot S1" does',
-    'sned N1 N2 1': 'b.events:1: "sned" is none of the events send, snapshot and tick',
+    '': 'b.events takes no snapshot: add a line such as "snapshot S1"',
+    'sned N1 N2 1': 'b.events:1: "sned" is not an event: use send, snapshot or tick',
     'send N1 N2': 'b.events:1: "send N1 N2" is not of the form "send S1 S2 3"',
     'send N1 N2 0': 'b.events:1: "send N1 N2 0" is not of the form "send S1 S2 3"',
     'send N1 N4 1': 'b.events:1: there is no server N4: there are N1, N2, N3',
