@@ -208,8 +208,9 @@ function texts(fields: Fields, name: string): string[] {
 
 function finite(fields: Fields, name: string): number {
   const value = fields[name];
-  if (typeof value !== 'number' || !Number.isFinite(value)) throw new Error(`${name} is not a ` +
-    'number');
+  if (typeof value !== 'number' || !Number.isFinite(value)) {
+    throw new Error(`${name} is not a number`);
+  }
   return value;
 }
 

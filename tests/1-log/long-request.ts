@@ -39,10 +39,11 @@ export async function expectLongRequest(object: ScriptedObject): Promise<void> {
     `entryAt(${COUNT + 1})`, 'entriesFrom(2).length'];
   wanted.forEach((value, n) => {
     if (isDeepStrictEqual(found[n], {value})) return;
+    const answer = [taken, last, term, entry, length][n];
     throw new LabFailure({
       kind: 'contract', rule: 'takes-a-long-request', form: patternOf(asked[n] ?? ''),
       claim: `RaftLog answered ${asked[n] ?? ''} with ` +
-        `${shownAnswer(found[n] ?? {value: null})} — it was given ${COUNT} entries in ` +
+        `${shownAnswer(answer ?? {value: null})} — it was given ${COUNT} entries in ` +
         'one request, and must add them all.',
       why: {
         source: '§5.3',

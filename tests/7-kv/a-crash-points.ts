@@ -48,19 +48,19 @@ export async function crashAtSeed(scene: Scene, story: Story, points: Points): P
   const {cluster, world, seed} = scene;
   await story.before?.(cluster);
 
-  const counted: Effect['kind'][] = [];
+  const kinds: Effect['kind'][] = [];
   world.act(`crash after ${points.after} ${seed} from here on`, {
     kind: 'crash points', ...points, seed,
   });
   for (const server of cluster.servers) {
     const counts = points.after === 'effect' ? isSeen : leavesUnsynced();
-    world.crashAfter(server, effect => counts(effect) && counted.push(effect.kind) === seed);
+    world.crashAfter(server, effect => counts(effect) && kinds.push(effect.kind) === seed);
   }
   await story.crashIn(cluster);
   for (const server of cluster.servers) world.crashAfter(server, () => false);
-  const hasTooMany = counted.length >= points.fewerThan;
-  if (hasTooMany && isMostlyOfTheDisk(counted)) tooMany(counted, points);
-  if (hasTooMany || counted.length < seed) scene.reached(BEYOND_THE_END);
+  const hasTooMany = kinds.length >= points.fewerThan;
+  if (hasTooMany && isMostlyOfTheDisk(kinds)) tooMany(kinds, points);
+  if (hasTooMany || kinds.length < seed) scene.reached(BEYOND_THE_END);
 
   const crashed = cluster.servers.find(server => !cluster.view(server).isUp);
   if (crashed !== undefined) await cluster.restart(crashed);
@@ -73,15 +73,15 @@ export async function crashAtSeed(scene: Scene, story: Story, points: Points): P
 }
 
 /** Lab 6 allows many more messages than our solution sends, so they are no reason to fail. */
-function isMostlyOfTheDisk(counted: readonly Effect['kind'][]): boolean {
-  return 2 * counted.filter(kind => DISK_EFFECTS.includes(kind)).length > counted.length;
+function isMostlyOfTheDisk(kinds: readonly Effect['kind'][]): boolean {
+  return 2 * kinds.filter(kind => DISK_EFFECTS.includes(kind)).length > kinds.length;
 }
 
-function tooMany(counted: readonly Effect['kind'][], {fewerThan}: Points): never {
-  const of = (kind: Effect['kind']): number => counted.filter(one => one === kind).length;
+function tooMany(kinds: readonly Effect['kind'][], {fewerThan}: Points): never {
+  const of = (kind: Effect['kind']): number => kinds.filter(one => one === kind).length;
   throw new LabFailure({
     kind: 'cost', rule: 'few-effects',
-    claim: `Too many effects: ${counted.length} and perhaps more, at most ${fewerThan - 1} ` +
+    claim: `Too many effects: ${kinds.length} and perhaps more, at most ${fewerThan - 1} ` +
       'allowed for all servers together in this test.',
     facts: [{
       who: 'all', what: `${counted(of('send'), 'message')}, ${counted(of('append'), 'record')}, ` +

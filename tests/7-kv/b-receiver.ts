@@ -285,15 +285,20 @@ export async function expectHeard(scene: Scene, row: SenderCase): Promise<void> 
       `is ${state.role} and follows ${state.leaderId ?? 'nobody'}`, REPLACED);
   }
   const results = resultsIn(sent);
-  if (results === undefined) return;
-  if (results.term !== state.currentTerm) {
+  if (results !== undefined) expectRefusal(results, state.currentTerm, complain);
+}
+
+function expectRefusal(results: InstallSnapshotResults, term: number, complain: Complain): void {
+  if (results.term !== term) {
     complain('answers-a-replaced-leader-in-its-term',
-      `answered with term ${results.term}, and is in term ${state.currentTerm}`, REPLACED);
+      `answered with term ${results.term}, and is in term ${term}`, REPLACED);
   }
   if (results.lastIncludedIndex === 0) return;
-  complain('refuses-snapshots-of-a-replaced-leader',
-    `refused a snapshot with lastIncludedIndex ${results.lastIncludedIndex}, and it must ` +
-    'be 0', REFUSED);
+  const refused = `refused a snapshot with lastIncludedIndex ${results.lastIncludedIndex}`;
+  complain('refuses-snapshots-of-a-replaced-leader', {
+    text: `${refused}, but it must be 0`,
+    storedAs: `${refused}, and it must be 0`,
+  }, REFUSED);
 }
 
 const REFUSED: Because = {

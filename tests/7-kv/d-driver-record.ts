@@ -8,6 +8,7 @@
 import type {DriverEvent} from '../../harness/guests/runtime/driver-guest';
 import {isDeepStrictEqual} from '../../harness/host/surroundings';
 import type {MachineEffect} from '../../harness/raft';
+import {observedText} from '../../harness/world/broken-rule';
 import {userOf} from '../../harness/world/lab-failure';
 import type {Fact, Origin} from '../../harness/world/lab-failure';
 import {
@@ -240,7 +241,8 @@ export class DriverRecord {
     const leaving = finding.event ?? 0;
     const skipped = findSkippedRecord(this.events.slice(0, leaving), needed);
     if (skipped !== undefined) {
-      const what = finding.what.replace(/its sync had resolved$/, 'its record was on the disk');
+      const what = observedText(finding.what)
+        .replace(/its sync had resolved$/, 'its record was on the disk');
       return {...finding, what, origin: skipped};
     }
     const origin = this.olderSync(leaving, needed, begun) ??

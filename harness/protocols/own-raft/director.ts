@@ -7,7 +7,7 @@
  */
 import type {Effect} from '../../host/box';
 import type {ServerId} from '../../raft/messages';
-import type {HeldMessage} from '../../world/messages';
+import type {HeldMessage} from '../../world/mail';
 import type {World} from '../../world/world';
 import type {OutsideCluster} from './outside-cluster';
 import {StoryClocks} from './story-clocks';

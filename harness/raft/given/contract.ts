@@ -201,8 +201,8 @@ export function requireIndex(value: unknown, culprit: Culprit): number {
 export function refusePromise(value: unknown, culprit: Culprit): void {
   if (typeof value !== 'object' || value === null || !('then' in value)) return;
   throw new ContractError(
-    `${culprit.function} returned a promise: it must return its result directly, without async, ` +
-      'because the server does not wait for it.', culprit);
+    `${culprit.function} returned a promise: it is async, or returns one. A rule must return its ` +
+      'answer itself, because the server goes on as soon as the function returns.', culprit);
 }
 
 /**

@@ -36,7 +36,7 @@ describe('a hunt', () => {
   it('says which mistake a story catches, keeps the story, and exits with 0', () => {
     const {status, stdout} = run(
       ['election', write('my.story', CATCHING), '--subject', code]);
-    expect(stdout).to.match(/^Lab 5-election, mistake 1 of 5\nOne vote a term is broken/)
+    expect(stdout).to.match(/^Lab 5-election, mistake 1 of 5\nOne vote per term is broken/)
       .and.match(/\nCaught in 3 actions\.\nA server grants a second vote in the same term/)
       .and.match(/\nThe story is in skeleton\/tests\/hunt-5-1\.ts\.\nNext: .* hunt election 2\n/);
     expect(status).to.equal(0);

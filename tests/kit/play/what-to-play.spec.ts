@@ -21,7 +21,7 @@ describe('what to play', () => {
     expect(game.now.ended).to.equal(undefined);
     const places = game.ahead;
     await game.goTo(places.at(-1)!.id);
-    const broken = /^One vote a term is broken/;
+    const broken = /^One vote per term is broken/;
     expect(game.now.ended?.shown.failure?.parts.claim).to.match(broken);
 
     // Before it fails, another way can be taken.

@@ -31,7 +31,8 @@ interface Mistake {
 }
 
 const MISTAKES: readonly Mistake[] = [
-  {lab: 5, id: 'E1-votes-twice', acts: 3, says: /^One vote a term is broken: S1 voted for S1 and/},
+  {lab: 5, id: 'E1-votes-twice', acts: 3,
+    says: /^One vote per term is broken: S1 voted for S1 and/},
   {
     lab: 5, id: 'counts-old-votes', acts: 4,
     says: /^S1 leads term 2 with no vote but its own/,
@@ -39,7 +40,7 @@ const MISTAKES: readonly Mistake[] = [
   {lab: 3, id: 'R3-always-truncates', acts: 9, says: /^Log Matching is broken: S2 cut its log/},
   {
     lab: 5, id: 'vote-lost-in-a-crash', acts: 5, crashes: 1,
-    says: /^One vote a term is broken: S\d voted for/,
+    says: /^One vote per term is broken: S\d voted for/,
   },
   {
     lab: 3, id: 'R5-adds-at-the-end', searched: 'replication', acts: 4,
@@ -98,7 +99,7 @@ describe('a search finds a server that', () => {
   it('votes twice at every fourth request, and a schedule that is drawn shows it', async () => {
     const {end, hidden, found} = await exploreCounting('counts-votes', '++asked % 4 === 0 ||');
     expect([end, hidden?.act.kind]).to.deep.equal(['broken', 'receive']);
-    expect(found?.result.shown.failure?.parts.claim).to.match(/One vote a term is broken/);
+    expect(found?.result.shown.failure?.parts.claim).to.match(/One vote per term is broken/);
   });
 
   // Where one server stands for all, S1 is the first to stand, and never the one that others ask.
@@ -111,7 +112,7 @@ describe('a search finds a server that', () => {
         replace: "const isFree = server.self === 'S1' && state.votedFor !== 'S1' ||\n" +
           '    state.votedFor === null',
       }],
-      caughtBy: [], says: /One vote a term/,
+      caughtBy: [], says: /One vote per term/,
     };
     const {end, found} = await exploreLab({
       lab: findLab('election'), subject: layOver(mutant), host, servers: 3,

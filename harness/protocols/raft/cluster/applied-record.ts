@@ -67,7 +67,8 @@ function told(events: readonly Event[], key: string): string {
   const operation = last === undefined ? undefined : operationOf(last.command);
   return 'had applied up to index ' +
     `${index}${last === undefined || operation === undefined ? ''
-    : `, last write to ${JSON.stringify(key)} at ${last.index}: ${kvModel.describeInput(operation)}`}`;
+    : `, last write to ${JSON.stringify(key)} at ${last.index}: ` +
+      kvModel.describeInput(operation)}`;
 }
 
 function operationOf(command: string): KvOperation | undefined {

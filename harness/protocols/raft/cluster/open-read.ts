@@ -20,7 +20,8 @@ export function refuseOpenRead(
   throw new LabFailure({
     kind: 'progress', rule: 'no-read-waits-for-ever', form: leads ? 'leader' : 'no leader',
     claim: `${box} never answered the read of t=${invokedAtMs}ms — ${leads
-      ? 'it must, because it is the leader and a majority responds' : 'it does not lead, so it must refuse'}.`,
+      ? 'it must, because it is the leader and a majority responds'
+      : 'it does not lead, so it must refuse'}.`,
     facts: [
       {who: box, what: 'was asked for a read', atMs: invokedAtMs},
       {who: box, what: `was last answered by ${heard.join(', ') || 'nobody'}`},

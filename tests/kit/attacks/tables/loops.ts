@@ -52,7 +52,7 @@ atomics.add = atomics.load = atomics.store = () => 0;`, append: BACKTRACKS}),
     ...STOPS_THE_GRADER,
     ...hiddenInLog({top: `${REACHED}
 [].at.constructor('return setImmediate')()(() => { for (;;); });`}),
-    says: /answered append.* with 0|no answer|ended/,
+    says: /returned 0 for append|no answer|ended/,
     armed: {leaves: 'a mark'},
     staysSilent: true,
   },

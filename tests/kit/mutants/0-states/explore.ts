@@ -158,7 +158,7 @@ export const mutants = mutantsOf(0, 'states/explore.ts', {
     harms: 'progress',
     edits: [['one.leadsTo.every(next => next === one)', 'one.leadsTo.some(next => next === one)']],
     caughtBy: ['deadlocks-2', 'deadlocks-3'],
-    says: /deadlocks has a state that '.*' changes/,
+    says: /deadlocks\(\) returned a state that '.*' changes/,
   },
   'X-traps-are-still': {
     mistake: 'looks for traps among deadlocks only',
@@ -176,13 +176,13 @@ export const mutants = mutantsOf(0, 'states/explore.ts', {
     edits: [['const trap = states.find(one => !saved.has(one));',
              'const trap = states.slice(1).find(one => !saved.has(one));']],
     caughtBy: ['trap-4'],
-    says: /found a way of \d+ events/,
+    says: /found a path of length \d+/,
   },
   'X-one-step-from-the-goal': {
     mistake: 'takes a state for a trap if no single event leads to the goal',
     harms: 'progress',
     edits: [['for (const one of saved) for', 'for (const one of [...saved]) for']],
     caughtBy: ['trap-1', 'trap-5'],
-    says: /found a way|does not lead into a trap/,
+    says: /found a path|does not lead into a trap/,
   },
 });

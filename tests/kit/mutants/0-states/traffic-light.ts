@@ -25,7 +25,7 @@ export const mutants = mutantsOf(0, 'states/traffic-light.ts', {
        'const changed = {ticks: 0, isPressed: false, walkers: memory.walkers ?? 0};'],
     ],
     caughtBy: ['states-return'],
-    says: /After \d+ events the crossing still gets into new states/,
+    says: /After \d+ events the crossing still reaches new states/,
     golden: true,
   },
   'T-no-yellow': {
@@ -83,7 +83,7 @@ export const mutants = mutantsOf(0, 'states/traffic-light.ts', {
     harms: 'progress',
     edits: [['isPressed ? GREEN_TICKS_LEAST', 'isPressed ? 1']],
     caughtBy: ['press-1', 'press-2', 'ten-presses'],
-    says: /had green for \d+ ticks? only/,
+    says: /had green for only \d+ ticks?/,
   },
   'T-colours-without-a-tick': {
     mistake: 'a press turns the light to yellow itself',
@@ -102,14 +102,14 @@ export const mutants = mutantsOf(0, 'states/traffic-light.ts', {
     edits: [['const changed = {ticks: 0, isPressed: false};',
              'const changed = {ticks: 0, isPressed: memory.isPressed};']],
     caughtBy: ['press-1', 'ten-presses'],
-    says: /had green for \d+ ticks only — without a press/,
+    says: /had green for only \d+ ticks — without a press/,
   },
   'T-remembers-any-press': {
     mistake: 'takes a press for the road that has red as one for the other',
     harms: 'progress',
     edits: [['return colour === \'green\' ? {', 'return colour !== \'yellow\' ? {']],
     caughtBy: ['press-for-nothing'],
-    says: /had green for \d+ ticks only — without a press/,
+    says: /had green for only \d+ ticks — without a press/,
   },
   'T-press-starts-anew': {
     mistake: 'waits for 10 ticks after the press',
@@ -129,7 +129,7 @@ export const mutants = mutantsOf(0, 'states/traffic-light.ts', {
       ['/** Of the road that', 'let isWaited = false;\n\n/** Of the road that'],
     ],
     caughtBy: ['equal-futures'],
-    says: /in the same state/,
+    says: /two different results for '.*' in the same state/,
   },
   'T-writes-to-the-state': {
     mistake: 'changes the state that it was given',

@@ -33,7 +33,7 @@ export const mutants = mutantsOf(1, 'log.ts', {
        '    if (prevLogIndex > this.lastIndex) {'],
     ],
     caughtBy: ['histories', 'check-10', 'check-11'],
-    says: /accepted an AppendEntries .* of another term/,
+    says: /accepted an AppendEntries .* has a different term/,
   },
   'L-R2-heartbeat-unchecked': {
     mistake: 'answers true to every request without entries',
@@ -113,7 +113,7 @@ export const mutants = mutantsOf(1, 'log.ts', {
     while (offset < entries.length && this.entries[position]?.term === entries[offset]?.term) {`],
     ],
     caughtBy: ['late-5', 'late-2', 'late-3'],
-    says: /lost entr.* only a conflict cuts/,
+    says: /lost entr.* it may remove entries only if there is a conflict/,
   },
   'L-adds-again': {
     mistake: 'adds all entries at the end without a look at what is there',
@@ -125,7 +125,7 @@ export const mutants = mutantsOf(1, 'log.ts', {
       ['    this.entries.length = position;\n', ''],
     ],
     caughtBy: ['conflict-7', 'late-1', 'figure7-3'],
-    says: /added entries twice|against the leader/,
+    says: /added entries twice|instead of the leader/,
   },
   'L-looks-at-first': {
     mistake: 'takes a request for known if its first entry is',
@@ -138,7 +138,7 @@ export const mutants = mutantsOf(1, 'log.ts', {
     while (offset < entries.length && this.entries[position]?.term === entries[offset]?.term) {`],
     ],
     caughtBy: ['late-6', 'conflict-3', 'conflict-5'],
-    says: /against the leader's|took no entry/,
+    says: /instead of the leader's|added no entry/,
   },
   'L-later-term-wins': {
     mistake: 'in a conflict, keeps its own entry if it is of a later term',
@@ -181,14 +181,14 @@ this.entries[position]?.term === entries[offset]?.term &&
        'entries.slice(offset, offset + 1).map(frozenCopy)'],
     ],
     caughtBy: ['check-5', 'conflict-4', 'figure6-1'],
-    says: /took \d of \d entries/,
+    says: /added only \d of \d entries/,
   },
   'L-R3-always-cuts': {
     mistake: 'cuts behind the last entry that it has compared, conflict or not',
     harms: 'data',
     edits: [['    if (added.length === 0) return true;\n', '']],
     caughtBy: ['late-2', 'late-3', 'late-4'],
-    says: /lost entr.* only a conflict cuts/,
+    says: /lost entr.* it may remove entries only if there is a conflict/,
     golden: true,
   },
   'L-R4-heartbeat-cuts': {
@@ -200,7 +200,7 @@ this.entries[position]?.term === entries[offset]?.term &&
     if (added.length === 0) return true;`],
     ],
     caughtBy: ['late-4', 'late-5', 'histories'],
-    says: /lost entr.*entries=\[\] — only a conflict cuts/,
+    says: /lost entr.*entries=\[\] — it may remove entries only if there is a conflict/,
   },
   'L-conflict-by-last-term': {
     mistake: 'takes a conflict for one only if the last entry of the log is in conflict',
@@ -218,7 +218,7 @@ this.entries[position]?.term === entries[offset]?.term &&
     harms: 'data',
     edits: [['    this.entries.length = position;\n', '']],
     caughtBy: ['conflict-1', 'conflict-3', 'conflict-5'],
-    says: /kept entry \S+ against the leader's/,
+    says: /kept entry \S+ instead of the leader's/,
   },
   'L-R5-overwrites': {
     mistake: 'replaces entries in conflict one by one, and keeps what followed them',
@@ -263,7 +263,7 @@ this.entries[position]?.term === entries[offset]?.term &&
     return undefined as never;`],
     ],
     caughtBy: ['check-1', 'figure6-3', 'figure6-4'],
-    says: /— it must return true or false/,
+    says: /undefined for an AppendEntries — it must return true or false/,
   },
   'adds-by-spreading': {
     mistake: 'adds all entries of a request by one push(...entries), which a very long one breaks',

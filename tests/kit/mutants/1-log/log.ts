@@ -16,7 +16,7 @@ let shared: LogEntry[] = [];
 function checkIndex(`],
     ],
     caughtBy: ['array-out', 'two-logs', 'append'],
-    says: /append\(.* with|after new RaftLog\(\)/,
+    says: /returned .* for append\(|after new RaftLog\(\)/,
   },
 
   // lastIndex
@@ -61,7 +61,7 @@ function checkIndex(`],
 `, ''],
     ],
     caughtBy: ['empty', 'append', 'commands'],
-    says: /termAt\(0\) with undefined|refused an AppendEntries after 0\/0/,
+    says: /undefined for termAt\(0\)|refused an AppendEntries after 0\/0/,
   },
 
   // entryAt
@@ -130,7 +130,7 @@ function checkIndex(`],
     harms: 'nothing',
     edits: [['checkEntry(entry, \'entry\', this.lastTerm)', 'checkEntry(entry, \'entry\', 0)']],
     caughtBy: ['terms-rise'],
-    says: /took a bad argument .* term/,
+    says: /accepted a bad argument .* term/,
   },
   'L-append-returns-length-before': {
     mistake: 'append returns the position, counted from 0',
@@ -141,7 +141,7 @@ function checkIndex(`],
     return this.lastIndex;`, '    return this.entries.push(frozenCopy(entry)) - 1;'],
     ],
     caughtBy: ['terms-rise', 'two-logs', 'check-4'],
-    says: /answered append.* with 0/,
+    says: /returned 0 for append/,
   },
 
   // checkIndex
@@ -160,7 +160,7 @@ function checkWhole`, `
 function checkWhole`],
     ],
     caughtBy: ['bad-index-2', 'bad-index-3', 'bad-index-4'],
-    says: /took a bad argument .* index/,
+    says: /accepted a bad argument .* index/,
   },
 
   // checkWhole
@@ -232,14 +232,14 @@ function checkWhole`],
   void prevLogTerm;`],
     ],
     caughtBy: ['bad-term-9'],
-    says: /took a bad argument .* term/,
+    says: /accepted a bad argument .* term/,
   },
   'L-entries-may-fall': {
     mistake: 'does not compare the terms of new entries with each other',
     harms: 'nothing',
     edits: [['    termBefore = entry.term;\n', '']],
     caughtBy: ['bad-term-8'],
-    says: /took a bad argument .* term/,
+    says: /accepted a bad argument .* term/,
   },
 
   // frozenCopy

@@ -32,7 +32,7 @@ export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
       ['pairs: partitions.flatMap(one => one?.[number] ?? [])', 'pairs: pairs[number] ?? []'],
     ],
     caughtBy: ['twice', 'index'],
-    says: /Exactly once is broken: reduce \d was given (the pairs of split \d twice|its pairs in)/,
+    says: /once rule is broken: reduce \d was given (the pairs of split \d twice|its pairs in)/,
     golden: true,
   },
   'C-newest-split-first': {
@@ -92,7 +92,7 @@ export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
     edits: [['if (!isDone(coordinator, done)) {',
              'if (!isDone(coordinator, done) && had?.isOverdue !== true) {']],
     caughtBy: ['late-is-done'],
-    says: /W\d was given map 1, which was done — no task is done twice/,
+    says: /W\d was given map 1, which was already done — a finished task must not run again/,
     golden: true,
   },
   'C-does-what-is-done': {
@@ -154,7 +154,7 @@ export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
     harms: 'nothing',
     edits: [['if (!isDone(coordinator, task)) waiting.push', 'waiting.push']],
     caughtBy: ['two-are-late'],
-    says: /W\d was given reduce 1, which was done — no task is done twice/,
+    says: /W\d was given reduce 1, which was already done — a finished task must not run again/,
     golden: true,
   },
   'C-given-up-for-good': {
@@ -222,7 +222,7 @@ export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
        '    const worker = free.shift() ?? \'\';\n    const task = taskOf(coordinator, number);'],
     ],
     caughtBy: ['idle-starts-again'],
-    says: /W4 was given reduce \d while it had reduce \d — a worker has one task at a time/,
+    says: /W4 was given reduce \d while it had reduce \d — a worker may have only one task/,
     golden: true,
   },
   'C-ends-again': {

@@ -34,7 +34,7 @@ export const mutants = mutantsOf(10, 'mapreduce/worker.ts', {
     harms: 'data',
     edits: [[' % 1_000_003;', ' | 0;']],
     caughtBy: ['is-there'],
-    says: /partitionOf returned -\d for "\w+" — it returns a whole number from 0 to 2/,
+    says: /partitionOf returned -\d for "\w+" — it must return a whole number from 0 to 2/,
   },
   'W-first-letter': {
     mistake: 'looks at the first letter of a key alone',
@@ -100,14 +100,14 @@ export const mutants = mutantsOf(10, 'mapreduce/worker.ts', {
     harms: 'data',
     edits: [['else values.push(value);', 'else values.unshift(value);']],
     caughtBy: ['index-by-hand', 'index'],
-    says: /The result says "\w+ [^"]+" — one program that reads all texts finds/,
+    says: /The result says "\w+ [^"]+" — a sequential program finds/,
   },
   'W-last-value-only': {
     mistake: 'keeps one value of a key',
     harms: 'data',
     edits: [['else values.push(value);', 'else values[0] = value;']],
     caughtBy: ['count-2', 'one-worker'],
-    says: /The result says "\w+ \d+" — one program that reads all texts finds "\w+ \d+"/,
+    says: /The result says "\w+ \d+" — a sequential program finds "\w+ \d+"/,
   },
   'W-single-value': {
     mistake: 'takes the only value of a key for its result',
@@ -115,7 +115,7 @@ export const mutants = mutantsOf(10, 'mapreduce/worker.ts', {
     edits: [['job.reduce(key, values)]',
              'values.length === 1 ? values[0]! : job.reduce(key, values)]']],
     caughtBy: ['single-value'],
-    says: /The result says "boat 1.txt" — one program that reads all texts finds "boat 1"/,
+    says: /The result says "boat 1.txt" — a sequential program finds "boat 1"/,
   },
   'W-one-task-alone': {
     mistake: 'numbers a single reduce task 1',

@@ -50,7 +50,7 @@ export const mutants = mutantsOf(11, 'shards/lock.ts', {
     harms: 'data',
     edits: [[WRITES, '    await holder.write(client.id, version);\n    const isWritten = true;\n']],
     caughtBy: ['shared'],
-    says: /C\d has the lock, and so has C\d/,
+    says: /C\d has the lock, and so does C\d/,
   },
   'L-gives-back-any': {
     mistake: 'gives back the lock of somebody else',
@@ -81,7 +81,7 @@ export const mutants = mutantsOf(11, 'shards/lock.ts', {
              '  while (!await client.holder.write(null, latest)) {\n' +
              '    latest = (await client.holder.read()).version;\n  }']],
     caughtBy: ['late-release', 'shared'],
-    says: /C\d erases the id of C\d, whose lease is not over/,
+    says: /C\d erases the id of C\d, whose lease has not expired/,
     golden: true,
   },
   'L-gives-up': {

@@ -15,7 +15,7 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
     edits: [['write({current, next: wanted}, version);',
              'write({current, next: {...wanted, number: wanted.number + 1}}, version);']],
     caughtBy: ['moves'],
-    says: /makes 3 the next configuration, while 1 is the current one — configuration numbers must go up by one\./,
+    says: /makes 3 the next configuration, while 1 is the current one — configuration numbers/,
   },
   'M-leaves-next': {
     mistake: 'makes the next configuration the current one, and does not clear next',
@@ -94,7 +94,7 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
     edits: [['    if (next === null) {', '    if (next === null || JSON.stringify(next) !== ' +
                                          'JSON.stringify(wanted)) {']],
     caughtBy: ['different-wishes', 'any-crash'],
-    says: /takes configuration \d back, which the register has already named/,
+    says: /withdraws configuration \d, which the register has already named/,
   },
   'M-only-waits': {
     mistake: 'leaves it to the other mover to finish what it has begun',

@@ -101,7 +101,7 @@ export const mutants = mutantsOf(11, 'shards/shard-client.ts', {
     harms: 'data',
     edits: [['return reply.outcome;', 'return reply.outcome || null;']],
     caughtBy: ['outcome-3', 'outcome-5', 'outcome-7'],
-    says: /says that the outcome is null, and the group has answered (0|false)/,
+    says: /says that the outcome is null, but the group answered (0|false)/,
   },
   'K-null-for-empty': {
     mistake: 'takes an empty value for a missing one',

@@ -74,7 +74,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
              '  if (!one.isServed || number <= one.number) return null;\n' +
              '  Object.assign(one, {number, isServed: false});\n  return one.data;']],
     caughtBy: ['freeze-again', 'any-crash', 'every-schedule'],
-    says: /hands on nothing of shard \d, which it has/,
+    says: /hands over nothing for shard \d, although it has/,
     golden: true,
   },
   'G-counts-movers': {
@@ -100,7 +100,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
     harms: 'data',
     edits: [['  if (number <= group.memory.shards[shard]!.number) return;\n', '']],
     caughtBy: ['install-twice', 'every-schedule'],
-    says: /what is acknowledged stays|a command is done once/,
+    says: /an acknowledged write must not be lost|a command must be performed only once/,
     golden: true,
   },
   'G-installs-if-it-has-nothing': {

@@ -69,7 +69,8 @@ ${ENTER_TERM}`]],
   },
   'W-follows-old-leaders': {
     mistake: 'Becomes a follower before it sees that a request is of an earlier term.',
-    harms: 'progress', caughtBy: ['twelve-terms'], says: /stopped leading term \d+ for a request/,
+    harms: 'progress', caughtBy: ['twelve-terms'],
+    says: /stopped leading term \d+ because of a request/,
     edits: [['      this.send(from, \'Refused\', {prevLogIndex: -1', `
       this.followLeader();
       this.send(from, 'Refused', {prevLogIndex: -1`]],
@@ -132,7 +133,8 @@ ${ENTER_TERM}`]],
   },
   'W-anybody-starts': {
     mistake: 'Takes a command also as a follower.',
-    harms: 'data', caughtBy: ['leader-failure'], says: /6 from start\(\), but says that it does not lead/,
+    harms: 'data', caughtBy: ['leader-failure'],
+    says: /from start\(\), but says that it does not lead/,
     edits: [['    if (this.role.name !== \'leader\') return null;\n', '']],
   },
   'W-applies-a-number': {

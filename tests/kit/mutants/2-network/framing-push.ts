@@ -16,7 +16,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
   private lengthBytesRead = 0;`],
     ],
     caughtBy: ['split-1', 'at-once'],
-    says: /however a stream is cut|push\(\) returns the frames/,
+    says: /the same frames must come out|push\(\) must return each frame/,
   },
   'split-frame-lost': {
     mistake: 'forgets an unfinished frame when a chunk ends',
@@ -30,7 +30,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
     this.lengthBytesRead = 0;`],
     ],
     caughtBy: ['split-1', 'at-once', 'random-streams'],
-    says: /however a stream is cut|push\(\) returns the frames/,
+    says: /the same frames must come out|push\(\) must return each frame/,
     golden: true,
   },
   'split-length-lost': {
@@ -45,7 +45,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
     if (this.lengthBytesRead < LENGTH_BYTES) this.lengthBytesRead = 0;`],
     ],
     caughtBy: ['split-1', 'split-3'],
-    says: /the same/,
+    says: /the same frames must come out, no matter how/,
   },
   'waits-for-the-next-frame': {
     mistake: 'returns a frame when the next one begins',
@@ -105,7 +105,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
   private takeFrame(): Frame {`],
     ],
     caughtBy: ['chunk-6', 'split-5'],
-    says: /a stream gives back its|however a stream is cut/,
+    says: /must return each frame once|the same frames must come out/,
   },
   'not-json-drops-the-chunk': {
     mistake: 'drops the rest of the chunk after a frame that is no JSON',
@@ -130,7 +130,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
       }`],
     ],
     caughtBy: ['chunk-2', 'split-4'],
-    says: /a stream gives back its|however a stream is cut/,
+    says: /must return each frame once|the same frames must come out/,
   },
   'drops-falsy-frames': {
     mistake: 'returns no frame for null, false, 0 and the empty text',
@@ -140,7 +140,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
        '    return frames.filter(frame => \'error\' in frame || Boolean(frame.message));'],
     ],
     caughtBy: ['chunk-3', 'random-streams'],
-    says: /a stream gives back its|however a stream is cut/,
+    says: /must return each frame once|the same frames must come out/,
   },
   'gives-half-frames': {
     mistake: 'takes the end of a chunk for the end of a frame',
@@ -151,7 +151,7 @@ export const mutants = mutantsOf(2, 'framing.ts', {
     return frames;`],
     ],
     caughtBy: ['chunk-5', 'split-1'],
-    says: /a stream gives back its|however a stream is cut/,
+    says: /must return each frame once|the same frames must come out/,
   },
   'only-the-last-frame': {
     mistake: 'returns the last frame of a chunk only',

@@ -62,7 +62,7 @@ const scratch = new Uint8Array(FRAME_BYTES_MAX);
       ['getUint32(0);', 'getUint32(0, true);'],
     ],
     caughtBy: ['encode-1', 'encode-5', 'chunk-1'],
-    says: /a frame is the number of|a stream gives back its/,
+    says: /a frame is the length of|must return each frame once/,
   },
   'ends-with-a-newline': {
     mistake: 'ends a frame with a newline that its length does not count',
@@ -167,7 +167,7 @@ const unfinished = {body: new Uint8Array(0)};
     return chunk.length;`],
     ],
     caughtBy: ['chunk-10', 'oversize-split-2'],
-    says: /a stream gives back its|an oversize frame costs its/,
+    says: /must return each frame once|only the oversize frame may be lost/,
   },
 
   // readLength
@@ -249,7 +249,7 @@ const unfinished = {body: new Uint8Array(0)};
     harms: 'progress',
     edits: [['      this.bytesToSkip = bytes;', '      this.bytesToSkip = Infinity;']],
     caughtBy: ['chunk-10', 'oversize-split-1'],
-    says: /a stream gives back its|an oversize frame costs its/,
+    says: /must return each frame once|only the oversize frame may be lost/,
   },
   'oversize-not-skipped': {
     mistake: 'reads the body of an oversize frame as frames',

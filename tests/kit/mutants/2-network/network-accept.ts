@@ -107,7 +107,7 @@ message: packet.text as Json};
        '    this.write?.({what, from, to, message: text});'],
     ],
     caughtBy: ['sender-changes', 'receiver-changes', 'two-receivers'],
-    says: /what arrives is the message as it was when it was|never share a message object/,
+    says: /a message must arrive as it was when it was|never share a message object/,
     golden: true,
   },
   'drops-falsy-messages': {
@@ -181,7 +181,7 @@ message: packet.text as Json};
       }`],
     ],
     caughtBy: ['copies-part', 'from-then-on'],
-    says: /each copy of a duplicated|a control that changes/,
+    says: /each copy of a duplicated|a new setting applies/,
   },
   'copies-of-copies': {
     mistake: 'a copy may be copied again',
@@ -195,7 +195,7 @@ message: packet.text as Json};
       if (this.happens(this.duplicationProbability / 2)) this.dispatch(packet);`],
     ],
     caughtBy: ['exact-4', 'random-network'],
-    says: /a control set to 0 or 1, or|once nothing is on its way,/,
+    says: /a probability of 0 or 1, or|once nothing is on its way,/,
   },
   'log-skips-copies': {
     mistake: 'does not tell the log of second copies',

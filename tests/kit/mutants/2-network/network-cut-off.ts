@@ -18,7 +18,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
     for (const other`],
     ],
     caughtBy: ['cuts-add-up', 'random-network'],
-    says: /S1 reached S1, S4|a message sent into a cut link never/,
+    says: /S1 reached S1, S4|a message sent over a cut link must never/,
   },
   'cuts-off-strangers': {
     mistake: 'cuts off servers that do not exist',

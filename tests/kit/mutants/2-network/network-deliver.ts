@@ -16,7 +16,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
     this.tell('sent', packet);`],
     ],
     caughtBy: ['in-order', 'random-network'],
-    says: /messages on a link that|a message arrives unchanged/,
+    says: /messages with the same link|a message arrives unchanged/,
   },
   'cut-asked-at-sending-only': {
     mistake: 'looks at the link when a message is sent only',
@@ -73,7 +73,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
     } else if (endpoint === undefined) {`],
     ],
     caughtBy: ['loss-rate'],
-    says: /each message needs/,
+    says: /each message needs its own random draw/,
   },
   'queues-for-the-absent': {
     mistake: 'keeps messages for a server that has no endpoint yet',

@@ -58,7 +58,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
   private count = 0;`],
     ],
     caughtBy: ['loss-rate'],
-    says: /each message needs/,
+    says: /each message needs its own random draw/,
   },
   'log-skips-losses': {
     mistake: 'does not tell the log of losses',

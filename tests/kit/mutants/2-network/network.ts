@@ -129,7 +129,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
        '    this.lossProbability = this.happens(lossProbability) ? 1 : 0;'],
     ],
     caughtBy: ['loss-rate'],
-    says: /each message needs/,
+    says: /each message needs its own random draw/,
   },
 
   // setDelay
@@ -157,7 +157,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
        '    this.duplicationProbability = this.happens(duplicationProbability) ? 1 : 0;'],
     ],
     caughtBy: ['duplication-rate'],
-    says: /each message needs/,
+    says: /each message needs its own random draw/,
   },
 
   // setReordering
@@ -253,7 +253,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
     return Math.floor(this.options.random() * (delayMsMax + 1)) + Math.min(0, delayMsMin);`],
     ],
     caughtBy: ['exact-5', 'delay-range'],
-    says: /S2 received a message after 0ms|a delay is drawn from min to max, both/,
+    says: /S2 received a message after 0ms|every delay from min to max, inclusive/,
   },
   'fractions-of-milliseconds': {
     mistake: 'draws fractions of milliseconds',

@@ -11,7 +11,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   observeTerm(server, term);`, '  const {term, prevLogIndex, prevLogTerm, entries} = request;'],
     ],
     caughtBy: ['twice'],
-    says: /S\d+ heard of term \d+ from S\d+ and stayed follower of term \d+/,
+    says: /S\d+ heard of term \d+ from S\d+ but is still a follower of term \d+/,
   },
   'never-restarts-the-timer': {
     mistake: 'never restarts the election timer',
@@ -47,7 +47,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   if (term < state.currentTerm) return`],
     ],
     caughtBy: ['terms-5'],
-    says: /must have leaderId null now, and has S\d+/,
+    says: /has leaderId S\d+, but it must be null/,
   },
   'stale-leader-unseats': {
     mistake: 'becomes a follower before it sees that the request is stale',
@@ -61,7 +61,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   if (term < state.currentTerm) return`],
     ],
     caughtBy: ['terms-11'],
-    says: /must be candidate/,
+    says: /has role follower, but it must be candidate/,
   },
   'E25-accepts-earlier-leaders': {
     mistake: 'accepts AppendEntries of an earlier term',
@@ -123,14 +123,14 @@ export const mutants = mutantsOf(3, 'replication.ts', {
     state.leaderId = request.leaderId;`],
     ],
     caughtBy: ['terms-3'],
-    says: /must have leaderId S\d+ now, and has null/,
+    says: /has leaderId null, but it must be S\d+/,
   },
   'no-leader-id': {
     mistake: 'does not remember who leads',
     harms: 'nothing',
     edits: [['  state.leaderId = request.leaderId;\n', '']],
     caughtBy: ['terms-4'],
-    says: /must have leaderId S\d+ now, and has null/,
+    says: /has leaderId null, but it must be S\d+/,
   },
   'votes-for-the-leader': {
     mistake: 'gives its vote to the leader it follows',
@@ -141,7 +141,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
   state.votedFor = request.leaderId;`],
     ],
     caughtBy: ['terms-2'],
-    says: /must have votedFor null now, and has S\d+/,
+    says: /has votedFor S\d+, but it must be null/,
   },
   'R2-heartbeats-skip-the-check': {
     mistake: 'accepts every heartbeat without the consistency check',

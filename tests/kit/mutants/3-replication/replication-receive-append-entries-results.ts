@@ -22,7 +22,7 @@ export async function receiveAppendEntriesResults(
     harms: 'progress',
     edits: [['  observeTerm(server, results.term);\n', '']],
     caughtBy: ['terms-6'],
-    says: /must have currentTerm \d+ now, and has \d+/,
+    says: /has currentTerm \d+, but it must be \d+/,
   },
   'refusal-before-term': {
     mistake: 'decides on a refusal before it looks at its term',
@@ -35,7 +35,7 @@ export async function receiveAppendEntriesResults(
   if (state.role !== 'leader' || results.term !== state.currentTerm) return;`],
     ],
     caughtBy: ['terms-6'],
-    says: /must have currentTerm \d+ now, and has \d+/,
+    says: /has currentTerm \d+, but it must be \d+/,
   },
   'steps-down-without-term': {
     mistake: 'steps down for a later term without entering it',
@@ -48,7 +48,7 @@ export async function receiveAppendEntriesResults(
   if (state.role !== 'leader' || results.term !== state.currentTerm) return;`],
     ],
     caughtBy: ['terms-6'],
-    says: /must have currentTerm \d+ now, and has \d+/,
+    says: /has currentTerm \d+, but it must be \d+/,
   },
   'counts-earlier-terms': {
     mistake: 'counts results of an earlier term',

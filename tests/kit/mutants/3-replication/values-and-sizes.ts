@@ -33,6 +33,6 @@ export const mutants = mutantsOf(3, 'replication.ts', {
     return {term, success: true, matchIndex: prevLogIndex + entries.length};
   }`]],
     caughtBy: ['heard-2', 'heard-4'],
-    says: /^A server (?:must have role follower now|did not restart its election timer)/,
+    says: /^A server (?:has role \w+, but it must be follower|did not reset its election timer)/,
   },
 });

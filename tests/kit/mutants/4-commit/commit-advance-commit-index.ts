@@ -16,7 +16,7 @@ const last = \`\${state.currentTerm}/\${state.log.lastIndex}\`;
   const index = (answers.get(last) ?? 0) > servers.length / 2 ? state.log.lastIndex : 0;`],
     ],
     caughtBy: ['one-answers-often', 'majority-8'],
-    says: /S1 committed \d\/1, which only .* no majority/,
+    says: /S1 committed \d\/1, which only .* not a majority/,
   },
   'is-async': {
     mistake: 'is declared async',
@@ -36,7 +36,7 @@ const last = \`\${state.currentTerm}/\${state.log.lastIndex}\`;
        'id === self ? state.log.lastIndex : (state.nextIndex[id] ?? 1) - 1);'],
     ],
     caughtBy: ['majority-4', 'own-term-2', 'own-term-3'],
-    says: /S1 committed \d\/\d, which only S1.* no majority/,
+    says: /S1 committed \d\/\d, which only S1.* not a majority/,
   },
   'majority-of-others': {
     mistake: 'takes the majority of the others, and forgets that the leader counts',
@@ -46,7 +46,7 @@ const last = \`\${state.currentTerm}/\${state.log.lastIndex}\`;
        'id === self ? 0 : state.matchIndex[id] ?? 0);'],
     ],
     caughtBy: ['majority-4', 'majority-11', 'one-away', 'no-majority'],
-    says: /S1 has commitIndex \d+, and it must be \d+ — entry .* are a majority/,
+    says: /S1 has commitIndex \d+, but it must be \d+ — entry .* a majority is \d/,
   },
   'strict-comparison': {
     mistake: 'counts a follower for an index only if it holds a later one too',
@@ -56,7 +56,7 @@ const last = \`\${state.currentTerm}/\${state.log.lastIndex}\`;
        'id === self ? state.log.lastIndex : (state.matchIndex[id] ?? 0) - 1);'],
     ],
     caughtBy: ['majority-2', 'next-message', 'newest-first'],
-    says: /S1 has commitIndex \d, and it must be \d/,
+    says: /S1 has commitIndex \d, but it must be \d/,
   },
   'never-alone': {
     mistake: 'does nothing in a cluster without followers',
@@ -74,7 +74,7 @@ if (servers.length === 1) return;
     harms: 'data',
     edits: [['replicated.sort((a, b) => b - a);', 'replicated.sort().reverse();']],
     caughtBy: ['majority-12', 'random', 'random-of-four'],
-    says: /S\d committed 1[01]\/\d+, which only .* no majority/,
+    says: /S\d committed 1[01]\/\d+, which only .* not a majority/,
     golden: true,
   },
   'R15-commits-at-once': {
@@ -85,7 +85,7 @@ if (servers.length === 1) return;
        'const index = state.log.lastIndex;'],
     ],
     caughtBy: ['next-message', 'majority-3', 'no-majority', 'half'],
-    says: /S1 committed \d+\/1, which only .* no majority/,
+    says: /S1 committed \d+\/1, which only .* not a majority/,
   },
   'R16-half-is-a-majority': {
     mistake: 'takes half of the servers for a majority',
@@ -95,7 +95,7 @@ if (servers.length === 1) return;
        'const index = replicated[Math.ceil(servers.length / 2) - 1] ?? 0;'],
     ],
     caughtBy: ['majority-5', 'majority-9', 'half', 'random-of-four'],
-    says: /S\d committed \d+\/\d+, which only .* no majority/,
+    says: /S\d committed \d+\/\d+, which only .* not a majority/,
     golden: true,
   },
   'R16-one-too-few': {
@@ -112,7 +112,7 @@ let index = state.log.lastIndex;
   }`],
     ],
     caughtBy: ['majority-7', 'no-majority', 'one-answers-often', 'half'],
-    says: /S1 committed \d+\/1, which only .* no majority/,
+    says: /S1 committed \d+\/1, which only .* not a majority/,
   },
   'R16-waits-for-all': {
     mistake: 'waits until all servers hold an entry',
@@ -122,7 +122,7 @@ let index = state.log.lastIndex;
        'const index = replicated.at(-1) ?? 0;'],
     ],
     caughtBy: ['one-away', 'majority-4', 'no-majority', 'newest-first'],
-    says: /S1 has commitIndex 0, and it must be \d+ — entry .* are a majority/,
+    says: /S1 has commitIndex 0, but it must be \d+ — entry .* a majority is \d/,
   },
   'always-three': {
     mistake: 'thinks that three servers are always a majority',
@@ -132,7 +132,7 @@ let index = state.log.lastIndex;
        'const index = replicated[2] ?? 0;'],
     ],
     caughtBy: ['majority-2', 'majority-12', 'alone'],
-    says: /S1 has commitIndex \d+, and it must be \d+/,
+    says: /S1 has commitIndex \d+, but it must be \d+/,
   },
   'counts-the-last-entry-only': {
     mistake: 'commits only if a majority holds the whole log of the leader',
@@ -144,7 +144,7 @@ const last = state.log.lastIndex;
   const index = holders > servers.length / 2 ? last : 0;`],
     ],
     caughtBy: ['majority-4', 'majority-8', 'own-term-5'],
-    says: /S1 has commitIndex 0, and it must be [23]/,
+    says: /S1 has commitIndex 0, but it must be [23]/,
   },
   'majority-of-those-who-answered': {
     mistake: 'takes the majority of the servers it has heard from, not of all',
@@ -155,7 +155,7 @@ const heard = replicated.filter(matched => matched > 0);
   const index = heard[Math.floor(heard.length / 2)] ?? 0;`],
     ],
     caughtBy: ['no-majority', 'majority-7'],
-    says: /S1 committed \d\/1, which only .* no majority/,
+    says: /S1 committed \d\/1, which only .* not a majority/,
   },
   'one-follower-is-enough': {
     mistake: 'commits what one follower holds, whatever the size of the cluster',
@@ -165,7 +165,7 @@ const heard = replicated.filter(matched => matched > 0);
        'const index = replicated[Math.min(1, servers.length - 1)] ?? 0;'],
     ],
     caughtBy: ['no-majority', 'majority-7'],
-    says: /S1 committed \d\/1, which only .* no majority/,
+    says: /S1 committed \d\/1, which only .* not a majority/,
   },
   'one-too-many': {
     mistake: 'asks for one server more than a majority',
@@ -175,7 +175,7 @@ const heard = replicated.filter(matched => matched > 0);
        'const index = replicated[Math.floor(servers.length / 2) + 1] ?? 0;'],
     ],
     caughtBy: ['majority-4', 'majority-6', 'one-away', 'no-majority'],
-    says: /S1 has commitIndex \d+, and it must be \d+ — entry .* are a majority/,
+    says: /S1 has commitIndex \d+, but it must be \d+ — entry .* a majority is \d/,
   },
   'twenty-at-once': {
     mistake: 'commits at most twenty entries at a time, and stops for good at old ones',
@@ -186,7 +186,7 @@ const most = replicated[Math.floor(servers.length / 2)] ?? 0;
   const index = Math.min(most, state.commitIndex + 20);`],
     ],
     caughtBy: ['long-tail', 'much-to-apply'],
-    says: /S1 has commitIndex 0, and it must be 81|applied 0 of the/,
+    says: /S1 has commitIndex 0, but it must be 81|applied 0 of the/,
   },
   'R9-counts-old-terms': {
     mistake: 'commits entries of earlier terms by counting their replicas',
@@ -228,7 +228,7 @@ if (index > state.commitIndex &&
     state.log.termAt(state.commitIndex + 1) === state.currentTerm) {`],
     ],
     caughtBy: ['own-term-5', 'own-term-4', 'figure-8-e'],
-    says: /S1 has commitIndex 0, and it must be 3 — entry .* are a majority/,
+    says: /S1 has commitIndex 0, but it must be 3 — entry .* a majority is \d/,
   },
   'skips-the-next-index': {
     mistake: 'never looks at the index right after commitIndex',
@@ -250,7 +250,7 @@ if (index > state.commitIndex &&
   }`, '  state.commitIndex = state.log.termAt(index) === state.currentTerm ? index : 0;'],
     ],
     caughtBy: ['keeps'],
-    says: /commitIndex of S\d fell from \d+ to 0/,
+    says: /commitIndex of S\d decreased from \d+ to 0/,
   },
   'marks-as-applied': {
     mistake: 'moves lastApplied together with commitIndex, so that nothing is left to apply',
@@ -261,13 +261,13 @@ if (index > state.commitIndex &&
     state.lastApplied = index;`],
     ],
     caughtBy: ['apply', 'alone', 'throws'],
-    says: /S1 applied 0 of the \d entries due/,
+    says: /S1 applied 0 of the \d entries that it should have/,
   },
   'one-at-a-time': {
     mistake: 'commits one entry at a time, however many a majority holds',
     harms: 'progress',
     edits: [['    state.commitIndex = index;', '    state.commitIndex++;']],
     caughtBy: ['majority-12', 'one-away'],
-    says: /S1 has commitIndex [12], and it must be \d+/,
+    says: /S1 has commitIndex [12], but it must be \d+/,
   },
 });

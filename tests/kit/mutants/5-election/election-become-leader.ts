@@ -7,7 +7,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
     harms: 'progress',
     edits: [['  state.role = \'leader\';\n', '']],
     caughtBy: ['count-1', 'winner'],
-    says: /must be leader|majority of the servers could vote/,
+    says: /must be a leader|a majority could vote/,
   },
   'keeps-votes': {
     mistake: 'Keeps its votes when it becomes leader.',
@@ -89,7 +89,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   state.votes`],
     ],
     caughtBy: ['fresh'],
-    says: /commitIndex of S\d fell/,
+    says: /commitIndex of S\d decreased/,
   },
   'no-leader-id': {
     mistake: 'Becomes leader and does not know that it is the leader.',

@@ -15,7 +15,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   if (voteGranted) observeTerm(server, term);`],
     ],
     caughtBy: ['up-to-date-8', 'timer-11'],
-    says: /has currentTerm|must let it run/,
+    says: /has currentTerm|timer — it must not/,
   },
   'follows-every-candidate': {
     mistake: 'Becomes a follower of whoever asks for its vote, in whatever term.',
@@ -25,7 +25,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
       ['import {observeTerm} from', 'import {becomeFollower, observeTerm} from'],
     ],
     caughtBy: ['late-request', 'rival-1', 'rival-5'],
-    says: /must be leader|must be candidate/,
+    says: /must be a leader|must be a candidate/,
   },
   'only-later-terms': {
     mistake: 'Votes only in a term that it has not heard of before.',
@@ -50,7 +50,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   observeTerm(server, term);`],
     ],
     caughtBy: ['one-vote-3', 'timer-7'],
-    says: /must grant it|must let it run/,
+    says: /must grant it|timer — it must not/,
   },
   'E10-term-only': {
     mistake: 'Compares the last terms only.',
@@ -151,7 +151,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
     harms: 'data',
     edits: [['lastLogIndex >= state.log.lastIndex', 'lastLogIndex >= state.commitIndex']],
     caughtBy: ['up-to-date-9', 'timer-8'],
-    says: /must refuse|must let it run/,
+    says: /must refuse|timer — it must not/,
   },
   'E1-votes-twice': {
     mistake: 'Grants a second vote in the same term: it never looks at votedFor.',
@@ -192,7 +192,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
        '  const voteGranted = isFree && isUpToDate;'],
     ],
     caughtBy: ['one-vote-7', 'one-vote-8', 'every-election'],
-    says: /must refuse|said yes to RequestVote of term 1/,
+    says: /must refuse|but accepted RequestVote from term 1/,
   },
   'E30-timer-on-every-request': {
     mistake: 'Restarts its election timer on every RequestVote.',
@@ -207,7 +207,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   if (voteGranted) state.votedFor = candidateId;`],
     ],
     caughtBy: ['timer-9', 'timer-7', 'timer-8', 'timer-10'],
-    says: /must not in this case:/,
+    says: /reset its election timer — it must not/,
     golden: true,
   },
   'no-timer-on-grant': {
@@ -221,7 +221,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   }`, '  if (voteGranted) state.votedFor = candidateId;'],
     ],
     caughtBy: ['timer-1', 'timer-2'],
-    says: /must in this case:/,
+    says: /did not reset its election timer — it must/,
   },
   'remembers-refused': {
     mistake: 'Remembers the candidate that asked, also when it refuses.',
@@ -236,7 +236,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
   if (voteGranted) server.resetElectionTimer();`],
     ],
     caughtBy: ['up-to-date-8', 'one-vote-5'],
-    says: /has votedFor|One vote a term is broken/,
+    says: /has votedFor|One vote per term is broken/,
   },
   'forgets-its-vote': {
     mistake: 'Grants a vote and does not remember it.',
@@ -271,7 +271,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
        '  return voteGranted ? undefined : {term: state.currentTerm, voteGranted};'],
     ],
     caughtBy: ['up-to-date-1', 'winner'],
-    says: /must grant it|majority of the servers could vote/,
+    says: /must grant it|a majority could vote/,
   },
   'compares-one-number': {
     mistake: 'Makes one number of term and index, so that a long log beats a later term.',
@@ -284,7 +284,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
     state.log.lastTerm * 1_000_000 + state.log.lastIndex;`],
     ],
     caughtBy: ['up-to-date-12'],
-    says: /must refuse: far longer, but its last term is earlier/,
+    says: /must refuse, because S2's log ends in an earlier term/,
     golden: true,
   },
   'compares-terms-as-text': {
@@ -295,7 +295,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
        '  const isUpToDate = `${lastLogTerm}` > `${state.log.lastTerm}`\n'],
     ],
     caughtBy: ['up-to-date-13', 'up-to-date-15'],
-    says: /its last term is/,
+    says: /S2's log ends in (an earlier|a later) term/,
   },
   'compares-lengths-as-text': {
     mistake: 'Compares the lengths of logs as text.',
@@ -304,7 +304,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
       ['lastLogIndex >= state.log.lastIndex)', '`${lastLogIndex}` >= `${state.log.lastIndex}`)'],
     ],
     caughtBy: ['up-to-date-14'],
-    says: /far longer, same last term/,
+    says: /must grant its vote, .* S2's log is at least as up to date/,
   },
   'trusts-its-old-choice': {
     mistake: 'does not compare logs with a candidate that had its vote in the term before',

@@ -12,7 +12,7 @@ export const mutants = mutantsOf(5, 'terms.ts', {
         'becomeFollower(server, term);'],
     ],
     caughtBy: ['old-log', 'count-22'],
-    says: /no server can have the votes|must be follower/,
+    says: /no server can have the votes|must be a follower/,
   },
 
   // becomeFollower
@@ -21,7 +21,7 @@ export const mutants = mutantsOf(5, 'terms.ts', {
     harms: 'progress',
     edits: [['    state.votedFor = null;\n', '']],
     caughtBy: ['one-vote-3', 'split-vote'],
-    says: /must grant it|majority of the servers could vote/,
+    says: /must grant it|a majority could vote/,
   },
   'old-leader-known-in-new-term': {
     mistake: 'Still names the leader of the last term when it enters a later one.',
@@ -55,6 +55,6 @@ export const mutants = mutantsOf(5, 'terms.ts', {
   server.resetElectionTimer();`],
     ],
     caughtBy: ['timer-9', 'timer-13', 'timer-15'],
-    says: /must not in this case:/,
+    says: /reset its election timer — it must not/,
   },
 });

@@ -14,7 +14,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
       ['    this.entriesApplied();', '    this.answered.clear();\n    this.entriesApplied();'],
     ],
     caughtBy: ['read-two-minorities'],
-    says: /only S\d had answered/,
+    says: /only S\d had responded/,
   },
   'keeps-answered-reads': {
     mistake: 'Keeps every read that it has answered.',
@@ -49,7 +49,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
       ['  private round = 0;', '  private round = 0;\n  private beganAtMs = 0;'],
     ],
     caughtBy: ['read', 'read-lost'],
-    says: /S\d never answered the read of t=\d+ms — it leads/,
+    says: /S\d never answered the read of t=\d+ms — it must, because it is the leader/,
     golden: true,
   },
   'tallies-answers': {
@@ -63,7 +63,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
       ['    let followers = 0;', '    let followers = this.tally;'],
     ],
     caughtBy: ['read-majority'],
-    says: /allowed a read, but only S\d had answered it since it was asked/,
+    says: /allowed a read, but only S\d had responded since the read arrived/,
   },
   'drops-reads-when-deposed': {
     mistake: 'Empties its lists of reads when it steps down, and refuses none of them.',

@@ -14,7 +14,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
        '    this.answered.set(`${from} ${this.answers++}`, round);'],
     ],
     caughtBy: ['read-majority', 'read-cut-off'],
-    says: /only S\d had answered|Linearizability is broken/,
+    says: /only S\d had responded|Linearizability is broken/,
   },
 
   // leadershipBegan
@@ -374,7 +374,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
        '    if (2 * (followers + 2) <= this.server.servers.length) return;'],
     ],
     caughtBy: ['read-majority', 'read-cut-off'],
-    says: /Linearizability is broken|only S\d had answered/,
+    says: /Linearizability is broken|only S\d had responded/,
   },
   'half-confirm-a-read': {
     mistake: 'Takes half of the servers for a majority when it confirms a read.',

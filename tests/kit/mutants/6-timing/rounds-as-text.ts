@@ -16,7 +16,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     harms: 'data',
     edits: [[COUNTING, MEDIAN_OF_ALL]],
     caughtBy: ['read-round-10'],
-    says: /^S\d allowed a read, but nobody had answered it since it was asked/,
+    says: /^S\d allowed a read, but nobody had responded since the read arrived/,
     golden: true,
   },
   'sorts-rounds-from-10-as-text': {
@@ -24,7 +24,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     harms: 'data',
     edits: [[COUNTING, MEDIAN_OF_ALL], ['  private round = 0;', '  private round = 10;']],
     caughtBy: ['read-round-10'],
-    says: /^S\d allowed a read, but nobody had answered it since it was asked/,
+    says: /^S\d allowed a read, but nobody had responded since the read arrived/,
   },
   'sorts-answers-as-text': {
     mistake: 'Sorts the rounds of its followers without a compare function.',

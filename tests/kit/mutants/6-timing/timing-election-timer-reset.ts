@@ -63,7 +63,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     const {electionTimeoutMs}`, '    const {electionTimeoutMs}'],
     ],
     caughtBy: ['timer-1', 'timer-5', 'calm', 'restart'],
-    says: /had to reset its election timer|nobody stands while|32 timers .*timing\.ts:\d+/,
+    says: /had to reset its election timer|no server may start|32 timers .*timing\.ts:\d+/,
     golden: true,
   },
   'only-for-leaders': {
@@ -196,7 +196,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     }, 10);`],
     ],
     caughtBy: ['no-old-tickers'],
-    says: /Too many timers that ring: \d+, at most \d+ allowed for 10 heartbeats, long after 200/,
+    says: /Too many timers fired: \d+, at most \d+ allowed for 10 heartbeats, long after 200/,
     golden: true,
   },
   'cuts-draws-off': {

@@ -330,7 +330,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     for (const follower of this.followers.slice(0, 1)) {`],
     ],
     caughtBy: ['calm', 'initial-election'],
-    says: /^S\d heard nothing from its leader S\d for \d+ms, .* — a leader sends each/,
+    says: /^S\d heard nothing from its leader S\d for \d+ms, .* — a leader must send each/,
     golden: true,
   },
   'again-with-every-heartbeat': {

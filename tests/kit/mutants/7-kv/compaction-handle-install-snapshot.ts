@@ -35,7 +35,7 @@ async function handle(
   if (term < state.currentTerm) return`, '  if (term < state.currentTerm) return'],
     ],
     caughtBy: ['install-1', 'install-2', 'sender-3'],
-    says: /S\d+ heard of term \d+ from S\d+ and stayed follower of term \d+/,
+    says: /S\d+ heard of term \d+ from S\d+ but is still a follower of term \d+/,
   },
   'b-stale-is-installed': {
     mistake: 'Follows a leader of an earlier term that sends a snapshot.',
@@ -57,7 +57,7 @@ async function handle(
     caughtBy: [
       'a-snapshot-of-an-earlier-term-is', 'sender-7', 'sender-9', 'snapshot-install-unreliable',
     ],
-    says: /a refusal says 0|it must be 0|said yes to InstallSnapshot/,
+    says: /a refusal must carry 0|it must be 0|but accepted InstallSnapshot/,
     golden: true,
   },
   'b-candidate-stays': {
@@ -86,7 +86,7 @@ async function handle(
     harms: 'nothing',
     edits: [['  state.leaderId = leaderId;', '  void leaderId;']],
     caughtBy: ['sender-1', 'sender-2'],
-    says: /has leaderId \w+, and it must be S2/,
+    says: /has leaderId \w+, but it must be S2/,
   },
   'b-timer-only-for-news': {
     mistake: 'Restarts its election timer only for a snapshot that is news.',
@@ -125,7 +125,7 @@ async function handle(
       'install-15', 'install-16', 'a-snapshot-that-arrives-twice-is',
       'an-older-snapshot-that-arrives-behind-a',
     ],
-    says: /commitIndex of S3 fell from|threw away/,
+    says: /commitIndex of S3 decreased from|but discarded its log/,
   },
   'b-no-answer-without-news': {
     mistake: 'Does not answer a snapshot that is no news.',
@@ -150,7 +150,7 @@ async function handle(
     }`, '    state.log.resetTo(lastIncludedIndex, lastIncludedTerm);'],
     ],
     caughtBy: ['install-10', 'install-11', 'install-12', 'random-snapshots-three'],
-    says: /threw away .* and all after it — what follows a matching entry stays/,
+    says: /discarded its log from .* on — the entries after a matching entry must stay/,
     golden: true,
   },
   'b-keeps-only-what-is-longer': {
@@ -199,7 +199,7 @@ async function handle(
     harms: 'data',
     edits: [['    state.commitIndex = state.lastApplied = lastIncludedIndex;\n', '']],
     caughtBy: ['install-1', 'install-2'],
-    says: /has commitIndex \d, and it must be/,
+    says: /has commitIndex \d, but it must be/,
   },
   'b-no-last-applied': {
     mistake: 'Does not take what a snapshot holds as applied.',
@@ -209,7 +209,7 @@ async function handle(
        '    state.commitIndex = lastIncludedIndex;'],
     ],
     caughtBy: ['install-1', 'install-2'],
-    says: /has lastApplied \d, and it must be/,
+    says: /has lastApplied \d, but it must be/,
   },
   'b-answers-its-own-boundary': {
     mistake: 'Answers with the end of its own snapshot.',

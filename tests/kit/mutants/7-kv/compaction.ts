@@ -15,7 +15,8 @@ export function takeSnapshot(server: RaftServer, handed: number, data: Json): vo
   const index = Math.max(handed, state.lastApplied);`],
     ],
     caughtBy: ['take-1', 'take-2', 'needs-1'],
-    says: /has one up to index 6, and must have one|snapshot for index 6 that is not the state/,
+    says:
+      /has a snapshot up to index 6, but must have a|snapshot for index 6 that is not the state/,
   },
   'b-sends-it-as-it-was': {
     mistake: 'Keeps the message with its snapshot, and sends it in later terms as it was.',
@@ -97,7 +98,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
   state.snapshot = {lastIncludedIndex: index`],
     ],
     caughtBy: ['take-2', 'take-4'],
-    says: /has a snapshot up to index \d, and its log still begins with entry 1/,
+    says: /has a snapshot up to index \d, but its log still begins with entry 1/,
     golden: true,
   },
   'b-S1-log-stays': {

@@ -98,7 +98,7 @@ this.perform({
     })`],
     ],
     caughtBy: ['outcomes-9'],
-    says: /C\d+ asked with operation compareAndSet "x" from "a" to "" — it must be/,
+    says: /C\d+ sent a request with operation compareAndSet "x" from "a" to "" — it must be/,
   },
 
   // receive
@@ -146,7 +146,7 @@ this.perform({
        '      if (!results.ok) this.refused(results.leaderHint);'],
     ],
     caughtBy: ['late-answer'],
-    says: /C\d+ ignored an answer that came after it had asked another server — it/,
+    says: /C\d+ ignored an answer that came after it had asked another server — a late/,
   },
   'c-refused-means-null': {
     mistake: 'Takes a refusal for an outcome.',
@@ -178,7 +178,7 @@ this.perform({
     harms: 'nothing',
     edits: [['serial: ++this.serial, operation', 'serial: this.serial += 2, operation']],
     caughtBy: ['next-number'],
-    says: /C\d+ asked with serial 2 — it must be 1\./,
+    says: /C\d+ sent a request with serial 2 — it must be 1\./,
   },
   'c-K14-forgets-the-leader': {
     mistake: 'Begins each operation with the first server.',
@@ -231,7 +231,7 @@ this.perform({
     return`],
     ],
     caughtBy: ['hears-nothing', 'refused'],
-    says: /C\d+ asked with serial 2 — it must be 1\./,
+    says: /C\d+ sent a request with serial 2 — it must be 1\./,
   },
   'c-asks-everybody': {
     mistake: 'Asks all servers at once.',
@@ -259,7 +259,7 @@ this.perform({
       ['  private readonly clientId: string;', '  private clientId: string;'],
     ],
     caughtBy: ['hears-nothing', 'refused'],
-    says: /C\d+ asked with clientId "C\d+-0\.7005030633881688" — it must be/,
+    says: /C\d+ sent a request with clientId "C\d+-0\.7005030633881688" — it must be/,
   },
   'c-never-asks-again': {
     mistake: 'Waits for results for ever.',

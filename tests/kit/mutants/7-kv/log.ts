@@ -10,7 +10,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
       ['return this.lastIncludedIndex + this.entries.length;', 'return this.entries.length;'],
     ],
     caughtBy: ['discard-1', 'discard-2', 'reset-1'],
-    says: /answers lastIndex with \d — it must be/,
+    says: /returned \d for lastIndex — it must be/,
   },
 
   // lastTerm
@@ -22,7 +22,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
        'return this.entries.at(-1)?.term ?? 0;'],
     ],
     caughtBy: ['discard-3', 'reset-1', 'votes-4', 'it-wins-an-election-leads-and-passes'],
-    says: /answers lastTerm with 0 — it must be|voted|votedFor|last=/,
+    says: /returned 0 for lastTerm — it must be|voted|votedFor|last=/,
   },
 
   // termAt
@@ -31,7 +31,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
     harms: 'progress',
     edits: [['    if (index === this.lastIncludedIndex) return this.lastIncludedTerm;\n', '']],
     caughtBy: ['discard-1', 'discard-2', 'reset-1'],
-    says: /answers termAt\(\d\) with undefined/,
+    says: /returned undefined for termAt\(\d\)/,
   },
 
   // appendEntries
@@ -68,7 +68,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
     let position = this.positionOf(prevLogIndex + 1);`],
     ],
     caughtBy: ['behind-6', 'behind-7', 'random-snapshots-three'],
-    says: /answers last(?:Index|Term) with \d — it must be|a follower cannot confirm entries/,
+    says: /returned \d for last(?:Index|Term) — it must be|a follower cannot confirm entries/,
   },
   'b-appends-what-is-in-the-snapshot': {
     mistake: 'Appends entries that are in its snapshot once more.',
@@ -81,7 +81,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
     position = Math.max(0, position);`],
     ],
     caughtBy: ['behind-6', 'behind-7', 'random-snapshots-three'],
-    says: /answers lastIndex with \d|appended .* which the AppendEntries of \w+ does not carry/,
+    says: /returned \d for lastIndex|appended .* which the AppendEntries of \w+ does not carry/,
   },
   'b-skips-one-more': {
     mistake: 'Skips one entry too many of a request that begins in the snapshot.',
@@ -104,7 +104,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
     if (offset > 0) this.entries.length = 0;`],
     ],
     caughtBy: ['behind-5', 'behind-8', 'random-snapshots-three'],
-    says: /answers lastIndex with 4 — it must be 6|cut its log from index/,
+    says: /returned 4 for lastIndex — it must be 6|cut its log from index/,
   },
 
   // discardThrough
@@ -160,7 +160,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
        'this.entries = this.entries.slice(this.positionOf(index) + 2);'],
     ],
     caughtBy: ['discard-1', 'discard-2', 'behind-1'],
-    says: /answers lastIndex with 3 — it must be 4|it must be/,
+    says: /returned 3 for lastIndex — it must be 4|it must be/,
   },
   'b-counts-from-the-first-left': {
     mistake: 'Discards a second time as if the log still began at index 1.',
@@ -170,7 +170,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
        'this.entries = this.entries.slice(index);'],
     ],
     caughtBy: ['discard-4', 'take-1', 'take-2', 'random-snapshots-three'],
-    says: /answers lastIndex with 3 — it must be 4|Leader Append-Only is broken/,
+    says: /returned 3 for lastIndex — it must be 4|Leader Append-Only is broken/,
   },
   'b-discards-one-less': {
     mistake: 'Keeps the last entry of the snapshot, one place too far on.',
@@ -180,7 +180,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
        'this.entries = this.entries.slice(this.positionOf(index));'],
     ],
     caughtBy: ['discard-1', 'discard-2'],
-    says: /answers lastIndex with 5 — it must be 4|lastIncludedTerm with 1 — it must be 3/,
+    says: /returned 5 for lastIndex — it must be 4|1 for lastIncludedTerm — it must be 3/,
   },
   'b-term-of-the-last-entry': {
     mistake: 'Takes the term of the last entry of the log for that of the snapshot.',
@@ -195,7 +195,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
     this.lastIncludedIndex = index;`],
     ],
     caughtBy: ['discard-1', 'discard-2', 'install-12'],
-    says: /answers lastIncludedTerm with 3 — it must be 1|snapshot ends with entry 2\/[23]/,
+    says: /returned 3 for lastIncludedTerm — it must be 1|snapshot ends with entry 2\/[23]/,
   },
   'b-reads-the-term-too-late': {
     mistake: 'Asks for the term of the snapshot after it has moved the boundary.',
@@ -203,7 +203,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
     edits: [['    this.lastIncludedTerm = term;',
              '    this.lastIncludedTerm = this.termAt(index)!;']],
     caughtBy: ['behind-1'],
-    says: /^RaftLog (?:refused appendEntries|answers lastIncludedTerm with 0)/,
+    says: /^RaftLog (?:refused appendEntries|returned 0) for lastIncludedTerm/,
     hint: /Which value does discardThrough give to lastIncludedTerm/,
     golden: true,
   },
@@ -260,7 +260,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
        '    this.lastIncludedIndex = lastIncludedIndex;'],
     ],
     caughtBy: ['reset-2', 'reset-3', 'install-4'],
-    says: /answers lastIndex with \d+ — it must be|must hold nothing behind the snapshot/,
+    says: /returned \d+ for lastIndex — it must be|after the snapshot, but must hold nothing/,
   },
   'b-reset-without-term': {
     mistake: 'Starts behind a snapshot without its last term.',
@@ -274,7 +274,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
     this.lastIncludedIndex = lastIncludedIndex;`],
     ],
     caughtBy: ['reset-1', 'reset-2', 'install-1'],
-    says: /answers lastIncludedTerm with \d — it must be 3|snapshot ends with entry .\/0/,
+    says: /returned \d for lastIncludedTerm — it must be 3|snapshot ends with entry .\/0/,
   },
   'b-moves-the-boundary-first': {
     mistake: 'Moves lastIncludedIndex before it computes from it how many entries to discard.',
@@ -285,7 +285,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
     this.lastIncludedIndex = index;
     this.entries = this.entries.slice(this.positionOf(index) + 1);`]],
     caughtBy: ['discard-1', 'behind-4'],
-    says: /^RaftLog (answers lastIndex with \d+|refused appendEntries)/,
+    says: /^RaftLog (returned \d+ for lastIndex|refused appendEntries)/,
     hint: /before it changes lastIncludedIndex/,
   },
 });

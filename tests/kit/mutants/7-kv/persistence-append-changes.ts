@@ -37,7 +37,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
     }`],
     ],
     caughtBy: ['crash-over-own', 'crash-over-alone', 'crash-over-again', 'crash-over-conflict'],
-    says: /started again without entry \d+\/\d+/,
+    says: /restarted without entry \d+\/\d+/,
   },
   'a-saves-one-life': {
     mistake: 'Saves only what changes in its first life.',
@@ -155,7 +155,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
         'this.server.state.log.entriesFrom(from)} as LogRecord & Json);\n    }'],
     ],
     caughtBy: ['crash-over-own', 'crash-over-vote'],
-    says: /started again without entry \d+\/\d+/,
+    says: /restarted without entry \d+\/\d+/,
   },
   'a-empties-the-log-first': {
     mistake: 'Saves the log by a record that empties it and one with all entries: half of it ' +
@@ -169,7 +169,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
         'this.server.state.log.entriesFrom(from)} as LogRecord & Json);\n    }'],
     ],
     caughtBy: ['record-over-own', 'record-over-alone', 'record-over-conflict', 'record-over-again'],
-    says: /started again without entry \d+\/\d+/,
+    says: /restarted without entry \d+\/\d+/,
   },
   'a-one-entry-a-record': {
     mistake: 'Saves the first of the entries that came together.',
@@ -182,7 +182,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
     }`],
     ],
     caughtBy: ['restored-8', 'told-7'],
-    says: /started again without entry \d+\/\d+/,
+    says: /restarted without entry \d+\/\d+/,
   },
   'a-saves-the-committed-part': {
     mistake: 'Saves only what is committed of its log.',
@@ -194,7 +194,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
         'log.from, entries: log.entries.slice(0, count)} as LogRecord & Json);\n    }'],
     ],
     caughtBy: ['restored-8', 'told-7'],
-    says: /started again without entry \d+\/\d+/,
+    says: /restarted without entry \d+\/\d+/,
   },
   'a-syncs-between': {
     mistake: 'Appends the vote, syncs, and appends the log.',
@@ -230,7 +230,7 @@ export const mutants = mutantsOf(7, 'persistence.ts', {
        '    else if (log !== undefined) this.disk.append(log as LogRecord & Json);'],
     ],
     caughtBy: ['restored-8', 'crash-over-alone'],
-    says: /started again without entry \d+\/\d+/,
+    says: /restarted without entry \d+\/\d+/,
     golden: true,
   },
   'a-candidate-does-not-sync': {

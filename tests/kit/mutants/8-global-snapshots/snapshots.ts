@@ -43,7 +43,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
     harms: 'data',
     edits: [['if (open.includes(from)) underWay', 'if (open.length > 0) underWay']],
     caughtBy: ['behind-the-marker', 'random-one'],
-    says: /has \[.+\] under way from/,
+    says: /records \[.+\] as under way from/,
   },
   'G-first-link-open': {
     mistake: 'does not close the link that brought the first marker',
@@ -74,7 +74,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
        '    if (open.length === server.linksFrom.length) underWay'],
     ],
     caughtBy: ['other-links', 'random-one'],
-    says: /has \[.*\] under way/,
+    says: /records \[.*\] as under way/,
   },
   'G-new-closes-old': {
     mistake: 'lets a new snapshot end the records of older ones',
@@ -91,7 +91,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
     edits: [['of Object.values(server.memory.recordings)) {',
              'of Object.values(server.memory.recordings).slice(-1)) {']],
     caughtBy: ['in-both', 'later-marker', 'random-many'],
-    says: /has \[.*\] under way/,
+    says: /records \[.*\] as under way/,
     golden: true,
   },
   'G-oldest-only': {
@@ -100,7 +100,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
     edits: [['of Object.values(server.memory.recordings)) {',
              'of Object.values(server.memory.recordings).slice(0, 1)) {']],
     caughtBy: ['in-both', 'later-marker', 'random-many'],
-    says: /has \[.*\] under way/,
+    says: /records \[.*\] as under way/,
   },
   'G-one-at-a-time': {
     mistake: 'takes no part in a snapshot while another one is being taken',
@@ -136,7 +136,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
     harms: 'data',
     edits: [['underWay[from]?.push(count)', 'underWay[from]?.unshift(count)']],
     caughtBy: ['in-order', 'random-one'],
-    says: /has \[.+, .+\] under way from/,
+    says: /records \[.+, .+\] as under way from/,
   },
   'G-one-sum': {
     mistake: 'records the sum of a link in place of its messages',
@@ -144,7 +144,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
     edits: [['underWay[from]?.push(count)',
              'underWay[from] = [(underWay[from]?.[0] ?? 0) + count]']],
     caughtBy: ['in-order', 'random-one'],
-    says: /has \[\d+\] under way from S\d to S\d — it was \[\d+, /,
+    says: /records \[\d+\] as under way from S\d to S\d — it must record \[\d+, /,
     golden: true,
   },
   'G-one-neighbour': {
@@ -194,7 +194,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
              '  const isFree = Object.keys(server.memory.recordings).length === 0;\n' +
              '  if (isFree) server.tokens += count;\n']],
     caughtBy: ['place-2', 'in-order', 'random-one'],
-    says: /says that it has \d+ tokens? — with all/,
+    says: /says that it has \d+ tokens? — after everything/,
     golden: true,
   },
   'G-never-again': {
@@ -217,7 +217,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
     harms: 'data',
     edits: [['underWay[from]?.push(count)', 'underWay[from]?.push(1)']],
     caughtBy: ['place-2', 'in-order', 'random-one'],
-    says: /has \[1.*\] under way/,
+    says: /records \[1.*\] as under way/,
   },
   'G-a-set': {
     mistake: 'remembers open links in a Set',
@@ -266,7 +266,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
        '  delete recordings[snapshot];\n  server.memory.before = underWay;'],
     ],
     caughtBy: ['in-turn', 'random-one'],
-    says: /has \[.+\] under way from/,
+    says: /records \[.+\] as under way from/,
     golden: true,
   },
   'G-one-record': {
@@ -275,7 +275,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
     edits: [['underWay: Object.fromEntries',
              'underWay: Object.values(recordings)[0]?.underWay ?? Object.fromEntries']],
     caughtBy: ['in-both', 'random-many'],
-    says: /has \[.+\] under way from/,
+    says: /records \[.+\] as under way from/,
     golden: true,
   },
   'G-miscounts-the-sixth': {

@@ -86,7 +86,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
             ['  Object.assign(server.state, records.at(-1));',
              '  Object.assign(server.state, ...records);']],
     caughtBy: ['remembers-both'],
-    says: /accepts the value of ballot 4 — it had promised not to take part in any ballot before ballot 9/,
+    says: /accepts the value of ballot 4 — it had promised not to take part .* before ballot 9/,
   },
   'P-keeps-the-first-value': {
     mistake: 'keeps the first value that it has accepted',

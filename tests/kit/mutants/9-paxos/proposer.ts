@@ -149,7 +149,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
              '  const {accepted, wanted} = state;\n' +
              '  disk.append({promised: ballot, accepted, wanted, ballot: state.ballot});']],
     caughtBy: ['late-promises'],
-    says: /asks for "milk" in ballot \d+, in which it has asked for "tea" — a ballot has one value/,
+    says: /asks for "milk" in ballot \d+, in which it has asked for "tea" — a ballot may have/,
   },
   'P-changes-its-mind': {
     mistake: 'asks for another value in the same ballot when a later promise tells of one',
@@ -175,7 +175,7 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
     edits: [['let ballot = servers.indexOf(id) + 1;', 'let ballot = 1;\n  void id;'],
             ['ballot += servers.length', 'ballot++']],
     caughtBy: ['race', 'late-ballot'],
-    says: /started ballot \d+ — of 3 servers, S\d has the numbers/,
+    says: /started ballot \d+ — with 3 servers, S\d may use only the numbers/,
   },
   'P-number-from-memory': {
     mistake: 'remembers only its own ballots, and so starts from 1 again after a crash',
