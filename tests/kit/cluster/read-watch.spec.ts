@@ -131,11 +131,11 @@ describe('the watch over reads', () => {
     const story = new Story().state('S1', {role: 'leader', currentTerm: 2});
     const first = story.asks('S1');
     story.answers('S1', 'S2', 1);
-    expect(story.allows(first, 0)).to.match(/^S1 allowed a read, but nobody had answered/);
+    expect(story.allows(first, 0)).to.match(/^S1 allowed a read, but nobody had responded/);
     story.state('S2', {role: 'follower', currentTerm: 2});
     const second = story.asks('S2');
     story.answers('S2', 'S3', 2);
-    expect(story.allows(second, 0)).to.match(/^S2 allowed a read, but nobody had answered/);
+    expect(story.allows(second, 0)).to.match(/^S2 allowed a read, but nobody had responded/);
   });
 
   it('lets a server that is alone confirm itself', () => {

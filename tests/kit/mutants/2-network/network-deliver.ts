@@ -61,7 +61,7 @@ export const mutants = mutantsOf(2, 'network.ts', {
       this.options.schedule(10, () => this.deliver(packet));`],
     ],
     caughtBy: ['cut-when-4', 'log-5'],
-    says: /S2 received "a" from S1|RaftNetwork told its log: sent S1 → S2 "a"/,
+    says: /S2 received "a" from S1|RaftNetwork logged: sent S1 → S2 "a"/,
   },
   'draws-loss-twice': {
     mistake: 'draws the loss when a message is sent and when it is due',

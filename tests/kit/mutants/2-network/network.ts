@@ -230,7 +230,7 @@ const cutFromAll = new Map<ServerId, Set<ServerId>>();
        '    return heldBack ? delayMs : delayMs;'],
     ],
     caughtBy: ['exact-7', 'reordering-rate'],
-    says: /S2 received a message after 7ms|a message held back arrives after its delay/,
+    says: /S2 received a message after 7ms|a message that is held back gets the reordering/,
   },
   'reordering-replaces-the-delay': {
     mistake: 'a message held back has no delay of its own',

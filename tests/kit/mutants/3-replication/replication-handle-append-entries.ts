@@ -111,7 +111,7 @@ export const mutants = mutantsOf(3, 'replication.ts', {
       ['import {becomeFollower, observeTerm}', 'import {observeTerm}'],
     ],
     caughtBy: ['terms-8'],
-    says: /must be a follower in this case:/,
+    says: /has role candidate, but it must be follower/,
   },
   'leader-id-on-success': {
     mistake: 'remembers the leader only if its entries fit',

@@ -25,7 +25,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
       ['import {observeTerm} from', 'import {becomeFollower, observeTerm} from'],
     ],
     caughtBy: ['late-request', 'rival-1', 'rival-5'],
-    says: /must be a leader|must be a candidate/,
+    says: /must be (a )?(leader|candidate)/,
   },
   'only-later-terms': {
     mistake: 'Votes only in a term that it has not heard of before.',
@@ -144,7 +144,7 @@ export const mutants = mutantsOf(5, 'election.ts', {
     harms: 'progress',
     edits: [['lastLogIndex >= state.log.lastIndex', 'lastLogIndex > state.log.lastIndex']],
     caughtBy: ['up-to-date-2', 'timer-1'],
-    says: /must grant it|must reset it/,
+    says: /must grant it|did not reset its election timer/,
   },
   'compares-commit-index': {
     mistake: 'Asks only that the candidate has what is committed here.',

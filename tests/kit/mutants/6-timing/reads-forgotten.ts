@@ -21,7 +21,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     harms: 'progress',
     edits: [[FORGETS, '']],
     caughtBy: ['read-forgotten'],
-    says: /^Reads still holds data for each of 20000 answered reads/,
+    says: /^The class Reads still holds data for each of 20000 answered reads/,
     golden: true,
   },
   'forgets-who-must-wait': {

@@ -75,7 +75,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
        '    for (const {allow} of waiting) allow(true);'],
     ],
     caughtBy: ['read-cut-off', 'read-deposed'],
-    says: /Linearizability is broken|nobody had answered/,
+    says: /Linearizability is broken|nobody had responded/,
   },
   'never-refuses': {
     mistake: 'Says nothing to the reads that wait when it is deposed.',
@@ -340,7 +340,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     harms: 'data',
     edits: [['    this.round++;', '    this.round = 1;']],
     caughtBy: ['read-old-answer', 'read'],
-    says: /Linearizability is broken|nobody had answered/,
+    says: /Linearizability is broken|nobody had responded/,
   },
   'waits-for-a-follower': {
     mistake: 'Concludes a round only when a follower answers: alone it waits for ever.',
@@ -364,7 +364,7 @@ export const mutants = mutantsOf(6, 'reads.ts', {
     harms: 'data',
     edits: [['if (round >= this.round) followers++;', 'if (round >= this.round - 1) followers++;']],
     caughtBy: ['read-old-answer', 'read'],
-    says: /Linearizability is broken|nobody had answered/,
+    says: /Linearizability is broken|nobody had responded/,
   },
   'counts-itself-twice': {
     mistake: 'Counts itself twice when it counts who follows it.',

@@ -83,9 +83,9 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
       'a-follower-that-was-cut-off-for-long-is',
     ],
     says: new RegExp(
-      'and must have one up to index|' +
-      'was not brought up by a snapshot|' +
-      'started again without state.snapshot'),
+      'but must have a snapshot up to index|' +
+      'did not catch up from a snapshot|' +
+      'restarted without state.snapshot'),
   },
   'b-keeps-ten': {
     mistake: 'Keeps the last ten entries that the snapshot covers.',
@@ -237,7 +237,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
     harms: 'progress',
     edits: [['  observeTerm(server, results.term);\n', '']],
     caughtBy: ['results-of-a-later-term-depose-the', 'random-snapshots-five'],
-    says: /has role leader — it must be follower|stayed leader of term/,
+    says: /has role leader — it must be follower|still a leader of term/,
   },
   'b-results-of-any-term': {
     mistake: 'Believes results of an earlier term.',

@@ -26,7 +26,7 @@ export const mutants = mutantsOf(7, 'kv-client.ts', {
     edits: [['`${side.self}-${Math.random().toString(36).slice(2, 10)}`', 'side.self']],
     caughtBy: ['own-ids', 'new-life'],
     says: new RegExp(
-      'C\\d+ has its former clientId "C\\d+" — each life of a client needs a new one\\.|' +
+      'C\\d+ reused its old clientId "C\\d+" — a client needs a new one after every restart\\.|' +
       'Client C\\d+ got "abe" as the outcome of get "x" — it must be "abcde"\\.'),
   },
   'c-K24-one-id-for-all': {
@@ -112,7 +112,7 @@ this.perform({
     caughtBy: ['over-is-over', 'unreliable-one-key'],
     says: new RegExp(
       'Client C\\d+ got "old" as the outcome of get "x" — it must be "new"\\.|' +
-      'C\\d+ appended "C\\d+\\.3 " once — it is there not at all\\.'),
+      'C\\d+ appended "C\\d+\\.3 " once — but it is missing\\.'),
   },
   'c-takes-results-of-a-former-life': {
     mistake: 'Takes results for its former life for its own.',
@@ -170,7 +170,7 @@ this.perform({
     edits: [['serial: ++this.serial, operation', 'serial: this.serial + 1, operation']],
     caughtBy: ['next-number', 'over-is-over'],
     says: new RegExp(
-      'C\\d+ asked with serial 1 — it must be 2\\.|' +
+      'C\\d+ sent a request with serial 1 — it must be 2\\.|' +
       'Client C\\d+ got "old" as the outcome of get "x" — it must be "new"\\.'),
   },
   'c-counts-from-another-number': {
@@ -351,8 +351,8 @@ this.perform({
     ],
     caughtBy: ['refused', 'unreliable-one-key'],
     says: new RegExp(
-      'C\\d+ asked with serial 2 — it must be 1\\.|' +
-      'C\\d+ appended "C\\d+\\.5 " once — it is there twice\\.'),
+      'C\\d+ sent a request with serial 2 — it must be 1\\.|' +
+      'C\\d+ appended "C\\d+\\.5 " once — but it appears twice\\.'),
     golden: true,
   },
   'c-ignores-hints': {

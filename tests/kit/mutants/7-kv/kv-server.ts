@@ -174,7 +174,7 @@ const isMine = command !== null && this.waiters.has(index);
     ],
     caughtBy: ['waiting-together', 'left-by-the-last-leader'],
     says: new RegExp(
-      'Client ann got two outcomes of one append "a" to "x" — it was asked for|' +
+      'Client ann got two different outcomes for one append "a" to "x" — it was asked for|' +
       'No outcome for client ann, which asked for append "a" to "x", within 10000ms'),
   },
   'c-any-entry-will-do': {
@@ -243,7 +243,7 @@ const isMine = command !== null && this.waiters.has(index);
     says: new RegExp(
       'S\\d answered ann\'s get "x" with "old" — it is cut off, and cannot know|' +
       'Client ann got null as the outcome of get "x" — it must be "a"\\.|' +
-      'C\\d+ was answered by one of S\\d and S\\d — two of five servers decide'),
+      'C\\d+ was answered by one of S\\d and S\\d — two of five servers are not'),
     golden: true,
   },
   'c-K6-reads-although-refused': {

@@ -92,7 +92,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
     ],
     caughtBy: ['behind-7', 'random-snapshots-three'],
     says: new RegExp(
-      'answers termAt\\(5\\) with 3 — it must be 4|' +
+      'returned 3 for termAt\\(5\\) — it must be 4|' +
       'learnCommitIndex .* log\\.entries\\[0\\] is undefined'),
   },
   'b-below-cuts': {
@@ -203,7 +203,7 @@ export const mutants = mutantsOf(7, 'log.ts', {
     edits: [['    this.lastIncludedTerm = term;',
              '    this.lastIncludedTerm = this.termAt(index)!;']],
     caughtBy: ['behind-1'],
-    says: /^RaftLog (?:refused appendEntries|returned 0) for lastIncludedTerm/,
+    says: /^RaftLog (?:refused appendEntries|returned 0 for lastIncludedTerm)/,
     hint: /Which value does discardThrough give to lastIncludedTerm/,
     golden: true,
   },

@@ -76,7 +76,7 @@ export class Persistence implements PersistenceRules {`],
     ],
     says: new RegExp(
       'Persistence is broken: \\w+ (?:acknowledged|' +
-      'committed) index \\d+.* and started again with'),
+      'committed) index \\d+.* but restarted with'),
   },
   'b-S15-begins-at-0': {
     mistake: 'Starts again with lastApplied 0, behind a snapshot.',
