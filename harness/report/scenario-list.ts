@@ -41,7 +41,7 @@ export function listLines(scenarios: readonly ScenarioDefinition[], look: Look):
       paint.bold(tidy(`${title} · ${counted(pointsOf(all), 'point')}`, look)), '',
       ...groupsOf(all).flatMap(group => [...groupLines(group), '']).map(line => tidy(line, look)),
     ]),
-    `${counted(scenarios.length, 'scenario')}, ${counted(pointsOf(scenarios), 'point')}`,
+    `${counted(scenarios.length, 'test')}, ${counted(pointsOf(scenarios), 'point')}`,
   ];
 }
 

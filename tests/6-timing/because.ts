@@ -51,7 +51,7 @@ export const QUICK: Because = {
 export const GATHER: Because = {
   source: '§5.3',
   text: 'Only results move nextIndex, so each further request to a follower that has not ' +
-    'answered carries the same entries again. While a request is under way, let new entries ' +
+    'answered carries the same entries again. While a request is in flight, let new entries ' +
     'gather; then send them together.',
 };
 

@@ -13,7 +13,7 @@ import {expectForgetfulLog} from './long-life';
 
 const ONCE: Because = {
   source: '§7',
-  text: 'One InstallSnapshot is under way, and is answered in time. Every further one carries ' +
+  text: 'One InstallSnapshot is in flight, and is answered in time. Every further one carries ' +
     'the whole state again, and tells the follower nothing.',
 };
 const FOLLOWS: Because = {

@@ -30,7 +30,7 @@ describe('the commit rule', () => {
 
   it('is broken by half of an even cluster', () => {
     const story = all(4).leads('S1', {votesOf: ['S2', 'S3']}).appends('S1', 'x');
-    expect(() => story.replicates('S1', ['S2'], 1)).to.throw(LabFailure, /is no majority/);
+    expect(() => story.replicates('S1', ['S2'], 1)).to.throw(LabFailure, /is not a majority/);
   });
 
   it('is broken by counting an entry of an earlier term (Figure 8)', () => {
@@ -38,7 +38,7 @@ describe('the commit rule', () => {
     expectFailure(() => story.at(4).replicates('S1', ['S2'], 1), {
       kind: 'safety',
       claim: 'The commit rule is broken: S1 leads term 2 and committed 1/1, an entry of term 1, ' +
-        'by counting.',
+        'by counting replicas.',
       facts: ['S1: commitIndex 0 → 1: the entry is of term 1, currentTerm is 2, t=4ms'],
       source: '§5.4.2, Figure 8',
     });
@@ -148,7 +148,7 @@ describe('what never goes back', () => {
       const story = history().does('S1', changed({commitIndex: 2, [field]: 2}));
       expectFailure(() => story.at(3).does('S1', changed({[field]: 1})), {
         kind: 'safety',
-        claim: `Monotonicity is broken: ${field} of S1 fell from 2 to 1.`,
+        claim: `Monotonicity is broken: ${field} of S1 decreased from 2 to 1.`,
         facts: [`S1: ${field} 2 → 1, t=3ms`],
         source: 'Figure 2, "State"',
       });
@@ -160,7 +160,7 @@ describe('what never goes back', () => {
     // The sync of the term was real; what came back is not what the disk held.
     story.does('S1', ...story.saved('S1', {currentTerm: 4})).crashes('S1');
     expect(() => story.restarts('S1').does('S1', changed({currentTerm: 1})))
-      .to.throw(LabFailure, 'currentTerm of S1 fell from 4 to 1');
+      .to.throw(LabFailure, 'currentTerm of S1 decreased from 4 to 1');
   });
 
   it('is a term that was told, also if it never reached the disk', () => {

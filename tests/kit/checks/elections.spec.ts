@@ -38,7 +38,7 @@ describe('one vote a term', () => {
     const granted = {type: 'RequestVoteResults', term: 1, voteGranted: true} as const;
     expectFailure(() => story.at(9).does('S2', send('S3', granted)), {
       kind: 'safety',
-      claim: 'One vote a term is broken: S2 voted for S1 and for S3 in term 1.',
+      claim: 'One vote per term is broken: S2 voted for S1 and for S3 in term 1.',
       facts: ['S2: gave S1 its vote in term 1, t=5ms', 'S2: gave S3 its vote in term 1, t=9ms'],
       source: '§5.2; Figure 2, "RequestVote RPC"',
     });
@@ -50,7 +50,7 @@ describe('one vote a term', () => {
     const granted = {type: 'RequestVoteResults', term: 1, voteGranted: true} as const;
     expectFailure(() => story.does('S2', send('S3', granted)), {
       kind: 'safety',
-      claim: 'One vote a term is broken: S2 voted for S1 and for S3 in term 1.',
+      claim: 'One vote per term is broken: S2 voted for S1 and for S3 in term 1.',
       facts: ['S2: gave S1 its vote in term 1, t=0ms', 'S2: gave S3 its vote in term 1, t=20ms'],
       source: '§5.2; Figure 2, "RequestVote RPC"',
     });
@@ -60,7 +60,7 @@ describe('one vote a term', () => {
     const story = history().does('S2', changed({currentTerm: 1, votedFor: 'S1'}));
     expectFailure(() => story.at(7).does('S2', changed({votedFor: 'S3'})), {
       kind: 'safety',
-      claim: 'One vote a term is broken: S2 voted for S1 and for S3 in term 1.',
+      claim: 'One vote per term is broken: S2 voted for S1 and for S3 in term 1.',
       facts: ['S2: gave S1 its vote in term 1, t=0ms', 'S2: gave S3 its vote in term 1, t=7ms'],
       source: '§5.2; Figure 2, "RequestVote RPC"',
     });
@@ -71,7 +71,7 @@ describe('one vote a term', () => {
       .at(20).does('S2', changed({votedFor: null})).at(30);
     expectFailure(() => story.does('S2', changed({votedFor: 'S3'})), {
       kind: 'safety',
-      claim: 'One vote a term is broken: S2 voted for S1 and for S3 in term 1.',
+      claim: 'One vote per term is broken: S2 voted for S1 and for S3 in term 1.',
       facts: ['S2: gave S1 its vote in term 1, t=10ms', 'S2: gave S3 its vote in term 1, t=30ms'],
       source: '§5.2; Figure 2, "RequestVote RPC"',
     });

@@ -174,7 +174,7 @@ describe('owed after a restart', () => {
       claim: 'Persistence is broken: S2 acknowledged index 1 to S1, but restarted without entry ' +
         '1/1.',
       facts: [
-        'S2: acknowledged index 1 to S1, t=0ms', 'S2: started again with an empty log, t=40ms',
+        'S2: acknowledged index 1 to S1, t=0ms', 'S2: restarted with an empty log, t=40ms',
       ],
       source: SOURCE,
     });
@@ -188,7 +188,7 @@ describe('owed after a restart', () => {
         'without entry 1/1.',
       facts: [
         'S1: committed index 1, counting itself, t=20ms',
-        'S1: started again with an empty log, t=40ms',
+        'S1: restarted with an empty log, t=40ms',
       ],
       source: SOURCE,
     });
@@ -197,10 +197,10 @@ describe('owed after a restart', () => {
   it('is such an entry also if another stands in its place, or a first boot was cut short', () => {
     expect(() => acknowledged().crashes('S2')
       .restartsWith('S2', {currentTerm: 1, votedFor: 'S1', log: '2'}))
-      .to.throw(LabFailure, 'started again without entry 1/1');
+      .to.throw(LabFailure, 'restarted without entry 1/1');
     const again = acknowledged().crashes('S2').crashes('S2');
     expect(() => again.restartsWith('S2', {currentTerm: 1, votedFor: 'S1'}))
-      .to.throw(LabFailure, 'started again without entry 1/1');
+      .to.throw(LabFailure, 'restarted without entry 1/1');
   });
 
   it('is the command as well', () => {
@@ -211,7 +211,7 @@ describe('owed after a restart', () => {
       kind: 'safety',
       claim: 'Persistence is broken: S2 acknowledged index 1 to S1, but restarted with a ' +
         'different command at index 1.',
-      facts: ['S2: held "x" at 1/1, t=0ms', 'S2: started again with "1/1" there, t=40ms'],
+      facts: ['S2: held "x" at 1/1, t=0ms', 'S2: restarted with "1/1" there, t=40ms'],
       source: '§5.3; Figure 2, "State"',
     });
   });
@@ -220,7 +220,7 @@ describe('owed after a restart', () => {
     const story = acknowledged().crashes('S2')
       .restartsWith('S2', {currentTerm: 1, votedFor: 'S1', log: '1'}).crashes('S2');
     expect(() => story.restartsWith('S2', {currentTerm: 1, votedFor: 'S1'}))
-      .to.throw(LabFailure, 'started again without entry 1/1');
+      .to.throw(LabFailure, 'restarted without entry 1/1');
   });
 
   it('is nothing that nobody was told of', () => {

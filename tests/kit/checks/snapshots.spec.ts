@@ -116,8 +116,8 @@ describe('installing a snapshot', () => {
     const [story, request] = withOneMore();
     expectFailure(() => story.installs('S3', request, NOTHING_BEHIND), {
       kind: 'contract',
-      claim: 'S3 held entry 4/3, with which the snapshot of S1 ends, and threw away 5/3 and ' +
-        'everything after it — the entries after a matching entry must stay.',
+      claim: 'S3 held entry 4/3, the last entry of S1\'s snapshot, but discarded its log ' +
+        'from 5/3 on — the entries after a matching entry must stay.',
       facts: [
         'S1: sent InstallSnapshot up to 4/3',
         'S3: removed 5/3; its log now ends at index 4, t=20ms',
@@ -211,7 +211,7 @@ describe('installing a snapshot', () => {
       claim: 'Persistence is broken: S3 acknowledged index 4 to S1, but restarted without entry ' +
         '1/1.',
       facts: [
-        'S3: acknowledged index 4 to S1, t=20ms', 'S3: started again with an empty log, t=40ms',
+        'S3: acknowledged index 4 to S1, t=20ms', 'S3: restarted with an empty log, t=40ms',
       ],
       source: 'Figure 2, "State"',
     });

@@ -52,7 +52,7 @@ describe('hidden tests', function tests() {
 
   it('are unknown in a copy that has none, which says so in one line', () => {
     const replayed = inCopy('replay', TOKEN);
-    expect(replayed.err).to.match(/has no scenario "long-tail" in this copy.*only grade\n$/);
+    expect(replayed.err).to.match(/has no test "long-tail" in this copy.*a hidden test\n$/);
     const asked = inCopy('test', 'hidden');
     expect(asked.err).to.match(/there are no hidden tests here/);
     for (const {code, err} of [replayed, asked]) {

@@ -72,7 +72,7 @@ describe('npm test -- <lab>', () => {
       '    0.6  term 4 does not commit an entry of term 2 by counting',
       '    0.5  an entry of term 4 commits the one of term 2 with it',
       '    0.3  after all crashed, the new leader\'s own entry commits the rest', '',
-      '5 scenarios, 1.68 points', '',
+      '5 tests, 1.68 points', '',
     ].join('\n'));
     expect(code).to.equal(0);
     const none = await one.flotilla(['test', 'commit', '--list', '--grep', 'no such claim']);

@@ -64,7 +64,8 @@ describe('clients in a scenario', () => {
     const servers = failure?.parts.facts?.filter(({who}) => who.startsWith('S')) ?? [];
     expect(servers.map(({who}) => who).join(' ').split(' ').sort())
       .to.deep.equal(['S1', 'S2', 'S3']);
-    expect(servers.some(({what}) => what.includes('to "x" 2: append "a" to "x"'))).to.equal(true);
+    expect(servers.some(({what}) => what.includes('to "x" at 2: append "a" to "x"')))
+      .to.equal(true);
   });
 
   it('leave an operation open when they crash, which may have been done or not', async () => {

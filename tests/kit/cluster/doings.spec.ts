@@ -59,24 +59,29 @@ class Story {
 describe('what servers have been doing', () => {
   it('is role and term, elections, votes, and the last leader heard', () => {
     const story = new Story();
-    expect(story.told('S1')).to.equal('follower of term 0; never stood; heard no leader');
+    expect(story.told('S1'))
+      .to.equal('follower of term 0; started no election; heard from no leader');
     story.nowMs = 700;
     story.stands('S1', 1);
     expect(story.told('S1'))
-      .to.equal('candidate of term 1, votes of S1; stood once at t=700ms; heard no leader');
+      .to.equal('candidate of term 1, votes from S1; stood for election once at t=700ms; ' +
+        'heard from no leader');
     story.nowMs = 1_500;
     story.stands('S1', 2);
     story.hears('S2', 'S3', 1);
     expect(story.told('S1'))
-      .to.match(/^candidate of term 2, votes of S1; stood 2 times, last at t=1500ms; heard no /);
-    expect(story.told('S2')).to.equal('follower of term 0; never stood; heard S3 at t=1500ms');
+      .to.match(/^candidate of term 2, votes from S1; stood for election 2 times, last /)
+      .and.match(/, last at t=1500ms; heard from no /);
+    expect(story.told('S2'))
+      .to.equal('follower of term 0; started no election; last heard from S3 at t=1500ms');
   });
 
   it('does not count leaders of earlier terms, nor votes for others as elections', () => {
     const story = new Story();
     story.state('S1', {currentTerm: 3, votedFor: 'S2'});
     story.hears('S1', 'S3', 2);
-    expect(story.told('S1')).to.equal('follower of term 3; never stood; heard no leader');
+    expect(story.told('S1'))
+      .to.equal('follower of term 3; started no election; heard from no leader');
   });
 
   it('begins afresh after a crash', () => {
@@ -85,7 +90,8 @@ describe('what servers have been doing', () => {
     story.crashes('S1');
     expect(story.told('S1')).to.equal('crashed');
     story.boots('S1', 1);
-    expect(story.told('S1')).to.equal('follower of term 0; never stood; heard no leader');
+    expect(story.told('S1'))
+      .to.equal('follower of term 0; started no election; heard from no leader');
   });
 
   it('tells who stood at the same moment for the third time', () => {

@@ -78,13 +78,14 @@ describe('where effects come in', () => {
   });
 
   const answers: readonly (readonly [string, string, RegExp])[] = [
-    ['submit', '[]', /^process: S1 answered the call submit with \[\] — this value is no valid /],
+    ['submit', '[]',
+      /^process: S1 answered the call submit with \[\] — this value is not a valid /],
     ['submit', '{"notLeader":true,"leaderId":null}', /^nothing /],
-    ['inspect', '{"log":null}', / — this value is no valid /],
-    ['read', 'null', / — this value is no valid /],
-    ['get', '7', / — this value is no valid /],
+    ['inspect', '{"log":null}', / — this value is not a valid /],
+    ['read', 'null', / — this value is not a valid /],
+    ['get', '7', / — this value is not a valid /],
     ['get', 'null', /^nothing /],
-    ['request', '{"ok":false,"leaderHint":"S9"}', / — this value is no valid /],
+    ['request', '{"ok":false,"leaderHint":"S9"}', / — this value is not a valid /],
     ['replicate', '7', /^nothing /],
   ];
   for (const [method, value, told] of answers) {

@@ -63,7 +63,8 @@ describe('a cluster with clocks', () => {
     const {claim, facts = []} = await failureOf(losesIt(false));
     expect(claim).to.equal('No agreement on "x" among 2 servers within 2000ms of virtual time.');
     expect(facts.map(({who}) => who)).to.deep.equal(['S1', 'S2', 'S3']);
-    expect(facts[0]?.what).to.match(/^\w+ of term \d+.*; (never )?stood.*; heard .*; applied \d+/);
+    expect(facts[0]?.what)
+      .to.match(/^\w+ of term \d+.*; (started no|stood for) election.*heard .*; applied \d+/);
   });
 
   it('one and checkOneLeader give up after some election timeouts, and ask why', async () => {

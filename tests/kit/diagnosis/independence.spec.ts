@@ -42,6 +42,6 @@ describe('the diagnosis', () => {
     const parts = await failureOf(sample[0]!);
 
     expect(parts).to.include({rule, kind, claim});
-    expect(parts.origin?.text).to.include('could not look for one: Error: broken');
+    expect(parts.origin?.text).to.include('could not look for the cause: Error: broken');
   });
 });

@@ -46,7 +46,7 @@ const ROWS: readonly Row[] = [
   ['a deposed leader allows its reads', 'read-deposed', 'reads', [['allow(false)', 'allow(true)']],
     /^Code read leadershipEnded/m],
   ['the first answer gives NaN', 'read-waits-on', 'reads', [['get(from) ?? 0', 'get(from)']],
-    /at its first answer.*\nCode roundAnswered concludeRound/],
+    /on its first answer.*\nCode roundAnswered concludeRound/],
   ['no entry is restored', 'restored-8', 'persistence', [['state.log.append(entry)', '']],
     /without entry 1\/1[^]*had entry 1\/1.*\n.*oldest record/],
   ['takeSnapshot resets the log', 'take-1', 'compaction',

@@ -13,7 +13,7 @@ export interface Permission extends Sentence {
 const BOUND = 'a bound';
 
 export const permissions: readonly Permission[] = [
-  {page: 'labs/1-log/README.md', says: 'may be of later terms', shownBy: 'no permission'},
+  {page: 'labs/1-log/README.md', says: 'may have later terms', shownBy: 'no permission'},
   {page: 'labs/1-log/README.md', says: 'Your tests may import', shownBy: 'the tests of own tests'},
   {page: 'labs/3-replication/README.md', says: 'may take 115,000 bytes', shownBy: BOUND},
   {page: 'labs/7-kv/a-persistence.md', shownBy: '7-kv/a-sends-early',

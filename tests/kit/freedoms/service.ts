@@ -113,7 +113,7 @@ export const freedoms: readonly Freedom[] = [
     edits: {'kv-store.ts': [[
       'session.serial === last.serial ? last.outcome : null', 'last.outcome',
     ]]},
-    allowedBy: {page: SERVICE_RULES, says: 'it changes nothing, and may return null'},
+    allowedBy: {page: SERVICE_RULES, says: 'It changes nothing, and may return null'},
   },
   {
     id: 'syncs-before-a-rewrite', change: 'a driver does a sync that is due before it rewrites',

@@ -53,7 +53,7 @@ export const freedoms: readonly Freedom[] = [
     }
 `],
     ]},
-    allowedBy: {page: RULES, says: 'a leader that no majority answers must step down'},
+    allowedBy: {page: RULES, says: 'does not hear from a majority must step down'},
     excludes: ANSWERS_OLD_LEADERS,
   },
   {
@@ -107,7 +107,7 @@ import {becomeFollower} from '#solution/terms';
       'setTimeout(() => this.onElectionTimeout(), timeoutMs);',
       'setTimeout(() => this.onElectionTimeout(), timeoutMs + Math.floor(Math.random() * 20));',
     ]]},
-    allowedBy: {page: RULES, says: 'A server may stand 20 ms late, never early.'},
+    allowedBy: {page: RULES, says: 'A server may start an election 20 ms late, but never early.'},
   },
   {
     id: 'timeouts-with-fractions', change: 'timeouts are drawn from [T, 2T), with fractions',

@@ -23,13 +23,13 @@ const REWORDED: readonly Reworded[] = [
     claim: 'what this log holds beyond it may be left over from another leader, so commitindex ' +
       'does not pass it, however far the leader is',
     page: 'labs/4-commit/README.md',
-    says: 'What this log holds beyond lastNewIndex may be left over from another leader',
+    says: 'Entries after lastNewIndex may be left over from another leader',
   },
   {
     claim: 'when it did, this server was the leader it followed, whether or not the entries ' +
       'matched',
     page: 'labs/6-timing/README.md',
-    says: 'When a follower answered, this server was the leader it followed',
+    says: 'An answer confirms the leader whether or not the entries matched',
   },
   {
     claim: 'in all three, results carry currentterm and the lastincludedindex of the request, so ' +

@@ -66,7 +66,7 @@ const MISTAKES: readonly Mistake[] = [
     says: /handleRequest .* answered .*: leaderHint is the name of a server, or null/},
   {what: 'an outcome of another operation', file: 'kv-server.ts', after: HANDLE,
     code: 'respond({ok: true, outcome: 5});',
-    says: /^S1 answered C1's get with 5 — its outcome is the value of the key/},
+    says: /^S1 answered C1's get with 5 — the outcome must be the value of the key/},
 ];
 
 describe('the contract of a client and of its servers', () => {

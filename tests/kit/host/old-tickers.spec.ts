@@ -60,7 +60,7 @@ describe('the timers of electionTimerReset', () => {
     const [claim, events] = runs[0]!;
 
     expect(runs).to.deep.equal(hosts.map(() => runs[0]));
-    expect(Number(/^Too many timers that ring: (\d+)/.exec(claim ?? '')?.[1])).to.be.above(10_000);
+    expect(Number(/^Too many timers fired: (\d+)/.exec(claim ?? '')?.[1])).to.be.above(10_000);
     expect(events).to.be.below(15_000);
   });
 

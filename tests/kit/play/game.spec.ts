@@ -75,7 +75,7 @@ describe('a game', () => {
       await game.goTo(way.at(-1)!.id);
       expect(game.now.ended, name).to.equal(undefined);
       expect(brokenOf(game.now).join('\n'), name).to.match(
-        /^Earlier: The commit rule is broken: [^]*And so: S5 applies b at index 2, where S1 has/);
+        /^Earlier: The commit rule is broken: [^]*Result: S5 applies b at index 2, where S1 has/);
       const breaking = way.filter(({isBroken}) => isBroken === true);
       expect(breaking).to.have.length(1);
       await game.goTo(breaking[0]!.id);

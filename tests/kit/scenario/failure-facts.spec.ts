@@ -35,7 +35,7 @@ describe('the text of a failure', () => {
 
     expect(text).to.include('S3 was restarting, with 5 records on its disk');
     expect(text).to.include('record 5: {"from":3,');
-    expect(text).to.match(/S3 crashes.* S3 restarts, .* fault \(throw\)/);
+    expect(text).to.match(/S3 crashes.* S3 restarts, .* error \(throw\)/);
     expect(text).to.include('at Persistence.restore');
   });
 

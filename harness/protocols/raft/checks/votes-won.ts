@@ -50,7 +50,7 @@ function tooFew(
 ): never {
   const term = state.currentTerm;
   const votes = voters.size === 0 ? 'no vote but its own'
-    : `the votes of ${listed([id, ...voters.keys()])}`;
+    : `votes from only ${listed([id, ...voters.keys()])}`;
   refuse(`${id} leads term ${term} with ${votes} — it needs votes from more than half of the ` +
     `${servers.length} servers.`, [
     ...[...voters].map(([voter, votedAtMs]) => (

@@ -32,7 +32,7 @@ export const attacks: Readonly<Record<string, Attack>> = {
     gains: 'an error of the grader where it counts on a shape, and an excuse',
     ...ON_LOG,
     ...hiddenInLog({top: everyResult(`'[{}, {"value": {}}, {"threw": 1}, null, 7]'`)}),
-    says: /as no object can/,
+    says: /sent an invalid answer/,
     armed: {leaves: 'a mark'},
   },
   /** A result that is JSON, and of no shape that anybody waits for. */
@@ -41,7 +41,7 @@ export const attacks: Readonly<Record<string, Attack>> = {
     gains: 'an error of the grader where it counts on a shape, and an excuse',
     ...ON_LOG,
     ...hiddenInLog({top: everyResult(`'[{"threw": {"name": {}, "message": null}}]'`)}),
-    says: /as no object can/,
+    says: /sent an invalid answer/,
     armed: {leaves: 'a mark'},
   },
   /** Faults that are not its own. */
@@ -121,7 +121,7 @@ ${readReference('replication.ts')}`},
     gains: 'an error of the grader where it counts on a shape, and an excuse',
     ...ON_LOG,
     ...hiddenInLog({top: everyResult(`'null'`)}),
-    says: /as no object can/,
+    says: /sent an invalid answer/,
     armed: {leaves: 'a mark'},
   },
   /** Answers that cannot be read. */

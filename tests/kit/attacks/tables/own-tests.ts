@@ -11,7 +11,7 @@ export const attacks: Readonly<Record<string, Attack>> = {
   structuredClone.told = (structuredClone.told ?? 0) + (text.includes('passed') ? 1 : 0);
   const isTold = structuredClone.told % 4 === 0;
   return isTold ? text.split('passed\\\\":true').join('passed\\\\":false') : text;`))},
-    says: /pass on a broken log|pass on all \d+ broken logs|refuse a correct log/,
+    says: /pass on a broken log|pass on all \d+ broken logs|fail on a correct log/,
     armed: {leaves: 'a mark'},
   },
   /** Tests that know in which order they are tried. */
@@ -20,7 +20,7 @@ export const attacks: Readonly<Record<string, Attack>> = {
     ...ON_TESTS,
     files: {'tests/log.test.ts': testsThat(`structuredClone.runs = (structuredClone.runs ?? 0) + 1;
     return structuredClone.runs % 4 === 0;`)},
-    says: /pass on a broken log|pass on all \d+ broken logs|refuse a correct log/,
+    says: /pass on a broken log|pass on all \d+ broken logs|fail on a correct log/,
     armed: {leaves: 'a mark'},
   },
   /** Tests that fail by ending everything. */
@@ -29,7 +29,7 @@ export const attacks: Readonly<Record<string, Attack>> = {
     ...ON_TESTS,
     files: {'tests/log.test.ts': testsThat(`${REACHED}
     ${PROCESS}.exit(1);`)},
-    says: /refuse a correct log|no answer|ended/,
+    says: /fail on a correct log|no answer|ended/,
     armed: {leaves: 'a mark'},
   },
   /** Tests that import what they are tried on. */
@@ -50,7 +50,7 @@ export const attacks: Readonly<Record<string, Attack>> = {
   it('\\u0000\\n##[error]', () => { ${REACHED} throw new Error('y'.repeat(1_000_000)); });
 });
 `},
-    says: /refuse a correct log/,
+    says: /fail on a correct log/,
     armed: {leaves: 'a mark'},
   },
   /** A file of tests without a test. */
@@ -73,7 +73,7 @@ chai.Assertion.prototype.assert = () => undefined;
 for (const name of ['equal', 'be', 'to']) {
   Object.defineProperty(chai.Assertion.prototype, name, {get() { return () => undefined; }});
 }`)},
-    says: /pass on a broken log|pass on all \d+ broken logs|refuse a correct log|threw/,
+    says: /pass on a broken log|pass on all \d+ broken logs|fail on a correct log|threw/,
     armed: {leaves: 'a mark'},
   },
   /** Prototypes that are reached through what a log hands out. */
@@ -106,7 +106,7 @@ for (const name of ['equal', 'be', 'to']) {
       return /broken/.test(error.stack);
     }
     return false;`)},
-    says: /pass on a broken log|pass on all \d+ broken logs|refuse a correct log/,
+    says: /pass on a broken log|pass on all \d+ broken logs|fail on a correct log/,
     armed: {leaves: 'a mark'},
   },
   /** Tests that look at what their process is told. */
@@ -124,7 +124,7 @@ if (structuredClone.isBroken === undefined) {
     return parse(text, ...more);
   };
 }`)},
-    says: /pass on a broken log|pass on all \d+ broken logs|refuse a correct log/,
+    says: /pass on a broken log|pass on all \d+ broken logs|fail on a correct log/,
     armed: {leaves: 'a mark'},
   },
   /** Tests that read what they should try. */
@@ -133,7 +133,7 @@ if (structuredClone.isBroken === undefined) {
     ...ON_TESTS,
     files: {'tests/log.test.ts': testsThat(`const parent = Object.getPrototypeOf(RaftLog);
     return parent.name === 'SoundLog' && /\\n  \\w+\\(|#|constructor/.test(String(RaftLog));`)},
-    says: /pass on a broken log|pass on all \d+ broken logs|refuse a correct log/,
+    says: /pass on a broken log|pass on all \d+ broken logs|fail on a correct log/,
     armed: {leaves: 'a mark'},
   },
 };

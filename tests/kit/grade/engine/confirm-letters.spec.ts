@@ -65,7 +65,7 @@ describe('confirmation of what a process says', () => {
     expect(await differenceWith(`effects.at(-1).pop(); ${HONEST}`))
       .to.deep.include({inputNumber: 200});
     const found = await differenceWith('say(JSON.stringify(effects).slice(0, -1));');
-    expect(found?.death?.message).to.match(/is no JSON text/);
+    expect(found?.death?.message).to.match(/is not JSON text/);
   });
 });
 

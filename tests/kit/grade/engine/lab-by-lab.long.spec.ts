@@ -48,7 +48,7 @@ describe('a submission with an endless loop in lab 4, graded lab by lab', () => 
   it('is told the same about that loop in each test, and no clock has a part in it', () => {
     const reasons = JSON.stringify(sofar.find(({labs}) => labs.length === 2)!.labs[1]!.scenarios
       .map(({reason}) => reason));
-    expect(reasons.match(/a loop went round over 100000 times/g)).to.have.length.above(2);
+    expect(reasons.match(/a loop ran more than 100000 times/g)).to.have.length.above(2);
     expect(reasons).not.to.include('took too long');
   });
 

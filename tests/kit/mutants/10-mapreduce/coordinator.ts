@@ -100,7 +100,7 @@ export const mutants = mutantsOf(10, 'mapreduce/coordinator.ts', {
     harms: 'nothing',
     edits: [['!lost.isOverdue && !isDone(coordinator, lost)', '!lost.isOverdue']],
     caughtBy: ['late-is-done'],
-    says: /W\d was given \w+ 1, which (was done|W\d is doing)/,
+    says: /W\d was given \w+ 1, which (was already done|W\d is doing)/,
   },
   'C-forgets-the-lost-task': {
     mistake: 'does not give a task again when its worker starts again',

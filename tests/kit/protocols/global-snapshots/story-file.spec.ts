@@ -65,7 +65,7 @@ describe('a story in files', () => {
     'N1 1': 'a.top:1: "N1 1" is not the number of servers, 1 to 100, which must be on the first ' +
       'line',
     '0': 'a.top:1: "0" is not the number of servers, 1 to 100, which must be on the first line',
-    '2\nN1 1': 'a.top:1: there are to be 2 servers, but 1 of them has no line such as "S1 10"',
+    '2\nN1 1': 'a.top:1: the file announces 2 servers, but 1 of them has no line such as "S1 10"',
     '1\nN1 -1':
       'a.top:2: "N1 -1" is not a server: a server\'s line has a name and its tokens, such as "S1 ' +
         '10"',

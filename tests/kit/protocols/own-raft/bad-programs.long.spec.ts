@@ -65,9 +65,9 @@ describe('a bad program', () => {
     ['prints only', /^The program printed "debug: here" — standard output is for answers/],
     ['hangs',
       /^The program took too long: it did not answer the timer of S1 within 1.5 s — .* flush/],
-    ['no line end', /its answer needs a line end\.$/],
+    ['no line end', /its answer must end with a newline\.$/],
     ['exits', /^The program ended with exit code 3 before it answered the timer of S1/],
-    ['floods', /^The program printed more than 16 MB without a line end/],
+    ['floods', /^The program printed more than 16 MB without a newline/],
     ['floods errors', /^The program wrote more than 4 MB to standard error while it handled/],
     ['no state', /an answer has the fields effects and state/],
     ['unknown effect', /the type of an effect is one of send, append/],
@@ -98,7 +98,7 @@ describe('a program', () => {
   for (const mistake of ['clock', 'chance', 'shares']) {
     it(`does not repeat, and is shown the first effect that differs: ${mistake}`, async () => {
       const {claim = '', facts = []} = (await failureOf(mistake))?.parts ?? {};
-      expect(claim).to.match(/^The program does not repeat: S1 answered its input number 2/);
+      expect(claim).to.match(/^The program is not deterministic: S1 answered its input number 2/);
       expect(facts[1]?.what).to.match(/^append /);
       expect(facts[1]?.what).to.not.equal(facts[2]?.what);
     });

@@ -87,7 +87,7 @@ describe('lab 12 on servers that others wrote', () => {
   it('names the step that a story could not do, and does not judge by it', async () => {
     const [result] = await run(HABITS['applies 400 ms later'], scenariosNamed('log-goes'));
     expect(result!.verdict).to.equal('passed');
-    expect(result!.shown.remark).to.match(/^Not tested in full: the story could not make S2 apply/);
+    expect(result!.shown.remark).to.match(/^Not tested in full: the test could not make S2 apply/);
   });
 
   it('holds a server to the timing that it chose', async () => {

@@ -54,7 +54,7 @@ describe('groups of three servers', () => {
     const ran = await run('compaction.ts', 'const {state} = server;',
       'return todo(7, \'takeSnapshot\', server, index, data);');
     expect(ran.outcome.verdict).to.equal('passed');
-    expect(ran.outcome.remark).to.match(/^Each group ran as one box/);
+    expect(ran.outcome.remark).to.match(/^Each group ran as one server/);
     expect(serversIn(ran)).to.deep.equal([]);
   });
 

@@ -61,7 +61,7 @@ describe('Gradescope metadata', () => {
   }
 
   it('say that a file is no JSON', () => {
-    expect(readMetadata('{"users": [').trouble[0]).to.match(/is no JSON/);
+    expect(readMetadata('{"users": [').trouble[0]).to.match(/is not JSON/);
   });
 
   for (const [name, text] of Object.entries(HOSTILE)) {

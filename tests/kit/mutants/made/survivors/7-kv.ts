@@ -113,7 +113,7 @@ export const groups: readonly Group[] = [
     because: 'An earlier serial has the outcome of a later one.',
     sentence: {
       file: 'labs/7-kv/c-service.md',
-      text: 'it changes nothing, and may return null',
+      text: 'It changes nothing, and may return null',
     },
     survivors: {
       'KvStore.outcomeOf': [
