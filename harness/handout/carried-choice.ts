@@ -43,7 +43,7 @@ export function carriedChoice(asked: AskedChoice, last?: LastRelease): Choice {
 }
 
 /** Copies of earlier kits did not record their options, so their files have to show them. */
-function choiceBehind({files, labs}: LastRelease): Choice {
+export function choiceBehind({files, labs}: Pick<LastRelease, 'files' | 'labs'>): Choice {
   const textOf = (file: string): string => files.get(file)?.toString('utf8') ?? '';
   const {course, handout} = readCopyRecord(textOf('package.json'));
   const finished = [...textOf('README.md').matchAll(/`skeleton\/(\S+)` \(lab \d+\) is finished/g)]

@@ -100,15 +100,19 @@ export function readOutline(folder: string): CopyFiles {
     return new Map(OUTLINE.flatMap(place => filesAt(folder, place))
       .map(file => [file, fs.readFileSync(path.join(folder, file))]));
   }
-  const inCopy = (name: string): string => name.replace(/^[^/]+\/(?:pending-update\/)?/, '');
   try {
     const entries = Object.entries(unzipSync(fs.readFileSync(`${folder}.zip`),
-      {filter: ({name}) => OUTLINE.some(place => liesIn(inCopy(name), place))}));
-    return new Map(entries.map(([name, text]) => [inCopy(name), Buffer.from(text)]));
+      {filter: ({name}) => OUTLINE.some(place => liesIn(pathInCopy(name), place))}));
+    return new Map(entries.map(([name, text]) => [pathInCopy(name), Buffer.from(text)]));
   } catch {
     // A damaged zip must not keep anybody from seeing grades.
     return new Map();
   }
+}
+
+/** @param name an entry of a copy's zip. */
+export function pathInCopy(name: string): string {
+  return name.replace(/^[^/]+\/(?:pending-update\/)?/, '');
 }
 
 function filesAt(folder: string, place: string): readonly string[] {

@@ -3,6 +3,7 @@
  *
  * Read next: parts/declaration.ts.
  */
+import {lazily} from '../cli/command-words';
 import type {Part} from '../parts/declaration';
 
 export const part: Part = {
@@ -10,7 +11,16 @@ export const part: Part = {
   audience: 'instructors',
   layers: [['harness/site']],
   needs: ['instructor'],
+  addCommands: program => program.command('site')
+    .description('write a static site in which students do the labs in a browser')
+    .argument('<folder>', 'a new folder, or an earlier site to update')
+    .option('--labs <labs>', 'such as 1-3 (default: 1-7; in a course, the released labs)')
+    .option('--course <folder>', 'use this course\'s last release (default: the course you are in)')
+    .option('--copy <folder>', 'use the last release that handout made in this folder')
+    .action(lazily(
+      () => require('./site-command') as typeof import('./site-command'), 'siteCommand')),
   nondeterministic: {
+    'harness/site/page': 'The page waits for pauses in typing, and dates the edits.',
     'harness/site/engine/tasks.ts': 'It reports how long the tests took.',
     'harness/site/engine/worker-output.ts': 'It gives the page signs of life.',
   },

@@ -20,6 +20,9 @@ import {removeFolder} from '../../../../harness/system/remove-folder.js';
  */
 const CHECKED_PROJECTS: readonly KitPath[] = ['tsconfig.json', 'tsconfig.rules.json'];
 
+/** The site's page has the types of a browser, which no other code may use. */
+const PAGE_PROJECT = 'harness/site/page/tsconfig.json';
+
 export const PROJECTS: readonly KitPath[] = [...CHECKED_PROJECTS, 'tsconfig.reference.json'];
 
 /** No tsconfig file names a cache, because students' copies and `flotilla test` inherit it. */
@@ -37,7 +40,7 @@ export async function runChecks(eslintWords: readonly string[]): Promise<readonl
 /** Stops at the first project with errors, because the next would repeat most of them. */
 export async function checkProjects(): Promise<string> {
   const {program, words} = typeCheckers()[0]!;
-  for (const project of CHECKED_PROJECTS) {
+  for (const project of [...CHECKED_PROJECTS, PAGE_PROJECT]) {
     const output = await withToolCache(`${CACHES}/${project}.tsbuildinfo`, cache =>
       failureOutput(program, [
         ...words, '-p', project, '--pretty', 'false', '--incremental', '--tsBuildInfoFile', cache,

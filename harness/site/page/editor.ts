@@ -1,0 +1,137 @@
+/**
+ * The editor and its tabs. A student's files can be changed, and the kit's files only read.
+ *
+ * Promises: each edit is saved at once. Each file keeps its own cursor and undo history.
+ * Read next: saved-work.ts; type-service.ts.
+ */
+import {acceptCompletion, closeBrackets, closeBracketsKeymap} from '@codemirror/autocomplete';
+import {defaultKeymap, history, historyKeymap, indentWithTab} from '@codemirror/commands';
+import {typescriptLanguage} from '@codemirror/lang-javascript';
+import {bracketMatching, indentOnInput, syntaxHighlighting} from '@codemirror/language';
+import {lintKeymap} from '@codemirror/lint';
+import {searchKeymap} from '@codemirror/search';
+import {EditorState, Transaction} from '@codemirror/state';
+import type {Extension} from '@codemirror/state';
+import {EditorView, highlightActiveLine, keymap, lineNumbers} from '@codemirror/view';
+import {classHighlighter} from '@lezer/highlight';
+import {button, byId, showNotice} from './elements';
+import {loadPiece} from './pieces';
+import type {SavedWork} from './saved-work';
+import type {TypeService} from './type-service';
+
+export const SKELETON = 'skeleton/';
+
+const BASICS: Extension = [
+  typescriptLanguage, syntaxHighlighting(classHighlighter), lineNumbers(), highlightActiveLine(),
+  history(), indentOnInput(), bracketMatching(), closeBrackets(), EditorView.lineWrapping,
+  keymap.of([
+    // The page runs the tests with this key.
+    {key: 'Mod-Enter', run: () => true},
+    {key: 'Tab', run: acceptCompletion},
+    ...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap, ...searchKeymap, ...lintKeymap,
+    indentWithTab,
+  ]),
+];
+
+export class Editor {
+  private readonly view = new EditorView({parent: byId('editor')});
+  private readonly statesByPath = new Map<string, EditorState>();
+  private tabs: readonly string[] = [];
+  private path = '';
+
+  constructor(private readonly work: SavedWork, private readonly types: TypeService) {}
+
+  /** The name of the open file within the skeleton, unless it is a file of the kit. */
+  get name(): string | undefined {
+    return nameInSkeleton(this.path);
+  }
+
+  showFiles(names: readonly string[]): void {
+    this.tabs = names.map(name => SKELETON + name);
+    void this.open(this.tabs[0]!);
+  }
+
+  async goTo(path: string, lineNumber?: number): Promise<void> {
+    await this.open(path);
+    if (this.path !== path) return;
+    if (lineNumber !== undefined) {
+      const {doc} = this.view.state;
+      const line = doc.line(Math.max(1, Math.min(lineNumber, doc.lines)));
+      this.view.dispatch({selection: {anchor: line.from}});
+      this.scrollToCursor();
+    }
+    this.focus();
+  }
+
+  focus(): void {
+    byId('editor').scrollIntoView({block: 'nearest'});
+    this.view.focus();
+  }
+
+  /** Takes over a text that was changed elsewhere: in another tab, or by a zip. */
+  refresh(): void {
+    if (this.name === undefined) return;
+    const text = this.work.texts[this.name];
+    if (text === undefined) {
+      this.tabs = this.tabs.filter(path => path !== this.path);
+      void this.open(this.tabs[0]!);
+      return;
+    }
+    const {state} = this.view;
+    const insert = state.toText(text);
+    if (insert.eq(state.doc)) return;
+    this.view.dispatch({
+      changes: {from: 0, to: state.doc.length, insert},
+      selection: {anchor: Math.min(state.selection.main.head, insert.length)},
+      annotations: [Transaction.remote.of(true), Transaction.addToHistory.of(false)],
+    });
+  }
+
+  private async open(path: string): Promise<void> {
+    const name = nameInSkeleton(path);
+    const text = name === undefined
+      ? (await loadPiece('library')).sources[path] : this.work.texts[name];
+    if (text === undefined) return showNotice(`This site has no file ${path}.`);
+    this.statesByPath.set(this.path, this.view.state);
+    this.path = path;
+    this.view.setState(this.statesByPath.get(path) ?? this.createState(path, text));
+    this.refresh();
+    this.view.scrollDOM.scrollTop = 0;
+    if (this.view.state.selection.main.head > 0) this.scrollToCursor();
+    if (!this.tabs.includes(path)) this.tabs = [...this.tabs, path];
+    byId('tabs').replaceChildren(...this.tabs.map(tab => this.createTab(tab)));
+  }
+
+  private scrollToCursor(): void {
+    const {head} = this.view.state.selection.main;
+    this.view.dispatch({effects: EditorView.scrollIntoView(head, {y: 'center'})});
+  }
+
+  private createTab(path: string): HTMLElement {
+    const label = nameInSkeleton(path) ?? `${path.split('/').at(-1)} (read only)`;
+    const tab = button(label, () => this.goTo(path), 'tab');
+    tab.ariaCurrent = String(path === this.path);
+    return tab;
+  }
+
+  private createState(path: string, doc: string): EditorState {
+    const name = nameInSkeleton(path);
+    const attributes = {'aria-label': path, 'aria-describedby': 'keys', tabindex: '0'};
+    const extensions = [BASICS, EditorView.contentAttributes.of(attributes)];
+    if (name === undefined) extensions.push(EditorState.readOnly.of(true));
+    else extensions.push(this.saveEdits(name));
+    if (name?.endsWith('.ts')) extensions.push(this.types.extensionFor(name));
+    return EditorState.create({doc, extensions});
+  }
+
+  private saveEdits(name: string): Extension {
+    return EditorView.updateListener.of(({docChanged, transactions, state}) => {
+      const isRemote = transactions.some(change => change.annotation(Transaction.remote));
+      if (docChanged && !isRemote) this.work.edit(name, state.doc.toString());
+    });
+  }
+}
+
+function nameInSkeleton(path: string): string | undefined {
+  return path.startsWith(SKELETON) ? path.slice(SKELETON.length) : undefined;
+}

@@ -1,0 +1,43 @@
+/**
+ * Makes the page's elements. A string always becomes text, never HTML.
+ *
+ * Read next: index.html, which has the elements with ids.
+ */
+
+export type Child = Node | string;
+
+export function byId<Kind extends HTMLElement>(id: string): Kind {
+  return document.getElementById(id) as Kind;
+}
+
+export function element<Tag extends keyof HTMLElementTagNameMap>(
+  tag: Tag, properties: Partial<HTMLElementTagNameMap[Tag]>, ...children: readonly Child[]
+): HTMLElementTagNameMap[Tag] {
+  const made = Object.assign(document.createElement(tag), properties);
+  made.append(...children);
+  return made;
+}
+
+export function button(label: string, act: () => unknown, className = ''): HTMLButtonElement {
+  return element('button', {type: 'button', className, onclick: () => act()}, label);
+}
+
+export function paragraph(...children: readonly Child[]): HTMLElement {
+  return element('p', {}, ...children);
+}
+
+export function showDialog(title: string, ...children: readonly Child[]): void {
+  byId('dialog-title').textContent = title;
+  byId('dialog-body').replaceChildren(...children);
+  closeDialog();
+  byId<HTMLDialogElement>('dialog').showModal();
+}
+
+export function closeDialog(): void {
+  byId<HTMLDialogElement>('dialog').close();
+}
+
+export function showNotice(text: string): void {
+  const notice = byId('notice');
+  notice.replaceChildren(text, button('OK', () => notice.replaceChildren()));
+}

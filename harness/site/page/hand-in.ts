@@ -1,0 +1,69 @@
+/**
+ * Downloads a student's work as hand-in.zip, and opens such a zip.
+ *
+ * Read next: ../../submission/zip-format.ts, which the command line uses too.
+ */
+import {sha256} from '@noble/hashes/sha2.js';
+import {bytesToHex, utf8ToBytes} from '@noble/hashes/utils.js';
+import {whyNameIsUngraded, whyRefused} from '../../submission/names-and-sizes';
+import {addToHash, checksumOf, unzipHandIn, zipHandIn} from '../../submission/zip-format';
+import {counted} from '../../world/text-layout';
+import type {StartData, Texts} from '../site-data';
+import {element, paragraph, showDialog} from './elements';
+import type {SavedWork} from './saved-work';
+
+export function downloadHandIn(work: SavedWork, site: StartData): void {
+  const texts = encodeTexts(work.texts);
+  for (const name of texts.keys()) {
+    if (whyNameIsUngraded(name, site.gradedNames) !== undefined) texts.delete(name);
+  }
+  const refusal = whyRefused([...texts].map(([name, text]) => ({name, bytes: text.length})));
+  if (refusal !== undefined) {
+    return showDialog('No zip was made', paragraph(`The grader would refuse it: ${refusal}.`));
+  }
+  const hash = sha256.create();
+  addToHash(hash, texts);
+  const checksum = checksumOf(bytesToHex(hash.digest()));
+  const files = new Map([...texts].map(([name, bytes]) =>
+    [name, {bytes, modifiedMs: work.modifiedMs(name)}]));
+  const zip = zipHandIn(files, encodeTexts(site.releaseNotes), {checksum, kit: site.kit});
+  const href = URL.createObjectURL(new Blob([zip.slice()], {type: 'application/zip'}));
+  const link = element('a', {href, download: 'hand-in.zip'}, 'hand-in.zip');
+  const upload = site.isCourse ? 'Upload the zip to your course.' : 'If you take a course, upload it.';
+  showDialog('Your zip is ready',
+    paragraph(link, ` has ${counted(files.size, 'file')}. Its checksum is `,
+      element('code', {id: 'checksum'}, checksum), '.'),
+    paragraph(element('strong', {}, 'Nothing has been sent. '), upload,
+      ' Your feedback will show this checksum if these files were graded.'),
+    paragraph('The zip is also your backup. Open it here under Files, or in a copy of the kit with ',
+      element('code', {}, 'npx flotilla unpack hand-in.zip'), '.'));
+  link.click();
+}
+
+export async function openHandIn(zip: File, work: SavedWork, site: StartData): Promise<void> {
+  try {
+    const {files, skipped} = unzipHandIn(new Uint8Array(await zip.arrayBuffer()), site.gradedNames);
+    const texts = [...files].map(([name, bytes]) => ({name, text: decodeFile(name, bytes)}));
+    const changed = texts.filter(({name, text}) => text !== work.texts[name]);
+    for (const {name, text} of changed) work.replace(name, text);
+    const lines = [`Changed: ${changed.map(file => file.name).join(', ') || 'nothing'}.`];
+    if (changed.length > 0) lines.push('Your earlier versions are kept under Files.');
+    if (skipped.length > 0) lines.push(`Skipped, as no lab here uses them: ${skipped.join(', ')}.`);
+    showDialog('The zip is open', ...lines.map(line => paragraph(line)));
+  } catch (error) {
+    showDialog('Nothing was changed', paragraph(`${zip.name}: ${(error as Error).message}.`));
+  }
+}
+
+function encodeTexts(texts: Texts): Map<string, Uint8Array> {
+  return new Map(Object.entries(texts).map(([name, text]) => [name, utf8ToBytes(text)]));
+}
+
+/** A byte order mark stays, because the checksum covers it. */
+function decodeFile(name: string, bytes: Uint8Array): string {
+  try {
+    return new TextDecoder('utf-8', {fatal: true, ignoreBOM: true}).decode(bytes);
+  } catch {
+    throw new Error(`${name} is not saved as UTF-8. Make the zip with npx flotilla hand-in`);
+  }
+}

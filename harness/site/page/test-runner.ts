@@ -1,0 +1,81 @@
+/**
+ * Gives tasks to the worker that runs a student's code, and replaces a worker that hangs.
+ *
+ * Promises: every task ends with `done`, `refused` or `overtaken`, whatever the code does.
+ * Read next: ../engine/messages.ts; tests-panel.ts.
+ */
+import {SILENCE_MS_MAX} from '../engine/messages';
+import type {Answer, Task, WorkerAnswer, WorkerRequest} from '../engine/messages';
+import {loadPiece} from './pieces';
+import {SealedWorker} from './sealed-worker';
+
+const LAST_ANSWERS = ['done', 'refused', 'overtaken'];
+const TICK_MS = 1000;
+const TOO_LONG = 'Your code took too long, so it was stopped. Look for a call that may never ' +
+  'return, such as a regular expression on a long text.';
+
+interface OpenTask {
+  readonly request: WorkerRequest;
+  readonly listen: (answer: Answer) => void;
+}
+
+export class TestRunner {
+  private worker: SealedWorker<WorkerRequest, WorkerAnswer> | undefined;
+  private readonly tasksById = new Map<number, OpenTask>();
+  private lastId = 0;
+  private silentMs = 0;
+
+  constructor(private readonly readWork: () => Pick<WorkerRequest, 'files' | 'records'>) {
+    // Silence is counted in ticks, so the time in which a laptop sleeps does not count.
+    setInterval(() => this.tick(), TICK_MS);
+  }
+
+  start(task: Task, listen: OpenTask['listen']): void {
+    const request = {...task, ...this.readWork(), id: ++this.lastId};
+    this.tasksById.set(request.id, {request, listen});
+    void this.send(request);
+  }
+
+  stop(reason: string): void {
+    this.endWorker();
+    for (const id of [...this.tasksById.keys()]) this.receive({id, kind: 'refused', reason});
+  }
+
+  private async send(request: WorkerRequest): Promise<void> {
+    try {
+      const scripts = await Promise.all([loadPiece('compiler'), loadPiece('engine')]);
+      if (!this.tasksById.has(request.id)) return;
+      this.worker ??= new SealedWorker(scripts, {
+        onAnswer: answer => this.receive(answer),
+        onError: message => this.stop(`The tests have stopped: ${message}`),
+      });
+      this.worker.post(request);
+    } catch (error) {
+      this.stop((error as Error).message);
+    }
+  }
+
+  private receive(answer: WorkerAnswer): void {
+    const task = this.tasksById.get(answer.id);
+    if (task === undefined) return;
+    this.silentMs = 0;
+    if (LAST_ANSWERS.includes(answer.kind)) this.tasksById.delete(answer.id);
+    task.listen(answer);
+  }
+
+  /** Only the oldest task is to blame. A later one may already have the fix. */
+  private tick(): void {
+    const [oldest, ...later] = this.tasksById.values();
+    if (oldest === undefined || this.worker === undefined) return;
+    this.silentMs += TICK_MS;
+    if (this.silentMs < SILENCE_MS_MAX) return;
+    this.endWorker();
+    this.receive({id: oldest.request.id, kind: 'refused', reason: TOO_LONG});
+    for (const task of later) void this.send(task.request);
+  }
+
+  private endWorker(): void {
+    this.worker?.end();
+    this.worker = undefined;
+  }
+}

@@ -1,0 +1,82 @@
+/**
+ * Gives the editor TypeScript's errors, completions and descriptions.
+ *
+ * Promises: the compiler loads with the first question, and never runs on the page's thread.
+ * Read next: type-worker.ts; editor.ts.
+ */
+import {autocompletion} from '@codemirror/autocomplete';
+import type {CompletionContext, CompletionResult} from '@codemirror/autocomplete';
+import {linter} from '@codemirror/lint';
+import type {Extension} from '@codemirror/state';
+import {hoverTooltip} from '@codemirror/view';
+import type {TypeErrorLine} from '../../report/report-ending';
+import type {Texts} from '../site-data';
+import {element, showNotice} from './elements';
+import {loadPiece} from './pieces';
+import type {SavedWork} from './saved-work';
+import {SealedWorker} from './sealed-worker';
+import type {TypeAnswers, TypeQuestion} from './type-worker';
+
+export class TypeService {
+  private worker: SealedWorker<Texts | TypeQuestion, {id: number; answer: never}> | undefined;
+  private readonly resolversById = new Map<number, (answer: never) => void>();
+  private lastId = 0;
+
+  constructor(private readonly work: SavedWork) {}
+
+  async findErrors(names: readonly string[]): Promise<readonly TypeErrorLine[]> {
+    const errors = [];
+    for (const name of names) {
+      for (const {line, character, code, message} of await this.ask('problems', name) ?? []) {
+        const [text = '', ...more] = `TS${code}: ${message}`.split('\n');
+        errors.push({file: `skeleton/${name}`, line: line + 1, column: character + 1, text, more});
+      }
+    }
+    return errors;
+  }
+
+  private async ask<Kind extends keyof TypeAnswers>(
+    kind: Kind, name: string, position = 0,
+  ): Promise<TypeAnswers[Kind] | undefined> {
+    const [compiler, types] = await Promise.all([loadPiece('compiler'), loadPiece('types')]);
+    if (this.worker === undefined) {
+      this.worker = new SealedWorker([compiler, types.script], {
+        onAnswer: ({id, answer}) => {
+          this.resolversById.get(id)?.(answer);
+          this.resolversById.delete(id);
+        },
+        onError: message => showNotice(`Types are not being checked: ${message}`),
+      });
+      this.worker.post(types.files);
+    }
+    const id = ++this.lastId;
+    this.worker.post({id, kind, name, position, work: this.work.texts});
+    return new Promise(resolve => this.resolversById.set(id, resolve));
+  }
+
+  extensionFor(name: string): Extension {
+    return [
+      linter(async () => {
+        const problems = await this.ask('problems', name) ?? [];
+        return problems.map(problem => ({...problem, severity: 'error'}));
+      }),
+      autocompletion({override: [context => this.complete(name, context)]}),
+      hoverTooltip(async (_view, pos) => {
+        const text = await this.ask('description', name, pos);
+        if (!text) return null;
+        return {pos, create: () => ({dom: element('pre', {className: 'description'}, text)})};
+      }),
+    ];
+  }
+
+  private async complete(
+    name: string, context: CompletionContext,
+  ): Promise<CompletionResult | null> {
+    if (!context.explicit && context.matchBefore(/\.|[a-z_$#][\w$]*/i) === null) return null;
+    const entries = await this.ask('completions', name, context.pos) ?? [];
+    // TypeScript's sortText begins with a rank, which is lowest for the nearest names.
+    const options = entries.map(({name: label, kind, sortText}) =>
+      ({label, type: kind, boost: -(parseInt(sortText, 10) || 99)}));
+    return {from: context.matchBefore(/[\w$#]*/)!.from, options, validFor: /^[\w$#]*$/};
+  }
+}

@@ -1,0 +1,65 @@
+/**
+ * The data that the `site` command writes and the page reads.
+ *
+ * Each piece is a classic script, because a page that was opened from the disk may not fetch.
+ * Read next: site-files.ts; page/pieces.ts.
+ */
+import type {Recording} from '../play/recordings';
+import type {Unit} from '../progress/units';
+import type {GradedNames} from '../submission/names-and-sizes';
+import type {Picture} from './engine/messages';
+
+export type Texts = Readonly<Record<string, string>>;
+
+export interface SiteUnit extends Unit {
+  /** The part of the page's address after the #: 'lab-7a'. */
+  readonly address: string;
+  /** The files that a student writes in it, within the skeleton. */
+  readonly files: readonly string[];
+}
+
+/** The page needs only this piece for its first picture. */
+export interface StartData {
+  readonly title: string;
+  readonly kit: string;
+  readonly isCourse: boolean;
+  readonly units: readonly SiteUnit[];
+  /** The headings of released labs that need the command line. */
+  readonly otherLabs: readonly string[];
+  readonly lectures: readonly Omit<Recording, 'runs'>[];
+  /** Keys are paths within the skeleton, here and in `releaseNotes`. */
+  readonly given: Texts;
+  readonly releaseNotes: Texts;
+  readonly gradedNames: GradedNames;
+  readonly firstPage: string;
+  readonly firstPicture: Picture;
+}
+
+/** Keys are paths within the students' copy. */
+export interface Library {
+  readonly pages: Texts;
+  readonly sources: Texts;
+}
+
+export interface Pieces {
+  readonly start: StartData;
+  readonly library: Library;
+  readonly recordings: readonly Recording[];
+  readonly compiler: string;
+  readonly engine: string;
+  readonly types: {readonly script: string; readonly files: Texts};
+}
+
+export const PIECES_GLOBAL = 'flotillaPieces';
+
+/**
+ * The script of the frame around a worker. The page's policy names its hash.
+ * Answers pass through JSON, so the page gets only plain data.
+ */
+export const RELAY_SCRIPT = `onmessage = ({data, ports: [port]}) => {
+  onmessage = null;
+  const worker = new Worker(URL.createObjectURL(new Blob(data, {type: 'text/javascript'})));
+  worker.onmessage = event => port.postMessage(JSON.stringify(event.data));
+  worker.onerror = event => port.postMessage({error: event.message ?? 'it did not start'});
+  port.onmessage = event => worker.postMessage(event.data);
+};`;

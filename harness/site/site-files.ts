@@ -1,0 +1,111 @@
+/**
+ * Makes all files of a site from a students' copy.
+ *
+ * Promises: the scripts hold only files of the copy, of this folder and of packages. The page's
+ * policy lets it load nothing but its own scripts.
+ * Read next: site-data.ts; page/main.ts.
+ */
+import {build} from 'esbuild';
+import crypto from 'node:crypto';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import {isForInstructors} from '../handout/copied-code';
+import type {CopyFiles} from '../handout/copy-files';
+import {NotProved} from '../handout/proof';
+import {writeFiles} from '../handout/write-copy';
+import {root} from '../host/register.js';
+import {liesIn, readKitFile, toKitPath} from '../parts/kit-files';
+import {DAY_COLOURS, NIGHT_COLOURS} from '../picture/view-style';
+import {allRecordings, recordingPage} from '../play/recordings';
+import {html} from '../report/markup';
+import {removeFolder} from '../system/remove-folder.js';
+import {bundleWorker} from './engine/bundle-worker';
+import type {WorkerScripts} from './engine/messages';
+import {renderPages} from './lab-pages';
+import {licenceText} from './licences';
+import type {SiteCopy} from './site-copy';
+import {PIECES_GLOBAL, RELAY_SCRIPT} from './site-data';
+import type {Pieces, StartData, Texts} from './site-data';
+import {digestText} from './site-folder';
+import type {SiteFiles} from './site-folder';
+import {describeCopy, selectTexts} from './start-data';
+import {collectTypeFiles} from './type-files';
+
+const PAGE = 'harness/site/page';
+/** Pages and reports send students to these files. */
+const READABLE =
+  /^(harness\/raft(\/given)?|tests\/(?!.*variants).*|unlocked.*|revised.*)\/[^/]+\.ts$/;
+const BANNER = '/* For the licences, see ../licences.txt */\n';
+
+/** @throws WrongUse, NotProved */
+export async function buildSite(copy: SiteCopy): Promise<{files: SiteFiles; start: StartData}> {
+  const description = await describeCopy(copy);
+  const pages = renderPages(copy.files, description.units);
+  const start = {...description, firstPage: pages[description.units[0]!.page]!};
+  const [worker, page, typeWorker] = await Promise.all([
+    bundleCopy(copy.files), bundlePageScript('main.ts'), bundlePageScript('type-worker.ts'),
+  ]);
+  const types = collectTypeFiles(copy.files);
+  const inputs = [worker, page, typeWorker, types].flatMap(bundle => bundle.inputs);
+  refuseInstructorsCode(inputs);
+  const pieces: Pieces = {
+    start,
+    library: {pages, sources: selectTexts(copy.files, file => READABLE.test(file))},
+    recordings: allRecordings(),
+    compiler: worker.compiler,
+    engine: worker.engine,
+    types: {script: typeWorker.script, files: types.files},
+  };
+  const files = new Map([['scripts/page.js', BANNER + page.script]]);
+  for (const [name, piece] of Object.entries(pieces)) {
+    files.set(`scripts/${name}.js`,
+      `${BANNER}(self.${PIECES_GLOBAL} ??= {}).${name} = ${JSON.stringify(piece)};\n`);
+  }
+  files.set('index.html', indexPage(copy.title, digestText([...files.values()].join())));
+  for (const lecture of pieces.recordings) {
+    files.set(`watch/${lecture.name}.html`, recordingPage(lecture));
+  }
+  files.set('licences.txt', licenceText(inputs));
+  return {files, start};
+}
+
+/** @param bundled absolute paths. @throws NotProved */
+export function refuseInstructorsCode(bundled: readonly string[]): void {
+  const leaked = bundled.map(toKitPath)
+    .find(file => !liesIn(file, 'harness/site') && isForInstructors(file));
+  if (leaked !== undefined) throw new NotProved(`its scripts would contain ${leaked}`);
+}
+
+async function bundleCopy(files: CopyFiles): Promise<WorkerScripts> {
+  const folder = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-site-')));
+  try {
+    writeFiles(files, folder);
+    return await bundleWorker(folder);
+  } finally {
+    removeFolder(folder);
+  }
+}
+
+async function bundlePageScript(file: string): Promise<{script: string; inputs: string[]}> {
+  const {outputFiles, metafile} = await build({
+    absWorkingDir: root, entryPoints: [`${PAGE}/${file}`], bundle: true, minify: true,
+    target: 'es2022', write: false, metafile: true, logLevel: 'silent',
+  });
+  const inputs = Object.keys(metafile.inputs).map(input => path.resolve(root, input));
+  return {script: outputFiles[0]!.text, inputs};
+}
+
+/** @param version keeps browsers from using the cached scripts of an earlier release. */
+function indexPage(title: string, version: string): string {
+  const relayHash = crypto.createHash('sha256').update(RELAY_SCRIPT).digest('base64');
+  const values: Texts = {
+    version,
+    title: String(html`${title}`),
+    style: DAY_COLOURS + NIGHT_COLOURS + readKitFile(`${PAGE}/style.css`),
+    // The workers inherit this policy too, and they must evaluate the student's code.
+    policy: `default-src 'none'; script-src 'self' 'unsafe-eval' 'sha256-${relayHash}'; ` +
+      "worker-src blob:; style-src 'unsafe-inline'; img-src data:; base-uri 'none'",
+  };
+  return readKitFile(`${PAGE}/index.html`).replace(/{{(\w+)}}/g, (_, name: string) => values[name]!);
+}
