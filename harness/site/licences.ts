@@ -12,7 +12,8 @@ const NOTICE = /^(licen[cs]e|copying|notice|thirdpartynotice)/i;
 
 /** @param bundled the absolute paths of all files in the scripts. */
 export function licenceText(bundled: readonly string[]): string {
-  const folders = bundled.flatMap(file => PACKAGE_FOLDER.exec(file.replaceAll('\\', '/'))?.[0] ?? []);
+  const folders = bundled.map(file => file.replaceAll('\\', '/'))
+    .flatMap(file => PACKAGE_FOLDER.exec(file)?.[0] ?? []);
   const notices = [...new Set(folders)].map(packageNotice).sort();
   return [`Flotilla\n\n${readKitFile('LICENSE')}`, ...notices].join(`\n${'-'.repeat(80)}\n`);
 }

@@ -19,6 +19,8 @@ import {buildDigest} from '../parts/build';
 import {WrongUse} from '../system/wrong-use';
 
 const TITLE = 'Flotilla';
+/** These entries of a zip are folders, or lead out of the copy. */
+const NO_FILE = /\/$|\.\.[\\/]/;
 
 export interface SiteOptions {
   readonly labs?: string;
@@ -48,7 +50,7 @@ function chooseCopy(options: SiteOptions): SiteCopy {
   }
   if (copy !== undefined) return readRelease(copy.replace(/\.zip$/i, ''), 'handout');
   if (course !== undefined || findCourseFolder(process.cwd()) !== undefined) {
-    if (labs !== undefined) throw new WrongUse('a course\'s site has its released labs: omit --labs');
+    if (labs !== undefined) throw new WrongUse('omit --labs: a course has its released labs');
     const {name, studentKitFolder} = openCourse(options);
     return {...readRelease(studentKitFolder, 'course release'), title: name};
   }
@@ -72,7 +74,7 @@ function readRelease(folder: string, command: string): SiteCopy {
 /** A zip that is missing or damaged has no files. */
 function readCopyZip(zip: string): CopyFiles {
   try {
-    const entries = unzipSync(fs.readFileSync(zip), {filter: ({name}) => !/\/$|\.\.[\\/]/.test(name)});
+    const entries = unzipSync(fs.readFileSync(zip), {filter: ({name}) => !NO_FILE.test(name)});
     return new Map(Object.entries(entries).map(([name, bytes]) =>
       [pathInCopy(name), Buffer.from(bytes)]));
   } catch {

@@ -107,5 +107,6 @@ function indexPage(title: string, version: string): string {
     policy: `default-src 'none'; script-src 'self' 'unsafe-eval' 'sha256-${relayHash}'; ` +
       "worker-src blob:; style-src 'unsafe-inline'; img-src data:; base-uri 'none'",
   };
-  return readKitFile(`${PAGE}/index.html`).replace(/{{(\w+)}}/g, (_, name: string) => values[name]!);
+  const template = readKitFile(`${PAGE}/index.html`);
+  return template.replace(/{{(\w+)}}/g, (_, name: string) => values[name]!);
 }

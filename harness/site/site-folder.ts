@@ -2,7 +2,7 @@
  * Puts a site's files into a folder.
  *
  * Promises: only files that an earlier run wrote, and that nobody has changed since, are replaced
- * or removed. Other files, such as `.git` and `CNAME`, stay. A run that was cut off can be repeated.
+ * or removed. Other files, such as `.git` and `CNAME`, stay. An interrupted run can be repeated.
  * Read next: site-command.ts.
  */
 import crypto from 'node:crypto';
@@ -29,7 +29,7 @@ export function checkSiteFolder(folder: string): void {
   if (!isFolder(folder)) throw new WrongUse(`"${folder}" is a file: name a folder for the site`);
   const names = fs.readdirSync(folder);
   if (names.includes(RECORD_FILE) || names.every(name => HOST_FILES.test(name))) return;
-  throw new WrongUse(`"${folder}" has other files, and is not a site of the kit: name a new folder`);
+  throw new WrongUse(`"${folder}" is neither empty nor a site of the kit: name a new folder`);
 }
 
 /** @throws WrongUse */
@@ -45,7 +45,7 @@ export function writeSite(folder: string, files: SiteFiles): void {
   for (const name of files.keys()) {
     const file = path.join(folder, name);
     if (!fs.existsSync(file) || isOwn(name)) continue;
-    throw new WrongUse(`"${file}" is not as the kit wrote it, so nothing was written: move it away`);
+    throw new WrongUse(`"${file}" has your changes, so nothing was written: move it away`);
   }
   writeWhole(path.join(folder, RECORD_FILE), JSON.stringify(owned));
   for (const [name, text] of files) writeWhole(path.join(folder, name), text);

@@ -29,13 +29,13 @@ export function downloadHandIn(work: SavedWork, site: StartData): void {
   const zip = zipHandIn(files, encodeTexts(site.releaseNotes), {checksum, kit: site.kit});
   const href = URL.createObjectURL(new Blob([zip.slice()], {type: 'application/zip'}));
   const link = element('a', {href, download: 'hand-in.zip'}, 'hand-in.zip');
-  const upload = site.isCourse ? 'Upload the zip to your course.' : 'If you take a course, upload it.';
+  const upload = site.isCourse ? 'Upload the zip to your course.' : 'In a course, upload it.';
   showDialog('Your zip is ready',
     paragraph(link, ` has ${counted(files.size, 'file')}. Its checksum is `,
       element('code', {id: 'checksum'}, checksum), '.'),
     paragraph(element('strong', {}, 'Nothing has been sent. '), upload,
       ' Your feedback will show this checksum if these files were graded.'),
-    paragraph('The zip is also your backup. Open it here under Files, or in a copy of the kit with ',
+    paragraph('The zip is also your backup. Open it here under Files, or in a local copy with ',
       element('code', {}, 'npx flotilla unpack hand-in.zip'), '.'));
   link.click();
 }

@@ -33,7 +33,8 @@ class LabsPage implements Actions {
   private readonly storage = new SiteStorage(showSaved);
   private readonly work = new SavedWork(site.given, this.storage, () => this.onEdit());
   readonly progress = new ProgressPanel(site.units, this.storage);
-  readonly runner = new TestRunner(() => ({files: this.work.texts, records: this.progress.records}));
+  readonly runner =
+    new TestRunner(() => ({files: this.work.texts, records: this.progress.records}));
   readonly types = new TypeService(this.work);
   readonly picture = new PicturePanel();
   private readonly editor = new Editor(this.work, this.types);
