@@ -18,6 +18,9 @@ const CONTENT = `<style>${COLOURS}${VIEW_STYLE}${LEGEND_STYLE}
   padding: 8px; background: var(--ground); color: var(--ink); font: 14px/1.3 system-ui, sans-serif;
   container-type: inline-size; }
 p { margin: 0; }
+.bar button { padding: 3px 0; border: 1px solid var(--line); border-radius: 8px; background: none;
+  color: inherit; font-size: 13px; cursor: pointer; }
+input { accent-color: var(--accent); }
 #caption { min-height: 2.6em; font-weight: 600; overflow-wrap: anywhere; }
 .views, .bar { display: flex; gap: 8px; }
 .views, #ring, #grid, input { flex: 1; position: relative; min-width: 0; }

@@ -16,6 +16,8 @@ export interface SiteUnit extends Unit {
   readonly address: string;
   /** The files that a student writes in it, within the skeleton. */
   readonly files: readonly string[];
+  /** The first lecture that its page names. */
+  readonly lecture: string | undefined;
 }
 
 /** The page needs only this piece for its first picture. */

@@ -26,7 +26,7 @@ import type {SiteUnit, StartData, Texts} from './site-data';
 export async function describeCopy(copy: SiteCopy): Promise<Omit<StartData, 'firstPage'>> {
   const {title, files, choice} = copy;
   const units = unitsOf([warmUp, ...choice.labs], page => String(files.get(page)), choice.course);
-  const siteUnits = units.filter(runsInBrowser).map(toSiteUnit);
+  const siteUnits = units.filter(runsInBrowser).map(unit => toSiteUnit(unit, files));
   if (siteUnits.every(unit => unit.kind === 'warm-up')) {
     throw new WrongUse('none of these labs runs in a browser: a site needs one of labs 1 to 7');
   }
@@ -52,15 +52,16 @@ export function selectTexts(files: CopyFiles, isWanted: (file: string) => boolea
   return Object.fromEntries(wanted.map(([file, bytes]) => [file, gradedText(bytes).toString()]));
 }
 
-function runsInBrowser({kind, lab, part}: Unit): boolean {
-  return kind === 'warm-up' || (lab.elective === undefined && part?.name !== 'runtime');
+function runsInBrowser({kind, lab}: Unit): boolean {
+  return kind === 'warm-up' || lab.elective === undefined;
 }
 
-function toSiteUnit(unit: Unit): SiteUnit {
+function toSiteUnit(unit: Unit, copy: CopyFiles): SiteUnit {
   const {id, kind, lab, part} = unit;
   const files = part?.files ?? lab.files.map(({file}) => file);
   const address = kind === 'warm-up' ? id : `lab-${id}`;
-  return {...unit, address, files: [...files, ...part?.goesOnIn ?? []]};
+  const lecture = /npx flotilla play ([\w-]+)/.exec(String(copy.get(unit.page)))?.[1];
+  return {...unit, address, lecture, files: [...files, ...part?.goesOnIn ?? []]};
 }
 
 /** The page shows this run while it loads the compiler. */

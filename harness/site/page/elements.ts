@@ -10,7 +10,7 @@ export function byId<Kind extends HTMLElement>(id: string): Kind {
   return document.getElementById(id) as Kind;
 }
 
-export function element<Tag extends keyof HTMLElementTagNameMap>(
+export function makeTag<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag, properties: Partial<HTMLElementTagNameMap[Tag]>, ...children: readonly Child[]
 ): HTMLElementTagNameMap[Tag] {
   const made = Object.assign(document.createElement(tag), properties);
@@ -19,11 +19,11 @@ export function element<Tag extends keyof HTMLElementTagNameMap>(
 }
 
 export function button(label: string, act: () => unknown, className = ''): HTMLButtonElement {
-  return element('button', {type: 'button', className, onclick: () => act()}, label);
+  return makeTag('button', {type: 'button', className, onclick: () => act()}, label);
 }
 
 export function paragraph(...children: readonly Child[]): HTMLElement {
-  return element('p', {}, ...children);
+  return makeTag('p', {}, ...children);
 }
 
 export function showDialog(title: string, ...children: readonly Child[]): void {

@@ -7,7 +7,7 @@ import {whyNameIsUngraded, whyRefused} from '../../submission/names-and-sizes';
 import type {StartData} from '../site-data';
 import {SKELETON} from './editor';
 import type {Editor} from './editor';
-import {button, closeDialog, element, paragraph, showDialog} from './elements';
+import {button, closeDialog, makeTag, paragraph, showDialog} from './elements';
 import {openHandIn} from './hand-in';
 import {loadPiece} from './pieces';
 import type {SavedWork} from './saved-work';
@@ -23,11 +23,11 @@ export class FilesDialog {
     const own = Object.keys(this.work.texts).sort()
       .map(name => button(name, () => this.open(SKELETON + name)));
     showDialog('Files',
-      element('p', {className: 'row'}, ...own),
+      makeTag('p', {className: 'row'}, ...own),
       this.kitFiles(),
       this.newFileForm(),
       this.zipChooser(),
-      element('h3', {}, 'Earlier versions'),
+      makeTag('h3', {}, 'Earlier versions'),
       paragraph('Whenever a file is replaced, your text is kept here. ', this.resetButton()),
       ...this.versions());
   }
@@ -44,17 +44,17 @@ export class FilesDialog {
   }
 
   private kitFiles(): HTMLElement {
-    const list = element('details', {}, element('summary', {}, 'Given code and tests, to read'));
+    const list = makeTag('details', {}, makeTag('summary', {}, 'Given code and tests, to read'));
     void loadPiece('library').then(({sources}) => {
       for (const path of Object.keys(sources)) {
-        list.append(element('div', {}, button(path, () => this.open(path), 'link')));
+        list.append(makeTag('div', {}, button(path, () => this.open(path), 'link')));
       }
     });
     return list;
   }
 
   private newFileForm(): HTMLElement {
-    const input = element('input', {placeholder: 'tools.ts', required: true});
+    const input = makeTag('input', {placeholder: 'tools.ts', required: true});
     input.oninput = () => {
       const names = [...Object.keys(this.work.texts), input.value.trim()];
       const reason = whyNameIsUngraded(input.value.trim(), this.site.gradedNames) ??
@@ -65,17 +65,17 @@ export class FilesDialog {
       event.preventDefault();
       this.replace(input.value.trim().normalize('NFC'), '');
     };
-    return element('form', {className: 'row', onsubmit},
-      element('label', {}, 'New file ', input), element('button', {}, 'Add'));
+    return makeTag('form', {className: 'row', onsubmit},
+      makeTag('label', {}, 'New file ', input), makeTag('button', {}, 'Add'));
   }
 
   private zipChooser(): HTMLElement {
-    const input = element('input', {type: 'file', accept: '.zip'});
+    const input = makeTag('input', {type: 'file', accept: '.zip'});
     input.onchange = () => {
       const zip = input.files?.[0];
       if (zip !== undefined) void openHandIn(zip, this.work, this.site);
     };
-    return paragraph(element('label', {}, 'Open a hand-in.zip ', input));
+    return paragraph(makeTag('label', {}, 'Open a hand-in.zip ', input));
   }
 
   private resetButton(): HTMLElement | '' {
@@ -91,11 +91,11 @@ export class FilesDialog {
         this.work.deleteVersion(key);
         this.show();
       };
-      return element('details', {className: 'version'},
-        element('summary', {}, `${name}, ${new Date(modifiedMs).toLocaleString()}`),
-        element('p', {className: 'row'},
+      return makeTag('details', {className: 'version'},
+        makeTag('summary', {}, `${name}, ${new Date(modifiedMs).toLocaleString()}`),
+        makeTag('p', {className: 'row'},
           button('Restore', () => this.replace(name, text)), button('Delete for good', discard)),
-        element('pre', {}, text));
+        makeTag('pre', {}, text));
     });
   }
 }

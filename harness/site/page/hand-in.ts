@@ -9,7 +9,7 @@ import {whyNameIsUngraded, whyRefused} from '../../submission/names-and-sizes';
 import {addToHash, checksumOf, unzipHandIn, zipHandIn} from '../../submission/zip-format';
 import {counted} from '../../world/text-layout';
 import type {StartData, Texts} from '../site-data';
-import {element, paragraph, showDialog} from './elements';
+import {makeTag, paragraph, showDialog} from './elements';
 import type {SavedWork} from './saved-work';
 
 export function downloadHandIn(work: SavedWork, site: StartData): void {
@@ -28,15 +28,15 @@ export function downloadHandIn(work: SavedWork, site: StartData): void {
     [name, {bytes, modifiedMs: work.modifiedMs(name)}]));
   const zip = zipHandIn(files, encodeTexts(site.releaseNotes), {checksum, kit: site.kit});
   const href = URL.createObjectURL(new Blob([zip.slice()], {type: 'application/zip'}));
-  const link = element('a', {href, download: 'hand-in.zip'}, 'hand-in.zip');
+  const link = makeTag('a', {href, download: 'hand-in.zip'}, 'hand-in.zip');
   const upload = site.isCourse ? 'Upload the zip to your course.' : 'In a course, upload it.';
   showDialog('Your zip is ready',
     paragraph(link, ` has ${counted(files.size, 'file')}. Its checksum is `,
-      element('code', {id: 'checksum'}, checksum), '.'),
-    paragraph(element('strong', {}, 'Nothing has been sent. '), upload,
+      makeTag('code', {id: 'checksum'}, checksum), '.'),
+    paragraph(makeTag('strong', {}, 'Nothing has been sent. '), upload,
       ' Your feedback will show this checksum if these files were graded.'),
     paragraph('The zip is also your backup. Open it here under Files, or in a local copy with ',
-      element('code', {}, 'npx flotilla unpack hand-in.zip'), '.'));
+      makeTag('code', {}, 'npx flotilla unpack hand-in.zip'), '.'));
   link.click();
 }
 

@@ -5,7 +5,7 @@
  * Read next: main.ts, which has the actions.
  */
 import type {TestTask} from '../engine/messages';
-import {button, element} from './elements';
+import {button, makeTag} from './elements';
 import type {Child} from './elements';
 
 export type TestScope = Omit<TestTask, 'kind' | 'lab'>;
@@ -23,7 +23,7 @@ export interface Actions {
 const PLACE = /\b(?:skeleton|harness\/raft|tests\/\d|unlocked|revised)[\w./-]*\.ts(?::\d+){0,2}/;
 const PAGE = /\b(?:labs\/[\w/-]+|docs\/[\w-]+|HANDOUT)\.md/;
 const TRACE = /\btraces\/[\w.+~-]+\.html/;
-const PROGRAM = /\b(?:npm test(?: --(?= ))?|npx flotilla(?: [a-z][a-z-]+)?)/;
+const PROGRAM = /\b(?:npm (?:test|run cluster)(?: --(?= ))?|npx flotilla(?: [a-z][a-z-]+)?)/;
 const ARGUMENTS = /(?: \w(?:[\w./+~-]*\w)?)?(?: --[a-z]+(?: "[^"\n]*"| \w[\w-]*)?)*/;
 const LINKED = new RegExp(
   `(${PROGRAM.source}${ARGUMENTS.source}|${PLACE.source}|${PAGE.source}|${TRACE.source})`);
@@ -37,9 +37,9 @@ function createLink(text: string, actions: Actions): Child {
   if (PROGRAM.test(text)) {
     const act = findAction(text, actions);
     if (act !== undefined) return button(text, act, 'link command');
-    return element('span', {}, text, element('i', {className: 'aside'}, ' (command line only)'));
+    return makeTag('span', {}, text, makeTag('i', {className: 'aside'}, ' (command line only)'));
   }
-  if (PAGE.test(text)) return element('a', {href: `#${text}`}, text);
+  if (PAGE.test(text)) return makeTag('a', {href: `#${text}`}, text);
   if (TRACE.test(text)) return button(text, () => actions.play(text), 'link command');
   const [path = '', line] = text.split(':');
   return button(text, () => actions.goTo(path, Number(line) || undefined), 'link');

@@ -8,12 +8,12 @@
 import type {Task} from '../engine/messages';
 import type {SiteUnit} from '../site-data';
 import {Editor} from './editor';
-import {byId, closeDialog, element, paragraph, showDialog, showNotice} from './elements';
+import {byId, closeDialog, makeTag, paragraph, showDialog, showNotice} from './elements';
 import {FilesDialog} from './files-dialog';
 import {downloadHandIn} from './hand-in';
 import type {Actions, TestScope} from './linked-text';
-import {PicturePanel} from './picture-panel';
-import {loadedPiece, loadPiece} from './pieces';
+import {findRecording, PicturePanel, RECORDED} from './picture-panel';
+import {loadedPiece} from './pieces';
 import {ProgressPanel} from './progress-panel';
 import {Reader} from './reader';
 import {TerminalView} from './report-view';
@@ -58,6 +58,7 @@ class LabsPage implements Actions {
     this.enter(findUnit(readAddress().place) ?? last ?? this.unit);
     if (location.hash === '') history.replaceState(null, '', `#${this.unit.address}`);
     this.followAddress();
+    if (this.runner.hasCrashed) this.tests.pauseAfterCrash();
   }
 
   goTo(path: string, line?: number): void {
@@ -95,9 +96,9 @@ class LabsPage implements Actions {
   }
 
   showProgress(): void {
-    const others = ['the tests that were not run here', ...site.otherLabs].join(', ');
+    const others = site.otherLabs.map(lab => paragraph(`${lab} needs the command line.`));
     showDialog('Progress', this.printTask({kind: 'status'}),
-      paragraph(`You need a copy of the kit on the command line for ${others}.`));
+      paragraph('Tests that cannot run in a browser earn no points here.'), ...others);
   }
 
   handIn(): void {
@@ -126,7 +127,7 @@ class LabsPage implements Actions {
     this.progress.markCurrent(unit);
     this.editor.showFiles(unit.files.filter(name => name in site.given));
     this.picture.clear();
-    if (isWarmUp && isUntouched) this.picture.show(site.firstPicture);
+    if (isWarmUp && isUntouched) this.picture.show(site.firstPicture, {isLooping: true});
     byId('report').replaceChildren();
     // The warm-up goes step by step, so that the picture shows the effect of the first fix.
     this.tests.choose(isWarmUp ? {step: this.progress.nextStep(unit)} : {});
@@ -134,17 +135,16 @@ class LabsPage implements Actions {
 
   /** The recording plays until the student's own code has got through the story. */
   private async playLecture(name: string): Promise<void> {
-    const {title, runs} = (await loadPiece('recordings')).find(lecture => lecture.name === name)!;
-    this.picture.reveal({title: `The kit's solution, recorded: ${title}`, runs});
+    this.picture.reveal((await findRecording(name))!, RECORDED);
     this.runner.start({kind: 'lecture', name}, answer => {
       if (answer.kind !== 'picture' || !this.picture.isPinned) return;
       if (answer.picture.claim !== undefined) return;
-      this.picture.reveal({...answer.picture, title: `Your code: ${title}`});
+      this.picture.reveal(answer.picture, 'Your code');
     });
   }
 
   private printTask(task: Task): HTMLElement {
-    const view = new TerminalView(element('pre', {}, 'Waiting for the tests…'), this);
+    const view = new TerminalView(makeTag('pre', {}, 'Waiting for the tests…'), this);
     this.runner.start(task, answer => {
       if (answer.kind === 'output') view.print(answer.text);
       if (answer.kind === 'refused') view.print(answer.reason);
@@ -175,8 +175,8 @@ function showLectures(): void {
   const lectures = site.lectures.toSorted((first, second) => first.lab - second.lab);
   showDialog('Lectures',
     paragraph('These are recordings of the kit\'s solution. Each has its own address, for slides.'),
-    element('ul', {}, ...lectures.map(({name, title}) =>
-      element('li', {}, element('a', {href: `watch/${name}.html`, target: '_blank'}, title)))));
+    makeTag('ul', {}, ...lectures.map(({name, title}) =>
+      makeTag('li', {}, makeTag('a', {href: `watch/${name}.html`, target: '_blank'}, title)))));
 }
 
 new LabsPage().start();

@@ -8,7 +8,7 @@ import {nextOf, standingOf} from '../../progress/standing';
 import type {Standing} from '../../progress/standing';
 import type {RecordsByUnit} from '../engine/messages';
 import type {SiteUnit} from '../site-data';
-import {byId, element} from './elements';
+import {byId, makeTag} from './elements';
 import type {SiteStorage} from './site-storage';
 
 const RECORD = 'record-1/';
@@ -17,7 +17,7 @@ export class ProgressPanel {
   private readonly linksByUnit: ReadonlyMap<SiteUnit, HTMLElement>;
 
   constructor(readonly units: readonly SiteUnit[], private readonly storage: SiteStorage) {
-    this.linksByUnit = new Map(units.map(unit => [unit, element('a', {href: `#${unit.address}`})]));
+    this.linksByUnit = new Map(units.map(unit => [unit, makeTag('a', {href: `#${unit.address}`})]));
     byId('labs').append(...this.linksByUnit.values());
     this.showStates();
     storage.onOtherTab(key => {

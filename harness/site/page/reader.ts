@@ -4,7 +4,7 @@
  * Read next: ../lab-pages.ts, which made the HTML; linked-text.ts.
  */
 import type {SiteUnit, StartData} from '../site-data';
-import {byId, element, paragraph, showNotice} from './elements';
+import {byId, makeTag, paragraph, showNotice} from './elements';
 import {linkText} from './linked-text';
 import type {Actions} from './linked-text';
 import {loadPiece} from './pieces';
@@ -47,11 +47,11 @@ export class Reader {
     // A block that scrolls must be reachable by keyboard.
     for (const block of pane.querySelectorAll('pre')) block.tabIndex = 0;
     if (page !== unit.page) {
-      pane.prepend(paragraph(element('a', {href: `#${unit.address}`}, `Back to ${unit.heading}`)));
+      pane.prepend(paragraph(makeTag('a', {href: `#${unit.address}`}, `Back to ${unit.heading}`)));
     }
-    pane.append(element('p', {className: 'aside'}, `Flotilla ${this.site.kit} · `,
-      element('a', {href: '#HANDOUT.md'}, 'Handout'), ' · ',
-      element('a', {href: 'licences.txt', target: '_blank'}, 'Licences')));
+    pane.append(makeTag('p', {className: 'aside'}, `Flotilla ${this.site.kit} · `,
+      makeTag('a', {href: '#HANDOUT.md'}, 'Handout'), ' · ',
+      makeTag('a', {href: 'licences.txt', target: '_blank'}, 'Licences')));
     pane.scrollTop = this.scrollByPage.get(page) ?? 0;
   }
 }

@@ -6,7 +6,8 @@
  */
 import {legibleText} from '../../report/markup';
 import type {TestVerdict} from '../engine/messages';
-import {button, byId, element, showDialog} from './elements';
+import {button, byId, makeTag, showDialog} from './elements';
+import type {Child} from './elements';
 import {linkText} from './linked-text';
 import type {Actions} from './linked-text';
 
@@ -23,6 +24,11 @@ export class TerminalView {
     this.text += text;
     if (this.text.length > CHARACTERS_MAX) this.text = `…${this.text.slice(-CHARACTERS_MAX)}`;
     this.frame ||= requestAnimationFrame(() => this.draw());
+  }
+
+  /** A report ends with the place to work on, which is often scrolled out of sight. */
+  linkLastPlace(): readonly Child[] {
+    return linkText(this.text.match(/skeleton\/[\w./-]+:\d+/g)?.at(-1) ?? '', this.actions);
   }
 
   draw(): void {
@@ -50,15 +56,15 @@ export function showVerdict(text: string, state: 'running' | 'passed' | 'failed'
 export function showTestList(tests: readonly TestVerdict[], actions: Actions): void {
   const groups = [...new Set(tests.map(test => test.group))];
   showDialog(`Tests: ${sumUpVerdicts(tests)}`, ...groups.flatMap(group => [
-    element('h3', {}, group),
+    makeTag('h3', {}, group),
     ...tests.filter(test => test.group === group).map(test => createRow(test, actions)),
   ]));
 }
 
 function createRow(test: TestVerdict, actions: Actions): HTMLElement {
   const {verdict, title, token} = test;
-  const mark = element('b', {className: verdict}, verdictWord(test));
-  const row = element('div', {}, mark, ` ${title} `);
+  const mark = makeTag('b', {className: verdict}, verdictWord(test));
+  const row = makeTag('div', {}, mark, ` ${title} `);
   if (token !== undefined && verdict !== 'not written') {
     row.append(button('Watch', () => actions.play(token), 'link command'));
   }

@@ -20,13 +20,13 @@ export class SiteStorage {
 
   /** Ignores the values that wait in memory. */
   readStored<Value>(key: string): Value | undefined {
-    const text = attempt(() => localStorage.getItem(this.prefix + key));
-    return attempt(() => JSON.parse(text ?? 'null') as Value) ?? undefined;
+    const text = tryStorage(() => localStorage.getItem(this.prefix + key));
+    return tryStorage(() => JSON.parse(text ?? 'null') as Value) ?? undefined;
   }
 
   /** Gives the values whose keys have this beginning, by the rest of the key. */
   readAll<Value>(beginning: string): Map<string, Value> {
-    const stored = attempt(() => Object.keys(localStorage)) ?? [];
+    const stored = tryStorage(() => Object.keys(localStorage)) ?? [];
     const keys = stored.flatMap(key => this.ownKey(key) ?? []);
     const values = new Map<string, Value>();
     for (const key of [...keys, ...this.unsaved.keys()].sort()) {
@@ -41,13 +41,13 @@ export class SiteStorage {
   write(key: string, value: unknown): void {
     this.unsaved.delete(key);
     this.unsaved.set(key, value);
-    attempt(() => this.flush());
+    tryStorage(() => this.flush());
     this.onWrite(this.unsaved.size === 0);
   }
 
   /** Removes a key ahead of the writes that wait, because they may be waiting for its room. */
   free(key: string): void {
-    attempt(() => localStorage.removeItem(this.prefix + key));
+    tryStorage(() => localStorage.removeItem(this.prefix + key));
     this.write(key, undefined);
   }
 
@@ -76,7 +76,7 @@ export class SiteStorage {
 }
 
 /** Even naming `localStorage` throws in a browser that blocks it. */
-function attempt<Result>(act: () => Result): Result | undefined {
+export function tryStorage<Result>(act: () => Result): Result | undefined {
   try {
     return act();
   } catch {

@@ -8,8 +8,10 @@ import {SILENCE_MS_MAX} from '../engine/messages';
 import type {Answer, Task, WorkerAnswer, WorkerRequest} from '../engine/messages';
 import {loadPiece} from './pieces';
 import {SealedWorker} from './sealed-worker';
+import {tryStorage} from './site-storage';
 
 const LAST_ANSWERS = ['done', 'refused', 'overtaken'];
+const BUSY = 'flotilla-busy';
 const TICK_MS = 1000;
 const TOO_LONG = 'Your code took too long, so it was stopped. Look for a call that may never ' +
   'return, such as a regular expression on a long text.';
@@ -20,6 +22,8 @@ interface OpenTask {
 }
 
 export class TestRunner {
+  /** Code that uses up the memory can end the whole tab, and would do so again after a reload. */
+  readonly hasCrashed = tryStorage(() => sessionStorage.getItem(BUSY)) === 'true';
   private worker: SealedWorker<WorkerRequest, WorkerAnswer> | undefined;
   private readonly tasksById = new Map<number, OpenTask>();
   private lastId = 0;
@@ -28,6 +32,7 @@ export class TestRunner {
   constructor(private readonly readWork: () => Pick<WorkerRequest, 'files' | 'records'>) {
     // Silence is counted in ticks, so the time in which a laptop sleeps does not count.
     setInterval(() => this.tick(), TICK_MS);
+    addEventListener('pagehide', () => markBusy(false));
   }
 
   start(task: Task, listen: OpenTask['listen']): void {
@@ -49,6 +54,7 @@ export class TestRunner {
         onAnswer: answer => this.receive(answer),
         onError: message => this.stop(`The tests have stopped: ${message}`),
       });
+      markBusy(true);
       this.worker.post(request);
     } catch (error) {
       this.stop((error as Error).message);
@@ -60,6 +66,7 @@ export class TestRunner {
     if (task === undefined) return;
     this.silentMs = 0;
     if (LAST_ANSWERS.includes(answer.kind)) this.tasksById.delete(answer.id);
+    if (this.tasksById.size === 0) markBusy(false);
     task.listen(answer);
   }
 
@@ -78,4 +85,8 @@ export class TestRunner {
     this.worker?.end();
     this.worker = undefined;
   }
+}
+
+function markBusy(isBusy: boolean): void {
+  tryStorage(() => sessionStorage.setItem(BUSY, String(isBusy)));
 }

@@ -90,6 +90,13 @@ export class TestsPanel {
     });
   }
 
+  pauseAfterCrash(): void {
+    this.outdate();
+    showVerdict('Paused', 'open');
+    byId('report').textContent = 'This tab ended during the last tests. Your code may have used ' +
+      'up the memory. Change it, or press Run.';
+  }
+
   private outdate(): void {
     clearTimeout(this.timer);
     this.timer = 0;
@@ -136,10 +143,14 @@ export class TestsPanel {
     const hasFailed = typeErrors.length > 0 || verdicts.some(test => test.verdict === 'failed');
     run.report.draw();
     this.page.progress.save(records);
-    if (!run.hasPicture) this.page.picture.markOutdated();
-    if (!hasPassed) return showVerdict(sum, hasFailed ? 'failed' : 'open');
-    showVerdict(sum, 'passed');
-    this.offerNext();
+    if (!run.hasPicture) void this.page.picture.fallBack(this.page.unit.lecture);
+    if (hasPassed) {
+      showVerdict(sum, 'passed');
+      this.offerNext();
+    } else {
+      showVerdict(sum, hasFailed ? 'failed' : 'open');
+      if (hasFailed) byId('activity').append(...run.report.linkLastPlace());
+    }
   }
 
   private offerNext(): void {

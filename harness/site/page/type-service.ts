@@ -11,7 +11,7 @@ import type {Extension} from '@codemirror/state';
 import {hoverTooltip} from '@codemirror/view';
 import type {TypeErrorLine} from '../../report/report-ending';
 import type {Texts} from '../site-data';
-import {element, showNotice} from './elements';
+import {makeTag, showNotice} from './elements';
 import {loadPiece} from './pieces';
 import type {SavedWork} from './saved-work';
 import {SealedWorker} from './sealed-worker';
@@ -64,7 +64,7 @@ export class TypeService {
       hoverTooltip(async (_view, pos) => {
         const text = await this.ask('description', name, pos);
         if (!text) return null;
-        return {pos, create: () => ({dom: element('pre', {className: 'description'}, text)})};
+        return {pos, create: () => ({dom: makeTag('pre', {className: 'description'}, text)})};
       }),
     ];
   }
