@@ -248,7 +248,7 @@ Three servers hold an election, and two of them win. See why:
 
 \`\`\`
 npm ci
-npm test -- warm-up
+npm test -- warm-up --step 1
 \`\`\`
 
 Add one line to \`skeleton/warm-up/vote.ts\`, and test again. [The warm-up](labs/warm-up/README.md)

@@ -47,7 +47,7 @@ export async function learnCommand(
   const isInstalled = options.install && await installPackages(folder);
   process.stdout.write(`It is ready. Start with the ten-minute warm-up:\n\n  cd ${typed}\n`);
   if (!isInstalled) process.stdout.write('  npm ci\n');
-  process.stdout.write('  npm test -- warm-up\n');
+  process.stdout.write('  npm test -- warm-up --step 1\n');
   await leave(EXIT.passed);
 }
 

@@ -60,7 +60,8 @@ export class TraceWriter {
     const token = writeToken({lab, name, seed, off: [], version: kitVersion()});
     // Most runs draw nothing.
     const {digestOf, noteDigest} = require('./subject-digest') as typeof import('./subject-digest');
-    noteDigest(token, digestOf(this.options.subject, lab));
+    const isFixedWarmUp = isWarmUp(lab) && result.verdict === 'passed';
+    if (!isFixedWarmUp) noteDigest(token, digestOf(this.options.subject, lab));
     const {renderTrace} =
       require('../report/trace-columns') as typeof import('../report/trace-columns');
     const asText = (kept: Trace): string => `${renderTrace(kept, PLAIN).join('\n')}\n`;
