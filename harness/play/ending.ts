@@ -23,6 +23,6 @@ export function brokenOf({broken}: Played): readonly string[] {
   return [
     ...isNew ? [...endingOf(result), '', 'Continue to see the damage.']
       : wrap(`Earlier: ${result.shown.failure?.parts.claim}`, FAILURE_WIDTH),
-    ...harm.length === 0 ? [] : ['', ...wrap(`And so: ${harm.join('. ')}.`, FAILURE_WIDTH)],
+    ...harm.length === 0 ? [] : ['', ...wrap(`Result: ${harm.join('. ')}.`, FAILURE_WIDTH)],
   ];
 }

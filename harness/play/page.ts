@@ -126,7 +126,7 @@ function caption({game, refused, task}: PlayedPage): Content {
   if (lines.length > 0) {
     const {failure} = (ended ?? broken!.result).shown;
     const harm = broken === undefined || broken.harm.length === 0 ? undefined
-      : `And so: ${broken.harm.join('. ')}.`;
+      : `Result: ${broken.harm.join('. ')}.`;
     const below = news ?? harm ?? (ended === undefined ? 'Continue to see the damage.' : '');
     return html`<div class="caption bad" id="caption"><div role="status"><p class="headline">${
       broken?.isNew === false ? 'Earlier: ' : ''}${failure?.parts.claim ?? lines.join(' ')}</p><p>${
