@@ -10,6 +10,7 @@
  */
 import type {GuestContext} from '../../host/guest';
 import type {Json} from '../../host/json';
+import {Buffer} from '../../host/surroundings';
 import type {Connection, Sockets} from '../../raft/runtime-interfaces';
 
 /** What boxes tell each other about a connection. Bytes travel as text, one character each. */

@@ -8,7 +8,7 @@
 import esbuild from 'esbuild';
 import fs from 'node:fs';
 import path from 'node:path';
-import {root} from '../../host/register.js';
+import {cachedOnDisk, root} from '../../host/register.js';
 import {fileSystem} from '../../host/surroundings';
 import {ENDINGS} from '../../parts/imports';
 import {liesIn, toKitPath} from '../../parts/kit-files';
@@ -16,7 +16,7 @@ import {CopyImage} from './copy-image';
 import type {WorkerScripts} from './messages';
 
 /** The two sides of the seam. */
-export const REPLACED_FILES: Readonly<Record<string, string>> = {
+const REPLACED_FILES: Readonly<Record<string, string>> = {
   'harness/host/node-surroundings': path.join(__dirname, 'worker-surroundings.ts'),
   'harness/report/output': path.join(__dirname, 'worker-output.ts'),
 };
@@ -27,6 +27,7 @@ const NODE_MARK = '$ofNode';
 const OPTIONS = {
   bundle: true, write: false, metafile: true, platform: 'browser', target: 'es2023',
   logLevel: 'silent', absWorkingDir: root, tsconfigRaw: {}, banner: {js: '"use strict";'},
+  charset: 'utf8',
   // Names stay, because failures show those of classes and functions.
   minifyWhitespace: true,
 } as const satisfies esbuild.BuildOptions;
@@ -45,11 +46,13 @@ export async function bundleWorker(
     ...OPTIONS, stdin: {contents, resolveDir: __dirname}, plugins: [fromCopy(copy)],
   });
   const typescript = require.resolve('typescript');
-  const compiler = await esbuild.transform(fs.readFileSync(typescript), {minify: true});
+  const source = fs.readFileSync(typescript, 'utf8');
+  const minify = (): string => esbuild.transformSync(source, {minify: true}).code;
   const bundled = Object.keys(engine.metafile.inputs).map(file => path.resolve(root, file));
   return {
-    compiler: compiler.code,
-    engine: engine.outputFiles[0]!.text,
+    compiler: cachedOnDisk(['minified', esbuild.version, source], minify),
+    // Modules are named by their paths, and the copy's folder differs in each build.
+    engine: engine.outputFiles[0]!.text.replaceAll(`"${toKitPath(copy)}/`, '"'),
     inputs: [typescript, image.sinonFile, ...bundled.filter(fs.existsSync)],
   };
 }

@@ -168,7 +168,7 @@ async function playLecture(name: string, code: LiveOptions): Promise<Done> {
   if (!LECTURES.has(name)) throw new WrongUse(`there is no lecture "${name}"`);
   const game = await openGame(await lectureFor(name, code), code);
   let claim: string | undefined;
-  for (const end of game.endings) {
+  for (const end of new Set([game.ahead.at(-1) ?? game.here, ...game.endings])) {
     const {ended, broken} = await game.preview(end);
     const missing = ended?.shown.notWritten?.functionName;
     if (missing !== undefined) throw new WrongUse(`${missing}() is not written yet`);

@@ -1,0 +1,270 @@
+/** The site's worker runs the kit's own tests, with the verdicts, traces and reports of Node.js. */
+import {expect} from 'chai';
+import {spawnSync} from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import type {Browser} from 'playwright-core';
+import {root} from '../../../../harness/host/register.js';
+import {toKitPath} from '../../../../harness/parts/kit-files';
+import {findLab} from '../../../../harness/scenario/labs';
+import {registry} from '../../../../harness/scenario/registry';
+import {bundleWorker, usesNodeGlobal} from '../../../../harness/site/engine/bundle-worker';
+import type {StudentFiles} from '../../../../harness/site/engine/messages';
+import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {bySize, casesToTest, itAtFullSize} from '../../full-size';
+import {isThere, launch, skipWithoutBrowser} from '../../grade/reports/html/browser';
+import {allMutants, compileAll, layOver} from '../../mutants/lay-over';
+import {hasFirefox, launchFirefox} from './firefox';
+import {digestRuns} from './run-digests';
+import type {RunDigest} from './run-digests';
+import {REFERENCE, WorkerPage, buildWorker} from './worker-page';
+import type {BuiltWorker} from './worker-page';
+
+const LABS = ['warm-up', '1', '2', '3', '4', '5', '6', '7a', '7b', '7c'];
+const SUBJECT = {name: 'skeleton', folder: path.join(root, 'reference')};
+const ONE_ELECTION = {kind: 'test', lab: 'warm-up', testId: 'two-leaders'} as const;
+const VOTE = 'warm-up/vote.ts';
+
+const courseTest = (name: string, head: string): string => `${head}
+import {lab, scenario, section} from 'flotilla/scenario';
+lab(4, 'commit', () => section('§5.3', 'of the course', () => {
+  scenario('${name}', {points: 1, name: '${name}', servers: 3}, async () => void given);
+}));`;
+
+const COURSE_TESTS = {
+  'tests/course/4-commit/a.spec.ts': courseTest('portable', 'const given = 1;'),
+  'tests/course/4-commit/b.spec.ts': courseTest('module', 'import given from "node:fs";'),
+  'tests/course/4-commit/c.spec.ts': courseTest('global', 'const given = process.pid;'),
+};
+
+/** Adds a first line to the warm-up's handler. */
+function withLine(code: string): {readonly files: StudentFiles; readonly place: string} {
+  const lines = REFERENCE[VOTE]!.split('\n');
+  const position = lines.findIndex(line => line.includes('function onVoteForMe')) + 1;
+  const files = {[VOTE]: lines.toSpliced(position, 0, code).join('\n')};
+  return {files, place: `skeleton/${VOTE}:${position + 1}`};
+}
+
+function withEdit(file: string, find: RegExp, replacement: string): StudentFiles {
+  expect(REFERENCE[file]).to.match(find);
+  return {...REFERENCE, [file]: REFERENCE[file]!.replace(find, replacement)};
+}
+
+const forgetfulVoter = () => withEdit('election.ts', /[\w.]*votedFor = [\w.]*candidateId;/, '');
+
+const shared = {} as {built: BuiltWorker; browser: Browser; worker: WorkerPage};
+
+describe('the site\'s worker', () => {
+  before(async () => {
+    shared.built = await buildWorker(undefined, COURSE_TESTS);
+    const packages = path.join(shared.built.copy, 'node_modules');
+    fs.symlinkSync(path.join(root, 'node_modules'), packages, 'junction');
+  });
+  after(() => removeFolder(shared.built.copy));
+
+  describe('as a bundle', testBundle);
+
+  for (const name of casesToTest({usual: ['Chromium'], full: ['Chromium', 'Firefox']})) {
+    describe(`in ${name}`, () => {
+      const isV8 = name === 'Chromium';
+      before(async function open() {
+        if (!isThere) skipWithoutBrowser(this);
+        if (!isV8 && !hasFirefox) this.skip();
+        shared.browser = await (isV8 ? launch() : launchFirefox());
+        shared.worker = await WorkerPage.open(shared.browser, shared.built);
+      });
+      after(() => shared.browser?.close());
+
+      describe('has the runs of Node.js', () => testRuns(isV8));
+      describe('names the line', testPlaces);
+      describe('runs tests', testTests);
+      describe('takes other tasks', testOtherTasks);
+      describe('prints the terminal\'s report', testReports);
+    });
+  }
+});
+
+function testBundle(): void {
+  it('takes only the engine and packages from outside the copy', () => {
+    const {inputs, copy, engine} = shared.built;
+    const outside = inputs.filter(file => !file.startsWith(copy)).map(toKitPath);
+    expect(outside.filter(file => !/node_modules\/|\/site\/engine\//.test(file))).to.deep.equal([]);
+    expect([path.basename(copy), root].filter(place => engine.includes(place))).to.deep.equal([]);
+  });
+
+  it('uses no global of Node.js', async () => {
+    for (const file of shared.built.inputs.filter(input => input.endsWith('.ts'))) {
+      expect(await usesNodeGlobal(file), file).to.equal(false);
+    }
+  });
+
+  it('fakes no module of Node.js', async () => {
+    const names = ['node:buffer', 'node:crypto', 'node:fs', 'node:path', 'node:util', 'node:vm'];
+    const entry = path.join(shared.built.copy, 'harness/host/uses-modules.ts');
+    fs.writeFileSync(entry, names.map(name => `import '${name}';`).join('\n'));
+    const refusal = await bundleWorker(shared.built.copy, entry).catch((error: unknown) => error);
+    const {errors = []} = refusal as {errors?: {text: string}[]};
+    expect(errors.map(({text}) => /"(.*)"/.exec(text)?.[1])).to.have.members(names);
+  });
+}
+
+function testRuns(isV8: boolean): void {
+  const ofKit = (runs: readonly RunDigest[]) => runs.filter(({run}) => !run.startsWith('course-'));
+  // Firefox has other words for its errors, and leaves out the classes of methods.
+  const withoutTexts = (runs: readonly RunDigest[]) =>
+    runs.map(run => (isV8 ? run : {...run, claim: '', trace: ''}));
+
+  for (const lab of casesToTest({usual: LABS, full: [...LABS, '7d']})) {
+    it(`for the reference in ${lab}`, async () => {
+      const order = {lab, seedCount: bySize({usual: 1, full: 3})};
+      const expected = await digestRuns(order, SUBJECT);
+      expect([...new Set(expected.map(({verdict}) => verdict))]).to.deep.equal(['passed']);
+      expect(ofKit(await shared.worker.digests(order, REFERENCE))).to.deep.equal(expected);
+    });
+  }
+
+  for (const lab of ['1', '2', '3', '4', '5', '6', '7']) {
+    it(`for mutants of lab ${lab}`, async () => {
+      const names = registry.scenariosOf(findLab(lab))
+        .filter(test => !test.options.needsNode).map(test => test.name);
+      const all = allMutants()
+        .filter(mutant => mutant.lab === Number(lab) && names.includes(mutant.caughtBy[0]!));
+      const stride = Math.ceil(all.length / bySize({usual: 2, full: 25}));
+      const sample = all.filter((_, position) => position % stride === 0);
+      compileAll(sample);
+      for (const mutant of sample) {
+        const subject = layOver(mutant);
+        const text = fs.readFileSync(subject.overlay![mutant.file]!, 'utf8');
+        const order = {lab, seedCount: 1000, names: mutant.caughtBy.slice(0, 1)};
+        const found = await shared.worker.digests(order, {...REFERENCE, [mutant.file]: text});
+        const expected = await digestRuns(order, subject);
+        expect(expected, mutant.id).not.to.deep.equal([]);
+        expect(withoutTexts(found), mutant.id).to.deep.equal(withoutTexts(expected));
+      }
+    });
+  }
+}
+
+function testPlaces(): void {
+  const rows = [
+    ['an endless loop', 'while (true) {}', /does not end/],
+    ['endless promises', '(async () => { for (;;) await 1; })();', /does not end/],
+    ['an endless recursion', 'const deep = (): number => 1 + deep(); deep();', /stack|recursion/],
+    ['a thrown error', 'JSON.parse("null").field;', /threw TypeError/],
+    ['a rejection', 'void Promise.reject(new Error("lost"));', /rejected with Error: lost/],
+    ['a syntax error', 'const = 1;', /cannot load/],
+    ['a global of the worker', 'postMessage(1);', /uses `postMessage`/],
+    ['a module of Node.js', 'require("node:assert");', /a browser has no modules/],
+  ] as const;
+  for (const [title, code, claim] of rows) {
+    it(`of ${title}`, async () => {
+      const {files, place} = withLine(code);
+      const {tests} = await shared.worker.ask(ONE_ELECTION, files);
+      expect(tests[0]?.claim).to.match(claim).and.to.include(place);
+    });
+  }
+}
+
+function testTests(): void {
+  it('and shows the same test before and after a fix', async () => {
+    const wrong = await shared.worker.ask({kind: 'test', lab: 'warm-up'}, {});
+    const fixed = await shared.worker.ask({kind: 'test', lab: 'warm-up'}, REFERENCE);
+    expect([wrong.done?.hasPassed, fixed.done?.hasPassed]).to.deep.equal([false, true]);
+    expect(wrong.text).to.include(wrong.picture!.claim);
+    expect(fixed.picture).to.include({title: wrong.picture!.title}).and.not.have.property('claim');
+  });
+
+  it('but names one that weighs memory as not run', async () => {
+    const {tests, text, done} =
+      await shared.worker.ask({kind: 'test', lab: '6', testId: 'read-forgotten'}, REFERENCE);
+    expect(tests[0]).to.include({verdict: 'not run', needsNode: true});
+    expect(text).to.include(tests[0]!.title).and.to.match(/\n0 passed/);
+    expect(done?.hasPassed).to.equal(false);
+  });
+
+  it('of a course, unless they use Node.js', async () => {
+    const {tests} =
+      await shared.worker.ask({kind: 'test', lab: '4', grep: 'of the course'}, REFERENCE);
+    expect(tests.map(({name, verdict}) => `${name} ${verdict}`)).to.deep
+      .equal(['course-portable passed', 'course-module not run', 'course-global not run']);
+  });
+
+  it('that a student has written with sinon', async () => {
+    const files = withEdit('tests/log.test.ts', /$/, `import * as fakes from 'sinon';
+      it('ticks', () => {
+        const clock = fakes.useFakeTimers();
+        setTimeout(() => { throw new Error('rang at ' + Date.now()); }, 50);
+        try { clock.tick(50); } finally { clock.restore(); }
+      });`);
+    const {text} = await shared.worker.ask({kind: 'test', lab: '1', grep: 'your tests'}, files);
+    expect(text).to.include('rang at 50');
+  });
+
+  it('and drops a run that a later one overtakes', async () => {
+    const [first, second] = await Promise.all([
+      shared.worker.ask({kind: 'test', lab: '7c'}, REFERENCE),
+      shared.worker.ask(ONE_ELECTION, REFERENCE),
+    ]);
+    expect(first.last.kind).to.equal('overtaken');
+    expect(second.done?.hasPassed).to.equal(true);
+  });
+}
+
+function testOtherTasks(): void {
+  it('replays a run with its prints', async () => {
+    const {files} = withLine('console.log("%d votes", 2, new Set(["S1"]), Buffer.from("a")[0]);');
+    const {tests} = await shared.worker.ask(ONE_ELECTION, files);
+    const replay = await shared.worker.ask({kind: 'replay', token: tests[0]!.token!}, files);
+    expect(replay.text).to.include('2 votes');
+    expect(JSON.stringify(replay.picture)).to.include('2 votes Set(1) { \'S1\' } 97');
+  });
+
+  it('plays a lecture on the student\'s code', async () => {
+    const lecture = {kind: 'lecture', name: 'split-vote'} as const;
+    expect((await shared.worker.ask(lecture, REFERENCE)).done?.hasPassed).to.equal(true);
+    expect((await shared.worker.ask(lecture, forgetfulVoter())).picture?.claim).to.match(/vote/);
+    expect((await shared.worker.ask(lecture, {})).last.kind).to.equal('refused');
+  });
+
+  it('refuses an unknown lab, and a file outside skeleton/', async () => {
+    expect((await shared.worker.ask({kind: 'test', lab: '99'}, {})).last.kind).to.equal('refused');
+    expect((await shared.worker.ask(ONE_ELECTION, {'../a.ts': ''})).last.kind).to.equal('refused');
+  });
+
+  it('knows the progress from stored records', async () => {
+    const {done} = await shared.worker.ask({kind: 'test', lab: 'warm-up'}, REFERENCE);
+    await shared.worker.restart();
+    const {text} = await shared.worker.ask({kind: 'status'}, REFERENCE, {records: done!.records});
+    expect(text).to.match(/done +Warm-up/);
+  });
+}
+
+async function expectSameReport(lab: string, files: StudentFiles): Promise<string> {
+  const {built: {copy}, worker} = shared;
+  for (const [name, text] of Object.entries(files)) {
+    const file = path.join(copy, 'skeleton', name);
+    if (fs.existsSync(file)) fs.writeFileSync(file, text);
+  }
+  removeFolder(path.join(copy, 'build'));
+  const env = {...process.env, CI: '', NO_COLOR: '', FORCE_COLOR: ''};
+  const {stdout} = spawnSync(
+    process.execPath, ['harness/cli/flotilla.js', 'test', lab], {cwd: copy, env, encoding: 'utf8'});
+  await worker.restart();
+  const {text} = await worker.ask({kind: 'test', lab}, files);
+  expect(text.replace(/Took .*/, '')).to.equal(stdout.replace(/Took .*/, ''));
+  return text;
+}
+
+function testReports(): void {
+  it('with a short run that replays, and the function to fix', async () => {
+    const text = await expectSameReport('5', forgetfulVoter());
+    expect(text).to.include('Fix first: handleRequestVote');
+    const [token] = /traces\/\S+\.story/.exec(text)!;
+    const {done} = await shared.worker.ask({kind: 'replay', token}, forgetfulVoter());
+    expect(done?.hasPassed).to.equal(false);
+  });
+
+  itAtFullSize('for a lab that passes', async () => {
+    await expectSameReport('1', REFERENCE);
+  });
+}
