@@ -21,6 +21,15 @@ const textsByInputs = new Map<string, string>();
 const codeMakersByFile = new Map<string, () => string>();
 const lineFindersByFile = new Map<string, ReturnType<typeof sourceLines>>();
 
+// The stacks of Node.js also name the class of a getter or a private method. Only V8 has this hook.
+Error.prepareStackTrace = (error, sites) => {
+  const frames = sites.map(site => {
+    const lacksClass = /^([gs]et |#)/.test(String(site)) && !site.isToplevel();
+    return `\n    at ${lacksClass ? `${site.getTypeName()}.` : ''}${String(site)}`;
+  });
+  return `${error.name}: ${error.message}${frames.join('')}`;
+};
+
 export function scriptsOf(files: Files): Scripts {
   function compile(file: string): string {
     const source = files.readText(file);

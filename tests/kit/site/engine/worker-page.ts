@@ -3,7 +3,6 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {pathToFileURL} from 'node:url';
-import type {Browser, Page} from 'playwright-core';
 import {choose} from '../../../../harness/handout/choice';
 import {copyFiles} from '../../../../harness/handout/copy-files';
 import {writeFiles} from '../../../../harness/handout/write-copy';
@@ -12,6 +11,7 @@ import {bundleWorker} from '../../../../harness/site/engine/bundle-worker';
 import type {
   Answer, StudentFiles, Task, WorkerScripts,
 } from '../../../../harness/site/engine/messages';
+import type {PlainBrowser, PlainPage} from './firefox';
 import type {DigestOrder, RunDigest} from './run-digests';
 
 const FRAME = `<meta http-equiv="Content-Security-Policy"
@@ -65,9 +65,9 @@ export async function buildWorker(labs?: string, more: StudentFiles = {}): Promi
 }
 
 export class WorkerPage {
-  private constructor(private readonly page: Page) {}
+  private constructor(private readonly page: PlainPage) {}
 
-  static async open(browser: Browser, {copy}: BuiltWorker): Promise<WorkerPage> {
+  static async open(browser: PlainBrowser, {copy}: BuiltWorker): Promise<WorkerPage> {
     const page = await browser.newPage();
     await page.goto(pathToFileURL(path.join(copy, 'index.html')).href);
     return new WorkerPage(page);
@@ -79,7 +79,7 @@ export class WorkerPage {
 
   async ask(task: Task | {order: DigestOrder}, files: StudentFiles, more = {}) {
     const request = JSON.stringify({...task, files, ...more});
-    const answers = JSON.parse(await this.page.evaluate(`ask(${request})`)) as Answer[];
+    const answers = JSON.parse(String(await this.page.evaluate(`ask(${request})`))) as Answer[];
     return {
       text: answers.filter(answer => answer.kind === 'output').map(({text}) => text).join(''),
       tests: answers.filter(answer => answer.kind === 'verdict').map(({test}) => test),

@@ -3,7 +3,6 @@ import {expect} from 'chai';
 import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import type {Browser} from 'playwright-core';
 import {root} from '../../../../harness/host/register.js';
 import {toKitPath} from '../../../../harness/parts/kit-files';
 import {findLab} from '../../../../harness/scenario/labs';
@@ -15,12 +14,15 @@ import {bySize, casesToTest, itAtFullSize} from '../../full-size';
 import {isThere, launch, skipWithoutBrowser} from '../../grade/reports/html/browser';
 import {allMutants, compileAll, layOver} from '../../mutants/lay-over';
 import {hasFirefox, launchFirefox} from './firefox';
+import type {PlainBrowser} from './firefox';
 import {digestRuns} from './run-digests';
 import type {RunDigest} from './run-digests';
 import {REFERENCE, WorkerPage, buildWorker} from './worker-page';
 import type {BuiltWorker} from './worker-page';
 
 const LABS = ['warm-up', '1', '2', '3', '4', '5', '6', '7a', '7b', '7c'];
+/** These labs' tests provoke errors, whose frames are then in the trace. */
+const LABS_WITH_ERRORS = ['1', '2', '7b'];
 const SUBJECT = {name: 'skeleton', folder: path.join(root, 'reference')};
 const ONE_ELECTION = {kind: 'test', lab: 'warm-up', testId: 'two-leaders'} as const;
 const VOTE = 'warm-up/vote.ts';
@@ -52,7 +54,7 @@ function withEdit(file: string, find: RegExp, replacement: string): StudentFiles
 
 const forgetfulVoter = () => withEdit('election.ts', /[\w.]*votedFor = [\w.]*candidateId;/, '');
 
-const shared = {} as {built: BuiltWorker; browser: Browser; worker: WorkerPage};
+const shared = {} as {built: BuiltWorker; browser: PlainBrowser; worker: WorkerPage};
 
 describe('the site\'s worker', () => {
   before(async () => {
@@ -119,7 +121,9 @@ function testRuns(isV8: boolean): void {
       const order = {lab, seedCount: bySize({usual: 1, full: 3})};
       const expected = await digestRuns(order, SUBJECT);
       expect([...new Set(expected.map(({verdict}) => verdict))]).to.deep.equal(['passed']);
-      expect(ofKit(await shared.worker.digests(order, REFERENCE))).to.deep.equal(expected);
+      const found = ofKit(await shared.worker.digests(order, REFERENCE));
+      expect(withoutTexts(found)).to.deep.equal(withoutTexts(expected));
+      if (!LABS_WITH_ERRORS.includes(lab)) expect(found).to.deep.equal(expected);
     });
   }
 
