@@ -12,7 +12,7 @@ import type {WatchedRun} from './watch';
 
 export class WatchRoute {
   private current: WatchedRun | undefined;
-  private isMoving = false;
+  private isMoving: boolean | undefined;
   private readonly watchedIds = new Set<string>();
 
   constructor(private readonly asked: WatchedRun) {}
@@ -45,7 +45,7 @@ export class WatchRoute {
     for (const {id, steps} of filesByUnit.keys()) {
       this.watchedIds.add(id);
       const isOfPage = grep === undefined || steps.some(({greps}) => greps.includes(grep));
-      if (!hasPassed && isOfPage) this.isMoving = true;
+      if (isOfPage) this.isMoving ??= !hasPassed;
     }
     const next = hasPassed && this.isMoving ? store.next(store.standings()) : undefined;
     return next && this.moveTo(store, next.standing.unit, next.step);

@@ -32,7 +32,9 @@ function unitLines(standing: Standing, look: Look, hasSteps: boolean): readonly 
   let row = `${state.padEnd(9)}${unit.heading.padEnd(26)}${score.padStart(20)}`;
   const notes = unit.due === undefined ? [] : [`due ${unit.due}`];
   if (notes[0] && row.length + notes[0].length + 2 <= WIDTH) row += `  ${notes.pop()}`;
-  if (changedFiles.length > 0) notes.push(`changed since tests ran: ${changedFiles.join(', ')}`);
+  if (changedFiles.length > 0 && (hasSteps || state === 'done')) {
+    notes.push(`changed since tests ran: ${changedFiles.join(', ')}`);
+  }
   const steps = standing.steps.map(({step, state: stepState, passed, total}) => [
     total + step.greps.length > 0 || unit.lab.testsByStep?.[step.number] ? stepState : '',
     `${step.number}. ${step.title}`,
@@ -71,10 +73,10 @@ function taskOf({standing, step}: Next): string {
 
 /** Says how far a run has brought a unit. */
 export function standingLine({unit, state, steps, changedFiles}: Standing): string {
-  if (state === 'waiting') return `${unit.heading} is ready for you. Its tests wait for your code.`;
-  if (state === 'done' && changedFiles.length === 0) return `${unit.heading} is done.`;
+  if (state === 'waiting') return `Ready for you: ${unit.heading}. Its tests wait for your code.`;
+  if (state === 'done' && changedFiles.length === 0) return `Done: ${unit.heading}`;
   const done = steps.filter(tally => tally.state === 'done').map(({step}) => step.number);
-  if (done.length === 0) return `${unit.heading} is under way.`;
+  if (done.length === 0) return `Begun: ${unit.heading}`;
   return done.length === 1 ? `Step ${done[0]} is done.` : `Steps ${done.join(', ')} are done.`;
 }
 

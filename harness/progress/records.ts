@@ -45,9 +45,10 @@ export function withRun(record: UnitRecord | undefined, run: UnitRun): UnitRecor
   return {order, tests, hasTypeErrors, filesByOrder: Object.fromEntries(usedFiles)};
 }
 
-/** Lists the files that were edited, added or removed since any of the verdicts. */
-export function filesChangedSince(record: UnitRecord, now: DigestsByFile): readonly string[] {
-  const changed = Object.values(record.filesByOrder).flatMap(then =>
-    Object.keys({...then, ...now}).filter(file => then[file] !== now[file]));
-  return [...new Set(changed)];
+/** Lists the files that were edited, added or removed since the run of this order. */
+export function filesChangedSince(
+  record: UnitRecord, order: number | undefined, now: DigestsByFile,
+): readonly string[] {
+  const then = record.filesByOrder[order ?? -1] ?? now;
+  return Object.keys({...then, ...now}).filter(file => then[file] !== now[file]);
 }

@@ -36,7 +36,15 @@ export interface Next {
 export function standingOf(
   unit: Unit, record: UnitRecord | undefined, filesNow: DigestsByFile,
 ): Standing {
-  const tests = record?.tests ?? [];
+  const changedFiles = new Set<string>();
+  const tests = record?.tests.map(test => {
+    const changed = filesChangedSince(record, test.order, filesNow);
+    if (test.verdict !== 'not written' || test.order === record.order) {
+      for (const file of changed) changedFiles.add(file);
+    }
+    // The function may be written by now.
+    return changed.length > 0 ? {...test, waitsFor: undefined} : test;
+  }) ?? [];
   const tally = tallyOf(tests);
   return {
     ...tally, unit,
@@ -45,7 +53,7 @@ export function standingOf(
     points: sumPoints(tests.filter(({verdict}) => verdict === 'passed')),
     pointsMax: sumPoints(record?.tests ?? [unit]),
     steps: unit.steps.map(step => ({step, ...tallyOf(testsOfStep(unit, step.number, tests))})),
-    changedFiles: record ? filesChangedSince(record, filesNow) : [],
+    changedFiles: [...changedFiles],
   };
 }
 

@@ -34,7 +34,7 @@ export function notWrittenLines(
   const waits = waiting.length === 1 ? 'waits' : 'wait';
   return [
     ...alignColumns(all.map(each => row(each, all.length > 1))),
-    `${counted(waiting.length, 'scenario')} ${waits} for ${them}. `
+    `${counted(waiting.length, 'test')} ${waits} for ${them}. `
       + `Start with ${handoutFor(first.todo.lab, waiting, labNames)}.`,
   ];
 }
@@ -42,7 +42,7 @@ export function notWrittenLines(
 function row({todo, section, count}: Waiting, several: boolean): string[] {
   const place = todo.file === null ? ''
     : todo.line === null ? todo.file : `${todo.file}:${todo.line}`;
-  const share = several ? counted(count, 'scenario') : '';
+  const share = several ? counted(count, 'test') : '';
   return [`not written yet: ${todo.functionName}()`, place, `(${section})`, share];
 }
 

@@ -162,7 +162,7 @@ function leftOutLines(notRun: readonly NotRun[]): readonly string[] {
   return [...new Set(notRun.map(({loop}) => loop))].flatMap(loop => {
     const alike = notRun.filter(one => one.loop === loop);
     if (loop !== undefined) {
-      return `${counted(alike.length, 'scenario')} did not run: three others were stopped at the ` +
+      return `${counted(alike.length, 'test')} did not run: three others were stopped at the ` +
         `same line, in ${loop}.`;
     }
     const worth = points(alike.reduce((sum, one) => sum + one.points, 0));
@@ -230,11 +230,11 @@ function unwrittenLine({results, options}: Ending, failed: number): string[] {
   const unwritten = names.length;
   if (unwritten === 0) return [];
   if (unwritten === failed) {
-    const who = ['', 'The one failed scenario waits', 'Both failed scenarios wait'][unwritten]
-      ?? `All ${failed} failed scenarios wait`;
+    const who = ['', 'The one failed test waits', 'Both failed tests wait'][unwritten]
+      ?? `All ${failed} failed tests wait`;
     return [`${who} for functions not written yet.`];
   }
-  const text = `${unwritten} of the ${failed} failed scenarios wait for functions not written ` +
+  const text = `${unwritten} of the ${failed} failed tests wait for functions not written ` +
     `yet: ${[...new Set(names)].join(', ')}`;
   return [cutAtWord(tidy(text, options), WIDTH, tidy('…', options))];
 }

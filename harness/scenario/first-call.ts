@@ -20,7 +20,8 @@ export function firstCall(title: string, {calls, situation, expected}: FirstCall
   scenario(title, options, async ({world, addBox}) => {
     addBox('firstCall', 'S1', ['S1']);
     const answer = world.call('S1', 'try', [method]);
-    await world.run(1_000);
+    await world.run(world.nowMs);
+    if (answer.value === undefined) await world.run(1_000);
     const seen = JSON.parse(answer.value ?? '{}') as Record<string, string>;
     for (const [name, value] of Object.entries(expected)) {
       if (seen[name] === JSON.stringify(value)) continue;

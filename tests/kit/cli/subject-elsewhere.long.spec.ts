@@ -28,6 +28,7 @@ const EVENTS = 'labs/8-global-snapshots';
 /** Output of each command. The first word is the command; `FOLDER` stands for the subject. */
 const USES: readonly (readonly [words: string, says: RegExp])[] = [
   ['test log --grep grows', /\n\d+ passed, 0 failed\n$/],
+  ['status', /^begun +Lab 1 /m],
   ['test mine', /✔ S1 stands[^]*\n1 passed, 0 failed\n$/],
   ['test mine --list', /S1 stands/],
   ['replay 5-s1-stands-s1-v0.1.0', /role follower → candidate/],

@@ -71,6 +71,13 @@ describe('the next command', () => {
     expect(text).to.match(/paxos.*group B.*\n2 of 107 points.*Optional:.*network/s);
   });
 
+  it('names no function that may have been written since', () => {
+    const lab5 = (history: string) => standingsAfter(history).find(({unit}) => unit.id === '5')!;
+
+    expect(lab5('5:?? 5:+.').waitsFor?.functionName).to.equal('vote');
+    expect(lab5('5:?? edit 5:+.')).to.deep.include({waitsFor: undefined, changedFiles: []});
+  });
+
   it('knows both steps of the warm-up', () => {
     expect(unitsOf([warmUp], readKitFile)[0]!.steps.map(({number}) => number)).to.eql([1, 2]);
   });

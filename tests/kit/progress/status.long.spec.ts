@@ -46,10 +46,10 @@ describe('a student\'s progress', () => {
       return text;
     };
     try {
-      expect(await nextRuns()).to.match(/ready for you.*write lastIndex/s).and.not.include('fail');
+      expect(await nextRuns()).to.match(/Ready for you.*write lastIndex/s).and.not.include('fail');
       save('log.ts', 'reference');
       expect(await nextRuns())
-        .to.match(/Step 2 is done.*on to log, step 3.*log is done.*write createEndpoint/s);
+        .to.match(/Step 2 is done.*on to log, step 3.*Done: Lab 1.*write createEndpoint/s);
       save('tests/log.test.ts', 'skeleton');
       const groups = await nextRuns();
       expect(groups).to.match(/✔ conflicts \(§5\.3\) +8 of 8 pass.*Next: Lab 1 · log, step 6/s);
