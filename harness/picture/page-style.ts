@@ -102,13 +102,14 @@ const STEPS = `
 .filter .sheet { top: -10px; right: calc(100% + 4px); padding: 6px; grid-auto-flow: column; }
 .filter input[type=search] { width: 130px; }
 ol.steps { flex: 1; min-width: 0; }
-ol.steps button { display: grid; grid-template-columns: 68px 30px minmax(0, 1fr); column-gap: 8px;
+ol.steps button { display: grid; grid-template-columns: 68px minmax(30px, auto) minmax(0, 1fr);
+  column-gap: 8px;
   width: 100%; min-height: 0; padding: 0 6px; border: 0; border-radius: 5px; background: none;
   font-size: 13px; line-height: ${LINE_HEIGHT}px; text-align: left; }
 ol.steps button:hover { background: var(--faint); }
 ol.steps .time { color: var(--soft); text-align: right; font-size: 12px; }
 ol.steps .what, ol.steps .detail { grid-column: 3; overflow: hidden; text-overflow: ellipsis; }
-.view > ol.steps .what { white-space: normal; overflow-wrap: anywhere; }
+.view > ol.steps .what { white-space: normal; overflow: visible; overflow-wrap: anywhere; }
 ol.steps .what .quiet { margin-left: 8px; font-size: 12px; }
 ol.steps .detail, ol.steps .fold, ol.steps .later { color: var(--soft); }
 ol.steps .detail, ol.steps .fold { font-size: 12px; }
@@ -243,7 +244,7 @@ header, .head, .controls { position: relative; }
 .calm .slider, #present { display: none; }
 .playing .passing, .speed output { display: none; }
 .speed { margin: 0; }
-ol.steps button { grid-template-columns: 58px 22px minmax(0, 1fr); column-gap: 5px; }
+ol.steps button { grid-template-columns: 58px minmax(22px, auto) minmax(0, 1fr); column-gap: 5px; }
 }
 `;
 

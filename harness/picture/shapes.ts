@@ -49,6 +49,7 @@ export function textLine(
     readonly size?: number; readonly width?: number; readonly look?: string;
   },
 ): Content {
+  if (text === '') return '';
   const size = Math.min(wanted, Math.max(SIZE_MIN, width / textWidth(text, 1.01)));
   const fitted = fittedText(text, width, size);
   return fitted === '' ? ''

@@ -69,7 +69,7 @@ export function drawStrip(timeline: Timeline, cursor: Cursor, options: StripOpti
   drawAxis(timeline, xOf, [...marks, ...failedMs.map(atMs => ({atMs, text: '✕ fails'}))]),
   lanes.map((name, n) => element('g', {
     transform: `translate(0 ${tenths(AXIS_HEIGHT + n * laneHeight)})`,
-  }, textLine(name, {
+  }, textLine(lanes.length > 1 ? name : '', {
     x: 2, y: laneHeight / 2, size: Math.min(11, laneHeight), width: LEFT, look: 'name',
   }),
   element('path', {class: 'rail', d: `M${LEFT} ${tenths(laneHeight / 2)}H${width - RIGHT}`}),

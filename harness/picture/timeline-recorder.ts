@@ -9,6 +9,7 @@ import {usual} from '../protocols';
 import {StepDescriber, changesTold} from '../report/describe-step';
 import type {StepLine} from '../report/describe-step';
 import type {ServerRow} from '../scenario/outcome';
+import {OBJECT} from '../scenario/scripted-object';
 import {boxesAtEnd} from '../world/circumstances';
 import type {DatedCircumstance} from '../world/circumstances';
 import type {Notation} from '../world/notation';
@@ -85,12 +86,14 @@ export class TimelineRecorder {
     const tableTitle = this.notation.tableTitle ?? 'The state of each server';
     const hasLogs = this.notation.tableTitle === undefined &&
       (this.hints !== undefined || this.entries.entries.length > 0);
-    for (const row of hasLogs ? [] : this.rows) {
-      if (Object.keys(row).length > 1) this.box(row.id).row = row;
+    for (const row of this.rows) {
+      const box = this.box(row.id);
+      if (Object.keys(row).length > 1 && (!hasLogs || box.row !== undefined)) box.row = row;
     }
     this.settle();
     const isShown = boxesAtEnd(this.trace);
     const boxes = [...this.boxesByName.values()].filter(box => isShown(box.name))
+      .filter((box, _, all) => box.name !== OBJECT || all.length === 1)
       .map(({name, isClient, states, timers}) => ({name, isClient, states, timers}));
     return {
       boxes: boxes.sort((a, b) => Number(a.isClient) - Number(b.isClient)), firstEvent: 0, events,
@@ -310,6 +313,7 @@ export class TimelineRecorder {
     const now = {event: this.now.event, atMs: change.atMs};
     switch (change.kind) {
       case 'apart': return;
+      case 'played': return this.box(change.box).play();
       case 'link': return this.spans.link(change.from, change.to, change.isCut);
       case 'clock': return this.box(change.box).setRate(change.rate, now);
       case 'row':

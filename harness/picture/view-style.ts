@@ -64,6 +64,7 @@ svg .was { fill: var(--bad); paint-order: stroke; stroke: var(--ground); stroke-
   stroke-dasharray: 2 3; stroke-opacity: 1; }
 .seat.played .body { fill: var(--ground); stroke: var(--accent); stroke-width: 3;
   stroke-opacity: 1; stroke-dasharray: 0 6; stroke-linecap: round; }
+.seat.played rect.body { stroke-width: 1; stroke-dasharray: 0 3; }
 .seat.played .role, svg .claim { fill: var(--accent); font-style: italic; }
 .seat.down text, .seat.absent text, .seat .role { fill: var(--soft); }
 .seat .role { paint-order: stroke; stroke: var(--ground); stroke-width: 4px; }

@@ -52,6 +52,8 @@ export function statesAtStops(runs: readonly Required<ShownRun>[]): readonly str
     const {event} = cursorAtTime(timeline, atMs);
     const servers = timeline.boxes.map(box => {
       const state = stateAt(box, event);
+      // A service may log reads and retries, so its answers count instead of its log.
+      if (timeline.boxes.some(({isClient}) => isClient)) return [state.look, state.term];
       const log = [...entriesByIndex(timeline, state).values()]
         .filter(entry => entry.index > state.snapshotIndex)
         .map(entry => [entry.index, entry.term]);

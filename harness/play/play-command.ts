@@ -69,7 +69,8 @@ export async function playCommand(word: string, options: PlayOptions): Promise<v
   const other = inShort === undefined ? undefined : await openGame(inShort, code);
   const name = options.program ?? subject.name;
   const server = new PlayServer({
-    game, subject: name, ...aboutOf(story), ...lecture === undefined ? {} : {lecture},
+    subject: options.mine && lecture ? `${name} · the captions describe the kit's solution` : name,
+    game, ...aboutOf(story), ...lecture === undefined ? {} : {lecture},
     ...other === undefined ? {} : {other: {game: other, title: 'Shortened run'}},
   });
   const watched = code.subject.program?.sources ?? subject.folder;

@@ -183,6 +183,7 @@ export class Rig {
         }
         world.add({id, program: PROGRAMS[program], modules}, group);
         if (group.length === 1) world.notice({kind: 'apart', box: id});
+        if (program === 'silent') world.notice({kind: 'played', box: id});
         world.boot(id);
       },
     };

@@ -28,6 +28,8 @@ export type Circumstance =
   | {readonly kind: 'pace'; readonly travelMs: number | null}
   /** The test tries this box on its own, outside the cluster. */
   | {readonly kind: 'apart'; readonly box: BoxId}
+  /** The test speaks for this box. */
+  | {readonly kind: 'played'; readonly box: BoxId}
   | {readonly kind: 'row'; readonly row: SampledRow};
 
 /** `steps` counts the steps of the trace that came before it. */
