@@ -150,7 +150,7 @@ function drawRole({x, y, radius, isUpper}: Seat, state: BoxState, viewWidth: num
 }
 
 function roleLabel({look, term, role, remark}: BoxState, radius: number): string {
-  if (look === 'played') return role;
+  if (look === 'played') return 'the test';
   if (term === undefined && role !== 'leader' && remark !== '') return remark;
   if (look === 'leading') return `♛ ${role}`;
   if (look === 'rising' && radius < SMALL_RADIUS) return role;
