@@ -1,9 +1,11 @@
 /** Each lab's page opens with a lecture, and ends with the student's own run and the next lab. */
 import {expect} from 'chai';
 import {choose} from '../../../harness/handout/choice';
+import {copiedCode} from '../../../harness/handout/copied-code';
 import {labPage} from '../../../harness/handout/pages';
-import {readKitFile} from '../../../harness/parts/kit-files';
-import {readRecording} from '../../../harness/play/recordings';
+import {readKitFile, toKitPath} from '../../../harness/parts/kit-files';
+import {LECTURES} from '../../../harness/play/lectures';
+import {readRecording, recordingFile} from '../../../harness/play/recordings';
 import {isAsked} from '../../../harness/quiz/question-sources';
 import {allLabs, folderOf, isPlayed, isSearched} from '../../../harness/scenario/labs';
 
@@ -28,6 +30,11 @@ describe('the page of a lab', () => {
         .to.deep.equal([isPlayed(lab), isAsked(lab), isSearched(lab)]);
     });
   }
+
+  it('has every lecture and its recording in a copy with only lab 1', () => {
+    const needed = [...LECTURES.values(), ...[...LECTURES.keys()].map(recordingFile)];
+    expect(copiedCode(choose('1').labs).files).to.include.members(needed.map(toKitPath));
+  });
 
   it('offers no hunt and links no lab that its copy lacks', () => {
     const choice = {...choose('3'), hasHunts: false};
