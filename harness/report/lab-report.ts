@@ -195,7 +195,9 @@ export class LabReport {
     const text = `${'  '.repeat(depth)}${mark} ${this.clean(title)}`;
     const seen = text.replace(/\u001b\[\d+m/g, '').length;
     const gap = Math.max(3, WIDTH - seen - right.length);
-    this.print(right === '' ? text : `${text}${' '.repeat(gap)}${this.paint.dim(right)}`);
+    const {brief, isSelection} = this.options;
+    const isTooWide = brief && !isSelection && seen + gap + right.length > WIDTH;
+    this.print(right === '' || isTooWide ? text : text + ' '.repeat(gap) + this.paint.dim(right));
   }
 
   private clean(text: string): string {

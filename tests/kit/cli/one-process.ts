@@ -32,6 +32,7 @@ export class OneProcess {
   }
 
   close(): void {
-    this.child.kill();
+    // `explore` leaves a listener that takes the first SIGTERM.
+    this.child.kill('SIGKILL');
   }
 }

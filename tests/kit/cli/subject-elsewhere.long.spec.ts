@@ -42,6 +42,7 @@ const USES: readonly (readonly [words: string, says: RegExp])[] = [
   ['mapreduce LICENSE --workers 1', /^software \d+$/m],
   ['soak log --seeds 2', /\n26 passed, 0 failed\n$/],
   ['hand-in log --out FOLDER/hand-in.zip', /8 of 8/],
+  ['unpack FOLDER/hand-in.zip', /\bfiles\b/],
 ];
 /** These commands read stdin or start programs that print, so each needs its own process. */
 const ALONE = /^(play|quiz|hunt|coverage|run|mapreduce|hand-in) /;

@@ -33,7 +33,8 @@ export function stagedSolution(unit: Unit, written: readonly string[], folder: s
     const solved = fs.readFileSync(path.join(root, 'reference', file), 'utf8');
     let text = solved;
     for (const [name, body] of [...bodiesIn(solved)].reverse()) {
-      const call = new RegExp(`todo\\(${lab.number}, '.+?'`).exec(blanks.get(name)?.getText() ?? '');
+      const blank = blanks.get(name)?.getText() ?? '';
+      const call = new RegExp(`todo\\(${lab.number}, '.+?'`).exec(blank);
       if (!call || [name, ...name.split('.')].some(word => written.includes(word))) continue;
       text = `${text.slice(0, body.getStart())}{ return ${call[0]}); }${text.slice(body.end)}`;
     }
