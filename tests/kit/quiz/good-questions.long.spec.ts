@@ -109,9 +109,9 @@ describe('questions about the reference', () => {
     }
   });
 
-  it('list the messages under way only where the answer depends on all of them', () => {
+  it('list the messages in flight only where the answer depends on all of them', () => {
     for (const question of asked) {
-      expect(pictureOf(question).includes('Under way'), question.asks)
+      expect(pictureOf(question).includes('In flight'), question.asks)
         .to.equal(question.asks.startsWith('One message is lost'));
     }
   });
