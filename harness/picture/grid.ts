@@ -112,7 +112,9 @@ function layOutGrid(
   });
   const entries = rows.flatMap(({log}) => [...log.values()].slice(0, 30));
   const hasLabels = entries.some(({command}) => command !== undefined);
-  const room = Math.floor((width - left - 4) / (hasLabels ? 62 : CELL_WIDTH.min));
+  const indexWidths = entries.map(({index}) => textWidth(String(index), 12) + 4);
+  const narrowest = Math.max(hasLabels ? 62 : CELL_WIDTH.min, ...indexWidths);
+  const room = Math.floor((width - left - 4) / narrowest);
   const columns = chooseColumns(rows, {room: clamp(room, 2, 24), isBlamed});
   return {
     columns, left, fields, rowHeight, width, isBlamed,
