@@ -41,7 +41,8 @@ export function addMakersCommands(program: Command): void {
       require('./versions/versions') as typeof import('./versions/versions'), 'versionsCommand'));
   program.command('screenshot')
     .description('remake the README\'s moving picture from two runs of the warm-up')
-    .option('--out <file>', 'the picture to write (default: docs/demo.svg)')
+    .option('--out <file>', 'an .svg, or a .png for a still (default: docs/demo.svg)')
+    .option('--browser <program>', 'for a .png: Chromium or Chrome', '/usr/bin/chromium')
     .action(lazily(() =>
       require('./screenshot') as typeof import('./screenshot'), 'screenshotCommand'));
   program.command('soak')

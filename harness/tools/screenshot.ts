@@ -35,13 +35,34 @@ svg .good { fill: #1f7a48; font-weight: 700; }
 /** A frame is a list of SVG elements. */
 type Frame = readonly string[];
 
-export async function screenshotCommand(options: {readonly out?: string}): Promise<void> {
+export async function screenshotCommand(
+  options: {readonly out?: string; readonly browser: string},
+): Promise<void> {
   const {out = path.join(root, 'docs/demo.svg')} = options;
-  if (!out.endsWith('.svg') || !fs.existsSync(path.dirname(out))) {
-    throw new WrongUse(`--out takes an .svg file in a folder that exists, not "${out}"`);
+  if (!/\.(svg|png)$/.test(out) || !fs.existsSync(path.dirname(out))) {
+    throw new WrongUse(`--out takes an .svg or .png file in a folder that exists, not "${out}"`);
   }
-  fs.writeFileSync(out, await drawDemo());
+  const demo = await drawDemo();
+  fs.writeFileSync(out, out.endsWith('.png') ? await takeStill(demo, options.browser) : demo);
   process.stdout.write(`Wrote ${out}\n`);
+}
+
+async function takeStill(svg: string, executablePath: string): Promise<Buffer> {
+  if (!fs.existsSync(executablePath)) {
+    throw new WrongUse(`there is no browser at ${executablePath}: name one with --browser`);
+  }
+  if (!fs.existsSync(path.join(root, 'node_modules/playwright-core'))) {
+    throw new WrongUse('this needs playwright-core, which `npm ci` installs in a clone of the kit');
+  }
+  const {chromium} = require('playwright-core') as typeof import('playwright-core');
+  const browser = await chromium.launch({executablePath});
+  try {
+    const page = await browser.newPage({reducedMotion: 'reduce'});
+    await page.setContent(svg);
+    return await page.locator('body > svg').screenshot();
+  } finally {
+    await browser.close();
+  }
 }
 
 export async function drawDemo(): Promise<string> {
