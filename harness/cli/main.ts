@@ -8,6 +8,7 @@
 import {Command, CommanderError} from 'commander';
 import {OPTIMIZE_LATE, setV8Flags} from '../host/inline-little';
 import {kitBuild} from '../parts/build';
+import {bugAdvice} from '../report/bug-advice';
 import {progress} from '../system/progress';
 import {removeLeftovers} from '../system/remove-folder.js';
 import {HAS_REFERENCE} from './command-words';
@@ -32,8 +33,6 @@ const MISTAKES = new Set([
 const DISK_REFUSALS = new Set(['EACCES', 'EDQUOT', 'EFBIG', 'ENOSPC', 'EPERM', 'EROFS']);
 /** Error codes like these, but about ports and processes. */
 const OF_NO_DISK = /^(bind|connect|kill|listen|spawn)/;
-
-const KIT_BUG = 'This is a bug in the lab kit, not in your code. Please send us these lines:\n';
 
 /** Runs a command and sets the process's exit code. */
 export async function main(typed: readonly string[]): Promise<void> {
@@ -103,7 +102,7 @@ export function explain(error: unknown, help: string): number {
     return EXIT.noResult;
   }
   const text = error instanceof Error ? error.stack ?? error.message : String(error);
-  process.stderr.write(`${KIT_BUG}${text}\n`);
+  process.stderr.write(`${kitBugHeading()}${text}\n`);
   return EXIT.kitBug;
 }
 
@@ -117,10 +116,14 @@ function isDiskRefusal(error: unknown): error is Error {
 /** Node.js ends with 1 after an error that nothing caught, and that would say "a test failed". */
 function reportStrayBug(): void {
   const onExit = (): void => {
-    process.stderr.write(KIT_BUG);
+    process.stderr.write(kitBugHeading());
     process.exitCode = EXIT.kitBug;
   };
   process.once('exit', onExit);
   // The process goes on where somebody caught the error after all, as mocha does.
   setImmediate(() => process.removeListener('exit', onExit));
+}
+
+function kitBugHeading(): string {
+  return `This is a bug in the lab kit, not in your code.\n${bugAdvice()}\n`;
 }

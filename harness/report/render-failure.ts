@@ -9,6 +9,7 @@
  */
 import {boxesAtEnd} from '../world/circumstances';
 import {ERROR_OF_KIT} from '../scenario/kit-error';
+import {bugAdvice} from './bug-advice';
 import {handoutOf} from '../scenario/outcome';
 import type {FailureReport, ScenarioResult, ServerRow} from '../scenario/outcome';
 import {playCommandFor, replayCommandFor} from '../scenario/token';
@@ -50,7 +51,6 @@ export const FIRST_LINES: Readonly<Record<FailureKind, RegExp>> = {
 };
 
 const KIT_LINE = 'This is a bug in the lab kit, not in your Raft.';
-const KIT_ADVICE = 'Please send these lines, with the command after Replay, to your instructor.';
 
 /** How many lines each part may take; tried from the most generous to the tightest. */
 interface Room {
@@ -276,8 +276,9 @@ class FailureWriter {
 }
 
 function claimOf(parts: FailureParts): string[] {
-  if (parts.kind !== 'kit' || parts.rule === ERROR_OF_KIT) return [parts.claim];
-  return [KIT_LINE, parts.claim, KIT_ADVICE];
+  if (parts.kind !== 'kit') return [parts.claim];
+  if (parts.rule === ERROR_OF_KIT) return [parts.claim, bugAdvice()];
+  return [KIT_LINE, parts.claim, bugAdvice()];
 }
 
 function factLines(facts: readonly Fact[], look: Look, most: number): string[] {

@@ -32,7 +32,8 @@ export interface CourseLab {
 /** Keys are numbers of labs. */
 export type Course = Readonly<Record<string, CourseLab>>;
 
-interface CopySettings {
+export interface CopySettings {
+  readonly role?: string;
   readonly build?: string;
   readonly course?: Course;
   readonly handout?: {readonly guidance?: string; readonly selfStudy?: boolean};

@@ -12,6 +12,7 @@ import path from 'node:path';
 import {explain} from '../../../harness/cli/main';
 import {WrongUse} from '../../../harness/system/wrong-use';
 import {CannotWrite} from '../../../harness/grade/run/journal';
+import {bugAdvice} from '../../../harness/report/bug-advice';
 import {flotilla} from './run-flotilla';
 
 const ofSystem = (code: string): Error => Object.assign(new Error(`${code}: no, write`), {code});
@@ -51,6 +52,12 @@ describe('the exit code', () => {
     fs.rmSync(folder, {recursive: true});
     expect(code).to.equal(70);
     expect(err).to.match(/^This is a bug in the lab kit.*\n[^]*Error: stray/);
+    expect(err).to.include('CONTRIBUTING.md');
+  });
+
+  it('70 sends only the students of a course to its staff', () => {
+    expect(bugAdvice({role: 'student'})).to.include('staff');
+    expect(bugAdvice({role: 'student', handout: {selfStudy: true}})).to.include('CONTRIBUTING.md');
   });
 
   it('is 3 for a grade that cannot be written', () => {
