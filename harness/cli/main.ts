@@ -8,7 +8,6 @@
 import {Command, CommanderError} from 'commander';
 import {OPTIMIZE_LATE, setV8Flags} from '../host/inline-little';
 import {kitBuild} from '../parts/build';
-import {bugAdvice} from '../report/bug-advice';
 import {progress} from '../system/progress';
 import {removeLeftovers} from '../system/remove-folder.js';
 import {HAS_REFERENCE} from './command-words';
@@ -125,5 +124,6 @@ function reportStrayBug(): void {
 }
 
 function kitBugHeading(): string {
+  const {bugAdvice} = require('../report/bug-advice') as typeof import('../report/bug-advice');
   return `This is a bug in the lab kit, not in your code.\n${bugAdvice()}\n`;
 }
