@@ -117,7 +117,7 @@ async function proveUnwritten(
   const unwritten = labs.filter(lab => filesOf([lab]).some(({file}) => !isUnlocked(choice, file)));
   if (unwritten.length === 0) return;
   const ran = expectCode(await testIn(folder, [...words, '--verbose']), 1);
-  expectText(ran, /^Subject: skeleton \(from package\.json\)\n/m);
+  expectText(ran, /^Subject: skeleton \(your code\)\n/m);
   const isBare = choice.unlocked.length === 0 && neededFiles(choice).length === 0;
   if (isBare) expectText(ran, /\n0 passed, \d+ failed\n$/);
   for (const {number} of unwritten) {

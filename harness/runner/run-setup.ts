@@ -102,7 +102,8 @@ function isSelection({grep, id, step}: TestOptions): boolean {
 
 function subjectLine({subject: {name, program}, options}: TestRun): string {
   if (program !== undefined) return `${program.command} (in ${program.shownFolder})`;
-  return `${name}${options.subject === undefined ? ' (from package.json)' : ''}`;
+  if (options.subject !== undefined) return name;
+  return name === 'skeleton' ? 'skeleton (your code)' : `${name} (from package.json)`;
 }
 
 /** Whether nothing was asked for but the tests of a lab. */
