@@ -52,21 +52,21 @@ export function installSnapshotFor(
  * A follower receives a snapshot (§7; Figure 13, receiver).
  *
  * As with AppendEntries, a request from an earlier term is refused or ignored, and any other comes
- * from the leader of currentTerm: this server is its follower, and restarts its election timer. A
+ * from the leader of currentTerm: this server is its follower, and resets its election timer. A
  * refusal carries currentTerm and lastIncludedIndex 0. Danger: S1 sends a snapshot up to 8 in term
  * 1, loses an election, and leads again in term 3; the snapshot arrives now, and S2, in term 3
  * too, refuses it with term 3 and index 8; S1 counts S2, which has none of these entries, for all
  * eight.
  *
  * Then there are three cases:
- * - This server knows all entries up to lastIncludedIndex to be committed: it needs nothing. It
- *   has, or will get, from its own log what the snapshot holds. Nothing goes back to an older
+ * - The server already knows that all entries up to lastIncludedIndex are committed. It does not
+ *   need the snapshot, because its own log leads to the same state. Nothing goes back to an older
  *   state.
- * - Its log has the entry at lastIncludedIndex, of lastIncludedTerm: what follows it stays, and is
- *   still good. Danger: S2 has acknowledged entry 8; a snapshot up to 5, sent long ago, arrives; S2
- *   throws its whole log away; S1 has counted S2 for entry 8, which is now nowhere but on S1.
- * - Anything else: the whole log goes (resetTo in log.ts).
- * In the last two the snapshot is now this server's own, and what it holds is committed and
+ * - Its entry at lastIncludedIndex has the term lastIncludedTerm. It keeps the entries after that
+ *   one. Danger: S2 has acknowledged entry 8; a snapshot up to 5, sent long ago, arrives; S2 throws
+ *   its whole log away; S1 has counted S2 for entry 8, which is now nowhere but on S1.
+ * - Otherwise, it discards its whole log (resetTo in log.ts).
+ * In the last two cases, the server stores the snapshot. Everything in it counts as committed and
  * applied: commitIndex and lastApplied move to lastIncludedIndex. server.ts hands it to the
  * service.
  *
@@ -100,9 +100,9 @@ export function handleInstallSnapshot(
 /**
  * The leader receives the results of an InstallSnapshot, perhaps late or twice (§7).
  *
- * Treat them like the results of AppendEntries: only for the leader of the term they carry. The
- * follower now equals this log up to results.lastIncludedIndex, so matchIndex and nextIndex rise to
- * it, if that is higher, and never fall.
+ * Results count only for the leader of the term that they carry. The follower now matches the
+ * leader up to results.lastIncludedIndex. Raise matchIndex to that index and nextIndex to the one
+ * after it, but never lower either.
  */
 export function receiveInstallSnapshotResults(
   server: RaftServer, from: ServerId, results: InstallSnapshotResults,

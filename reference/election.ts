@@ -15,11 +15,11 @@ import {observeTerm} from '#solution/terms';
 /**
  * Starts an election: this server campaigns in a new term (§5.2; Figure 2, "Candidates").
  *
- * It enters the next term, also if it is a candidate already, whose last election ended in a split
- * vote. In the new term it knows no leader, and has one vote, its own: the votes of the last
- * election died with their term. It restarts its election timer, to try again if this fails.
+ * The server moves to the next term, even if it is already a candidate after a split vote. In the
+ * new term it knows no leader, and has only its own vote. Votes from the previous election no
+ * longer count. It resets its election timer, so that it tries again if this election fails.
  *
- * In a cluster of one its own vote is a majority: it becomes the leader before this returns.
+ * In a cluster of one, its own vote is a majority: it becomes the leader before this returns.
  * Otherwise server.ts calls requestVoteFor for every other server next.
  */
 export function becomeCandidate(server: RaftServer): void {
@@ -36,9 +36,9 @@ export function becomeCandidate(server: RaftServer): void {
 /**
  * The RequestVote to send to `voter` (§5.2, §5.4.1; Figure 2, "RequestVote RPC", arguments).
  *
- * Every voter is asked the same: for its vote in currentTerm, for a candidate whose log ends with
- * lastLogIndex and lastLogTerm. You may return undefined if there is nothing to ask: this server is
- * not a candidate, or has this voter's vote already. Then nothing is sent.
+ * Every voter gets the same request. It asks for a vote in currentTerm, and describes the
+ * candidate's last entry with lastLogIndex and lastLogTerm. You may return undefined if there is
+ * nothing to ask: this server is not a candidate, or has this voter's vote already.
  */
 export function requestVoteFor(
   server: RaftServer, voter: ServerId,
@@ -57,13 +57,13 @@ export function requestVoteFor(
  * Decides whether a candidate gets this server's vote (§5.2, §5.4.1; Figure 2, "RequestVote RPC").
  *
  * A vote is granted only if all of this holds:
- * - The request is of currentTerm (after observeTerm: an earlier one is stale).
- * - This server has not voted in currentTerm, or has voted for this very candidate: the results may
- *   have been lost, and the request is sent again.
+ * - After observeTerm, the request's term equals currentTerm. An earlier term is stale.
+ * - This server has not voted in currentTerm, or has voted for this same candidate. A candidate may
+ *   ask again if the results were lost.
  * - The candidate's log is at least as up to date as this one (§5.4.1). The log whose last entry
- *   has the later term is the more up to date; of two that end in the same term, the longer.
+ *   has the later term is more up to date. If those terms are equal, the longer log is.
  *
- * Granting a vote restarts the election timer, so that the candidate has time to win. Refusing does
+ * Granting a vote resets the election timer, so that the candidate has time to win. Refusing does
  * not. Danger: S3 lacks committed entries and keeps starting elections; S1 and S2 refuse, but
  * restart their timers each time; so the two servers that could win never start an election.
  *
@@ -96,7 +96,7 @@ export function handleRequestVote(
  * results must carry currentTerm. Count voters, not messages: the same vote may arrive twice.
  * With the votes of a majority of all servers, its own included, it becomes the leader.
  *
- * A refusal of the same term is no reason to give up: others may still vote for this server.
+ * A refusal in the same term is no reason to give up: others may still vote for this server.
  */
 export function receiveRequestVoteResults(
   server: RaftServer, from: ServerId, results: RequestVoteResults,
@@ -112,10 +112,10 @@ export function receiveRequestVoteResults(
 /**
  * Makes this server the leader of currentTerm (§5.2; Figure 2, "Leaders").
  *
- * It leads, knows that it does (leaderId), keeps no votes any longer, and prepares nextIndex and
- * matchIndex by initializeLeader of lab 3. Its log stays as it is: a leader never removes an entry
- * of its own (Leader Append-Only). server.ts then sends AppendEntries to every other server, so
- * that nobody else starts an election.
+ * The server takes the role of leader, sets leaderId to itself, and clears votesGranted. It then
+ * calls your initializeLeader from lab 3 to set up nextIndex and matchIndex. Its log stays as it
+ * is: a leader never removes an entry of its own (Leader Append-Only). server.ts then sends
+ * AppendEntries to every other server, so that nobody else starts an election.
  *
  * In the tests of labs 3 and 4 a placeholder does this when the harness appoints a leader.
  */

@@ -86,14 +86,14 @@ export class KvClient implements KvClientRules {
    *
    * - Ignore results with another serial or another clientId. They answer an operation that is
    *   over, or one from before this client restarted.
-   * - `ok` is the outcome, whoever sends it. Remember the server: it leads, so ask it first next
-   *   time, or every operation begins with a refusal.
+   * - `Results with ok carry the outcome, whichever server sent them. Remember the server: it
+   *   leads, so ask it first next time, or every operation begins with a refusal.
    * - A refusal may name the leader: ask that one at once. If it names nobody, an election is under
    *   way: pause, and then go on to the next server. Without the pause you flood a cluster that has
    *   no leader. Two servers may send you back and forth until they learn who leads, so that case
    *   needs a pause too.
-   * - No results within side.requestTimeoutMs of a request: ask the next server. Requests and
-   *   results are lost, servers crash, and a leader that was cut off may never answer.
+   * - If no results arrive within side.requestTimeoutMs, ask the next server. Requests and results
+   *   get lost, servers crash, and a leader that was cut off may never answer.
    *
    * Neither a refusal nor a timeout says that nothing was done: the next server is asked the same
    * question, with the same serial. The client never gives up.

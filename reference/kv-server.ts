@@ -33,12 +33,12 @@ export class KvServer implements Service {
   /**
    * A client asks. respond is called now, or in a later input, once, or never (§8).
    *
-   * - A write goes into the log (raft.submit) and waits there: apply answers it. If this server
-   *   does not lead, it says so, and names the leader if it knows one.
+   * - A write goes into the log (raft.submit) and waits until apply answers it. If this server does
+   *   not lead, it says so, and names the leader if it knows one.
    * - A write whose outcome is known already (KvStore.outcomeOf) is answered at once.
-   * - A read makes no entry: raft.read() says when the state may be read, and then the store is
-   *   asked (end of §8). The store alone is not enough. Danger: S1 leads and is cut off from the
-   *   others, but not from C1; S2 is elected, and sets x to 2; C1 asks S1, whose store says 1.
+   * - A read adds no entry. Wait until raft.read() allows it, and then read the store (end of §8).
+   *   Without that wait, the value may be stale. Danger: S1 leads and is cut off from the others,
+   *   but not from C1; S2 is elected, and sets x to 2; C1 asks S1, whose store says 1.
    *
    * A refusal only means "I do not lead", never "it was not done". The entry of the request may be
    * in the log, and be committed by another leader.

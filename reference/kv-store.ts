@@ -31,10 +31,10 @@ export class KvStore {
    * each operation what that is).
    *
    * A command may appear in the log twice: its client was not answered in time and asked another
-   * server. So the store remembers for each clientId the last serial it has applied, and what came
-   * of it: the same serial again changes nothing and has the same outcome; an earlier one is a late
-   * copy, whose client has long been answered: it changes nothing, and may return null. A command
-   * without a session is applied each time.
+   * server. For each clientId, the store remembers the last serial that it has applied, and its
+   * outcome. A command with the same serial changes nothing, and returns that outcome. A command
+   * with an earlier serial is a late copy, which nobody is waiting for. It changes nothing, and may
+   * return null. A command without a session is applied each time.
    *
    * Danger: C1's append is in the log of S1, and S1 crashes before it can answer; C1 asks S2, which
    * leads now, and S2 puts it into the log again; whoever looks for copies only when a request

@@ -19,10 +19,10 @@ interface Read {
 /*
  * Why a leader must not simply answer from its own state: S1 leads term 1 and is cut off; S2 is
  * elected in term 2 and commits a write; a client that can still reach S1 reads there. S1 believes
- * that it leads, and returns stale data. So a leader makes sure, after it was asked and before it
- * answers, that a majority still followed it: each AppendEntries carries a round, the given half
- * echoes it in the results, and a majority of answers to a round that began after the question
- * prove that nobody had replaced this leader when the question came.
+ * that it leads, and returns stale data. After a read arrives, the leader must confirm that a
+ * majority still follows it. Each AppendEntries carries a round number, and the kit copies it into
+ * the results. If a majority answers a round that began after the read arrived, nobody had replaced
+ * this leader when the read arrived.
  */
 export class Reads implements ReadRules {
   private round = 0;
@@ -37,10 +37,10 @@ export class Reads implements ReadRules {
   constructor(protected readonly server: TimedServer) {}
 
   /**
-   * This server has just become the leader. What earlier leaders committed is in its log, but it
-   * does not know how far that goes until an entry of its own term is committed (§5.4.2). So it
-   * appends one that does nothing, at once: server.append(null). Without it, reads in a term in
-   * which nobody writes would wait for ever (§8).
+   * This server has just become the leader. The leader has every committed entry, but does not know
+   * which ones they are until an entry of its own term is committed (§5.4.2). So it appends one
+   * that does nothing, at once: server.append(null). Without it, reads in a term in which nobody
+   * writes would wait forever (§8).
    */
   leadershipBegan(): void {
     this.answered.clear();
@@ -58,15 +58,15 @@ export class Reads implements ReadRules {
 
   /**
    * A client wants to read. The promise resolves to false if this server does not lead, or no
-   * longer leads before the read is safe. A leader that is not sure yet waits, however long. It
-   * resolves to true when all of this has happened:
-   * - An entry of this leader's term is applied, and with it all that earlier leaders committed.
-   * - After the question, a majority has answered that it follows this leader; it counts itself.
-   * - The state machine has been given all that was committed when the question came.
-   *
+   * longer leads before the read is safe. A leader that is not sure yet waits, however long. The
+   * promise resolves to true when all of this has happened:
+   * - An entry of this leader's term is applied, and with it everything that earlier leaders
+   *   committed.
+   * - Since the read arrived, a majority has confirmed this leader. The leader counts itself.
+   * - The state machine has applied everything that was committed when the read arrived.
    * Danger: S1 has confirmed that it leads, and a read comes; S1 relies on that confirmation;
-   * between the two S2 was elected and committed a write. Only what is confirmed after the question
-   * counts.
+   * between the two S2 was elected and committed a write. Only a round that began after the read
+   * arrived counts.
    */
   read(): Promise<boolean> {
     const {state} = this.server;

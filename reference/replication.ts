@@ -15,9 +15,9 @@ import {becomeFollower, observeTerm} from '#solution/terms';
 /**
  * Prepares what a new leader keeps about each other server (§5.3; Figure 2, "State").
  *
- * nextIndex starts right after the leader's last entry, a guess that the consistency check will
- * correct, and matchIndex at 0, because nothing is known yet. This server itself has no entry in
- * them. Whatever an earlier leadership left there is void: a follower may have cut those entries.
+ * nextIndex starts right after the leader's last entry. That is a guess, which the consistency
+ * check will correct. matchIndex starts at 0, because nothing is known yet. Discard any values from
+ * an earlier term as leader: a follower may have removed those entries since.
  */
 export function initializeLeader(server: RaftServer): void {
   const {state, self, servers} = server;
@@ -33,9 +33,9 @@ export function initializeLeader(server: RaftServer): void {
 /**
  * The AppendEntries that `follower` needs next (§5.3; Figure 2, "AppendEntries RPC", arguments).
  *
- * It carries all entries from nextIndex on. prevLogIndex and prevLogTerm name the entry just before
- * them; both are 0 when there is none. With no entries left to send it is a heartbeat, and it
- * makes the same claim about the entry before: the follower checks a heartbeat like any other.
+ * The request carries all entries from nextIndex on. prevLogIndex and prevLogTerm name the entry
+ * just before them; both are 0 when there is none. If there are no entries to send, the request is
+ * a heartbeat, and both fields are set in the same way.
  *
  * Changes nothing: the message may be lost, so only results move nextIndex. server.ts calls this
  * for every follower of a new leader, and again after results that left something to send.
@@ -62,18 +62,18 @@ export function appendEntriesFor(server: RaftServer, follower: ServerId): Append
  * stays in the dark until it hears from somebody else.
  *
  * Any other request comes from the leader of currentTerm, whether or not the check that follows
- * succeeds. So this server is its follower (also if it was a candidate until now, §5.2), remembers
- * leaderId, and restarts its election timer.
+ * succeeds. So this server is its follower (even if it was a candidate until now, §5.2), remembers
+ * leaderId, and resets its election timer.
  *
  * Then the log decides (your appendEntries of lab 1). If it accepts, matchIndex is the last index
- * that *this request* confirms: prevLogIndex and as many more as it carried. Danger: S3 holds 5
- * entries, the last two from an old leader; S1 sends a heartbeat with prevLogIndex 3; S3 answers
- * with its own lastIndex, 5, and S1 counts two entries it never sent as replicated.
+ * that *this request* confirms: prevLogIndex plus the number of entries in the request. Danger: S3
+ * holds 5 entries, the last two from an old leader; S1 sends a heartbeat with prevLogIndex 3; S3
+ * answers with its own lastIndex, 5, and S1 counts two entries it never sent as replicated.
  *
- * If it does not, the refusal carries the request's prevLogIndex, and a hint, so that the leader
- * need not back up entry by entry (end of §5.3): conflictTerm, the term of this server's entry at
- * prevLogIndex, and conflictIndex, the first index of that term in this log. If the log ends before
- * prevLogIndex, there is no conflictTerm, and conflictIndex is lastIndex + 1.
+ * If the log refuses, the results carry the request's prevLogIndex. They also carry a hint, so that
+ * the leader need not back up entry by entry (end of §5.3). conflictTerm is the term of this
+ * server's entry at prevLogIndex, and conflictIndex is the first index of that term in this log. If
+ * the log ends before prevLogIndex, there is no conflictTerm, and conflictIndex is lastIndex + 1.
  */
 export function handleAppendEntries(
   server: RaftServer, request: AppendEntriesArguments,
@@ -103,19 +103,19 @@ export function handleAppendEntries(
 /**
  * The leader receives the results of an AppendEntries, perhaps late or twice (§5.3; Figure 2).
  *
- * Results may answer a very old request. They count only if this server is the leader of the very
- * term they carry: if it lost and won again, results from its first time mean nothing.
+ * Results count only if this server is the leader, and they carry its current term. If it stepped
+ * down and was elected again, results from its earlier term mean nothing.
  *
- * A success says that the follower equals this log up to results.matchIndex: matchIndex rises to
- * it, if it is higher, and nextIndex follows. Neither falls when an older success arrives late.
+ * A success says that the follower's log matches the leader's up to results.matchIndex. Raise
+ * matchIndex to that index if it is higher, and move nextIndex with it.
  *
  * A refusal says that the entry at results.prevLogIndex does not match. If appendEntriesFor would
  * name another entry now, nextIndex has moved since, and the refusal answers an older request:
  * ignore it. Otherwise nextIndex moves back as far as the hint allows (end of §5.3):
- * - This log has entries of conflictTerm before prevLogIndex: to right after the last of them.
- * - It has none, or the refusal carries no conflictTerm: to conflictIndex.
- * - The refusal carries no hint at all, which a follower is free to do: by one.
- * By at least one in any case, but never below matchIndex + 1: what has matched once stays matched.
+ * - If the leader has entries of conflictTerm before prevLogIndex, move to just after the last one.
+ * - If it has none, or the refusal carries no conflictTerm, move to conflictIndex.
+ * - If the refusal carries no hint at all, which is allowed, move back by one.
+ * Always move back by at least one, but never below matchIndex + 1.
  *
  * There is no need to send anything: if this changed what is known of the follower, and entries
  * are left, server.ts calls appendEntriesFor right afterwards.

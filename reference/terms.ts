@@ -11,7 +11,7 @@ import type {RaftServer} from '#raft';
 /**
  * Learns that `term` exists, from a request or from results (§5.1; Figure 2, "Rules for Servers").
  *
- * A later term than currentTerm means that this server is behind: it becomes a follower in that
+ * A term later than currentTerm means that this server is behind: it becomes a follower in that
  * term at once, even if it is the leader. A term that is equal or earlier changes nothing.
  *
  * Nobody calls this for you. Every function of labs 3 and 5 that is given a message calls it first,
@@ -25,13 +25,13 @@ export function observeTerm(server: RaftServer, term: number): void {
  * Makes this server a follower in `term`, which is currentTerm or a later one (§5.1, §5.2).
  *
  * There are two ways to get here, and they differ in what is forgotten:
- * - The term is later. The server enters it, and there it has voted for nobody and knows no leader.
+ * - The term is later. It has not voted in that term, and does not know its leader.
  * - The term is the same: a candidate finds out that another server won. It keeps votedFor. Danger:
  *   S2 votes for itself in term 3; hears from S1, the leader of term 3, and forgets its vote; then
  *   votes for S3, also in term 3. It has voted twice, and two servers may lead one term (§5.2).
  *
- * Both ways end what only candidates and leaders keep: votesGranted, nextIndex and matchIndex are
- * emptied. The log, commitIndex and lastApplied stay as they are. So does the election timer: a
+ * In both cases, clear the fields that only candidates and leaders use: votesGranted, nextIndex and
+ * matchIndex. The log, commitIndex and lastApplied stay as they are. So does the election timer: a
  * later term may come from a candidate, so it does not show that a leader is alive.
  */
 export function becomeFollower(server: RaftServer, term: number): void {

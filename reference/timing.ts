@@ -59,10 +59,10 @@ export class Timing implements TimingRules {
   }
 
   /**
-   * This server has won an election. It tells everybody at once, so that nobody else stands, and
-   * from now on sends each follower something at least every heartbeatIntervalMs (§5.2), also one
-   * that does not answer, or whose answer it waits for: server.sendHeartbeat carries no entries.
-   * Its own election timer stops.
+   * This server has won an election. The leader sends to every follower at once, so that none of
+   * them starts an election. After that, it sends each follower something at least every
+   * heartbeatIntervalMs (§5.2). That includes followers that are busy or do not answer.
+   * server.sendHeartbeat carries no entries. Its own election timer stops.
    */
   leadershipBegan(): void {
     clearTimeout(this.electionTimer);
@@ -74,8 +74,8 @@ export class Timing implements TimingRules {
   }
 
   /**
-   * This server leads no longer: it sends no more heartbeats, and it needs an election timer again,
-   * because stepping down has not started one.
+   * The server stops sending heartbeats. It needs an election timer again, because stepping down
+   * has not started one.
    */
   leadershipEnded(): void {
     clearInterval(this.heartbeatTimer);

@@ -63,9 +63,9 @@ export function memoryAtFirst(): Memory {
 /**
  * A snapshot begins at this server.
  *
- * It records its own tokens. Before it sends anything else, it sends a marker over each link that
- * leads away from it. From now on it records what arrives on each link that leads to it. Where no
- * link leads to it, its part is complete at once: no marker will come.
+ * It records its own tokens. Before it sends anything else, it sends a marker over each outgoing
+ * link. From now on it records what arrives on each incoming link. Where no link leads to it, its
+ * part is complete at once: no marker will come.
  */
 export function startSnapshot(server: TokenServer, snapshot: SnapshotId): void {
   record(server, snapshot);
@@ -75,8 +75,8 @@ export function startSnapshot(server: TokenServer, snapshot: SnapshotId): void {
 /**
  * A message with tokens has arrived.
  *
- * They are this server's from now on, whether a snapshot is being taken or not. If they were under
- * way when the snapshot was taken, they belong to it, too.
+ * They are this server's from now on, whether a snapshot is being taken or not. Tokens that were
+ * under way belong to the snapshot too.
  *
  * @param count how many tokens the message brings.
  */
@@ -90,8 +90,8 @@ export function receiveToken(server: TokenServer, from: ServerId, count: number)
 /**
  * A marker has arrived.
  *
- * - If it is the first of this snapshot, the snapshot has reached this server: this is its cut.
- * - Each marker ends the record of its link: what comes after it was sent later.
+ * - The first marker of a snapshot that has not reached this server yet is the server's cut.
+ * - Each marker ends the recording of its link. Anything after it was sent after the sender's cut.
  * - With the last one, this server's part is complete.
  *
  * Danger: markers of one snapshot come at different times, each over its own link.

@@ -137,9 +137,9 @@ export function startBallot(server: PaxosServer): Prepare {
 /**
  * An acceptor is asked to take part in a ballot.
  *
- * It refuses if it has given its promise to a later ballot. Otherwise it promises: from now on it
- * takes part in no earlier one. The proposer relies on that. It is about to choose a value by what
- * the acceptors have accepted so far, and nothing may be added to that behind its back.
+ * The acceptor refuses if it has promised a later ballot. Otherwise it promises: from now on it
+ * takes part in no earlier one. The proposer relies on that. It is about to choose a value based on
+ * what the acceptors have accepted so far, and nothing may be added to that behind its back.
  *
  * The promise must be on the disk, appended and synced, before this returns.
  *
@@ -155,10 +155,10 @@ export function handlePrepare(server: PaxosServer, {ballot}: Prepare): Promised 
 /**
  * The proposer hears that an acceptor takes part in a ballot.
  *
- * Once a majority of all servers takes part in its latest ballot, it returns the Accept for all,
- * and `state.value` is the value in it. That is what the proposer wants only if none of them has
- * accepted anything. Otherwise a value may be chosen already, and it must not be overruled: the
- * proposer takes the one that was accepted in the latest ballot.
+ * Once a majority of all servers takes part in its latest ballot, the proposer returns an Accept
+ * for all servers, and stores its value in state.value. It may use its own value only if none of
+ * them has accepted anything. Otherwise a value may be chosen already, and it must not be
+ * overruled: the proposer takes the one that was accepted in the latest ballot.
  *
  * A promise for an earlier ballot means nothing any more. A ballot has one value, so later
  * promises for it change nothing either: return undefined.
@@ -179,8 +179,8 @@ export function receivePromised(
 /**
  * An acceptor is asked to accept the value of a ballot.
  *
- * It refuses if it has given its promise to a later ballot, and accepts otherwise. It need not have
- * heard the Prepare. To accept is also a promise: it takes part in no earlier ballot from now on.
+ * The acceptor refuses if it has promised a later ballot, and accepts otherwise. It need not have
+ * heard the Prepare. Accepting is also a promise: it takes part in no earlier ballot from now on.
  *
  * What it accepts must be on the disk, appended and synced, before this returns.
  *
@@ -201,10 +201,10 @@ export function handleAccept(
 /**
  * The proposer hears that an acceptor has accepted the value of a ballot.
  *
- * Once a majority of all servers has accepted the value of its latest ballot, that value is
- * chosen: it returns the Learn for all. Until then, and for any other ballot, it returns
- * undefined. Count servers and not messages, because the same message may come twice. When more
- * of them come later, return the Learn again or undefined, as you like.
+ * Once a majority of all servers has accepted the value of its latest ballot, that value is chosen:
+ * the proposer returns a Learn for all servers. Until then, and for any other ballot, it returns
+ * undefined. Count servers and not messages, because the same message may come twice. When more of
+ * them come later, return the Learn again or undefined, as you like.
  */
 export function receiveAccepted(
   server: PaxosServer, from: ServerId, {ballot}: Accepted,

@@ -20,12 +20,6 @@ interface Reworded {
 
 const REWORDED: readonly Reworded[] = [
   {
-    claim: 'what this log holds beyond it may be left over from another leader, so commitindex ' +
-      'does not pass it, however far the leader is',
-    page: 'labs/4-commit/README.md',
-    says: 'Entries after lastNewIndex may be left over from another leader',
-  },
-  {
     claim: 'when it did, this server was the leader it followed, whether or not the entries ' +
       'matched',
     page: 'labs/6-timing/README.md',
