@@ -40,7 +40,8 @@ describe('flotilla snapshot', () => {
     ]);
     mine.clean();
     expect(code).to.equal(1);
-    expect(out).to.match(/^Snapshot A records \[0.*\] as under way from S1 to S2 - it was \[1/m);
+    expect(out)
+      .to.match(/^Snapshot A records \[0.*\] as under way from S1 to S2 - it must record \[1/m);
     expect(out.replace(/\s+/g, ' ')).to.include(
       `npx flotilla snapshot ${SERVERS} ${EVENTS} --seed 3 --trace --subject`);
   });
