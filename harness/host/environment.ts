@@ -47,7 +47,7 @@ const LANGUAGE = new Set([
 const ABSENT = new Set([
   'process', 'fetch', 'WebSocket', 'Worker', 'WebAssembly', 'Atomics', 'SharedArrayBuffer',
   'describe', 'it', 'before', 'after', 'beforeEach', 'afterEach',
-  ...Object.getOwnPropertyNames(globalThis)
+  ...globalNames(globalThis)
     .filter(name => !LANGUAGE.has(name) && !isOwn(name) && /^[A-Za-z]\w*$/.test(name))
     // `eval` may not be a parameter; the scan of the source refuses it (source-scan.ts).
     .filter(name => name !== 'eval'),
@@ -85,6 +85,14 @@ export class ForbiddenName extends Error {
 export function insteadOf(name: string): string {
   return Object.hasOwn(INSTEAD, name) ? INSTEAD[name] as string
     : 'a server may use the language, timers, Date and console, and nothing else';
+}
+
+/** A Web Worker inherits some of its globals, such as `self`. */
+function globalNames(scope: object): readonly string[] {
+  const parent = Reflect.getPrototypeOf(scope);
+  if (parent === null) return [];
+  const own = Object.getOwnPropertyNames(scope).filter(name => name !== 'constructor');
+  return [...own, ...globalNames(parent)];
 }
 
 function isOwn(name: string): boolean {

@@ -75,7 +75,7 @@ function mapFrame(text: string): string {
   const frame = V8_FRAME.exec(text) ?? OTHER_FRAME.exec(text);
   if (frame === null) return text;
   const [, name = '', address = '', line, column] = frame;
-  const file = decodeURI(address);
+  const file = [...codeMakersByFile.keys()].find(known => encodeURI(known) === address) ?? address;
   const sourceLine = lineFinder(file)({line: Number(line), column: Number(column) - 1});
   const place = `${file}:${sourceLine ?? line}:${column}`;
   // V8 calls a nameless function in evaluated code 'eval', and Firefox calls it 'outer/<'.

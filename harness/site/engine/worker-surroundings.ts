@@ -94,5 +94,11 @@ export const surroundings: Surroundings = {
     const tag = Object.prototype.toString.call(value).slice('[object '.length, -1);
     return TAGS_BY_KIND[kind]?.test(tag) ?? tag === kind;
   },
-  formatValues: formatWithOptions,
+  formatValues: (options, ...values) => formatWithOptions(options, ...values.map(withMessage)),
 };
+
+/** An error is printed as its stack, which in Firefox lacks the message. */
+function withMessage(value: unknown): unknown {
+  if (!(value instanceof Error) || value.stack?.includes('\n    at ') !== false) return value;
+  return `${String(value)}\n${value.stack}`;
+}

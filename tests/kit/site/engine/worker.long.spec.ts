@@ -158,6 +158,7 @@ function testPlaces(): void {
     ['a rejection', 'void Promise.reject(new Error("lost"));', /rejected with Error: lost/],
     ['a syntax error', 'const = 1;', /cannot load/],
     ['a global of the worker', 'postMessage(1);', /uses `postMessage`/],
+    ['an inherited global', 'self.name;', /uses `self`/],
     ['a module of Node.js', 'require("node:assert");', /a browser has no modules/],
   ] as const;
   for (const [title, code, claim] of rows) {
@@ -216,10 +217,11 @@ function testTests(): void {
 
 function testOtherTasks(): void {
   it('replays a run with its prints', async () => {
-    const {files} = withLine('console.log("%d votes", 2, new Set(["S1"]), Buffer.from("a")[0]);');
+    const {files} = withLine(`console.log(new Error("printed"));
+      console.log("%d votes", 2, new Set(["S1"]), Buffer.from("a")[0]);`);
     const {tests} = await shared.worker.ask(ONE_ELECTION, files);
     const replay = await shared.worker.ask({kind: 'replay', token: tests[0]!.token!}, files);
-    expect(replay.text).to.include('2 votes');
+    expect(replay.text).to.include('2 votes').and.to.include('Error: printed');
     expect(JSON.stringify(replay.picture)).to.include('2 votes Set(1) { \'S1\' } 97');
   });
 
