@@ -114,7 +114,7 @@ function tokenOf({lab}: Pick<Story, 'lab'>): Token {
   return {lab, name: 'story', seed: 1, off: [], version: kitVersion()};
 }
 
-/** What has changed since the token was printed. */
+/** Tells what has changed since the token was printed. */
 function newsAbout(token: Token, text: string, digest: string): readonly string[] {
   const news: string[] = [];
   if (!replaysExactly(token)) {

@@ -19,7 +19,8 @@ type Kind = 'correct' | 'broken';
 
 const FILE = 'tests/log.test.ts';
 const REFUSED = 'a correct log is refused';
-const FOLDER = path.join(root, 'tests/1-log/variants');
+/** The digest of these tests finds the folder by its name in quotes. */
+const FOLDER = path.join(root, 'tests/1-log', 'variants');
 const CORRECT = namesIn('correct');
 const ALL: readonly Implementation[] = [
   ...CORRECT.map(name => ({source: sourceOf('correct', name), isCorrect: true})),

@@ -11,7 +11,7 @@ import {runsOfGame} from '../../play/game-runs';
 import {lectureFor, openGame} from '../../play/lecture-game';
 import {LECTURES, lectureTitle} from '../../play/lectures';
 import type {LiveOptions} from '../../play/live-run';
-import {overviewLines} from '../../progress/progress-lines';
+import {nextLines, overviewLines} from '../../progress/progress-lines';
 import type {DrawnRun} from '../../report/output';
 import {verdictKey} from '../../report/since-last-run';
 import {scenariosOf} from '../../runner/own-scenarios';
@@ -181,7 +181,9 @@ async function playLecture(name: string, code: LiveOptions): Promise<Done> {
 
 function status(store: ProgressStore): Done {
   const standings = store.standings();
-  const lines = overviewLines(standings, output.look({}), store.next(standings));
+  const look = output.look({});
+  const next = store.next(standings);
+  const lines = [...overviewLines(standings, look, next), '', ...nextLines(standings, look, next)];
   output.print(`${lines.join('\n')}\n`);
   return {kind: 'done', hasPassed: true, standings};
 }

@@ -20,7 +20,7 @@ import type {RunDigest} from './run-digests';
 import {REFERENCE, WorkerPage, buildWorker} from './worker-page';
 import type {BuiltWorker} from './worker-page';
 
-const LABS = ['warm-up', '1', '2', '3', '4', '5', '6', '7a', '7b', '7c'];
+const LABS = ['warm-up', '1', '2', '3', '4', '5', '6', '7a', '7b', '7c', '7d'];
 /** These labs' tests provoke errors, whose frames are then in the trace. */
 const LABS_WITH_ERRORS = ['1', '2', '7b'];
 const SUBJECT = {name: 'skeleton', folder: path.join(root, 'reference')};
@@ -54,9 +54,14 @@ function withEdit(file: string, find: RegExp, replacement: string): StudentFiles
 
 const forgetfulVoter = () => withEdit('election.ts', /[\w.]*votedFor = [\w.]*candidateId;/, '');
 
-const shared = {} as {built: BuiltWorker; browser: PlainBrowser; worker: WorkerPage};
+interface Shared {
+  built: BuiltWorker;
+  browser: PlainBrowser;
+  worker: WorkerPage;
+}
 
 describe('the site\'s worker', () => {
+  const shared = {} as Shared;
   before(async () => {
     shared.built = await buildWorker(undefined, COURSE_TESTS);
     const packages = path.join(shared.built.copy, 'node_modules');
@@ -64,7 +69,7 @@ describe('the site\'s worker', () => {
   });
   after(() => removeFolder(shared.built.copy));
 
-  describe('as a bundle', testBundle);
+  describe('as a bundle', () => testBundle(shared));
 
   for (const name of casesToTest({usual: ['Chromium'], full: ['Chromium', 'Firefox']})) {
     describe(`in ${name}`, () => {
@@ -77,16 +82,16 @@ describe('the site\'s worker', () => {
       });
       after(() => shared.browser?.close());
 
-      describe('has the runs of Node.js', () => testRuns(isV8));
-      describe('names the line', testPlaces);
-      describe('runs tests', testTests);
-      describe('takes other tasks', testOtherTasks);
-      describe('prints the terminal\'s report', testReports);
+      describe('has the runs of Node.js', () => testRuns(shared, isV8));
+      describe('names the line', () => testPlaces(shared));
+      describe('runs tests', () => testTests(shared));
+      describe('takes other tasks', () => testOtherTasks(shared));
+      describe('prints the terminal\'s report', () => testReports(shared));
     });
   }
 });
 
-function testBundle(): void {
+function testBundle(shared: Shared): void {
   it('takes only the engine and packages from outside the copy', () => {
     const {inputs, copy, engine} = shared.built;
     const outside = inputs.filter(file => !file.startsWith(copy)).map(toKitPath);
@@ -110,13 +115,13 @@ function testBundle(): void {
   });
 }
 
-function testRuns(isV8: boolean): void {
+function testRuns(shared: Shared, isV8: boolean): void {
   const ofKit = (runs: readonly RunDigest[]) => runs.filter(({run}) => !run.startsWith('course-'));
   // Firefox has other words for its errors, and leaves out the classes of methods.
   const withoutTexts = (runs: readonly RunDigest[]) =>
     runs.map(run => (isV8 ? run : {...run, claim: '', trace: ''}));
 
-  for (const lab of casesToTest({usual: LABS, full: [...LABS, '7d']})) {
+  for (const lab of LABS) {
     it(`for the reference in ${lab}`, async () => {
       const order = {lab, seedCount: bySize({usual: 1, full: 3})};
       const expected = await digestRuns(order, SUBJECT);
@@ -149,7 +154,7 @@ function testRuns(isV8: boolean): void {
   }
 }
 
-function testPlaces(): void {
+function testPlaces(shared: Shared): void {
   const rows = [
     ['an endless loop', 'while (true) {}', /does not end/],
     ['endless promises', '(async () => { for (;;) await 1; })();', /does not end/],
@@ -170,7 +175,7 @@ function testPlaces(): void {
   }
 }
 
-function testTests(): void {
+function testTests(shared: Shared): void {
   it('and shows the same test before and after a fix', async () => {
     const wrong = await shared.worker.ask({kind: 'test', lab: 'warm-up'}, {});
     const fixed = await shared.worker.ask({kind: 'test', lab: 'warm-up'}, REFERENCE);
@@ -215,7 +220,7 @@ function testTests(): void {
   });
 }
 
-function testOtherTasks(): void {
+function testOtherTasks(shared: Shared): void {
   it('replays a run with its prints', async () => {
     const {files} = withLine(`console.log(new Error("printed"));
       console.log("%d votes", 2, new Set(["S1"]), Buffer.from("a")[0]);`);
@@ -245,7 +250,7 @@ function testOtherTasks(): void {
   });
 }
 
-async function expectSameReport(lab: string, files: StudentFiles): Promise<string> {
+async function expectSameReport(shared: Shared, lab: string, files: StudentFiles): Promise<string> {
   const {built: {copy}, worker} = shared;
   for (const [name, text] of Object.entries(files)) {
     const file = path.join(copy, 'skeleton', name);
@@ -261,9 +266,9 @@ async function expectSameReport(lab: string, files: StudentFiles): Promise<strin
   return text;
 }
 
-function testReports(): void {
+function testReports(shared: Shared): void {
   it('with a short run that replays, and the function to fix', async () => {
-    const text = await expectSameReport('5', forgetfulVoter());
+    const text = await expectSameReport(shared, '5', forgetfulVoter());
     expect(text).to.include('Fix first: handleRequestVote');
     const [token] = /traces\/\S+\.story/.exec(text)!;
     const {done} = await shared.worker.ask({kind: 'replay', token}, forgetfulVoter());
@@ -271,6 +276,6 @@ function testReports(): void {
   });
 
   itAtFullSize('for a lab that passes', async () => {
-    await expectSameReport('1', REFERENCE);
+    await expectSameReport(shared, '1', REFERENCE);
   });
 }
