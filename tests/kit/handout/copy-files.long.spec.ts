@@ -163,7 +163,7 @@ describe('a copy with labs 1, 2 and 5, of which lab 1 is finished', () => {
     expect(log).to.include('return todo(7, \'discardThrough\', index);');
     expect(log.match(/todo\(/g)).to.have.length(2);
     expect(log).to.include('Object.freeze({term: entry.term');
-    expect(log).to.include('Only a conflict cuts').and.include('drop the entries up to it');
+    expect(log).to.include('Only a conflict removes').and.include('drop the entries up to it');
     expect(textOf(copy, 'skeleton/tests/log.test.ts'))
       .to.equal(kit('reference/tests/log.test.ts'));
   });
