@@ -48,7 +48,7 @@ export class InProcessHost implements WatchedHost {
     this.loader = new ModuleLoader(options.reach);
     rejections.open();
     // A server's local time is the same on every machine.
-    variables['TZ'] = 'UTC';
+    variables()['TZ'] = 'UTC';
   }
 
   newBox(): number {

@@ -90,7 +90,7 @@ function cacheFiles(): typeof import('../system/cache-file.js') {
 
 export const surroundings = Object.freeze<Surroundings>({
   root, path, fileSystem, kitModules, scripts, eventLoop, notes, Buffer, isDeepStrictEqual,
-  variables: process.env,
+  variables: () => process.env,
   byteLength: text => Buffer.byteLength(text),
   hexDigest(algorithm, pieces) {
     // A process in the sandbox starts faster without this module.

@@ -88,7 +88,7 @@ export interface Surroundings {
   readonly scripts: Scripts;
   readonly eventLoop: EventLoop;
   readonly notes: Notes;
-  readonly variables: Record<string, string | undefined>;
+  variables(): Record<string, string | undefined>;
   /** The handout promises this class to every box. */
   readonly Buffer: BufferConstructor;
   /** Counts the bytes of a text in UTF-8. */

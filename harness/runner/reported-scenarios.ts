@@ -26,7 +26,7 @@ export async function reportScenarios(
   const report = openReport(shown);
   const loops = new RepeatedLoop();
   // A CI job runs every test, because nobody waits for it.
-  const isInCi = !['', 'false'].includes(variables['CI'] ?? '');
+  const isInCi = !['', 'false'].includes(variables()['CI'] ?? '');
   const slow = shown.isWhole === true && !isInCi ? new SlowFailures() : undefined;
   await tellFirstNews(definitions.filter(canRunHere), run, {report, before: shown.before});
   let failed = false;

@@ -20,7 +20,7 @@ const KIT_TESTS = path.join(root, 'tests');
 const NOT_TESTS = /(^|\/)(node_modules\/|\.)/;
 
 export function useCourseTests(folder: string): void {
-  variables[VARIABLE] = path.resolve(folder);
+  variables()[VARIABLE] = path.resolve(folder);
 }
 
 /** Uses the tests of the course around a folder, and says whether there is one. */
@@ -38,7 +38,7 @@ export function courseTestsFolder(): string | undefined {
   const carried = path.join(root, CARRIED_TESTS);
   // A students' copy may lie inside the course folder, and must run only what it carries.
   const isKit = fileSystem.exists(path.join(KIT_TESTS, 'hidden'));
-  const folder = (isKit ? variables[VARIABLE] : undefined) ?? carried;
+  const folder = (isKit ? variables()[VARIABLE] : undefined) ?? carried;
   if (!fileSystem.exists(folder)) return undefined;
   const real = fileSystem.realPath(folder);
   // A course.json in the kit's own folder does not make the kit's tests run twice.

@@ -79,7 +79,7 @@ export const surroundings: Surroundings = {
     read: file => notesByFile.get(file),
     write: (file, text) => notesByFile.set(file, text),
   },
-  variables: {},
+  variables: () => ({}),
   byteLength: text => (/[^ -~]/.test(text) ? encoder.encode(text).length : text.length),
   hexDigest(algorithm, pieces) {
     const hash = {sha1, sha256}[algorithm].create();
