@@ -30,6 +30,7 @@ export function judgeGuarantees(results: ResultsByTest, notes: readonly string[]
       : `Raft's guarantees did not hold in ${failedCount} of ${tests}.`,
     ...notes,
   ];
+  if (failedCount > 0) lines.push('Below, 12a to 12d are your parts A to D, and S1 is server 0.');
   if (extras.length > 0) {
     lines.push('', 'Not met, but only lab 12 asks for these, so they fail nothing:', ...extras);
   }

@@ -93,9 +93,11 @@ export class FlightRecorder {
     return isKnown || typeof type !== 'string' ? hint : {...hint, sign: this.signFor(type)};
   }
 
-  /** Prepare gets 'Pr', so Promised gets 'Po'. */
+  /** RequestVote gets 'RV', and its reply 'VR'. Prepare gets 'Pr', so Promised gets 'Po'. */
   private signFor(type: string): string {
     const signs = [...type.slice(1, MEANING_MAX)].map(letter => `${type[0]}${letter}`);
+    const capitals = type.replace(/[^A-Z]/g, '');
+    if (capitals.length > 1 && /[a-z]/.test(type)) signs.unshift(capitals.slice(-2));
     const free = signs.find(sign => (this.typesBySign.get(sign) ?? type) === type);
     if (free !== undefined) this.typesBySign.set(free, type);
     return free ?? type.slice(0, 2);

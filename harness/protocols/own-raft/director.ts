@@ -50,7 +50,7 @@ export class Director {
    */
   needs(hasHappened: boolean, step: string): boolean {
     if (!hasHappened && this.missedStep === undefined && !this.isDrawn) {
-      this.missedStep = `Not tested in full: the test could not ${step}.`;
+      this.missedStep = `Not tested in full: the test could not ${step}. That costs nothing.`;
       this.tell('missed', `the test could not ${step}`);
     }
     return hasHappened && this.missedStep === undefined;

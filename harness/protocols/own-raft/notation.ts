@@ -17,6 +17,7 @@ export const notation: Notation = {
     return plainNotation.message(Object.fromEntries(shown), from);
   },
   logChange: raftNotation.logChange,
+  change: field => (field === 'chosenTiming' ? 'its own timing' : null),
   blankState: () => ({term: 0, isLeader: false}),
   lane: ({state}) => {
     const term = shortValue(state['term']);
