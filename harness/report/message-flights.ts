@@ -9,8 +9,6 @@
 import type {Fate, Step} from '../world/trace';
 
 export interface Flight {
-  readonly from: string;
-  readonly to: string;
   readonly sent: Step;
   readonly arrivals: Step[];
   readonly fates: Fate[];
@@ -37,7 +35,7 @@ export function findFlights(steps: readonly Step[]): Flights {
 export function flightOfStep(step: Step, underWay: Map<string, Flight[]>): Flight | null {
   if (step.kind === 'effect' && step.effect.kind === 'send') {
     const {to, message} = step.effect;
-    const flight = {from: step.box, to, sent: step, arrivals: [], fates: [], copies: 1};
+    const flight = {sent: step, arrivals: [], fates: [], copies: 1};
     const key = keyOf(step.box, to, message);
     underWay.set(key, [...underWay.get(key) ?? [], flight]);
     return flight;

@@ -11,8 +11,6 @@
 import type {BoxId, WireText} from '../host/box';
 import {fractionOf, mix, mixOn, nameNumber} from './chance';
 
-export type MessageFault = 'loss' | 'delay' | 'duplication' | 'reordering';
-
 /** Rates and delays of every link. Probabilities are per message, from 0 to 1. */
 export interface Conditions {
   readonly delayMsMin: number;

@@ -77,12 +77,12 @@ export class ParsedFile {
     return parent.type === 'Property' && parent.shorthand ? `${mainName(node)}:` : '';
   }
 
-  /** Lists the parameters and the local variables that can be read at a place in a node. */
-  localsAt(node: AnyNode, at = node.start): readonly string[] {
+  /** Lists the parameters and the local variables that can be read where a node begins. */
+  localsAt(node: AnyNode): readonly string[] {
     const declared = this.pathTo(node).slice(0, -1).flatMap((outer): readonly AnyNode[] => (
       isFunction(outer) ? outer.params : childNodes(outer)
         .flatMap(child => (child.type === 'VariableDeclaration' ? child.declarations : []))
-        .filter(({end}) => end <= at).map(({id}) => id)));
+        .filter(({end}) => end <= node.start).map(({id}) => id)));
     return [...new Set(declared.flatMap(variablesIn).map(mainName))];
   }
 

@@ -25,8 +25,6 @@ export interface MoverOptions {
    * the last answer.
    */
   readonly crashAfter?: number | Question['type'];
-  /** How long all groups may be silent. */
-  readonly silentMsMost?: number;
   /** How long it may take in all; for ever if absent. */
   readonly msMost?: number;
   /** Gets a line for each question. */
@@ -68,9 +66,7 @@ export class MoverRun {
 
   /** @throws MoverFailed */
   async run(): Promise<MoverResult> {
-    const {
-      silentMsMost = SILENT_MS_MOST, msMost = Infinity, cluster: {subject}, tell,
-    } = this.options;
+    const {msMost = Infinity, cluster: {subject}, tell} = this.options;
     const crashed = new Promise<'crashed'>(resolve => {
       this.crash = () => resolve('crashed');
     });
@@ -80,8 +76,8 @@ export class MoverRun {
     const beganAtMs = performance.now();
     const watch = setInterval(() => {
       const nowMs = performance.now();
-      const slow = nowMs - this.links.answeredAtMs >= silentMsMost
-        ? `no group has answered for ${silentMsMost / 1_000} s`
+      const slow = nowMs - this.links.answeredAtMs >= SILENT_MS_MOST
+        ? `no group has answered for ${SILENT_MS_MOST / 1_000} s`
         : nowMs - beganAtMs >= msMost ? `the mover was not done within ${msMost / 1_000} s`
           : undefined;
       if (slow === undefined) return;

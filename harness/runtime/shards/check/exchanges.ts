@@ -48,10 +48,6 @@ export class Exchanges {
       : answer.type !== 'Frozen' || answer.data !== null;
   }
 
-  lastOf(client: string): Exchange | undefined {
-    return this.exchanges.findLast(({who}) => who === client);
-  }
-
   /** The group that has done the last command of a client. */
   lastToServe(client: string): GroupId | undefined {
     return this.exchanges.findLast(({who, isDone}) => isDone && who === client)?.to;
