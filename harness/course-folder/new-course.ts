@@ -7,7 +7,7 @@
 import crypto from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import {isRecord} from '../grade/policy-file';
+import {isRecord} from '../host/json';
 import {WrongUse} from '../system/wrong-use';
 import {coursePaths} from './course';
 import type {CoursePaths} from './course';

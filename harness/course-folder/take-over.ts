@@ -12,7 +12,6 @@ import {isDeepStrictEqual} from 'node:util';
 import {EXTRAS} from '../grade/extras';
 import {DEFAULT_POLICY} from '../grade/policy';
 import type {Policy} from '../grade/policy';
-import {isRecord} from '../grade/policy-file';
 import {plainCell} from '../grade/reports/formats/plain-text';
 import {wholeClassGrades} from '../grade/run/class-grades';
 import type {ClassGrades} from '../grade/run/class-grades';
@@ -23,6 +22,7 @@ import {lastPolicyIn, SecretUnknown} from '../grade/run/last-policy';
 import {CannotMerge, journalFilesOf} from '../grade/run/merge';
 import {gatherInto} from '../grade/run/one-journal';
 import type {People} from '../grade/run/people';
+import {isRecord} from '../host/json';
 import type {CoursePaths} from './course';
 
 export interface OldResults {

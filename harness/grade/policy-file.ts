@@ -8,6 +8,7 @@
 import type {ErrorObject, ValidateFunction} from 'ajv';
 import fs from 'node:fs';
 import path from 'node:path';
+import {isRecord} from '../host/json';
 import {COURSE_PREFIX, useCourseTests} from '../scenario/course-tests';
 import type {Lab} from '../scenario/labs';
 import {registry} from '../scenario/registry';
@@ -246,8 +247,4 @@ function merged<Whole extends Loose>(defaults: Whole, given: Loose): Whole {
     result[field] = isRecord(known) && isRecord(value) ? merged(known, value) : value;
   }
   return result as Whole;
-}
-
-export function isRecord(value: unknown): value is Loose {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -40,6 +40,14 @@ export function acrossBox(value: unknown): unknown {
   return value;
 }
 
+export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+export function isCount(value: unknown): value is number {
+  return Number.isSafeInteger(value) && (value as number) >= 0;
+}
+
 /** A value was not plain JSON. `path` leads to it: `entries[0].command.value`. */
 export class NotJson extends Error {
   override readonly name = 'NotJson';

@@ -8,6 +8,7 @@
 import type {StateChanges} from '../guests/state-changes';
 import type {BoxId, Effect, Input} from '../host/box';
 import {refuseCrowd, refuseDepth} from '../host/effect-shape';
+import {isRecord} from '../host/json';
 import type {Fields} from '../world/notation';
 import {cut} from '../world/text-layout';
 import {TIMING_FIELDS, TIMING_RULE, readTiming} from './chosen-timing';
@@ -89,7 +90,7 @@ export function readObject(line: string): Fields {
       throw new BadAnswer(`printed too much — ${(error as Error).message}`);
     }
   }
-  if (isObject(value)) {
+  if (isRecord(value)) {
     refuseRounding(line, value['effects']);
     return value;
   }
@@ -105,11 +106,11 @@ export function readAnswer(line: string, input: Input, changes: StateChanges): E
     const text = `threw ${cut(error, ERROR_SHOWN)}`;
     return [{kind: 'fault', fault: 'throw', text, file: null, line: null, stack: []}];
   }
-  if (isObject(error) && typeof error['text'] === 'string') {
+  if (isRecord(error) && typeof error['text'] === 'string') {
     return [placedFault(error['text'], error)];
   }
   const unknown = Object.keys(answer).find(field => !ANSWER_FIELDS.includes(field));
-  if (unknown !== undefined || !isObject(state)) {
+  if (unknown !== undefined || !isRecord(state)) {
     throw new BadAnswer(`answered ${cut(line, LINE_SHOWN)} — an answer has the fields effects ` +
       'and state, and index if it answers start');
   }
@@ -212,7 +213,7 @@ const FORMS: ReadonlyMap<unknown, EffectForm> = new Map(Object.entries<EffectFor
 }));
 
 function readEffect(given: unknown, nowMs: number): Effect {
-  const fields = isObject(given) ? given : {};
+  const fields = isRecord(given) ? given : {};
   const form = FORMS.get(fields['type']);
   const effect = form?.read(fields, nowMs);
   if (effect !== undefined) return effect;
@@ -221,10 +222,6 @@ function readEffect(given: unknown, nowMs: number): Effect {
     : `${String(fields['type'])} has ${form.has}`;
   throw new BadAnswer(
     `answered with the effect ${cut(JSON.stringify(given), LINE_SHOWN)} — ${rule}`);
-}
-
-function isObject(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function isWhole(value: unknown): value is number {

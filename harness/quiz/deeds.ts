@@ -5,6 +5,7 @@
  * Read next: what-happens.ts; lone-server.ts.
  */
 import type {Effect} from '../host/box';
+import {isRecord} from '../host/json';
 import {usual} from '../protocols';
 import {raftQuestions} from '../protocols/raft/questions';
 import type {SeenReaction} from '../scenario/quiz-idea';
@@ -92,8 +93,8 @@ function messageText(message: string, from: string): string {
 /** 'commitIndex 1 → 2'; of a table what is new: 'matchIndex of S3 0 → 2'. */
 function changesOf(name: string, before: unknown, after: unknown): readonly string[] {
   if (JSON.stringify(before) === JSON.stringify(after)) return [];
-  if (!isTable(after)) return [`${name} ${said(before)} → ${said(after)}`];
-  const former = isTable(before) ? before : {};
+  if (!isRecord(after)) return [`${name} ${said(before)} → ${said(after)}`];
+  const former = isRecord(before) ? before : {};
   const names = Object.keys(after);
   if (names.length === 0) return [`${name} emptied`];
   if (Object.keys(former).length === 0) {
@@ -106,8 +107,4 @@ function said(value: unknown): string {
   if (Array.isArray(value)) return value.length === 0 ? 'empty' : value.join(' ');
   return value === null || value === undefined ? 'none' : typeof value === 'string' ? value
     : shortValue(value);
-}
-
-function isTable(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -6,10 +6,11 @@
  * Read next: message-flights.ts, which finds out where each message went.
  */
 import type {Effect, Input} from '../host/box';
+import {isRecord} from '../host/json';
 import {usual} from '../protocols';
 import {takeLog} from '../world/box-view';
 import type {Step} from '../world/trace';
-import type {BoxView, Fields, Lane, Notation} from '../world/notation';
+import type {BoxView, Lane, Notation} from '../world/notation';
 import {fieldsOf, shortValue} from '../world/notation';
 import {counted, cut} from '../world/text-layout';
 
@@ -203,8 +204,8 @@ function line(kind: LineKind, box: string, text: string): Said {
 
 /** 'commitIndex 1 → 2'; of a table only the entries that changed: 'matchIndex[S3] 0 → 2'. */
 function changeOf(name: string, before: unknown, after: unknown): string[] {
-  if (isTable(after)) {
-    const old = isTable(before) ? before : {};
+  if (isRecord(after)) {
+    const old = isRecord(before) ? before : {};
     return Object.keys(after)
       .filter(key => JSON.stringify(old[key]) !== JSON.stringify(after[key]))
       .flatMap(key => changeOf(`${name}[${key}]`, old[key], after[key]));
@@ -212,10 +213,6 @@ function changeOf(name: string, before: unknown, after: unknown): string[] {
   if (JSON.stringify(before) === JSON.stringify(after)) return [];
   if (before === undefined) return [`${name} = ${shortValue(after)}`];
   return [`${name} ${shortValue(before)} → ${shortValue(after)}`];
-}
-
-function isTable(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** Tells in few words what each step changed on its server. Steps are given in their order. */

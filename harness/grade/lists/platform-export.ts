@@ -9,9 +9,9 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {isRecord} from '../../host/json';
 import type {Student} from '../grade';
 import type {Submission} from '../intake/submission';
-import {isRecord} from '../policy-file';
 import {studentFrom} from './roster';
 
 type About = Pick<Submission, 'student' | 'students' | 'submittedAt'>;

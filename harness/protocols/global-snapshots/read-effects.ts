@@ -10,9 +10,7 @@ import {refuseBox} from '../../cluster/refuse-box';
 import type {Speaker} from '../../cluster/refuse-box';
 import type {Message} from '../../guests/global-snapshots/links';
 import type {BoxId, WireText} from '../../host/box';
-import {acrossBox} from '../../host/json';
-
-type Unread = Readonly<Record<string, unknown>>;
+import {acrossBox, isCount, isRecord} from '../../host/json';
 
 export interface Changed {
   readonly tokens?: number;
@@ -20,14 +18,10 @@ export interface Changed {
   readonly parts: readonly (readonly [snapshot: string, part: Part])[];
 }
 
-const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0;
-const isObject = (value: unknown): value is Unread =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 /** @throws LabFailure */
 export function readMessage(text: WireText, to: BoxId, speaker: Speaker): Message {
   const message: unknown = JSON.parse(text);
-  if (isObject(message) && isCount(message['number'])) {
+  if (isRecord(message) && isCount(message['number'])) {
     const {type, count, snapshot} = message;
     if (type === 'Tokens' && isCount(count)) return acrossBox<Message>(message);
     if (type === 'Marker' && typeof snapshot === 'string') return acrossBox<Message>(message);
@@ -40,7 +34,7 @@ export function readMessage(text: WireText, to: BoxId, speaker: Speaker): Messag
 /** @throws LabFailure */
 export function readChanged(text: WireText, speaker: Speaker): Changed {
   const changed: unknown = JSON.parse(text);
-  if (!isObject(changed)) return refuse(changed, speaker);
+  if (!isRecord(changed)) return refuse(changed, speaker);
   const {tokens} = changed;
   const parts = Object.entries(changed).filter(([name]) => name.startsWith('snapshot '))
     .map(([name, part]) => [name.slice('snapshot '.length), part] as const);
@@ -54,9 +48,9 @@ export function readChanged(text: WireText, speaker: Speaker): Changed {
 }
 
 export function isPart(part: unknown): part is Part {
-  if (!isObject(part) || !isCount(part['tokens'])) return false;
+  if (!isRecord(part) || !isCount(part['tokens'])) return false;
   const {underWay} = part;
-  return isObject(underWay) && Object.values(underWay).every(messages =>
+  return isRecord(underWay) && Object.values(underWay).every(messages =>
     Array.isArray(messages) && messages.every(isCount));
 }
 

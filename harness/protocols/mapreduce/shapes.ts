@@ -5,13 +5,12 @@
  */
 import type {FieldRule, Shapes} from '../../cluster/shape-watch';
 import type {JobSettings} from '../../guests/mapreduce/messages';
+import {isCount} from '../../host/json';
 
-const isWhole = (value: unknown): value is number =>
-  Number.isSafeInteger(value) && (value as number) >= 0;
 const arePairs = (value: unknown): boolean => Array.isArray(value) && value.every(pair =>
   Array.isArray(pair) && pair.length === 2 && pair.every(text => typeof text === 'string'));
 
-const LIFE: FieldRule = {accepts: isWhole, rule: 'lives are counted'};
+const LIFE: FieldRule = {accepts: isCount, rule: 'lives are counted'};
 const KIND: FieldRule = {
   accepts: value => value === 'map' || value === 'reduce', rule: 'a task is for map or for reduce',
 };
@@ -26,7 +25,7 @@ const PAIRS: FieldRule = {
 
 export function shapesOf({maps, reduces}: Pick<JobSettings, 'maps' | 'reduces'>): Shapes {
   const number: FieldRule = {
-    accepts: (value, {kind}) => isWhole(value) && value < (kind === 'map' ? maps : reduces),
+    accepts: (value, {kind}) => isCount(value) && value < (kind === 'map' ? maps : reduces),
     rule: `there are ${maps} map tasks and ${reduces} reduce tasks`,
   };
   return {

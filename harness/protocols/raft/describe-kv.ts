@@ -5,6 +5,7 @@
  * Promises: describes whatever was sent, however wrong; never throws.
  * Read next: notation.ts, which uses it.
  */
+import {isRecord} from '../../host/json';
 import type {Fields} from '../../world/notation';
 import {shortValue} from '../../world/notation';
 import {cut} from '../../world/text-layout';
@@ -27,16 +28,16 @@ export function kvResults({clientId, serial, ok, outcome, leaderHint}: Fields): 
 
 /** 'append "a" to x (C1-k3f9 #3)' for a command of the key/value store, null for any other. */
 export function kvCommand(command: unknown): string | null {
-  if (!isFields(command) || !isFields(command['operation'])) return null;
+  if (!isRecord(command) || !isRecord(command['operation'])) return null;
   const {session} = command;
-  const who = !isFields(session) ? 'no session'
+  const who = !isRecord(session) ? 'no session'
     : `${shortValue(session['clientId'])} #${shortValue(session['serial'])}`;
   return `${kvOperationText(command['operation'])} (${who})`;
 }
 
 /** 'append "a" to x'. */
 export function kvOperationText(given: unknown): string {
-  if (!isFields(given)) return shortValue(given);
+  if (!isRecord(given)) return shortValue(given);
   const {op, expected} = given;
   const key = shortValue(given['key']);
   const value = quoted(given['value']);
@@ -51,8 +52,4 @@ export function kvOperationText(given: unknown): string {
 /** Outcomes and values as JSON: null is an absent key, and "1" is not 1. */
 function quoted(value: unknown): string {
   return cut(JSON.stringify(value) ?? '?', VALUE_SHOWN);
-}
-
-function isFields(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -5,13 +5,12 @@
  */
 import type {FieldRule, Shapes} from '../../cluster/shape-watch';
 import type {Configurations} from '../../guests/shards/messages';
+import {isCount} from '../../host/json';
 
-const isWhole = (value: unknown): value is number =>
-  Number.isSafeInteger(value) && (value as number) >= 0;
 const isText = (value: unknown): value is string => typeof value === 'string';
 
 const ID: FieldRule = {accepts: isText, rule: 'each question has an id'};
-const NUMBER: FieldRule = {accepts: isWhole, rule: 'configurations and versions are numbered'};
+const NUMBER: FieldRule = {accepts: isCount, rule: 'configurations and versions are numbered'};
 const OBJECT: FieldRule = {
   accepts: value => typeof value === 'object', rule: 'a shard is handed on as an object, or null',
 };
@@ -25,7 +24,7 @@ const OUTCOME: FieldRule = {
 };
 const SESSION: FieldRule = {
   accepts: value => value === null || isText(Object(value).clientId) &&
-    isWhole(Object(value).serial),
+    isCount(Object(value).serial),
   rule: 'a session is {clientId, serial}, or null',
 };
 const OPERATION: FieldRule = {
@@ -40,7 +39,7 @@ const HOLDER: FieldRule = {
 /** @param shards how many there are; 0 where the register is that of a lock. */
 export function shapesForShards(shards: number): Shapes {
   const shard: FieldRule = {
-    accepts: value => isWhole(value) && value < shards,
+    accepts: value => isCount(value) && value < shards,
     rule: `there are ${shards} shards, from 0 on`,
   };
   const value: FieldRule = shards === 0 ? HOLDER : {
@@ -70,6 +69,6 @@ function areConfigurations(value: unknown, shards: number): value is Configurati
 
 function isConfiguration(value: unknown, count: number): boolean {
   const {number, shards} = Object(value) as {readonly number?: unknown; readonly shards?: unknown};
-  return isWhole(number) && Array.isArray(shards) && shards.length === count &&
+  return isCount(number) && Array.isArray(shards) && shards.length === count &&
     shards.every(group => isText(group));
 }

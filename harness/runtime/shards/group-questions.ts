@@ -7,6 +7,7 @@
  * Read next: ../../guests/shards/messages.ts; group-service.ts, which answers.
  */
 import type {Answer, Question} from '../../guests/shards/messages';
+import {isCount} from '../../host/json';
 import type {Json} from '../../raft/messages';
 import {RefusedRequest} from '../command';
 import {shardOfKey, SHARDS} from './slots';
@@ -44,7 +45,6 @@ type Fields = Readonly<Record<string, unknown>>;
 type FieldRules = Readonly<Record<string, (value: unknown) => boolean>>;
 
 const isText = (value: unknown): boolean => typeof value === 'string';
-const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && Number(value) >= 0;
 const isShard = (value: unknown): boolean => isCount(value) && Number(value) < SHARDS;
 const isObject = (value: unknown): boolean => typeof value === 'object' && value !== null;
 

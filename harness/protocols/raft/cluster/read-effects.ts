@@ -10,6 +10,7 @@
 import {refuseBox} from '../../../cluster/refuse-box';
 import type {Speaker} from '../../../cluster/refuse-box';
 import type {BoxId, WireText} from '../../../host/box';
+import {isRecord} from '../../../host/json';
 import {isEntry, ruleBrokenByMessage} from '../../../raft/given/contract';
 import type {LogEntry} from '../../../raft/messages';
 import {copyState} from './server-view';
@@ -38,13 +39,11 @@ type Unread = Readonly<Record<string, unknown>>;
 const isName = (value: unknown): boolean => typeof value === 'string';
 const isVote = (value: unknown): boolean => value === null || isName(value);
 const isWhole = (value: unknown): boolean => Number.isSafeInteger(value);
-const isObject = (value: unknown): value is Unread =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const WHOLE: Rule = {accepts: isWhole, rule: 'a whole number'};
 const VOTE: Rule = {accepts: isVote, rule: 'the name of a server, or null'};
 const INDEXES: Rule = {
-  accepts: value => isObject(value) && Object.values(value).every(isWhole),
+  accepts: value => isRecord(value) && Object.values(value).every(isWhole),
   rule: 'a whole number for each server',
 };
 const ROLES: readonly unknown[] = ['follower', 'candidate', 'leader'];
@@ -99,14 +98,14 @@ export function readLog(text: WireText, length: number, speaker: Speaker): LogCh
 /** A record up to lab 6. @throws LabFailure */
 export function readRecord(text: WireText, speaker: Speaker): KitRecord {
   const record: unknown = JSON.parse(text);
-  const isState = isObject(record) && isWhole(record['currentTerm']) && isVote(record['votedFor']);
+  const isState = isRecord(record) && isWhole(record['currentTerm']) && isVote(record['votedFor']);
   if (isState || ruleBrokenByLog(record) === undefined) return record as KitRecord;
   const rule = 'its records are {currentTerm, votedFor} and {from, entries}';
   return refuseBox(speaker, {did: 'wrote the record', what: record, rule});
 }
 
 function ruleBrokenByLog(value: unknown): string | undefined {
-  if (!isObject(value)) return 'the end of a log is {from, entries}';
+  if (!isRecord(value)) return 'the end of a log is {from, entries}';
   const {from, entries} = value;
   if (!isWhole(from) || (from as number) < 1) return 'indexes begin at 1';
   return Array.isArray(entries) && entries.every(isEntry) ? undefined
