@@ -9,9 +9,10 @@
  */
 import {InProcessHost} from '../host/in-process-host';
 import {Watchdog} from '../host/watchdog';
-import {chooseLook, tidy} from '../report/look';
+import {tidy} from '../report/look';
 import type {Look} from '../report/look';
 import {notWrittenYet} from '../report/not-written';
+import {output} from '../report/output';
 import {renderFailure} from '../report/render-failure';
 import {LabSearch} from '../scenario/explored-lab';
 import type {ExploreLab, FoundStory} from '../scenario/explored-lab';
@@ -61,8 +62,7 @@ export async function exploreCommand(word: string, options: ExploreOptions): Pro
   const subject = findSubject(options.subject);
   refuseAbsentLabs([word]);
   const named = findNamed(word);
-  const look = chooseLook(
-    {plain: options.plain === true, terminal: process.stdout.isTTY}, process.env);
+  const look = output.look(options);
   const [scenario] = searchedScenariosOf(named);
   if (isSearched(named.lab)) {
     return exploreStates({lab: named.lab, ...askedFor(options, named.lab)}, subject, look);

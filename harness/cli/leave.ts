@@ -1,3 +1,9 @@
+/** A command prints its lines, and leaves when they have been taken. */
+
+export function print(line: string): void {
+  process.stdout.write(`${line}\n`);
+}
+
 /**
  * Ends the process when everything printed has been taken: a pipe may be slower than a program.
  *

@@ -4,7 +4,8 @@
  * Read next: progress/progress-lines.ts.
  */
 import {nextLines, overviewLines} from '../progress/progress-lines';
-import {chooseLook, tidy} from '../report/look';
+import {tidy} from '../report/look';
+import {output} from '../report/output';
 import {ProgressStore} from '../runner/progress-store';
 import {defaultSubjectName, findSubject} from '../scenario/subject';
 import {leave} from './leave';
@@ -20,7 +21,7 @@ const IN_KIT = [
 export async function statusCommand(options: {subject?: string; plain?: boolean}): Promise<void> {
   let lines = IN_KIT;
   if (options.subject !== undefined || defaultSubjectName() !== 'reference') {
-    const look = chooseLook({...options, terminal: process.stdout.isTTY}, process.env);
+    const look = output.look(options);
     const store = new ProgressStore(findSubject(options.subject)).load();
     const standings = store.standings();
     const next = store.next(standings);

@@ -8,7 +8,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import readline from 'node:readline/promises';
 import {EXIT} from '../cli/exit-codes';
-import {leave} from '../cli/leave';
+import {leave, print} from '../cli/leave';
 import {readStudentsFile} from '../course-folder/class-list';
 import {openCourse, PLATFORMS} from '../course-folder/course';
 import {refuseUsedFolder, writeNewCourse} from '../course-folder/new-course';
@@ -195,8 +195,4 @@ function machineZone(): string {
 
 function refuse(message: string): never {
   throw new WrongUse(message);
-}
-
-function print(line: string): void {
-  process.stdout.write(`${line}\n`);
 }

@@ -25,7 +25,7 @@ import {counted} from '../world/text-layout';
 import {ONE_IN_A_FOLDER, submissionsNamed} from './class-named';
 import {refuseIgnoredOptions} from './command-uses';
 import {fileNamesAsked} from './grade-options';
-import {leave} from '../cli/leave';
+import {leave, print} from '../cli/leave';
 import {wholeNumber} from '../cli/options';
 import {checkPointsFolder} from './points-folder';
 import type {QuizOptions} from '../quiz/quiz-command';
@@ -177,8 +177,4 @@ async function countAnswers(out: string, answers: string): Promise<void> {
   }
   writeCount('quiz', out, marks);
   await leave(0);
-}
-
-function print(line: string): void {
-  process.stdout.write(`${line}\n`);
 }

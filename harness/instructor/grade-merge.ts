@@ -29,7 +29,7 @@ import {report, sayWhatIsNext} from './grade-report';
 import {setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {mergedScope, movesSince} from './moved-elsewhere';
-import {leave} from '../cli/leave';
+import {leave, print} from '../cli/leave';
 import {naming, notesOnStudents} from '../grade/run/who-is-who';
 import {WrongUse} from '../system/wrong-use';
 
@@ -115,8 +115,4 @@ function tell(merged: Merged, reporting: Reporting, {first, last}: {
   for (const line of last) print(tidy(line, reporting.look));
   sayWhatIsNext(merged, reporting);
   return missingShards.length + absent.length > 0 ? 1 : code;
-}
-
-function print(line: string): void {
-  process.stdout.write(`${line}\n`);
 }

@@ -3,6 +3,7 @@
  *
  * Read next: grade.ts.
  */
+import {print} from '../cli/leave';
 import type {Grade} from '../grade/grade';
 import type {RunStart, RunWatcher} from '../grade/run/grade-class';
 import {sandboxLines} from '../grade/run/sandbox-tier';
@@ -90,8 +91,4 @@ function knownIn({labs, times}: Grade): string {
 export function troubleOf({refused, slips}: Grade): string | undefined {
   if (refused !== undefined) return `refused: ${refused}`;
   return slips.length > 0 ? `look at it: ${slips[0]}` : undefined;
-}
-
-function print(line: string): void {
-  process.stdout.write(`${line}\n`);
 }

@@ -4,6 +4,7 @@
  * Read next: grade/run/reports.ts.
  */
 import path from 'node:path';
+import {print} from '../cli/leave';
 import type {Grade} from '../grade/grade';
 import {hasOpenSeeds} from '../grade/policy';
 import {gradeTable} from '../grade/reports/grade-table';
@@ -161,8 +162,4 @@ function labsIn({labs}: ClassGrades): readonly Lab[] {
     const found = labs.find(one => one.lab === lab.number);
     return found === undefined ? [] : [{...lab, points: found.pointsMost}];
   });
-}
-
-function print(line: string): void {
-  process.stdout.write(`${line}\n`);
 }

@@ -28,7 +28,7 @@ import type {GradeOptions, Setup} from './grade-setup';
 import {gradedScope, movesSince} from './moved-elsewhere';
 import {doubtsAboutOwnTests, warn} from './run-checks';
 import {tidy} from '../report/look';
-import {leave} from '../cli/leave';
+import {leave, print} from '../cli/leave';
 import {nameList} from '../grade/run/name-list';
 import {WrongUse} from '../system/wrong-use';
 
@@ -147,8 +147,4 @@ export async function runGrading(setup: Grading): Promise<GradedClass> {
     if (error instanceof NotSecure) throw new WrongUse(error.message);
     throw error;
   }
-}
-
-function print(line: string): void {
-  process.stdout.write(`${line}\n`);
 }

@@ -13,7 +13,7 @@ import {counted} from '../world/text-layout';
 import {
   courseFileAround, labsAsked, notesOnFreeTime, notesOnWorth, OPEN_SEEDS, policyAsked,
 } from './grade-options';
-import {leave} from '../cli/leave';
+import {leave, print} from '../cli/leave';
 import {wholeNumber} from '../cli/options';
 import {WrongUse} from '../system/wrong-use';
 
@@ -72,8 +72,4 @@ export async function gradescopeCommand(options: GradescopeOptions): Promise<voi
   for (const note of notesOnWorth(options.lab, policy)) print(note);
   if (hasOpenSeeds(policy)) print(OPEN_SEEDS);
   await leave(0);
-}
-
-function print(line: string): void {
-  process.stdout.write(`${line}\n`);
 }

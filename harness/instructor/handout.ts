@@ -23,7 +23,7 @@ import {kitBuild} from '../parts/build';
 import {EXIT} from '../cli/exit-codes';
 import {policyAsked} from './grade-options';
 import {releasedVersions} from './unreleased';
-import {leave} from '../cli/leave';
+import {leave, print} from '../cli/leave';
 import {swallowed} from '../cli/options';
 import {WrongUse} from '../system/wrong-use';
 
@@ -165,8 +165,4 @@ function extentOf(proof: string | false): 'all' | 'quick' | 'none' {
   if (proof === false) return 'none';
   if (proof === 'all' || proof === 'quick') return proof;
   throw new WrongUse(`--proof takes all or quick, not "${proof}"`);
-}
-
-function print(line: string): void {
-  process.stdout.write(`${line}\n`);
 }

@@ -18,7 +18,7 @@ import {refuseIgnoredOptions} from './command-uses';
 import {fileNamesAsked} from './grade-options';
 import {huntAmong, labToHunt} from '../hunt/hunt-command';
 import type {HuntCommandOptions} from '../hunt/hunt-command';
-import {leave} from '../cli/leave';
+import {leave, print} from '../cli/leave';
 import {checkPointsFolder} from './points-folder';
 import {isStoryFile} from '../runner/story-file';
 import {writeCount} from './write-count';
@@ -83,8 +83,4 @@ async function gradeHunts(
   }
   writeCount('hunt', out, all);
   await leave(0);
-}
-
-function print(line: string): void {
-  process.stdout.write(`${line}\n`);
 }

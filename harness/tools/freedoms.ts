@@ -11,7 +11,7 @@
  */
 import type {Freedom} from '../../tests/kit/freedoms/freedom';
 import {allFreedoms, groupsWithAllPairs, isFor, layOver} from '../../tests/kit/freedoms/lay-over';
-import {leave} from '../cli/leave';
+import {leave, print} from '../cli/leave';
 import type {Host} from '../host/box';
 import {InProcessHost} from '../host/in-process-host';
 import {Watchdog} from '../host/watchdog';
@@ -50,9 +50,9 @@ export async function freedomsCommand(labsNamed: readonly string[]): Promise<voi
       [all.length, full, forbidden, losers.size].join(' | '));
   }
   await host.close();
-  printLine('| lab | freedoms tried | full points | forbidden by a stated rule | lose points |');
-  printLine('| --- | --- | --- | --- | --- |');
-  for (const row of rows) printLine(`| ${row} |`);
+  print('| lab | freedoms tried | full points | forbidden by a stated rule | lose points |');
+  print('| --- | --- | --- | --- | --- |');
+  for (const row of rows) print(`| ${row} |`);
   await leave(isFair ? 0 : 1);
 }
 
@@ -69,8 +69,8 @@ async function findLosers(
   for (const {freedoms, scenarios} of planRuns(lab, allowed)) {
     for (const group of groupsWithAllPairs(freedoms)) {
       for (const {members, claim} of await findLosses(group, scenarios, host)) {
-        printLine(`lab ${lab.number}  LOSES      ${members.map(({id}) => id).join(' with ')}`);
-        printLine(`       ${claim}`);
+        print(`lab ${lab.number}  LOSES      ${members.map(({id}) => id).join(' with ')}`);
+        print(`       ${claim}`);
         for (const member of members) losers.add(member);
       }
     }
@@ -121,7 +121,7 @@ async function countRefused(lab: Lab, forbidden: readonly Freedom[], host: Host)
     for (const definition of listScenarios(lab)) {
       if (await findFailure(definition, {subject, host}) === undefined) continue;
       const {page = '', says = ''} = freedom.forbiddenBy ?? {};
-      printLine(`lab ${lab.number}  forbidden  ${freedom.id} (fails ${definition.name}): ` +
+      print(`lab ${lab.number}  forbidden  ${freedom.id} (fails ${definition.name}): ` +
         `"${says}" (${page})`);
       count++;
       break;
@@ -146,8 +146,4 @@ async function findFailure(
 
 function describeFailure({name}: ScenarioDefinition, {seed, failure, verdict}: Outcome): string {
   return `${name}, seed ${seed}: ${(failure?.parts.claim ?? verdict).replaceAll(/\s+/g, ' ')}`;
-}
-
-function printLine(line: string): void {
-  process.stdout.write(`${line}\n`);
 }

@@ -21,7 +21,7 @@ import type {Subject} from '../scenario/subject';
 import {freedomsCommand} from './freedoms';
 import type {PointsOptions} from './mutant-points';
 import type {SlowestOptions} from './slowest/slowest';
-import {leave} from '../cli/leave';
+import {leave, print} from '../cli/leave';
 import {WrongUse} from '../system/wrong-use';
 
 /** A source of mutants: the kit's own tables, or those of an earlier release. */
@@ -88,7 +88,7 @@ async function catchMutants(
     if (grep !== undefined) throw new WrongUse('--made runs all scenarios: leave out --grep');
     const {runMade} = require('../../tests/kit/mutants/made/made-command') as
       typeof import('../../tests/kit/mutants/made/made-command');
-    return leave(await runMade(labsNamed, printLine) ? 0 : 1);
+    return leave(await runMade(labsNamed, print) ? 0 : 1);
   }
   const labs = labsNamed.length === 0 ? allLabs() : labsNamed.map(findLab);
   const host = new InProcessHost({watchdog: Watchdog.start()});
@@ -143,8 +143,4 @@ function layOver(mutant: Mutant, folder: MutantFolder): Subject | string {
   } catch (error) {
     return (error as Error).message;
   }
-}
-
-function printLine(line: string): void {
-  process.stdout.write(`${line}\n`);
 }

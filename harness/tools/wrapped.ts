@@ -9,7 +9,7 @@ import {compileAll, layOver} from '../../tests/kit/mutants/lay-over';
 import {
   WrappedRun, correctServers, harmfulMutants,
 } from '../../tests/kit/mutants/wrapped/wrapped-run';
-import {leave} from '../cli/leave';
+import {leave, print} from '../cli/leave';
 import {InProcessHost} from '../host/in-process-host';
 import {Watchdog} from '../host/watchdog';
 import {WrongUse} from '../system/wrong-use';
@@ -35,12 +35,12 @@ async function runMutants(run: WrappedRun, grep: string): Promise<boolean> {
     const found = await run.firstFailure(layOver(mutant));
     const verdict = found === undefined ? 'THROUGH' : found.isFromInside ? 'inside' : 'caught';
     counts[verdict]++;
-    printLine(`${verdict.padEnd(8)} ${`${mutant.lab}/${mutant.id}`.padEnd(44)} ` +
+    print(`${verdict.padEnd(8)} ${`${mutant.lab}/${mutant.id}`.padEnd(44)} ` +
       `${found?.scenario ?? `${mutant.harms}: ${mutant.mistake}`}`);
   }
   const judged = counts.caught + counts.THROUGH;
   const share = judged === 0 ? 1 : counts.caught / judged;
-  printLine(`${counts.caught} of ${judged} caught from outside: ${(100 * share).toFixed(1)} %. ` +
+  print(`${counts.caught} of ${judged} caught from outside: ${(100 * share).toFixed(1)} %. ` +
     `The given half stopped ${counts.inside} more, which do not count.`);
   // The goal holds for all mutants, not for a selection.
   return grep !== '' || share >= SHARE_PROMISED;
@@ -52,10 +52,10 @@ async function runCorrect(run: WrappedRun, grep: string): Promise<boolean> {
   for (const {id, subject} of servers) {
     const found = await run.firstFailure(subject, {hasEmptyEntry: true});
     if (found !== undefined) refused++;
-    printLine(found === undefined ? `passes   ${id}`
+    print(found === undefined ? `passes   ${id}`
       : `REFUSED  ${id}\n         ${found.scenario}: ${found.claim}`);
   }
-  printLine(`${servers.length - refused} of ${servers.length} correct servers get full points.`);
+  print(`${servers.length - refused} of ${servers.length} correct servers get full points.`);
   return refused === 0;
 }
 
@@ -64,8 +64,4 @@ function chosen<T extends {readonly id: string}>(all: readonly T[], grep: string
   const found = all.filter(({id}) => id.includes(grep));
   if (found.length === 0) throw new WrongUse(`no wrapped server has "${grep}" in its id`);
   return found;
-}
-
-function printLine(line: string): void {
-  process.stdout.write(`${line}\n`);
 }

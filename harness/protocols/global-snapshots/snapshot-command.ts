@@ -8,12 +8,13 @@
 import fs from 'node:fs';
 import {InProcessHost} from '../../host/in-process-host';
 import {Watchdog} from '../../host/watchdog';
+import {output} from '../../report/output';
 import {playFiles} from './play-files';
 import type {Played} from './play-files';
 import {readEvents, readTopology, StoryMistake} from './story-file';
 import type {StoryFile} from './story-file';
 import {snapshotInWords} from './words';
-import {chooseLook, tidy} from '../../report/look';
+import {tidy} from '../../report/look';
 import type {Look} from '../../report/look';
 import {renderFailure} from '../../report/render-failure';
 import {renderTrace} from '../../report/trace-columns';
@@ -35,8 +36,7 @@ export async function snapshotCommand(
 ): Promise<void> {
   const subject = findSubject(options.subject);
   const [seed = 1] = seedsAsked(options.seed) ?? [];
-  const look = chooseLook(
-    {plain: options.plain === true, terminal: process.stdout.isTTY}, process.env);
+  const look = output.look(options);
   const host = new InProcessHost({watchdog: Watchdog.start()});
   const played = await orWrongUse(async () => {
     const topology = readTopology(read(topologyFile));

@@ -12,7 +12,7 @@ import {whyTooOld} from '../../host/node-version.js';
 import {alignColumns} from '../../world/text-layout';
 import {removeFolder} from '../../system/remove-folder.js';
 import {EXIT} from '../../cli/exit-codes';
-import {leave} from '../../cli/leave';
+import {leave, print} from '../../cli/leave';
 import {NotToBeHad} from './package-download';
 import {Binaries} from './versions-binaries';
 import type {NodeBinary} from './versions-binaries';
@@ -203,8 +203,4 @@ function cellsOf(outcomes: Row['outcomes'], titles: readonly string[]): readonly
 
 function inTable({state, said}: Outcome): string {
   return state === 'passed' || said === 'FAILED' ? said : `${said} (${state})`;
-}
-
-function print(line: string): void {
-  process.stdout.write(`${line}\n`);
 }
