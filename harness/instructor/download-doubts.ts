@@ -6,7 +6,7 @@
  */
 import {belongsToLab} from '../grade/engine/lab-files';
 import {isAsGiven} from '../grade/engine/untouched';
-import {Refused} from '../grade/intake/submission';
+import {Refused, takenOrRefused} from '../grade/intake/submission';
 import type {Submission, Taken} from '../grade/intake/submission';
 import {lateRuleInWords} from '../grade/late-rule';
 import {momentInWords} from '../grade/lateness';
@@ -20,7 +20,6 @@ import {runLineOf} from '../grade/run/run-line';
 import {coreLabs} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
 import {counted} from '../world/text-layout';
-import {takenOrRefused} from './grade-dry-run';
 import type {Setup} from './grade-setup';
 
 /** One or two students may well be late, or hand in a lab that they have not begun. */

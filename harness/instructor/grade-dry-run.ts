@@ -6,7 +6,7 @@
  * Read next: grade-setup.ts, which finds out who is who; grade/intake/submission.ts.
  */
 import {studentsOf} from '../grade/grade';
-import {Refused, take} from '../grade/intake/submission';
+import {Refused, takenOrRefused} from '../grade/intake/submission';
 import type {Submission, Taken} from '../grade/intake/submission';
 import {momentInWords} from '../grade/lateness';
 import {isGradedAlready} from '../grade/run/graded-already';
@@ -48,15 +48,6 @@ export async function tellDryRun({submissions, run, look}: Setup): Promise<void>
       `looked at for lab ${labsWorthPoints(run).join(', ') || 'none'}`,
   ];
   for (const line of lines) process.stdout.write(`${tidy(line, look)}\n`);
-}
-
-export async function takenOrRefused(submission: Submission): Promise<Taken | Refused> {
-  try {
-    return await take(submission);
-  } catch (error) {
-    if (error instanceof Refused) return error;
-    throw error;
-  }
 }
 
 function rowOf(

@@ -56,7 +56,8 @@ export function setUpReporting(options: ReportingOptions): Reporting {
   const makers = makersAsked(options);
   const files = {...filesFrom(options), course: options.reportedCourse};
   const former = compare === undefined ? undefined : formerFrom(compare);
-  const outFolder = options.dryRun === true ? path.resolve(out) : makeOutFolder(out);
+  const outFolder = options.dryRun === true ? path.resolve(out)
+    : makeWritableFolder(out, 'write results to');
   return {
     look: chooseLook({plain, terminal: isTerminal}, process.env), isWatched: isTerminal && !plain,
     outFolder, outShown: path.relative(process.cwd(), outFolder) || '.', makers, files,
@@ -138,13 +139,13 @@ function formerFrom(folder: string): ClassGrades {
 }
 
 /** Before anything is graded, so that nothing is graded in vain. */
-function makeOutFolder(named: string): string {
+export function makeWritableFolder(named: string, purpose: string): string {
   const folder = path.resolve(named);
   try {
     fs.mkdirSync(folder, {recursive: true});
     fs.accessSync(folder, fs.constants.W_OK);
   } catch (error) {
-    throw new WrongUse(`cannot write results to "${named}": ${(error as Error).message}`);
+    throw new WrongUse(`cannot ${purpose} "${named}": ${(error as Error).message}`);
   }
   return folder;
 }

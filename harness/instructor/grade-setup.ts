@@ -27,7 +27,7 @@ import {parseShard, shardFrom} from '../grade/run/shards';
 import {tidy} from '../report/look';
 import {fittingPattern, notesOnFolder, submissionsNamed} from './class-named';
 import {labsAsked, notesOnOffsets, notesOnWorth, policyHere} from './grade-options';
-import {setUpReporting} from './grade-reporting';
+import {makeWritableFolder, setUpReporting} from './grade-reporting';
 import type {Reporting, ReportingOptions} from './grade-reporting';
 import {nameList} from '../grade/run/name-list';
 import {wholeNumber} from '../cli/options';
@@ -122,7 +122,7 @@ export function setUp(
         ? {isGradedOn: isSampleGradedOn, hasOneSeed: from.policyFile === undefined} : {},
       ...options.roster === undefined ? {} : {missing: [...absent, ...elsewhere]},
       ...options.verdicts === undefined || options.dryRun === true
-        ? {} : {verdictsFolder: verdictsFrom(options.verdicts)},
+        ? {} : {verdictsFolder: makeWritableFolder(options.verdicts, 'keep verdicts in')},
       ...shard === undefined ? {} : {shard}, ...only === undefined ? {} : {only},
     },
     notes: [
@@ -188,17 +188,6 @@ function onlyThose(
   }
   throw new WrongUse(`no submission in the folder is called "${unknown}"; there are ` +
     nameList(names));
-}
-
-function verdictsFrom(named: string): string {
-  const folder = path.resolve(named);
-  try {
-    fs.mkdirSync(folder, {recursive: true});
-    fs.accessSync(folder, fs.constants.W_OK);
-  } catch (error) {
-    throw new WrongUse(`cannot keep verdicts in "${named}": ${(error as Error).message}`);
-  }
-  return folder;
 }
 
 function tierAtMost(asked: string | undefined): {readonly atMost?: 1 | 2 | 3 | 4} {

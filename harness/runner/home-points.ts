@@ -10,6 +10,7 @@ import {buildFolder} from '../host/folders.js';
 import {InProcessHost} from '../host/in-process-host';
 import {inMacrotask} from '../host/macrotask';
 import {Watchdog} from '../host/watchdog';
+import {sumPoints} from '../progress/standing';
 import {capInCourse} from '../scenario/course';
 import {built, gradedLanguage} from '../programs/home-language';
 import {startProgramHost} from '../programs/home-program';
@@ -79,7 +80,7 @@ function countOnProgram(named: NamedLab, options: ResultOptions): Promise<LabPoi
     return countLab(named, {...options, subject, host}).finally(() => host.close());
   }).catch((error: unknown) => {
     if (!(error instanceof WrongUse)) throw error;
-    const pointsMost = pointsSum(registry.scenariosNamed(named));
+    const pointsMost = sumPoints(registry.scenariosNamed(named));
     return {
       named, points: 0, pointsMost, failed: 0, notWritten: 0, loop: undefined,
       cap: undefined, notRun: error.message,
@@ -106,12 +107,8 @@ async function countLab(named: NamedLab, options: ResultOptions): Promise<LabPoi
     else notWritten++;
   }
   return {
-    named, points: pointsSum(passed), pointsMost: pointsSum(all), failed, notWritten,
+    named, points: sumPoints(passed), pointsMost: sumPoints(all), failed, notWritten,
     cap: isUnsafe ? capInCourse(named.lab.number) : undefined,
     loop: loops.placeIn(named.lab.number),
   };
-}
-
-function pointsSum(scenarios: readonly ScenarioDefinition[]): number {
-  return Math.round(scenarios.reduce((sum, {points}) => sum + points, 0) * 100) / 100;
 }

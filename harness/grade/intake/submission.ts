@@ -11,11 +11,12 @@ import path from 'node:path';
 import type {Student} from '../grade';
 import {takeAttempts} from './attempts';
 import {openFileTree} from './open-file-tree';
+import {Refused} from './refused';
 import type {Taken} from './taken';
 import {takeTree, takeUploads} from './uploads';
 import type {Upload} from './uploads';
 
-export {Refused} from './refused';
+export {Refused};
 export type {Taken} from './taken';
 
 /** How a platform's download names the student or the group that handed in. */
@@ -73,6 +74,15 @@ export async function take({path: place, uploads, attempts = []}: Submission): P
   const count = attempts.findIndex(attempt => attempt.path === place) + 1;
   if (count > 1) return takeAttempts(attempts.slice(0, count));
   return uploads === undefined ? takeTree(openFileTree(place)) : takeUploads(uploads);
+}
+
+export async function takenOrRefused(submission: Submission): Promise<Taken | Refused> {
+  try {
+    return await take(submission);
+  } catch (error) {
+    if (error instanceof Refused) return error;
+    throw error;
+  }
 }
 
 /** Copies what counts of a submission into a fresh folder. @throws Refused */

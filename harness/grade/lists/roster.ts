@@ -131,7 +131,7 @@ function withEntry(submission: Submission, {name: _file, ...about}: Entry): Subm
   };
 }
 
-function isSameStudent(one: Student, other: Student): boolean {
+export function isSameStudent(one: Student, other: Student): boolean {
   return (['id', 'email', 'name'] as const)
     .some(key => one[key] !== undefined && one[key] === other[key]);
 }

@@ -10,7 +10,7 @@ import {needsOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {labFilesOf} from '../engine/lab-files';
 import {isGivenText} from '../engine/untouched';
-import {Refused, take} from '../intake/submission';
+import {Refused, takenOrRefused} from '../intake/submission';
 import type {Submission, Taken} from '../intake/submission';
 
 /** In a larger class the end hardly matters, and reading all files would hold up the start. */
@@ -46,8 +46,9 @@ export async function longestFirst(
 async function codesOf(
   submission: Submission, labs: readonly Lab[],
 ): Promise<ReadonlyMap<Lab, string>> {
-  const taken = await takeOrNothing(submission);
-  if (taken === undefined) return new Map();
+  const taken = await takenOrRefused(submission);
+  // Its worker says why it is refused.
+  if (taken instanceof Refused) return new Map();
   const digests = labFilesOf(taken);
   const codeIn = ({number}: Lab): string =>
     [...needsOf(number).labs, number].map(one => digests[one]?.digest ?? '').join(' ');
@@ -59,14 +60,4 @@ function isBegun({files}: Lab, {texts}: Taken): boolean {
     const text = texts.get(file);
     return text !== undefined && !isGivenText(file, text);
   });
-}
-
-/** Its worker says why it is refused. */
-async function takeOrNothing(submission: Submission): Promise<Taken | undefined> {
-  try {
-    return await take(submission);
-  } catch (error) {
-    if (error instanceof Refused) return undefined;
-    throw error;
-  }
 }

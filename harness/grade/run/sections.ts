@@ -5,8 +5,7 @@
  * before, so that a new roster makes no earlier hand-in late.
  * Read next: due-dates.ts, which asks; people.ts, for rows.
  */
-import type {Student} from '../grade';
-import {SECTIONS} from '../lists/roster';
+import {SECTIONS, isSameStudent} from '../lists/roster';
 import type {Row} from './people';
 
 /** Groups at the time when the lab was asked for, and the present ones. */
@@ -18,9 +17,4 @@ export function sectionsIn(
     .filter(one => students.some(student => isSameStudent(student, one)));
   return [...new Set([...students, ...then].flatMap(({section}) =>
     section?.split(SECTIONS) ?? []))];
-}
-
-function isSameStudent(one: Student, other: Student): boolean {
-  return (['id', 'email', 'name'] as const)
-    .some(key => one[key] !== undefined && one[key] === other[key]);
 }

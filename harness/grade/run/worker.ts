@@ -16,8 +16,7 @@ import {endOwnGroup} from '../../system/process-group';
 import {removeFolder} from '../../system/remove-folder.js';
 import {findIn} from '../engine/grade-submission';
 import {labFilesOf} from '../engine/lab-files';
-import {Refused, take} from '../intake/submission';
-import type {Taken} from '../intake/submission';
+import {Refused, takenOrRefused} from '../intake/submission';
 import {runDigestOf} from '../policy';
 import {KeptSandbox} from '../sandbox/kept-sandbox';
 import {stayOnOneCore} from '../sandbox/one-core';
@@ -99,7 +98,7 @@ async function grade(
 ): Promise<WorkerAnswer> {
   const {submission, labs: asked, keysDone, tier} = task;
   const {mayPutOff = false, foundBefore = {}, sharedLabs = []} = task;
-  const taken = await takeOrRefuse(submission);
+  const taken = await takenOrRefused(submission);
   const by = {kitDigest: orders.kitDigest, runDigest: runDigestOf(orders.policy)};
   const isRefused = taken instanceof Refused;
   const bytes = isRefused ? {digest: '', refused: taken.message} : {digest: taken.digest};
@@ -124,15 +123,6 @@ async function grade(
 function putOff(error: unknown): PutOff {
   if (error instanceof PutOff) return error;
   throw error;
-}
-
-async function takeOrRefuse(submission: WorkerTask['submission']): Promise<Taken | Refused> {
-  try {
-    return await take(submission);
-  } catch (error) {
-    if (error instanceof Refused) return error;
-    throw error;
-  }
 }
 
 /** Ends itself, and what it started. */

@@ -51,7 +51,7 @@ export function groupsOf(lab: LabGrade): readonly ScenarioGroup[] {
   });
 }
 
-function sumOf(scenarios: readonly ScenarioGrade[], key: 'points' | 'pointsMost'): number {
+export function sumOf(scenarios: readonly ScenarioGrade[], key: 'points' | 'pointsMost'): number {
   return scenarios.reduce((sum, scenario) => sum + scenario[key], 0);
 }
 

@@ -9,6 +9,7 @@ import {groupIntoProblems} from '../../../report/problems';
 import type {Verdict} from '../../../scenario/outcome';
 import type {LabGrade, ScenarioGrade} from '../../grade';
 import {gradedSymptom} from '../../graded-problems';
+import {sumOf} from '../formats/groups';
 import type {Content} from './markup';
 import {NOTHING, brief, countOf, html, pointsText} from './markup';
 import {notLoaded} from './not-loaded';
@@ -34,8 +35,8 @@ ${counted}
 ${isWhole ? verdicts(lab, lab.scenarios, {level: 3, reader})
     : parts.map(({letter, scenarios}) => html`<h3>${
       letter === undefined ? 'The rest' : `Part ${lab.lab}${letter}`} <span class="quiet">${
-      pointsText(sum(scenarios, 'points'))} of ${
-      pointsText(sum(scenarios, 'pointsMost'))}</span></h3>
+      pointsText(sumOf(scenarios, 'points'))} of ${
+      pointsText(sumOf(scenarios, 'pointsMost'))}</span></h3>
 ${verdicts(lab, scenarios, {level: 4, reader})}`)}
 </section>`;
 }
@@ -53,10 +54,6 @@ function partsOf(scenarios: readonly ScenarioGrade[]): readonly Part[] {
     else known.scenarios.push(scenario);
   }
   return parts;
-}
-
-function sum(scenarios: readonly ScenarioGrade[], of: 'points' | 'pointsMost'): number {
-  return scenarios.reduce((total, scenario) => total + scenario[of], 0);
 }
 
 function verdicts(
@@ -136,7 +133,7 @@ aria-hidden="true">○</span> ${brief(reason, 300)} <span class="quiet">(${count
 function passedList(scenarios: readonly ScenarioGrade[]): Content {
   if (scenarios.length === 0) return NOTHING;
   return html`<details><summary><span class="good" aria-hidden="true">✔</span> ${scenarios.length}
-passed, ${pointsText(sum(scenarios, 'points'))} points</summary>${titles(scenarios)}</details>`;
+passed, ${pointsText(sumOf(scenarios, 'points'))} points</summary>${titles(scenarios)}</details>`;
 }
 
 function titles(scenarios: readonly ScenarioGrade[]): Content {

@@ -73,7 +73,7 @@ function note(
 }
 
 /** How far the sender's log equals the leader's, by its own words; null if it says nothing. */
-function matchToldBy(message: RaftMessage): number | null {
+export function matchToldBy(message: RaftMessage): number | null {
   if (message.type === 'InstallSnapshotResults') return message.lastIncludedIndex;
   return message.type === 'AppendEntriesResults' && message.success ? message.matchIndex : null;
 }

@@ -11,10 +11,11 @@
 import type {RaftCheck} from '../cluster/raft-watch';
 import {drawHeld} from '../cluster/server-view';
 import type {ServerView} from '../cluster/server-view';
-import type {Command, LogEntry, RaftMessage, ServerId} from '../../../raft/messages';
+import type {Command, LogEntry, ServerId} from '../../../raft/messages';
 import {patternOf} from '../../../world/broken-rule';
 import {hadToCountItself} from './counted-itself';
 import {at, broken, fact, show} from './failures';
+import {matchToldBy} from './match-index';
 
 interface Owed {
   /** entries[i - 1] is the entry at index i that others rely on. */
@@ -79,7 +80,7 @@ export function owedAfterRestart(servers: readonly ServerId[]): RaftCheck {
     },
     sent(server, to, message, atMs) {
       if (message.type === 'AppendEntries' && message.leaderCommit === counted) tell(server, atMs);
-      const index = acknowledgedBy(message);
+      const index = matchToldBy(message) ?? 0;
       if (index === 0 || debts.isKnown(server.id, index)) return;
       debts.owe(server, {index, because: `acknowledged index ${index} to ${to}`, atMs});
     },
@@ -99,12 +100,6 @@ export function owedAfterRestart(servers: readonly ServerId[]): RaftCheck {
       down.delete(id);
     },
   };
-}
-
-/** How far the sender's log equals that of the leader it answers, by its own words. */
-function acknowledgedBy(message: RaftMessage): number {
-  if (message.type === 'InstallSnapshotResults') return message.lastIncludedIndex;
-  return message.type === 'AppendEntriesResults' && message.success ? message.matchIndex : 0;
 }
 
 function expectPaid(server: ServerView, owed: Owed | undefined, atMs: number): void {
