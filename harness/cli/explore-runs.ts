@@ -19,6 +19,7 @@ import {partNamed} from '../scenario/labs';
 import type {Subject} from '../scenario/subject';
 import {progressOfRuns, runsInWords} from '../report/explore-runs-words';
 import type {AskedRuns} from '../report/explore-runs-words';
+import {print} from './leave';
 import {watched} from './search-progress';
 import {TraceWriter} from '../runner/trace-writer';
 
@@ -27,12 +28,11 @@ export interface RunsSearch {
   readonly subject: Subject;
   readonly asked: AskedRuns;
   readonly look: Look;
-  print(...lines: readonly string[]): void;
 }
 
 /** One scenario after the other, up to the first that fails. @returns the exit code. */
 export async function searchRuns(search: RunsSearch): Promise<0 | 1> {
-  const {definitions, subject, asked, look, print} = search;
+  const {definitions, subject, asked, look} = search;
   const host = new InProcessHost({watchdog: Watchdog.start()});
   const onProgress = watched(progressOfRuns);
   let code: 0 | 1 = 0;

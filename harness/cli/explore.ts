@@ -28,7 +28,7 @@ import {refuseAbsentLabs} from './absent-labs';
 import {isPassed, searchRuns} from './explore-runs';
 import type {AskedRuns} from '../report/explore-runs-words';
 import {boundsInWords, endInWords, progressInWords, storyInWords} from '../report/explore-words';
-import {leave} from './leave';
+import {leave, print} from './leave';
 import {wholeNumber} from './options';
 import {watched} from './search-progress';
 import {keepStory} from '../runner/story-file';
@@ -74,11 +74,7 @@ export async function exploreCommand(word: string, options: ExploreOptions): Pro
   const definitions = scenariosToRepeat(named);
   const asked = runsAskedFor(options, named);
   print(`Subject: ${subject.name}`);
-  await leave(await searchRuns({definitions, subject, asked, look, print}));
-}
-
-function print(...lines: readonly string[]): void {
-  process.stdout.write(lines.map(line => `${line}\n`).join(''));
+  await leave(await searchRuns({definitions, subject, asked, look}));
 }
 
 async function exploreStates(

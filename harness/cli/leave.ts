@@ -1,7 +1,7 @@
 /** A command prints its lines, and leaves when they have been taken. */
 
-export function print(line: string): void {
-  process.stdout.write(`${line}\n`);
+export function print(...lines: readonly string[]): void {
+  process.stdout.write(lines.map(line => `${line}\n`).join(''));
 }
 
 /**

@@ -8,11 +8,14 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import {print} from '../../cli/leave';
 import {freePorts} from '../../runtime/free-ports';
 import {removeFolder} from '../../system/remove-folder.js';
+import {counted} from '../../world/text-layout';
 import {LoadClients} from './bench-load';
 import type {LoadOp, LoadOptions} from './bench-load';
 import {EtcdCluster, etcdVersion} from './etcd-cluster';
+import {median} from './median';
 
 const ROUNDS = 7;
 const ROUND_MS = 1_000;
@@ -23,10 +26,8 @@ const CASES: readonly {readonly op: LoadOp; readonly clients: number}[] = [
   {op: 'get', clients: 50},
 ];
 
-type Print = (...lines: readonly string[]) => void;
-
 /** @param port of the leader of a cluster of three that is ready. */
-export async function besideEtcd(print: Print, port: number): Promise<void> {
+export async function besideEtcd(port: number): Promise<void> {
   const version = etcdVersion();
   if (version === undefined) {
     print('', 'Beside etcd: not measured, since there is no etcd on this machine ' +
@@ -38,7 +39,7 @@ export async function besideEtcd(print: Print, port: number): Promise<void> {
       const etcdPort = await etcd.start();
       print('', `Beside etcd ${version}, in turns of a second: the kit's rate divided by etcd's`);
       for (const {op, clients} of CASES) {
-        const name = `${op}, ${clients === 1 ? '1 client' : `${clients} clients`}`;
+        const name = `${op}, ${counted(clients, 'client')}`;
         const its = {port: etcdPort, op, clients, isEtcd: true};
         print(await inTurns(name, {port, op, clients}, its));
       }
@@ -49,7 +50,7 @@ export async function besideEtcd(print: Print, port: number): Promise<void> {
   }
   print('', 'INCR on one key beside SET on a thousand, in turns: one rate divided by the other');
   for (const clients of [1, 50]) {
-    const name = `incr ÷ set, ${clients === 1 ? '1 client' : `${clients} clients`}`;
+    const name = `incr ÷ set, ${counted(clients, 'client')}`;
     print(await inTurns(name, {port, op: 'incr', clients}, {port, op: 'set', clients}));
   }
 }
@@ -69,8 +70,4 @@ async function inTurns(name: string, one: LoadOptions, other: LoadOptions): Prom
   return `  ${name.padEnd(42)}${(mine / its).toFixed(2).padStart(8)}` +
     `   ${mine.toFixed(0)} and ${its.toFixed(0)} a second` +
     `   rounds ${ratios[0]!.toFixed(2)} to ${ratios.at(-1)!.toFixed(2)}`;
-}
-
-function median(numbers: readonly number[]): number {
-  return [...numbers].sort((a, b) => a - b)[Math.floor(numbers.length / 2)] ?? 0;
 }

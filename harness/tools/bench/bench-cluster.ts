@@ -9,17 +9,20 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import {print} from '../../cli/leave';
 import {root} from '../../host/register.js';
 import {Cluster} from '../../runtime/cluster';
 import {freePorts} from '../../runtime/free-ports';
 import {copyFolder} from '../../system/copy-folder';
 import {removeFolder} from '../../system/remove-folder.js';
+import {counted, grouped} from '../../world/text-layout';
 import {besideEtcd} from './bench-beside-etcd';
 import {growth} from './bench-growth';
 import {LoadClients, syncsOf} from './bench-load';
 import type {LoadResult} from './bench-load';
 import {sendPipeline} from './bench-pipeline';
 import type {Pipeline} from './bench-pipeline';
+import {median} from './median';
 
 const RUNS = 3;
 const RUN_MS = 2_000;
@@ -33,28 +36,27 @@ const PIPELINES: readonly (Pipeline & {readonly name: string})[] = [
   {name: '30 sets of 1 MB in one go', writes: 30, valueBytes: 1_000_000},
 ];
 
-type Print = (...lines: readonly string[]) => void;
 type Op = 'set' | 'get';
 
-export async function benchCluster(print: Print): Promise<void> {
+export async function benchCluster(): Promise<void> {
   print('', 'Real processes, fsync on, 256-byte values: sets and linearizable gets, ' +
     `medians of ${RUNS} runs`);
   print(`  ${'this disk, to append and sync 50 such records'.padEnd(46)}${syncMs().toFixed(2)} ms`);
-  for (const servers of [1, 3, 5]) await under(print, servers);
-  await withoutGroupCommit(print);
-  for (const pipeline of PIPELINES) await inOneGo(print, pipeline);
-  await failOver(print);
-  await withCluster({servers: 3}, cluster => besideEtcd(print, portOf(cluster)));
-  await growth(print);
+  for (const servers of [1, 3, 5]) await under(servers);
+  await withoutGroupCommit();
+  for (const pipeline of PIPELINES) await inOneGo(pipeline);
+  await failOver();
+  await withCluster({servers: 3}, cluster => besideEtcd(portOf(cluster)));
+  await growth();
 }
 
 /** A cluster of this size under many clients, and under one, which no batch can help. */
-async function under(print: Print, servers: number): Promise<void> {
-  const name = servers === 1 ? '1 server' : `${servers} servers`;
+async function under(servers: number): Promise<void> {
+  const name = counted(servers, 'server');
   await withCluster({servers}, async cluster => {
     for (const clients of [CLIENTS, 1]) {
       for (const op of ['set', 'get'] as const) {
-        const who = clients === 1 ? '1 client' : `${clients} clients`;
+        const who = counted(clients, 'client');
         print(row(`${name}, ${op}, ${who}`, await load(cluster, op, clients)));
       }
     }
@@ -62,7 +64,7 @@ async function under(print: Print, servers: number): Promise<void> {
 }
 
 /** What a driver costs that syncs after each input, instead of once for all that have come. */
-async function withoutGroupCommit(print: Print): Promise<void> {
+async function withoutGroupCommit(): Promise<void> {
   const subject = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-bench-'));
   copyFolder(path.join(root, 'reference'), subject);
   const file = path.join(subject, 'driver.ts');
@@ -80,7 +82,7 @@ async function withoutGroupCommit(print: Print): Promise<void> {
 
 /** One client that does not wait for an answer before it asks the next thing. */
 async function inOneGo(
-  print: Print, {name, ...pipeline}: typeof PIPELINES[number],
+  {name, ...pipeline}: typeof PIPELINES[number],
 ): Promise<void> {
   await withCluster({servers: 3}, async cluster => {
     const results = [];
@@ -95,7 +97,7 @@ async function inOneGo(
 }
 
 /** From kill -9 of the leader to the next acknowledged write. */
-async function failOver(print: Print): Promise<void> {
+async function failOver(): Promise<void> {
   const gaps: number[] = [];
   await withCluster({servers: 3}, async cluster => {
     for (let kill = 0; kill < FAIL_OVERS; kill++) {
@@ -199,10 +201,6 @@ function syncMs(): number {
   return median(times);
 }
 
-function median(numbers: readonly number[]): number {
-  return [...numbers].sort((a, b) => a - b)[Math.floor(numbers.length / 2)] ?? 0;
-}
-
 function thousands(number: number): string {
-  return String(Math.round(number)).replace(/\B(?=(\d{3})+$)/g, ',').padStart(8);
+  return grouped(Math.round(number)).padStart(8);
 }

@@ -11,6 +11,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import {alternativesOf} from '../../../tests/kit/alternatives/all-alternatives';
+import {print} from '../../cli/leave';
 import {root} from '../../host/register.js';
 import {isAsked} from '../../quiz/question-sources';
 import {allLabs} from '../../scenario/labs';
@@ -21,8 +22,7 @@ import {variedText} from './varied-text';
 
 const UNFINISHED_EVERY = 10;
 
-/** As far as this command knows them: they live with the tests that use them. */
-export function benchExam(size: number, print: (...lines: readonly string[]) => void): void {
+export function benchExam(size: number): void {
   print('', `An exam for a class of ${size}`);
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-bench-exam-'));
   try {

@@ -5,6 +5,7 @@
  * last row is a search that does nothing to see fewer of them, as far as it gets.
  * Read next: scenario/explored-lab.ts.
  */
+import {print} from '../../cli/leave';
 import {InProcessHost} from '../../host/in-process-host';
 import {Watchdog} from '../../host/watchdog';
 import {LabSearch} from '../../scenario/explored-lab';
@@ -21,7 +22,7 @@ const STATES_MOST = 10_000_000;
 const UNREDUCED = {elections: 2, commands: 2, crashes: 0} as const;
 const UNREDUCED_STATES = 3_000_000;
 
-export async function benchExplore(print: (...lines: readonly string[]) => void): Promise<void> {
+export async function benchExplore(): Promise<void> {
   print('', 'Every schedule of the reference, in CPU seconds');
   for (const bounds of BOUNDS) {
     const host = new InProcessHost({watchdog: Watchdog.start()});
@@ -39,10 +40,10 @@ export async function benchExplore(print: (...lines: readonly string[]) => void)
     print(`  ${boundsInWords(search)}`,
       `    ${seconds.toFixed(1)} s, ${states} states, ${rate},000 steps looked at a second`);
   }
-  await benchUnreduced(print);
+  await benchUnreduced();
 }
 
-async function benchUnreduced(print: (...lines: readonly string[]) => void): Promise<void> {
+async function benchUnreduced(): Promise<void> {
   const host = new InProcessHost({watchdog: Watchdog.start()});
   const before = process.cpuUsage();
   const bytesBefore = process.memoryUsage().arrayBuffers;

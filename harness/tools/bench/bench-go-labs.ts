@@ -6,6 +6,7 @@
  * student's does; the median of the runs after it does not.
  * Read next: bench.ts.
  */
+import {print} from '../../cli/leave';
 import {InProcessHost} from '../../host/in-process-host';
 import {Watchdog} from '../../host/watchdog';
 import type {ScenarioDefinition} from '../../scenario/definition';
@@ -53,8 +54,7 @@ interface Cost {
   events: number;
 }
 
-/** @param print takes one line. */
-export async function goLabs(print: (line: string) => void): Promise<void> {
+export async function goLabs(): Promise<void> {
   print('');
   print('The Go labs\' scenarios on the reference, one seed each, checks on');
   const host = new InProcessHost({watchdog: Watchdog.start()});

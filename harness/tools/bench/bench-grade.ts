@@ -15,6 +15,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {allAttacks} from '../../../tests/kit/attacks/trial';
 import {allMutants, layOver} from '../../../tests/kit/mutants/lay-over';
+import {print} from '../../cli/leave';
 import {root} from '../../host/register.js';
 import {allLabs} from '../../scenario/labs';
 import {copyFolder} from '../../system/copy-folder';
@@ -32,10 +33,7 @@ const WRONG_USE = 2;
 /** A clock tick of /proc/stat. */
 const TICK_SECONDS = 0.01;
 
-/** As far as this command knows them: they live with the tests that use them. */
-export function benchGrade(
-  size: number, print: (...lines: readonly string[]) => void,
-): Promise<void> {
+export function benchGrade(size: number): void {
   print('', `Grading a class of ${size}, ${JOBS} jobs, confirmed, in the best sandbox there is`);
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-bench-grade-'));
   try {
@@ -57,7 +55,6 @@ export function benchGrade(
   } finally {
     removeFolder(folder);
   }
-  return Promise.resolve();
 }
 
 /** What it printed. @throws WrongUse if this machine cannot, with the reason it gave */

@@ -12,6 +12,7 @@ import {once} from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import {print} from '../../cli/leave';
 import {DEFAULT_POLICY} from '../../grade/policy';
 import {autograderZip} from '../../grade/reports/formats/gradescope/autograder-zip';
 import type {GradescopeResults} from '../../grade/reports/formats/gradescope/results';
@@ -30,9 +31,7 @@ const START = `
   for file in "$@"; do echo $$ > "$file" || exit 1; done
   mkdir -p node/bin && cp "$node" node/bin/node && exec bash source/run_autograder`;
 
-type Print = (...lines: readonly string[]) => void;
-
-export async function benchGradescope(print: Print): Promise<void> {
+export async function benchGradescope(): Promise<void> {
   print('', `The Gradescope autograder within ${LIMITS.memoryMb} MB and ${LIMITS.cpus} CPUs`);
   let group: LimitedGroup;
   try {

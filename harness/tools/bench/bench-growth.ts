@@ -9,6 +9,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import {print} from '../../cli/leave';
 import {Cluster} from '../../runtime/cluster';
 import {folderOfServer, prepareDataFolder} from '../../runtime/data-folder';
 import {freePorts} from '../../runtime/free-ports';
@@ -29,9 +30,7 @@ const SERVERS = ['S1', 'S2', 'S3'];
 /** Writes that make the log longer than the state, a few at a time. */
 const FILLING = {writes: 10, valueBytes: 20_000};
 
-type Print = (...lines: readonly string[]) => void;
-
-export async function growth(print: Print): Promise<void> {
+export async function growth(): Promise<void> {
   print('', 'With a million keys of 100 bytes');
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-bench-growth-'));
   try {
@@ -49,11 +48,11 @@ export async function growth(print: Print): Promise<void> {
     print(row('start to the first leader', performance.now() - began));
     await started;
     try {
-      await writeUntilSnapshot(print, cluster);
+      await writeUntilSnapshot(cluster);
     } finally {
       await cluster.stop();
     }
-    if (etcdVersion() !== undefined) await startOfEtcd(print, path.join(folder, 'etcd'));
+    if (etcdVersion() !== undefined) await startOfEtcd(path.join(folder, 'etcd'));
   } finally {
     removeFolder(folder);
   }
@@ -83,7 +82,7 @@ async function fill(data: string): Promise<void> {
   }
 }
 
-async function writeUntilSnapshot(print: Print, cluster: Cluster): Promise<void> {
+async function writeUntilSnapshot(cluster: Cluster): Promise<void> {
   const [leader, term] = [cluster.leader()!, termOf(cluster)];
   const {port} = cluster.addresses[leader]!;
   const clients = new LoadClients({port, op: 'set', clients: 1});
@@ -114,7 +113,7 @@ function termOf(cluster: Cluster): number {
   return Math.max(...cluster.view().map(({status}) => status?.currentTerm ?? 0));
 }
 
-async function startOfEtcd(print: Print, folder: string): Promise<void> {
+async function startOfEtcd(folder: string): Promise<void> {
   fs.mkdirSync(folder);
   const etcd = new EtcdCluster(folder, await freePorts(6));
   const client = new EtcdClient(await etcd.start());

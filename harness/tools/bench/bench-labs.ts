@@ -11,22 +11,18 @@ import type {ChildProcess} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import {print} from '../../cli/leave';
 import {root} from '../../host/register.js';
 import {coreLabs, folderOf} from '../../scenario/labs';
 import {copyFolder} from '../../system/copy-folder';
 import {removeFolder} from '../../system/remove-folder.js';
 import {WrongUse} from '../../system/wrong-use';
+import {median} from './median';
 
 const PROGRAM = 'harness/cli/flotilla.js';
 const RUN_END = 'Waiting for a save';
 
-export interface LabBench {
-  readonly runs: number;
-  readonly print: (...lines: readonly string[]) => void;
-  readonly median: (numbers: readonly number[]) => number;
-}
-
-export async function benchLabs({runs, print, median}: LabBench): Promise<void> {
+export async function benchLabs(runs: number): Promise<void> {
   print('', 'An edited file of the reference to the verdict of its lab, types checked',
     row('', ['a new process', '--watch', 'its first news']));
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-bench-'));
@@ -44,7 +40,7 @@ export async function benchLabs({runs, print, median}: LabBench): Promise<void> 
   removeFolder(folder);
 }
 
-export function benchLabsBeside(other: string, {runs, print, median}: LabBench): void {
+export function benchLabsBeside(other: string, runs: number): void {
   if (!fs.existsSync(path.join(other, PROGRAM))) throw new WrongUse(`${other} is no kit`);
   print('', 'npm test -- <lab> on the reference, in turns', row('', ['here', 'beside', 'ratio']));
   for (const lab of coreLabs()) {

@@ -5,6 +5,7 @@
  * anything else.
  * Read next: docs/linearizability.md.
  */
+import {print} from '../../cli/leave';
 import {checkLinearizable} from '../../linearizability/check';
 import {HistoryRecorder} from '../../linearizability/history';
 import {kvModel} from '../../linearizability/kv-model';
@@ -14,18 +15,18 @@ import {Chance} from '../../world/chance';
 const RUNS = 21;
 type Recorder = HistoryRecorder<KvInput, KvOutput>;
 
-export function benchLinearizability(print: (...lines: readonly string[]) => void): void {
+export function benchLinearizability(): void {
   print('', 'Checking what clients were told, steps and milliseconds');
   measure('2,000 appends and gets of 50 clients on 10 keys', recorder => {
     const chance = new Chance(1, 'bench');
     for (let key = 0; key < 10; key++) readAndAppend(recorder, `k${key}`, chance);
-  }, print);
+  });
   measure('16 appends without an answer, then a get of 8', recorder => {
     const values = Array.from({length: 16}, (_, n) => `v${n} `);
     for (const value of values) recorder.invoked('C1', {op: 'append', key: 'x', value}, 0);
     const get = recorder.invoked('C2', {op: 'get', key: 'x'}, 0);
     recorder.returned(get, values.filter((_, n) => n % 2 === 1).reverse().join(''), 0);
-  }, print);
+  });
 }
 
 /** Five clients at a time; each operation takes effect just before one of the five returns. */
@@ -51,7 +52,6 @@ function readAndAppend(recorder: Recorder, key: string, chance: Chance): void {
 
 function measure(
   name: string, record: (recorder: Recorder) => void,
-  print: (...lines: readonly string[]) => void,
 ): void {
   const recorder: Recorder = new HistoryRecorder(kvModel);
   record(recorder);

@@ -13,6 +13,7 @@ import {Watchdog} from '../../host/watchdog';
 import type {ScenarioDefinition, Scene} from '../../scenario/definition';
 import {runSeed} from '../../scenario/run';
 import {findSubject} from '../../scenario/subject';
+import {grouped} from '../../world/text-layout';
 import {benchCluster} from './bench-cluster';
 import {goLabs} from './bench-go-labs';
 import {benchExam} from './bench-exam';
@@ -21,19 +22,20 @@ import {benchGrade} from './bench-grade';
 import {benchGradescope} from './bench-gradescope';
 import {benchLabs, benchLabsBeside, secondsOf} from './bench-labs';
 import {benchLinearizability} from './bench-linearizability';
-import {leave} from '../../cli/leave';
+import {leave, print} from '../../cli/leave';
 import {wholeNumber} from '../../cli/options';
 import {WrongUse} from '../../system/wrong-use';
+import {median} from './median';
 
 const RUNS = 5;
 const BENCHES = {
-  events, labs, 'go-labs': () => goLabs(print),
-  cluster: () => benchCluster(print),
-  explore: () => benchExplore(print),
-  linearizability: () => benchLinearizability(print),
-  grade: (size: number) => benchGrade(size, print),
-  gradescope: () => benchGradescope(print),
-  exam: (size: number) => benchExam(size, print), suite,
+  events, labs, 'go-labs': goLabs,
+  cluster: benchCluster,
+  explore: benchExplore,
+  linearizability: benchLinearizability,
+  grade: benchGrade,
+  gradescope: benchGradescope,
+  exam: benchExam, suite,
 } as const;
 
 export interface BenchOptions {
@@ -134,9 +136,8 @@ async function rateOf(host: Host, worlds: number): Promise<Rate> {
 }
 
 async function labs(_size: number, beside: string | undefined): Promise<void> {
-  const bench = {runs: RUNS, print, median};
-  if (beside === undefined) await benchLabs(bench);
-  else benchLabsBeside(beside, bench);
+  if (beside === undefined) await benchLabs(RUNS);
+  else benchLabsBeside(beside, RUNS);
 }
 
 function suite(): void {
@@ -144,14 +145,6 @@ function suite(): void {
   print(`  ${'npm test'.padEnd(28)}${secondsOf(['test']).toFixed(1)} s`);
 }
 
-function median(numbers: readonly number[]): number {
-  return [...numbers].sort((a, b) => a - b)[Math.floor(numbers.length / 2)] ?? 0;
-}
-
 function thousands(number: number): string {
-  return String(Math.round(number)).replace(/\B(?=(\d{3})+$)/g, ',').padStart(9);
-}
-
-function print(...lines: readonly string[]): void {
-  process.stdout.write(lines.map(line => `${line}\n`).join(''));
+  return grouped(Math.round(number)).padStart(9);
 }
