@@ -14,7 +14,7 @@ import {findNamed, usualLabs} from '../scenario/labs';
 import type {NamedLab} from '../scenario/labs';
 import {findSubject} from '../scenario/subject';
 import {refuseAbsentLabs} from './absent-labs';
-import {leave} from './leave';
+import {leave, print} from './leave';
 
 export async function coverageCommand(
   labsNamed: readonly string[], options: {readonly subject?: string},
@@ -46,7 +46,7 @@ export async function coverageCommand(
   });
   const page = path.join(userFolder, 'coverage/index.html');
   if (fs.existsSync(page)) {
-    process.stdout.write(`Line by line: ${path.relative(process.cwd(), page)}\n`);
+    print(`Line by line: ${path.relative(process.cwd(), page)}`);
   }
   await leave(code);
 }

@@ -8,7 +8,7 @@ import {tidy} from '../report/look';
 import {output} from '../report/output';
 import {ProgressStore} from '../runner/progress-store';
 import {defaultSubjectName, findSubject} from '../scenario/subject';
-import {leave} from './leave';
+import {leave, print} from './leave';
 
 const IN_KIT = [
   'This is the whole kit, with the solutions. Students work in a copy of it.', '',
@@ -32,6 +32,6 @@ export async function statusCommand(options: {subject?: string; plain?: boolean}
       ...nextLines(standings, look, next),
     ];
   }
-  process.stdout.write(`${lines.join('\n')}\n`);
+  print(...lines);
   await leave(0);
 }

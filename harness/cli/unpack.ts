@@ -14,13 +14,13 @@ import {unzipHandIn} from '../submission/zip-format';
 import {WrongUse} from '../system/wrong-use';
 import {counted, escapeControls} from '../world/text-layout';
 import {EXIT} from './exit-codes';
-import {leave} from './leave';
+import {leave, print} from './leave';
 
 export async function unpackCommand(
   zip: string, options: {readonly subject?: string},
 ): Promise<void> {
   const {folder} = findSubject(options.subject ?? 'skeleton');
-  for (const line of unpackInto(folder, zip)) process.stdout.write(`${escapeControls(line)}\n`);
+  for (const line of unpackInto(folder, zip)) print(escapeControls(line));
   await leave(EXIT.passed);
 }
 

@@ -11,13 +11,13 @@ import {progress} from '../system/progress';
 import {runUserGit} from '../system/user-git';
 import {WrongUse} from '../system/wrong-use';
 import {HAS_REFERENCE} from './command-words';
-import {leave} from './leave';
+import {leave, print} from './leave';
 
 export async function updateCommand(address: string): Promise<void> {
   if (HAS_REFERENCE) throw new WrongUse('update is for a student\'s copy: here, use git pull');
   // Git may ask for a password.
   progress.hide();
-  process.stdout.write(`${mergeCourse(root, address)}\n`);
+  print(mergeCourse(root, address));
   await leave(0);
 }
 

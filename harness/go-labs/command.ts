@@ -6,7 +6,7 @@
  */
 import os from 'node:os';
 import path from 'node:path';
-import {leave} from '../cli/leave';
+import {leave, print} from '../cli/leave';
 import {seedsAsked} from '../cli/options';
 import {watchAndRun} from '../cli/watch';
 import {buildGoLabs, findGoSolution} from '../programs/go-labs-build';
@@ -65,7 +65,7 @@ export async function testGoLabs(
     }
   }
   if (words.length === 0) {
-    process.stdout.write(`${notes.join('\n')}\n`);
+    print(notes.join('\n'));
     return false;
   }
   const hasPassed = await runTests({

@@ -4,7 +4,7 @@
  * Promises: neither writes to the results.
  * Read next: course-matters.ts; act-words.ts.
  */
-import {leave} from '../cli/leave';
+import {leave, print} from '../cli/leave';
 import {openCourse} from '../course-folder/course';
 import type {CourseFolder, CourseOption} from '../course-folder/course';
 import {CourseJournal} from '../course-folder/course-journal';
@@ -113,6 +113,6 @@ function notesOnFlags(grades: readonly Grade[]): readonly string[] {
 }
 
 async function printAndLeave(lines: readonly string[]): Promise<void> {
-  for (const line of lines) process.stdout.write(`${escapeControls(line)}\n`);
+  for (const line of lines) print(escapeControls(line));
   await leave(0);
 }

@@ -8,15 +8,15 @@ import path from 'node:path';
 import {compactJournal} from '../grade/run/compact';
 import {CannotMerge, journalFilesOf} from '../grade/run/merge';
 import {FolderInUse} from '../system/folder-lock';
-import {leave} from '../cli/leave';
+import {leave, print} from '../cli/leave';
 import {WrongUse} from '../system/wrong-use';
 
 export async function gradeCompactCommand(folders: readonly string[]): Promise<void> {
   try {
     for (const file of folders.flatMap(journalFilesOf)) {
       const {bytesBefore, bytesAfter} = compactJournal(file);
-      process.stdout.write(`${path.relative(process.cwd(), file)}: ${megabytes(bytesBefore)}, ` +
-        `now ${megabytes(bytesAfter)}\n`);
+      print(`${path.relative(process.cwd(), file)}: ${megabytes(bytesBefore)}, ` +
+        `now ${megabytes(bytesAfter)}`);
     }
   } catch (error) {
     if (error instanceof CannotMerge || error instanceof FolderInUse) {

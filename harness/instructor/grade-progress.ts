@@ -31,7 +31,7 @@ export class GradeProgress implements RunWatcher {
   onStart({count, sandbox, damaged, isPolicyGone}: RunStart): void {
     this.count = count;
     this.startedAt = Date.now();
-    for (const line of sandboxLines(sandbox)) print(line);
+    print(...sandboxLines(sandbox));
     if (damaged.length > 0) {
       print(`Lines ${damaged.join(', ')} of the journal cannot be read and are ignored.`);
     }

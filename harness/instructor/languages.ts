@@ -1,5 +1,5 @@
 /** `flotilla languages`: tries the languages of lab 12 in the sandbox, or lists their packages. */
-import {leave} from '../cli/leave';
+import {leave, print} from '../cli/leave';
 import {gradedLanguages, packagesOf, tryLanguages} from '../grade/sandbox/language-trial';
 import {allLabs} from '../scenario/labs';
 import {settingsFrom} from './grade-one-setup';
@@ -25,6 +25,6 @@ export async function languagesCommand(options: LanguagesOptions): Promise<void>
         'TypeScript. Name your policy with --policy.'];
     }
   }
-  for (const line of lines) process.stdout.write(`${line}\n`);
+  print(...lines);
   await leave(0);
 }

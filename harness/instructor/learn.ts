@@ -6,7 +6,7 @@
  */
 import path from 'node:path';
 import {EXIT} from '../cli/exit-codes';
-import {leave} from '../cli/leave';
+import {leave, print} from '../cli/leave';
 import {choose} from '../handout/choice';
 import {nextRelease} from '../handout/next-release';
 import {NotProved, proveContents} from '../handout/proof';
@@ -29,7 +29,7 @@ export async function learnCommand(
     throw new WrongUse(`"${folder}" is already a copy of the kit. Name a new folder, or update ` +
       `this one: npx flotilla handout --out ${typed}`);
   }
-  process.stdout.write('Making a copy with all labs and no solutions.\n');
+  print('Making a copy with all labs and no solutions.');
   const labs = allLabs().map(({number}) => number).join();
   const choice = {...choose(labs), hasHunts: true, isSelfStudy: true};
   const release = nextRelease(choice, undefined);
@@ -45,17 +45,17 @@ export async function learnCommand(
   // Only a class needs the zip.
   removeFolder(`${path.resolve(folder)}.zip`);
   const isInstalled = options.install && await installPackages(folder);
-  process.stdout.write(`It is ready. Start with the ten-minute warm-up:\n\n  cd ${typed}\n`);
-  if (!isInstalled) process.stdout.write('  npm ci\n');
-  process.stdout.write('  npm test -- warm-up --step 1\n');
+  print(`It is ready. Start with the ten-minute warm-up:\n\n  cd ${typed}`);
+  if (!isInstalled) print('  npm ci');
+  print('  npm test -- warm-up --step 1');
   await leave(EXIT.passed);
 }
 
 /** npm has the packages in its cache since the kit was installed. Without them, it fails fast. */
 async function installPackages(folder: string): Promise<boolean> {
-  process.stdout.write('Installing its packages.\n');
+  print('Installing its packages.');
   const ran = await runNpm(folder, ['ci', '--offline', '--no-audit']).catch(() => undefined);
   if (ran?.code === 0) return true;
-  process.stdout.write('That did not work offline, so you need to run npm ci yourself.\n');
+  print('That did not work offline, so you need to run npm ci yourself.');
   return false;
 }

@@ -11,7 +11,7 @@ import {openDownload, withScratchFolder} from '../course-folder/download';
 import {submissionsIn} from '../grade/intake/class-folder';
 import {similarityReport} from '../similarity/report';
 import {similarityCsv, similarityLines} from '../similarity/similarity-text';
-import {leave} from '../cli/leave';
+import {leave, print} from '../cli/leave';
 import {wholeNumber} from '../cli/options';
 import {WrongUse} from '../system/wrong-use';
 import {submissionsNamed} from './class-named';
@@ -54,7 +54,7 @@ export async function tellSimilarity({folder, past, fileNames, top, csv}: Asked)
     return similarityReport({submissions: folders[0]!, past: folders.slice(1), fileNames}, {top});
   });
   if (csv !== undefined) write(csv, similarityCsv(report));
-  process.stdout.write(similarityLines(report).map(line => `${line}\n`).join(''));
+  print(...similarityLines(report));
 }
 
 function isZip(named: string): boolean {

@@ -3,7 +3,7 @@
  *
  * Read next: recordings.ts; play-command.ts.
  */
-import {leave} from '../cli/leave';
+import {leave, print} from '../cli/leave';
 import {entriesByIndex, stateAt} from '../picture/frame';
 import {stateText} from '../picture/ring';
 import {cursorAtTime} from '../picture/timeline';
@@ -40,7 +40,7 @@ export async function showRecording(name: string, options: RecordingOptions): Pr
   if (options.plain === true) {
     const lines = recording.runs.flatMap(run =>
       run.stops.flatMap(stop => stopLines(run.timeline, stop)));
-    process.stdout.write(`${notice}\n${lines.map(line => tidy(line, PLAIN)).join('\n')}\n`);
+    print(`${notice}\n${lines.map(line => tidy(line, PLAIN)).join('\n')}`);
   } else {
     const page = recordingPage(recording, options.reason, options.atMs);
     await servedUntilStopped(new RecordingServer(page), `${notice}\n`, options.port);

@@ -19,7 +19,7 @@ import type {Subject} from '../scenario/subject';
 import {checkCluster} from './check-command';
 import type {Check} from './check-command';
 import {Interrupts} from '../cli/interrupts';
-import {leave} from '../cli/leave';
+import {leave, print} from '../cli/leave';
 import {swallowed, wholeNumber} from '../cli/options';
 import {hearTypedLines} from '../cli/typed-input';
 import {progress} from '../system/progress';
@@ -85,8 +85,8 @@ export async function runCluster(given: ClusterFlags, loadGroups: LoadGroups): P
     lines.tell(event);
   });
   const lines: StatusLines = new StatusLines(process.stdout, () => cluster.view(), isLive);
-  process.stdout.write(`Subject: ${subject.name}\n` +
-    'Starting; the first time takes longer, because the code is compiled\n');
+  print(`Subject: ${subject.name}\n` +
+    'Starting; the first time takes longer, because the code is compiled');
   let isInterrupted = false;
   const interrupts = new Interrupts(() => cluster.killAll()).listen();
   const interrupted = interrupts.first;
@@ -99,7 +99,7 @@ export async function runCluster(given: ClusterFlags, loadGroups: LoadGroups): P
     return leave(error.exitCode);
   }
   if (!isInterrupted) {
-    process.stdout.write(`${introduction(chosen)}\n\n`);
+    print(`${introduction(chosen)}\n`);
     progress.hide();
     lines.begin();
     const order = ordersInTurn({cluster, stop: interrupts.take}, text => lines.print(text));
@@ -117,7 +117,7 @@ export async function runCluster(given: ClusterFlags, loadGroups: LoadGroups): P
   lines.stopping();
   await cluster.stop();
   lines.end();
-  process.stdout.write(`All servers have stopped. Their data is in ${chosen.data}\n`);
+  print(`All servers have stopped. Their data is in ${chosen.data}`);
   await leave(hasFailed ? 1 : 0);
 }
 

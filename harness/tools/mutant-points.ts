@@ -9,7 +9,7 @@
 import fs from 'node:fs';
 import {allMutants, compileAll, layOver} from '../../tests/kit/mutants/lay-over';
 import type {Mutant} from '../../tests/kit/mutants/mutant';
-import {leave} from '../cli/leave';
+import {leave, print} from '../cli/leave';
 import {Watchdog} from '../host/watchdog';
 import {allLabs, findGraded} from '../scenario/labs';
 import {findSubject} from '../scenario/subject';
@@ -34,7 +34,7 @@ export async function mutantPointsCommand(
 ): Promise<void> {
   const rows = await measureMutants(mutantsNamed(labsNamed), options);
   const {isMet, lines} = judgeGoals(rows);
-  process.stdout.write(`${[...pointsTable(rows), '', ...lines].join('\n')}\n`);
+  print(...pointsTable(rows), '', ...lines);
   await leave(isMet ? 0 : 1);
 }
 

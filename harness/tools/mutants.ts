@@ -93,7 +93,7 @@ async function catchMutants(
   const labs = labsNamed.length === 0 ? allLabs() : labsNamed.map(findLab);
   const host = new InProcessHost({watchdog: Watchdog.start()});
   let through = 0;
-  for (const lab of labs) through += await runLab(lab, kitMutants, {host, print: printLine, grep});
+  for (const lab of labs) through += await runLab(lab, kitMutants, {host, print, grep});
   await host.close();
   // Nobody expects a few scenarios to catch everything.
   await leave(through > 0 && grep === undefined ? 1 : 0);

@@ -11,7 +11,7 @@ import {registry} from '../scenario/registry';
 import {resultOf} from '../scenario/results';
 import {findSubject} from '../scenario/subject';
 import {replayCommandFor} from '../scenario/token';
-import {leave} from '../cli/leave';
+import {leave, print} from '../cli/leave';
 import {seedsAsked} from '../cli/options';
 
 export async function soakCommand(
@@ -21,7 +21,7 @@ export async function soakCommand(
   const named = findAllNamed(labsNamed);
   const seeds = seedsAsked(undefined, options.seeds);
   const host = new InProcessHost({watchdog: Watchdog.start()});
-  process.stdout.write(`Subject: ${subject.name}\n`);
+  print(`Subject: ${subject.name}`);
   let failed = 0;
   let passed = 0;
   for (const definition of named.flatMap(one => registry.scenariosNamed(one))) {
@@ -31,14 +31,14 @@ export async function soakCommand(
     if (result.verdict === 'passed') passed++;
     else failed++;
     const said = result.verdict === 'passed' ? 'ok  ' : 'FAIL';
-    process.stdout.write(`${said}  lab ${definition.lab}  ${definition.title}  ` +
-      `${result.seedsPassed} of ${result.seedsRun} seeds\n`);
+    print(`${said}  lab ${definition.lab}  ${definition.title}  ` +
+      `${result.seedsPassed} of ${result.seedsRun} seeds`);
     if (failure !== undefined) {
-      process.stdout.write(`      ${failure.parts.claim}\n` +
-        `      ${replayCommandFor(failure.token, failure.subject)}\n`);
+      print(`      ${failure.parts.claim}\n` +
+        `      ${replayCommandFor(failure.token, failure.subject)}`);
     }
   }
   await host.close();
-  process.stdout.write(`\n${passed} passed, ${failed} failed\n`);
+  print(`\n${passed} passed, ${failed} failed`);
   await leave(failed > 0 ? 1 : 0);
 }

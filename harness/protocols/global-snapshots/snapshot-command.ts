@@ -20,7 +20,7 @@ import {renderFailure} from '../../report/render-failure';
 import {renderTrace} from '../../report/trace-columns';
 import {resultOfRun} from '../../scenario/results';
 import {findSubject} from '../../scenario/subject';
-import {leave} from '../../cli/leave';
+import {leave, print} from '../../cli/leave';
 import {seedsAsked} from '../../cli/options';
 import {WrongUse} from '../../system/wrong-use';
 
@@ -52,7 +52,7 @@ export async function snapshotCommand(
     ...options.trace === true ? [...renderTrace(played.trace, look), ''] : [],
     ...told(played, look, again),
   ];
-  process.stdout.write(lines.map(line => `${line}\n`).join(''));
+  print(...lines);
   await host.close();
   await leave(played.outcome.verdict === 'passed' ? 0 : 1);
 }

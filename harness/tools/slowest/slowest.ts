@@ -5,7 +5,7 @@
  * than three times as long as the reference, or writes more than 20 MB.
  * Read next: screen.ts, which finds them; timed-runs.ts, which times them.
  */
-import {leave} from '../../cli/leave';
+import {leave, print} from '../../cli/leave';
 import {wholeNumber} from '../../cli/options';
 import {allLabs, findNamed} from '../../scenario/labs';
 import {HAS_CPU_TIMES} from './process-cost';
@@ -43,7 +43,7 @@ export async function slowestCommand(
     grading: wholeNumber(graded, '--graded', 0, COUNT_MAX),
   };
   const units = unitsNamed(labsNamed);
-  process.stdout.write(`${HAS_CPU_TIMES ? 'CPU' : 'Wall-clock'} seconds, from one run each\n\n`);
+  print(`${HAS_CPU_TIMES ? 'CPU' : 'Wall-clock'} seconds, from one run each\n`);
   printRow(['lab', 'screened', 'where', ...TITLES]);
   printRow(Array<string>(TITLES.length + 3).fill('---'));
   const runs = new TimedRuns();
@@ -108,5 +108,5 @@ async function timeSlowest(
 }
 
 function printRow(cells: readonly string[]): void {
-  process.stdout.write(`| ${cells.join(' | ')} |\n`);
+  print(`| ${cells.join(' | ')} |`);
 }
