@@ -19,7 +19,6 @@ const MESSAGE_LIMIT = 500;
 interface NamedError extends Error {
   readonly lab?: number;
   readonly functionName?: string;
-  readonly used?: string;
   readonly culprit?: {
     readonly module: string; readonly function: string; readonly isOnStack?: boolean;
     readonly field?: string;

@@ -25,8 +25,8 @@ export interface Lane {
   readonly mark: string;
   /** A band begins where this text changes: 'leader, term 4'. */
   readonly band: string;
-  /** What a narrow band is labelled with: 'L4'. */
-  readonly label: string;
+  /** @deprecated Pictures no longer read it. */
+  readonly label?: string;
   readonly look: 'quiet' | 'rising' | 'leading';
 }
 

@@ -17,5 +17,5 @@ export const plainNotation: Notation = {
   logChange: (from, entries) => `log from index ${from}: ${shortValue(entries)}`,
   isBookkeeping: () => false,
   remark: () => null,
-  lane: () => ({mark: '|', band: '', label: '', look: 'quiet'}),
+  lane: () => ({mark: '|', band: '', look: 'quiet'}),
 };

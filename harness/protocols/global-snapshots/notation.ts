@@ -27,8 +27,8 @@ export const notation: Notation = {
   tableTitle: 'Tokens and snapshots',
   lane: ({state}) => {
     const names = namesIn(state['taking']);
-    return names.length === 0 ? {mark: '|', band: 'no snapshot', label: '', look: 'quiet'} : {
-      mark: names[0]!.charAt(0), band: `snapshot ${names.join(', ')}`, label: names.join(' '),
+    return names.length === 0 ? {mark: '|', band: 'no snapshot', look: 'quiet'} : {
+      mark: names[0]!.charAt(0), band: `snapshot ${names.join(', ')}`,
       look: 'rising',
     };
   },

@@ -34,10 +34,10 @@ function countOf(pairs: unknown): number {
 }
 
 function laneOf(works: string): Lane {
-  if (works === 'nothing') return {mark: '.', band: '', label: '', look: 'quiet'};
+  if (works === 'nothing') return {mark: '.', band: '', look: 'quiet'};
   const isMap = works.startsWith('map');
   return {
-    mark: isMap ? 'M' : 'R', band: works, label: works.replace(/^(.)\w* /, '$1').toUpperCase(),
+    mark: isMap ? 'M' : 'R', band: works,
     look: isMap ? 'rising' : 'leading',
   };
 }

@@ -22,7 +22,7 @@ export const notation: Notation = {
   lane: ({state}) => {
     const term = shortValue(state['term']);
     return state['isLeader'] === true
-      ? {mark: 'L', band: `leader, term ${term}`, label: `L${term}`, look: 'leading'}
-      : {mark: '|', band: `term ${term}`, label: term, look: 'quiet'};
+      ? {mark: 'L', band: `leader, term ${term}`, look: 'leading'}
+      : {mark: '|', band: `term ${term}`, look: 'quiet'};
   },
 };

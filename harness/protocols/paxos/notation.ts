@@ -27,12 +27,12 @@ export const notation: Notation = {
   isBookkeeping: field => BOOKKEEPING.has(field),
   lane: ({state: {ballot, learned}}) => {
     if (typeof learned === 'string') {
-      return {mark: '*', band: `learned ${learned}`, label: learned, look: 'leading'};
+      return {mark: '*', band: `learned ${learned}`, look: 'leading'};
     }
     if (typeof ballot === 'number' && ballot > 0) {
-      return {mark: 'B', band: `ballot ${ballot}`, label: String(ballot), look: 'rising'};
+      return {mark: 'B', band: `ballot ${ballot}`, look: 'rising'};
     }
-    return {mark: '|', band: '', label: '', look: 'quiet'};
+    return {mark: '|', band: '', look: 'quiet'};
   },
 };
 

@@ -176,13 +176,13 @@ function lane(view: BoxView): Lane {
   const {role, currentTerm} = view.state;
   const term = shortValue(currentTerm);
   if (role === 'leader') {
-    return {mark: 'L', band: `leader, term ${term}`, label: `L${term}`, look: 'leading'};
+    return {mark: 'L', band: `leader, term ${term}`, look: 'leading'};
   }
   if (role === 'candidate') {
-    return {mark: 'C', band: `candidate, term ${term}`, label: `C${term}`, look: 'rising'};
+    return {mark: 'C', band: `candidate, term ${term}`, look: 'rising'};
   }
   if (role === 'follower') {
-    return {mark: '|', band: `follower, term ${term}`, label: `F${term}`, look: 'quiet'};
+    return {mark: '|', band: `follower, term ${term}`, look: 'quiet'};
   }
-  return {mark: '|', band: '', label: '', look: 'quiet'};
+  return {mark: '|', band: '', look: 'quiet'};
 }

@@ -12,8 +12,8 @@ import {Election, FIRST_STATE} from './election';
 const SERVERS = ['S1', 'S2', 'S3'];
 
 const LANES: Readonly<Record<string, Lane>> = {
-  leader: {mark: 'L', band: 'leader', label: 'L', look: 'leading'},
-  candidate: {mark: 'C', band: 'candidate', label: 'C', look: 'rising'},
+  leader: {mark: 'L', band: 'leader', look: 'leading'},
+  candidate: {mark: 'C', band: 'candidate', look: 'rising'},
 };
 
 const notation: Notation = {
