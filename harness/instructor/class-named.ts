@@ -10,12 +10,12 @@ import path from 'node:path';
 import {strayIn, submissionsIn} from '../grade/intake/class-folder';
 import {downloadsIn, platformsAlike} from '../grade/intake/downloads';
 import {isNearCode} from '../grade/intake/near-names';
-import {groupedBy} from '../grade/intake/platforms/platform';
 import type {Submission} from '../grade/intake/submission';
 import {LAB_FILES} from '../grade/intake/taken';
 import {nameList} from '../grade/run/name-list';
 import {dashesForgotten} from '../cli/npm-options';
 import {naming} from '../grade/run/who-is-who';
+import {groupedBy} from '../system/grouped-by';
 import {WrongUse} from '../system/wrong-use';
 
 /** Folders of a student's skeleton. */

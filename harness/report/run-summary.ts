@@ -5,12 +5,13 @@
  */
 import {headingOf} from '../scenario/outcome';
 import type {ScenarioResult, Verdict} from '../scenario/outcome';
+import {groupedBy} from '../system/grouped-by';
 import {alignColumns, cut, wrap} from '../world/text-layout';
 import {paintFor, tidy} from './look';
 import type {Look} from './look';
 import type {PlainTest} from './plain-test';
 import type {NotRun} from './report-ending';
-import {gathered, pointsOf} from './scenario-list';
+import {pointsOf} from './scenario-list';
 
 const NAME_WIDTH = 34;
 const GROUP_WIDTH = 80;
@@ -43,7 +44,7 @@ export function labLine(tests: readonly (ScenarioResult | NotRun)[]): SummaryLin
 /** Gives one line to each group of a lab's tests, with the remarks of its tests below it. */
 export function groupLines(tests: readonly (ScenarioResult | NotRun)[], look: Look): string[] {
   const results = tests.filter(test => 'verdict' in test);
-  const groups = gathered(results, ({section, group}) => `${group} (${section})`);
+  const groups = [...groupedBy(results, ({section, group}) => `${group} (${section})`)];
   const rows = alignColumns(groups.map(([name, all]) => {
     const passed = all.filter(({verdict}) => verdict === 'passed').length;
     const marked = tidy(`${passed === all.length ? '✔' : '·'} ${name}`, look);

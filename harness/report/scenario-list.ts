@@ -7,6 +7,7 @@
 import type {ScenarioDefinition} from '../scenario/definition';
 import {partNamed} from '../scenario/labs';
 import {headingOf} from '../scenario/outcome';
+import {groupedBy} from '../system/grouped-by';
 import type {Look} from './look';
 import {paintFor, tidy} from './look';
 import {alignColumns, counted} from '../world/text-layout';
@@ -20,7 +21,7 @@ export interface ScenarioGroup {
 
 /** In the order in which they run. */
 export function groupsOf(scenarios: readonly ScenarioDefinition[]): readonly ScenarioGroup[] {
-  return gathered(scenarios, ({section, group}) => `${section}  ${group}`)
+  return [...groupedBy(scenarios, ({section, group}) => `${section}  ${group}`)]
     .map(([, all]) => ({section: all[0]!.section, group: all[0]!.group, scenarios: all}));
 }
 
@@ -37,24 +38,12 @@ export function pointsOf(scenarios: readonly {readonly points: number}[]): numbe
 export function listLines(scenarios: readonly ScenarioDefinition[], look: Look): readonly string[] {
   const paint = paintFor(look);
   return [
-    ...gathered(scenarios, titleOf).flatMap(([title, all]) => [
+    ...[...groupedBy(scenarios, titleOf)].flatMap(([title, all]) => [
       paint.bold(tidy(`${title} · ${counted(pointsOf(all), 'point')}`, look)), '',
       ...groupsOf(all).flatMap(group => [...groupLines(group), '']).map(line => tidy(line, look)),
     ]),
     `${counted(scenarios.length, 'test')}, ${counted(pointsOf(scenarios), 'point')}`,
   ];
-}
-
-/** Scenarios of one key together, in the order of the first ones. */
-export function gathered<Test>(
-  scenarios: readonly Test[], keyOf: (scenario: Test) => string,
-): readonly (readonly [string, readonly Test[]])[] {
-  const found = new Map<string, Test[]>();
-  for (const one of scenarios) {
-    const key = keyOf(one);
-    found.set(key, [...found.get(key) ?? [], one]);
-  }
-  return [...found];
 }
 
 function titleOf({lab, labName, part}: ScenarioDefinition): string {

@@ -7,6 +7,7 @@
  * Read next: story.ts; cluster.ts, which is shown.
  */
 import type {ServerId} from '../raft/messages';
+import {groupedBy} from '../system/grouped-by';
 import type {ClusterEvent, ServerView} from './cluster';
 import {Story} from './story';
 import {isSilent, isWith, leaderOf} from './who-leads';
@@ -171,13 +172,7 @@ export class StatusLines {
 function groupsIn(
   servers: readonly ServerView[],
 ): ReadonlyMap<string | undefined, readonly ServerView[]> {
-  const groups = new Map<string | undefined, ServerView[]>();
-  for (const server of servers) {
-    const own = groups.get(server.group);
-    if (own === undefined) groups.set(server.group, [server]);
-    else own.push(server);
-  }
-  return groups;
+  return groupedBy(servers, server => server.group);
 }
 
 /** A line a server, in columns. */

@@ -6,6 +6,7 @@
  */
 import type {BoxInput, Input, ModuleSource} from '../../host/box';
 import {fileSystem, scripts} from '../../host/surroundings';
+import {groupedBy} from '../../system/grouped-by';
 import {ParsedFile} from '../code/parsed-file';
 import type {TextEdit} from '../code/parsed-file';
 import {TracedCode} from './traced-code';
@@ -95,10 +96,5 @@ export async function recordRun(
 }
 
 function splitIntoCalls(statements: readonly RanStatement[]): Iterable<readonly RanStatement[]> {
-  const ranByCall = new Map<number, RanStatement[]>();
-  for (const ran of statements) {
-    if (!ranByCall.has(ran.innerCall)) ranByCall.set(ran.innerCall, []);
-    ranByCall.get(ran.innerCall)!.push(ran);
-  }
-  return ranByCall.values();
+  return groupedBy(statements, ran => ran.innerCall).values();
 }

@@ -9,6 +9,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {groupedBy} from '../../system/grouped-by';
 import {isProgramSource} from '../../system/source-names';
 import {isArchive, stemOf} from './open-file-tree';
 import {BLACKBOARD_DOWNLOAD} from './platforms/blackboard';
@@ -16,7 +17,6 @@ import {BRIGHTSPACE} from './platforms/brightspace';
 import {CANVAS} from './platforms/canvas';
 import {MOODLE_DOWNLOAD} from './platforms/moodle';
 import {platformOfPattern} from './platforms/name-pattern';
-import {groupedBy} from './platforms/platform';
 import type {Platform, PlatformEntry} from './platforms/platform';
 import type {Attempt, Submission} from './submission';
 import type {Upload} from './uploads';

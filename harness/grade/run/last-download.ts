@@ -4,7 +4,7 @@
  * Promises: a page never goes under a name that also belongs to another row of the grades.
  * Read next: ../reports/formats/feedback-zip.ts.
  */
-import {groupedBy} from '../intake/platforms/platform';
+import {groupedBy} from '../../system/grouped-by';
 import type {ClassGrades} from './class-grades';
 
 /** The keys are the grades' names. A later hand-in by mail may have given a grade another name. */

@@ -6,7 +6,7 @@
  */
 import type {Lab} from '../../scenario/labs';
 import {checksumOf} from '../../submission/checksum';
-import {groupedBy} from '../intake/platforms/platform';
+import {groupedBy} from '../../system/grouped-by';
 import {runDigestOf} from '../policy';
 import type {Policy} from '../policy';
 import type {ClassGrades} from './class-grades';

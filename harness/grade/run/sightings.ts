@@ -7,9 +7,9 @@
  * and the run says so. In a course that never holds for a group.
  * Read next: register.ts, which finds out who is who; old-claims.ts, for earlier kits' journals.
  */
+import {groupedBy} from '../../system/grouped-by';
 import {studentsOf} from '../grade';
 import type {Student} from '../grade';
-import {groupedBy} from '../intake/platforms/platform';
 import type {PlatformName} from '../intake/submission';
 import {findInClassLists, indexClassList, withLogins} from './class-lookup';
 import type {HandIn, HandIns} from './hand-ins';

@@ -8,7 +8,7 @@
  */
 import type fs from 'node:fs';
 import {computedOnce} from '../../../system/computed-once';
-import {groupedBy} from './platform';
+import {groupedBy} from '../../../system/grouped-by';
 import type {Platform} from './platform';
 import {readableName} from '../readable-name';
 

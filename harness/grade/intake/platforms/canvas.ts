@@ -9,11 +9,11 @@
  * Read next: ../readable-name.ts.
  */
 import type fs from 'node:fs';
+import {groupedBy} from '../../../system/grouped-by';
 import {isNamedByLab} from '../imported-names';
 import {UUID_MARK} from '../near-names';
 import {isArchive} from '../open-file-tree';
 import {isProgramSource} from '../../../system/source-names';
-import {groupedBy} from './platform';
 import type {Platform, PlatformEntry} from './platform';
 import {readableName} from '../readable-name';
 

@@ -5,7 +5,7 @@
  * assignment, so a number identifies nobody in the next one.
  * Read next: platform.ts.
  */
-import {groupedBy} from './platform';
+import {groupedBy} from '../../../system/grouped-by';
 import type {Platform} from './platform';
 import {readableName} from '../readable-name';
 

@@ -46,18 +46,6 @@ export interface Platform {
   read(entries: readonly fs.Dirent[], folder: string): readonly PlatformEntry[];
 }
 
-export function groupedBy<Item>(
-  items: readonly Item[], keyOf: (item: Item) => string,
-): ReadonlyMap<string, readonly Item[]> {
-  const groups = new Map<string, Item[]>();
-  for (const item of items) {
-    const group = groups.get(keyOf(item));
-    if (group === undefined) groups.set(keyOf(item), [item]);
-    else group.push(item);
-  }
-  return groups;
-}
-
 /** The beginning that all names share, up to the last of these marks in it. */
 export function sharedStart([first = '', ...others]: readonly string[], mark: string): string {
   let length = first.length;

@@ -8,6 +8,7 @@
  * that passed has all its points, but for a cent that no other group could take.
  * Read next: gradescope/results.ts.
  */
+import {groupedBy} from '../../../system/grouped-by';
 import type {LabGrade, ScenarioGrade} from '../../grade';
 import {oneLine, plainText} from './plain-text';
 
@@ -26,12 +27,8 @@ export interface ScenarioGroup {
 
 /** In the order of the tests. A group with several visibilities is several groups. */
 export function groupsOf(lab: LabGrade): readonly ScenarioGroup[] {
-  const groups = new Map<string, ScenarioGrade[]>();
-  for (const scenario of lab.scenarios) {
-    const {part, section, group, isHidden, visibility} = scenario;
-    const key = JSON.stringify([part, section, group, isHidden, visibility]);
-    groups.set(key, [...groups.get(key) ?? [], scenario]);
-  }
+  const groups = groupedBy(lab.scenarios, ({part, section, group, isHidden, visibility}) =>
+    JSON.stringify([part, section, group, isHidden, visibility]));
   const all = [...groups.values()];
   const most = shareOut(lab.pointsMost, all.map(group => sumOf(group, 'pointsMost')));
   const points = sharePoints(lab.points, all, most);

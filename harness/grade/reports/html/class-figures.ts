@@ -5,6 +5,7 @@
  * nothing for them.
  * Read next: class-page.ts.
  */
+import {groupedBy} from '../../../system/grouped-by';
 import {settledPoints} from '../../grade';
 import type {Grade, LabGrade} from '../../grade';
 
@@ -86,12 +87,7 @@ export function pointsInLab(grades: readonly Grade[], lab: number): readonly num
 
 /** In the order of the labs. */
 export function labFigures(grades: readonly Grade[]): readonly LabFigures[] {
-  const byLab = new Map<number, LabGrade[]>();
-  for (const lab of grades.flatMap(grade => grade.labs)) {
-    const of = byLab.get(lab.lab);
-    if (of === undefined) byLab.set(lab.lab, [lab]);
-    else of.push(lab);
-  }
+  const byLab = groupedBy(grades.flatMap(grade => grade.labs), ({lab}) => lab);
   return [...byLab.values()].map(labs => figuresOf(labs, grades))
     .sort((a, b) => a.lab.lab - b.lab.lab);
 }

@@ -7,6 +7,7 @@
  */
 import {groupIntoProblems} from '../../../report/problems';
 import type {Verdict} from '../../../scenario/outcome';
+import {groupedBy} from '../../../system/grouped-by';
 import type {LabGrade, ScenarioGrade} from '../../grade';
 import {gradedSymptom} from '../../graded-problems';
 import {sumOf} from '../formats/groups';
@@ -119,11 +120,7 @@ see above)</span></summary>${titles(scenarios)}</details>`;
 /** One missing function keeps many scenarios waiting: told once. */
 function notWrittenList(scenarios: readonly ScenarioGrade[]): Content {
   if (scenarios.length === 0) return NOTHING;
-  const byReason = new Map<string, ScenarioGrade[]>();
-  for (const scenario of scenarios) {
-    const reason = scenario.reason ?? 'not written yet';
-    byReason.set(reason, [...byReason.get(reason) ?? [], scenario]);
-  }
+  const byReason = groupedBy(scenarios, ({reason}) => reason ?? 'not written yet');
   return [...byReason].map(([reason, waiting]) => html`<details><summary><span class="warn"
 aria-hidden="true">○</span> ${brief(reason, 300)} <span class="quiet">(${countOf(waiting.length,
     'scenario waits', 'scenarios wait')} for it)</span></summary>${titles(waiting)}</details>

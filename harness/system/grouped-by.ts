@@ -1,0 +1,14 @@
+/** Map.groupBy, which Node.js 20 lacks. Groups come in the order of their first items. */
+
+export function groupedBy<Item, Key>(
+  items: Iterable<Item>, keyOf: (item: Item) => Key,
+): ReadonlyMap<Key, readonly Item[]> {
+  const groups = new Map<Key, Item[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [item]);
+    else group.push(item);
+  }
+  return groups;
+}
