@@ -11,6 +11,7 @@ import path from 'node:path';
 import {findSubject} from '../scenario/subject';
 import {GRADED_NAMES} from '../submission/file-rule';
 import {unzipHandIn} from '../submission/zip-format';
+import {writeFilesInto} from '../system/write-files';
 import {WrongUse} from '../system/wrong-use';
 import {counted, escapeControls} from '../world/text-layout';
 import {EXIT} from './exit-codes';
@@ -44,11 +45,7 @@ export function unpackInto(folder: string, zip: string): readonly string[] {
     const backup = saveBackup(path.join(folder, '../replaced'), zipSync(replaced));
     lines.push(`To get the replaced files back: npx flotilla unpack "${backup}"`);
   }
-  for (const [name, bytes] of changed) {
-    const file = path.join(folder, name);
-    fs.mkdirSync(path.dirname(file), {recursive: true});
-    fs.writeFileSync(file, bytes);
-  }
+  writeFilesInto(folder, changed);
   if (skipped.length > 0) lines.push(`Skipped, as no lab here uses them: ${skipped.join(', ')}`);
   return lines;
 }

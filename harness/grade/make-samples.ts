@@ -10,6 +10,7 @@ import {root} from '../host/register.js';
 import {allLabs, needsOf} from '../scenario/labs';
 import {isFolder, rename} from '../system/held-files.js';
 import {removeFolder, removeNow} from '../system/remove-folder.js';
+import {writeFilesInto} from '../system/write-files';
 
 /** What its student did to a file: `find` stands in it once, and becomes `replace`. */
 interface Edit {
@@ -105,11 +106,7 @@ export function samplesFolder(place = buildFolder): string {
   if (holds(folder, samples)) return folder;
   fs.mkdirSync(place, {recursive: true});
   const made = fs.mkdtempSync(`${folder}-`);
-  for (const [name, content] of samples) {
-    const file = path.join(made, name);
-    fs.mkdirSync(path.dirname(file), {recursive: true});
-    fs.writeFileSync(file, content);
-  }
+  writeFilesInto(made, samples);
   try {
     // Another process may have written the same meanwhile, and read it already.
     if (!holds(folder, samples)) removeNow(folder);

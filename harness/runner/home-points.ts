@@ -25,6 +25,7 @@ import {checkTypes} from '../scenario/type-check';
 import type {GradedTexts} from '../submission/checksum';
 import {LAB_FILES} from '../submission/file-rule';
 import {removeFolder} from '../system/remove-folder.js';
+import {writeFilesInto} from '../system/write-files';
 import {WrongUse} from '../system/wrong-use';
 
 export interface LabPoints {
@@ -53,10 +54,7 @@ export async function countHomePoints(
   const watchdog = Watchdog.start();
   const host = new InProcessHost({watchdog});
   try {
-    for (const [name, text] of texts) {
-      fs.mkdirSync(path.dirname(path.join(subject.folder, name)), {recursive: true});
-      fs.writeFileSync(path.join(subject.folder, name), text);
-    }
+    writeFilesInto(subject.folder, texts);
     const typeErrors = checkTypes(subject, [...LAB_FILES].filter(name => !name.includes('/')))
       .then(({length}) => length, () => undefined);
     for (const named of labs) {

@@ -6,8 +6,7 @@
  * taken is refused with a reason, and only that submission is marked.
  * Read next: choose.ts.
  */
-import fs from 'node:fs';
-import path from 'node:path';
+import {writeFilesInto} from '../../system/write-files';
 import type {Student} from '../grade';
 import {takeAttempts} from './attempts';
 import {openFileTree} from './open-file-tree';
@@ -88,10 +87,6 @@ export async function takenOrRefused(submission: Submission): Promise<Taken | Re
 /** Copies what counts of a submission into a fresh folder. @throws Refused */
 export async function takeInto(submission: Submission, folder: string): Promise<Taken> {
   const taken = await take(submission);
-  for (const [name, text] of taken.texts) {
-    const file = path.join(folder, name);
-    fs.mkdirSync(path.dirname(file), {recursive: true});
-    fs.writeFileSync(file, text);
-  }
+  writeFilesInto(folder, taken.texts);
   return taken;
 }

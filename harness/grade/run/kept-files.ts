@@ -11,6 +11,7 @@ import {checksumOf, RECEIPT_FILE, sortedByName, submissionDigest} from '../../su
 import type {GradedTexts} from '../../submission/checksum';
 import {whyPassedOver} from '../../submission/file-rule';
 import {removeNow} from '../../system/remove-folder.js';
+import {writeFilesInto} from '../../system/write-files';
 import {HandIns} from './hand-ins';
 import {CannotWrite} from './journal';
 
@@ -26,11 +27,7 @@ export function keepFiles(keptFolder: string, texts: GradedTexts): void {
   const receipt = Buffer.from(`${JSON.stringify({checksum})}\n`);
   try {
     removeNow(folder);
-    for (const [name, text] of [...texts, [RECEIPT_FILE, receipt] as const]) {
-      const file = path.join(folder, name);
-      fs.mkdirSync(path.dirname(file), {recursive: true});
-      fs.writeFileSync(file, text);
-    }
+    writeFilesInto(folder, [...texts, [RECEIPT_FILE, receipt] as const]);
   } catch (error) {
     throw new CannotWrite(`cannot write ${folder}`, error);
   }

@@ -8,6 +8,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {counted} from '../../world/text-layout';
 import {JobFailed, JobRun} from './job-run';
 import type {TextPiece} from './text-pieces';
 import {piecesOf} from './text-pieces';
@@ -72,10 +73,6 @@ export async function mapReduceCommand(files: readonly string[], given: Given): 
     process.stderr.write(`flotilla: ${error.message}\n`);
     return leave(1);
   }
-}
-
-function counted(count: number, what: string): string {
-  return `${count} ${what}${count === 1 ? '' : 's'}`;
 }
 
 /** Small enough that all workers have something to do. @throws UnusableFile */

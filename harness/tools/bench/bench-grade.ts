@@ -20,6 +20,7 @@ import {root} from '../../host/register.js';
 import {allLabs} from '../../scenario/labs';
 import {copyFolder} from '../../system/copy-folder';
 import {removeFolder} from '../../system/remove-folder.js';
+import {writeFilesInto} from '../../system/write-files';
 import {WrongUse} from '../../system/wrong-use';
 
 const JOBS = 2;
@@ -92,10 +93,7 @@ export function makeClass(folder: string, size: number): void {
       }
     }
     if (kind === 'hostile') {
-      for (const [file, text] of Object.entries(hostile[n % hostile.length]!.files)) {
-        fs.mkdirSync(path.dirname(path.join(made, file)), {recursive: true});
-        fs.writeFileSync(path.join(made, file), text);
-      }
+      writeFilesInto(made, Object.entries(hostile[n % hostile.length]!.files));
     }
   }
 }

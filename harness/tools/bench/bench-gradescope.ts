@@ -20,6 +20,7 @@ import {root} from '../../host/register.js';
 import {coreLabs} from '../../scenario/labs';
 import {copyFolder} from '../../system/copy-folder';
 import {removeFolder} from '../../system/remove-folder.js';
+import {writeFilesInto} from '../../system/write-files';
 import {LimitedGroup} from './limited-group';
 
 const LIMITS = {memoryMb: 768, cpus: 0.5};
@@ -58,10 +59,7 @@ function layOutContainer(top: string): void {
     labs: coreLabs().map(({number}) => number), seconds: SECONDS_MAX, requireSandbox: false,
     sandboxAtMost: 3, policy: DEFAULT_POLICY,
   });
-  for (const [name, bytes] of Object.entries(unzipSync(zip))) {
-    fs.mkdirSync(path.dirname(path.join(top, 'source', name)), {recursive: true});
-    fs.writeFileSync(path.join(top, 'source', name), bytes);
-  }
+  writeFilesInto(path.join(top, 'source'), Object.entries(unzipSync(zip)));
   fs.symlinkSync(path.join(root, 'node_modules'), path.join(top, 'source/node_modules'));
   copyFolder(path.join(root, 'reference'), path.join(top, 'submission'));
 }
