@@ -1,0 +1,111 @@
+/** A web host for a built site, and a student's hands on its page. */
+import {once} from 'node:events';
+import fs from 'node:fs';
+import http from 'node:http';
+import type {AddressInfo} from 'node:net';
+import path from 'node:path';
+import type {BrowserContext, Page} from 'playwright-core';
+
+/** The site is served under any first folder. Under `light…/` it lacks its costly scripts. */
+export class SiteHost {
+  readonly requests: {readonly url: string; readonly bytes: number}[] = [];
+  rewrite = (text: string): string => text;
+  private readonly server = http.createServer(({url = ''}, response) => {
+    const file = path.join(this.folder, /^\/[^/]*\/([^?]*)/.exec(url)?.[1] || 'index.html');
+    const isThere = fs.existsSync(file) && !/^\/light.*(compiler|engine|types)/.test(url);
+    const text = isThere ? this.rewrite(fs.readFileSync(file, 'utf8')) : '';
+    this.requests.push({url, bytes: Buffer.byteLength(text)});
+    const type = file.endsWith('.js') ? 'text/javascript' : 'text/html';
+    response.writeHead(isThere ? 200 : 404, {'content-type': type}).end(text);
+  });
+
+  constructor(private readonly folder: string) {}
+
+  get address(): string {
+    return `http://127.0.0.1:${(this.server.address() as AddressInfo).port}`;
+  }
+
+  async start(): Promise<this> {
+    await once(this.server.listen(0, '127.0.0.1'), 'listening');
+    return this;
+  }
+
+  close(): void {
+    this.server.close().closeAllConnections();
+  }
+}
+
+export class Student {
+  readonly errors: string[] = [];
+
+  private constructor(readonly page: Page) {
+    page.on('pageerror', error => this.errors.push(error.message));
+  }
+
+  static async visit(context: BrowserContext, address: string): Promise<Student> {
+    const student = new Student(await context.newPage());
+    await student.page.goto(address);
+    return student;
+  }
+
+  press(name: string | RegExp, within = 'body'): Promise<void> {
+    return this.page.locator(within).getByRole('button', {name, exact: true}).first().click();
+  }
+
+  async openLab(address: string): Promise<void> {
+    await this.page.click(`#labs [href="#${address}"]`);
+    await this.page.waitForSelector(`[href="#${address}"][aria-current=true]`);
+  }
+
+  /** Replaces the open file's text. */
+  async paste(text: string): Promise<void> {
+    await this.page.press('.cm-content', 'ControlOrMeta+a');
+    await this.page.evaluate(`{
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', ${JSON.stringify(text)});
+      document.activeElement.dispatchEvent(new ClipboardEvent('paste', {clipboardData}));
+    }`);
+  }
+
+  async write(name: string, text: string): Promise<void> {
+    await this.press('Files');
+    await this.press(name, 'dialog');
+    await this.paste(text);
+  }
+
+  code(): Promise<string> {
+    return this.page.innerText('.cm-content');
+  }
+
+  verdict(): Promise<string> {
+    return this.page.innerText('#verdict:not(.running)');
+  }
+
+  async report(): Promise<string> {
+    await this.verdict();
+    return this.page.innerText('#report');
+  }
+
+  sees(selector: string, hasText: string | RegExp): Promise<void> {
+    return this.page.locator(selector, {hasText}).first().waitFor();
+  }
+
+  /** Returns the checksum. */
+  async handIn(file: string): Promise<string> {
+    const [download] =
+      await Promise.all([this.page.waitForEvent('download'), this.press('Hand in')]);
+    await download.saveAs(file);
+    const checksum = await this.page.innerText('#checksum');
+    await this.press('Close');
+    return checksum;
+  }
+
+  async openZip(buffer: Buffer): Promise<string> {
+    await this.press('Files');
+    await this.page.setInputFiles('[type=file]', {name: 'a.zip', mimeType: '', buffer});
+    await this.sees('#dialog-title', /zip|Nothing/);
+    const said = await this.page.innerText('dialog');
+    await this.press('Close');
+    return said;
+  }
+}

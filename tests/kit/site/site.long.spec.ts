@@ -1,0 +1,383 @@
+/** A course's site, built once by the command, and used in real browsers. */
+import {expect} from 'chai';
+import {strToU8, unzipSync, zipSync} from 'fflate';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import {pathToFileURL} from 'node:url';
+import type {Browser, BrowserContext} from 'playwright-core';
+import {unpackInto} from '../../../harness/cli/unpack';
+import {root} from '../../../harness/host/register.js';
+import {readKitFile} from '../../../harness/parts/kit-files';
+import {packHandIn} from '../../../harness/submission/hand-in-zip';
+import {runFlotilla} from '../../../harness/system/run-command';
+import {itAtFullSize} from '../full-size';
+import {isThere, launch, skipWithoutBrowser, violationsOf} from '../grade/reports/html/browser';
+import {eventually} from '../waiting';
+import {hasFirefox, launchFirefox} from './engine/firefox';
+import {SiteHost, Student} from './site-visit';
+
+const VOTE = readKitFile('skeleton/warm-up/vote.ts');
+const FIX = 'if (server.votedFor !== null) return;';
+const LAPTOP = {viewport: {width: 1366, height: 768}, reducedMotion: 'reduce'} as const;
+
+const shared = {} as {
+  top: string; host: SiteHost; browser: Browser; context: BrowserContext; student: Student;
+};
+const at = (name: string) => path.join(shared.top, name);
+const onDisk = () => pathToFileURL(at('the site/index.html')).href;
+const withLine = (line: string) => VOTE.replace(/function onVoteForMe.*\n/, `$&${line}\n`);
+const visitLight = (place = 'light/#lab-1', context = shared.context) =>
+  Student.visit(context, `${shared.host.address}/${place}`);
+
+async function flotilla(...words: string[]) {
+  const {code, output} = await runFlotilla(root, words);
+  expect(code, output).to.equal(0);
+}
+
+/** This code asks the test's own host in several ways, and then says what it could reach. */
+const reachingOut = () => withLine(`
+  const scope = (() => 0).constructor('return this')();
+  const url = '${shared.host.address}/reached/scripts/start.js';
+  const can = (act: () => unknown) => { try { return !!act(); } catch { return false; } };
+  can(() => scope.fetch(url, {mode: 'no-cors'}).catch(() => 0));
+  can(() => scope.eval('url => import(url)')(url).catch(() => 0));
+  can(() => new scope.WebSocket(url.replace('http', 'ws')));
+  can(() => scope.importScripts(url));
+  can(() => { const ask = new scope.XMLHttpRequest(); ask.open('GET', url, false); ask.send(); });
+  const found = [scope.origin, can(() => scope.document), can(() => scope.indexedDB.open('a'))];
+  if (candidate) throw new Error('found ' + found.join());`);
+const reached = () => shared.host.requests.filter(({url}) => url.startsWith('/reached'));
+
+describe('a course\'s site', () => {
+  before(async function build() {
+    if (!isThere) skipWithoutBrowser(this);
+    shared.top = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla site '));
+    await flotilla('course', 'new', at('course'), '--name', 'Raft <b>$&', '--zone', 'UTC',
+      '--due', '1=2040-10-16 23:59');
+    await flotilla('course', 'release', '1-5', '--no-proof', '--course', at('course'));
+    await flotilla('site', at('the site'), '--course', at('course'));
+    shared.host = await new SiteHost(at('the site')).start();
+    shared.browser = await launch({servedBy: '127.0.0.1'});
+  });
+  after(async () => {
+    await shared.browser?.close();
+    shared.host?.close();
+    if (shared.top) fs.rmSync(shared.top, {recursive: true});
+  });
+
+  describe('as files', testFiles);
+  describe('without its compiler', () => {
+    beforeEach(async () => { shared.context = await shared.browser.newContext(LAPTOP); });
+    afterEach(() => shared.context.close());
+    describe('opens', testOpening);
+    describe('saves work', testSaving);
+    describe('in trouble', testTrouble);
+    describe('hands in', testHandIn);
+  });
+  describe('in one sitting', () => {
+    before(async () => {
+      shared.context = await shared.browser.newContext(LAPTOP);
+      shared.student = await Student.visit(shared.context, onDisk());
+    });
+    afterEach(() => expect(shared.student.errors).to.deep.equal([]));
+    after(() => shared.context.close());
+    describe('has a warm-up', testWarmUp);
+    describe('runs any code', testAnyCode);
+    describe('has labs', testLabs);
+  });
+  describe('in Firefox', testFirefox);
+});
+
+function testFiles() {
+  it('has the licences of its packages, and no path of this machine', () => {
+    expect(fs.readFileSync(at('the site/licences.txt'), 'utf8')).to.include('Marijn Haverbeke')
+      .and.include('Apache License').and.include('@sinonjs/samsam');
+    for (const name of fs.readdirSync(at('the site/scripts'))) {
+      const text = fs.readFileSync(at(`the site/scripts/${name}`), 'utf8');
+      expect(text.includes(`${root}/harness`) || text.includes('flotilla-site-'), name).to.be.false;
+    }
+  });
+
+  it('is not made from a copy that has a solution', async () => {
+    const entries = unzipSync(fs.readFileSync(at('course/student-kit.zip')));
+    entries['student-kit/tests/1-log/notes.ts'] = strToU8(readKitFile('reference/log.ts'));
+    fs.writeFileSync(at('leaky.zip'), zipSync(entries, {level: 0}));
+    const {code, output} = await runFlotilla(root, ['site', at('none'), '--copy', at('leaky')]);
+    expect(output).to.include('tests/1-log/notes.ts has a piece of');
+    expect([code, fs.existsSync(at('none'))]).to.deep.equal([1, false]);
+  });
+}
+
+function testOpening() {
+  it('on a moving picture within 1 MB, also on a phone', async () => {
+    const phone = await shared.browser.newContext({viewport: {width: 390, height: 800}});
+    const student = await visitLight('light-first/', phone);
+    const ring = () => student.page.innerHTML('#ring');
+    const first = await ring();
+    await eventually('the picture moves', async () => await ring() !== first);
+    const loaded = shared.host.requests.filter(({url}) => url.startsWith('/light-first'));
+    expect(loaded.reduce((sum, {bytes}) => sum + bytes, 0)).to.be.within(100_000, 1_000_000);
+    expect(await student.page.evaluate('document.documentElement.scrollWidth')).to.equal(390);
+    expect(await student.report()).to.include('did not load');
+    await phone.close();
+  });
+
+  it('the released labs, their pages and the lectures', async () => {
+    const student = await visitLight('light/#lab-5');
+    const {page} = student;
+    expect(await page.innerText('h1')).to.equal('Raft <b>$&');
+    expect(await page.locator('#labs a').count()).to.equal(6);
+    await student.press('npx flotilla play split-vote');
+    await student.sees('#picture-title', 'recorded');
+    await student.sees('#page', 'quiz election (command line only)');
+    await page.click('text="Handout"');
+    await student.sees('#page', 'Back to Lab 5');
+    await student.press('Lectures');
+    const [lecture] =
+      await Promise.all([page.waitForEvent('popup'), page.click('[href$="/figure-8.html"]')]);
+    expect(await lecture.innerText('h1')).to.include('Figure 8');
+  });
+}
+
+function testSaving() {
+  it('through a reload and a new release, apart from another site', async () => {
+    const student = await visitLight();
+    await student.paste('// mine');
+    shared.host.rewrite = text => text.replaceAll('.ts":"/**', '.ts":"/** Revised.');
+    await student.page.goto(`${shared.host.address}/light/index.html`);
+    shared.host.rewrite = text => text;
+    expect(await student.code()).to.equal('// mine');
+    await student.openLab('lab-2');
+    expect(await student.code()).to.include('Revised.');
+    expect(await (await visitLight('light-other/#lab-1')).code()).to.not.include('// mine');
+  });
+
+  it('of two tabs, also if one has missed the other\'s edit', async () => {
+    const first = await visitLight();
+    await shared.context.addInitScript(
+      'addEventListener("storage", event => self.isFrozen && event.stopImmediatePropagation())');
+    const second = await visitLight();
+    await first.paste('// one');
+    await second.sees('.cm-content', '// one');
+    await second.page.evaluate('self.isFrozen = true');
+    await first.paste('// missed');
+    await second.paste('// two');
+    await first.sees('.cm-content', '// two');
+    await first.press('Files');
+    expect(await first.page.locator('.version pre').allTextContents()).to.include('// missed');
+  });
+
+  it('in a new file, and after its removal', async () => {
+    const student = await visitLight();
+    await student.press('Files');
+    for (const name of ['Log.ts', 'log.ts', '../x.ts', 'tools.ts']) {
+      await student.page.getByLabel('New file').fill(name);
+      await student.press('Add');
+    }
+    await student.paste('// tools');
+    await student.press('Files');
+    await student.press('Remove tools.ts');
+    await student.press('Files');
+    await student.page.click('.version summary');
+    expect(await violationsOf(student.page)).to.deep.equal([]);
+    await student.press('Restore');
+    expect(await student.code()).to.equal('// tools');
+  });
+}
+
+function testTrouble() {
+  it('says that the storage is blocked, and still hands in', async () => {
+    await shared.context.addInitScript(
+      'Object.defineProperty(self, "localStorage", {get() { throw new Error("blocked"); }})');
+    const student = await visitLight();
+    await student.sees('#unsaved', 'not saving');
+    await student.paste('// mine');
+    await student.handIn(at('blocked.zip'));
+    expect(unzipSync(fs.readFileSync(at('blocked.zip')))['skeleton/log.ts'])
+      .to.deep.equal(strToU8('// mine'));
+  });
+
+  it('says that the storage is full, and saves all when there is room', async () => {
+    const student = await visitLight();
+    await student.page.evaluate(`for (let size = 1 << 23; size > 0; size >>= 1) {
+      try { localStorage.setItem(size, 'x'.repeat(size)); } catch {}
+    }`);
+    await student.paste('// mine');
+    await student.sees('#unsaved', 'not saving');
+    await student.page.evaluate('localStorage.removeItem(1 << 22)');
+    await student.write('terms.ts', '// more');
+    expect(await student.page.innerText('#unsaved')).to.equal('');
+    await student.page.reload();
+    expect(await student.code()).to.equal('// mine');
+  });
+
+  it('does not run again the code that has ended the tab', async () => {
+    await shared.context.addInitScript('sessionStorage.setItem("flotilla-busy", true)');
+    expect(await (await visitLight()).verdict()).to.equal('Paused');
+  });
+}
+
+function testHandIn() {
+  it('the bytes of hand-in, and opens those of hand-in', async () => {
+    const editedAt = new Date('2030-01-02T03:04:06Z');
+    await shared.context.clock.setFixedTime(editedAt);
+    const student = await visitLight();
+    await student.paste('// §5.3 → mine');
+    const checksum = await student.handIn(at('site.zip'));
+    const subject = {name: 'skeleton', folder: at('course/student-kit/skeleton')};
+    expect(unpackInto(subject.folder, at('site.zip'))[0]).to.equal('Unpacked 1 file: log.ts');
+    for (const name of packHandIn(subject).texts.keys()) {
+      fs.utimesSync(path.join(subject.folder, name), editedAt, editedAt);
+    }
+    expect(packHandIn(subject)).to.deep.include({checksum, zip: fs.readFileSync(at('site.zip'))});
+
+    fs.writeFileSync(path.join(subject.folder, 'log.ts'), '\uFEFF// at home\r\n');
+    const home = packHandIn(subject);
+    expect(await student.openZip(home.zip.subarray(0, 900))).to.include('damaged');
+    expect(await student.openZip(home.zip)).to.include('Changed: log.ts.');
+    expect(await student.code()).to.include('// at home');
+    expect(await student.handIn(at('again.zip'))).to.equal(home.checksum);
+    await student.press('Files');
+    expect(await student.page.textContent('.version pre')).to.equal('// §5.3 → mine');
+  });
+}
+
+function testWarmUp() {
+  it('that fails, can be stepped through, and passes axe', async () => {
+    const {student, student: {page}} = shared;
+    expect(await student.verdict()).to.equal('0 passed, 3 failed');
+    expect(await violationsOf(page)).to.deep.equal([]);
+    await student.press(/flotilla replay/, '#report');
+    await student.sees('dialog', 'VoteForMe');
+    await student.press('Close');
+    const end = await page.innerHTML('#ring');
+    await student.press('Back');
+    expect(await page.innerHTML('#ring')).to.not.equal(end);
+  });
+
+  it('that one line fixes, by keyboard', async () => {
+    const {student, student: {page}} = shared;
+    await page.locator('#report button', {hasText: /vote\.ts:\d+/}).last().press('Enter');
+    expect(await page.innerText('.cm-activeLine')).to.include('function onVoteForMe');
+    await page.keyboard.press('End');
+    await page.keyboard.insertText(FIX);
+    expect(await student.verdict()).to.equal('3 passed');
+    expect((await page.innerHTML('#ring')).match(/♛/g)).to.have.length(1);
+    for (const key of ['Escape', 'Tab', 'Enter']) await page.keyboard.press(key);
+    expect(await student.verdict()).to.equal('0 passed, 2 failed');
+  });
+
+  it('with TypeScript\'s completions and errors', async () => {
+    const {student, student: {page}} = shared;
+    await student.paste(`${VOTE}declare const given: import('#raft').LogEntry;\ngiven`);
+    await page.keyboard.type('.');
+    await student.sees('.cm-tooltip-autocomplete', 'command');
+    await student.paste(withLine('server.votedFro = null;'));
+    await student.sees('.cm-lintRange-error', 'votedFro');
+    await student.sees('#verdict', '1 type error');
+    expect(await student.report()).to.include('Did you mean \'votedFor\'');
+  });
+}
+
+function testAnyCode() {
+  before(() => shared.student.page.selectOption('#scope', {index: 1}));
+
+  it('and stops an endless loop at its line', async () => {
+    const {student} = shared;
+    await student.paste(withLine('while (candidate) server.role = "follower";'));
+    expect(await student.report()).to.include('does not end');
+    await student.press(/vote\.ts:\d+/, '#report');
+    expect(await student.page.innerText('.cm-activeLine')).to.include('while');
+  });
+
+  it('and shows its output as text', async () => {
+    const {student} = shared;
+    await student.paste(withLine('console.log("<i id=x>"); if (candidate) throw "<b id=x>";'));
+    expect(await student.report()).to.include('<i id=x>').and.include('<b id=x>');
+    expect(await student.page.locator('#x').count()).to.equal(0);
+  });
+
+  it('and keeps it from the page, the storage and the network', async () => {
+    await shared.student.paste(reachingOut());
+    expect(await shared.student.report()).to.include('null,false,false');
+    expect(reached()).to.deep.equal([]);
+  });
+
+  itAtFullSize('and outlives a call that never returns, on a web host', async () => {
+    const student = await Student.visit(shared.context, `${shared.host.address}/whole/`);
+    await student.paste(withLine('/(a+)+\\1b/.test("a".repeat(99));'));
+    expect(await student.report()).to.include('took too long');
+    await student.press('Run');
+    await student.press('Stop');
+    expect(await student.report()).to.include('You have stopped');
+    await student.paste(reachingOut());
+    expect(await student.report()).to.include('null,false,false');
+    expect(reached()).to.deep.equal([]);
+    await student.page.close();
+  });
+}
+
+function testLabs() {
+  const solve = async (lab: number, names: string[]) => {
+    const {student} = shared;
+    await student.openLab(`lab-${lab}`);
+    for (const name of names) await student.write(name, readKitFile(`reference/${name}`));
+    expect(await student.verdict()).to.match(/^\d+ passed$/);
+  };
+
+  it('whose progress shows with the course\'s dates', async () => {
+    const {student} = shared;
+    await solve(1, ['log.ts', 'tests/log.test.ts']);
+    expect(await student.page.getAttribute('[href="#lab-1"]', 'class')).to.equal('done');
+    await student.press('Progress');
+    await student.sees('dialog', /done +Lab 1 · log +8 of 8 points +due 16 October 2040/);
+    await student.press('Close');
+    await student.press('npm test -- log --grep "conflicts"');
+    await student.verdict();
+    await student.press('List');
+    expect(await student.page.innerText('dialog')).to.include('conflicts').and.not.include('grows');
+    await student.press('Close');
+  });
+
+  itAtFullSize('that earn the same points from the grader', async () => {
+    const names = ['network', 'framing', 'terms', 'replication', 'commit', 'election'];
+    await solve(5, names.map(name => `${name}.ts`));
+    expect(await shared.student.report()).to.include('20 of 20 points');
+    const checksum = await shared.student.handIn(at('solved.zip'));
+    await flotilla('grade-one', at('solved.zip'), '--lab', '1', '--lab', '5',
+      '--format', 'gradescope', '--out', at('grade.json'));
+    const result = fs.readFileSync(at('grade.json'), 'utf8');
+    expect(JSON.parse(result).score).to.equal(28);
+    expect(result).to.include(checksum);
+  });
+}
+
+function testFirefox() {
+  it('runs and saves the warm-up, and keeps its code from the network', async function visit() {
+    if (!hasFirefox) this.skip();
+    const firefox = await launchFirefox();
+    try {
+      const page = await firefox.newPage();
+      const read = async (id: string) => String(await page.evaluate(`self["${id}"].innerText`));
+      const sees = (id: string, text: string) =>
+        eventually(`${id} says ${text}`, async () => (await read(id)).includes(text));
+      const type = (text: string) => page.evaluate(`{
+        const content = document.querySelector('.cm-content');
+        content.dispatchEvent(new KeyboardEvent('keydown', {key: 'a', ctrlKey: true}));
+        content.dispatchEvent(Object.assign(new Event('paste'),
+          {clipboardData: {getData: () => ${JSON.stringify(text)}}}));
+      }`);
+      await page.goto(`${shared.host.address}/whole/`);
+      await type(reachingOut());
+      await sees('report', 'null,false,false');
+      await type(withLine(`${FIX} server.votedFro;`));
+      await sees('verdict', '3 passed, 1 type error');
+      expect(reached()).to.deep.equal([]);
+      await page.goto(`${shared.host.address}/whole/index.html`);
+      await sees('editor', 'votedFro');
+    } finally {
+      await firefox.close();
+    }
+  });
+}
