@@ -166,6 +166,6 @@ export class TestsPanel {
     };
     if (step !== undefined) offer(`step ${step}`, unit.id, {step});
     else if (this.menu.selectedIndex > 0) offer('all tests', unit.id, {});
-    else if (later !== undefined) offer(later.heading, later.id, {});
+    else if (later !== undefined) offer(`lab ${later.id}`, later.id, {});
   }
 }

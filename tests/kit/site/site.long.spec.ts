@@ -21,14 +21,20 @@ const VOTE = readKitFile('skeleton/warm-up/vote.ts');
 const FIX = 'if (server.votedFor !== null) return;';
 const LAPTOP = {viewport: {width: 1366, height: 768}, reducedMotion: 'reduce'} as const;
 
-const shared = {} as {
-  top: string; host: SiteHost; browser: Browser; context: BrowserContext; student: Student;
-};
-const at = (name: string) => path.join(shared.top, name);
-const onDisk = () => pathToFileURL(at('the site/index.html')).href;
+/** The suite's hooks fill this in. */
+class Shared {
+  top!: string;
+  host!: SiteHost;
+  browser!: Browser;
+  context!: BrowserContext;
+  student!: Student;
+  at = (name: string) => path.join(this.top, name);
+  reached = () => this.host.requests.filter(({url}) => url.startsWith('/reached'));
+  visitLight = (place = 'light/#lab-1', context = this.context) =>
+    Student.visit(context, `${this.host.address}/${place}`);
+}
+
 const withLine = (line: string) => VOTE.replace(/function onVoteForMe.*\n/, `$&${line}\n`);
-const visitLight = (place = 'light/#lab-1', context = shared.context) =>
-  Student.visit(context, `${shared.host.address}/${place}`);
 
 async function flotilla(...words: string[]) {
   const {code, output} = await runFlotilla(root, words);
@@ -36,9 +42,9 @@ async function flotilla(...words: string[]) {
 }
 
 /** This code asks the test's own host in several ways, and then says what it could reach. */
-const reachingOut = () => withLine(`
+const reachingOut = (host: SiteHost) => withLine(`
   const scope = (() => 0).constructor('return this')();
-  const url = '${shared.host.address}/reached/scripts/start.js';
+  const url = '${host.address}/reached/scripts/start.js';
   const can = (act: () => unknown) => { try { return !!act(); } catch { return false; } };
   can(() => scope.fetch(url, {mode: 'no-cors'}).catch(() => 0));
   can(() => scope.eval('url => import(url)')(url).catch(() => 0));
@@ -47,9 +53,10 @@ const reachingOut = () => withLine(`
   can(() => { const ask = new scope.XMLHttpRequest(); ask.open('GET', url, false); ask.send(); });
   const found = [scope.origin, can(() => scope.document), can(() => scope.indexedDB.open('a'))];
   if (candidate) throw new Error('found ' + found.join());`);
-const reached = () => shared.host.requests.filter(({url}) => url.startsWith('/reached'));
 
 describe('a course\'s site', () => {
+  const shared = new Shared();
+  const {at} = shared;
   before(async function build() {
     if (!isThere) skipWithoutBrowser(this);
     shared.top = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla site '));
@@ -66,30 +73,32 @@ describe('a course\'s site', () => {
     if (shared.top) fs.rmSync(shared.top, {recursive: true});
   });
 
-  describe('as files', testFiles);
+  describe('as files', () => testFiles(shared));
   describe('without its compiler', () => {
     beforeEach(async () => { shared.context = await shared.browser.newContext(LAPTOP); });
     afterEach(() => shared.context.close());
-    describe('opens', testOpening);
-    describe('saves work', testSaving);
-    describe('in trouble', testTrouble);
-    describe('hands in', testHandIn);
+    describe('opens', () => testOpening(shared));
+    describe('saves work', () => testSaving(shared));
+    describe('in trouble', () => testTrouble(shared));
+    describe('hands in', () => testHandIn(shared));
   });
   describe('in one sitting', () => {
     before(async () => {
       shared.context = await shared.browser.newContext(LAPTOP);
-      shared.student = await Student.visit(shared.context, onDisk());
+      const onDisk = pathToFileURL(at('the site/index.html')).href;
+      shared.student = await Student.visit(shared.context, onDisk);
     });
     afterEach(() => expect(shared.student.errors).to.deep.equal([]));
     after(() => shared.context.close());
-    describe('has a warm-up', testWarmUp);
-    describe('runs any code', testAnyCode);
-    describe('has labs', testLabs);
+    describe('has a warm-up', () => testWarmUp(shared));
+    describe('runs any code', () => testAnyCode(shared));
+    describe('has labs', () => testLabs(shared));
   });
-  describe('in Firefox', testFirefox);
+  describe('in Firefox', () => testFirefox(shared));
 });
 
-function testFiles() {
+function testFiles(shared: Shared) {
+  const {at} = shared;
   it('has the licences of its packages, and no path of this machine', () => {
     expect(fs.readFileSync(at('the site/licences.txt'), 'utf8')).to.include('Marijn Haverbeke')
       .and.include('Apache License').and.include('@sinonjs/samsam');
@@ -109,7 +118,8 @@ function testFiles() {
   });
 }
 
-function testOpening() {
+function testOpening(shared: Shared) {
+  const {visitLight} = shared;
   it('on a moving picture within 1 MB, also on a phone', async () => {
     const phone = await shared.browser.newContext({viewport: {width: 390, height: 800}});
     const student = await visitLight('light-first/', phone);
@@ -140,7 +150,8 @@ function testOpening() {
   });
 }
 
-function testSaving() {
+function testSaving(shared: Shared) {
+  const {visitLight} = shared;
   it('through a reload and a new release, apart from another site', async () => {
     const student = await visitLight();
     await student.paste('// mine');
@@ -186,7 +197,18 @@ function testSaving() {
   });
 }
 
-function testTrouble() {
+function testTrouble(shared: Shared) {
+  const {at, visitLight} = shared;
+  it('opens work in the first stored format, beside a damaged record', async () => {
+    const stored = readKitFile('tests/kit/compatibility/fixtures/site-storage-1/storage.json');
+    await shared.context.addInitScript(`Object.assign(localStorage, ${stored});
+      localStorage['flotilla:/light/:record-1/2'] = '{"tests": [null]}';`);
+    const student = await visitLight('light/');
+    expect(await student.code()).to.equal('// mine');
+    await student.press('Files');
+    expect(await student.page.textContent('.version pre')).to.equal('// earlier');
+  });
+
   it('says that the storage is blocked, and still hands in', async () => {
     await shared.context.addInitScript(
       'Object.defineProperty(self, "localStorage", {get() { throw new Error("blocked"); }})');
@@ -218,7 +240,8 @@ function testTrouble() {
   });
 }
 
-function testHandIn() {
+function testHandIn(shared: Shared) {
+  const {at, visitLight} = shared;
   it('the bytes of hand-in, and opens those of hand-in', async () => {
     const editedAt = new Date('2030-01-02T03:04:06Z');
     await shared.context.clock.setFixedTime(editedAt);
@@ -243,7 +266,7 @@ function testHandIn() {
   });
 }
 
-function testWarmUp() {
+function testWarmUp(shared: Shared) {
   it('that fails, can be stepped through, and passes axe', async () => {
     const {student, student: {page}} = shared;
     expect(await student.verdict()).to.equal('0 passed, 3 failed');
@@ -280,7 +303,7 @@ function testWarmUp() {
   });
 }
 
-function testAnyCode() {
+function testAnyCode(shared: Shared) {
   before(() => shared.student.page.selectOption('#scope', {index: 1}));
 
   it('and stops an endless loop at its line', async () => {
@@ -299,9 +322,9 @@ function testAnyCode() {
   });
 
   it('and keeps it from the page, the storage and the network', async () => {
-    await shared.student.paste(reachingOut());
+    await shared.student.paste(reachingOut(shared.host));
     expect(await shared.student.report()).to.include('null,false,false');
-    expect(reached()).to.deep.equal([]);
+    expect(shared.reached()).to.deep.equal([]);
   });
 
   itAtFullSize('and outlives a call that never returns, on a web host', async () => {
@@ -311,14 +334,15 @@ function testAnyCode() {
     await student.press('Run');
     await student.press('Stop');
     expect(await student.report()).to.include('You have stopped');
-    await student.paste(reachingOut());
+    await student.paste(reachingOut(shared.host));
     expect(await student.report()).to.include('null,false,false');
-    expect(reached()).to.deep.equal([]);
+    expect(shared.reached()).to.deep.equal([]);
     await student.page.close();
   });
 }
 
-function testLabs() {
+function testLabs(shared: Shared) {
+  const {at} = shared;
   const solve = async (lab: number, names: string[]) => {
     const {student} = shared;
     await student.openLab(`lab-${lab}`);
@@ -353,7 +377,7 @@ function testLabs() {
   });
 }
 
-function testFirefox() {
+function testFirefox(shared: Shared) {
   it('runs and saves the warm-up, and keeps its code from the network', async function visit() {
     if (!hasFirefox) this.skip();
     const firefox = await launchFirefox();
@@ -369,11 +393,11 @@ function testFirefox() {
           {clipboardData: {getData: () => ${JSON.stringify(text)}}}));
       }`);
       await page.goto(`${shared.host.address}/whole/`);
-      await type(reachingOut());
+      await type(reachingOut(shared.host));
       await sees('report', 'null,false,false');
       await type(withLine(`${FIX} server.votedFro;`));
       await sees('verdict', '3 passed, 1 type error');
-      expect(reached()).to.deep.equal([]);
+      expect(shared.reached()).to.deep.equal([]);
       await page.goto(`${shared.host.address}/whole/index.html`);
       await sees('editor', 'votedFro');
     } finally {
