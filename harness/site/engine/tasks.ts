@@ -74,6 +74,7 @@ export async function runTask(request: WorkerRequest, signal: AbortSignal): Prom
 }
 
 async function test(task: TestTask, code: LiveOptions, signal: AbortSignal): Promise<Done> {
+  output.runsByPath.clear();
   const lastRun = {...lastRunsByLab.get(task.lab), signal};
   lastRunsByLab.set(task.lab, lastRun);
   const run = testRunOf(task, code);
@@ -157,9 +158,13 @@ function sendPicture({result, trace}: DrawnRun): void {
 }
 
 async function replay(text: string, code: LiveOptions): Promise<Done> {
-  const asked = readReplay(text);
-  refuseAbsentLabs([String(asked.token.lab)]);
-  const drawn = await printReplay(asked, {...code, watchdog}, {});
+  let drawn = output.runsByPath.get(text);
+  if (drawn === undefined) {
+    if (text.endsWith('.html')) throw new WrongUse('That picture belongs to an earlier run.');
+    const asked = readReplay(text);
+    refuseAbsentLabs([String(asked.token.lab)]);
+    drawn = await printReplay(asked, {...code, watchdog}, {});
+  }
   sendPicture(drawn);
   return {kind: 'done', hasPassed: drawn.result.verdict === 'passed'};
 }

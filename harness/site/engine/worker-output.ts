@@ -19,7 +19,8 @@ class WorkerOutput implements Output {
   private printed = '';
   private progress = '';
   private progressAtMs = 0;
-  private readonly runsByPath = new Map<string, DrawnRun>();
+  /** The pictures that the last report of tests has named. */
+  readonly runsByPath = new Map<string, DrawnRun>();
 
   /** The page is the watchdog, so inputs give it signs of life. An overtaken task gets no input. */
   readonly watchdog: Guard = {
@@ -36,7 +37,6 @@ class WorkerOutput implements Output {
     this.signal = signal;
     this.printed = '';
     this.progress = 'Running';
-    this.runsByPath.clear();
   }
 
   send(answer: Answer): void {

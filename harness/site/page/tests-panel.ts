@@ -1,15 +1,16 @@
 /**
  * Runs the open lab's tests whenever typing pauses.
  *
- * Promises: a verdict is never shown for an older text than the editor's. The tests do not wait
- * for the type checker: if it finds errors, they start again with those.
+ * Promises: a verdict is never shown for an older text than the editor's. The tests wait only
+ * briefly for the type checker: if it finds errors later, they start again with those.
  * Read next: report-view.ts; test-runner.ts.
  */
 import type {TypeErrorLine} from '../../report/report-ending';
 import {counted} from '../../world/text-layout';
-import type {Answer, Done, TestVerdict} from '../engine/messages';
+import type {Answer, Done, Picture, TestVerdict} from '../engine/messages';
 import type {SiteUnit} from '../site-data';
 import {byId} from './elements';
+import {linkText} from './linked-text';
 import type {Actions, TestScope} from './linked-text';
 import type {PicturePanel} from './picture-panel';
 import type {ProgressPanel} from './progress-panel';
@@ -18,6 +19,7 @@ import type {TestRunner} from './test-runner';
 import type {TypeService} from './type-service';
 
 const PAUSE_MS = 500;
+const TYPES_WAIT_MS = 300;
 
 interface Page extends Actions {
   readonly unit: SiteUnit;
@@ -37,15 +39,15 @@ interface Run {
 export class TestsPanel {
   private readonly menu = byId<HTMLSelectElement>('scope');
   private current: Run | undefined;
+  /** Only the newest timer may start a run. */
   private timer = 0;
 
   constructor(private readonly page: Page) {
     this.menu.onchange = () => page.test(undefined, this.scope);
     byId('list').onclick = () => showTestList(this.current?.verdicts ?? [], page);
     byId('run').onclick = () => {
-      const isRunning = this.current !== undefined && byId('verdict').className === 'running';
-      if (isRunning) page.runner.stop('You have stopped the tests.');
-      else this.run();
+      if (byId('verdict').className === 'running') this.stop();
+      else this.runSoon(0);
     };
     const enlarge = byId('enlarge');
     enlarge.onclick = () => {
@@ -78,19 +80,40 @@ export class TestsPanel {
     this.page.picture.isPinned = false;
     // A hidden tab gets no frame, so it does not repeat the runs of another tab.
     const timer = window.setTimeout(() => requestAnimationFrame(() => {
-      if (timer === this.timer) this.run();
+      if (timer === this.timer) void this.run();
     }), delayMs);
     this.timer = timer;
   }
 
-  run(): void {
-    const run = this.start([]);
-    void this.page.types.findErrors(this.page.unit.files).then(errors => {
-      if (run === this.current && errors.length > 0) this.start(errors);
-    });
+  private async run(): Promise<void> {
+    const {timer, page} = this;
+    const checked = page.types.findErrors(page.unit.files).catch(() => []);
+    const impatience = setTimeout(() => {
+      if (timer === this.timer) this.start([]);
+    }, TYPES_WAIT_MS);
+    const errors = await checked;
+    clearTimeout(impatience);
+    if (timer !== this.timer) return;
+    const syntaxError = errors.find(error => error.isSyntax);
+    if (syntaxError !== undefined) this.waitForSyntax(syntaxError);
+    else if (this.current === undefined || errors.length > 0) this.start(errors);
+  }
+
+  /** A pause in the middle of a line must not take away the report that the student works from. */
+  private waitForSyntax({file, line, text}: TypeErrorLine): void {
+    this.outdate();
+    showVerdict('Syntax error', 'open');
+    byId('activity').append(...linkText(`${file}:${line} ${text}`, this.page));
+  }
+
+  private stop(): void {
+    this.timer = 0;
+    this.page.runner.stop('You have stopped the tests.');
+    showVerdict('Stopped', 'open');
   }
 
   pauseAfterCrash(): void {
+    this.timer = 0;
     this.outdate();
     showVerdict('Paused', 'open');
     byId('report').textContent = 'This tab ended during the last tests. Your code may have used ' +
@@ -98,15 +121,13 @@ export class TestsPanel {
   }
 
   private outdate(): void {
-    clearTimeout(this.timer);
-    this.timer = 0;
     this.current = undefined;
     byId('report').className = 'outdated';
     byId('next').hidden = true;
     if (byId('verdict').className !== 'running') showVerdict('Testing…', 'running');
   }
 
-  private start(typeErrors: readonly TypeErrorLine[]): Run {
+  private start(typeErrors: readonly TypeErrorLine[]): void {
     const {page} = this;
     const report = new TerminalView(byId('report'), page);
     const run: Run = {report, typeErrors, verdicts: [], hasPicture: false};
@@ -115,7 +136,6 @@ export class TestsPanel {
     page.runner.start({...this.scope, kind: 'test', lab: page.unit.word, typeErrors}, answer => {
       if (run === this.current) this.receive(run, answer);
     });
-    return run;
   }
 
   private receive(run: Run, answer: Answer): void {
@@ -125,7 +145,7 @@ export class TestsPanel {
       run.verdicts.push(answer.test);
       byId('activity').textContent = sumUpVerdicts(run.verdicts);
     }
-    if (answer.kind === 'picture') {
+    if (answer.kind === 'picture' && hasCluster(answer.picture)) {
       run.hasPicture = true;
       this.page.picture.show(answer.picture);
     }
@@ -168,4 +188,9 @@ export class TestsPanel {
     else if (this.menu.selectedIndex > 0) offer('all tests', unit.id, {});
     else if (later !== undefined) offer(`lab ${later.id}`, later.id, {});
   }
+}
+
+/** A test of a single object, as in lab 1, would be drawn as one empty circle. */
+function hasCluster({runs}: Picture): boolean {
+  return runs.some(({timeline}) => timeline.boxes.length > 1 || timeline.entries.length > 0);
 }

@@ -17,6 +17,8 @@ import type {SavedWork} from './saved-work';
 import {SealedWorker} from './sealed-worker';
 import type {TypeAnswers, TypeQuestion} from './type-worker';
 
+export type CodeError = TypeErrorLine & {readonly isSyntax: boolean};
+
 export class TypeService {
   private worker: SealedWorker<Texts | TypeQuestion, {id: number; answer: never}> | undefined;
   private readonly resolversById = new Map<number, (answer: never) => void>();
@@ -24,12 +26,14 @@ export class TypeService {
 
   constructor(private readonly work: SavedWork) {}
 
-  async findErrors(names: readonly string[]): Promise<readonly TypeErrorLine[]> {
+  async findErrors(names: readonly string[]): Promise<readonly CodeError[]> {
     const errors = [];
     for (const name of names) {
-      for (const {line, character, code, message} of await this.ask('problems', name) ?? []) {
+      const file = `skeleton/${name}`;
+      const problems = await this.ask('problems', name) ?? [];
+      for (const {line, character, code, message, isSyntax} of problems) {
         const [text = '', ...more] = `TS${code}: ${message}`.split('\n');
-        errors.push({file: `skeleton/${name}`, line: line + 1, column: character + 1, text, more});
+        errors.push({file, line: line + 1, column: character + 1, text, more, isSyntax});
       }
     }
     return errors;

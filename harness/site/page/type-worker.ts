@@ -14,6 +14,7 @@ export interface TypeProblem {
   readonly line: number;
   readonly character: number;
   readonly code: number;
+  readonly isSyntax: boolean;
   readonly message: string;
 }
 
@@ -65,12 +66,14 @@ class Project {
 
   problems(file: string): TypeAnswers['problems'] {
     let found: readonly TypeScript.Diagnostic[] = this.service.getSyntacticDiagnostics(file);
-    if (found.length === 0) found = this.service.getSemanticDiagnostics(file);
+    const isSyntax = found.length > 0;
+    if (!isSyntax) found = this.service.getSemanticDiagnostics(file);
     return found.map(({start = 0, length = 0, code, messageText, file: source}) => ({
       from: start,
       to: start + length,
       ...source!.getLineAndCharacterOfPosition(start),
       code,
+      isSyntax,
       message: ts.flattenDiagnosticMessageText(messageText, '\n'),
     }));
   }

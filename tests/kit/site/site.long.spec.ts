@@ -287,6 +287,9 @@ function testWarmUp(shared: Shared) {
     await page.keyboard.insertText(FIX);
     expect(await student.verdict()).to.equal('3 passed');
     expect((await page.innerHTML('#ring')).match(/♛/g)).to.have.length(1);
+    await student.press(/cut-link.*html/, '#report');
+    await student.sees('#picture-title', 'cannot reach');
+    await page.focus('.cm-content');
     for (const key of ['Escape', 'Tab', 'Enter']) await page.keyboard.press(key);
     expect(await student.verdict()).to.equal('0 passed, 2 failed');
   });
@@ -296,6 +299,7 @@ function testWarmUp(shared: Shared) {
     await student.paste(`${VOTE}declare const given: import('#raft').LogEntry;\ngiven`);
     await page.keyboard.type('.');
     await student.sees('.cm-tooltip-autocomplete', 'command');
+    await student.sees('#verdict', 'Syntax error');
     await student.paste(withLine('server.votedFro = null;'));
     await student.sees('.cm-lintRange-error', 'votedFro');
     await student.sees('#verdict', '1 type error');
@@ -333,7 +337,7 @@ function testAnyCode(shared: Shared) {
     expect(await student.report()).to.include('took too long');
     await student.press('Run');
     await student.press('Stop');
-    expect(await student.report()).to.include('You have stopped');
+    expect(await student.verdict()).to.equal('Stopped');
     await student.paste(reachingOut(shared.host));
     expect(await student.report()).to.include('null,false,false');
     expect(shared.reached()).to.deep.equal([]);
@@ -378,7 +382,7 @@ function testLabs(shared: Shared) {
 }
 
 function testFirefox(shared: Shared) {
-  it('runs and saves the warm-up, and keeps its code from the network', async function visit() {
+  itAtFullSize('runs and saves work, off the network', async function (this: Mocha.Context) {
     if (!hasFirefox) this.skip();
     const firefox = await launchFirefox();
     try {
