@@ -6,7 +6,8 @@
  * Read next: protocols/raft/cluster/cluster.ts, where Raft's own verbs are added; world/world.ts.
  */
 import type {BoxId, Effect} from '../host/box';
-import {patternOf} from '../world/broken-rule';
+import {observedText, patternOf} from '../world/broken-rule';
+import type {Observation} from '../world/broken-rule';
 import {LabFailure} from '../world/lab-failure';
 import type {Fact, FailureParts} from '../world/lab-failure';
 import type {HeldMessage} from '../world/mail';
@@ -24,7 +25,7 @@ export type Explanation = Pick<FailureParts, 'why' | 'hint' | 'functions' | 'ori
 interface Deadline {
   readonly withinMs: number;
   /** The awaited thing: 'leader among S1 S2'. */
-  readonly what: string;
+  readonly what: Observation;
   /** Called only if the time runs out. A rule that breaks meanwhile keeps its own explanation. */
   readonly explain?: () => Explanation;
 }
@@ -81,12 +82,13 @@ export abstract class Boxes<M extends Typed> {
 
   /** Lets time pass until a condition holds. @throws LabFailure 'progress' if it comes too late. */
   async runUntil(condition: () => boolean, {withinMs, what, explain}: Deadline): Promise<void> {
-    const inVain = this.world.trace.waitsFor(what, this.nowMs);
+    const awaited = observedText(what);
+    const inVain = this.world.trace.waitsFor(awaited, this.nowMs);
     if (await this.world.run(this.nowMs + withinMs, condition)) return;
     inVain();
     throw new LabFailure({
       kind: 'progress', rule: 'gets-there-in-time', form: patternOf(what),
-      claim: `No ${what} within ${withinMs}ms of virtual time.`,
+      claim: `No ${awaited} within ${withinMs}ms of virtual time.`,
       facts: this.whatAllDid(),
       ...this.suspects.length === 0 ? {} : {functions: this.suspects}, ...explain?.(),
     });
@@ -201,7 +203,7 @@ export abstract class Boxes<M extends Typed> {
    * jump, and it goes on like this after a crash.
    */
   driftClock(server: BoxId, {rate}: {readonly rate: number}): void {
-    this.world.act(`the clock of ${server} runs at the rate ${rate}`, {
+    this.world.act(`the clock of ${server} runs at ${rate} times normal speed`, {
       kind: 'clock', boxes: [server], rate,
     });
     this.world.setClock(server, {rate});
@@ -209,9 +211,9 @@ export abstract class Boxes<M extends Typed> {
 
   /** From now on, messages like this wait until they are released. No pattern: none. */
   hold(pattern?: MessagePattern<M>): void {
-    this.world.act(pattern === undefined ? 'hold nothing' : `hold ${describePattern(pattern)}`, {
-      kind: 'hold', ...patternActed(pattern),
-    });
+    const text = pattern === undefined ? 'stop holding messages'
+      : `hold ${describePattern(pattern)}`;
+    this.world.act(text, {kind: 'hold', ...patternActed(pattern)});
     this.world.mail.hold(pattern === undefined ? undefined : held => matches(held, pattern));
   }
 

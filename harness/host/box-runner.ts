@@ -170,7 +170,7 @@ export class BoxRunner implements LoadingBox {
     const tickerStack = this.clock.tickers.endInput();
     if (this.spec.isRealTime === true) return;
     if (tickerStack !== undefined) {
-      const text = `has more than ${OLD_TICKERS_MAX} old timers that go on ringing long after a ` +
+      const text = `has more than ${OLD_TICKERS_MAX} old timers that keep firing long after a ` +
         'new one has replaced them';
       this.stop(faultAt('timers', text, tickerStack, this.spec));
     }

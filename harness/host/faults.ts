@@ -101,7 +101,7 @@ function fault(kind: FaultKind, text: string, frames: readonly Frame[]): Fault {
 }
 
 function thrownValue(thrown: unknown, rejected: boolean): Fault {
-  const value = `${show(thrown)}, which is no Error and so has no line`;
+  const value = `${show(thrown)}, which is not an Error and so has no line number`;
   return rejected ? fault('rejection', `left a promise rejected with ${value}`, [])
     : fault('throw', `threw ${value}`, []);
 }

@@ -90,7 +90,7 @@ export function notesOnFolder(
   return [
     ...code.length === 0 ? [] : [howToName(code) ?? 'Not graded, since nothing says whose they ' +
       `are: ${nameList(code)}. Put each into a folder with its student's name`],
-    ...naming('Ignored, because they are no submissions', stray.filter(file => !isNearCode(file))),
+    ...naming('Ignored, because they are not submissions', stray.filter(file => !isNearCode(file))),
     ...pattern === undefined
       ? naming(`${DESCRIBE_NAMES}. Until then these count as several students`, sameEmail(unread))
       : naming(`Each a submission of its own, because "${pattern}" does not fit`, unread),

@@ -50,7 +50,7 @@ const DUE_EXAMPLE = '"labs": {"1": {"due": "2026-10-16 23:59"}}';
 const CHECKS: Readonly<Record<Asked, (answer: string) => unknown>> = {
   name: name => name.trim() !== '' && name.length <= NAME_LENGTH_MAX ||
     refuse(`the name must have 1 to ${NAME_LENGTH_MAX} characters`),
-  zone: zone => isTimeZone(zone) || refuse(`"${zone}" is no time zone, such as Europe/Berlin`),
+  zone: zone => isTimeZone(zone) || refuse(`"${zone}" is not a time zone, such as Europe/Berlin`),
   platform: word => PLATFORMS.some(one => one === word) ||
     refuse(`the platform is one of ${PLATFORMS.join(', ')}, not "${word}"`),
   students: readStudentsFile,

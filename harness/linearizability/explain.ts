@@ -72,7 +72,7 @@ function undecided(
       `up after ${steps} steps and ${memoEntries} memo entries.`,
     why: {
       source: '§8',
-      text: 'Too many operations were under way at once, or ended without an answer. This says ' +
+      text: 'Too many operations were running at once, or ended without an answer. This says ' +
         'nothing about your servers.',
     },
   };
@@ -166,7 +166,7 @@ class Explanation<Input, Output, State> {
       case 'not both': return {
         claim: `${words.returned(diagnosis.other)} and ${words.returned(last)}, and no order of ` +
           `the operations on ${part} gives both`,
-        rule: 'Of two operations that are under way at once, one still comes first.',
+        rule: 'Of two operations that overlap, one still comes first.',
       };
       case 'no order': return {
         claim: `the ${facts.length} operations on ${part} below cannot be put in any valid order`,

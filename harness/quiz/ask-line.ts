@@ -18,8 +18,7 @@ import type {MessageEffect} from './which-message';
 const LINES_TRIED = 6;
 
 const AFTER_CRASH = 'A server handles one of these messages. Then it crashes, loses what it has ' +
-  'not synced, and starts again. After which message does it know something different than with ' +
-  'your code as it is?';
+  'not synced, and restarts. For which message does the change affect what it knows afterwards?';
 
 type Reactions = ReadonlyMap<UnderWay, WholeReaction>;
 
@@ -40,7 +39,7 @@ export async function askLine(asking: Asking): Promise<MadeQuestion | undefined>
     const made = whichOf(await effectsWithout(line, reactions, {...asking, told}), {
       about: line, isLikely: message => isRunBy(line, message),
       asks: `${leftOut(line)} ${watched === undefined ? AFTER_CRASH
-        : `One of these messages arrives next. For which does that change ${watched.what}?`}`,
+        : `One of these messages arrives next. For which does the change affect ${watched.what}?`}`,
     }, asking);
     if (made !== undefined) return made;
   }

@@ -41,6 +41,6 @@ export function answersInWords(asking: Asking): Balancing['told'] {
 export function questionAbout({from, to, text}: UnderWay, {idea: {watched}}: Asking): string {
   return watched === undefined
     ? `${to} handles this message from ${from}: ${text}. Then it crashes, loses what it has not ` +
-      'synced, and starts again. What does it know now?'
+      'synced, and restarts. What does it know now?'
     : `This message from ${from} reaches ${to}: ${text}. ${watched.asks(from)}`;
 }

@@ -74,7 +74,7 @@ export function whatBecameOf(flight: Flight): string {
   const arrivals = flight.arrivals.map(step => `t=${step.atMs}ms`);
   const parts: string[] = [...new Set<string>(flight.fates)];
   if (arrivals.length > 0) parts.push(`arrives ${arrivals.join(' and ')}`);
-  else if (!flight.fates.some(fate => ENDS.has(fate))) parts.push('still under way');
+  else if (!flight.fates.some(fate => ENDS.has(fate))) parts.push('still in flight');
   return parts.join(', ');
 }
 

@@ -54,7 +54,7 @@ export function readReplay(text: string): Replay {
   const token = story === undefined ? tokenIn(text) : tokenOf(story);
   if (token === undefined) {
     const example = `5-random-five-s7-v${kitVersion()}`;
-    throw new WrongUse(`"${text}" is no replay token; one looks like ${example}`);
+    throw new WrongUse(`"${text}" is not a replay token; one looks like ${example}`);
   }
   return {text, token, story};
 }

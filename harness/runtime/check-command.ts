@@ -39,8 +39,8 @@ export interface CheckKind {
 const WIDTH = 100;
 
 const ONE_CLUSTER: CheckKind = {
-  introduction: 'For half a minute clients write and read, while servers are killed, stand ' +
-    'still and start again.',
+  introduction: 'For half a minute clients write and read, while servers are killed, paused and ' +
+    'restarted.',
   make: options => new ClusterCheck(options),
 };
 const WORTH = 'This is evidence, and never points: real time does not repeat, not even with the ' +

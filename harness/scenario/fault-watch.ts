@@ -157,7 +157,7 @@ const THROW_OF_CLIENT: Omit<Rule, 'id'> = {
 
 /** The reason that servers are given which no paper describes. */
 const WHY_NOT_THROW = 'A thrown error ends this server, and what it was doing is lost. If it ' +
-  'starts again, the same input ends it again.';
+  'restarts, the same input ends it again.';
 
 function ruleOf(box: BoxId, fault: Told): Omit<Rule, 'id'> {
   if (fault === 'throw' && CLIENT.test(box)) return THROW_OF_CLIENT;

@@ -263,7 +263,7 @@ function withoutAnswer({stopped}: StudentTestsRun): LabFailure {
   return new LabFailure({
     kind: 'contract', rule: 'process-of-tests-answers',
     ...stopped?.parts.cause === undefined ? {} : {cause: stopped.parts.cause},
-    claim: `The process that runs your tests failed to respond twice — ${reason}`,
+    claim: `The process that runs your tests did not respond in two attempts — ${reason}`,
   });
 }
 

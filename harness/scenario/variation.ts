@@ -51,7 +51,7 @@ export class Variation {
   toldIn(parts: FailureParts): FailureParts {
     if (!this.isVaried || parts.kind === 'kit') return parts;
     const {count, firstNumber, outageMs} = this.scale;
-    const what = `awkward values, size ${count}, numbers from ${firstNumber} on, outage of ` +
+    const what = `unusual values, size ${count}, numbers starting at ${firstNumber}, outage of ` +
       `${outageMs}ms`;
     return {
       hint: 'If the plain tests pass: which limit, timeout or comparison in your code works only ' +

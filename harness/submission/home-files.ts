@@ -116,7 +116,8 @@ function withLabCase(entries: readonly Entry[]): readonly Entry[] {
 
 function whyLeftOut({name, stats}: Entry): string | undefined {
   if (GRADED_FOLDERS.has(name)) return undefined;
-  return whyPassedOver(name) ?? (stats?.isFile() === true ? undefined : 'it is no readable file');
+  return whyPassedOver(name) ??
+    (stats?.isFile() === true ? undefined : 'it is not a readable file');
 }
 
 /** Finds 'tools.ts' and 'shards/tools.ts', which nobody can tell apart without their folders. */

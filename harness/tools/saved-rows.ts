@@ -22,5 +22,5 @@ export function readRows<Row extends {readonly lab: string; readonly id: string}
   } catch {
     // A folder, or text that is no JSON, gets the message below too.
   }
-  throw new WrongUse(`--json: "${file}" holds something else than figures of mutants`);
+  throw new WrongUse(`--json: "${file}" does not hold figures of mutants`);
 }

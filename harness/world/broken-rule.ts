@@ -16,8 +16,8 @@ const CLAIM_MOST = 1_000;
 export type Broken = Pick<FailureParts, 'rule' | 'form' | 'found' | 'claim'>;
 
 /**
- * Words for what a check found. Results store a form that is made of them, so words that were
- * changed after a release keep their first version in `storedAs`.
+ * Words for what a check found. Results store a form that is made of them, and the cases in
+ * rules/rows match forms. If new words would match other cases, keep the old ones in `storedAs`.
  */
 export type Observation = string | {readonly text: string; readonly storedAs: string};
 

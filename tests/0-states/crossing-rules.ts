@@ -82,7 +82,7 @@ function brokenColours({event, before, now}: Step): Found | undefined {
   if (now.ew !== 'red' && now.ns !== 'red') {
     return {
       id: 'one-road-has-red', rule: 'both', facts,
-      claim: `Cars may drive on both roads: ${colours(now)} — one road must always have red.`,
+      claim: `Cars may drive on both roads: ${colours(now)} — one light must always be red.`,
       why: 'This is what the lights are for. A rule that must hold in every state is an invariant.',
     };
   }
@@ -110,7 +110,7 @@ function brokenColours({event, before, now}: Step): Found | undefined {
       id: 'somebody-may-go', rule: 'none', facts,
       claim: `${road} became red, but the other road did not turn green — both must change in ` +
         'the same tick.',
-      why: 'Nobody may go now. If no tick changes this, nobody ever will.',
+      why: 'Both lights are red. If no tick changes this, no car will ever cross.',
     };
   }
   return undefined;
@@ -134,7 +134,7 @@ function brokenTimes({event, before, now}: Step, {ticks, pressedAt}: Phase): Fou
     id: 'colours-last-as-long-as-agreed', found: `${road} ${colour} ${isOver ? 'early' : 'late'}`,
     rule: `${colour} ${isOver ? 'early' : 'late'} ${pressedAt === null ? '' : 'pressed'}`,
     claim: isOver ? `${road} had ${colour} for only ${counted(had)} — ${why}.`
-      : `${road} still has ${colour} when ${counted(had)} have passed — ${why}.`,
+      : `${road} is still ${colour} after ${counted(had)} — ${why}.`,
     facts: colour === 'yellow' ? [] : [{who: road, what: `green for ${counted(had)}; ${pressed}`}],
     why: 'Pedestrians need a maximum waiting time, and drivers need a minimum time to cross.',
     ...had === due + 1 || isOver && had === due - 1

@@ -169,7 +169,7 @@ export class LogScript {
 
   /** Changes a kept or taken value in place, as its holder could. A frozen one may throw. */
   spoil(name: string, at: readonly (string | number)[], value: Json): this {
-    const call = `a change of ${name}${at.map(keyCode).join('')} from outside`;
+    const call = `the caller modified ${name}${at.map(keyCode).join('')}`;
     this.settle();
     this.changing(call, [], 0, true, true);
     return this.step({

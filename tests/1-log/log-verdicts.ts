@@ -28,7 +28,7 @@ export function shownAnswer(answer: Answer): string {
   if ('value' in answer) return cut(codeOf(answer.value));
   if ('undefined' in answer) return 'undefined';
   if ('threw' in answer) return `${answer.threw.name}: ${answer.threw.message}`;
-  if ('refused' in answer) return `something else than JSON: ${answer.refused}`;
+  if ('refused' in answer) return `a value that is not JSON: ${answer.refused}`;
   return Object.keys(answer).join();
 }
 

@@ -95,7 +95,7 @@ lab(11, 'shards', () => {
     }, async ({shards}) => {
       shards.crashAfter('M1', effect => effect.kind === 'send' && effect.to === 'G1');
       shards.beginMove('M1', {0: 'G2'});
-      await shards.moverHasCrashed('M1', 'request of M1 to G1 for the next configuration');
+      await shards.moverHasCrashed('M1', 'request from M1 to G1 for the next configuration');
       await shards.runFor(3_000);
       const call = shards.begin('C1', 0, append('a'));
       const outageMs = await shards.letAskInVain('C1');

@@ -95,7 +95,7 @@ export async function expectToFollow(
       text: 'The election is over, and nobody else can win it. A follower only answers, until ' +
         'its election timeout runs out.',
     },
-    hint: 'Does every request of the leader end a candidacy, even if the terms are equal? Does ' +
-      'the candidate then stop asking for votes?',
+    hint: 'Does every request of the leader make a candidate a follower, even if the terms are ' +
+      'equal? Does the candidate then stop asking for votes?',
   });
 }

@@ -75,7 +75,7 @@ export interface FrameFault {
 
 /** What is wrong with a frame; undefined if nothing is. */
 export function faultIn(frame: Uint8Array | undefined, value: Json): FrameFault | undefined {
-  if (frame === undefined) return {words: 'is no Uint8Array'};
+  if (frame === undefined) return {words: 'is not a Uint8Array'};
   if (frame.length < LENGTH_BYTES) return {words: `has ${frame.length} bytes`};
   const body = frame.subarray(LENGTH_BYTES);
   const announced = Buffer.from(frame).readUInt32BE();

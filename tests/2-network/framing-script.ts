@@ -27,14 +27,14 @@ export class FramingScript extends RecordedScript {
     const {frameBytesMax} = this;
     const limits = frameBytesMax === undefined ? {} : {arguments: [{frameBytesMax}]};
     this.add({
-      operation: {construct: 'FrameDecoder', as, ...limits}, told: `makes ${as}`, silent: true,
+      operation: {construct: 'FrameDecoder', as, ...limits}, told: `creates ${as}`, silent: true,
     });
   }
 
   /** Names bytes, so that a test can change them afterwards. */
   keepBytes(as: string, bytes: Uint8Array): void {
     this.add({
-      operation: {make: bytesOf(bytes), as}, told: `makes ${as} of ${bytes.length} bytes`,
+      operation: {make: bytesOf(bytes), as}, told: `creates ${as} of ${bytes.length} bytes`,
     });
   }
 

@@ -129,7 +129,7 @@ export class NetworkVerbs extends RecordedScript {
   }
 
   keep(as: string, value: Json): void {
-    this.do(`makes ${as} = ${shown(value)}`, {make: {$json: value}, as});
+    this.do(`sets ${as} = ${shown(value)}`, {make: {$json: value}, as});
   }
 
   /** Freezes one array or object inside a kept value. What is inside that one stays open. */

@@ -22,7 +22,7 @@ const NO_GAP: Because = {
   source: '§5.3; Figure 2, "AppendEntries RPC"',
   text: 'A request says only where its first entry belongs, and the others follow one by one. If ' +
     'one is left out, the follower stores all later ones at the wrong index, and the leader ' +
-    'counts it for entries that it does not have.',
+    'believes that it has entries which it lacks.',
 };
 
 lab(3, 'replication', () => {

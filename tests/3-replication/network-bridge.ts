@@ -92,7 +92,8 @@ export class NetworkBridge {
     for (const one of received) {
       const {from, message} = Object(one) as Received;
       if (!this.sent.has(keyOf(from, to, message))) {
-        this.fail(`gave ${to} what was never sent: ${describe(message, from)} from ${from}`);
+        this.fail(`gave ${to} a message that was never sent: ` +
+          `${describe(message, from)} from ${from}`);
       }
       this.scene.world.deliver(from, to, JSON.stringify(message));
     }

@@ -90,7 +90,7 @@ export function expectAnswer(cluster: Cluster, row: ReceiverCase, exchange: Exch
       kind: 'contract', rule, isOfRow: true,
       // A check of every event finds this, too.
       ...rule === CONFIRMS ? {found: 'matchIndex beyond the request'} : {form: patternOf(what)},
-      claim: `${FOLLOWER} ${observedText(what)} — ${row.because}.`, why,
+      claim: `${FOLLOWER} ${observedText(what)} — the case being tested: ${row.because}.`, why,
       facts: factsOf(cluster, row, exchange), ...hint === undefined ? {} : {hint},
     });
   };
@@ -179,7 +179,8 @@ export function expectHint(cluster: Cluster, row: HintCase, exchange: Exchange):
   if (results === undefined || results.success) {
     throw new LabFailure({
       kind: 'contract', rule: 'hints-only-with-a-refusal', isOfRow: true,
-      claim: `${FOLLOWER} did not refuse entries after ${row.prev} — ${row.because}.`,
+      claim: `${FOLLOWER} did not refuse entries after ${row.prev} — ` +
+        `the case being tested: ${row.because}.`,
       facts: factsOf(cluster, row, exchange), why: CHECK,
     });
   }

@@ -121,7 +121,7 @@ function complain(
 ): never {
   throw new LabFailure({
     kind: 'contract', rule, form: patternOf(what), isOfRow: true,
-    claim: `${SERVER} ${observedText(what)} — ${row.because}.`, why,
+    claim: `${SERVER} ${observedText(what)} — the case being tested: ${row.because}.`, why,
     facts: [
       {who: SERVER, what: `was a ${row.role} of term ${row.term ?? TERM}${voteOf(row)}`},
       {who: row.from ?? 'S2', what: `sent ${inWords(messageOf(row), row.from ?? 'S2')}`},

@@ -37,7 +37,7 @@ export async function expectAskedAgain(
     throw new LabFailure({
       kind: 'contract', rule: 'asks-only-for-missing-votes', isOfRow: true,
       form: `${claim}, and must`,
-      claim: `${claim} — it must in this case: ${because}.`, hint,
+      claim: `${claim} — it must do so in this case: ${because}.`, hint,
       facts: [
         ...arrivals.map(({from, voteGranted, term}) =>
           ({who: from, what: `${voteGranted ? 'voted for it' : 'refused'} in term ${term}`})),

@@ -130,7 +130,7 @@ export interface SameTerm extends Row {
 const RIVAL: Because = {
   source: '§5.2, Figure 4',
   text: 'Only a later term, or for a candidate the leader of its own term, makes a server a ' +
-    'follower. A request for a vote does not: S1 has given its vote in this term to itself.',
+    'follower. A request for a vote does not: S1 has already voted for itself in this term.',
 };
 
 export async function expectSameTermRole(cluster: Cluster, row: SameTerm): Promise<void> {

@@ -46,16 +46,16 @@ export async function expectTimer(cluster: Cluster, row: TimerEvent): Promise<vo
     rule: 'resets-its-election-timer', isOfRow: true,
     found: started ? 'timer was reset' : 'timer ran on',
     claim: started
-      ? `${SELF} reset its election timer — it must not in this case: ${row.because}.`
-      : `${SELF} did not reset its election timer — it must in this case: ${row.because}.`,
+      ? `${SELF} reset its election timer — it must not do so in this case: ${row.because}.`
+      : `${SELF} did not reset its election timer — it must do so in this case: ${row.because}.`,
     facts: [
       {who: SELF, what: `follower in term ${term}, log 1 1, ` +
         `votedFor ${row.votedFor ?? 'nobody'}, when the message arrived`},
       {who: OTHER, what: `sent ${type} ${inWords(fields)}`, atMs: cluster.nowMs},
     ],
     why: started ? TOO_OFTEN : TOO_SELDOM,
-    hint: 'Where does S1 call resetElectionTimer? It should in only three cases: when it grants ' +
-      'a vote, hears from the leader of its term, or stands for election.',
+    hint: 'Where does S1 call resetElectionTimer? It should do so in only three cases: when it ' +
+      'grants a vote, hears from the leader of its term, or stands for election.',
   });
 }
 

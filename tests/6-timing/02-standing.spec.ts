@@ -58,7 +58,7 @@ lab(6, 'timing', () => {
 
       await cluster.runFor(2 * cluster.settings.electionTimeoutMs + SLACK_MS);
 
-      expectDrawn(cluster, {candidacies, server: leader, fromMs, since: 'it started again'});
+      expectDrawn(cluster, {candidacies, server: leader, fromMs, since: 'it restarted'});
     });
 
     scenario('a leader that learns of a later term waits, and stands again', {

@@ -43,7 +43,11 @@ export class Candidacies {
     const {length} = this.of(server);
     await this.cluster.runUntil(() => this.of(server).length > length, {
       withinMs: 2 * this.cluster.settings.electionTimeoutMs + SLACK_MS,
-      what: `candidacy of ${server}, which hears from nobody,`, explain: () => explanation,
+      what: {
+        text: `election started by ${server}, which hears from nobody,`,
+        storedAs: `candidacy of ${server}, which hears from nobody,`,
+      },
+      explain: () => explanation,
     });
     const next = this.of(server)[length];
     if (next === undefined) throw new Error(`${server} stood and did not stand`);

@@ -75,7 +75,7 @@ export async function untilApplied(
   cluster: TimedCluster, server: ServerId, {index, withinMs, ...more}: Application,
 ): Promise<void> {
   await cluster.runUntil(() => cluster.view(server).state.lastApplied >= index, {
-    withinMs, what: `entry with index ${index} at the state machine of ${server}`,
+    withinMs, what: `entry at index ${index} applied by ${server}`,
     explain: () => ({functions: SENDING, ...more}),
   });
 }

@@ -49,8 +49,8 @@ export async function expectOneTimer({cluster, world}: Scene): Promise<void> {
   if (then <= most) return;
   throw new LabFailure({
     kind: 'cost', rule: 'few-timers-ring',
-    claim: `Too many timers fired: ${then}, at most ${most} allowed for 10 heartbeats, long ` +
-      `after ${HEARTBEATS} others.`,
+    claim: `Too many timers fired: ${then}, at most ${most} allowed for 10 heartbeats that ` +
+      `follow ${HEARTBEATS} earlier ones.`,
     facts: [
       {who: SELF, what: `was woken up by its timers ${first} times during 10 heartbeats`},
       {who: LEADER, what: `sent ${HEARTBEATS} heartbeats, and nothing else happened`},

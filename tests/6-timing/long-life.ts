@@ -134,8 +134,8 @@ export async function expectWaitingRead(scene: Pick<Scene, 'world' | 'addBox'>):
     claim: `No answer to ${2 - late} of 2 reads, though everything that they waited for was ` +
       'applied.',
     facts: [
-      {who: 'the test', what: 'had an entry committed and asked for a read, and did both again'},
-      {who: 'followers', what: 'answered all rounds since'},
+      {who: 'the test', what: 'committed an entry and asked for a read, twice'},
+      {who: 'followers', what: 'answered every round after that'},
       {who: 'the leader', what: `had answered ${early} of 2 when the first entry was applied`},
       {who: '', what: `had answered ${late} of 2 when the second one was applied, too`},
     ],

@@ -57,7 +57,7 @@ export async function expectRepeated({cluster}: Scene): Promise<void> {
 
   expectQuick(cluster, leader, {
     tookMs: cluster.nowMs - fromMs, mostMs: rpcTimeoutMs + 2 * heartbeatIntervalMs,
-    what: 'a command that got lost on its first way', why: REPEAT,
+    what: 'a command that was lost the first time it was sent', why: REPEAT,
     functions: ['timing.entriesAppended', 'timing.leadershipBegan'],
   });
 }

@@ -70,9 +70,8 @@ export function expectDrawnAnew(
   if (8 * spreadMs >= cluster.settings.electionTimeoutMs) return;
   throw new LabFailure({
     kind: 'contract', rule: 'timeouts-are-drawn-anew',
-    claim: `${server} waited ${shortest}ms before each of ${waits.length} elections, give or ` +
-      `take ${spreadMs}ms — draw a new timeout each time, from the whole range of ` +
-      `${rangeOf(cluster)}.`,
+    claim: `${server} waited ${shortest}ms before each of ${waits.length} elections, varying by ` +
+      `${spreadMs}ms — draw a new timeout each time, from the whole range of ${rangeOf(cluster)}.`,
     facts: all.slice(0, 4).map(({atMs, term}) =>
       ({who: server, what: `stood in term ${term}`, atMs})),
     why: SPREAD, functions: FUNCTIONS, ...findKeptTimeout(cluster, candidacies),

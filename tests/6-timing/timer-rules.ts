@@ -63,8 +63,9 @@ function expectInTime(cluster: TimedCluster, observed: Observed): void {
     rule: 'election-timer-starts-afresh', isOfRow: true,
     form: rule.startsAfresh ? 'too early' : 'too late',
     claim: rule.startsAfresh
-      ? `${SELF} stood for election ${afterMs}ms after it had to reset its election timer — it ` +
-        `must wait at least ${electionTimeoutMs}ms after a reset. In this test, ${rule.because}.`
+      ? `${SELF} stood for election ${afterMs}ms after a message that must reset its election ` +
+        `timer — it must wait at least ${electionTimeoutMs}ms after a reset. In this test, ` +
+        `${rule.because}.`
       : `${SELF} postponed its election by ${afterMs - 1}ms — its timer must keep running, ` +
         'because this message must not reset it.',
     facts: [

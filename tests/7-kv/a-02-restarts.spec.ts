@@ -293,6 +293,6 @@ async function untilC(cluster: TimedCluster): Promise<void> {
   await cluster.letLead('S1');
   const {length} = cluster.view('S1').log;
   await cluster.runUntil(() => cluster.view('S3').log.length === length, {
-    withinMs: 300, what: 'log of S1 on S3',
+    withinMs: 300, what: 'copy of S1\'s log on S3',
   });
 }

@@ -121,7 +121,7 @@ function expectSame(
   {log, time}: Before,
 ): void {
   if (found === known) return;
-  const start = time === 'first' ? 'started again' : 'started a second time';
+  const start = time === 'first' ? 'restarted' : 'restarted a second time';
   const isNew = log.length === 0 && known === 0;
   const rule = isNew ? 'it had never been told anything, so it is in term 0'
     : `after these messages it must be ${String(known)}`;

@@ -75,7 +75,7 @@ lab('7b', 'snapshots', () => {
       cluster.hold();
       await cluster.release();
       await cluster.runUntil(() => cluster.view('S1').state.commitIndex === 8, {
-        withinMs: 400, what: 'commitIndex 8 of S1',
+        withinMs: 400, what: 'entry 8 committed by S1',
       });
     });
 
@@ -90,7 +90,7 @@ lab('7b', 'snapshots', () => {
         await cluster.submit('S1', command);
       }
       await cluster.runUntil(() => cluster.view('S1').state.lastApplied === 5, {
-        withinMs: 400, what: 'entry 5 at the state machine of S1',
+        withinMs: 400, what: 'entry 5 applied by S1',
       });
 
       world.deliver('S1', 'S3', JSON.stringify({
@@ -214,7 +214,7 @@ lab('7b', 'snapshots', () => {
       const {cluster} = scene;
       await leadWithout(scene, {has: ''});
       await cluster.runUntil(() => cluster.view('S3').state.lastApplied === 6, {
-        withinMs: 1_000, what: 'entry 6 at the state machine of S3',
+        withinMs: 1_000, what: 'entry 6 applied by S3',
       });
 
       cluster.crash('S3');

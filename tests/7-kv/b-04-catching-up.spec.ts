@@ -61,7 +61,7 @@ lab('7b', 'snapshots', () => {
       });
 
       await cluster.runUntil(() => cluster.view('S3').state.lastApplied === 6, {
-        withinMs: 2_000, what: 'entry 6 at the state machine of S3',
+        withinMs: 2_000, what: 'entry 6 applied by S3',
       });
       if (isSent === 'entries') sent.expectAtMost('S3', 0, THERE);
       // A log may keep an entry or two that the snapshot covers, and send them.
@@ -91,7 +91,7 @@ lab('7b', 'snapshots', () => {
       const isKnownUpTo = (index: number): boolean =>
         cluster.view('S1').state.matchIndex['S3'] === index;
       await lead(scene, 'S1', '1 1');
-      await cluster.runUntil(() => isKnownUpTo(2), {withinMs: 500, what: 'answer of S3'});
+      await cluster.runUntil(() => isKnownUpTo(2), {withinMs: 500, what: 'answer from S3'});
       cluster.hold({to: 'S3'});
       for (const command of 'cdef') await cluster.one(command, {servers: 2});
 
@@ -103,7 +103,7 @@ lab('7b', 'snapshots', () => {
       cluster.hold();
 
       await cluster.runUntil(() => isKnownUpTo(6), {
-        withinMs: 2_000, what: 'success of S3 up to entry 6', explain: () => COVERED,
+        withinMs: 2_000, what: 'acknowledgement from S3 up to entry 6', explain: () => COVERED,
       });
     });
 

@@ -42,7 +42,7 @@ lab('7b', 'snapshots', () => {
       await cluster.releaseOne(0, SNAPSHOT);
       await expectCaughtUp(scene);
       await cluster.release(SNAPSHOT);
-      cluster.expectSame('S3', 'the snapshot of its state machine, and the entries behind it',
+      cluster.expectSame('S3', 'restored a snapshot and applied entries at indexes',
         givenTo(scene), [4, 5, 6], NO_NEWS);
     });
 
@@ -59,7 +59,7 @@ lab('7b', 'snapshots', () => {
 
       await cluster.release(SNAPSHOT, 'newest first');
       await expectCaughtUp(scene);
-      cluster.expectSame('S3', 'the snapshot of its state machine, and the entries behind it',
+      cluster.expectSame('S3', 'restored a snapshot and applied entries at indexes',
         givenTo(scene), [5, 6], NO_NEWS);
     });
 
@@ -138,7 +138,7 @@ lab('7b', 'snapshots', () => {
 
       await cluster.appoint('S1', {term: 5});
       await cluster.runUntil(() => cluster.view('S3').state.currentTerm === 5, {
-        withinMs: 400, what: 'word of term 5 at S3',
+        withinMs: 400, what: 'message of term 5 received by S3',
       });
       await cluster.release({...SNAPSHOT, with: {term: 1}});
       await cluster.runFor(10);
@@ -176,7 +176,7 @@ async function waitForHeld(
 async function expectCaughtUp({cluster}: Scene): Promise<void> {
   await cluster.runUntil(() => cluster.view('S1').state.matchIndex['S3'] === 6 &&
     cluster.view('S3').state.lastApplied === 6, {
-    withinMs: 1_000, what: 'entry 6 at the state machine of S3, known to S1,',
+    withinMs: 1_000, what: 'entry 6 applied by S3 and acknowledged to S1',
   });
 }
 

@@ -19,7 +19,7 @@ const ONCE: Because = {
 const FOLLOWS: Because = {
   source: '§5.3, §7',
   text: 'A follower that has answered InstallSnapshot has no request in flight, and still lacks ' +
-    'the entries after the snapshot. The answer is the moment to send them.',
+    'the entries after the snapshot. Send them as soon as the answer arrives.',
 };
 const SILENT: Because = {
   source: '§5.3, §7',
@@ -58,7 +58,7 @@ lab('7b', 'snapshots', () => {
       const {cluster} = scene;
       await discardBefore(scene, 4);
       await cluster.runUntil(() => cluster.view('S3').restoredIndex > 0, {
-        withinMs: 3_000, what: 'snapshot at the state machine of S3',
+        withinMs: 3_000, what: 'snapshot restored by S3',
       });
       const fromMs = cluster.nowMs;
 
@@ -67,7 +67,7 @@ lab('7b', 'snapshots', () => {
       });
       expectQuick(cluster, 'S1', {
         tookMs: cluster.nowMs - fromMs, mostMs: 60 + 40,
-        what: 'the answer to the snapshot, and the entries behind it', why: FOLLOWS,
+        what: 'the entries that follow an acknowledged snapshot', why: FOLLOWS,
         functions: ['timing.resultsReceived'],
       });
     });

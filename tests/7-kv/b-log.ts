@@ -239,7 +239,7 @@ function failure(about: About, {rule, claim, got, shows, said}: {
       {who: 'before', what: row.log === '' ? '(empty)' : row.log},
       {who: said.replace(/^appendEntries\(.*/, 'appendEntries'), what: shownAnswer(got)},
       ...boundary === undefined || boundary.who === said ? [] : [boundary],
-      {who: 'must hold in the end', what: row.then},
+      {who: 'expected final log', what: row.then},
     ],
     why: {
       source: '§7, Figure 12; harness/raft/log-interface.ts',

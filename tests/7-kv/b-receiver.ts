@@ -203,7 +203,7 @@ function expectRestored(view: ServerView, path: string, complain: Complain): voi
   const {lastApplied} = view.state;
   if (hasApplied(view, lastApplied) || lastApplied === 0) return;
   complain('last-applied-is-true',
-    `says lastApplied ${lastApplied}, but its state machine has not got there`, SKIPPED, {
+    `says lastApplied ${lastApplied}, but its state machine has not reached that index`, SKIPPED, {
       origin: {
         text: `${path}. On the path for that case, handleInstallSnapshot moved lastApplied to ` +
           `${lastApplied}, but the state machine got no snapshot up to there.`,

@@ -148,7 +148,7 @@ lab('7c', 'service', () => {
       await cluster.runFor(5);
       await cluster.release({to: first, type: 'AppendEntriesResults'});
       await cluster.runFor(100);
-      bob.expectNotDone(1, 'it was replaced before the question', IN_THE_PAST);
+      bob.expectNotDone(1, 'it was replaced before the request arrived', IN_THE_PAST);
     });
 
     scenario('a new leader reads what the last one had committed', {

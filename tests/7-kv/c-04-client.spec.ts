@@ -345,7 +345,7 @@ function expectFollowed(
       {who: client, what: `was refused, and told that ${leader} leads`, atMs: refusedAtMs + 1},
       {who: client, what: `asked ${to}`, atMs},
       ...n === 1 ? []
-        : [{who: '', what: 'each operation before this one was refused once, too, and then done'}],
+        : [{who: '', what: 'each earlier operation was also refused once before it succeeded'}],
     ],
     why: FOLLOWS_HINTS,
     hint: n === 1 && to !== leader ? 'Does receive choose the server in leaderHint? Does ' +

@@ -75,8 +75,8 @@ lab('7c', 'service', () => {
         if (!isOver) continue;
         throw new LabFailure({
           kind: 'contract', rule: 'two-of-five-decide-nothing',
-          claim: `${client} was answered by one of ${leader} and ${friend} — two of five servers ` +
-            'are not a majority.',
+          claim: `${client} got an answer from ${leader} or ${friend} — two of five servers are ` +
+            'not a majority.',
           facts: [{who: client, what: 'was answered', atMs: world.nowMs}], why: NOT_BEFORE_HEALED,
         });
       }

@@ -22,8 +22,8 @@ export const CHANGED_NOTHING: Because = {
 
 export const ONE_LOG: Because = {
   source: '§8',
-  text: 'A server cannot know whether a request is a copy when it arrives, because the first one ' +
-    'may be in the log and not applied yet. It knows when it applies the second one.',
+  text: 'A server cannot know whether a new request is a duplicate, because the first copy may ' +
+    'be in the log and not applied yet. It knows when it applies the second one.',
 };
 
 export const EVERY_STORE: Because = {
@@ -119,8 +119,8 @@ export const NO_ENTRY: Because = {
 
 export const ASKS_ON: Because = {
   source: '§8',
-  text: 'A server that does not answer may be down, cut off, or waiting for a majority that does ' +
-    'not come. Another server leads by then, or soon will, so a client keeps trying until it ' +
+  text: 'A server that does not answer may be down, cut off, or waiting for a majority that it ' +
+    'cannot reach. Another server leads by then, or soon will, so a client keeps trying until it ' +
     'gets an answer.',
 };
 
@@ -228,5 +228,5 @@ export const AS_IT_WAS: Because = {
   source: '§7, Figure 12',
   text: 'Raft keeps what KvStore.snapshot returned, and may send it much later, with the entries ' +
     'after it. If an object in it is still in use by the store, the snapshot also holds later ' +
-    'changes, and a server that installs it gets that twice, or wrongly treats it as done.',
+    'changes, and a server that installs it applies them twice, or wrongly treats them as done.',
 };

@@ -101,8 +101,8 @@ export class PlayedClient {
       ({who: from, what: `answered ${JSON.stringify(answer)}`, atMs}));
     throw new LabFailure({
       kind: 'contract', rule: 'one-outcome-of-one-request',
-      claim: `Client ${this.name} got two different outcomes for one ${inWords(operation)} — it ` +
-        'was asked for once, and retried.',
+      claim: `Client ${this.name} got two different outcomes for one ${inWords(operation)} — a ` +
+        'retry must get the same outcome as the first request.',
       facts, why: because,
     });
   }

@@ -107,7 +107,7 @@ export async function untilCaughtUp({cluster}: Scene, server: ServerId): Promise
   const leader = await cluster.checkOneLeader();
   await cluster.runUntil(
     () => cluster.view(server).state.lastApplied >= cluster.view(leader).state.lastApplied,
-    {withinMs: 5_000, what: `catching up of ${server}`});
+    {withinMs: 5_000, what: `catch-up by ${server}`});
 }
 
 /** Crashes servers, and not in the moment in which a service may still hand over a snapshot. */

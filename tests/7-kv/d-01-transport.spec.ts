@@ -173,8 +173,8 @@ lab('7d', 'runtime', () => {
       await story.expectDelivered('S1', [{from: 'S2', message: 'true'}],
         endedAtMs === null ? INTRODUCED : HEARD_AFTER_REFUSAL);
       await story.expectNo('S1', endedAtMs !== null ? undefined : {
-        rule: NOT_CLOSED, what: 'S1 left a connection open that does not say who speaks',
-        facts: [{who: 'S1', what: 'still listens to it', atMs: story.nowMs}],
+        rule: NOT_CLOSED, what: 'S1 kept a connection open without a valid introduction',
+        facts: [{who: 'S1', what: 'has not closed the connection', atMs: story.nowMs}],
       });
     });
   });

@@ -148,11 +148,11 @@ lab('7d', 'runtime', () => {
         const last = (await story.delivered(server)).at(-1);
         const attempts = (await story.seen(from)).events.filter(({kind}) => kind === 'attempt');
         await story.expectNo(server, last?.message === 39 ? undefined : {
-          rule: REACHED_AGAIN, what: `${server} was never given the last message of ${from}`,
+          rule: REACHED_AGAIN, what: `${server} never received the last message from ${from}`,
           facts: [
             ...lastFacts(from, attempts),
             {who: 'S2', what: 'was down from t=70ms to t=105ms'},
-            {who: server, what: `was last given ${words(last?.message)} from ${from}, not 39`},
+            {who: server, what: `last received ${words(last?.message)} from ${from}, not 39`},
           ],
           origin: await story.whyNotReached(from, server, {fromMs: 70, untilMs: 105}),
         });

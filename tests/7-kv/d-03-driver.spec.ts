@@ -91,7 +91,7 @@ lab('7d', 'runtime', () => {
     }, async scene => {
       const next = {callId: 9, name: 'call 9', effects: [result(9)]};
       const driver = new DriverStory(scene, {nextCalls: {1: next}}).start();
-      driver.call(callId => [append('entry'), sync, result(callId), send('behind it')]);
+      driver.call(callId => [append('entry'), sync, result(callId), send('after it')]);
       driver.expectCall(next.name);
       await driver.pass(50);
 

@@ -143,7 +143,7 @@ export class DriverRecord {
       const position = this.given.lastIndexOf(event.name);
       return due === undefined || (position !== -1 && position < taken)
         ? [TAKEN_ONCE, `The machine was given "${event.name}" again`]
-        : [IN_ORDER, `The machine was given "${event.name}" when "${due}" was next`];
+        : [IN_ORDER, `The machine was given "${event.name}" when "${due}" was expected`];
     });
     if (finding?.rule === TAKEN_ONCE) return {...finding, origin: this.whyCalledTwice(finding)};
     const due = this.given[taken - 1];
@@ -177,7 +177,7 @@ export class DriverRecord {
       if (count > 0) return undefined;
       const due = next === undefined ? 'nothing was' : `${effectWords(next)} was`;
       const rule = [event.kind, next?.kind].includes('rewrite') ? REWRITE_ORDER : DISK_ORDER;
-      const what = `The driver did ${effectWords(event)} when ${due} next`;
+      const what = `The driver carried out ${effectWords(event)} when ${due} expected`;
       return [rule, what, findIgnoredWrite(this.events)];
     });
   }
@@ -205,7 +205,7 @@ export class DriverRecord {
       const needs = this.needsOf();
       const due = {effect: next, needed: needs[left - 1]!, neededByLater: needs[position]!};
       const origin = explainOvertaken(this.events, n, due);
-      return [LEAVING_ORDER, `${did} when it was the turn of ${effectWords(next)}`, origin];
+      return [LEAVING_ORDER, `${did} out of order (expected next: ${effectWords(next)})`, origin];
     });
   }
 
@@ -268,7 +268,7 @@ export class DriverRecord {
     return append && {
       ...SYNC_TOO_OLD,
       text: `It left when sync ${synced.n} resolved. That sync began at ` +
-        `t=${before[start]?.atMs}ms, and the driver did ${effectWords(append)} only at ` +
+        `t=${before[start]?.atMs}ms, and the driver carried out ${effectWords(append)} only at ` +
         `t=${append.atMs}ms, while the sync was running.`,
     };
   }
@@ -337,13 +337,14 @@ export class DriverRecord {
       }
       if (event.kind !== 'step' || event.name !== 'timer') return undefined;
       const nowMs = event.atMs * this.clockRate;
-      if (alarmAtMs === null) return [RINGS, 'The timer rang although no alarm was set'];
+      if (alarmAtMs === null) return [RINGS, 'The timer fired although no alarm was set'];
       if (alarmAtMs > nowMs) {
-        return [RINGS, `The timer rang at ${nowMs}ms although the alarm was set to ${alarmAtMs}ms`];
+        return [RINGS,
+          `The timer fired at ${nowMs}ms although the alarm was set to ${alarmAtMs}ms`];
       }
       origin = {
         ...RANG_TWICE,
-        text: `The timer had already rung at t=${event.atMs}ms for the alarm at ${alarmAtMs}ms, ` +
+        text: `The timer had already fired at t=${event.atMs}ms for the alarm at ${alarmAtMs}ms, ` +
           'and the machine has set no alarm since.',
       };
       alarmAtMs = null;

@@ -274,14 +274,14 @@ export const RINGS: Rule = {
   id: 'driver-rings-in-time',
   rule: 'the machine must get one timer input when its clock reaches the alarm, and none before ' +
     '(rule 6)',
-  why: 'A timer that rings early starts an election against a leader who is alive; one that does ' +
-    'not ring leaves a cluster without a leader.',
+  why: 'A timer that fires early starts an election against a healthy leader. One that never ' +
+    'fires leaves a cluster without a leader.',
   hint: 'Does your code compare the alarm with parts.now(), and not with Date.now()? Is it the ' +
-    'alarm that the machine set last, and do you clear it when it has rung?',
+    'alarm that the machine set last, and do you clear it when it has fired?',
   functions: [userOf('driver', 'setTimeout'), userOf('driver', 'now')],
 };
 
-const IS_MISSED = 'The machine does nothing by itself. If its timer is late or never rings, a ' +
+const IS_MISSED = 'The machine does nothing by itself. If its timer is late or never fires, a ' +
   'leader sends no heartbeats, and a follower starts no election.';
 
 export const RINGS_LATE: Rule = {
@@ -364,7 +364,7 @@ export const STARTED: Rule = {
   rule: 'inputs that arrive before start() must wait for it',
   why: 'start() receives the effects of the machine\'s boot. The effects of all inputs come ' +
     'after them, or the order is wrong from the beginning.',
-  hint: 'Does a new driver count as idle? Then the first input sets it to work before start().',
+  hint: 'Does a new driver count as idle? Then the first input wakes it before start().',
   functions: ['driver.constructor', 'driver.start'],
 };
 

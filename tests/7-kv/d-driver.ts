@@ -55,7 +55,7 @@ export class DriverStory {
   /** A message arrives, and these are the effects that the machine will answer it with. */
   receive(name: string, ...effects: readonly MachineEffect[]): void {
     this.scene.world.act(
-      `receive "${name}", for which the machine wants ${effectsWords(effects)}`,
+      `receive "${name}"; the machine will return: ${effectsWords(effects)}`,
       {kind: 'receive', name, effects});
     this.given.push(name);
     this.arrivalsAtMs.push(this.nowMs);
@@ -66,7 +66,7 @@ export class DriverStory {
   call(effects: (callId: number) => readonly MachineEffect[]): void {
     const callId = ++this.calls;
     const wanted = effects(callId);
-    this.scene.world.act(`call ${callId}, for which the machine wants ${effectsWords(wanted)}`, {
+    this.scene.world.act(`call ${callId}; the machine will return: ${effectsWords(wanted)}`, {
       kind: 'call', callId, effects: wanted,
     });
     this.given.push(`call ${callId}`);
@@ -130,7 +130,8 @@ export class DriverStory {
     const last = record.leaving().at(-1);
     if (last === undefined || ended === undefined || last.atMs === ended.atMs) return;
     const event = record.events.indexOf(last);
-    const what = `The driver let out its last effect ${last.atMs - ended.atMs}ms after the step`;
+    const what =
+      `The driver carried out its last effect ${last.atMs - ended.atMs}ms after the step`;
     await this.expectNo({
       ...record.found(AT_ONCE, what, event), origin: record.needlessSyncAt(ended.atMs),
     });
@@ -185,7 +186,7 @@ export class DriverStory {
     const extra = rings[dueAtMs.length];
     if (extra === undefined) return;
     await this.expectNo(record.found(RINGS,
-      `The timer rang at ${extra.atMs}ms, when nothing was due`, record.events.indexOf(extra)));
+      `The timer fired at ${extra.atMs}ms, when no alarm was due`, record.events.indexOf(extra)));
   }
 
   /** The disk has failed and that was told, once. */

@@ -101,8 +101,8 @@ export function findReplacedAlarm(events: readonly DriverEvent[]): Origin | unde
   if (last.name === 'timer' || dueAtMs === null || dueAtMs > last.atMs) return undefined;
   return {
     ...MISSED_ALARM.replaced,
-    text: `The alarm for ${dueAtMs}ms was due, but had not rung, when "${last.name}" replaced it ` +
-      `at t=${last.atMs}ms. The machine has had no input since.`,
+    text: `The alarm for ${dueAtMs}ms was due, but had not fired, when "${last.name}" replaced ` +
+      `it at t=${last.atMs}ms. The machine has had no input since.`,
   };
 }
 

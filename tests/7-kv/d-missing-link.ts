@@ -104,8 +104,8 @@ export function findMissingWrite(
   if (last === undefined || covered >= needed) return undefined;
   return {
     ...last.input === 'boot' ? BOOT_NOT_SYNCED : NOT_SYNCED,
-    text: `The driver did ${effectWords(last.write)}, but never began the sync that the machine ` +
-      'asked for after it.',
+    text: `The driver carried out ${effectWords(last.write)}, but never began the sync that the ` +
+      'machine asked for after it.',
   };
 }
 

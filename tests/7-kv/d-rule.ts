@@ -52,7 +52,7 @@ export async function ask<T>(
   const answer: unknown = JSON.parse(call.value ?? 'null');
   if (shape(answer)) return answer;
   return refuseBox({id: box, atMs: world.nowMs}, {
-    did: `answered '${does}' with`, what: answer, rule: 'this is nothing that it can have seen',
+    did: `answered '${does}' with`, what: answer, rule: 'it cannot have observed this',
   });
 }
 

@@ -26,8 +26,8 @@ export const ANY_PIECES: Rule = {
 export const COSTS_ITSELF: Rule = {
   id: 'transport-skips-bad-frames',
   rule: 'an invalid frame must be skipped, and the frames after it must still be read',
-  why: 'One program with a mistake may send one bad frame a minute. If that ends a ' +
-    'connection, or a server, the mistake is contagious.',
+  why: 'A buggy sender may sometimes send a bad frame. If that closes a connection or stops a ' +
+    'server, the bug spreads to healthy servers.',
   hint: 'What does the loop over the frames do with one that has an `error`?',
   functions: [userOf('transport', 'deliver'), userOf('transport', 'onBytes')],
 };
@@ -168,8 +168,8 @@ export const NOT_REACHED = {
   },
   inVain: {
     text: 'The other server was up at that time.',
-    hint: 'Does a new connection start afresh, with an introduction and no bytes counted as ' +
-      'waiting? Do later messages use it? Does the receiver accept a sender a second time?',
+    hint: 'Does a new connection start from scratch, with an introduction and no bytes counted ' +
+      'as waiting? Do later messages use it? Does the receiver accept a sender a second time?',
     functions: ['transport.send', userOf('transport', 'connect'), userOf('transport', 'onBytes')],
   },
 } as const satisfies Record<string, Origin>;

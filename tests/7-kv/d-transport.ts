@@ -176,14 +176,15 @@ export class TransportStory {
       wanted.slice(at).some(one => isSame(one, got));
     if (got === undefined) {
       await this.expectNo(server, {
-        rule, what: `${server} was never given ${deliveryWords(due ?? wanted[0]!)}`, facts, origin,
+        rule, what: `${server} never received ${deliveryWords(due ?? wanted[0]!)}`, facts, origin,
       });
       return;
     }
-    const what = due === undefined ? 'when nothing was due' : `when ${words(due.message)} was next`;
+    const what = due === undefined ? 'when nothing was expected'
+      : `when ${words(due.message)} was expected`;
     await this.expectNo(server, {
       rule: {functions: [userOf('transport', 'deliver')], ...rule},
-      what: `${server} was given ${deliveryWords(got)} ${what}`, facts, origin,
+      what: `${server} received ${deliveryWords(got)} ${what}`, facts, origin,
       ...isLost ? {} : {event: events.indexOf(got)},
     });
   }
@@ -279,7 +280,7 @@ export class TransportStory {
   ): Pick<Finding, 'rule' | 'what' | 'origin'> {
     const {from, to} = link;
     const odd = {from, message: got.at(-1)?.message ?? null};
-    const given = `${to} was given ${deliveryWords(odd)}`;
+    const given = `${to} received ${deliveryWords(odd)}`;
     const timesSent = due.filter(({message}) => isDeepStrictEqual(message, odd.message)).length;
     const timesGiven = got.filter(each => isSame(odd, each)).length;
     if (timesSent === 0) return {rule: INVENTED, what: `${given}, which ${from} never sent to it`};
@@ -310,7 +311,7 @@ export class TransportStory {
   }
 
   private factOf(server: string, {atMs, ...delivery}: Delivered): Fact {
-    return {who: server, what: `was given ${deliveryWords(delivery)}`, atMs};
+    return {who: server, what: `received ${deliveryWords(delivery)}`, atMs};
   }
 }
 
@@ -343,7 +344,7 @@ function mannersWords(
 
 function eventWords(event: TransportEvent): string {
   switch (event.kind) {
-    case 'delivered': return `was given ${deliveryWords(event)}`;
+    case 'delivered': return `received ${deliveryWords(event)}`;
     case 'attempt': return `tries to open a connection to ${event.to}`;
     case 'closed': return 'close()';
   }

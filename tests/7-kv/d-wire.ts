@@ -33,7 +33,7 @@ export async function expectOnWire(
   const message = wanted[Math.max(0, at - 1)];
   const frame = `frame ${at + 1}`;
   const what = came[at] === undefined ? `no ${frame}` : `${words(came[at])} in ${frame}`;
-  const dueWords = due[at] === undefined ? '' : ` where ${words(due[at])} was due`;
+  const dueWords = due[at] === undefined ? '' : ` where ${words(due[at])} was expected`;
   await story.expectNo('S1', {
     rule: ON_THE_WIRE,
     origin: story.whyNotIntroduced('S1', played) ??

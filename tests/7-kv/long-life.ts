@@ -131,7 +131,7 @@ export async function expectForgottenConnections(
       'a connection once it has ended.',
     facts: [
       {who: 'the test', what: `opened ${connections} connections to S1, one after the other`},
-      {who: '', what: 'each brought an introduction and a message, and ended'},
+      {who: '', what: 'each carried an introduction and a message, and then closed'},
       {who: 'S1', what: 'held on to more than a quarter of them at the end'},
     ],
     why: {

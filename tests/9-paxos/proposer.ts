@@ -30,7 +30,8 @@ export function expectLaterThan(paxos: PaxosCluster, known: number, because: str
     claim: `S1 starts ballot ${ballot} — ${because} ballot ${known}, so it needs a later one.`,
     why: {
       source: 'the proposer',
-      text: 'Acceptors refuse it again and again, until it has counted up to the later ballot.',
+      text: 'Acceptors keep refusing this proposer until its ballot number passes the one that ' +
+        'they promised.',
     },
     functions: ['paxos/paxos.receiveRefused', 'paxos/paxos.startBallot'],
   });
@@ -46,7 +47,7 @@ export function latestBallot(paxos: PaxosCluster): number {
 export async function nextBallot(paxos: PaxosCluster): Promise<number> {
   const former = latestBallot(paxos);
   await paxos.runUntil(() => latestBallot(paxos) > former,
-    {withinMs: 60_000, what: `ballot of S1 after ballot ${former}`});
+    {withinMs: 60_000, what: `ballot started by S1 after ballot ${former}`});
   return latestBallot(paxos);
 }
 

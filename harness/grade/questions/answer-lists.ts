@@ -68,7 +68,7 @@ function lettersIn(
     const letter = cell.toLowerCase().replace(/^\(?([a-z])[.)]?$/, '$1');
     if (title === '') throw new ListMistake(`${whose}: "${cell}" is in a column without a title`);
     if (!/^[a-z]$/.test(letter)) {
-      throw new ListMistake(`${whose}: "${cell}" is no answer: a letter, or nothing`);
+      throw new ListMistake(`${whose}: "${cell}" is not an answer: a letter, or nothing`);
     }
     letters.set(Number(title), letter);
   }

@@ -156,7 +156,7 @@ export class Stage {
       return this.inside(mount.outside, mount.inside, path.relative(mount.outside, file));
     }
     if (!isInGuestPackage(file)) {
-      throw new Error(`${file} is no file that a sandbox has`);
+      throw new Error(`${file} is not a file that a sandbox has`);
     }
     return this.inside(this.equipment.packages.kit, '/kit', path.relative(root, file));
   }

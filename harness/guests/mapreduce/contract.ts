@@ -48,7 +48,7 @@ function expectKeysApart(
       if (former === place) continue;
       const isOneArray = partitions[former] === pairs;
       refuse(culprit, `put "${key}" into the partitions ${former} and ${place}: ${isOneArray
-        ? 'they are one and the same array, as Array(n).fill([]) makes them'
+        ? 'they are the same array, which happens with Array(n).fill([])'
         : 'a key belongs to one reduce task'}`);
     }
   }

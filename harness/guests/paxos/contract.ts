@@ -97,7 +97,7 @@ export function requireNothing(name: string, returned: unknown): void {
 /** @throws ContractError */
 export function requireDelay(name: string, returned: number): number {
   if (typeof returned === 'number' && returned >= 1 && returned <= 60_000) return returned;
-  return refuse(name, returned, 'it returns between 1 and 60,000 ms');
+  return refuse(name, returned, 'it must return between 1 and 60,000 ms');
 }
 
 /** The state is plain JSON, so that it can be compared and copied. @throws ContractError */

@@ -138,11 +138,12 @@ function expectSame(
   const [here, there] = [one!, other!].map(value => shown(valueAt(value, path)));
   const place = [what, ...path].join('.');
   const shared = sharedIn(memory);
+  const reason = shared === undefined
+    ? 'a restart keeps group.memory, and loses every variable outside of it'
+    : `${shared.join(' and ')} are the same object, but a restart turns it into two copies`;
   refuseValue({file: 'shard-server', function: name},
     `was the last to run, and now ${place} is ${here} on one server of the group, and ${there} ` +
-    `on another one, which has started again from its JSON: ${shared === undefined
-      ? 'a restart keeps group.memory, and loses every variable outside of it'
-      : `${shared.join(' and ')} are one object, and JSON makes two of it`}`);
+    `on another one, which has restarted from its JSON: ${reason}`);
 }
 
 /** Two places of a memory with the same object. */

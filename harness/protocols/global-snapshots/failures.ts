@@ -48,7 +48,7 @@ export class Failures {
       claim: `${server} says that it has ${tokens(said)} — after everything that it sent and ` +
         `received, it must have ${has}.`,
       facts: got, why: 'tokens', rules: ['receiveToken'],
-      hint: 'What becomes of the tokens of a message while a snapshot is being taken?',
+      hint: 'What happens to the tokens in a message while a snapshot is being taken?',
     });
   }
 
@@ -175,7 +175,7 @@ export class Failures {
   private reached(snapshot: string, server: BoxId): Fact {
     const {by, atMs} = this.truth.cutOf(snapshot, server)!;
     const what = by === null ? `began snapshot ${snapshot}`
-      : `was reached by snapshot ${snapshot}, with the marker from ${by}`;
+      : `joined snapshot ${snapshot} on the marker from ${by}`;
     return {who: server, what, atMs};
   }
 

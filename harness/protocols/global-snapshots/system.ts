@@ -118,7 +118,7 @@ export class TokenSystem extends Boxes<Message> {
     if (await this.world.run(this.nowMs + END_LIMIT_MS, isDone)) return;
     const [snapshot] = this.truth.unfinished;
     if (snapshot === undefined) return this.deliver();
-    this.stuck(`end of snapshot ${snapshot}`, END_LIMIT_MS);
+    this.stuck(`complete snapshot ${snapshot}`, END_LIMIT_MS);
   }
 
   private stuck(what: string, limitMs: number): never {

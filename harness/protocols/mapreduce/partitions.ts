@@ -49,7 +49,7 @@ export function expectPartition(key: string, found: string, reduces: number): vo
     kind: 'contract', rule: 'partition-is-a-number', form: patternOf(`${found} ${shown}`),
     claim: `partitionOf returned ${found} for ${shown} — it must return a whole number from 0 to ` +
       `${reduces - 1}.`,
-    facts: [{who: 'the job', what: `has the reduce tasks 0 to ${reduces - 1}, and no ${found}`}],
+    facts: [{who: 'the job', what: `has reduce tasks 0 to ${reduces - 1}, but no task ${found}`}],
     why: {
       source: 'the worker',
       text: 'A key that belongs to no reduce task is missing from the result. A number that ' +

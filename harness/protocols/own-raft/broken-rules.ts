@@ -89,7 +89,7 @@ export function appliedDifferently(first: AppliedBy, next: AppliedBy, isAfterBoo
       ? 'The service is empty after a boot. Does your server restore its snapshot, or apply its ' +
         'log from the beginning?'
       : 'Was the first entry really committed: synced on a majority, and counted in its own ' +
-        'term? Or was the second one applied without being checked instead of the leader\'s log?',
+        'term? Or was the second one applied without being checked against the leader\'s log?',
   });
 }
 

@@ -16,10 +16,10 @@ interface Heard {
 
 export function termNotEntered({server, atMs}: Witness, term: number, heard: Heard): never {
   const what = heard.kind === 'request' ? `a request of ${heard.from}, the leader of`
-    : `${heard.kind === 'candidacy' ? 'a request' : 'an answer'} of ${heard.from}, which is in`;
+    : `${heard.kind === 'candidacy' ? 'a request' : 'an answer'} from ${heard.from}, which is in`;
   return refuse(`${server} is still in term ${term} after ${what} term ${heard.term} — a server ` +
     'enters every later term that it hears of.',
-  [{who: server, what: `has had time to handle the message of ${heard.from}`, atMs}], {
+  [{who: server, what: `has had time to handle the message from ${heard.from}`, atMs}], {
     rule: 'takes-up-a-later-term', form: heard.kind, source: '§5.1; Figure 2, "All Servers"',
     text: 'A server that stays in an earlier term obeys a leader that has been replaced, or goes ' +
       'on being one.',

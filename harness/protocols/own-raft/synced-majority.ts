@@ -61,8 +61,8 @@ export class SyncedMajority implements Observer {
       `${servers.length} servers had synced`, behind.map(who => (
       {who, what: `has synced no record since the command was given at t=${given.atMs}ms`})), {
       rule: 'applies-what-a-majority-synced', source: '§5.3; Figure 2, "State"',
-      text: 'If all servers crash now, a majority starts again without the command, and may ' +
-        'elect a leader that overwrites it.',
+      text: 'If all servers crash now, a majority restarts without the command, and may elect a ' +
+        'leader that overwrites it.',
       hint: 'Does each server sync an entry before it acknowledges it, or counts its own copy?',
     });
   }

@@ -40,7 +40,8 @@ export class BrokenRules {
       rule: 'new-ballot-number',
       claim: `${box} started ballot ${ballot} a second time — each ballot needs a new number.`,
       facts: this.crashOf(box, crashes),
-      why: 'Acceptors cannot tell the two apart, and the second one may ask for another value.',
+      why: 'Acceptors cannot tell the two ballots apart, and the second one may ask for another ' +
+        'value.',
       functions: ['startBallot'],
     });
   }

@@ -99,7 +99,7 @@ export class Steps implements Observer {
       };
     }
     if (this.retries) {
-      const what = isFirst ? `started no ballot after ballot ${ballot}, which came to nothing`
+      const what = isFirst ? `started no ballot after ballot ${ballot}, which failed`
         : `gave none of its ballots enough time, up to ballot ${ballot}`;
       return {who, what, functions: ['retryAfterMs']};
     }

@@ -89,7 +89,7 @@ export class CirclingMovers implements Observer {
     if (origin === undefined) return;
     throw new LabFailure({
       kind: 'progress', rule: 'mover-makes-progress', origin,
-      claim: `No new step of ${mover} within ${this.moveMsMax}ms of virtual time.`,
+      claim: `No progress by ${mover} within ${this.moveMsMax}ms of virtual time.`,
       why: {source: 'movers', text: 'No other configuration can begin until this one is current.'},
     });
   }

@@ -89,8 +89,8 @@ export class GroupRules {
       rule: 'finds-what-was-done', form: hasMoved ? 'after a move' : 'without a move',
       claim: `${found} — an acknowledged write must not be lost`,
       facts: [...this.wayOf(shard, group), this.now(group, `answered ${told}`)],
-      why: 'Clients were told that it was done. They must find it again, whichever group serves ' +
-        'the shard now.',
+      why: 'A client was told that the write was done. Later reads must see it, whichever group ' +
+        'serves the shard now.',
       functions: hasMoved ? this.behind(shard, group, 'handleCommand', 'freeze', 'install')
         : ['handleCommand', 'startGroup'],
     });

@@ -58,7 +58,7 @@ export class LockRules {
       facts: [
         ...other.writtenAtMs === undefined ? [] : [{
           who: other.client, atMs: other.writtenAtMs,
-          what: `had its id written, for a lease until t=${other.writtenAtMs + LEASE_MS}ms`,
+          what: `wrote its id, with a lease until t=${other.writtenAtMs + LEASE_MS}ms`,
         }],
         ...[other, own].map(one =>
           ({who: one.client, what: `has it until t=${one.untilMs}ms`, atMs: one.sinceMs})),

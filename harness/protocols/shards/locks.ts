@@ -102,7 +102,7 @@ export class Locks extends Boxes<ShardsMessage> {
   /** Lets time pass until a write of this client is held back. */
   private async writeIsHeld(client: BoxId): Promise<void> {
     await this.runUntil(() => this.held({type: 'Write', from: client}).length > 0, {
-      withinMs: 3 * LEASE_MS, what: `write of ${client}`,
+      withinMs: 3 * LEASE_MS, what: {text: `write by ${client}`, storedAs: `write of ${client}`},
     });
   }
 
@@ -149,14 +149,16 @@ export class Locks extends Boxes<ShardsMessage> {
 
   async hasGivenBack(call: Call): Promise<void> {
     this.isReleaseAwaited = true;
-    await this.runUntil(() => call.done, {withinMs: 5_000, what: `end of release by ${call.box}`});
+    await this.runUntil(() => call.done, {
+      withinMs: 5_000, what: `completed release by ${call.box}`,
+    });
     this.isReleaseAwaited = false;
   }
 
   /** A client that waits for the lock leaves some time between its questions. */
   expectFewQuestions(client: BoxId, {forMs}: {readonly forMs: number}): Promise<void> {
     return expectPatience(this.asked, () => this.runFor(forMs), {
-      client, forMs, asks: 'read the register', waitsFor: 'a lock that somebody has',
+      client, forMs, asks: 'read the register', waitsFor: 'a lock that another client holds',
       function: 'shards/lock.acquire',
     });
   }

@@ -124,7 +124,7 @@ export class MoverRules {
       rule: 'begun-is-finished',
       claim: `${mover} withdraws configuration ${(next ?? before.current).number}, which the ` +
         'register has already named — a change that has begun must be finished',
-      why: 'Another mover may be working on it, and may have moved some shards.',
+      why: 'Another mover may be working on that change, and may have moved some shards.',
       functions: ['changeTo'],
     });
   }

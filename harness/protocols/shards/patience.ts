@@ -57,7 +57,8 @@ export async function expectPatience(
     claim: `${client} has ${asks} ${count} times within ${forMs}ms while it waits for ` +
       `${waitsFor} — the limit is ${most}.`,
     why: {
-      source: 'clients', text: 'If all waiting clients do this, no other request gets through.',
+      source: 'clients',
+      text: 'If all waiting clients ask this often, no other request gets through.',
     },
     functions: [name],
   });

@@ -169,7 +169,7 @@ export class Shards extends Boxes<ShardsMessage> {
   async answerIsHeld(client: BoxId): Promise<void> {
     this.mayOwe = 'shards/shard-client.perform';
     await this.runUntil(() => this.held({type: 'Done', to: client}).length > 0, {
-      withinMs: DONE_WITHIN_MS, what: `question of ${client} to a group`,
+      withinMs: DONE_WITHIN_MS, what: `request from ${client} to a group`,
     });
   }
 
@@ -183,7 +183,7 @@ export class Shards extends Boxes<ShardsMessage> {
   async moverIsKeptWaiting(mover: BoxId): Promise<void> {
     this.mayOwe = 'shards/mover.changeTo';
     await this.runUntil(() => this.held({to: mover}).length > 0, {
-      withinMs: DONE_WITHIN_MS, what: `request of ${mover} for the next step of its move`,
+      withinMs: DONE_WITHIN_MS, what: `request from ${mover} for the next step of its move`,
     });
   }
 

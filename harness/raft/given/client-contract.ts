@@ -84,8 +84,8 @@ export function requireSendable(
   }
   if (servers.includes(to)) return;
   throw new ContractError(
-    `KvClient sent a request to ${String(JSON.stringify(to))}, which is no server: the servers `
-      + `are ${servers.join(', ')} (harness/raft/service.ts).`, sender);
+    `KvClient sent a request to ${String(JSON.stringify(to))}, which is not a server: the ` +
+      `servers are ${servers.join(', ')} (harness/raft/service.ts).`, sender);
 }
 
 /** The rule that what a client sends breaks; undefined if it breaks none. */

@@ -95,7 +95,7 @@ export const CODE_RULES = {
     cases: [
       {
         form: / at a restart$/, harm: 'data',
-        when: 'a server cannot start again from what it has saved',
+        when: 'a server cannot restart from what it has saved',
       },
       {lab: 12, functions: [], hint: 'Which value in that line is not what the code expects?'},
       {

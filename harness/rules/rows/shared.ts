@@ -22,9 +22,9 @@ export const TERM_OBSERVERS = [
 ];
 export const OLD = 'What does handleInstallSnapshot do with a snapshot that ends at or before ' +
   'commitIndex?';
-export const TRAFFIC = 'Does a follower stay busy until it has answered its entries, or ' +
-  'rpcTimeoutMs has passed? Does exactly one timer send heartbeats, and one ask for votes? Do ' +
-  'reads that arrive together share the next round?';
+export const TRAFFIC = 'Does a follower stay busy until it has answered the request with ' +
+  'entries, or rpcTimeoutMs has passed? Does exactly one timer send heartbeats, and one ask for ' +
+  'votes? Do reads that arrive together share the next round?';
 export const STALLED: readonly RuleCase[] = [
   {
     situation: 'timers', form: /^candidacy/,

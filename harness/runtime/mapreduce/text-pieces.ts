@@ -41,12 +41,14 @@ export function piecesOf(name: string, pieceBytes: number): readonly TextPiece[]
     const [mark, marked] = MARKS.find(([begin]) => begin.every((byte, n) => head[n] === byte)) ??
       [[], undefined];
     const coding = marked ?? codingOf(head);
-    if (coding === 'utf8' && head.includes(0)) throw new UnusableFile(`${name} is no text`);
+    if (coding === 'utf8' && head.includes(0)) throw new UnusableFile(`${name} is not text`);
     const pieces: TextPiece[] = [];
     let from: number = mark.length;
     do {
       const to = from + pieceBytes >= size ? size : blankFrom(file, from + pieceBytes, coding);
-      if (to === undefined) throw new UnusableFile(`${name} has no blank for 8 MB: it is no text`);
+      if (to === undefined) {
+        throw new UnusableFile(`${name} has no whitespace for 8 MB: it is not text`);
+      }
       pieces.push({name, coding, from, to});
       from = to;
     } while (from < size);
@@ -70,7 +72,9 @@ function withFile<T>(name: string, read: (file: number) => T): T {
     if (stat.isDirectory()) {
       throw new UnusableFile(`${name} is a folder: name the files in it, as in ${inside(name)}`);
     }
-    if (!stat.isFile()) throw new UnusableFile(`${name} is no ordinary file: save its text in one`);
+    if (!stat.isFile()) {
+      throw new UnusableFile(`${name} is not an ordinary file: save its text in one`);
+    }
     file = fs.openSync(name, 'r');
     return read(file);
   } catch (error) {

@@ -41,7 +41,7 @@ export async function benchLabs(runs: number): Promise<void> {
 }
 
 export function benchLabsBeside(other: string, runs: number): void {
-  if (!fs.existsSync(path.join(other, PROGRAM))) throw new WrongUse(`${other} is no kit`);
+  if (!fs.existsSync(path.join(other, PROGRAM))) throw new WrongUse(`${other} is not a kit`);
   print('', 'npm test -- <lab> on the reference, in turns', row('', ['here', 'beside', 'ratio']));
   for (const lab of coreLabs()) {
     const turn = (): number[] => [root, other].map(kit => secondsOf(['test', lab.name], kit));

@@ -101,7 +101,7 @@ hiddenLab(6, 'timing', () => {
       }, async ({cluster}) => {
         favour(cluster, 'S1');
         await cluster.runUntil(() => cluster.leader() === 'S1', {
-          withinMs: 5_000, what: 'victory of S1, whose clock is fast,',
+          withinMs: 5_000, what: 'election won by S1, whose clock is fast,',
         });
         favourNobody(cluster);
         await cluster.one('x', {servers: 5});

@@ -30,7 +30,7 @@ describe('synced before sent', () => {
         'synced.',
       facts: [
         'S2: sent RequestVoteResults of term 1 to S1, t=4ms',
-        'S2: has on its disk currentTerm 0, votedFor null, log empty',
+        'S2: its disk has currentTerm 0, votedFor null, log empty',
       ],
       source: 'Figure 2, "State"',
     });

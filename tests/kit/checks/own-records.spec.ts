@@ -119,7 +119,7 @@ describe('a leader', () => {
         'synced that entry.',
       facts: [
         'S1: applied index 1, t=20ms',
-        'S1: has on its disk currentTerm 1, votedFor S1, log empty',
+        'S1: its disk has currentTerm 1, votedFor S1, log empty',
       ],
       source: '§5.3; Figure 2, "State"',
     });

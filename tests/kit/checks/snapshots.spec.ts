@@ -166,7 +166,7 @@ describe('installing a snapshot', () => {
           'up to index 4 was synced.',
         facts: [
           'S3: sent InstallSnapshotResults of term 3 to S1, t=20ms',
-          `S3: has on its disk currentTerm 3, votedFor null, log ${log || 'empty'}`,
+          `S3: its disk has currentTerm 3, votedFor null, log ${log || 'empty'}`,
         ],
         source: 'Figure 2, "State"',
       });

@@ -26,7 +26,7 @@ const MISTAKES: readonly {readonly words: readonly string[]; readonly says: RegE
   {words: ['test', 'log', '--grep', 'no such claim'], says: /no claim .*"no such claim"/},
   {
     words: ['replay', 'nonsense'],
-    says: /"nonsense" is no replay token; one looks like 5-random-five-s7-v/,
+    says: /"nonsense" is not a replay token; one looks like 5-random-five-s7-v/,
   },
   {words: ['replay', '5-nothing-s1-v0.1.0'], says: /has no test "nothing"; it has /},
   {words: ['replay', '99-figure-8-s1-v0.1.0'], says: /there is no lab "99"/},

@@ -97,7 +97,7 @@ describe('a cluster with clocks', () => {
     });
     const {claim} = await failureOf(({cluster}) => cluster.wait(9, {servers: 1}).then(() => {}));
     expect(claim)
-      .to.equal('No entry with index 9 at 1 state machine within 30000ms of virtual time.');
+      .to.equal('No entry at index 9 applied by 1 state machine within 30000ms of virtual time.');
   });
 
   it('again is the same world until something is done differently', async () => {

@@ -263,6 +263,6 @@ describe('a course', () => {
     });
     expect(answers)
       .to.deep.equal({name: 'Raft', zone: 'Europe/Berlin', platform: 'canvas', students});
-    expect(asked[1]).to.match(/^"Berlin" is no time zone/);
+    expect(asked[1]).to.match(/^"Berlin" is not a time zone/);
   });
 });

@@ -116,7 +116,8 @@ const ROWS: readonly Row[] = [
     'for (const input of batch) await this.step(input);',
     "for (const input of batch) if (input.kind === 'timer' && !this.isDue()) return;\n" +
       '      else await this.step(input);',
-  ], 'step', /^The alarm for 20ms was due, but had not rung, when "heartbeat" replaced it at t=35/],
+  ], 'step',
+  /^The alarm for 20ms was due, but had not fired, when "heartbeat" replaced it at t=35/],
   [7, 'driver-at-once', 'driver.ts', ['    this.mustSync = false;\n', ''],
     'sync', /^Sync \d began at t=\d+ms, although the machine had asked for no new sync/],
   [6, 'read', 'reads.ts', ['if (this.confirming.length === 0) this.beginRound();', ''],

@@ -25,7 +25,7 @@ export const permissions: readonly Permission[] = [
   {page: 'labs/7-kv/b-snapshots.md', says: 'Earlier ones may not', shownBy: 'no permission'},
   {page: 'labs/7-kv/b-snapshots.md', shownBy: '7-kv/b-retains-and-replies',
     says: 'You may refuse a snapshot of an earlier term, or ignore it.'},
-  {page: 'labs/7-kv/b-snapshots.md', says: 'Then it may make the snapshot its own',
+  {page: 'labs/7-kv/b-snapshots.md', says: 'Then it may install the snapshot',
     shownBy: '7-kv/b-keeps-the-last'},
   {page: 'labs/7-kv/b-snapshots.md', says: 'Or it may only answer',
     shownBy: '7-kv/b-retains-and-replies'},

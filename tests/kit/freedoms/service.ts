@@ -93,7 +93,7 @@ export const freedoms: readonly Freedom[] = [
         '    if (this.operation === undefined) return;\n    this.askedAtMs = Date.now();\n' +
         '    this.nextAtMs'],
     ]},
-    allowedBy: {page: SERVICE_RULES, says: 'A client is asked for one operation at a time.'},
+    allowedBy: {page: SERVICE_RULES, says: 'A client is given one operation at a time.'},
   },
   {
     id: 'serials-from-the-clock', change: 'a client counts its requests from the date on',

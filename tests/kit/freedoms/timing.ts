@@ -207,7 +207,8 @@ import {becomeFollower} from '#solution/terms';
         'this.server.sendAppendEntries(follower);\n    this.server.sendAppendEntries(follower);'],
     ]},
     forbiddenBy: {
-      page: RULES, says: 'It sends at most 1.5 times as many requests as heartbeats need.',
+      page: RULES,
+      says: 'It sends at most 1.5 times as many requests as one heartbeat per interval would take.',
     },
   },
   {

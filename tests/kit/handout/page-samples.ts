@@ -82,13 +82,13 @@ export const failureSamples: readonly FailureSample[] = [
   {
     page: 'labs/7-kv/d-runtime.md',
     mutant: 'd-rings-for-a-former-alarm', scenario: 'former-alarm',
-    shown: [['The timer rang', 'alarm at 90ms'], ['Cause', 'Code'], 'at Driver.step'],
+    shown: [['The timer fired', 'alarm at 90ms'], ['Cause', 'Code'], 'at Driver.step'],
   },
   {
     page: 'labs/8-global-snapshots/README.md',
     mutant: 'G-first-marker-ends-all', scenario: 'place-2',
     shown: [
-      ['S2 finished', 'was reached by'], ['The cluster', 'S3 sends 2 tokens'],
+      ['S2 finished', 'joined snapshot'], ['The cluster', 'S3 sends 2 tokens'],
       'finished snapshot A: 3 tokens',
     ],
   },

@@ -55,7 +55,7 @@ const MISTAKES: readonly Mistake[] = [
     says: /sent S1 .*: operation is a KvOperation/},
   {what: 'a message to nobody', file: 'kv-client.ts', after: ASK,
     code: 'this.side.send(\'S9\', {type: \'KvRequest\', ...this.open!.request});',
-    says: /sent a request to "S9", which is no server: the servers are S1/},
+    says: /sent a request to "S9", which is not a server: the servers are S1/},
   {what: 'no answer', file: 'kv-server.ts', after: HANDLE, code: 'respond(undefined as never);',
     says: /^S1 broke the contract: handleRequest .* answered undefined: an answer is \{ok: true/},
   {what: 'an outcome that is no outcome', file: 'kv-server.ts', after: HANDLE,

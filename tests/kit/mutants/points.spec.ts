@@ -62,7 +62,7 @@ describe('the points that mutants keep', () => {
         measureMutants(mutants, options).catch((error: Error) => `${error.name} ${error.message}`);
       expect(await refusal({sample: '0'})).to.match(/^WrongUse --sample takes a whole number/);
       fs.writeFileSync(json, '{"name": "flotilla"}\n');
-      expect(await refusal({json})).to.match(/^WrongUse .* something else than figures/);
+      expect(await refusal({json})).to.match(/^WrongUse .* does not hold figures/);
       expect(fs.readFileSync(json, 'utf8')).to.equal('{"name": "flotilla"}\n');
     });
   });

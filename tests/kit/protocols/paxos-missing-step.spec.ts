@@ -60,6 +60,6 @@ describe('the step of Paxos that never came', () => {
     expect(missingAfter([['hears', {type: 'Refused', ballot: 4, promised: 9}]])).to.equal(
       'was refused in ballot 4, because of ballot 9: receiveRefused, startBallot');
     expect(missingAfter([], true)).to.equal(
-      'started no ballot after ballot 4, which came to nothing: retryAfterMs');
+      'started no ballot after ballot 4, which failed: retryAfterMs');
   });
 });

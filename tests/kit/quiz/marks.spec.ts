@@ -105,7 +105,7 @@ describe('answers to an exam', () => {
     'in a column without a title': ['submission,1,2,3,\nada,a,b,a,c\n',
       '2: ada: "c" is in a column without a title'],
     'that are two letters': ['submission,1,2,3\nada,a,b,a b\n',
-      '2: ada: "a b" is no answer: a letter, or nothing'],
+      '2: ada: "a b" is not an answer: a letter, or nothing'],
     'of nobody': [`${CLEAN},KXWPLM,a,b,c\n`, '4: these answers are nobody\'s'],
     'of a stranger': ['submission,1,2,3\nzoe,a,b,a\n', '2: no sheet was made for "zoe"'],
   };

@@ -30,7 +30,7 @@ describe('a broken contract', () => {
   });
 
   for (const text of [
-    'retryAfterMs returned 0.23: it returns between 1 and 60,000 ms (paxos.ts).',
+    'retryAfterMs returned 0.23: it must return between 1 and 60,000 ms (paxos.ts).',
     'startBallot returned undefined: it returns Prepare (paxos.ts).',
     'handleAccept returned {"type":"Accepted","ballot":1,"by":"S1"}: Accepted has no field by.',
   ]) {

@@ -47,7 +47,7 @@ describe('a test', () => {
     }, {initial: {S1: {clock: {rate: 2, aheadMs: 1_000}}}});
 
     expect(shown).to.deep.equal([1_400, 150, 200]);
-    expect(acts(run)).to.deep.equal(['the clock of S2 runs at the rate 0.5']);
+    expect(acts(run)).to.deep.equal(['the clock of S2 runs at 0.5 times normal speed']);
   });
 
   it('lets a server answer late, until it answers in time or the network is calm', async () => {

@@ -68,7 +68,7 @@ export class Border {
           return ['value', isDone];
         });
       }
-      default: throw new BadMessage(`${say[0]} is no question about an object`);
+      default: throw new BadMessage(`${say[0]} is not a question about an object`);
     }
   }
 
@@ -123,7 +123,7 @@ export class Border {
       case 'value': return this.valueOf(say[1]);
       case 'threw': throw this.valueOf(say[1]);
       case 'error': throw errorOf(say[1], say[2], say[3]);
-      default: throw new BadMessage(`${say[0]} is no answer`);
+      default: throw new BadMessage(`${say[0]} is not an answer`);
     }
   }
 

@@ -30,7 +30,7 @@ function classOf({name, getters, fields, methods}: Contract, border: Border): ob
   const numbers = new WeakMap<object, number>();
   const numberOf = (object: object): number => {
     const number = numbers.get(object);
-    if (number === undefined) throw new TypeError(`this is no ${name}`);
+    if (number === undefined) throw new TypeError(`this is not a ${name}`);
     return number;
   };
   const made = {

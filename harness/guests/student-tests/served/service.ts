@@ -42,8 +42,8 @@ export class Service {
   /** Answers one line. @throws what ends the run: a flood, no message at all, a missing class */
   answer(text: string): string {
     if (++this.questions > QUESTION_LIMIT) {
-      throw new Flood(`asks the log more than ${QUESTION_LIMIT} times, which looks as if it does ` +
-        'not end');
+      throw new Flood(`calls the log more than ${QUESTION_LIMIT} times, which looks like an ` +
+        'endless loop');
     }
     this.counted(text);
     const answer = isAboutObjects(text) ? this.border.attend(text) : this.perform(text);
@@ -80,7 +80,7 @@ export class Service {
         if (typeof method !== 'function') throw new TypeError(`${say[2]} is not a function`);
         return Reflect.apply(method, object, say[3].map(value => border.valueOf(value)));
       }
-      default: throw new BadMessage(`${say[0]} is no question`);
+      default: throw new BadMessage(`${say[0]} is not a question`);
     }
   }
 

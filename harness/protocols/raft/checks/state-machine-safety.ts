@@ -53,7 +53,7 @@ function expectNext({id, applied, restoredIndex}: ServerView, {index, atMs}: App
       rule: 'applies-once-in-order', form: index <= last ? 'again' : 'skipped',
       source: '§5.3; Figure 2, "Rules for Servers"',
       text: 'State machines stay equal because they apply the same commands in the same order. ' +
-        'lastApplied says how far this one has got.',
+        'lastApplied says how many this one has applied.',
     });
 }
 

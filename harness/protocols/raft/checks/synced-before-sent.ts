@@ -37,7 +37,7 @@ export function syncedBeforeSent(durable: DurableLogs): RaftCheck {
 }
 
 function onDisk({currentTerm, votedFor, terms}: Durable): string {
-  return `has on its disk currentTerm ${currentTerm}, votedFor ${votedFor ?? 'null'}, ` +
+  return `its disk has currentTerm ${currentTerm}, votedFor ${votedFor ?? 'null'}, ` +
     `log ${drawTerms(terms)}`;
 }
 

@@ -88,8 +88,8 @@ function refuseEchoes(
     : `a new request, though ${confirmer} lacks nothing`;
   throw new LabFailure({
     kind: 'cost', rule: 'answers-end-an-exchange', form: isNewRound ? 'round' : 'request',
-    claim: `${leader} keeps replying to answers with ${reply} — only the heartbeat timer ` +
-      'repeats a request without entries.',
+    claim: `${leader} follows every answer with ${reply} — only the heartbeat timer repeats a ` +
+      'request without entries.',
     facts: [
       {who: leader, what: `last had something new for ${follower}`, atMs: newsAtMs},
       {who: leader, what: `has since sent it ${echoes} requests right after an answer`,

@@ -109,7 +109,7 @@ export class TimedCluster extends Cluster {
     const isThere = (): boolean => this.countApplied(index) >= servers;
     await this.runUntil(() => hasMovedOn() || isThere(), {
       withinMs: WAIT_WITHIN_MS,
-      what: `entry with index ${index} at ${counted(servers, 'state machine')}`,
+      what: `entry at index ${index} applied by ${counted(servers, 'state machine')}`,
     });
     return isThere() ? {command: this.nCommitted(index).command ?? null} : null;
   }

@@ -37,7 +37,7 @@ export function askedLog(chance: Chance, focus: 'accepted' | 'refused'): AskedOb
     before: [{construct: 'RaftLog', as: 'log'}, ...held.map((term, n): Operation =>
       ({call: 'append', on: 'log', arguments: [entry(n + 1, term)]})), READ_LOG],
     fitsPicture: answers => termsIn(answers.at(-1)) === held.join(' '),
-    asksWhich: 'Which of these requests has a different result then, if it comes next?',
+    asksWhich: 'One of these requests comes next. For which one does the change affect the result?',
     asksWhichGives: answer =>
       `After one of these requests, appendEntries returns ${answer}. Which request is it?`,
     calls: drawn.map(([text, request]): AskedCall => ({

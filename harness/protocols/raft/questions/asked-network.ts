@@ -49,11 +49,11 @@ export function askedNetwork(chance: Chance, focus: Focus): AskedObject {
   return {
     module: 'network', before: connected(),
     picture: [
-      `Each message takes ${DELAY_MS} ms. Nothing else is set at first.`, '',
+      `Each message takes ${DELAY_MS} ms. At first there are no faults.`, '',
       ...steps.map(({text}, n) => `t=${times[n]}ms`.padEnd(8) + text),
     ],
-    asksWhich: `At t=${endMs}ms each server receives its waiting messages. Who receives ` +
-      'something else then?',
+    asksWhich: `At t=${endMs}ms each server receives its waiting messages. Whose messages does ` +
+      'the change affect?',
     asksWhichGives: answer => `At t=${endMs}ms each server receives its waiting messages. Who ` +
       `receives exactly this: ${answer}?`,
     calls: SERVERS.map((server): AskedCall => ({
@@ -117,7 +117,7 @@ function sending(
 function fault(chance: Chance): Step {
   const server = chance.pick(SERVERS);
   return chance.pick<Step>([called('setDuplication', 1), {
-    text: `${server} starts again: createEndpoint('${server}')`,
+    text: `${server} restarts: createEndpoint('${server}')`,
     operations: [createEndpoint(server)], otherwise: [],
   }]);
 }

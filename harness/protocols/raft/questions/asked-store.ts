@@ -40,8 +40,8 @@ export function askedStore(chance: Chance): AskedObject {
       'The store has applied:', ...applied.map(command => `  ${textOf(command)}`),
       ...isRestored ? ['A new store is restored from its snapshot.'] : [],
     ],
-    asksWhich: 'Which of these commands changes the store differently then, if it is applied ' +
-      'next?',
+    asksWhich: 'One of these commands is applied next. For which one does the change affect what ' +
+      'the store holds?',
     asksWhichGives: answer =>
       `The store applies one of these commands next, and then holds ${answer}. Which one is it?`,
     calls: calls.map(([text, {command, isCopy}]): AskedCall => {

@@ -17,8 +17,8 @@ const OF_MESSAGES: readonly Template[] = ['result', 'which', 'in order', ...OF_L
 
 const LOG: readonly Idea[] = [{
   name: 'which entries a request replaces',
-  rule: 'Only a conflict removes entries: a different term at the same index. Then that entry ' +
-    'and everything after it go. Entries that match stay, and so does everything after them ' +
+  rule: 'Only a conflict removes entries: a different term at the same index. That entry and ' +
+    'everything after it are removed. Entries that match stay, and so does everything after them ' +
     '(§5.3).',
   files: ['log.ts'], templates: OF_OBJECTS, drawObject: chance => askedLog(chance, 'accepted'),
 }, {
@@ -146,8 +146,8 @@ const KEY_VALUE_SYSTEM: readonly Idea[] = [{
   isAbout: ({type}) => type === 'InstallSnapshot',
 }, {
   name: 'each command happens once',
-  rule: 'A store remembers the last serial of each client, also in its snapshot. A command with ' +
-    'that serial or an earlier one changes nothing (§8).',
+  rule: 'A store remembers the last serial of each client, and saves it in its snapshot. A ' +
+    'command with that serial or an earlier one changes nothing (§8).',
   files: ['kv-store.ts'], templates: OF_OBJECTS, drawObject: askedStore,
 }];
 

@@ -59,7 +59,7 @@ export const mutants = mutantsOf(0, 'states/traffic-light.ts', {
     harms: 'progress',
     edits: [['return ticks >= (', 'return ticks > (']],
     caughtBy: ['first-road', 'press-2'],
-    says: /still has green when \d+ ticks/,
+    says: /is still green after \d+ ticks/,
     golden: true,
   },
   'T-yellow-for-four': {
@@ -76,7 +76,7 @@ export const mutants = mutantsOf(0, 'states/traffic-light.ts', {
       ['{ew, ns, memory: {...memory, ticks}}', '{ew, ns, memory: {ticks, isPressed: false}}'],
     ],
     caughtBy: ['press-1', 'press-2'],
-    says: /still has green when 10 ticks/,
+    says: /is still green after 10 ticks/,
   },
   'T-stops-at-once': {
     mistake: 'does not wait for the 10th tick',
@@ -116,7 +116,7 @@ export const mutants = mutantsOf(0, 'states/traffic-light.ts', {
     harms: 'progress',
     edits: [['{...memory, isPressed: true}', '{ticks: 0, isPressed: true}']],
     caughtBy: ['press-2', 'press-5'],
-    says: /still has green when/,
+    says: /is still green after/,
   },
   'T-variable': {
     mistake: 'keeps the press in a variable of the file',

@@ -118,7 +118,7 @@ import 'fast-check';`],
       for (let times = 0; times < 2; times += 0)`],
     ],
     caughtBy: ['own-tests'],
-    says: /does not end/,
+    says: /looks like an endless loop/,
   },
   'L-T-not-late': {
     mistake: 'the student\'s tests lack \'cuts nothing if it comes late\'',

@@ -56,7 +56,7 @@ export const mutants = mutantsOf(10, 'mapreduce/worker.ts', {
     harms: 'data',
     edits: [['= Array.from({length: reduces}, () => []);', '= Array(reduces).fill([]);']],
     caughtBy: ['same-partition', 'count-1', 'one-worker'],
-    says: /runMap .*put "\S+" into the partitions 0 and 1: they are one and the same array/,
+    says: /runMap .*put "\S+" into the partitions 0 and 1: they are the same array/,
     golden: true,
   },
   'W-two-places': {

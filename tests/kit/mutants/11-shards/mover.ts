@@ -31,7 +31,7 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
     edits: [['write({current, next: wanted}, version);',
              'write({current, next: wanted}, version + 1);']],
     caughtBy: ['long-frozen'],
-    says: /^No request of M1 to G1 for the next configuration within/,
+    says: /^No request from M1 to G1 for the next configuration within/,
     hint: /does each write name the version of that read/,
   },
   'M-never-says-next': {
@@ -111,7 +111,7 @@ export const mutants = mutantsOf(11, 'shards/mover.ts', {
     harms: 'progress',
     edits: [['await configurations.write({current: next, next: null}, version);', '']],
     caughtBy: ['varied'],
-    says: /No new step of M\d within/,
+    says: /No progress by M\d within/,
   },
   'M-believes-its-write': {
     mistake: 'is done when it has written, and does not look whether the register has taken it',

@@ -166,7 +166,7 @@ export const mutants = mutantsOf(11, 'shards/shard-server.ts', {
              '  return {\n    shards: shards.map(group => group === id\n' +
              '      ? {number, isServed: true, data}']],
     caughtBy: ['others-are-served'],
-    says: /memory\.shards\.0\.data and memory\.shards\.1\.data are one object/,
+    says: /memory\.shards\.0\.data and memory\.shards\.1\.data are the same object/,
     golden: true,
   },
   'G-remembers-in-a-map': {

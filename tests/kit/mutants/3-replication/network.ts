@@ -11,7 +11,7 @@ export const mutants = mutantsOf(3, 'network.ts', {
        '{from: packet.to, message: JSON.parse(packet.text) as Json}'],
     ],
     caughtBy: ['own-network'],
-    says: /RaftNetwork gave S\d+ what was never sent/,
+    says: /RaftNetwork gave S\d+ a message that was never sent/,
   },
 
   // heal

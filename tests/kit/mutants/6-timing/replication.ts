@@ -21,7 +21,7 @@ export const mutants = mutantsOf(6, 'replication.ts', {
        '    entries: log.entriesFrom(firstIndex).slice(0, 1),'],
     ],
     caughtBy: ['burst'],
-    says: /No entry with index \d+ at/,
+    says: /No entry at index \d+ applied by/,
   },
 
   // handleAppendEntries
@@ -37,7 +37,7 @@ export const mutants = mutantsOf(6, 'replication.ts', {
     server.resetElectionTimer();`],
     ],
     caughtBy: ['timer-2', 'timer-3'],
-    says: /had to reset its election timer/,
+    says: /that must reset its election timer/,
   },
 
   // receiveAppendEntriesResults

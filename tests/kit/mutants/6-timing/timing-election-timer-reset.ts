@@ -25,7 +25,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   electionTimerReset(): void {`],
     ],
     caughtBy: ['last-heartbeat'],
-    says: /^No candidacy of S1, which hears from nobody, within 1020ms/,
+    says: /^No election started by S1, which hears from nobody, within 1020ms/,
     golden: true,
   },
   'first-timer-counts': {
@@ -43,7 +43,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     this.electionTimerReset();`],
     ],
     caughtBy: ['timer-1', 'timer-5'],
-    says: /had to reset its election timer/,
+    says: /that must reset its election timer/,
   },
   'timeout-from-the-interval': {
     mistake: 'Draws its election timeout from heartbeatIntervalMs.',
@@ -51,7 +51,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     edits: [['    const {electionTimeoutMs} = this.server.settings;',
       '    const electionTimeoutMs = this.server.settings.heartbeatIntervalMs;']],
     caughtBy: ['timer-1'],
-    says: /had to reset its election timer/,
+    says: /that must reset its election timer/,
     hint: /^The first timeout was too short too/,
   },
   'old-timer-runs-on': {
@@ -63,7 +63,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     const {electionTimeoutMs}`, '    const {electionTimeoutMs}'],
     ],
     caughtBy: ['timer-1', 'timer-5', 'calm', 'restart'],
-    says: /had to reset its election timer|no server may start|32 timers .*timing\.ts:\d+/,
+    says: /that must reset its election timer|no server may start|32 timers .*timing\.ts:\d+/,
     golden: true,
   },
   'only-for-leaders': {
@@ -148,7 +148,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
        '    const timeoutMs = electionTimeoutMs + Math.floor(Math.random() * 10);'],
     ],
     caughtBy: ['drawn-anew'],
-    says: /give or take \d+ms/,
+    says: /varying by \d+ms/,
     hint: /scale it to the whole range/,
   },
   'timeout-by-name': {
@@ -196,7 +196,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     }, 10);`],
     ],
     caughtBy: ['no-old-tickers'],
-    says: /Too many timers fired: \d+, at most \d+ allowed for 10 heartbeats, long after 200/,
+    says: /Too many timers fired: \d+, at most \d+ allowed for 10 heartbeats that follow 200/,
     golden: true,
   },
   'cuts-draws-off': {

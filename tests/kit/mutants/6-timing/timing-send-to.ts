@@ -17,7 +17,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     harms: 'progress',
     edits: [['if (hasMore && !this.isWaitingFor(from))', 'if (!this.isWaitingFor(from))']],
     caughtBy: ['calm', 'idle'],
-    says: /keeps replying to answers with a new request, though S\d lacks nothing/,
+    says: /follows every answer with a new request, though S\d lacks nothing/,
     hint: /^Does resultsReceived send only if the follower lacks entries/,
   },
   'one-entry-is-no-batch': {
@@ -48,7 +48,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
     harms: 'progress',
     edits: [['this.server.sendHeartbeat(follower);', 'this.server.sendAppendEntries(follower);']],
     caughtBy: ['slow-entries'],
-    says: /No entry with index \d+ at|Too many entries/,
+    says: /No entry at index \d+ applied by|Too many entries/,
     golden: true,
   },
   'stops-at-a-busy-follower': {
@@ -67,7 +67,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
       this.conversations.get(follower)!.sentAtMs = Date.now();`],
     ],
     caughtBy: ['lost', 'never-gives-up'],
-    says: /No entry with index \d+ at|No agreement/,
+    says: /No entry at index \d+ applied by|No agreement/,
     golden: true,
   },
 });

@@ -94,7 +94,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   }`],
     ],
     caughtBy: ['restart', 'first-timeout'],
-    says: /stood for election \d+ms after it started/,
+    says: /stood for election \d+ms after it restarted/,
   },
   'looks-too-seldom': {
     mistake: 'Looks at its clock every 400 ms only.',
@@ -375,7 +375,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
        '    return true;'],
     ],
     caughtBy: ['lost', 'settings-1'],
-    says: /No entry with index \d+ at/,
+    says: /No entry at index \d+ applied by/,
   },
   'own-rpc-timeout': {
     mistake: 'Waits 200 ms for results, whatever the settings say.',
@@ -385,7 +385,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
        '    return Date.now() - conversation.sentAtMs < 200;'],
     ],
     caughtBy: ['settings-1'],
-    says: /got lost on its first way/,
+    says: /was lost the first time it was sent/,
   },
   'rpc-timeout-by-heartbeats': {
     mistake: 'Waits for results for four heartbeat intervals, whatever rpcTimeoutMs says.',
@@ -395,7 +395,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
        'return Date.now() - conversation.sentAtMs < 4 * this.server.settings.heartbeatIntervalMs;'],
     ],
     caughtBy: ['other-settings-1', 'settings-4'],
-    says: /a command that got lost on its first way/,
+    says: /a command that was lost the first time it was sent/,
   },
 
   // followers

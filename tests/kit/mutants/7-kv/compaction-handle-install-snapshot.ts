@@ -178,7 +178,7 @@ async function handle(
     harms: 'data',
     edits: [['    state.snapshot = {lastIncludedIndex, lastIncludedTerm, data};\n', '']],
     caughtBy: ['install-1', 'install-2', 'needs-1'],
-    says: /its state machine has not got there|and skipped index 1 /,
+    says: /its state machine has not reached that index|and skipped index 1 /,
   },
   'b-old-data': {
     mistake: 'Keeps the data of the snapshot it had before.',

@@ -228,7 +228,7 @@ const messages = new WeakMap<object, InstallSnapshotArguments>();
     caughtBy: [
       'needs-1', 'needs-2', 'a-follower-that-was-cut-off-for-long-is', 'random-snapshots-three',
     ],
-    says: /No entry 6 at the state machine of S3|No agreement on/,
+    says: /No entry 6 applied by S3|No agreement on/,
   },
 
   // receiveInstallSnapshotResults

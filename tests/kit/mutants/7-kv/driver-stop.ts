@@ -7,7 +7,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
     harms: 'data',
     edits: [['    await this.carryOut(first);', '    void this.carryOut(first);']],
     caughtBy: ['before-start'],
-    says: /^The driver did append "early" when append "boot" was next/,
+    says: /^The driver carried out append "early" when append "boot" was expected/,
   },
   'd-finishes-its-batch': {
     mistake: 'gives the machine the rest of a batch after stop()',

@@ -72,7 +72,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
        '      for (const input of batch.reverse()) await'],
     ],
     caughtBy: ['driver-order'],
-    says: /^The machine was given .* when .* was next/,
+    says: /^The machine was given .* when .* was expected/,
   },
   'd-one-sync-an-input': {
     mistake: 'syncs after each input, however many wait',
@@ -132,7 +132,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
 `, ''],
     ],
     caughtBy: ['former-alarm'],
-    says: /^The timer rang at 35ms although the alarm was set to 90ms/,
+    says: /^The timer fired at 35ms although the alarm was set to 90ms/,
     golden: true,
   },
   'd-rings-again': {
@@ -140,7 +140,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
     harms: 'nothing',
     edits: [['      this.arm(null);', '      this.alarmAtMs = null;']],
     caughtBy: ['any-machine'],
-    says: /^The timer rang although no alarm was set/,
+    says: /^The timer fired although no alarm was set/,
     hint: /forget the alarm and stop its timeout/,
   },
   'd-never-steps': {
@@ -168,7 +168,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
       ['          if (this.mustSync) this.held', '          if (isBehind) this.held'],
     ],
     caughtBy: ['synced-first-6', 'synced-first-7'],
-    says: /before its sync had resolved|when it was the turn of/,
+    says: /before its sync had resolved|out of order \(expected next:/,
   },
   'd-appends-late': {
     mistake: 'appends when it syncs, and appends nothing that no sync follows',
@@ -187,7 +187,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
   private readonly late: Json[] = [];`],
     ],
     caughtBy: ['any-machine'],
-    says: /^The driver did .* when .* next/,
+    says: /^The driver carried out .* when .* expected/,
   },
   'd-rewrite-is-not-awaited': {
     mistake: 'takes a rewrite to be safe as soon as it has begun',
@@ -207,7 +207,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
        '          if (this.mustSync && effect.kind === \'send\') this.held'],
     ],
     caughtBy: ['synced-first-2'],
-    says: /^The driver answered call 1 when it was the turn of send/,
+    says: /^The driver answered call 1 out of order \(expected next: send/,
   },
   'd-holds-everything': {
     mistake: 'waits for the disk before it lets out anything, whether something was appended or ' +
@@ -220,7 +220,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
       ['    if (this.mustSync && !this.isOver)', '    if (!this.isOver)'],
     ],
     caughtBy: ['driver-at-once'],
-    says: /^The driver let out its last effect 10ms after the step/,
+    says: /^The driver carried out its last effect 10ms after the step/,
   },
   'd-sends-before-sync': {
     mistake: 'lets everything out at once, while the sync is still under way',
@@ -332,7 +332,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
 `, ''],
     ],
     caughtBy: ['alarm-3', 'alarm-5'],
-    says: /^The timer rang /,
+    says: /^The timer fired /,
   },
   'd-gives-up-after-an-early-timeout': {
     mistake: 'sets no new timeout if the first fires before the alarm is due',
@@ -380,7 +380,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
       ['      this.arm(null);\n', ''],
     ],
     caughtBy: ['alarm-1'],
-    says: /^The timer rang although no alarm was set/,
+    says: /^The timer fired although no alarm was set/,
   },
 
   // isDue
@@ -392,7 +392,7 @@ export const mutants = mutantsOf(7, 'driver.ts', {
        '    return this.alarmAtMs !== null;'],
     ],
     caughtBy: ['alarm-7'],
-    says: /^The timer rang at 15ms although the alarm was set to 30ms/,
+    says: /^The timer fired at 15ms although the alarm was set to 30ms/,
   },
   'waits-five-seconds-for-the-disk': {
     mistake: 'goes on as if a sync had resolved when it takes more than five seconds',

@@ -174,7 +174,7 @@ const isMine = command !== null && this.waiters.has(index);
     ],
     caughtBy: ['waiting-together', 'left-by-the-last-leader'],
     says: new RegExp(
-      'Client ann got two different outcomes for one append "a" to "x" — it was asked for|' +
+      'Client ann got two different outcomes for one append "a" to "x" — a retry must get|' +
       'No outcome for client ann, which asked for append "a" to "x", within 10000ms'),
   },
   'c-any-entry-will-do': {
@@ -243,7 +243,7 @@ const isMine = command !== null && this.waiters.has(index);
     says: new RegExp(
       'S\\d answered ann\'s get "x" with "old" — it is cut off, and cannot know|' +
       'Client ann got null as the outcome of get "x" — it must be "a"\\.|' +
-      'C\\d+ was answered by one of S\\d and S\\d — two of five servers are not'),
+      'C\\d+ got an answer from S\\d or S\\d — two of five servers are not'),
     golden: true,
   },
   'c-K6-reads-although-refused': {
@@ -413,7 +413,7 @@ if (storedBytes === this.storedAtSnapshot) return false;
         'export class KvServer implements Service {\n  private reading?: Promise<boolean>;'],
     ],
     caughtBy: ['read-beside-a-read'],
-    says: /^S\d answered bob's get "x" with "old" — it was replaced before the question/,
+    says: /^S\d answered bob's get "x" with "old" — it was replaced before the request arrived/,
     golden: true,
   },
   'c-answers-by-client': {

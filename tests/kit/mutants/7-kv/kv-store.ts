@@ -55,7 +55,7 @@ const {clientId, serial} = session ?? {clientId: JSON.stringify(operation), seri
     ],
     caughtBy: ['waiting-together', 'left-by-the-last-leader'],
     says: new RegExp(
-      'Client ann got two different outcomes for one append "a" to "x" — it was asked for|' +
+      'Client ann got two different outcomes for one append "a" to "x" — a retry must get|' +
       'Client ann got "aa" as the outcome of get "x" — it must be "a"\\.'),
   },
   'c-falsy-outcome-is-none': {

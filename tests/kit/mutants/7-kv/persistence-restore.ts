@@ -259,7 +259,7 @@ export class Persistence implements PersistenceRules {`],
     if (this.disk.records.length > 0) state.currentTerm += 1;`],
     ],
     caughtBy: ['restored-2'],
-    says: /started again with currentTerm 4 — after these messages it must be 3/,
+    says: /restarted with currentTerm 4 — after these messages it must be 3/,
   },
   'a-needs-a-record': {
     mistake: 'Reads the newest record first, and there is none when a server starts for the ' +
@@ -305,7 +305,7 @@ export class Persistence implements PersistenceRules {`],
     state.currentTerm = Math.max(1, state.currentTerm);`],
     ],
     caughtBy: ['restored-1', 'restored-3'],
-    says: /started again with currentTerm [12] —/,
+    says: /restarted with currentTerm [12] —/,
   },
   'a-puts-entries-by-index': {
     mistake: 'Never cuts what it has read, and lets only falling terms end the log.',

@@ -20,7 +20,7 @@ export const mutants = mutantsOf(7, 'timing.ts', {
        '{sentFrom, sentUpTo: log.lastIndex, sentAtMs: Date.now()}'],
     ],
     caughtBy: ['entries-follow'],
-    says: /took \d+ms for the answer to the snapshot, and the entries behind it/,
+    says: /took \d+ms for the entries that follow an acknowledged snapshot/,
     golden: true,
   },
   'b-resends-with-heartbeats': {

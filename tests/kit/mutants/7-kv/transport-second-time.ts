@@ -7,7 +7,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
     harms: 'progress',
     edits: [['.forEach(take)', '.some(frame => { take(frame); return \'error\' in frame; })']],
     caughtBy: ['bad-frame-1'],
-    says: /^S1 was never given "same piece"/,
+    says: /^S1 never received "same piece"/,
     hint: /or does it return/,
   },
   'd-accepts-short-frames-only': {
@@ -17,7 +17,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
       ['frameBytesMax: this.parts.frameBytesMax', 'frameBytesMax: this.parts.queuedBytesMax'],
     ],
     caughtBy: ['long-message'],
-    says: /^S1 was never given "sss.* a message may be as long as frameBytesMax/,
+    says: /^S1 never received "sss.* a message may be as long as frameBytesMax/,
   },
   'd-opens-while-it-opens': {
     mistake: 'opens another connection if the other server takes long to accept',
@@ -33,7 +33,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
     harms: 'data',
     edits: [['if (this.isClosed || isRefused) return;', 'if (this.isClosed) return;']],
     caughtBy: ['introduction-1', 'introduction-4'],
-    says: /^S1 was given "forged, too" from S2/,
+    says: /^S1 received "forged, too" from S2/,
   },
   'd-counts-what-is-gone': {
     mistake: 'goes on counting bytes that waited for an attempt of long ago',
@@ -73,7 +73,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
       ['for (const frame of frames)', 'for (const frame of [...frames, ...this.backlog])'],
     ],
     caughtBy: ['restarted'],
-    says: /^S2 was given 0 from S1 a second time/,
+    says: /^S2 received 0 from S1 a second time/,
     hint: /empty that place once it has written them/,
     golden: true,
   },
@@ -85,7 +85,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
       "      }\n      if (from !== undefined && 'message' in frame) {",
     ]],
     caughtBy: ['restarted'],
-    says: /^S1 was given \{"from":"S2"\} from S2, which S2 never sent to it/,
+    says: /^S1 received \{"from":"S2"\} from S2, which S2 never sent to it/,
   },
   'd-overtakes-its-backlog': {
     mistake: 'writes the messages that waited for a connection only after the next message',
@@ -101,7 +101,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
         '      for (const old of this.backlog.splice(0)) this.connection.write(old);'],
     ],
     caughtBy: ['restarted'],
-    says: /^S1 was given 0 from S2 after a later message/,
+    says: /^S1 received 0 from S2 after a later message/,
   },
   'd-delivers-old-frames-again': {
     mistake: 'collects the frames of a connection, and delivers all of them after each piece',
@@ -115,7 +115,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
     });`],
     ],
     caughtBy: ['restarted'],
-    says: /^S\d was given 0 from S\d a second time/,
+    says: /^S\d received 0 from S\d a second time/,
     hint: /call deliver once for each frame/,
   },
 });

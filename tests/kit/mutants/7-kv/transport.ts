@@ -35,7 +35,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
       ['decoder.push(bytes)', 'new FrameDecoder({frameBytesMax}).push(bytes)'],
     ],
     caughtBy: ['transport-pieces', 'transport-arrives'],
-    says: /was never given/,
+    says: /never received/,
   },
   'd-decoder-for-all': {
     mistake: 'reads all connections with one decoder',
@@ -55,14 +55,14 @@ export const mutants = mutantsOf(7, 'transport.ts', {
    * Listens`],
     ],
     caughtBy: ['connections-apart'],
-    says: /^S1 was /,
+    says: /^S1 (never )?received /,
   },
   'd-own-limit': {
     mistake: 'takes frames of any length that the decoder allows by itself',
     harms: 'progress',
     edits: [['new FrameDecoder({frameBytesMax: this.parts.frameBytesMax})', 'new FrameDecoder()']],
     caughtBy: ['bad-frame-4'],
-    says: /^S1 was given /,
+    says: /^S1 received /,
   },
   'd-name-of-the-last': {
     mistake: 'notes who speaks in one place for all connections',
@@ -94,14 +94,14 @@ export const mutants = mutantsOf(7, 'transport.ts', {
    * Listens`],
     ],
     caughtBy: ['connections-apart'],
-    says: /^S\d was /,
+    says: /^S\d (never )?received /,
   },
   'd-delivers-after-close': {
     mistake: 'delivers what has arrived although it was closed',
     harms: 'nothing',
     edits: [['      if (this.isClosed || isRefused) return;', '      if (isRefused) return;']],
     caughtBy: ['transport-closed'],
-    says: /^S1 was given "3" from S2 when nothing was due/,
+    says: /^S1 received "3" from S2 when nothing was expected/,
   },
   'd-refuses-the-second': {
     mistake: 'takes one connection from each server and refuses the next',
@@ -122,7 +122,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
    * Listens`],
     ],
     caughtBy: ['connections-apart', 'restarted'],
-    says: /was never given/,
+    says: /never received/,
   },
   'd-second-chance': {
     mistake: 'takes the next frame for the introduction if the first is none',
@@ -133,7 +133,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
         if (isRefused) connection.close();`, '        isRefused = false;'],
     ],
     caughtBy: ['introduction-1'],
-    says: /^S1 was given "forged, too"/,
+    says: /^S1 received "forged, too"/,
   },
   'd-answers-on-theirs': {
     mistake: 'sends on a connection that the other server has opened',
@@ -167,7 +167,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
     harms: 'progress',
     edits: [['        if (isRefused) connection.close();\n', '']],
     caughtBy: ['introduction-1'],
-    says: /^S1 left a connection open/,
+    says: /^S1 kept a connection open/,
     golden: true,
   },
   'd-bad-frame-delivered': {
@@ -183,7 +183,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
       }`],
     ],
     caughtBy: ['bad-frame-3'],
-    says: /^S1 was given null from S2 when "behind" was next/,
+    says: /^S1 received null from S2 when "behind" was expected/,
   },
   'd-bad-frame-ends-all': {
     mistake: 'closes a connection on which a frame is no message',
@@ -200,7 +200,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
       }`],
     ],
     caughtBy: ['bad-frame-1'],
-    says: /^S1 was never given/,
+    says: /^S1 never received/,
   },
   'd-bad-frame-throws': {
     mistake: 'throws when a frame is no message',
@@ -224,7 +224,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
     harms: 'progress',
     edits: [['decoder.push(bytes).forEach(take)', 'decoder.push(bytes).slice(0, 1).forEach(take)']],
     caughtBy: ['transport-pieces'],
-    says: /was given .* when .* was next|was never given/,
+    says: /received .* when .* was expected|never received/,
   },
 
   // introducedBy
@@ -237,7 +237,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
     return from;`],
     ],
     caughtBy: ['introduction-2', 'introduction-3'],
-    says: /^S1 was given "forged"/,
+    says: /^S1 received "forged"/,
   },
 
   // waitingBytes
@@ -276,7 +276,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
     if (this.waiting?.length === 1 && last !== undefined) this.waiting.push(last);`],
     ],
     caughtBy: ['transport-faults'],
-    says: /^S\d was given .* (a second time|after a later message)/,
+    says: /^S\d received .* (a second time|after a later message)/,
   },
 
   // tryToOpen
@@ -307,7 +307,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
     this.waiting = [];`],
     ],
     caughtBy: ['transport-wire'],
-    says: /^S2 read \{"term":1\} in frame 1 where \{"from":"S1"\} was due/,
+    says: /^S2 read \{"term":1\} in frame 1 where \{"from":"S1"\} was expected/,
     golden: true,
   },
   'd-introduces-the-receiver': {
@@ -315,7 +315,7 @@ export const mutants = mutantsOf(7, 'transport.ts', {
     harms: 'progress',
     edits: [['Introduction = {from: self};', 'Introduction = {from: this.to};\n    void self;']],
     caughtBy: ['transport-wire', 'transport-arrives', 'restarted'],
-    says: /^S2 read \{"from":"S2"\} in frame 1|was never given/,
+    says: /^S2 read \{"from":"S2"\} in frame 1|never received/,
     hint: /^Which name does your code put into the introduction/,
   },
   'd-gives-up': {

@@ -68,7 +68,7 @@ export const mutants = [
   if (state.log.termAt(prevLogIndex) === prevLogTerm) {
     state.log.appendEntries(prevLogIndex, prevLogTerm, entries);`]],
       caughtBy: ['sent-what-it-discarded'],
-      says: /^No success of S3 up to entry 6/,
+      says: /^No acknowledgement from S3 up to entry 6/,
     },
   }),
   ...mutantsOf(7, 'kv-store.ts', {
@@ -99,7 +99,7 @@ export const mutants = [
       edits: [["} else if ('message' in frame) {",
         "} else if ('message' in frame && this.introducedBy(frame) === undefined) {"]],
       caughtBy: ['transport-varied'],
-      says: /^S2 was given .* when .*from.*S1.* was next/,
+      says: /^S2 received .* when .*from.*S1.* was expected/,
       hint: /Only the first frame/,
     },
   }),

@@ -19,7 +19,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
              '  if (server.linksFrom.length + server.linksTo.length === 0) return;\n' +
              '  record(server, snapshot);\n  finish']],
     caughtBy: ['no-links'],
-    says: /No end of snapshot A within/,
+    says: /No complete snapshot A within/,
   },
   'G-no-tokens-no-record': {
     mistake: 'records again where a server had no tokens at its cut',
@@ -55,7 +55,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
       ['recording.open = recording', 'if (known !== undefined) recording.open = recording'],
     ],
     caughtBy: ['at-rest', 'place-1', 'in-turn'],
-    says: /No end of snapshot A/,
+    says: /No complete snapshot A/,
     golden: true,
   },
   'G-first-marker-ends-all': {
@@ -110,7 +110,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
              '  if (Object.keys(server.memory.recordings).length > 1) {\n' +
              '    delete server.memory.recordings[snapshot];\n    return;\n  }\n']],
     caughtBy: ['later-marker', 'two-squares', 'random-many'],
-    says: /No end of snapshot|sent the marker/,
+    says: /No complete snapshot|sent the marker/,
   },
   'G-tokens-at-the-end': {
     mistake: 'records its tokens when its part is complete',
@@ -153,7 +153,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
     edits: [['for (const link of linksTo) server',
              'for (const link of linksTo.slice(0, 1)) server']],
     caughtBy: ['at-rest', 'in-turn'],
-    says: /No end of snapshot/,
+    says: /No complete snapshot/,
   },
   'G-marker-goes-back': {
     mistake: 'sends no marker to the server that the first one came from',
@@ -166,7 +166,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
        'for (const link of linksTo) if (link !== by) server'],
     ],
     caughtBy: ['at-rest', 'in-turn'],
-    says: /No end of snapshot/,
+    says: /No complete snapshot/,
   },
   'G-markers-again': {
     mistake: 'sends markers whenever one arrives',
@@ -210,7 +210,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
        '  readonly recordings: Record<SnapshotId, Recording>;\n  isOver?: boolean;'],
     ],
     caughtBy: ['in-turn', 'two-squares', 'random-one'],
-    says: /No end of snapshot|before the marker of snapshot/,
+    says: /No complete snapshot|before the marker of snapshot/,
   },
   'G-counts-messages': {
     mistake: 'counts a message as one token',
@@ -250,7 +250,7 @@ export const mutants = mutantsOf(8, 'global-snapshots/snapshots.ts', {
     edits: [['  record(server, snapshot);\n  finishIfComplete(server, snapshot);\n',
              '  record(server, snapshot);\n']],
     caughtBy: ['no-link-to-it'],
-    says: /No end of snapshot A/,
+    says: /No complete snapshot A/,
     golden: true,
   },
   'G-left-over': {

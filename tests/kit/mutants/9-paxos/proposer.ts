@@ -220,14 +220,14 @@ export const mutants = mutantsOf(9, 'paxos/paxos.ts', {
     harms: 'progress',
     edits: [['50 * 2 ** attempt', '50 * 2 ** Number(undefined) * attempt']],
     caughtBy: ['lost-message'],
-    says: /retryAfterMs .*returned NaN: it returns between 1 and 60,000 ms/,
+    says: /retryAfterMs .*returned NaN: it must return between 1 and 60,000 ms/,
   },
   'P-time-without-end': {
     mistake: 'gives each ballot twice the time of the last, for ever',
     harms: 'progress',
     edits: [['Math.min(60_000, 50 * 2 ** attempt)', '50 * 2 ** attempt']],
     caughtBy: ['alone-for-an-hour'],
-    says: /retryAfterMs .*returned \d+.*: it returns between 1 and 60,000 ms/,
+    says: /retryAfterMs .*returned \d+.*: it must return between 1 and 60,000 ms/,
     golden: true,
   },
   'P-always-the-same-time': {

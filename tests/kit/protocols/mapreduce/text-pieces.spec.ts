@@ -69,6 +69,6 @@ describe('pieces of texts', () => {
     expect(() => piecesOf(folder, 10)).to.throw(/ is a folder: name the files in it, as in /);
     expect(() => piecesOf(path.join(folder, 'none'), 10)).to.throw(/^there is no file /);
     const picture = Buffer.from(Array.from({length: 2_000}, (_, n) => n % 256));
-    expect(() => piecesOf(saved(picture), 10)).to.throw(/ is no text$/);
+    expect(() => piecesOf(saved(picture), 10)).to.throw(/ is not text$/);
   });
 });

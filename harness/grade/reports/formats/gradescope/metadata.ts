@@ -27,7 +27,7 @@ export function readMetadata(text: string): SubmissionFacts {
   try {
     parsed = JSON.parse(text);
   } catch (error) {
-    return {trouble: [`submission_metadata.json is no JSON: ${(error as Error).message}`]};
+    return {trouble: [`submission_metadata.json is not JSON: ${(error as Error).message}`]};
   }
   const metadata = loose(parsed);
   const users = (Array.isArray(metadata['users']) ? metadata['users'] : []).map(loose);

@@ -86,7 +86,7 @@ export function gradescopeFailure(why: string): GradescopeResults {
 export function gradescopeHeld(): GradescopeResults {
   return {
     score: 0,
-    output: 'Your instructor has not released this grade yet. The 0 is no grade.',
+    output: 'Your instructor has not released this grade yet. The 0 is not a grade.',
     output_format: 'text', test_output_format: 'text', test_name_format: 'text',
     stdout_visibility: 'hidden', tests: [], extra_data: {isHeld: true},
   };

@@ -146,7 +146,7 @@ describe('the Gradescope autograder', () => {
   it('grades what came without usable metadata, in a folder of its own', () => {
     const {results, output} = run({'raft/skeleton/log.ts': logOf('skeleton')}, '{"users": [',
       shortGrading('append'));
-    expect(output).to.include('submission_metadata.json is no JSON');
+    expect(output).to.include('submission_metadata.json is not JSON');
     expect(results.tests.map(test => test.output.includes('not written yet')))
       .to.deep.equal([true]);
   });
