@@ -94,7 +94,7 @@ export const mutants = mutantsOf(6, 'timing.ts', {
   }`],
     ],
     caughtBy: ['restart', 'first-timeout'],
-    says: /stood for election \d+ms after it restarted/,
+    says: /stood for election \d+ms after it (re)?started/,
   },
   'looks-too-seldom': {
     mistake: 'Looks at its clock every 400 ms only.',
