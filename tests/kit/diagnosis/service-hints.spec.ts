@@ -48,7 +48,7 @@ const ROWS_BY_FILE: Readonly<Record<string, readonly Row[]>> = {
     ['transport-pieces', /It delivered later messages/,
       ["if ('message' in frame) {", 'if (!Array.isArray(frame.message)) {']],
     ['introduction-1', /was right to close/, [' || isRefused) return', ') return']],
-    ['restarted', /^tries to open.* last received 9 from S1.* tries again\?/, [FAILED, '() => 0']],
+    ['restarted', /^tries to open.*,last received 9 from S1.* tries again\?/, [FAILED, '() => 0']],
     ['restarted', /Hint Does each connection have its own sender/,
       ['deliver(from, frame.message)', 'deliver(from, frame)']],
     ['transport-faults', /Hint Can a new message overtake/,
