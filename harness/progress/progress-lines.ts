@@ -63,7 +63,7 @@ export function nextLines(
 
 function taskOf({standing, step}: Next): string {
   const {unit, state, passed, total} = standing;
-  if (state === 'done') return 'Files have changed since its tests passed, so run them all again';
+  if (state === 'done') return 'Some tests passed before your last edit, so run them all again';
   if (total > 0 && passed === total) return 'Fix the type errors that this command shows';
   const {failed, waitsFor} = standing.steps.find(tally => tally.step === step) ?? standing;
   if (failed > 0) return 'This command explains what fails';

@@ -30,6 +30,7 @@ export interface TypeErrorLine {
   readonly text: string;
   /** Indented lines that give the cause. */
   readonly more?: readonly string[];
+  readonly hint?: string | undefined;
 }
 
 export interface ReportEnd {
@@ -185,6 +186,9 @@ function typeErrorLines(
   for (const {file, line, column, text, more = []} of shown) {
     lines.push(`  ${file}:${line}:${column}  ${tidy(text, look)}`);
     if (!isFitted) lines.push(...more.map(cause => `    ${tidy(cause, look)}`));
+  }
+  for (const hint of new Set(shown.map(error => error.hint))) {
+    if (hint) lines.push(tidy(`  Hint    ${hint} See docs/typescript.md.`, look));
   }
   return lines;
 }

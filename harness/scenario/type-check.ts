@@ -18,6 +18,7 @@ import {removeFolder} from '../system/remove-folder.js';
 import {ABSENT, GIVEN_MODULES} from '../protocols/given-files';
 import {contractModules} from './subject';
 import type {Subject} from './subject';
+import {typeErrorHint} from './type-error-hint';
 
 export interface TypeError {
   /** As a person knows it: 'skeleton/log.ts'. */
@@ -27,6 +28,7 @@ export interface TypeError {
   readonly text: string;
   /** The lines in which the checker goes on, indented: they hold the cause if `text` is general. */
   readonly more: readonly string[];
+  readonly hint?: string | undefined;
 }
 
 /**
@@ -151,9 +153,12 @@ export function errorsIn(
     if (found?.[1] === undefined) continue;
     const file = path.resolve(root, found[1]);
     if (!file.startsWith(subject.folder + path.sep)) continue;
+    const source = fs.existsSync(file) ? fs.readFileSync(file, 'utf8') : '';
+    const hint = typeErrorHint(found[4]!, source, Number(found[2]));
     errors.push({
       file: `${subject.name}/${asPattern(path.relative(subject.folder, file))}`,
       line: Number(found[2]), column: Number(found[3]), text: found[4] ?? '', more,
+      ...hint && {hint},
     });
   }
   return withEncodingNamed(errors);

@@ -40,7 +40,10 @@ export const LOG_AND_NETWORK_RULES = {
     harm: 'progress', functions: [userOf('log', 'throw')],
     cases: [{form: /index$/i, harm: 'nothing', when: 'the argument is an index'}],
   },
-  'log-throws-nothing': {harm: 'progress'},
+  'log-throws-nothing': {harm: 'progress', cases: [{
+    form: /^TypeError (lastTerm|termAt)/,
+    hint: 'Is there an entry at that position? array[-1] is undefined, and [] counts as true.',
+  }]},
   'methods-of-the-log-agree': {harm: 'data'},
   'new-entries-are-added': {harm: 'data', functions: ['log.appendEntries']},
   'only-a-conflict-cuts': {harm: 'data', functions: ['log.appendEntries']},

@@ -22,7 +22,8 @@ export const WARM_UP_RULES = {
     functions: ['warm-up/vote.onVoteForMe'],
     cases: [{
       form: /no request/,
-      hint: 'Messages can get lost. What can a candidate do when nobody answers?',
+      hint: 'Messages can get lost. What can a candidate do when nobody answers? ' +
+        'If you call campaign, look at its first line.',
       functions: ['warm-up/vote.onTimeout'],
     }, {
       form: /vote lost/,

@@ -10,6 +10,7 @@ import {linter} from '@codemirror/lint';
 import type {Extension} from '@codemirror/state';
 import {hoverTooltip} from '@codemirror/view';
 import type {TypeErrorLine} from '../../report/report-ending';
+import {typeErrorHint} from '../../scenario/type-error-hint';
 import type {Texts} from '../site-data';
 import {makeTag, showNotice} from './elements';
 import {loadPiece} from './pieces';
@@ -33,7 +34,8 @@ export class TypeService {
       const problems = await this.ask('problems', name) ?? [];
       for (const {line, character, code, message, isSyntax} of problems) {
         const [text = '', ...more] = `TS${code}: ${message}`.split('\n');
-        errors.push({file, line: line + 1, column: character + 1, text, more, isSyntax});
+        const hint = typeErrorHint(text, this.work.texts[name] ?? '', line + 1);
+        errors.push({file, line: line + 1, column: character + 1, text, more, isSyntax, hint});
       }
     }
     return errors;

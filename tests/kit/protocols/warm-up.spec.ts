@@ -67,6 +67,7 @@ const MUTANTS = [
     'late-candidate', 'both leaders'],
   ['never asks again', {onTimeout: ''}, 'lost-request', 'when nobody answers'],
   ['calls campaign in vain', {onTimeout: 'campaign(server);'}, 'lost-request', 'no VoteForMe'],
+  ['overlooks how campaign begins', {onTimeout: 'campaign(server);'}, 'lost-request', 'first line'],
   ['asks again only once', {onTimeout: `if (!server.asked) ${ASK} server.asked = true;`},
     'lost-request', 'no VoteForMe'],
   ['never repeats a vote', {onVoteForMe: VOTE_ONCE}, 'lost-vote', 'every Yes was lost'],

@@ -79,6 +79,13 @@ describe('the mocha reporter', () => {
     expect(text).to.match(/Skipped:\n +4 tests +needs Linux\n\n/);
   });
 
+  it('prints a hint once for all type errors that share it', async () => {
+    const error = {file: 'a.ts', line: 1, column: 2, text: 'TS1: wrong', hint: 'Write it.'};
+    const {text} = await run({one: () => undefined}, {typeErrors: async () => [error, error]});
+
+    expect(text.match(/Hint.*/g)).to.deep.equal(['Hint    Write it. See docs/typescript.md.']);
+  });
+
   it('waits for type errors', async () => {
     const {text} = await run({one: () => undefined}, {
       typeErrors: async () => [{

@@ -1,0 +1,32 @@
+/**
+ * Hints for type errors that come from writing Python.
+ *
+ * Read next: report/report-ending.ts, which prints them.
+ */
+const SYNTAX = /^TS1\d{3}:/;
+const STRINGS_AND_COMMENTS = /(["'`])(?:\\.|(?!\1)[^\\])*\1|\/\/.*|\/\*.*?\*\//g;
+
+const HINTS: readonly (readonly [error: RegExp, hint: string, code?: RegExp])[] = [
+  [SYNTAX, 'A comment starts with //.', /(^|\s)# /],
+  [SYNTAX, 'Write else if (…) { … }.', /\belif\b/],
+  [SYNTAX, 'Write if (…) { … } else { … }.', /\bif +[^ (]|\b(if|else)\b[^?]*:\s*$/],
+  [SYNTAX, 'Write for (const x of array) { … } or while (…) { … }.', /\b(for|while) +[^ (]/],
+  [SYNTAX, 'Write === for "is", and !== for "is not".', /(?<!: \w+) is /],
+  [SYNTAX, 'Write && for "and", || for "or", and ! for "not".', /\b(and|or|not) /],
+  [SYNTAX, 'Write throw new Error(…).', /\braise /],
+  [SYNTAX, 'Write array.slice(from, to).', /\w\[[^\]?]*:/],
+  [/name '(None|True|False)'/, 'Write null, true and false.'],
+  [/name 'self'/, 'Write "this" for "self".'],
+  [/name 'len'/, 'Write array.length.'],
+  [/name 'print'/, 'Write console.log(…).'],
+  [/name '(min|max)'/, 'Write Math.min(…) and Math.max(…).'],
+  [/'append' does not exist on type '.*\[\]'/, 'Write array.push(…).'],
+  [/(on|of) type 'never'/, 'Does an empty array lack a type? Write names: string[] = [].'],
+  [/type 'string'/i, '"in" loops over keys. Use "of" for values.', /\bfor *\(\w+ \w+ in /],
+];
+
+/** @param line counts from 1. */
+export function typeErrorHint(text: string, source: string, line: number): string | undefined {
+  const code = (source.split('\n')[line - 1] ?? '').replace(STRINGS_AND_COMMENTS, '');
+  return HINTS.find(([error, , pattern]) => error.test(text) && (pattern?.test(code) ?? true))?.[1];
+}
