@@ -100,10 +100,10 @@ export class TestsPanel {
   }
 
   /** A pause in the middle of a line must not take away the report that the student works from. */
-  private waitForSyntax({file, line, text}: TypeErrorLine): void {
+  private waitForSyntax({file, line, text, hint}: TypeErrorLine): void {
     this.outdate();
     showVerdict('Syntax error', 'open');
-    byId('activity').append(...linkText(`${file}:${line} ${text}`, this.page));
+    byId('activity').append(...linkText(`${file}:${line} ${hint ?? text}`, this.page));
   }
 
   private stop(): void {

@@ -85,3 +85,18 @@ describe('a student\'s progress', () => {
     expect(err).to.include('Steps with tests: 2, 3, 4, 5, 6\n');
   });
 });
+
+describe('a log that is indexed as in Python', () => {
+  it('gets a hint, although its types are right', () => {
+    const mine = copyOf('skeleton');
+    try {
+      const log = readKitFile('reference/log.ts').replace('.at(-1)?.term', '[-1].term');
+      fs.writeFileSync(path.join(mine.path, 'log.ts'), log);
+      const {out} = flotilla(['test', 'log', '--id', 'append', '--subject', mine.path]);
+      expect(out).to.include('array[-1] is undefined');
+    } finally {
+      removeFolder(new ProgressStore(findSubject(mine.path)).folder);
+      mine.clean();
+    }
+  });
+});

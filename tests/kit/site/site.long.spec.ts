@@ -300,6 +300,8 @@ function testWarmUp(shared: Shared) {
     await page.keyboard.type('.');
     await student.sees('.cm-tooltip-autocomplete', 'command');
     await student.sees('#verdict', 'Syntax error');
+    await student.paste(withLine('if (server and candidate) return;'));
+    await student.sees('#activity', '&& for "and"');
     await student.paste(withLine('server.votedFro = null;'));
     await student.sees('.cm-lintRange-error', 'votedFro');
     await student.sees('#verdict', '1 type error');
