@@ -41,8 +41,8 @@ export const LOG_AND_NETWORK_RULES = {
     cases: [{form: /index$/i, harm: 'nothing', when: 'the argument is an index'}],
   },
   'log-throws-nothing': {harm: 'progress', cases: [{
-    form: /^TypeError (lastTerm|termAt)/,
-    hint: 'Is there an entry at that position? array[-1] is undefined, and [] counts as true.',
+    form: /^TypeError (lastTerm|termAt|append)/,
+    hint: 'Do you read a missing entry? array[-1] is undefined, and [] counts as true.',
   }]},
   'methods-of-the-log-agree': {harm: 'data'},
   'new-entries-are-added': {harm: 'data', functions: ['log.appendEntries']},
