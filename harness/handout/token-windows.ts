@@ -130,7 +130,7 @@ export function readAhead(textsBySource: ReadonlyMap<string, string>): void {
         const sources = new Map(texts.slice(n, batchEnd).map(one => [one, one]));
         batch = compileNatively(sources, {isBare: true});
       }
-      return batch.get(text) ?? withoutTypes(text);
+      return batch.get(text) ?? compiled(text);
     });
     bareTokensByText.set(text, numbersOf(bare));
   }
@@ -140,7 +140,7 @@ export function readAhead(textsBySource: ReadonlyMap<string, string>): void {
 function waysToRead(source: string, text: string): readonly Tokens[] {
   if (!isCode(source)) return [numbersOf(text)];
   let bare = bareTokensByText.get(text);
-  if (bare === undefined) bareTokensByText.set(text, bare = numbersOf(withoutTypes(text)));
+  if (bare === undefined) bareTokensByText.set(text, bare = numbersOf(compiled(text)));
   return [numbersOf(text), bare];
 }
 
@@ -197,7 +197,7 @@ function isCode(file: string): boolean {
   return /\.[cm]?[jt]s$/.test(file);
 }
 
-export function withoutTypes(text: string): string {
+function compiled(text: string): string {
   return ts.transpileModule(text, {
     compilerOptions: {
       target: ts.ScriptTarget.ES2023, module: ts.ModuleKind.ESNext, removeComments: true,

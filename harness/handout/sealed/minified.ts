@@ -5,13 +5,21 @@
  * Read next: private-names.ts; sealed-build.ts, which caches the results.
  */
 import {minify_sync} from 'terser';
-import {withoutTypes} from '../token-windows';
+import ts from 'typescript';
 import {PrivateNames} from './private-names';
 
 /** @param texts contents by absolute path. The builds come in the same order. */
 export function minifyTogether(texts: ReadonlyMap<string, string>): readonly string[] {
   const names = new PrivateNames(texts);
   return [...texts.keys()].map(file => mangled(withoutTypes(names.without(file))));
+}
+
+function withoutTypes(text: string): string {
+  return ts.transpileModule(text, {
+    compilerOptions: {
+      target: ts.ScriptTarget.ES2023, module: ts.ModuleKind.ESNext, removeComments: true,
+    },
+  }).outputText;
 }
 
 function mangled(code: string): string {
