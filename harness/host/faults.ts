@@ -6,6 +6,7 @@
  * Read next: box-runner.ts.
  */
 import type {BoxSpec, Fault, FaultKind, ModuleSource} from './box';
+import type {ContractError} from './guest';
 import {LoadRefused} from './module-loader';
 import {isStackOverflow} from './stack-overflow';
 import {scripts} from './surroundings';
@@ -19,10 +20,7 @@ const MESSAGE_LIMIT = 500;
 interface NamedError extends Error {
   readonly lab?: number;
   readonly functionName?: string;
-  readonly culprit?: {
-    readonly module: string; readonly function: string; readonly isOnStack?: boolean;
-    readonly field?: string;
-  };
+  readonly culprit?: ContractError['culprit'];
   readonly isOfJson?: boolean;
 }
 

@@ -19,7 +19,7 @@ import type {Task} from './tasks';
 const REASON_MOST = 1_000;
 
 /** What a failure tells. */
-type Told = Pick<ScenarioGrade,
+export type Told = Pick<ScenarioGrade,
   'seedFailed' | 'cause' | 'broke' | 'rule' | 'form' | 'reason' | 'token' | 'text' | 'picture'>;
 
 /** What a run may tell, and what the grader itself saw in it. */

@@ -10,8 +10,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {groupedBy} from '../../system/grouped-by';
-import {isProgramSource} from '../../system/source-names';
-import {isArchive, stemOf} from './open-file-tree';
+import {holdsCode, stemOf} from './open-file-tree';
 import {BLACKBOARD_DOWNLOAD} from './platforms/blackboard';
 import {BRIGHTSPACE} from './platforms/brightspace';
 import {CANVAS} from './platforms/canvas';
@@ -85,10 +84,6 @@ function mayHoldCode(folder: string): boolean {
   } catch {
     return true;
   }
-}
-
-function holdsCode(file: string): boolean {
-  return isArchive(file) || /\.ts(?![a-z0-9])/i.test(file) || isProgramSource(file);
 }
 
 /** The platforms that these names remind of, although nothing could be read from them. */

@@ -6,6 +6,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import {isProgramSource} from '../../system/source-names';
 import {ARCHIVE_BYTES_MOST, megabytes} from './file-tree';
 import type {FileTree, Packed} from './file-tree';
 import {Folder} from './folder';
@@ -59,4 +60,8 @@ function lookAt(file: string): fs.Stats {
   } catch (error) {
     throw refusalFrom(error, UNREADABLE);
   }
+}
+
+export function holdsCode(file: string): boolean {
+  return isArchive(file) || /\.ts(?![a-z0-9])/i.test(file) || isProgramSource(file);
 }

@@ -6,6 +6,7 @@
  * a lab with parts, all of this holds for each part by itself.
  * Read next: ../shares.ts, for what a scenario is worth; settle.ts.
  */
+import type {Told} from '../engine/finding';
 import type {FormerLab, LabFound, RunFound, ScenarioFound} from '../found';
 import {exactPoints, roundPoints} from '../grade';
 import type {Capped, LabGrade, ScenarioGrade} from '../grade';
@@ -178,9 +179,6 @@ function scenarioGrade(
     visibility: visibilityOf(policy, lab, name, isHidden),
   };
 }
-
-type Told = Pick<RunFound,
-  'seedFailed' | 'cause' | 'broke' | 'rule' | 'form' | 'reason' | 'token' | 'text' | 'picture'>;
 
 function toldBy(
   {seedFailed, cause, broke, rule, form, reason, token, text, picture}: RunFound,

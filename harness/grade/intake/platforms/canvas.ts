@@ -12,8 +12,7 @@ import type fs from 'node:fs';
 import {groupedBy} from '../../../system/grouped-by';
 import {isNamedByLab} from '../imported-names';
 import {UUID_MARK} from '../near-names';
-import {isArchive} from '../open-file-tree';
-import {isProgramSource} from '../../../system/source-names';
+import {holdsCode, isArchive} from '../open-file-tree';
 import type {Platform, PlatformEntry} from './platform';
 import {readableName} from '../readable-name';
 
@@ -51,7 +50,7 @@ export const CANVAS: Platform = {
     const found = new Set(sure.map(({user}) => user)).size > 1 ? all
       : all.filter(one => isSurelyNamed(one) || GARBLED.test(one.who));
     const files = found.filter(({entry}) => entry.isFile());
-    if (files.some(holdsCode) && areCanvas(files)) return submissionsOf(found);
+    if (files.some(({file}) => holdsCode(file)) && areCanvas(files)) return submissionsOf(found);
     const folders = found.filter(({entry}) => entry.isDirectory());
     return folders.length > 0 && areCanvas(folders) && haveOwnNames(folders)
       ? submissionsOf(folders) : [];
@@ -94,10 +93,6 @@ function withNumberedGroups(found: readonly CanvasEntry[]): readonly CanvasEntry
 
 function isSurelyNamed({who, user}: CanvasEntry): boolean {
   return user === undefined || CANVAS_NAME.test(who) && who === who.toLowerCase();
-}
-
-function holdsCode({file}: CanvasEntry): boolean {
-  return isArchive(file) || /\.ts(?![a-z0-9])/i.test(file) || isProgramSource(file);
 }
 
 /**

@@ -8,14 +8,12 @@ import type {Json} from '../../../host/json';
 import type {LogEntry, ServerId} from '../../../raft/messages';
 import type {Role} from '../../../raft/state';
 import type {Change} from '../../../search/protocol';
+import type {WholeState} from '../cluster/true-reports';
 
 /** Of what a server answers to 'wholeState', what is read here. */
-export interface SearchedState {
+export interface SearchedState extends WholeState {
   readonly role: Role;
-  readonly currentTerm: number;
-  readonly commitIndex: number;
   readonly matchIndex: Readonly<Record<ServerId, number>>;
-  readonly log: {readonly from: number; readonly entries: readonly LogEntry[]};
 }
 
 type Fact =
