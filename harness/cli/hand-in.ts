@@ -24,7 +24,7 @@ import {refuseAbsentLabs} from './absent-labs';
 import {EXIT} from './exit-codes';
 import {leave} from './leave';
 
-export interface HandInOptions {
+interface HandInOptions {
   readonly subject?: string;
   readonly out?: string;
   readonly plain?: boolean;

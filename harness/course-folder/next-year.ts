@@ -12,7 +12,7 @@ import {allLabs} from '../scenario/labs';
 import {coursePaths} from './course';
 import type {CourseSettings} from './course';
 
-export interface LastYear {
+interface LastYear {
   readonly policy: Policy;
   readonly settings: CourseSettings;
   readonly testsFolder: string;

@@ -19,7 +19,7 @@ import {scenarioOf} from '../scenario/played-story';
 import {runSeed} from '../scenario/run';
 import type {Subject} from '../scenario/subject';
 
-export interface FailedStory {
+interface FailedStory {
   readonly story: Story;
   readonly outcome: Outcome;
 }

@@ -174,7 +174,7 @@ export interface Lateness {
   readonly timeZone?: string;
 }
 
-export interface LateHours {
+interface LateHours {
   /** Hours begun since the lab was due. */
   readonly late: number;
   readonly free: number;

@@ -10,13 +10,13 @@ import type {Weights} from './found';
 import type {Policy} from './policy';
 
 /** One scenario, as far as its points depend on it. */
-export interface Weighted {
+interface Weighted {
   readonly name: string;
   readonly isHidden: boolean;
   readonly weight: number;
 }
 
-export interface WeightedLab {
+interface WeightedLab {
   readonly lab: number;
   readonly weights: Weights;
   readonly scenarios: readonly Weighted[];

@@ -13,7 +13,7 @@ import {gitBytes, GitFailed, PlaceRefused} from './copy-git';
 import {RECORD_FILE, releaseRecord, textId, withUnixLines} from './release-record';
 import type {LastRelease} from './releases';
 
-export interface MergedRelease {
+interface MergedRelease {
   readonly written: CopyFiles;
   readonly removed: readonly KitPath[];
   readonly notes: readonly string[];

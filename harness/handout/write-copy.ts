@@ -109,7 +109,7 @@ function refuseTaken(out: string): void {
   }
 }
 
-export interface WrittenCopy {
+interface WrittenCopy {
   readonly commit: string;
   /** Lines for the instructor about their own files. */
   readonly notes: readonly string[];

@@ -13,7 +13,7 @@ const EVENT_MS = 700;
 const RUN_MS_MAX = 20_000;
 
 /** A shot moves from one moment to the next, and then stands still. Its times are real. */
-export interface Shot {
+interface Shot {
   readonly timeline: Timeline;
   readonly from: Cursor;
   readonly to: Cursor;
@@ -52,7 +52,7 @@ function notableEvents(timeline: Timeline): readonly Pick<Shot, 'to' | 'caption'
   return targets;
 }
 
-export interface FilmFrame {
+interface FilmFrame {
   readonly timeline: Timeline;
   readonly cursor: Cursor;
   readonly caption: string;

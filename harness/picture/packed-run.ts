@@ -20,7 +20,7 @@ export interface ShownRun {
   readonly stops?: readonly Stop[];
 }
 
-export interface PackedRuns {
+interface PackedRuns {
   readonly packed: string;
   /** Whether events were left out. */
   readonly isCut: boolean;

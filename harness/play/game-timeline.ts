@@ -48,7 +48,7 @@ export class GameTimelines {
   }
 }
 
-export function remarkedStops(way: readonly Place[]): readonly Stop[] {
+function remarkedStops(way: readonly Place[]): readonly Stop[] {
   return way.flatMap(({atMs, remark}) =>
     atMs === undefined || remark === undefined ? [] : [{atMs, remark}]);
 }

@@ -18,7 +18,7 @@ import {runsOfGame} from './game-runs';
 import {heading, titleOf} from './page';
 import type {PlayedPage} from './page';
 
-export interface RunsPage {
+interface RunsPage {
   readonly title: string;
   readonly header: Markup;
   readonly startsRunning?: boolean;

@@ -17,7 +17,7 @@ import {servedUntilStopped} from './served-page';
 
 const WIDTH = 95;
 
-export interface RecordingOptions {
+interface RecordingOptions {
   readonly reason: string;
   readonly atMs: number | undefined;
   readonly plain?: boolean;

@@ -28,7 +28,7 @@ export interface Task {
   sawAct(game: Game): Promise<string>;
 }
 
-export interface TerminalGame extends About {
+interface TerminalGame extends About {
   readonly game: Game;
   readonly labName: string;
   readonly look: Look;

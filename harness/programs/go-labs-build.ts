@@ -29,13 +29,13 @@ const GO_VARIABLES = {
   ...BUILD_VARIABLES, GO111MODULE: 'on', GOWORK: 'off', GOFLAGS: '-trimpath', GOOS: '', GOARCH: '',
 };
 
-export interface GoSolution {
+interface GoSolution {
   readonly raftPackage: string;
   /** This folder also holds the helper packages. */
   readonly sources: string;
 }
 
-export interface GoLabsBuild {
+interface GoLabsBuild {
   readonly program: ServerProgram;
   /** Their letters: 'cd'. */
   readonly unwrittenParts: string;

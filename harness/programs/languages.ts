@@ -35,7 +35,7 @@ export const GO_LABS = {
 } as const satisfies Language;
 
 /** Windows needs the '.exe'. */
-export const KIT_LANGUAGES: Readonly<Record<string, Language>> = {
+const KIT_LANGUAGES: Readonly<Record<string, Language>> = {
   python: {file: 'raft.py', run: 'python3 raft.py'},
   go: {file: 'raft.go', build: 'go build -o raft.exe .', run: './raft.exe'},
   'go-labs': GO_LABS,

@@ -13,7 +13,7 @@ import type {FailureParts, Protection} from '../world/lab-failure';
 
 /** The worst comes first. */
 const HARMS = ['data', 'crash', 'progress', 'nothing'] as const;
-export type ProblemHarm = (typeof HARMS)[number];
+type ProblemHarm = (typeof HARMS)[number];
 
 /** A rule with more forms than this has one for each value, so its forms are not told apart. */
 const FORMS_MAX = 2;

@@ -21,7 +21,7 @@ import {keepStory} from './story-file';
 import {digestOf, noteDigest} from './subject-digest';
 import {shortReplay} from './token-file';
 
-export interface FailingSeed {
+interface FailingSeed {
   readonly subject: Subject;
   readonly host: Host;
   readonly budget?: RerunBudget | undefined;

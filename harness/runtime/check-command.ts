@@ -19,7 +19,7 @@ import {EXIT} from '../cli/exit-codes';
 import {Interrupts} from '../cli/interrupts';
 import {leave} from '../cli/leave';
 
-export interface CheckChosen {
+interface CheckChosen {
   readonly subject: Subject;
   readonly servers: number;
   readonly port: number;
@@ -30,7 +30,7 @@ export interface CheckChosen {
 /** A check of one cluster, or of groups. */
 export type Check = Pick<ClusterCheck, 'run' | 'killAll' | 'history'>;
 
-export interface CheckKind {
+interface CheckKind {
   /** One sentence says what clients and servers go through. */
   readonly introduction: string;
   make(options: CheckOptions): Check;

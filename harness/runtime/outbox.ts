@@ -29,7 +29,7 @@ interface Sent {
   readonly atMs: number;
 }
 
-export interface OutboxParts {
+interface OutboxParts {
   readonly heartbeatIntervalMs: number;
   readonly status: Pick<ServerStatus, 'role' | 'currentTerm'>;
   now(): number;

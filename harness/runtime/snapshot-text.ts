@@ -68,7 +68,7 @@ export function* jsonLines(list: readonly unknown[]): Generator<string> {
   if (line !== '') yield line;
 }
 
-export interface ReadState {
+interface ReadState {
   readonly state: Json;
   readonly sum: number;
 }

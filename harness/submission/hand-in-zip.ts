@@ -17,7 +17,7 @@ import {gradedText, isFileOfLab, whyRefused} from './file-rule';
 import {lookAtHome} from './home-files';
 import {zipHandIn} from './zip-format';
 
-export interface HandInZip {
+interface HandInZip {
   readonly zip: Buffer;
   readonly texts: GradedTexts;
   readonly checksum: string;
@@ -47,7 +47,7 @@ export function packHandIn(subject: Pick<Subject, 'name' | 'folder'>): HandInZip
 }
 
 /** The name of this file tells the grader in which release the code was written. */
-export function newestReleaseNotes(folder: string): readonly string[] {
+function newestReleaseNotes(folder: string): readonly string[] {
   const notes = path.join(folder, RELEASES_FOLDER);
   const files = fs.existsSync(notes) ? fs.readdirSync(notes) : [];
   const newest = newestRelease(files) ?? 0;

@@ -13,13 +13,13 @@ import {
 } from './file-rule';
 import type {SizedFile} from './file-rule';
 
-export interface HomeFile extends SizedFile {
+interface HomeFile extends SizedFile {
   /** The place on the disk. `name` is the path within the skeleton that the grader sees. */
   readonly path: string;
   readonly modifiedMs: number;
 }
 
-export interface HomeFiles {
+interface HomeFiles {
   readonly graded: readonly HomeFile[];
   /** The reason why the grader would refuse the whole submission. */
   readonly refusal: string | undefined;

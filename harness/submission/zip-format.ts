@@ -20,12 +20,12 @@ const UNIVERSAL_TIME = 0x5455;
 /** A zip can store the times from 1980 until 2038. */
 const [EARLIEST_MS, LATEST_MS] = [Date.UTC(1980, 0, 3), Date.UTC(2038, 0, 1)];
 
-export interface DatedFile {
+interface DatedFile {
   readonly bytes: Uint8Array;
   readonly modifiedMs: number;
 }
 
-export interface UnzippedHandIn {
+interface UnzippedHandIn {
   readonly files: ReadonlyMap<string, Uint8Array>;
   /** These files of the zip's skeleton would not be graded here. */
   readonly skipped: readonly string[];

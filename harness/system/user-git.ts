@@ -5,7 +5,7 @@
  */
 import {spawnSync} from 'node:child_process';
 
-export interface GitAnswer {
+interface GitAnswer {
   /** Undefined if git failed, or is not installed. */
   readonly output: string | undefined;
   /** The reason for a failure, on one line. */

@@ -49,7 +49,7 @@ function cellsFor(rows: readonly MutantRow[]): readonly string[] {
   ].map(String);
 }
 
-export interface GoalReport {
+interface GoalReport {
   readonly isMet: boolean;
   readonly lines: readonly string[];
 }

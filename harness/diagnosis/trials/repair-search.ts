@@ -22,7 +22,7 @@ interface Candidate {
   readonly edit: Edit;
 }
 
-export interface Repair extends Candidate {
+interface Repair extends Candidate {
   /** The failures of other problems that pass with this edit too. */
   readonly repaired: readonly Judged[];
 }

@@ -8,7 +8,7 @@
  */
 import type {Day} from './calendar-days';
 
-export interface Serial {
+interface Serial {
   readonly day: Day;
   /** Since midnight, in whole seconds. */
   readonly timeMs: number;

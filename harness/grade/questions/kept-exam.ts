@@ -34,7 +34,7 @@ export interface Exam {
   readonly sheets: readonly KeptSheet[];
 }
 
-export class ExamWouldChange extends Error {
+class ExamWouldChange extends Error {
   override readonly name = 'WrongUse';
 }
 

@@ -24,7 +24,7 @@ export function labsInWords(labs: readonly number[] = []): string {
   return labs.map(lab => `lab ${lab}`).join(', ');
 }
 
-export interface WorstProblem {
+interface WorstProblem {
   readonly lab: LabGrade;
   /** The text after "Begin with lab 4": its harm and its claim, as far as they may be told. */
   readonly details: string;

@@ -22,7 +22,7 @@ import {lineAt} from './journal-lines';
 import {SpentMemory} from './spent-memory';
 import {inTime, policyThatStands, runsWithMembers} from './telling-runs';
 
-export interface Compacted {
+interface Compacted {
   readonly bytesBefore: number;
   readonly bytesAfter: number;
 }

@@ -66,14 +66,14 @@ interface FormerRun {
   readonly policy: Policy;
 }
 
-export interface ReadingOptions {
+interface ReadingOptions {
   /** ISO 8601: lines of that time and later are left out. */
   readonly before?: string;
   /** Called with each line that no journal before had. */
   readonly onNew?: (line: JournalLine) => void;
 }
 
-export interface ReadHandIns extends ReadJournal {
+interface ReadHandIns extends ReadJournal {
   /** How many runs the journal has, whether others had them, too, or not. */
   readonly runs: number;
 }

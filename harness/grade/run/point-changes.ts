@@ -120,7 +120,7 @@ export function changesIn({before, after}: StudentPair): readonly PointChange[] 
     : [...changes, {student, cell: 'total', before: before?.total, after: after?.total}];
 }
 
-export interface GradePair {
+interface GradePair {
   readonly before: Grade | undefined;
   readonly after: Grade | undefined;
 }
@@ -137,7 +137,7 @@ export function pairGrades(before: ClassGrades, after: ClassGrades): readonly Gr
     .map(([, pair]) => pair);
 }
 
-export interface LabReason {
+interface LabReason {
   /** 'vote-table-3 passes now', 'no longer capped'. */
   readonly text: string;
   /** Set for a test whose verdict has changed: the reason why it fails or failed, or ''. */

@@ -22,7 +22,7 @@ import type {HandedIn} from './late-days';
 import {labGrade} from './settle-lab';
 
 /** What one hand-in of a lab came to. */
-export interface LabHandIn extends Omit<HandedIn, 'grade'> {
+interface LabHandIn extends Omit<HandedIn, 'grade'> {
   readonly found: LabFound;
 }
 

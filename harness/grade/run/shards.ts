@@ -14,7 +14,7 @@ export interface Shard {
 }
 
 /** The shard is none: one line says what would be. */
-export class NoShard extends Error {
+class NoShard extends Error {
   override readonly name = 'WrongUse';
 }
 

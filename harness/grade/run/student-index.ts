@@ -37,7 +37,7 @@ export type Ranks = readonly (readonly WordKind[])[];
 
 export const CERTAIN: Ranks = [['id'], ['account']];
 
-export type IndexEntry<Item> = readonly [Item, Student, submissions?: readonly string[]];
+type IndexEntry<Item> = readonly [Item, Student, submissions?: readonly string[]];
 
 export class StudentIndex<Item> {
   private readonly itemsByKind = new Map<WordKind, ReadonlyMap<string, readonly Item[]>>();

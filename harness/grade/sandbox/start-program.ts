@@ -22,7 +22,7 @@ export interface StartedProgram {
   tookTooMuch(): boolean;
 }
 
-export interface Identity {
+interface Identity {
   readonly user: number;
   readonly group: number;
 }

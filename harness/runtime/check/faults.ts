@@ -33,7 +33,7 @@ export interface Happening {
   readonly what: string;
 }
 
-export interface FaultParts {
+interface FaultParts {
   readonly cluster: Cluster;
   readonly load: Load;
   readonly sessions: readonly SessionClient[];

@@ -11,7 +11,7 @@ export interface Pipeline {
   readonly valueBytes: number;
 }
 
-export interface PipelineResult {
+interface PipelineResult {
   readonly tookMs: number;
   /** How many of the writes were answered with OK. */
   readonly done: number;

@@ -8,7 +8,7 @@
  * Read next: versions-wine.ts.
  */
 
-export interface Forwarded {
+interface Forwarded {
   /** 'bcryptprimitives.dll'. */
   readonly library: string;
   readonly exported: string;
