@@ -357,3 +357,7 @@ export function roundPoints(points: number): number {
 export function exactPoints(points: number): number {
   return Math.round(points * 1e9) / 1e9;
 }
+
+export function sumOf<Key extends string>(items: readonly Record<Key, number>[], key: Key): number {
+  return items.reduce((sum, item) => sum + item[key], 0);
+}

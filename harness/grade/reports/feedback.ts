@@ -7,7 +7,7 @@
  * Read next: docs/policy.md, "What students see".
  */
 import {gradedExtras} from '../extras';
-import {exactPoints, pointsByHand, roundPoints} from '../grade';
+import {exactPoints, pointsByHand, roundPoints, sumOf} from '../grade';
 import type {CappedPart, Grade, LabGrade, ScenarioGrade} from '../grade';
 import type {Visibility} from '../policy';
 import {inSafetyOrder} from '../safety';
@@ -39,9 +39,9 @@ export function feedbackOf(grade: Grade, seen: ReadonlySet<Visibility> = IN_THE_
     return {...one, points: Math.min(one.points, max)};
   });
   const parts = [...labs, ...gradedExtras(whole)];
-  const points = roundPoints(sum(parts.map(part => part.points)));
+  const points = roundPoints(sumOf(parts, 'points'));
   const unseen = sum(whole.labs.map((lab, n) => lab.pointsMost - labs[n]!.pointsMost));
-  const lost = sum(late.map(one => one.points)) + whole.typePenalty -
+  const lost = sumOf(late, 'points') + whole.typePenalty -
     pointsByHand({...whole, labs, late});
   return {
     ...whole, labs, late, points, pointsMost: roundPoints(whole.pointsMost - unseen),
@@ -78,14 +78,14 @@ function seenOf(lab: LabGrade, seen: ReadonlySet<Visibility>): LabGrade {
   if (scenarios.length === lab.scenarios.length) return lab;
   const {capped, handIns: _ofAll, ...rest} = withBroken(lab, scenarios);
   const caps = capsAmong(lab, scenarios);
-  const earned = capped === undefined ? sum(scenarios.map(one => one.points))
+  const earned = capped === undefined ? sumOf(scenarios, 'points')
     : sum(scenarios.map(worthIfPassed));
   const points = roundPoints(earned - sum(caps.map(cap => cap.points - cap.atMost)));
   const parts = caps.map(({part, points: before, atMost}) =>
     ({part, points: roundPoints(before), atMost: roundPoints(atMost)}));
   return {
     ...rest, points, ownPoints: points, standInPoints: null,
-    pointsMost: roundPoints(sum(scenarios.map(one => one.pointsMost))),
+    pointsMost: roundPoints(sumOf(scenarios, 'pointsMost')),
     ...caps.length === 0 ? {} : {
       capped: {
         points: roundPoints(earned), atMost: points, ...capped?.parts === undefined ? {} : {parts},
@@ -103,7 +103,7 @@ function seenOf(lab: LabGrade, seen: ReadonlySet<Visibility>): LabGrade {
 function capsAmong(lab: LabGrade, scenarios: readonly ScenarioGrade[]): readonly CappedPart[] {
   const {capped} = lab;
   if (capped === undefined) return [];
-  const worthOf = (some: readonly ScenarioGrade[]): number => sum(some.map(one => one.pointsMost));
+  const worthOf = (some: readonly ScenarioGrade[]): number => sumOf(some, 'pointsMost');
   return (capped.parts ?? [{part: '', ...capped}]).flatMap(({part, atMost: ofAll}) => {
     const all = lab.scenarios.filter(one => isInPart(one, part, lab));
     const seen = all.filter(one => scenarios.includes(one));

@@ -7,7 +7,7 @@
 import {alignColumns, cut} from '../../world/text-layout';
 import type {Lab} from '../../scenario/labs';
 import {columnPoints, columnsOfClass, extrasOfClass, worthOfExtras} from '../extras';
-import {pointsByHand, settledPoints, roundPoints} from '../grade';
+import {pointsByHand, roundPoints, settledPoints, sumOf} from '../grade';
 import type {Grade, LabGrade} from '../grade';
 import {labsInWords, signed, unsafeLabs} from './remarks';
 
@@ -67,7 +67,7 @@ function noteOn(grade: Grade): string {
 }
 
 function latenessOf({late}: Grade): string {
-  const lost = roundPoints(late.reduce((sum, {points}) => sum + points, 0));
+  const lost = roundPoints(sumOf(late, 'points'));
   return lost > 0 ? `late: -${lost}` : '';
 }
 

@@ -5,7 +5,7 @@
  * Read next: point-changes.ts, which compares.
  */
 import {EXTRAS} from '../extras';
-import {roundPoints} from '../grade';
+import {roundPoints, sumOf} from '../grade';
 import type {Grade} from '../grade';
 import type {ClassGrades} from './class-grades';
 import {pairGrades, reasonsForChange} from './point-changes';
@@ -105,7 +105,7 @@ function labChanges(old: Grade, fresh: Grade): readonly string[] {
 
 function settledChanges(old: Grade, fresh: Grade): readonly string[] {
   const lost = ({late}: Grade): number =>
-    roundPoints(late.reduce((sum, one) => sum + one.points, 0));
+    roundPoints(sumOf(late, 'points'));
   const lines: string[] = [];
   if (lost(old) !== lost(fresh)) lines.push(`lateness costs ${lost(fresh)}, was ${lost(old)}`);
   for (const {kind} of EXTRAS) {

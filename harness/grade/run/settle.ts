@@ -9,7 +9,7 @@
 import {EXTRAS, gradedExtras} from '../extras';
 import type {ExtraGrades, ExtraKind} from '../extras';
 import type {LabFound} from '../found';
-import {pointsByHand, roundPoints} from '../grade';
+import {pointsByHand, roundPoints, sumOf} from '../grade';
 import type {Grade, LabGrade} from '../grade';
 import type {Policy, StudentPolicy} from '../policy';
 import type {Adjustment} from './acts';
@@ -64,13 +64,13 @@ export function settle(unsettled: Unsettled, policy: Policy): Settled {
     ...settleExtras(answers, policy), ...settleByHand(unsettled.adjustments ?? [], excused, policy),
   };
   const parts = [...settled, ...gradedExtras(extras)];
-  const points = roundPoints(sum(parts.map(part => part.points)));
+  const points = roundPoints(sumOf(parts, 'points'));
   const {each, most} = policy.typeErrors;
   const typePenalty = roundPoints(Math.min(typeErrors.length * each, most));
-  const lost = sum(late.map(one => one.points)) + typePenalty;
+  const lost = sumOf(late, 'points') + typePenalty;
   return {
     labs: settled, ...excused.length === 0 ? {} : {excused},
-    points, pointsMost: roundPoints(sum(parts.map(part => part.pointsMost))),
+    points, pointsMost: roundPoints(sumOf(parts, 'pointsMost')),
     ...extras, typePenalty, late,
     ...timeLeft,
     ...own.length === 0 ? {} : {ownDueDates: own}, ...held === undefined ? {} : {held},
@@ -91,7 +91,7 @@ function settleByHand(
     const own = all.filter(one => one.column === name);
     return own.length === 0 ? [] : [{
       name, title: column.title ?? name, pointsMost: column.points,
-      points: Math.max(0, roundPoints(sum(own.map(({points}) => points)))),
+      points: Math.max(0, roundPoints(sumOf(own, 'points'))),
       reason: own.map(({reason}) => reason).filter(reason => reason !== '').join('; '),
     }];
   });
@@ -142,8 +142,4 @@ function withHistory(
 /** What has no time stands where it stood. */
 function msOf({submittedAt}: HandedIn): number {
   return submittedAt === undefined ? 0 : Date.parse(submittedAt);
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, one) => total + one, 0);
 }

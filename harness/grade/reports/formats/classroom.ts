@@ -12,7 +12,7 @@
 import {gradedExtras} from '../../extras';
 import type {GradedExtra} from '../../extras';
 import type {Grade} from '../../grade';
-import {roundPoints} from '../../grade';
+import {roundPoints, sumOf} from '../../grade';
 import {adjustmentsInWords, unfinishedLines} from '../remarks';
 import {groupText, groupsOf, reasonOf} from './groups';
 import type {ScenarioGroup} from './groups';
@@ -148,7 +148,7 @@ function partsOf(grade: Grade, groups: readonly ScenarioGroup[]): readonly Part[
 }
 
 function sum(parts: readonly Part[], key: keyof Part): number {
-  return roundPoints(parts.reduce((all, part) => all + part[key], 0));
+  return roundPoints(sumOf(parts, key));
 }
 
 function test(

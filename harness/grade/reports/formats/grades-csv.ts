@@ -8,7 +8,7 @@
  */
 import {stringify} from 'csv-stringify/sync';
 import {columnPoints, columnsOfClass, extrasOfClass} from '../../extras';
-import {earnedPoints, pointsByHand, roundPoints, settledPoints} from '../../grade';
+import {earnedPoints, pointsByHand, roundPoints, settledPoints, sumOf} from '../../grade';
 import type {Grade, LabGrade, Student} from '../../grade';
 import {fileNamesOf} from '../html/file-names';
 import {adjustmentsInWords, labsInWords, unsafeLabs} from '../remarks';
@@ -63,7 +63,7 @@ const RESULT: readonly Column[] = [
   ['points', grade => grade.points],
   ['points most', grade => grade.pointsMost],
   ['type penalty', grade => grade.typePenalty],
-  ['late penalty', grade => roundPoints(grade.late.reduce((sum, {points}) => sum + points, 0))],
+  ['late penalty', grade => roundPoints(sumOf(grade.late, 'points'))],
   ['override', grade => grade.override?.points],
   ['total', grade => grade.total],
   ['scenarios passed', grade => countVerdicts(grade, 'passed')],

@@ -9,6 +9,7 @@
  * Read next: gradescope/results.ts.
  */
 import {groupedBy} from '../../../system/grouped-by';
+import {sumOf} from '../../grade';
 import type {LabGrade, ScenarioGrade} from '../../grade';
 import {oneLine, plainText} from './plain-text';
 
@@ -46,10 +47,6 @@ export function groupsOf(lab: LabGrade): readonly ScenarioGroup[] {
       points: points[position]!, pointsMost: most[position]!,
     };
   });
-}
-
-export function sumOf(scenarios: readonly ScenarioGrade[], key: 'points' | 'pointsMost'): number {
-  return scenarios.reduce((sum, scenario) => sum + scenario[key], 0);
 }
 
 /** Whole cents in proportion to the weights; what is left over goes to the largest remainders. */

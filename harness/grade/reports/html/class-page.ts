@@ -5,7 +5,7 @@
  * tells how the class did.
  * Read next: class-table.ts, talking-points.ts.
  */
-import {settledPoints} from '../../grade';
+import {settledPoints, sumOf} from '../../grade';
 import type {Grade} from '../../grade';
 import {momentInWords} from '../../lateness';
 import {averageOf, barsOf, labFigures, medianOf, shareOf, totalsOf} from './class-figures';
@@ -76,7 +76,7 @@ function narrowedTo(labs: ClassView['labs'], grade: Grade): readonly Grade[] {
   return own.length === 0 ? [] : [{
     ...grade, handedInNothing: own.every(({lab}) => grade.missed?.includes(lab)),
     total: own.reduce((sum, {lab}) => sum + settledPoints(grade, lab)!, 0),
-    pointsMost: own.reduce((sum, {pointsMost}) => sum + pointsMost, 0),
+    pointsMost: sumOf(own, 'pointsMost'),
   }];
 }
 

@@ -8,9 +8,9 @@
 import {groupIntoProblems} from '../../../report/problems';
 import type {Verdict} from '../../../scenario/outcome';
 import {groupedBy} from '../../../system/grouped-by';
+import {sumOf} from '../../grade';
 import type {LabGrade, ScenarioGrade} from '../../grade';
 import {gradedSymptom} from '../../graded-problems';
-import {sumOf} from '../formats/groups';
 import type {Content} from './markup';
 import {NOTHING, brief, countOf, html, pointsText} from './markup';
 import {notLoaded} from './not-loaded';
