@@ -48,6 +48,14 @@ export function isCount(value: unknown): value is number {
   return Number.isSafeInteger(value) && (value as number) >= 0;
 }
 
+/** Leaves out the fields that are undefined. */
+export function definedFields<T extends object>(
+  fields: T,
+): {[Key in keyof T]?: Exclude<T[Key], undefined>} {
+  const defined = Object.entries(fields).filter(([, value]) => value !== undefined);
+  return Object.fromEntries(defined) as object;
+}
+
 /** A value was not plain JSON. `path` leads to it: `entries[0].command.value`. */
 export class NotJson extends Error {
   override readonly name = 'NotJson';

@@ -15,6 +15,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {sealedBuild} from '../../handout/sealed/sealed-build';
+import {definedFields} from '../../host/json';
 import {ProcessHost} from '../../host/process-host';
 import type {NamedLanguage} from '../../programs/languages';
 import {needsOf} from '../../scenario/labs';
@@ -215,7 +216,7 @@ class Grading {
         // A program that hangs must not use up the patience that the other labs have.
         budget: {running: new ProcessBudget(), confirming: new ProcessBudget(CONFIRMING)},
         servedTests: this.groundsOn(stage).servedTests,
-        ...deadlineMs === undefined ? {} : {deadlineMs},
+        ...definedFields({deadlineMs}),
       }));
       await this.sandbox.expectSound();
     }
@@ -263,7 +264,7 @@ class Grading {
       }
       for (const file of failingFiles(findingsInPart(standIns ?? own, part))) replaced.add(file);
     }
-    this.note({lab, own, ...standIns === undefined ? {} : {standIns}},
+    this.note({lab, own, ...definedFields({standIns})},
       {isFinished: !this.postponed.has(lab) || isFull(standIns ?? own)});
   }
 
@@ -291,7 +292,7 @@ class Grading {
     const {labs, onProgress} = this.options;
     const open = labs.filter(lab => !this.finished.has(lab)).map(({number}) => number);
     const {place} = this.loops;
-    const unfinished = {labs: open, ...place === undefined ? {} : {loop: place}};
+    const unfinished = {labs: open, ...definedFields({loop: place})};
     onProgress?.({...this.found(), ...open.length === 0 ? {} : {unfinished}});
   }
 
@@ -303,8 +304,7 @@ class Grading {
     const {verdicts, policy, deadlineMs} = this.options;
     return verdicts === undefined ? undefined : new KnownVerdicts({
       tier: this.sandbox.report.tier, testsSeed: testsSeed(policy), texts,
-      ...policy.languages === undefined ? {} : {languages: policy.languages},
-      ...deadlineMs === undefined ? {} : {deadlineMs},
+      ...definedFields({languages: policy.languages, deadlineMs}),
     }, verdicts);
   }
 
@@ -379,8 +379,7 @@ function remarksOnFiles(
   {renamed = [], unclear = [], origins, release}: Partial<Taken> = {},
 ): Pick<SubmissionFound, 'renamedFiles' | 'unclearFiles' | 'fileOrigins' | 'release'> {
   return {
-    ...release === undefined ? {} : {release},
-    ...origins === undefined ? {} : {fileOrigins: origins},
+    ...definedFields({release, fileOrigins: origins}),
     ...renamed.length === 0 ? {} : {renamedFiles: renamed},
     ...unclear.length === 0 ? {} : {unclearFiles: unclear},
   };

@@ -10,6 +10,7 @@
  * Read next: titles.ts, for what columns may be called; ../intake/submission.ts;
  * platform-export.ts, for lists that a platform wrote.
  */
+import {definedFields} from '../../host/json';
 import {allLabs} from '../../scenario/labs';
 import {studentsOf} from '../grade';
 import type {Student} from '../grade';
@@ -84,8 +85,7 @@ export function withRoster(
     return students.length > 0 && students.every(one => keysOf(one).some(key => here.has(key)));
   };
   const about = ({name, student, students, excused}: Entry): Absent => ({
-    name: stemOf(name), ...student === undefined ? {} : {student},
-    ...students === undefined ? {} : {students}, ...excused === undefined ? {} : {excused},
+    name: stemOf(name), ...definedFields({student, students, excused}),
   });
   return {
     submissions: listed, unknown, missing: without.map(({name}) => name),
@@ -278,7 +278,7 @@ function submittedFrom(
   const whole = known.find(([lab]) => lab === undefined)?.[1];
   const byLab = known.filter(([lab]) => lab !== undefined);
   return {
-    ...whole === undefined ? {} : {submittedAt: whole},
+    ...definedFields({submittedAt: whole}),
     ...byLab.length === 0 ? {} : {submittedAtByLab: Object.fromEntries(byLab)},
   };
 }

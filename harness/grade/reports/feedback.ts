@@ -6,6 +6,7 @@
  * such scenario.
  * Read next: docs/policy.md, "What students see".
  */
+import {definedFields} from '../../host/json';
 import {gradedExtras} from '../extras';
 import {exactPoints, pointsByHand, roundPoints, sumOf} from '../grade';
 import type {CappedPart, Grade, LabGrade, ScenarioGrade} from '../grade';
@@ -130,15 +131,13 @@ function toldOf(scenario: ScenarioGrade, number: number): ScenarioGrade {
   } = scenario;
   if (scenario.reveal === 'nothing') return bare(verdict, number);
   const claim = {
-    ...verdict, ...cause === undefined ? {} : {cause}, ...reason === undefined ? {} : {reason},
-    ...broke === undefined ? {} : {broke}, ...rule === undefined ? {} : {rule},
-    ...form === undefined ? {} : {form},
+    ...verdict, ...definedFields({cause, reason, broke, rule, form}),
     ...token === undefined || scenario.isHidden ? {} : {token},
     ...seedFailed === undefined || scenario.isHidden ? {} : {seedFailed},
   };
   if (scenario.reveal === 'claim') return claim;
   return {
-    ...claim, ...picture === undefined ? {} : {picture},
+    ...claim, ...definedFields({picture}),
     ...text === undefined ? {} : {text: scenario.isHidden ? withoutSource(text, token) : text},
   };
 }

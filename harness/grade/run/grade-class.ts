@@ -8,6 +8,7 @@
  */
 import crypto from 'node:crypto';
 import path from 'node:path';
+import {definedFields} from '../../host/json';
 import type {Lab} from '../../scenario/labs';
 import {checksumOf} from '../../submission/checksum';
 import type {SandboxOptions} from '../engine/grade-submission';
@@ -134,8 +135,7 @@ export async function gradeClass(
 ): Promise<GradedClass> {
   const {jobs, workerFile, patienceMs} = options;
   const pool = options.grader?.pool ?? new WorkerPool({
-    jobs, ...workerFile === undefined ? {} : {workerFile},
-    ...patienceMs === undefined ? {} : {patienceMs},
+    jobs, ...definedFields({workerFile, patienceMs}),
   });
   try {
     // They load while the sandbox is tried out.
@@ -263,7 +263,7 @@ class ClassRun {
         folder: verdictsFolder, rooms: verdictRoomsDigest(), force: force === true,
         ...report.tier === 4 ? {seal: crypto.randomUUID()} : {},
       },
-      ...scenarios === undefined ? {} : {only: scenarios},
+      ...definedFields({only: scenarios}),
     };
     const stop = (): void => pool.stop();
     signal?.addEventListener('abort', stop);
@@ -347,11 +347,8 @@ export function statedOf(submission: Submission): Stated {
   const {platformName, submittedAt, submittedAtByLab, isTimeByRoster, attemptAt} = submission;
   const students = studentsOf(submission);
   return {
-    ...submission.isMarkedLate === undefined ? {} : {isMarkedLate: submission.isMarkedLate},
-    ...platformName === undefined ? {} : {platformName},
-    ...students.length === 0 ? {} : {students}, ...submittedAt === undefined ? {} : {submittedAt},
-    ...submittedAtByLab === undefined ? {} : {submittedAtByLab},
-    ...isTimeByRoster === undefined ? {} : {isTimeByRoster},
-    ...attemptAt === undefined ? {} : {attemptAt},
+    ...definedFields({isMarkedLate: submission.isMarkedLate, platformName}),
+    ...students.length === 0 ? {} : {students},
+    ...definedFields({submittedAt, submittedAtByLab, isTimeByRoster, attemptAt}),
   };
 }

@@ -7,6 +7,7 @@
  * a submission of its name.
  * Read next: merge.ts; ../lists/roster.ts.
  */
+import {definedFields} from '../../host/json';
 import {WrongUse} from '../../system/wrong-use';
 import {studentsOf} from '../grade';
 import type {Student} from '../grade';
@@ -66,8 +67,7 @@ function correctedMember({submission, all, labs}: RosterLine, reachesOthers: boo
     (one.students.length === 0 || areSamePeople(one.students, studentsOf(submission))));
   return {
     name, labs: [...new Set([...labs, ...others.flatMap(({handIn}) => handIn.assignment)])],
-    ...student === undefined ? {} : {student}, ...students === undefined ? {} : {students},
-    ...excused === undefined ? {} : {excused},
+    ...definedFields({student, students, excused}),
   };
 }
 
@@ -118,7 +118,7 @@ function datedAnew({submission, all, labs}: RosterLine, at: string): readonly Se
       ...handIn.stated, ...times, ...students.length === 0 ? {} : {students},
       ...isNamed && submittedAt !== undefined ? {submittedAt} : {},
     };
-    const about = {stated, digest, labFiles, ...refused === undefined ? {} : {refused}};
+    const about = {stated, digest, labFiles, ...definedFields({refused})};
     if (!isNews([handIn], own, about)) return [];
     return [{
       kind: 'seen', schema: handIn.isDated ? 5 : 4, at, submission: submission.name, labs: own,

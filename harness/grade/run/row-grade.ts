@@ -4,6 +4,7 @@
  * Promises: a refusal and an error of the grader change no grade that stands, and both are said.
  * Read next: versions.ts, for what was handed in when; settle.ts, for points.
  */
+import {definedFields} from '../../host/json';
 import type {LabFound} from '../found';
 import {roundPoints} from '../grade';
 import type {Grade} from '../grade';
@@ -106,14 +107,11 @@ function gradeWith(
     ...aboutRow(row, of), kit, sandbox, digest,
     ...why === undefined ? {} : settled.labs.length > 0 ? {newestRefused: why} : {refused: why},
     files, passedOver, typeErrors,
-    ...release === undefined ? {} : {release},
-    ...renamedFiles === undefined ? {} : {renamedFiles},
-    ...unclearFiles === undefined ? {} : {unclearFiles},
-    ...fileOrigins === undefined ? {} : {fileOrigins},
+    ...definedFields({release, renamedFiles, unclearFiles, fileOrigins}),
     slips: [...new Set([
       ...newest?.grading?.slips ?? [], ...labs.flatMap(lab => lab.at(-1)?.found.slips ?? []),
     ])],
-    ...settled, ...times === undefined ? {} : {times},
+    ...settled, ...definedFields({times}),
   };
 }
 
@@ -123,7 +121,7 @@ function aboutRow(
   const [student, ...others] = students;
   return {
     schema: 1, policy: run.policyDigest, submission: name,
-    ...student === undefined ? {} : {student}, ...others.length === 0 ? {} : {students},
+    ...definedFields({student}), ...others.length === 0 ? {} : {students},
     ...maybeAlso.length === 0 ? {} : {maybeAlso},
   };
 }

@@ -4,6 +4,7 @@
  * Read next: grade-class.ts; journal.ts.
  */
 import path from 'node:path';
+import {definedFields} from '../../host/json';
 import {kitBuild} from '../../parts/build';
 import type {Submission} from '../intake/submission';
 import {runDigestOf, worthOf} from '../policy';
@@ -44,7 +45,7 @@ export function runLineOf(
     kitDigest: options.kitDigest ?? kitDigest(),
     ...policyLine(options), runDigest: runDigestOf(policy),
     labs: labsWorthPoints(options),
-    ...shard === undefined ? {} : {shard}, ...options.isSample === true ? {isSample: true} : {},
+    ...definedFields({shard}), ...options.isSample === true ? {isSample: true} : {},
     members: [
       ...submissions.map(one => memberFrom(one, excusedBefore.get(one.name))),
       ...missing?.map(one => ({...one, handedInNothing: true})) ?? [],
@@ -60,9 +61,8 @@ function memberFrom(
   const uploads = (files ?? [{path: place}]).map(file => path.basename(file.path))
     .filter(isPlatformUpload);
   return {
-    name, ...platformName === undefined ? {} : {platformName},
-    ...student === undefined ? {} : {student}, ...students === undefined ? {} : {students},
-    ...labs === undefined ? {} : {excused: labs}, ...uploads.length === 0 ? {} : {uploads},
+    name, ...definedFields({platformName, student, students, excused: labs}),
+    ...uploads.length === 0 ? {} : {uploads},
   };
 }
 

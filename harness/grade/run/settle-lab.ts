@@ -6,6 +6,7 @@
  * a lab with parts, all of this holds for each part by itself.
  * Read next: ../shares.ts, for what a scenario is worth; settle.ts.
  */
+import {definedFields} from '../../host/json';
 import type {Told} from '../engine/finding';
 import type {FormerLab, LabFound, RunFound, ScenarioFound} from '../found';
 import {exactPoints, roundPoints} from '../grade';
@@ -71,14 +72,14 @@ export function labGrade(found: LabFound, policy: Policy): LabGrade {
     lab: found.lab, name: found.name, title: found.title,
     points: earnedIn(({better}) => better), pointsMost: worth,
     counted: isOwn ? 'own' : 'stand-ins',
-    ...found.checksum === undefined ? {} : {checksum: found.checksum},
+    ...definedFields({checksum: found.checksum}),
     ownPoints: earnedIn(({own}) => own),
     standInPoints: parts.every(({standIns}) => standIns === undefined)
       ? null : earnedIn(({own, standIns}) => standIns ?? own),
     scenarios: found.scenarios.map(scenario => grades.get(scenario)!),
     ...broke.length === 0 ? {} : {safetyBroken: broke},
     ...found.fixFirst === undefined || !isOwn ? {} : {fixFirst: found.fixFirst},
-    ...capped === undefined ? {} : {capped},
+    ...definedFields({capped}),
   };
 }
 
@@ -146,7 +147,7 @@ function withStandIns(own: ScenarioFound): RunFound {
   if (own.verdict !== 'failed' || stoodIn.verdict !== 'failed') return stoodIn;
   const {verdict, seedsRun, seedsPassed, broke} = stoodIn;
   const {broke: _onOwn, ...told} = toldBy(own);
-  return {verdict, seedsRun, seedsPassed, ...told, ...broke === undefined ? {} : {broke}};
+  return {verdict, seedsRun, seedsPassed, ...told, ...definedFields({broke})};
 }
 
 /** Schema 1 kept the points of both runs, and the scenarios of the one that counted. */
@@ -172,7 +173,7 @@ function scenarioGrade(
 ): ScenarioGrade {
   const {verdict, seedsRun, seedsPassed} = run;
   return {
-    name, ...part === undefined ? {} : {part}, section, group, title, isHidden,
+    name, ...definedFields({part}), section, group, title, isHidden,
     points: verdict === 'passed' ? exactPoints(pointsMost * factor) : 0,
     pointsMost: exactPoints(pointsMost), verdict, seedsRun, seedsPassed, ...toldBy(run),
     reveal: revealOf(policy, lab, name, isHidden),
@@ -183,11 +184,5 @@ function scenarioGrade(
 function toldBy(
   {seedFailed, cause, broke, rule, form, reason, token, text, picture}: RunFound,
 ): Told {
-  return {
-    ...seedFailed === undefined ? {} : {seedFailed}, ...cause === undefined ? {} : {cause},
-    ...broke === undefined ? {} : {broke}, ...rule === undefined ? {} : {rule},
-    ...form === undefined ? {} : {form}, ...reason === undefined ? {} : {reason},
-    ...token === undefined ? {} : {token}, ...text === undefined ? {} : {text},
-    ...picture === undefined ? {} : {picture},
-  };
+  return definedFields({seedFailed, cause, broke, rule, form, reason, token, text, picture});
 }

@@ -6,6 +6,7 @@
  * is settled is kept, so a policy may change at any time without a regrade.
  * Read next: settle-lab.ts, late-days.ts; docs/policy.md, which says the same to instructors.
  */
+import {definedFields} from '../../host/json';
 import {EXTRAS, gradedExtras} from '../extras';
 import type {ExtraGrades, ExtraKind} from '../extras';
 import type {LabFound} from '../found';
@@ -73,8 +74,7 @@ export function settle(unsettled: Unsettled, policy: Policy): Settled {
     points, pointsMost: roundPoints(sumOf(parts, 'pointsMost')),
     ...extras, typePenalty, late,
     ...timeLeft,
-    ...own.length === 0 ? {} : {ownDueDates: own}, ...held === undefined ? {} : {held},
-    ...override === undefined ? {} : {override},
+    ...own.length === 0 ? {} : {ownDueDates: own}, ...definedFields({held, override}),
     total: override?.points ??
       Math.max(0, roundPoints(points - lost + pointsByHand({labs: settled, late, ...extras}))),
   };
@@ -119,7 +119,7 @@ function together(entries: readonly StudentPolicy[]): StudentPolicy {
   return {
     excused: entries.flatMap(one => one.excused ?? []),
     excusedDays: Math.max(0, ...entries.map(one => one.excusedDays ?? 0)),
-    ...override === undefined ? {} : {override}, ...held === undefined ? {} : {held},
+    ...definedFields({override, held}),
   };
 }
 
