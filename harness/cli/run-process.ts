@@ -8,8 +8,11 @@
 import fs from 'node:fs';
 import {createRequire} from 'node:module';
 import path from 'node:path';
+import {inspect} from 'node:util';
 import {root} from '../host/register.js';
 import {loadedMocha} from '../runner/mocha-run';
+
+const FOREIGN_FRAME = /^\s+at .*(node:|[\\/](harness|node_modules)[\\/]).*[^{]$/;
 
 type Importer = object;
 interface Loader {
@@ -45,4 +48,10 @@ async function run(file: string, solution: string): Promise<void> {
 }
 
 const [, , file = '', solution = ''] = process.argv;
+// Node.js would head the error with a line of the compiled code.
+process.on('uncaughtException', error => {
+  const lines = inspect(error).split('\n').filter(line => !FOREIGN_FRAME.test(line));
+  process.stderr.write(`${lines.join('\n')}\n`);
+  process.exit(1);
+});
 void run(file, solution);

@@ -124,6 +124,8 @@ export class NotWritten extends Error {
   override readonly name = 'NotWritten';
 
   constructor(readonly lab: number, readonly functionName: string) {
-    super(`${functionName}() is not written yet (lab ${lab})`);
+    // A student's own tests have mocha's `describe` as their function.
+    const missing = functionName === 'describe' ? 'This test' : `${functionName}()`;
+    super(`${missing} is not written yet (lab ${lab})`);
   }
 }

@@ -55,10 +55,12 @@ export function nextLines(
     const names = [...new Set(left.map(({unit}) => unit.lab.name))].join(', ');
     return fitted([`You have finished the labs.${names && ` Still optional: ${names}.`}`], look);
   }
-  const {standing, step, command} = next;
-  const place = step ? `, step ${step.number}: ${step.title}` : '';
-  const sentences = [`Next: ${standing.unit.heading}${place}`, `${taskOf(next)}:`];
-  return [...fitted(sentences, look), `  ${paintFor(look).bold(command)}`];
+  const sentences = [`Next: ${placeOfNext(next)}`, `${taskOf(next)}:`];
+  return [...fitted(sentences, look), `  ${paintFor(look).bold(next.command)}`];
+}
+
+export function placeOfNext({standing: {unit}, step}: Next): string {
+  return step ? `${unit.heading}, step ${step.number}: ${step.title}` : unit.heading;
 }
 
 function taskOf({standing, step}: Next): string {

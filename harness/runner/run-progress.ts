@@ -4,7 +4,7 @@
  * Promises: files are digested before the run, so a save during it shows as a change.
  * Read next: progress-store.ts; cli/watch-route.ts.
  */
-import {nextLines, standingLine} from '../progress/progress-lines';
+import {nextLines, placeOfNext, standingLine} from '../progress/progress-lines';
 import {withRun} from '../progress/records';
 import type {DigestsByFile} from '../progress/records';
 import {testsOfStep} from '../progress/units';
@@ -74,13 +74,13 @@ export class RunProgress {
     const ran = standings.filter(standing => standing.order === order);
     const next = store.next(standings);
     if (ran.length === 0 || ran.length > 1 && subject.name === 'reference') return lines;
-    const told = nextLines(standings, look, next);
     // A failure's report has its own advice, and little room.
     if (results.some(({verdict}) => verdict === 'failed')) {
-      return options.watch ? [...lines, told[0]!] : lines;
+      if (options.watch && next) lines.push(tidy(`You are at ${placeOfNext(next)}`, look));
+      return lines;
     }
     if (ran.length === 1) lines.push(tidy(standingLine(ran[0]!), look));
-    return [...lines, ...told];
+    return [...lines, ...nextLines(standings, look, next)];
   }
 
   private newRecords(finished: Finished): readonly [Unit, StoredRecord][] {

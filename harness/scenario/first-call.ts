@@ -19,7 +19,7 @@ export function firstCall(title: string, {calls, situation, expected}: FirstCall
   const options = {name: `first-${method.toLowerCase()}`, points: 0, isUngraded: true};
   scenario(title, options, async ({world, addBox}) => {
     addBox('firstCall', 'S1', ['S1']);
-    const answer = world.call('S1', 'try', [method]);
+    const answer = world.call('S1', method, []);
     await world.run(world.nowMs);
     if (answer.value === undefined) await world.run(1_000);
     const seen = JSON.parse(answer.value ?? '{}') as Record<string, string>;

@@ -30,8 +30,8 @@ it('finds a majority', () => expect(majority).to.equal(2));
   it('runs it on other code', () => {
     const {code, err} = flotilla(
       ['run', path.join(mine.path, 'scratch.ts'), '--subject', 'skeleton']);
-    expect(err).to.match(/NotWritten: append\(\) is not written yet \(lab 1\)/)
-      .and.match(/skeleton\/log\.ts:\d+/);
+    expect(err).to.match(/^NotWritten: append\(\) is not written yet \(lab 1\)/)
+      .and.match(/skeleton\/log\.ts:\d+/).and.not.include('node:');
     expect(code).to.equal(1);
   });
 
@@ -43,7 +43,7 @@ it('finds a majority', () => expect(majority).to.equal(2));
 
   it('finds a student\'s file in skeleton/, and fails with its tests', () => {
     const {code, out} = flotilla(['run', 'tests/log.test.ts']);
-    expect(out).to.match(/1 failing[^]*skeleton\/tests\/log\.test\.ts/);
+    expect(out).to.match(/1 failing[^]*This test is not written[^]*skeleton\/tests\/log\.test\.ts/);
     expect(code).to.equal(1);
   });
 

@@ -98,7 +98,8 @@ describe('the Go labs', () => {
       flotilla(['go-labs', makeCheckout(folder, text), '2C', '--grep', 'a voter crashes, and']);
     expect(code).to.equal(1);
     expect(out).to.match(/^Raft's guarantees did not hold in 1 of 1 test\./);
-    expect(out).to.include('RequestVoteReply Term=1 VoteGranted=true').and.include('S1 is server 0');
+    expect(out).to.include('RequestVoteReply Term=1 VoteGranted=true');
+    expect(out).to.include('S1 is server 0');
     const replay = flotilla(splitCommand(/npx flotilla (replay .*)/.exec(out)![1]!, 'Replay'));
     expect(replay.out).to.include('0 stands').and.include('Election Safety is broken');
     expect(replay.out).to.not.include('chosenTiming');
