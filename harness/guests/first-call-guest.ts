@@ -53,7 +53,7 @@ const CALLS: Record<string, () => object> = {
 export function boot(context: GuestContext): Guest {
   return {
     receive: () => undefined,
-    call: (callId, method) => void Promise.resolve(CALLS[method]!()).then(seen => {
+    call: (callId, _method, first) => void Promise.resolve(CALLS[String(first)]!()).then(seen => {
       // The answer is text, because JSON has no NaN and no undefined.
       const texts = Object.entries(seen).map(([name, value]) =>
         [name, typeof value === 'string' ? JSON.stringify(value) : String(value)]);

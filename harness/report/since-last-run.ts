@@ -27,8 +27,8 @@ export function sinceLastRun(
     return verdict !== undefined && (verdict === 'passed') !== (result.verdict === 'passed');
   });
   const lines = [
-    ...group('pass now', changed.filter(({verdict}) => verdict === 'passed'), look),
-    ...group('do not pass any more', changed.filter(({verdict}) => verdict !== 'passed'), look),
+    ...group('started passing', changed.filter(({verdict}) => verdict === 'passed'), look),
+    ...group('stopped passing', changed.filter(({verdict}) => verdict !== 'passed'), look),
   ];
   return lines.length === 0 ? ['Since the last save, the same tests pass.'] : lines;
 }

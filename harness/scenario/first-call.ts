@@ -19,7 +19,8 @@ export function firstCall(title: string, {calls, situation, expected}: FirstCall
   const options = {name: `first-${method.toLowerCase()}`, points: 0, isUngraded: true};
   scenario(title, options, async ({world, addBox}) => {
     addBox('firstCall', 'S1', ['S1']);
-    const answer = world.call('S1', method, []);
+    // A call named just 'append' or 'read' would be checked as a client's.
+    const answer = world.call('S1', `${method}()`, [method]);
     await world.run(world.nowMs);
     if (answer.value === undefined) await world.run(1_000);
     const seen = JSON.parse(answer.value ?? '{}') as Record<string, string>;

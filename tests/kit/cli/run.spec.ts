@@ -43,8 +43,13 @@ it('finds a majority', () => expect(majority).to.equal(2));
 
   it('finds a student\'s file in skeleton/, and fails with its tests', () => {
     const {code, out} = flotilla(['run', 'tests/log.test.ts']);
-    expect(out).to.match(/1 failing[^]*This test is not written[^]*skeleton\/tests\/log\.test\.ts/);
+    expect(out).to.match(/1 failing[^]*skeleton\/tests\/log\.test\.ts/);
     expect(code).to.equal(1);
+  });
+
+  it('calls an unwritten test a test', () => {
+    const {out} = flotilla(['run', 'tests/log.test.ts', '--subject', 'reference']);
+    expect(out).to.include('This test is not written yet');
   });
 
   it('names an import that leads nowhere', () => {

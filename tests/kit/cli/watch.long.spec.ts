@@ -89,7 +89,7 @@ describe('--watch', () => {
 
   it('begins with a test that failed last time', async () => {
     writeLonger(broken());
-    const [, title] = /\d+ do not pass any more: (.{20})/.exec(await watching.nextRun()) ?? [];
+    const [, title] = /\d+ stopped passing: (.{20})/.exec(await watching.nextRun()) ?? [];
     writeLonger(right.padEnd(broken().length));
     expect(await watching.nextRun()).to.contain(`\nPasses now: ${title}`);
   });
