@@ -79,7 +79,8 @@ export function standingLine({unit, state, steps, changedFiles}: Standing): stri
   if (state === 'done' && changedFiles.length === 0) return `Done: ${unit.heading}`;
   const done = steps.filter(tally => tally.state === 'done').map(({step}) => step.number);
   if (done.length === 0) return `Begun: ${unit.heading}`;
-  return done.length === 1 ? `Step ${done[0]} is done.` : `Steps ${done.join(', ')} are done.`;
+  if (done.length === 1) return `Step ${done[0]} is done.`;
+  return `Steps ${done.slice(0, -1).join(', ')} and ${done.at(-1)} are done.`;
 }
 
 function fitted(texts: readonly string[], look: Look, width = WIDTH): readonly string[] {

@@ -20,5 +20,5 @@ export function capLines(results: readonly ScenarioResult[], cap: number): reado
   }
   if (labs.size === 0) return wrap(capInWords(cap), WIDTH);
   return wrap(`While lab ${[...labs].join(' or ')} can lose data, your course gives it at most ` +
-    `${percent(cap)} of its points.`, WIDTH);
+    `${percent(cap)} of its points in grading.`, WIDTH);
 }

@@ -28,14 +28,14 @@ export function notWrittenLines(
     else known.count += 1;
   }
   const all = [...functions.values()];
-  const first = all[0];
-  if (first === undefined) return [];
+  if (all.length === 0) return [];
+  const earliestLab = Math.min(...all.map(({todo}) => todo.lab));
   const them = all.length === 1 ? 'it' : 'them';
   const waits = waiting.length === 1 ? 'waits' : 'wait';
   return [
     ...alignColumns(all.map(each => row(each, all.length > 1))),
     `${counted(waiting.length, 'test')} ${waits} for ${them}. `
-      + `Start with ${handoutFor(first.todo.lab, waiting, labNames)}.`,
+      + `Start with ${handoutFor(earliestLab, waiting, labNames)}.`,
   ];
 }
 

@@ -197,10 +197,23 @@ class FailureWriter {
 
   private steps(most: number): string[] {
     if (this.options.story !== undefined) return [...this.options.story];
-    if (this.report.parts.code !== undefined) return [];
+    if (this.report.parts.code !== undefined) return this.prints(Math.ceil(most / 2));
     const shown = stepsThatMatter(this.report, most);
     if (shown.length === 0) return [];
     return [this.heading('The last steps'), ...indent(this.stepLines(shown))];
+  }
+
+  /** A failure that is told as code has no steps, which would show the student's output. */
+  private prints(most: number): string[] {
+    const printed = this.report.trace.steps.flatMap(step =>
+      step.kind === 'effect' && step.effect.kind === 'log' ? [step.effect.line] : []);
+    if (printed.length === 0) return [];
+    const shown = printed.slice(-most).map(line => tidy(line, this.options));
+    const ellipsis = tidy('…', this.options);
+    return [
+      this.heading('The last console.log lines of the whole test'),
+      ...indent(shown.map(line => cut(line, FAILURE_WIDTH - 2, ellipsis))),
+    ];
   }
 
   private stepLines(shown: readonly ShownStep[]): string[] {

@@ -32,7 +32,7 @@ export function fullTitleOf(one: ScenarioDefinition): string {
 
 /** To two decimals: the rows of a table share its points equally. */
 export function pointsOf(scenarios: readonly {readonly points: number}[]): number {
-  return Number(scenarios.reduce((total, {points}) => total + points, 0).toFixed(2));
+  return Math.round(scenarios.reduce((total, {points}) => total + points, 0) * 100) / 100;
 }
 
 export function listLines(scenarios: readonly ScenarioDefinition[], look: Look): readonly string[] {

@@ -90,8 +90,8 @@ export function notesOnTimes(
     lateRuleInWords(policy.late).length > 0;
   const column = due.length === 1 ? `submitted_at_${due[0]!.number}` : 'submitted_at';
   return [
-    ...naming('Late or not by the times of their files alone, since no roster (submitted_at) ' +
-      'says when these were handed in', marked(undefined)),
+    ...naming('No roster (submitted_at) says when these were handed in, so their files\' times ' +
+      'decide who is late', marked(undefined)),
     ...!isMarkUsed ? [] : [
       'Canvas\' own mark says who is late, by the due date that is set there. If Canvas has a ' +
         'late policy too, it takes a second penalty off these points: use only one of the two',

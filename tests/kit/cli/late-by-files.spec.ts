@@ -11,7 +11,7 @@ describe('times of files', () => {
     notesOnTimes([{name: 'kim', path: '/class/kim', ...about}], allLabs(), by);
 
   it('are said to decide where nothing else says when a lab was handed in', () => {
-    expect(told({}).join()).to.match(/^Late or not by the times of their files alone, .*: kim$/);
+    expect(told({}).join()).to.match(/^No roster .* their files' times decide who is late: kim$/);
     expect(told({submittedAtByLab: {1: '2026-11-01T10:00Z'}})).to.have.length(1);
     expect(told({submittedAtByLab: {5: '2026-11-01T10:00Z'}})).to.deep.equal([]);
   });

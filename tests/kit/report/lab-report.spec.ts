@@ -2,6 +2,7 @@
 import {expect} from 'chai';
 import type {LabReportOptions} from '../../../harness/report/lab-report';
 import {LabReport} from '../../../harness/report/lab-report';
+import {pointsOf} from '../../../harness/report/scenario-list';
 import {LabFailure} from '../../../harness/world/lab-failure';
 import {expectGolden} from './golden';
 import {costStory, safetyStory} from './stories';
@@ -34,6 +35,31 @@ function lab4(report: LabReport): void {
   }));
   report.result(safetyStory());
 }
+
+describe('a lab that also waits for an earlier lab', () => {
+  it('sends the student to the earlier one', () => {
+    const notWritten = {lab: 4, functionName: 'takeCommitted', file: null, line: null};
+    const text = printed(report => {
+      report.result(waiting('becomeCandidate', 25));
+      report.result(waiting('', 0, {shown: outcome({verdict: 'not written', notWritten})}));
+      report.end();
+    });
+
+    expect(text).to.include('Start with the handout of lab 4.');
+  });
+});
+
+describe('the points of a report', () => {
+  it('are rounded in the summary as in the last lines', () => {
+    const test = passed({points: 0.075});
+    const text = printed(report => {
+      report.result(test);
+      report.end();
+    });
+
+    expect(text).to.include(`of ${pointsOf([test])} points`);
+  });
+});
 
 describe('the report of a lab', () => {
   it('shows passes, failures, points and the sum', () => {

@@ -17,6 +17,19 @@ function textOf(result: ScenarioResult, look = UNICODE): string {
   return `${renderFailure(result, {...look, tracePath: 'traces/it.html'}).join('\n')}\n`;
 }
 
+describe('a failure that is told as code', () => {
+  it('shows the last lines that the student has printed', () => {
+    const parts = {...contractStory().shown.failure!.parts, code: ['log.append(entry);']};
+    const run = new TraceBuilder();
+    for (let n = 1; n <= 50; n++) run.effect('S1', {kind: 'log', line: `print ${n}\u001b[2J`});
+    const text = textOf(failed(parts, {trace: run.trace}));
+
+    expect(text.match(/print \d+/g)).to.deep.equal([47, 48, 49, 50].map(n => `print ${n}`));
+    expect(text).to.not.include('\u001b');
+    expect(textOf(failed(parts))).to.not.include('console.log');
+  });
+});
+
 describe('the text of a failure', () => {
   for (const [kind, story] of Object.entries(STORIES)) {
     it(`of kind ${kind} is as in its golden file`, () => {

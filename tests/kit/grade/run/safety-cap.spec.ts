@@ -113,6 +113,7 @@ describe('students of a course with a cap', () => {
     const slip = result(3, failure({rule: 'match-index-rises'}));
     expect(capLines([slip], 0.7).join(' ')).to.include(RULE);
     expect(capLines([slip, result(4, failure({rule: 'commits-by-majority'}))], 0.7).join(' '))
-      .to.equal('While lab 4 can lose data, your course gives it at most 70 % of its points.');
+      .to.equal('While lab 4 can lose data, your course gives it at most 70 % of its points ' +
+        'in grading.');
   });
 });
