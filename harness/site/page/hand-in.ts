@@ -35,7 +35,8 @@ export function downloadHandIn(work: SavedWork, site: StartData): void {
       makeTag('code', {id: 'checksum'}, checksum), '.'),
     paragraph(makeTag('strong', {}, 'Nothing has been sent. '), upload,
       ' Your feedback will show this checksum if these files were graded.'),
-    paragraph('The zip is also your backup. Open it here under Files, or in a local copy with ',
+    paragraph('The zip is also your backup, except for the warm-up. Open it here under Files, ',
+      'or in a local copy with ',
       makeTag('code', {}, 'npx flotilla unpack hand-in.zip'), '.'));
   link.click();
 }

@@ -5,7 +5,7 @@
  * Read next: main.ts, which has the actions.
  */
 import type {TestTask} from '../engine/messages';
-import {button, makeTag} from './elements';
+import {button, makeTag, showDialog} from './elements';
 import type {Child} from './elements';
 
 export type TestScope = Omit<TestTask, 'kind' | 'lab'>;
@@ -13,6 +13,7 @@ export type TestScope = Omit<TestTask, 'kind' | 'lab'>;
 export interface Actions {
   goTo(path: string, line?: number): void;
   test(lab: string | undefined, scope: TestScope): void;
+  testVerbosely(): void;
   replay(token: string): void;
   canPlay(name: string): boolean;
   play(name: string): void;
@@ -25,15 +26,29 @@ const PAGE = /\b(?:labs\/[\w/-]+|docs\/[\w-]+|HANDOUT)\.md/;
 const TRACE = /\btraces\/[\w.+~-]+\.html/;
 const PROGRAM = /\b(?:npm (?:test|run cluster)(?: --(?= ))?|npx flotilla(?: [a-z][a-z-]+)?)/;
 const ARGUMENTS = /(?: \w(?:[\w./+~-]*\w)?)?(?: --[a-z]+(?: "[^"\n]*"| \w[\w-]*)?)*/;
-const LINKED = new RegExp(
-  `(${PROGRAM.source}${ARGUMENTS.source}|${PLACE.source}|${PAGE.source}|${TRACE.source})`);
+const VERBOSE = '--verbose';
+const LINKED = new RegExp(`(${PROGRAM.source}${ARGUMENTS.source}|${PLACE.source}|` +
+  `${PAGE.source}|${TRACE.source}|${VERBOSE})`);
 
 export function linkText(text: string, actions: Actions): readonly Child[] {
   // With a group in the pattern, every second piece is a match.
   return text.split(LINKED).map((piece, n) => (n % 2 === 0 ? piece : createLink(piece, actions)));
 }
 
+/** The form takes a token, or a whole command from a page of feedback. */
+export function createReplayForm(actions: Actions): HTMLElement {
+  const input = makeTag('input', {placeholder: 'npx flotilla replay …', required: true, size: 40});
+  const onsubmit = (event: Event): void => {
+    event.preventDefault();
+    const words = input.value.trim().split(/\s+/);
+    actions.replay(words[words.indexOf('replay') + 1] ?? '');
+  };
+  return makeTag('form', {className: 'row', onsubmit},
+    makeTag('label', {}, 'A run from your feedback ', input), makeTag('button', {}, 'Replay'));
+}
+
 function createLink(text: string, actions: Actions): Child {
+  if (text === VERBOSE) return button(text, () => actions.testVerbosely(), 'link command');
   if (PROGRAM.test(text)) {
     const act = findAction(text, actions);
     if (act !== undefined) return button(text, act, 'link command');
@@ -52,7 +67,10 @@ function findAction(command: string, actions: Actions): (() => void) | undefined
   if (verb === 'status') return () => actions.showProgress();
   if (verb === 'hand-in') return () => actions.handIn();
   if (verb === 'play' && word && actions.canPlay(word)) return () => actions.play(word);
-  if (verb === 'replay' && word && options.length === 0) return () => actions.replay(word);
+  if (verb === 'replay' && options.length === 0) {
+    if (word) return () => actions.replay(word);
+    return () => showDialog('Replay', createReplayForm(actions));
+  }
   const scope = verb === 'test' ? readScope(options) : undefined;
   return scope && (() => actions.test(word, scope));
 }

@@ -77,6 +77,10 @@ class LabsPage implements Actions {
     this.tests.choose(scope);
   }
 
+  testVerbosely(): void {
+    this.test(undefined, {...this.tests.scope, isVerbose: true});
+  }
+
   canPlay(name: string): boolean {
     return /-s\d+-/.test(name) || site.lectures.some(lecture => lecture.name === name);
   }
@@ -98,7 +102,8 @@ class LabsPage implements Actions {
   showProgress(): void {
     const others = site.otherLabs.map(lab => paragraph(`${lab} needs the command line.`));
     showDialog('Progress', this.printTask({kind: 'status'}),
-      paragraph('Tests that cannot run in a browser earn no points here.'), ...others);
+      paragraph('These points count only the public tests that can run in a browser. A course\'s ' +
+        'grader also runs the others and hidden ones, so a grade may differ.'), ...others);
   }
 
   handIn(): void {
@@ -172,11 +177,15 @@ function showSaved(isSaved: boolean): void {
 }
 
 function showLectures(): void {
-  const lectures = site.lectures.toSorted((first, second) => first.lab - second.lab);
+  const lectures = site.lectures.map(lecture => {
+    const opened = site.units.find(unit => unit.kind === 'core' && unit.lecture === lecture.name);
+    return {...lecture, lab: opened?.lab.number ?? lecture.lab};
+  });
+  lectures.sort((first, second) => first.lab - second.lab);
   showDialog('Lectures',
     paragraph('These are recordings of the kit\'s solution. Each has its own address, for slides.'),
-    makeTag('ul', {}, ...lectures.map(({name, title}) =>
-      makeTag('li', {}, makeTag('a', {href: `watch/${name}.html`, target: '_blank'}, title)))));
+    makeTag('ul', {}, ...lectures.map(({name, title, lab}) => makeTag('li', {}, `Lab ${lab}: `,
+      makeTag('a', {href: `watch/${name}.html`, target: '_blank'}, title)))));
 }
 
 new LabsPage().start();

@@ -8,7 +8,7 @@ import {legibleText} from '../../report/markup';
 import type {TestVerdict} from '../engine/messages';
 import {button, byId, makeTag, showDialog} from './elements';
 import type {Child} from './elements';
-import {linkText} from './linked-text';
+import {createReplayForm, linkText} from './linked-text';
 import type {Actions} from './linked-text';
 
 /** A longer text would slow down the page. Its end is kept, because that has the result. */
@@ -55,10 +55,11 @@ export function showVerdict(text: string, state: 'running' | 'passed' | 'failed'
 
 export function showTestList(tests: readonly TestVerdict[], actions: Actions): void {
   const groups = [...new Set(tests.map(test => test.group))];
-  showDialog(`Tests: ${sumUpVerdicts(tests)}`, ...groups.flatMap(group => [
+  const rows = groups.flatMap(group => [
     makeTag('h3', {}, group),
     ...tests.filter(test => test.group === group).map(test => createRow(test, actions)),
-  ]));
+  ]);
+  showDialog(`Tests: ${sumUpVerdicts(tests)}`, createReplayForm(actions), ...rows);
 }
 
 function createRow(test: TestVerdict, actions: Actions): HTMLElement {

@@ -55,7 +55,7 @@ export class TestsPanel {
     };
   }
 
-  private get scope(): TestScope {
+  get scope(): TestScope {
     return JSON.parse(this.menu.value) as TestScope;
   }
 

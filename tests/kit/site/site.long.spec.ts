@@ -91,6 +91,7 @@ describe('a course\'s site', () => {
     afterEach(() => expect(shared.student.errors).to.deep.equal([]));
     after(() => shared.context.close());
     describe('has a warm-up', () => testWarmUp(shared));
+    describe('stands in for a terminal', () => testCommands(shared));
     describe('runs any code', () => testAnyCode(shared));
     describe('has labs', () => testLabs(shared));
   });
@@ -143,7 +144,11 @@ function testOpening(shared: Shared) {
     await student.sees('#page', 'quiz election (command line only)');
     await page.click('text="Handout"');
     await student.sees('#page', 'Back to Lab 5');
+    await student.press('npx flotilla replay');
+    await student.sees('dialog', 'from your feedback');
+    await student.press('Close');
     await student.press('Lectures');
+    await student.sees('dialog', /Lab 1: Three logs.*Lab 5: Figure 7/);
     const [lecture] =
       await Promise.all([page.waitForEvent('popup'), page.click('[href$="/figure-8.html"]')]);
     expect(await lecture.innerText('h1')).to.include('Figure 8');
@@ -306,6 +311,32 @@ function testWarmUp(shared: Shared) {
     await student.sees('.cm-lintRange-error', 'votedFro');
     await student.sees('#verdict', '1 type error');
     expect(await student.report()).to.include('Did you mean \'votedFor\'');
+  });
+}
+
+function testCommands(shared: Shared) {
+  it('and explains every problem of the chosen tests', async () => {
+    const {student} = shared;
+    await student.paste(VOTE);
+    await student.page.selectOption('#scope', {index: 2});
+    expect((await student.report()).match(/Hint/g)).to.have.length(1);
+    await student.press('--verbose', '#report');
+    expect((await student.report()).match(/Hint/g)).to.have.length(2);
+    expect(await student.verdict()).to.equal('0 passed, 2 failed');
+  });
+
+  it('and replays a pasted command or token', async () => {
+    const {student} = shared;
+    const [command, token] = /npx flotilla replay (\S+)/.exec(await student.report())!;
+    const answersByInput =
+      {[`Replay  ${command} `]: 'no leader', [token!]: 'no leader', nonsense: 'replay token'};
+    for (const [input, answer] of Object.entries(answersByInput)) {
+      await student.press('List');
+      await student.page.getByLabel('A run from your feedback').fill(input);
+      await student.press('Replay', 'dialog');
+      await student.sees('dialog pre', answer);
+      await student.press('Close');
+    }
   });
 }
 
