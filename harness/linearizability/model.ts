@@ -3,7 +3,7 @@
  *
  * Promises: models are pure. The same state, input and output always give the same answer, and no
  * state is ever changed in place, so the search may come back to any state it has seen.
- * Read next: kv-model.ts, the store of lab 7; register-model.ts, the smallest one.
+ * Read next: kv-model.ts, the store of lab 7.
  */
 
 /** The answer of `step` to an output that cannot be. */

@@ -5,7 +5,7 @@
  * Read next: the specs.
  */
 import {expect} from 'chai';
-import {citations, isInThePaper} from '../../../harness/protocols/raft/checks/paper-sections';
+import {citations, isInThePaper} from './paper-sections';
 import {FIRST_LINES} from '../../../harness/report/render-failure';
 import {LabFailure} from '../../../harness/world/lab-failure';
 import type {FailureKind, FailureParts} from '../../../harness/world/lab-failure';

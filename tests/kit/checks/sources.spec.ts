@@ -6,7 +6,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {
   citations, isInThePaper, PAPER,
-} from '../../../harness/protocols/raft/checks/paper-sections';
+} from './paper-sections';
 import {root} from '../../../harness/host/register.js';
 import {allLabs, folderOf} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';

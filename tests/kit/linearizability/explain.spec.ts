@@ -1,12 +1,12 @@
 /** What a person is told about a violation. Read next: golden/*.txt. */
 import {expect} from 'chai';
 import fc from 'fast-check';
-import {citations, isInThePaper} from '../../../harness/protocols/raft/checks/paper-sections';
+import {citations, isInThePaper} from '../checks/paper-sections';
 import {checkLinearizable} from '../../../harness/linearizability/check';
 import {explain} from '../../../harness/linearizability/explain';
 import type {ExplainOptions} from '../../../harness/linearizability/explain';
 import {kvModel} from '../../../harness/linearizability/kv-model';
-import {registerModel} from '../../../harness/linearizability/register-model';
+import {registerModel} from './register-model';
 import {FIRST_LINES, renderFailure} from '../../../harness/report/render-failure';
 import type {FailureParts} from '../../../harness/world/lab-failure';
 import {bySize} from '../full-size';

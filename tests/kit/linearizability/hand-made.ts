@@ -7,7 +7,7 @@
  */
 import type {Operation} from '../../../harness/linearizability/history';
 import type {KvInput, KvOutput} from '../../../harness/linearizability/kv-model';
-import type {RegisterInput, RegisterOutput} from '../../../harness/linearizability/register-model';
+import type {RegisterInput, RegisterOutput} from './register-model';
 
 export type KvOperation = Operation<KvInput, KvOutput>;
 export type RegisterOperation = Operation<RegisterInput, RegisterOutput>;

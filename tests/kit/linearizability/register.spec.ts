@@ -1,7 +1,7 @@
 /** Histories of one register, by hand. Read next: kv.spec.ts. */
 import {expect} from 'chai';
 import {checkLinearizable} from '../../../harness/linearizability/check';
-import {registerModel} from '../../../harness/linearizability/register-model';
+import {registerModel} from './register-model';
 import {registerHistory} from './hand-made';
 
 interface Row {

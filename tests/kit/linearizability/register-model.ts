@@ -4,8 +4,8 @@
  * Promises: it begins with 0, and it is one part: nothing is cut.
  * Read next: kv-model.ts.
  */
-import type {Model, Refused, Unknown} from './model';
-import {REFUSED, UNKNOWN} from './model';
+import type {Model, Refused, Unknown} from '../../../harness/linearizability/model';
+import {REFUSED, UNKNOWN} from '../../../harness/linearizability/model';
 
 export type RegisterInput =
   | {readonly op: 'read'}

@@ -4,7 +4,7 @@
  * Every source that a check, a test or a file of yours names is looked up here, so that nobody is
  * sent to a section that does not exist.
  * Paper: "In Search of an Understandable Consensus Algorithm (Extended Version)".
- * Read next: index.ts.
+ * Read next: sources.spec.ts.
  */
 
 /** Section or figure, and what a reader finds there. */
