@@ -12,7 +12,8 @@ import path from 'node:path';
 import {buildFolder} from '../../../../harness/host/folders.js';
 import {Watchdog} from '../../../../harness/host/watchdog';
 import {IS_FULL_SIZE, casesToTest} from '../../full-size';
-import {fixFirstFor, fixFirstInStep, nameFirst} from './named-first';
+import {nameOf} from './listed';
+import {caughtInOwnLab, fixFirstFor, fixFirstInStep, isPlaceOf, nameFirst} from './named-first';
 import type {Named, Solution} from './named-first';
 
 /** The share is that of the mutants whose function must be in the first place. */
@@ -71,8 +72,11 @@ describe('the function to fix first', () => {
   }
 
   it('is only a suspect if it lacks a statement that another function could have.', async () => {
-    const [found] = await nameFirst(['reference', '7d', 114, 1], watchdog);
-    expect(found).to.include({isNamed: false, rank: 1});
+    const mutant = caughtInOwnLab(file => file === 'driver.ts').find(made =>
+      nameOf(made).endsWith("Driver.step: left out in `if (input.kind === 'timer')`"))!;
+    const {named} = await fixFirstFor(mutant, '7d', watchdog);
+    expect(named!.isUnsure).to.equal(true);
+    expect(isPlaceOf(mutant, named!.otherPlaces![0]!)).to.equal(true);
   });
 
   it('is also found from the tests of a single step of the page.', async () => {
