@@ -141,7 +141,7 @@ async function build(
   }
   for (const change of release.changes) print(`  for students: ${change}`);
   print(`Release ${number} is committed in ${out}. Push it, or give students ${out}.zip, which ` +
-    'updates a copy.');
+    'updates a copy. If you have a site, build it again.');
 }
 
 function commentsOf(word: string): Comments {

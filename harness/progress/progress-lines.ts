@@ -75,7 +75,7 @@ function taskOf({standing, step}: Next): string {
 
 /** Says how far a run has brought a unit. */
 export function standingLine({unit, state, steps, changedFiles}: Standing): string {
-  if (state === 'waiting') return `Ready for you: ${unit.heading}. Its tests wait for your code.`;
+  if (state === 'waiting') return `${unit.heading}: its tests wait for your code.`;
   if (state === 'done' && changedFiles.length === 0) return `Done: ${unit.heading}`;
   const done = steps.filter(tally => tally.state === 'done').map(({step}) => step.number);
   if (done.length === 0) return `Begun: ${unit.heading}`;

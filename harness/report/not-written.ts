@@ -43,7 +43,8 @@ function row({todo, section, count}: Waiting, several: boolean): string[] {
   const place = todo.file === null ? ''
     : todo.line === null ? todo.file : `${todo.file}:${todo.line}`;
   const share = several ? counted(count, 'test') : '';
-  return [`not written yet: ${todo.functionName}()`, place, `(${section})`, share];
+  const missing = todo.functionName === 'describe' ? 'your tests' : `${todo.functionName}()`;
+  return [`not written yet: ${missing}`, place, `(${section})`, share];
 }
 
 /** The handout of the function's lab: that of its part, if the scenarios are of the same lab. */

@@ -18,6 +18,7 @@ import {progress} from '../system/progress';
 
 /** Files that take longest, by the list at the end of a whole run. */
 export const LONGEST: readonly string[] = [
+  'site/engine/worker', 'site/site',
   'diagnosis/repair', 'house/lint', 'mutants/mutants', 'install/installed-kit', 'alternatives/kv',
   'alternatives/alternatives', 'handout/handout-command', 'runtime/supervision',
   'grade/engine/one-score', 'alternatives/electives', 'attacks/attacks', 'quiz/exam',

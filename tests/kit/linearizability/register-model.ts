@@ -2,7 +2,7 @@
  * One register of numbers: read, write, compare-and-set. The smallest model worth checking.
  *
  * Promises: it begins with 0, and it is one part: nothing is cut.
- * Read next: kv-model.ts.
+ * Read next: register.spec.ts.
  */
 import type {Model, Refused, Unknown} from '../../../harness/linearizability/model';
 import {REFUSED, UNKNOWN} from '../../../harness/linearizability/model';

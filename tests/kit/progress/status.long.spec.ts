@@ -46,7 +46,7 @@ describe('a student\'s progress', () => {
       return text;
     };
     try {
-      expect(await nextRuns()).to.match(/Ready for you.*write lastIndex/s).and.not.include('fail');
+      expect(await nextRuns()).to.match(/for your code.*write lastIndex/s).and.not.include('fail');
       save('log.ts', 'reference');
       expect(await nextRuns())
         .to.match(/Step 2 is done.*on to log, step 3.*Done: Lab 1.*write createEndpoint/s);
