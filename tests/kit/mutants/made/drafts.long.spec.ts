@@ -74,6 +74,8 @@ async function followReport(lab: string, mistakes: readonly MadeMutant[]) {
   const draft = writeDraft(mistakes);
   const {out: report} = flotilla(['test', lab, '--subject', draft.path], {CI: ''});
   draft.clean();
+  // Mistakes in the code for snapshots show only in 7b.
+  if (report.includes('Done: Lab 7a')) return undefined;
   const [, label, name, file] = /^(Fix first|Suspects): +(\S+) \(mine\/(.*?):/m.exec(report) ?? [];
   // A token and a story's file both begin with the lab, the test and the seed.
   const [, run] = /flotilla replay \S*?(\d+-\S+?-s\d+)/.exec(report)!;
@@ -93,8 +95,12 @@ describe('a draft with generated mistakes', () => {
   const results: object[] = [];
 
   for (const {lab, number} of DRAFTS) {
-    it(`gets a report of one screen: lab ${lab}, draft ${number}`, async () => {
+    it(`gets a report of one screen: lab ${lab}, draft ${number}`, async function () {
       const result = await followReport(lab, drawMistakes(lab, number));
+      if (result === undefined) {
+        this.test!.title += ' (its mistakes belong to a later part)';
+        this.skip();
+      }
       results.push(result);
       if (IS_FULL_SIZE) {
         fs.writeFileSync(path.join(buildFolder, 'drafts.json'), JSON.stringify(results, null, 2));
