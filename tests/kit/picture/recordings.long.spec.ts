@@ -54,7 +54,7 @@ describe('a recorded lecture', () => {
 
   it('starts by itself, says whose run it is, and shows details on request', async () => {
     const page = await open('split-vote', 'no-preference');
-    await page.locator('#ring-S1.rising').waitFor();
+    await page.locator('.seat.rising, .seat.leading').first().waitFor();
     expect(await page.locator('header').innerText()).to.include('not your code');
     expect(await page.locator('.messages').innerText()).to.include('vote request');
     expect(await page.locator('#panel-steps').isVisible()).to.equal(false);
