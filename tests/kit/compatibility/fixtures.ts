@@ -11,7 +11,8 @@ import {unpack} from './archive';
 const FIXTURES = path.join(__dirname, 'fixtures');
 
 /** The commits of the releases whose fixtures are here, the first one first. */
-export const RELEASES: readonly string[] = ['25e3bf6'];
+export const RELEASES: readonly string[] =
+  ['25e3bf6', '86a432e', 'f6ca0da4', '94adf01a', '62d3b6ca'];
 
 /** A file that is kept as it is. */
 export function fixture(release: string, name: string): string {

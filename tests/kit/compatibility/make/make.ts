@@ -12,6 +12,7 @@ import {makeClassWithRoster} from './class-with-roster';
 import {writeCommands} from './commands';
 import {makeCourseWithDownloads} from './course-with-downloads';
 import {makeDataFolders} from './data-folder';
+import {copyManual} from './manual';
 import {declareRaft} from './raft-types';
 import {Release} from './release';
 import {makeTerms} from './terms';
@@ -28,6 +29,10 @@ const MAKERS = {
   tests: async (release: Release, {work}: Places) => {
     copyTests(release, path.join(work, 'tests'));
     return ['tests'];
+  },
+  manual: async (release: Release, {work}: Places) => {
+    copyManual(release, path.join(work, 'manual'));
+    return ['manual'];
   },
   results: async (release: Release, {work, target}: Places) => {
     await makeResults(release, {work, settings: target});

@@ -1,9 +1,12 @@
 /**
  * A checkout of an earlier release, whose own program makes the fixtures.
  */
-import {spawn} from 'node:child_process';
+import {execFileSync, spawn} from 'node:child_process';
 import type {ChildProcess} from 'node:child_process';
+import fs from 'node:fs';
 import path from 'node:path';
+
+const COPIED_AT = new Date('2026-01-01T00:00:00Z');
 
 export class Release {
   constructor(readonly folder: string) {}
@@ -11,6 +14,21 @@ export class Release {
   /** Where a file of the release is. */
   at(...names: readonly string[]): string {
     return path.join(this.folder, ...names);
+  }
+
+  /** Lists the committed files, with '/' between folders. */
+  files(): readonly string[] {
+    const listing = execFileSync('git', ['ls-files', '-z'], {cwd: this.folder, encoding: 'utf8'});
+    return listing.split('\0').filter(file => file !== '');
+  }
+
+  /** Copies files with their paths. They all get one date, so an archive of them repeats. */
+  copyFiles(isWanted: (file: string) => boolean, target: string): void {
+    for (const file of this.files().filter(isWanted)) {
+      const copy = path.join(target, file);
+      fs.cpSync(this.at(file), copy);
+      fs.utimesSync(copy, COPIED_AT, COPIED_AT);
+    }
   }
 
   start(words: readonly string[], cwd: string): ChildProcess {
