@@ -11,5 +11,5 @@ export function copyManual(release: Release, target: string): void {
 
 function isOfManual(file: string): boolean {
   if (/\/(fixtures|golden|samples)\//.test(file)) return false;
-  return file.endsWith('.md') || file.startsWith('docs/examples/');
+  return file.endsWith('.md') || /^(docs\/)?examples\//.test(file);
 }
