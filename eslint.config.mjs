@@ -2,6 +2,7 @@
  * The kit's rules about code. An editor shows them while one types, and `npm run check` runs them.
  *
  * eslint-suppressions.json counts the exceptions in older files.
+ * No rule here may need types, because the cache sees one file at a time. Use .oxlintrc.json.
  * Read next: tests/kit/house/lint/plugin.ts, the rules called flotilla/…; CONTRIBUTING.md.
  */
 import stylistic from '@stylistic/eslint-plugin';
@@ -13,6 +14,8 @@ import tseslint from 'typescript-eslint';
 const require = createRequire(import.meta.url);
 require('./harness/host/register.js');
 const {PROJECTS} = require('./tests/kit/house/lint/checks.ts');
+const {toKitPath} = require('./harness/parts/kit-files.ts');
+const {readOldFiles} = require('./tests/kit/house/lint/old-files.ts');
 const {nondeterministicGlobs, requireLintMatches, requireProjectMatches} =
   require('./tests/kit/house/lint/patterns.ts');
 const {plugin} = require('./tests/kit/house/lint/plugin.ts');
@@ -87,6 +90,7 @@ const NAMED = [
 /** These imitate submissions, so they are written in other people's styles. */
 const SUBMISSIONS = ['tests/*/variants/**', 'tests/kit/alternatives/*/**'];
 const LAB_TESTS = 'tests/[0-9]*/**';
+const OLD_FILES = readOldFiles();
 
 const BLOCKS = [
   // Fixtures are wrong on purpose, or come from earlier releases.
@@ -189,4 +193,5 @@ export default defineConfig(
   includeIgnoreFile(fileURLToPath(new URL('.gitignore', import.meta.url))),
   tseslint.configs.recommended,
   BLOCKS,
+  {files: [file => OLD_FILES.has(toKitPath(file))], rules: {'flotilla/subject-first': 'off'}},
 );

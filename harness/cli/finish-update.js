@@ -17,7 +17,10 @@ const PENDING_FOLDER = 'pending-update';
 /** The file maps each dropped path to git's ids of the texts that it has had. */
 const DROPPED_FILE = 'dropped.json';
 
-/** Returns lines for the student. There are none if no update is waiting. */
+/**
+ * Returns lines for the student. There are none if no update is waiting.
+ * @param {string} root
+ */
 function finishUpdate(root) {
   const pending = path.join(root, PENDING_FOLDER);
   if (!fs.existsSync(path.join(pending, DROPPED_FILE))) return [];
@@ -33,6 +36,12 @@ function finishUpdate(root) {
   ];
 }
 
+/**
+ * @param {string} from
+ * @param {string} to
+ * @param {string} folder
+ * @returns {string[]}
+ */
 function addMissingFiles(from, to, folder) {
   fs.mkdirSync(path.join(to, folder), {recursive: true});
   return fs.readdirSync(path.join(from, folder), {withFileTypes: true}).flatMap(entry => {
@@ -44,7 +53,12 @@ function addMissingFiles(from, to, folder) {
   });
 }
 
-/** Returns false if the file is there with a text that no release had. */
+/**
+ * Returns false if the file is there with a text that no release had.
+ * @param {string} root
+ * @param {string} file
+ * @param {readonly string[]} ids
+ */
 function removeIfReleased(root, file, ids) {
   const place = path.join(root, file);
   if (!fs.existsSync(place) || !fs.statSync(place).isFile()) return true;
@@ -58,6 +72,7 @@ function removeIfReleased(root, file, ids) {
   return true;
 }
 
+/** @param {string} text */
 function gitId(text) {
   return crypto.createHash('sha1').update(`blob ${text.length}\0${text}`, 'latin1').digest('hex');
 }

@@ -9,4 +9,4 @@ for (const line of require('./finish-update.js').finishUpdate(root)) {
 require('../host/register.js');
 require('../host/installed-packages.js').refuseMissingPackages();
 require('../host/installed-packages.js').warnOfOtherVersions();
-require('./main.ts').main(process.argv.slice(2));
+void require('./main.ts').main(process.argv.slice(2));

@@ -7,7 +7,7 @@ const path = require('node:path');
 const course = path.dirname(__dirname);
 const list = path.join(__dirname, 'kit-paths.txt');
 const saved = fs.existsSync(list) ? fs.readFileSync(list, 'utf8').split(/\r?\n/) : [];
-const program = [process.env.FLOTILLA_KIT, ...saved, '../flotilla'].filter(Boolean)
+const program = [process.env.FLOTILLA_KIT ?? '', ...saved, '../flotilla'].filter(Boolean)
   .map(kit => path.resolve(course, kit, 'harness/cli/flotilla.js')).find(fs.existsSync);
 
 if (program === undefined) {

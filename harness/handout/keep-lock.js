@@ -14,7 +14,10 @@ const path = require('path');
 
 const root = path.resolve(__dirname, '../..');
 
-/** The first package in node_modules that differs from the lock, in words. */
+/**
+ * The first package in node_modules that differs from the lock, in words.
+ * @param {{packages: Record<string, {version: string, dev?: true, optional?: true}>}} lock
+ */
 function differenceFrom(lock) {
   for (const [place, {version, dev, optional}] of Object.entries(lock.packages)) {
     if (place === '' || dev || optional) continue;

@@ -10,7 +10,7 @@ const path = require('node:path');
 const {root} = require('./compiler.js');
 const {packageFolder} = require('./folders.js');
 
-/** @param names all that the kit depends on, unless given. */
+/** @param {readonly string[]} names all that the kit depends on, unless given. */
 function refuseMissingPackages(names = dependencies()) {
   const missing = names.find(name => !fs.existsSync(path.join(packageFolder(name), 'package.json')));
   if (missing === undefined) return;
@@ -34,6 +34,7 @@ function dependencies() {
   return Object.keys(readPackage(root).dependencies);
 }
 
+/** @param {string} folder */
 function readPackage(folder) {
   return JSON.parse(fs.readFileSync(path.join(folder, 'package.json'), 'utf8'));
 }

@@ -62,7 +62,7 @@ export async function courseNewCommand(folder: string, options: NewCourseOptions
   const terminal = isAsking
     ? readline.createInterface({input: process.stdin, output: process.stdout}) : undefined;
   const stop = (): Promise<never> => leave(EXIT.interrupted);
-  terminal?.on('SIGINT', stop);
+  terminal?.on('SIGINT', () => void stop());
   const answers = terminal === undefined ? options
     : await askAboutCourse(options, question => terminal.question(question).catch(stop));
   terminal?.close();

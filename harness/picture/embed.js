@@ -6,8 +6,11 @@
 'use strict';
 const {frameAt, shotsOfRuns} = require('./film');
 const {VIEWS, messageLegend} = require('./panels');
+const {NO_FILTER} = require('./step-rows');
 const {DAY_COLOURS, LEGEND_STYLE, NIGHT_COLOURS, VIEW_STYLE} = require('./view-style');
 const {prefersStills} = require('./viewer');
+
+/** @import {Embedded} from './embed.js' */
 
 const LOOP_PAUSE_MS = 3_000;
 /** A hidden tab draws no frames, and the picture waits for it. */
@@ -34,24 +37,35 @@ button { width: 4.5em; font: inherit; }
 <button id="on">Step</button>
 <input id="time" type="range" step="any" aria-label="Time"></div></div>`;
 
+/** @type {WeakMap<Element, Picture>} */
 const picturesByElement = new WeakMap();
 
 class Picture {
   resizes = new ResizeObserver(() => this.draw());
+  /** @type {Map<string, string>} */
+  drawnKeysByView = new Map();
 
+  /**
+   * @param {Element} element
+   * @param {Embedded} embedded
+   */
   constructor(element, {runs, caption, isLooping}) {
     const root = element.shadowRoot ?? element.attachShadow({mode: 'open'});
     const [{timeline, stops}] = runs;
-    Object.assign(this, {root, caption, isLooping, shots: shotsOfRuns(runs)});
+    this.root = root;
+    this.caption = caption;
+    this.isLooping = isLooping;
+    this.shots = shotsOfRuns(runs);
     root.innerHTML = CONTENT;
     this.endMs = this.shots.at(-1)?.endMs ?? 0;
     this.realMs = prefersStills() && stops === undefined ? this.endMs : 0;
     const hasCells = timeline.boxes.some(box => box.states.some(state => state.cells));
     this.part('grid').hidden = timeline.entries.length === 0 && !hasCells;
-    this.part('legend').innerHTML = messageLegend(timeline);
-    this.part('time').max = this.endMs;
-    this.part('time').oninput = ({target}) => {
-      this.realMs = Number(target.value);
+    this.part('legend').innerHTML = String(messageLegend(timeline));
+    this.slider = root.querySelector('input');
+    this.slider.max = String(this.endMs);
+    this.slider.oninput = () => {
+      this.realMs = Number(this.slider.value);
       this.setRunning(false);
     };
     this.part('run').onclick = () => {
@@ -64,10 +78,12 @@ class Picture {
     this.setRunning(!prefersStills());
   }
 
+  /** @param {string} id */
   part(id) {
     return this.root.getElementById(id);
   }
 
+  /** @param {1 | -1} direction */
   stepBy(direction) {
     const stills = this.shots.map(shot => shot.startMs + shot.moveMs);
     if (direction > 0) this.realMs = stills.find(ms => ms > this.realMs) ?? this.endMs;
@@ -75,6 +91,7 @@ class Picture {
     this.setRunning(false);
   }
 
+  /** @param {boolean} isRunning */
   setRunning(isRunning) {
     cancelAnimationFrame(this.request);
     this.isRunning = isRunning;
@@ -83,6 +100,10 @@ class Picture {
     if (isRunning) this.request = requestAnimationFrame(now => this.advance(now, now));
   }
 
+  /**
+   * @param {number} before
+   * @param {number} now
+   */
   advance(before, now) {
     this.realMs += Math.min(FRAME_MS_MAX, now - before);
     if (this.realMs >= this.endMs && !this.isLooping) return this.setRunning(false);
@@ -96,13 +117,15 @@ class Picture {
     const frame = frameAt(this.shots, this.realMs);
     const closing = this.realMs >= this.endMs ? this.caption : undefined;
     this.part('caption').textContent = closing ?? frame.caption;
-    this.part('time').value = this.realMs;
-    for (const name of ['ring', 'grid']) {
+    this.slider.value = String(this.realMs);
+    for (const name of /** @type {const} */ (['ring', 'grid'])) {
       const view = this.part(name);
       const size = {width: view.clientWidth, height: view.clientHeight};
       const key = JSON.stringify([frame.cursor, size]);
-      if (size.width > 0 && key !== view.drawnKey) view.innerHTML = VIEWS[name](frame, size);
-      view.drawnKey = key;
+      if (size.width > 0 && key !== this.drawnKeysByView.get(name)) {
+        view.innerHTML = String(VIEWS[name]({...frame, filter: NO_FILTER}, size));
+      }
+      this.drawnKeysByView.set(name, key);
     }
   }
 
@@ -113,6 +136,10 @@ class Picture {
   }
 }
 
+/**
+ * @param {Element} element
+ * @param {Embedded} embedded
+ */
 function mountPicture(element, embedded) {
   picturesByElement.get(element)?.destroy();
   picturesByElement.set(element, new Picture(element, embedded));

@@ -7,7 +7,9 @@
 const {captionLines} = require('./panels');
 const {eventCaption} = require('./steps');
 const {cursorAtEvent, cursorAtTime, lastReached} = require('./timeline');
-const {Viewer, byId, prefersStills, readingMs, showRunning} = require('./viewer');
+const {Viewer, byId, prefersStills, readingMs, showRunning, targetElement} = require('./viewer');
+
+/** @import {DrawnFlight} from './timeline' */
 
 /** Run looks at the speed again after this much real time. */
 const PIECE_MS = 600;
@@ -20,7 +22,9 @@ class FilePage {
   isRunning = false;
   /** The position of the story's current stop, and the remark that is shown. */
   stop = 0;
+  /** @type {string | undefined} */
   caption = undefined;
+  /** @type {InstanceType<typeof Viewer>} */
   viewer = new Viewer({
     onGrab: () => this.setRunning(false), onMoved: () => this.findStop(),
     onDraw: () => this.showWords(), onKey: id => this.press(id),
@@ -33,13 +37,14 @@ class FilePage {
 
   async start() {
     const {viewer} = this;
-    addEventListener('click', ({target}) => {
-      const button = target.closest('button');
+    addEventListener('click', event => {
+      const button = targetElement(event).closest('button');
       if (['run', 'on', 'back', 'end'].includes(button?.id)) this.press(button.id);
       if (button?.dataset.copy !== undefined) void copy(button);
     });
-    addEventListener('pointerdown', ({target}) => {
-      const flight = viewer.timeline?.flights[target.closest('[data-flight]')?.dataset.flight];
+    addEventListener('pointerdown', event => {
+      const position = targetElement(event).closest('[data-flight]')?.getAttribute('data-flight');
+      const flight = viewer.timeline?.flights[Number(position)];
       if (flight !== undefined) this.goToSending(flight);
     });
     await viewer.load();
@@ -49,6 +54,7 @@ class FilePage {
     if (viewer.state.startsRunning && !prefersStills()) this.setRunning(true, OPENING_MS);
   }
 
+  /** @param {string} id */
   press(id) {
     if (this.viewer.timeline === undefined || byId('run') === null) return false;
     this.setRunning(id === 'run' && !this.isRunning);
@@ -59,6 +65,7 @@ class FilePage {
     else void this.goToStop(by);
   }
 
+  /** @param {boolean} isRunning */
   setRunning(isRunning, delayMs = 0) {
     this.isRunning = isRunning;
     showRunning(isRunning);
@@ -83,7 +90,10 @@ class FilePage {
     byId('play-at')?.replaceChildren(String(Math.floor(cursor.atMs)));
   }
 
-  /** Goes to a neighbouring stop of a story. After its last stop comes the next ending. */
+  /**
+   * Goes to a neighbouring stop of a story. After its last stop comes the next ending.
+   * @param {1 | -1} by
+   */
   goToStop(by) {
     const {viewer} = this;
     const isAtEdge = this.stops[this.stop + by] === undefined;
@@ -98,6 +108,7 @@ class FilePage {
     return viewer.glideToStop(target);
   }
 
+  /** @param {DrawnFlight} flight */
   goToSending({sentEvent}) {
     const {timeline} = this.viewer;
     this.setRunning(false);
@@ -105,6 +116,7 @@ class FilePage {
     this.findStop();
   }
 
+  /** @param {boolean} isEnd */
   jumpTo(isEnd) {
     const {timeline, state: {cursor}} = this.viewer;
     const atMs = this.stops?.at(isEnd ? -1 : 0).atMs;
@@ -113,7 +125,10 @@ class FilePage {
     this.findStop();
   }
 
-  /** A story that has ended starts again. */
+  /**
+   * A story that has ended starts again.
+   * @param {number} delayMs
+   */
   async runStory(delayMs) {
     const {viewer} = this;
     const lastStop = viewer.runs.at(-1).stops.at(-1);
@@ -132,6 +147,7 @@ class FilePage {
   /** Runs up to the failure. If it is there already, it starts again at the beginning. */
   async runTime() {
     const {viewer, viewer: {timeline, state: {cursor: last}}} = this;
+    /** @param {number} atMs */
     const sinceOf = atMs => cursorAtTime(timeline, atMs - MARKED_MS).event;
     if (viewer.cursor.atMs >= last.atMs) viewer.show(cursorAtEvent(timeline, timeline.firstEvent));
     while (viewer.cursor.atMs < last.atMs) {
@@ -146,7 +162,10 @@ class FilePage {
   }
 }
 
-/** The text is selected too, because a browser may deny a file the clipboard. */
+/**
+ * The text is selected too, because a browser may deny a file the clipboard.
+ * @param {HTMLButtonElement} button
+ */
 async function copy(button) {
   const code = byId(button.dataset.copy);
   getSelection().selectAllChildren(code);

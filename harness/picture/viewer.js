@@ -11,35 +11,63 @@ const {NO_FILTER, nextListed, readStepFilter} = require('./step-rows');
 const {timeAtShare} = require('./strip');
 const {cursorAtEvent, cursorAtTime} = require('./timeline');
 
+/** @import {ShownRun} from './packed-run' */
+/** @import {ViewName} from './panels' */
+/** @import {RingOptions} from './ring' */
+/** @import {Cursor} from './timeline' */
+
+/**
+ * @typedef {object} Hooks
+ * @property {(view: Element, html: string) => void} [put] replaces the ring.
+ * @property {() => void} [onGrab] is called when a person starts to move through time.
+ * @property {() => unknown} [onMoved] is called when they let go.
+ * @property {() => void} [onDraw] follows every drawing.
+ * @property {(id: string) => boolean | void} onKey returns false if the key has no use.
+ */
+
+/**
+ * @typedef {object} PageState The kit writes this into the page with `packedElement`.
+ * @property {Cursor} [cursor]
+ * @property {readonly string[]} [switchable]
+ * @property {string} [remark]
+ * @property {boolean} [startsRunning]
+ * @property {boolean} [stopsRun]
+ * @property {boolean} [isGivenAhead]
+ */
+
 /** Presenting draws each view this much smaller, and lets the browser enlarge it. */
 const PRESENTING_ZOOM = 1.4;
 const CALM_ZOOM = 1.25;
 /** With reduced motion a run is shown in stills, this far apart. */
 const STILL_MS = 600;
+/** @type {Record<string, string>} */
 const BUTTONS_BY_KEY = {
   ArrowRight: 'on', PageDown: 'on', ArrowLeft: 'back', PageUp: 'back', Home: 'start', End: 'end',
 };
 const PRESENTING_COOKIE = 'flotilla-type=large';
 
+/** @param {string} id */
 const byId = id => document.getElementById(id);
+/** @param {Event} event */
+const targetElement = event => /** @type {HTMLElement} */ (event.target);
 
 class Viewer {
-  /** The runs of the page, the position of the one that is shown, and the moment in it. */
+  /** @type {readonly ShownRun[]} */
   runs = [];
+  /** The position of the run that is shown. */
   shown = 0;
+  /** @type {Cursor} */
   cursor = {event: 0, atMs: 0};
-  /** The page's own data, and options of the ring. */
+  /** @type {PageState} */
   state = {};
+  /** @type {RingOptions} */
   ringOptions = {};
   #packed = '';
   #glides = 0;
   #drawnKeys = new WeakMap();
   #resizes = new ResizeObserver(() => this.draw());
 
-  /**
-   * @param hooks `put(element, html)` replaces the ring. `onGrab()` is called when a person starts
-   * to move through time, and `onMoved()` when they let go. `onDraw()` follows every drawing.
-   */
+  /** @param {Hooks} hooks */
   constructor(hooks) {
     this.hooks = hooks;
     document.documentElement.classList.add('live');
@@ -54,12 +82,14 @@ class Viewer {
   }
 
   get filter() {
-    return byId('filter') === null ? NO_FILTER : readStepFilter(new FormData(byId('filter')));
+    const form = /** @type {HTMLFormElement} */ (byId('filter'));
+    return form === null ? NO_FILTER : readStepFilter(new FormData(form));
   }
 
   /** In virtual ms per second. */
   get speed() {
-    return SPEEDS[byId('speed').value];
+    const slider = /** @type {HTMLInputElement} */ (byId('speed'));
+    return SPEEDS[Number(slider.value)];
   }
 
   /** Reads the runs from the page. It draws nothing, and ends a glide. */
@@ -72,13 +102,17 @@ class Viewer {
     for (const view of document.querySelectorAll('[data-view]')) this.#resizes.observe(view);
   }
 
+  /** @param {Cursor} cursor */
   show(cursor) {
     this.halt();
     this.cursor = cursor;
     this.draw();
   }
 
-  /** Goes to the next step of the list, or with -1 to the one before. */
+  /**
+   * Goes to the next step of the list, or with -1 to the one before.
+   * @param {1 | -1} by
+   */
   stepBy(by) {
     const event = nextListed(this.timeline, this.filter, {from: this.cursor.event, by});
     if (event !== undefined) this.show(cursorAtEvent(this.timeline, event));
@@ -87,7 +121,7 @@ class Viewer {
   /** A page opens calm: without its lists and controls. */
   showDetails(isWanted = document.body.classList.contains('calm')) {
     document.body.classList.toggle('calm', !isWanted);
-    byId('details')?.setAttribute('aria-pressed', isWanted);
+    byId('details')?.setAttribute('aria-pressed', String(isWanted));
     this.draw();
   }
 
@@ -96,7 +130,10 @@ class Viewer {
     document.body.classList.remove('moving');
   }
 
-  /** Glides through a step of a story. Until it arrives, its words are marked as the next ones. */
+  /**
+   * Glides through a step of a story. Until it arrives, its words are marked as the next ones.
+   * @param {Cursor} target
+   */
   glideToStop(target) {
     const durationMs = stepDurationMs(target.atMs - this.cursor.atMs);
     document.body.classList.toggle('moving', durationMs > 0);
@@ -105,7 +142,10 @@ class Viewer {
 
   /**
    * Moves to a later moment within a real time, and resolves to whether it got there.
-   * @param sinceOf gives the event after which changes are marked, for a time on the way.
+   * @param {Cursor} target
+   * @param {number} durationMs
+   * @param {(atMs: number) => number} sinceOf
+   *   gives the event after which changes are marked, for a time on the way.
    */
   async glide(target, durationMs, sinceOf = () => target.sinceEvent) {
     const glide = ++this.#glides;
@@ -125,7 +165,10 @@ class Viewer {
     return true;
   }
 
-  /** Resolves to whether nothing has interrupted the wait. */
+  /**
+   * Resolves to whether nothing has interrupted the wait.
+   * @param {number} durationMs
+   */
   wait(durationMs) {
     return this.glide(this.cursor, durationMs);
   }
@@ -138,7 +181,7 @@ class Viewer {
     const views = [...document.querySelectorAll('[data-view]')].map(view =>
       ({view, size: {width: view.clientWidth / zoom, height: view.clientHeight / zoom}}));
     for (const {view, size} of views.filter(one => one.size.width > 0)) {
-      const name = view.dataset.view;
+      const name = /** @type {ViewName} */ (view.getAttribute('data-view'));
       const moves = name === 'ring' || name === 'strip' ? [cursor.atMs, this.ringOptions] : [];
       const key =
         JSON.stringify([this.shown, cursor.event, cursor.sinceEvent, filter, size, moves]);
@@ -146,18 +189,23 @@ class Viewer {
       this.#drawnKeys.set(view, key);
     }
     byId('clock')?.replaceChildren(clockText(cursor));
-    byId('slider')?.setAttribute('aria-valuenow', Math.floor(cursor.atMs));
+    byId('slider')?.setAttribute('aria-valuenow', String(Math.floor(cursor.atMs)));
     byId('slider')?.setAttribute('aria-valuetext', timeText(cursor.atMs));
     this.hooks.onDraw?.();
   }
 
+  /**
+   * @param {Element} view
+   * @param {string} html
+   */
   #put(view, html) {
-    if (view.dataset.view === 'ring' && this.hooks.put) return this.hooks.put(view, html);
+    const name = view.getAttribute('data-view');
+    if (name === 'ring' && this.hooks.put) return this.hooks.put(view, html);
     const hadFocus = view.contains(document.activeElement);
     view.innerHTML = html;
-    if (view.dataset.view !== 'steps') return;
-    const current = view.querySelector('[aria-current]') ??
-      [...view.querySelectorAll('.step:not(.later)')].at(-1);
+    if (name !== 'steps') return;
+    const current = /** @type {HTMLElement} */ (view.querySelector('[aria-current]') ??
+      [...view.querySelectorAll('.step:not(.later)')].at(-1));
     if (hadFocus) current?.focus({preventScroll: true});
     const bottom = (current?.offsetTop ?? 0) + (current?.offsetHeight ?? 0);
     const isLast = view.querySelector('.later') === null || this.cursor.event ===
@@ -166,6 +214,7 @@ class Viewer {
   }
 
   #listenToPointer() {
+    /** @param {PointerEvent} event */
     const scrub = ({clientX}) => {
       const svg = byId('slider').querySelector('svg');
       const {left, width} = svg.getBoundingClientRect();
@@ -173,7 +222,7 @@ class Viewer {
       this.show(cursorAtTime(this.timeline, atMs));
     };
     addEventListener('pointerdown', event => {
-      if (event.target.closest('#slider') === null || this.timeline === undefined) return;
+      if (targetElement(event).closest('#slider') === null || this.timeline === undefined) return;
       const dragging = new AbortController();
       const {signal} = dragging;
       byId('slider').setPointerCapture(event.pointerId);
@@ -184,13 +233,14 @@ class Viewer {
       this.hooks.onGrab?.();
       scrub(event);
     });
-    addEventListener('click', ({target}) => {
+    addEventListener('click', click => {
+      const target = targetElement(click);
       for (const menu of document.querySelectorAll('.menu[open]')) {
-        if (!menu.contains(target)) menu.open = false;
+        if (!menu.contains(target)) menu.removeAttribute('open');
       }
       if (target.closest('#details') !== null) this.showDetails();
       if (target.closest('#present') !== null) this.#present();
-      const event = target.closest('[data-event]')?.dataset.event;
+      const event = target.closest('[data-event]')?.getAttribute('data-event');
       if (event === undefined || this.timeline === undefined) return;
       this.hooks.onGrab?.();
       this.show(cursorAtEvent(this.timeline, Number(event)));
@@ -199,15 +249,17 @@ class Viewer {
   }
 
   #listenToControls() {
-    addEventListener('input', ({target}) => {
-      if (target.id === 'speed') byId('speed-text').textContent = speedText(target.value);
+    addEventListener('input', event => {
+      const target = /** @type {HTMLInputElement} */ (event.target);
+      if (target.id === 'speed') byId('speed-text').textContent = speedText(Number(target.value));
       if (target.form?.id === 'filter') this.draw();
     });
     addEventListener('submit', event => {
-      if (event.target.id === 'filter') event.preventDefault();
+      if (targetElement(event).id === 'filter') event.preventDefault();
     });
     addEventListener('keydown', event => {
-      const {key, target} = event;
+      const {key} = event;
+      const target = targetElement(event);
       if (key === 'Escape') return this.#escape();
       if (target.matches('input, select') || event.ctrlKey || event.metaKey || event.altKey) return;
       if (key === 'd' && byId('details')?.offsetParent) return this.showDetails();
@@ -223,7 +275,7 @@ class Viewer {
   #escape() {
     const menu = document.querySelector('.menu[open]');
     if (menu === null) return this.#present(false);
-    menu.open = false;
+    menu.removeAttribute('open');
     menu.querySelector('summary').focus();
   }
 
@@ -232,7 +284,7 @@ class Viewer {
     if (byId('present') === null) return;
     document.body.classList.toggle('presenting', isWanted);
     if (isWanted) this.showDetails(false);
-    byId('present').setAttribute('aria-pressed', isWanted);
+    byId('present').setAttribute('aria-pressed', String(isWanted));
     const seconds = isWanted ? 400 * 24 * 60 * 60 : 0;
     document.cookie = `${PRESENTING_COOKIE}; path=/; samesite=strict; max-age=${seconds}`;
     this.draw();
@@ -250,10 +302,15 @@ function prefersStills() {
   return matchMedia('(prefers-reduced-motion: reduce)').matches;
 }
 
+/** @returns {Promise<number>} */
 function nextFrame() {
   return new Promise(resolve => { requestAnimationFrame(resolve); });
 }
 
+/**
+ * @param {string} base64
+ * @returns {Promise<readonly ShownRun[]>}
+ */
 function unpack(base64) {
   const text = atob(base64);
   const bytes = new Uint8Array(text.length);
@@ -262,19 +319,27 @@ function unpack(base64) {
     .json();
 }
 
-/** The real time for a step of a story that takes so many virtual ms. */
+/**
+ * The real time for a step of a story that takes so many virtual ms.
+ * @param {number} virtualMs
+ */
 function stepDurationMs(virtualMs) {
   return prefersStills() ? 0 : Math.min(2_200, 320 * virtualMs);
 }
 
-/** The time to read a remark when a story runs by itself. */
+/**
+ * The time to read a remark when a story runs by itself.
+ * @param {string} remark
+ * @param {number} speed
+ */
 function readingMs(remark, speed) {
   return (600 + 45 * remark.length) * Math.sqrt(100 / speed);
 }
 
+/** @param {boolean} isRunning */
 function showRunning(isRunning) {
   document.body.classList.toggle('running', isRunning);
   byId('run')?.replaceChildren(isRunning ? '❚❚ Pause' : '▶ Run');
 }
 
-module.exports = {Viewer, byId, prefersStills, readingMs, showRunning};
+module.exports = {Viewer, byId, prefersStills, readingMs, showRunning, targetElement};

@@ -13,6 +13,7 @@ const {removeFolder} = require('./remove-folder.js');
 
 const CHECKSUM_BYTES = 4;
 
+/** @param {string} file */
 function readCacheFile(file) {
   try {
     const bytes = fs.readFileSync(file);
@@ -23,6 +24,10 @@ function readCacheFile(file) {
   }
 }
 
+/**
+ * @param {string} file
+ * @param {string | Buffer} content
+ */
 function writeCacheFile(file, content) {
   try {
     const bytes = Buffer.concat([Buffer.alloc(CHECKSUM_BYTES), Buffer.from(content)]);
@@ -33,11 +38,19 @@ function writeCacheFile(file, content) {
   }
 }
 
+/**
+ * @param {string} file
+ * @param {string} text
+ */
 function writeSharedFile(file, text) {
   const isFile = fs.statSync(file, {throwIfNoEntry: false})?.isFile();
   if (!isFile || fs.readFileSync(file, 'utf8') !== text) replaceFile(file, text);
 }
 
+/**
+ * @param {string} file
+ * @param {string | Buffer} content
+ */
 function replaceFile(file, content) {
   const beside = `${file}.${process.pid}`;
   fs.mkdirSync(path.dirname(file), {recursive: true});
@@ -51,7 +64,11 @@ function replaceFile(file, content) {
   }
 }
 
-/** The name counts too, because otherwise four zeros would be a valid file. */
+/**
+ * The name counts too, because otherwise four zeros would be a valid file.
+ * @param {string} file
+ * @param {Buffer} content
+ */
 function checksum(file, content) {
   return crc32(content, crc32(path.basename(file)));
 }

@@ -17,11 +17,20 @@ const HEAD = '(function(exports,require,module,__filename,__dirname){';
 /** An entry begins with the number of bytes of its JavaScript. */
 const LENGTH_BYTES = 4;
 
+/**
+ * @typedef {object} PrivateLoader Node's types leave out these members of `Module`.
+ * @property {(name: string, parent: NodeJS.Module, isMain: boolean, options?: object) => string}
+ *   _resolveFilename
+ * @property {object} _cache
+ * @property {object} _extensions
+ */
+
 class CodeCache {
   #fileFor;
+  /** @type {Map<string, {code: string, script: vm.Script}>} */
   #unsaved = new Map();
 
-  /** @param fileFor names the file for some inputs. */
+  /** @param {(inputs: readonly string[]) => string} fileFor names the file for some inputs. */
   constructor(fileFor) {
     this.#fileFor = fileFor;
   }
@@ -29,8 +38,10 @@ class CodeCache {
   /**
    * Runs a module, unless only Node.js can. Returns whether it ran.
    *
-   * @param inputs everything that the JavaScript depends on.
-   * @param makeCode gives the JavaScript if there is no entry, or undefined to leave it to Node.js.
+   * @param {NodeJS.Module} module
+   * @param {readonly string[]} inputs everything that the JavaScript depends on.
+   * @param {() => string | undefined} makeCode
+   *   gives the JavaScript if there is no entry, or undefined to leave it to Node.js.
    */
   run(module, inputs, makeCode) {
     const {filename: file} = module;
@@ -58,6 +69,11 @@ class CodeCache {
     }
   }
 
+  /**
+   * @param {string} entry
+   * @param {string} file
+   * @param {string | undefined} body
+   */
   #compile(entry, file, body) {
     if (body === undefined) return undefined;
     const code = `${HEAD}${body}\n})`;
@@ -72,7 +88,11 @@ class CodeCache {
   }
 }
 
-/** Returns undefined if the entry is missing, damaged or rejected. V8 dies of damaged bytecode. */
+/**
+ * Returns undefined if the entry is missing, damaged or rejected. V8 dies of damaged bytecode.
+ * @param {string} entry
+ * @param {string} file
+ */
 function readScript(entry, file) {
   const bytes = readCacheFile(entry);
   if (bytes === undefined) return undefined;
@@ -81,13 +101,21 @@ function readScript(entry, file) {
   return script.cachedDataRejected === false ? script : undefined;
 }
 
+/** @param {NodeJS.Module} module */
 function requireFor(module) {
-  return Object.assign(name => module.require(name), {
-    resolve: (name, options) => Module._resolveFilename(name, module, false, options),
-    cache: Module._cache, extensions: Module._extensions, main: process.mainModule,
+  const loader = /** @type {typeof Module & PrivateLoader} */ (Module);
+  return Object.assign((/** @type {string} */ name) => module.require(name), {
+    /** @type {(name: string, options?: object) => string} */
+    resolve: (name, options) => loader._resolveFilename(name, module, false, options),
+    cache: loader._cache, extensions: loader._extensions, main: process.mainModule,
   });
 }
 
+/**
+ * @param {string} code
+ * @param {string} filename
+ * @param {Buffer} [cachedData]
+ */
 function newScript(code, filename, cachedData) {
   return new vm.Script(code, {filename, columnOffset: -HEAD.length, cachedData});
 }

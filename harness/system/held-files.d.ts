@@ -7,3 +7,6 @@ export function rename(
   from: string, to: string, options?: {readonly isWindows?: boolean},
 ): void;
 export function isFolder(place: string): boolean;
+export function repeatWhile(
+  mayPass: (error: NodeJS.ErrnoException) => boolean, work: () => void, patienceMs: number,
+): void;

@@ -17,27 +17,38 @@ const PAUSE_MS_MOST = 200;
 
 /**
  * Renames a file or a folder. A file with the new name is replaced.
- * @param options.isWindows the system, as tests pretend it to be.
+ * @param {string} from
+ * @param {string} to
+ * @param {object} [options]
+ * @param {boolean} [options.isWindows] the system, as tests pretend it to be.
  */
 function rename(from, to, {isWindows = process.platform === 'win32'} = {}) {
   // No folder is ever replaced.
-  const isHeld = error => isWindows && HELD.has(error.code) && !isFolder(to);
+  /** @param {NodeJS.ErrnoException} error */
+  const isHeld = error => isWindows && HELD.has(error.code ?? '') && !isFolder(to);
   repeatWhile(isHeld, () => fs.renameSync(from, to), PATIENCE_MS);
 }
 
-/** Does the work, again and again while it fails in a way that may pass. Throws its last error. */
+/**
+ * Does the work, again and again while it fails in a way that may pass. Throws its last error.
+ * @param {(error: NodeJS.ErrnoException) => boolean} mayPass
+ * @param {() => void} work
+ * @param {number} patienceMs
+ */
 function repeatWhile(mayPass, work, patienceMs) {
   const untilMs = Date.now() + patienceMs;
   for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, PAUSE_MS_MOST)) {
     try {
       return work();
     } catch (error) {
-      if (!mayPass(error) || Date.now() + pauseMs > untilMs) throw error;
+      const isPassing = mayPass(/** @type {NodeJS.ErrnoException} */ (error));
+      if (!isPassing || Date.now() + pauseMs > untilMs) throw error;
     }
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, pauseMs);
   }
 }
 
+/** @param {string} place */
 function isFolder(place) {
   return fs.statSync(place, {throwIfNoEntry: false})?.isDirectory() === true;
 }

@@ -69,10 +69,14 @@ function typeCheckers() {
 }
 
 /**
- * native-compiler.d.ts describes the result. Only the sandbox gives these options:
- * @param program the compiler.
- * @param parent of the folder in which it works.
- * @param withinMs a text that takes longer is left to the other compiler.
+ * native-compiler.d.ts describes the result. Only the sandbox gives the last three options.
+ * @param {ReadonlyMap<string, string>} sources
+ * @param {object} [options]
+ * @param {boolean} [options.isBare]
+ * @param {boolean} [options.isBrief]
+ * @param {string} [options.program] the compiler.
+ * @param {string} [options.parent] of the folder in which it works.
+ * @param {number} [options.withinMs] a text that takes longer is left to the other compiler.
  */
 function compileNatively(sources, {
   program = nativeCompiler(), parent = cacheFolder, isBare = false, isBrief = false,
@@ -92,14 +96,23 @@ function compileNatively(sources, {
   }
 }
 
-/** Copies have names and a package of their own, so the place of a file changes nothing. */
+/**
+ * Copies have names and a package of their own, so the place of a file changes nothing.
+ * @param {string} folder
+ * @param {string} program
+ * @param {object} job
+ * @param {ReadonlyMap<string, string>} job.sources
+ * @param {boolean} job.isBare
+ * @param {boolean} job.isBrief
+ * @param {number} job.withinMs
+ */
 function compileIn(folder, program, {sources, isBare, isBrief, withinMs}) {
   const files = [...sources.keys()];
   const {sourceMap: _beside, rootDir: _root, ...options} = compilerOptions;
   fs.writeFileSync(path.join(folder, 'package.json'), '{}');
   fs.writeFileSync(path.join(folder, 'globals.d.ts'),
     GLOBALS.map(name => `interface ${name} {}\n`).join(''));
-  files.forEach((file, n) => fs.writeFileSync(path.join(folder, `${n}.ts`), sources.get(file)));
+  [...sources.values()].forEach((text, n) => fs.writeFileSync(path.join(folder, `${n}.ts`), text));
   fs.writeFileSync(path.join(folder, 'tsconfig.json'), JSON.stringify({
     compilerOptions: {
       ...options, ...ALONE, ...isBare ? BARE : {}, ...isBrief ? BRIEF : {}, rootDir: '.',
@@ -113,12 +126,17 @@ function compileIn(folder, program, {sources, isBare, isBrief, withinMs}) {
   });
   const wrong = new Set([...stdout?.matchAll(/^(\d+)\.ts\(/gm) ?? []].map(([, n]) => Number(n)));
   if (error || status !== 0 && wrong.size === 0) return new Map();
+  /** @param {number} n */
   const output = n => fs.readFileSync(path.join(folder, `out/${n}.js`), 'utf8');
   return new Map(files.flatMap((file, n) =>
     wrong.has(n) ? [] : [[file, isBare ? output(n) : withNames(output(n), file)]]));
 }
 
-/** With a source map that names the file, as ts-node's does. */
+/**
+ * With a source map that names the file, as ts-node's does.
+ * @param {string} code
+ * @param {string} file
+ */
 function withNames(code, file) {
   const at = code.lastIndexOf(SOURCE_MAP);
   const {version, names, sourcesContent, mappings} = JSON.parse(

@@ -11,6 +11,7 @@ class Line {
   #wroteAtMs = performance.now();
   #beganAtMs = performance.now();
 
+  /** @param {number} nowMs */
   draw(nowMs) {
     const [task] = Buffer.from(text).toString().split('\0');
     if (task === '') this.#beganAtMs = nowMs;

@@ -19,7 +19,10 @@ const LEFTOVERS = path.join(cacheFolder, 'leftovers');
 /** A virus scanner seldom takes longer to read a file. */
 const PATIENCE_MS = 200;
 
-/** Removes a temporary folder with all that is in it, or a file. Returns whether it is gone. */
+/**
+ * Removes a temporary folder with all that is in it, or a file. Returns whether it is gone.
+ * @param {string} folder
+ */
 function removeFolder(folder, {patienceMs = PATIENCE_MS, leftovers = LEFTOVERS} = {}) {
   try {
     removeNow(folder, {patienceMs});
@@ -30,7 +33,10 @@ function removeFolder(folder, {patienceMs = PATIENCE_MS, leftovers = LEFTOVERS} 
   }
 }
 
-/** Removes a folder with all that is in it, or a file. Throws the system's error if it stays. */
+/**
+ * Removes a folder with all that is in it, or a file. Throws the system's error if it stays.
+ * @param {string} place
+ */
 function removeNow(place, {patienceMs = PATIENCE_MS} = {}) {
   repeatWhile(() => true, () => removeAll(place), patienceMs);
 }
@@ -40,7 +46,8 @@ function removeLeftovers(leftovers = LEFTOVERS) {
   for (const name of namesIn(leftovers)) {
     const note = path.join(leftovers, name);
     try {
-      const [, identity, folder] = /^(\S+) (.+)$/s.exec(fs.readFileSync(note, 'utf8'));
+      const [, identity, folder] = /^(\S+) (.+)$/s.exec(fs.readFileSync(note, 'utf8')) ?? [];
+      if (folder === undefined) continue;
       // Another folder may have got the same name since.
       if (identityOf(folder) === identity) removeAll(folder);
       fs.unlinkSync(note);
@@ -50,6 +57,7 @@ function removeLeftovers(leftovers = LEFTOVERS) {
   }
 }
 
+/** @param {string} place */
 function removeAll(place) {
   try {
     if (fs.lstatSync(place).isDirectory()) {
@@ -59,10 +67,14 @@ function removeAll(place) {
       fs.unlinkSync(place);
     }
   } catch (error) {
-    if (error.code !== 'ENOENT') throw error;
+    if (/** @type {NodeJS.ErrnoException} */ (error).code !== 'ENOENT') throw error;
   }
 }
 
+/**
+ * @param {string} folder
+ * @param {string} leftovers
+ */
 function noteLeftover(folder, leftovers) {
   try {
     fs.mkdirSync(leftovers, {recursive: true});
@@ -73,11 +85,13 @@ function noteLeftover(folder, leftovers) {
   }
 }
 
+/** @param {string} folder */
 function identityOf(folder) {
   const found = fs.lstatSync(folder, {bigint: true, throwIfNoEntry: false});
   return found && `${found.ino}-${found.birthtimeNs}`;
 }
 
+/** @param {string} folder */
 function namesIn(folder) {
   try {
     return fs.readdirSync(folder);

@@ -11,12 +11,17 @@ const fs = require('node:fs');
 const os = require('node:os');
 const path = require('node:path');
 
+/** @param {string} folder */
 function filesIn(folder) {
-  return fs.readdirSync(folder, {recursive: true})
+  return fs.readdirSync(folder, {recursive: true, encoding: 'utf8'})
     .map(name => ({name, stats: fs.lstatSync(path.join(folder, name))}))
     .filter(({stats}) => stats.isFile());
 }
 
+/**
+ * @param {string} folder
+ * @param {string} name
+ */
 function withParents(folder, name) {
   const file = path.join(folder, name);
   fs.mkdirSync(path.dirname(file), {recursive: true});
@@ -45,7 +50,8 @@ const built = status !== 0 ? [] : filesIn(work)
     name: name.split(path.sep).join('/'), isExecutable: (stats.mode & 0o100) !== 0,
     base64: fs.readFileSync(path.join(work, name), 'base64'),
   }));
-const ending = status === 0 ? null : error?.code ?? signal ?? `exit code ${status}`;
+const errorCode = /** @type {NodeJS.ErrnoException | undefined} */ (error)?.code;
+const ending = status === 0 ? null : errorCode ?? signal ?? `exit code ${status}`;
 const output = `${stdout ?? ''}${stderr ?? ''}`;
 process.stdout.write(JSON.stringify({ending, output, built}));
 // A process that the compiler has left may still write there. That must not fail the build.

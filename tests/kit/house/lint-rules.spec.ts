@@ -8,6 +8,7 @@ import {ESLint} from 'eslint';
 import {root} from '../../../harness/host/register.js';
 import {allParts} from '../../../harness/parts/all-parts';
 import type {Part} from '../../../harness/parts/declaration';
+import {describeStaleEntries, readOldFiles} from './lint/old-files';
 import {nondeterministicGlobs, requireLintMatches, requireProjectMatches} from './lint/patterns';
 import {plugin} from './lint/plugin';
 
@@ -44,6 +45,7 @@ const EXAMPLES: Readonly<Record<string, Examples>> = {
     accepted: [`function f() {\n${calls(48)}}`, `describe('a', () => {\n${calls(49)}})`],
   },
   'flotilla/subject-first': {
+    file: 'harness/new.ts',
     refused: ['/** What it says. */', '/**\n * Of the log.\n */', 'f(); // Who knows?'],
     accepted: ['// Servers wait.\n// Those that crash do not.', '// Bytes.', 'f(\'// By term\')'],
   },
@@ -175,6 +177,11 @@ describe('ESLint', () => {
     }
   });
 
+  it('lets a comment in an old file open with any word', async () => {
+    const [oldFile = ''] = readOldFiles();
+    expect(await brokenRules(`${HEAD}// What it says.`, oldFile)).to.deep.equal([]);
+  });
+
   it('lets reports print', async () => {
     expect(await brokenRules(`${HEAD}console.log(1);`, 'harness/report/a.ts')).to.deep.equal([]);
   });
@@ -196,6 +203,12 @@ describe('a path that matches nothing', () => {
     expect(() => requireLintMatches([{files: ['harness/{raft,checks}/**']}]))
       .to.throw('harness/checks/** matches no file');
     expect(() => requireLintMatches([{ignores: ['**/*.tsx']}])).to.throw('matches no file');
+  });
+
+  it('is an error in the list of old files', () => {
+    expect(describeStaleEntries()).to.equal('');
+    expect(describeStaleEntries(new Set([ONE_VOTE, 'harness/moved.ts'])))
+      .to.match(/^\S+old-files.txt: there is no file harness.moved.ts. If it has moved, .*$/);
   });
 
   it('is an error in a tsconfig file', () => {

@@ -4,11 +4,16 @@
  * Read next: lint/checks.ts.
  */
 import {expect} from 'chai';
-import {checkProjects, lintKit} from './lint/checks';
+import {checkProjects, lintKit, lintWithTypes} from './lint/checks';
 
 describe('the kit\'s code', () => {
   it('keeps the rules of eslint.config.mjs', async () => {
     const output = await lintKit();
+    expect(output === '', output).to.equal(true);
+  });
+
+  it('keeps the rules of .oxlintrc.json', async () => {
+    const output = await lintWithTypes();
     expect(output === '', output).to.equal(true);
   });
 

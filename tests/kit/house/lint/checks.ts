@@ -1,5 +1,5 @@
 /**
- * Runs the type checker and ESLint on the whole kit, each with its cache.
+ * Runs the type checker, ESLint and Oxlint on the whole kit.
  *
  * Read next: check.js, the command; ../lint.long.spec.ts, the same as tests.
  */
@@ -13,6 +13,7 @@ import type {KitPath} from '../../../../harness/parts/declaration';
 import {readCacheFile, writeCacheFile} from '../../../../harness/system/cache-file.js';
 import {compilerEnvironment, typeCheckers} from '../../../../harness/system/native-compiler.js';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {describeStaleEntries, readOldFiles} from './old-files';
 
 /**
  * The first has all of the kit, with the skeleton. The second has the reference, the code that
@@ -23,33 +24,63 @@ const CHECKED_PROJECTS: readonly KitPath[] = ['tsconfig.json', 'tsconfig.rules.j
 /** The site's page has the types of a browser, which no other code may use. */
 const PAGE_PROJECT = 'harness/site/page/tsconfig.json';
 
-export const PROJECTS: readonly KitPath[] = [...CHECKED_PROJECTS, 'tsconfig.reference.json'];
+/** This has JavaScript for Node.js, and every other script that no project names. */
+export const SCRIPTS_PROJECT = 'jsconfig.json';
+
+/** This has JavaScript for browsers. It has no null checks, because the kit writes their pages. */
+export const BROWSER_PROJECT = 'tsconfig.browser.json';
+
+export const PROJECTS: readonly KitPath[] =
+  [...CHECKED_PROJECTS, BROWSER_PROJECT, 'tsconfig.reference.json'];
 
 /** No tsconfig file names a cache, because students' copies and `flotilla test` inherit it. */
 const CACHES = 'build/check';
 
 /** The skeleton has imports and parameters that only a solution uses. */
-const UNUSED_IN_SKELETON = /^skeleton\/.*: error TS6(?:133|192|196): .*\s*/gm;
+const UNUSED_IN_SKELETON = /^skeleton\/.*: error TS6(?:133|192|196): /;
 
 /** Each check gives its tool's output if it fails, and '' if it passes. */
 export async function runChecks(eslintWords: readonly string[]): Promise<readonly string[]> {
-  const outputs = await Promise.all([checkProjects(), lintKit(eslintWords)]);
+  const staleEntries = describeStaleEntries();
+  if (staleEntries !== '') return [staleEntries];
+  const outputs = await Promise.all([checkProjects(), lintKit(eslintWords), lintWithTypes()]);
   return outputs.filter(output => output !== '');
 }
 
 /** Stops at the first project with errors, because the next would repeat most of them. */
 export async function checkProjects(): Promise<string> {
-  const {program, words} = typeCheckers()[0]!;
-  for (const project of [...CHECKED_PROJECTS, PAGE_PROJECT]) {
-    const output = await withToolCache(`${CACHES}/${project}.tsbuildinfo`, cache =>
-      failureOutput(program, [
-        ...words, '-p', project, '--pretty', 'false', '--incremental', '--tsBuildInfoFile', cache,
-        '--noUnusedLocals', '--noUnusedParameters',
-      ]));
-    const errors = output.replaceAll(UNUSED_IN_SKELETON, '');
+  for (const project of [...CHECKED_PROJECTS, PAGE_PROJECT, SCRIPTS_PROJECT, BROWSER_PROJECT]) {
+    const errors = await checkProject(project);
     if (errors !== '') return errors;
   }
   return '';
+}
+
+export async function checkProject(project: KitPath, kit = root): Promise<string> {
+  const {program, words} = typeCheckers()[0]!;
+  const output = await withToolCache(path.join(kit, CACHES, `${project}.tsbuildinfo`), cache =>
+    failureOutput(program, [
+      ...words, '-p', project, '--pretty', 'false', '--incremental', '--tsBuildInfoFile', cache,
+      '--noUnusedLocals', '--noUnusedParameters',
+    ], kit));
+  const oldFiles = readOldFiles();
+  // The further lines of an error are indented.
+  const errors = output.split(/\r?\n(?=\S)/);
+  return errors.filter(error => !isExcused(error, project, oldFiles)).join('\n');
+}
+
+function isExcused(error: string, project: KitPath, oldFiles: ReadonlySet<KitPath>): boolean {
+  const file = /^(.+?)\(\d+,\d+\): /.exec(error)?.[1] ?? '';
+  if (/\.[cm]?js$/.test(file)) return oldFiles.has(file) || file.includes('/fixtures/');
+  // Imported TypeScript relies on null checks, and the first project has checked it with them.
+  if (project === BROWSER_PROJECT) return file.endsWith('.ts');
+  return UNUSED_IN_SKELETON.test(error);
+}
+
+/** Runs Oxlint. It has no cache, because a call goes wrong when another file becomes async. */
+export function lintWithTypes(kit = root): Promise<string> {
+  const oxlint = path.join(packageFolder('oxlint'), 'bin/oxlint');
+  return failureOutput(process.execPath, [oxlint, '--format', 'unix', '.'], kit);
 }
 
 export function lintKit(words: readonly string[] = []): Promise<string> {
@@ -76,10 +107,10 @@ export async function withToolCache(
   return output;
 }
 
-function failureOutput(program: string, words: readonly string[]): Promise<string> {
+function failureOutput(program: string, words: readonly string[], cwd = root): Promise<string> {
   return new Promise(resolve => {
     execFile(program, words,
-      {cwd: root, env: compilerEnvironment(), maxBuffer: Infinity, windowsHide: true},
+      {cwd, env: compilerEnvironment(), maxBuffer: Infinity, windowsHide: true},
       (error, stdout, stderr) =>
         resolve(error === null ? '' : `${stdout}${stderr}`.trim() || error.message));
   });

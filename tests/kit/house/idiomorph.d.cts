@@ -1,0 +1,2 @@
+/** play/page-server.ts puts this library before play/script.js. The package has no types. */
+declare const Idiomorph: {morph(element: Element, html: string, options: object): void};
