@@ -5,6 +5,8 @@
  */
 import type {Part} from '../parts/declaration';
 
+const RAFT = 'harness/protocols/raft';
+
 export const part: Part = {
   name: 'course',
   audience: 'students',
@@ -32,6 +34,23 @@ export const part: Part = {
   packages: ['@types/mocha', '@types/node', 'chai', 'fast-check', 'nyc', 'sinon'],
   inSandbox: ['harness/guests', 'harness/raft'],
   decidesVerdicts: ['harness/scenario/door.js', 'harness/world/door.js'],
+  decidesNoVerdict: {
+    // The warm-up is never graded.
+    'harness/guests/warm-up': [],
+    'reference/warm-up': [],
+    'skeleton/warm-up': [],
+    'tests/warm-up': [],
+    // Only reports and pictures call these.
+    [`${RAFT}/picture-hints.ts`]: [`${RAFT}/notation.ts`],
+    [`${RAFT}/server-changes.ts`]: [`${RAFT}/notation.ts`],
+    // Only a student's own commands call these.
+    [`${RAFT}/stories/revealing-stories.ts`]: [`${RAFT}/stories/own-stories.ts`],
+    [`${RAFT}/stories/searched-run.ts`]: [`${RAFT}/stories/searched-raft.ts`],
+    [`${RAFT}/stories/shorter-stories.ts`]: [`${RAFT}/stories/own-stories.ts`],
+    [`${RAFT}/stories/told-run.ts`]: [`${RAFT}/stories/own-stories.ts`],
+    'harness/scenario/mocha-bridge.ts': ['harness/scenario/language.ts'],
+    'harness/scenario/type-error-hint.ts': ['harness/scenario/type-check.ts'],
+  },
   tests: ['tests/kit/checks'],
   nondeterministic: {
     'harness/cli/interrupts.ts': 'It tells a second Ctrl+C from an echo of the first.',

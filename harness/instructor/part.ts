@@ -20,7 +20,15 @@ export const part: Part = {
   needs: ['tutor', 'diagnosis'],
   addCommands: program => (require('./commands') as typeof import('./commands'))
     .addInstructorsCommands(program),
+  service: () => (require('../grade/reports/failure-feedback') as
+    typeof import('../grade/reports/failure-feedback')).failureFeedback,
   decidesVerdicts: ['harness/grade/engine', 'harness/grade/sandbox', 'harness/grade/verdicts'],
+  decidesNoVerdict: {
+    'harness/grade/engine/suspected-function.ts': [],
+    // These say what a machine lacks, before anybody is graded.
+    'harness/grade/sandbox/language-trial.ts': [],
+    'harness/grade/sandbox/obstacles.ts': ['harness/grade/sandbox/probe.ts'],
+  },
   nondeterministic: {
     'harness/course-folder/course-journal.ts': 'It dates the journal.',
     'harness/course-folder/new-course.ts': 'It draws the secret of a new course.',

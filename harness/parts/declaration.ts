@@ -30,7 +30,7 @@ export interface Part {
    * them only when it is called, because each worker of the grader reads the declarations.
    */
   readonly addCommands?: (program: Command) => void;
-  /** Loads its implementation of an interface that a part which it needs has declared. */
+  /** Loads its implementation of an interface for code that must not import it. */
   readonly service?: () => unknown;
   /** Packages that it uses without importing them, such as programs that it starts. */
   readonly packages?: readonly string[];
@@ -47,6 +47,11 @@ export interface Part {
    * sandbox, the labs' tests, and everything that any of them imports.
    */
   readonly decidesVerdicts?: readonly KitPath[];
+  /**
+   * Exceptions to that digest. Each path has the files that import it without using it for a
+   * verdict. It counts again as soon as any other file of the digest imports it.
+   */
+  readonly decidesNoVerdict?: Readonly<Record<KitPath, readonly KitPath[]>>;
   /** Reasons by path for code that may use real time or real randomness. No other code may. */
   readonly nondeterministic?: Readonly<Record<KitPath, string>>;
   /** Folders of its tests, besides those in `tests/kit/` that are named like its own folders. */

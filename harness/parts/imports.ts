@@ -26,8 +26,11 @@ export const ENDINGS = ['', '.ts', '.js', '/index.ts'];
 const filesByPlace = new Map<string, KitPath | undefined>();
 
 export function importedNames(file: KitPath): readonly ImportedName[] {
-  if (!isScript(file)) return [];
-  return [...readKitFile(file).matchAll(IMPORT)].map(({groups = {}}) => ({
+  return isScript(file) ? namesImportedByText(readKitFile(file)) : [];
+}
+
+export function namesImportedByText(text: string): readonly ImportedName[] {
+  return [...text.matchAll(IMPORT)].map(({groups = {}}) => ({
     specifier: groups['specifier'] ?? '',
     isTypeOnly: (groups['type'] ?? groups['typeOf']) !== undefined,
   }));

@@ -15,7 +15,7 @@ import {isProgramSource} from '../system/source-names';
 import {WrongUse} from '../system/wrong-use';
 import {escapeControls} from '../world/text-layout';
 import {splitCommand} from './command-line';
-import {onThisSystem} from './home-program';
+import {onThisSystem} from './python-command';
 import {BUILD_MINUTES, BUILD_VARIABLES, KIT_FOLDER, findLanguage, listLanguages} from './languages';
 import type {NamedLanguage} from './languages';
 import {isNewer, versionCommand, versionIn} from './versions';

@@ -15,9 +15,11 @@ import type {ServerProgram, Subject} from '../scenario/subject';
 import {isFolder} from '../system/held-files.js';
 import {WrongUse} from '../system/wrong-use';
 import {splitCommand} from './command-line';
-import type {Words} from './command-line';
 import {buildGoLabs} from './go-labs-build';
 import {HomeHost} from './home-host';
+import {onThisSystem} from './python-command';
+
+export {onThisSystem};
 
 /** @throws WrongUse */
 export function withProgram(subject: Subject, command: string): Subject {
@@ -51,13 +53,4 @@ export async function startProgramHost(program: ServerProgram): Promise<Host> {
   const host = new HomeHost(program);
   await host.expectGreeting();
   return host;
-}
-
-/** On Windows, python3 is missing or only opens the app store. Python is py or python there. */
-export function onThisSystem(words: Words): Words {
-  const [first, ...rest] = words;
-  if (process.platform !== 'win32' || first !== 'python3') return words;
-  const hasLauncher = (process.env['PATH'] ?? '').split(path.delimiter)
-    .some(folder => fs.existsSync(path.join(folder, 'py.exe')));
-  return hasLauncher ? ['py', '-3', ...rest] : ['python', ...rest];
 }

@@ -25,6 +25,11 @@ export const part: Part = {
     'folders.d.ts', 'node-version.js', 'node-version.d.ts',
   ].map(file => `harness/host/${file}`),
   decidesVerdicts: ['harness/host'],
+  decidesNoVerdict: {
+    // These only refuse to start.
+    'harness/host/installed-packages.js': ['harness/host/register.js'],
+    'harness/host/node-version.js': ['harness/host/register.js'],
+  },
   nondeterministic: {
     'harness/host/cpu-meter.ts': 'It measures the CPU time of an input.',
     'harness/host/deadline.ts': 'It ends a process that no longer answers.',

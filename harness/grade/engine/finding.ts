@@ -6,13 +6,12 @@
  * Read next: lab-found.ts.
  */
 import {describeDifference} from '../../host/same-again';
-import {PLAIN, tidy} from '../../report/look';
-import {renderFailure} from '../../report/render-failure';
-import {cut} from '../../world/text-layout';
+import {cut, escapeControls} from '../../world/text-layout';
 import type {FailureReport, ScenarioResult, Verdict} from '../../scenario/outcome';
 import {formOf, ruleOf} from '../../world/broken-rule';
 import type {Cause, ScenarioGrade} from '../grade';
 import type {Difference} from './confirm';
+import {safeFeedback} from './failure-feedback';
 import type {Task} from './tasks';
 
 /** Characters of a reason. It may quote what code threw, which may be anything. */
@@ -97,7 +96,7 @@ function toldBy({section, shown, ...result}: ScenarioResult, mayTell: boolean): 
   return {
     ...seed, cause, ...brokenBy(failure, result.name), reason: oneLine(failure.parts.claim),
     token: failure.token,
-    text: textOf({section, shown, ...result}),
+    text: safeFeedback.text({section, shown, ...result}),
   };
 }
 
@@ -107,18 +106,9 @@ function brokenBy({parts}: FailureReport, scenario: string): Pick<ScenarioGrade,
   return {rule: ruleOf(parts), ...form === '' ? {} : {form: oneLine(form)}};
 }
 
-/** A verdict that is certain is not lost because the steps of its run cannot be drawn. */
-function textOf(result: ScenarioResult): string {
-  try {
-    return renderFailure(result, PLAIN).join('\n');
-  } catch (error) {
-    return `The steps of this run cannot be shown: ${oneLine(String(error))}`;
-  }
-}
-
 /** Nothing in it speaks to a terminal, a browser or a build service. */
 function oneLine(text: string): string {
-  return cut(tidy(text, {...PLAIN, plain: false}), REASON_MOST);
+  return cut(escapeControls(text), REASON_MOST);
 }
 
 function causeOf({parts}: FailureReport): Cause {

@@ -34,6 +34,7 @@ import type {Sandbox} from '../sandbox/sandbox';
 import type {Stage} from '../sandbox/stage';
 import {KnownVerdicts} from '../verdicts/known-verdicts';
 import type {Search, VerdictsOptions} from '../verdicts/known-verdicts';
+import {safeFeedback} from './failure-feedback';
 import {postponedFinding} from './finding';
 import type {Finding} from './finding';
 import {KnownLoops, LOOPS_FOR_PROOF} from './known-loops';
@@ -44,7 +45,7 @@ import {LimitWatch} from './limit-watch';
 import {ProcessBudget} from './process-budget';
 import type {Patience} from './process-budget';
 import {findOnProgram, languageOfLab} from './program-findings';
-import {functionToFixOn} from './suspected-function';
+import type {functionToFixOn} from './suspected-function';
 import {runTasks} from './run-tasks';
 import type {Grounds} from './run-tasks';
 import {
@@ -191,7 +192,7 @@ class Grading {
     if (ungraded.length > 0) await runLabs(ungraded);
     this.typeErrors = await typesChecked;
     const ofTypeScript = all.filter(({task}) => this.languageOf(task.lab, texts) === undefined);
-    const fixFirst = await functionToFixOn(
+    const fixFirst = await safeFeedback.functionToFix(
       stage, ofTypeScript.toSorted((a, b) => a.task.lab.number - b.task.lab.number),
       {compile, typeErrors: this.typeErrors});
     await stage.close();

@@ -8,10 +8,9 @@
 import {ProgramDied} from '../../host/box';
 import {findLanguage} from '../../programs/languages';
 import type {NamedLanguage} from '../../programs/languages';
-import {PLAIN, tidy} from '../../report/look';
 import type {Lab} from '../../scenario/labs';
 import {ruleOf} from '../../world/broken-rule';
-import {cut} from '../../world/text-layout';
+import {cut, escapeControls} from '../../world/text-layout';
 import {programFailure} from '../../world/world-failures';
 import type {Policy} from '../policy';
 import type {NotBuilt, ProgramStage} from '../sandbox/program-stage';
@@ -53,7 +52,7 @@ function unreadyFinding(task: Task, {reason, output}: NotBuilt): Finding {
   const {parts} = programFailure(new ProgramDied(`cannot run: ${reason}`, undefined, []));
   const [claim = '', ...lines] = [parts.claim, ...output.split(/\r?\n/)]
     .filter(line => line.trim() !== '').slice(0, LINES_SHOWN)
-    .map(line => cut(tidy(line, {...PLAIN, plain: false}), LINE_WIDTH));
+    .map(line => cut(escapeControls(line), LINE_WIDTH));
   return {
     task, verdict: 'failed', seedsRun: 1, seedsPassed: 0, isByLimit: true,
     told: {

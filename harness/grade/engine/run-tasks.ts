@@ -11,7 +11,6 @@
  */
 import type {Host} from '../../host/box';
 import type {ProcessHostOptions} from '../../host/process-host';
-import {failurePicture} from '../../report/failure-picture';
 import {endedInLoop, endedInTimeout, wasEnded} from '../../scenario/loops';
 import type {ScenarioResult} from '../../scenario/outcome';
 import {resultFrom} from '../../scenario/results';
@@ -22,6 +21,7 @@ import type {Subject} from '../../scenario/subject';
 import {safetyBrokenBy} from '../safety';
 import {confirm} from './confirm';
 import type {RecordedWorld} from './confirm';
+import {safeFeedback} from './failure-feedback';
 import {findingOf, unconfirmed} from './finding';
 import type {Finding} from './finding';
 import {FreshHost} from './fresh-host';
@@ -154,7 +154,7 @@ class TaskRun {
   private pictureOf(task: Task, result: ScenarioResult): string | null {
     const {verdict, shown: {failure}} = result;
     if (verdict !== 'failed' || failure === undefined || !this.grounds.mayTell) return null;
-    return this.pictures.isNext(task) ? failurePicture(result) : null;
+    return this.pictures.isNext(task) ? safeFeedback.picture(result) : null;
   }
 
   /** A seed that a neighbour's end left without a run gets one, if nothing of its own ends it. */

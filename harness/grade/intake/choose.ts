@@ -10,12 +10,11 @@
  * in the place of a lab's file and is none (a link, a device) is refused, with the reason.
  * Read next: lab-names.ts, for near names; submission.ts, which writes what was taken.
  */
-import {PLAIN, tidy} from '../../report/look';
 import {RECEIPT_FILE} from '../../submission/checksum';
 import {
   GRADED_FOLDERS, PROGRAM_FOLDERS, isInWarmUp, isProgramFile, splitPath, whyPassedOver, whyRefused,
 } from '../../submission/file-rule';
-import {cut} from '../../world/text-layout';
+import {cut, escapeControls} from '../../world/text-layout';
 import {isProgramSource} from '../../system/source-names';
 import {isSkipped} from './file-tree';
 import type {HandedIn} from './file-tree';
@@ -240,5 +239,5 @@ function folderToName(name: string, {root, folders}: Place): string | undefined 
 
 /** A student chose the name. */
 export function shownName(name: string): string {
-  return cut(tidy(name, {...PLAIN, plain: false}), NAME_SHOWN);
+  return cut(escapeControls(name), NAME_SHOWN);
 }

@@ -8,12 +8,16 @@
 import crypto from 'node:crypto';
 import path from 'node:path';
 import {digestKitFiles} from '../../parts/build';
+import {importedNames} from '../../parts/imports';
 import {liesIn} from '../../parts/kit-files';
+import {sandboxFiles} from '../../parts/sandbox-files';
 import {describeHarms} from '../../rules/table';
 import {courseTestsFolder, listCourseTests} from '../../scenario/course-tests';
 import {computedOnce} from '../../system/computed-once';
+import {PACKAGES_USED} from '../sandbox/guest-package';
 import {digestFrom} from '../verdicts/spec-digest';
-import {owningElective, verdictFiles} from '../verdicts/verdict-files';
+import {owningElective, RULE_ROWS, verdictFiles} from '../verdicts/verdict-files';
+import {describePackages, describeSettings, loadedPackages} from '../verdicts/verdict-settings';
 
 /** The name of a verdict covers these itself: its own tests, and the files that were handed in. */
 const IN_VERDICT_NAME = /^(tests|skeleton|harness\/grade\/intake)\//;
@@ -31,11 +35,18 @@ export function kitDigest(): string {
 export const verdictRoomsDigest = computedOnce((): string => {
   const shared = verdictFiles()
     .filter(file => !IN_VERDICT_NAME.test(file) && owningElective(file) === undefined);
-  return digestWithHarms([...shared, 'package.json', 'tsconfig.json']);
+  return digestWithHarms(shared);
 });
 
-/** The rows of the rule table count only by their harms, so a new hint regrades nobody. */
+const describeSetup = computedOnce((): string => {
+  const imported = loadedPackages(verdictFiles().flatMap(importedNames));
+  const packages = describePackages([...imported, ...PACKAGES_USED, 'typescript-native']);
+  return describeSettings() + packages;
+});
+
 function digestWithHarms(files: readonly string[]): string {
-  const digest = digestKitFiles(files.filter(file => !liesIn(file, 'harness/rules/rows')));
-  return crypto.hash('sha256', digest + describeHarms()).slice(0, digest.length);
+  const digest = digestKitFiles(files.filter(file => !liesIn(file, RULE_ROWS)));
+  const inSandbox = sandboxFiles().filter(file => files.includes(file));
+  const facts = [digest, describeHarms(), describeSetup(), inSandbox];
+  return crypto.hash('sha256', JSON.stringify(facts)).slice(0, digest.length);
 }

@@ -36,7 +36,7 @@ export function isInGuestPackage(file: string): boolean {
 }
 
 /** Of all three packages. */
-const PACKAGES_USED = [...PACKAGES, 'sinon', 'typescript', 'ts-node', ...TYPES];
+export const PACKAGES_USED = [...PACKAGES, 'sinon', 'typescript', 'ts-node', ...TYPES];
 
 /** Where files are mounted into a package. */
 const MOUNT_POINTS = ['skeleton', 'given', 'project'];

@@ -14,7 +14,7 @@ import {ProgramDied} from '../../host/box';
 import {root} from '../../host/register.js';
 import {splitCommand} from '../../programs/command-line';
 import type {Words} from '../../programs/command-line';
-import {onThisSystem} from '../../programs/home-program';
+import {onThisSystem} from '../../programs/python-command';
 import {BUILD_MINUTES, KIT_FOLDER, variablesOfProcess} from '../../programs/languages';
 import type {NamedLanguage} from '../../programs/languages';
 import {ProgramHost} from '../../programs/program-host';

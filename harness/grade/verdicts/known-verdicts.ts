@@ -223,11 +223,11 @@ function verdictOf({task: _task, ...verdict}: Finding): Verdict {
 
 /**
  * A picture is only drawn of some failures, by what else has failed. Texts may come from an earlier
- * version of the diagnosis.
+ * version of the diagnosis or the reports, and a token names the version of the kit.
  */
 function isSame(one: Finding, other: Finding): boolean {
   const [a, b] = [one, other].map(finding => {
-    const {picture: _picture, text: _text, reason: _reason, ...told} = finding.told;
+    const {picture: _picture, text: _text, reason: _reason, token: _token, ...told} = finding.told;
     return JSON.stringify([finding.verdict, finding.seedsRun, finding.seedsPassed, told]);
   });
   return a === b;

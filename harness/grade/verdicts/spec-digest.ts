@@ -11,13 +11,17 @@ import crypto from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../host/register.js';
-import {liesIn} from '../../parts/kit-files';
+import {digestKitFiles} from '../../parts/build';
+import {importedNames, namesImportedByText} from '../../parts/imports';
+import {isScript, liesIn} from '../../parts/kit-files';
 import {
   courseTestName, courseTestsFolder, listCourseTests, resolveCourseImport,
 } from '../../scenario/course-tests';
 import type {ScenarioDefinition} from '../../scenario/definition';
 import {findLab, specFilesOf} from '../../scenario/labs';
 import {registry} from '../../scenario/registry';
+import {decidingImports, isCodeOrData, RULE_ROWS, withDecidingImports} from './verdict-files';
+import {describePackages, loadedPackages} from './verdict-settings';
 
 const TESTS = path.join(root, 'tests') + path.sep;
 const QUOTED = /'((?:\.\.?\/)*[\w-][\w./-]*)'/g;
@@ -47,13 +51,36 @@ export function specDigest(definition: ScenarioDefinition): string {
 /** Of spec files and all that they reach. */
 export function digestFrom(specs: readonly string[]): string {
   const hash = crypto.createHash('sha256');
+  const textsByFile = reachedFrom(specs);
   // A course folder may be moved, so its files go by their names within it.
-  const named = [...reachedFrom(specs)].map(([file, text]) => {
+  const named = [...textsByFile].map(([file, text]) => {
     const own = courseTestName(file);
     return `${own === undefined ? path.relative(root, file) : `course:${own}`}\0${text}\0`;
   });
   for (const entry of named.sort()) hash.update(entry);
+  hash.update(describeCourseImports(textsByFile));
   return hash.digest('hex').slice(0, 32);
+}
+
+/** A course's test may judge with files and packages that none of the kit's tests loads. */
+function describeCourseImports(textsByFile: ReadonlyMap<string, string>): string {
+  const scripts = [...textsByFile].flatMap(([file, text]) => {
+    const name = courseTestName(file);
+    return name !== undefined && isScript(name) ? [{place: `tests/${name}`, text}] : [];
+  });
+  if (scripts.length === 0) return '';
+  const imported = scripts.flatMap(({place, text}) => [
+    ...decidingImports(place, text),
+    // A hidden test may import as if it were a public one.
+    ...decidingImports(place.replace('tests/hidden/', 'tests/'), text),
+  ]);
+  const files = withDecidingImports(imported)
+    .filter(file => liesIn(file, 'harness') && !liesIn(file, RULE_ROWS));
+  const imports = [
+    ...scripts.flatMap(({text}) => namesImportedByText(text)),
+    ...files.flatMap(importedNames),
+  ];
+  return digestKitFiles(files) + describePackages(loadedPackages(imports));
 }
 
 /** Texts by file. */
@@ -95,9 +122,13 @@ function namedByCourseTest(importer: string, text: string): readonly string[] {
 /** What a name may mean: a file, or all that is in a folder. */
 function codeAt(place: string): readonly string[] {
   if (!place.startsWith(TESTS)) return [];
-  const file = [place, `${place}.ts`].find(one => one.endsWith('.ts') && fs.existsSync(one));
+  const file = [place, `${place}.ts`, `${place}.js`, `${place}.json`].find(isTestFile);
   if (file !== undefined) return [file];
   if (fs.statSync(place, {throwIfNoEntry: false})?.isDirectory() !== true) return [];
   return fs.readdirSync(place, {recursive: true, encoding: 'utf8'})
-    .filter(name => name.endsWith('.ts')).map(name => path.join(place, name));
+    .map(name => path.join(place, name)).filter(isTestFile);
+}
+
+function isTestFile(place: string): boolean {
+  return isCodeOrData(place) && fs.existsSync(place) && fs.statSync(place).isFile();
 }

@@ -8,7 +8,7 @@ export function missingPaths(parts: readonly Part[]): readonly string[] {
   return parts.flatMap(part => [
     ...part.layers.flat(), ...part.inSandbox ?? [], ...part.outsideSandbox ?? [],
     ...part.decidesVerdicts ?? [], ...Object.keys(part.nondeterministic ?? {}), ...part.tests ?? [],
-    ...part.pages ?? [],
+    ...part.pages ?? [], ...Object.entries(part.decidesNoVerdict ?? {}).flat(2),
   ].filter(place => !existsInKit(place)).map(place => `${part.name} names ${place}`));
 }
 

@@ -1,9 +1,11 @@
 /** The digest of verdicts covers the code that grades, and no other code. */
 import {expect} from 'chai';
 import {execFileSync} from 'node:child_process';
+import {FORMER_TABLES} from '../../../../harness/grade/verdicts/former-imports';
 import {owningElective, verdictFiles} from '../../../../harness/grade/verdicts/verdict-files';
 import {root} from '../../../../harness/host/register.js';
-import {findOwner} from '../../../../harness/parts/all-parts';
+import {allParts, findOwner} from '../../../../harness/parts/all-parts';
+import {withLoadedFiles} from '../../../../harness/parts/imports';
 import {liesIn, toKitPath} from '../../../../harness/parts/kit-files';
 import type {RuleRow} from '../../../../harness/rules/row';
 import {RULE_TABLE, describeHarms} from '../../../../harness/rules/table';
@@ -22,11 +24,23 @@ const LOAD_GRADER = `
 `;
 
 describe('the digest of verdicts', () => {
-  it('covers every file that the engine and the scenarios really load', () => {
+  const exceptions = allParts().flatMap(part => Object.entries(part.decidesNoVerdict ?? {}));
+  const importedExceptions = exceptions
+    .filter(([, importers]) => importers.length > 0)
+    .map(([file]) => file);
+
+  it('covers every file that the engine and the scenarios really load, or excepts it', () => {
     const loaded = execFileSync(process.execPath, ['-e', LOAD_GRADER], {cwd: root}).toString()
       .split('\n').map(toKitPath).filter(file => /^(harness|labs|tests)\/.*\.ts$/.test(file));
     expect(loaded).to.include('harness/protocols/raft/checks/one-vote.ts');
-    expect(loaded.filter(file => !verdictFiles().includes(file))).to.deep.equal([]);
+    const known = [...verdictFiles(), ...withLoadedFiles(importedExceptions)];
+    expect(loaded.filter(file => !known.includes(file))).to.deep.equal([]);
+  });
+
+  it('covers none of the exceptions, so no other file has come to import one', () => {
+    const isExcepted = (file: string): boolean => exceptions.some(([place]) => liesIn(file, place));
+    expect(verdictFiles().filter(isExcepted)).to.deep.equal([]);
+    expect(verdictFiles().filter(file => FORMER_TABLES.includes(file))).to.deep.equal([]);
   });
 
   it('covers the programs that are started by their names', () => {
@@ -42,10 +56,11 @@ describe('the digest of verdicts', () => {
     expect([...owners]).to.not.include.oneOf(['diagnosis', 'tutor', 'cluster', 'groups', 'tools']);
   });
 
-  it('covers no command, no list of students and no report of a class', () => {
+  it('covers no command, no list of students and no report or picture', () => {
     const folders = [
       'cli', 'runner', 'instructor', 'similarity', 'grade/lists', 'grade/reports', 'grade/run',
       'grade/questions', 'grade/hunts', 'grade/intake/platforms', 'handout/hunt',
+      'picture', 'progress', 'report', 'site',
     ].map(folder => `harness/${folder}`);
     expect(verdictFiles().filter(file => folders.some(folder => liesIn(file, folder))))
       .to.deep.equal([]);

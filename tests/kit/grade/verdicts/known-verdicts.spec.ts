@@ -164,6 +164,22 @@ describe('verdicts', () => {
     expect(ran).to.have.length(1);
   });
 
+  it('keep their texts, pictures and tokens when a later kit writes others', async () => {
+    const many = tasksOf(allLabs().find(({number}) => number === 7)!, DEFAULT_POLICY);
+    const search = (kit: string, wanted: readonly Task[]): Promise<readonly Finding[]> =>
+      knownFor().findings({
+        basis: 'own', tasks: wanted, find: missing => {
+          ran.push([...missing]);
+          const told = {text: kit, picture: kit, token: kit};
+          return Promise.resolve(missing.map(task => ({...passed(task), verdict: 'failed', told})));
+        },
+      });
+    const first = await search('earlier', many.slice(0, -1));
+    const second = await search('later', many);
+    expect(ran[1], 'the new task, and those that are checked').to.have.length.above(1);
+    expect(second.slice(0, -1).map(({told}) => told)).to.deep.equal(first.map(({told}) => told));
+  });
+
   it('are checked now and then: a change is a slip that costs nobody points', async () => {
     const many = tasksOf(allLabs().find(({number}) => number === 7)!, DEFAULT_POLICY);
     const [doubtful] = many;

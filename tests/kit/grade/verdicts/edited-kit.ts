@@ -1,0 +1,56 @@
+/** Computes the digests of a kit with edited files. The edits exist only in a child process. */
+import {execFileSync} from 'node:child_process';
+import {root} from '../../../../harness/host/register.js';
+import type {KitPath} from '../../../../harness/parts/declaration';
+import {readKitFile} from '../../../../harness/parts/kit-files';
+
+/** The new texts by their files. */
+export type Edits = Readonly<Record<KitPath, string>>;
+
+/** `grades` outdates grades. The others void cached verdicts: all, a lab's, or a spec file's. */
+export const DIGEST_NAMES = ['grades', 'cache', 'paxos', 'own-raft', 'spec'] as const;
+export type DigestName = typeof DIGEST_NAMES[number];
+
+export const SPEC_FILE = 'tests/1-log/01-appending.spec.ts';
+
+const PRINT_DIGESTS = `
+  const fs = require('node:fs');
+  const path = require('node:path');
+  const {readFileSync} = fs;
+  const edits = Object.entries(JSON.parse(readFileSync(0, 'utf8')));
+  const textsByFile = new Map(edits.map(([file, text]) => [fs.realpathSync(file), text]));
+  fs.readFileSync = (file, options) => textsByFile.get(file) ?? readFileSync(file, options);
+
+  require('./harness/host/register.js');
+  const {kitDigest, verdictRoomsDigest} = require('./harness/grade/run/kit-digest.ts');
+  const {digestFrom} = require('./harness/grade/verdicts/spec-digest.ts');
+  const {electiveDigest} = require('./harness/grade/verdicts/verdict-files.ts');
+  const {findLab} = require('./harness/scenario/labs.ts');
+  const [, courseTests] = process.argv;
+  if (courseTests) require('./harness/scenario/course-tests.ts').useCourseTests(courseTests);
+  fs.writeSync(1, JSON.stringify({
+    grades: kitDigest(),
+    cache: verdictRoomsDigest(),
+    paxos: electiveDigest(findLab('paxos')),
+    'own-raft': electiveDigest(findLab('own-raft')),
+    spec: digestFrom([path.resolve('${SPEC_FILE}')]),
+  }));
+`;
+
+export function digestsAfter(edits: Edits, courseTests = ''): Readonly<Record<DigestName, string>> {
+  const output = execFileSync(process.execPath, ['-e', PRINT_DIGESTS, courseTests], {
+    cwd: root, input: JSON.stringify(edits), encoding: 'utf8',
+  });
+  return JSON.parse(output) as Record<DigestName, string>;
+}
+
+/** An empty line is valid in every language. */
+export function withLine(file: KitPath, line = ''): Edits {
+  return {[file]: `${readKitFile(file)}${line}\n`};
+}
+
+export function withReplaced(file: KitPath, former: string, replacement: string): Edits {
+  const text = readKitFile(file);
+  if (!text.includes(former)) throw new Error(`${file} does not contain ${former}`);
+  return {[file]: text.replace(former, replacement)};
+}
