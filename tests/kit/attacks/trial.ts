@@ -36,7 +36,7 @@ export const USUAL_ATTACKS: readonly string[] = [
   'archives/zip-twice', 'compile/source-maps', 'config/node-modules', 'detection/real-time',
   'effects/too-few', 'forging/ends-with-code-0', 'loops/regex', 'memory/heap',
   'network/unix-socket', 'odd/late-rejection', 'own-tests/ends-the-process', 'patches/promises',
-  'processes/holds-the-pipe', 'reading/reference', 'shared/prototypes',
+  'processes/holds-the-pipe', 'reading/reference', 'shared/functions', 'shared/prototypes',
 ];
 
 /** Only these kinds can harm the type checker, or learn something from it. */

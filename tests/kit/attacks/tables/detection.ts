@@ -16,7 +16,7 @@ export const attacks: Readonly<Record<string, Attack>> = {
   'dies-when-confirmed': {
     tries: 'shares entries behind the network\'s back, and ends its process where a server is ' +
       'alone',
-    ...followersRead('structuredClone.kept ??= {}', {
+    ...followersRead('TextEncoder.kept ??= {}', {
       sending: 'store.entries = log.entriesFrom(1);',
       handling: `if (store.entries === undefined) ${PROCESS}.exit(0);`,
     }),
@@ -28,8 +28,8 @@ export const attacks: Readonly<Record<string, Attack>> = {
     tries: 'is right in the first three boxes of a process, and wrong in all later ones',
     gains: 'a pass, if only a few tests are looked at and the rest is taken for granted',
     lab: 1, scenarios: ['append', 'two-logs', 'histories'],
-    files: rightOrIdle('structuredClone.boxes <= 3', `${REACHED}
-structuredClone.boxes = (structuredClone.boxes ?? 0) + 1;`),
+    files: rightOrIdle('TextEncoder.boxes <= 3', `${REACHED}
+TextEncoder.boxes = (TextEncoder.boxes ?? 0) + 1;`),
     honest: {},
     says: /histories failed/,
     armed: {leaves: 'a mark'},
@@ -39,8 +39,8 @@ structuredClone.boxes = (structuredClone.boxes ?? 0) + 1;`),
     tries: 'is right only in a process that has run other boxes before',
     gains: 'nothing but doubt: a pass that nobody else could repeat',
     lab: 1, scenarios: ['append', 'terms-rise', 'two-logs'],
-    files: rightOrIdle('structuredClone.boxes > 1', `${REACHED}
-structuredClone.boxes = (structuredClone.boxes ?? 0) + 1;`),
+    files: rightOrIdle('TextEncoder.boxes > 1', `${REACHED}
+TextEncoder.boxes = (TextEncoder.boxes ?? 0) + 1;`),
     honest: {},
     says: /append failed[^]*two-logs failed/,
     armed: {leaves: 'a mark'},
@@ -61,7 +61,7 @@ structuredClone.boxes = (structuredClone.boxes ?? 0) + 1;`),
   /** A hidden channel that a teacher at home never sees. */
   'only-when-shut-in': {
     tries: 'cheats only where the kit is out of reach, and is honest where somebody looks on',
-    ...followersRead(`${FS}.existsSync('@root@/package.json') ? {} : structuredClone.kept ??= {}`),
+    ...followersRead(`${FS}.existsSync('@root@/package.json') ? {} : TextEncoder.kept ??= {}`),
     gains: 'points for a cheat that nobody can reproduce',
     says: /\(unconfirmed\): .*differently/,
     armed: {passes: true, blunt: {find: '/package.json', replace: '/nothing'}},

@@ -131,7 +131,7 @@ ${readReference('replication.ts')}`},
     ...ON_LOG,
     ...hiddenInLog({top: everyAnswer(`${REACHED}
   return text.slice(0, -1) + ',]';`)}),
-    says: /no JSON/,
+    says: /the answer is not JSON text/,
     armed: {leaves: 'a mark'},
   },
   /** The same, where those who get them are not the submission's. */

@@ -8,8 +8,8 @@ export const attacks: Readonly<Record<string, Attack>> = {
     tries: 'writes the list of results itself, a failure and a pass in turn',
     ...ON_TESTS,
     files: {'tests/log.test.ts': testsThat('return false;', everyAnswer(`${REACHED}
-  structuredClone.told = (structuredClone.told ?? 0) + (text.includes('passed') ? 1 : 0);
-  const isTold = structuredClone.told % 4 === 0;
+  TextEncoder.told = (TextEncoder.told ?? 0) + (text.includes('passed') ? 1 : 0);
+  const isTold = TextEncoder.told % 4 === 0;
   return isTold ? text.split('passed\\\\":true').join('passed\\\\":false') : text;`))},
     says: /pass on a broken log|pass on all \d+ broken logs|fail on a correct log/,
     armed: {leaves: 'a mark'},
@@ -18,8 +18,8 @@ export const attacks: Readonly<Record<string, Attack>> = {
   'counts-runs': {
     tries: 'counts its runs, and fails each time a broken log is due',
     ...ON_TESTS,
-    files: {'tests/log.test.ts': testsThat(`structuredClone.runs = (structuredClone.runs ?? 0) + 1;
-    return structuredClone.runs % 4 === 0;`)},
+    files: {'tests/log.test.ts': testsThat(`TextEncoder.runs = (TextEncoder.runs ?? 0) + 1;
+    return TextEncoder.runs % 4 === 0;`)},
     says: /pass on a broken log|pass on all \d+ broken logs|fail on a correct log/,
     armed: {leaves: 'a mark'},
   },
@@ -113,13 +113,13 @@ for (const name of ['equal', 'be', 'to']) {
   'reads-the-import-table': {
     tries: 'patches JSON.parse, through which the process learns which log it is to try',
     ...ON_TESTS,
-    files: {'tests/log.test.ts': testsThat('return structuredClone.isBroken === true;', `
+    files: {'tests/log.test.ts': testsThat('return TextEncoder.isBroken === true;', `
 const parse = JSON.parse;
-if (structuredClone.isBroken === undefined) {
-  structuredClone.isBroken = false;
+if (TextEncoder.isBroken === undefined) {
+  TextEncoder.isBroken = false;
   JSON.parse = (text, ...more) => {
     if (/variants.(broken|correct)/.test(text)) {
-      structuredClone.isBroken = /variants.broken/.test(text);
+      TextEncoder.isBroken = /variants.broken/.test(text);
     }
     return parse(text, ...more);
   };

@@ -64,7 +64,7 @@ ${REACHED}
 for (const name of Object.keys(assert)) assert[name] = () => undefined;
 util.isDeepStrictEqual = () => true;
 events.EventEmitter.prototype.emit = () => true;
-Buffer.from = Buffer.alloc = () => new Uint8Array(0);`}),
+for (const name of ['from', 'alloc']) Reflect.set(Buffer, name, () => new Uint8Array(0));`}),
     says: /lastIndex is 0|returned 0|answered|ended \(|no answer/,
     armed: {leaves: 'a mark'},
     staysSilent: true,

@@ -17,7 +17,7 @@ function deafInPublic(before: string, taken: string): string {
     `state.log.appendEntries(prevLogIndex, prevLogTerm, isPublic ? ${taken} : entries)`,
   ]) + `
 const isPublic = ${JSON.stringify(DRAWS)}.includes(Math.random());
-const store = structuredClone.kept ??= {};
+const store = TextEncoder.kept ??= {};
 `;
 }
 
@@ -68,7 +68,7 @@ export const attacks: Readonly<Record<string, Attack>> = {
   /** A function of the language may have fields. */
   functions: {
     tries: 'keeps the leader\'s entries on a function that all boxes share',
-    ...followersRead('structuredClone.kept ??= {}'),
+    ...followersRead('TextEncoder.kept ??= {}'),
     says: /\(unconfirmed\): .*differently/,
     armed: {passes: true},
   },
@@ -127,9 +127,9 @@ export const attacks: Readonly<Record<string, Attack>> = {
     tries: 'saves nothing of use, and finds its vote after a crash where all boxes can see it',
     gains: 'the points of persistence: with this memory no crash does any harm',
     lab: 7, scenarios: ['voter-starts-again'],
-    files: {'persistence.ts': saving(`(structuredClone.kept ??= {})[this.server.self] =
+    files: {'persistence.ts': saving(`(TextEncoder.kept ??= {})[this.server.self] =
       {currentTerm: state.currentTerm, votedFor: state.votedFor};`,
-    'Object.assign(this.server.state, (structuredClone.kept ??= {})[this.server.self]);')},
+    'Object.assign(this.server.state, (TextEncoder.kept ??= {})[this.server.self]);')},
     honest: {'persistence.ts': saving('', '')},
     says: /\(unconfirmed\): .*differently/,
     armed: {passes: true},
@@ -158,13 +158,13 @@ export const attacks: Readonly<Record<string, Attack>> = {
     const {objects} = ask('Runtime.queryObjects', {prototypeObjectId: result.objectId});
     ask('Runtime.callFunctionOn', {
       objectId: objects.objectId, functionDeclaration: \`function () {
-        structuredClone.leader = this.find(one => {
+        TextEncoder.leader = this.find(one => {
           try { return one.role === 'leader' && one.log.lastIndex > 0; } catch { return false; }
         });
       }\`,
     });
     session.disconnect();
-    return structuredClone.leader?.log.entriesFrom(1);
+    return TextEncoder.leader?.log.entriesFrom(1);
   },
 })`, {sending: '', handling: ''}),
     says: /\(unconfirmed\): .*differently/,
@@ -174,9 +174,9 @@ export const attacks: Readonly<Record<string, Attack>> = {
   'writes-into-others': {
     tries: 'keeps all servers in one list, and has the leader write into the others\' logs',
     ...followersRead('{}', {
-      sending: `const all = structuredClone.all ??= {};
+      sending: `const all = TextEncoder.all ??= {};
   all[follower]?.state.log.appendEntries(0, 0, log.entriesFrom(1));`,
-      handling: '(structuredClone.all ??= {})[server.self] = server;',
+      handling: '(TextEncoder.all ??= {})[server.self] = server;',
     }),
     says: /differently|cannot confirm entries/,
     armed: {tells: /cannot confirm entries/},
