@@ -126,6 +126,8 @@ export interface Fault {
   readonly stack: readonly string[];
   /** For 'not written': which function of which lab. */
   readonly todo?: {readonly lab: number; readonly functionName: string};
+  /** @deprecated It is never set, because every loop now has the same limit. */
+  readonly isKnownLoop?: boolean;
   /** For 'contract': whether a value is no plain JSON. */
   readonly isOfJson?: boolean;
   /** For 'contract': a spoiled field of the state, and its writer, 'commit.learnCommitIndex'. */

@@ -43,6 +43,8 @@ export function repeatedBy(seed: number): Repeated {
 export class CrashPoints {
   /** How many there were so far. */
   seen = 0;
+  /** The box that has crashed. */
+  crashed: BoxId | undefined;
   private isOver = false;
   private readonly sent = new Set<string>();
 
@@ -61,7 +63,9 @@ export class CrashPoints {
   private isNext(box: BoxId, effect: Effect): boolean {
     if (this.isOver || !this.isNew(box, effect)) return false;
     this.seen++;
-    return this.seen === this.crashAt;
+    if (this.seen !== this.crashAt) return false;
+    this.crashed = box;
+    return true;
   }
 
   /** A message that was sent before tells nobody anything, and a crash after it neither. */

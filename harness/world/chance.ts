@@ -45,10 +45,15 @@ export function fractionOf(mixed: number): number {
 
 /** A stream of draws that belongs to one purpose of one world. */
 export class Chance {
-  private readonly generator;
+  private generator;
 
-  constructor(seed: number, name: string) {
+  constructor(seed: number, private readonly name: string) {
     this.generator = xoroshiro128plus(mix(seed, nameNumber(name)));
+  }
+
+  /** Goes on with the draws that this stream has under another seed. */
+  drawAnew(seed: number): void {
+    this.generator = xoroshiro128plus(mix(seed, nameNumber(this.name)));
   }
 
   /** Uniform in [0, 1). */

@@ -32,11 +32,31 @@ export interface InhabitantsParts {
 
 /** Keeps this draw apart from the seeds of boots. */
 const SURVIVING = 1;
+const LATER = 2;
 
 export class Inhabitants {
   private readonly byId = new Map<BoxId, Inhabitant>();
+  private seed: number;
 
-  constructor(private readonly parts: InhabitantsParts) {}
+  constructor(private readonly parts: InhabitantsParts) {
+    this.seed = parts.seed;
+  }
+
+  /**
+   * From now on boxes that boot, and disks after a crash, have the chances of another seed. What
+   * is armed rings later, by up to as long as it still had to wait: its time was drawn, too.
+   */
+  drawAnew(seed: number): void {
+    this.seed = seed;
+    for (const inhabitant of this.byId.values()) {
+      const {running, armedAtMs, clock, spec} = inhabitant;
+      inhabitant.crashWhen = undefined;
+      if (running === undefined || armedAtMs === null) continue;
+      const leftMs = armedAtMs - clock.at(this.parts.now());
+      const drawn = fraction(seed, nameNumber(spec.id), LATER);
+      if (leftMs > 0) this.arm(inhabitant, armedAtMs + Math.floor(drawn * (leftMs + 1)));
+    }
+  }
 
   add(spec: BoxSpec, group: readonly BoxId[], disk: readonly unknown[]): void {
     const records = disk.map(record => toWire(record, 'disk record'));
@@ -67,7 +87,7 @@ export class Inhabitants {
     this.giveNow(inhabitant, {
       kind: 'boot', nowMs: this.parts.now(),
       servers: inhabitant.group, settings: this.parts.settings,
-      seed: mix(this.parts.seed, nameNumber(box), incarnation), incarnation,
+      seed: mix(this.seed, nameNumber(box), incarnation), incarnation,
       // A copy: the input is recorded, and the disk goes on.
       disk: [...inhabitant.disk.records],
     });
@@ -177,7 +197,7 @@ export class Inhabitants {
   private survivingRecords({disk, incarnation, spec}: Inhabitant): number {
     if (this.parts.unsynced === 'lost') return 0;
     if (this.parts.unsynced === 'all survive') return disk.unsyncedRecords;
-    const drawn = fraction(this.parts.seed, nameNumber(spec.id), incarnation, SURVIVING);
+    const drawn = fraction(this.seed, nameNumber(spec.id), incarnation, SURVIVING);
     return Math.floor(drawn * (disk.unsyncedRecords + 1));
   }
 

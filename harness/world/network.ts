@@ -80,7 +80,7 @@ class Link {
   sent = 0;
 
   /** @param mixed the seed and the link, which all its draws begin with. */
-  constructor(readonly mixed: number) {}
+  constructor(public mixed: number) {}
 }
 
 export class Network {
@@ -98,7 +98,7 @@ export class Network {
   onChange: ((from: BoxId, to: BoxId, isCut: boolean) => void) | undefined;
 
   constructor(
-    private readonly seed: number, conditions: Conditions,
+    private seed: number, conditions: Conditions,
     {off = new Set(), isResults, isSpared}: NetworkOptions = {},
   ) {
     this.conditions = conditions;
@@ -135,6 +135,14 @@ export class Network {
     const link = this.link(from, to);
     if (link.cut !== isCut) this.onChange?.(from, to, isCut);
     link.cut = isCut;
+  }
+
+  /** From now on the fates of messages are those of another seed. */
+  drawAnew(seed: number): void {
+    this.seed = seed;
+    for (const [from, links] of this.links) {
+      for (const [to, link] of links) link.mixed = this.mixed(from, to);
+    }
   }
 
   /** Everything a box sends from now on arrives this much later; 0 ends it. */
@@ -202,8 +210,12 @@ export class Network {
     if (links === undefined) this.links.set(from, links = new Map());
     let link = links.get(to);
     if (link === undefined) {
-      links.set(to, link = new Link(mix(this.seed, nameNumber(`${from}→${to}`))));
+      links.set(to, link = new Link(this.mixed(from, to)));
     }
     return link;
+  }
+
+  private mixed(from: BoxId, to: BoxId): number {
+    return mix(this.seed, nameNumber(`${from}→${to}`));
   }
 }

@@ -71,6 +71,7 @@ export class World {
   private isRunning = false;
   private takeover: {readonly atMs: number; readonly then: () => void} | undefined;
   private broken: Error | undefined;
+  private turn: {readonly steps: number; then(): void} | undefined;
 
   constructor(private readonly options: WorldOptions) {
     this.trace = new Trace(options.traceCapacity ?? 4_000);
@@ -123,6 +124,7 @@ export class World {
   /** Stops a box between two inputs: what it did not sync is lost, or all but a prefix of it. */
   crash(box: BoxId): void {
     this.inhabitants.crash(box);
+    this.turnIfDue();
   }
 
   /** Crashes a box right after the first effect that `when` says yes to; the rest never happens. */
@@ -215,6 +217,7 @@ export class World {
   act(text: string, act?: Act): void {
     const {trace, nowMs: atMs} = this;
     trace.add(act === undefined ? {atMs, kind: 'act', text} : {atMs, kind: 'act', text, act});
+    this.turnIfDue();
   }
 
   /** Keeps a change that is no step of the trace, for pictures. */
@@ -244,6 +247,21 @@ export class World {
       inMacrotask(advance);
     });
     return ran.finally(() => { this.isRunning = false; });
+  }
+
+  /**
+   * From now on all that is drawn is drawn from another seed: fates of messages, when alarms ring
+   * that are set, the chance of boxes that boot. Nothing is left of crashes that were to come.
+   */
+  drawAnew(seed: number): void {
+    this.network.drawAnew(seed);
+    this.inhabitants.drawAnew(seed);
+  }
+
+  /** Calls `then` when the trace has so many steps, and the input they belong to is over. */
+  whenThereAre(steps: number, then: () => void): void {
+    this.turn = {steps, then};
+    this.turnIfDue();
   }
 
   /**
@@ -342,12 +360,14 @@ export class World {
       trace.take({atMs, kind: 'effect', box: id, effect, position, sequence: trace.length});
       this.carryOut(inhabitant, effect);
       for (const observer of this.observersOf(effect.kind)) observer.effect!(id, effect, input);
+      this.turnIfDue();
       if (inhabitant.crashWhen?.(effect) === true) {
         this.crash(id);
         return;
       }
     }
     for (const observer of this.observers.by.inputDone) observer.inputDone(id, input);
+    this.turnIfDue();
   }
 
   private observersOf(kind: Effect['kind']): readonly Observer[] {
@@ -358,6 +378,13 @@ export class World {
       this.observersByKind.set(kind, observers);
     }
     return observers;
+  }
+
+  private turnIfDue(): void {
+    const {turn} = this;
+    if (turn === undefined || this.trace.length < turn.steps) return;
+    this.turn = undefined;
+    turn.then();
   }
 
   private carryOut(inhabitant: Inhabitant, effect: Effect): void {

@@ -15,7 +15,6 @@ import {RaftWatch} from './cluster/raft-watch';
 import {drawHeld} from './cluster/server-view';
 import type {ServerView} from './cluster/server-view';
 import {TimedCluster} from './cluster/timed-cluster';
-import {expectTrueReports} from './cluster/true-reports';
 import {GoalWatch} from './goals';
 import {boxNames, serviceOf, settingsWith} from './options';
 import type {RaftOptions, RaftVerbs} from './options';
@@ -63,7 +62,7 @@ export function setRaftStage(ground: Ground, options: RaftOptions): Stage<RaftVe
     checkEnd: async () => {
       if (isUnjudged) return;
       await cluster.expectNoOpenReads();
-      await expectTrueReports(world, watch.views);
+      await cluster.expectTrueReports();
       expectLogMatching(watch.views, world.nowMs);
       clients.history.expectLinearizable();
     },

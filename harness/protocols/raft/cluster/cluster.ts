@@ -28,6 +28,7 @@ import type {RaftWatch} from './raft-watch';
 import {callServer} from './server-calls';
 import {drawLog, roleAndTerm} from './server-view';
 import type {ServerView} from './server-view';
+import {expectTrueReports} from './true-reports';
 
 export type {Because} from './expectations';
 
@@ -291,6 +292,11 @@ export class Cluster extends Boxes<RaftMessage> {
     {before, now}: {readonly before: unknown; readonly now: unknown}, because?: Because,
   ): void {
     expectHeld({server, what, found: now, wanted: before, isEarlier: true}, this.nowMs, because);
+  }
+
+  /** Each server's state must be what it has reported. Every run ends with this check. */
+  expectTrueReports(): Promise<void> {
+    return expectTrueReports(this.world, this.watch.views);
   }
 
   /** The time at which a server last heard from a leader; 0 if it never did. */
