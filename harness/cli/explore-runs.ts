@@ -23,7 +23,7 @@ import {print} from './leave';
 import {watched} from './search-progress';
 import {TraceWriter} from '../runner/trace-writer';
 
-interface RunsSearch {
+export interface RunsSearch {
   readonly definitions: readonly ScenarioDefinition[];
   readonly subject: Subject;
   readonly asked: AskedRuns;

@@ -24,7 +24,7 @@ import {refuseAbsentLabs} from './absent-labs';
 import {EXIT} from './exit-codes';
 import {leave} from './leave';
 
-interface HandInOptions {
+export interface HandInOptions {
   readonly subject?: string;
   readonly out?: string;
   readonly plain?: boolean;

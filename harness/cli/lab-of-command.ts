@@ -8,7 +8,7 @@ import type {Lab} from '../scenario/labs';
 import {refuseAbsentLabs} from './absent-labs';
 import {WrongUse} from '../system/wrong-use';
 
-interface MadeFor {
+export interface MadeFor {
   isMadeFor(lab: Lab): boolean;
   /** 'no questions are made for'. */
   readonly missing: string;

@@ -25,7 +25,7 @@ const FINISHED_UNREAD = new Set([
 
 /** Errors of other rooms that are a person's mistake, not a bug. */
 const MISTAKES = new Set([
-  'FolderInUse', 'UnknownLab', 'UnknownSubject', 'UnusableFile', 'WrongUse',
+  'FolderInUse', 'RemovedImport', 'UnknownLab', 'UnknownSubject', 'UnusableFile', 'WrongUse',
 ]);
 
 /** Answers of the system to a program that may not write, or has no room. */

@@ -69,3 +69,6 @@ function scriptWords(): string {
   const script = process.env['npm_lifecycle_event'] ?? '';
   return script === 'test' || script === 'start' ? `npm ${script}` : `npm run ${script}`;
 }
+
+// Earlier releases exported this name from here.
+export {refuseNpmOptions as refuseSwallowed};

@@ -27,7 +27,7 @@ export interface ClassList {
 }
 
 /** One line of a list of students. */
-interface ListedLine {
+export interface ListedLine {
   readonly student: Student;
   /** Other names that a submission of the student may have. */
   readonly accounts: readonly string[];

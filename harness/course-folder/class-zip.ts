@@ -16,7 +16,7 @@ import {hasUniversalTime} from '../grade/intake/zip-file';
 import type {CourseClock} from '../grade/lists/course-clock';
 import {WrongUse} from '../system/wrong-use';
 
-interface ZipEntry {
+export interface ZipEntry {
   /** With '/' between folders. A folder's own entry ends with '/'. */
   readonly name: string;
   readonly modifiedAt: Date;

@@ -23,7 +23,7 @@ export interface Download {
   readonly notes: readonly string[];
 }
 
-interface DownloadOptions {
+export interface DownloadOptions {
   /** The pattern for the names of a platform that the kit does not know. */
   readonly fileNames: string | undefined;
   readonly clock: CourseClock | undefined;

@@ -13,7 +13,7 @@ import {findInClassLists, indexClassList} from '../grade/run/class-lookup';
 import type {Member} from '../grade/run/journal';
 import type {Named} from '../grade/run/student-rules';
 
-interface ExamStudents {
+export interface ExamStudents {
   readonly submissions: readonly Submission[];
   readonly strangers: readonly string[];
 }

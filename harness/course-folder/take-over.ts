@@ -25,7 +25,7 @@ import type {People} from '../grade/run/people';
 import {isRecord} from '../host/json';
 import type {CoursePaths} from './course';
 
-interface OldResults {
+export interface OldResults {
   readonly journals: readonly string[];
   readonly grades: ClassGrades;
   /** Its secret is empty if the results had none, or if its file is gone. */

@@ -14,6 +14,7 @@ import {findCause} from './causes';
 import {findPlaces} from './code/places';
 import {functionsCalledFor} from './handlers';
 import {SITUATIONS, isOfCoreLab, lastInputStep} from './situations';
+import type {SituatedRun} from './situations';
 
 const STORAGE_MODULES = /^(?:persistence|compaction)\./;
 
@@ -41,7 +42,7 @@ export function brokeInLastInput({isOfLastInput, kind, brokeAtMs}: FailureParts)
   return isOfLastInput ?? (kind === 'safety' && brokeAtMs === undefined);
 }
 
-function lookUpAdvice(run: RunToExplain): Advice {
+export function lookUpAdvice(run: SituatedRun): Advice {
   const {rule = '', field} = run.parts;
   const row = RULE_TABLE.get(rule);
   if (row === undefined) return {};

@@ -62,6 +62,6 @@ async function conclude(inquiry: Inquiry): Promise<FunctionToFix | undefined> {
   };
 }
 
-function functionPlace({name, file, line}: SourceFunction): string {
+export function functionPlace({name, file, line}: SourceFunction): string {
   return `${name} (${file}:${line})`;
 }

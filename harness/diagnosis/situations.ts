@@ -5,13 +5,18 @@
  */
 import {usual} from '../protocols';
 import type {Situation} from '../rules/row';
+import type {FailedRun} from '../scenario/advice';
 import {protocolOf} from '../scenario/definition';
-import type {RunToExplain} from '../scenario/diagnosis';
+import type {ScenarioDefinition} from '../scenario/definition';
 import {needsOf} from '../scenario/labs';
 import type {Step} from '../world/trace';
 import {inputName} from './handlers';
 
-export const SITUATIONS: Readonly<Record<Situation, (run: RunToExplain) => boolean>> = {
+export interface SituatedRun extends FailedRun {
+  readonly definition: Pick<ScenarioDefinition, 'options'>;
+}
+
+export const SITUATIONS: Readonly<Record<Situation, (run: SituatedRun) => boolean>> = {
   timers: hasTimers,
   restart: run => hasOwnRecords(run) && endsWith(run, 'boot'),
   restarted: run => hasOwnRecords(run) && run.steps.some(isRestart),
@@ -25,23 +30,23 @@ export const SITUATIONS: Readonly<Record<Situation, (run: RunToExplain) => boole
   notJson: ({steps}) => steps.some(isJsonFault),
 };
 
-export function isOfCoreLab({definition}: RunToExplain): boolean {
+export function isOfCoreLab({definition}: SituatedRun): boolean {
   return protocolOf(definition.options) === usual;
 }
 
-export function lastInputStep({steps}: RunToExplain): Extract<Step, {kind: 'input'}> | undefined {
+export function lastInputStep({steps}: SituatedRun): Extract<Step, {kind: 'input'}> | undefined {
   return steps.findLast(step => step.kind === 'input');
 }
 
-function hasTimers(run: RunToExplain): boolean {
+function hasTimers(run: SituatedRun): boolean {
   return isOfCoreLab(run) && needsOf(run.lab).time === 'timers';
 }
 
-function hasOwnRecords(run: RunToExplain): boolean {
+function hasOwnRecords(run: SituatedRun): boolean {
   return isOfCoreLab(run) && needsOf(run.lab).records === 'student';
 }
 
-function endsWith(run: RunToExplain, name: string): boolean {
+function endsWith(run: SituatedRun, name: string): boolean {
   const last = lastInputStep(run);
   return last !== undefined && inputName(last.input) === name;
 }

@@ -174,7 +174,7 @@ export interface Lateness {
   readonly timeZone?: string;
 }
 
-interface LateHours {
+export interface LateHours {
   /** Hours begun since the lab was due. */
   readonly late: number;
   readonly free: number;

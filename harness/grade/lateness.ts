@@ -28,7 +28,7 @@ export function daysInWords({daysLate, daysFree, daysMost, hours, penalty}: Late
     (penalty === undefined ? '' : `, which costs ${shareInWords(penalty.share, penalty.of)}`);
 }
 
-interface FreeTime {
+export interface FreeTime {
   readonly unit: 'late day' | 'late hour';
   readonly used: number;
   /** Undefined if the policy gives no free time. */

@@ -137,7 +137,7 @@ function holds(folder: string, samples: ReadonlyMap<string, Buffer>): boolean {
 }
 
 /** By path within the folder. */
-function makeSamples(): ReadonlyMap<string, Buffer> {
+export function makeSamples(): ReadonlyMap<string, Buffer> {
   // Every run of the grader loads this file, and few need the samples.
   const {zipSync} = require('fflate') as typeof import('fflate');
   const made = new Map<string, Buffer>();

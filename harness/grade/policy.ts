@@ -14,7 +14,7 @@ export type Reveal = 'full' | 'claim' | 'nothing';
 /** When a student may see a verdict; Gradescope's words. */
 export type Visibility = 'visible' | 'hidden' | 'after_due_date' | 'after_published';
 
-interface LabPolicy {
+export interface LabPolicy {
   /** What the lab is worth, if not what its lab.ts says. 0: not graded. */
   readonly points?: number;
   /** ISO 8601 with an offset. */
@@ -59,7 +59,7 @@ export interface Extension {
   readonly extraHours?: number;
 }
 
-interface SectionPolicy {
+export interface SectionPolicy {
   /** Labs by number: '5'. Each due date replaces that of the class. */
   readonly labs: Readonly<Record<string, Pick<LabPolicy, 'due'>>>;
 }

@@ -10,13 +10,13 @@ import type {Weights} from './found';
 import type {Policy} from './policy';
 
 /** One scenario, as far as its points depend on it. */
-interface Weighted {
+export interface Weighted {
   readonly name: string;
   readonly isHidden: boolean;
   readonly weight: number;
 }
 
-interface WeightedLab {
+export interface WeightedLab {
   readonly lab: number;
   readonly weights: Weights;
   readonly scenarios: readonly Weighted[];

@@ -17,7 +17,7 @@ import {courseTestName} from '../scenario/course-tests';
 import {folderOf, specFilesOf, warmUp} from '../scenario/labs';
 import type {Lab} from '../scenario/labs';
 
-interface CopiedCode {
+export interface CopiedCode {
   readonly files: readonly KitPath[];
   /** The names are those of package.json. */
   readonly packages: readonly string[];

@@ -19,7 +19,7 @@ import type {Lab} from '../scenario/labs';
 import {WrongUse} from '../system/wrong-use';
 import {isForInstructors} from './copied-code';
 
-interface CourseTestFiles {
+export interface CourseTestFiles {
   readonly files: ReadonlyMap<KitPath, Buffer>;
   /** Files of the kit that they import. */
   readonly kitFiles: readonly KitPath[];

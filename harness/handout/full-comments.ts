@@ -17,7 +17,7 @@ interface Span {
 }
 
 /** A part of a file that can have a comment of its own: 'file', 'RaftLog', 'RaftLog.append'. */
-interface CommentedPart {
+export interface CommentedPart {
   readonly name: string;
   readonly comment: Span | undefined;
 }

@@ -28,7 +28,7 @@ export class NotProved extends Error {
   override readonly name = 'NotProved';
 }
 
-interface ProofOptions {
+export interface ProofOptions {
   readonly choice: Choice;
   /** An empty folder, for a copy of the copy to run in. */
   readonly trial: string;

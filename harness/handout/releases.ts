@@ -33,7 +33,7 @@ export interface LastRelease extends Release, OwnedFiles {
 }
 
 /** The part of a copy's package.json that the kit reads. Earlier kits wrote less of it. */
-interface CopyRecord {
+export interface CopyRecord {
   readonly role?: string;
   readonly kit?: string;
   readonly build?: string;

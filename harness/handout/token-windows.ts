@@ -16,7 +16,7 @@ import {compileNatively} from '../system/native-compiler.js';
 import {PlacesByHash} from './places-by-hash';
 
 /** In tokens. A piece of code or text that long is not there by chance. */
-const WINDOW = 20;
+export const WINDOW = 20;
 
 const TOKEN = new RegExp([
   /[\p{L}_$][\p{L}\p{N}_$]*/u, /\p{N}+/u, /=>|[=!]==?|\|\||&&|\?[?.]|\.{3}|\+\+|--|[+*-]=/u,

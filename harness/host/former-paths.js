@@ -9,16 +9,19 @@
  * Students' tests import `../../harness/…`, which is right in skeleton/tests/. In a folder that stands
  * elsewhere, such as one that `--subject` names, it means this kit's harness as well.
  * Promises: asked only where nothing is found, so files of today come first; the harness itself
- * never imports by a former path.
+ * never imports by a former path, except in the folders that hold an instructor's own lab.
+ * Read next: former-exports.js, for single names and for files that were removed.
  */
 'use strict';
 const fs = require('node:fs');
 const Module = require('node:module');
 const path = require('node:path');
-const moved = require('./former-paths.json');
+const {refuseRemovedFile} = require('./former-exports.js');
+const {todaysPath} = require('./todays-path.js');
 
 /** In front of paths in an installed kit. */
 const PACKAGE = 'flotilla/';
+const OWN_LAB_FOLDER = /^harness\/(guests|protocols|runtime)\/[^/]+\//;
 
 /** Lets `require` and `import` find them. */
 function findFormerPaths(root) {
@@ -27,13 +30,15 @@ function findFormerPaths(root) {
     try {
       return resolve.call(this, request, parent, ...others);
     } catch (error) {
-      for (const place of placesOf(request, parent?.filename ?? '', root)) {
+      const places = placesOf(request, parent?.filename ?? '', root);
+      for (const place of places) {
         try {
           return resolve.call(this, place, parent, ...others);
         } catch {
           // The first error names what the person wrote.
         }
       }
+      for (const place of places) refuseRemovedFile(kitPath(place, root));
       throw error;
     }
   };
@@ -44,7 +49,8 @@ function findFormerPaths(root) {
  * Endings are found as in any folder, and `.js` may stand for `.ts`, as the compiler allows it.
  */
 function placesOf(request, from, root) {
-  if (from.startsWith(path.join(root, 'harness') + path.sep)) return [];
+  const importer = kitPath(from, root);
+  if (importer.startsWith('harness/') && !OWN_LAB_FOLDER.test(importer)) return [];
   const isOfPackage = request.startsWith(PACKAGE);
   if (!isOfPackage && !request.startsWith('.')) return [];
   const asked = isOfPackage ? path.join(root, request.slice(PACKAGE.length))
@@ -52,14 +58,13 @@ function placesOf(request, from, root) {
   const bare = asked.replace(/\.[jt]s$/, '');
   const [, inHarness] = /^(?:\.\.\/)+(harness\/.+)$/.exec(request) || [];
   const meant = inHarness === undefined ? [] : [path.join(root, inHarness)];
-  return [...isOfPackage ? [asked, bare] : [], todayOf(bare, root), ...meant].filter(Boolean);
+  const places = [...isOfPackage ? [asked, bare] : [asked], ...meant];
+  const today = places.flatMap(place => todaysPath(kitPath(place, root)) ?? []);
+  return [...places, ...today.map(place => path.join(root, place))];
 }
 
-function todayOf(asked, root) {
-  const former = path.relative(root, asked).split(path.sep).join('/');
-  for (let part = former; part !== '.'; part = path.posix.dirname(part)) {
-    if (Object.hasOwn(moved, part)) return path.join(root, moved[part], former.slice(part.length));
-  }
+function kitPath(file, root) {
+  return path.relative(root, file).split(path.sep).join('/');
 }
 
 /** Of a file that is not there: links above it are followed, as Node follows them. */

@@ -19,6 +19,7 @@ const path = require('node:path');
 
 const {compileText, compilerOptions, root} = require('./compiler.js');
 const {cacheFolder} = require('./folders.js');
+const {addFormerExports} = require('./former-exports.js');
 const {findFormerPaths} = require('./former-paths.js');
 const {refuseMissingPackages} = require('./installed-packages.js');
 const {readCacheFile, writeCacheFile} = require('../system/cache-file.js');
@@ -168,6 +169,11 @@ function isDebugged() {
 }
 
 function loadTypeScript(module, file) {
+  runTypeScript(module, file);
+  addFormerExports(module.exports, file);
+}
+
+function runTypeScript(module, file) {
   const source = readSource(file);
   // A module with its own `_compile` wants to see the code, as nyc and the boxes do.
   if (USES_CODE_CACHE && !Object.hasOwn(module, '_compile') &&

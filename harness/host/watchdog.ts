@@ -22,7 +22,7 @@ const STACK_BYTES = 32_768;
 
 /** Positions in the shared numbers. */
 const PLACES = {COUNT: 0, STUCK: 1, STACK_LENGTH: 2, PATIENCE: 3} as const;
-const {COUNT, STUCK, STACK_LENGTH, PATIENCE} = PLACES;
+export const {COUNT, STUCK, STACK_LENGTH, PATIENCE} = PLACES;
 
 export interface WatchdogMemory {
   readonly places: typeof PLACES;

@@ -14,7 +14,7 @@ import type {Lab} from '../scenario/labs';
 /** Compiled files by their names: 'log.ts'. */
 export type Builds = Readonly<Record<string, string>>;
 
-interface HuntedMistake {
+export interface HuntedMistake {
   /** A sentence, for the person who has caught it. */
   readonly told: string;
   /** Says what to watch, and not the answer. */

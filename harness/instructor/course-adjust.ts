@@ -26,7 +26,7 @@ import {notesOnExcess} from './course-notes';
 import {CourseChange} from './course-reports';
 import {wholeLab} from './grade-options';
 
-interface AdjustRequest {
+export interface AdjustRequest {
   /** A student, or a CSV file with a line for each. */
   readonly student: string;
   /** A lab, or the name of a column. */
@@ -143,7 +143,7 @@ function findInClass(people: People, word: string): FoundStudent {
   return found;
 }
 
-interface ExtendRequest {
+export interface ExtendRequest {
   readonly student: string;
   readonly lab: string;
   /** '3d', '12h', or a day and a time. */

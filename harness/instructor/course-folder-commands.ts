@@ -144,7 +144,7 @@ function addHistoryCommands(course: Command): void {
 }
 
 /** Adds a command that works on an existing course. */
-function addCourseCommand(course: Command, name: string): Command {
+export function addCourseCommand(course: Command, name: string): Command {
   return course.command(name)
     .option('--course <folder>', 'the course folder (default: the one that you are in)');
 }

@@ -42,7 +42,7 @@ import {checkRun, warn} from './run-checks';
 import {releasedVersions} from './unreleased';
 import type {CheckOptions} from './run-checks';
 
-interface CourseGradeOptions
+export interface CourseGradeOptions
   extends CourseOption, CheckOptions, Omit<GradeOptions, 'out' | 'lab' | 'policy'> {
   readonly at?: string;
 }

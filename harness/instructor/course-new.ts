@@ -30,7 +30,7 @@ import {dueDateFrom} from './course-adjust';
 import {CourseChange} from './course-reports';
 import {policyAsked, wholeLab} from './grade-options';
 
-interface NewCourseOptions {
+export interface NewCourseOptions {
   readonly name?: string;
   readonly zone?: string;
   readonly platform?: string;

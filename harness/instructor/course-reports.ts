@@ -61,7 +61,7 @@ export function reportedCourse(course: CourseFolder): ReportedCourse {
   };
 }
 
-function canvasGradebook(course: CourseFolder): string | undefined {
+export function canvasGradebook(course: CourseFolder): string | undefined {
   const {folder, settings, studentsFile} = course;
   const {isFromCanvas} = course.classList();
   const file = settings.gradebook?.file;

@@ -75,7 +75,7 @@ export function unlisted(names: readonly string[]): readonly string[] {
   return naming('Not in the list of students, so the sheet may lack a name and an id', names);
 }
 
-interface ExamClass {
+export interface ExamClass {
   /** The folder of submissions, as the instructor named it. */
   readonly named: string;
   readonly submissions: readonly Submission[];

@@ -33,7 +33,7 @@ import {leave, print} from '../cli/leave';
 import {naming, notesOnStudents} from '../grade/run/who-is-who';
 import {WrongUse} from '../system/wrong-use';
 
-interface MergeCommandOptions extends ReportingOptions {
+export interface MergeCommandOptions extends ReportingOptions {
   readonly policy?: string;
   readonly roster?: string;
   readonly lab?: readonly string[];

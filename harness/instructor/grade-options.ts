@@ -95,7 +95,7 @@ export function fileNamesAsked(pattern: string | undefined, folder: string): str
   return fittingPattern(folder, readRules(file, allLabs()).fileNames);
 }
 
-interface PolicyHere extends PolicyFrom {
+export interface PolicyHere extends PolicyFrom {
   /** To be said before the run. */
   readonly notes: readonly string[];
 }

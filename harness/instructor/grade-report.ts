@@ -29,7 +29,7 @@ import {notesOnLost} from '../grade/run/who-is-who';
 /** Lines of a list, and tests on one of them. */
 const [MOVED_TOLD, TESTS_TOLD] = [12, 3];
 
-interface ReportOn {
+export interface ReportOn {
   /** Whose rows are shown, if not everybody's. */
   readonly only?: ReadonlySet<string>;
 }
@@ -123,7 +123,7 @@ function howToMerge({outFolder, outShown}: Reporting, {count}: Shard): string {
     `npm run grade -- merge ${folders} --out results`;
 }
 
-function remarksOnClass(classGrades: ClassGrades): readonly string[] {
+export function remarksOnClass(classGrades: ClassGrades): readonly string[] {
   const {absent, others, grades} = classGrades;
   const notGraded = grades.filter(({slips}) => slips.length > 0);
   return [

@@ -71,7 +71,7 @@ export interface Setup extends Reporting {
 }
 
 /** The facts that `course grade` adds to the options of `grade`. */
-interface CourseSource {
+export interface CourseSource {
   readonly classList: readonly Member[];
   /** The download as the instructor named it. */
   readonly shown: string;

@@ -21,7 +21,7 @@ import {WrongUse} from '../system/wrong-use';
 const MINUTES_MOST = 40;
 const MINUTES_LEAST = 3;
 
-interface GradescopeOptions {
+export interface GradescopeOptions {
   readonly out: string;
   readonly lab?: readonly string[];
   readonly policy?: string;

@@ -24,7 +24,7 @@ import {isStoryFile} from '../runner/story-file';
 import {writeCount} from './write-count';
 import {WrongUse} from '../system/wrong-use';
 
-interface HuntInKitOptions extends HuntCommandOptions {
+export interface HuntInKitOptions extends HuntCommandOptions {
   readonly grade?: string;
   readonly fileNames?: string;
   readonly out?: string;

@@ -17,7 +17,7 @@ import {WrongUse} from '../system/wrong-use';
 import {submissionsNamed} from './class-named';
 import {fileNamesAsked} from './grade-options';
 
-interface SimilarityCommandOptions {
+export interface SimilarityCommandOptions {
   readonly past?: readonly string[];
   readonly top: string;
   /** A file. */

@@ -6,6 +6,7 @@
  * Read next: all-parts.ts.
  */
 import path from 'node:path';
+import {todaysPath} from '../host/todays-path.js';
 import type {KitPath} from './declaration';
 import {isKitFile, isScript, readKitFile} from './kit-files';
 
@@ -42,9 +43,15 @@ export function resolveImport(specifier: string, importer: KitPath): KitPath | u
     ? path.posix.join(path.posix.dirname(importer), specifier) : entryPoint(specifier);
   if (place === undefined) return undefined;
   if (!filesByPlace.has(place)) {
-    filesByPlace.set(place, ENDINGS.map(ending => place + ending).find(isKitFile));
+    filesByPlace.set(place, listCandidateFiles(place).find(isKitFile));
   }
   return filesByPlace.get(place);
+}
+
+/** Lists the files that a path may mean, the best first. A course may use a former path. */
+export function listCandidateFiles(place: KitPath): readonly KitPath[] {
+  const places = [place, todaysPath(place)].filter(candidate => candidate !== undefined);
+  return places.flatMap(candidate => ENDINGS.map(ending => candidate + ending));
 }
 
 /** Resolves `#raft` and `flotilla/…` as package.json does. */

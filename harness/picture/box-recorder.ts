@@ -23,7 +23,7 @@ const PLAYED = {
 /** A box whose timer rings so often without any effect looks at the clock in intervals. */
 const IDLE_RINGS_OF_POLLING = 3;
 
-interface BoxRecorderParts {
+export interface BoxRecorderParts {
   readonly notation: Notation;
   readonly hints: PictureHints | undefined;
   readonly entries: EntryStore;

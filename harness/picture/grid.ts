@@ -20,7 +20,7 @@ const ROW_HEIGHT_MAX = 62;
 const CELL_WIDTH = {min: 27, max: 104};
 const FIELD_SIZE = 11;
 
-interface GridOptions extends Size {
+export interface GridOptions extends Size {
   /** Says whether the failure speaks of an entry. */
   readonly isBlamed?: (entry: DrawnEntry) => boolean;
 }

@@ -20,7 +20,7 @@ export interface ShownRun {
   readonly stops?: readonly Stop[];
 }
 
-interface PackedRuns {
+export interface PackedRuns {
   readonly packed: string;
   /** Whether events were left out. */
   readonly isCut: boolean;

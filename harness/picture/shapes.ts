@@ -84,7 +84,7 @@ export function textWidth(text: string, size: number): number {
   return text.length * size * CHARACTER_EM;
 }
 
-function fittedText(text: string, width: number, size: number): string {
+export function fittedText(text: string, width: number, size: number): string {
   const room = Math.floor(width / (size * CHARACTER_EM));
   if (text.length <= room) return text;
   return room < 3 ? '' : `${text.slice(0, room - 1)}…`;

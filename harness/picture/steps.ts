@@ -16,7 +16,7 @@ import type {Cursor, DrawnFlight, RunEvent, Timeline} from './timeline';
 /** The style sheet gives each line of the list this height, so the lanes fit beside it. */
 export const LINE_HEIGHT = 22;
 
-interface LaneOptions {
+export interface LaneOptions {
   readonly width: number;
   /** The lines that a row takes. */
   readonly linesOfRow: (row: StepRow) => number;

@@ -25,7 +25,7 @@ const CLIENTS = 'ops';
 /** A span without a term borrows the colour of this term. */
 const COLOURS_BY_LOOK: Readonly<Record<string, number>> = {quiet: 1, rising: 5, leading: 2};
 
-interface StripOptions extends Size {
+export interface StripOptions extends Size {
   readonly stops?: readonly Stop[];
   /** The time that the list of steps covers. */
   readonly stretch?: readonly [fromMs: number, toMs: number] | undefined;

@@ -342,4 +342,6 @@ function showRunning(isRunning) {
   byId('run')?.replaceChildren(isRunning ? '❚❚ Pause' : '▶ Run');
 }
 
-module.exports = {Viewer, byId, prefersStills, readingMs, showRunning, targetElement};
+module.exports = {
+  Viewer, byId, prefersStills, readingMs, showRunning, stepDurationMs, targetElement,
+};

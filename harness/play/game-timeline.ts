@@ -48,7 +48,7 @@ export class GameTimelines {
   }
 }
 
-function remarkedStops(way: readonly Place[]): readonly Stop[] {
+export function remarkedStops(way: readonly Place[]): readonly Stop[] {
   return way.flatMap(({atMs, remark}) =>
     atMs === undefined || remark === undefined ? [] : [{atMs, remark}]);
 }

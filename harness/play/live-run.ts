@@ -42,7 +42,7 @@ export interface LiveOptions {
 }
 
 /** A run that somebody goes on with, from an instant on. */
-interface TakenOver extends Pick<RunBefore, 'definition' | 'told'> {
+export interface TakenOver extends Pick<RunBefore, 'definition' | 'told'> {
   readonly atMs: number;
 }
 

@@ -141,7 +141,7 @@ function caption({game, refused, task}: PlayedPage): Content {
 }
 
 /** Says what has happened at a place of which the story says nothing. */
-function placeRemark(place: Place): string {
+export function placeRemark(place: Place): string {
   const {act, instant} = place;
   if (act?.kind === 'run') {
     return 'The cluster runs by itself. Click a server\'s power button to crash it.';

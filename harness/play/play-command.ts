@@ -30,7 +30,7 @@ import {whatToPlay} from './what-to-play';
 /** A day of virtual time is longer than any run. */
 const AT_MS_MAX = 86_400_000;
 
-interface PlayOptions {
+export interface PlayOptions {
   readonly subject?: string;
   readonly program?: string;
   readonly servers?: string;

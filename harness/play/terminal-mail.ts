@@ -11,7 +11,7 @@ import type {AnyAct} from '../stories/story';
 import type {Moment, SeenMessage} from './moment';
 
 /** A line means an act, or is answered with a text and changes nothing. */
-type MailLine = {readonly act: AnyAct} | {readonly reply: string};
+export type MailLine = {readonly act: AnyAct} | {readonly reply: string};
 
 const PAST_SHOWN_MOST = 60;
 const MAIL_LINE =

@@ -28,7 +28,7 @@ export interface Task {
   sawAct(game: Game): Promise<string>;
 }
 
-interface TerminalGame extends About {
+export interface TerminalGame extends About {
   readonly game: Game;
   readonly labName: string;
   readonly look: Look;

@@ -26,7 +26,7 @@ import {tokenIn} from '../runner/token-file';
 import {scenarioNamed, sparedBy} from '../runner/token-run';
 import {WrongUse} from '../system/wrong-use';
 
-interface AskedServers {
+export interface AskedServers {
   readonly servers?: string;
 }
 

@@ -35,11 +35,12 @@ export const GO_LABS = {
 } as const satisfies Language;
 
 /** Windows needs the '.exe'. */
-const KIT_LANGUAGES: Readonly<Record<string, Language>> = {
+export const STARTER_LANGUAGES: Readonly<Record<string, Language>> = {
   python: {file: 'raft.py', run: 'python3 raft.py'},
   go: {file: 'raft.go', build: 'go build -o raft.exe .', run: './raft.exe'},
-  'go-labs': GO_LABS,
 };
+
+const KIT_LANGUAGES: typeof STARTER_LANGUAGES = {...STARTER_LANGUAGES, 'go-labs': GO_LABS};
 
 export const KIT_FOLDER = '_kit';
 export const BUILD_MINUTES = 5;

@@ -15,7 +15,7 @@ import {TIMING_FIELDS, TIMING_RULE, readTiming} from './chosen-timing';
 import type {Timing} from './chosen-timing';
 import {isShownLog} from './shown-log';
 
-const PROTOCOL_VERSION = 1;
+export const PROTOCOL_VERSION = 1;
 export const HELLO = JSON.stringify({type: 'hello', protocol: PROTOCOL_VERSION});
 
 const EFFECTS_MAX = 20_000;

@@ -38,7 +38,7 @@ export interface Balancing {
   readonly mistaken?: {answerTo(reaction: Reaction): string | undefined; readonly because: string};
 }
 
-interface Balanced {
+export interface Balanced {
   readonly right: string;
   readonly reaction: WholeReaction;
   /** Each with its line, if it is what the right answer would be without that. */

@@ -33,7 +33,7 @@ export interface DrawnObject
 /** The script that leads to the moment is the first. */
 const NEXT_CALL = 2;
 
-interface ObjectToDraw {
+export interface ObjectToDraw {
   readonly lab: number;
   readonly idea: ObjectIdea;
 }

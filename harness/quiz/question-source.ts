@@ -26,7 +26,7 @@ export interface DrawnRun<D> {
   readonly fault?: string;
 }
 
-interface DrawnScene extends WithPast {
+export interface DrawnScene extends WithPast {
   /** Undefined if this template does not fit here. */
   ask(template: Template, code: AskingCode): Promise<MadeQuestion | undefined>;
 }

@@ -21,7 +21,7 @@ export interface Choice {
 }
 
 /** Code that a question is about. */
-interface AskedCode {
+export interface AskedCode {
   /** 'skeleton/election.ts:31'. */
   readonly place: string;
   /** A statement; or a condition in two lines, as it is and as it becomes. */
@@ -40,7 +40,7 @@ export interface ShownServers {
 }
 
 /** Where there are no servers: lines that say all that is needed. */
-interface ShownObject {
+export interface ShownObject {
   readonly picture: readonly string[];
   /** On a sheet: the servers that the lines begin with, for the grid, and the lines after them. */
   readonly grid?: {readonly servers: readonly SeenServer[]; readonly notes: readonly string[]};

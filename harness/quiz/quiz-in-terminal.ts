@@ -12,7 +12,7 @@ import {WIDTH} from './picture';
 import type {Question} from './question';
 import {answerText, legendFor, letterOf, questionText} from './question-text';
 
-interface TerminalQuiz {
+export interface TerminalQuiz {
   readonly questions: readonly Question[];
   readonly look: Look;
   readonly input: NodeJS.ReadableStream;

@@ -32,7 +32,7 @@ export interface WatchedCode extends PlayedCode {
 }
 
 /** A story up to a moment, and the acts behind it. */
-interface GoesOn {
+export interface GoesOn {
   readonly story: Story<AnyAct>;
   readonly then: readonly AnyAct[];
 }

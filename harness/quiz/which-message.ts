@@ -20,7 +20,7 @@ export interface MessageEffect extends ChoiceEffect {
   readonly then: readonly AnyAct[];
 }
 
-interface AskedMessage extends Pick<ShownServers, 'needsMail'> {
+export interface AskedMessage extends Pick<ShownServers, 'needsMail'> {
   readonly asks: string;
   readonly about?: OwnLine;
   /** Whether a person could take the message for the right one, if its type is the same. */

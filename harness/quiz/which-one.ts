@@ -23,7 +23,7 @@ export interface ChoiceEffect {
 }
 
 /** @typeParam C what is chosen from. */
-interface AskedWhich<C> {
+export interface AskedWhich<C> {
   readonly asks: string;
   readonly about?: OwnLine;
   textOf(choice: C): string;

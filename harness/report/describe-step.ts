@@ -16,7 +16,7 @@ import {counted, cut} from '../world/text-layout';
 
 const JSON_SHOWN = 80;
 
-type LineKind = 'act' | 'note' | 'crash' | 'fault' | 'change' | 'message' | 'other' | 'dull';
+export type LineKind = 'act' | 'note' | 'crash' | 'fault' | 'change' | 'message' | 'other' | 'dull';
 
 export interface StepLine {
   readonly step: Step;

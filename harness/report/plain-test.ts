@@ -65,7 +65,7 @@ function textOf(value: unknown): string {
 }
 
 /** Frames outside packages and Node.js, with paths from the project's folder. */
-function projectFrames(stack: string, look: Look): string[] {
+export function projectFrames(stack: string, look: Look): string[] {
   const root = `${path.resolve()}/`;
   return stack.split('\n')
     .filter(line => /^\s+at /.test(line))

@@ -22,7 +22,7 @@ const HARM_LINES_MOST = 3;
 /** Of a run that is no story. */
 const STEPS_MOST = 14;
 
-interface ShortOptions extends Look {
+export interface ShortOptions extends Look {
   /** What brings it back: 'npx flotilla replay traces/5-random-s7.story'. */
   readonly replay: string;
   /** Where it was drawn, if it was. */

@@ -21,7 +21,7 @@ import {keepStory} from './story-file';
 import {digestOf, noteDigest} from './subject-digest';
 import {shortReplay} from './token-file';
 
-interface FailingSeed {
+export interface FailingSeed {
   readonly subject: Subject;
   readonly host: Host;
   readonly budget?: RerunBudget | undefined;
@@ -42,7 +42,7 @@ export function shrinkFailure(
   return toldInShort(definition, failing).catch(() => undefined);
 }
 
-async function toldInShort(
+export async function toldInShort(
   definition: ScenarioDefinition,
   {seed, off = [], look, suspect, needsDamage = false, ...from}: FailingSeed,
 ): Promise<ShortFailure | undefined> {

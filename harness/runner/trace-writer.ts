@@ -21,7 +21,7 @@ import {showsTable} from '../world/notation';
 import type {Trace} from '../world/trace';
 import {isWarmUp} from '../stories/lab-words';
 
-interface TraceWriterOptions {
+export interface TraceWriterOptions {
   readonly subject: Subject;
   readonly host: Host;
   /** Also for claims that passed. */

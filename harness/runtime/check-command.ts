@@ -19,7 +19,7 @@ import {EXIT} from '../cli/exit-codes';
 import {Interrupts} from '../cli/interrupts';
 import {leave} from '../cli/leave';
 
-interface CheckChosen {
+export interface CheckChosen {
   readonly subject: Subject;
   readonly servers: number;
   readonly port: number;
@@ -30,7 +30,7 @@ interface CheckChosen {
 /** A check of one cluster, or of groups. */
 export type Check = Pick<ClusterCheck, 'run' | 'killAll' | 'history'>;
 
-interface CheckKind {
+export interface CheckKind {
   /** One sentence says what clients and servers go through. */
   readonly introduction: string;
   make(options: CheckOptions): Check;

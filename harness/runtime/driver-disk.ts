@@ -12,7 +12,7 @@ import type {ServerOptions} from './server-options';
 const PATIENCE_MS = 3_000;
 const LOOK_EVERY_MS = 50;
 
-interface DiskUser {
+export interface DiskUser {
   /** Is told that a torn tail was cut. */
   notice(line: string): void;
   /** See RecordFileOptions. */

@@ -11,7 +11,7 @@ import type {ServerAddress} from './command';
 import {RedisConnection} from './redis-connection';
 
 /** A value or a number, or undefined if that server did not answer as a leader does. */
-type LeadersAnswer = string | number | null | undefined;
+export type LeadersAnswer = string | number | null | undefined;
 
 export class LeaderReads {
   /** To each server that led: few, and they cost nothing while nobody asks. */

@@ -23,7 +23,7 @@ const TURN_MS = 10;
 /** CPU time of one input, in ms: a snapshot of a large state takes a while, and is no loop. */
 const INPUT_CPU_LIMIT_MS = 10_000;
 
-interface MachineParts {
+export interface MachineParts {
   readonly spec: BoxSpec;
   readonly boot: Omit<BootInput, 'kind' | 'nowMs'>;
   /** CPU time that one input may take, in ms: more is an endless loop. 10 s if absent. */

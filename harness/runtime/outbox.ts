@@ -29,7 +29,7 @@ interface Sent {
   readonly atMs: number;
 }
 
-interface OutboxParts {
+export interface OutboxParts {
   readonly heartbeatIntervalMs: number;
   readonly status: Pick<ServerStatus, 'role' | 'currentTerm'>;
   now(): number;

@@ -28,7 +28,7 @@ class RealClock extends BoxClock {
   }
 }
 
-interface RealEnvironment {
+export interface RealEnvironment {
   /** The values for PARAMETERS. */
   readonly values: readonly unknown[];
   readonly clock: BoxClock;

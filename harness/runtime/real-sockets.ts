@@ -9,7 +9,7 @@ import net from 'node:net';
 import type {ServerId} from '../raft/messages';
 import type {Connection, Sockets} from '../raft/runtime-interfaces';
 
-interface Address {
+export interface Address {
   readonly host: string;
   readonly port: number;
 }

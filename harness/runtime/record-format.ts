@@ -45,7 +45,7 @@ export class RecordFileError extends Error {
   override readonly name = 'RecordFileError';
 }
 
-interface FoundRecords {
+export interface FoundRecords {
   readonly records: readonly WireText[];
   /** How far the file holds whole records. */
   readonly wholeBytes: number;

@@ -28,7 +28,7 @@ export interface ServerKind {
 }
 
 /** The module of a kind exports it as `makeKind`. `tell` takes news to the command. */
-type MakeKind =
+export type MakeKind =
   (options: ServerOptions, given: Json, tell: (news: Json) => void) => ServerKind;
 
 export function makeServerKind(options: ServerOptions, tell: (news: Json) => void): ServerKind {

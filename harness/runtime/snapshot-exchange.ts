@@ -27,7 +27,7 @@ type Told =
   | {readonly snapshots: 'make'}
   | {readonly snapshots: 'made'; readonly index: number; readonly file: string};
 
-interface SnapshotExchangeParts {
+export interface SnapshotExchangeParts {
   readonly self: ServerId;
   readonly servers: readonly ServerId[];
   readonly files: SnapshotFiles;

@@ -68,7 +68,7 @@ export function* jsonLines(list: readonly unknown[]): Generator<string> {
   if (line !== '') yield line;
 }
 
-interface ReadState {
+export interface ReadState {
   readonly state: Json;
   readonly sum: number;
 }

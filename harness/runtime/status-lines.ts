@@ -20,7 +20,7 @@ const LEADER_WITHIN_MS = 5_000;
 const HEADINGS = ['server', 'port', 'pid', 'role', 'term', 'log', 'commitIndex', 'behind'];
 const WIDTHS = [8, 7, 9, 11, 6, 17, 13, 6];
 
-interface Screen {
+export interface Screen {
   readonly isTTY?: boolean | undefined;
   readonly columns?: number | undefined;
   write(text: string): unknown;

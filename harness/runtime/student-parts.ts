@@ -26,7 +26,7 @@ export interface Driver {
   stop(): void;
 }
 
-interface StudentParts {
+export interface StudentParts {
   transport(parts: TransportParts): Transport;
   driver(parts: DriverParts): Driver;
 }

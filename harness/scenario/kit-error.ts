@@ -37,3 +37,7 @@ export function kitErrorOf({lab, name}: ScenarioDefinition, seed: number, error:
     },
   };
 }
+
+// Earlier releases exported these names from here.
+export {partsOfKitError as partsOfSlip};
+export {kitErrorOf as slipOf};

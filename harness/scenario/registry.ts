@@ -144,3 +144,6 @@ function blamingCourse(error: unknown, file: string): unknown {
 
 /** The one registry of this process. */
 export const registry = new Registry();
+
+// Earlier releases exported this name from here.
+export type {Place} from './definition';

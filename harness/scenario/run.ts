@@ -166,7 +166,7 @@ function withTextsOfCause(parts: FailureParts): FailureParts {
 }
 
 /** Removes the stack, and the file and line that the claim of a thrown error names. */
-function withoutPlaces(parts: FailureParts): FailureParts {
+export function withoutPlaces(parts: FailureParts): FailureParts {
   return {...parts, stack: [], claim: parts.claim.replace(/ \([^()]+\.ts(?::\d+)?\)/g, '')};
 }
 

@@ -23,7 +23,7 @@ import type {Document, Origin} from './document';
 import {regionsOf} from './regions';
 import type {Region} from './regions';
 
-interface SimilarityFolders {
+export interface SimilarityFolders {
   /** A folder with a folder or an archive for each submission. */
   readonly submissions: string;
   /** The same of former classes. */
@@ -32,7 +32,7 @@ interface SimilarityFolders {
   readonly fileNames?: string | undefined;
 }
 
-interface SimilarityOptions {
+export interface SimilarityOptions {
   /** How many pairs are wanted, of submissions and of single files each; 20 if absent. */
   readonly top?: number;
 }

@@ -10,7 +10,7 @@
  * Read next: comparison.ts.
  */
 
-interface Winnowing {
+export interface Winnowing {
   /** Tokens in a row that make a hash: less than these is never a match. */
   readonly k: number;
   /** Hashes in a row of which one is kept. */

@@ -17,7 +17,7 @@ import {gradedText, isFileOfLab, whyRefused} from './file-rule';
 import {lookAtHome} from './home-files';
 import {zipHandIn} from './zip-format';
 
-interface HandInZip {
+export interface HandInZip {
   readonly zip: Buffer;
   readonly texts: GradedTexts;
   readonly checksum: string;
@@ -54,3 +54,6 @@ function newestReleaseNotes(folder: string): readonly string[] {
   return files.filter(file => releaseNamedBy(file) === newest)
     .map(file => `${RELEASES_FOLDER}/${file}`);
 }
+
+// Earlier releases exported this name from here.
+export {universalTimeField} from './zip-format';

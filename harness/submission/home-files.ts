@@ -13,13 +13,13 @@ import {
 } from './file-rule';
 import type {SizedFile} from './file-rule';
 
-interface HomeFile extends SizedFile {
+export interface HomeFile extends SizedFile {
   /** The place on the disk. `name` is the path within the skeleton that the grader sees. */
   readonly path: string;
   readonly modifiedMs: number;
 }
 
-interface HomeFiles {
+export interface HomeFiles {
   readonly graded: readonly HomeFile[];
   /** The reason why the grader would refuse the whole submission. */
   readonly refusal: string | undefined;

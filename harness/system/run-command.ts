@@ -28,7 +28,7 @@ export function runNpm(folder: string, words: readonly string[]): Promise<Ran> {
   return run(folder, {command: `npm ${words.join(' ')}`, program: 'npm', words});
 }
 
-function runNode(folder: string, words: readonly string[]): Promise<Ran> {
+export function runNode(folder: string, words: readonly string[]): Promise<Ran> {
   return run(folder, {command: `node ${words.join(' ')}`, program: process.execPath, words});
 }
 

@@ -5,7 +5,7 @@
  */
 
 /** Lab 12 takes these beside TypeScript. */
-const PROGRAM_ENDINGS: readonly string[] = [
+export const PROGRAM_ENDINGS: readonly string[] = [
   'c', 'cc', 'cpp', 'cs', 'csproj', 'erl', 'ex', 'exs', 'go', 'h', 'hpp', 'hs', 'java', 'js', 'kt',
   'lua', 'mjs', 'ml', 'mod', 'py', 'rb', 'rs', 'scala', 'swift', 'toml', 'zig',
 ];

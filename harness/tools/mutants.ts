@@ -27,7 +27,7 @@ import {WrongUse} from '../system/wrong-use';
 /** A source of mutants: the kit's own tables, or those of an earlier release. */
 export type MutantFolder = Pick<typeof kitMutants, 'allMutants' | 'layOver'>;
 
-interface MutantsOptions extends PointsOptions, SlowestOptions {
+export interface MutantsOptions extends PointsOptions, SlowestOptions {
   /** Times the mutants that take longest. */
   readonly slowest?: boolean;
   /** Prints the points that mutants keep, by what they harm. */

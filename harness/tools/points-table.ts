@@ -49,7 +49,7 @@ function cellsFor(rows: readonly MutantRow[]): readonly string[] {
   ].map(String);
 }
 
-interface GoalReport {
+export interface GoalReport {
   readonly isMet: boolean;
   readonly lines: readonly string[];
 }

@@ -6,6 +6,7 @@
  */
 import type {ServerView} from '../../protocols/raft/cluster/server-view';
 import type {Settings} from '../../raft/raft-server';
+import type {FailedRun} from '../../scenario/advice';
 import type {RunToExplain} from '../../scenario/diagnosis';
 import {needsOf} from '../../scenario/labs';
 import type {FailureParts, Origin} from '../../world/lab-failure';
@@ -13,6 +14,9 @@ import type {Step} from '../../world/trace';
 import {Exchanges} from './exchanges';
 import {turnsOf} from './turns';
 import type {Turn} from './turns';
+
+type Scene = NonNullable<RunToExplain['scene']>;
+type Servers = Pick<FailedCluster, 'views' | 'size' | 'settings'>;
 
 export class FailedCluster {
   readonly parts: FailureParts;
@@ -27,15 +31,15 @@ export class FailedCluster {
   readonly hasTimers: boolean;
   private parsedMessages: Exchanges | undefined;
 
-  constructor(run: RunToExplain, {cluster, world}: NonNullable<RunToExplain['scene']>) {
+  constructor(run: FailedRun, source: Scene | Servers) {
+    const {views, size, settings} = 'cluster' in source ? describeServers(source) : source;
     this.parts = run.parts;
     this.steps = run.steps;
     this.turns = turnsOf(run.steps);
     this.nowMs = run.atMs;
-    this.views = cluster.servers.map(id => cluster.view(id))
-      .filter(({id, isUp}) => isUp && !cluster.playedByTest.has(id) && !world.isPaused(id));
-    this.size = cluster.servers.length;
-    this.settings = cluster.settings;
+    this.views = views;
+    this.size = size;
+    this.settings = settings;
     this.hasTimers = needsOf(run.lab).time === 'timers';
   }
 
@@ -61,6 +65,12 @@ export class FailedCluster {
     const boot = own.findLastIndex(({input}) => input.kind === 'boot');
     return own.slice(Math.max(0, boot));
   }
+}
+
+function describeServers({cluster, world}: Scene): Servers {
+  const views = cluster.servers.map(id => cluster.view(id))
+    .filter(({id, isUp}) => isUp && !cluster.playedByTest.has(id) && !world.isPaused(id));
+  return {views, size: cluster.servers.length, settings: cluster.settings};
 }
 
 export function firstFound<Item>(

@@ -34,7 +34,12 @@ const CAUSES: Readonly<Record<CauseName, (cluster: FailedCluster) => Origin | un
 
 export function findCause(run: RunToExplain, names: readonly CauseName[]): Origin | undefined {
   if (run.scene === undefined || !isOfCoreLab(run)) return undefined;
-  const cluster = new FailedCluster(run, run.scene);
+  return findCauseIn(new FailedCluster(run, run.scene), names);
+}
+
+export function findCauseIn(
+  cluster: FailedCluster, names: readonly CauseName[],
+): Origin | undefined {
   // An impossible state can break any rule, so no row has to ask for it.
   return stateWriter(cluster) ?? firstFound(names, name => CAUSES[name](cluster));
 }

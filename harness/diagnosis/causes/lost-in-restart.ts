@@ -17,7 +17,7 @@ import type {Turn} from './turns';
 
 const RECORD_LENGTH_MAX = 70;
 /** A word this long may be encoded or compressed data, in which any value can hide. */
-const ENCODED = /[\w+/=]{24}/;
+export const ENCODED = /[\w+/=]{24}/;
 const ANSWER = 'persistence.answer';
 
 interface OwedValue {

@@ -35,7 +35,7 @@ export function missingOwnEntry({leader}: FailedCluster): Origin | undefined {
   return leader && noOwnEntry(leader);
 }
 
-function noOwnEntry({id, log, state: {currentTerm, role}}: ServerView): Origin | undefined {
+export function noOwnEntry({id, log, state: {currentTerm, role}}: ServerView): Origin | undefined {
   if (role !== 'leader' || log.at(-1)?.term === currentTerm) return undefined;
   return {
     text: `${id} leads term ${currentTerm}, but it has appended no entry of that term.`,

@@ -71,7 +71,7 @@ export function sessionName({clientId, serial}: Pick<KvRequest, 'clientId' | 'se
   return `${serial} ${clientId}`;
 }
 
-function isKvCommand(command: unknown): command is KvCommand {
+export function isKvCommand(command: unknown): command is KvCommand {
   const {session, operation} = (command ?? {}) as Partial<KvCommand>;
   if (session === undefined || typeof operation?.key !== 'string') return false;
   return operation.op === 'get' || operation.op === 'delete' || typeof operation.value === 'string';

@@ -64,7 +64,7 @@ function snapshotWriter({input}: Turn): string {
 }
 
 /** Records have any form, so a snapshot is recognized by its three fields. */
-function findSnapshots(value: unknown): readonly string[] {
+export function findSnapshots(value: unknown): readonly string[] {
   if (typeof value !== 'object' || value === null || 'command' in value) return [];
   const isSnapshot = ['lastIncludedIndex', 'lastIncludedTerm', 'data'].every(key => key in value);
   return isSnapshot ? [lastIncluded(value as Fields)] : Object.values(value).flatMap(findSnapshots);

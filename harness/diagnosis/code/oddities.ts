@@ -77,7 +77,7 @@ function listFunctions(file: ParsedFile): Functions {
   return functionsByName;
 }
 
-function findOddNode(top: AnyNode, functionsByName: Functions): OddNode | undefined {
+export function findOddNode(top: AnyNode, functionsByName: Functions): OddNode | undefined {
   const nodes = nodesIn(top);
   const empty = nodes.find(isEmpty);
   const pitfall = nodes.find(pitfallAt);

@@ -19,7 +19,7 @@ import type {Subject} from '../../scenario/subject';
 import {PassedLab} from './passed-labs';
 import {isTableOrStory, runIfShort} from '../../scenario/bounded-runs';
 
-interface EarlierLabSearch extends Pick<RunOptions, 'subject' | 'host' | 'budget'> {
+export interface EarlierLabSearch extends Pick<RunOptions, 'subject' | 'host' | 'budget'> {
   /** Files that ran in the failure, as failures name them. */
   readonly files: ReadonlySet<string>;
   /** These have passed in this run. */

@@ -133,6 +133,6 @@ class EditList {
 }
 
 /** A value of which nothing is known may be of any kind. */
-function mayBeAlike(kinds: Kinds, others: Kinds): boolean {
+export function mayBeAlike(kinds: Kinds, others: Kinds): boolean {
   return kinds.size === 0 || others.size === 0 || [...kinds].some(kind => others.has(kind));
 }

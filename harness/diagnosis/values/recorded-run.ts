@@ -38,7 +38,7 @@ export interface CallListing {
   readonly sourceLines: readonly string[];
 }
 
-interface RecordedRun extends CallListing {
+export interface RecordedRun extends CallListing {
   readonly outcome: Outcome;
   /** True if the recorder has ended the run. Its outcome then says nothing. */
   readonly isCutOff: boolean;

@@ -32,7 +32,7 @@ export interface TracedStatement {
   readonly changedFields: readonly string[];
 }
 
-interface TracedValue {
+export interface TracedValue {
   readonly statement: number;
   readonly label: string;
   /** A method is called on a 'receiver' or a 'target', and changes the latter. */

@@ -7,7 +7,7 @@
 import type {TracedCode, TracedStatement} from './traced-code';
 import {isCollection, isData, valueText} from './value-text';
 
-interface NamedValue {
+export interface NamedValue {
   readonly label: string;
   readonly text: string;
 }

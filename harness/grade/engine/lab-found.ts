@@ -47,7 +47,7 @@ export function isFull(findings: readonly Finding[]): boolean {
   return findings.every(({verdict}) => verdict === 'passed');
 }
 
-function weightsOf(lab: Lab): Weights {
+export function weightsOf(lab: Lab): Weights {
   const sum = (scenarios: readonly {readonly points: number}[]): number =>
     scenarios.reduce((all, {points}) => all + points, 0);
   return {public: sum(registry.scenariosOf(lab)), hidden: sum(registry.hiddenScenariosOf(lab))};

@@ -94,3 +94,6 @@ class NoProcess implements Host {
     return Promise.resolve();
   }
 }
+
+// Earlier releases exported this name from here.
+export {ProcessBudget as Deaths};

@@ -18,7 +18,7 @@ import {PLACEHOLDERS} from '../../protocols/given-files';
 import {findReference} from '../../scenario/subject';
 import {RenewableHost} from './renewable-host';
 
-interface RoutingHostOptions {
+export interface RoutingHostOptions {
   /** Where a student's boxes run. */
   readonly given: Host;
   /** Makes the host of the reference's boxes; a plain process of its own if absent. */

@@ -17,7 +17,7 @@ import {isInElective} from './lab-files';
 const DIGITS = 16;
 
 /** Digests of a file as it is given. */
-interface GivenFile {
+export interface GivenFile {
   readonly text: string;
   readonly code: string;
   /** Digests of the code that earlier kits gave out. A course keeps its first release's files. */

@@ -41,12 +41,12 @@ export const ENTRIES_MOST = 20_000;
 export const ARCHIVE_ENTRIES_MOST = 100_000;
 export const ARCHIVE_BYTES_MOST = 256 * 1024 * 1024;
 /** An archive in an archive, which is held in memory. */
-const NESTED_BYTES_MOST = 64 * 1024 * 1024;
+export const NESTED_BYTES_MOST = 64 * 1024 * 1024;
 /** All that an archive may unpack to, or say it would. */
-const UNPACKED_BYTES_MOST = 256 * 1024 * 1024;
+export const UNPACKED_BYTES_MOST = 256 * 1024 * 1024;
 /** More than this many times its size is a bomb, if it is more than a few MB. */
-const RATIO_MOST = 100;
-const RATIO_FREE_BYTES = 16 * 1024 * 1024;
+export const RATIO_MOST = 100;
+export const RATIO_FREE_BYTES = 16 * 1024 * 1024;
 
 /** What tools leave behind, whatever it holds. */
 const SKIPPED = /(?:^|\/)(?:node_modules|__MACOSX|\.[^/]+)\//;

@@ -121,7 +121,7 @@ async function takeParts(
 }
 
 /** The archives that lie open in a folder. */
-function archivesIn(folder: string): readonly Upload[] {
+export function archivesIn(folder: string): readonly Upload[] {
   return entriesOf(folder)
     .filter(entry => entry.isFile() && !entry.name.startsWith('.') && isArchive(entry.name))
     .map(({name}) => ({path: path.join(folder, name), name}))

@@ -8,7 +8,7 @@
 import type {Submission} from '../intake/submission';
 import type {CourseClock} from './course-clock';
 
-interface AttemptTimes {
+export interface AttemptTimes {
   readonly submissions: readonly Submission[];
   /** Facts about the times that an instructor should know, a line each. */
   readonly notes: readonly string[];

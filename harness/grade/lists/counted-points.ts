@@ -18,7 +18,7 @@ export interface CountedPoints extends ExtraAnswers {
   readonly isThere: boolean;
 }
 
-interface UpdatedList {
+export interface UpdatedList {
   readonly text: string;
   /** Points that the list keeps although this count says otherwise: '3 of 4'. */
   readonly keptBySubmission: ReadonlyMap<string, string>;

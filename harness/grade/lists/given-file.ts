@@ -16,7 +16,7 @@ const LIMITS = {
   records: {megabytes: 256, called: 'such a file'},
 } as const;
 
-type GivenKind = keyof typeof LIMITS;
+export type GivenKind = keyof typeof LIMITS;
 
 /** The reason is kept apart for callers that put the file's name in front of it themselves. */
 export class UnreadableFile extends ListMistake {

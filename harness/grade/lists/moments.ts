@@ -15,7 +15,7 @@ import {ListMistake} from './list-mistake';
 import {readSerial, roughness} from './serial-dates';
 
 /** A cell of a column of times. */
-interface TimeCell {
+export interface TimeCell {
   /** 'roster.csv:4: submitted_at'. */
   readonly place: string;
   /** '' if nothing is known. */

@@ -8,7 +8,7 @@
  */
 import type {Day} from './calendar-days';
 
-interface Serial {
+export interface Serial {
   readonly day: Day;
   /** Since midnight, in whole seconds. */
   readonly timeMs: number;

@@ -12,7 +12,7 @@ import {ListMistake} from './list-mistake';
 import {ListText} from './list-text';
 import {titleKey} from './titles';
 
-interface ListForm {
+export interface ListForm {
   /** As messages call it: 'the Canvas gradebook', 'roster.csv'. */
   readonly what: string;
   /** Whether these are the titles of its columns. */

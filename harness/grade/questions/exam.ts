@@ -37,7 +37,7 @@ function examId(secret: string, asked: readonly AskedAbout[]): string {
     .join('');
 }
 
-interface NewSheets extends WantedExam {
+export interface NewSheets extends WantedExam {
   readonly submissions: readonly Submission[];
   /** In the order of the submissions. */
   readonly asked: readonly AskedAbout[];

@@ -34,7 +34,7 @@ export interface Exam {
   readonly sheets: readonly KeptSheet[];
 }
 
-class ExamWouldChange extends Error {
+export class ExamWouldChange extends Error {
   override readonly name = 'WrongUse';
 }
 

@@ -21,7 +21,7 @@ const PIXELS_PER_EM = 15.5;
 /** A longer log would lose columns. */
 const ENTRIES_MAX = 11;
 
-interface PrintedState {
+export interface PrintedState {
   readonly grid?: Markup;
   readonly heightEm: number;
   readonly text: string;

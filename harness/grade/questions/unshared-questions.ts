@@ -13,14 +13,14 @@ import {askClass} from './ask-class';
 import type {ClassToAsk} from './ask-class';
 import type {AskedAbout} from './ask-submission';
 
-interface UnsharedQuestions {
+export interface UnsharedQuestions {
   /** In the order of the submissions. */
   readonly asked: readonly AskedAbout[];
   /** Pairs of submissions with a common question, because their code leaves no other to ask. */
   readonly sharing: readonly (readonly [string, string])[];
 }
 
-interface ExamToAsk extends ClassToAsk {
+export interface ExamToAsk extends ClassToAsk {
   /** Sheets that already exist. They keep their questions. */
   readonly kept?: readonly AskedAbout[];
 }

@@ -14,7 +14,7 @@ import type {Visibility} from '../policy';
 import {inSafetyOrder} from '../safety';
 
 /** What is visible once the course is over: all but what stays hidden. */
-const IN_THE_END: ReadonlySet<Visibility> =
+export const IN_THE_END: ReadonlySet<Visibility> =
   new Set(['visible', 'after_due_date', 'after_published']);
 export const AT_ONCE: ReadonlySet<Visibility> = new Set(['visible']);
 

@@ -46,7 +46,7 @@ export interface ExtendEntry {
   readonly extension: Extension;
 }
 
-type ActDetails =
+export type ActDetails =
   | {readonly type: 'grade'; readonly labs: readonly number[]; readonly source: string}
   | {readonly type: 'regrade'; readonly labs: readonly number[]}
   | {readonly type: 'merge'}

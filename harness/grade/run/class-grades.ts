@@ -182,3 +182,7 @@ function isByOthers({handIns}: Row, runs: readonly RunLine[]): boolean {
       (run.kitDigest !== grading.kitDigest || run.runDigest !== grading.runDigest);
   });
 }
+
+// Earlier releases exported these names from here.
+export {newestOfEachLab} from './telling-runs';
+export {excusedIn} from './telling-runs';

@@ -9,7 +9,7 @@ import type {Student} from '../grade';
 import type {Member} from './journal';
 import {CERTAIN, StudentIndex} from './student-index';
 
-interface ClassMatch {
+export interface ClassMatch {
   readonly students: readonly Student[];
   readonly isSuggested: boolean;
 }

@@ -22,7 +22,7 @@ import {lineAt} from './journal-lines';
 import {SpentMemory} from './spent-memory';
 import {inTime, policyThatStands, runsWithMembers} from './telling-runs';
 
-interface Compacted {
+export interface Compacted {
   readonly bytesBefore: number;
   readonly bytesAfter: number;
 }

@@ -13,7 +13,7 @@ import {dueDatesIn} from '../policy';
 import type {Policy} from '../policy';
 
 /** A class as it was before some students handed in again. */
-interface EarlierRound {
+export interface EarlierRound {
   readonly submissions: readonly Submission[];
   /** Names of those who have such an attempt. */
   readonly only: ReadonlySet<string>;

@@ -16,7 +16,7 @@ import {timeWithoutList} from './hand-in-times';
 import {settle} from './settle';
 import {StudentRules} from './student-rules';
 
-interface AloneOptions {
+export interface AloneOptions {
   /** Those that were to be graded. */
   readonly labs: readonly Lab[];
   readonly policy: Policy;

@@ -66,14 +66,14 @@ interface FormerRun {
   readonly policy: Policy;
 }
 
-interface ReadingOptions {
+export interface ReadingOptions {
   /** ISO 8601: lines of that time and later are left out. */
   readonly before?: string;
   /** Called with each line that no journal before had. */
   readonly onNew?: (line: JournalLine) => void;
 }
 
-interface ReadHandIns extends ReadJournal {
+export interface ReadHandIns extends ReadJournal {
   /** How many runs the journal has, whether others had them, too, or not. */
   readonly runs: number;
 }
@@ -292,7 +292,7 @@ function withNewer(known: readonly HandIn[], newer: HandIn): readonly HandIn[] {
 }
 
 /** Whether a newer grading of the same files counts. */
-function replaces(newer: LabFound, former: LabFound): boolean {
+export function replaces(newer: LabFound, former: LabFound): boolean {
   return newer.slips === undefined || former.slips !== undefined;
 }
 

@@ -30,7 +30,7 @@ export interface ReadJournal {
 }
 
 /** Results that a newer kit has written. One line. */
-class NewerResults extends Error {
+export class NewerResults extends Error {
   override readonly name = 'WrongUse';
 }
 

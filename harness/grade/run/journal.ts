@@ -260,3 +260,6 @@ export class Journal {
     fs.closeSync(this.handle);
   }
 }
+
+// Earlier releases exported this name from here.
+export {syncFolder} from '../../system/sync-folder';

@@ -10,7 +10,7 @@ import type {HandIn} from './hand-ins';
 import type {Stated} from './journal';
 
 /** By what a submission is graded: the kit, what the policy has it run, the sandbox. */
-interface GradedBy {
+export interface GradedBy {
   readonly kitDigest: string;
   readonly runDigest: string;
   readonly tier: Grade['sandbox']['tier'];

@@ -16,7 +16,7 @@ import type {Submission, Taken} from '../intake/submission';
 /** In a larger class the end hardly matters, and reading all files would hold up the start. */
 const CLASS_MOST = 60;
 
-interface QueuedSubmission {
+export interface QueuedSubmission {
   readonly submission: Submission;
   /** The numbers of the labs in which others have the same code. */
   readonly sharedLabs: readonly number[];

@@ -43,7 +43,7 @@ interface Part {
 }
 
 /** By which policy everything is settled, if not by that of the newest run. */
-interface MergeOptions extends Partial<PolicyFrom> {
+export interface MergeOptions extends Partial<PolicyFrom> {
   /** Where an earlier merge may have left a policy that is newer than any run. */
   readonly outFolder?: string;
 }

@@ -12,7 +12,7 @@ import {findSandbox} from '../sandbox/sandbox';
 import type {SandboxOptions as FindingOptions} from '../sandbox/sandbox';
 import {gradeAlone} from './grade-alone';
 
-interface OneOptions extends GradingOptions, Pick<FindingOptions, 'slot'> {
+export interface OneOptions extends GradingOptions, Pick<FindingOptions, 'slot'> {
   /** Told before anything of the submission runs. */
   readonly onSandbox?: (report: SandboxReport) => void;
   /** Is called with the grade so far, whenever a lab is finished. */

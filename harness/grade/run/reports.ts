@@ -39,7 +39,7 @@ export const REPORTS = [
 /** The folder for grades of an earlier run that this one has none instead of. */
 export const FORMER = 'former';
 
-interface ReportOptions {
+export interface ReportOptions {
   readonly outFolder: string;
   readonly makers: readonly ReportMaker[];
   readonly context: Omit<ReportContext, 'policy' | 'kit' | 'whole' | 'uploads'>;

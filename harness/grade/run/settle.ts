@@ -23,7 +23,7 @@ import type {HandedIn} from './late-days';
 import {labGrade} from './settle-lab';
 
 /** What one hand-in of a lab came to. */
-interface LabHandIn extends Omit<HandedIn, 'grade'> {
+export interface LabHandIn extends Omit<HandedIn, 'grade'> {
   readonly found: LabFound;
 }
 

@@ -14,7 +14,7 @@ export interface Shard {
 }
 
 /** The shard is none: one line says what would be. */
-class NoShard extends Error {
+export class NoShard extends Error {
   override readonly name = 'WrongUse';
 }
 

@@ -16,7 +16,7 @@ import {removeFolder} from '../../system/remove-folder.js';
 import type {VerdictCounts} from '../verdicts/known-verdicts';
 import type {LastAnswer, WorkerAnswer, WorkerOrders, WorkerTask} from './worker-messages';
 
-interface PoolOptions {
+export interface PoolOptions {
   readonly jobs: number;
   /** Another program than worker.js: how the tests try what a bad one does. */
   readonly workerFile?: string;

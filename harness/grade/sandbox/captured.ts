@@ -9,7 +9,7 @@ import type {ChildProcessByStdio} from 'node:child_process';
 import type {Readable, Writable} from 'node:stream';
 import {killTree} from '../../system/kill-tree';
 
-interface Captured {
+export interface Captured {
   readonly output: string;
   /** As processes end: 0 if nothing was wrong. */
   readonly code: number | null;
@@ -20,7 +20,7 @@ interface Captured {
 /** After the end of a program, what it said may still be on its way. */
 const LEFTOVERS_MS = 5_000;
 
-interface CaptureLimits {
+export interface CaptureLimits {
   readonly deadlineMs: number;
   readonly characters: number;
 }

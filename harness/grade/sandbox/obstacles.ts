@@ -18,7 +18,7 @@ export interface Machine {
   read(file: string): string | undefined;
 }
 
-const thisMachine: Machine = {
+export const thisMachine: Machine = {
   platform: process.platform,
   hasTool: name => path.isAbsolute(findTool(name)),
   read: file => {

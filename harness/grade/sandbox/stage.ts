@@ -200,3 +200,6 @@ export interface Started {
 function isWithin(folder: string, file: string): boolean {
   return file.startsWith(folder + path.sep);
 }
+
+// Earlier releases exported this name from here.
+export type {Child} from './start-program';

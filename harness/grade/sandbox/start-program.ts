@@ -22,7 +22,7 @@ export interface StartedProgram {
   tookTooMuch(): boolean;
 }
 
-interface Identity {
+export interface Identity {
   readonly user: number;
   readonly group: number;
 }

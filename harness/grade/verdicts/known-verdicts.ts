@@ -213,7 +213,7 @@ function countIn(counts: Record<string, number>, {number}: Lab): void {
   counts[number] = (counts[number] ?? 0) + 1;
 }
 
-function mayBeKept({isByLimit, told: {cause}}: Finding): boolean {
+export function mayBeKept({isByLimit, told: {cause}}: Finding): boolean {
   return isByLimit !== true && (cause === undefined || cause === 'rule' || cause === 'fault');
 }
 

@@ -50,7 +50,7 @@ export type CheckResult =
 
 type FaultName = keyof typeof FAULTS;
 
-interface ClusterCheckOptions extends CheckOptions {
+export interface ClusterCheckOptions extends CheckOptions {
   /** These faults come first, however long they take. */
   readonly firstFaults?: readonly FaultName[];
 }

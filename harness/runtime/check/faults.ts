@@ -33,7 +33,7 @@ export interface Happening {
   readonly what: string;
 }
 
-interface FaultParts {
+export interface FaultParts {
   readonly cluster: Cluster;
   readonly load: Load;
   readonly sessions: readonly SessionClient[];

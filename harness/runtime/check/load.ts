@@ -26,7 +26,7 @@ const PAUSE_MS_MOST = 10;
 const TOGETHER = {probability: 0.05, most: 10};
 const LOOK_EVERY_MS = 10;
 
-interface LoadParts extends RedisClientParts {
+export interface LoadParts extends RedisClientParts {
   readonly questions: Questions;
   readonly seed: number;
   readonly sessions: readonly SessionClient[];

@@ -19,7 +19,7 @@ import type {Answer, Answers} from './answers';
 const REQUEST_TIMEOUT_MS = 300;
 const TICK_MS = 5;
 
-interface SessionClientParts {
+export interface SessionClientParts {
   readonly modules: BoxSpec['modules'];
   readonly servers: readonly ServerId[];
   readonly seed: number;

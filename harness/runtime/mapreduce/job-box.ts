@@ -11,7 +11,7 @@ import type {RealBoxParts} from '../real-box';
 /** Millions of different words take their time. */
 const TASK_CPU_MS_MOST = 20_000;
 
-interface JobBoxParts extends Omit<RealBoxParts, 'modules'> {
+export interface JobBoxParts extends Omit<RealBoxParts, 'modules'> {
   /** 'skeleton', 'reference' or a folder. */
   readonly subject: string;
 }

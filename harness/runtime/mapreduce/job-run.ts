@@ -25,7 +25,7 @@ export class JobFailed extends Error {
   override readonly name = 'JobFailed';
 }
 
-interface JobOptions {
+export interface JobOptions {
   readonly job: JobSettings['job'];
   readonly workers: number;
   /** 'skeleton', 'reference' or a folder. */

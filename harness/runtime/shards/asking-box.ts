@@ -11,7 +11,7 @@ import {RealBox} from '../real-box';
 import {shardsModules} from './group-modules';
 import type {GroupLinks} from './group-links';
 
-interface AskingBoxParts {
+export interface AskingBoxParts {
   /** Part of the name of its sessions: no other client of this cluster may have it. */
   readonly self: string;
   /** Within harness/guests/shards. */

@@ -29,7 +29,7 @@ const PATIENCE_MS = 1_000;
 /** A walk through all keys goes from shard to shard. */
 const CURSORS_A_SHARD = Math.floor(CURSORS / SHARDS);
 
-interface GroupFrontEndParts extends KindsFrontEndParts {
+export interface GroupFrontEndParts extends KindsFrontEndParts {
   readonly group: GroupGiven;
   readonly groups: Groups;
   /** 'reference', or the folder with the code. */

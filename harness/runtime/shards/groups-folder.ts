@@ -35,7 +35,7 @@ export interface GroupsFile {
   readonly generations: Readonly<Record<string, number>>;
 }
 
-type GroupsShape = Pick<GroupsFile, 'groups' | 'servers'>;
+export type GroupsShape = Pick<GroupsFile, 'groups' | 'servers'>;
 
 export function folderOfGroup(data: string, id: string): string {
   return path.join(data, id);

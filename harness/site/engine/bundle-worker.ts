@@ -10,7 +10,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {cachedOnDisk, root} from '../../host/register.js';
 import {fileSystem} from '../../host/surroundings';
-import {ENDINGS} from '../../parts/imports';
+import {listCandidateFiles} from '../../parts/imports';
 import {liesIn, toKitPath} from '../../parts/kit-files';
 import {CopyImage} from './copy-image';
 import type {WorkerScripts} from './messages';
@@ -85,7 +85,8 @@ function fromCopy(copy: string): esbuild.Plugin {
     if (place === undefined) return build.resolve(name, {kind, resolveDir: root, pluginData: copy});
     if (liesIn(place, 'harness/site') || liesIn(place, 'tests/kit')) return undefined;
     if (Object.hasOwn(REPLACED_FILES, place)) return {path: REPLACED_FILES[place]!};
-    const file = ENDINGS.map(ending => path.join(copy, place + ending)).find(fileSystem.isFile);
+    const candidates = listCandidateFiles(place).map(candidate => path.join(copy, candidate));
+    const file = candidates.find(fileSystem.isFile);
     return file === undefined ? {errors: [{text: `the copy has no ${place}`}]} : {path: file};
   });
   return {name: 'students\' copy', setup};

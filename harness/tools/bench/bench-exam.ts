@@ -47,7 +47,7 @@ export function benchExam(size: number): void {
 }
 
 /** Solutions by turns, each in as many ways as it is needed. */
-function makeVariedClass(folder: string, size: number): void {
+export function makeVariedClass(folder: string, size: number): void {
   const asked = allLabs().filter(isAsked);
   const solutions = [{}, ...asked.flatMap(lab =>
     alternativesOf(lab).map(({overlay = {}}) => overlay))];

@@ -11,7 +11,7 @@ export interface Pipeline {
   readonly valueBytes: number;
 }
 
-interface PipelineResult {
+export interface PipelineResult {
   readonly tookMs: number;
   /** How many of the writes were answered with OK. */
   readonly done: number;

@@ -38,7 +38,7 @@ const BENCHES = {
   exam: benchExam, suite,
 } as const;
 
-interface BenchOptions {
+export interface BenchOptions {
   /** How many submissions the class of `bench grade` or `bench exam` has. */
   readonly class: string;
   readonly beside?: string;

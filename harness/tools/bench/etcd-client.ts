@@ -18,7 +18,7 @@ const WINDOW_MOST = 2 ** 31 - 1;
 const FIRST_WINDOW = 65_535;
 
 /** Bytes of a request, whose stream is still to be written into the headers of its two frames. */
-interface EtcdRequest {
+export interface EtcdRequest {
   readonly bytes: Buffer;
   /** Where the second frame begins. */
   readonly dataAt: number;

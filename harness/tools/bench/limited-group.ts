@@ -14,7 +14,7 @@ type Controller = typeof CONTROLLERS[number];
 const MB = 2 ** 20;
 const PERIOD_US = 100_000;
 
-interface GroupLimits {
+export interface GroupLimits {
   readonly memoryMb: number;
   readonly cpus: number;
 }

@@ -11,7 +11,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../host/register.js';
 
-interface ProcessCost {
+export interface ProcessCost {
   readonly seconds: number;
   /** Null if the process was ended, by the time limit or otherwise. */
   readonly exitCode: number | null;

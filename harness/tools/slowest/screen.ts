@@ -29,7 +29,7 @@ export interface Screened extends Candidate {
   readonly gradingMs: number;
 }
 
-interface ScreenOptions {
+export interface ScreenOptions {
   /** The file that keeps the costs. Mutants that it has already are not run again. */
   readonly json?: string | undefined;
   /** The CPU time after which a mutant counts as hanging. */

@@ -8,7 +8,7 @@
  * Read next: versions-wine.ts.
  */
 
-interface Forwarded {
+export interface Forwarded {
   /** 'bcryptprimitives.dll'. */
   readonly library: string;
   readonly exported: string;

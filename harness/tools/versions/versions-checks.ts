@@ -92,7 +92,7 @@ function start(
 }
 
 /** A way to run programs of the kit; the words are those after `node`. */
-type StartKit = (words: readonly string[]) => Promise<Ran>;
+export type StartKit = (words: readonly string[]) => Promise<Ran>;
 
 /** @param folder an empty one, for the cluster's data. */
 export async function tryCluster(folder: string, startKit: StartKit): Promise<Outcome> {

@@ -33,7 +33,7 @@ export interface Size {
 /** This sample is right but for one rule, so worlds of many servers pass and fail. */
 const COMMIT: GradedSample = {sample: 'hugo-commits-by-counting', lab: '4'};
 /** This sample fails some of its tests, and takes less time. */
-const LOG: GradedSample = {sample: 'eli-throws', lab: '1'};
+export const LOG: GradedSample = {sample: 'eli-throws', lab: '1'};
 /** This lab is the cheapest to grade. The sample passes it, and the attacks bring failures. */
 const CHEAPEST: GradedSample = {sample: 'ines-all-labs', lab: '0', points: 10};
 

@@ -20,7 +20,7 @@ import type {PackagedTool} from './versions-binaries';
 import {addWindowsPackages} from './windows-packages';
 
 /** Wine 8 starts no newer one. */
-const WINDOWS_LINE = '22';
+export const WINDOWS_LINE = '22';
 
 const MINUTES_MOST = 15;
 const PREFIX = path.join(buildFolder, 'wine');
@@ -39,7 +39,7 @@ const WINDOWS_NODE: PackagedTool = {
 };
 
 /** Runs the kit's programs as Windows would. */
-interface WindowsKit {
+export interface WindowsKit {
   readonly version: string;
   /** @param words as after `node`: a file of the kit and its arguments. */
   start(words: readonly string[]): Promise<Ran>;

@@ -13,7 +13,7 @@ import {moodleRows, rowsOfDownload, WORKSHEET} from './moodle-rows';
 import type {CanvasGradebook, MoodleWorksheet} from './report-maker';
 
 /** A student, and the submission that the gradebook says is theirs; '' if it names none. */
-interface ListedStudent {
+export interface ListedStudent {
   readonly name: string;
   readonly student: Student;
   /** All members, if several rows are one group's. */

@@ -8,7 +8,7 @@ import {Table} from '../../lists/table';
 import {titleKey} from '../../lists/titles';
 import {UnusableFile} from './report-maker';
 
-interface GradebookForm {
+export interface GradebookForm {
   /** As messages call it. */
   readonly what: string;
   /** Columns that it has in any case. */

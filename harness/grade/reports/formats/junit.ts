@@ -32,7 +32,7 @@ export const junit = makerInTurn('junit', function* write(all, context) {
   }
 });
 
-interface JunitOptions {
+export interface JunitOptions {
   /** With the whole text of each failure; else its claim. */
   readonly isWhole: boolean;
 }

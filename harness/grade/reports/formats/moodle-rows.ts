@@ -11,7 +11,7 @@ import {isSameName, nameKey} from './name-keys';
 
 export const WORKSHEET = {what: 'the Moodle worksheet', titles: ['Identifier', 'Grade']};
 
-interface MoodleRow extends StudentRow {
+export interface MoodleRow extends StudentRow {
   /** The group that hands in together, if the assignment has groups. */
   readonly group: string;
 }

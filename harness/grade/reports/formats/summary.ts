@@ -15,7 +15,7 @@ import {oneLine} from './plain-text';
 
 const LISTED_MOST = 20;
 
-interface SummaryOptions {
+export interface SummaryOptions {
   /** False while some verdicts are hidden: points would tell them. */
   readonly showsTotal: boolean;
 }

@@ -38,7 +38,7 @@ ${folded(latest.slice(MISTAKES_SHOWN), 'that cost less')}${folded(others, 'in th
   };
 }
 
-function talkFirst({lab, example, positions, lost}: Mistake): Content {
+export function talkFirst({lab, example, positions, lost}: Mistake): Content {
   return html`<p class="lead">Talk first about the mistake that fails
 <a href="#claims">“${brief(claimOf(example), 160)}”</a> (lab ${lab.lab}, ${example.section}). It is
 in ${countOf(positions.length, 'submission')}, and cost the class ${pointsText(lost)} points.</p>`;

@@ -55,3 +55,6 @@ function patiently(step: () => number): number {
     }
   }
 }
+
+// Earlier releases exported this name from here.
+export {QUESTION_FD} from '../../../host/question-line';

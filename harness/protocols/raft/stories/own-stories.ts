@@ -13,7 +13,7 @@ import type {RaftOptions} from '../options';
 import {raftLines, storyActOf} from './raft-acts';
 
 /** The log of the first server is the best, so that the others could have voted for it (§5.4.1). */
-const LOGS_AT_FIRST = ['1 1 2', '1 1 1', '1', '1 1', '1'] as const;
+export const LOGS_AT_FIRST = ['1 1 2', '1 1 1', '1', '1 1', '1'] as const;
 
 export const raftStories: OwnStories<RaftOptions> = {
   optionsOf: ({servers, logs = {}}) => ({

@@ -11,7 +11,7 @@ export function actOfCall(server: string, method: string, given: string): OwnAct
   return storyActOf(raftActOfCall(server, method, given));
 }
 
-function raftActOfCall(server: string, method: string, given: string): RaftAct {
+export function raftActOfCall(server: string, method: string, given: string): RaftAct {
   switch (method) {
     case 'startElection': return {kind: 'stand', server};
     case 'replicate': return {kind: 'replicate', server};

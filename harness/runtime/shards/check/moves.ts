@@ -24,7 +24,7 @@ const REPEATED_MOST = 10;
 /** It sends copies of old requests. */
 export const LATE = 'network';
 
-interface MovesParts {
+export interface MovesParts {
   readonly cluster: ClusterOfGroups;
   readonly load: ShardsLoad;
   /** Any of these may move. */
@@ -40,7 +40,7 @@ export interface MoveHow extends Pick<MoverOptions, 'crashAfter'> {
 }
 
 /** A happening, and the shard that it was about. */
-interface ShardHappening extends Happening {
+export interface ShardHappening extends Happening {
   readonly shard?: number;
 }
 

@@ -1,0 +1,3 @@
+/** The types of todays-path.js. */
+
+export function todaysPath(formerPath: string): string | undefined;
