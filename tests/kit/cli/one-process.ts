@@ -15,10 +15,10 @@ export class OneProcess {
   private readonly child: ChildProcess;
   private readonly ended: Promise<undefined>;
 
-  constructor() {
+  constructor(cwd = root) {
     const {NO_COLOR: _plain, FORCE_COLOR: _colour, ...env} = process.env;
     this.child = fork(path.join(__dirname, 'one-process-guest.ts'), [], {
-      cwd: root, env, execArgv: ['-r', path.join(root, 'harness/host/register.js')],
+      cwd, env, execArgv: ['-r', path.join(root, 'harness/host/register.js')],
     });
     this.ended = once(this.child, 'exit').then(() => undefined);
   }

@@ -16,10 +16,10 @@ export interface Ran {
   readonly err: string;
 }
 
-export function flotilla(words: readonly string[], env: NodeJS.ProcessEnv = {}): Ran {
+export function flotilla(words: readonly string[], env: NodeJS.ProcessEnv = {}, cwd = root): Ran {
   const {NO_COLOR: _plain, FORCE_COLOR: _colour, ...inherited} = process.env;
   const {status, stdout, stderr} = spawnSync(process.execPath, [program, ...words], {
-    cwd: root, encoding: 'utf8', env: {...inherited, ...env},
+    cwd, encoding: 'utf8', env: {...inherited, ...env},
   });
   return {code: status, out: stdout, err: stderr};
 }

@@ -1,27 +1,46 @@
 /**
  * Commands of an earlier release end with the exit code they ended with.
  *
- * Read next: commands.spec.ts, for everything they take.
+ * Each line runs once, and is compared with every release that recorded it.
+ * Read next: exit-lines.ts; commands.spec.ts, for everything they take.
  */
 import {expect} from 'chai';
+import {EXIT} from '../../../harness/cli/exit-codes';
+import {root} from '../../../harness/host/register.js';
+import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {OneProcess} from '../cli/one-process';
 import {flotilla} from '../cli/run-flotilla';
+import {casesToTest} from '../full-size';
+import {SLOW_LINES, makeFolderForLines} from './exit-lines';
 import {RELEASES} from './fixtures';
 import {keptCommands} from './taken-lines';
 
-for (const release of RELEASES) {
-  describe(`exit codes of ${release}`, () => {
-    let one: OneProcess;
-    before(() => { one = new OneProcess(); });
-    after(() => one.close());
-
-    for (const [line, code] of Object.entries(keptCommands(release).exitCodes)) {
-      it(`flotilla ${line}: ${code}`, async () => {
-        const words = line.split(' ');
-        // What is refused is soon over.
-        const ran = code === 2 ? await one.flotilla(words) : flotilla(words);
-        expect(ran.code, ran.out + ran.err).to.equal(code);
-      });
-    }
+describe('the exit codes of all releases', () => {
+  const records = RELEASES.map(release => ({release, ...keptCommands(release)}));
+  // The newest release has the most lines, so it gives their order.
+  const lines = [...new Set(records.toReversed().flatMap(({exitCodes}) => Object.keys(exitCodes)))];
+  const quickLines = lines.filter(line => !SLOW_LINES.includes(line));
+  let folder = '';
+  let shared: OneProcess;
+  before(() => {
+    folder = makeFolderForLines(root);
+    shared = new OneProcess(folder);
   });
-}
+  after(() => {
+    shared.close();
+    removeFolder(folder);
+  });
+
+  for (const line of casesToTest({usual: quickLines, full: lines})) {
+    it(`flotilla ${line}`, async () => {
+      const words = line.split(' ');
+      const recorded = records.filter(({exitCodes}) => line in exitCodes);
+      // A refusal leaves nothing behind, so all of them can share a process.
+      const isRefused = recorded[0]!.exitCodes[line] === EXIT.wrongUse;
+      const ran = isRefused ? await shared.flotilla(words) : flotilla(words, {}, folder);
+      for (const {release, exitCodes} of recorded) {
+        expect(ran.code, `${ran.out}${ran.err}Compared with ${release}`).to.equal(exitCodes[line]);
+      }
+    });
+  }
+});

@@ -1,7 +1,8 @@
 /**
  * Tests copied from an earlier release pass on today's reference, run as an instructor runs them.
  *
- * All files are loaded, but usually only the first scenario of each runs.
+ * All files are loaded, but usually only the first scenario of some runs: of every file in the
+ * oldest release that has its lab, and of each folder's first file in later ones.
  * Read next: copied-tests.spec.ts, which looks at what they import.
  */
 import {expect} from 'chai';
@@ -10,11 +11,11 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {json} from 'node:stream/consumers';
 import {root} from '../../../harness/host/register.js';
-import {coreLabs, folderOf} from '../../../harness/scenario/labs';
+import {folderOf} from '../../../harness/scenario/labs';
 import {filesBelow} from './archive';
-import {RELEASES} from './fixtures';
+import {RELEASES, labsOf} from './fixtures';
 import {wholeKitWithTests} from './kit-with-tests';
-import {IS_FULL_SIZE} from '../full-size';
+import {IS_FULL_SIZE, oneOfEachKind} from '../full-size';
 
 const MOCHA = path.join(root, 'node_modules/mocha/bin/mocha.js');
 const SAMPLE_HOOK = 'tests/kit/compatibility/scenario-sample.ts';
@@ -32,6 +33,7 @@ for (const release of RELEASES) {
   describe(`tests copied from ${release}`, () => {
     let kit = '';
     let specs: readonly string[] = [];
+    let sample: readonly string[] = [];
     let report: Report;
     before(async () => {
       kit = fs.realpathSync(await wholeKitWithTests(release));
@@ -39,6 +41,9 @@ for (const release of RELEASES) {
         fs.cpSync(path.join(root, file), path.join(kit, file));
       }
       specs = filesBelow(path.join(kit, 'tests')).filter(file => file.endsWith('.spec.ts'));
+      sample = oneOfEachKind(specs, file => (isOfNewLab(file, release) ? file : path.dirname(file)))
+        .map(file => path.join(kit, 'tests', file));
+      fs.writeFileSync(path.join(kit, 'sample.json'), JSON.stringify(sample));
       report = await run(kit, specs.map(file => path.join(kit, 'tests', file)));
     });
     after(() => fs.rmSync(kit, {recursive: true, force: true}));
@@ -48,15 +53,19 @@ for (const release of RELEASES) {
         .to.deep.equal([]);
     });
 
-    for (const lab of coreLabs()) {
+    for (const lab of labsOf(release)) {
       it(`have all run: lab ${lab.number}`, () => {
-        const files = specs.filter(file => file.includes(folderOf(lab)));
-        expect(files).to.have.length.above(5);
-        expect(report.passes.map(({file}) => file))
-          .to.include.members(files.map(file => path.join(kit, 'tests', file)));
+        const isOfLab = (file: string): boolean => file.split(/[\\/]/).includes(folderOf(lab));
+        expect(specs.filter(isOfLab)).to.have.length.above(lab.elective === undefined ? 5 : 1);
+        expect(report.passes.map(({file}) => file)).to.include.members(sample.filter(isOfLab));
       });
     }
   });
+}
+
+function isOfNewLab(file: string, release: string): boolean {
+  const olderLabs = RELEASES.slice(0, RELEASES.indexOf(release)).flatMap(labsOf);
+  return !olderLabs.some(lab => file.split('/').includes(folderOf(lab)));
 }
 
 async function run(kit: string, files: readonly string[]): Promise<Report> {

@@ -10,12 +10,12 @@ import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
 import {filesBelow} from './archive';
 import {RELEASES} from './fixtures';
-import {kitWithTests, writeFormerPaths} from './kit-with-tests';
+import {addMutants, kitWithTests, writeFormerPaths} from './kit-with-tests';
 import {typeErrorsIn} from './type-errors';
 
 for (const release of RELEASES) {
   describe(`tests copied from ${release}`, () => {
-    it('fit today\'s harness, with their own helpers', async () => {
+    it('fit today\'s harness, with their own helpers and mutants', async () => {
       expect(await typeErrorsOf(release, {beside: false})).to.deep.equal([]);
     });
 
@@ -31,6 +31,7 @@ async function typeErrorsOf(
   const folder = await kitWithTests(release, layout);
   try {
     expect(filesBelow(path.join(folder, 'tests'))).to.have.length.above(100);
+    if (!layout.beside) await addMutants(release, folder);
     fs.writeFileSync(path.join(folder, 'tsconfig.json'), JSON.stringify({
       extends: path.join(root, 'tsconfig.reference.json'),
       compilerOptions: {

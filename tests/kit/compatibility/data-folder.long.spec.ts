@@ -9,7 +9,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {casesToTest} from '../full-size';
 import {RealCluster} from '../runtime/real-cluster';
-import {RELEASES, unpacked} from './fixtures';
+import {releasesWith, unpacked} from './fixtures';
 
 /** A null is a key that was deleted. */
 type Answers = Readonly<Record<string, Readonly<Record<string, string | null>>>>;
@@ -17,8 +17,7 @@ type Answers = Readonly<Record<string, Readonly<Record<string, string | null>>>>
 /** Usually the releases take turns with them. */
 const ENDINGS = ['killed', 'stopped'];
 
-/** 86a432e was a release of the cluster, too. */
-for (const [n, release] of [...RELEASES, '86a432e'].entries()) {
+for (const [n, release] of releasesWith('data').entries()) {
   describe(`a data folder of ${release}`, () => {
     const data = unpacked(release, 'data');
 

@@ -6,13 +6,28 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import {findLab} from '../../../harness/scenario/labs';
+import type {Lab} from '../../../harness/scenario/labs';
 import {unpack} from './archive';
 
 const FIXTURES = path.join(__dirname, 'fixtures');
+export const RELEASES_FILE = path.join(FIXTURES, 'releases.json');
 
-/** The commits of the releases whose fixtures are here, the first one first. */
-export const RELEASES: readonly string[] =
-  ['25e3bf6', '86a432e', 'f6ca0da4', '94adf01a', '62d3b6ca'];
+/** The commits of all releases, oldest first. `npm run fixtures` adds one. */
+export const RELEASES = JSON.parse(fs.readFileSync(RELEASES_FILE, 'utf8')) as readonly string[];
+
+/** Lists the releases that have an archive. Stored data has one for each version of its format. */
+export function releasesWith(archive: string): readonly string[] {
+  const releases = RELEASES.filter(release => fs.existsSync(fixture(release, `${archive}.tar.br`)));
+  if (releases.length === 0) throw new Error(`no release has ${archive}.tar.br`);
+  return releases;
+}
+
+/** Lists today's labs that a release had too. */
+export function labsOf(release: string): readonly Lab[] {
+  const names = JSON.parse(fs.readFileSync(fixture(release, 'labs.json'), 'utf8')) as string[];
+  return names.map(name => findLab(name));
+}
 
 /** A file that is kept as it is. */
 export function fixture(release: string, name: string): string {

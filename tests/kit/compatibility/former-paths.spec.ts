@@ -7,6 +7,7 @@ import {createRequire} from 'node:module';
 import os from 'node:os';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
+import {resolveImport} from '../../../harness/parts/imports';
 import * as notation from '../../../harness/world/notation';
 import {lostFrom} from './kept-fields';
 
@@ -51,6 +52,21 @@ describe('former paths', () => {
   it('lead nowhere for the harness itself', () => {
     const fromHarness = createRequire(path.join(root, 'harness/world/notation.ts'));
     expect(() => fromHarness('../once/was-here') as unknown).to.throw(/Cannot find .*was-here/);
+  });
+
+  it('lead there from the folders of an instructor\'s own lab', () => {
+    const fromOwnLab = createRequire(path.join(root, 'harness/protocols/ours/checks.ts'));
+    expect(fromOwnLab('../../once/was-here')).to.equal(notation);
+  });
+
+  it('lead there from a student\'s test outside the kit', () => {
+    const fromElsewhere = createRequire(path.join(folder, 'ada/mine/tests/own.spec.ts'));
+    expect(fromElsewhere('../../harness/once/was-here')).to.equal(notation);
+  });
+
+  it('are followed for the students\' copy and the digest', () => {
+    expect(resolveImport('../../harness/once/was-here', 'tests/1-log/ours.spec.ts'))
+      .to.equal('harness/world/notation.ts');
   });
 
   it('change nothing for a file that never was there', () => {

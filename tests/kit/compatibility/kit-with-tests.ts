@@ -33,6 +33,16 @@ export async function kitWithTests(
   return folder;
 }
 
+/** Puts the mutants of a release beside today's helpers for them, and returns their folder. */
+export async function addMutants(release: string, kit: string): Promise<string> {
+  await unpack(fixture(release, 'mutants.tar.br'), kit);
+  const folder = 'tests/kit/mutants';
+  for (const helper of ['edited-text.ts', 'lay-over.ts', 'mutant.ts', 'mutants-of.ts']) {
+    fs.copyFileSync(path.join(root, folder, helper), path.join(kit, folder, helper));
+  }
+  return path.join(kit, folder);
+}
+
 /** What the program needs beside tests and packages. */
 const OF_KIT = [
   'harness', 'labs', 'reference', 'skeleton', 'package.json', 'tsconfig.json',

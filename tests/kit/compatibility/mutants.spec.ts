@@ -16,14 +16,17 @@ import {findLab} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';
 import type {Mutant} from '../mutants/mutant';
-import {fixture, RELEASES} from './fixtures';
+import {fixture} from './fixtures';
 import {kitCopy} from './kit-with-tests';
 
 interface Folder extends MutantFolder {
   allMutants(): readonly Mutant[];
 }
 
-for (const release of RELEASES) {
+/** Later releases have tables of mutants, which mutants.long.spec.ts tries. */
+const WITH_SINGLE_FILES = ['25e3bf6'];
+
+for (const release of WITH_SINGLE_FILES) {
   describe(`mutants written for ${release}`, () => {
     const host = new InProcessHost({watchdog: Watchdog.start()});
     let kit = '';

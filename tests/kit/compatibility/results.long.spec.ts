@@ -10,7 +10,7 @@ import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import {filesBelow} from './archive';
-import {RELEASES, unpacked} from './fixtures';
+import {releasesWith, unpacked} from './fixtures';
 import {cellsIn, gradesIn, without, withoutWords} from './former-reports';
 import {lostFrom} from './kept-fields';
 import type {Value} from './kept-fields';
@@ -22,7 +22,7 @@ const CLEO = 'cleo-votes-for-everybody';
 /** Usually only she runs again. The policy is applied to the stored results of the others. */
 const EXTENT = bySize({usual: ['--only', CLEO], full: ['--lab', '1']});
 
-for (const release of RELEASES) {
+for (const release of releasesWith('results')) {
   describe(`a class graded by ${release}`, () => {
     const results = unpacked(release, 'results');
     const handedIn = unpacked(release, 'class');

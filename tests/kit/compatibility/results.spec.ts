@@ -9,11 +9,11 @@ import path from 'node:path';
 import {computedOnce} from '../../../harness/system/computed-once';
 import {flotilla} from '../cli/run-flotilla';
 import type {Ran} from '../cli/run-flotilla';
-import {RELEASES, unpacked} from './fixtures';
+import {releasesWith, unpacked} from './fixtures';
 import {cellsIn, gradesIn} from './former-reports';
 import {lostFrom} from './kept-fields';
 
-for (const release of RELEASES) {
+for (const release of releasesWith('results')) {
   describe(`results of ${release}`, () => {
     const results = unpacked(release, 'results');
     const at = (name: string): string => path.join(results.folder, name);

@@ -1,5 +1,10 @@
-/** Makes mocha run the first scenario of each spec file, on one seed. Load it with `--require`. */
+/**
+ * Makes mocha run the first scenario of each spec file in `sample.json`, on one seed.
+ *
+ * Load it with `--require`.
+ */
 import type {Context, RootHookObject, Suite} from 'mocha';
+import fs from 'node:fs';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Watchdog} from '../../../harness/host/watchdog';
 import {registry} from '../../../harness/scenario/registry';
@@ -11,11 +16,12 @@ registry.options = {
 
 export const mochaHooks: RootHookObject = {
   beforeAll(this: Context): void {
-    keepFirstTests(this.runnable().parent!, new Set());
+    const files = JSON.parse(fs.readFileSync('sample.json', 'utf8')) as string[];
+    keepFirstTests(this.runnable().parent!, new Set(files));
   },
 };
 
-function keepFirstTests(suite: Suite, seenFiles: Set<string | undefined>): void {
-  suite.tests = suite.tests.filter(({file}) => !seenFiles.has(file) && seenFiles.add(file));
-  for (const inner of suite.suites) keepFirstTests(inner, seenFiles);
+function keepFirstTests(suite: Suite, waitingFiles: Set<string | undefined>): void {
+  suite.tests = suite.tests.filter(({file}) => waitingFiles.delete(file));
+  for (const inner of suite.suites) keepFirstTests(inner, waitingFiles);
 }

@@ -12,16 +12,17 @@ import {hashesIn} from '../../../harness/similarity/document';
 import {givenHashes} from '../../../harness/similarity/report';
 import {computedOnce} from '../../../harness/system/computed-once';
 import {filesBelow} from './archive';
-import {unpacked} from './fixtures';
+import {RELEASES, unpacked} from './fixtures';
 
 describe('an untouched skeleton', () => {
-  const skeletons = unpacked('94adf01a', 'skeletons');
   const given = computedOnce(givenHashes);
 
-  for (const name of ['25e3bf6', '86a432e', 'f6ca0da4', '94adf01a']) {
+  for (const name of RELEASES) {
+    const solution = unpacked(name, 'solution');
     const read = () => {
-      const folder = path.join(skeletons.folder, name);
-      const files = filesBelow(folder);
+      const folder = path.join(solution.folder, 'skeleton');
+      // The warm-up is never handed in.
+      const files = filesBelow(folder).filter(file => !file.startsWith('warm-up/'));
       return new Map(files.map(file => [file, fs.readFileSync(path.join(folder, file))]));
     };
 

@@ -1,7 +1,8 @@
 /**
  * A complete submission of an earlier release is complete today: it has every point there is.
  *
- * Usually it runs the first scenario of each spec file. At full size it runs all, and is graded.
+ * Usually the oldest solution of a lab runs the first scenario of each spec file, and later ones
+ * the first of each part. At full size each runs all, and the first release's is graded.
  * Read next: results.long.spec.ts, which then grades it in labs 1 and 5.
  */
 import {expect} from 'chai';
@@ -9,27 +10,29 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Watchdog} from '../../../harness/host/watchdog';
-import {coreLabs} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultOf} from '../../../harness/scenario/results';
 import {flotilla} from '../cli/run-flotilla';
-import {RELEASES, unpacked} from './fixtures';
+import {RELEASES, labsOf, releasesWith, unpacked} from './fixtures';
 import {itAtFullSize, oneOfEachKind} from '../full-size';
+import {allScenarios, claimsOf, needs, resultsOn} from '../protocols/own-raft/programs';
 
 const LABS = ['2', '3', '4', '6', '7'];
 
 for (const release of RELEASES) {
   describe(`a complete submission of ${release}`, () => {
-    const handedIn = unpacked(release, 'class');
+    const solution = unpacked(release, 'solution');
     const host = new InProcessHost({watchdog: Watchdog.start()});
     after(() => host.close());
 
-    for (const lab of coreLabs()) {
+    for (const lab of labsOf(release)) {
       it(`passes the public and hidden tests of lab ${lab.number}`, async () => {
-        const folder = path.join(handedIn.folder, 'submissions/ada-complete');
+        const folder = path.join(solution.folder, 'reference');
         const all = [...registry.scenariosOf(lab), ...registry.hiddenScenariosOf(lab)];
-        const sample = oneOfEachKind(all, one => registry.fileOf(one) ?? '');
-        expect(sample).to.have.length.above(5);
+        const isOldest = RELEASES.find(other => labsOf(other).includes(lab)) === release;
+        const byFile = oneOfEachKind(all, test => registry.fileOf(test) ?? '');
+        expect(byFile).to.have.length.above(lab.elective === undefined ? 5 : 1);
+        const sample = isOldest ? byFile : oneOfEachKind(byFile, test => test.part ?? '');
         for (const definition of sample) {
           const {verdict, shown} = await resultOf(definition, {
             subject: {name: 'skeleton', folder}, host, seeds: [1], explain: false,
@@ -38,6 +41,21 @@ for (const release of RELEASES) {
         }
       });
     }
+
+    if (labsOf(release).some(({name}) => name === 'own-raft')) {
+      it('passes lab 12 as a program, by that release\'s protocol', async function () {
+        needs(this, 'python3', '--version');
+        const program = path.join(solution.folder, 'reference/own-raft/raft.py');
+        const sample = oneOfEachKind(allScenarios(), test => test.part ?? '');
+        expect(claimsOf(await resultsOn(`python3 "${program}"`, sample))).to.deep.equal([]);
+      });
+    }
+  });
+}
+
+for (const release of releasesWith('class')) {
+  describe(`a complete hand-in of ${release}`, () => {
+    const handedIn = unpacked(release, 'class');
 
     itAtFullSize('has full points in every other lab', () => {
       const submission = path.join(handedIn.folder, 'submissions/ada-complete');

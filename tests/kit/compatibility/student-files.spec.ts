@@ -10,20 +10,21 @@ import fs from 'node:fs';
 import path from 'node:path';
 import ts from 'typescript';
 import {root} from '../../../harness/host/register.js';
+import {filesBelow} from './archive';
 import {RELEASES, unpacked} from './fixtures';
 import {typeErrorsIn} from './type-errors';
 
 for (const release of RELEASES) {
   describe(`students' files of ${release}`, () => {
     const raft = unpacked(release, 'raft');
-    const handedIn = unpacked(release, 'class');
+    const solution = unpacked(release, 'solution');
     let errors: readonly string[] = [];
     const errorsOf = (part: string): readonly string[] =>
       errors.filter(error => error.replace(/\(.*/, '').includes(part));
 
     before(() => {
-      const complete = path.join(handedIn.folder, 'submissions/ada-complete');
-      const skeleton = path.join(handedIn.folder, 'submissions/ben-untouched');
+      const complete = path.join(solution.folder, 'reference');
+      const skeleton = path.join(solution.folder, 'skeleton');
       fs.writeFileSync(path.join(raft.folder, 'every-name.ts'), everyName(raft.folder));
       declare(skeleton, path.join(raft.folder, 'former'));
       declare(path.join(root, 'skeleton'), path.join(raft.folder, 'today'));
@@ -35,11 +36,13 @@ for (const release of RELEASES) {
           typeRoots: [path.join(root, 'node_modules/@types')],
           paths: {
             '#raft': [path.join(root, 'harness/raft/index.ts')],
+            '#own-raft': [path.join(root, 'harness/guests/own-raft/contract.ts')],
             '#solution/*': [path.join(complete, '*.ts')],
           },
         },
-        include: ['*.ts', `${complete}/*.ts`, `${skeleton}/*.ts`],
-        files: [path.join(root, 'harness/guests/server.ts')], exclude: [],
+        include: ['*.ts', `${complete}/**/*.ts`, `${skeleton}/**/*.ts`],
+        files: [path.join(root, 'harness/guests/server.ts')],
+        exclude: [`${solution.folder}/*/tests`],
       }));
       errors = typeErrorsIn(raft.folder);
     });
@@ -74,8 +77,8 @@ function everyName(folder: string): string {
 
 /** What files offer to others: all but what is private or protected in their classes. */
 function declare(folder: string, target: string): void {
-  fs.mkdirSync(target);
-  for (const file of fs.readdirSync(folder).filter(name => name.endsWith('.ts'))) {
+  for (const file of listLabFiles(folder)) {
+    fs.mkdirSync(path.dirname(path.join(target, file)), {recursive: true});
     const text = fs.readFileSync(path.join(folder, file), 'utf8');
     const {outputText} = ts.transpileDeclaration(text, {fileName: file});
     fs.writeFileSync(path.join(target, file.replace('.ts', '.d.ts')),
@@ -85,10 +88,14 @@ function declare(folder: string, target: string): void {
 
 /** The same for each file of the skeleton. */
 function everyFunction(skeleton: string): string {
-  const files = fs.readdirSync(skeleton).filter(file => file.endsWith('.ts'));
+  const files = listLabFiles(skeleton);
   expect(files).to.have.length.above(15);
   return files.map(file => file.replace('.ts', '')).map((name, n) => `
 import type * as Former${n} from './former/${name}';
 import type * as Today${n} from './today/${name}';
 export const file${n} = (today: typeof Today${n}): typeof Former${n} => today;`).join('');
+}
+
+function listLabFiles(folder: string): readonly string[] {
+  return filesBelow(folder).filter(file => file.endsWith('.ts') && !file.startsWith('tests/'));
 }

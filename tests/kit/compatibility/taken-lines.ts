@@ -96,6 +96,15 @@ export function commandsBelow(program: Command, above: readonly string[]): reado
   });
 }
 
+export function commandNames(program: Command): readonly string[] {
+  return commandsBelow(program, []).map(({words}) => words.join(' '));
+}
+
+/** A subcommand is listed after its parent, so the last name that fits is the longest. */
+export function commandOfLine(line: string, names: readonly string[]): string {
+  return names.findLast(name => `${line} `.startsWith(`${name} `)) ?? '';
+}
+
 /** What the scripts of package.json give to the program, by the script's name. */
 export function scriptsIn(kit: string): Readonly<Record<string, string>> {
   const text = fs.readFileSync(path.join(kit, 'package.json'), 'utf8');

@@ -3,31 +3,37 @@
  *
  * Read next: ../commands.spec.ts.
  */
+import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
-import {linesFor, programIn, scriptsIn, takenFrom} from '../taken-lines';
+import {root} from '../../../../harness/host/register.js';
+import {EXIT_LINES, PARSER_LINES, makeFolderForLines} from '../exit-lines';
+import {commandNames, commandOfLine, linesFor, programIn, scriptsIn, takenFrom} from
+  '../taken-lines';
 import type {Release} from './release';
 
-/** Lines that end soon, in every way there is. */
-const ENDING = [
-  '--help', '--version', 'grade merge --help', 'test log --subject reference',
-  'test log --subject skeleton', 'soak log --seeds 1',
-  'replay 1-append-s1-v0.1.0', 'replay 1-append-s1-v0.1.0 --subject skeleton', 'nonsense',
-  'test nonsense', 'test log --nonsense', 'replay nonsense', 'coverage nonsense',
-  'cluster --servers 0', 'grade nowhere', 'grade merge nowhere', 'grade-one nowhere',
-  'similarity nowhere', 'handout --labs nonsense', 'mutants nonsense', 'bench nonsense',
-];
-
-export async function writeCommands(release: Release, file: string): Promise<void> {
+export function writeCommands(release: Release, file: string): void {
   const lines = linesFor(programIn(release.folder))
     .map(line => `  ${JSON.stringify(takenFrom(programIn(release.folder), line))}`);
   const scripts = JSON.stringify(scriptsIn(release.folder), undefined, 1);
-  const codes: Record<string, number | null> = {};
-  for (const line of ENDING) {
-    const child = release.start(line.split(' '), release.folder);
-    child.stdout?.resume();
-    codes[line] = await new Promise(resolve => child.once('close', resolve));
-  }
+  const codes = recordExitCodes(release);
   fs.writeFileSync(file, `{"scripts": ${scripts},\n` +
     `"exitCodes": ${JSON.stringify(codes, undefined, 1)},\n` +
     `"lines": [\n${lines.join(',\n')}\n]}\n`);
+}
+
+function recordExitCodes(release: Release): Record<string, number | null> {
+  const formerNames = commandNames(programIn(release.folder));
+  const todaysNames = commandNames(programIn(root));
+  const known = EXIT_LINES.filter(line => formerNames.includes(commandOfLine(line, todaysNames)));
+  const cwd = makeFolderForLines(release.folder);
+  const codesByLine: Record<string, number | null> = {};
+  for (const line of [...PARSER_LINES, ...known]) {
+    const words = [release.at('harness/cli/flotilla.js'), ...line.split(' ')];
+    const {status, stderr} = spawnSync(process.execPath, words, {cwd, encoding: 'utf8'});
+    // A later release may add the option that this one refuses.
+    if (stderr.includes('unknown option') && !PARSER_LINES.includes(line)) continue;
+    codesByLine[line] = status;
+  }
+  fs.rmSync(cwd, {recursive: true, force: true});
+  return codesByLine;
 }

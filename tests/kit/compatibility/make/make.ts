@@ -1,17 +1,22 @@
 /**
- * Makes the fixtures of a release with the release's own program.
+ * `npm run fixtures`: makes the fixtures of a release with the release's own program.
  *
  * README.md beside the specs says how to call it, and what each fixture is for.
  */
+import {Command} from 'commander';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import {WrongUse} from '../../../../harness/system/wrong-use';
 import {pack} from '../archive';
+import {RELEASES, RELEASES_FILE} from '../fixtures';
+import {checkOut, findCommit} from './checkout';
 import {makeResults} from './class';
 import {makeClassWithRoster} from './class-with-roster';
 import {writeCommands} from './commands';
 import {makeCourseWithDownloads} from './course-with-downloads';
 import {makeDataFolders} from './data-folder';
+import {writeExports} from './exports';
 import {copyManual} from './manual';
 import {declareRaft} from './raft-types';
 import {Release} from './release';
@@ -26,13 +31,27 @@ const MAKERS = {
     await makeDataFolders(release, path.join(work, 'data'));
     return ['data'];
   },
-  tests: async (release: Release, {work}: Places) => {
+  tests: async (release: Release, {work, target}: Places) => {
+    const labs = fs.readdirSync(release.at('labs')).filter(name => /^\d+-/.test(name));
+    fs.writeFileSync(path.join(target, 'labs.json'), `${JSON.stringify(labs)}\n`);
     copyTests(release, path.join(work, 'tests'));
     return ['tests'];
   },
   manual: async (release: Release, {work}: Places) => {
     copyManual(release, path.join(work, 'manual'));
     return ['manual'];
+  },
+  solution: async (release: Release, {work}: Places) => {
+    release.copyFiles(file => /^(reference|skeleton)\//.test(file), path.join(work, 'solution'));
+    return ['solution'];
+  },
+  mutants: async (release: Release, {work}: Places) => {
+    release.copyFiles(file => /^tests\/kit\/mutants\/\d/.test(file), path.join(work, 'mutants'));
+    return ['mutants'];
+  },
+  exports: async (release: Release, {work}: Places) => {
+    writeExports(release, path.join(work, 'exports'));
+    return ['exports'];
   },
   results: async (release: Release, {work, target}: Places) => {
     await makeResults(release, {work, settings: target});
@@ -55,16 +74,23 @@ const MAKERS = {
     return ['raft'];
   },
   commands: async (release: Release, {target}: Places) => {
-    await writeCommands(release, path.join(target, 'commands.json'));
+    writeCommands(release, path.join(target, 'commands.json'));
     return [];
   },
   tokens: async (release: Release, {work, target}: Places) => {
-    fs.mkdirSync(target, {recursive: true});
     await writeTokens(release, path.join(target, 'tokens.json'));
     fs.cpSync(release.at('reference'), path.join(work, 'reference'), {recursive: true});
     return ['reference'];
   },
 };
+
+/** Every release has these. The others hold stored data, and are made when its format changes. */
+const USUAL_KINDS = ['tests', 'manual', 'solution', 'mutants', 'exports', 'raft', 'commands'];
+const HASH_LENGTH = 8;
+
+interface Options {
+  readonly checkout?: string;
+}
 
 interface Places {
   /** Of this run alone. */
@@ -83,18 +109,54 @@ function copyTests(release: Release, target: string): void {
   }
 }
 
-async function make(checkout: string, name: string, wanted: readonly string[]): Promise<void> {
-  const release = new Release(path.resolve(checkout));
-  const target = path.join(FIXTURES, name);
-  const work = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-fixtures-'));
-  for (const [part, maker] of Object.entries(MAKERS)) {
-    if (wanted.length > 0 && !wanted.includes(part)) continue;
+async function make(named: string, kinds: readonly string[], {checkout}: Options): Promise<void> {
+  const unknown = kinds.find(kind => !Object.hasOwn(MAKERS, kind));
+  if (unknown !== undefined) {
+    throw new WrongUse(`no fixture is called "${unknown}". Try ${Object.keys(MAKERS).join(', ')}`);
+  }
+  const commit = findCommit(named);
+  if (checkout !== undefined && findCommit('HEAD', checkout) !== commit) {
+    throw new WrongUse(`${checkout} is not a checkout of ${named}`);
+  }
+  const name = RELEASES.find(known => commit.startsWith(known)) ?? commit.slice(0, HASH_LENGTH);
+  const isNew = !RELEASES.includes(name);
+  const wanted = isNew || kinds.length === 0 ? [...USUAL_KINDS, ...kinds] : kinds;
+  const work = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-fixtures-')));
+  try {
+    const release = new Release(path.resolve(checkout ?? path.join(work, 'checkout')));
+    if (checkout === undefined) checkOut(commit, release.folder);
+    await runMakers(release, wanted, {work, target: path.join(FIXTURES, name)});
+  } finally {
+    fs.rmSync(work, {recursive: true, force: true});
+  }
+  if (isNew) fs.writeFileSync(RELEASES_FILE, `${JSON.stringify([...RELEASES, name], null, 2)}\n`);
+  process.stdout.write(`The fixtures are in ${path.relative('.', path.join(FIXTURES, name))}.\n`);
+  if (isNew) process.stdout.write(`Name commit ${name} in CHANGELOG.md, and commit both.\n`);
+}
+
+async function runMakers(
+  release: Release, kinds: readonly string[], {work, target}: Places,
+): Promise<void> {
+  fs.mkdirSync(target, {recursive: true});
+  for (const [kind, maker] of Object.entries(MAKERS)) {
+    if (!kinds.includes(kind)) continue;
+    process.stdout.write(`Making ${kind}\n`);
     for (const archive of await maker(release, {work, target})) {
       await pack(path.join(work, archive), path.join(target, `${archive}.tar.br`));
     }
   }
-  fs.rmSync(work, {recursive: true, force: true});
 }
 
-const [checkout = '', name = '', ...wanted] = process.argv.slice(2);
-void make(checkout, name, wanted);
+new Command('npm run fixtures --')
+  .description('Record a release, so that every later kit is tested against it.')
+  .argument('<commit>', 'the released commit')
+  .argument('[kinds...]', `the fixtures to make (default: ${USUAL_KINDS.join(' ')})`)
+  .option('--checkout <folder>', 'use this installed checkout of the commit')
+  .exitOverride(({exitCode}) => process.exit(exitCode === 0 ? 0 : 2))
+  .action(make)
+  .parseAsync()
+  .catch((error: unknown) => {
+    if (!(error instanceof WrongUse)) throw error;
+    process.stderr.write(`${error.message}\n`);
+    process.exitCode = 2;
+  });
