@@ -8,7 +8,7 @@ import path from 'node:path';
 import {kitModules, root} from '../../host/surroundings';
 import type {KitPath} from '../../parts/declaration';
 import {ENDINGS, resolveImport} from '../../parts/imports';
-import {isKitFile, readKitFile, toKitPath} from '../../parts/kit-files';
+import {readKitFile, toKitPath} from '../../parts/kit-files';
 import {computedOnce} from '../../system/computed-once';
 
 const FORMER_PATHS = 'harness/host/former-paths.json';
@@ -19,8 +19,7 @@ export const FORMER_TABLES: readonly KitPath[] = [FORMER_PATHS, FORMER_EXPORTS];
 /** Each moved name has its place of today: 'path' or 'path#newName'. */
 type RowsByPath = Readonly<Record<KitPath, {readonly moved?: Readonly<Record<string, string>>}>>;
 
-const formerExports = computedOnce((): RowsByPath =>
-  (isKitFile(FORMER_EXPORTS) ? JSON.parse(readKitFile(FORMER_EXPORTS)) as RowsByPath : {}));
+const formerExports = computedOnce(() => JSON.parse(readKitFile(FORMER_EXPORTS)) as RowsByPath);
 
 /** Lists the tables that an import needs, and the files that they lead to. */
 export function filesOfFormerImport(
