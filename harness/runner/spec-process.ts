@@ -8,6 +8,7 @@ import {reporters as Reporters} from 'mocha';
 import {executionAsyncId} from 'node:async_hooks';
 import {inspect} from 'node:util';
 import {inlineLittle} from '../host/inline-little';
+import {toKitPath} from '../parts/kit-files';
 import type {PlainTest} from '../report/plain-test';
 import {loadedMocha} from './mocha-run';
 
@@ -32,6 +33,14 @@ async function run(file: string): Promise<void> {
   // A run that stays goes on listening for rejections, and each passes them on to all others.
   mocha.dispose();
   process.send?.({over: true, isSpent: await followsPromises()});
+}
+
+/** Mocha's listener would pass an unhandled rejection on to itself for ever. */
+function sendLoadFailure(file: string, thrown: unknown): void {
+  const error = plainError(thrown instanceof Error ? thrown : new Error(String(thrown)));
+  const sent: SentTest = {path: [toKitPath(file)], title: 'loads', state: 'failed', error};
+  process.send?.(sent);
+  process.send?.({over: true, isSpent: true});
 }
 
 /**
@@ -78,4 +87,6 @@ class Silent extends Reporters.Base {
 
 inlineLittle();
 process.on('disconnect', () => process.exit(0));
-process.on('message', ({file}: {readonly file: string}) => void run(file));
+process.on('message', ({file}: {readonly file: string}) => {
+  run(file).catch((error: unknown) => sendLoadFailure(file, error));
+});

@@ -43,6 +43,16 @@ describe('tests beside', () => {
     ]);
   });
 
+  it('report a file that throws while it loads, and go on', async () => {
+    const beside = onBusyMachine(['sound', 'unloadable', 'sound']);
+    await beside.work();
+    const files: string[][] = [];
+    for await (const tests of beside.all()) files.push(tests.map(told));
+    expect(files[1]).to.deep.equal(
+      ['tests/kit/cli/fixtures/unloadable.ts: loads: failed, its table lacks a lab']);
+    expect(files[2]).to.deep.equal(files[0]);
+  });
+
   it('tell the whole values of a failed comparison, and its line', async () => {
     const beside = new SpecProcesses([path.join(fixtures, 'long-values.ts')]);
     void beside.work();
