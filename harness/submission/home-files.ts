@@ -43,7 +43,10 @@ const LEFT_BY_TOOLS =
 const BUILT = /^(?:.*\.(?:class|exe|jar|o|pdb)|__pycache__|target|Cargo\.lock|raft)$/;
 const NAMES_SHOWN = 5;
 
-export function lookAtHome({name: shownAs, folder}: Pick<Subject, 'name' | 'folder'>): HomeFiles {
+/** @param tested are the labs' files that matter now. Default: all. */
+export function lookAtHome(
+  {name: shownAs, folder}: Pick<Subject, 'name' | 'folder'>, tested?: readonly string[],
+): HomeFiles {
   const entries = withLabCase(entriesBelow(folder, '')).filter(({name}) => !isInWarmUp(name));
   const reasons = new Map(entries.map(entry => [entry, whyLeftOut(entry)]));
   const taken = entries.filter(entry => reasons.get(entry) === undefined);
@@ -54,6 +57,9 @@ export function lookAtHome({name: shownAs, folder}: Pick<Subject, 'name' | 'fold
     (some.length > NAMES_SHOWN ? ` and ${some.length - NAMES_SHOWN} more` : '');
   const links = taken.filter(({isLink}) => isLink);
   const twins = withSharedFileName(graded);
+  // Two labs may give a file the same name, which is no concern of a third lab.
+  const isOfOtherLab = ({name}: HomeFile): boolean =>
+    LAB_FILES.has(name) && tested?.includes(name) === false;
   return {
     graded, refusal: whyRefused(graded),
     warnings: [
@@ -62,15 +68,17 @@ export function lookAtHome({name: shownAs, folder}: Pick<Subject, 'name' | 'fold
       ...links.length === 0 ? [] : [
         `The grader follows no link, so hand in the zip of npx flotilla hand-in: ${shown(links)}`,
       ],
-      ...twins.length === 0 ? [] : ['Single uploads lose their folder, so hand in the zip of ' +
-        `npx flotilla hand-in: ${shown(twins)}`],
+      ...twins.every(isOfOtherLab) ? [] : ['Single uploads lose their folder, so hand in the ' +
+        `zip of npx flotilla hand-in: ${shown(twins)}`],
     ],
   };
 }
 
 /** The lines that a test run begins with. Most folders give none. */
-export function submissionWarnings(subject: Pick<Subject, 'name' | 'folder'>): readonly string[] {
-  const {refusal, warnings} = lookAtHome(subject);
+export function submissionWarnings(
+  subject: Pick<Subject, 'name' | 'folder'>, tested?: readonly string[],
+): readonly string[] {
+  const {refusal, warnings} = lookAtHome(subject, tested);
   return [
     ...refusal === undefined ? [] : [`The grader would refuse ${subject.name}/: ${refusal}`],
     ...warnings,

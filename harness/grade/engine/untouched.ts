@@ -9,6 +9,7 @@
  * Read next: grade-submission.ts.
  */
 import crypto from 'node:crypto';
+import {isKitFile, readKitFile} from '../../parts/kit-files';
 import {allLabs, needsOf} from '../../scenario/labs';
 import type {Lab} from '../../scenario/labs';
 import {isInElective} from './lab-files';
@@ -43,10 +44,28 @@ export function isUntouchedFrom(lab: Lab, texts: ReadonlyMap<string, Buffer>): b
 }
 
 export function isAsGiven(name: string, text: Buffer): boolean {
-  const given = GIVEN.get(name);
-  if (given === undefined) return false;
   if (isGivenText(name, text)) return true;
-  return [given.code, ...given.formerCodes].includes(codeDigest(text.toString('utf8')));
+  const codes = givenCodes(name);
+  return codes.length > 0 && codes.includes(codeDigest(text.toString('utf8')));
+}
+
+function givenCodes(name: string): readonly string[] {
+  const given = GIVEN.get(name);
+  if (given !== undefined) return [given.code, ...given.formerCodes];
+  const unwritten = readUnwritten(name);
+  return unwritten === undefined ? [] : [codeDigest(unwritten)];
+}
+
+/**
+ * An instructor's own lab has no stored digests. Its file in the kit's skeleton counts as given,
+ * unless somebody has written one of its functions there.
+ */
+function readUnwritten(name: string): string | undefined {
+  const labFile = allLabs().flatMap(({files}) => files).find(({file}) => file === name);
+  if (labFile === undefined || !isKitFile(`skeleton/${name}`)) return undefined;
+  const text = readKitFile(`skeleton/${name}`);
+  const unwritten = Array.from(text.matchAll(/\btodo\(\s*\d+,\s*['"](.+?)['"]/g), call => call[1]);
+  return labFile.functions.every(asked => unwritten.includes(asked)) ? text : undefined;
 }
 
 /** Whether a file is as it was given, to the letter. */
