@@ -7,10 +7,11 @@ import {filesOfAlternative} from '../alternatives/all-alternatives';
 import {allFreedoms} from './lay-over';
 import {offersOn, permissionsOn, stands} from './pages';
 import {permissions} from './permissions';
+import {isOfOwnLab} from '../shipped-labs';
 
 const PAGES = fs.readdirSync(path.join(root, 'labs')).flatMap(folder =>
   fs.readdirSync(path.join(root, 'labs', folder)).filter(name => name.endsWith('.md'))
-    .map(name => `labs/${folder}/${name}`));
+    .map(name => `labs/${folder}/${name}`).filter(page => !isOfOwnLab(page)));
 
 const CORE_PAGES = PAGES.filter(page => /^labs\/[1-7]-/.test(page));
 const CORE_FILES = fs.readdirSync(path.join(root, 'skeleton'))

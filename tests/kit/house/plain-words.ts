@@ -7,6 +7,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../harness/host/register.js';
+import {isOfOwnLab} from '../shipped-labs';
 
 /** Every program that runs in a box exports it. */
 const BOOT = 'boot';
@@ -26,7 +27,7 @@ export function filesOfHarness(): readonly string[] {
 
 export function wordsOfHarness(): PlainWords {
   const functionsByName = new Map<string, number>();
-  for (const file of filesOfHarness()) {
+  for (const file of filesOfHarness().filter(name => !isOfOwnLab(name))) {
     const text = fs.readFileSync(path.join(root, file), 'utf8');
     // The overloads of a function count once.
     for (const name of new Set([...text.matchAll(EXPORTED_FUNCTION)].map(found => found[1]!))) {

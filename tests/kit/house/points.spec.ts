@@ -12,6 +12,7 @@ import {groupsOf, pointsOf} from '../../../harness/report/scenario-list';
 import {allLabs, folderOf, specFilesOf} from '../../../harness/scenario/labs';
 import {handoutOf} from '../../../harness/scenario/outcome';
 import {registry} from '../../../harness/scenario/registry';
+import {isShipped} from '../shipped-labs';
 
 describe('points', () => {
   for (const lab of allLabs()) {
@@ -51,7 +52,7 @@ describe('points', () => {
 
     it(`are weights in the hidden scenarios of ${folderOf(lab)}, and those are all hidden`, () => {
       const hidden = registry.hiddenScenariosOf(lab);
-      expect(hidden.length).to.be.at.least(4);
+      if (isShipped(lab)) expect(hidden.length).to.be.at.least(4);
       expect(hidden.every(({points}) => points > 0)).to.equal(true);
       for (const file of specFilesOf({lab, isHidden: true})) {
         const text = fs.readFileSync(file, 'utf8');

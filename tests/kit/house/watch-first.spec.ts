@@ -7,10 +7,11 @@ import {readKitFile, toKitPath} from '../../../harness/parts/kit-files';
 import {LECTURES} from '../../../harness/play/lectures';
 import {readRecording, recordingFile} from '../../../harness/play/recordings';
 import {isAsked} from '../../../harness/quiz/question-sources';
-import {allLabs, folderOf, isPlayed, isSearched} from '../../../harness/scenario/labs';
+import {folderOf, isPlayed, isSearched} from '../../../harness/scenario/labs';
+import {shippedLabs} from '../shipped-labs';
 
 describe('the page of a lab', () => {
-  for (const lab of allLabs().filter(({points}) => points > 0)) {
+  for (const lab of shippedLabs().filter(({points}) => points > 0)) {
     const files = new Set(['README.md', ...(lab.parts ?? []).map(part => part.handout)]);
     const pages = [...files].map(file => readKitFile(`labs/${folderOf(lab)}/${file}`));
     const endings = pages.map(page => page.split(/^## /m).at(-1)!);

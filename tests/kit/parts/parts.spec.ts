@@ -10,6 +10,7 @@ import {
 import {
   brokenNeeds, importsAcrossBorders, missingPaths, pathsOwnedTwice, unownedFiles,
 } from './borders';
+import {ownLabs} from '../shipped-labs';
 
 const parts = allParts();
 
@@ -63,8 +64,9 @@ describe('the parts', () => {
 
   it('are all in docs/architecture.md, with their folders', () => {
     const page = readKitFile('docs/architecture.md');
+    const ownNames = ownLabs().flatMap(({name, elective}) => [name, elective]);
     const words = [
-      ...parts.map(({name}) => `\`${name}\``),
+      ...parts.filter(({name}) => !ownNames.includes(name)).map(({name}) => `\`${name}\``),
       ...listSubfolders('harness').map(folder => `\`${folder}/\``),
     ];
     expect(words.filter(word => !page.includes(word))).to.deep.equal([]);

@@ -11,10 +11,11 @@ import {Game} from '../../../harness/play/game';
 import {playInTerminal} from '../../../harness/play/terminal';
 import {readStory} from '../../../harness/protocols';
 import {PLAIN} from '../../../harness/report/look';
-import {allLabs, isPlayed} from '../../../harness/scenario/labs';
+import {isPlayed} from '../../../harness/scenario/labs';
 import {findSubject} from '../../../harness/scenario/subject';
 import {writeStory} from '../../../harness/stories/story';
 import {IS_FULL_SIZE} from '../full-size';
+import {shippedLabs} from '../shipped-labs';
 
 const SUBMITS = [1, 2, 3, 4, 5].map(n => `submit c${n} to S1`);
 /** These acts put the first messages under way. Other labs send theirs when a timer rings. */
@@ -71,7 +72,7 @@ describe('a game in the terminal', () => {
     await game.goTo(id);
   }
 
-  for (const {name} of allLabs().filter(isPlayed)) {
+  for (const {name} of shippedLabs().filter(isPlayed)) {
     it(`takes each listed message of ${name} as it takes its number`, async () => {
       const game = await open(name);
       expect(listedIn((await type(game, []))[0])).to.not.have.length(0);

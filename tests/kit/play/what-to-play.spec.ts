@@ -3,9 +3,11 @@ import {expect} from 'chai';
 import {whatToPlay} from '../../../harness/play/what-to-play';
 import {InProcessHost} from '../../../harness/host/in-process-host';
 import {Game} from '../../../harness/play/game';
+import {folderOf, isPlayed} from '../../../harness/scenario/labs';
 import {findSubject} from '../../../harness/scenario/subject';
 import {kitVersion} from '../../../harness/scenario/token';
 import {allMutants, layOver} from '../mutants/lay-over';
+import {ownLabs} from '../shipped-labs';
 
 describe('what to play', () => {
   const host = new InProcessHost();
@@ -54,9 +56,10 @@ describe('what to play', () => {
         .then(() => '', (error: Error) => error.message);
     expect(await said('figure-9'))
       .to.include('the lectures are bad-network, duel, failover, figure-7, figure-8');
+    const own = ownLabs().filter(isPlayed).map(lab => `, ${folderOf(lab)}`).join('');
     expect(await said('log')).to.equal('there are no servers in lab 1, log, to ' +
       'play with: they are in labs 3-replication, 4-commit, 5-election, 6-timing, 7-kv, ' +
-      '8-global-snapshots, 9-paxos, 10-mapreduce, 11-shards, 12-own-raft');
+      `8-global-snapshots, 9-paxos, 10-mapreduce, 11-shards, 12-own-raft${own}`);
     expect(await said('state-abc')).to.include('cut off or mistyped');
   });
 });

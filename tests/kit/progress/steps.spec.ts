@@ -18,6 +18,7 @@ import type {Subject} from '../../../harness/scenario/subject';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {alternativesOf} from '../alternatives/all-alternatives';
 import {itAtFullSize} from '../full-size';
+import {isShipped} from '../shipped-labs';
 import {stagedSolution} from './staged-solution';
 import {WRITTEN_BY_STEP} from './written-by-step';
 
@@ -70,8 +71,14 @@ describe('the steps of a page', () => {
     return {...findSubject('reference'), overlay: {[file]: laid}};
   }
 
+  it('are listed in written-by-step.ts for every shipped lab', () => {
+    const shipped = units.filter(({lab}) => isShipped(lab));
+    expect(WRITTEN_BY_STEP).to.include.keys(shipped.map(({id}) => id));
+  });
+
   for (const unit of units) {
-    const written = WRITTEN_BY_STEP[unit.id]!;
+    const written = WRITTEN_BY_STEP[unit.id];
+    if (written === undefined) continue;
     const [step, names] = Object.entries(written)[0]!;
     const first = names.split(' ')[0]!;
 

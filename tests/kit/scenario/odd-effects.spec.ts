@@ -7,13 +7,13 @@ import {failurePicture} from '../../../harness/report/failure-picture';
 import {PLAIN} from '../../../harness/report/look';
 import {renderFailure} from '../../../harness/report/render-failure';
 import type {ScenarioDefinition} from '../../../harness/scenario/definition';
-import {allLabs} from '../../../harness/scenario/labs';
 import {registry} from '../../../harness/scenario/registry';
 import {resultFrom} from '../../../harness/scenario/results';
 import {runSeed} from '../../../harness/scenario/run';
 import {findSubject} from '../../../harness/scenario/subject';
 import {Chance} from '../../../harness/world/chance';
 import {bySize} from '../full-size';
+import {shippedLabs} from '../shipped-labs';
 import {OddHost} from './odd-effects';
 
 const RATES = [0.5, 0.1, 0.02];
@@ -41,7 +41,7 @@ async function kitErrorIn(definition: ScenarioDefinition, n: number): Promise<st
 
 describe('odd effects', () => {
   // Lab 1 has the tests of students, which nobody here has written.
-  for (const lab of allLabs().filter(({number}) => number > 1)) {
+  for (const lab of shippedLabs().filter(({number}) => number > 1)) {
     it(`are never taken for a bug in the kit: lab ${lab.number}`, async () => {
       const all = [...registry.scenariosOf(lab), ...registry.hiddenScenariosOf(lab)];
       const errors: (string | undefined)[] = [];

@@ -9,6 +9,7 @@ import path from 'node:path';
 import {codeDigest, isUntouchedFrom, textDigest} from '../../../../harness/grade/engine/untouched';
 import {root} from '../../../../harness/host/register.js';
 import {allLabs} from '../../../../harness/scenario/labs';
+import {isOfOwnLab} from '../../shipped-labs';
 
 const skeleton = path.join(root, 'skeleton');
 
@@ -17,6 +18,7 @@ describe('a lab that was not begun', () => {
     const file = path.join(root, 'harness/grade/engine/given-files.json');
     const known = JSON.parse(fs.readFileSync(file, 'utf8'));
     const digests = Object.fromEntries(fs.readdirSync(skeleton, {recursive: true, encoding: 'utf8'})
+      .filter(file => !isOfOwnLab(`skeleton/${file.replaceAll(path.sep, '/')}`))
       .filter(file => file.endsWith('.ts')).sort().map(file => {
         const given = fs.readFileSync(path.join(skeleton, file), 'utf8');
         const name = file.split(path.sep).join('/');

@@ -13,6 +13,7 @@ import type {Taken} from '../../../../harness/grade/intake/submission';
 import {takeUploads} from '../../../../harness/grade/intake/uploads';
 import {allLabs} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {ownLabs} from '../../shipped-labs';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -67,6 +68,7 @@ describe('files of an elective without their folder', () => {
   });
 
   for (const {name, files} of allLabs().filter(({elective}) => elective !== undefined)) {
+    if (files.some(({file}) => sharesNameWithOwnLab(file))) continue;
     const wanted = Object.fromEntries(files.map(({file}) => [file, `// ${file}`]));
     const named = (nameOf: (stem: string, place: number) => string): Files => Object.fromEntries(
       files.map(({file}, place) => [nameOf(path.basename(file, '.ts'), place), `// ${file}`]));
@@ -116,3 +118,10 @@ describe('files of an elective without their folder', () => {
       .to.deep.equal({'log.ts': 'log'});
   });
 });
+
+/** An instructor's lab may reuse the name of a file. Such files need their folder. */
+function sharesNameWithOwnLab(file: string): boolean {
+  const labs = allLabs()
+    .filter(lab => lab.files.some(other => path.basename(other.file) === path.basename(file)));
+  return labs.length > 1 && labs.some(lab => ownLabs().includes(lab));
+}
