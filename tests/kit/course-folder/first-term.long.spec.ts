@@ -5,9 +5,7 @@
  * Releases skip their proof, because ../install/installed-kit.long.spec.ts tests that.
  */
 import {expect} from 'chai';
-import {parse} from 'csv-parse/sync';
 import {zipSync} from 'fflate';
-import {spawnSync} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -17,9 +15,10 @@ import {feedbackPage} from '../../../harness/grade/reports/html/submission-page'
 import {readKitFile} from '../../../harness/parts/kit-files';
 import {packHandIn} from '../../../harness/submission/hand-in-zip';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
-import {flotilla, program} from '../cli/run-flotilla';
+import {flotilla} from '../cli/run-flotilla';
 import type {Ran} from '../cli/run-flotilla';
 import {writeFiles} from '../submission/drawn-skeleton';
+import {Instructor} from './instructor';
 
 const PAGE = readKitFile('docs/first-term.md');
 
@@ -38,56 +37,6 @@ function saveSolution(folder: string, day: string): string {
   const noon = new Date(`${day}T12:00+02:00`);
   for (const [file] of SOLUTION) fs.utimesSync(path.join(folder, file), noon, noon);
   return folder;
-}
-
-/** Types the page's commands and settings, and notes all totals whenever they change. */
-class Instructor {
-  readonly totals: string[] = [];
-  private folder: string;
-  private lastOutput = '';
-
-  constructor(private readonly home: string) {
-    this.folder = path.join(home, 'clone');
-    fs.mkdirSync(this.folder);
-  }
-
-  follow(language: string, block: string): void {
-    if (language === 'csv') fs.writeFileSync(path.join(this.home, 'class.csv'), block);
-    else if (language === 'json') this.addSettings(JSON.parse(block) as Record<string, object>);
-    else if (language === 'text') expect(this.lastOutput).to.include(block);
-    else for (const line of block.trim().split('\n')) this.type(line);
-  }
-
-  private addSettings(added: Readonly<Record<string, object>>): void {
-    const file = path.join(this.folder, 'course.json');
-    const settings = JSON.parse(fs.readFileSync(file, 'utf8')) as Record<string, object>;
-    for (const [key, value] of Object.entries(added)) settings[key] = {...settings[key], ...value};
-    fs.writeFileSync(file, JSON.stringify(settings));
-  }
-
-  private type(line: string): void {
-    const [first, second = '', ...words] =
-      [...line.matchAll(/"([^"]*)"|\S+/g)].map(([word, quoted]) => quoted ?? word);
-    if (first === 'cd') {
-      this.folder = path.resolve(this.folder, second);
-      return;
-    }
-    expect([first, second]).to.deep.equal(['npx', 'flotilla']);
-    const extra = words[1] === 'release' ? ['--no-proof'] : [];
-    const {status, stdout, stderr} = spawnSync(
-      process.execPath, [program, ...words, ...extra], {cwd: this.folder, encoding: 'utf8'});
-    expect(status, `${line}\n${stdout}${stderr}`).to.equal(0);
-    this.lastOutput = stdout;
-    this.noteTotals();
-  }
-
-  private noteTotals(): void {
-    const file = path.join(this.folder, 'results/grades.csv');
-    if (!fs.existsSync(file)) return;
-    const rows = parse<Record<string, string>>(fs.readFileSync(file), {columns: true, bom: true});
-    const totals = rows.map(row => `${row['student id']}=${row['total']}`).sort().join(' ');
-    if (totals !== this.totals.at(-1)) this.totals.push(totals);
-  }
 }
 
 describe('docs/first-term.md', () => {

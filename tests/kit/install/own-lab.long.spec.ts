@@ -1,92 +1,128 @@
 /**
- * docs/own-lab.md makes a lab: its blocks, laid into a copy of the kit, run, are graded and keep to
- * what the kit's own tests ask of every lab.
+ * The labs of docs/own-lab.md, today's and each release's, work in a copy of today's kit. So do the
+ * kit's own tests and commands with those labs in place.
+ *
+ * Read next: page-labs.ts; ../shipped-labs.ts, for a test that fails here.
  */
 import {expect} from 'chai';
-import {spawnSync} from 'node:child_process';
-import fs from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
-import {copyKit} from '../../../harness/tools/versions/kit-copy';
+import {execFileSync} from 'node:child_process';
 import type {Grade} from '../../../harness/grade/grade';
-import {root} from '../../../harness/host/register.js';
-import {removeFolder} from '../../../harness/system/remove-folder.js';
-import type {Ran} from '../cli/run-flotilla';
+import {computedOnce} from '../../../harness/system/computed-once';
+import {EditedKit} from '../compatibility/manual/edited-kit';
+import {tryEach} from '../compatibility/manual/pages';
+import {typeErrorsIn} from '../compatibility/type-errors';
+import {itAtFullSize} from '../full-size';
+import {labsOfPages} from './page-labs';
+import type {PageLab} from './page-labs';
 
-const FILE = /`((?:labs|skeleton|reference|harness|tests)\/[\w/.-]+\.(?:ts|md))`/g;
+/** These tests go through all labs, and name none in their titles. */
+const ABOUT_ALL_LABS = [
+  '^skeleton and reference', '^a lab that was not begun', '^the parts are all in docs',
+  '^plain words',
+];
 
-/** Each block is the file that the text before it names last. */
-function filesOfPage(): ReadonlyMap<string, string> {
-  const page = fs.readFileSync(path.join(root, 'docs/own-lab.md'), 'utf8');
-  const [head = '', ...parts] = page.split(/^```(?:ts|md)\n/m);
-  const files = new Map<string, string>();
-  let before = head;
-  for (const part of parts) {
-    const [, text = '', after = ''] = /^([^]*?)^```\n([^]*)$/m.exec(part) ?? [];
-    const name = [...before.matchAll(FILE)].at(-1)?.[1];
-    if (name !== undefined) files.set(name, text);
-    before = after;
-  }
-  return files;
+interface KitWithLabs {
+  readonly kit: EditedKit;
+  readonly labs: readonly PageLab[];
 }
 
-describe('a lab of one\'s own', () => {
-  let kit = '';
-  const run = (...words: readonly string[]): Pick<Ran, 'code' | 'out'> => {
-    const {status, stdout, stderr} = spawnSync(process.execPath, words, {
-      cwd: kit, encoding: 'utf8',
-    });
-    return {code: status, out: stdout + stderr};
-  };
-  const flotilla = (...words: readonly string[]): ReturnType<typeof run> =>
-    run('harness/cli/flotilla.js', ...words);
-
-  before(() => {
-    kit = path.join(fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-own-lab-')), 'kit');
-    copyKit(kit);
-    fs.symlinkSync(path.join(root, 'node_modules'), path.join(kit, 'node_modules'), 'junction');
-    const files = filesOfPage();
-    expect(files.size).to.equal(8);
-    for (const [name, text] of files) {
-      fs.mkdirSync(path.dirname(path.join(kit, name)), {recursive: true});
-      fs.writeFileSync(path.join(kit, name), text);
-    }
-  });
-  after(() => removeFolder(path.dirname(kit)));
-
-  it('passes on its reference, and says what is not written in its skeleton', () => {
-    const right = flotilla('test', 'lamport');
-    expect(right.out).to.include('4 of 4 points');
-    expect(right.code).to.equal(0);
-    expect(flotilla('test', 'lamport', '--subject', 'skeleton').out)
-      .to.match(/not written yet: timeOfSend\(\) +skeleton\/lamport\/clock\.ts/);
-  });
-
-  it('keeps to what the kit asks of all labs', () => {
-    const {out, code} = run('node_modules/mocha/bin/mocha.js', ...['points', 'shape', 'handouts']
-      .map(name => `tests/kit/house/${name}.spec.ts`), '--grep', 'lamport|skeleton and reference');
-    expect(out).to.match(/\d+ passing/).and.not.match(/failing/);
-    expect(code).to.equal(0);
-    const files = [...filesOfPage().keys()].filter(name => name.endsWith('.ts'));
-    fs.writeFileSync(path.join(kit, 'tsconfig.lab.json'),
-      JSON.stringify({extends: './tsconfig.json', files, include: []}));
-    expect(run('node_modules/typescript-native/bin/tsc', '-p', 'tsconfig.lab.json').out)
-      .to.equal('');
-  });
-
-  it('is graded with its hidden tests, where a policy gives it points', () => {
-    fs.cpSync(path.join(kit, 'skeleton'), path.join(kit, 'class/ann/skeleton'), {recursive: true});
-    const clock = fs.readFileSync(path.join(kit, 'reference/lamport/clock.ts'), 'utf8');
-    // Wrong only for messages that are late.
-    fs.writeFileSync(path.join(kit, 'class/ann/skeleton/lamport/clock.ts'),
-      clock.replace('Math.max(clock, sent) + 1', 'sent + 1'));
-    fs.writeFileSync(path.join(kit, 'policy.json'), '{"labs": {"20": {"points": 10}}}');
-    const {out, code} = flotilla(
-      'grade', 'class', '--lab', '20', '--policy', 'policy.json', '--out', 'results');
-    expect(code, out).to.equal(0);
-    const {total, pointsMost} =
-      JSON.parse(fs.readFileSync(path.join(kit, 'results/ann.json'), 'utf8')) as Grade;
-    // The total is 6 of 8 public points, and the hidden points of the second and third row.
-    expect([total, pointsMost]).to.deep.equal([7, 10]);
-  });
+const kitWithLabs = computedOnce(async (): Promise<KitWithLabs> => {
+  const labs = await labsOfPages();
+  const kit = new EditedKit();
+  for (const {name, textsByFile} of labs) {
+    for (const [file, text] of textsByFile) kit.write(file, text);
+    // Ann's clock is wrong only for messages that are late.
+    const clock = kit.read(`reference/${name}/clock.ts`).replace('Math.max(clock, sent)', 'sent');
+    kit.write(`../submissions/ann/skeleton/${name}/clock.ts`, clock);
+  }
+  return {kit, labs};
 });
+
+describe('a lab of one\'s own', () => {
+  after(async () => (await kitWithLabs()).kit.remove());
+  describe('by itself', describeLab);
+  describe('among the kit\'s tests', describeKitTests);
+  describe('in the kit\'s commands', describeCommands);
+});
+
+function describeLab(): void {
+  it('passes on its reference, and says what is not written in its skeleton', async () => {
+    const {kit, labs} = await kitWithLabs();
+    const names = labs.map(({name}) => name).join(' ');
+    expect(kit.type(`npm test -- ${names}`)).to.include(`\n${3 * labs.length} passed, 0 failed`);
+    expect(kit.type(`npm test -- ${labs[0]!.name} --subject skeleton`, {mustFail: true}))
+      .to.match(/not written yet: timeOfSend\(\) +skeleton\/lamport[\d-]*\/clock\.ts/);
+  });
+
+  it('warns of a file name that labs share, but not in the tests of other labs', async () => {
+    const {kit, labs} = await kitWithLabs();
+    const warning = 'Single uploads lose their folder';
+    expect(kit.type(`npm test -- ${labs[0]!.name}`)).to.include(warning);
+    expect(kit.type('npm test -- warm-up --step 1')).to.not.include(warning);
+  });
+
+  it('has no type errors', async () => {
+    const {kit, labs} = await kitWithLabs();
+    const files = labs.flatMap(lab => [...lab.textsByFile.keys()])
+      .filter(file => file.endsWith('.ts'));
+    kit.write('tsconfig.lab.json', JSON.stringify({extends: './tsconfig.json', files, include: []}));
+    expect(typeErrorsIn(kit.at('tsconfig.lab.json'))).to.deep.equal([]);
+  });
+
+  it('is graded with its hidden tests, where a policy gives it points', async () => {
+    const {kit, labs} = await kitWithLabs();
+    const points = Object.fromEntries(labs.map(({number}) => [number, {points: 10}]));
+    kit.write('policy.json', JSON.stringify({labs: points}));
+    const chosen = labs.map(({number}) => `--lab ${number}`).join(' ');
+    kit.type(`npm run grade -- ../submissions ${chosen} --policy policy.json --out ../results`);
+    const {total, pointsMost} = JSON.parse(kit.read('../results/ann.json')) as Grade;
+    // Each lab gives 6 of 8 public points, and the hidden points of the second and third row.
+    expect([total, pointsMost]).to.deep.equal([7 * labs.length, 10 * labs.length]);
+  });
+}
+
+function describeKitTests(): void {
+  it('lets every spec file load, and passes the tests that concern it', async () => {
+    const {kit, labs} = await kitWithLabs();
+    const titles = [...labs.map(lab => `${lab.name}|ab ${lab.number}\\b`), ...ABOUT_ALL_LABS];
+    const specs = 'tests/kit/**/*.spec.ts --ignore **/fixtures/**';
+    const output = kit.type(`npx mocha --exit ${specs} --grep "${titles.join('|')}"`);
+    for (const {number, name} of labs) expect(output).to.include(`${number}-${name} add up`);
+  });
+
+  itAtFullSize('leaves npm test green', async () => {
+    const {kit} = await kitWithLabs();
+    // Some tests ask git for the kit's files.
+    execFileSync('git', ['init', '--quiet'], {cwd: kit.folder});
+    execFileSync('git', ['add', '.'], {cwd: kit.folder});
+    expect(kit.type('npm test')).to.match(/^\d{4,} passed, 0 failed/m);
+  });
+}
+
+function describeCommands(): void {
+  itAtFullSize('works with the commands and the policy of its page', async () => {
+    const {kit, labs} = await kitWithLabs();
+    await tryEach(labs, ({number, name, policy, commands}) => {
+      kit.write('policy.json', policy);
+      for (const command of commands) {
+        const line = command
+          .replace('submissions/', '../submissions/')
+          .replace('results/', `../results-${number}`)
+          .replace('../student-kit', `../copy-${number} --no-proof`);
+        kit.type(line, {mustFail: line.includes('--subject skeleton')});
+      }
+      expect(kit.read(`../copy-${number}/skeleton/${name}/clock.ts`)).to.include('todo(');
+    });
+  });
+
+  itAtFullSize('is in the status, a proven copy, a copy to learn from, and the site', async () => {
+    const {kit, labs} = await kitWithLabs();
+    const {number, name} = labs.at(-1)!;
+    expect(kit.type(`npm test -- ${name} --step 1`)).to.include('\n1 passed, 0 failed');
+    expect(kit.type('npx flotilla status')).to.include(name);
+    kit.type(`npm run handout -- --labs ${number} --out ../proven`);
+    kit.type('npx flotilla learn ../mine --no-install');
+    expect(kit.read('../mine/HANDOUT.md')).to.include(`labs/${number}-${name}/`);
+    kit.type('npx flotilla site ../site --copy ../proven');
+  });
+}

@@ -1,0 +1,64 @@
+/**
+ * Runs the command lines in the blocks of every manual, with the files that they name.
+ *
+ * Read next: reader-files.ts.
+ */
+import {itAtFullSize} from '../../full-size';
+import {commandLines, flotillaWords, hasPlaceholder} from './command-lines';
+import type {CommandLine} from './command-lines';
+import {EditedKit} from './edited-kit';
+import {tryEach} from './pages';
+import {resetOutputs, writeReaderFiles} from './reader-files';
+import {OWN_LAB_PAGE} from './snippets';
+
+/** Other tests follow these pages in order. */
+const GUIDES = [OWN_LAB_PAGE, 'docs/first-term.md'];
+
+/** These lines are only parsed here. Each row says why. */
+const NOT_RUN: readonly (readonly [RegExp, string])[] = [
+  [/^test\b/, 'command-lines.long.spec.ts lists its tests, and the kit runs all tests anyway'],
+  [/^(cluster|shards)\b/, 'it needs fixed ports'],
+  [/^go-labs /, 'it needs the reader\'s solution in Go'],
+  [/^(grade$|bench|mutants|soak|versions)/, 'it takes minutes'],
+];
+
+/** The first row that fits adds its words, which keep a run short and away from a browser. */
+const ADDED_WORDS: readonly (readonly [RegExp, string])[] = [
+  [/^explore (timing|kv|[67])/, '--seeds 1 --every-crash 0'],
+  [/^explore /, '--states 200'],
+  [/^quiz \w/, '--plain --questions 1 --seed 1'],
+  [/^(play|hunt) \w/, '--plain'],
+  [/^handout /, '--no-proof'],
+  [/^learn /, '--no-install'],
+  [/^hand-in/, '--subject submissions/ada/skeleton'],
+  [/^run /, '--subject reference'],
+  [/^course /, '--course ../course'],
+];
+
+function commandIn({text}: CommandLine): string {
+  return flotillaWords(text)?.join(' ') ?? '';
+}
+
+function isRun(line: CommandLine): boolean {
+  if (line.source !== 'block' || GUIDES.includes(line.file)) return false;
+  const command = commandIn(line);
+  if (command === '' || hasPlaceholder(command)) return false;
+  return !NOT_RUN.some(([pattern]) => pattern.test(command));
+}
+
+describe('the blocks of commands in each manual', () => {
+  itAtFullSize('run to their end', async () => {
+    const lines = await commandLines();
+    const kit = new EditedKit();
+    try {
+      writeReaderFiles(kit);
+      await tryEach(lines.filter(isRun), line => {
+        const added = ADDED_WORDS.find(([pattern]) => pattern.test(commandIn(line)))?.[1] ?? '';
+        resetOutputs(kit);
+        kit.type(`${line.text} ${added}`);
+      });
+    } finally {
+      kit.remove();
+    }
+  });
+});

@@ -1,0 +1,88 @@
+/**
+ * The guide to a first term and the shell scripts of every manual run with today's kit.
+ *
+ * Read next: ../../course-folder/first-term.long.spec.ts, which follows today's guide.
+ */
+import {expect} from 'chai';
+import {zipSync} from 'fflate';
+import {execFileSync, spawnSync} from 'node:child_process';
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import type {Grade} from '../../../../harness/grade/grade';
+import {readKitFile} from '../../../../harness/parts/kit-files';
+import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {Instructor} from '../../course-folder/instructor';
+import {itAtFullSize} from '../../full-size';
+import {writeFiles} from '../../submission/drawn-skeleton';
+import {EditedKit} from './edited-kit';
+import {TODAY, manualFiles, tryEach} from './pages';
+import type {Excerpt} from './pages';
+import {isBlock, snippetsOn, versionsOfPage} from './snippets';
+
+const LAB_FILES = ['log.ts', 'tests/log.test.ts'];
+
+/** Each text for bash grades submissions/ into results/ with the script, which is $0. */
+const USES_BY_SCRIPT: Readonly<Record<string, string>> = {
+  'parallel.sh': 'SHARDS=2 JOBS=1 bash $0 submissions results',
+  'slurm.sh': 'bash $0; bash $0 merge',
+  'clones-roster.sh': `git -C submissions/ada init
+    git -C submissions/ada add .
+    git -C submissions/ada -c user.name=Ada -c user.email=ada@uni.example commit -m log
+    bash $0 submissions/ > roster.csv
+    node harness/cli/flotilla.js grade submissions --lab 1 --roster roster.csv --out results`,
+};
+
+function solutionZip(): Buffer {
+  const files = LAB_FILES.map(file => [file, Buffer.from(readKitFile(`reference/${file}`))]);
+  return Buffer.from(zipSync(Object.fromEntries(files), {mtime: '2026-10-14T12:00'}));
+}
+
+function followGuide(page: Excerpt): void {
+  const home = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-former-term-'));
+  try {
+    const zip = solutionZip();
+    const download = Buffer.from(zipSync({'s1.zip': zip, 's2.zip': zip}));
+    writeFiles(home, [['lab1.zip', download], ['s3.zip', zip]]);
+    const instructor = new Instructor(home);
+    for (const {language, text} of snippetsOn(page).filter(isBlock)) {
+      instructor.follow(language, text);
+    }
+    expect(instructor.totals).to.include('s1=8 s2=10 s3=0');
+    expect(instructor.totals.at(-1)).to.match(/^s1=8 s2=8 s3=[1-8]/);
+  } finally {
+    removeFolder(home);
+  }
+}
+
+function gradeWithScript({file, text}: Excerpt): void {
+  const use = USES_BY_SCRIPT[path.basename(file)];
+  if (use === undefined) throw new Error('USES_BY_SCRIPT does not say how to run this script');
+  const kit = new EditedKit();
+  try {
+    kit.write(file, text);
+    for (const name of LAB_FILES) {
+      kit.write(`submissions/ada/skeleton/${name}`, kit.read(`reference/${name}`));
+    }
+    execFileSync('bash', ['-ec', use, file], {cwd: kit.folder, stdio: 'pipe'});
+    expect((JSON.parse(kit.read('results/ada.json')) as Grade).total).to.equal(8);
+  } finally {
+    kit.remove();
+  }
+}
+
+describe('the guides of each manual', () => {
+  itAtFullSize('lead through a first term', async () => {
+    const pages = await versionsOfPage('docs/first-term.md');
+    await tryEach(pages.filter(({release}) => release !== TODAY), followGuide);
+  });
+
+  itAtFullSize('have shell scripts that grade a class', async function (this: Mocha.Context) {
+    if (spawnSync('parallel', ['--version']).status !== 0) {
+      Object.assign(this.test!, {skipReason: 'needs GNU parallel'});
+      this.skip();
+    }
+    const files = await manualFiles();
+    await tryEach(files.filter(({file}) => file.endsWith('.sh')), gradeWithScript);
+  });
+});

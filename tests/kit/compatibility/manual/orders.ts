@@ -1,0 +1,45 @@
+/** Gives a line that a page types at a running cluster or job to the code that reads such lines. */
+import {expect} from 'chai';
+import {JobRun} from '../../../../harness/runtime/mapreduce/job-run';
+import {carryOutOrder} from '../../../../harness/runtime/typed-orders';
+import type {OrderParts} from '../../../../harness/runtime/typed-orders';
+import {FakeFrontEnd} from '../../runtime/fake-front-end';
+import {FakeStore} from '../../runtime/fake-store';
+
+export async function expectOrderUnderstood(line: string): Promise<void> {
+  if (/^\w+ W\d/.test(line)) {
+    // The job has not started, so an order that it understands finds no worker.
+    expect(unstartedJob().carryOut(line)).to.match(/^W\d is not there now$/);
+  } else if (line.startsWith('kill ')) {
+    expect(await carryOutOrder(line, fakeCluster(line))).to.equal('done');
+  } else {
+    const request = line.replace(/^(redis-cli -c -p \d+|S\d) /, '');
+    const frontEnd = new FakeFrontEnd();
+    frontEnd.store = new FakeStore();
+    frontEnd.sendBytes(`${request}\r\n`);
+    expect(await frontEnd.replies()).to.match(/^[+$:*]/);
+  }
+}
+
+function unstartedJob(): JobRun {
+  return new JobRun({
+    job: 'words', workers: 4, subject: 'reference', pieces: [], reduces: 1, tell: () => undefined,
+  });
+}
+
+/** The cluster has groups if the line names one. */
+function fakeCluster(line: string): OrderParts {
+  const group = {leader: (): string => 'S1'};
+  const address = {host: '127.0.0.1', port: 0, serverPort: 0};
+  return {
+    cluster: {
+      ...group,
+      parts: / G\d/.test(line) ? [group, group] : [group],
+      addresses: {S1: address, S2: address, S3: address},
+      view: () => [],
+      kill: () => undefined,
+      startAgain: () => undefined,
+    },
+    stop: () => undefined,
+  };
+}

@@ -1,0 +1,43 @@
+/** Writes the files that the manuals' command lines expect of their reader: a class of one. */
+import {zipSync} from 'fflate';
+import fs from 'node:fs';
+import {copyFolder} from '../../../../harness/system/copy-folder';
+import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import type {EditedKit} from './edited-kit';
+
+/** An exam about labs 3 to 5 needs code of one of them. */
+const SOLVED_FILES = ['log.ts', 'terms.ts', 'replication.ts'];
+const DOWNLOADS = ['submissions', 'lab1', 'lab5', 'lab1-anonymous'];
+const ROSTER = 'file,id,name,email\nada,ada,Ada Lovelace,ada@uni.example\n';
+const QUICK_POLICY = {labs: {2: {points: 0}, 4: {points: 0}, 6: {points: 0}, 7: {points: 0}}};
+
+const TEXTS_BY_FILE: Readonly<Record<string, string>> = {
+  'policy.json': JSON.stringify(QUICK_POLICY),
+  'roster.csv': ROSTER,
+  'corrected.csv': ROSTER,
+  'gradebook.csv': 'Student,ID,SIS User ID,SIS Login ID,Section,Raft lab 1 (901),Raft (12345)\n' +
+    'Points Possible,,,,,8,100\n"Lovelace, Ada",1,ada,ada,A,,\n',
+  'worksheet.csv': 'Identifier,Full name,Email address,Status,Grade,Maximum Grade\n' +
+    'Participant 1,Ada Lovelace,ada@uni.example,Submitted,,8\n',
+  'my.story': 'lab 4, 3 servers\nS1 wins term 1 with the vote of S2\n',
+};
+
+export function writeReaderFiles(kit: EditedKit): void {
+  for (const [file, text] of Object.entries(TEXTS_BY_FILE)) kit.write(file, text);
+  const zipped: Record<string, Buffer> = {};
+  for (const file of SOLVED_FILES) {
+    const text = kit.read(`reference/${file}`);
+    for (const download of DOWNLOADS) kit.write(`${download}/ada/skeleton/${file}`, text);
+    zipped[`ada/skeleton/${file}`] = Buffer.from(text);
+  }
+  fs.writeFileSync(kit.at('download.zip'), zipSync(zipped));
+  kit.write('skeleton/tests/log.test.ts', kit.read('reference/tests/log.test.ts'));
+  kit.type('npx flotilla course new ../course --zone UTC --students roster.csv');
+  kit.type('npm run grade -- submissions --policy policy.json --roster roster.csv --out parts');
+}
+
+/** Each line finds the results of one earlier run, and no students' copy. */
+export function resetOutputs(kit: EditedKit): void {
+  for (const folder of ['results', '../student-kit']) removeFolder(kit.at(folder));
+  copyFolder(kit.at('parts'), kit.at('results'));
+}
