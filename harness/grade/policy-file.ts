@@ -46,7 +46,7 @@ const MOMENT = /^\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d
 /** A due date by the course's clock. A day without a time ends at 23:59. */
 export const WALL_TIME = /^(\d{4}-\d\d-\d\d)(?:[ T](\d\d:\d\d)(:\d\d)?)?$/;
 /** What the schema takes for one. */
-const LAB_NUMBER = /^(?:0|[1-9][0-9]?)$/;
+const LAB_NUMBER = /^(?:0|[1-9][0-9]*)$/;
 const VALUE_SHOWN = 60;
 const MISTAKES_SHOWN = 50;
 
