@@ -5,7 +5,6 @@
  * Read next: page-labs.ts; ../shipped-labs.ts, for a test that fails here.
  */
 import {expect} from 'chai';
-import {execFileSync} from 'node:child_process';
 import type {Grade} from '../../../harness/grade/grade';
 import {computedOnce} from '../../../harness/system/computed-once';
 import {EditedKit} from '../compatibility/manual/edited-kit';
@@ -35,6 +34,7 @@ const kitWithLabs = computedOnce(async (): Promise<KitWithLabs> => {
     const clock = kit.read(`reference/${name}/clock.ts`).replace('Math.max(clock, sent)', 'sent');
     kit.write(`../submissions/ann/skeleton/${name}/clock.ts`, clock);
   }
+  kit.addToGit();
   return {kit, labs};
 });
 
@@ -92,9 +92,6 @@ function describeKitTests(): void {
 
   itAtFullSize('leaves npm test green', async () => {
     const {kit} = await kitWithLabs();
-    // Some tests ask git for the kit's files.
-    execFileSync('git', ['init', '--quiet'], {cwd: kit.folder});
-    execFileSync('git', ['add', '.'], {cwd: kit.folder});
     expect(kit.type('npm test')).to.match(/^\d{4,} passed, 0 failed/m);
   });
 }

@@ -1,4 +1,5 @@
 /** A copy of today's kit, in which a test adds and edits files as a page says. */
+import {execFileSync} from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -16,6 +17,12 @@ export class EditedKit {
   constructor() {
     copyKit(this.folder);
     fs.symlinkSync(path.join(root, 'node_modules'), this.at('node_modules'), 'junction');
+  }
+
+  /** Some spec files ask git for the kit's files while they load. */
+  addToGit(): void {
+    execFileSync('git', ['init', '--quiet'], {cwd: this.folder});
+    execFileSync('git', ['add', '--intent-to-add', '.'], {cwd: this.folder});
   }
 
   at(file: string): string {

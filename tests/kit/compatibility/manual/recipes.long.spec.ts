@@ -8,9 +8,8 @@ import {itAtFullSize} from '../../full-size';
 import {EditedKit} from './edited-kit';
 import {distinct, isMarkdown, manualFiles, tryEach} from './pages';
 import type {Excerpt} from './pages';
-import {TRIALS} from './recipes';
+import {TRIALS, codeIn} from './recipes';
 import type {Trial} from './recipes';
-import {snippetsOn} from './snippets';
 
 /** ../../install/own-lab.long.spec.ts follows this one. */
 const OWN_LAB = /^add an elective/;
@@ -20,24 +19,24 @@ const FOR_MAINTAINERS = /^add a (column|command|folder|release|report)/;
 const SECTION = /(?<=^## )Add an? .*\n(?:(?!## ).*\n)*/gm;
 const ROW = /(?<=^\| )add an? .*/gm;
 
-/** Versions of a recipe that have the same code count as one. */
 async function allRecipes(): Promise<readonly Excerpt[]> {
   const files = await manualFiles();
-  const recipes = files.filter(isMarkdown).flatMap(page => {
+  return files.filter(isMarkdown).flatMap(page => {
     const texts = [SECTION, ROW].flatMap(pattern => page.text.match(pattern) ?? []);
     return texts.map(text => ({...page, text: text.replace(/^A/, 'a')}));
   });
-  return distinct(recipes, recipe => {
-    const [title] = recipe.text.split(/[|\n]/);
-    return [title, ...snippetsOn(recipe).map(({text}) => text)].join();
-  });
 }
 
-async function followAll({fits, follow}: Trial): Promise<void> {
+async function followAll({fits, reads, follow}: Trial): Promise<void> {
   const recipes = await allRecipes();
-  await tryEach(recipes.filter(({text}) => fits.test(text)), recipe => {
+  const versions = distinct(recipes.filter(({text}) => fits.test(text)), recipe => {
+    const read = codeIn(recipe).filter(code => reads?.test(code));
+    return [...new Set(read)].sort().join();
+  });
+  await tryEach(versions, recipe => {
     const kit = new EditedKit();
     try {
+      kit.addToGit();
       follow(kit, recipe);
     } finally {
       kit.remove();

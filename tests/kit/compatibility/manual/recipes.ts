@@ -12,6 +12,8 @@ import {snippetsOn} from './snippets';
 export interface Trial {
   /** Recognizes the recipe's title. */
   readonly fits: RegExp;
+  /** Recognizes the code that the trial takes. Versions that agree in it are followed once. */
+  readonly reads?: RegExp;
   readonly follow: (kit: EditedKit, recipe: Excerpt) => void;
 }
 
@@ -20,14 +22,14 @@ const LAST_INDEX = 'return this.lastIncludedIndex + this.entries.length;';
 const CHECKS = 'harness/protocols/raft/checks';
 
 export const TRIALS: readonly Trial[] = [
-  {fits: /^add a scenario/, follow: addScenario},
-  {fits: /^add a mutant/, follow: addMutant},
-  {fits: /^add a freedom/, follow: addFreedom},
-  {fits: /^add a rule/, follow: addRule},
+  {fits: /^add a scenario/, reads: /^(scenario\(|reference:|npm test|npx mocha)/, follow: addScenario},
+  {fits: /^add a mutant/, reads: /^\w+$|np[mx] .*<id>/, follow: addMutant},
+  {fits: /^add a freedom/, reads: /^(change|edits)$|--freedoms/, follow: addFreedom},
+  {fits: /^add a rule/, reads: /^harness\/rules\/rows/, follow: addRule},
   {fits: /^add a core lab/, follow: addCoreLab},
 ];
 
-function codeIn(recipe: Excerpt): readonly string[] {
+export function codeIn(recipe: Excerpt): readonly string[] {
   return snippetsOn(recipe).map(({text}) => text);
 }
 
