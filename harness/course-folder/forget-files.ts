@@ -22,6 +22,7 @@ import {journalFile} from '../grade/run/journal';
 import {keptFolderBeside, removeUnnamedFiles} from '../grade/run/kept-files';
 import {writeWhole} from '../grade/run/reports';
 import {universalTimeField} from '../submission/zip-format';
+import {allLabs} from '../scenario/labs';
 import {removeFolder, removeNow} from '../system/remove-folder.js';
 import {decodeSavedText} from '../system/saved-text';
 import {WrongUse} from '../system/wrong-use';
@@ -109,8 +110,8 @@ function* walkCourse(folder: string): Generator<string> {
 function isNamedAfter(name: string, {submissions}: ForgottenStudent): boolean {
   const stem = name.normalize('NFC').replace(/\.(?:zip|tar|tgz|tar\.gz|html|json|pdf)$/i, '');
   const [, called, number] = CANVAS_UPLOAD.exec(stem) ?? [];
-  return !/^\d{1,2}$/.test(stem) &&
-    (submissions.has(stem) || submissions.has(`${called}_${number}`));
+  const mayBeLab = /^\d{1,2}$/.test(stem) || allLabs().some(lab => String(lab.number) === stem);
+  return !mayBeLab && (submissions.has(stem) || submissions.has(`${called}_${number}`));
 }
 
 /** Some platforms keep a submission as several files with long names. */
