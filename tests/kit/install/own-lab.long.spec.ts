@@ -6,18 +6,19 @@
  */
 import {expect} from 'chai';
 import type {Grade} from '../../../harness/grade/grade';
+import {listKitFiles, readKitFile} from '../../../harness/parts/kit-files';
 import {computedOnce} from '../../../harness/system/computed-once';
 import {EditedKit} from '../compatibility/manual/edited-kit';
 import {tryEach} from '../compatibility/manual/pages';
 import {typeErrorsIn} from '../compatibility/type-errors';
-import {itAtFullSize} from '../full-size';
+import {bySize, itAtFullSize} from '../full-size';
 import {labsOfPages} from './page-labs';
 import type {PageLab} from './page-labs';
 
 /** These tests go through all labs, and name none in their titles. */
 const ABOUT_ALL_LABS = [
-  '^skeleton and reference', '^a lab that was not begun', '^the parts are all in docs',
-  '^plain words',
+  '^skeleton and reference (hold|are|keep)', '^a lab that was not begun',
+  '^the parts are all in docs', '^plain words',
 ];
 
 interface KitWithLabs {
@@ -54,7 +55,7 @@ function describeLab(): void {
       .to.match(/not written yet: timeOfSend\(\) +skeleton\/lamport[\d-]*\/clock\.ts/);
   });
 
-  it('warns of a file name that labs share, but not in the tests of other labs', async () => {
+  itAtFullSize('warns of a file name that labs share, but not in other labs', async () => {
     const {kit, labs} = await kitWithLabs();
     const warning = 'Single uploads lose their folder';
     expect(kit.type(`npm test -- ${labs[0]!.name}`)).to.include(warning);
@@ -65,7 +66,8 @@ function describeLab(): void {
     const {kit, labs} = await kitWithLabs();
     const files = labs.flatMap(lab => [...lab.textsByFile.keys()])
       .filter(file => file.endsWith('.ts'));
-    kit.write('tsconfig.lab.json', JSON.stringify({extends: './tsconfig.json', files, include: []}));
+    const project = {extends: './tsconfig.json', files, include: []};
+    kit.write('tsconfig.lab.json', JSON.stringify(project));
     expect(typeErrorsIn(kit.at('tsconfig.lab.json'))).to.deep.equal([]);
   });
 
@@ -81,13 +83,24 @@ function describeLab(): void {
   });
 }
 
+/** Loading all spec files is slow, so the usual run loads those that list labs or parts. */
+function specsAboutLabs(): readonly string[] {
+  return listKitFiles('tests/kit')
+    .filter(file => file.endsWith('.spec.ts') && !file.includes('/fixtures/'))
+    .filter(file => /allLabs|allParts|'labs'|wordsOfHarness/.test(readKitFile(file)));
+}
+
 function describeKitTests(): void {
-  it('lets every spec file load, and passes the tests that concern it', async () => {
+  it('lets the spec files load, and passes the tests that concern it', async () => {
     const {kit, labs} = await kitWithLabs();
-    const titles = [...labs.map(lab => `${lab.name}|ab ${lab.number}\\b`), ...ABOUT_ALL_LABS];
-    const specs = 'tests/kit/**/*.spec.ts --ignore **/fixtures/**';
+    const tried = bySize({usual: labs.slice(-1), full: labs});
+    const titles = [...tried.map(lab => `${lab.name}|ab ${lab.number}\\b`), ...ABOUT_ALL_LABS];
+    const specs = bySize({
+      usual: specsAboutLabs().join(' '),
+      full: 'tests/kit/**/*.spec.ts --ignore **/fixtures/**',
+    });
     const output = kit.type(`npx mocha --exit ${specs} --grep "${titles.join('|')}"`);
-    for (const {number, name} of labs) expect(output).to.include(`${number}-${name} add up`);
+    for (const {number, name} of tried) expect(output).to.include(`${number}-${name} add up`);
   });
 
   itAtFullSize('leaves npm test green', async () => {

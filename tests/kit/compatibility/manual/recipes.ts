@@ -22,7 +22,11 @@ const LAST_INDEX = 'return this.lastIncludedIndex + this.entries.length;';
 const CHECKS = 'harness/protocols/raft/checks';
 
 export const TRIALS: readonly Trial[] = [
-  {fits: /^add a scenario/, reads: /^(scenario\(|reference:|npm test|npx mocha)/, follow: addScenario},
+  {
+    fits: /^add a scenario/,
+    reads: /^(scenario\(|reference:|npm test|npx mocha)/,
+    follow: addScenario,
+  },
   {fits: /^add a mutant/, reads: /^\w+$|np[mx] .*<id>/, follow: addMutant},
   {fits: /^add a freedom/, reads: /^(change|edits)$|--freedoms/, follow: addFreedom},
   {fits: /^add a rule/, reads: /^harness\/rules\/rows/, follow: addRule},
