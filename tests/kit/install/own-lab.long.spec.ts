@@ -129,7 +129,7 @@ function describeCommands(): void {
     const {kit, labs} = await kitWithLabs();
     const {number, name} = labs.at(-1)!;
     expect(kit.type(`npm test -- ${name} --step 1`)).to.include('\n1 passed, 0 failed');
-    expect(kit.type('npx flotilla status')).to.include(name);
+    expect(kit.type('npx flotilla status --subject reference')).to.include(name);
     kit.type(`npm run handout -- --labs ${number} --out ../proven`);
     kit.type('npx flotilla learn ../mine --no-install');
     expect(kit.read('../mine/HANDOUT.md')).to.include(`labs/${number}-${name}/`);

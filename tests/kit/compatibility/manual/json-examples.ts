@@ -64,7 +64,9 @@ function expectWireFields(fields: Fields): void {
     checkGreeting(text);
   } else if ('mayBeLate' in fields) {
     const timing = checkGreeting('{"protocol":1,"heartbeatIntervalMs":50,"electionTimeoutMs":500}');
-    const boot: Input = {kind: 'boot', nowMs: 0, servers: [], seed: 0, disk: [], settings: text};
+    const boot: Input = {
+      kind: 'boot', nowMs: 0, incarnation: 1, servers: [], seed: 0, disk: [], settings: text,
+    };
     expect(JSON.parse(inputLine(1, 'S1', boot, timing))).to.include(fields);
   } else {
     const effects = readAnswer(JSON.stringify(wholeAnswer(fields)), TIMER, new StateChanges());
@@ -114,6 +116,7 @@ function toInput(shown: ShownInput): Input {
   return {
     kind: 'boot',
     nowMs: shown.now,
+    incarnation: 1,
     servers: shown.servers,
     // A program gets the seed without its lowest bit.
     seed: shown.seed * 2,
