@@ -3,6 +3,7 @@
  *
  * Read next: reader-files.ts.
  */
+import {expect} from 'chai';
 import {itAtFullSize} from '../../full-size';
 import {commandLines, flotillaWords, hasPlaceholder} from './command-lines';
 import type {CommandLine} from './command-lines';
@@ -35,6 +36,13 @@ const ADDED_WORDS: readonly (readonly [RegExp, string])[] = [
   [/^course /, '--course ../course'],
 ];
 
+/** These must fail with this text, because the test does only a part of the reader's work. */
+const UNFINISHED: readonly (readonly [RegExp, string])[] = [
+  [/^course merge$/, 'Missing shards: 2 of 8'],
+  [/^explore (paxos|shards)/, 'No rule broke in the first 200 states'],
+  [/^hunt .*\.story/, 'No mistake was caught'],
+];
+
 function commandIn({text}: CommandLine): string {
   return flotillaWords(text)?.join(' ') ?? '';
 }
@@ -46,17 +54,22 @@ function isRun(line: CommandLine): boolean {
   return !NOT_RUN.some(([pattern]) => pattern.test(command));
 }
 
+function run(kit: EditedKit, line: CommandLine): void {
+  const command = commandIn(line);
+  const added = ADDED_WORDS.find(([pattern]) => pattern.test(command))?.[1] ?? '';
+  const complaint = UNFINISHED.find(([pattern]) => pattern.test(command))?.[1];
+  resetOutputs(kit, command);
+  const output = kit.type(`${line.text} ${added}`, {mustFail: complaint !== undefined});
+  if (complaint !== undefined) expect(output).to.include(complaint);
+}
+
 describe('the blocks of commands in each manual', () => {
   itAtFullSize('run to their end', async () => {
     const lines = await commandLines();
     const kit = new EditedKit();
     try {
       writeReaderFiles(kit);
-      await tryEach(lines.filter(isRun), line => {
-        const added = ADDED_WORDS.find(([pattern]) => pattern.test(commandIn(line)))?.[1] ?? '';
-        resetOutputs(kit);
-        kit.type(`${line.text} ${added}`);
-      });
+      await tryEach(lines.filter(isRun), line => run(kit, line));
     } finally {
       kit.remove();
     }

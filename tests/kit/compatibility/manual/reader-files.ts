@@ -8,6 +8,7 @@ import type {EditedKit} from './edited-kit';
 /** An exam about labs 3 to 5 needs code of one of them. */
 const SOLVED_FILES = ['log.ts', 'terms.ts', 'replication.ts'];
 const DOWNLOADS = ['submissions', 'lab1', 'lab5', 'lab1-anonymous'];
+const OUTPUTS = ['results', '../student-kit', '../student-kit.zip', '../my-raft', '../site'];
 const ROSTER = 'file,id,name,email\nada,ada,Ada Lovelace,ada@uni.example\n';
 const QUICK_POLICY = {labs: {2: {points: 0}, 4: {points: 0}, 6: {points: 0}, 7: {points: 0}}};
 
@@ -37,7 +38,9 @@ export function writeReaderFiles(kit: EditedKit): void {
 }
 
 /** Each line finds the results of one earlier run, and no students' copy. */
-export function resetOutputs(kit: EditedKit): void {
-  for (const folder of ['results', '../student-kit']) removeFolder(kit.at(folder));
+export function resetOutputs(kit: EditedKit, line: string): void {
+  for (const output of OUTPUTS) removeFolder(kit.at(output));
+  // A later line counts the answers to the last exam.
+  if (line.includes('--exam')) removeFolder(kit.at('exam'));
   copyFolder(kit.at('parts'), kit.at('results'));
 }

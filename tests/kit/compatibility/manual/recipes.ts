@@ -5,6 +5,8 @@
  * Read next: recipes.long.spec.ts.
  */
 import {expect} from 'chai';
+import {findLab} from '../../../../harness/scenario/labs';
+import {allFreedoms, isFor} from '../../freedoms/lay-over';
 import type {EditedKit} from './edited-kit';
 import type {Excerpt} from './pages';
 import {snippetsOn} from './snippets';
@@ -94,7 +96,8 @@ function addFreedom(kit: EditedKit, recipe: Excerpt): void {
   const fields = namedFields(recipe, {change: '"adds otherwise"', edits: JSON.stringify(edits)});
   kit.replace('tests/kit/freedoms/rules.ts', 'Freedom[] = [', `$&{id: '${ID}', ${fields}},`);
   const command = findCode(recipe, /--freedoms/).replace(/ \d+ /, ' 1 ');
-  expect(kit.type(command)).to.include(ID);
+  const count = allFreedoms().filter(freedom => isFor(findLab('1'), freedom)).length + 1;
+  expect(kit.type(command)).to.match(new RegExp(`^\\| 1[^|]*\\| ${count} \\|`, 'm'));
 }
 
 /** The hint goes into the rule's row. A recipe that knows no rows puts it beside the check. */

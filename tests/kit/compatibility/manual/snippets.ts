@@ -82,7 +82,7 @@ export async function inlineCode(): Promise<readonly Snippet[]> {
 
 export async function allBlocks(): Promise<readonly Snippet[]> {
   const snippets = await allSnippets();
-  return distinct(snippets.filter(isBlock));
+  return distinct(snippets.filter(isBlock), ({language, text}) => `${language}\n${text}`);
 }
 
 export async function blocksOfKind(kind: BlockKind): Promise<readonly Snippet[]> {
