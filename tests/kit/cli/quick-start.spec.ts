@@ -6,6 +6,7 @@ import {expect} from 'chai';
 import fs from 'node:fs';
 import path from 'node:path';
 import {casesToTest} from '../full-size';
+import {ownLabs} from '../shipped-labs';
 import {copyOf, flotilla} from './run-flotilla';
 
 /** Some files more than today, so that a new check may be a file of its own. */
@@ -80,7 +81,8 @@ describe('the way from a saved file to the verdict', () => {
       /.*[\\/]node_modules[\\/]((?:@[^\\/]+[\\/])?[^\\/]+)/.exec(file)?.[1]));
     expect(NOT_LOADED.filter(name => packages.has(name))).to.deep.equal([]);
     expect(needlessIn(unchanged)).to.deep.equal([]);
-    expect(loaded.length).to.be.at.most(LOADED_MOST);
+    // Each lab's lab.ts is loaded.
+    expect(loaded.length - ownLabs().length).to.be.at.most(LOADED_MOST);
   });
 
   for (const lab of casesToTest({usual: ['5'], full: ['1', '2', '3', '4', '5', '6', '7']})) {
