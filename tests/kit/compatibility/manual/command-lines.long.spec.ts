@@ -100,7 +100,7 @@ describe('the names in the command lines of each manual', () => {
     await tryEach(selections, async ({text}) => {
       const onReference = text.replace(/ --(subject|program) ("[^"]*"|\S+)/, '');
       const {code, err} = await program.flotilla([...flotillaWords(onReference)!, '--list']);
-      expect(code, `${err}A reworded title needs a row in runner/former-titles.ts`).to.equal(0);
+      expect(code, `${err}A reworded title needs a row in runner/test-list.ts`).to.equal(0);
     }).finally(() => program.close());
   });
 
