@@ -132,7 +132,7 @@ function describeCommands(): void {
     expect(kit.type('npx flotilla status --subject reference')).to.include(name);
     kit.type(`npm run handout -- --labs ${number} --out ../proven`);
     kit.type('npx flotilla learn ../mine --no-install');
-    expect(kit.read('../mine/HANDOUT.md')).to.include(`labs/${number}-${name}/`);
+    expect(kit.read(`../mine/labs/${number}-${name}/README.md`)).to.include('### 1. Sending');
     kit.type('npx flotilla site ../site --copy ../proven');
   });
 }

@@ -65,7 +65,8 @@ function gradeWithScript({file, text}: Excerpt): void {
       kit.write(`submissions/ada/skeleton/${name}`, kit.read(`reference/${name}`));
     }
     execFileSync('bash', ['-ec', use, file], {cwd: kit.folder, stdio: 'pipe'});
-    expect((JSON.parse(kit.read('results/ada.json')) as Grade).total).to.equal(8);
+    const {labs} = JSON.parse(kit.read('results/ada.json')) as Grade;
+    expect(labs.find(({lab}) => lab === 1)?.points).to.equal(8);
   } finally {
     kit.remove();
   }
