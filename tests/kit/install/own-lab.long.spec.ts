@@ -125,7 +125,7 @@ function describeCommands(): void {
     });
   });
 
-  itAtFullSize('is in the status, a proven copy, a copy to learn from, and the site', async () => {
+  itAtFullSize('is in the status and in students\' copies, and lets a site be made', async () => {
     const {kit, labs} = await kitWithLabs();
     const {number, name} = labs.at(-1)!;
     expect(kit.type(`npm test -- ${name} --step 1`)).to.include('\n1 passed, 0 failed');
@@ -133,6 +133,7 @@ function describeCommands(): void {
     kit.type(`npm run handout -- --labs ${number} --out ../proven`);
     kit.type('npx flotilla learn ../mine --no-install');
     expect(kit.read(`../mine/labs/${number}-${name}/README.md`)).to.include('### 1. Sending');
-    kit.type('npx flotilla site ../site --copy ../proven');
+    // No elective runs in a browser.
+    expect(kit.type('npx flotilla site ../site')).to.include('The site has these labs: warm-up, 1');
   });
 }
