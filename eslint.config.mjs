@@ -18,6 +18,7 @@ const {toKitPath} = require('./harness/parts/kit-files.ts');
 const {readOldFiles} = require('./tests/kit/house/lint/old-files.ts');
 const {nondeterministicGlobs, requireLintMatches, requireProjectMatches} =
   require('./tests/kit/house/lint/patterns.ts');
+const {isOfOwnLab} = require('./tests/kit/shipped-labs.ts');
 const {plugin} = require('./tests/kit/house/lint/plugin.ts');
 const {TRACKED_GLOBALS} = require('./tests/kit/house/lint/real-time.ts');
 
@@ -194,4 +195,9 @@ export default defineConfig(
   tseslint.configs.recommended,
   BLOCKS,
   {files: [file => OLD_FILES.has(toKitPath(file))], rules: {'flotilla/subject-first': 'off'}},
+  // An instructor's lab may be older than this rule, too.
+  {
+    files: [file => file.endsWith('.ts') && isOfOwnLab(toKitPath(file))],
+    rules: {'flotilla/subject-first': 'off'},
+  },
 );

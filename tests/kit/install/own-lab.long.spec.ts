@@ -103,6 +103,11 @@ function describeKitTests(): void {
     for (const {number, name} of tried) expect(output).to.include(`${number}-${name} add up`);
   });
 
+  itAtFullSize('leaves npm run check green', async () => {
+    const {kit} = await kitWithLabs();
+    expect(kit.type('node tests/kit/house/lint/check.js')).to.equal('');
+  });
+
   itAtFullSize('leaves npm test green', async () => {
     const {kit} = await kitWithLabs();
     expect(kit.type('npm test')).to.match(/^\d{4,} passed, 0 failed/m);
