@@ -10,3 +10,4 @@ import type {MarkingOrder} from './marking-thread';
 parentPort?.on('message', (orders: readonly MarkingOrder[]) => {
   parentPort?.postMessage(markCodes(orders));
 });
+parentPort?.postMessage('ready');

@@ -3,6 +3,7 @@
  *
  * Read next: marked-code.ts, what runs there; ask-class.ts, which has one for a class.
  */
+import {once} from 'node:events';
 import path from 'node:path';
 import {Worker} from 'node:worker_threads';
 import type {MarkedCode} from './marked-code';
@@ -53,7 +54,7 @@ export class MarkingThread {
   private async markNow(
     orders: readonly MarkingOrder[],
   ): Promise<readonly MarkedCode[] | undefined> {
-    const thread = this.thread ??= startThread();
+    const thread = this.thread ??= await startThread();
     const marked = await new Promise<readonly MarkedCode[] | undefined>(resolve => {
       const timer = setTimeout(() => settle(undefined), DEADLINE_MS);
       const fail = (): void => settle(undefined);
@@ -70,10 +71,13 @@ export class MarkingThread {
   }
 }
 
-function startThread(): Worker {
+/** Waits until the thread has loaded the compiler, so that no submission pays for that time. */
+async function startThread(): Promise<Worker> {
   const register = JSON.stringify(path.join(__dirname, '../../host/register.js'));
   const body = JSON.stringify(path.join(__dirname, 'marking-thread-body.ts'));
-  return new Worker(`require(${register}); require(${body});`, {
+  const thread = new Worker(`require(${register}); require(${body});`, {
     eval: true, resourceLimits: {maxOldGenerationSizeMb: HEAP_MB},
   });
+  await once(thread, 'message');
+  return thread;
 }
