@@ -20,6 +20,16 @@ import type {Mutant} from '../mutants/mutant';
 import {RELEASES, unpacked} from './fixtures';
 import {addMutants, kitCopy} from './kit-with-tests';
 
+/** These survive on purpose, because a later release corrected the verdict. */
+const SURVIVORS_BY_RELEASE: Readonly<Record<string, readonly string[]>> = {
+  // Students' tests may now import sinon.
+  '25e3bf6': ['1 L-T-imports'],
+  // The mistake is harmless, so only lab 3 looks for it.
+  '86a432e': ['5 late-refusal-unmatches'],
+  // The page allows a candidate to ask again.
+  f6ca0da4: ['5 asks-those-who-voted'],
+};
+
 describe('the mutants', () => {
   const host = new InProcessHost({watchdog: Watchdog.start()});
   // Today's mutants have their own test.
@@ -54,7 +64,8 @@ describe('the mutants', () => {
       itAtFullSize('are caught: all that have changed since', async () => {
         const changed = mutants.filter(mutant => !tried.has(fingerprint(mutant)));
         for (const mutant of changed) tried.add(fingerprint(mutant));
-        expect(await listSurvivors(changed, solution.folder, host)).to.deep.equal([]);
+        expect(await listSurvivors(changed, solution.folder, host))
+          .to.deep.equal(SURVIVORS_BY_RELEASE[release] ?? []);
       });
     });
   }
