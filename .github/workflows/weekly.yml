@@ -1,5 +1,6 @@
 # Runs every test once a week: the labs and the versions of Node.js by .ci/run, and the kit's own
 # tests with FULL_SIZE=1. Those come in pieces, because a job may take six hours at most.
+# The two runs of mutants compare figures with their baselines (docs/figures.md).
 name: Weekly
 
 on:
@@ -14,7 +15,12 @@ jobs:
   everything:
     name: ${{ matrix.command }}
     runs-on: ubuntu-latest
-    timeout-minutes: 300
+    timeout-minutes: 330
+    env:
+      # This job can install all that the tests need, so a skipped test is a failure.
+      NO_SKIPS: '1'
+      # .ci/full-size stops and names a file that hangs, and goes on with the others.
+      FILE_SECONDS: '5400'
     container:
       # .ci/programs installs Debian's packages.
       image: node:24-bookworm
@@ -31,11 +37,22 @@ jobs:
           - .ci/full-size 4 6
           - .ci/full-size 5 6
           - .ci/full-size 6 6
+          - npm run mutants -- --wrapped
+          - npm run mutants -- --points --sample 8
     steps:
       - uses: actions/checkout@v7
         with: {persist-credentials: false, fetch-depth: 0}
       # The checkout belongs to the runner's user, and the container runs as root.
       - run: git config --global --add safe.directory '*'
       - run: .ci/programs
+      # Debian's Go is too old for the Go labs.
+      - uses: actions/setup-go@v6
+        with: {go-version: '1.26', cache: false}
       - run: npm ci
       - run: ${{ matrix.command }}
+        # A step that runs out of time fails. A job that does is only cancelled.
+        timeout-minutes: ${{ matrix.command == '.ci/run' && 90 || 300 }}
+      # The logs have the figures, and show where a file hung.
+      - uses: actions/upload-artifact@v7
+        if: ${{ !cancelled() && startsWith(matrix.command, '.ci/full-size') }}
+        with: {name: 'logs-${{ strategy.job-index }}', path: build/full-size}

@@ -12,6 +12,7 @@ import {Ground, SECRET} from './ground';
 import {readReference} from './pieces';
 import {Trial, USUAL_ATTACKS, allAttacks, chosenAttacks} from './trial';
 import {IS_FULL_SIZE, casesToTest} from '../full-size';
+import {skipBecause} from '../skip';
 
 /** Two at a time: the machine has two cores. */
 const TOGETHER = 2;
@@ -92,7 +93,7 @@ describe('attacks', function attacks() {
         it(`${attack.id.split('/')[1]} ${attack.tries}`, function contain() {
           if (!isTried(attack)) {
             skipped.push(attack.id);
-            this.skip();
+            skipBecause(this, 'needs a secure sandbox');
           }
           const outcome = tried.get(attack.id);
           if (outcome instanceof Error) throw outcome;

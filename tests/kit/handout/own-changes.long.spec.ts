@@ -10,6 +10,7 @@ import {beginAt, writeCopy, writeFiles} from '../../../harness/handout/write-cop
 import {copyFolder} from '../../../harness/system/copy-folder';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {makeScratchFolder} from '../submission/scratch-folder';
+import {skipBecause} from '../skip';
 import {filesOfRelease} from './tiny-release';
 
 const OWN_LINE = 'Office hours are on Tuesday.\n';
@@ -182,7 +183,7 @@ describe('the instructor\'s changes to a students\' copy', () => {
   });
 
   it('may belong to another user, if git is told to trust the copy', function () {
-    if (process.getuid?.() !== 0) this.skip();
+    if (process.getuid?.() !== 0) skipBecause(this, 'needs root');
     release(1);
     execFileSync('chown', ['-R', '65534', copy]);
     expect(() => release(2)).to.throw(/safe\.directory/);

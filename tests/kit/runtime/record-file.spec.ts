@@ -13,6 +13,7 @@ import {
 } from '../../../harness/runtime/record-format';
 import {FolderInUse} from '../../../harness/system/folder-lock';
 import {eventually} from '../waiting';
+import {skipBecause} from '../skip';
 
 const OWNER = {cluster: 'c1', server: 'S1'};
 const RECORDS = ['{"currentTerm":1,"votedFor":"S1"}', '"ä \\n \\u0000"', '[1,2,3]', 'null'];
@@ -244,7 +245,7 @@ describe('a file of records', function () {
   });
 
   it('that may not grow rejects every promise from then on, and loses nothing synced', function () {
-    if (spawnSync('prlimit', ['--version']).status !== 0) this.skip();
+    if (spawnSync('prlimit', ['--version']).status !== 0) skipBecause(this, 'needs prlimit');
     const limited = spawnSync('prlimit', [
       '--fsize=2000', process.execPath, '-r', path.join(root, 'harness/host/register.js'),
       path.join(__dirname, 'fill-a-disk.ts'), folder,

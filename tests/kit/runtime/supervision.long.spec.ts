@@ -15,6 +15,7 @@ import {freePorts} from '../../../harness/runtime/free-ports';
 import {bySize} from '../full-size';
 import {FEW_SERVERS, SEVERAL_SERVERS} from './cluster-sizes';
 import {eventually} from '../waiting';
+import {skipBecause} from '../skip';
 import {isRunning} from './real-cluster';
 
 const KILLS = bySize({usual: 2, full: 3});
@@ -89,7 +90,7 @@ describe('npm run cluster', function () {
   });
 
   it('stops when its disk is full, and has lost nothing when there is room', async function () {
-    if (spawnSync('prlimit', ['--version']).status !== 0) this.skip();
+    if (spawnSync('prlimit', ['--version']).status !== 0) skipBecause(this, 'needs prlimit');
     running = new Running(words('--servers', '1'), ['prlimit', '--fsize=20000']);
     await running.showsLeader();
     let acknowledged = 0;
@@ -151,7 +152,7 @@ describe('npm run cluster', function () {
   });
 
   it('starts one server again whose files may grow once more', async function () {
-    if (spawnSync('prlimit', ['--version']).status !== 0) this.skip();
+    if (spawnSync('prlimit', ['--version']).status !== 0) skipBecause(this, 'needs prlimit');
     running = new Running(several('--subject', 'reference'));
     await running.showsLeader();
     const [pid] = running.pids;

@@ -14,6 +14,7 @@ import {runFlotilla} from '../../../harness/system/run-command';
 import {itAtFullSize} from '../full-size';
 import {isThere, launch, skipWithoutBrowser, violationsOf} from '../grade/reports/html/browser';
 import {eventually} from '../waiting';
+import {skipBecause} from '../skip';
 import {hasFirefox, launchFirefox} from './engine/firefox';
 import {SiteHost, Student} from './site-visit';
 
@@ -416,7 +417,7 @@ function testLabs(shared: Shared) {
 
 function testFirefox(shared: Shared) {
   itAtFullSize('runs and saves work, off the network', async function (this: Mocha.Context) {
-    if (!hasFirefox) this.skip();
+    if (!hasFirefox) skipBecause(this, 'needs Firefox');
     const firefox = await launchFirefox();
     try {
       const page = await firefox.newPage();

@@ -11,6 +11,7 @@ import {root} from '../../../../harness/host/register.js';
 import {ServedTests} from '../../../../harness/scenario/served-tests';
 import type {StudentTestsRun} from '../../../../harness/scenario/student-tests';
 import {bySize} from '../../full-size';
+import {skipBecause} from '../../skip';
 import {BROKEN, CORRECT, HEAD, Submission, asked, resultOf} from './both-ways';
 
 const MISTAKES = bySize({usual: ['never-cuts.ts'], full: ['lends-entries.ts', 'never-cuts.ts']});
@@ -92,7 +93,7 @@ it('spies, and sets a clock', () => {
   });
 
   it('find no log there', async function () {
-    if (!sandbox.report.isSecure) this.skip();
+    if (!sandbox.report.isSecure) skipBecause(this, 'needs a secure sandbox');
     const runs = await runIn(sandbox, SEARCHES, SOME);
 
     expect(runs[0]?.failed[0]?.said).to.equal('Error: found ');

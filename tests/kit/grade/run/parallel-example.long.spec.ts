@@ -6,6 +6,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {root} from '../../../../harness/host/register.js';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {skipBecause} from '../../skip';
 
 const SCRIPT = path.join(root, 'docs/examples/parallel.sh');
 
@@ -13,10 +14,7 @@ describe('the example for GNU parallel', () => {
   let folder = '';
   before(function installed() {
     if (spawnSync('parallel', ['--version']).status !== 0) {
-      for (const test of this.test?.parent?.tests ?? []) {
-        Object.assign(test, {skipReason: 'needs GNU parallel'});
-      }
-      this.skip();
+      skipBecause(this, 'needs GNU parallel');
     }
     folder = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla parallel-'));
   });

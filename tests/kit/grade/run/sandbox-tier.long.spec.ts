@@ -11,6 +11,7 @@ import type {ClassOptions} from '../../../../harness/grade/run/grade-class';
 import {NotSecure, sandboxReport} from '../../../../harness/grade/run/sandbox-tier';
 import {findLab} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {skipBecause} from '../../skip';
 import {useShortGrading} from './short-grading';
 
 const WITHOUT_TOOLS = path.join(__dirname, 'fixtures/worker-without-tools.js');
@@ -33,7 +34,7 @@ describe('the sandbox of a run', function suite() {
 
   it('is one for all: a worker that finds only a lesser one grades nobody', async function less() {
     const {tier} = await sandboxReport({require: false});
-    if (tier === 4) this.skip();
+    if (tier === 4) skipBecause(this, 'needs a sandbox');
     const {grades: [kim]} = await run({workerFile: WITHOUT_TOOLS});
     expect(kim?.slips[0]).to.match(new RegExp(
       `^not graded: Error: the run began with a sandbox of tier ${tier}, and now there is only `));

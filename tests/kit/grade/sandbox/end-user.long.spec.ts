@@ -6,13 +6,14 @@ import os from 'node:os';
 import path from 'node:path';
 import {endUser, isRoot} from '../../../../harness/grade/sandbox/place';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {skipBecause} from '../../skip';
 
 /** Nobody's. */
 const USER = 1_878_099_999;
 
 describe('ending the processes of a user', () => {
   before(function needsRoot() {
-    if (!isRoot()) this.skip();
+    if (!isRoot()) skipBecause(this, 'needs root');
   });
 
   it('takes its tools from where systems keep them', () => {

@@ -9,6 +9,7 @@ import {findSandbox} from '../../../../harness/grade/sandbox/sandbox';
 import type {Sandbox} from '../../../../harness/grade/sandbox/sandbox';
 import type {Stage} from '../../../../harness/grade/sandbox/stage';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {skipBecause} from '../../skip';
 import {LEAVES_A_PROCESS, hostOf, processesOf, saidBy, untilNoProcess} from './shut-in';
 
 /** Apart from the places of other tests and of graders. */
@@ -58,7 +59,7 @@ describe('a sandbox that is kept', function suite() {
 
   for (const tier of [1, 3] as const) {
     it(`lets nothing run on into the next one's time on tier ${tier}`, async function runsOn() {
-      if (!isRoot()) this.skip();
+      if (!isRoot()) skipBecause(this, 'needs root');
       keep(tier);
       const stage = await kept.use(async sandbox => {
         const made = await stageOf(sandbox, {'log.ts': ''});

@@ -9,6 +9,7 @@ import {isRoot} from '../../../../harness/grade/sandbox/place';
 import {processesBelow} from '../../../../harness/system/process-tree';
 import {Stage} from '../../../../harness/grade/sandbox/stage';
 import {casesToTest} from '../../full-size';
+import {skipBecause} from '../../skip';
 import {ShutIn, deathOf, saidBy} from './shut-in';
 
 /** Of the tiers that this user has. */
@@ -21,7 +22,7 @@ function tiersAmong(...usual: readonly Tier[]): readonly Tier[] {
 }
 
 describe('the memory of what is shut in', () => {
-  before(function look() { if (!canSeeMemory()) this.skip(); });
+  before(function look() { if (!canSeeMemory()) skipBecause(this, 'needs /proc'); });
 
   /** Tier 2 is for those who are not root, and does the same when root asks for it. */
   async function onTier(tier: Tier, use: (stage: Stage) => Promise<void>): Promise<void> {
@@ -69,7 +70,7 @@ describe('the memory of what is shut in', () => {
 
 describe('what a process has started', () => {
   it('is found whether the system lists children or not', async function find() {
-    if (!canSeeMemory()) this.skip();
+    if (!canSeeMemory()) skipBecause(this, 'needs /proc');
     const inner = 'require("child_process").spawn("sleep", ["3600"]); console.log("ready")';
     const child = spawn(process.execPath, ['-e', `
       const start = () => require("child_process")

@@ -5,6 +5,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import {findTool} from '../../../../harness/grade/sandbox/tools';
 import {root} from '../../../../harness/host/register.js';
+import {skipBecause} from '../../skip';
 
 /** On which cores a process may run that was started by one kept to the place's core. */
 function coresOf(place: number): string {
@@ -23,7 +24,9 @@ function coresOf(place: number): string {
 describe('a worker that stays on one core', () => {
   before(function isPossible() {
     const cores = spawnSync('nproc', {encoding: 'utf8'}).stdout;
-    if (!fs.existsSync(findTool('taskset')) || Number(cores) < 2) this.skip();
+    if (!fs.existsSync(findTool('taskset')) || Number(cores) < 2) {
+      skipBecause(this, 'needs taskset and two cores');
+    }
   });
 
   it('starts what it starts there, also when it has had another place', () => {

@@ -6,13 +6,14 @@ import path from 'node:path';
 import {isRoot} from '../../../../harness/grade/sandbox/place';
 import {openTo} from '../../../../harness/grade/sandbox/sandbox';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
+import {skipBecause} from '../../skip';
 
 describe('what users of a place cannot get to', () => {
   let top: string;
   const at = (name: string): string => path.join(top, name);
 
   beforeEach(function make() {
-    if (!isRoot()) this.skip();
+    if (!isRoot()) skipBecause(this, 'needs root');
     // Made by mkdtemp, it is shut to all others.
     top = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-shared-'));
     for (const name of ['shared', 'program']) fs.mkdirSync(at(name));

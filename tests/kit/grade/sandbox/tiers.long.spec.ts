@@ -6,6 +6,7 @@ import path from 'node:path';
 import {once} from 'node:events';
 import {root} from '../../../../harness/host/register.js';
 import {within} from '../../waiting';
+import {skipBecause} from '../../skip';
 import {LEAVES_A_PROCESS, ShutIn, saidBy, untilNoProcess} from './shut-in';
 
 const isRoot = process.getuid?.() === 0;
@@ -35,7 +36,7 @@ describe('tiers of a sandbox', function tiers() {
   });
 
   it('without namespaces, shuts the grader, its files and other stages', async function own() {
-    if (!isRoot) this.skip();
+    if (!isRoot) skipBecause(this, 'needs root');
     const [one, other] = [await ShutIn.start(this, 3), await ShutIn.start(this, 3)];
     const stage = await one.stageOf({'log.ts': '1'});
     const foreign = await other.stageOf({'log.ts': '2'});
@@ -63,7 +64,7 @@ describe('tiers of a sandbox', function tiers() {
   });
 
   it('without namespaces, ends what was left running', async function left() {
-    if (!isRoot) this.skip();
+    if (!isRoot) skipBecause(this, 'needs root');
     const shutIn = await ShutIn.start(this, 3);
     const stage = await shutIn.stageOf({'log.ts': ''});
     await saidBy(stage, `${LEAVES_A_PROCESS} say(1);`);
@@ -85,7 +86,7 @@ describe('tiers of a sandbox', function tiers() {
 
   for (const tier of [1, 3] as const) {
     it(`leaves nothing on tier ${tier} when the grader is killed`, async function killed() {
-      if (!isRoot) this.skip();
+      if (!isRoot) skipBecause(this, 'needs root');
       const grader = spawn(process.execPath, [
         '-r', path.join(root, 'harness/host/register.js'),
         path.join(__dirname, 'grader-to-kill.ts'), String(tier),

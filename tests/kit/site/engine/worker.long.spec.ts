@@ -29,6 +29,7 @@ const VOTE = 'warm-up/vote.ts';
 
 const courseTest = (name: string, head: string): string => `${head}
 import {lab, scenario, section} from 'flotilla/scenario';
+import {skipBecause} from '../../skip';
 lab(4, 'commit', () => section('§5.3', 'of the course', () => {
   scenario('${name}', {points: 1, name: '${name}', servers: 3}, async () => void given);
 }));`;
@@ -76,7 +77,7 @@ describe('the site\'s worker', () => {
       const isV8 = name === 'Chromium';
       before(async function open() {
         if (!isThere) skipWithoutBrowser(this);
-        if (!isV8 && !hasFirefox) this.skip();
+        if (!isV8 && !hasFirefox) skipBecause(this, 'needs Firefox');
         shared.browser = await (isV8 ? launch() : launchFirefox());
         shared.worker = await WorkerPage.open(shared.browser, shared.built);
       });

@@ -11,6 +11,7 @@ import {parse} from 'yaml';
 import {root} from '../../../../../harness/host/register.js';
 import {removeFolder} from '../../../../../harness/system/remove-folder.js';
 import {flotilla} from '../../../cli/run-flotilla';
+import {skipBecause} from '../../../skip';
 
 interface Step {
   readonly id?: string;
@@ -90,7 +91,9 @@ describe('the workflows for GitHub Classroom', () => {
 
   it('grade only what has changed, unless a repository is named', function changed() {
     // The step needs Bash and jq, as GitHub's machines have them.
-    if (process.platform !== 'linux' || spawnSync('jq', ['-V']).status !== 0) this.skip();
+    if (process.platform !== 'linux' || spawnSync('jq', ['-V']).status !== 0) {
+      skipBecause(this, 'needs Linux and jq');
+    }
     const top = fs.mkdtempSync(path.join(os.tmpdir(), 'flotilla-workflow-'));
     const script = `${FAKE_GH}\n${stepsOf(grading).find(({id}) => id === 'list')?.run}`;
     const env = {

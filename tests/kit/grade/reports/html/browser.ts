@@ -8,6 +8,7 @@ import type {Browser, BrowserContextOptions, Page} from 'playwright-core';
 import fs from 'node:fs';
 import path from 'node:path';
 import {root} from '../../../../../harness/host/register.js';
+import {skipBecause} from '../../../skip';
 import {HANGS_AFTER_MS} from '../../../waiting';
 
 /** This build has no user interface, so a page costs half as much CPU time. */
@@ -19,8 +20,7 @@ export const isThere = fs.existsSync(CHROMIUM);
 
 /** Skips all tests around a `before` hook, and gives the report the reason. */
 export function skipWithoutBrowser(hook: Mocha.Context): never {
-  hook.test?.parent?.eachTest(test => Object.assign(test, {skipReason: `needs ${CHROMIUM}`}));
-  return hook.skip();
+  return skipBecause(hook, `needs ${CHROMIUM}`);
 }
 
 /**
