@@ -21,6 +21,7 @@ import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {WrongUse} from '../../../harness/system/wrong-use';
 import {flotilla, program as flotillaFile} from '../cli/run-flotilla';
 import {casesToTest, itAtFullSize} from '../full-size';
+import {languageOnPath} from '../protocols/own-raft/installed-languages';
 import {
   ENDLESS_PATIENCE, claimsOf, resultsOn, scenariosNamed,
 } from '../protocols/own-raft/programs';
@@ -165,13 +166,12 @@ describe('the Go labs', () => {
   });
 
   // The sandbox has its own cache, so it compiles the standard library once more.
-  itAtFullSize('are graded in the sandbox, the same each time', async () => {
+  itAtFullSize('get the same grade twice in the sandbox', async function (this: Mocha.Context) {
     const skeleton = path.join(folder, 'skeleton');
     fs.mkdirSync(path.join(skeleton, 'own-raft'), {recursive: true});
     fs.writeFileSync(path.join(skeleton, 'own-raft/raft.go'), editedSolution([UNSAVED_VOTE]));
     fs.writeFileSync(`${skeleton}.zip`, packHandIn({name: 'skeleton', folder: skeleton}).zip);
-    const goRoot = String(spawnSync('go', ['env', 'GOROOT']).stdout).trim();
-    const languages = {'go-labs': {folders: [goRoot]}};
+    const languages = {'go-labs': languageOnPath(this, 'go')};
     for (const name of ['first', 'second']) {
       const {labs} = await gradeSubmission({name, path: `${skeleton}.zip`}, {
         labs: [findLab('own-raft')], workFolder: folder, slot: 3, sandbox: {require: false},
@@ -186,7 +186,10 @@ describe('the Go labs', () => {
   });
 
   it('have Go code that gofmt and go vet accept', () => {
-    const formatting = spawnSync('gofmt', ['-l', 'harness/go-labs', __dirname], {cwd: root});
+    // The PATH may have only a link to go, or a shim.
+    const goRoot = String(spawnSync('go', ['env', 'GOROOT']).stdout).trim();
+    const gofmt = path.join(goRoot, 'bin/gofmt');
+    const formatting = spawnSync(gofmt, ['-l', 'harness/go-labs', __dirname], {cwd: root});
     expect(String(formatting.stdout)).to.equal('');
     const vet = spawnSync('go', ['vet', '-trimpath', './...'],
       {cwd: path.join(root, GO_LABS.kitFolder), env: {...process.env, ...BUILD_VARIABLES}});

@@ -11,12 +11,14 @@ import {gradeSubmission} from '../../../../harness/grade/run/one-submission';
 import {choose} from '../../../../harness/handout/choice';
 import {copiedCode} from '../../../../harness/handout/copied-code';
 import {root} from '../../../../harness/host/register.js';
+import {listLanguages} from '../../../../harness/programs/languages';
 import {findLab} from '../../../../harness/scenario/labs';
 import {packHandIn} from '../../../../harness/submission/hand-in-zip';
 import {computedOnce} from '../../../../harness/system/computed-once';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {bySize} from '../../full-size';
-import {SOLUTIONS, needs} from './programs';
+import {installedLanguage} from './installed-languages';
+import {SOLUTIONS} from './programs';
 
 const ONLY = bySize({
   usual: ['basic-agree', 'snapshot-init'],
@@ -67,28 +69,32 @@ describe('lab 12 in a course', () => {
   });
 
   it('grades Python, which sees nothing of the kit in a secure sandbox', async function () {
-    needs(this, 'python3', '--version');
+    const languages = {python: installedLanguage(this, 'python3')};
     const looking = `import os; assert not os.path.exists(${JSON.stringify(root)})\n`;
     const {sandbox} = await typeScriptGrade();
     const zip = handIn(PYTHON, text => (sandbox.isSecure ? looking : '') + text);
-    expect(reasonsOf(await graded(zip))).to.deep.equal([]);
+    expect(reasonsOf(await graded(zip, {languages}))).to.deep.equal([]);
   });
 
   it('confirms no pass of a program that reads a real clock', async function () {
-    needs(this, 'python3', '--version');
+    const languages = {python: installedLanguage(this, 'python3')};
     const zip = handIn(PYTHON, text => text.replace(
       '.send(to, message)', '.send(to, {"at": __import__("time").time(), **message})'));
-    const reasons = reasonsOf(await graded(zip));
+    const reasons = reasonsOf(await graded(zip, {languages}));
     expect(reasons).to.have.length(ONLY.length);
     expect(reasons[0]).to.match(/differently .* First: .*"at".* Then: /);
   });
 
   it('builds and grades Go, and tells a build that fails', async function () {
-    needs(this, 'go', 'version');
-    expect(reasonsOf(await graded(handIn(GO)))).to.deep.equal([]);
-    const grade = await graded(handIn(GO, text => `${text}\nfunc broken() {`));
+    const languages = {go: installedLanguage(this, 'go')};
+    expect(reasonsOf(await graded(handIn(GO), {languages}))).to.deep.equal([]);
+    const grade = await graded(handIn(GO, text => `${text}\nfunc broken() {`), {languages});
     expect(reasonsOf(grade)[0]).to.match(/^The program cannot run: "go build .*" ended with/);
     expect(grade.labs[0]!.scenarios[0]!.text).to.include('syntax error');
+  });
+
+  it('takes Python and Go if the policy names no language', () => {
+    expect(listLanguages(DEFAULT_POLICY.languages)).to.eql(listLanguages({python: {}, go: {}}));
   });
 
   it('takes only the languages that the policy names', async () => {

@@ -19,7 +19,7 @@ import {findLab} from '../../../../harness/scenario/labs';
 import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {flotilla} from '../../cli/run-flotilla';
 import {grade} from '../../grade/reports/formats/example-grades';
-import {needs} from './programs';
+import {installedLanguage} from './installed-languages';
 
 const HELLO = 'echo \'{"protocol":1}\'; cat > /dev/null';
 const SHELL = {file: 'raft.py', run: 'sh raft.py'};
@@ -74,9 +74,10 @@ describe('the grader\'s machine for lab 12', () => {
   }
 
   it('builds and starts Python and Go', async function () {
-    needs(this, '/usr/bin/python3', '--version');
-    needs(this, 'go', 'version');
-    expect(await tried({python: {}, go: {}})).to.have.keys('python', 'go');
+    const python = installedLanguage(this, 'python3');
+    const go = installedLanguage(this, 'go');
+    const versions = await tried({python, go});
+    expect(versions, String(versions)).to.be.an('object').with.keys('python', 'go');
   });
 
   it('needs a language only if lab 12 is graded', async () => {
