@@ -1,12 +1,13 @@
 /**
  * `flotilla mutants --points`: the share of points that each mutant keeps, by what it harms.
  *
- * Promises: a sample only thins out the medians. Both goals are judged on all mutants: those that
+ * Promises: a sample only thins out the medians. The exit code depends on all mutants: those that
  * harm nothing always run in full, and those that harm data run until the cap is certain.
  * With `--json`, each row is saved at once, and rows that the file has already are not run again.
  * Read next: mutant-grades.ts, which measures; points-table.ts, which prints.
  */
 import fs from 'node:fs';
+import {Baseline} from '../../tests/kit/mutants/baselines/baseline';
 import {allMutants, compileAll, layOver} from '../../tests/kit/mutants/lay-over';
 import type {Mutant} from '../../tests/kit/mutants/mutant';
 import {leave, print} from '../cli/leave';
@@ -16,9 +17,11 @@ import {findSubject} from '../scenario/subject';
 import {WrongUse} from '../system/wrong-use';
 import {MutantGrader, unitOfMutant} from './mutant-grades';
 import type {GradedUnit} from './mutant-grades';
-import {judgeGoals, pointsTable} from './points-table';
+import {harmlessResults, judgeGoals, pointsTable} from './points-table';
 import type {MutantRow} from './points-table';
 import {readRows} from './saved-rows';
+
+const BASELINE = new Baseline('A harmless mutant keeps most of its points');
 
 export interface PointsOptions {
   /** Only every n-th mutant that harms data or progress runs in full. */
@@ -34,8 +37,10 @@ export async function mutantPointsCommand(
 ): Promise<void> {
   const rows = await measureMutants(mutantsNamed(labsNamed), options);
   const {isMet, lines} = judgeGoals(rows);
-  print(...pointsTable(rows), '', ...lines);
-  await leave(isMet ? 0 : 1);
+  const isSelection = labsNamed.length > 0;
+  const {holds, report} = BASELINE.judge(harmlessResults(rows), {isSelection});
+  print(...pointsTable(rows), '', ...lines, report);
+  await leave(isMet && holds ? 0 : 1);
 }
 
 function mutantsNamed(words: readonly string[]): readonly Mutant[] {

@@ -1,9 +1,10 @@
 /**
  * The table of `mutants --points`: the share of points that mutants keep, by what they harm.
  *
- * Promises: pure. It also says whether the two goals are met, and names each mutant that misses.
+ * Promises: pure. It also names each mutant that keeps too much or too little.
  * Read next: mutant-points.ts, the command; mutant-grades.ts, which measures.
  */
+import type {CaseResult, ResultsByCase} from '../../tests/kit/mutants/baselines/baseline';
 import {NEW_COURSE_CAP} from '../grade/policy';
 import {percent} from '../scenario/course';
 import type {Protection} from '../world/lab-failure';
@@ -22,13 +23,13 @@ export interface MutantRow extends Partial<FullGrade> {
   readonly referenceCpuSeconds?: number;
 }
 
-/** This share of the mutants that harm nothing should keep at least that share of the points. */
-const HARMLESS_GOAL = {mutants: 0.95, kept: 0.85} as const;
+/** A mutant that harms nothing should keep this share of the points. */
+const HARMLESS_KEPT_MIN = 0.85;
 
 export function pointsTable(rows: readonly MutantRow[]): readonly string[] {
   const head = [
     'lab', 'harm data', 'median', 'highest', 'harm progress', 'median', 'harm nothing', 'median',
-    `keep ${percent(HARMLESS_GOAL.kept)}`,
+    `keep ${percent(HARMLESS_KEPT_MIN)}`,
   ];
   const labs = [...new Set(rows.map(({lab}) => lab))]
     .sort((a, b) => a.localeCompare(b, 'en', {numeric: true}));
@@ -54,6 +55,7 @@ export interface GoalReport {
   readonly lines: readonly string[];
 }
 
+/** The cap is a promise, so one harmful mutant above it is a fault. */
 export function judgeGoals(rows: readonly MutantRow[]): GoalReport {
   const {data, nothing} = byHarm(rows);
   const uncapped = data.filter(row => keptAtMost(row) > NEW_COURSE_CAP);
@@ -61,18 +63,26 @@ export function judgeGoals(rows: readonly MutantRow[]): GoalReport {
   const enough = nothing.length - costly.length;
   const unlabelled = rows.filter(({harms}) => harms === undefined);
   return {
-    isMet: uncapped.length === 0 && enough >= HARMLESS_GOAL.mutants * nothing.length,
+    isMet: uncapped.length === 0,
     lines: [
       `Harm data: ${uncapped.length} of ${data.length} keep more than ` +
         `${percent(NEW_COURSE_CAP)} (goal: none).`,
       ...uncapped.map(missLine),
-      `Harm nothing: ${enough} of ${nothing.length} keep at least ${percent(HARMLESS_GOAL.kept)} ` +
-        `(goal: ${percent(HARMLESS_GOAL.mutants)} of them).`,
+      `Harm nothing: ${enough} of ${nothing.length} keep at least ${percent(HARMLESS_KEPT_MIN)}.`,
       ...costly.map(missLine),
       ...unlabelled.length === 0 ? []
         : [`Left out, because they have no "harms": ${unlabelled.map(({id}) => id).join(' ')}`],
     ],
   };
+}
+
+/** Says which harmless mutants keep enough. That figure has a baseline. */
+export function harmlessResults(rows: readonly MutantRow[]): ResultsByCase {
+  const results: Record<string, CaseResult> = {};
+  for (const row of byHarm(rows).nothing) {
+    results[`${row.lab}/${row.id}`] = keepsEnough(row) ? 'hit' : 'miss';
+  }
+  return results;
 }
 
 function missLine({lab, id, kept, failedByRule = {}}: MutantRow): string {
@@ -93,7 +103,7 @@ function keptAtMost({kept, safetyBroken = []}: MutantRow): number {
 }
 
 function keepsEnough({kept = 0}: MutantRow): boolean {
-  return kept >= HARMLESS_GOAL.kept;
+  return kept >= HARMLESS_KEPT_MIN;
 }
 
 function medianKept(rows: readonly MutantRow[]): number | undefined {

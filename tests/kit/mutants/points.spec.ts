@@ -5,7 +5,7 @@ import os from 'node:os';
 import path from 'node:path';
 import {removeFolder} from '../../../harness/system/remove-folder.js';
 import {measureMutants} from '../../../harness/tools/mutant-points';
-import {judgeGoals, pointsTable} from '../../../harness/tools/points-table';
+import {harmlessResults, judgeGoals, pointsTable} from '../../../harness/tools/points-table';
 import type {MutantRow} from '../../../harness/tools/points-table';
 import {allMutants} from './lay-over';
 
@@ -30,9 +30,10 @@ describe('the points that mutants keep', () => {
     ]);
   });
 
-  it('miss the goals by one harmful mutant above the cap, or by 2 costly slips in 21', () => {
+  it('fail by one harmful mutant above the cap, and leave costly slips to the baseline', () => {
     expect(judgeGoals([capped, ...slips, costly]).isMet).to.equal(true);
-    expect(judgeGoals([capped, ...slips, costly, costly]).isMet).to.equal(false);
+    expect(harmlessResults([capped, slips[0]!, costly]))
+      .to.deep.equal({'3/slip-0': 'hit', '3/costly': 'miss'});
     expect(judgeGoals([row('escapes', {harms: 'data', kept: 0.71})]).isMet).to.equal(false);
     expect(judgeGoals([costly]).lines).to.include('  lab 3, costly: 50 %. It breaks a-rule in 2.');
   });

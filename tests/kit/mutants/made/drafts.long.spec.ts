@@ -1,7 +1,8 @@
 /**
  * A draft with two or three mistakes gets a short report, and its "Fix first" is worth following.
  *
- * FULL_SIZE=1 runs the thirty drafts of docs/figures.md, and writes build/drafts.json.
+ * FULL_SIZE=1 runs the thirty drafts of docs/figures.md, and compares the figure with its baseline.
+ * It writes their reports to build/drafts.json.
  * Read next: named-first.ts, which draws the mistakes.
  */
 import {expect} from 'chai';
@@ -17,16 +18,21 @@ import {runSeed} from '../../../../harness/scenario/run';
 import {findSubject} from '../../../../harness/scenario/subject';
 import {kitVersion, readToken} from '../../../../harness/scenario/token';
 import {copyOf, flotilla} from '../../cli/run-flotilla';
-import {IS_FULL_SIZE, casesToTest} from '../../full-size';
+import {itAtFullSize} from '../../full-size';
+import {Baseline} from '../baselines/baseline';
+import type {CaseResult} from '../baselines/baseline';
+import {expectBaseline} from '../baselines/expect-baseline';
+import {nameOf} from './listed';
 import {digestOf} from './made-mutants';
 import type {MadeMutant} from './made-mutants';
 import {caughtInOwnLab, filesOf} from './named-first';
 
 const LABS = ['1', '2', '3', '4', '5', '6', '7a', '7b', '7c', '7d'];
-const DRAFTS = casesToTest({
-  usual: [{lab: '1', number: 0}],
-  full: LABS.flatMap(lab => [1, 2, 3].map(number => ({lab, number}))),
-});
+const DRAFTS = LABS.flatMap(lab => [1, 2, 3].map(number => ({lab, number})));
+const LINES_MAX = 45;
+const BASELINE = new Baseline('Correcting the first name removes the problem of a draft');
+/** A case's name is the draft's title and the names of its mistakes, with this between them. */
+const SEPARATOR = ' ## ';
 
 const functionOf = ({inside, file}: MadeMutant) => `${inside.split('.').at(-1)} ${file}`;
 
@@ -38,6 +44,21 @@ function drawMistakes(lab: string, number: number) {
   const mutantsByFunction = new Map(shuffled.map(mutant => [functionOf(mutant), mutant]));
   const count = 2 + (LABS.indexOf(lab) + number) % 2;
   return [...mutantsByFunction.values()].slice(0, count);
+}
+
+/** Returns undefined if the reference no longer allows one of the mistakes. */
+function findMistakes(lab: string, names: readonly string[]): readonly MadeMutant[] | undefined {
+  const found = caughtInOwnLab(file => filesOf(lab).includes(file))
+    .filter(mutant => names.includes(nameOf(mutant)));
+  return found.length === names.length ? found : undefined;
+}
+
+function recordedMistakes(lab: string, title: string): readonly MadeMutant[] | undefined {
+  for (const caseName of Object.keys(BASELINE.recordedResults())) {
+    const [recordedTitle, ...names] = caseName.split(SEPARATOR);
+    if (recordedTitle === title) return findMistakes(lab, names);
+  }
+  return undefined;
 }
 
 function writeDraft(mistakes: readonly MadeMutant[]) {
@@ -91,23 +112,54 @@ async function followReport(lab: string, mistakes: readonly MadeMutant[]) {
   };
 }
 
-describe('a draft with generated mistakes', () => {
-  const results: object[] = [];
+type FollowedReport = NonNullable<Awaited<ReturnType<typeof followReport>>>;
 
-  for (const {lab, number} of DRAFTS) {
-    it(`gets a report of one screen: lab ${lab}, draft ${number}`, async function () {
-      const result = await followReport(lab, drawMistakes(lab, number));
-      if (result === undefined) {
-        this.test!.title += ' (its mistakes belong to a later part)';
-        this.skip();
-      }
-      results.push(result);
-      if (IS_FULL_SIZE) {
-        fs.writeFileSync(path.join(buildFolder, 'drafts.json'), JSON.stringify(results, null, 2));
-      } else {
-        expect(result.after, result.report).to.not.equal(result.before);
-      }
-      expect(result.lines, result.report).to.be.at.most(45);
-    });
+function isProblemRemoved({before, after}: FollowedReport): boolean {
+  return after !== before;
+}
+
+function printDetails(reports: readonly FollowedReport[]): void {
+  const lengths = reports.map(({lines}) => lines);
+  process.stdout.write(`Reports have ${Math.min(...lengths)} to ${Math.max(...lengths)} lines.\n`);
+  for (const label of ['Fix first', 'Suspects']) {
+    const labelled = reports.filter(report => report.label === label);
+    const removed = labelled.filter(isProblemRemoved);
+    process.stdout.write(`After "${label}": ${removed.length} of ${labelled.length}.\n`);
   }
+}
+
+describe('a draft with generated mistakes', () => {
+  it('gets a report of one screen, whose first name removes the problem', async () => {
+    const mistakes = findMistakes('1', [
+      'log.ts RaftLog.appendEntries: left out in ' +
+        '`for (const entry of added) this.entries.push(entry);`',
+      'log.ts RaftLog.termAt: lastTerm for lastIncludedIndex in ' +
+        '`if (index === this.lastIncludedIndex) return this.lastInclu…`',
+    ]);
+    expect(mistakes, 'mutants with these names').to.not.equal(undefined);
+    const followed = (await followReport('1', mistakes!))!;
+    expect(followed.after, followed.report).to.not.equal(followed.before);
+    expect(followed.lines, followed.report).to.be.at.most(LINES_MAX);
+  });
+
+  itAtFullSize('gets one screen in each core lab, and help about as often as before', async () => {
+    const results: Record<string, CaseResult> = {};
+    const reports: FollowedReport[] = [];
+    for (const {lab, number} of DRAFTS) {
+      const title = `lab ${lab}, draft ${number}`;
+      const mistakes = recordedMistakes(lab, title) ?? drawMistakes(lab, number);
+      const caseName = [title, ...mistakes.map(nameOf).sort()].join(SEPARATOR);
+      const followed = await followReport(lab, mistakes);
+      if (followed === undefined) {
+        results[caseName] = 'uncounted';
+        continue;
+      }
+      results[caseName] = isProblemRemoved(followed) ? 'hit' : 'miss';
+      reports.push(followed);
+    }
+    fs.writeFileSync(path.join(buildFolder, 'drafts.json'), JSON.stringify(reports, null, 2));
+    printDetails(reports);
+    expectBaseline(BASELINE, results);
+    for (const {lines, report} of reports) expect(lines, report).to.be.at.most(LINES_MAX);
+  });
 });

@@ -1,74 +1,83 @@
 /**
  * A run names the function with the mistake.
  *
- * With FULL_SIZE=1 it runs the samples of docs/figures.md, and writes the rows of that table to
- * build/named-first.md. Nobody may tune "Fix first" on the mutants of the held-out solution.
- * The other samples have been used to find faults.
- * Read next: named-first.ts.
+ * FULL_SIZE=1 prints the figures of docs/figures.md, and compares them with their baselines.
+ * Nobody may tune "Fix first" on the mutants of the held-out solution. The other solutions have
+ * been used to find faults.
+ * Read next: named-first.ts; ../baselines/baseline.ts.
  */
 import {expect} from 'chai';
-import fs from 'node:fs';
-import path from 'node:path';
-import {buildFolder} from '../../../../harness/host/folders.js';
 import {Watchdog} from '../../../../harness/host/watchdog';
-import {IS_FULL_SIZE, casesToTest} from '../../full-size';
+import {itAtFullSize} from '../../full-size';
+import {Baseline} from '../baselines/baseline';
+import type {CaseResult} from '../baselines/baseline';
+import {expectBaseline} from '../baselines/expect-baseline';
 import {nameOf} from './listed';
-import {caughtInOwnLab, fixFirstFor, fixFirstInStep, isPlaceOf, nameFirst} from './named-first';
+import {
+  caughtInOwnLab, drawMutants, fixFirstFor, fixFirstInStep, isPlaceOf, nameFirst, nameFirstAmong,
+} from './named-first';
 import type {Named, Solution} from './named-first';
 
-/** The share is that of the mutants whose function must be in the first place. */
-type Group = readonly [
-  name: string, solution: Solution, shareMin: number,
-  samples: readonly (readonly [lab: string, skipped: number, size: number])[],
+interface Group {
+  readonly name: string;
+  readonly solution: Solution;
+  readonly sizesByLab: Readonly<Record<string, number>>;
+  readonly fixFirst?: typeof fixFirstFor;
+}
+
+const GROUPS: readonly Group[] = [
+  {
+    name: 'the held-out solution',
+    solution: 'held-out',
+    sizesByLab: {'6': 30, '7a': 10, '7c': 30, '7d': 30},
+  },
+  {
+    name: 'single steps of the pages',
+    solution: 'held-out',
+    sizesByLab: {'6': 6, '7c': 6, '7d': 6},
+    fixFirst: fixFirstInStep,
+  },
+  {name: 'labs 1 to 5', solution: 'reference', sizesByLab: {1: 5, 2: 5, 3: 5, 4: 5, 5: 5}},
+  {
+    name: 'labs 6 and 7',
+    solution: 'reference',
+    sizesByLab: {'6': 4, '7a': 4, '7b': 4, '7c': 4, '7d': 4},
+  },
+  {name: 'the electives', solution: 'reference', sizesByLab: {0: 4, 9: 4, 10: 4, 11: 4}},
+  {
+    name: 'the unseen solution',
+    solution: 'unseen',
+    sizesByLab: {'6': 4, '7a': 3, '7c': 4, '7d': 4, '11': 3},
+  },
+  {name: 'the layered solution', solution: 'layered', sizesByLab: {'6': 5, '7c': 5, '7d': 5}},
 ];
 
-const HELD_OUT = [['6', 0, 30], ['7c', 0, 30], ['7d', 0, 30]] as const;
-/** Lab 8 is missing, because all its mutants were used for development. */
-const GROUPS = casesToTest<Group>({
-  usual: [
-    ['the reference', 'reference', 1, [['9', 0, 2]]],
-    ['the unseen solution', 'unseen', 1, [['7d', 0, 1]]],
-    ['written mutants', 'written', 1, [['7d', 0, 1]]],
-  ],
-  full: [
-    ['the held-out solution', 'held-out', 0.89, [...HELD_OUT, ['7a', 0, 10]]],
-    ['labs 1 to 5', 'reference', 0.93,
-      [['1', 70, 25], ['2', 90, 25], ['3', 65, 15], ['4', 20, 15], ['5', 40, 15]]],
-    ['labs 6 and 7', 'reference', 0.93,
-      [['6', 75, 30], ['7a', 35, 26], ['7b', 55, 20], ['7c', 75, 30], ['7d', 90, 30]]],
-    ['the electives', 'reference', 0.93,
-      [['0', 50, 30], ['9', 40, 15], ['10', 60, 25], ['11', 70, 30]]],
-    ['the unseen solution', 'unseen', 0.91,
-      [['6', 0, 30], ['7a', 0, 15], ['7c', 0, 30], ['7d', 0, 30], ['11', 0, 20]]],
-    ['the layered solution', 'layered', 0.84, [['6', 50, 30], ['7c', 20, 25], ['7d', 20, 25]]],
-  ],
-});
-/** "Fix first" gets only the tests of the page's first `--grep` command that fails. */
-const STEP_GROUPS = casesToTest<Group>({
-  usual: [], full: [['single steps of the pages', 'held-out', 0.84, HELD_OUT]],
-});
+/** Each of these mistakes must be named first. The text is a part of the mutant's name. */
+const EXAMPLES: readonly (readonly [solution: Solution, lab: string, mistake: string])[] = [
+  ['reference', '9', 'handleAccept: refusedFor for promised in `return'],
+  ['reference', '9', 'receivePromised: always true in `return state.value'],
+  ['unseen', '7d', 'Driver.run: without this.queue.length > 0'],
+  ['written', '7d', 'd-goes-on-after-failure'],
+];
 
 describe('the function to fix first', () => {
-  const foundByRow = new Map<string, readonly Named[]>();
   let watchdog: Watchdog | undefined;
   before(() => { watchdog = Watchdog.start(); });
   after(() => watchdog?.stop());
 
-  const modes = [[GROUPS, fixFirstFor], [STEP_GROUPS, fixFirstInStep]] as const;
-  for (const [groups, fixFirst] of modes) {
-    for (const [name, solution, shareMin, samples] of groups) {
-      it(`has the mistake in ${name}.`, async () => {
-        const found: Named[] = [];
-        for (const sample of samples) {
-          found.push(...await nameFirst([solution, ...sample], watchdog, fixFirst));
-        }
-        foundByRow.set(name, found);
-        if (IS_FULL_SIZE) writeTable(foundByRow);
-        const misses = found.filter(({rank}) => rank !== 0)
-          .map(({mutant, places}) => `${mutant}: ${places.join(', ') || 'no name'}`);
-        expect(1 - misses.length / found.length, misses.join('\n')).to.be.at.least(shareMin);
-      });
-    }
+  for (const group of GROUPS) {
+    itAtFullSize(`has the mistake about as often as recorded, in ${group.name}.`,
+      () => checkGroup(group, watchdog));
+  }
+
+  for (const [solution, lab, mistake] of EXAMPLES) {
+    it(`has the mistake: ${mistake} (${solution})`, async () => {
+      const mutants = drawMutants([solution, lab, 0, Infinity])
+        .filter(mutant => nameOf(mutant).includes(mistake));
+      expect(mutants, 'mutants with this name').to.have.lengthOf(1);
+      const [found] = await nameFirstAmong(mutants, {lab, watchdog});
+      expect(found?.rank, found?.places.join(', ')).to.equal(0);
+    });
   }
 
   it('is only a suspect if it lacks a statement that another function could have.', async () => {
@@ -85,17 +94,31 @@ describe('the function to fix first', () => {
   });
 });
 
-function writeTable(foundByRow: ReadonlyMap<string, readonly Named[]>): void {
-  const isFirst = ({rank}: Named): boolean => rank === 0;
-  const rows = [...foundByRow].map(([row, found]) => {
-    const named = found.filter(({isNamed}) => isNamed);
-    const listed = found.filter(({isNamed, places}) => !isNamed && places.length > 0);
-    const lines = found.flatMap(({linesOff}) => linesOff ?? []);
-    const columns = [
-      found, named, named.filter(isFirst), listed, listed.filter(({rank}) => rank >= 0),
-      found.filter(isFirst), lines, lines.filter(off => off <= 2),
-    ];
-    return `| ${row} | ${columns.map(({length}) => length).join(' | ')} |\n`;
-  });
-  fs.writeFileSync(path.join(buildFolder, 'named-first.md'), rows.join(''));
+async function checkGroup(
+  {name, solution, sizesByLab, fixFirst}: Group, watchdog: Watchdog | undefined,
+): Promise<void> {
+  const baseline = new Baseline(`The first name is right in ${name}`);
+  const results: Record<string, CaseResult> = {};
+  const found: Named[] = [];
+  for (const [lab, size] of Object.entries(sizesByLab)) {
+    const candidates = drawMutants([solution, lab, 0, Infinity]);
+    const mutants = baseline.sample(candidates, size, mutant => `${lab} ${nameOf(mutant)}`);
+    // A mutant stays uncounted if no test catches it.
+    for (const mutant of mutants) results[`${lab} ${nameOf(mutant)}`] = 'uncounted';
+    for (const named of await nameFirstAmong(mutants, {lab, watchdog, fixFirst})) {
+      results[`${lab} ${named.mutant}`] = named.rank === 0 ? 'hit' : 'miss';
+      found.push(named);
+    }
+  }
+  printDetails(found);
+  expectBaseline(baseline, results);
+}
+
+function printDetails(found: readonly Named[]): void {
+  const sure = found.filter(({isNamed}) => isNamed);
+  const right = sure.filter(({rank}) => rank === 0);
+  const distances = found.flatMap(({linesOff}) => linesOff ?? []);
+  const near = distances.filter(distance => distance <= 2);
+  process.stdout.write(`"Fix first" is right in ${right.length} of ${sure.length}. ` +
+    `A named line is within two lines in ${near.length} of ${distances.length}.\n`);
 }

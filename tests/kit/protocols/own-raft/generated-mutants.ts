@@ -23,16 +23,20 @@ export interface Caught {
   readonly isGuarantee: boolean;
 }
 
-/** Returns every small change of the design, in a seeded order. */
+/** Returns every small change of the design, in a seeded order. No two have the same name. */
 export function generateMutants(design: string): readonly GeneratedMutant[] {
   const file = subjectFrom(design).overlay![FILE]!;
   const program = typedProgram([file], referenceOptions());
   const checker = program.getTypeChecker();
   const mutants: GeneratedMutant[] = [];
+  const countsByName = new Map<string, number>();
   for (const [node, inside] of functionNodes(program.getSourceFile(file)!)) {
     for (const {change, statement, from, to, replace} of changesIn(node, checker)) {
       const text = design.slice(0, from) + replace + design.slice(to);
-      mutants.push({name: `${inside}: ${change}, in ${statement}`, text});
+      const name = `${inside}: ${change}, in ${statement}`;
+      const count = (countsByName.get(name) ?? 0) + 1;
+      countsByName.set(name, count);
+      mutants.push({name: count === 1 ? name : `${name} (${count})`, text});
     }
   }
   return new Chance(1, 'mutants').shuffle(mutants);

@@ -1,18 +1,23 @@
 /**
  * Lab 12 finds a bug in the part in which it is made, at home, whatever the design is.
  *
- * DESIGN=pipelined MUTANTS=100 also prints the fate of so many generated mutants of that design.
+ * FULL_SIZE=1 also prints the fate of 100 generated mutants of the pipelined design, and compares
+ * the figure with its baseline. DESIGN=remote-calls MUTANTS=20 measures another sample.
  */
 import {expect} from 'chai';
 import {InProcessHost} from '../../../../harness/host/in-process-host';
 import {compileAhead} from '../../../../harness/host/register.js';
-import {casesToTest} from '../../full-size';
+import {casesToTest, itAtFullSize} from '../../full-size';
+import {Baseline} from '../../mutants/baselines/baseline';
+import type {CaseResult} from '../../mutants/baselines/baseline';
+import {expectBaseline} from '../../mutants/baselines/expect-baseline';
 import {COMMON_BUGS} from './common-bugs';
 import {DESIGNS, FILE, subjectFrom} from './designs';
 import {firstCatch, generateMutants} from './generated-mutants';
 import {allScenarios} from './programs';
 
-const {DESIGN, MUTANTS = '100'} = process.env;
+const RECORDED = {design: 'pipelined', mutants: '100'} as const;
+const {DESIGN = RECORDED.design, MUTANTS = RECORDED.mutants} = process.env;
 /** No story aims at these. */
 const SEARCHED = /clears its vote|only the first entry|length changed/;
 
@@ -38,23 +43,25 @@ describe('the bugs that lab 12 finds', () => {
     });
   }
 
-  if (DESIGN === undefined) return;
-  it(`are most generated mutants of ${DESIGN}`, async () => {
+  const itIfAsked = 'DESIGN' in process.env ? it : itAtFullSize;
+  itIfAsked(`are about as many generated mutants of ${DESIGN} as recorded`, async () => {
     expect(DESIGNS).to.have.property(DESIGN);
     const design = DESIGNS[DESIGN as keyof typeof DESIGNS];
     const scenarios = allScenarios().filter(({part}) => part !== 'e');
     expect(await firstCatch(design, scenarios, host)).to.equal(undefined);
     const all = generateMutants(design);
-    const sample = all.slice(0, Number(MUTANTS));
+    const baseline = new Baseline(`Lab 12 catches a generated mutant of the ${DESIGN} design`);
+    const sample = baseline.sample(all, Number(MUTANTS), ({name}) => name);
     compile(sample);
-    let count = 0;
+    const results: Record<string, CaseResult> = {};
     for (const {name, text} of sample) {
       const scenario = (await firstCatch(text, scenarios, host))?.scenario;
-      if (scenario !== undefined) count++;
+      results[name] = scenario === undefined ? 'miss' : 'hit';
       const fate = scenario === undefined ? 'SURVIVES' : `12${scenario.part} ${scenario.name}`;
       process.stdout.write(`${fate.padEnd(32)} ${name}\n`);
     }
-    process.stdout.write(`${count} of ${sample.length} caught, drawn from ${all.length}\n`);
-    expect(count).to.be.above(sample.length / 2);
+    process.stdout.write(`The design has ${all.length} mutants.\n`);
+    const isSelection = DESIGN !== RECORDED.design || MUTANTS !== RECORDED.mutants;
+    expectBaseline(baseline, results, {isSelection});
   });
 });
