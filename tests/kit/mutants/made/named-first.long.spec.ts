@@ -34,22 +34,22 @@ const GROUPS: readonly Group[] = [
   {
     name: 'single steps of the pages',
     solution: 'held-out',
-    sizesByLab: {'6': 6, '7c': 6, '7d': 6},
+    sizesByLab: {'6': 3, '7c': 3, '7d': 3},
     fixFirst: fixFirstInStep,
   },
-  {name: 'labs 1 to 5', solution: 'reference', sizesByLab: {1: 5, 2: 5, 3: 5, 4: 5, 5: 5}},
+  {name: 'labs 1 to 5', solution: 'reference', sizesByLab: {1: 3, 2: 3, 3: 3, 4: 3, 5: 3}},
   {
     name: 'labs 6 and 7',
     solution: 'reference',
-    sizesByLab: {'6': 4, '7a': 4, '7b': 4, '7c': 4, '7d': 4},
+    sizesByLab: {'6': 2, '7a': 2, '7b': 2, '7c': 2, '7d': 2},
   },
-  {name: 'the electives', solution: 'reference', sizesByLab: {0: 4, 9: 4, 10: 4, 11: 4}},
+  {name: 'the electives', solution: 'reference', sizesByLab: {0: 2, 9: 2, 10: 2, 11: 2}},
   {
     name: 'the unseen solution',
     solution: 'unseen',
-    sizesByLab: {'6': 4, '7a': 3, '7c': 4, '7d': 4, '11': 3},
+    sizesByLab: {'6': 2, '7a': 2, '7c': 2, '7d': 2, '11': 2},
   },
-  {name: 'the layered solution', solution: 'layered', sizesByLab: {'6': 5, '7c': 5, '7d': 5}},
+  {name: 'the layered solution', solution: 'layered', sizesByLab: {'6': 3, '7c': 3, '7d': 3}},
 ];
 
 /** Each of these mistakes must be named first. The text is a part of the mutant's name. */

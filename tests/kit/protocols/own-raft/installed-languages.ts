@@ -71,7 +71,7 @@ function realExecutable(name: ToolName, searchPath: string | undefined): string 
   return fs.realpathSync(fs.existsSync(file) ? file : `${file}.exe`);
 }
 
-/** The copy stays among the grader's shared folders, because the build cache depends on its path. */
+/** The copy is kept in a shared folder, because the build cache depends on its path. */
 function readableCopy(installation: string, executable: string, {needed}: Tool): string {
   const {size, mtimeMs} = fs.statSync(executable);
   const digest = crypto.hash('sha1', JSON.stringify([executable, size, mtimeMs]));

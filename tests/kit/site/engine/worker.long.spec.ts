@@ -13,6 +13,7 @@ import {removeFolder} from '../../../../harness/system/remove-folder.js';
 import {bySize, casesToTest, itAtFullSize} from '../../full-size';
 import {isThere, launch, skipWithoutBrowser} from '../../grade/reports/html/browser';
 import {allMutants, compileAll, layOver} from '../../mutants/lay-over';
+import {skipBecause} from '../../skip';
 import {hasFirefox, launchFirefox} from './firefox';
 import type {PlainBrowser} from './firefox';
 import {digestRuns} from './run-digests';
@@ -29,7 +30,6 @@ const VOTE = 'warm-up/vote.ts';
 
 const courseTest = (name: string, head: string): string => `${head}
 import {lab, scenario, section} from 'flotilla/scenario';
-import {skipBecause} from '../../skip';
 lab(4, 'commit', () => section('§5.3', 'of the course', () => {
   scenario('${name}', {points: 1, name: '${name}', servers: 3}, async () => void given);
 }));`;
