@@ -63,5 +63,8 @@ describe('the bugs that lab 12 finds', () => {
     process.stdout.write(`The design has ${all.length} mutants.\n`);
     const isSelection = DESIGN !== RECORDED.design || MUTANTS !== RECORDED.mutants;
     expectBaseline(baseline, results, {isSelection});
+    // This also holds a design that has no baseline.
+    const caught = Object.values(results).filter(result => result === 'hit');
+    expect(caught).to.have.length.above(sample.length / 2);
   });
 });
