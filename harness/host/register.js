@@ -169,23 +169,19 @@ function isDebugged() {
 }
 
 function loadTypeScript(module, file) {
-  runTypeScript(module, file);
-  addFormerExports(module.exports, file);
-}
-
-function runTypeScript(module, file) {
   const source = readSource(file);
+  let hasRun = false;
   // A module with its own `_compile` wants to see the code, as nyc and the boxes do.
   if (USES_CODE_CACHE && !Object.hasOwn(module, '_compile') &&
     KIT_FOLDERS.some(folder => file.startsWith(folder))) {
     outputs.set(file, {source});
-    const hasRun = codeCache.run(module, [salt, source], () => {
+    hasRun = codeCache.run(module, [salt, source], () => {
       const code = compileSource(file, source);
       return /\bimport\(/.test(code) ? undefined : code.slice(0, code.lastIndexOf(SOURCE_MAP));
     });
-    if (hasRun) return;
   }
-  module._compile(compileSource(file, source), file);
+  if (!hasRun) module._compile(compileSource(file, source), file);
+  addFormerExports(module.exports, file);
 }
 
 function cachePackages() {
