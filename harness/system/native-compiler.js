@@ -120,7 +120,7 @@ function compileIn(folder, program, {sources, isBare, isBrief, withinMs}) {
     },
     files: ['globals.d.ts', ...files.map((_file, n) => `${n}.ts`)],
   }));
-  const {status, stdout, error} = spawnSync(program, ['-p', folder, '--pretty', 'false'], {
+  const {status, stdout, error} = spawnSync(program, ['-p', '.', '--pretty', 'false'], {
     cwd: folder, encoding: 'utf8', windowsHide: true, timeout: withinMs,
     env: compilerEnvironment(),
   });
