@@ -1,0 +1,50 @@
+/**
+ * The messages between the front page and the worker in which its cluster runs.
+ *
+ * Promises: each command is answered by one frame, whose size does not grow with idle time.
+ * Read next: live-cluster.ts; ../page/front/main.ts.
+ */
+import type {Timeline} from '../../picture/timeline';
+
+export type LiveCommand =
+  /** Begins a new run, or goes to the end of the run that an address holds. */
+  | {readonly kind: 'open'; readonly address: string}
+  | {readonly kind: 'begin'; readonly seed: number; readonly rulesOff: readonly string[]}
+  /** Shows a time. Behind the end of the run, the cluster runs on to it. */
+  | {readonly kind: 'show'; readonly atMs: number}
+  /** Shows the next or the previous time at which something happens. */
+  | {readonly kind: 'step'; readonly direction: 1 | -1}
+  /** Plays lines of a story at the time shown. They replace whatever came after it. */
+  | {readonly kind: 'act'; readonly lines: readonly string[]}
+  /** Loses a message that is under way. It has this position in the last frame's flights. */
+  | {readonly kind: 'drop'; readonly flight: number}
+  /** Repeats the visitor's moves up to the time shown, under other rules. */
+  | {readonly kind: 'switch'; readonly rulesOff: readonly string[]}
+  /** Asks for the frame's `address`. */
+  | {readonly kind: 'link'};
+
+/** What the checks say at one time. */
+export interface Safety {
+  readonly confirmedWrites: number;
+  /** The claim of the first check that has failed. */
+  readonly brokenRule?: string;
+  /** The damage that has come of it: sentences without full stops. */
+  readonly harm: readonly string[];
+  readonly hasLostWrite: boolean;
+}
+
+export interface LiveFrame {
+  readonly atMs: number;
+  /** It has the events around `atMs`. Its `startMs`, `endMs` and `spans` cover the whole run. */
+  readonly timeline: Timeline;
+  readonly rulesOff: readonly string[];
+  readonly safety: Safety;
+  /** Counts the writes that were submitted up to `atMs`. */
+  readonly submittedWrites: number;
+  /** Why the command did nothing, or why the run cannot go on. */
+  readonly remark?: string;
+  /** True if the run cannot go on from here. */
+  readonly hasEnded: boolean;
+  /** It repeats the run up to `atMs`. */
+  readonly address?: string;
+}
