@@ -1,12 +1,10 @@
 /**
  * Makes all files of a site from a students' copy.
  *
- * Promises: the scripts hold only files of the copy, of this folder and of packages. The page's
- * policy lets it load nothing but its own scripts.
- * Read next: site-data.ts; page/main.ts.
+ * Promises: the scripts hold only files of the copy, of this folder and of packages.
+ * Read next: site-data.ts; site-pages.ts.
  */
 import {build} from 'esbuild';
-import crypto from 'node:crypto';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -15,24 +13,23 @@ import type {CopyFiles} from '../handout/copy-files';
 import {NotProved} from '../handout/proof';
 import {writeFiles} from '../handout/write-copy';
 import {root} from '../host/register.js';
-import {liesIn, readKitFile, toKitPath} from '../parts/kit-files';
-import {DAY_COLOURS, NIGHT_COLOURS} from '../picture/view-style';
+import {liesIn, toKitPath} from '../parts/kit-files';
 import {allRecordings, recordingPage} from '../play/recordings';
-import {html} from '../report/markup';
 import {removeFolder} from '../system/remove-folder.js';
 import {bundleWorker} from './engine/bundle-worker';
 import type {WorkerScripts} from './engine/messages';
 import {renderPages} from './lab-pages';
 import {licenceText} from './licences';
+import {PAGE_FOLDER} from './page-frame';
 import type {SiteCopy} from './site-copy';
-import {PIECES_GLOBAL, RELAY_SCRIPT} from './site-data';
-import type {Pieces, StartData, Texts} from './site-data';
+import {PIECES_GLOBAL} from './site-data';
+import type {Pieces, StartData} from './site-data';
 import {digestText} from './site-folder';
 import type {SiteFiles} from './site-folder';
+import {frontPage, labsPage} from './site-pages';
 import {describeCopy, selectTexts} from './start-data';
 import {collectTypeFiles} from './type-files';
 
-const PAGE = 'harness/site/page';
 /** Pages and reports send students to these files. */
 const READABLE =
   /^(harness\/raft(\/given)?|tests\/(?!.*variants).*|unlocked.*|revised.*)\/[^/]+\.ts$/;
@@ -43,11 +40,14 @@ export async function buildSite(copy: SiteCopy): Promise<{files: SiteFiles; star
   const description = await describeCopy(copy);
   const pages = renderPages(copy.files, description.units);
   const start = {...description, firstPage: pages[description.units[0]!.page]!};
-  const [worker, page, typeWorker] = await Promise.all([
-    bundleCopy(copy.files), bundlePageScript('main.ts'), bundlePageScript('type-worker.ts'),
+  const [worker, page, front, typeWorker] = await Promise.all([
+    bundleCopy(copy.files),
+    bundlePageScript('main.ts'),
+    bundlePageScript('front/main.ts'),
+    bundlePageScript('type-worker.ts'),
   ]);
   const types = collectTypeFiles(copy.files);
-  const inputs = [worker, page, typeWorker, types].flatMap(bundle => bundle.inputs);
+  const inputs = [worker, page, front, typeWorker, types].flatMap(bundle => bundle.inputs);
   refuseInstructorsCode(inputs);
   const pieces: Pieces = {
     start,
@@ -57,12 +57,18 @@ export async function buildSite(copy: SiteCopy): Promise<{files: SiteFiles; star
     engine: worker.engine,
     types: {script: typeWorker.script, files: types.files},
   };
-  const files = new Map([['scripts/page.js', BANNER + page.script]]);
+  const files = new Map([
+    ['scripts/page.js', BANNER + page.script],
+    ['scripts/front.js', BANNER + front.script],
+  ]);
   for (const [name, piece] of Object.entries(pieces)) {
     files.set(`scripts/${name}.js`,
       `${BANNER}(self.${PIECES_GLOBAL} ??= {}).${name} = ${JSON.stringify(piece)};\n`);
   }
-  files.set('index.html', indexPage(copy.title, digestText([...files.values()].join())));
+  const site = {title: copy.title, version: digestText([...files.values()].join())};
+  files.set('index.html', frontPage(site));
+  files.set('play.html', frontPage(site));
+  files.set('labs.html', labsPage(site));
   for (const lecture of pieces.recordings) {
     files.set(`watch/${lecture.name}.html`, recordingPage(lecture));
   }
@@ -89,24 +95,9 @@ async function bundleCopy(files: CopyFiles): Promise<WorkerScripts> {
 
 async function bundlePageScript(file: string): Promise<{script: string; inputs: string[]}> {
   const {outputFiles, metafile} = await build({
-    absWorkingDir: root, entryPoints: [`${PAGE}/${file}`], bundle: true, minify: true,
+    absWorkingDir: root, entryPoints: [`${PAGE_FOLDER}/${file}`], bundle: true, minify: true,
     target: 'es2022', write: false, metafile: true, logLevel: 'silent',
   });
   const inputs = Object.keys(metafile.inputs).map(input => path.resolve(root, input));
   return {script: outputFiles[0]!.text, inputs};
-}
-
-/** @param version keeps browsers from using the cached scripts of an earlier release. */
-function indexPage(title: string, version: string): string {
-  const relayHash = crypto.createHash('sha256').update(RELAY_SCRIPT).digest('base64');
-  const values: Texts = {
-    version,
-    title: String(html`${title}`),
-    style: DAY_COLOURS + NIGHT_COLOURS + readKitFile(`${PAGE}/style.css`),
-    // The workers inherit this policy too, and they must evaluate the student's code.
-    policy: `default-src 'none'; script-src 'self' 'unsafe-eval' 'sha256-${relayHash}'; ` +
-      "worker-src blob:; style-src 'unsafe-inline'; img-src data:; base-uri 'none'",
-  };
-  const template = readKitFile(`${PAGE}/index.html`);
-  return template.replace(/{{(\w+)}}/g, (_, name: string) => values[name]!);
 }

@@ -1,9 +1,9 @@
 /**
- * The site's page: it joins the panels, and follows the address.
+ * The labs' page: it joins the panels, and follows the address.
  *
  * An address is that of a lab (`#lab-5`), or of a page with an optional heading
  * (`#HANDOUT.md:handing-in`).
- * Read next: index.html; tests-panel.ts; editor.ts.
+ * Read next: labs.html; tests-panel.ts; editor.ts.
  */
 import type {Task} from '../engine/messages';
 import type {SiteUnit} from '../site-data';
@@ -44,7 +44,6 @@ class LabsPage implements Actions {
   start(): void {
     byId('skip').onclick = () => this.editor.focus();
     byId('files').onclick = () => new FilesDialog(site, this.work, this.editor).show();
-    byId('lectures').onclick = showLectures;
     byId('progress').onclick = () => this.showProgress();
     byId('hand-in').onclick = () => this.handIn();
     addEventListener('hashchange', () => this.followAddress());
@@ -174,18 +173,6 @@ function showSaved(isSaved: boolean): void {
   byId('saved').textContent = isSaved ? 'Saved in this browser' : 'Not saved';
   // A screen reader would read the warning out again at each change.
   if (byId('unsaved').textContent !== warning) byId('unsaved').textContent = warning;
-}
-
-function showLectures(): void {
-  const lectures = site.lectures.map(lecture => {
-    const opened = site.units.find(unit => unit.kind === 'core' && unit.lecture === lecture.name);
-    return {...lecture, lab: opened?.lab.number ?? lecture.lab};
-  });
-  lectures.sort((first, second) => first.lab - second.lab);
-  showDialog('Lectures',
-    paragraph('These are recordings of the kit\'s solution. Each has its own address, for slides.'),
-    makeTag('ul', {}, ...lectures.map(({name, title, lab}) => makeTag('li', {}, `Lab ${lab}: `,
-      makeTag('a', {href: `watch/${name}.html`, target: '_blank'}, title)))));
 }
 
 new LabsPage().start();

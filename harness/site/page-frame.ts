@@ -1,0 +1,103 @@
+/**
+ * The frame that the site's pages share: the head, the policy, the styles and the header.
+ *
+ * Promises: the policy lets a page load nothing but the site's own scripts.
+ * Read next: page/frame.css; site-files.ts.
+ */
+import crypto from 'node:crypto';
+import {readKitFile} from '../parts/kit-files';
+import {DAY_COLOURS, NIGHT_COLOURS} from '../picture/view-style';
+import {constant, html, NOTHING} from '../report/markup';
+import type {Markup} from '../report/markup';
+import {RELAY_SCRIPT} from './site-data';
+
+export const PAGE_FOLDER = 'harness/site/page';
+
+const LABELS_BY_SECTION = {play: 'Play', lectures: 'Lectures', labs: 'Labs'} as const;
+const BOAT = 'M13 2v14h8zM11 6l-7 10h7zM2 18l3 4h14l3-4z';
+const RELAY_HASH = crypto.createHash('sha256').update(RELAY_SCRIPT).digest('base64');
+const POLICY = [
+  "default-src 'none'",
+  // The workers inherit this policy, and they must evaluate the student's code.
+  `script-src 'self' 'unsafe-eval' 'sha256-${RELAY_HASH}'`,
+  'worker-src blob:',
+  "style-src 'unsafe-inline'",
+  'img-src data:',
+  "base-uri 'none'",
+].join('; ');
+
+export interface SiteIdentity {
+  readonly title: string;
+  /** The version keeps browsers from using the cached scripts of an earlier release. */
+  readonly version: string;
+}
+
+export interface HeaderOptions {
+  readonly section?: keyof typeof LABELS_BY_SECTION;
+  /** The way from the page to the site's top folder, such as '../'. */
+  readonly toTop?: string;
+  readonly controls?: Markup;
+}
+
+export interface PageContent extends HeaderOptions {
+  /** The browser's tab shows this before the site's title. */
+  readonly title?: string;
+  readonly head?: Markup;
+  readonly style?: string;
+  /** Names in `scripts/`, without `.js`. They run in this order, once the body is there. */
+  readonly scripts?: readonly string[];
+  /** The body brings its own `main` and `h1`. */
+  readonly body: Markup;
+}
+
+export function framePage(site: SiteIdentity, page: PageContent): string {
+  const {toTop = '', head = NOTHING, style = '', scripts = []} = page;
+  const title = page.title === undefined ? site.title : `${page.title} · ${site.title}`;
+  const styles = [DAY_COLOURS, NIGHT_COLOURS, readPageFile('frame.css'), headerStyle(), style];
+  const scriptTags = scripts.map(name =>
+    html`<script defer src="${toTop}scripts/${name}.js?${site.version}"></script>`);
+  return String(html`<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<meta name="description" content="Learn Raft in your browser: break a cluster, then build one.">
+<meta http-equiv="Content-Security-Policy" content="${constant(POLICY)}">
+<title>${title}</title>
+<link rel="icon" href="data:,">
+<style>${constant(styles.join(''))}</style>
+${head}${scriptTags}
+</head>
+<body data-version="${site.version}">
+${siteHeader(site.title, page)}
+${page.body}
+</body>
+</html>
+`);
+}
+
+/** A page that has only the header of the frame also needs `headerStyle`. */
+export function siteHeader(title: string, options: HeaderOptions): Markup {
+  const {section, toTop = '', controls} = options;
+  const links = Object.entries(LABELS_BY_SECTION).map(([name, label]) => {
+    const current = name === section ? 'page' : 'false';
+    return html`<a href="${toTop}${name}.html" aria-current="${current}">${label}</a>`;
+  });
+  return html`<header class="site-header">
+  <a class="site-title" href="${toTop}index.html">
+    <svg viewBox="0 0 24 24" aria-hidden="true"><path d="${BOAT}"/></svg><span>${title}</span>
+  </a>
+  <nav aria-label="Site">${links}</nav>
+  ${controls === undefined ? NOTHING : html`<div class="site-controls">${controls}</div>`}
+  <a class="site-kit" href="${toTop}kit.html">Get the kit</a>
+</header>`;
+}
+
+export function headerStyle(): string {
+  return readPageFile('header.css');
+}
+
+export function readPageFile(name: string): string {
+  return readKitFile(`${PAGE_FOLDER}/${name}`);
+}

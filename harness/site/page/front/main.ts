@@ -1,0 +1,6 @@
+/**
+ * The front page.
+ *
+ * Read next: body.html.
+ */
+export {};
