@@ -7,12 +7,13 @@
  */
 import type {Host} from '../host/box';
 import type {ScenarioDefinition, Scene} from '../scenario/definition';
-import type {ScenarioResult} from '../scenario/outcome';
+import type {FailureReport, ScenarioResult} from '../scenario/outcome';
 import {scenarioOf} from '../scenario/played-story';
 import {resultOfRun} from '../scenario/results';
 import {runSeed} from '../scenario/run';
 import type {Subject} from '../scenario/subject';
 import {StoryPlayer} from '../stories/play-story';
+import type {DamageRecord} from '../stories/play-story';
 import type {AnyAct, Story} from '../stories/story';
 import type {Trace} from '../world/trace';
 import {momentOf} from './moment';
@@ -26,6 +27,9 @@ export interface Played {
   readonly ended?: ScenarioResult;
   /** A rule that broke here or before. The run goes on, to show what comes of it. */
   readonly broken?: BrokenRule;
+  /** Unlike `broken`, it stays when the run ends. */
+  readonly firstFailure?: FailureReport | undefined;
+  readonly damage?: DamageRecord | undefined;
 }
 
 export interface BrokenRule {
@@ -50,6 +54,7 @@ export class LiveRun {
   private readonly definition: ScenarioDefinition;
   private scene: Scene | undefined;
   private player: StoryPlayer | undefined;
+  private damage: DamageRecord | undefined;
   private next: ((act: AnyAct | undefined) => void) | undefined;
   private told: ((played: Played) => void) | undefined;
   private last: Played | undefined;
@@ -113,6 +118,7 @@ export class LiveRun {
     const {world} = scene;
     this.scene = scene;
     this.player = new StoryPlayer(scene);
+    this.damage = scene.ownActs?.recordDamage?.();
     for (const act of this.acts) await this.player.play(act);
     for (;;) {
       const act = await new Promise<AnyAct | undefined>(resolve => {
@@ -149,6 +155,8 @@ export class LiveRun {
     const {scene, player, broken} = this;
     this.last = {
       ...news, moment: momentOf(scene, player, news.trace),
+      firstFailure: (broken?.result ?? news.ended)?.shown.failure,
+      damage: this.damage,
       ...broken === undefined || news.ended !== undefined ? {} : {
         broken: {
           result: broken.result, isNew: broken.acts === this.acts.length,

@@ -32,6 +32,16 @@ export interface OwnActs {
   readonly harm?: Harm | undefined;
   /** Lets a millisecond pass for servers that have no timers of their own, while they run. */
   tick?(player: StoryPlayer, world: World): Promise<void>;
+  /** Starts a record, which grows with the run. */
+  recordDamage?(): DamageRecord;
+}
+
+/** The times at which writes were confirmed and harm was done, oldest first. */
+export interface DamageRecord {
+  readonly confirmedAtMs: readonly number[];
+  readonly harm: readonly {readonly text: string; readonly atMs: number}[];
+  /** Infinity as long as no confirmed write is lost. */
+  readonly lostAtMs: number;
 }
 
 /** The harm that a mistake has done in a run that went on behind a broken rule. */

@@ -48,7 +48,7 @@ export function setRaftStage(ground: Ground, options: RaftOptions): Stage<RaftVe
   });
   return {
     verbs: {cluster, clients}, spared: SPARED, requests, isUntimed: !isTimed,
-    ownActs: new RaftActs(cluster, leadersOf(lab), harm),
+    ownActs: new RaftActs(cluster, leadersOf(lab), harm, watch),
     boot: async () => {
       if (options.serversPlayed !== true) await cluster.boot();
       if (options.isVaried === true && servers.length > 0) {

@@ -5,6 +5,7 @@
  * Read next: live-cluster.ts; ../page/front/main.ts.
  */
 import type {Timeline} from '../../picture/timeline';
+import type {Safety} from '../../play/safety';
 
 export type LiveCommand =
   /** Begins a new run, or goes to the end of the run that an address holds. */
@@ -22,16 +23,6 @@ export type LiveCommand =
   | {readonly kind: 'switch'; readonly rulesOff: readonly string[]}
   /** Asks for the frame's `address`. */
   | {readonly kind: 'link'};
-
-/** What the checks say at one time. */
-export interface Safety {
-  readonly confirmedWrites: number;
-  /** The claim of the first check that has failed. */
-  readonly brokenRule?: string;
-  /** The damage that has come of it: sentences without full stops. */
-  readonly harm: readonly string[];
-  readonly hasLostWrite: boolean;
-}
 
 export interface LiveFrame {
   readonly atMs: number;

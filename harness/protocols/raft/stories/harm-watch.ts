@@ -10,7 +10,7 @@ import type {ServerId} from '../../../raft/messages';
 import type {RaftCheck} from '../cluster/raft-watch';
 import type {Applied, ServerView} from '../cluster/server-view';
 
-const LOST_WRITE = 'A client has lost its write';
+export const LOST_WRITE = 'A client has lost its write';
 
 interface AppliedFirst {
   readonly id: ServerId;
@@ -42,8 +42,8 @@ export class HarmWatch implements RaftCheck {
     const known = this.first.get(index);
     if (known === undefined) this.first.set(index, {id, index, term, command});
     else if (known.command !== command) {
-      this.worst(`${id} applies ${plain(command)} at index ${index}, where ${known.id} has ` +
-        `applied ${plain(known.command)}`);
+      this.worst(`${id} applies ${plainCommand(command)} at index ${index}, where ${known.id} has ` +
+        `applied ${plainCommand(known.command)}`);
       const isLost = known.term < state.currentTerm;
       if (isLost && !this.done.includes(LOST_WRITE)) this.done.push(LOST_WRITE);
     }
@@ -61,7 +61,7 @@ export class HarmWatch implements RaftCheck {
   }
 
   private leftOut(without: ServerId, {id, index, command}: AppliedFirst): void {
-    this.worst(`${without} never applies ${plain(command)}, which ${id} has applied at ` +
+    this.worst(`${without} never applies ${plainCommand(command)}, which ${id} has applied at ` +
       `index ${index}`);
   }
 
@@ -72,7 +72,7 @@ export class HarmWatch implements RaftCheck {
 }
 
 /** A command as a story writes it: c1, not "c1". */
-function plain(command: string): string {
+export function plainCommand(command: string): string {
   const read = JSON.parse(command) as unknown;
   return typeof read === 'string' ? read : command;
 }

@@ -4,11 +4,12 @@
  * Paper: §5.2, §5.4.1.
  * Read next: stories/play-story.ts; other-ways.ts.
  */
-import type {Harm, OwnActs, StoryPlayer} from '../../../stories/play-story';
+import type {DamageRecord, Harm, OwnActs, StoryPlayer} from '../../../stories/play-story';
 import type {OwnAct} from '../../../stories/story';
 import type {Chance} from '../../../world/chance';
 import type {World} from '../../../world/world';
 import type {Cluster} from '../cluster/cluster';
+import type {RaftWatch} from '../cluster/raft-watch';
 import type {ServerView} from '../cluster/server-view';
 import {Adversary} from './adversary';
 import {canWin, isUpToDate} from './could-win';
@@ -29,7 +30,7 @@ export class RaftActs implements OwnActs {
    */
   constructor(
     private readonly cluster: Cluster, private readonly leaders: Leaders,
-    private readonly harmWatch?: HarmWatch,
+    private readonly harmWatch?: HarmWatch, private readonly watch?: RaftWatch,
   ) {}
 
   hindrance({line}: OwnAct): string | undefined {
@@ -80,6 +81,13 @@ export class RaftActs implements OwnActs {
     this.did = adversary.did;
     await found?.();
     return found !== undefined;
+  }
+
+  recordDamage(): DamageRecord {
+    const {DamageWatch} = require('./damage-watch') as typeof import('./damage-watch');
+    const damage = new DamageWatch(this.views);
+    this.watch?.add(damage);
+    return damage;
   }
 
   get harm(): Harm | undefined {
