@@ -273,7 +273,7 @@ export class BoxRunner implements LoadingBox {
     return {
       self: this.spec.id,
       servers: input.servers,
-      settings: JSON.parse(input.settings) as {[key: string]: Json},
+      settings: (this.spec.settings ?? JSON.parse(input.settings)) as {[key: string]: Json},
       disk: input.disk.map(record => JSON.parse(record) as Json),
       diskBytes: this.bytesOf(input.disk),
       incarnation: input.incarnation,

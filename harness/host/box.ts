@@ -28,6 +28,8 @@ export interface BoxSpec {
   readonly program: string;
   /** The import table; what is not in it is refused. */
   readonly modules: Readonly<Record<string, ModuleSource>>;
+  /** The program gets these in place of the world's settings. */
+  readonly settings?: object;
   /** Packages its files may import, such as 'chai': only for students' tests. */
   readonly packages?: readonly string[];
   /** Names that the program itself defines, such as 'describe': only for students' tests. */

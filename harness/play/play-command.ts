@@ -10,6 +10,7 @@ import {openGame} from './lecture-game';
 import {chooseLecture} from './lecture-trial';
 import {LECTURES} from './lectures';
 import type {LiveOptions} from './live-run';
+import {modelSubject} from './model/model-subject';
 import type {PlayedPage} from './page';
 import {PlayServer} from './play-server';
 import {playInTerminal} from './terminal';
@@ -49,7 +50,8 @@ export async function playCommand(word: string, options: PlayOptions): Promise<v
     : wholeNumber(options.at, '--at', 0, AT_MS_MAX);
   const watchdog = Watchdog.start();
   const codeNow = async (): Promise<LiveOptions> => {
-    const now = withProgramFor([], findSubject(options.subject), options.program);
+    const now = word === 'model' ? modelSubject()
+      : withProgramFor([], findSubject(options.subject), options.program);
     return {subject: now, host: await hostFor(now, watchdog)};
   };
   let code = await codeNow();
@@ -102,7 +104,7 @@ async function playableOrRecording(
     return {reason: ''};
   }
   if (LECTURES.has(word) && !isMine) return chooseLecture(word, code);
-  return whatToPlay(word, options, code);
+  return whatToPlay(word === 'model' ? '5' : word, options, code);
 }
 
 function aboutOf(

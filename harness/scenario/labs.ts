@@ -156,7 +156,7 @@ export function isSearched({number}: Lab): boolean {
 
 /** Labs by what their servers can do. */
 const COMMITTING = 4;
-const ELECTING = 5;
+export const ELECTING = 5;
 
 /** Whether a lab's leaders find out what is committed. */
 export function commits(lab: Pick<Lab, 'number'>): boolean {

@@ -27,6 +27,7 @@ export function specsOf(
     specOf: (id, program) => ({
       id, program: inGuests(program), modules: modulesOf(authorOf(id, options, subject), lab),
       ...subject.program === undefined ? leniency : {isProgram: true},
+      ...subject.box,
     }),
     specOnRaft: (id, program, stateMachine) => {
       // Most scenarios ask for none.

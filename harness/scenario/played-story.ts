@@ -8,7 +8,7 @@ import {playStory} from '../stories/play-story';
 import type {Manner} from '../stories/play-story';
 import type {AnyAct, Story} from '../stories/story';
 import type {ScenarioDefinition} from './definition';
-import {findLab} from './labs';
+import {ELECTING, findLab} from './labs';
 import {registry} from './registry';
 
 /**
@@ -18,11 +18,16 @@ import {registry} from './registry';
 export function scenarioOf(
   {lab, servers, scenario, logs = {}, acts}: Story<AnyAct>, name: string, manner?: Manner,
 ): ScenarioDefinition {
-  const found = findLab(String(lab));
-  return playedIn(scenario !== undefined ? registry.find(found, scenario) : {
-    lab, labName: found.name, section: '§5', group: 'stories', title: 'the story keeps the rules',
+  return playedIn(scenario !== undefined ? registry.find(findLab(String(lab)), scenario) : {
+    lab, labName: labNameOfStory(lab),
+    section: '§5', group: 'stories', title: 'the story keeps the rules',
     points: 0, options: {...usual.stories.optionsOf({servers, logs}), points: 0},
   }, acts, name, manner);
+}
+
+/** The model for lectures plays stories of lab 5 before a copy has that lab. @throws UnknownLab */
+export function labNameOfStory(lab: number): string {
+  return lab === ELECTING ? 'election' : findLab(String(lab)).name;
 }
 
 /** These acts in the place of what a scenario does with its servers. */

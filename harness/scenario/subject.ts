@@ -6,7 +6,7 @@
  * Files of labs that this copy was made without are the kit's, compiled, where a lab runs on them.
  * Read next: run.ts.
  */
-import type {ModuleSource} from '../host/box';
+import type {BoxSpec, ModuleSource} from '../host/box';
 import {fileSystem, path, root} from '../host/surroundings';
 import {FINISHED, GIVEN_MODULES, PLACEHOLDERS} from '../protocols/given-files';
 import {isTypeScriptSource} from '../system/source-names';
@@ -21,10 +21,12 @@ export interface Subject {
   readonly named?: string;
   /** Files that replace those of the folder: how a mutant is laid over the reference. */
   readonly overlay?: Readonly<Record<string, string>>;
-  /** True for the builds of a hunt. Nobody can open them, so failures name no place in them. */
+  /** True for the builds of a hunt and for the model. Failures name no place in them. */
   readonly isUnreadable?: boolean;
   /** Lab 12: this program is the server, in place of the folder's TypeScript. */
   readonly program?: ServerProgram;
+  /** The model for lectures: every server runs this, in place of a lab's files. */
+  readonly box?: Omit<BoxSpec, 'id'>;
 }
 
 export interface ServerProgram {

@@ -128,7 +128,7 @@ export class StoryPlayer {
     if (act.kind === 'deliver') return this.deliver(act);
     if (act.kind === 'restart') {
       happened?.(act);
-      boxes.crash(act.server);
+      if (this.ground.world.isUp(act.server)) boxes.crash(act.server);
       return boxes.restart(act.server);
     }
     happened?.(act);
